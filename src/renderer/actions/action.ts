@@ -1,25 +1,25 @@
 import type { Component } from 'vue';
 import { useToastStore } from '../state/view/toastStore';
 
-/** Something a person can do, wherever it is offered: button, menu, key, palette or application menu. */
+/** A user action, shared by buttons, menus, keyboard shortcuts and the command palette. */
 export interface LabAction {
-  /** Its key in what `useActions` gives. */
+  /** The action's key in the record that `useActions` returns. */
   readonly id: string;
   readonly title: string;
-  /** What it does, to the cluster first of all. */
+  /** Description of the action's effect, shown to the user. */
   readonly about: string;
   readonly group: 'Faults' | 'Measure' | 'View';
-  /** Single keys, or with `mod+` for ⌘ or Ctrl. The first is shown. */
+  /** Keyboard shortcuts: single keys, or prefixed with `mod+` for ⌘ or Ctrl. The first one is displayed. */
   readonly keys: readonly string[];
   readonly icon: Component;
-  /** It goes on while its key is held. */
+  /** Whether the action repeats while its key is held down. */
   readonly repeats?: boolean;
-  /** Why it cannot be done now, or null. */
+  /** Returns the reason why the action is unavailable now, or null if it can run. */
   blocked(): string | null;
   run(): void;
 }
 
-/** Runs an action, or says why it cannot be done now. */
+/** Runs an action, or shows a toast with the reason why it is unavailable. */
 export function perform(action: LabAction): void {
   const why = action.blocked();
   if (why === null) action.run();
@@ -28,7 +28,7 @@ export function perform(action: LabAction): void {
 
 const CAPS: Readonly<Record<string, string>> = { space: 'Space', enter: 'Enter' };
 
-/** How a key reads on its cap: "K", "⌘K" or "Ctrl K", "Space". */
+/** Formats a keyboard shortcut for display: "K", "⌘K" or "Ctrl K", "Space". */
 export function keyCap(key: string, apple = /mac/i.test(navigator.userAgent)): string {
   const [mod, letter] = key.startsWith('mod+') ? [apple ? '⌘' : 'Ctrl ', key.slice(4)] : ['', key];
   return mod + (CAPS[letter] ?? letter.toUpperCase());

@@ -15,7 +15,7 @@ import { useMeasurementStore } from '../state/measurement/measurementStore';
 import { useViewStore } from '../state/view/viewStore';
 import type { LabAction } from './action';
 
-/** What is done to the cluster as a whole. One node or link has its own menu in the ring. */
+/** Returns the cluster-wide fault actions. Actions on a single node or link are in that item's own menu. */
 export function faultActions() {
   const lab = useLabStore();
   const view = useViewStore();

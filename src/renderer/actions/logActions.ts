@@ -4,13 +4,13 @@ import { useScenarioStore } from '../state/scenario/scenarioStore';
 import { useViewStore } from '../state/view/viewStore';
 import type { LabAction } from './action';
 
-/** What is done in the logs of the running cluster. */
+/** Returns the actions of the log panel, which shows the running cluster's Raft logs. */
 export function logActions() {
   const view = useViewStore();
   const logs = useLogsStore();
   const scenarios = useScenarioStore();
 
-  /** An open scenario always shows its logs. */
+  /** Whether a scenario is on screen, in which case the logs are already visible. */
   const inScenario = (): boolean => view.screen === 'learn' && scenarios.progress !== null;
 
   function show(): void {

@@ -25,7 +25,7 @@ import { useCurveStore } from '../state/subject/curveStore';
 import { useSubjectStore } from '../state/subject/subjectStore';
 import type { LabAction } from './action';
 
-/** What is measured, and what is done with what came of it. */
+/** Returns the actions for measurements, sweeps, exports and timelines. */
 export function measurementActions() {
   const view = useViewStore();
   const measurement = useMeasurementStore();
@@ -168,7 +168,7 @@ export function measurementActions() {
     export: {
       id: 'export',
       get title() {
-        // Live also has a button that exports the table of ranges.
+        // Say "trials" on the Live screen, where another button exports the table of ranges.
         if (view.screen === 'live' && exports.ofSubject.length > 0) return 'Export trials';
         return `Export ${exports.primary?.format ?? 'CSV'}`;
       },

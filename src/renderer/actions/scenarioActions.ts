@@ -4,7 +4,7 @@ import { useScenarioStore } from '../state/scenario/scenarioStore';
 import { useViewStore } from '../state/view/viewStore';
 import type { LabAction } from './action';
 
-/** The steps of the open lesson or scenario. */
+/** Returns the actions that step through the open lesson or scenario. */
 export function scenarioActions() {
   const view = useViewStore();
   const scenarios = useScenarioStore();

@@ -5,18 +5,18 @@ export type KeyMeaning =
   | { readonly kind: 'selectNode'; readonly node: number }
   | { readonly kind: 'letGo' };
 
-/** What of a keyboard event decides its meaning. */
+/** The properties of a keyboard event that determine which shortcut it triggers. */
 export interface KeyPress {
   readonly key: string;
   readonly mod: boolean;
   readonly alt: boolean;
-  /** Where the focus is: fields and lists to choose from keep their letters, and what can be pressed Space and Enter. */
+  /** Kind of the focused element. Text fields and selects consume typed keys; buttons consume Space and Enter. */
   readonly focus: 'text' | 'button' | 'elsewhere';
-  /** A menu or a dialog is open: it has the keys. */
+  /** Whether a menu or dialog is open, which disables all shortcuts. */
   readonly covered: boolean;
 }
 
-/** What a key press means, or null for nothing. */
+/** Resolves a key press to an action, a node selection or a deselection, or null if it is not a shortcut. */
 export function meaningOf(press: KeyPress, actions: readonly LabAction[]): KeyMeaning | null {
   if (press.covered || press.alt) return null;
   const key = press.key === ' ' ? 'space' : press.key.toLowerCase();
@@ -30,13 +30,13 @@ export function meaningOf(press: KeyPress, actions: readonly LabAction[]): KeyMe
   return key === 'escape' ? { kind: 'letGo' } : null;
 }
 
-/** Reads a browser's event. */
+/** Converts a DOM keyboard event to a `KeyPress`. */
 export function pressOf(event: KeyboardEvent): KeyPress {
   const target = event.target instanceof Element ? event.target : null;
   const isText = target?.closest(
     'input:not([type="checkbox"], [type="radio"], [type="range"]), textarea, select, [contenteditable]',
   );
-  // A slider has no use for the space, nor has what is chosen already.
+  // Range inputs and already selected segments do not use Space, so they do not count as buttons.
   const isButton = target?.closest(
     'button:not(.segment[data-state="on"]), a, summary, input:not([type="range"]), [role="button"], [role="slider"]',
   );
@@ -44,7 +44,7 @@ export function pressOf(event: KeyboardEvent): KeyPress {
     key: event.key,
     mod: event.metaKey || event.ctrlKey,
     alt: event.altKey,
-    // Whatever has used the key counts as a button: a heatmap's cell, or an item whose menu has just closed.
+    // An already handled key counts as a button's, e.g. on a heatmap cell or a menu item that just closed.
     focus: isText ? 'text' : isButton || event.defaultPrevented ? 'button' : 'elsewhere',
     covered: isCovered(),
   };

@@ -4,7 +4,7 @@ import { useLabStore } from '../state/cluster/labStore';
 import { useSubjectStore } from '../state/subject/subjectStore';
 import type { TrialChoice } from '../state/timeline/timelineStore';
 
-/** The split votes of the run on screen that have a timeline. Of pooled runs, the first that has any. */
+/** Store for the displayed run's split-vote trials that have a timeline. Of pooled runs, uses the first with any. */
 export const useSplitVoteStore = defineStore('splitVotes', () => {
   const lab = useLabStore();
   const subject = useSubjectStore();

@@ -18,7 +18,7 @@ import { useTimelineStore } from '../state/timeline/timelineStore';
 import type { LabAction } from './action';
 import { useSplitVoteStore } from './splitVoteStore';
 
-/** How fast the cluster runs, and which moment of it is looked at. */
+/** Returns the actions for slow motion, pausing the view, and stepping through or replaying history. */
 export function timeActions() {
   const lab = useLabStore();
   const moment = useMomentStore();

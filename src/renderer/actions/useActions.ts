@@ -14,7 +14,7 @@ export type ActionId =
   | keyof ReturnType<typeof logActions>
   | keyof ReturnType<typeof viewActions>;
 
-/** The one list that buttons, menus, keys and the palette share. */
+/** Returns all user actions by ID, for buttons, menus, keyboard shortcuts and the command palette. */
 export function useActions(): Readonly<Record<ActionId, LabAction>> {
   return {
     ...faultActions(),

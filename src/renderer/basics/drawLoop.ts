@@ -1,8 +1,8 @@
-/** Something that is drawn again and again outside of Vue. */
+/** A graphic that the draw loop repaints periodically, outside Vue's rendering. */
 export interface Drawing {
-  /** Least time between two draws, ms; 0 for every frame. Asked before each frame: it may change. */
+  /** Minimum time between draws, ms; 0 for every frame. Read before each frame, so it may change. */
   readonly intervalMs: number;
-  /** A chart is costly, and is drawn rarely while the loop rests. */
+  /** True for charts, which are expensive and are drawn less often while the loop is throttled (`restMs` > 0). */
   readonly isChart?: boolean;
   draw(localMs: number): void;
 }
@@ -14,21 +14,21 @@ export interface LoopReadings {
   readonly drawP95Ms: number | null;
 }
 
-/** Slow drawings share what is left of this per frame, so that they never fall on the same frame all at once, ms. */
+/** Drawing time per frame after which throttled drawings are deferred, so that they spread over frames, ms. */
 const BUDGET_MS = 4;
 const RESTING_CHART_MS = 750;
 const READINGS_KEPT = 240;
-/** No display is faster; where frames follow each other without one, there is no end of them. */
+/** Cap on the frame times kept for the FPS count, which bounds memory if frames are not paced by a display. */
 const MOST_FPS = 1000;
 
 /**
- * The one animation loop of the window. Drawings of every frame come first; of the others the most overdue are drawn
- * until the frame's budget is spent, at least one.
+ * The window's single animation loop. Each frame runs the per-frame drawings, then the due throttled ones, most overdue
+ * first, until the time budget is spent (but at least one).
  */
 export class DrawLoop {
-  /** The least time between two frames that draw, ms. Above 0 while a measurement needs the processors. */
+  /** Pause between frames, ms. Above 0 while a measurement needs the CPU. */
   restMs = 0;
-  /** When each was drawn last. */
+  /** Registered drawings, each with the time of its last draw. */
   readonly #drawings = new Map<Drawing, number>();
   readonly #frameTimes: number[] = [];
   readonly #costs: number[] = [];
@@ -41,7 +41,7 @@ export class DrawLoop {
     private readonly nowMs: () => number = () => performance.now(),
   ) {}
 
-  /** Returns how to take the drawing out again. */
+  /** Registers a drawing, and returns a function that removes it. */
   add(drawing: Drawing): () => void {
     this.#drawings.set(drawing, -Infinity);
     if (!this.#running) {

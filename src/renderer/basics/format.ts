@@ -1,4 +1,3 @@
-/** Numbers as people read them: those of every page, and those of the window alone. */
 export * from '../../shared/basics/format';
 
 /** The time of day with milliseconds, local: "12:04:31.204". */
@@ -8,7 +7,7 @@ export function timeOfDay(wallMs: number): string {
   return `${two(date.getHours())}:${two(date.getMinutes())}:${two(date.getSeconds())}.${String(date.getMilliseconds()).padStart(3, '0')}`;
 }
 
-/** "2nd", "3rd", "14th". */
+/** Formats a number as an English ordinal: "2nd", "3rd", "14th". */
 export function ordinal(n: number): string {
   const teens = n % 100 >= 11 && n % 100 <= 13;
   const ending = teens ? 'th' : (['th', 'st', 'nd', 'rd'][n % 10] ?? 'th');
@@ -19,7 +18,7 @@ const DAY = { month: 'short', day: 'numeric', hour: 'numeric', minute: '2-digit'
 const thisYear = new Intl.DateTimeFormat(undefined, DAY);
 const earlier = new Intl.DateTimeFormat(undefined, { ...DAY, year: 'numeric' });
 
-/** When something began, with its year where that is another: "May 4, 10:00". @param startedAt ISO 8601 */
+/** Formats an ISO 8601 time as local date and time ("May 4, 10:00"), adding the year unless it is the current one. */
 export function dayAndTime(startedAt: string): string {
   const date = new Date(startedAt);
   return (date.getFullYear() === new Date().getFullYear() ? thisYear : earlier).format(date);
@@ -27,7 +26,7 @@ export function dayAndTime(startedAt: string): string {
 
 const LONGEST_NAME = 22;
 
-/** Members' names differ at their end, or just before the domain that they share. */
+/** Shortens long member names by removing their shared domain and then their start, since names differ at the end. */
 export function shortNames(names: readonly string[]): string[] {
   if (names.every(({ length }) => length <= LONGEST_NAME)) return [...names];
   const [first = ''] = names;
@@ -38,7 +37,7 @@ export function shortNames(names: readonly string[]): string[] {
     .map((name) => (name.length > LONGEST_NAME ? `…${name.slice(1 - LONGEST_NAME)}` : name));
 }
 
-/** "150–300 ms". */
+/** Formats an election timeout range: "150–300 ms". */
 export function rangeInWords(range: {
   readonly electionTimeoutMinMs: number;
   readonly electionTimeoutMaxMs: number;

@@ -1,6 +1,6 @@
 const query = window.matchMedia('(prefers-reduced-motion: reduce)');
 
-/** Whether the person asked their system for less motion. The setting may change at any time. */
+/** Whether the user has enabled the system's reduced-motion setting, which may change at any time. */
 export function prefersReducedMotion(): boolean {
   return query.matches;
 }

@@ -1,8 +1,8 @@
 import { isRecord } from '../../shared/basics/isRecord';
 
 /**
- * `next`, with every part that equals the same part of `known` replaced by it, down to `known` itself when all is
- * equal: what has not changed keeps its identity, so that nothing that depends on it is drawn again. For plain data.
+ * Structural sharing for plain data: returns `next` with every part that equals the same part of `known` replaced by
+ * that part. Unchanged data keeps its identity, so its dependants do not re-render.
  */
 export function share<T>(known: unknown, next: T): T {
   return shared(known, next) as T;

@@ -38,7 +38,7 @@ import { NO_LOAD } from '../../../shared/cluster/load';
 /** Advice is requested this long after the last change of the form, ms. */
 const ASK_AFTER_MS = 350;
 const SEED = 1;
-/** Real crashes that check a recommendation. A second check has more: a hundred seldom settle a p99. */
+/** Number of real leader crashes in the first check of a recommendation. A repeat uses more, to resolve the p99. */
 export const CHECK_TRIALS = 100;
 const THOROUGH_TRIALS = 1000;
 
@@ -48,7 +48,7 @@ export const SYSTEM_CHOICES: readonly { readonly value: SystemChoice; readonly n
   { value: 'own', name: 'My own implementation' },
 ];
 
-/** The advisor's form, its newest answer, and what can be done with it. */
+/** Store for the Advisor screen: its form, the latest advice, and actions that try the advice on the live cluster. */
 export const useAdvisorStore = defineStore('advisor', () => {
   const lab = useLabStore();
   const tuning = useTuningStore();
@@ -57,14 +57,14 @@ export const useAdvisorStore = defineStore('advisor', () => {
   const view = useViewStore();
   const goal = shallowRef<AdviceGoal>(DEFAULT_GOAL);
   const statedGoals = shallowRef<FailoverGoal[]>([]);
-  /** Null until the user has chosen. */
+  /** The Raft system to advise on, or null until the user has chosen one. */
   const system = ref<SystemChoice | null>(null);
   const form = shallowRef<EnvironmentForm>(FIRST_ENVIRONMENT);
-  /** The present keys of systems, as pasted. */
+  /** The user's current configuration for each system, as pasted text. */
   const presentKeys = shallowRef<Partial<Record<SystemId, string>>>({});
-  /** Elections per day with these keys. */
+  /** Elections per day that the user observes with the current configuration, per system; null if not entered. */
   const observed = shallowRef<Partial<Record<SystemId, number | null>>>({});
-  /** The longest stall that a setting must survive. */
+  /** The longest stall that a setting must survive, ms, per system; null if not entered. */
   const pausesMs = shallowRef<Partial<Record<SystemId, number | null>>>({});
   const inputs = computed<NonNullable<WindowPreferences['advisor']>>({
     get: () => ({
@@ -92,9 +92,9 @@ export const useAdvisorStore = defineStore('advisor', () => {
   const advice = shallowRef<MappedAdvice | SystemAdvice | null>(null);
   const problem = ref<string | null>(null);
   const stopped = ref(false);
-  /** The question that waits for its answer; answers to older ones are dropped. */
+  /** The advice request in flight, or null. Responses to older requests are dropped. */
   const pending = shallowRef<AdviceRequest | null>(null);
-  /** The recommended range for the pending question, while its evidence is simulated. */
+  /** Preliminary recommendation text, shown while the simulations for the pending request run; null if none yet. */
   const early = shallowRef<string | null>(null);
   let timer: ReturnType<typeof setTimeout> | null = null;
 
@@ -116,7 +116,7 @@ export const useAdvisorStore = defineStore('advisor', () => {
     };
   });
   const busy = computed(() => pending.value !== null);
-  /** The answer shown is to another question than the form now asks. */
+  /** Whether the displayed advice was computed for inputs other than the form's current ones. */
   const stale = computed(() => advice.value !== null && !same(advice.value.request, request.value));
 
   async function ask(): Promise<void> {
@@ -137,7 +137,7 @@ export const useAdvisorStore = defineStore('advisor', () => {
       if (pending.value === question) advice.value = answer;
     } catch (error) {
       if (pending.value !== question) return;
-      // An earlier answer beside the error would pass for the answer to this input.
+      // Clear the earlier advice, which the user would otherwise mistake for the answer to this input.
       advice.value = null;
       problem.value = messageOf(error);
     } finally {
@@ -157,10 +157,7 @@ export const useAdvisorStore = defineStore('advisor', () => {
     await lab.attempt((api) => api.stopAdvising());
   }
 
-  /**
-   * For the screen when it opens: it asks by itself, but not during a measurement of real nodes, which need the
-   * processors.
-   */
+  /** Requests advice if it is missing or stale, unless the user stopped it or a measurement needs the CPU. */
   function open(): void {
     if ((advice.value === null || stale.value) && !busy.value && !stopped.value && !measure.running)
       void ask();
@@ -183,7 +180,7 @@ export const useAdvisorStore = defineStore('advisor', () => {
     },
   );
 
-  /** Opens the screen with the inputs of a diagnosis in place of the form's. */
+  /** Opens the Advisor screen with its inputs replaced by those of a diagnosis, and offers an undo. */
   function adopt(diagnosis: Diagnosis): void {
     const before = inputs.value;
     const diagnosed = diagnosedInputs(diagnosis, before);
@@ -197,10 +194,12 @@ export const useAdvisorStore = defineStore('advisor', () => {
     );
   }
 
-  /** Why nothing can be tried now, or null. */
+  /** Reason why advice cannot be applied to the live cluster now, or null if it can. */
   const blocked = computed(applying.blocked);
 
-  /** Why nothing can be measured now, or null. Conditions of single nodes and links would stay in force. */
+  /**
+   * Reason why advice cannot be checked live now, or null. Per-node and per-link conditions would distort the check.
+   */
   const uncheckable = computed(() => {
     const cluster = tuning.running;
     if (blocked.value !== null || cluster === null || measure.own === null) return blocked.value;
@@ -211,31 +210,31 @@ export const useAdvisorStore = defineStore('advisor', () => {
       : `The check needs all nodes running and configured identically. Currently: ${own.join(', ')}.`;
   });
 
-  /** The real crashes of this timing in the environment of the advice, or null. */
+  /** Returns the recent measurement of real leader crashes with this timing in the advice's environment, or null. */
   function liveCheck(timing: Timing): Measurement | null {
     const request = advice.value?.request;
     return request === undefined ? null : checkedBy({ timing, request }, [measure.current, measure.before]);
   }
 
-  /** How many crashes its next check takes. */
+  /** Returns the number of leader crashes for the next live check of this timing: more once a check has finished. */
   function nextTrials(timing: Timing): number {
     return liveCheck(timing)?.state === 'done' ? THOROUGH_TRIALS : CHECK_TRIALS;
   }
 
-  /** Members of a system with these keys, in the environment of the advice; null where the lab cannot start them. */
+  /** Returns a cluster of `system` with this setting in the advice's environment; null if unsupported or no advice. */
   function membersWith(system: SystemId, setting: SystemSetting): WantedCluster | null {
     if (advice.value === null || !isMeasured(system)) return null;
     const { latency, places, loss, nodes } = advice.value.request.environment;
     return { ...settingsWith(system, setting), latency, places, loss, nodes, clientLoadPerSecond: 0, system };
   }
 
-  /** The real crashes of a system's members with these keys, or null. */
+  /** Returns the recent measurement of real leader crashes of `system` with this setting, or null. */
   function membersCheck(system: SystemId, setting: SystemSetting): Measurement | null {
     const wanted = membersWith(system, setting);
     return wanted && checkedOn(wanted, [measure.current, measure.before]);
   }
 
-  /** Starts members of the system itself with these keys, and crashes their leader again and again. */
+  /** Starts a live cluster of the advised system itself and measures repeated leader crashes on it. */
   async function measureMembers(wanted: WantedCluster): Promise<void> {
     if (blocked.value !== null || !(await applying.apply(wanted, NO_FAULTS))) return;
     view.screen = 'live';
@@ -249,7 +248,7 @@ export const useAdvisorStore = defineStore('advisor', () => {
     );
   }
 
-  /** How a system's setting leads to this timing; null where the advice states the range itself. */
+  /** Explains how a system's setting maps to this timing. Returns null if the timing is not from such a setting. */
   function originOf(timing: Timing): string | null {
     const shown = advice.value;
     if (shown === null || !('system' in shown)) return null;
@@ -257,7 +256,7 @@ export const useAdvisorStore = defineStore('advisor', () => {
     return judged === undefined ? null : rangeOrigin(SYSTEMS[shown.system].name, judged.setting);
   }
 
-  /** The live cluster with this timing, and with the size, latency and loss of the advice's environment. */
+  /** Returns the live cluster's settings with this timing and the request's size, sites, latency and loss. */
   function clusterWith(timing: Timing, { environment }: AdviceRequest): WantedCluster {
     const { latency, places = null, loss, nodes } = environment;
     return { ...(tuning.running ?? tuning.settings), ...timing, latency, places, loss, nodes };
@@ -271,7 +270,9 @@ export const useAdvisorStore = defineStore('advisor', () => {
       view.screen = 'live';
   }
 
-  /** Crashes as the advice assumes them: no clients, and writes as slow as the environment's. */
+  /**
+   * Measures real leader crashes with this timing under the advice's assumptions: no clients, and its write latency.
+   */
   async function measureLive(timing: Timing): Promise<void> {
     const shown = advice.value;
     const trials = nextTrials(timing);

@@ -10,7 +10,7 @@ import { FIRST_ENVIRONMENT, rounded, type EnvironmentForm } from './environment'
 
 type Inputs = NonNullable<WindowPreferences['advisor']>;
 
-/** The Advisor's inputs for a diagnosis, with which it gives the same advice; null if the diagnosis has none. */
+/** Returns Advisor inputs that reproduce a diagnosis's advice, or null if the diagnosis has no advice. */
 export function diagnosedInputs({ remedy: { advice } }: Diagnosis, present: Inputs): Inputs | null {
   if (advice === null) return null;
   const { system, request } = advice;

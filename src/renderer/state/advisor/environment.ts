@@ -11,28 +11,28 @@ import type { ClusterSnapshot } from '../../../shared/cluster/clusterSnapshot';
 import { placesFor, type Places } from '../../../shared/delays/places';
 import { delayWithTail, medianOf, p99Of } from '../../../shared/delays/delayTail';
 
-/** The environment as the form has it: what operators know from their dashboards. */
+/** The Advisor form's description of a deployment, in the figures that operators have on their dashboards. */
 export interface EnvironmentForm {
   readonly nodes: number;
-  /** In which site each node is; null: all links are alike. */
+  /** The site of each node, or null if all links have the same latency. */
   readonly places: Places | null;
-  /** With places, of links within a site. */
+  /** Median round-trip time, ms. If `places` is set, this applies to links within a site. */
   readonly roundTripMs: number;
   readonly roundTripP99Ms: number;
   readonly persistMs: number;
   readonly persistP99Ms: number;
   readonly lossPercent: number;
   readonly stallsPerDay: number;
-  /** Mean; stalls are exponential. */
+  /** Mean stall duration, ms. Durations are exponentially distributed. */
   readonly stallMs: number;
   readonly preVote: boolean;
   readonly checkQuorum: boolean;
-  /** The timeouts that the user's own implementation has now; absent: the defaults. */
+  /** Current timeouts of the user's own implementation. If undefined, the default timeouts are assumed. */
   readonly current?: Timeouts | undefined;
   readonly writesPerSecond?: number | undefined;
   /** The inputs that the user set. The other fields hold assumptions. */
   readonly entered?: InputName[] | undefined;
-  /** A file takes the place of the fields for its delay. */
+  /** Measurement files loaded per kind of delay. A file overrides the form's fields for that delay. */
   readonly files?: Partial<Record<DelayRole, DelayFile | null>> | undefined;
 }
 
@@ -78,10 +78,10 @@ export const FIRST_ENVIRONMENT: EnvironmentForm = {
   checkQuorum: true,
 };
 
-/** Tails that were not measured, in medians. */
+/** Assumed ratio of p99 to median for delays whose p99 has not been measured. */
 const ASSUMED_TAIL = { roundTrip: 2, persist: 5 };
 
-/** One-way delays are half the round trip's. */
+/** Converts the form to the advice's environment and evidence. One-way latency is half the round-trip time. */
 export function inputsOf(
   form: EnvironmentForm,
   observed?: Observation,
@@ -127,14 +127,14 @@ function withoutEntered(form: EnvironmentForm, ...inputs: InputName[]): Environm
   return { ...form, entered: (form.entered ?? []).filter((input) => !inputs.includes(input)) };
 }
 
-/** A preset is an assumption. Files stay in force. */
+/** Applies a preset to the form, marking latency, write time and loss as assumed. Loaded files still override it. */
 export function withPreset(form: EnvironmentForm, preset: EnvironmentPreset): EnvironmentForm {
   return withoutEntered({ ...form, ...preset.form }, 'latency', 'persist', 'loss');
 }
 
 const RATE_IN_FILE = { latency: 'loss', write: 'writeRate', stall: 'stallRate' } as const;
 
-/** A rate that the file measured replaces one entered earlier. */
+/** Sets or clears a delay file in the form. A rate measured in the file replaces one that the user entered. */
 export function withFile(form: EnvironmentForm, role: DelayRole, file: DelayFile | null): EnvironmentForm {
   const loaded = { ...form, files: { ...form.files, [role]: file } };
   const measured = withoutEntered(loaded, RATE_IN_FILE[role]);
@@ -143,7 +143,7 @@ export function withFile(form: EnvironmentForm, role: DelayRole, file: DelayFile
 
 type Cluster = Pick<ClusterSnapshot, 'settings' | 'measured'>;
 
-/** The running cluster's environment as measured; `unmeasuredTails` explains what is assumed. */
+/** Fills the form from the running cluster's settings and measurements. See `unmeasuredTails` for assumed values. */
 export function environmentOfCluster(cluster: Cluster, form: EnvironmentForm): EnvironmentForm {
   const { nodes, places = null, loss, preVote, checkQuorum } = cluster.settings;
   return {
@@ -168,7 +168,7 @@ function roundTripsOf({
   settings: { latency, places },
   measured,
 }: Cluster): Pick<EnvironmentForm, 'roundTripMs' | 'roundTripP99Ms'> {
-  // What was measured is of all links together.
+  // With sites, use the configured latency, because the measured round trips mix all links.
   if (places)
     return { roundTripMs: rounded(2 * medianOf(latency)), roundTripP99Ms: rounded(2 * p99Of(latency)) };
   const roundTripMs = measured.roundTripMs ?? 2 * medianOf(latency);
@@ -176,7 +176,8 @@ function roundTripsOf({
   const p99Ms = measured.roundTripP99Ms ?? 2 * p99Of(latency) + ASSUMED_TAIL.roundTrip * ownMs;
   return {
     roundTripMs: rounded(roundTripMs),
-    // Half of it is taken for one way, and there and back are seldom slow at once: the settings' own tail is known.
+    // At least twice the configured one-way p99: the value is halved later, and both directions are rarely slow
+    // together.
     roundTripP99Ms: rounded(Math.max(p99Ms, 2 * p99Of(latency))),
   };
 }
@@ -194,7 +195,7 @@ function writesOf(
   };
 }
 
-/** What could not be measured yet and what is assumed instead, a sentence each. */
+/** Returns a message for each p99 that the cluster has not measured yet, stating what is used instead. */
 export function unmeasuredTails({ settings, measured }: Cluster): readonly string[] {
   const { roundTripP99Ms, persistMs, persistP99Ms } = measured;
   const sentences: string[] = [];

@@ -10,8 +10,8 @@ import type { Block } from '../../../shared/blocks/blocks';
 import { hasClients } from '../../../shared/cluster/load';
 
 /**
- * The newest of the runs that crashed leaders of just the recommended setting in its environment, with all nodes up and
- * alike; null when none did.
+ * Returns the first of `runs` (newest first) that measured leader crashes with exactly the advised timing and
+ * environment, without clients or per-node conditions; null if none did.
  */
 export function checkedBy<T extends Measurement>(
   { timing, request: { environment } }: Pick<Advice, 'timing' | 'request'>,
@@ -34,7 +34,7 @@ export function checkedBy<T extends Measurement>(
   return runs.find((run) => run !== null && isIt(run)) ?? null;
 }
 
-/** The newest of the runs that crashed leaders of just this cluster, all members up and alike; null when none did. */
+/** Returns the first of `runs` that measured leader crashes of exactly this cluster without faults, or null. */
 export function checkedOn<T extends Measurement>(
   { system, ...settings }: WantedCluster,
   runs: readonly (T | null)[],
@@ -47,7 +47,7 @@ export function checkedOn<T extends Measurement>(
   );
 }
 
-/** Results for the goals that crashes can decide; spurious elections are too rare to count. */
+/** Compares a run with the p99 downtime and split-vote goals. Spurious elections are too rare to check this way. */
 export function checkedGoals(request: AdviceRequest, summary: Measurement['summary']): Block | null {
   const { splitVoteRate: splitVotes, downtimeMs, downtimeIntervals } = summary;
   const p99DowntimeMs = { value: downtimeMs.p99, low: null, high: null, ...downtimeIntervals?.p99 };
@@ -63,7 +63,7 @@ export function checkedGoals(request: AdviceRequest, summary: Measurement['summa
   );
 }
 
-/** "100 real crashes", "38 of 100 real crashes so far". */
+/** Formats a live check's progress: "100 real crashes" or "38 of 100 real crashes so far". */
 export function crashesInWords({
   state,
   done,

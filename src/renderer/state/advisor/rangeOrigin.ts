@@ -3,7 +3,7 @@ import type { SystemSetting } from '../../../shared/systems/system';
 
 const span = (min: number, max: number): string => (min === max ? `${min}` : `${min}–${max}`);
 
-/** Why a system's setting becomes its timeout range on the built-in nodes. The cases follow `nearestTiming`. */
+/** Explains how a system's setting maps to a timeout range of the built-in nodes. The cases follow `nearestTiming`. */
 export function rangeOrigin(systemName: string, { elections, timing }: SystemSetting): string {
   const range = span(timing.electionTimeoutMinMs, timing.electionTimeoutMaxMs);
   const apart = elections.heartbeatsApart ? ', and its followers hear the leader at different moments' : '';

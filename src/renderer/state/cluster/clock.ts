@@ -1,22 +1,22 @@
 import type { LabFrame } from '../../../shared/contract/contract';
 
-/** A jump this large between two frames means another lab (or a slept machine), not a slow delivery. */
+/** A drop in clock offset above this, ms, is treated as a different lab or a system sleep, not as a late frame. */
 const JUMP_MS = 1000;
-/** How much of a frame's lateness is believed, so that one lucky early frame does not count for ever. */
+/** Fraction by which the offset moves towards a later frame's, so that one early frame does not fix it forever. */
 const FORGET = 0.01;
 
 /**
- * The lab's clock as this window sees it. A frame says "now is t" and arrives an unknown bit later; the frame that
- * arrived least late tells the offset best. All times are ms.
+ * Estimates the lab's monotonic clock in the window. Frames carry the lab's time but arrive after an unknown delay, so
+ * the least delayed frame gives the best offset. All times are in ms.
  */
 export class LabClock {
   #offsetMs: number | null = null;
-  /** The lab's clock on the wall less its own. */
+  /** The lab's wall-clock time minus its monotonic time, ms; null before the first frame. */
   #wallOffsetMs: number | null = null;
-  /** What it tells in place of the lab's time, by the window's own. */
+  /** Override that maps local time to lab time while the clock is frozen or replaying; null while it runs live. */
   #held: ((localMs: number) => number) | null = null;
 
-  /** A frame arrived at `localMs` (performance.now). */
+  /** Updates the clock offsets from a frame that arrived at `localMs` (`performance.now()`). */
   heard({ nowMs, wallMs }: Pick<LabFrame, 'nowMs' | 'wallMs'>, localMs: number): void {
     this.#wallOffsetMs = wallMs - nowMs;
     const offset = nowMs - localMs;
@@ -25,24 +25,24 @@ export class LabClock {
     else this.#offsetMs = known - (known - offset) * FORGET;
   }
 
-  /** The lab's time at `localMs`, or null before the first frame. Stands still, or goes another way, while held. */
+  /** Returns the lab time at `localMs` (the frozen or replayed time if set), or null before the first frame. */
   at(localMs: number): number | null {
     if (this.#held !== null) return this.#held(localMs);
     return this.#offsetMs === null ? null : localMs + this.#offsetMs;
   }
 
-  /** Nothing changes for one that is held already. */
+  /** Stops the clock at its value at `localMs`. Does nothing if it is already frozen or replaying. */
   freeze(localMs: number): void {
     const atMs = this.at(localMs);
     if (atMs !== null && this.#held === null) this.#held = () => atMs;
   }
 
-  /** Tells a moment of the past. */
+  /** Fixes the clock at the given lab time. */
   hold(atMs: number): void {
     this.#held = () => atMs;
   }
 
-  /** Lets the past run again from `fromMs` on, in which `rate` ms of the lab pass in one of the window's. */
+  /** Replays from lab time `fromMs`, starting at `localMs`, at `rate` lab ms per real ms. */
   play(fromMs: number, rate: number, localMs: number): void {
     this.#held = (nowMs) => fromMs + (nowMs - localMs) * rate;
   }
@@ -51,7 +51,7 @@ export class LabClock {
     this.#held = null;
   }
 
-  /** The time of day (ms since 1970) of a lab time, as the lab's machine has it. Null before the first frame. */
+  /** Converts a lab time to Unix time in ms on the lab's machine. Returns null before the first frame. */
   wallTime(labMs: number): number | null {
     return this.#wallOffsetMs === null ? null : labMs + this.#wallOffsetMs;
   }

@@ -12,19 +12,19 @@ import type { LabFrame, WindowApi } from '../../../shared/contract/contract';
 export type ConnectionState =
   | { readonly kind: 'connecting' }
   | { readonly kind: 'connected' }
-  /** The lab went away or never answered; `attempt` counts the tries since. */
+  /** The connection closed or could not be opened; `attempt` counts the consecutive failures. */
   | { readonly kind: 'lost'; readonly attempt: number };
 
 export interface ConnectionListener {
-  /** The promise is the frame's acknowledgement. */
+  /** Handles a frame from the lab. Resolving the promise acknowledges the frame. */
   frame(frame: LabFrame): Promise<void>;
   state(state: ConnectionState): void;
 }
 
-/** Opens the way to the lab and keeps it open. The API's calls reject while there is none. */
+/** Connects to the lab and reconnects when needed. The returned API's calls reject while disconnected. */
 export type Connect = (listener: ConnectionListener) => LabApi;
 
-/** A two-way line of texts. */
+/** A bidirectional channel for text messages. */
 export interface Channel {
   post(text: string): void;
   onMessage(listener: (text: unknown) => void): void;
@@ -35,19 +35,19 @@ export interface Channel {
 const FIRST_RETRY_MS = 400;
 const LONGEST_RETRY_MS = 5000;
 
-/** How long to wait before the n-th try (from 1), ms. */
+/** Returns the exponential backoff before reconnection attempt number `attempt` (from 1), ms. */
 export function retryDelayMs(attempt: number): number {
   return Math.min(LONGEST_RETRY_MS, FIRST_RETRY_MS * 2 ** (attempt - 1));
 }
 
-/** The window's line to its lab: a MessagePort where a preload script offers one, else a WebSocket. */
+/** Connects the window to its lab: over a MessagePort in Electron, otherwise over a WebSocket. */
 export const connectToLab: Connect = (listener) =>
   connectOver(() => {
     const bridge = window.raftLab;
     return bridge === undefined ? openSocket() : openPort(bridge);
   }, listener);
 
-/** Like `connectToLab`, over channels made by `open`; `later` waits between tries. */
+/** Connects to the lab over channels created by `open`, and reconnects with backoff. `later` schedules the retries. */
 export function connectOver(
   open: () => Promise<Channel>,
   listener: ConnectionListener,
@@ -74,7 +74,7 @@ export function connectOver(
         },
         serialize: encodeMessage,
         deserialize: decodeMessage,
-        // Predictions and exports of long runs may take their time.
+        // Long timeout, because predictions and exports of long runs can be slow.
         timeout: 120_000,
       });
       channel.onClose(() => {

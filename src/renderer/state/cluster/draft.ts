@@ -12,18 +12,18 @@ function sameTuning(a: ClusterSettings, b: ClusterSettings): boolean {
   return TUNABLE.every((key) => same(valueOf(a, key), valueOf(b, key)));
 }
 
-/** Absent places and no places are the same. */
+/** Returns a setting's value, mapping undefined to null so that omitted and null `places` compare equal. */
 function valueOf(settings: ClusterSettings, key: keyof Retune): unknown {
   return settings[key] ?? null;
 }
 
-/** What must be retuned to get from one to the other; null when nothing. */
+/** Returns the tunable settings of `to` that differ from `from`, or null if none do. */
 export function retuneBetween(from: ClusterSettings, to: ClusterSettings): Retune | null {
   const changed = TUNABLE.filter((key) => !same(valueOf(from, key), valueOf(to, key)));
   return changed.length === 0 ? null : Object.fromEntries(changed.map((key) => [key, valueOf(to, key)]));
 }
 
-/** A lower bound pushed over the upper one takes it along, and the other way round. */
+/** Sets one bound of the election timeout, and moves the other bound too if the two would cross. */
 export function withRange(s: ClusterSettings, bound: 'min' | 'max', valueMs: number): ClusterSettings {
   return bound === 'min'
     ? {
@@ -38,17 +38,16 @@ export function withRange(s: ClusterSettings, bound: 'min' | 'max', valueMs: num
       };
 }
 
-/** The settings that a person edits, beside those that the cluster runs with. */
+/** Cluster settings as the user is editing them, which may differ from those of the running cluster. */
 export interface Draft {
   readonly settings: ClusterSettings;
-  /** Local time of the last edit that the cluster has not confirmed yet, ms; null when in step. */
+  /** Local time of the last edit that the cluster has not confirmed yet, ms; null if there is none. */
   readonly editedAtMs: number | null;
 }
 
 /**
- * The draft after the lab told its settings: it follows the cluster (another window may have retuned it), unless an
- * edit is on its way. Restart-only settings (nodes, durability) stay as the person left them while the cluster keeps
- * the ones it had.
+ * Updates the draft to the settings that the lab reports (another window may have changed them), unless an edit is
+ * still in flight. Edits to restart-only settings (nodes, durability) are kept until the cluster's own values change.
  */
 export function followCluster(
   draft: Draft,
@@ -68,13 +67,13 @@ export function followCluster(
   return waiting ? draft : { settings, editedAtMs: null };
 }
 
-/** The right end of the slider: a round number that leaves room to move to the right. */
+/** Returns the slider's maximum, ms: a round number at least 30% above `maxMs`, capped at 60 s. */
 export function sliderEnd(maxMs: number): number {
   const ends = [50, 100, 200, 400, 600, 1000, 2000, 4000, 6000, 10_000, 20_000, 40_000, 60_000];
   return ends.find((end) => end >= maxMs * 1.3) ?? 60_000;
 }
 
-/** Slider steps a person can hit: about a thousand over its length. */
+/** Returns the slider's step, ms, chosen so that it has at most about a thousand positions. */
 export function sliderStep(endMs: number): number {
   return endMs <= 50 ? 0.5 : endMs <= 1000 ? 1 : endMs <= 10_000 ? 10 : 100;
 }

@@ -4,28 +4,28 @@ import type { LogsView } from '../../../shared/cluster/logView';
 import type { LabEvent } from '../../../shared/cluster/labEvent';
 import { share } from '../../basics/share';
 
-/** Events kept for the drawer; the run folder on disk keeps what matters longer. */
+/** Maximum number of recent events that the window keeps for its event drawer. */
 export const EVENTS_KEPT = 500;
 
-/** Figures that are others in nearly every frame are renewed this often, ms. */
+/** Refresh interval for figures that change in nearly every frame, so that they stay readable, ms. */
 const READABLE_MS = 200;
 
-/** What the window knows of the lab, folded from frames. */
+/** The window's view of the lab's state, accumulated from frames. */
 export interface LabView {
-  /** Its counters and deadlines are calm: up to a fifth of a second old. */
+  /** Cluster snapshot whose counters and deadlines are refreshed only every 200 ms; null if no cluster is running. */
   readonly cluster: ClusterSnapshot | null;
-  /** As in the last frame: for what is drawn in every frame. */
+  /** Unthrottled cluster snapshot from the last frame, for animations; null if no cluster is running. */
   readonly latest: ClusterSnapshot | null;
   /** The serial number of the measured cluster that is shown; absent for the live cluster. */
   readonly followed?: number | undefined;
-  /** Lab time since which the figures of `cluster` are what they are. */
+  /** Lab time at which the throttled figures in `cluster` were last refreshed, ms. */
   readonly figuresAtMs: number;
-  /** The part of the logs that the window asked for; null until it does. */
+  /** The range of the nodes' logs that the window requested, or null if it has requested none. */
   readonly logs: LogsView | null;
-  /** Oldest first. */
+  /** Recent lab events, oldest first. */
   readonly events: readonly LabEvent[];
   readonly traceEvery: number;
-  /** Frames folded into others since the window opened. */
+  /** Number of frames that the lab has coalesced because the window lagged, since the window opened. */
   readonly coalesced: number;
   readonly frames: number;
   /** Lab time since which there has been no leader; null while there is one (or no cluster). */
@@ -44,7 +44,7 @@ export const NOTHING_YET: LabView = {
   leaderlessSinceMs: null,
 };
 
-/** The next view. An event that came twice (after a reconnect) is kept once. */
+/** Returns the view after applying a frame. Events that are sent again after a reconnect are not duplicated. */
 export function reduceFrame(view: LabView, frame: LabFrame): LabView {
   const due = Math.abs(frame.nowMs - view.figuresAtMs) >= READABLE_MS;
   return {
@@ -52,7 +52,7 @@ export function reduceFrame(view: LabView, frame: LabFrame): LabView {
     latest: frame.cluster,
     followed: frame.followed?.serial,
     figuresAtMs: due ? frame.nowMs : view.figuresAtMs,
-    // A frame has them only where they have changed.
+    // A frame includes logs only when they have changed.
     logs: frame.cluster === null ? null : (frame.logs ?? view.logs),
     events: withEvents(view.events, frame.events),
     traceEvery: frame.traceEvery,
@@ -65,7 +65,7 @@ export function reduceFrame(view: LabView, frame: LabFrame): LabView {
   };
 }
 
-/** In the order in which they happened: the event of a term without a leader comes after that of the next election. */
+/** Merges in new events and sorts by time, because a failed term is reported only after the next election. */
 function withEvents(known: readonly LabEvent[], told: readonly LabEvent[]): readonly LabEvent[] {
   const last = known.reduce((highest, { sequence }) => Math.max(highest, sequence), -Infinity);
   const fresh = told.filter((event) => event.sequence > last);
@@ -74,9 +74,8 @@ function withEvents(known: readonly LabEvent[], told: readonly LabEvent[]): read
 }
 
 /**
- * `told` with the figures of `known` that are others in nearly every frame, and that nobody could read so fast:
- * counters, rates, memory, and deadlines (which are drawn from the frame itself). What somebody must see at once, like
- * a role, a term, a vote or a process that ends, is always as told.
+ * Returns the new snapshot `told`, but with the figures that change too fast to read taken from `known`: counters,
+ * rates, memory and deadlines. Roles, terms, votes and process states are always current.
  */
 function withOldFigures(known: ClusterSnapshot | null, told: ClusterSnapshot | null): ClusterSnapshot | null {
   if (known === null || told === null) return told;
@@ -97,7 +96,7 @@ function withOldNodeFigures(known: NodeSnapshot | undefined, told: NodeSnapshot)
   return { ...told, commitIndex, lastLogIndex, rssBytes, electionFromMs, electionDeadlineMs };
 }
 
-/** Whether its figures are of another process, or of another role. */
+/** Whether two node snapshots differ in ID, process, role or term, so that the old figures no longer apply. */
 function differs(known: NodeSnapshot, told: NodeSnapshot): boolean {
   return (
     known.id !== told.id ||

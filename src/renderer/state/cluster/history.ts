@@ -5,36 +5,38 @@ import type { TracedMessage } from '../../../shared/results/trace';
 import type { LabView } from './frame';
 import { isCandidacy } from './lastElection';
 
-/** How far back one can go, ms. */
+/** Length of the history that can be replayed, ms. */
 export const KEPT_MS = 60_000;
-/** A window that was told of more than this keeps the newest; so many steps nobody takes. */
+/** Limit on the messages kept in the replay history; beyond it the oldest are dropped. */
 const MOST_MESSAGES = 40_000;
-/** Old ones are dropped this many at a time, as each drop moves all that stay. */
+/** Minimum number of old items to drop at a time, because each drop shifts the whole array. */
 const SPARE = 500;
 
 export interface KeptFrame {
   readonly atMs: number;
   readonly view: LabView;
-  /** Told in this frame: what happened since the last. */
+  /** Facts delivered with this frame, which occurred since the previous frame. */
   readonly facts: readonly StampedFact[];
 }
 
-/** What the window was told in the last minute. */
+/** The frames and messages that the window received in the last minute. */
 export interface Past {
-  /** The oldest first; at least one. */
+  /** Recorded frames, oldest first; never empty. */
   readonly frames: readonly KeptFrame[];
   readonly messages: readonly TracedMessage[];
 }
 
-/** Keeps what frames tell, as long as it is of one cluster. */
+/** Records the last minute of frames and messages of one cluster, for replay. */
 export class History {
   #frames: KeptFrame[] = [];
   #messages: TracedMessage[] = [];
   #candidacyMs = -Infinity;
-  /** Of earlier times some messages are forgotten. */
+  /** Lab time before which messages were dropped because of the size limit, ms. */
   #knownFromMs = -Infinity;
 
-  /** @param view what the window shows with this frame */
+  /**
+   * Records a frame, or clears the history if no cluster is running. @param view the view that results from the frame
+   */
   add(frame: LabFrame, view: LabView): void {
     if (frame.cluster === null) {
       this.forget();
@@ -63,12 +65,12 @@ export class History {
     this.#candidacyMs = -Infinity;
   }
 
-  /** Has an election started in this time? */
+  /** Whether an election started within the recorded history. */
   get hasElection(): boolean {
     return this.#candidacyMs >= this.#fromMs;
   }
 
-  /** As it is now, whatever comes later; null while nothing is known of a cluster. */
+  /** Returns a copy of the history that later frames do not change, or null if the history is empty. */
   copy(): Past | null {
     if (this.#frames.length === 0) return null;
     const crashed = crashedTimes(this.#frames);
@@ -81,7 +83,7 @@ export class History {
     };
   }
 
-  /** From here on nothing is missing. */
+  /** Lab time from which the history is complete, ms. */
   get #fromMs(): number {
     return Math.max((this.#frames.at(-1)?.atMs ?? Infinity) - KEPT_MS, this.#knownFromMs);
   }
@@ -93,7 +95,7 @@ interface CrashedTime {
   toMs: number;
 }
 
-/** When nodes had no process: only the lab knows that a message reached nobody. */
+/** Returns the intervals in which each node was crashed, to identify messages that were never received. */
 function crashedTimes(frames: readonly KeptFrame[]): readonly CrashedTime[] {
   const times: CrashedTime[] = [];
   const open = new Map<NodeId, CrashedTime>();

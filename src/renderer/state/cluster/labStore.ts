@@ -15,7 +15,7 @@ import { History } from './history';
 import { LiveBuffers, type LiveSamples } from './liveBuffers';
 import type { MessagesToDraw } from './messagesInFlight';
 
-/** A new window is sent old events, too. Alerts older than this are not shown as messages again, ms. */
+/** Alerts older than this, ms, raise no toast, because a newly connected window also receives old events. */
 const ALERT_AGE_MS = 10_000;
 
 interface Shown {
@@ -23,7 +23,7 @@ interface Shown {
   readonly buffers: LiveSamples;
 }
 
-/** The lab as this window knows it: connection, cluster and events, and the calls that change them. */
+/** Store for the window's view of the lab: connection, cluster and events, and the calls that change them. */
 export const useLabStore = defineStore('lab', () => {
   const toasts = useToastStore();
   const viewStore = useViewStore();
@@ -31,7 +31,7 @@ export const useLabStore = defineStore('lab', () => {
   const hello = shallowRef<Hello | null>(null);
   const newest = shallowRef<LabView>(NOTHING_YET);
   const held = shallowRef<Shown | null>(null);
-  /** What a paused view showed first. */
+  /** The view at the moment of pausing, or null if the view is not paused. */
   let paused: Shown | null = null;
   /** The scenario that the running cluster belongs to, or null. */
   const scenario = shallowRef<OpenScenarioState | null>(null);
@@ -39,18 +39,20 @@ export const useLabStore = defineStore('lab', () => {
   const newestBuffers = markRaw(new LiveBuffers());
   const history = markRaw(new History());
   const frameListeners: ((frame: LabFrame) => void)[] = [];
-  /** Logs that are not watched would go out of date, and be taken for those of later moments. */
+  /**
+   * Whether views keep their logs. False while logs are not watched, so that stale logs are not recorded as current.
+   */
   let keepsLogs = false;
-  /** The cluster that a paused view shows has ended. */
+  /** Whether the cluster shown in the paused view has since stopped. */
   const pausedClusterEnded = ref(false);
   let api: LabApi | null = null;
 
-  /** What is shown: the newest view, or the one held while the view is paused. */
+  /** The displayed view: the newest one, or the held one while paused. */
   const view = computed(() => held.value?.view ?? newest.value);
   const buffers = computed((): LiveSamples => held.value?.buffers ?? newestBuffers);
   const cluster = computed(() => view.value.cluster);
   const events = computed(() => view.value.events);
-  /** The live cluster now, also while the view is paused or follows a measured cluster. */
+  /** Current snapshot of the live cluster, even while the view is paused or follows a measured cluster. */
   const running = shallowRef<LabView['cluster']>(null);
   const following = computed(() => view.value.followed !== undefined);
   /** The newest logs of the cluster that is shown. */
@@ -87,7 +89,7 @@ export const useLabStore = defineStore('lab', () => {
   function receive(frame: LabFrame, localMs: number): void {
     const isSame = frame.followed?.serial === newest.value.followed;
     if (!isSame) for (const kept of [newestBuffers, history]) kept.forget();
-    // The messages and facts in a cluster's first frame may be those of the previous cluster.
+    // The messages and facts in a cluster's first frame may belong to the previous cluster, so drop them.
     const shown = {
       ...frame,
       cluster: frame.followed?.cluster ?? frame.cluster,
@@ -126,7 +128,7 @@ export const useLabStore = defineStore('lab', () => {
     );
   }
 
-  /** Asks the lab for something; a refusal is shown to the person. Resolves to whether it was done. */
+  /** Calls the lab and shows any error as a toast. Resolves to whether the call succeeded. */
   async function attempt(ask: (lab: LabApi) => Promise<unknown>): Promise<boolean> {
     try {
       await ask(lab());
@@ -140,7 +142,7 @@ export const useLabStore = defineStore('lab', () => {
 
   const act = (action: Action): Promise<boolean> => attempt((api) => api.act(action));
 
-  /** Resolves to whether it was started. */
+  /** Starts a new live cluster and resolves to whether that succeeded. Errors are shown as a toast. */
   async function startCluster(wanted: WantedCluster): Promise<boolean> {
     restarting.value = true;
     const started = await attempt((api) => api.startCluster(wanted));
@@ -148,7 +150,7 @@ export const useLabStore = defineStore('lab', () => {
     return started;
   }
 
-  /** Stops and starts the view; the cluster goes on either way. */
+  /** Pauses or resumes the view. The cluster keeps running either way. */
   function pauseView(): void {
     paused = held.value === null ? { view: newest.value, buffers: markRaw(newestBuffers.copy()) } : null;
     held.value = paused;
@@ -156,18 +158,18 @@ export const useLabStore = defineStore('lab', () => {
     keepTime();
   }
 
-  /** Shows another moment in a paused view. */
+  /** Displays a past view and its messages. Does nothing unless the view is paused. */
   function showPast(view: LabView, messages: MessagesToDraw): void {
     if (held.value !== null)
       held.value = { view, buffers: markRaw({ ...held.value.buffers, messages: markRaw(messages) }) };
   }
 
-  /** Shows in a paused view what it showed first. */
+  /** Returns a paused view to the moment at which it was paused. */
   function showPaused(): void {
     held.value = paused;
   }
 
-  /** Time stands still in a paused view, and in one whose lab is gone. */
+  /** Freezes the displayed clock while the view is paused or the connection is lost, and resumes it otherwise. */
   function keepTime(): void {
     if (held.value !== null || connection.value.kind === 'lost')
       newestBuffers.clock.freeze(performance.now());

@@ -2,21 +2,23 @@ import type { StampedFact } from '../../../shared/cluster/facts';
 import { usualWayMs } from './steps';
 import type { TracedMessage } from '../../../shared/results/trace';
 
-/** A part of the past, and how fast it is played. */
+/** An interval of the recorded history, and its replay speed. */
 export interface Clip {
   readonly fromMs: number;
   readonly toMs: number;
-  /** So many ms of the past pass in one ms. */
+  /** Replay speed, in recorded ms per real ms. */
   readonly rate: number;
 }
 
-/** A message's way takes so long on the screen, ms. */
+/** Target duration of a typical message's flight on screen during a replay, ms. */
 const SEEN_FOR_MS = 900;
-/** The whole takes this long, ms: shorter nobody could follow, longer nobody would. */
+/** Bounds on the duration of a replay, ms: long enough to follow, short enough to watch. */
 const LENGTH_MS = { least: 5_000, most: 20_000 };
-/** A node that is cut off may have tried for minutes: of the time before the winner only this much belongs to it, ms. */
+/**
+ * Longest time before the win that an election's replay covers, ms. An isolated node may have campaigned for minutes.
+ */
 const MOST_BEFORE_MS = 30_000;
-/** Shown before the first timeout and after the last heartbeat, as a share of the whole. */
+/** Padding before and after a replayed election, as a fraction of its duration. */
 const MARGIN = 0.08;
 const VOTE_KINDS: ReadonlySet<TracedMessage['kind']> = new Set([
   'preVote',
@@ -34,10 +36,10 @@ export function isCandidacy({ fact }: StampedFact): boolean {
 }
 
 /**
- * The election to replay; null where none is known. While there is a leader it is the one that it won, whatever an
- * isolated node has tried since.
+ * Returns the clip of the election to replay, or null if none was recorded. While there is a leader, prefers the
+ * election that it won over later campaigns by isolated nodes.
  *
- * @param facts in order of time
+ * @param facts in chronological order
  */
 export function lastElection(
   facts: readonly StampedFact[],
@@ -48,7 +50,7 @@ export function lastElection(
   return (hasLeader ? won : null) ?? failedElection(facts, messages) ?? won;
 }
 
-/** The latest term with candidates since the last win: from just before its first timeout until its last vote arrives. */
+/** Returns the clip of the latest campaign since the last win, from first timeout to last vote; null if none. */
 function failedElection(facts: readonly StampedFact[], messages: readonly TracedMessage[]): Clip | null {
   const candidacies = facts.slice(facts.findLastIndex(isWon) + 1).filter(isCandidacy);
   const termOf = ({ fact }: StampedFact): number => ('term' in fact ? fact.term : 0);
@@ -61,7 +63,7 @@ function failedElection(facts: readonly StampedFact[], messages: readonly Traced
   return clipOf(first.atMs, endMs, messages);
 }
 
-/** From just before the first timeout until the new leader's first heartbeats are there. */
+/** Returns the clip of the last won election, from first timeout to arrival of the first heartbeats; null if none. */
 function wonElection(facts: readonly StampedFact[], messages: readonly TracedMessage[]): Clip | null {
   const wonAt = facts.findLastIndex(isWon);
   const won = facts[wonAt];

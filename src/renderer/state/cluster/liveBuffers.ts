@@ -4,9 +4,9 @@ import { LabClock } from './clock';
 import { MessagesInFlight, type MessagesToDraw } from './messagesInFlight';
 import { Series } from './series';
 
-/** What the time charts show, ms. */
+/** Time span of the live charts, ms. */
 export const SHOWN_MS = 60_000;
-/** A minute at 30 frames a second, and as much again. */
+/** Capacity of each live series: two minutes at 30 frames per second, twice the span that the charts show. */
 const SAMPLES = 3600;
 
 export interface NodeSeries {
@@ -14,7 +14,7 @@ export interface NodeSeries {
   readonly commit: Series;
 }
 
-/** What is drawn of a cluster; nothing here is reactive. */
+/** Non-reactive samples and messages from which the live charts and the cluster diagram are drawn. */
 export interface LiveSamples extends Pick<
   LiveBuffers,
   'clock' | 'nodes' | 'commitsPerSecond' | 'commitLatency'
@@ -28,12 +28,12 @@ export class LiveBuffers {
   readonly messages = new MessagesInFlight();
   readonly nodes = new Map<NodeId, NodeSeries>();
   readonly commitsPerSecond = new Series(SAMPLES);
-  /** Of clients' commands over the last seconds. */
+  /** Median and p99 commit latency of client commands, each sample covering the last few seconds. */
   readonly commitLatency = { p50Ms: new Series(SAMPLES), p99Ms: new Series(SAMPLES) };
 
   #ended = false;
 
-  /** @param localMs performance.now() on arrival */
+  /** Appends the samples of a frame. @param localMs `performance.now()` when the frame arrived */
   take(frame: LabFrame, localMs: number): void {
     this.clock.heard(frame, localMs);
     this.messages.add(frame.messages, frame.nowMs);
@@ -48,14 +48,14 @@ export class LiveBuffers {
     for (const id of this.nodes.keys()) if (!ids.has(id)) this.nodes.delete(id);
     for (const node of cluster.nodes) {
       const series = this.seriesOf(node.id);
-      // A crashed process has no term and no log: its lines pause until it is back.
+      // A crashed or starting node has no term or commit index, so its series get a gap.
       if (node.process === 'crashed' || node.process === 'starting') {
         series.term.pause(frame.nowMs);
         series.commit.pause(frame.nowMs);
         continue;
       }
       series.term.push(frame.nowMs, node.currentTerm);
-      // After a restart a node learns its commit index from the leader: 0 means "not yet", not a fall to nothing.
+      // Skip a commit index of 0 after a restart: the node has not yet learned the index from the leader.
       if (node.commitIndex > 0 || (series.commit.lastValue ?? 0) === 0)
         series.commit.push(frame.nowMs, node.commitIndex);
     }
@@ -70,7 +70,7 @@ export class LiveBuffers {
     }
   }
 
-  /** All samples as they are now, whatever comes later; the clock is the same one. */
+  /** Returns a copy of all samples that later frames do not change. The clock is shared, not copied. */
   copy(): LiveSamples {
     const { p50Ms, p99Ms } = this.commitLatency;
     return {
@@ -84,7 +84,7 @@ export class LiveBuffers {
     };
   }
 
-  /** Another cluster begins: the old one's samples, shown until now, are not its own. */
+  /** Clears all samples and messages. Call when a different cluster starts. */
   forget(): void {
     this.nodes.clear();
     this.messages.clear();

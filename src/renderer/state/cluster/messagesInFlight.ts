@@ -1,13 +1,15 @@
 import type { MessageKind, MessageTrace } from '../../../shared/cluster/control/toLab';
 import { EvenSample } from '../../../shared/basics/evenSample';
 
-/** A datagram on loopback is there before it could be drawn: every message is shown at least this long, ms. */
+/** Minimum time a message is shown in flight, ms. A loopback datagram would arrive before it could be drawn. */
 export const SHORTEST_TRAVEL_MS = 260;
-/** Traces come in batches, a little late. Drawing this far behind lets each start at its sender, ms. */
+/**
+ * Delay with which messages are drawn, ms, so that each starts at its sender although traces arrive in late batches.
+ */
 export const DRAW_BEHIND_MS = 90;
-/** A lost message is drawn up to the middle of its way. */
+/** Fraction of its link that a lost message travels before it fades out. */
 const LOST_AT = 0.5;
-/** More than this a second are a blur: only every n-th is drawn. Votes are rare and matter: all of them are. */
+/** Maximum number of common messages drawn per second; above it they are sampled. Vote messages are always drawn. */
 const MOST_PER_SECOND = 130;
 const RATE_OVER_MS = 1000;
 const RARE: ReadonlySet<MessageKind> = new Set<MessageKind>([
@@ -21,23 +23,23 @@ const RARE: ReadonlySet<MessageKind> = new Set<MessageKind>([
 
 export interface DrawnMessage {
   readonly trace: Pick<MessageTrace, 'from' | 'to' | 'kind'>;
-  /** How far along its link, 0 to 1. */
+  /** Position of the message along its link, from 0 (sender) to 1 (receiver). */
   readonly progress: number;
-  /** For a lost message: 0 while it travels, up to 1 while it fades; 0 for all others. */
+  /** Fade-out progress of a lost message, from 0 to 1. Always 0 while travelling and for delivered messages. */
   readonly fade: number;
-  /** It is the one that is looked at. */
+  /** True for the message that the user has selected. */
   readonly chosen?: boolean;
 }
 
-/** What the ring draws of messages. */
+/** Source of the messages that are drawn on the ring of nodes. */
 export interface MessagesToDraw {
-  /** Of the common messages in the frames, one in this many is drawn. */
+  /** Sampling interval: one in this many common messages (heartbeats, appends) is drawn. */
   readonly every: number;
-  /** What is on its way at the lab's time `nowMs`. */
+  /** Returns the messages in flight at lab time `nowMs`. */
   at(nowMs: number): DrawnMessage[];
 }
 
-/** Messages between leaving and arriving, outside Vue's reactivity. */
+/** Tracks messages between sending and arrival for animation, outside Vue's reactivity. */
 export class MessagesInFlight implements MessagesToDraw {
   #traces: MessageTrace[] = [];
   readonly #common = new EvenSample();
@@ -48,7 +50,7 @@ export class MessagesInFlight implements MessagesToDraw {
     return this.#every;
   }
 
-  /** What has arrived by the lab's time `nowMs` is forgotten, drawn or not. */
+  /** Adds traced messages, sampling the common kinds, and drops messages that have arrived by lab time `nowMs`. */
   add(traces: readonly MessageTrace[], nowMs: number): void {
     this.#forget(nowMs);
     for (const trace of traces)
@@ -66,7 +68,7 @@ export class MessagesInFlight implements MessagesToDraw {
     this.#traces = [];
   }
 
-  /** Those on their way now, whatever comes later. */
+  /** Returns a copy of the messages now in flight that later calls do not change. */
   copy(): MessagesInFlight {
     const copy = new MessagesInFlight();
     copy.#traces = [...this.#traces];
@@ -74,7 +76,7 @@ export class MessagesInFlight implements MessagesToDraw {
     return copy;
   }
 
-  /** What is on its way at the lab's time `nowMs`; what has arrived is forgotten. */
+  /** Returns the messages in flight at lab time `nowMs`, and drops those that have arrived. */
   at(nowMs: number): DrawnMessage[] {
     this.#forget(nowMs);
     const shownMs = nowMs - DRAW_BEHIND_MS;

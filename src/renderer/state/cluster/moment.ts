@@ -4,12 +4,12 @@ import type { NodeId } from '../../../shared/basics/ids';
 import type { LabView } from './frame';
 import type { KeptFrame, Past } from './history';
 
-/** What nodes tell of a moment is in a frame no later than this after it, ms. */
+/** Assumed upper bound on the delay between a node's state change and the frame that reports it, ms. */
 const TOLD_WITHIN_MS = 250;
 
 /**
- * What the window would have shown at a moment of the past, had it known at once. A frame is as old as its nodes' last
- * reports; roles, terms and votes are exact, as each of their changes was told with its time.
+ * Reconstructs the view at a past lab time, or returns null without frames. Roles, terms and votes are exact, because
+ * their changes are timestamped; other figures are as of each node's last report.
  */
 export function viewAt({ frames }: Past, atMs: number): LabView | null {
   const next = frames.findIndex((frame) => frame.atMs >= atMs);
@@ -54,7 +54,7 @@ function clusterOf(
   };
 }
 
-/** How a node stands in its election. */
+/** A node's election state. */
 type Standing = Pick<
   NodeSnapshot,
   'role' | 'currentTerm' | 'votedFor' | 'leader' | 'votesGranted' | 'lostElection'
@@ -86,7 +86,7 @@ function standingOf(node: Standing): Standing {
   return { role, currentTerm, votedFor, leader, votesGranted, lostElection };
 }
 
-/** The same process in another frame. */
+/** Returns the node's snapshot in another frame, or null if its pid or process state differs there. */
 function nodeIn(frame: KeptFrame | undefined, { id, pid, process }: NodeSnapshot): NodeSnapshot | null {
   const found = frame?.view.latest?.nodes.find((node) => node.id === id);
   return found?.pid === pid && found.process === process ? found : null;

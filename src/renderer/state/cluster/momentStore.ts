@@ -9,27 +9,27 @@ import { isCandidacy, lastElection } from './lastElection';
 import { viewAt } from './moment';
 import { PastMessages } from './pastMessages';
 
-/** While it is played each message is drawn this long at least, ms. */
+/** Minimum time for which each message is drawn during a replay, ms. */
 const DRAWN_FOR_MS = 500;
 
-/** The last minute, as one goes through it. */
+/** The recorded last minute, prepared for stepping through in a paused view. */
 interface Walk extends Past {
   readonly fromMs: number;
-  /** When the view was paused. */
+  /** Lab time at which the view was paused, ms. */
   readonly toMs: number;
-  /** In order of time. */
+  /** Facts of all nodes, in chronological order. */
   readonly facts: readonly StampedFact[];
   readonly steps: readonly Step[];
 }
 
-/** The moment of the past that a paused view shows: one step after another, or the last election played again. */
+/** Store for the past moment that a paused view shows: stepping through history and replaying the last election. */
 export const useMomentStore = defineStore('moment', () => {
   const lab = useLabStore();
   const walk = shallowRef<Walk | null>(null);
-  /** Of the step that is shown; null where the view is as it was when it was paused. */
+  /** Index of the displayed step, or null if the view shows the moment of pausing. */
   const position = ref<number | null>(null);
   const playing = ref(false);
-  /** Why the view was paused where it is; null where a person did that. */
+  /** Explanation of an automatic pause, or null if the user paused or moved the view. */
   const reason = ref<string | null>(null);
   let stopDrawing: (() => void) | null = null;
 
@@ -46,7 +46,7 @@ export const useMomentStore = defineStore('moment', () => {
 
   const nowMs = (): number => lab.buffers.clock.at(performance.now()) ?? 0;
   const step = computed(() => (position.value === null ? null : (walk.value?.steps[position.value] ?? null)));
-  /** While it is played, what leaders always send is not worth a word. */
+  /** Caption for the displayed moment, or null. During a replay, routine replication messages are skipped. */
   const words = computed(() => {
     if (reason.value !== null) return reason.value;
     if (walk.value === null || position.value === null) return null;
@@ -60,7 +60,7 @@ export const useMomentStore = defineStore('moment', () => {
     () => position.value === null || position.value === (walk.value?.steps.length ?? 0) - 1,
   );
 
-  /** Shows the next step or the one before, of those that are wanted; a running view pauses first. */
+  /** Shows the next or previous step that satisfies `isWanted`, pausing the view first if necessary. */
   function move(by: 1 | -1, isWanted: (step: Step) => boolean = () => true): void {
     halt();
     if (!lab.viewPaused) lab.pauseView();
@@ -70,12 +70,12 @@ export const useMomentStore = defineStore('moment', () => {
     show(at);
   }
 
-  /** As `move`, past the heartbeats and entries of a leader. */
+  /** Shows the next or previous notable step, skipping heartbeats and replication messages. */
   function skip(by: 1 | -1): void {
     move(by, isNotable);
   }
 
-  /** Shows the last step that was no later than this. */
+  /** Shows the last step at or before lab time `ms`. */
   function goTo(ms: number): void {
     halt();
     const at = walk.value === null ? -1 : indexAt(walk.value.steps, ms);
@@ -83,8 +83,8 @@ export const useMomentStore = defineStore('moment', () => {
   }
 
   /**
-   * Pauses the view at a moment of the last minute, the lab's time in ms, and says why: at the event that breaks a rule,
-   * for one. A view that is paused already moves there.
+   * Pauses the view at lab time `ms` within the last minute, such as a rule violation, with `why` as its caption. An
+   * already paused view moves to that time.
    */
   function pauseAt(ms: number, why: string): void {
     const isKnown = walk.value !== null && ms <= walk.value.toMs;
@@ -107,12 +107,12 @@ export const useMomentStore = defineStore('moment', () => {
     lab.showPast(view, new PastMessages(through.messages, 0, chosen));
   }
 
-  /** Is there an election to be played? Not reactive: to be asked when it matters. */
+  /** Whether the history contains an election to replay. Not reactive, so call it when the answer is needed. */
   function hasElection(): boolean {
     return lab.history.hasElection || (walk.value?.facts.some(isCandidacy) ?? false);
   }
 
-  /** Plays the last election; then the window shows again what it showed before. */
+  /** Replays the last election, then restores the previous view. */
   function replay(): void {
     halt();
     const wasLive = !lab.viewPaused;
@@ -157,7 +157,7 @@ export const useMomentStore = defineStore('moment', () => {
     lab.showPaused();
   }
 
-  /** Ends the replay where it is: from there one can go on step by step. */
+  /** Stops the replay at the current step, from which the user can continue stepping. */
   function halt(): void {
     if (!playing.value) return;
     playing.value = false;
@@ -193,7 +193,7 @@ function walkThrough(past: Past | null, toMs: number): Walk | null {
   return { ...past, facts, steps, fromMs, toMs };
 }
 
-/** Of the last step no later than that; -1 before the first. */
+/** Returns the index of the last step at or before `ms`, or -1 if there is none. */
 function indexAt(steps: readonly Step[], ms: number): number {
   let low = 0;
   let high = steps.length;

@@ -1,18 +1,18 @@
 import type { TracedMessage } from '../../../shared/results/trace';
 import type { DrawnMessage, MessagesToDraw } from './messagesInFlight';
 
-/** A lost message is drawn here on its way. */
+/** Fraction of its link at which a lost message stops. */
 const LOST_AT = 0.4;
-/** Enough to be drawn as lost, and to be seen. */
+/** Fade of a lost message: above 0 so that it is drawn as lost, but small enough that it stays visible. */
 const HARDLY_FADED = 0.01;
 
-/** The messages of a past that is looked at, each where it was: only the newest of them may have been seen before. */
+/** Draws recorded messages at their positions at any past time, without sampling. */
 export class PastMessages implements MessagesToDraw {
   readonly every = 1;
 
   /**
-   * @param shortestMs how long each is drawn at least
-   * @param chosen the one that is looked at: it is drawn halfway at any time
+   * @param shortestMs minimum time for which each message is drawn, in lab ms
+   * @param chosen the selected message, which is always drawn in mid-flight
    */
   constructor(
     private readonly messages: readonly TracedMessage[],

@@ -9,19 +9,19 @@ interface Question {
   readonly answer: (allowed: boolean) => void;
 }
 
-/** Asks before an open scenario or another system's cluster is ended as a side effect. */
+/** Asks the user for confirmation before an action ends an open scenario or another system's cluster. */
 export const useReplacementStore = defineStore('replacement', () => {
   const lab = useLabStore();
   const question = shallowRef<Question | null>(null);
 
-  /** Null for the built-in nodes, which are replaced without a question. */
+  /** Description of what a new cluster would end, or null if no confirmation is needed (built-in nodes). */
   const atStake = computed(() => {
     if (lab.scenario !== null) return `the scenario “${lab.scenario.name}”`;
     const system = lab.running?.system;
     return system === undefined ? null : `the running ${SYSTEMS[system].name} cluster`;
   });
 
-  /** @param reason a sentence that says why the cluster must end */
+  /** Resolves to whether the cluster may be replaced, asking the user if needed. @param reason shown in the dialog */
   function allow(reason: string): Promise<boolean> {
     const what = atStake.value;
     if (what === null) return Promise.resolve(true);

@@ -1,6 +1,6 @@
 /**
- * Samples of one quantity over time, outside Vue's reactivity: a ring of the newest `capacity` samples in two
- * Float64Arrays. Times must not go back; a sample that does is ignored. A value that is NaN begins a gap.
+ * Non-reactive time series: a ring buffer of the newest `capacity` samples. A sample older than the previous one is
+ * ignored. A NaN value starts a gap.
  */
 export class Series {
   readonly #times: Float64Array;
@@ -17,13 +17,13 @@ export class Series {
     return this.#length;
   }
 
-  /** The newest value that is known, be it from before a gap. */
+  /** The newest value that is not NaN, even if a gap follows it; null if there is none. */
   get lastValue(): number | null {
     for (let i = this.#length - 1; i >= 0; i--) if (!Number.isNaN(this.value(i))) return this.value(i);
     return null;
   }
 
-  /** Nothing is known from here to the next sample. */
+  /** Starts a gap that lasts until the next sample. */
   pause(timeMs: number): void {
     if (this.#length > 0 && !Number.isNaN(this.value(this.#length - 1))) this.push(timeMs, NaN);
   }
@@ -37,7 +37,7 @@ export class Series {
     else this.#start = (this.#start + 1) % this.capacity;
   }
 
-  /** The same samples, whatever comes later. */
+  /** Returns an independent copy of the series. */
   copy(): Series {
     const copy = new Series(this.capacity);
     copy.#times.set(this.#times);
@@ -52,12 +52,12 @@ export class Series {
     this.#length = 0;
   }
 
-  /** Time of the i-th oldest sample; NaN outside. */
+  /** Returns the time of the i-th oldest sample, or NaN if `i` is out of range. */
   time(i: number): number {
     return i < 0 || i >= this.#length ? NaN : (this.#times[(this.#start + i) % this.capacity] ?? NaN);
   }
 
-  /** Value of the i-th oldest sample; NaN outside. */
+  /** Returns the value of the i-th oldest sample, or NaN if `i` is out of range. */
   value(i: number): number {
     return i < 0 || i >= this.#length ? NaN : (this.#values[(this.#start + i) % this.capacity] ?? NaN);
   }

@@ -9,10 +9,10 @@ import { nonDefaultConditions, nonDefaults } from '../../../shared/settings/desc
 import { canonical, same } from '../../basics/same';
 import { withFlushes } from '../../../shared/experiment/chargedWrites';
 
-/** Everything about a live cluster that decides what a measurement on it finds. */
+/** Everything about a live cluster that affects the result of a measurement: settings, system and faults. */
 export interface Setup {
   readonly settings: ClusterSettings;
-  /** Undefined: the built-in nodes. */
+  /** The Raft system that the cluster runs, or undefined for the built-in nodes. */
   readonly system: MeasuredSystem | undefined;
   readonly own: OwnConditions;
 }
@@ -25,19 +25,19 @@ export function setupOf(experiment: Experiment): Setup {
   return { settings: cluster, system, own: ownAmong(conditions) };
 }
 
-/** Leader crashes with this setup. Not validated. */
+/** Returns a leader-crash experiment with this setup, without validating it. */
 export function experimentOf({ settings, system, own }: Setup): Experiment {
   return { ...DEFAULT_EXPERIMENT, cluster: settings, system, conditions: { ...DEFAULT_CONDITIONS, ...own } };
 }
 
-/** The settings of an experiment that a setup cannot express, such as a fault schedule; a few words each. */
+/** Returns a short description of each experiment setting that a `Setup` cannot express, such as a fault schedule. */
 export function beyondSetup(experiment: Experiment): string[] {
   return nonDefaults({ ...withFlushes(experiment), conditions: { ...experiment.conditions, ...NO_FAULTS } });
 }
 
 const keys = new WeakMap<Setup, string>();
 
-/** Equal for equal setups, however they spell "off" (absent, null, 0, false) and order their lists. */
+/** Returns a canonical key for a setup that ignores list order and how "off" is written (omitted, null, 0, false). */
 export function setupKey(setup: Setup): string {
   const known = keys.get(setup);
   if (known !== undefined) return known;
@@ -63,12 +63,16 @@ export function sameTimeouts(a: ClusterSettings, b: ClusterSettings): boolean {
   return same(timeoutsOf(a), timeoutsOf(b));
 }
 
-/** Whether two setups differ in the timeout range and the heartbeat interval at most. */
+/** Whether two setups are equal except for the election timeout range and the heartbeat interval. */
 export function sameButTimeouts(a: Setup, b: Setup): boolean {
   return sameSetup({ ...a, settings: { ...a.settings, ...timingAt(timeoutsOf(b.settings), a.settings) } }, b);
 }
 
-/** "E down, A isolated"; null without faults. @param voters the live cluster's, which `own` numbers without gaps */
+/**
+ * Describes a setup's faults, such as "E down, A isolated", or returns null if it has none.
+ *
+ * @param voters IDs of the live cluster's voters, to which the consecutive node numbers in `own` are mapped
+ */
 export function faultsInWords({ own, settings }: Setup, voters: readonly NodeId[]): string | null {
   const liveLetter = (letter: string) =>
     nodeLetter(voters[letter.charCodeAt(0) - 65] ?? letter.charCodeAt(0) - 64);

@@ -4,9 +4,9 @@ import { nodeLetter, type NodeId } from '../../../shared/basics/ids';
 import { refusalInWords } from './voteRefusals';
 import type { TracedMessage } from '../../../shared/results/trace';
 
-/** One thing that happened in a cluster, to go through one after another: a message, or a change in a node. */
+/** One event in a cluster's history that the user can step to: a message or a node's state change. */
 export type Step = {
-  /** When it is to be looked at, on the facts' axis: a message is halfway then. */
+  /** Lab time at which the step is shown, ms. For a message, this is the midpoint of its flight. */
   readonly atMs: number;
 } & (MessageStep | { readonly node: NodeId; readonly change: NodeChange });
 
@@ -16,7 +16,7 @@ interface MessageStep {
   readonly message: TracedMessage;
 }
 
-/** In order of time. A lost message counts as long under way as others are. */
+/** Merges messages and node state changes into chronological steps. Lost messages get the median flight time. */
 export function stepsOf(messages: readonly TracedMessage[], facts: readonly StampedFact[]): Step[] {
   const usualMs = usualWayMs(messages);
   const sent = messages.map((message): Step => {
@@ -29,15 +29,17 @@ export function stepsOf(messages: readonly TracedMessage[], facts: readonly Stam
   return [...changes, ...sent].sort((a, b) => a.atMs - b.atMs);
 }
 
-/** How long a message is under way, ms: the median of those that arrived. */
+/** Returns the median flight time of the delivered messages, ms, or 0 if there are none. */
 export function usualWayMs(messages: readonly TracedMessage[]): number {
   const ways = messages.flatMap(({ sentMs, arrivedMs }) => (arrivedMs === null ? [] : [arrivedMs - sentMs]));
   return ways.sort((a, b) => a - b)[Math.floor(ways.length / 2)] ?? 0;
 }
 
 /**
- * @param facts of all nodes, in order of time: a question is told with its answer, and a refusal with its reason
- * @param nameOf of a node that changes
+ * Describes a step in a sentence.
+ *
+ * @param facts all nodes' facts in chronological order, used to add a vote request's answer or a refusal's reason
+ * @param nameOf returns the name of the node whose state changes
  */
 export function stepInWords(step: Step, facts: readonly StampedFact[], nameOf = nodeLetter): string {
   return 'message' in step
@@ -45,7 +47,7 @@ export function stepInWords(step: Step, facts: readonly StampedFact[], nameOf = 
     : changeInWords(nameOf(step.node), step.change);
 }
 
-/** @param facts as for `stepInWords` */
+/** Describes a message in a sentence. @param facts all nodes' facts in chronological order, for answers and reasons */
 export function messageInWords(message: TracedMessage, facts: readonly StampedFact[]): string {
   if (message.arrivedMs === null) return `${said(message, facts)}; the message is lost`;
   const { kind } = message;
@@ -93,7 +95,7 @@ function said(message: TracedMessage, facts: readonly StampedFact[]): string {
 
 type Stamped<T extends Fact['type']> = StampedFact & { readonly fact: FactOf<T> };
 
-/** The fact at its sender that a message tells of. */
+/** Returns the sender's latest fact of this type that caused the message, or null if none is known. */
 function causeOf<T extends 'voteAnswered' | 'appendRefused'>(
   { from, to, sentMs }: TracedMessage,
   type: T,
@@ -107,7 +109,7 @@ function causeOf<T extends 'voteAnswered' | 'appendRefused'>(
   return facts.findLast(isIt) ?? null;
 }
 
-/** What the one who is asked for its vote answers; nothing where that is not known. */
+/** Returns a clause with the voter's answer to a vote request, or '' if the answer is unknown. */
 function reply({ kind, from, to, term, sentMs }: TracedMessage, facts: readonly StampedFact[]): string {
   const answer = facts.find(
     ({ atMs, node, fact }) =>
@@ -160,7 +162,7 @@ const OF_LEADERS: ReadonlySet<MessageKind> = new Set<MessageKind>([
   'snapshotOk',
 ]);
 
-/** Is it more than what goes on all the time while a leader leads? */
+/** Whether a step is anything other than routine heartbeat, replication or snapshot traffic. */
 export function isNotable(step: Step): boolean {
   return !('message' in step && OF_LEADERS.has(step.message.kind));
 }

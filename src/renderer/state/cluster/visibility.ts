@@ -1,9 +1,9 @@
 import type { useLabStore } from './labStore';
 
-/** Tells the lab when the window is hidden or shown, so that it can save power. @returns a function that ends this */
+/** Reports to the lab when the window is hidden or shown, so that it can save power. Returns a function to stop. */
 export function reportVisibility(lab: ReturnType<typeof useLabStore>): () => void {
   const report = (): void => {
-    // Without a connection there is nobody to tell, and the next one reports again.
+    // Ignore failures while disconnected: visibility is reported again on reconnect.
     lab
       .lab()
       .setVisible(!document.hidden)

@@ -2,9 +2,9 @@ import { nodeLetter, type NodeId } from '../../../shared/basics/ids';
 import type { StampedFact } from '../../../shared/cluster/facts';
 
 /**
- * Why a vote was refused, as a clause: "it voted for B in this term". Null for another fact.
+ * Returns why a vote was refused, as a clause ("it voted for B in this term"), or null if the fact is no refusal.
  *
- * @param facts of all nodes, in order of time
+ * @param facts all nodes' facts in chronological order
  */
 export function refusalInWords(refused: StampedFact, facts: readonly StampedFact[]): string | null {
   const { fact } = refused;
@@ -26,7 +26,7 @@ export function refusalInWords(refused: StampedFact, facts: readonly StampedFact
   }
 }
 
-/** Whom a node had voted for in that term by then; null where that is not known. A candidate votes for itself. */
+/** Returns the node for which `node` had voted in `term` by `byMs` (itself if a candidate), or null if unknown. */
 export function votedFor(
   node: NodeId,
   term: number,

@@ -10,14 +10,14 @@ import { chunkReader, withFiles, type LogFile } from './logFiles';
 
 export type DiagnosisSource = 'logs' | 'watch';
 
-/** Only `done` has a result, so none can outlive the files that it is of. */
+/** State of reading the log files. Only `done` holds a diagnosis, so a result never outlives its files. */
 export type Reading =
   | { readonly state: 'empty' | 'cancelled' }
   | { readonly state: 'reading'; readonly bytes: number; readonly totalBytes: number }
   | { readonly state: 'failed'; readonly problem: string }
   | { readonly state: 'done'; readonly diagnosis: Diagnosis };
 
-/** The files on the Diagnose screen, and what the lab finds in them. */
+/** Store for the files on the Diagnose screen and the lab's diagnosis of them. */
 export const useDiagnosisStore = defineStore('diagnosis', () => {
   const lab = useLabStore();
   const toasts = useToastStore();
@@ -26,11 +26,11 @@ export const useDiagnosisStore = defineStore('diagnosis', () => {
   const files = shallowRef<readonly LogFile[]>([]);
   const reading = shallowRef<Reading>({ state: 'empty' });
   const diagnosis = computed(() => (reading.value.state === 'done' ? reading.value.diagnosis : null));
-  /** The user's configuration and number of voters, which override the logs. */
+  /** The user's current configuration as text, which overrides the one found in the logs. */
   const present = ref('');
   const nodes = ref<number | null>(null);
   watch([present, nodes], () => files.value.length > 0 && read());
-  /** Counts readings: one that is no longer the latest ends silently. */
+  /** Sequence number of the latest read. A superseded read ends silently. */
   let latest = 0;
   let pastes = 0;
 
@@ -52,7 +52,7 @@ export const useDiagnosisStore = defineStore('diagnosis', () => {
         if (wanted === undefined) throw new RangeError(`There is no file ${step.file}.`);
         const base64 = await readChunk(wanted, step.offset);
         if (mine !== latest) return;
-        // The lab stops early in a file that it cannot use.
+        // Count earlier files in full, because the lab may skip the rest of a file that it cannot use.
         const before = all.slice(0, step.file).reduce((sum, { file }) => sum + file.size, 0);
         bytes = Math.max(bytes, before + Math.min(wanted.file.size, step.offset + CHUNK_BYTES));
         reading.value = { state: 'reading', bytes, totalBytes };
@@ -67,14 +67,14 @@ export const useDiagnosisStore = defineStore('diagnosis', () => {
   function end(how: Reading): void {
     latest++;
     reading.value = how;
-    // A lab that has gone has nothing left to close.
+    // Ignore failures: if the connection is lost, the lab has already discarded the diagnosis.
     lab
       .lab()
       .closeDiagnosis()
       .catch(() => undefined);
   }
 
-  /** Shows the screen, and diagnoses all files again. */
+  /** Adds log files, opens the Diagnose screen, and diagnoses all files again. */
   async function add(added: readonly LogFile[] | Promise<readonly LogFile[]>): Promise<void> {
     view.screen = 'diagnose';
     source.value = 'logs';
@@ -114,7 +114,7 @@ export const useDiagnosisStore = defineStore('diagnosis', () => {
     end({ state: 'cancelled' });
   }
 
-  // The lab forgets a diagnosis with its connection, and could not make its report.
+  // Diagnose again after a reconnect: the lab discards a diagnosis on disconnect, and needs it for the report.
   lab.onConnected(() => reading.value.state === 'done' && read());
 
   return { source, files, present, nodes, reading, diagnosis, add, paste, remove, clear, cancel, read };

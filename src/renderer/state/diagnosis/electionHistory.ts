@@ -3,22 +3,22 @@ import type { WatchEntry } from '../../../shared/contract/watching';
 import type { Findings } from '../../../shared/diagnosis/findings';
 import { CAUSE_LABELS, incidentsOf } from '../../../shared/diagnosis/words';
 
-/** What the charts show of logs or of a watch. Times are ms since 1970. */
+/** Chart data on the elections found in log files or in a watch of a cluster. Times are Unix times in ms. */
 export interface ElectionHistory {
   readonly fromMs: number;
   readonly toMs: number;
   readonly members: readonly string[];
-  /** Those with a term and a time, in order of terms. */
+  /** Won elections whose term and time are known, in term order. */
   readonly won: readonly { readonly atMs: number; readonly term: number; readonly leader: string }[];
-  /** Why `won` is empty, if it is. */
+  /** Message to show in place of the chart if `won` is empty. */
   readonly withoutTerms: string;
-  /** In order of time. */
+  /** Labelled markers for incidents or pauses, in chronological order. */
   readonly marks: readonly { readonly atMs: number; readonly label: string }[];
-  /** The known times without a leader, ascending. */
+  /** Known durations of leaderless periods, ms, in ascending order. */
   readonly gapsMs: readonly number[];
-  /** How many of them are lower bounds. */
+  /** Number of the durations in `gapsMs` that are only lower bounds. */
   readonly lowerBounds: number;
-  /** Elections that are not among them, apart from startup. */
+  /** Number of incidents, excluding startup, whose leaderless duration is unknown. */
   readonly unknownGaps: number;
 }
 

@@ -3,7 +3,7 @@ import { CHUNK_BYTES } from '../../../shared/contract/diagnosing';
 
 /** A file that the user added. The browser reads it from disk when a chunk is needed. */
 export interface LogFile {
-  /** Unique among the files; within a folder, its path. */
+  /** Display name, unique among the added files. For a file from a folder, its relative path. */
   readonly name: string;
   readonly file: File;
 }
@@ -12,7 +12,9 @@ export function chosenFiles(files: Iterable<File>): LogFile[] {
   return Array.from(files, (file) => ({ name: file.webkitRelativePath || file.name, file }));
 }
 
-/** Must be called while the drop event is handled: the browser empties the transfer afterwards. */
+/**
+ * Collects dropped files, descending into folders. Call during the drop event: the browser then clears the transfer.
+ */
 export async function droppedFiles(transfer: DataTransfer): Promise<LogFile[]> {
   const dropped = [...transfer.items].map((item) => ({
     entry: item.webkitGetAsEntry(),
@@ -37,7 +39,7 @@ async function addEntry(entry: FileSystemEntry, files: LogFile[]): Promise<void>
     checkCount(files.push({ name: entry.fullPath.slice(1), file }));
   } else if (isFolder(entry)) {
     const reader = entry.createReader();
-    // Each call answers only some of the entries.
+    // `readEntries` returns a folder's entries in batches, and an empty batch at the end.
     for (;;) {
       const batch = await new Promise<FileSystemEntry[]>((resolve, reject) => {
         reader.readEntries(resolve, reject);
@@ -49,10 +51,10 @@ async function addEntry(entry: FileSystemEntry, files: LogFile[]): Promise<void>
 }
 
 /**
- * A file that is there already is not added again. Another of the same name gets a number, because members' logs are
- * often named alike.
+ * Appends files to the list, skipping duplicates. A different file with the same name gets a number, because members'
+ * logs often share a name.
  *
- * @throws LimitError
+ * @throws LimitError if there would be more than `MAX_LOG_FILES` files
  */
 export function withFiles(present: readonly LogFile[], added: readonly LogFile[]): LogFile[] {
   const known = new Set(present.map(identityOf));
@@ -78,7 +80,7 @@ function checkCount(count: number): void {
   if (count > MAX_LOG_FILES) throw tooMany('The selection', MAX_LOG_FILES, 'files');
 }
 
-/** Reads chunks as base64. The one after each is read ahead, while the lab works. */
+/** Returns a function that reads a file chunk as base64 and prefetches the next chunk while the lab is busy. */
 export function chunkReader(): (from: LogFile, offset: number) => Promise<string> {
   let ahead: { readonly from: LogFile; readonly offset: number; readonly chunk: Promise<string> } | null =
     null;
@@ -86,13 +88,13 @@ export function chunkReader(): (from: LogFile, offset: number) => Promise<string
     const chunk = ahead?.from === from && ahead.offset === offset ? ahead.chunk : base64Chunk(from, offset);
     const next = offset + CHUNK_BYTES;
     ahead = next < from.file.size ? { from, offset: next, chunk: base64Chunk(from, next) } : null;
-    // Its error is reported if the lab asks for it.
+    // A prefetch error is reported only if the lab requests that chunk.
     ahead?.chunk.catch(() => undefined);
     return chunk;
   };
 }
 
-/** @throws Error with a message for people */
+/** Reads one chunk of a file as base64. Rejects with a message for the user if the file cannot be read. */
 function base64Chunk({ name, file }: LogFile, offset: number): Promise<string> {
   return new Promise((resolve, reject) => {
     const reader = new FileReader();

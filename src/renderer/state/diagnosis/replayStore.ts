@@ -20,7 +20,7 @@ export const useReplayStore = defineStore('replay', () => {
   const { saveFile } = useSaving();
   const engine = ref<ReplayEngine>('simulation');
   const sweepId = ref<string | null>(null);
-  /** It stays when another sweep begins. */
+  /** The replay sweep's result, kept even after another sweep starts; null if there is none. */
   const result = shallowRef<SweepView | null>(null);
 
   watch(
@@ -49,7 +49,7 @@ export const useReplayStore = defineStore('replay', () => {
     if (diagnosis === null) return;
     await lab.attempt(async () => {
       const text = replayFile(diagnosis, engine.value);
-      // Reading YAML takes a library that the screen does not need otherwise.
+      // Imported on demand, because the screen does not otherwise need the YAML library.
       const { parseSweep } = await import('../../../shared/sweep/experimentFile');
       const started = await sweeps.start(parseSweep(text, FILE_NAME));
       if (started !== null && logs.diagnosis === diagnosis) sweepId.value = started;

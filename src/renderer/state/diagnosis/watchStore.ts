@@ -7,7 +7,7 @@ import type { CsvTable } from '../export/chartFile';
 
 const POLL_MS = 500;
 
-/** The watch of an etcd cluster. Nothing of its form is stored, and the password is not part of it. */
+/** Store for watching a running etcd cluster. The form is not persisted, and the password is not kept in it. */
 export const useWatchStore = defineStore('watch', () => {
   const lab = useLabStore();
   const form = reactive({
@@ -20,10 +20,10 @@ export const useWatchStore = defineStore('watch', () => {
     user: '',
   });
   const state = ref<'idle' | 'connecting' | 'watching' | 'stopping'>('idle');
-  /** With all entries so far. */
+  /** Latest progress of the watch, with all entries received so far; null before the first poll. */
   const progress = shallowRef<WatchProgress | null>(null);
   const problem = ref<string | null>(null);
-  /** Counts polling loops: one that is no longer the latest ends silently. */
+  /** Sequence number of the latest polling loop. A superseded loop ends silently. */
   let latest = 0;
 
   async function start(password: string): Promise<void> {
@@ -40,7 +40,7 @@ export const useWatchStore = defineStore('watch', () => {
     }
   }
 
-  /** Resolves to whether to poll again. */
+  /** Fetches the watch's new entries. Resolves to whether to poll again. */
   async function poll(mine: number): Promise<boolean> {
     if (mine !== latest) return false;
     const known = progress.value?.entries ?? [];

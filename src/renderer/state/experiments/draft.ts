@@ -21,16 +21,16 @@ import { usualSettings } from '../../../shared/systems/measured';
 import { exampleFor, supportedKinds, supports } from './systemSupport';
 import { withFast } from '../../../shared/experiment/chargedWrites';
 
-/** One axis in the form. */
+/** One axis of a sweep as entered in the form. */
 export interface AxisDraft {
-  /** Its own for as long as the form is open. */
+  /** Identifier of the axis, unique within the form and stable across edits. */
   readonly key: number;
   readonly parameter: SettingId;
   /** Values in short form: `0,5,10`, `0..30/5`. */
   readonly text: string;
 }
 
-/** When a cell ends, with the numbers of the other rule kept for changing back. */
+/** The form's rule for ending a cell. Holds the values of both rules, so that switching loses no input. */
 export interface StopDraft {
   readonly rule: 'trials' | 'precision';
   readonly trials: number;
@@ -48,7 +48,7 @@ export interface SweepDraft {
   readonly axes: readonly AxisDraft[];
   readonly stop: StopDraft;
   readonly heartbeat: Sweep['heartbeat'];
-  /** Whether the user or a file chose the base's seed. Absent: only a seed other than the default counts as chosen. */
+  /** Whether the user or a file chose the base seed. If undefined, any seed but the default counts as chosen. */
   readonly hasOwnSeed?: boolean | undefined;
 }
 
@@ -57,7 +57,7 @@ export function drawsSeed({ base, hasOwnSeed = base.seed !== SIMULATION_SEED }: 
   return base.engine === 'processes' && !hasOwnSeed;
 }
 
-/** Commands a second, where there must be some. */
+/** Client load for a workload experiment that has no clients yet, commands per second. */
 const DEFAULT_LOAD = 100;
 
 const DEFAULT_STOP: StopDraft = {
@@ -70,7 +70,7 @@ const DEFAULT_STOP: StopDraft = {
   maxTrials: 20_000,
 };
 
-/** The form for a sweep that exists, or for a part of one. */
+/** Converts a sweep definition to form values, filling in defaults for omitted fields. */
 export function draftOf(input: SweepInput): SweepDraft {
   const base = experimentSchema.parse(input.base);
   const stop = input.stop ?? { trials: DEFAULT_STOP.trials };
@@ -99,7 +99,7 @@ export type AxisReading =
   | { readonly values: readonly string[]; readonly problem: null }
   | { readonly values: null; readonly problem: string };
 
-/** What one axis' text means, or what is wrong with it. */
+/** Parses an axis's text into canonical values, or returns an error message. */
 export function readAxis({ parameter, text }: AxisDraft): AxisReading {
   try {
     const values = expandValues(text).map((value) => SETTINGS[parameter].canonical(value));
@@ -113,13 +113,13 @@ export function readAxis({ parameter, text }: AxisDraft): AxisReading {
   }
 }
 
-/** What the whole form means: a sweep, or what is still wrong beyond its axes' values. */
+/** Result of validating the sweep form: the parsed axes, the sweep's size, and the sweep or an error message. */
 export interface DraftReading {
-  /** By the place of the axis. */
+  /** Parse result of each axis, in the order of the form. */
   readonly axes: readonly AxisReading[];
-  /** Cells; null while an axis cannot be read. */
+  /** Number of cells, or null if there is no axis or an axis is invalid. */
   readonly cells: number | null;
-  /** At the most, where cells end by precision. */
+  /** Total number of trials (an upper bound if cells stop on precision), or null if the cell count is unknown. */
   readonly trials: number | null;
   readonly problem: string | null;
   readonly sweep: Sweep | null;
@@ -143,7 +143,7 @@ export function readDraft(draft: SweepDraft): DraftReading {
   return { ...known, problem: asSentence(issue?.message ?? 'This cannot be swept'), sweep: null };
 }
 
-/** The sweep as people would write it in a file. */
+/** Converts the form to an unvalidated sweep definition, in the format of a sweep file. */
 export function inputOf(draft: SweepDraft): SweepInput {
   const { name, base, axes, stop, heartbeat } = draft;
   return {
@@ -162,7 +162,7 @@ function stopOf({ rule, trials, of, halfWidth, halfWidthMs, minTrials, maxTrials
     : { downtime: of, halfWidthMs, minTrials, maxTrials };
 }
 
-/** The form with one more axis: the first parameter that decides nothing yet, with its example. */
+/** Adds an axis for the first parameter not yet varied, with example values, unless no more axes are possible. */
 export function withAxis(draft: SweepDraft): SweepDraft {
   const free = freeParameters(draft).find((id) => id !== 'kind');
   if (free === undefined || draft.axes.length >= MAX_AXES) return draft;
@@ -173,7 +173,7 @@ export function withAxis(draft: SweepDraft): SweepDraft {
   };
 }
 
-/** What could still be varied beside the axes there are, leaving one of them (by its key) out of account. */
+/** Returns the parameters that can still be varied alongside the existing axes, ignoring the axis with key `except`. */
 export function freeParameters(draft: SweepDraft, except?: number): readonly SettingId[] {
   const decided = new Set(
     draft.axes.filter(({ key }) => key !== except).flatMap(({ parameter }) => SETTINGS[parameter].decides),
@@ -186,7 +186,7 @@ export function freeParameters(draft: SweepDraft, except?: number): readonly Set
   });
 }
 
-/** The kinds among the cells, as far as the values can be read. */
+/** Returns the experiment kinds among the sweep's cells. An invalid kind axis counts as the base kind. */
 export function kindsIn({ base, axes }: Pick<SweepDraft, 'base' | 'axes'>): readonly ExperimentKind[] {
   const read = axes.map((axis) => ({
     parameter: axis.parameter,
@@ -195,22 +195,22 @@ export function kindsIn({ base, axes }: Pick<SweepDraft, 'base' | 'axes'>): read
   return kindsOf({ base, axes: read });
 }
 
-/** Base settings that an axis takes the place of. */
+/** Returns the base settings that the axes override. */
 export function variedBy(draft: SweepDraft): ReadonlySet<string> {
   return new Set(draft.axes.flatMap(({ parameter }) => SETTINGS[parameter].decides));
 }
 
-/** The experiment that all presets start from: where a field does not belong to a kind, its value is this one's. */
+/** The default experiment. Settings that do not apply to a kind or engine are reset to its values. */
 const DEFAULTS = experimentSchema.parse({});
 
-/** The form with another kind or engine. Settings that these do not have return to their defaults, and their axes go. */
+/** Changes the form's kind or engine. Settings that no longer apply are reset to defaults and their axes removed. */
 export function withFrame(draft: SweepDraft, frame: Partial<ExperimentFrame>): SweepDraft {
   const kind = frame.kind ?? draft.base.kind;
   const engine = frame.engine ?? draft.base.engine;
   let base = SETTINGS.kind.apply(kind, { ...draft.base, engine });
   for (const id of SETTING_IDS) {
     const { belongsTo, read, apply } = SETTINGS[id];
-    // The kind itself has seen to these two.
+    // `outage` and `observe` are skipped because applying the kind has already set them.
     if (id === 'outage' || id === 'observe' || belongsTo({ kind, engine })) continue;
     base = apply(read(DEFAULTS), base);
   }
@@ -224,12 +224,12 @@ export function withFrame(draft: SweepDraft, frame: Partial<ExperimentFrame>): S
   return { ...draft, base, axes, stop };
 }
 
-/** A trial of another system takes seconds. */
+/** Cap on trials per cell when the form switches to another Raft system, whose trials take seconds each. */
 const MOST_SYSTEM_TRIALS = 30;
 
 /**
- * The form for another system; `undefined`: the lab's own nodes. Size and network stay. Timing, load and conditions
- * become the system's defaults, and axes get values that it accepts or are removed.
+ * Switches the form to another system (undefined for the built-in nodes). Size and network are kept; timing, load and
+ * conditions are reset to the system's defaults; axes that it rejects get example values or are removed.
  */
 export function withSystem(draft: SweepDraft, system: MeasuredSystem | undefined): SweepDraft {
   if (system === draft.base.system) return draft;

@@ -20,7 +20,7 @@ import {
 import { SWEEP_PRESETS } from './sweepPresets';
 import { exampleFor } from './systemSupport';
 
-/** The sweep that is being written. */
+/** Store for the sweep form that the user is editing. */
 export const useDraftStore = defineStore('sweepDraft', () => {
   const lab = useLabStore();
   const first = SWEEP_PRESETS[0];
@@ -29,7 +29,7 @@ export const useDraftStore = defineStore('sweepDraft', () => {
   const draft = shallowRef(defaults);
   usePreferencesStore().bind('sweepForm', draft);
   const reading = computed(() => readDraft(draft.value));
-  /** Why it cannot be started, or null. */
+  /** Reason why the sweep in the form cannot be started, or null if it can. */
   const unready = computed(
     () =>
       reading.value.problem ??
@@ -48,7 +48,7 @@ export const useDraftStore = defineStore('sweepDraft', () => {
     edit({ base: { ...draft.value.base, ...change } });
   }
 
-  /** @param seed null: the engine's default */
+  /** Sets the base seed, or restores the engine's default if `seed` is null. */
   function setSeed(seed: number | null): void {
     edit({ base: { ...draft.value.base, seed: seed ?? SIMULATION_SEED }, hasOwnSeed: seed !== null });
   }
@@ -66,13 +66,13 @@ export const useDraftStore = defineStore('sweepDraft', () => {
   };
 
   /**
-   * Puts a file into the form: a sweep's whole, of an experiment's what all cells share.
+   * Loads a file into the form. A sweep file replaces the whole form, an experiment file only the base settings.
    *
-   * @returns what was done, in words
-   * @throws LabError `bad-file`, a line for each thing wrong
+   * @returns a message for the user that describes what was loaded
+   * @throws LabError `bad-file`, with one line per problem
    */
   async function load(text: string, name: string, warn?: (warning: string) => void): Promise<string> {
-    // Reading YAML takes a library that nothing else here needs.
+    // Imported on demand, because nothing else here needs the YAML library.
     const { parseEither } = await import('../../../shared/sweep/experimentFile');
     const read = parseEither(text, name, warn);
     if (read.type === 'sweep') {
@@ -84,7 +84,7 @@ export const useDraftStore = defineStore('sweepDraft', () => {
     return `Loaded the base settings from ${name}; the varied parameters are unchanged`;
   }
 
-  /** The settings that the live cluster runs with now. */
+  /** Current settings of the live cluster, or null if none is running or a scenario is open. */
   const live = computed(() => (lab.scenario === null ? (lab.running?.settings ?? null) : null));
 
   function takeLive(): void {
@@ -101,7 +101,7 @@ export const useDraftStore = defineStore('sweepDraft', () => {
     edit({ axes: draft.value.axes.filter((axis) => axis.key !== key) });
   }
 
-  /** Another parameter starts from its own example. */
+  /** Changes an axis's parameter, and resets its values to that parameter's example. */
   function setParameter(key: number, parameter: SettingId): void {
     edit({
       axes: draft.value.axes.map((axis) =>

@@ -4,15 +4,15 @@ import { messageOf } from '../../../shared/basics/errors';
 import type { QueueChoice } from '../../../shared/contract/calls';
 import { useLabStore } from '../cluster/labStore';
 
-/** Where sweeps run: in this lab, or on the machines that work for a queue. */
+/** Store for where sweeps run: on this machine, or on the workers of a queue. */
 export const useMachinesStore = defineStore('machines', () => {
   const lab = useLabStore();
-  /** The queue that is in use, without its password; null: sweeps run here. */
+  /** Address of the selected queue without its password, or null if sweeps run on this machine. */
   const queue = ref<string | null>(null);
-  /** Why the last one that was asked for cannot be used; empty when it can. */
+  /** Error from the last attempt to select a queue; empty if it succeeded. */
   const problem = ref('');
   const connecting = ref(false);
-  /** As typed; it outlives the form. */
+  /** Path of the CA certificate file as typed, kept here so that it survives closing the form. */
   const caFile = ref('');
 
   async function read(): Promise<void> {
@@ -21,7 +21,7 @@ export const useMachinesStore = defineStore('machines', () => {
     });
   }
 
-  /** Sweeps that begin from now on run there. @param choice null: here */
+  /** Selects the queue for sweeps that start from now on, or this machine if `choice` is null. */
   async function use(choice: QueueChoice | null): Promise<void> {
     if (connecting.value) return;
     connecting.value = true;

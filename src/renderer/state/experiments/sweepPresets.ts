@@ -3,13 +3,13 @@ import { DEFAULT_SETTINGS, type ClusterSettings } from '../../../shared/cluster/
 import type { SweepInput } from '../../../shared/sweep/sweep';
 import type { MetricId } from '../../../shared/results/metrics';
 
-/** A question with the sweep that answers it. */
+/** A predefined sweep and the question that it answers. */
 export interface SweepPreset {
   readonly id: string;
   readonly question: string;
-  /** What is varied and what to look for. */
+  /** Description of what the sweep varies and what to look for in the result. */
   readonly about: string;
-  /** What its map shows first. */
+  /** The metric that the sweep's result map shows initially. */
   readonly metric: MetricId;
   readonly sweep: SweepInput;
 }

@@ -18,7 +18,7 @@ import type { MetricId } from '../../../shared/results/metrics';
 import { headlinesOf } from '../../../shared/sweep/readings';
 import { reduceSweep, sweepViewOf, type SweepView } from './sweepView';
 
-/** The sweeps: the one that runs, those that wait, those on disk, the one that is open, and its cell whose trials are. */
+/** Store for sweeps: the running one, the queue, the saved list, and the sweep and cell that are open. */
 export const useSweepStore = defineStore('sweep', () => {
   const lab = useLabStore();
   const measurement = useMeasurementStore();
@@ -26,9 +26,9 @@ export const useSweepStore = defineStore('sweep', () => {
   const replacement = useReplacementStore();
   const saving = useSaving();
 
-  /** The one that runs or was the last to. */
+  /** The running or most recent sweep, or null if there is none. */
   const latest = shallowRef<SweepView | null>(null);
-  /** Ids of those that wait for their turn, the next one first. */
+  /** IDs of the queued sweeps, in the order in which they will start. */
   const queue = shallowRef<readonly string[]>([]);
   const loaded = shallowRef<SweepView | null>(null);
   const openId = ref<string | null>(null);
@@ -39,7 +39,7 @@ export const useSweepStore = defineStore('sweep', () => {
   const metric = ref<MetricId>('split');
 
   const running = computed(() => latest.value?.state === 'running');
-  /** A sweep times real nodes on this machine. */
+  /** Whether a running sweep is timing real nodes on this machine. */
   const measuring = computed(
     () => running.value && latest.value?.sweep.base.engine === 'processes' && latest.value.machines === null,
   );
@@ -53,7 +53,7 @@ export const useSweepStore = defineStore('sweep', () => {
       ? null
       : ([latest.value, loaded.value].find((view) => view?.sweepId === openId.value) ?? null),
   );
-  /** What is open, for the window's address: a sweep, and one of its cells. */
+  /** Path segments for the window's URL: the open sweep's ID and the open cell's number, if any. */
   const shown = computed<readonly string[]>(() => {
     if (open.value === null) return [];
     return [open.value.sweepId, ...(openCell.value === null ? [] : [String(openCell.value.number)])];
@@ -63,7 +63,7 @@ export const useSweepStore = defineStore('sweep', () => {
     if (lab.connection.kind !== 'connected') return 'The lab is not connected.';
     return starting.value ? 'A sweep is starting.' : null;
   });
-  /** What a sweep that is started now waits for, or null. */
+  /** Message explaining why a sweep started now would be queued, or null if it would start immediately. */
   const waitsFor = computed(() => {
     if (running.value || queue.value.length > 0) return 'Queued: only one sweep runs at a time.';
     return measurement.running ? 'Queued until the measurement finishes.' : null;
@@ -81,7 +81,7 @@ export const useSweepStore = defineStore('sweep', () => {
     latest.value = reduceSweep(known, sweep);
     const followed = before !== null && before.sweepId !== sweep.sweepId;
     if (before?.state === 'running' && (followed || sweep.state !== 'running')) void readList();
-    // The open sweep stays open when another begins; its last cells are on disk.
+    // When another sweep starts, keep the previous one open and reload its final cells from disk.
     if (followed && openId.value === before.sweepId) {
       loaded.value = before;
       void readOpen(before.sweepId);
@@ -93,17 +93,17 @@ export const useSweepStore = defineStore('sweep', () => {
       list.value = await lab.lab().listSweeps();
       listProblem.value = null;
     } catch (error) {
-      // The list stays when the lab is gone; a message above it says so.
+      // Keep an already loaded list. While disconnected, a banner explains the failure, so no toast is needed.
       if (list.value === null) listProblem.value = messageOf(error);
       else if (lab.connection.kind === 'connected') toasts.problem(messageOf(error));
     }
   }
 
-  /** The open sweep's entry in the list, with its labels. */
+  /** Returns a sweep's entry in the list of saved sweeps, or null if it is not listed. */
   const infoOf = (sweepId: string): SweepInfo | null =>
     list.value?.find((info) => info.sweepId === sweepId) ?? null;
 
-  /** Its present name; until the list is read, the one that it began with. */
+  /** Returns a sweep's current name, or its original name if the list has not been loaded yet. */
   const nameOf = ({ sweepId, sweep }: Pick<SweepView, 'sweepId' | 'sweep'>): string =>
     infoOf(sweepId)?.name ?? sweep.name;
 
@@ -114,7 +114,7 @@ export const useSweepStore = defineStore('sweep', () => {
     });
   }
 
-  /** A sweep on real nodes ends the live cluster, unless other machines run it. */
+  /** Resolves to true if the sweep would end the live cluster (real nodes, run locally) and the user declines. */
   async function isDeclined(sweep: Sweep | undefined, api: LabApi): Promise<boolean> {
     if (sweep?.base.engine === 'simulation' || (await api.sweepQueueAddress()) !== null) return false;
     return !(await replacement.allow(
@@ -122,7 +122,7 @@ export const useSweepStore = defineStore('sweep', () => {
     ));
   }
 
-  /** Starts a sweep and opens it; one that has to wait is shown in the queue. Resolves to its id, or null. */
+  /** Starts and opens a sweep, or queues it if the lab is busy. Resolves to its ID, or null if it was not created. */
   async function start(sweep: Sweep, show?: MetricId): Promise<string | null> {
     if (blocked.value !== null) return null;
     let started: string | null = null;
@@ -163,7 +163,7 @@ export const useSweepStore = defineStore('sweep', () => {
 
   const unqueue = (sweepId: string): Promise<boolean> => lab.attempt((api) => api.unqueueSweep(sweepId));
 
-  /** The sweep that Resume continues: the open one, or else the last that ran here. */
+  /** The sweep that Resume continues: the open one if unfinished, else the most recent one if unfinished, else null. */
   const unfinished = computed(
     () =>
       [open.value, latest.value].find(
@@ -195,7 +195,7 @@ export const useSweepStore = defineStore('sweep', () => {
     });
   }
 
-  /** Opens one that runs, or one from disk. */
+  /** Opens a sweep, loading it from disk unless it is the running or most recent one. */
   async function openSweep(sweepId: string): Promise<void> {
     await lab.attempt(async (api) => {
       if (latest.value?.sweepId !== sweepId) loaded.value = sweepViewOf(await api.loadSweep(sweepId));
@@ -214,7 +214,7 @@ export const useSweepStore = defineStore('sweep', () => {
     const sweepId = openId.value;
     if (sweepId === null) return;
     const known = open.value?.cells[number] ?? null;
-    // The result of such a cell is beside the map.
+    // A cell without trials has no run to open; its status is shown beside the map.
     if (known === null || known.summary.trials === 0) return;
     await lab.attempt(async (api) => {
       const run = await api.loadSweepCell({ sweepId, cell: number });
@@ -222,7 +222,7 @@ export const useSweepStore = defineStore('sweep', () => {
     });
   }
 
-  /** Opens what `shown` named. */
+  /** Opens the sweep and cell named by URL path segments, or closes them if the segments are missing. */
   async function show([sweepId, cell]: readonly string[]): Promise<void> {
     if (sweepId === undefined) {
       if (openId.value !== null) close();

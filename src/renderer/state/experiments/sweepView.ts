@@ -9,7 +9,7 @@ export interface SweepView {
   readonly sweepId: string;
   readonly sweep: Sweep;
   readonly state: SweepProgress['state'];
-  /** By number; null for those without trials. */
+  /** Cells by number; null for a cell of which no result has been received yet. */
   readonly cells: readonly (SweepCell | null)[];
   readonly cellsDone: number;
   readonly trialsDone: number;
@@ -17,11 +17,11 @@ export interface SweepView {
   readonly trialsPerSecond: number | null;
   readonly remainingMs: number | null;
   readonly problem: string | null;
-  /** Who works on it, or has, where machines share it; else null. */
+  /** Machines that work or have worked on the sweep, or null if it is not distributed. */
   readonly machines: readonly SweepMachine[] | null;
 }
 
-/** The view after a frame with progress. `known` is the same sweep before it, if it is known. */
+/** Applies a frame's sweep progress to `known`, the previous view of the same sweep if there is one. */
 export function reduceSweep(known: SweepView | null, progress: SweepProgress): SweepView {
   const before = known?.sweepId === progress.sweepId ? known : null;
   const { sweepId, sweep, state, cellsDone, trialsDone, trialsTotal, trialsPerSecond, remainingMs, problem } =
@@ -36,7 +36,7 @@ export function reduceSweep(known: SweepView | null, progress: SweepProgress): S
   };
 }
 
-/** A sweep from disk. One that is not complete and does not run was stopped, whatever stopped it. */
+/** Returns the view of a sweep loaded from disk. An incomplete sweep is shown as stopped, whatever the cause. */
 export function sweepViewOf(data: SweepData): SweepView {
   return {
     sweepId: data.sweepId,

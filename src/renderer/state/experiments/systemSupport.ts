@@ -3,11 +3,11 @@ import { EXPERIMENT_KINDS, type ExperimentKind } from '../../../shared/experimen
 import { SETTINGS, type SettingId } from '../../../shared/settings/settings';
 import { whyNotKind, whyNotSet, whyNotSetAt } from '../../../shared/systems/support';
 
-/** What the sweep form offers for a system; `undefined` stands for the lab's own nodes. */
+/** Settings that refine the client load, and so apply only to systems that accept a load. */
 
 const LOAD_DETAILS: readonly SettingId[] = ['arrivals', 'valueSize', 'reads', 'keySkew'];
 
-/** In place of examples that other systems refuse. */
+/** Example axis values for other Raft systems, replacing default examples that those systems reject. */
 const SYSTEM_EXAMPLES: Partial<Record<SettingId, string>> = {
   electionTimeoutMin: '500,1000,2000',
   heartbeat: '5%,10%,20%',
@@ -25,7 +25,7 @@ export function supportedKinds(system: MeasuredSystem | undefined): readonly Exp
   return EXPERIMENT_KINDS.filter((kind) => whyNotKind(kind, system) === null);
 }
 
-/** The values that a new axis starts with. */
+/** Returns the example values for a new axis of this parameter. `system` is undefined for the built-in nodes. */
 export function exampleFor(system: MeasuredSystem | undefined, id: SettingId): string {
   return (system && SYSTEM_EXAMPLES[id]) ?? SETTINGS[id].example;
 }

@@ -15,11 +15,11 @@ export type ChartFormat = 'png' | 'svg' | 'csv';
 interface ChartFile {
   readonly fileName: string;
   readonly content: Blob;
-  /** Of a table; null where it is a picture. */
+  /** Number of data rows in a CSV file, or null for an image. */
   readonly rows: number | null;
 }
 
-/** @throws Error in words for people */
+/** Renders a chart as a PNG, SVG or CSV file. @throws Error with a message for the user, e.g. if there is no data */
 export async function chartFile(chart: Chart<Figure>, name: string, format: ChartFormat): Promise<ChartFile> {
   const fileName = `${slug(name, LONGEST_NAME, 'chart')}.${format}`;
   switch (format) {
@@ -43,7 +43,7 @@ export function csvBlob({ columns, rows }: CsvTable): Blob {
   return new Blob([csvRows([columns, ...rows])], { type: 'text/csv;charset=utf-8' });
 }
 
-/** Pixels for one of the figure's: fit for a slide and for print. */
+/** Scale factor of exported PNGs, large enough for slides and print. */
 const PIXELS = 3;
 
 async function pngOf(svg: string): Promise<Blob> {

@@ -1,25 +1,25 @@
 import type { FileOffer } from '../../../shared/results/export';
 
-/** Hands a file to the person: the browser saves it where downloads go. */
+/** Saves a blob as a browser download. */
 export function save(fileName: string, content: Blob): void {
   const url = URL.createObjectURL(content);
   const link = document.createElement('a');
   link.href = url;
   link.download = fileName;
   link.click();
-  // The download has begun by then; a URL revoked at once can miss it.
+  // Revoke the URL after a delay, because revoking it immediately can cancel the download.
   setTimeout(() => {
     URL.revokeObjectURL(url);
   }, 10_000);
 }
 
 /**
- * Fetches a file that the host has ready, and hands it to the person. Its bytes stay outside of the window's memory.
+ * Fetches a file that the lab has offered and saves it as a download, as a blob outside the JavaScript heap.
  *
- * @throws Error with a message for people when it cannot be fetched
+ * @throws Error with a message for the user if the file cannot be fetched
  */
 export async function download(offer: FileOffer): Promise<void> {
-  // A run that is deleted or a disk that fails meanwhile breaks it off.
+  // The transfer can fail midway if the run is deleted or the disk fails.
   const content = await fetch(offer.path)
     .then((answer) => (answer.ok ? answer.blob() : null))
     .catch(() => null);

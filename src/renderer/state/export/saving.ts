@@ -6,17 +6,17 @@ import { download, save } from './download';
 import { useToastStore } from '../view/toastStore';
 import { chartFile, csvBlob, type ChartFormat, type CsvTable } from './chartFile';
 
-/** Saves files, and says of every one what was saved and where, or why not. */
+/** Returns functions that save files and show a toast with each outcome. */
 export function useSaving() {
   const toasts = useToastStore();
 
-  /** A browser saves silently. Electron asks for a place and reports the result: see `heard`. */
+  /** Shows a "saved" toast in a browser. In Electron, `heard` reports the outcome of the save dialog instead. */
   function handedOver(fileName: string, rows: number | null): void {
     if (window.raftLab !== undefined) return;
     toasts.done(`${fileName} saved to your downloads${rows === null ? '' : ` — ${plural(rows, 'row')}`}`);
   }
 
-  /** @param rows of a table; null of anything else */
+  /** Saves a blob as a download and reports it. @param rows number of rows of a table, or null for other files */
   function saveFile(fileName: string, content: Blob, rows: number | null): void {
     save(fileName, content);
     handedOver(fileName, rows);
@@ -26,13 +26,13 @@ export function useSaving() {
     saveFile(`${name}.csv`, csvBlob(table), table.rows.length);
   }
 
-  /** Saves what the host has ready. @throws Error with a message for people when it cannot be fetched */
+  /** Downloads a file that the lab has offered. @throws Error with a message for the user if it cannot be fetched */
   async function saveOffer(offer: FileOffer): Promise<void> {
     await download(offer);
     handedOver(offer.fileName, offer.rows);
   }
 
-  /** @param message a `SavedFile` */
+  /** Shows a toast with the outcome of an Electron download. @param message an unvalidated `SavedFile` */
   function heard(message: unknown): void {
     const parsed = savedFileSchema.safeParse(message);
     if (!parsed.success) return;

@@ -15,10 +15,10 @@ import { hasClients } from '../../../shared/cluster/load';
 
 export type OperationType = ClientCommand['operation']['type'];
 
-/** Commands that are remembered with what became of them. */
+/** Number of sent commands that are kept, with their outcomes. */
 const REMEMBERED = 50;
 
-/** What is typed and chosen. */
+/** Values of the client command form. */
 interface Draft {
   type: OperationType;
   key: string;
@@ -27,25 +27,25 @@ interface Draft {
 }
 
 export interface SentCommand {
-  /** Counts up. */
+  /** Sequence number of the command in this window, from 1. */
   readonly number: number;
-  /** Which of the clusters that this window has seen. */
+  /** Window-local serial number of the cluster to which the command was sent. */
   readonly cluster: number;
   readonly command: ClientCommand;
-  /** Of the cluster, when it was sent. */
+  /** Number of nodes in the cluster when the command was sent. */
   readonly nodes: number;
-  /** The end of the longest log when it was sent: its entry comes later. */
+  /** Last index of the longest log when the command was sent. The command's entry has a higher index. */
   readonly after: LogIndex;
-  /** Null while it is awaited; a sentence where the lab did not answer. */
+  /** The command's outcome; null while pending, or an error message if the call to the lab failed. */
   readonly outcome: CommandOutcome | string | null;
 }
 
-/** A client of the cluster: what it is to ask, what it asked, and what became of that. */
+/** Store for the window's key-value client: the command form, and the sent commands with their outcomes. */
 export const useClientStore = defineStore('client', () => {
   const lab = useLabStore();
   const logs = useLogsStore();
   const draft: Draft = reactive({ type: 'set', key: 'x', value: '1', through: null });
-  /** The newest first, also to clusters that are gone. */
+  /** Recently sent commands, newest first, including those sent to earlier clusters. */
   const all = shallowRef<readonly SentCommand[]>([]);
   const cluster = ref(0);
   lab.onFrame((frame) => {
@@ -53,16 +53,16 @@ export const useClientStore = defineStore('client', () => {
     if (all.value[0]?.cluster === cluster.value) cluster.value += 1;
     draft.through = null;
   });
-  /** Those to the cluster that runs, the newest first. */
+  /** Commands sent to the current cluster, newest first. */
   const sent = computed(() => all.value.filter((one) => one.cluster === cluster.value));
-  /** Which of them the fields show, 0 the newest; null: what was typed. */
+  /** Index of the earlier command recalled into the form (0 is the newest), or null if none is recalled. */
   const recalled = shallowRef<number | null>(null);
 
   const command = computed((): ClientCommand => {
     const { type, key, value, through } = draft;
     return { operation: type === 'set' ? { type, key, value } : { type, key }, through };
   });
-  /** Why it cannot be sent; null: it can. */
+  /** Reason why the command in the form cannot be sent, or null if it can. */
   const problem = computed(() => {
     if (lab.connection.kind !== 'connected') return 'The lab is not connected.';
     if (lab.running === null) return 'No cluster is running.';
@@ -88,12 +88,12 @@ export const useClientStore = defineStore('client', () => {
     all.value = all.value.map((one) => (one.number === asked.number ? { ...one, outcome } : one));
     if (typeof outcome === 'string' || outcome.status !== 'committed' || logs.opened) return;
     if (asked.command.operation.type === 'get') return;
-    // Under a steady load the newest entries are soon others.
+    // Under client load the view keeps scrolling, so pin it to the new entry even if that is visible now.
     const passes = logs.following && lab.running !== null && hasClients(lab.running.settings);
     if (passes || !logs.inView(outcome.index)) logs.goTo(outcome.index);
   }
 
-  /** Fills the fields with an earlier command (1) or a later one (−1). */
+  /** Fills the form with the next older (1) or newer (−1) command from the history. */
   function recall(direction: 1 | -1): void {
     const at = (recalled.value ?? -1) + direction;
     const earlier = all.value[at];
@@ -104,10 +104,10 @@ export const useClientStore = defineStore('client', () => {
     Object.assign(draft, { value: '', ...operation, through: asked?.id ?? null });
   }
 
-  /** Whether an entry came from here. While it is not committed, only its content tells. */
+  /** Whether a log entry holds a command sent from this window. Until it commits, the match is by content only. */
   function isMine(index: LogIndex, { term, command }: EntryView): boolean {
     return sent.value.some(({ outcome, after, command: { operation } }) => {
-      // Reads have no entry.
+      // Reads are not appended to the log.
       if (operation.type === 'get') return false;
       if (outcome !== null && typeof outcome !== 'string') {
         if (outcome.status === 'committed') return outcome.index === index && outcome.term === term;

@@ -1,17 +1,19 @@
 import type { LogIndex, NodeId } from '../../../shared/basics/ids';
 import type { EntryView, LogRange, LogsView, NodeLog } from '../../../shared/cluster/logView';
 
-/** The most entries that the lab shows at once. */
+/** Maximum number of entries per log that can be requested from the lab. */
 const MOST_ENTRIES = 200;
-/** From this many nodes on, only what is in view is asked for, and little beside it. */
+/** Cluster size from which only two extra entries are fetched on each side of the visible ones. */
 const CROWD = 10;
 
-/** The first entry in view: the one that is wanted, as near as the logs' end allows; null follows the newest. */
+/**
+ * Returns the first visible log index: `wanted`, clamped to the log's end. A null `wanted` follows the newest entries.
+ */
 export function firstInView(wanted: LogIndex | null, lastIndex: LogIndex, columns: number): LogIndex {
   return Math.max(1, Math.min(wanted ?? Infinity, lastIndex - columns + 1));
 }
 
-/** What to ask the lab for: the entries in view, and some on both sides, so that scrolling finds them there. */
+/** Returns the log range to request: the visible entries plus a margin on each side for scrolling. */
 export function rangeFor(wanted: LogIndex | null, columns: number, nodes: number): LogRange {
   const aside = nodes < CROWD ? columns : 2;
   if (wanted === null) return { fromIndex: null, count: Math.min(MOST_ENTRIES, columns + aside) };
@@ -19,22 +21,22 @@ export function rangeFor(wanted: LogIndex | null, columns: number, nodes: number
   return { fromIndex, count: Math.min(MOST_ENTRIES, wanted - fromIndex + columns + aside) };
 }
 
-/** An entry in one node's log. */
+/** Position of an entry in one node's log. */
 export interface EntryPlace {
   readonly node: NodeId;
   readonly index: LogIndex;
 }
 
-/** One place of a node's log as the window knows it. */
+/** The window's knowledge of one index in a node's log. */
 export type Cell =
   | {
       readonly entry: EntryView;
-      /** `open`: in the log, not known to be committed · `doomed`: another entry is committed in its place. */
+      /** `open`: not known to be committed. `doomed`: a different entry is committed at this index. */
       readonly state: 'committed' | 'open' | 'doomed';
     }
-  /** The node has an entry there that the lab was not asked for. */
+  /** The node has an entry at this index, but it was not fetched. */
   | 'unknown'
-  /** Its log ends before. */
+  /** The node's log has no entry at this index. */
   | null;
 
 export function cellAt(logs: LogsView, log: NodeLog, index: LogIndex): Cell {

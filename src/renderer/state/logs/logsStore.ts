@@ -6,32 +6,32 @@ import { useMomentStore } from '../cluster/momentStore';
 import { firstInView, type EntryPlace } from './logWindow';
 import { covers, lastIndexOf, reconstructLogs, type ShownLogs } from './pastLogs';
 
-/** Fields that an action can go to. */
+/** Input fields of the log panel that an action can focus. */
 export type FocusedField = 'client' | 'goTo';
 
-/** Which entries of the logs are in view, and which of them is selected. */
+/** Store for the log panel's scroll position and selected entry. */
 export const useLogsStore = defineStore('logs', () => {
   const lab = useLabStore();
   const moment = useMomentStore();
-  /** The first entry in view; null follows the newest. */
+  /** Index of the first visible entry, or null to follow the newest entries. */
   const wanted = ref<LogIndex | null>(null);
   const columns = ref(0);
   const selected = shallowRef<EntryPlace | null>(null);
-  /** The selected entry's card is open. */
+  /** Whether the selected entry's detail card is open. */
   const opened = ref(false);
-  /** The field that is to have the focus as soon as it is there. */
+  /** Input field to focus as soon as it is mounted, or null. */
   const focused = ref<FocusedField | null>(null);
-  /** It followed the newest entries before the card was opened. */
+  /** Whether to resume following the newest entries when the detail card closes. */
   let resumes = false;
 
-  // The next cluster has other logs.
+  // Reset the scroll position and selection when the cluster stops, because the next one has different logs.
   lab.onFrame(({ cluster }) => {
     if (cluster !== null) return;
     wanted.value = selected.value = null;
     opened.value = resumes = false;
   });
 
-  /** The cluster of a paused view, where the entries in view were not watched at that moment; else null. */
+  /** The paused view's cluster snapshot if the visible log entries were not recorded at that moment; otherwise null. */
   const unrecorded = computed(() => {
     if (!lab.viewPaused) return null;
     const { logs: recorded, latest } = lab.view;
@@ -41,7 +41,7 @@ export const useLogsStore = defineStore('logs', () => {
       : latest;
   });
   const history = computed(() => moment.walk?.frames.map(({ view }) => view.latest) ?? []);
-  /** The mark "will be replaced" foretells later steps, so it would give away a question that is still to come. */
+  /** Whether to hide the "will be replaced" mark, which would give away the answer to an upcoming scenario question. */
   const hidesFate = computed(
     () =>
       lab.scenario?.takenOver === false &&
@@ -55,7 +55,7 @@ export const useLogsStore = defineStore('logs', () => {
     if (all === null || !hidesFate.value) return all;
     return { ...all, nodes: all.nodes.map((log) => ({ ...log, replacedFrom: null })) };
   });
-  /** The first entry that the lab is asked for; null: the newest. */
+  /** First log index to request from the lab, or null for the newest entries. */
   const watchedFrom = computed(() =>
     unrecorded.value === null
       ? wanted.value
@@ -63,12 +63,12 @@ export const useLogsStore = defineStore('logs', () => {
   );
   const following = computed(() => wanted.value === null);
 
-  /** Not reactive to each frame unless its reader is. */
+  /** Returns the first visible log index. Not a computed, so that only reactive callers update with each frame. */
   function first(): LogIndex {
     return logs.value === null ? 1 : firstInView(wanted.value, logs.value.lastIndex, columns.value);
   }
 
-  /** Moves so many entries on, or back; at the end of the log it follows the newest again. */
+  /** Scrolls by this many entries (negative for back). Reaching the end of the log resumes following it. */
   function scrollBy(entries: number): void {
     scrollTo(first() + entries);
   }
@@ -82,14 +82,14 @@ export const useLogsStore = defineStore('logs', () => {
     wanted.value = null;
   }
 
-  /** Keeps the entries that are in view now, whatever comes after them. */
+  /** Stops following the newest entries and holds the current scroll position. */
   function stay(): void {
     wanted.value = first();
   }
 
   /**
-   * Brings an entry to the middle, or near the end of the logs where it is, and stays there whatever comes after it. Selects
-   * it in the log that is selected, or in the first that has it.
+   * Centres an entry as far as the log's end allows, and stops following. Selects it in the selected node's log, or
+   * else in the first log that has it.
    */
   function goTo(index: LogIndex): void {
     const holder = logs.value?.nodes.find(({ lastIndex }) => lastIndex >= index);
@@ -103,7 +103,7 @@ export const useLogsStore = defineStore('logs', () => {
     return index >= first() && index < first() + columns.value;
   }
 
-  /** Selects the entry so many places on, in the log so many further down; infinitely many lead to an end. */
+  /** Moves the selection by `byEntries` columns and `byLogs` rows, scrolling as needed. ±Infinity moves to an end. */
   function move(byEntries: number, byLogs: number): void {
     const view = logs.value;
     if (view === null || view.lastIndex === 0) return;
@@ -120,7 +120,10 @@ export const useLogsStore = defineStore('logs', () => {
     else if (!inView(index)) scrollTo(index - columns.value + 1);
   }
 
-  /** Opens an entry's card, and the logs stay where they are meanwhile. Beside a log that ended before, goes to its end. */
+  /**
+   * Opens an entry's detail card and stops scrolling. If that node's log ends before the view, jumps to its end
+   * instead.
+   */
   function open(place: EntryPlace): void {
     const end = logs.value?.nodes.find(({ id }) => id === place.node)?.lastIndex ?? 0;
     if (end > 0 && end < first()) {

@@ -2,13 +2,13 @@ import type { LogIndex } from '../../../shared/basics/ids';
 import type { ClusterSnapshot, NodeSnapshot } from '../../../shared/cluster/clusterSnapshot';
 import type { EntryView, LogsView, NodeLog } from '../../../shared/cluster/logView';
 
-/** Logs as the window shows them. */
+/** The nodes' logs as displayed, either recorded or reconstructed for a past moment. */
 export interface ShownLogs extends LogsView {
-  /** Of a past moment at which these entries were not watched. Applied values and some entries are unknown. */
+  /** True if the logs were reconstructed for an unrecorded past moment. Applied values and some entries are unknown. */
   readonly reconstructed?: true;
 }
 
-/** Do the logs have all entries from `first` on that fit into the columns? */
+/** Whether `logs` holds every existing entry among the `columns` indices that start at `first`. */
 export function covers(logs: LogsView, first: LogIndex, columns: number): boolean {
   const sent = Math.max(0, ...logs.nodes.map(({ entries }) => entries.length));
   return logs.fromIndex <= first && logs.fromIndex + sent > Math.min(logs.lastIndex, first + columns - 1);
@@ -19,11 +19,11 @@ export function lastIndexOf({ nodes }: ClusterSnapshot): LogIndex {
 }
 
 /**
- * The logs at a past moment. The snapshot has their lengths and commit indexes, and the entries come from the present.
- * An entry that a node had committed has not changed since (§5.4). Nor has a later one that is known to have been of the
- * leader's term, if the entry now committed at its index is of that term too (Log Matching, §5.3).
+ * Reconstructs the logs at a past moment, with lengths and commit indexes from the snapshot `then` and entries from the
+ * present logs. An entry that a node had committed cannot have changed (§5.4). Neither has an uncommitted entry of the
+ * leader's term, if the entry now committed at its index has that term too (Log Matching, §5.3).
  *
- * @param present of the same cluster; null: unknown
+ * @param present current logs of the same cluster, or null if unknown
  * @param history snapshots of that cluster, oldest first
  */
 export function reconstructLogs(
@@ -35,7 +35,7 @@ export function reconstructLogs(
   const committed = committedEntries(present);
   const leadersLog = (snapshot: ClusterSnapshot | null) =>
     snapshot?.nodes.find(({ role, currentTerm }) => role === 'leader' && currentTerm === then.term);
-  // From this index on, every entry that is committed in this term, or follows one that is, is of this term.
+  // The leader's last index when first seen. A node that has committed this far has a log ending in the leader's term.
   const termFrom = leadersLog(history.find(leadersLog) ?? null)?.lastLogIndex ?? Infinity;
   const lastOfTerm = fromIndex + committed.findLastIndex(({ term }) => term === then.term);
   const hasTerm = lastOfTerm >= fromIndex;
@@ -62,7 +62,7 @@ export function reconstructLogs(
   return { reconstructed: true, fromIndex, lastIndex: lastIndexOf(then), nodes: then.nodes.map(logOf) };
 }
 
-/** From `fromIndex` on, out of the log that has the most of them. */
+/** Returns the committed entries from `logs.fromIndex` on, taken from the node that has the most. */
 function committedEntries(logs: LogsView | null): readonly EntryView[] {
   if (logs === null) return [];
   return logs.nodes

@@ -1,7 +1,7 @@
 import type { TrialPoint } from '../../../shared/results/trialRecord';
 import type { Histogram } from '../../../shared/basics/histogram';
 
-/** The numbers of the trials in the bin at `x` ms, the shortest downtime first; empty where there is no bar. */
+/** Returns the numbers of the trials in the histogram bin containing `x` ms, shortest downtime first. */
 export function trialsAt(
   trials: readonly TrialPoint[],
   bins: Histogram | null,
@@ -17,7 +17,7 @@ export function trialsAt(
     .map(({ trial }) => trial);
 }
 
-/** All trials, those without a recovery first, then the longest downtime first. */
+/** Returns all trial numbers, slowest first: trials that never recovered, then by descending downtime. */
 export function slowestFirst(trials: readonly TrialPoint[]): readonly number[] {
   return trials
     .toSorted((a, b) => (b.downtimeMs ?? Infinity) - (a.downtimeMs ?? Infinity) || a.trial - b.trial)

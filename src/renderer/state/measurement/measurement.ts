@@ -8,7 +8,7 @@ import { wilson } from '../../../shared/basics/proportion';
 import { NO_SPREAD, spreadOf, type DowntimeSpread } from '../../../shared/results/spread';
 import { share } from '../../basics/share';
 
-/** One measurement as charts show it: running, finished, or from disk. */
+/** Chart data of one measurement, whether running, finished or loaded from disk. */
 export interface Measurement {
   readonly runId: string;
   readonly state: MeasurementProgress['state'];
@@ -19,14 +19,14 @@ export interface Measurement {
   readonly remainingMs: number | null;
   readonly summary: RunSummary;
   readonly spread: DowntimeSpread;
-  /** All trials, or of a long run from disk some, the slowest among them. */
+  /** All trials or, for a long run loaded from disk, a sample that includes the slowest. */
   readonly trials: readonly TrialPoint[];
-  /** The split-vote rate as it stood after more and more trials. */
+  /** Cumulative split-vote rate at increasing trial counts, for plotting its convergence. */
   readonly rates: readonly Proportion[];
   readonly problem: string | null;
 }
 
-/** A measurement whose trials this window has seen come in. */
+/** A measurement whose full trial records this window received in frames. */
 export interface LiveMeasurement extends Measurement {
   readonly trials: readonly TrialRecord[];
 }
@@ -39,12 +39,12 @@ export interface Measurements {
 
 export const NO_MEASUREMENTS: Measurements = { current: null, before: null };
 
-/** What its trials are called: nothing is measured in virtual time. */
+/** Returns the adjective for a run's results: "simulated" for the simulation engine, otherwise "measured". */
 export function madeWord(run: Pick<Measurement, 'experiment'> | null): 'measured' | 'simulated' {
   return run?.experiment.engine === 'simulation' ? 'simulated' : 'measured';
 }
 
-/** The next state after a frame that carried progress. */
+/** Applies a frame's measurement progress. A new run makes the current one the previous, if that has trials. */
 export function reduceMeasurements(known: Measurements, progress: MeasurementProgress): Measurements {
   const { current } = known;
   if (current !== null && current.runId === progress.runId) {
@@ -57,7 +57,7 @@ export function reduceMeasurements(known: Measurements, progress: MeasurementPro
   return { current: advance(null, progress), before };
 }
 
-/** A run from disk in the same form; null when it has no trials. */
+/** Converts a run loaded from disk to a `Measurement`, or returns null if it has no trials. */
 export function measurementOf({
   runId,
   experiment,
@@ -103,7 +103,7 @@ function advance(known: LiveMeasurement | null, progress: MeasurementProgress): 
   };
 }
 
-/** The rates so far and after each fresh trial. */
+/** Appends the cumulative split-vote rate after each of the `fresh` trials to the known rates. */
 function ratesAfter(known: readonly Proportion[], fresh: readonly TrialRecord[]): readonly Proportion[] {
   if (fresh.length === 0) return known;
   const rates = [...known];
@@ -114,7 +114,7 @@ function ratesAfter(known: readonly Proportion[], fresh: readonly TrialRecord[])
   return rates;
 }
 
-/** Sorted downtimes of finished trials, ms. Capped trials have none: they are censored. */
+/** Returns the trials' downtimes in ascending order, ms. Capped trials are censored and left out. */
 export function downtimes(trials: readonly TrialRecord[]): number[] {
   return trials
     .map((trial) => trial.downtimeMs)
@@ -122,7 +122,6 @@ export function downtimes(trials: readonly TrialRecord[]): number[] {
     .sort((a, b) => a - b);
 }
 
-/** A measurement at work cannot be joined by faults or new settings: they would spoil it. */
 export function isRunning(m: Measurement | null): boolean {
   return m?.state === 'running';
 }

@@ -13,7 +13,7 @@ import { useToastStore } from '../view/toastStore';
 import { restoredOptions, taskOf, unfit, DEFAULT_OPTIONS, type MeasurementOptions } from './options';
 import { isRunning, NO_MEASUREMENTS, reduceMeasurements, type Measurements } from './measurement';
 
-/** The measurement on the live cluster: its options, its progress, and the one before it. */
+/** Store for measuring the live cluster: the options, the current measurement and the previous one. */
 export const useMeasurementStore = defineStore('measurement', () => {
   const lab = useLabStore();
   const scenarios = useScenarioStore();
@@ -32,7 +32,9 @@ export const useMeasurementStore = defineStore('measurement', () => {
     }),
   );
 
-  /** Until this window requests a measurement, a run that is first seen as failed may be an old one. */
+  /**
+   * Whether this window has requested a measurement. Until then, a run first seen as failed may be old, so no toast.
+   */
   let hasRequested = false;
 
   lab.onFrame((frame) => {
@@ -40,17 +42,17 @@ export const useMeasurementStore = defineStore('measurement', () => {
     const last = known.value.current;
     known.value = reduceMeasurements(known.value, frame.measure);
     const { current } = known.value;
-    // The advisor or another window may have started it.
+    // Adopt the running measurement's options, because the advisor or another window may have started it.
     if (current?.state === 'running') Object.assign(options, taskOf(current.experiment));
     const isNews = isRunning(last) || (hasRequested && current?.runId !== last?.runId);
     if (isNews && current?.state === 'failed')
       toasts.problem(`The measurement stopped: ${current.problem ?? 'reason unknown'}`);
   });
 
-  /** Null for a run with nothing to compare it with, and until the lab has answered. */
+  /** Each run's agreement with the model, by run ID; null while pending or if the run cannot be compared. */
   const agreements = shallowRef<ReadonlyMap<string, RunAgreement | null>>(new Map());
 
-  /** Holds a run against the model, once; not during a measurement, whose processors it would take. */
+  /** Requests a run's comparison with the model, once per run. Skipped during a measurement, which needs the CPU. */
   async function compare(runId: string): Promise<void> {
     if (isRunning(known.value.current) || agreements.value.has(runId)) return;
     agreements.value = new Map(agreements.value).set(runId, null);
@@ -60,7 +62,7 @@ export const useMeasurementStore = defineStore('measurement', () => {
     });
   }
 
-  /** How a run compares with the model; null when that is not known, or not yet. */
+  /** Returns a run's agreement with the model, or null if it is unavailable or still pending. */
   const agreementOf = (runId: string | undefined): RunAgreement | null =>
     runId === undefined ? null : (agreements.value.get(runId) ?? null);
 
@@ -68,8 +70,8 @@ export const useMeasurementStore = defineStore('measurement', () => {
   const before = computed(() => known.value.before);
   const running = computed(() => isRunning(known.value.current));
   /**
-   * Conditions of single nodes and links, which a measurement keeps. While one runs, those that it began with: its own
-   * faults do not count. Null without a cluster.
+   * Per-node and per-link conditions that a measurement keeps, or null without a cluster. During a measurement, the
+   * conditions at its start, so that the faults it injects are excluded.
    */
   const own = computed<OwnConditions | null>((last) => {
     const run = known.value.current;
@@ -88,7 +90,7 @@ export const useMeasurementStore = defineStore('measurement', () => {
     return unfit(wanted, cluster.settings);
   }
 
-  /** Does not check `blocked`: the cluster may have just started, and no frame has shown it yet. */
+  /** Starts a measurement. Does not check `blocked`, because a newly started cluster may not be in any frame yet. */
   async function start(request: MeasurementRequest): Promise<void> {
     if (running.value || starting.value) return;
     starting.value = true;

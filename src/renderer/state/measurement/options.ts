@@ -27,36 +27,36 @@ import { hasClients } from '../../../shared/cluster/load';
 import { TRIALS_TO_DECIDE } from '../../../shared/results/target';
 import { same } from '../../basics/same';
 
-/** When a measurement ends: after a number of trials, once a result is precise enough, or as `QUICK_MS` says. */
+/** Stop rule of a measurement: a trial count, a precision, or `quick` (a default precision with a time limit). */
 export type Until = 'quick' | 'trials' | PrecisionOf;
 
-/** The precision that confirms a range without a target. The minimum of trials bounds the p99 downtime. */
+/** Precision that confirms a timeout range if there is no target. `minTrials` is enough to bound the p99 downtime. */
 const TO_CONFIRM = { halfWidth: 0.01, minTrials: 1000 };
-/** A fast measurement ends by default at that precision, or after this time, ms. */
+/** Time limit of a `quick` measurement, ms. It ends earlier if it reaches the `TO_CONFIRM` precision. */
 const QUICK_MS = 30_000;
 export const QUICK_IN_WORDS = '± 1 point or 30 s';
 
-/** What to measure. The numbers of the other kinds are kept for changing back. */
+/** The measurement form's options. Values that the selected kind does not use are kept for switching back. */
 export interface MeasurementOptions {
   kind: ExperimentKind;
   until: Until;
   trials: number;
-  /** With any end but a number of trials. */
+  /** Maximum number of trials when the measurement stops on a precision. */
   mostTrials: number;
-  /** Of the split-vote rate's interval. */
+  /** Target half-width of the split-vote rate's confidence interval, as a fraction. */
   halfWidth: number;
-  /** Of a quantile's interval. */
+  /** Target half-width of a downtime quantile's confidence interval, ms. */
   halfWidthMs: number;
   crash: CrashMode;
-  /** Fast mode, wherever it is possible: see `asMeasured`. */
+  /** Whether to use fast mode where it is possible; see `asMeasured`. */
   fast: boolean;
-  /** Whether fast mode flushes the writes of durability `fsync`, instead of charging a write time. */
+  /** Whether fast mode really flushes writes with durability `fsync`, instead of adding an assumed write time. */
   flush: boolean;
   outageMs: number;
   observeMs: number;
-  /** Null: random. */
+  /** Seed of the measurement, or null for a random one. */
   seed: number | null;
-  /** What a durable write takes at least; absent: as long as the disk needs. */
+  /** Minimum duration of a durable write. If undefined, a write takes as long as the disk needs. */
   persist?: Distribution;
 }
 
@@ -75,7 +75,7 @@ export const DEFAULT_OPTIONS: Readonly<MeasurementOptions> = {
   seed: null,
 };
 
-/** Version 0.1.0 had no fast mode, and stored its default seed of 1 as if the user had chosen it. */
+/** Migrates stored options. Those from version 0.1.0 lack `fast`, and their default seed of 1 becomes random. */
 export function restoredOptions({
   fast,
   flush = false,
@@ -86,8 +86,10 @@ export function restoredOptions({
 }
 
 /**
- * The options that apply to a cluster of this system. Where fast mode is impossible, `quick` becomes the number of trials.
- * @param system undefined: the built-in nodes
+ * Returns the effective options for a system: if fast mode is impossible, it is turned off and `quick` becomes
+ * `trials`.
+ *
+ * @param system undefined for the built-in nodes
  */
 export function asMeasured(
   options: MeasurementOptions,
@@ -98,7 +100,7 @@ export function asMeasured(
   return { ...options, fast, until: options.until === 'quick' && !fast ? 'trials' : options.until };
 }
 
-/** What one asks the lab for: only what the kind has. @param options from `asMeasured` */
+/** Builds a measurement request with only the fields that apply to the kind. @param options from `asMeasured` */
 export function requestOf(options: MeasurementOptions): MeasurementRequest {
   const { kind, until, trials, mostTrials, crash, outageMs, observeMs, seed, persist } = options;
   const { outage, observes } = KIND_TRAITS[kind];
@@ -120,7 +122,7 @@ function modeOf({ fast, flush }: MeasurementOptions): Pick<MeasurementRequest, '
   return fast ? { fast, ...(flush && { flush }) } : {};
 }
 
-/** How trials are measured, as the window names it. Trials of different methods are never pooled. */
+/** Returns the label of an experiment's measuring method. Trials of different methods are never pooled. */
 export function methodOf(
   { crash, fast, cluster, concurrency }: Pick<Experiment, 'crash' | 'fast' | 'cluster' | 'concurrency'>,
   flush = true,
@@ -129,7 +131,7 @@ export function methodOf(
   return flush && cluster.durability === 'fsync' ? 'fast, flushed' : 'fast, no flush';
 }
 
-/** The options that say what a trial of this experiment does. */
+/** Returns the measurement options that define an experiment's trials: kind, crash mode and durations. */
 export function taskOf({ kind, crash, outageMs, observeMs }: Experiment): Partial<MeasurementOptions> {
   return {
     kind,
@@ -139,12 +141,12 @@ export function taskOf({ kind, crash, outageMs, observeMs }: Experiment): Partia
   };
 }
 
-/** Whether trials with these options do the same as the experiment's. */
+/** Whether the options have the experiment's kind, crash mode and durations. */
 export function isTask(experiment: Experiment, options: MeasurementOptions): boolean {
   return same({ ...options, ...taskOf(experiment) }, options);
 }
 
-/** Null if a number of trials is the end, or without elections to be precise about. */
+/** Returns the precision at which to stop, or null if the run stops on a trial count or its kind has no elections. */
 export function precisionOf({ kind, until, halfWidth, halfWidthMs }: MeasurementOptions): Precision | null {
   if (until === 'trials' || !KIND_TRAITS[kind].elects) return null;
   const minTrials = DEFAULT_MIN_TRIALS;
@@ -152,7 +154,7 @@ export function precisionOf({ kind, until, halfWidth, halfWidthMs }: Measurement
   return until === 'split' ? { halfWidth, minTrials } : { downtime: until, halfWidthMs, minTrials };
 }
 
-/** What to measure, in words: "100 leader crashes", "leader crashes to ± 2.0%". */
+/** Describes the measurement that the options request: "100 leader crashes", "leader crashes to ± 2.0%". */
 export function taskInWords(options: MeasurementOptions): string {
   const { trial } = KIND_WORDS[options.kind];
   const precision = precisionOf(options);
@@ -162,7 +164,7 @@ export function taskInWords(options: MeasurementOptions): string {
     : `${trial[1]} to ${halfWidthInWords(precision)}`;
 }
 
-/** Why a cluster cannot be measured so, or null. */
+/** Returns the reason why this kind of experiment cannot run on the cluster, or null if it can. */
 export function unfit(
   { kind }: Pick<MeasurementOptions, 'kind'>,
   cluster: Pick<ClusterSettings, 'nodes' | 'loss' | 'clientLoadPerSecond' | 'clients'>,
@@ -188,10 +190,10 @@ export function whyNoSurvival(nodes: number, own: OwnConditions): string | null 
 }
 
 /**
- * Leader crashes until a target is decided, with a random seed.
+ * Builds a request that measures leader crashes, with a random seed, until the target `rate` is met or missed.
  *
  * @param options from `asMeasured`
- * @param earlier the split votes of the runs that the new one adds to
+ * @param earlier split-vote counts of earlier runs that the new run continues
  */
 export function requestToDecide(
   options: MeasurementOptions,
@@ -207,7 +209,7 @@ export function requestToDecide(
   };
 }
 
-/** Leader crashes until `isConfirmed` holds, with a random seed. @param options from `asMeasured` */
+/** Builds a request that measures leader crashes until `isConfirmed` holds. @param options from `asMeasured` */
 export function requestToConfirm(options: MeasurementOptions): MeasurementRequest {
   return {
     kind: 'leader-crash',

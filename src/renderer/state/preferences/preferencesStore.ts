@@ -6,12 +6,12 @@ import { useLabStore } from '../cluster/labStore';
 import { useToastStore } from '../view/toastStore';
 import { useViewStore } from '../view/viewStore';
 
-/** What survives a restart. The lab stores it: a browser's storage is tied to a port, which changes. */
+/** Store for persistent preferences. The lab saves them, because browser storage is tied to a port that changes. */
 export const usePreferencesStore = defineStore('preferences', () => {
   const lab = useLabStore();
   const toasts = useToastStore();
   const view = useViewStore();
-  /** As they were when the window opened; null until the lab has answered. */
+  /** The preferences as loaded when the window opened, or null until the lab has responded. */
   const loaded = shallowRef<Preferences | null>(null);
   const presets = shallowRef<readonly SavedPreset[]>([]);
 
@@ -24,7 +24,7 @@ export const usePreferencesStore = defineStore('preferences', () => {
   }
   lab.onConnected(load);
 
-  /** Restores `state` from its section, and stores every later change. */
+  /** Restores `state` from a section of the preferences, and saves every later change to it. */
   function bind<Section extends keyof WindowPreferences>(
     section: Section,
     state: { value: WindowPreferences[Section] },

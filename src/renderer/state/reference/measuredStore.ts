@@ -9,11 +9,11 @@ import {
 import { useLabStore } from '../cluster/labStore';
 import { useToastStore } from '../view/toastStore';
 
-/** How often its progress is requested, ms. */
+/** Interval for polling the progress of the Figure 16 measurement, ms. */
 const POLL_MS = 400;
 const RANDOMISED = FIGURE_16_RANDOMISED.map((line) => FIGURE_16_LINES.indexOf(line));
 
-/** Figure 16 on real nodes: the current measurement, or the last one. It goes on when the window is closed. */
+/** Store for the running or latest measurement of Figure 16 on real nodes, which continues if the window closes. */
 export const useMeasuredStore = defineStore('figure16Measured', () => {
   const lab = useLabStore();
   const toasts = useToastStore();
@@ -23,7 +23,7 @@ export const useMeasuredStore = defineStore('figure16Measured', () => {
   const running = computed(() => starting.value || measurement.value?.state === 'running');
   let asking: Promise<void> | null = null;
 
-  /** Each of FIGURE_16_LINES; null where not measured. */
+  /** Measured result for each entry of `FIGURE_16_LINES`; null for lines not measured. */
   const lines = computed<readonly (ReproducedLine | null)[]>(() =>
     FIGURE_16_LINES.map(
       ({ minMs, maxMs }) =>
@@ -39,7 +39,7 @@ export const useMeasuredStore = defineStore('figure16Measured', () => {
     const request = { lines: RANDOMISED, trials, seed };
     const begun = await lab.attempt((api) => api.measureFigure16(request));
     if (begun) {
-      // Answers to requests from before its start do not know of it.
+      // Let any earlier polling finish first, because its responses predate the new measurement.
       await asking;
       await follow(() => {
         starting.value = false;
@@ -53,7 +53,7 @@ export const useMeasuredStore = defineStore('figure16Measured', () => {
     stopping.value = await lab.attempt((api) => api.stopMeasuringFigure16());
   }
 
-  /** Asks for the progress until it is over, while the lab is connected. @param heard called with the first answer */
+  /** Polls the progress until the measurement ends or a request fails. @param heard called after the first response */
   function follow(heard?: () => void): Promise<void> {
     if (lab.connection.kind !== 'connected') return Promise.resolve();
     asking ??= ask(heard).finally(() => {
@@ -70,7 +70,7 @@ export const useMeasuredStore = defineStore('figure16Measured', () => {
     await ask();
   }
 
-  /** Asks once how far it is. @returns whether there was an answer */
+  /** Fetches the measurement's progress once. Resolves to whether the request succeeded. */
   async function read(): Promise<boolean> {
     const before = measurement.value;
     const answered = await lab.attempt(async (api) => {

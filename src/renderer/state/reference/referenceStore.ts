@@ -17,31 +17,31 @@ import { useMeasuredStore } from './measuredStore';
 
 export type ReferenceName = 'figure-16' | 'thesis-wan';
 
-/** A published experiment's lines in order; null where not reproduced yet. */
+/** Results for the lines of a published experiment, in order; null for lines not yet reproduced. */
 type Lines<T> = readonly (T | null)[];
 
 const NO_LINES: Lines<never> = FIGURE_16_LINES.map(() => null);
-/** Without randomness an election takes hundreds of terms: that line comes last. */
+/** Order in which to simulate Figure 16's lines. The fixed timeout is last: its elections take hundreds of terms. */
 const QUICKEST_FIRST = [...FIGURE_16_LINES.keys()].sort((a, b) => Number(isStill(a)) - Number(isStill(b)));
 const NO_SETTINGS: Lines<never> = THESIS_WAN_SETTINGS.map(() => null);
-/** Real nodes take minutes a line; this many crashes show the shape. */
+/** Default crashes per line on real nodes: enough to show the curve's shape, as a line takes minutes. */
 const DEFAULT_MEASURED_TRIALS = 100;
-/** As many as were published. */
+/** Default number of simulated trials, the same as in the published experiments. */
 const DEFAULT_TRIALS = { 'figure-16': 1000, 'thesis-wan': 10_000 } as const;
 
-/** Published experiments beside ours: which is open, what has been simulated of it, and what is on the way. */
+/** Store for reproducing published experiments: the open experiment, its results, and the work in progress. */
 export const useReferenceStore = defineStore('reference', () => {
   const lab = useLabStore();
   const replacement = useReplacementStore();
   const measurement = useMeasurementStore();
   const measured = useMeasuredStore();
   const open = ref<ReferenceName>('figure-16');
-  /** Of Figure 16; the thesis' elections are simulated always. */
+  /** Engine for Figure 16. The thesis's wide-area experiment is always simulated. */
   const engine = ref<Engine>('simulation');
   const real = computed(() => open.value === 'figure-16' && engine.value === 'processes');
   const measuredTrials = ref(DEFAULT_MEASURED_TRIALS);
   const chosen = shallowRef<Readonly<Record<ReferenceName, number>>>(DEFAULT_TRIALS);
-  /** Of the open experiment: crashes a line, or elections a setting. */
+  /** Trial count chosen for the open experiment: crashes per line, or elections per setting. */
   const trials = computed({
     get: () => (real.value ? measuredTrials.value : chosen.value[open.value]),
     set: (wanted) => {
@@ -49,7 +49,7 @@ export const useReferenceStore = defineStore('reference', () => {
       else chosen.value = { ...chosen.value, [open.value]: wanted };
     },
   });
-  /** What the results are of; null before the first. */
+  /** Trial count of each experiment's latest simulation; null if it has not been simulated. */
   const simulated = shallowRef<Readonly<Record<ReferenceName, number | null>>>({
     'figure-16': null,
     'thesis-wan': null,
@@ -57,14 +57,14 @@ export const useReferenceStore = defineStore('reference', () => {
   const simulatedFigure16 = shallowRef<Lines<ReproducedLine>>(NO_LINES);
   const figure16 = computed(() => (engine.value === 'processes' ? measured.lines : simulatedFigure16.value));
   const thesisWan = shallowRef<Lines<ThesisWanComparison>>(NO_SETTINGS);
-  /** The experiment that runs; null when none does. */
+  /** The published experiment that is being simulated, or null. */
   const simulating = ref<ReferenceName | null>(null);
   const running = computed<ReferenceName | null>(
     () => simulating.value ?? (measured.running ? 'figure-16' : null),
   );
   const stoppingSimulation = ref(false);
   const stopping = computed(() => (simulating.value === null ? measured.stopping : stoppingSimulation.value));
-  /** How many trials a line has, or will have; null when nothing is shown. */
+  /** Trials per line in the displayed or pending results, or null if there are none. */
   const trialsALine = computed(() =>
     real.value ? (measured.measurement?.request.trials ?? null) : simulated.value[open.value],
   );
@@ -81,7 +81,7 @@ export const useReferenceStore = defineStore('reference', () => {
     return null;
   });
 
-  /** Repeats the open experiment, line by line. */
+  /** Reproduces the open published experiment, one line at a time. */
   async function reproduce(): Promise<void> {
     if (blocked.value !== null || running.value !== null) return;
     const name = open.value;
@@ -111,7 +111,7 @@ export const useReferenceStore = defineStore('reference', () => {
     simulating.value = null;
   }
 
-  /** One after another, until one is refused, it is stopped, or a measurement needs the processors. */
+  /** Simulates the lines in turn, stopping on an error, on the user's request, or when a measurement needs the CPU. */
   async function eachLine(
     lines: Iterable<number>,
     simulate: (api: LabApi, line: number) => Promise<void>,
@@ -122,7 +122,7 @@ export const useReferenceStore = defineStore('reference', () => {
     }
   }
 
-  /** Ends a simulation after its current line, real nodes at once. */
+  /** Stops a simulation after its current line, or a measurement of real nodes immediately. */
   function stop(): void {
     if (simulating.value === null) void measured.stop();
     else stoppingSimulation.value = true;

@@ -10,7 +10,7 @@ import type { RangeRow } from '../subject/rangeRows';
 import { useResultsStore } from '../subject/resultsStore';
 import { useRunsStore } from './runsStore';
 
-/** The comparison that is open under Runs. */
+/** Store for the comparison that is open on the Runs screen. */
 export const useComparisonStore = defineStore('comparison', () => {
   const lab = useLabStore();
   const runs = useRunsStore();
@@ -20,7 +20,7 @@ export const useComparisonStore = defineStore('comparison', () => {
   const comparison = shallowRef<Comparison | null>(null);
   const problem = shallowRef<string | null>(null);
 
-  /** Runs that are all equal stay apart: the question is then whether they agree. */
+  /** Groups of compared runs with equal settings, to be pooled. If all runs are equal, they are compared separately. */
   const pools = computed(() => {
     const chosen = runs.compared ?? [];
     const found = results.pooled(results.all.filter(({ id }) => chosen.includes(id)));

@@ -4,21 +4,21 @@ import type { RunData, RunInfo } from '../../../shared/results/runs/run';
 import type { DowntimeSpread } from '../../../shared/results/spread';
 import { useLabStore } from '../cluster/labStore';
 
-/** A run that is kept in sight: its curve lies under what is measured now. */
+/** A pinned run, whose downtime curve is drawn behind the current measurement's. */
 export interface PinnedRun extends Pick<RunData, 'runId' | 'name' | 'experiment'> {
   readonly spread: DowntimeSpread;
 }
 
-/** The most curves that can be told apart in a small chart; the newest are drawn. */
+/** Maximum number of pinned runs drawn, since a small chart cannot distinguish more. The newest are chosen. */
 const MOST_DRAWN = 3;
 
-/** Runs that are pinned, with what is drawn of them. */
+/** Store for the pinned runs and their downtime distributions. */
 export const usePinStore = defineStore('pins', () => {
   const lab = useLabStore();
   const pinned = shallowRef<readonly PinnedRun[]>([]);
   let newestTurn = 0;
 
-  /** Draws what is pinned in the library now. A run that cannot be read is left out. */
+  /** Loads the curves of the pinned runs among `runs`, skipping any that cannot be read. */
   async function follow(runs: readonly RunInfo[]): Promise<void> {
     const turn = ++newestTurn;
     const wanted = runs.filter((run) => run.pinned).slice(0, MOST_DRAWN);

@@ -12,13 +12,13 @@ import { useToastStore } from '../view/toastStore';
 import { usePinStore } from './pinStore';
 import { sortedRuns, type SortOrder } from './sorting';
 
-/** How often the progress of reading a run is requested, ms. */
+/** Interval for polling the progress of loading a run, ms. */
 const ASK_MS = 250;
 
-/** In an address, before the runs that are compared. */
+/** URL path segment that precedes the IDs of compared runs. */
 const COMPARED = 'compare';
 
-/** The runs on disk: what is found of them, and what is done to them. */
+/** Store for saved runs: listing, searching, opening, comparing, labelling, deleting and importing. */
 export const useRunsStore = defineStore('runs', () => {
   const lab = useLabStore();
   const pins = usePinStore();
@@ -30,12 +30,12 @@ export const useRunsStore = defineStore('runs', () => {
   /** Run ids, in the order in which they were chosen; the first is the baseline. */
   const chosen = ref<readonly string[]>([]);
 
-  /** A run that takes long to read, with the share that is read, 0 to 1. */
+  /** The run that is loading slowly and the fraction loaded so far (0 to 1), or null. */
   const opening = shallowRef<{ readonly info: RunInfo; readonly share: number } | null>(null);
   const opened = shallowRef<{ readonly info: RunInfo; readonly run: Measurement } | null>(null);
-  /** The runs that lie beside each other, the baseline first. */
+  /** IDs of the runs being compared, baseline first, or null if no comparison is open. */
   const compared = ref<readonly string[] | null>(null);
-  /** What is open, for the window's address. */
+  /** Path segments for the window's URL that identify the open run or comparison. */
   const shown = computed<readonly string[]>(() => {
     if (opened.value !== null) return [opened.value.info.runId];
     return compared.value === null ? [] : [COMPARED, ...compared.value];
@@ -52,7 +52,7 @@ export const useRunsStore = defineStore('runs', () => {
       void pins.follow(runs);
       chosen.value = chosen.value.filter((runId) => runs.some((run) => run.runId === runId));
     } catch (error) {
-      // The list stays when the lab is gone; a message above it says so.
+      // Keep an already loaded list. While disconnected, a banner explains the failure, so no toast is needed.
       if (all.value === null) problem.value = messageOf(error);
       else if (lab.connection.kind === 'connected') toasts.problem(messageOf(error));
     }
@@ -68,7 +68,7 @@ export const useRunsStore = defineStore('runs', () => {
 
   let wanted: RunInfo | null = null;
 
-  /** Opens a run. While a long one is read for the first time, `opening` has the progress. */
+  /** Loads and opens a run, publishing the progress of a slow load in `opening`. */
   async function open(info: RunInfo): Promise<void> {
     wanted = info;
     const isWanted = () => wanted === info;
@@ -89,7 +89,7 @@ export const useRunsStore = defineStore('runs', () => {
     });
     clearInterval(asking);
     if (isWanted()) wanted = opening.value = null;
-    // It may have been deleted behind the window's back.
+    // Refresh the list on failure, because the run may have been deleted outside this window.
     if (!found) await list();
   }
 
@@ -97,7 +97,7 @@ export const useRunsStore = defineStore('runs', () => {
     wanted = opening.value = opened.value = compared.value = null;
   }
 
-  /** Opens what `shown` named. If that run is gone, a message says so, and the list is shown. */
+  /** Opens the run or comparison named by URL path segments. For a missing run, shows a message and the list. */
   async function show(what: readonly string[]): Promise<void> {
     if (what.join() === shown.value.join()) return;
     close();
@@ -173,7 +173,7 @@ export const useRunsStore = defineStore('runs', () => {
   };
 });
 
-/** Every tag, by the alphabet, with how many runs have it. */
+/** Returns all tags of the runs in alphabetical order, each with its number of runs. */
 function tagsOf(runs: readonly RunInfo[]): readonly { readonly tag: string; readonly runs: number }[] {
   const having = new Map<string, number>();
   for (const tag of runs.flatMap((run) => run.tags)) having.set(tag, (having.get(tag) ?? 0) + 1);

@@ -8,7 +8,7 @@ export interface SortOrder {
   readonly descending: boolean;
 }
 
-/** Pinned runs first, then in the chosen order; unknown values come last either way. */
+/** Sorts runs with pinned ones first, then in the given order. Unknown values come last in either direction. */
 export function sortedRuns(runs: readonly RunInfo[], { by, descending }: SortOrder): RunInfo[] {
   const sign = descending ? -1 : 1;
   return runs.toSorted((a, b) => {

@@ -10,7 +10,7 @@ import { useSaving } from '../export/saving';
 import { useLabStore } from '../cluster/labStore';
 import { useMomentStore } from '../cluster/momentStore';
 
-/** What is checked: the running cluster all the time, and traces that people open. */
+/** Store for safety checks: the continuous check of the live cluster, and checks of trace files that the user opens. */
 export const useSafetyStore = defineStore('safety', () => {
   const lab = useLabStore();
   const moment = useMomentStore();
@@ -26,13 +26,13 @@ export const useSafetyStore = defineStore('safety', () => {
 
   lab.onFrame(({ safety, nowMs }) => {
     const before = counts.value?.listed ?? 0;
-    // Together with the other figures: each new number has the page laid out again.
+    // Update with the other throttled figures, as each change forces a layout, but show violations immediately.
     if (lab.view.figuresAtMs === nowMs || safety?.violations !== counts.value?.violations)
       counts.value = safety;
     if ((safety?.listed ?? 0) > before) void stopAtNewest(before);
   });
 
-  /** Asks for all that was checked of the cluster until now. */
+  /** Fetches the live cluster's current safety report. */
   async function renew(): Promise<void> {
     ofCluster.value = await lab
       .lab()
@@ -40,14 +40,14 @@ export const useSafetyStore = defineStore('safety', () => {
       .catch(() => null);
   }
 
-  /** The view stops where a violation is seen first; one that is paused already stays where a person wants it. */
+  /** Pauses the view at the first new violation, unless the user has already paused it. */
   async function stopAtNewest(known: number): Promise<void> {
     await renew();
     const violation = ofCluster.value?.violations[known];
     if (violation !== undefined && !lab.viewPaused) showMoment(violation);
   }
 
-  /** Null where that is more than the last minute ago, or not known. */
+  /** Returns the lab time of a violation's last event, or null if none of its events has a time. */
   function momentOf({ events }: Violation): number | null {
     const times = events.flatMap(({ atMs }) => (atMs === undefined ? [] : [atMs]));
     return times.length === 0 ? null : Math.max(...times);
@@ -81,7 +81,7 @@ export const useSafetyStore = defineStore('safety', () => {
     problem.value = null;
   }
 
-  /** The events that show it, as a trace. */
+  /** Saves the events that demonstrate a violation as a trace file. */
   function save({ property, events }: Violation): void {
     const content = new Blob([asTrace(events)], { type: 'application/jsonl' });
     saveFile(`${property}.jsonl`, content, null);

@@ -12,11 +12,11 @@ export type LessonProgress = Lessons[string];
 
 const NOT_STARTED: LessonProgress = { completed: 0, finished: false };
 
-/** The lessons and other scenarios, and how far the user has come in each. */
+/** Store for the list of lessons and other scenarios, and the user's progress in each. */
 export const useCourseStore = defineStore('course', () => {
   const lab = useLabStore();
   const list = shallowRef<ScenarioList | null>(null);
-  /** Why there is no list. */
+  /** Error from loading the scenario list, or null. */
   const problem = ref<string | null>(null);
   const saved = shallowRef<Lessons>({});
   usePreferencesStore().bind('lessons', saved);
@@ -27,7 +27,7 @@ export const useCourseStore = defineStore('course', () => {
       .filter(({ lesson }) => lesson !== null)
       .toSorted((a, b) => (a.lesson ?? 0) - (b.lesson ?? 0)),
   );
-  /** The open scenario, if it is a lesson. */
+  /** The open scenario if it is a lesson, else null. */
   const current = computed(() => lessons.value.find(({ id }) => id === lab.scenario?.id) ?? null);
   const following = computed(() =>
     current.value === null ? null : (lessons.value[lessons.value.indexOf(current.value) + 1] ?? null),
@@ -47,7 +47,7 @@ export const useCourseStore = defineStore('course', () => {
     return (Object.hasOwn(saved.value, id) ? saved.value[id] : undefined) ?? NOT_STARTED;
   }
 
-  /** How many steps to skip when it is opened: none once it was played to its end. */
+  /** Returns how many steps to skip when a scenario is reopened: those completed, or 0 if all were. */
   function resumeAt({ id, steps }: ScenarioInfo): number {
     const { completed } = progressOf(id);
     return completed < steps ? completed : 0;
@@ -64,7 +64,7 @@ export const useCourseStore = defineStore('course', () => {
     },
   );
 
-  /** @returns a function that undoes it */
+  /** Clears all lesson progress, and returns a function that restores it. */
   function reset(): () => void {
     const before = saved.value;
     saved.value = {};

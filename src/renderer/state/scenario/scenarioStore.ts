@@ -9,11 +9,11 @@ import { useReplacementStore } from '../cluster/replacementStore';
 import { useToastStore } from '../view/toastStore';
 import { useCourseStore } from './courseStore';
 
-/** Before the next step of a scenario that is played, ms: to read what has happened. */
+/** Base reading pause between the steps of an auto-played scenario, ms. Longer texts add to it. */
 const PAUSE_MS = 1500;
 const PAUSE_PER_LETTER_MS = 35;
 
-/** What the open scenario waits for or does. */
+/** State of the open scenario, which determines what the "Next step" action does. */
 export type Stage = 'starting' | 'takenOver' | 'running' | 'asking' | 'ready' | 'finished' | 'failed';
 
 const BLOCKED: Readonly<Partial<Record<Stage, string>>> = {
@@ -22,25 +22,25 @@ const BLOCKED: Readonly<Partial<Record<Stage, string>>> = {
   asking: 'Choose an answer first, or skip the question.',
 };
 
-/** The scenario that is open: its steps, its questions, and who controls its cluster. */
+/** Store for the open scenario: its steps, its questions, and whether the script or the user controls the cluster. */
 export const useScenarioStore = defineStore('scenario', () => {
   const lab = useLabStore();
   const replacement = useReplacementStore();
   const toasts = useToastStore();
   const course = useCourseStore();
   const progress = computed(() => lab.scenario);
-  /** A cluster for one is being started at this window's request. */
+  /** Whether a scenario's cluster is being started at this window's request. */
   const opening = ref(false);
-  /** Why the last one did not open; a line per error in its file. */
+  /** Reason why the last scenario failed to open, with one line per error in its file; null if none. */
   const problem = ref<string | null>(null);
   const playing = ref(false);
-  /** The step whose question is shown. */
+  /** Index of the step whose question is shown, or null. */
   const asked = ref<number | null>(null);
-  /** The number of the chosen answer, by step. */
+  /** Index of the answer that the user chose, by step index. */
   const guesses = shallowRef<ReadonlyMap<number, number>>(new Map());
 
   const completed = computed(() => (progress.value === null ? 0 : completedSteps(progress.value)));
-  /** The step under way, else the last one that is over; -1 before the first. */
+  /** Index of the running step, or else of the last finished one; -1 before the first. */
   const latest = computed(() => progress.value?.steps.findLastIndex(({ state }) => state !== 'ahead') ?? -1);
   const stage = computed((): Stage | null => {
     const open = progress.value;
@@ -63,7 +63,7 @@ export const useScenarioStore = defineStore('scenario', () => {
     guesses.value = new Map();
   }
 
-  // Another window may open or replay a scenario.
+  // Reset the questions whenever the scenario changes or replays, which another window can also cause.
   watch(
     () => [progress.value?.id, progress.value?.name, progress.value?.replaying !== null].join(),
     forgetQuestions,
@@ -78,7 +78,8 @@ export const useScenarioStore = defineStore('scenario', () => {
       try {
         await lab.lab().openScenario(choice);
       } catch (error) {
-        // A file's errors stay on the list. Other reasons, such as a running measurement, soon cease to be true.
+        // Errors in a scenario's file stay beside the list. Transient errors, such as a running measurement, get a
+        // toast.
         const isOfFile =
           'text' in choice || course.scenarios.some((one) => one.id === choice.id && one.problem !== null);
         if (isOfFile && progress.value === null) problem.value = messageOf(error);
@@ -87,14 +88,16 @@ export const useScenarioStore = defineStore('scenario', () => {
     });
   }
 
-  /** Where the user left it. */
+  /** Opens a scenario at the step where the user left it. */
   const resume = (info: ScenarioInfo): Promise<void> =>
     open({ id: info.id, completed: course.resumeAt(info) });
 
-  /** The steps that this window's replay leads to; null without one. It can change until the replay is over. */
+  /**
+   * Number of completed steps that this window's replay should reach, or null if none is running. May change midway.
+   */
   const target = ref<number | null>(null);
 
-  /** To the state after this many steps, on a new cluster. */
+  /** Replays the scenario on a new cluster up to this many steps. A call during a replay changes its target. */
   async function replay(steps: number): Promise<void> {
     const isUnderWay = target.value !== null;
     target.value = steps;
@@ -110,21 +113,21 @@ export const useScenarioStore = defineStore('scenario', () => {
 
   /** Why no other step can be chosen now, or null. */
   const cannotJump = computed(() => (target.value === null ? notReady.value : null));
-  /** Where `previous` leads, in completed steps; below 0 there is none. */
+  /** Number of completed steps that `previous` returns to; negative if there is no previous step. */
   const before = computed(() => (target.value === null ? latest.value : target.value - 1));
 
   async function start(ask: () => Promise<unknown>): Promise<void> {
     if (opening.value) return;
     playing.value = false;
     opening.value = true;
-    // A short replay can start and end between two frames.
+    // Reset the questions here too, because a short replay can start and end between two frames.
     forgetQuestions();
     showPresent();
     await ask();
     opening.value = false;
   }
 
-  /** In a paused view the user would not see what comes next. */
+  /** Resumes a paused view, so that the user sees what happens next. */
   function showPresent(): void {
     if (lab.viewPaused) lab.pauseView();
   }
@@ -134,13 +137,15 @@ export const useScenarioStore = defineStore('scenario', () => {
     await lab.attempt(ask);
   }
 
-  /** Runs the next step. @param guess the number of the chosen answer to its question */
+  /** Runs the next step. @param guess index of the user's answer to the step's question, or null if none */
   async function runStep(guess: number | null = null): Promise<void> {
     if (guess !== null) guesses.value = new Map(guesses.value).set(completed.value, guess);
     await call((api) => api.nextStep());
   }
 
-  /** Does what the stage leads to. */
+  /**
+   * Performs the current stage's main action: replay, move to the next lesson or leave, ask a question, or run a step.
+   */
   async function proceed(): Promise<void> {
     if (stage.value === 'takenOver' || stage.value === 'failed') await replay(completed.value);
     else if (stage.value === 'finished')
@@ -150,13 +155,13 @@ export const useScenarioStore = defineStore('scenario', () => {
     else asked.value = completed.value;
   }
 
-  /** Back from a question, or to the state before the step that is shown. */
+  /** Closes the open question, or else replays to the state before the displayed step. */
   async function previous(): Promise<void> {
     if (stage.value === 'asking') asked.value = null;
     else await replay(Math.max(0, before.value));
   }
 
-  /** Runs step after step without questions, or no longer. */
+  /** Toggles auto-play, which runs the steps in turn without asking their questions. */
   function play(): void {
     playing.value = !playing.value;
     if (!playing.value) return;
@@ -167,7 +172,7 @@ export const useScenarioStore = defineStore('scenario', () => {
   const takeOver = (timersRun = true): Promise<void> => call((api) => api.takeOverScenario(timersRun));
   const handBack = (): Promise<void> => call((api) => api.handBackScenario());
 
-  /** Back to the list, and to a cluster like the one before. */
+  /** Closes the scenario and restarts a cluster with the previous settings. */
   async function leave(): Promise<void> {
     playing.value = false;
     await call((api) => api.leaveScenario());
@@ -177,7 +182,7 @@ export const useScenarioStore = defineStore('scenario', () => {
     if (now !== 'ready' && now !== 'running') playing.value = false;
   });
 
-  /** The step that has just been shown while the scenario is played; null while it must wait. */
+  /** Index of the step that auto-play has just finished, or null if auto-play is off or a step is running. */
   const shown = computed(() => (playing.value && stage.value === 'ready' ? latest.value : null));
   watch(shown, (step, _, onCleanup) => {
     const say = step === null ? undefined : progress.value?.steps[step]?.say;

@@ -15,12 +15,12 @@ import { usePredictionStore } from './predictionStore';
 import { useRecommendationStore } from './recommendationStore';
 import { useSubjectStore } from './subjectStore';
 
-/** The split-vote rate of the settings on Live: measured if there are trials, else predicted. */
+/** Split-vote rate and downtime of the Live screen's settings: measured if there are trials, else predicted. */
 export interface Answer {
   readonly source: 'measured' | 'measuring' | 'predicted';
-  /** The split-vote rate as it is printed. */
+  /** The split-vote rate, formatted for display. */
   readonly rate: string;
-  /** `n` is 0 for a prediction from the formula alone. */
+  /** Split-vote proportion with its confidence interval. `n` is 0 for a prediction from the formula alone. */
   readonly splitVotes: Proportion;
   readonly p50Ms: number | null;
   readonly p99Ms: number | null;
@@ -28,7 +28,7 @@ export interface Answer {
   readonly verdict: TargetVerdict | null;
 }
 
-/** The Live screen's question: how good is this range, and which should replace it? */
+/** Store for the Live screen's verdict on the current timeout range, and for confirming a recommended one. */
 export const useAnswerStore = defineStore('answer', () => {
   const tuning = useTuningStore();
   const measurement = useMeasurementStore();
@@ -54,22 +54,24 @@ export const useAnswerStore = defineStore('answer', () => {
     if (splitShare === null && splitVotes.n === 0) return null;
     return { source: 'predicted', rate: predictedRate(predicted), ...judged(splitVotes), p50Ms, p99Ms };
   }
-  /** The healthy cluster's answer, whatever faults are in force; null if neither measured nor predicted. */
+  /** Split-vote rate and downtime without faults, even if some are active; null if neither measured nor predicted. */
   const answer = computed(() => answerOf(measured.value, prediction.healthy));
-  /** The answer with the current faults. */
+  /** Split-vote rate and downtime with the current faults; null if neither measured nor predicted. */
   const degraded = computed(() => answerOf(withTrials(subject.degraded), prediction.degraded));
 
-  /** What this machine's timers and disk add: during the measured trials, or else on the live cluster. */
+  /**
+   * Delay that this machine's timers and disk add, from the measured trials or else the live cluster; null if unknown.
+   */
   const added = computed(() => {
     if (measured.value !== null) return addedDelayOf(measured.value.experiment, measured.value.summary);
     const { fast, flush } = asMeasured(measurement.options, tuning.system);
-    // The live cluster's disk plays no part in a measurement that charges its writes.
+    // Fast mode without flushing uses an assumed write time, so the live cluster's disk delay does not apply.
     if (fast && !flush) return null;
     const { addedDelayMs } = prediction;
     return addedDelayMs === undefined ? null : addedDelayOf(experimentOf(tuning.healthy), { addedDelayMs });
   });
 
-  /** The recommended settings, unless the panel already has them. */
+  /** The recommended settings, or null if there are none or the tuning panel already has them. */
   const other = computed(() => {
     const settings = recommendation.current?.settings;
     return settings === undefined || sameSetup({ ...tuning.setup, settings }, tuning.setup) ? null : settings;
@@ -101,7 +103,9 @@ export const useAnswerStore = defineStore('answer', () => {
         : 'A range is measured on leader crashes: choose them in the measurement options.'),
   );
 
-  /** Measures the range in the panel until it is settled, unless earlier trials settle it. */
+  /**
+   * Measures the tuning panel's range until the target is decided or the rate precise, unless earlier trials suffice.
+   */
   async function settle(): Promise<void> {
     const { target } = measurement;
     const options = asMeasured(measurement.options, tuning.system);
@@ -114,7 +118,7 @@ export const useAnswerStore = defineStore('answer', () => {
       );
   }
 
-  /** @param settings null: those in the panel */
+  /** Applies the settings (null keeps the tuning panel's), then measures until the result is conclusive. */
   async function applyAndSettle(settings: ClusterSettings | null): Promise<void> {
     if (settings === null || (await tuning.commit(settings))) await settle();
   }

@@ -31,12 +31,12 @@ export interface CurveAxis {
 export const MAXIMUM: CurveAxis = { label: 'maximum timeout', hasOwnMaximum: true, of: ({ maxMs }) => maxMs };
 const TIMEOUT: CurveAxis = { label: 'election timeout', hasOwnMaximum: false, of: ({ minMs }) => minMs };
 
-/** The points of a measured curve besides the recommended one, as fractions of the predicted samples. */
+/** Positions of the points to measure along the predicted curve, 0 to 1. The recommended point is added separately. */
 const MEASURED_AT = [0.2, 0.4, 0.6, 0.85, 1];
-/** Trials per point. 400 without a split vote show a rate below 1%. */
+/** Trials per point of the tuning curve. 400 trials without a split vote show that the rate is below 1%. */
 const TRIALS = { fast: 400, other: 100 };
 
-/** The tuning curve: the predicted lines, the measured ranges on them, and the sweep that measures more. */
+/** Store for the tuning curve: the predicted lines, the measured points, and the sweep that measures more. */
 export const useCurveStore = defineStore('curve', () => {
   const lab = useLabStore();
   const tuning = useTuningStore();
@@ -47,7 +47,7 @@ export const useCurveStore = defineStore('curve', () => {
   const applying = useApplying();
   const toasts = useToastStore();
 
-  /** Null for a system without a timeout to vary. */
+  /** The timeout that the tuning curve varies, or null if the system has none to vary. */
   const axis = computed(() => {
     if (tuning.system === undefined) return MAXIMUM;
     return whyNotSet('electionTimeoutMinMs', tuning.system) === null ? TIMEOUT : null;
@@ -117,7 +117,7 @@ export const useCurveStore = defineStore('curve', () => {
       ...experimentOf(tuning.setup),
       crash,
       seed: measurement.options.seed ?? defaultSeed('processes'),
-      // Clusters with a process per node would slow each other down.
+      // Outside fast mode, run one cluster at a time: clusters with a process per node would slow each other down.
       ...(fast ? { fast } : { concurrency: 1 }),
     };
     const widths = values.map((maxMs) => Number((maxMs - current.value.minMs).toPrecision(12)));

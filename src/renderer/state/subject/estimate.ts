@@ -6,16 +6,16 @@ import type { Prediction } from '../../../shared/predict/prediction';
 /** A prediction that pools batches of simulated elections. */
 export interface Estimate extends Omit<Prediction, 'simulated'> {
   readonly batches: number;
-  /** `n` is 0 if nothing was simulated. */
+  /** Split-vote proportion over all simulated elections; `n` is 0 if none were simulated. */
   readonly splitVotes: Proportion;
-  /** Ascending. Elections that reached the time cap are left out. */
+  /** Simulated downtimes in ascending order, ms, without the elections that reached the time cap. */
   readonly downtimesMs: readonly number[];
 }
 
-/** With fewer simulated elections, a prediction is a first guess and its p99 is unreliable. */
+/** Number of simulated elections below which a prediction is preliminary and its p99 unreliable. */
 export const MIN_ELECTIONS = 2000;
 
-/** Half the width of the 95% confidence interval at which a rate is printed to a decimal. */
+/** Half-width of the 95% confidence interval at or below which a rate is printed with one decimal. */
 const NARROW = 0.005;
 
 export function isNarrow({ low, high }: Proportion): boolean {
@@ -23,8 +23,9 @@ export function isNarrow({ low, high }: Proportion): boolean {
 }
 
 /**
- * @param batch simulated with a seed that no batch of `known` had
- * @param wasAsked false if only formulas were requested: without a simulation, the batch's seed is then still unused
+ * Merges a batch of simulated elections into an estimate. The batch must use a seed that `known` has not used.
+ *
+ * @param wasAsked false if only formulas were requested; without a simulation, the batch's seed then stays unused
  */
 export function pooled(
   known: Estimate | null,
@@ -41,7 +42,7 @@ export function pooled(
   };
 }
 
-/** Null with too few elections, or where the quantile lies beyond the time cap. */
+/** Returns the `p` quantile of downtime, ms, or null if there are too few elections or it exceeds the time cap. */
 export function downtimeAt({ downtimesMs, splitVotes }: Estimate, p: number): number | null {
   return innerQuantile(ascending(downtimesMs), p, splitVotes.n - downtimesMs.length);
 }

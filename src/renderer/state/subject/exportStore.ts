@@ -54,7 +54,7 @@ const OF_SWEEP: readonly (Described & { readonly kind: SweepExportKind })[] = [
   { kind: 'sweep', title: 'Sweep file', format: 'JSON', about: 'repeats this sweep' },
 ];
 
-/** The files that can be saved of what is on screen. */
+/** Store for the exports that are available for the content on screen. */
 export const useExportStore = defineStore('export', () => {
   const lab = useLabStore();
   const view = useViewStore();
@@ -72,7 +72,7 @@ export const useExportStore = defineStore('export', () => {
       'runId' in of ? api.exportRun({ ...of, kind }) : api.exportSweepCell({ ...of, kind }),
     );
 
-  /** The form that was saved last is the one that `E` saves. */
+  /** The format of the last exported trials CSV, which the `E` shortcut uses. */
   const trialsCsv = ref<TrialsCsv>('trials');
   usePreferencesStore().bind('trialsCsv', trialsCsv);
 
@@ -90,7 +90,7 @@ export const useExportStore = defineStore('export', () => {
     });
   }
 
-  /** A table of ranges, and the trials behind it; nothing without a measured row. */
+  /** Returns the exports of a table of timeout ranges and of its trials, or none if no row is measured. */
   function ofRanges(fileName: string, rows: readonly RangeRow[], bestId?: string): Export[] {
     const parts = rows.flatMap(({ measured }) => measured?.parts.map(({ of }) => of) ?? []);
     if (parts.length === 0) return [];
@@ -165,14 +165,14 @@ export const useExportStore = defineStore('export', () => {
         },
   );
 
-  /** What `E` saves. Without a run, manual elections are all that the histogram shows. */
+  /** The export that the `E` shortcut saves, or null. Without a run, it is the manual elections in the histogram. */
   const primary = computed(
     () =>
       ofSubject.value.find(({ isPrimary }) => isPrimary) ??
       ofSubject.value[0] ??
       (subject.result === null ? manual.value : null),
   );
-  /** What the files of `ofSubject` and `primary` are of. */
+  /** Display name of the run, sweep or other subject that the exports cover. */
   const name = computed(() =>
     subject.onScreen.type === 'none' ? subject.settingsName : subject.onScreen.name,
   );

@@ -9,24 +9,28 @@ import type { Result } from './result';
  * `parts`; the other fields are those of the first part.
  */
 export interface Pool extends Result {
-  /** The counted results, largest first: only the largest until the lab has read all `independent` ones. */
+  /**
+   * The results included in `summary`, largest first. Only the largest until the lab has pooled all `independent` ones.
+   */
   readonly parts: readonly Result[];
-  /** The results that do not repeat a larger one's seed. */
+  /** The pool's results without those that repeat the seed of a larger result. */
   readonly independent: readonly Result[];
   /** The ids of all results in the pool, also of those that are not counted. */
   readonly ids: readonly string[];
-  /** Null for a single part. */
+  /** Downtime distribution of the pooled trials, or null if the pool has a single part. */
   readonly spread: PooledTrials['spread'] | null;
 }
 
-/** Changes whenever the trials of these results change. */
+/** Returns a cache key that changes whenever the results or their trial counts change. */
 export const contentKey = (results: readonly Result[]): string =>
   results.map(({ id, summary }) => `${id}:${summary.trials}`).join();
 
 /**
+ * Groups results with equal settings, method and machine into pools.
+ *
  * @param results newest first, which is also the order of the pools
- * @param runningId the result that is being measured, which stays apart until it ends
- * @param read by `contentKey`
+ * @param runningId the result that is being measured, which is not pooled until it ends
+ * @param read pooled trials that the lab has loaded, by `contentKey`
  */
 export function poolsOf(
   results: readonly Result[],
@@ -39,7 +43,7 @@ export function poolsOf(
     groups.set(key, [...(groups.get(key) ?? []), result]);
   }
   return [...groups.values()].flatMap((group) => {
-    // Runs with one seed draw the same timeouts, so they are not independent samples.
+    // Count each seed once: runs with the same seed draw the same timeouts, so they are not independent samples.
     const independent = group
       .toSorted((a, b) => b.summary.trials - a.summary.trials)
       .filter((one, at, all) => all.findIndex((other) => seedOf(other) === seedOf(one)) === at);
@@ -66,5 +70,5 @@ function groupOf(result: Result): string {
   return canonical([setupKey(setupOf(experiment)), taskOf(experiment), wayOf(result)]);
 }
 
-/** A cell's seed derives from the sweep's seed and the cell's number. */
+/** Returns a key for a result's effective seed. A sweep cell's seed derives from the sweep's seed and its number. */
 const seedOf = ({ of, experiment }: Result): string => `${experiment.seed}/${'cell' in of ? of.cell : ''}`;

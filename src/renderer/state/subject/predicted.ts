@@ -6,17 +6,17 @@ import { downtimeAt, isNarrow, type Estimate } from './estimate';
 
 /** The prediction that the table and the charts show. */
 export interface Predicted {
-  /** 0 to 1; null when it is not known. */
+  /** Predicted split-vote rate, 0 to 1; null if unknown. */
   readonly splitShare: number | null;
-  /** Of the simulated elections; `n` is 0 without any. */
+  /** Split-vote proportion among the simulated elections; `n` is 0 if none were simulated. */
   readonly splitVotes: Proportion;
   readonly p50Ms: number | null;
   readonly p99Ms: number | null;
-  /** Ascending. */
+  /** Simulated downtimes in ascending order, ms. */
   readonly downtimesMs: readonly number[];
-  /** What it rests on, in sentences. */
+  /** Explanation for the user of the prediction's basis and assumptions. */
   readonly source: string;
-  /** Why there is no prediction; null if there is one, or will be. */
+  /** Reason why there is no prediction; null if one exists or is pending. */
   readonly whyNone: string | null;
 }
 
@@ -45,7 +45,9 @@ export function predictedBy(estimate: Estimate): Predicted {
   };
 }
 
-/** "5.2%" once the confidence interval is narrow, "≈5%" until then; an upper bound if no split vote was seen. */
+/**
+ * Formats the predicted split-vote rate: "5.2%" if its interval is narrow, else "≈5%", or an upper bound if unknown.
+ */
 export function predictedRate({ splitShare, splitVotes }: Predicted): string {
   if (splitShare === null) return splitVotes.n === 0 ? percent(null) : `≤${percent(splitVotes.high)}`;
   if (isNarrow(splitVotes)) return percent(splitShare);

@@ -15,7 +15,7 @@ import { NOTHING_PREDICTED, predictedBy, type Predicted } from './predicted';
 import { Predictor } from './predictor';
 import { useSubjectStore } from './subjectStore';
 
-/** The predictions for the settings on Live: of the healthy cluster, and with the current faults. */
+/** Store for the predictions of the Live screen's settings, both without and with the current faults. */
 export const usePredictionStore = defineStore('prediction', () => {
   const lab = useLabStore();
   const view = useViewStore();
@@ -43,9 +43,11 @@ export const usePredictionStore = defineStore('prediction', () => {
       lab.scenario === null &&
       view.screen === 'live',
   );
-  /** Without a cluster, a job may have the machine. */
+  /**
+   * Whether simulation is paused: during a measurement, or while no cluster runs, as a job may be using the machine.
+   */
   const isPaused = computed(() => measuring.value || lab.running === null);
-  /** Changes when the lab has gathered enough samples of the machine's delays, or has discarded them. */
+  /** Change key for the machine's measured delays: changes when the lab has enough samples, or has discarded them. */
   const machine = computed(() => {
     const { system, measured } = lab.running ?? {};
     return [
@@ -73,7 +75,7 @@ export const usePredictionStore = defineStore('prediction', () => {
   });
 
   const exact = computed(() => estimates.value.get(setupKey(tuning.healthy)));
-  /** While the slider moves, the most recent estimate stands in. */
+  /** Estimate for the current settings without faults. While a slider is dragged, falls back to the latest estimate. */
   const estimate = computed(
     () =>
       exact.value ??
@@ -96,7 +98,7 @@ export const usePredictionStore = defineStore('prediction', () => {
   function predictionOf(setup: Setup, measured: Pool | null, known: Estimate | undefined): Predicted {
     const why = lab.scenario === null ? (whyNone(setup, measured) ?? failure.value) : 'A scenario is open.';
     if (why !== null || known === undefined) return { ...NOTHING_PREDICTED, whyNone: why };
-    // Nothing is simulated during a measurement, so a first guess would stand until its end.
+    // Hide a rough estimate during a measurement: nothing is simulated then, so it would not improve until the end.
     if (measuring.value && known.splitVotes.n < MIN_ELECTIONS)
       return { ...NOTHING_PREDICTED, whyNone: 'The prediction follows when the measurement ends.' };
     return predictedBy(known);

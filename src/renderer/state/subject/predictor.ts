@@ -4,53 +4,53 @@ import { isNarrow, MIN_ELECTIONS, pooled, type Estimate } from './estimate';
 
 export interface PredictorOptions {
   readonly ask: (request: PredictRequest) => Promise<Prediction>;
-  /** Called with the estimates by `setupKey`, as they improve. */
+  /** Called with all estimates, keyed by `setupKey`, whenever they improve. */
   readonly onEstimates: (estimates: ReadonlyMap<string, Estimate>) => void;
   readonly onError: (error: unknown) => void;
 }
 
 export interface Wanted {
-  /** Refined in turns until their confidence intervals are narrow. */
+  /** Setups to predict. They are refined in rotation until their confidence intervals are narrow. */
   readonly setups: readonly Setup[];
-  /** False: formulas only, and only where nothing is known. */
+  /** Whether to simulate. If false, only formulas are evaluated, and existing estimates are not refined. */
   readonly simulate: boolean;
 }
 
-/** The lab ends a batch after about 0.1 s, so a new request never waits long. */
+/** Elections requested per batch. The lab cuts a batch off after about 0.1 s, so a new request never waits long. */
 const BATCH_ELECTIONS = 2500;
-/** A low rate is refined until either count is reached, so that it can be compared with a target. */
+/** A low split-vote rate is refined until it reaches either of these counts, so it can be compared with a target. */
 const RARE = { splits: 60, elections: 25_000 };
-/** Large clusters simulate slowly. Past these limits the interval stays as wide as it is. */
+/** Batch limits per estimate, as large clusters simulate slowly. `empty` applies while no election has finished. */
 const MAX_BATCHES = { simulated: 300, empty: 3 };
-/** Each report redraws a chart, so batches are reported together until the lab has spent this long on them. */
+/** Simulation time to accumulate before reporting new estimates, ms, because each report redraws a chart. */
 const REPORT_AFTER_MS = 50;
-/** Earlier estimates that are kept, so that going back shows the same figure at once. */
+/** Number of estimates cached, so that returning to earlier settings shows the same figure immediately. */
 const KEPT = 40;
 
 /** Refines predictions one batch at a time, always for the most recent request. */
 export class Predictor {
   #wanted: Wanted | null = null;
   readonly #estimates = new Map<string, Estimate>();
-  /** The keys of estimates whose spurious elections and added delay rest on older measurements of the machine. */
+  /** Keys of the estimates whose spurious elections and added delay are based on outdated machine measurements. */
   #outdated = new Set<string>();
   #working = false;
-  /** The lab's time for the batches since the last report; null if there are none. */
+  /** Simulation time of the batches not yet reported, ms; null if there are none. */
   #unreportedMs: number | null = null;
 
   constructor(private readonly options: PredictorOptions) {}
 
-  /** @param wanted null: pause */
+  /** Sets the setups to predict, or pauses prediction if `wanted` is null. */
   want(wanted: Wanted | null): void {
     this.#wanted = wanted;
     if (!this.#working) void this.#work();
   }
 
-  /** Gives settings for which the lab had no time another chance. */
+  /** Drops the estimates that have no simulated elections, so that they are tried again. */
   retryEmpty(): void {
     for (const [key, { splitVotes }] of this.#estimates) if (splitVotes.n === 0) this.#estimates.delete(key);
   }
 
-  /** Recalculates spurious elections and added delay, without simulation. */
+  /** Marks all estimates for recalculating their spurious elections and added delay, which needs no simulation. */
   machineChanged(): void {
     this.#outdated = new Set(this.#estimates.keys());
     this.want(this.#wanted);

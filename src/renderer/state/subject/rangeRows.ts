@@ -5,7 +5,7 @@ type Figures = Pick<RunSummary, 'trials' | 'clean' | 'capped' | 'splitVoteRate' 
   readonly downtimeMs: Pick<RunSummary['downtimeMs'], 'p50' | 'p99'>;
 };
 
-/** A row of the table of ranges, on Live or in a comparison. */
+/** A row in the table of timeout ranges, on the Live screen or in a comparison. */
 export interface RangeRow {
   readonly id: string;
   readonly label: string;
@@ -13,9 +13,9 @@ export interface RangeRow {
   readonly detail: string;
   readonly isCurrent?: boolean;
   readonly isRecommended?: boolean;
-  /** The key that would measure an unmeasured row now. */
+  /** Keyboard shortcut that measures this row; undefined if it cannot be measured now. */
   readonly key?: string;
-  /** Null for a current or recommended range without trials. */
+  /** The row's measured results, or null for a current or recommended range that has no trials yet. */
   readonly measured:
     | (Pick<Result, 'of' | 'name' | 'startedAt' | 'experiment'> & {
         readonly summary: Figures;

@@ -19,7 +19,7 @@ import { useSubjectStore } from './subjectStore';
 
 const isDegraded = ({ experiment }: Pool): boolean => hasFaults(setupOf(experiment));
 
-/** The ranges that were measured with the panel's other settings: on the healthy cluster, and with the current faults. */
+/** Store for the timeout ranges measured with the tuning panel's other settings, with or without the current faults. */
 export const useRangesStore = defineStore('ranges', () => {
   const lab = useLabStore();
   const tuning = useTuningStore();
@@ -82,7 +82,9 @@ export const useRangesStore = defineStore('ranges', () => {
   });
   const isRunning = (pool: Pool | null): boolean => measurement.running && pool?.id === results.latest?.id;
 
-  /** Compares the healthy cluster's finished rows that were measured in the most common way; null with fewer than two. */
+  /**
+   * The best measured range among the finished, fault-free rows of the most common method; null with fewer than two.
+   */
   const verdict = computed(() => {
     const finished = pools.value.filter((pool) => !isDegraded(pool) && !isRunning(pool));
     const [alike = []] = finished
@@ -94,7 +96,7 @@ export const useRangesStore = defineStore('ranges', () => {
     return bestMeasured(ranges, tuning.settings.electionTimeoutMinMs);
   });
 
-  /** Restores a row's timeouts and shows its trials. Faults stay as they are. */
+  /** Applies a row's timeouts to the live cluster and shows its trials. Faults are left unchanged. */
   async function select(id: string): Promise<void> {
     const pool = pools.value.find((one) => one.id === id);
     if (pool === undefined) return;
@@ -104,7 +106,7 @@ export const useRangesStore = defineStore('ranges', () => {
     subject.selectedId = id;
   }
 
-  /** The curve's points leave out a running measurement, so that the axes hold still. */
+  /** Measured points of the tuning curve, excluding a running measurement so that the axes stay stable. */
   const points = computed(() => leaderCrashes.value.filter((pool) => !isRunning(pool)));
 
   return { rows, points, verdict, select };

@@ -7,21 +7,23 @@ import { SYSTEMS } from '../../../shared/systems';
 import { configuredTimeoutMs } from '../../../shared/systems/elections';
 import { asSystemHasThem, systemSetting } from '../../../shared/systems/measured';
 
-/** A recommendation as settings of the live cluster. */
+/** A timeout recommendation, expressed as settings for the live cluster. */
 export interface LiveRecommendation {
   readonly settings: ClusterSettings;
   /** Predicted downtime, split votes and spurious elections with `settings`. */
   readonly outlook: Outlook;
-  /** The settings that the target needs, where they cost too much downtime to be recommended. */
+  /** Settings that would meet the split-vote target but cost too much downtime to be recommended; otherwise null. */
   readonly forTarget: ClusterSettings | null;
   readonly warnings: readonly string[];
-  /** The answer in a sentence. */
+  /** One-sentence summary of the recommendation and its trade-off. */
   readonly trade: string;
-  /** Why more than the width changes; null if nothing else does. */
+  /**
+   * Reason for changing more than the range's width, such as the minimum or heartbeat; null if nothing else changes.
+   */
   readonly reason: string | null;
 }
 
-/** @param target the highest acceptable split-vote rate; null for none */
+/** Requests a recommendation for the built-in nodes. @param target highest acceptable split-vote rate, or null */
 export async function builtInRecommendation(
   lab: Pick<LabApi, 'recommend'>,
   settings: ClusterSettings,
@@ -43,7 +45,7 @@ export async function builtInRecommendation(
   };
 }
 
-/** The answer of `advise --for`, with the live cluster's configuration as the present one. */
+/** Requests the advice of `advise --for` for another system, with the live settings as its current configuration. */
 export async function systemRecommendation(
   lab: Pick<LabApi, 'advise'>,
   system: MeasuredSystem,

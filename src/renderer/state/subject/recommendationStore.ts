@@ -7,7 +7,7 @@ import { useTuningStore } from '../tuning/tuningStore';
 import { builtInRecommendation, systemRecommendation } from './recommendation';
 import { useLabAnswer } from './useLabAnswer';
 
-/** The recommended range for the settings on Live. It is for the healthy cluster, whatever faults are in force. */
+/** Store for the timeout range recommended for the Live screen's settings. Active faults are ignored. */
 export const useRecommendationStore = defineStore('recommendation', () => {
   const lab = useLabStore();
   const tuning = useTuningStore();

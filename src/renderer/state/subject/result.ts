@@ -9,11 +9,11 @@ export interface Result {
   readonly id: string;
   readonly of: TrialsOf;
   readonly name: string;
-  /** UTC, ISO 8601. */
+  /** Start time in UTC, ISO 8601. */
   readonly startedAt: string;
   readonly experiment: Experiment;
   readonly summary: RunSummary;
-  /** The machine that measured the trials; null: this one. */
+  /** Name of the machine that measured the trials, or null if it was this machine. */
   readonly elsewhere: string | null;
   readonly systemVersion: string | undefined;
 }
@@ -22,7 +22,9 @@ export function idOf(of: TrialsOf): string {
   return 'runId' in of ? of.runId : `${of.sweepId}/${of.cell}`;
 }
 
-/** Whether Measure with these options would repeat a result, given its setup. The selected one need only do the same task. */
+/**
+ * Whether a result matches the measurement options. Extra settings (`beyondSetup`) exclude it unless it is selected.
+ */
 export function isShown(
   { id, experiment }: Result,
   options: MeasurementOptions,

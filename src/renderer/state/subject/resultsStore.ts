@@ -13,7 +13,7 @@ import { useRunsStore } from '../runs/runsStore';
 import { contentKey, poolsOf, type Pool } from './pool';
 import { idOf, type Result } from './result';
 
-/** Everything in the library that was measured on real nodes. Imported runs are from an unknown machine and are left out. */
+/** Store for all results measured on real nodes. Imported runs are excluded, because their machine is unknown. */
 export const useResultsStore = defineStore('results', () => {
   const lab = useLabStore();
   const measurement = useMeasurementStore();
@@ -22,14 +22,14 @@ export const useResultsStore = defineStore('results', () => {
 
   lab.onConnected(() => Promise.all([runs.list(), sweeps.readList()]));
 
-  /** @param machines of a sweep that was shared among workers */
+  /** Returns a result's machine and system version. @param machines the workers of a distributed sweep */
   function whereOf(origin: Origin | undefined, machines: SweepData['machines'] = []): Where {
     const own = origin?.machine === lab.hello?.machine ? null : (origin?.machine ?? 'an unknown machine');
     const workers = machines.flatMap(({ name, trials }) => (trials > 0 ? name : [])).sort();
     return { elsewhere: workers.join(' and ') || own, systemVersion: origin?.system };
   }
 
-  /** The last measurement after whose end the runs were listed. If it is missing there, it was deleted. */
+  /** ID of the last finished measurement after which the run list was reloaded. If not in the list, it was deleted. */
   const listedAfter = shallowRef<string | null>(null);
   watch(
     () => (measurement.running ? undefined : measurement.current?.runId),
@@ -73,7 +73,7 @@ export const useResultsStore = defineStore('results', () => {
   watch(realSweeps, async (infos, before) => {
     for (const { sweepId, trialsDone } of infos) {
       if (before.some((info) => info.sweepId === sweepId && info.trialsDone === trialsDone)) continue;
-      // The Experiments screen reports a sweep that cannot be read.
+      // Ignore a sweep that cannot be read: the Experiments screen reports that error.
       const data = await lab
         .lab()
         .loadSweep(sweepId)
@@ -99,7 +99,7 @@ export const useResultsStore = defineStore('results', () => {
       : cellResults(info, latestCells.value, whereOf(info.origin, latestMachines.value));
   });
 
-  /** Newest first. */
+  /** All results on real nodes (runs and sweep cells), newest first. */
   const all = computed(() =>
     [
       ...(latest.value === null ? [] : [latest.value]),
@@ -113,7 +113,7 @@ export const useResultsStore = defineStore('results', () => {
   const pooled = (some: readonly Result[]): Pool[] =>
     poolsOf(some, measurement.running ? latest.value?.id : undefined, read);
 
-  /** Reads the trials of pools with several parts whenever they change, but not while nodes are being timed. */
+  /** Loads the pooled trials of multi-run pools whenever they change, except while real nodes are being measured. */
   function keepRead(pools: () => readonly Pool[]): void {
     watchEffect(() => {
       if (measurement.running || sweeps.measuring) return;

@@ -24,14 +24,14 @@ import type { Pool } from './pool';
 import { isShown } from './result';
 import { useResultsStore } from './resultsStore';
 
-/** What the current screen shows, and so what Export, Report and Timelines act on. */
+/** The content of the current screen, on which the Export, Report and Timelines actions operate. */
 export type Subject =
   | {
       readonly type: 'run';
       readonly name: string;
       readonly of: TrialsOf;
       readonly run: Measurement;
-      /** On Live: all runs whose trials are counted, `of` first. */
+      /** All runs whose trials are pooled, starting with `of`. Set only on the Live screen. */
       readonly parts?: readonly TrialsOf[];
     }
   | { readonly type: 'sweep'; readonly name: string }
@@ -41,8 +41,8 @@ export type Subject =
   | { readonly type: 'none'; readonly why: string };
 
 /**
- * Which settings and which run the user is looking at. On Live the run is derived from the settings in the panel, so
- * no figure there can belong to other settings.
+ * Store for the settings and run that the user is viewing. On the Live screen the run is derived from the tuning
+ * panel's settings, so its figures always match them.
  */
 export const useSubjectStore = defineStore('subject', () => {
   const lab = useLabStore();
@@ -65,7 +65,7 @@ export const useSubjectStore = defineStore('subject', () => {
     },
   );
 
-  /** The results with a setup, one pool per way of measuring, newest first. */
+  /** Returns the results measured with a setup, as one pool per method and machine, newest first. */
   function poolsFor(setup: Setup): Pool[] {
     if (lab.scenario !== null || !tuning.isKnown) return [];
     const alike = results.all.filter(({ experiment }) => sameSetup(setupOf(experiment), setup));
@@ -83,7 +83,7 @@ export const useSubjectStore = defineStore('subject', () => {
     const method = methodOf({ ...options, cluster: tuning.settings, concurrency: 1 }, options.flush);
     return pools.find(({ experiment, elsewhere }) => elsewhere === null && methodOf(experiment) === method);
   }
-  /** Another machine's trials answer only when the user selects them. */
+  /** Picks the pool to show: the selected one, else one from this machine, preferring the current method. */
   const answerAmong = (pools: readonly Pool[]): Pool | null =>
     selectedAmong(pools) ??
     continuedAmong(pools) ??
@@ -95,7 +95,7 @@ export const useSubjectStore = defineStore('subject', () => {
   const continued = computed(() =>
     continuedAmong(tuning.faults === null ? healthyPools.value : degradedPools.value),
   );
-  /** The pool in the charts and in Export: the healthy one, unless the user measured or selected one with faults. */
+  /** The pool shown in charts and exported: the selected one, which may have faults, or else the fault-free one. */
   const result = computed(() => selectedAmong(candidates.value) ?? healthy.value);
   const resultId = computed(() => result.value?.id);
   const isLatest = computed(() => result.value !== null && result.value.id === measurement.current?.runId);
@@ -113,14 +113,16 @@ export const useSubjectStore = defineStore('subject', () => {
   });
   const fromDisk = computed(() => (loaded.value?.id === result.value?.id ? loaded.value : null));
 
-  /** The run on Live, with the statistics of its whole pool; null while there is none, or it is being read. */
+  /**
+   * The run shown on the Live screen, with the statistics of its whole pool; null if there is none or it is loading.
+   */
   const run = computed((): Measurement | null => {
     const first = isLatest.value ? measurement.current : (fromDisk.value?.run ?? null);
     const { summary, spread = null } = result.value ?? {};
     if (first === null || summary === undefined || spread === null) return first;
     return { ...first, summary, spread, done: summary.trials };
   });
-  /** The measurement that preceded it in this window, drawn in grey. */
+  /** This window's previous comparable measurement, drawn in grey behind the current run; null if there is none. */
   const before = computed(() => {
     const { current, options } = measurement;
     const previous = isLatest.value
@@ -133,7 +135,7 @@ export const useSubjectStore = defineStore('subject', () => {
     const isPooled = result.value?.ids.includes(previous?.runId ?? '') === true;
     return lab.scenario === null && isComparable && !isPooled ? previous : null;
   });
-  /** Why Live shows no trials; null if it does. */
+  /** Reason why the Live screen shows no trials, or null if it shows some. */
   const absence = computed(() => {
     if (lab.scenario !== null) return 'A scenario is open: leave it to measure.';
     if (result.value === null)
@@ -141,7 +143,7 @@ export const useSubjectStore = defineStore('subject', () => {
     if (run.value === null) return fromDisk.value?.problem ?? 'Loading the run…';
     return run.value.done === 0 ? 'The first trial has not finished yet.' : null;
   });
-  /** What Measure would call its run. */
+  /** The name that a run of the current settings would get. */
   const settingsName = computed(() => {
     const { kind } = measurement.options;
     return titleOfRun({ ...experimentOf(tuning.setup), kind, name: kind });
@@ -154,7 +156,7 @@ export const useSubjectStore = defineStore('subject', () => {
     manualCount = manualElections;
     void lab.attempt(async (api) => (allManual.value = await api.manualElections()));
   });
-  /** With the settings in the panel, whatever the faults: each of them began with a fault. */
+  /** Manual elections that match the tuning panel's settings. Faults are not compared, since each began with one. */
   const manual = computed(() =>
     allManual.value.filter(
       ({ cluster: { system, ...settings } }) =>

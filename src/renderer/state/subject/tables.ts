@@ -13,7 +13,7 @@ import type { RangeRow } from './rangeRows';
 
 type Row = Readonly<Record<string, CsvValue>>;
 
-/** One row per measured range. */
+/** Builds the CSV table of timeout ranges, with one row per measured range. */
 export function rangesTable(rows: readonly RangeRow[], bestId: string | undefined): CsvTable {
   return tableOf(
     rows.flatMap(({ id, label, detail, isCurrent, isRecommended, measured }) => {
@@ -22,7 +22,7 @@ export function rangesTable(rows: readonly RangeRow[], bestId: string | undefine
       const { cluster, system } = experiment;
       const { splitVoteRate, downtimeMs, downtimeIntervals } = summary;
       return {
-        // A spreadsheet may not read the file as UTF-8.
+        // Replace en dashes, because a spreadsheet may not read the file as UTF-8.
         label: label.replaceAll('–', '-'),
         detail,
         best_measured: bestId === undefined ? null : id === bestId,

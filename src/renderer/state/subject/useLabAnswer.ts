@@ -8,13 +8,13 @@ import { whyNoSurvival } from '../measurement/options';
 import { useTuningStore } from '../tuning/tuningStore';
 import { useViewStore } from '../view/viewStore';
 
-/** Earlier answers that are kept, so that going back shows them at once. */
+/** Number of answers cached, so that returning to earlier settings shows them immediately. */
 const KEPT = 40;
 
 /**
- * A simulated answer about the healthy cluster on Live, requested one at a time.
+ * Requests and caches a simulation result for the Live screen's fault-free settings, one request at a time.
  *
- * @param key changes with everything that `ask` reads
+ * @param key cache key, which must change whenever any input of `ask` does
  */
 export function useLabAnswer<Answer>(key: ComputedRef<string>, ask: () => Promise<Answer>) {
   const lab = useLabStore();
@@ -28,21 +28,23 @@ export function useLabAnswer<Answer>(key: ComputedRef<string>, ask: () => Promis
   const last = shallowRef<{ readonly setup: Setup; readonly answer: Answer } | null>(null);
   const current = computed(() => (lab.scenario === null ? (answers.get(key.value) ?? null) : null));
   watch(current, (answer) => answer !== null && (last.value = { setup: tuning.healthy, answer }));
-  /** Until the current answer arrives, the last one for other timeouts, so that marks and axes hold still. */
+  /** The current answer or, while it is pending, the last one if only timeouts changed, to keep charts stable. */
   const recent = computed(
     () =>
       current.value ??
       (last.value !== null && sameButTimeouts(last.value.setup, tuning.healthy) ? last.value.answer : null),
   );
 
-  /** Why there is no answer; null if there is one, or will be. */
+  /** Reason why there is no answer; null if one exists or is pending. */
   const whyNone = computed(() => {
     if (lab.scenario !== null) return 'A scenario is open.';
     const failed = failure.value?.key === key.value ? failure.value.message : null;
     return whyNoSurvival(tuning.settings.nodes, NO_FAULTS) ?? failed;
   });
 
-  /** Simulating would disturb a measurement, and delay the predictions that follow a slider. */
+  /**
+   * Whether a simulation may start. It would disturb a measurement, and delay predictions while a slider is dragged.
+   */
   const mayAsk = computed(
     () =>
       lab.connection.kind === 'connected' &&
@@ -74,7 +76,7 @@ export function useLabAnswer<Answer>(key: ComputedRef<string>, ask: () => Promis
       failure.value = null;
       if (!isAsking) void askUntilCurrent();
     },
-    // The prediction for the settings themselves is requested first.
+    // Run after other watchers, so that the prediction for the current settings is requested first.
     { immediate: true, flush: 'post' },
   );
 

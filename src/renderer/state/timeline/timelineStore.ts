@@ -10,19 +10,19 @@ import { useLabStore } from '../cluster/labStore';
 import type { Measurement } from '../measurement/measurement';
 import { plural } from '../../basics/format';
 
-/** Trials of one run to look at, one after another. */
+/** A list of one run's trials whose timelines the user can page through. */
 export interface TrialChoice {
   readonly of: TrialsOf;
   readonly runName: string;
-  /** Their numbers, in the order in which to leaf through them; at least one. */
+  /** Trial numbers in paging order; never empty. */
   readonly trials: readonly number[];
-  /** What these trials have in common, for people: "slowest first". */
+  /** Label that describes the selection of trials to the user, such as "slowest first". */
   readonly about: string;
   /** Whether only the trials of a few clusters were traced, as in fast mode. */
   readonly isSampled?: boolean | undefined;
 }
 
-/** The trial whose timeline is open. */
+/** Store for the open trial timeline and the list of trials to page through. */
 export const useTimelineStore = defineStore('timeline', () => {
   const lab = useLabStore();
   const choice = shallowRef<TrialChoice | null>(null);
@@ -52,7 +52,7 @@ export const useTimelineStore = defineStore('timeline', () => {
     trace.value = null;
     problem.value = null;
     if (trials.isSampled === true) {
-      // If the list cannot be read, `load` reports the cause.
+      // If the list of traced trials cannot be read, continue: `load` reports the cause.
       const saved = new Set(
         await lab
           .lab()
@@ -72,7 +72,7 @@ export const useTimelineStore = defineStore('timeline', () => {
     await load();
   }
 
-  /** The next or the previous trial; stays at either end. */
+  /** Moves to the next or previous trial. Does nothing at either end of the list. */
   async function leaf(step: 1 | -1): Promise<void> {
     const next = position.value + step;
     if (choice.value === null || next < 0 || next >= choice.value.trials.length) return;
@@ -101,7 +101,7 @@ export function slowestTrials(run: Measurement, of: TrialsOf = { runId: run.runI
   };
 }
 
-/** The trials whose traces can be there: of a run under way, that of the last is still coming in. */
+/** Returns the trials whose traces may be available: all but the last while the run is still in progress. */
 export function traced(run: Pick<Measurement, 'state' | 'trials'>): readonly TrialPoint[] {
   return run.state === 'running' ? run.trials.slice(0, -1) : run.trials;
 }

@@ -21,33 +21,33 @@ import { asMeasured, requestOf, unfit, whyNoSurvival } from '../measurement/opti
 import { usePreferencesStore } from '../preferences/preferencesStore';
 import { share } from '../../basics/share';
 
-/** While a thumb moves, the cluster is retuned at most this often, ms. */
+/** Minimum interval between retunes of the cluster while a slider is dragged, ms. */
 const RETUNE_GAP_MS = 200;
 const UNDO_STEPS = 30;
 
-/** The chosen settings: shown in the panel and applied to the cluster. A scenario's cluster never changes them. */
+/** Store for the settings shown in the tuning panel and applied to the live cluster. Scenarios never change them. */
 export const useTuningStore = defineStore('tuning', () => {
   const lab = useLabStore();
   const measurement = useMeasurementStore();
   const preferences = usePreferencesStore();
   const draft = shallowRef<Draft>({ settings: FIRST_SETTINGS, editedAtMs: null });
   const past = shallowRef<readonly ClusterSettings[]>([]);
-  /** Whose members another cluster is to have, whose settings the draft has then; null: the running one is followed. */
+  /** The system chosen for the next cluster, whose settings the draft then holds; null if it tracks the running one. */
   const planned = shallowRef<{ readonly system: MeasuredSystem | undefined } | null>(null);
   let followed: ClusterSettings | null = null;
-  /** Of the user's cluster, also while a sweep or a scenario has its place. */
+  /** Raft system of the user's cluster, remembered while a sweep or scenario replaces that cluster. */
   const followedSystem = shallowRef<MeasuredSystem | undefined>();
   const followedFaults = shallowRef(NO_FAULTS);
-  /** What the lab was last asked for, until a frame confirms it. */
+  /** The settings last sent to the lab, until a frame confirms them; otherwise null. */
   let requested: ClusterSettings | null = null;
   const beforeDrag = shallowRef<ClusterSettings | null>(null);
   let retuneTimer: ReturnType<typeof setTimeout> | null = null;
 
   const settings = computed(() => draft.value.settings);
   const running = computed(() => (lab.scenario === null ? (lab.running?.settings ?? null) : null));
-  /** Whose members the settings are for; undefined: the lab's own nodes. */
+  /** The Raft system that the settings are for, or undefined for the built-in nodes. */
   const system = computed(() => (planned.value === null ? followedSystem.value : planned.value.system));
-  /** As measured, to two digits: the last ones flicker and change no remark. */
+  /** Measured round-trip time, ms, rounded to two significant digits so that jitter does not recompute the remarks. */
   const roundTripMs = computed(() => {
     const measured = lab.running?.measured.roundTripMs ?? null;
     return measured === null ? null : Number(measured.toPrecision(2));
@@ -55,7 +55,7 @@ export const useTuningStore = defineStore('tuning', () => {
   const tooLate = computed(() =>
     lab.running === null ? null : latenessRemark(lab.running.settings, lab.running.timerLateP99Ms),
   );
-  /** The most harmful first. */
+  /** Warnings and notes about the current settings, most serious first. */
   const remarks = computed(() => {
     if (system.value !== undefined) return [remarkOn(system.value, settings.value)];
     const own = remarksOn(settings.value, roundTripMs.value);
@@ -63,7 +63,7 @@ export const useTuningStore = defineStore('tuning', () => {
     const warnings = own.filter(({ level }) => level === 'warning');
     return [...warnings, tooLate.value, ...own.filter(({ level }) => level === 'note')];
   });
-  /** The system, nodes or durability were changed: that takes another cluster. */
+  /** Whether the user changed the system, node count or durability, which requires a new cluster. */
   const needsRestart = computed(
     () =>
       running.value !== null &&
@@ -73,7 +73,7 @@ export const useTuningStore = defineStore('tuning', () => {
         running.value.durability !== settings.value.durability),
   );
 
-  /** What Measure would measure. A new cluster starts without faults. */
+  /** The setup that the Measure action would use. It has no faults if a new cluster must be started first. */
   const setup = computed<Setup>((last) =>
     share(last, {
       settings: startable(settings.value),
@@ -82,11 +82,11 @@ export const useTuningStore = defineStore('tuning', () => {
     }),
   );
   const healthy = computed<Setup>((last) => share(last, { ...setup.value, own: NO_FAULTS }));
-  /** The faults of `setup` in words; null without any. */
+  /** Description of the current setup's faults, or null if it has none. */
   const faults = computed(() =>
     faultsInWords(setup.value, lab.running === null ? [] : votersOf(lab.running)),
   );
-  /** False before the first frame. */
+  /** Whether the first frame has arrived, so that the cluster's settings are known. */
   const isKnown = computed(() => lab.view.frames > 0);
 
   watch(
@@ -105,7 +105,7 @@ export const useTuningStore = defineStore('tuning', () => {
     if (cluster.system !== followedSystem.value) past.value = [];
     followedSystem.value = cluster.system;
     followedFaults.value = measurement.own ?? NO_FAULTS;
-    // A trial may remove a node for a moment; and whatever was planned is not what is being measured.
+    // During a measurement, show its settings and drop any plan: a trial may briefly change the cluster's node count.
     const measured = measure?.state === 'running' ? setupOf(measure.experiment).settings : null;
     if (measured !== null || (planned.value !== null && cluster.system === planned.value.system)) {
       planned.value = null;
@@ -123,11 +123,11 @@ export const useTuningStore = defineStore('tuning', () => {
     draft.value = { settings, editedAtMs: performance.now() };
   }
 
-  /** A value moving under the hand: the cluster follows a little behind. */
+  /** Updates the settings during a slider drag, and retunes the cluster at a throttled rate. */
   function drag(next: ClusterSettings): void {
     beforeDrag.value ??= settings.value;
     set(next);
-    // Members of other systems start anew for it: once is enough.
+    // Other systems restart their members on every retune, so wait for the drag to end.
     if (system.value !== undefined) return;
     retuneTimer ??= setTimeout(() => {
       retuneTimer = null;
@@ -135,7 +135,9 @@ export const useTuningStore = defineStore('tuning', () => {
     }, RETUNE_GAP_MS);
   }
 
-  /** A value decided on: the cluster follows at once, and it can be undone. Resolves to whether it did. */
+  /**
+   * Applies settings to the cluster immediately and records an undo step. Resolves to false if the lab refuses them.
+   */
   async function commit(next: ClusterSettings): Promise<boolean> {
     const before = beforeDrag.value ?? settings.value;
     beforeDrag.value = null;
@@ -167,17 +169,17 @@ export const useTuningStore = defineStore('tuning', () => {
     if (Object.keys(wanted).length === 0) return true;
     requested = settings.value;
     const done = await lab.attempt((api) => api.retune(wanted));
-    // Refused: what the cluster runs with is the truth again.
+    // The lab refused the change, so let the draft follow the cluster's actual settings again.
     if (!done) draft.value = { ...draft.value, editedAtMs: null };
     return done;
   }
 
-  /** For what only another cluster can have. Nothing reaches the cluster before `restart`. */
+  /** Edits settings that need a new cluster (nodes, durability). They take effect only on `restart`. */
   function plan(part: Partial<Pick<ClusterSettings, 'nodes' | 'durability'>>): void {
     draft.value = { ...draft.value, settings: { ...settings.value, ...part } };
   }
 
-  /** The same for another system, with its usual settings on links like these. */
+  /** Selects the system for the next cluster, with its default settings and the current latency, loss and sites. */
   function planSystem(next: MeasuredSystem | undefined): void {
     if (lab.running !== null && next === lab.running.system) {
       keep();
@@ -189,7 +191,7 @@ export const useTuningStore = defineStore('tuning', () => {
     draft.value = { settings: { ...usual, latency, loss, ...(places && { places }) }, editedAtMs: null };
   }
 
-  /** Plans no other cluster any more. */
+  /** Discards the changes planned for a new cluster, and shows the running cluster's settings again. */
   function keep(): void {
     planned.value = null;
     draft.value = { settings: running.value ?? followed ?? FIRST_SETTINGS, editedAtMs: null };
@@ -197,7 +199,7 @@ export const useTuningStore = defineStore('tuning', () => {
 
   const restart = (): Promise<boolean> => lab.startCluster({ ...setup.value.settings, system: system.value });
 
-  /** Starts a cluster with other settings than the panel's. Plans and undo steps end with the old one. */
+  /** Starts a cluster with the given settings in place of the panel's, discarding planned changes and undo steps. */
   async function replaceCluster(wanted: WantedCluster): Promise<boolean> {
     if (!(await lab.startCluster(wanted))) return false;
     planned.value = null;
@@ -254,13 +256,13 @@ export const useTuningStore = defineStore('tuning', () => {
   };
 });
 
-/** A cluster with fewer nodes than the one before may have fewer sites. */
+/** Returns the settings with `places` fitted to the node count, since a smaller cluster may have fewer sites. */
 function startable(settings: ClusterSettings): ClusterSettings {
   const { places, nodes } = settings;
   return places ? { ...settings, places: placesFor(places, nodes) } : settings;
 }
 
-/** What the system calls these settings, or why it does not take them. */
+/** Returns a note with the settings in the system's own terms, or a warning if the system rejects them. */
 function remarkOn(system: MeasuredSystem, settings: ClusterSettings): Remark {
   const setting = systemSetting(system, settings);
   return 'problem' in setting

@@ -11,7 +11,7 @@ import { DEFAULT_OPTIONS, taskOf, type MeasurementOptions } from '../measurement
 import { useToastStore } from '../view/toastStore';
 import { useTuningStore } from './tuningStore';
 
-/** The one way by which settings from elsewhere (a run, a cell, a preset, advice) reach the live cluster. */
+/** Returns functions that apply settings from a run, sweep cell, preset or advice to the live cluster. */
 export function useApplying() {
   const lab = useLabStore();
   const tuning = useTuningStore();
@@ -19,16 +19,17 @@ export function useApplying() {
   const replacement = useReplacementStore();
   const toasts = useToastStore();
 
-  /** Why nothing can be applied now, or null. */
+  /** Returns the reason why settings cannot be applied to the live cluster now, or null if they can. */
   function blocked(): string | null {
     if (lab.connection.kind !== 'connected') return 'The lab is not connected.';
     return measurement.running ? 'A measurement is running. Wait for it to finish, or stop it.' : null;
   }
 
   /**
-   * Retunes the cluster, or starts a new one where that is not enough. Resolves to whether all of it was applied.
+   * Retunes the live cluster, or starts a new one if retuning is not enough. Resolves to whether everything was
+   * applied.
    *
-   * @param faults absent: a cluster that is only retuned keeps its faults
+   * @param faults the faults to set; if omitted, a retuned cluster keeps its own and a new cluster has none
    */
   async function apply(wanted: WantedCluster, faults?: OwnConditions): Promise<boolean> {
     const why = blocked();
@@ -55,7 +56,7 @@ export function useApplying() {
     return true;
   }
 
-  /** As `apply`, with a message that offers Undo. */
+  /** Applies settings, faults and measurement options like `apply`, then shows `message` in a toast with Undo. */
   async function applyUndoably(
     message: string,
     wanted: WantedCluster,
@@ -73,7 +74,7 @@ export function useApplying() {
     return true;
   }
 
-  /** Takes an experiment's cluster, faults and kind of measurement. @param source "this run" */
+  /** Applies an experiment's settings, faults and kind to the live cluster. @param source its name, e.g. "this run" */
   function applyExperiment(experiment: Experiment, source: string): Promise<boolean> {
     const { settings, system, own } = setupOf(experiment);
     const left = beyondSetup(experiment);

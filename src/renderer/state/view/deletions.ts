@@ -2,12 +2,12 @@ import { plural } from '../../basics/format';
 import { useToastStore } from './toastStore';
 
 /**
- * Shows a toast with Undo for each deletion. Further deletions share a toast that is still shown: it stays longer, and
- * its Undo restores them all.
+ * Shows a toast with Undo for each deletion. Deletions made while the toast is visible are merged into it, so that one
+ * Undo restores them all.
  *
- * @param what the word for one of them: "run"
- * @param restore restores what was deleted with these undo tokens
- * @returns a function that takes the name and the undo token of each deletion
+ * @param what singular noun for the deleted items, such as "run"
+ * @param restore restores the items with these undo tokens
+ * @returns a function to call with the name and undo token of each deleted item
  */
 export function useDeletions(
   what: string,

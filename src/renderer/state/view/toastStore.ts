@@ -10,7 +10,7 @@ export interface Toast {
   readonly id: number;
   readonly kind: 'done' | 'problem';
   readonly text: string;
-  /** What can still be done about it. */
+  /** Button shown in the toast, such as Undo, or null for none. */
   readonly action: ToastAction | null;
 }
 
@@ -18,7 +18,7 @@ const DONE_STAYS_MS = 4000;
 const PROBLEM_STAYS_MS = 9000;
 const MOST_AT_ONCE = 3;
 
-/** Short words in the corner: what was done, and what went wrong. */
+/** Store for toasts: brief notifications of completed actions and errors. */
 export const useToastStore = defineStore('toasts', () => {
   const toasts = shallowRef<readonly Toast[]>([]);
   let next = 1;
@@ -48,7 +48,7 @@ export const useToastStore = defineStore('toasts', () => {
     done: (text: string) => {
       show('done', text);
     },
-    /** What was done and can be taken back; its id. */
+    /** Shows a toast with an Undo button, and returns the toast's ID. */
     undoable: (text: string, undo: () => void): number => show('done', text, { label: 'Undo', run: undo }),
     problem: (text: string, remedy: ToastAction | null = null) => {
       show('problem', text, remedy);
@@ -56,7 +56,7 @@ export const useToastStore = defineStore('toasts', () => {
   };
 });
 
-/** Limits how many toasts are shown: the oldest goes first, but one with an action goes last. */
+/** Drops one toast if there are too many: the oldest without an action, or else the oldest. */
 function withoutSurplus(all: readonly Toast[]): readonly Toast[] {
   if (all.length <= MOST_AT_ONCE) return all;
   const surplus = all.find(({ action }) => action === null) ?? all[0];

@@ -31,14 +31,14 @@ export type Theme = (typeof THEMES)[number];
 export const COMMIT_MODE_NAMES = ['index', 'rate', 'lag', 'latency'] as const;
 export type CommitMode = (typeof COMMIT_MODE_NAMES)[number];
 
-/** What stands below the cluster on the Live screen. */
+/** Content of the panel below the cluster on the Live screen. */
 export type LowerRow = 'charts' | 'logs';
 
 const THEME_KEY = 'raft-lab.theme';
 const LOWER_ROW_KEY = 'raft-lab.lower-row';
 const MORE_SETTINGS_KEY = 'raft-lab.more-settings';
 
-/** What is open, selected and chosen in the window itself. */
+/** Store for the window's UI state: screen, selection, open dialogs, theme and layout. */
 export const useViewStore = defineStore('view', () => {
   const screen = ref<Screen>('live');
   const selectedNode = ref<NodeId | null>(null);
@@ -51,9 +51,9 @@ export const useViewStore = defineStore('view', () => {
   const programsOpen = ref(false);
   const legendShown = ref(false);
   const commitMode = ref<CommitMode>('index');
-  /** Null: chosen by the window's height. */
+  /** Height of the lower panel, px, or null to derive it from the window's height. */
   const lowerPanelPx = ref<number | null>(null);
-  /** The browser's copy colours the first paint; the lab's preferences then replace it. */
+  /** Colour theme. Read from localStorage for the first paint, then replaced by the lab's stored preference. */
   const theme = ref<Theme>(THEMES.find((name) => name === remembered(THEME_KEY)) ?? 'system');
   const lowerRow = ref<LowerRow>(remembered(LOWER_ROW_KEY) === 'logs' ? 'logs' : 'charts');
   const moreSettingsOpen = ref(remembered(MORE_SETTINGS_KEY) === 'true');
@@ -68,7 +68,7 @@ export const useViewStore = defineStore('view', () => {
     remember(MORE_SETTINGS_KEY, String(moreSettingsOpen.value));
   });
 
-  /** A second time on the same node lets go of it. */
+  /** Selects a node, or deselects it if it is already selected. */
   function selectNode(id: NodeId | null): void {
     selectedNode.value = selectedNode.value === id ? null : id;
   }
@@ -92,7 +92,7 @@ export const useViewStore = defineStore('view', () => {
   };
 });
 
-/** Storage may be refused (private windows); a choice then lasts as long as the window. */
+/** Reads a value from localStorage. Returns null if it is missing or storage is denied, as in private windows. */
 function remembered(key: string): string | null {
   try {
     return localStorage.getItem(key);
@@ -105,6 +105,6 @@ function remember(key: string, choice: string): void {
   try {
     localStorage.setItem(key, choice);
   } catch {
-    // Nothing depends on it.
+    // Storage may be denied; the choice then lasts only as long as the window.
   }
 }
