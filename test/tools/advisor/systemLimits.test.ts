@@ -169,40 +169,40 @@ describe.each(systemIdSchema.options.filter((id) => id !== 'nats'))('the limits 
   });
 });
 
-describe('TiKV', () => {
+describe('the advice for TiKV', () => {
   const SLOW_TICK = '[raftstore]\nraft-base-tick-interval = "2600ms"';
   const keepalive = (time) => `\n[server]\ngrpc-keepalive-time = "${time}"`;
   const adviceFor = (present) => systemAdvice(requestFor('tikv', { present, observed: { perDay: 30 } }));
 
-  it('gets more ticks where longer ones would not fit the keepalive', () => {
+  it('uses more ticks if longer ticks would exceed the keepalive', () => {
     const { advised } = adviceFor('');
     expect(advised.point.feasible).toBe(true);
     expect(advised.setting.elections.heartbeatMs).toBe(5000);
     expect(timeoutOf(advised.setting)).toBeGreaterThan(11 * 2500);
   });
 
-  it('gets longer ticks with a raised keepalive', () => {
+  it('uses longer ticks if the keepalive is raised', () => {
     expect(adviceFor(keepalive('1m')).advised.setting.elections.heartbeatMs).toBeGreaterThan(5000);
   });
 
-  it('is refused only if the keepalive in the text is too short', () => {
+  it('rejects a long tick only if the configuration sets a keepalive that is too short', () => {
     expect(readConfiguration('tikv', SLOW_TICK + keepalive('10s')).problem).toContain('grpc-keepalive-time');
     expect(readConfiguration('tikv', SLOW_TICK).origin.join()).toContain('at least 10400 ms');
     expect(readConfiguration('tikv', SLOW_TICK + keepalive('11s')).origin.join()).not.toContain('at least');
   });
 
-  it('does not take the keepalive of TiDB’s client, which counts seconds', () => {
+  it('ignores the keepalive of TiDB’s client, which is in seconds', () => {
     const { setting } = readConfiguration('tikv', `${SLOW_TICK}\n[tikv-client]\ngrpc-keepalive-time = 10`);
     expect(setting.elections.heartbeatMs).toBe(5200);
   });
 });
 
-describe('CockroachDB', () => {
+describe('the advice for CockroachDB', () => {
   const SHORT_SUPPORT =
     'COCKROACH_STORE_LIVENESS_SUPPORT_DURATION=600ms\nCOCKROACH_STORE_LIVENESS_HEARTBEAT_INTERVAL=200ms';
   const offset = (time) => `\ncockroach start --max-offset=${time}`;
 
-  it('misses a downtime goal that needs a support under a second', () => {
+  it('misses a downtime goal that needs a support duration under a second', () => {
     const advice = systemAdvice(requestFor('cockroachdb', { goal: { p99DowntimeMs: 700 } }));
     expect(advice).toMatchObject({
       verdict: 'relax-goals',
@@ -212,14 +212,14 @@ describe('CockroachDB', () => {
     expect(advice.why.at(-1)).toContain('The shortest timeout within the limits of CockroachDB');
   });
 
-  it('keeps its ticks and heartbeats in proportion to the shortest support', () => {
+  it('keeps ticks and heartbeats in proportion to the shortest support duration', () => {
     const { cockroachdb } = SYSTEMS;
     expect(candidatesFor(cockroachdb, cockroachdb.installed, DEFAULT_SHAPE)[0].inShort).toBe(
       'store support 1000 ms, heartbeat 250 ms, 4 jitter ticks of 172 ms',
     );
   });
 
-  it('is refused only if the offset in the text is too long', () => {
+  it('rejects a short support duration only if the configured --max-offset is too long', () => {
     const read = (flag: string) => readConfiguration('cockroachdb', SHORT_SUPPORT + flag);
     expect(read(offset('400ms')).problem).toContain('--max-offset');
     expect(read(offset('$OFFSET')).origin.join()).toContain('below 400 ms');

@@ -21,18 +21,18 @@ const [, example = ''] = /```jsonl\n(.*?)```/s.exec(page) ?? [];
 const [, printed = ''] = /```console\n\$ raft-lab check trace.jsonl\n(.*?)```/s.exec(page) ?? [];
 
 describe('raft-lab check', () => {
-  it('says of the trace in the documentation what the documentation says', async () => {
+  it('prints the documented output for the example trace in the documentation', async () => {
     const said = await raftLab('check', saved('trace.jsonl', example));
     expect(said.out.trim()).toBe(printed.trim());
     expect(said.code).toBe(1);
   });
 
-  it('ends with 0 when nothing is violated', async () => {
+  it('exits with 0 when nothing is violated', async () => {
     const lines = example.split('\n').slice(0, 9).join('\n');
     expect(await raftLab('check', saved('safe.jsonl', lines))).toMatchObject({ code: 0, err: '' });
   });
 
-  it('prints JSON whose violations are traces by themselves', async () => {
+  it('prints JSON in which each violation is a self-contained trace', async () => {
     const { out } = await raftLab('check --json', saved('trace.jsonl', example));
     const result = JSON.parse(out) as { violations: { events: object[]; text: string }[] };
     expect(result).toMatchObject({
@@ -51,7 +51,7 @@ describe('raft-lab check', () => {
     expect((await raftLab('check', saved('again.jsonl', again))).out).toContain(violation!.text);
   });
 
-  it('draws the violation of a Jepsen history, without the rows of Raft', async () => {
+  it('draws the violation of a Jepsen history and omits the Raft properties', async () => {
     const [, history = ''] = /```edn\n(.*?)```/s.exec(page) ?? [];
     const [, drawn = ''] = /```console\n\$ raft-lab check history.edn\n(.*?)```/s.exec(page) ?? [];
     const said = await raftLab('check', saved('history.edn', history));
@@ -69,14 +69,14 @@ describe('raft-lab check', () => {
     expect(await raftLab('check', paths[0]!, paths[0]!)).toMatchObject({ code: 2, out: '' });
   });
 
-  it('warns of a cut last line, and ends with 3 only with --strict', async () => {
+  it('warns of a truncated last line, and exits with 3 only with --strict', async () => {
     const path = saved('cut.jsonl', `${example.split('\n').slice(0, 9).join('\n')}\n{"type":"vo`);
     const said = await raftLab('check', path);
     expect(said.out).toContain('Warning: cut.jsonl, line 10: the last line is truncated');
     expect([said.code, (await raftLab('check --strict', path)).code]).toEqual([0, 3]);
   });
 
-  it('warns of undecided operations, and ends with 3 only with --strict', async () => {
+  it('warns of undecided operations, and exits with 3 only with --strict', async () => {
     const report = { ...new SafetyChecker().report, undecided: 7 };
     const undecided = vi.spyOn(SafetyChecker.prototype, 'report', 'get').mockReturnValue(report);
     const path = saved('busy.edn', '{:process 0, :type :invoke, :f :read}\n');
@@ -102,7 +102,7 @@ describe('raft-lab check', () => {
     });
   });
 
-  it('says what is wrong with a file, and ends with 2', async () => {
+  it('reports what is wrong with a file, and exits with 2', async () => {
     const wrong = await raftLab('check', saved('wrong.jsonl', example.replace(/.*\n$/, '{}')));
     expect(wrong).toMatchObject({ code: 2, out: '' });
     expect(wrong.err).toMatch(/^wrong\.jsonl, line 12: type: expected started, /);

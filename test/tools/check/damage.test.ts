@@ -13,8 +13,8 @@ const check = (...texts: readonly string[]): Promise<CheckedTrace> =>
 const linearizability = ({ results }: CheckedTrace): string | undefined =>
   results.find(({ property }) => property === 'linearizability')?.verdict;
 
-describe('one file', () => {
-  it('is checked up to a cut last line', async () => {
+describe('a damaged trace file', () => {
+  it('is checked up to a truncated last line', async () => {
     expect(await check(jsonl(leader('n1'), leader('n2')) + CUT)).toMatchObject({
       isCut: true,
       error: null,
@@ -25,7 +25,7 @@ describe('one file', () => {
   });
 
   it.each(['oops\n', jsonl({ type: 'answered', client: 'z' })])(
-    'shows only the violations before %j',
+    'yields only the violations before the bad line %j',
     async (bad) => {
       const trace = await check(jsonl(leader('n1'), ...get('c', '9', 1, 2)) + bad);
       expect(trace.error).toMatch(/^a, line 4: /);
@@ -35,16 +35,16 @@ describe('one file', () => {
     },
   );
 
-  it('proves nothing about clients if it is cut and not in order of time', async () => {
+  it('leaves linearizability unchecked if it is truncated and not in time order', async () => {
     const trace = await check(jsonl(...get('c', null, 5, 6), ...get('d', '9', 1, 7)) + CUT);
     expect(linearizability(trace)).toBe('unchecked');
   });
 });
 
-describe('several files', () => {
+describe('checking several trace files, one of them truncated,', () => {
   const writer = jsonl(...put('w', '1', 1, 2));
 
-  it.each([2, 3])('do not blame a read at %i ms for a write that was lost at 2 ms', async (atMs) => {
+  it.each([2, 3])('does not blame a read at %i ms for a write that was lost at 2 ms', async (atMs) => {
     const reader = jsonl(...get('r', '2', 2, atMs));
     for (const trace of [await check(writer + CUT, reader), await check(reader, writer + CUT)]) {
       expect(trace.report.violations).toEqual([]);
@@ -53,17 +53,17 @@ describe('several files', () => {
     await expect(check(reader, `${writer}oops\n`)).rejects.toThrow(/^b, line 3: /);
   });
 
-  it('show a violation from before the cut', async () => {
+  it('reports a violation from before the truncation', async () => {
     expect(linearizability(await check(writer + CUT, jsonl(...get('r', '2', 0, 0.5))))).toBe('violated');
   });
 
-  it('without times warn of that, and blame no read when one is cut', async () => {
+  it('warns if events have no times, and blames no read', async () => {
     const trace = await check(jsonl(...get('r', '2')), jsonl(...put('w', '1')) + CUT);
     expect(linearizability(trace)).toBe('unchecked');
     expect(trace.warnings.join()).toContain('some in a and b have no atMs');
   });
 
-  it('have their clients checked to the end when the file of a node is cut', async () => {
+  it('checks the clients to the end if the truncated file is a node’s', async () => {
     const trace = await checkTrace(
       [
         source(`${jsonl(leader('n1'))}{"ty`, 'a'),
@@ -75,7 +75,7 @@ describe('several files', () => {
     expect(trace.truncatedNodes).toEqual(['n1', 'n3']);
   });
 
-  it('of a correct store show no violation wherever they are cut', async () => {
+  it('reports no violation for a correct store, wherever the files are truncated', async () => {
     const step = fc.record({ file: fc.nat(2), isPut: fc.boolean() });
     await fc.assert(
       fc.asyncProperty(

@@ -37,7 +37,7 @@ describe('a history in EDN', () => {
  {:process 1, :type :fail, :f :cas, :value [1 2]}
  {:process 2, :type :invoke, :f :read} {:process 2, :type :ok, :f :read, :value 1})`;
 
-  it('is read with the line on which each map begins, and without times', () => {
+  it('is parsed into events with the starting line of each map and no times', () => {
     expect(told(LIST)).toEqual([
       '2: 0 calls put register = "1"',
       '5: 1 calls cas register from "1" to "2"',
@@ -49,11 +49,11 @@ describe('a history in EDN', () => {
     expect(parsed(LIST).events.filter((event) => 'atMs' in event || event.file !== 'file')).toEqual([]);
   });
 
-  it.each([1, 2, 7, 50])('is the same in chunks of %i characters', (length) => {
+  it.each([1, 2, 7, 50])('is parsed identically in chunks of %i characters', (length) => {
     expect(parsed(LIST, length)).toEqual(parsed(LIST));
   });
 
-  it('is a cut, and keeps its first events, wherever it is cut off', () => {
+  it('is reported as truncated and keeps its first events, wherever it is cut off', () => {
     const { events } = parsed(LIST);
     for (let length = LIST.indexOf(':type'); length < LIST.length; length += 1) {
       const cut = parsed(LIST.slice(0, length));
@@ -62,7 +62,7 @@ describe('a history in EDN', () => {
     }
   });
 
-  it('may be one line longer than the limit of a line', () => {
+  it('may be a single line that exceeds the line length limit', () => {
     const padded = `{:process 0 :type :invoke :f :read :pad "${'x'.repeat(1000)}"} {:process 0 :type :fail :f :read}`;
     expect(parsed(`[${padded.repeat(4000)}]`, 1 << 16).events).toHaveLength(8000);
   });
@@ -85,7 +85,7 @@ describe('a history in EDN', () => {
     [edn(`1 invoke write "${'x'.repeat(4_000_000)}"`), 'not closed within 4 MB'],
     [`{:process 1, :type :invoke\n${WRITE.trim()}`, 'never closed'],
     ['oops\n', 'but found oops'],
-  ])('is refused at the line that is wrong (%#)', (line, reason) => {
+  ])('is rejected with the number of the invalid line (%#)', (line, reason) => {
     const { events, failure } = parsed(WRITE + line);
     expect(failure).toMatch(/^(BadLine|WrongModel) 3: /);
     expect(failure).toContain(reason);
@@ -100,14 +100,14 @@ describe('a history in EDN', () => {
     [['0 invoke read [1 nil]', '1 invoke write 5'], '[key value]'],
     [['0 invoke read nil :key 1', '1 invoke read nil'], 'have a :key'],
     [['0 invoke read nil', '0 ok read :timed-out'], 'must be :fail or :info'],
-  ])('is refused where %j disagree', (records, reason) => {
+  ])('is rejected if the records %j are inconsistent', (records, reason) => {
     const { failure } = parsed(edn(...records));
     expect(failure).toMatch(/^(BadLine|WrongModel) 2: /);
     expect(failure).toContain(reason);
   });
 });
 
-describe('values', () => {
+describe('Jepsen values', () => {
   const DIFFERENT = [
     '1',
     '"1"',
@@ -144,7 +144,7 @@ describe('values', () => {
     expect(new Set(written(...values)).size).toBe(1);
   });
 
-  it('of get, put and append take "" for a missing key', () => {
+  it('of get, put and append treat "" as a missing key', () => {
     const records = [
       'invoke append ""',
       'ok append ""',
@@ -163,15 +163,15 @@ describe('values', () => {
     ]);
   });
 
-  it('warn where nil and "" are both taken for a missing key', () => {
+  it('cause a warning if both nil and "" are treated as a missing key', () => {
     expect(parsed(edn('0 invoke put ""', '1 invoke get nil', '1 ok get nil')).warnings).toEqual([
       'file has both nil and "" as values. Both are read as a missing key.',
     ]);
   });
 });
 
-describe('pairs', () => {
-  it('are a key and a value where reads name a key', () => {
+describe('pairs in a Jepsen history', () => {
+  it('are read as key and value if reads name a key', () => {
     expect(
       told(
         edn('0 invoke write [7 1]', '1 invoke cas [7 [1 2]]', '2 invoke read [8 nil]', '2 ok read [8 nil]'),
@@ -184,7 +184,7 @@ describe('pairs', () => {
     ]);
   });
 
-  it('are the values of one register where reads name none, however late the first read is', () => {
+  it('are read as values of one register if reads name no key, however late the first read is', () => {
     const writes = edn('0 invoke write [7 1]', '0 ok write [7 1]').repeat(1000);
     expect(
       told(writes + edn('1 invoke cas [[7 1] [8 2]]', '2 invoke read nil', '2 ok read [8 2]')).slice(-3),
@@ -195,7 +195,7 @@ describe('pairs', () => {
     ]);
   });
 
-  it('bring a warning where they could be either', () => {
+  it('cause a warning if they could be either key-value pairs or register values', () => {
     expect(parsed(edn('0 invoke write [7 1]', '1 invoke read [7 1]')).warnings).toHaveLength(1);
   });
 });
@@ -251,12 +251,12 @@ describe('a history as text', () => {
     '1 :invoke :cas [1 2)',
     '1 :invoke :write 1 2',
     '0 :fail :read nil 1 :invoke :write 1',
-  ])('is refused at %j', (line) => {
+  ])('is rejected at the invalid line %j', (line) => {
     expect(parsed(`0 :invoke :read nil\nINFO jepsen.util - ${line}\n`).failure).toMatch(/^\w+ 2: /);
   });
 
   it.each(['0 :o', '0 :ok :re', '0 :ok :read', '0 :ok :read ni', '0 :ok :read [1', '0 :ok :read "a'])(
-    'is cut off at %j',
+    'is reported as truncated if it ends with %j',
     (line) => {
       expect(parsed(`0 :invoke :read nil\n${line}`)).toMatchObject({
         events: [{ line: 1 }],
@@ -265,7 +265,7 @@ describe('a history as text', () => {
     },
   );
 
-  it('takes a number at the very end for cut only if it begins a number that was written', () => {
+  it('is considered truncated in a final number only if that is a prefix of a written value', () => {
     const readAfter = (value: number) =>
       parsed(`0 :invoke :write ${value}\n1 :invoke :read nil\n1 :ok :read 1`);
     expect(readAfter(12).failure).toMatch(/^CutLine 3/);
@@ -273,7 +273,7 @@ describe('a history as text', () => {
   });
 });
 
-it('reads a history in JSON, as an array or as lines', () => {
+it('a Jepsen history in JSON is read as an array or as lines', () => {
   const records = [
     '{"type":"invoke","f":"write","value":[1,9007199254740993],"process":0}',
     '{"type":"info","f":"kill","process":"nemesis"}',
@@ -284,23 +284,23 @@ it('reads a history in JSON, as an array or as lines', () => {
   expect(told(`[${records.join(',\n')}]`)).toEqual(expected);
 });
 
-describe('checking a history', () => {
+describe('a checked history', () => {
   it.each([
     edn(':nemesis info start nil'),
     ':nemesis :info :start nil\n',
     edn('0 invoke read nil', '0 fail read nil'),
-  ])('without answers holds, with a warning (%#)', async (text) => {
+  ])('without successful operations is linearizable, with a warning (%#)', async (text) => {
     const { results, warnings } = await checkTrace([source(text)]);
     expect(results).toContainEqual({ property: 'linearizability', verdict: 'holds', checked: 0 });
     expect(warnings).toEqual(['No operation in this history succeeded, so it is trivially linearizable.']);
   });
 
-  it('of a counter blames no read before its first unknown function', async () => {
+  it('of a counter is rejected at its first unknown function, without blaming a read', async () => {
     const counter = source(edn('0 invoke read nil', '0 ok read 0', '0 invoke add 1'));
     await expect(checkTrace([counter])).rejects.toThrow('line 3: the function :add is not supported');
   });
 
-  it('is refused beside another history, or other clients', async () => {
+  it('is rejected if combined with another history or with other clients’ events', async () => {
     const history = source(WRITE, 'a.edn');
     await expect(checkTrace([history, source(WRITE, 'b.edn')])).rejects.toThrow(
       'a.edn and b.edn are Jepsen histories of separate tests',

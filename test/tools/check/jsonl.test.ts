@@ -4,7 +4,7 @@ import { quickClientEvent } from '../../../src/tools/check/clientLine';
 import { asTrace, traceLineSchema } from '../../../src/shared/safety/traceFormat';
 import { jsonl, parsed, told } from './sources';
 
-it('takes numbers for names, keys, values and commands', () => {
+it('the JSONL reader accepts numbers as names, keys, values and commands', () => {
   const lines = (as: (n: number) => number | string): string =>
     jsonl(
       { type: 'started', node: as(0), members: [as(0), as(1)] },
@@ -17,7 +17,7 @@ it('takes numbers for names, keys, values and commands', () => {
   expect(parsed(lines(Number))).toEqual({ ...parsed(lines(String)), failure: null });
 });
 
-it('keeps every digit of a long integer, and refuses a number that has lost some', () => {
+it('the JSONL reader keeps every digit of a long integer and rejects a rounded number', () => {
   const line = (id: string): string =>
     `{"type":"voted","node":${id},"term":1,"candidate":"a:${id}","atMs":1700000000000000000}\n`;
   expect(told(line('9007199254740993'))).toEqual([
@@ -26,7 +26,7 @@ it('keeps every digit of a long integer, and refuses a number that has lost some
   expect(parsed(line('9007199254740993.0')).failure).toBe('BadLine 1: node: expected text');
 });
 
-it('reads back the client events that it writes', () => {
+it('client events survive a round trip through JSONL', () => {
   const text = jsonl(
     { type: 'called', client: 'a', operation: { type: 'cas', key: 'x', from: null, to: '1' }, atMs: 1 },
     { type: 'refused', client: 'a' },
@@ -34,7 +34,7 @@ it('reads back the client events that it writes', () => {
   expect(asTrace(parsed(text).events)).toBe(text);
 });
 
-it('has a fast path that accepts only what the schema accepts, with the same result', () => {
+it('the JSONL fast path accepts only what the schema accepts, with the same result', () => {
   const odd = fc.constantFrom<unknown>(
     null,
     '',

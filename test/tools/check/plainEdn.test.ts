@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { plainEdn } from '../../../src/tools/check/jepsen/plainEdn';
 
-it('gives what edn-data gives, or nothing', () => {
+it('plainEdn returns the same result as edn-data, or none', () => {
   const atom = fc.oneof(
     fc.constantFrom('nil', '0', '-0', '007', '1.5', '2N', 'nils'),
     fc.integer().map(String),

@@ -15,7 +15,7 @@ function trace(text: string | Uint8Array, name = 'trace.jsonl'): TraceSource {
 const WROTE = '{"type":"wrote","node":"a","fromIndex":1,"entries":[{"term":1,"command":"é"}]}';
 
 describe('a trace', () => {
-  it('is read with any line ends, empty lines and encoding', async () => {
+  it('is read with any line endings, empty lines and encoding', async () => {
     const text = `\uFEFF${WROTE}\r\n\r\n${WROTE.replace('"a"', '"b"')}`;
     const inUtf8 = await checkTrace([trace(text)]);
     expect(inUtf8).toMatchObject({ events: 2, nodes: ['a', 'b'], report: { checked: { logMatching: 1 } } });
@@ -25,7 +25,7 @@ describe('a trace', () => {
     expect(await checkTrace([inUtf16])).toEqual(inUtf8);
   });
 
-  it('is read in pieces that end within lines and characters', async () => {
+  it('is read from chunks that split lines and characters', async () => {
     const lines: (number | undefined)[] = [];
     const text = `${WROTE}\n${WROTE.replace('"a"', '"é"')}\n`.repeat(300);
     const { nodes, report } = await checkTrace([trace(text)], { onEvent: ({ line }) => lines.push(line) });
@@ -33,7 +33,7 @@ describe('a trace', () => {
     expect(lines).toEqual(Array.from({ length: 600 }, (_, at) => at + 1));
   });
 
-  it('of a broken cluster shows what the checker saw there, and so do the events of a violation', async () => {
+  it('of a broken cluster reproduces its violations, as do a violation’s own events', async () => {
     const events: Parameters<typeof asTrace>[0][number][] = [];
     const cluster = new CheckedCluster({
       nodes: 3,
@@ -50,7 +50,7 @@ describe('a trace', () => {
     expect(again.report.violations[0]?.text).toBe(report.violations[0]!.text);
   });
 
-  it('of a cluster that lost its logs shows them as they were when their entries were applied', async () => {
+  it('of a cluster that lost its logs shows the logs as they were when entries were applied', async () => {
     const checker = new RaftChecker();
     const lose = { type: 'started', log: { afterIndex: 0, terms: [], digests: [] } } as const;
     const write = (term: number, digests: number[]) =>
@@ -69,7 +69,7 @@ describe('a trace', () => {
     expect(report.violations.map(({ text }) => text)).toContain(violation!.text);
   });
 
-  it('of each node is read beside the others, by time', async () => {
+  it('with one file per node is merged by time', async () => {
     const of = (node: string, ...times: number[]) =>
       trace(
         times.map((atMs) => `{"type":"crashed","node":"${node}","atMs":${atMs}}\n`).join('') +
@@ -101,13 +101,13 @@ describe('a trace', () => {
     ],
     ['{"type":"answered","client":"c"}', 'trace.jsonl, line 2: client c has a response but no pending call.'],
     ['x'.repeat(4_000_001), 'trace.jsonl, line 2: it is longer than 4 MB. A trace has one event per line.'],
-  ])('is refused with the line that is wrong (%#)', async (line, message) => {
+  ])('is rejected with the number of the invalid line (%#)', async (line, message) => {
     await expect(
       checkTrace([{ name: 'trace.jsonl', bytes: [Buffer.from(`${WROTE}\n${line}\n`)] }]),
     ).rejects.toThrow(message);
   });
 
-  it.each(['', '{"type":"crashed","node":"a"}'])('with nothing to check is no success (%#)', async (text) => {
+  it.each(['', '{"type":"crashed","node":"a"}'])('with nothing to check does not pass (%#)', async (text) => {
     await expect(checkTrace([trace(text)])).rejects.toThrow('Nothing here can be checked');
   });
 });

@@ -42,7 +42,7 @@ async function read(name: string, bytes: Buffer) {
 
 const WHOLE = { elections: ELECTIONS, lines: 232, notes: [], unread: [] };
 
-describe('a tar', () => {
+describe('a tar archive', () => {
   it.each(['sparse', 'sparse-gnu', 'sparse-pax-0.0', 'sparse-pax-0.1', 'sparse-pax-1.0'])(
     'with a sparse log is read in full: %s',
     async (name) => {
@@ -59,7 +59,7 @@ describe('a tar', () => {
     expect((await read('a', tar)).files).toEqual(names.map((name) => `a/${name}`));
   });
 
-  it('names its links and devices, but not its folders', async () => {
+  it('has its links and devices reported, but not its folders', async () => {
     const tar = await tarOf(
       [{ name: 'logs/', type: 'directory' }],
       [{ name: 'soft.log', type: 'symlink', linkname: '/var/log/0.log' }],
@@ -77,12 +77,12 @@ describe('a tar', () => {
     });
   });
 
-  it('of links alone is refused with their names', async () => {
+  it('with only links is rejected with their names', async () => {
     const tar = await tarOf(...['x', 'y'].map((name) => [{ name, type: 'symlink', linkname: 'z' }] as const));
     await expect(findingsOf({ a: tar })).rejects.toThrow(/^No log could be read\. a\/x was.*link.* a\/y was/);
   });
 
-  it('is read on after a damaged header', async () => {
+  it('is still read after a damaged header', async () => {
     const tar = replaced(await tarOf(LOGS[0]!, FILLER, ...LOGS.slice(1)), 'filler', 'fuller');
     expect(await read('a', tar)).toMatchObject({
       ...WHOLE,
@@ -90,14 +90,14 @@ describe('a tar', () => {
     });
   });
 
-  it('that is cut between two files says so', async () => {
+  it('that is truncated between two files is reported as truncated', async () => {
     expect(await read('a', (await tarOf(...LOGS)).subarray(0, -1024))).toMatchObject({
       ...WHOLE,
       notes: [expect.stringContaining('cut short after m3.log')],
     });
   });
 
-  it('that is cut in a log keeps the whole lines before the cut', async () => {
+  it('that is truncated within a log keeps the complete lines before the cut', async () => {
     const tar = await tarOf(...LOGS);
     const { lines, notes } = await read('a', tar.subarray(0, tar.lastIndexOf('}\n') - 5));
     expect(lines).toBe(231);
@@ -108,7 +108,7 @@ describe('a tar', () => {
   });
 });
 
-describe('gzip', () => {
+describe('a gzip file', () => {
   it.each([1, 4, 8])('that lacks the last %i bytes of a tar loses no line', async (missing) => {
     expect(await read('a', gzipSync(await tarOf(...LOGS)).subarray(0, -missing))).toMatchObject({
       ...WHOLE,
@@ -116,7 +116,7 @@ describe('gzip', () => {
     });
   });
 
-  it('with a wrong checksum drops the log', async () => {
+  it('with a wrong checksum has its log dropped', async () => {
     const changed = changedGzip(Buffer.concat([log('m1'), FILLER[1]]));
     const tar = await tarOf([{ name: 'm1.log.gz' }, changed], ...LOGS.slice(1));
     expect(await read('a', tar)).toMatchObject({
@@ -128,7 +128,7 @@ describe('gzip', () => {
   it.each([
     ['intact headers', (tar: Buffer) => tar],
     ['a damaged header', (tar: Buffer) => replaced(tar, 'filler', 'fuller')],
-  ])('with a wrong checksum refuses a tar with %s', async (_, change) => {
+  ])('with a wrong checksum is rejected if it holds a tar with %s', async (_, change) => {
     const changed = changedGzip(change(await tarOf(...LOGS, FILLER)));
     await expect(findingsOf({ 'a.tgz': changed })).rejects.toThrow(
       /^a\.tgz is damaged and fails its checksum/,
@@ -136,7 +136,7 @@ describe('gzip', () => {
   });
 });
 
-describe('a zip', () => {
+describe('the zip reader', () => {
   it('drops an entry with a wrong checksum', async () => {
     expect(await read('a', archive('flipped-digit.zip'))).toMatchObject({
       files: ['a/m2.log', 'a/m3.log'],
@@ -144,7 +144,7 @@ describe('a zip', () => {
     });
   });
 
-  it('is read on after a damaged entry header', async () => {
+  it('continues after a damaged entry header', async () => {
     const zip = archive('absolute.zip');
     zip.writeUInt32LE(0, zip.indexOf('PK\x03\x04', 4));
     expect(await read('a', zip)).toMatchObject({
@@ -153,7 +153,7 @@ describe('a zip', () => {
     });
   });
 
-  it('may have any names, and an entry in another compression', async () => {
+  it('tolerates any entry names, and an entry with another compression method', async () => {
     expect(await read('a', archive('bzip2-odd-names.zip'))).toMatchObject({
       elections: ELECTIONS,
       files: ['a/m1.log', 'a/C:/logs/m2.log', 'a/logs/m3.log'],
@@ -161,7 +161,7 @@ describe('a zip', () => {
     });
   });
 
-  it('names an encrypted entry and a link, and reads the rest', async () => {
+  it('reports an encrypted entry and a link, and reads the rest', async () => {
     expect(await read('a', archive('one-encrypted.zip'))).toMatchObject({
       lines: 232,
       unread: [
@@ -171,7 +171,7 @@ describe('a zip', () => {
     });
   });
 
-  it('without its index is refused with a remedy', async () => {
+  it('rejects a zip without its index and suggests a remedy', async () => {
     await expect(findingsOf({ a: archive('absolute.zip').subarray(0, -30) })).rejects.toThrow(
       /a was not read: it is cut short or damaged, so copy it again/,
     );

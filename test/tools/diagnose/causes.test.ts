@@ -9,7 +9,7 @@ async function lastElection(name: string, members?: readonly string[]): Promise<
   return (await findingsOf(asFiles(Object.fromEntries(entries)))).elections.at(-1)!;
 }
 
-describe('with the logs of all members', () => {
+describe('with the logs of all members, diagnose explains the incident', () => {
   it.each(INCIDENTS.map((one) => [one.name, one] as const))('%s', async (_, { logs, truth, cause }) => {
     const { system, elections, unresolved, members, clusterSize } = await findingsOf(asFiles(logs));
     expect(elections.map(({ term, leader }) => ({ term, member: leader }))).toEqual(truth.leaders);
@@ -46,7 +46,7 @@ describe('with the logs of all members', () => {
   );
 });
 
-it('a slow fsync is named with its length, its line and the time without a leader', async () => {
+it('a slow fsync is reported with its duration, its log line and the time without a leader', async () => {
   const election = await lastElection('etcd-17');
   expect(election).toMatchObject({
     previousLeader: 'm1',
@@ -88,7 +88,7 @@ it.each([
   expect(leaderless!.ms).toBeGreaterThan(leaderless!.isLowerBound ? 0 : trueMs - 150);
 });
 
-it('two candidates at once are a split vote, and the terms of a member that is cut off are not', async () => {
+it('two simultaneous candidates are a split vote, but an isolated member’s terms are not', async () => {
   expect(await lastElection('consul-04')).toMatchObject({
     splitVotes: 1,
     failedTerms: [{ term: 3, isSplitVote: true }],
@@ -98,7 +98,7 @@ it('two candidates at once are a split vote, and the terms of a member that is c
   expect(await lastElection('etcd-text-partition', ['m1', 'm2'])).toMatchObject({ splitVotes: 0 });
 });
 
-it('without the log that would decide, the answer names the candidates and that log', async () => {
+it('without the decisive log, the diagnosis lists the possible causes and names that log', async () => {
   const stalled = await lastElection('etcd-01', ['m1', 'm3']);
   expect(stalled).toMatchObject({ cause: 'unknown', member: null, wouldDecide: /log of m2/ });
   expect(stalled.candidates).toEqual(expect.arrayContaining(['leader-stall', 'partition']));
@@ -140,7 +140,7 @@ describe('under journald', () => {
     ['Stopping k3s.service - Lightweight Kubernetes...', 'shutdown'],
     ['k3s.service: Main process exited, code=killed, status=9/KILL', 'crash'],
     ['Stopping etcd-backup.service...', 'unknown'],
-  ])('a restart of k3s, whose etcd logs no signal, after "%s" is %s', async (line, cause) => {
+  ])('a restart of k3s, whose etcd logs no signal, after "%s" is diagnosed as %s', async (line, cause) => {
     const findings = await findingsOf(journal('etcd35-crash', 'k3s', line));
     expect([findings.system, findings.elections.at(-1)?.cause]).toEqual(['k3s', cause]);
   });
@@ -202,7 +202,7 @@ it('a stalled leader’s late lines are not taken for a wrong clock', async () =
   expect(findings.notes.join()).not.toMatch(/clock/);
 });
 
-it('a cluster that is created anew starts up, and has not crashed', async () => {
+it('a recreated cluster is diagnosed as a startup, not a crash', async () => {
   const later = Object.entries(asFiles(incident('etcd-03').logs)).map(
     ([name, text]) => [`new/${name}`, text] as const,
   );
@@ -210,7 +210,7 @@ it('a cluster that is created anew starts up, and has not crashed', async () => 
   expect(inShort(findings)).toEqual(['2:m1 startup', '3:m3 leader-stall', '2:m3 startup', '3:m2 crash']);
 });
 
-it('a client in the log of OVSDB is no restart of the server', async () => {
+it('a client’s line in an OVSDB log is not mistaken for a server restart', async () => {
   const client = '2026-12-26T06:50:20Z|00001|reconnect|INFO|unix:/run/db.sock: connecting...\n';
   expect(
     (await findingsOf(asFiles(incident('ovsdb-crash').logs, (text) => text + client))).unresolved,

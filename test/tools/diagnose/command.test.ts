@@ -52,7 +52,7 @@ function pipeIn(stream: object): void {
   vi.spyOn(process, 'stdin', 'get').mockReturnValue(stream as typeof process.stdin);
 }
 
-it('the answer comes first, then what to do, then the log lines with their places', async () => {
+it('diagnose prints the answer, then the remedy, then the log lines with their locations', async () => {
   const { code, out } = await raftLab('diagnose', SLOW_DISK);
   expect(code).toBe(0);
   expect(out).toMatch(
@@ -64,7 +64,7 @@ it('the answer comes first, then what to do, then the log lines with their place
   expect(out).toMatch(/truth\.json: Not used/);
 });
 
-it('an unknown format gets exit code 2 and the known ones', async () => {
+it('an unknown log format gives exit code 2 and a list of the known formats', async () => {
   const path = join(emptyFolder(), 'nginx.log');
   writeFileSync(path, '10.0.0.1 - - [05/Jan/2026:08:00:00 +0000] "GET / HTTP/1.1" 200 612\n');
   const { code, out, err } = await raftLab('diagnose', path);
@@ -72,7 +72,7 @@ it('an unknown format gets exit code 2 and the known ones', async () => {
   expect(err).toMatch(/etcd.*Consul/s);
 });
 
-describe('input', () => {
+describe('the input of diagnose', () => {
   it('may be nested folders with compressed files', async () => {
     const folder = emptyFolder();
     for (const member of ['m1', 'm2', 'm3']) {
@@ -90,7 +90,7 @@ describe('input', () => {
     expect((await diagnosed(...operands)).files).toMatchObject([{ name: 'standard input' }]);
   });
 
-  it('is asked for on a terminal', async () => {
+  it('is required when stdin is a terminal', async () => {
     pipeIn({ isTTY: true });
     expect(await raftLab('diagnose')).toMatchObject({
       code: 2,
@@ -143,7 +143,7 @@ describe('input', () => {
   });
 });
 
-it('writes a CSV, a report and a replay, and reads none of them the next time', async () => {
+it('diagnose writes a CSV, a report and a replay, and does not read them as input later', async () => {
   const folder = folderWithLogs();
   const [csv, report, replay] = ['e.csv', 'r.html', 'r.yaml'].map((name) => join(folder, name)) as [
     string,
@@ -162,7 +162,7 @@ it('writes a CSV, a report and a replay, and reads none of them the next time', 
   expect(later.remedy.otherFiles.filter(({ usedAs }) => usedAs !== null)).toEqual([]);
 });
 
-it('with nothing to replay it prints the diagnosis and exits with 1', async () => {
+it('with nothing to replay, diagnose prints the diagnosis and exits with 1', async () => {
   const { code, out, err } = await raftLab(
     'diagnose',
     incident('etcd-03'),

@@ -50,7 +50,7 @@ describe('the pattern of a message', () => {
   });
 
   it.each([(error) => json(`"error":"${error}"`), (error) => text(`probe failed: error="${error}"`), zap])(
-    'tells the errors of one message apart, in form %#',
+    'distinguishes different errors of the same message, in form %#',
     (line) => {
       const [a, b] = [parts(line('no such host')), parts(line('timeout'))];
       expect(patternOf(...a)).not.toBe(patternOf(...b));
@@ -75,7 +75,7 @@ it('a tally stays bounded, and keeps a rare stated cause and the count of a freq
   expect([same.count, same.bursts.length, same.bursts[0].fromMs]).toEqual([20_000, 200, Date.parse(at(0))]);
 });
 
-describe('real clusters with a stated fault', () => {
+describe('for a real cluster whose logs state its fault', () => {
   const family = (id) => id.replace(/^(certificate|removed)-.*/, '$1');
   it.each(readdirSync(fixturePath('stated')))(
     '%s: the first two lines are the cause and its remedy',
@@ -102,10 +102,10 @@ it.each([...ALL_INCIDENTS, ...HARD_INCIDENTS].map((one) => [one.name, one]))(
   },
 );
 
-describe('a stated cause', () => {
+describe('a cause stated in the logs', () => {
   const gap = sample('nomad-three-gaps.log').split('\n').slice(0, 10).join('\n');
 
-  it('just before a gap outranks the timeout that the gap alone gets', async () => {
+  it('just before a gap in contact replaces the advice to raise the timeout', async () => {
     expect((await diagnosed({ log: gap })).remedy.change).not.toBeNull();
     const diagnosis = await diagnosed({ log: nomad(-1, 'ERROR', NO_HOST) + gap });
     expect(headlineOf(diagnosis)).toMatch(/^1 election .* name that does not resolve/);
@@ -113,7 +113,7 @@ describe('a stated cause', () => {
     expect(diagnosis.remedy).toMatchObject({ change: null, headline: expect.stringContaining('DNS') });
   });
 
-  it('that ended an hour before explains nothing', async () => {
+  it('that ended an hour before an election does not explain it', async () => {
     const diagnosis = await diagnosed({ log: nomad(-3600, 'ERROR', NO_HOST) + gap });
     expect(diagnosis.complaints.map(({ role }) => role)).toEqual(['frequent']);
     expect(diagnosis.remedy.headline).toMatch(/^Raise the timeouts/);
@@ -142,10 +142,10 @@ describe('a stated cause', () => {
   });
 });
 
-describe('a message without a rule', () => {
+describe('a log message that matches no rule', () => {
   const odd = (place) => nomad(place, 'ERROR', `nomad.fsm: widget ${place} is \x1b]0;x\x07out of tune`);
 
-  it('that dominates replaces the stock step, and stays text', async () => {
+  it('replaces the default remedy if it dominates, and is printed without control characters', async () => {
     const diagnosis = await diagnosed({ log: lines(30, odd) + nomad(30, 'WARN', TIMEOUT) });
     expect(headlineOf(diagnosis)).toMatch(/“widget \* is .*of tune” \(30 lines\)/);
     expect(diagnosis.remedy.headline).toMatch(/has no rule/);
@@ -154,7 +154,7 @@ describe('a message without a rule', () => {
     );
   });
 
-  it('that is rare is listed only if it begins just before the trouble', async () => {
+  it('is listed despite being rare only if it begins just before the failure', async () => {
     const noise = lines(30, (place) => nomad(place, 'WARN', 'nomad.rpc: no cluster leader'));
     const roles = async (seconds) =>
       (await findingsOf({ log: odd(seconds) + noise + nomad(30, 'WARN', TIMEOUT) })).complaints.flatMap(
@@ -164,13 +164,13 @@ describe('a message without a rule', () => {
   });
 });
 
-it('a gap in contact gets no timeout once elections keep failing', async () => {
+it('a longer timeout is not advised for a gap in contact once elections keep failing', async () => {
   const again = '    2024/03/05 10:12:07 [WARN] raft: Election timeout reached, restarting election\n';
   const { remedy } = await diagnosed({ log: sample('consul-short-gap.log') + again });
   expect(remedy).toMatchObject({ change: null, headline: expect.stringContaining('No timeout helps') });
 });
 
-it('a stall gets the same timeout with and without the successor', async () => {
+it('the same timeout is advised for a stall whether or not the logs show the next leader', async () => {
   const paste = sample('etcd-late-leader.log');
   const winner =
     '2024-11-12 02:10:10.300000 I | raft: raft.node: a1b2c3d4e5f60718 elected leader b2c3d4e5f6071829 at term 45\n';

@@ -45,7 +45,7 @@ describe('a diagnosis', () => {
     return step.result;
   }
 
-  it('finds the elections of a recorded incident, and has a report for its own window only', async () => {
+  it('finds the elections of a recorded incident, and offers its report only to its own window', async () => {
     const [{ api }, other] = [connect(), connect()];
     const { elections } = await diagnose(api, {
       'm1.log.gz': gzipSync(await logOf('m1.log')),
@@ -68,7 +68,7 @@ describe('a diagnosis', () => {
     await expect(api.exportDiagnosis()).rejects.toThrow('no diagnosis');
   });
 
-  it('ends with its window', async () => {
+  it('is cancelled when its window closes', async () => {
     const { api, close } = connect();
     const step = await api.startDiagnosis({ files: ['m1.log'] });
     close();
@@ -136,7 +136,7 @@ describe('a watch', () => {
     expect((await api.watchProgress(0)).endpoints).toMatchObject([{ url: `http://${address}` }]);
   });
 
-  it('says why no member can be read, and refuses a relative path', async () => {
+  it('reports why no member can be read, and rejects a relative path', async () => {
     const { address } = await fakeEtcd({});
     const { api } = connect();
     await expect(api.startWatch(requestFor(address))).rejects.toThrow(/No etcd member could be read[^]*404/);

@@ -20,13 +20,13 @@ async function exchange<Result>(
   return step.result;
 }
 
-it('delivers every byte, also of files that end with a chunk or are read side by side', async () => {
+it('FileExchange delivers every byte, even at chunk boundaries and with concurrent reads', async () => {
   const files = [0, 1, CHUNK_BYTES, 2 * CHUNK_BYTES + 1].map(bytesOf);
   const read = await exchange(files, (streams) => Promise.all(streams.map(({ chunks }) => buffer(chunks))));
   expect(read.map((bytes, i) => bytes.equals(files[i]!))).toEqual([true, true, true, true]);
 });
 
-it('asks for one chunk more than the reader has taken, and no further', async () => {
+it('FileExchange requests only one chunk ahead of the reader', async () => {
   const asked: ChunkRequest[] = [];
   await exchange(
     [bytesOf(10 * CHUNK_BYTES), bytesOf(1)],
@@ -42,17 +42,17 @@ it('asks for one chunk more than the reader has taken, and no further', async ()
   ]);
 });
 
-it('passes on the reader’s error', async () => {
+it('FileExchange propagates the reader’s error', async () => {
   await expect(exchange([bytesOf(1)], () => Promise.reject(new Error('no log')))).rejects.toThrow('no log');
 });
 
-it('refuses a chunk that it did not ask for', async () => {
+it('FileExchange rejects a chunk that it did not request', async () => {
   const { calls } = new FileExchange(([file]) => buffer(file!.chunks));
   await calls.startReading({ files: ['a'] });
   await expect(calls.supplyChunk({ id: 'other', base64: '' })).rejects.toThrow('not waiting');
 });
 
-it('fails an open call and aborts the reader when it is closed', async () => {
+it('closing a FileExchange fails a pending call and aborts the reader', async () => {
   let given: AbortSignal | undefined;
   const open = new FileExchange((_, { signal }) => new Promise(() => (given = signal)));
   const step = open.calls.startReading({ files: ['a'] });

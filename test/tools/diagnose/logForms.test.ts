@@ -110,8 +110,8 @@ describe.each([
   'vault-06',
   'nats-crash',
   'ovsdb-shutdown',
-])('%s', (name) => {
-  it('has the same elections in every form', async () => {
+])('the incident %s', (name) => {
+  it('yields the same elections in every log format', async () => {
     // Logs of OVSDB do not name their members.
     const withoutNames = (elections: string[]) =>
       elections.map((one) => (name.startsWith('ovsdb') ? one.replace(/:\S+/, '') : one));
@@ -138,7 +138,7 @@ it.each(['etcd-17', 'etcd-12', 'consul-04'])(
   },
 );
 
-it('lines of several members without a source give the elections, and no guess', async () => {
+it('interleaved lines without member names yield the elections but no guessed cause', async () => {
   const findings = await findingsOf({ paste: merged(incident('etcd-17'), (line) => line).join('\n') });
   expect(findings.elections.map(({ term }) => term)).toEqual([2, 3]);
   expect(findings.elections[1]?.cause).toBe('unknown');
@@ -203,7 +203,7 @@ it('a paste that ends within a term’s number has no extra election', async () 
     ).toEqual([120]);
 });
 
-it('says how many lines were read, and hands on the other files', async () => {
+it('the log reader reports how many lines it read and returns the files that are not logs', async () => {
   const { findings, otherFiles } = await readLogs({
     'm1.log': `$ kubectl logs etcd-0\n\n${incident('etcd-17').logs['m1']!}`,
     'etcd.yaml': 'election-timeout: 1000\n',
@@ -216,7 +216,7 @@ it('says how many lines were read, and hands on the other files', async () => {
   ]);
 });
 
-it('a cut .gz file gives what it has, and says so', async () => {
+it('a truncated .gz file is read up to the cut and reported as truncated', async () => {
   const { logs } = incident('etcd-17');
   const noise =
     '{"level":"info","ts":"2026-12-25T06:57:44.000Z","caller":"mvcc/index.go:1","msg":"compact tree index"}\n';
@@ -228,7 +228,7 @@ it('a cut .gz file gives what it has, and says so', async () => {
   expect(findings.notes[0]).toMatch(/m1.log was only partly read/);
 });
 
-describe('is refused', () => {
+describe('diagnose rejects', () => {
   it.each([
     ['an empty file', '', /a.log is empty/],
     [
@@ -252,7 +252,7 @@ describe('is refused', () => {
       /not a Raft election/,
     ],
     ['a file without line breaks', 'x'.repeat(5_000_000), /1 line of more than 4 MB/],
-  ])('%s, with the known formats', async (_, text, message) => {
+  ])('%s, and lists the known formats', async (_, text, message) => {
     const reading = findingsOf({ 'a.log': text });
     await expect(reading).rejects.toThrow(message);
     await expect(reading).rejects.toThrow(/etcd.*Consul, Vault and Nomad.*NATS.*OVSDB/);
@@ -268,7 +268,7 @@ describe('is refused', () => {
   });
 });
 
-it('of two systems, one is diagnosed and the other named', async () => {
+it('given logs of two systems, diagnose analyses one and names the other', async () => {
   const findings = await findingsOf({
     ...asFiles(incident('consul-04').logs),
     vault: incident('vault-01').logs['m3']!,
@@ -277,7 +277,7 @@ it('of two systems, one is diagnosed and the other named', async () => {
   expect(findings.notes).toContainEqual(expect.stringMatching(/lines of Vault were skipped/));
 });
 
-it('members in containers of the same name stay apart', async () => {
+it('members in containers with the same name are kept separate', async () => {
   const withoutStart = (text: string) =>
     linesOf(text)
       .slice(-15)

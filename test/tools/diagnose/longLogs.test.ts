@@ -36,13 +36,13 @@ it('logs past the limit are refused', async () => {
   );
 });
 
-it('terms that begin again after a restore follow the earlier ones', async () => {
+it('terms that restart after a restore are listed after the earlier terms', async () => {
   const before = journalOf({ elections: 4, linesBetween: 3 });
   const { elections } = await findingsOf({ journal: before + before.replaceAll('2026-03-03', '2026-03-04') });
   expect(elections.map(({ term }) => term)).toEqual([1, 2, 3, 4, 5, 1, 2, 3, 4, 5]);
 });
 
-it('reports its progress, and stops when it is told to', async () => {
+it('the log reader reports its progress and stops when aborted', async () => {
   const chunks = Array.from({ length: 5 }, () => Buffer.from(journalOf({ elections: 1, linesBetween: 100 })));
   const stop = new AbortController();
   const progress: number[] = [];

@@ -31,7 +31,7 @@ it.each([
   ['handover.log', /followed a planned handover/, /^No change is needed/],
   ['ovn-one-server.log', /3 stalls/, /^A single server/],
   ['paste-with-captions.md', /followed an fsync of 6.2 s on the leader/, /would not have happened/],
-])('%s: the first two lines say what happened and what to do', async (name, happened, toDo) => {
+])('the diagnosis of %s begins with what happened and what to do', async (name, happened, toDo) => {
   const diagnosis = await diagnosisOf({ [name]: paste(name) });
   expect(headlineOf(diagnosis)).toMatch(happened);
   expect(diagnosis.remedy.headline).toMatch(toDo);
@@ -50,17 +50,17 @@ it('a loss of quorum has a length and names the missing members, with and withou
 });
 
 describe('the assumed settings', () => {
-  it('have the heartbeat interval that the log shows', async () => {
+  it('use the heartbeat interval that the log shows', async () => {
     const { remedy } = await diagnosisOf({ log: paste('etcd-heartbeat-500.log') });
     expect(remedy.current.setting.inShort).toMatch(/^election-timeout 5000 ms, heartbeat-interval 500 ms/);
   });
 
-  it('wait as long as the members did', async () => {
+  it('have a timeout as long as the members actually waited', async () => {
     const { remedy } = await diagnosisOf(asFiles(incident('etcd-no-banner-5000').logs));
     expect(remedy.current.survivesPauseMs).toBeGreaterThanOrEqual(4000);
   });
 
-  it('forget a timeout once the heartbeat interval has changed', async () => {
+  it('discard a logged timeout once the heartbeat interval has changed', async () => {
     const later = `{"level":"warn","ts":"2026-03-04T10:00:00.000Z","caller":"etcdserver/raft.go:1","msg":"leader failed to send out heartbeat on time","heartbeat-interval":"1s","exceeded-duration":"0.7s"}`;
     const { settings } = await findingsOf({ log: `${String(paste('handover.log'))}${later}` });
     expect([settings.heartbeatMs, settings.electionTimeoutMs]).toEqual([1000, undefined]);
@@ -75,7 +75,7 @@ describe('the assumed settings', () => {
   });
 });
 
-describe('files as they come', () => {
+describe('reading packaged logs:', () => {
   const files = asFiles(incident('etcd-17').logs);
   const EXPECTED = ['2:m1 startup', '3:m3 leader-stall'];
   function tarOf(entries) {
@@ -122,20 +122,20 @@ describe('files as they come', () => {
     expect(inShort(await findingsOf(await make()))).toEqual(EXPECTED);
   });
 
-  it('keeps the whole files of a truncated archive, and says so', async () => {
+  it('a truncated archive keeps its complete files and is reported', async () => {
     const tar = await tarOf({ ...files, 'z.log': 'x\n'.repeat(50_000) });
     const findings = await findingsOf({ 'b.tar': tar.subarray(0, -60_000) });
     expect(inShort(findings)).toEqual(EXPECTED);
     expect(findings.notes.join()).toMatch(/b\.tar.*damaged/);
   });
 
-  it('names a compression that it does not read', async () => {
+  it('an unsupported compression format is named', async () => {
     await expect(findingsOf({ 'a.xz': Buffer.from('fd377a585a0000', 'hex') })).rejects.toThrow(
       /xz, so unpack it/,
     );
   });
 
-  it('refuses two clusters whose members have the same names', async () => {
+  it('two clusters whose members have the same names are rejected', async () => {
     const names = ['main-m1.log', 'events-m1.log'];
     const both = Object.fromEntries(names.map((name) => [name, paste(`two-clusters/${name}`)]));
     await expect(findingsOf(both)).rejects.toThrow(/different clusters/);

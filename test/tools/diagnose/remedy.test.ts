@@ -86,7 +86,7 @@ describe('a longer timeout', () => {
       'election-timeout 1000 ms',
       /etcd-arg/,
     ],
-  ] as const)('is written in the keys of %s', (system, version, logged, current, advised) => {
+  ] as const)('is written in the configuration keys of %s', (system, version, logged, current, advised) => {
     const findings = findingsOf([stalled(2000, 'process')], {
       system,
       version,
@@ -100,7 +100,7 @@ describe('a longer timeout', () => {
   });
 });
 
-describe('no change is advised', () => {
+describe('no timeout change is advised', () => {
   const unknown = election('unknown', { wouldDecide: 'The log of m1 would settle this.' });
   it.each([
     ['without elections', findingsOf([]), /^These logs give no reason/, /^$/],
@@ -171,7 +171,7 @@ describe('no change is advised', () => {
     );
   });
 
-  it('but PreVote leads the answer where a follower deposed the leader', () => {
+  it('if a follower deposed the leader, and PreVote is advised first', () => {
     const headline = (member: string) =>
       remedyFor(
         findingsOf([election('partition', { member })], { settings: { preVote: false, evidence: [] } }),
@@ -181,7 +181,7 @@ describe('no change is advised', () => {
     expect(headline('m1')).toMatch(/^Check the network/);
   });
 
-  it('but PreVote is, after a partition without it', () => {
+  it('after a partition, but PreVote is advised if it is off', () => {
     const partition = (preVote: boolean) =>
       remedyFor(findingsOf([election('partition')], { settings: { preVote, evidence: [] } }), []).actions[0]
         ?.text;
@@ -193,7 +193,7 @@ describe('no change is advised', () => {
 describe('the current settings', () => {
   const file = (text: string, name = 'etcd.env'): OtherFile => ({ name, text });
 
-  it('are named as assumed where nothing shows them', () => {
+  it('are marked as assumed if no input shows them', () => {
     const { current, headline, notes } = remedyFor(
       findingsOf([stalled(3000)], { ...NO_SETTINGS, clusterSize: null }),
       [],
@@ -216,7 +216,7 @@ describe('the current settings', () => {
     expect(current?.setting.inShort).toBe('raft_multiplier 2, no pre-vote (by version)');
   });
 
-  it('come from the logs where a file contradicts them, which is said', () => {
+  it('come from the logs if a file contradicts them, and the conflict is reported', () => {
     const remedy = remedyFor(findingsOf([stalled(3000)]), [file('ETCD_ELECTION_TIMEOUT=5000')]);
     expect(remedy.current).toMatchObject({ source: 'logs', survivesPauseMs: 800 });
     expect(remedy.notes[0]).toMatch(
@@ -232,7 +232,7 @@ describe('the current settings', () => {
     ]);
   });
 
-  it('are the user’s if given, which may add to the logs', () => {
+  it('come from the user if given, combined with those in the logs', () => {
     const findings = findingsOf([], {
       settings: { electionTimeoutMs: 2000, heartbeatMs: 200, evidence: [] },
     });
@@ -246,13 +246,13 @@ describe('the current settings', () => {
   });
 });
 
-it('no elections count as an observation only with the logs of all members', () => {
+it('an absence of elections counts as an observation only with the logs of all members', () => {
   const observed = (clusterSize: number) =>
     remedyFor(findingsOf([], { ...lasting(HOUR_MS), clusterSize }), []).advice?.request.evidence?.observed;
   expect([observed(3), observed(5)]).toEqual([{ perDay: 0, forMs: HOUR_MS }, undefined]);
 });
 
-describe('other files', () => {
+describe('files other than logs', () => {
   it('are each used or explained', () => {
     const files = [
       'etcd-healthy.metrics',
@@ -276,7 +276,7 @@ describe('other files', () => {
     expect(advice?.request.evidence?.sources).toMatchObject({ persist: 'measured', latency: 'measured' });
   });
 
-  it('can call for a change, which is not said to prevent any election in the logs', () => {
+  it('can prompt a change, without a claim that it prevents any election in the logs', () => {
     const { headline, change } = remedyFor(findingsOf([election('crash')]), [
       sample('etcd-slow-disk.metrics'),
     ]);

@@ -299,7 +299,7 @@ const rowsOf = (table: typeof MESSAGES): [string, string][] =>
     messages.map((message): [string, string] => [id, message]),
   );
 
-describe('the wordings of stated causes', () => {
+describe('the matcher for stated causes', () => {
   it.each(rowsOf(MESSAGES))('finds %s in %s', (id, message) => {
     expect(causeOf(message)?.id).toBe(id);
   });
@@ -309,7 +309,7 @@ describe('the wordings of stated causes', () => {
     expect([cause.id, isNotice(cause, message)]).toEqual([id, true]);
   });
 
-  it('has a message for every entry, and no id twice', () => {
+  it('has a sample message for every entry, and no duplicate id', () => {
     expect(STATED_CAUSES.map(({ id }) => id).toSorted()).toEqual(
       Object.keys({ ...MESSAGES, ...NOTICES }).toSorted(),
     );
@@ -327,7 +327,7 @@ describe('the wordings of stated causes', () => {
     'RPC failed to server: method=Catalog.Register error="rpc error making call: Permission denied"',
     'failed to start task: error="listen tcp 192.0.2.1:80: bind: address already in use"',
     heartbeat('msgpack decode error'),
-  ])('leaves unknown: %s', (message) => {
+  ])('leaves this message unknown: %s', (message) => {
     expect(causeOf(message)?.id).toBeUndefined();
   });
 
@@ -348,7 +348,7 @@ describe('the wordings of stated causes', () => {
   });
 });
 
-describe('the entries of stated causes', () => {
+describe('the table of stated causes', () => {
   it('puts harmless messages last, and gives every other entry a remedy', () => {
     const harmless = STATED_CAUSES.map(({ harms }) => harms === 'none');
     expect(harmless.lastIndexOf(false) + 1).toBe(harmless.indexOf(true));
@@ -372,9 +372,9 @@ describe('the entries of stated causes', () => {
   );
 });
 
-describe('stated causes in recorded logs', () => {
+describe('on recorded logs, the matcher for stated causes', () => {
   it.each([...ALL_INCIDENTS, ...HARD_INCIDENTS])(
-    'finds in $name only what stops and joins cause',
+    'finds in $name only the errors caused by members stopping and joining',
     ({ name, logs }) => {
       const expected = ['refused'];
       if (name.includes('removed')) expected.push('removed', 'removed-self');
@@ -397,11 +397,14 @@ describe('stated causes in recorded logs', () => {
     'certificate-authority': 'certificate',
   };
 
-  it.each(readdirSync(root))('finds the provoked fault in %s, and no other that costs elections', (name) => {
-    const read = (file: string): string => readFileSync(join(root, name, file), 'utf8');
-    const { cause } = JSON.parse(read('truth.json')) as { cause: string };
-    const found = causesIn(['m1.log', 'm2.log', 'm3.log'].map(read));
-    const ids = found.flatMap((one) => (one?.id === cause || one?.harms === 'elections' ? [one.id] : []));
-    expect(new Set(ids.filter((id) => id !== 'refused' && id !== ALSO[cause]))).toEqual(new Set([cause]));
-  });
+  it.each(readdirSync(root))(
+    'finds the injected fault in %s, and no other fault that causes elections',
+    (name) => {
+      const read = (file: string): string => readFileSync(join(root, name, file), 'utf8');
+      const { cause } = JSON.parse(read('truth.json')) as { cause: string };
+      const found = causesIn(['m1.log', 'm2.log', 'm3.log'].map(read));
+      const ids = found.flatMap((one) => (one?.id === cause || one?.harms === 'elections' ? [one.id] : []));
+      expect(new Set(ids.filter((id) => id !== 'refused' && id !== ALSO[cause]))).toEqual(new Set([cause]));
+    },
+  );
 });

@@ -33,7 +33,7 @@ describe('a gap in a log', () => {
     expect(notes.join()).toMatch(note);
   });
 
-  it('is no stall where two files were joined without a mark', async () => {
+  it('is not treated as a stall if two files were concatenated without a marker', async () => {
     const { elections } = await findingsOf({ ...others, 'm2.log': older + newer });
     expect(elections.map(({ stall }) => stall)).toEqual([null, null, null]);
   });
@@ -87,7 +87,7 @@ describe('a gap in a log', () => {
   );
 });
 
-describe('a time without a leader', () => {
+describe('a period without a leader', () => {
   it('does not span two excerpts', async () => {
     const { elections } = await findingsOf({ log: sample('etcd-two-excerpts.log') });
     expect(elections.map(({ leaderless }) => leaderless)).toEqual([null, null]);
@@ -103,7 +103,7 @@ describe('a time without a leader', () => {
       -1,
     )?.leaderless?.ms;
 
-  it('is as long as the timeouts go on', async () => {
+  it('lasts as long as the election timeouts continue', async () => {
     expect(await leaderlessMs(campaigns(10, 3608))).toBe(3_600_000);
   });
 
@@ -111,7 +111,7 @@ describe('a time without a leader', () => {
     expect((await leaderlessMs(campaigns(10, 30) + campaigns(3590, 3608))) ?? 0).toBeLessThan(30_000);
   });
 
-  it('without a winner, does not span them either', async () => {
+  it('without a winner does not span two series of timeouts', async () => {
     const refused = (seconds: number): string =>
       ['2', '3']
         .map(

@@ -12,7 +12,7 @@ async function membersIn(logs: Logs): Promise<string[]> {
   return (await findingsOf(logs)).members.map(({ name, hasLog }) => (hasLog ? name : `${name} (no log)`));
 }
 
-describe('a peer with several names is one member', () => {
+describe('member identification', () => {
   const refused = vault(1, 'failed to heartbeat to: peer=db2.example.net:8201 error="connection refused"');
   const silent = (id: string): string => vault(3, `failed to contact: server-id=${id} time=2.5s`);
 
@@ -29,17 +29,20 @@ describe('a peer with several names is one member', () => {
     ],
     ['its host', '', 'db2.example.net'],
     ['its short host name', '', 'db2'],
-  ])('by %s', async (_, link, id) => {
+  ])('merges two names of one peer that are linked by %s', async (_, link, id) => {
     const { unreachable } = await findingsOf({ log: link + refused + silent(id) });
     expect(unreachable).toHaveLength(1);
   });
 
-  it.each(['db2.example.net:8202', 'db2.example.org:8201'])('but %s is another member', async (other) => {
-    const { unreachable } = await findingsOf({ log: refused + silent(other) });
-    expect(unreachable).toHaveLength(2);
-  });
+  it.each(['db2.example.net:8202', 'db2.example.org:8201'])(
+    'treats %s as a different member',
+    async (other) => {
+      const { unreachable } = await findingsOf({ log: refused + silent(other) });
+      expect(unreachable).toHaveLength(2);
+    },
+  );
 
-  it('in OVSDB, by the connection on which both were learned', async () => {
+  it('merges an OVSDB server ID and address that were learned on the same connection', async () => {
     const log = [
       'raft|INFO|tcp:192.0.2.2:47416: learned server ID 6001',
       'raft|INFO|tcp:192.0.2.2:47416: learned remote address tcp:192.0.2.2:6643',
@@ -50,7 +53,7 @@ describe('a peer with several names is one member', () => {
   });
 });
 
-describe('a member whose lines are present has a log', () => {
+describe('a member counts as having a log if its lines appear', () => {
   const captioned = sample('vault-captions.txt');
 
   it.each([
@@ -112,7 +115,7 @@ describe('the databases of OVN', () => {
   });
 });
 
-describe('a damaged date is no member', () => {
+describe('the log line parser', () => {
   const raft = 'a1b2c3d4e5f60718 became leader at term 3';
   const timeout = '[WARN]  storage.raft: heartbeat timeout reached, starting election';
 
@@ -126,7 +129,7 @@ describe('a damaged date is no member', () => {
     ['', '2020-03-14 08:02:11.123456', ` I | raft: ${raft}`, ''],
     ['raft', '2020/03/14 08:02:11', ` INFO: ${raft}`, ''],
     ['', '2025-10-14T19:31:06.200123Z', ` stderr F 2025-10-14T19:31:06.200Z ${timeout}`, ''],
-  ])('in %s%s%s', (before, time, after, source) => {
+  ])('does not mistake a damaged date for a member name in %s%s%s', (before, time, after, source) => {
     const damaged = Array.from(time, (_, at) => [
       time.slice(at),
       ...['', 'x', '?', '\uFFFD'].map((wrong) => time.slice(0, at) + wrong + time.slice(at + 1)),
@@ -135,11 +138,14 @@ describe('a damaged date is no member', () => {
     expect(damaged.filter((stamp) => sourceWith(stamp) !== source)).toEqual([]);
   });
 
-  it.each(['m1', 'n-1', 'a1-2', '1-a', 'n-12', '10.0.0.1'])('and %s is no date', (name) => {
-    expect(parseLine(`${name} | 2025-10-14T19:31:06.200Z ${timeout}`)?.source).toBe(name);
-  });
+  it.each(['m1', 'n-1', 'a1-2', '1-a', 'n-12', '10.0.0.1'])(
+    'does not mistake the member name %s for a date',
+    (name) => {
+      expect(parseLine(`${name} | 2025-10-14T19:31:06.200Z ${timeout}`)?.source).toBe(name);
+    },
+  );
 
-  it('and an impossible one does not stretch the period', async () => {
+  it('does not let an impossible date extend the diagnosed period', async () => {
     const log = vault(1, 'election won: term=3') + vault(2, 'election won: term=4').replace('-10-', '-70-');
     const { span } = await findingsOf({ log });
     expect(span?.toMs).toBe(span?.fromMs);

@@ -22,7 +22,7 @@ async function keptCsv(name: string): Promise<string[]> {
 }
 
 describe('reproduce thesis-wan', () => {
-  it('is a table with the published means beside ours, a CSV, and exit code 0', async () => {
+  it('prints the published means beside ours, writes a CSV and exits with 0', async () => {
     const { code, out } = await reproduce('thesis-wan --trials 2000');
     expect(code).toBe(0);
     expect(out).toMatch(
@@ -33,7 +33,7 @@ describe('reproduce thesis-wan', () => {
     expect(await keptCsv('thesis-wan.csv')).toHaveLength(4);
   });
 
-  it('as JSON, and nothing else', async () => {
+  it('prints only JSON when JSON is requested', async () => {
     const { out } = await reproduce('thesis-wan --trials 2000 --json');
     expect(JSON.parse(out)).toMatchObject({
       reproduced: expect.any(Boolean) as boolean,
@@ -49,8 +49,8 @@ describe('reproduce thesis-wan', () => {
   });
 });
 
-describe('stopped before its end', () => {
-  it('a reproduction is not judged, and the exit code is that of Ctrl+C', async () => {
+describe('an interrupted reproduction', () => {
+  it('is not judged, and exits with the code for Ctrl+C', async () => {
     const stopped = reproduce('thesis-wan --trials 1000000');
     await expect.poll(() => readdir(folder)).toHaveLength(1);
     process.emit('SIGINT');
@@ -62,7 +62,7 @@ describe('stopped before its end', () => {
 });
 
 describe('reproduce fig16', () => {
-  it('with too few trials says so, and has exit code 1 where they do not come to the same', async () => {
+  it('warns of too few trials, and exits with 1 if the results do not match', async () => {
     const { code, out } = await reproduce('fig16 --trials 2');
     expect(code).toBe(1);
     expect(out).toMatch(
@@ -78,7 +78,7 @@ describe('reproduce fig16', () => {
 });
 
 describe('reproduce fig16 --lines', () => {
-  it('is about these lines alone, in the order of the figure', async () => {
+  it('covers only the given lines, in the order of the figure', async () => {
     const { out } = await reproduce('fig16 --trials 2 --json --lines', '12-24, 150–155');
     const { lines } = JSON.parse(out) as { lines: { electionTimeoutMinMs: number; engine: string }[] };
     expect(lines.map(({ electionTimeoutMinMs }) => electionTimeoutMinMs)).toEqual([150, 12]);
@@ -87,8 +87,8 @@ describe('reproduce fig16 --lines', () => {
   });
 });
 
-describe('reproduce fig16 of the line without randomness alone', () => {
-  it('is no reproduction: that line is not judged', async () => {
+describe('reproduce fig16 with only the line without randomness', () => {
+  it('does not count as a reproduction, because that line is not judged', async () => {
     const { code, out } = await reproduce('fig16 --trials 2 --lines 150-150');
     expect(code).toBe(1);
     expect(out).toContain('Not evaluated.  Requires all requested results');
@@ -96,7 +96,7 @@ describe('reproduce fig16 of the line without randomness alone', () => {
   });
 });
 
-describe('what cannot be reproduced gets one sentence', () => {
+describe('reproduce prints a one-sentence error for', () => {
   it.each<[string, RegExp]>([
     ['fig17', /^reproduce expects fig16 or thesis-wan; got "fig17"\.$/],
     ['fig16 --lines 150-155,150-156', /^--lines must be a subset of 150-150,.*; got "150-156"\.$/],

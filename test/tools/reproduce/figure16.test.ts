@@ -85,7 +85,7 @@ describe('Raft paper, Figure 16', () => {
       expect(names.toSorted()).toEqual(['150-150', ...WITH_TRIALS]);
     });
 
-    it('the quantiles that the lab ships are theirs', () => {
+    it('the quantiles bundled with the lab match the published trials', () => {
       const { unit, lines } = JSON.parse(readPublished('fig16.json')) as { unit: string; lines: object };
       expect(unit).toBe('ms');
       expect(lines).toMatchObject(
@@ -96,7 +96,7 @@ describe('Raft paper, Figure 16', () => {
     });
   });
 
-  it('line 150-150: without randomness only the noise of timers elects a leader, after half a minute', () => {
+  it('line 150-150: without randomness, only timer noise elects a leader, after half a minute', () => {
     const line = FIGURE_16_LINES.find((l) => l.minMs === l.maxMs)!;
     const median = quantile(ascending(simulate(line, 60)), 0.5)!;
     expect(median).toBeGreaterThan(20_000);
@@ -104,7 +104,7 @@ describe('Raft paper, Figure 16', () => {
   });
 });
 
-describe('a line beside its published one', () => {
+describe('the comparison of a Figure 16 line with the published line', () => {
   const line = RANDOMISED.find((l) => nameOf(l) === '150-300')!;
 
   function samplesOf(values: readonly number[]): LineDowntimes {
@@ -113,7 +113,7 @@ describe('a line beside its published one', () => {
     return { all, clean: null };
   }
 
-  it('is told by its quantiles, the difference of medians and the greatest difference of shares', () => {
+  it('reports quantiles, the difference of medians and the largest difference of the CDFs', () => {
     const { p50, p95 } = line.published;
     // Half of the trials at the published median, the others at its p95: 45% too many above p90.
     const comparison = compareWithFigure16(line, samplesOf([p50, p50, p50, p95, p95]));
@@ -126,13 +126,13 @@ describe('a line beside its published one', () => {
     expect(comparison.within).toBe(false);
   });
 
-  it('is within its tolerance when it is the same, and outside when its median is 6% higher', () => {
+  it('is within tolerance for equal results, and outside for a median that is 6% higher', () => {
     const same = simulated300();
     expect(compareWithFigure16(line, samplesOf(same)).within).toBe(true);
     expect(compareWithFigure16(line, samplesOf(same.map((ms) => ms * 1.06))).within).toBe(false);
   });
 
-  it('without randomness is not judged, and has no more trials than the authors made', () => {
+  it('is not judged without randomness, and uses no more trials than the authors ran', () => {
     const still = FIGURE_16_LINES.find((l) => l.minMs === l.maxMs)!;
     expect(compareWithFigure16(still, samplesOf([1, 2])).within).toBeNull();
     expect(figure16Experiment(still, { engine: 'simulation', trials: 5000, seed: 1 }).trials).toBe(100);
@@ -141,8 +141,8 @@ describe('a line beside its published one', () => {
   const simulated300 = (): number[] => [...simulate(line, 2000)];
 });
 
-describe('on real nodes', () => {
-  it('the fitted delays are injected: by the links, and by disks whose own time does not count', () => {
+describe('for Figure 16 on real nodes,', () => {
+  it('the fitted delays are injected into links and disks, and fsync is off', () => {
     const line = RANDOMISED[0]!;
     const { engine, cluster, environment } = figure16Experiment(line, {
       engine: 'processes',
@@ -157,7 +157,7 @@ describe('on real nodes', () => {
     expect(environment).toMatchObject({ persist: { maxMs: 7.4 }, extraEntries: [3, 3, 2, 1, 0] });
   });
 
-  it('clean trials are told apart from all', () => {
+  it('clean trials are reported separately from all trials', () => {
     const line = RANDOMISED.find((l) => nameOf(l) === '150-300')!;
     const all = new SortedSamples();
     const clean = new SortedSamples();
@@ -171,8 +171,8 @@ describe('on real nodes', () => {
   });
 });
 
-describe('all of it', () => {
-  it('is a run for each line, and a CSV of ours beside theirs', async () => {
+describe('reproducing the whole figure', () => {
+  it('saves a run per line and a CSV of our results beside the published ones', async () => {
     const folder = await mkdtemp(join(tmpdir(), 'raft-lab-fig16-'));
     try {
       const comparisons = await reproduceFigure16({
@@ -206,7 +206,7 @@ describe('all of it', () => {
     }
   });
 
-  it('stopped, compares what was completed', async () => {
+  it('compares the completed part when stopped', async () => {
     const folder = await mkdtemp(join(tmpdir(), 'raft-lab-fig16-'));
     const stop = new AbortController();
     try {

@@ -53,7 +53,7 @@ beforeEach(() => {
 const seen = () => figure16.calls.figure16Measurement();
 
 describe('measuring Figure 16', () => {
-  it('is nothing at first; then each line that is done is there, and how far the next one is', async () => {
+  it('has no state at first, then reports finished lines and the next line’s progress', async () => {
     expect(await seen()).toBeNull();
     await figure16.calls.measureFigure16(REQUEST);
     expect(await seen()).toMatchObject({ state: 'running', progress: null, lines: [] });
@@ -65,7 +65,7 @@ describe('measuring Figure 16', () => {
     expect(await seen()).toMatchObject({ state: 'done', request: REQUEST, problem: null });
   });
 
-  it('stopped, keeps what is done, and gives the room back', async () => {
+  it('keeps the finished lines and releases the machine when stopped', async () => {
     await figure16.calls.measureFigure16(REQUEST);
     hooks.onLine(LINE);
     await figure16.calls.stopMeasuringFigure16();
@@ -73,7 +73,7 @@ describe('measuring Figure 16', () => {
     expect(giveBack).toHaveBeenCalledOnce();
   });
 
-  it('says why a line was given up, and goes on', async () => {
+  it('reports why a line was abandoned, and continues', async () => {
     await figure16.calls.measureFigure16(REQUEST);
     hooks.onProblem('12–24 ms was abandoned.');
     expect(await seen()).toMatchObject({ state: 'running', problem: '12–24 ms was abandoned.' });
@@ -82,14 +82,14 @@ describe('measuring Figure 16', () => {
     expect(await seen()).toMatchObject({ state: 'done' });
   });
 
-  it('that fails says why', async () => {
+  it('reports the reason when it fails', async () => {
     await figure16.calls.measureFigure16(REQUEST);
     end.reject(new Error('No leader lasts.'));
     await expect.poll(() => giveBack.mock.calls.length).toBe(1);
     expect(await seen()).toMatchObject({ state: 'failed', problem: 'No leader lasts.' });
   });
 
-  it('takes place once at a time, and nothing that needs the machine beside it', async () => {
+  it('blocks a second measurement and other jobs that need the machine', async () => {
     await figure16.calls.measureFigure16(REQUEST);
     await expect(figure16.calls.measureFigure16(REQUEST)).rejects.toThrow(
       /is being measured.*To measure Figure 16/,
@@ -102,13 +102,13 @@ describe('measuring Figure 16', () => {
     await figure16.calls.measureFigure16(REQUEST);
   });
 
-  it('has lines with randomness alone: the other takes an hour', () => {
+  it('rejects the line without randomness, which takes an hour', () => {
     const parsed = measureFigure16RequestSchema.safeParse({ ...REQUEST, lines: [0] });
     expect(parsed.error?.issues[0]?.message).toContain('measure it from the command line');
   });
 });
 
-it('tells the windows when a trial starts over', async () => {
+it('the Figure 16 job warns the windows when a trial restarts', async () => {
   await figure16.calls.measureFigure16(REQUEST);
   await eventually(() => {
     expect(jobs.running).toBe('figure16');

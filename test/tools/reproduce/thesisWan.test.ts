@@ -22,7 +22,7 @@ describe("Ongaro's thesis, wide-area setting: one-way latency uniform 30–40 ms
     },
   );
 
-  it('is a row each in the CSV, with the interval of the mean', () => {
+  it('the CSV has a row per setting, with the confidence interval of the mean', () => {
     const [header, ...rows] = thesisWanRows(comparisons) as [string[], ...number[][]];
     expect(header.slice(0, 3)).toEqual(['failed_servers', 'statistic', 'published_ms']);
     expect(rows.map(([failed, , publishedMs]) => [failed, publishedMs])).toEqual([
@@ -36,7 +36,7 @@ describe("Ongaro's thesis, wide-area setting: one-way latency uniform 30–40 ms
     }
   });
 
-  it('stopped, compares what was completed', async () => {
+  it('a stopped reproduction compares the completed part', async () => {
     expect(await reproduceThesisWan({ trials: 100, seed: 1, signal: AbortSignal.abort() })).toEqual([]);
   });
 });

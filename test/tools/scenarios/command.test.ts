@@ -23,7 +23,7 @@ async function file(steps: string): Promise<string> {
 }
 
 describe('raft-lab scenario', () => {
-  it('without a name lists what is shipped', async () => {
+  it('lists the bundled scenarios if no name is given', async () => {
     const { code, out } = await raftLab('scenario');
     expect(code).toBe(0);
     expect(out).toMatch(/^figure-8 +7 steps {3}When a majority is not enough \(Figure 8\)$/m);
@@ -35,7 +35,7 @@ describe('raft-lab scenario', () => {
     });
   });
 
-  it('says step by step what went as expected', async () => {
+  it('reports each step that went as expected', async () => {
     const { code, out } = await raftLab('scenario stale-leader --engine simulation');
     expect(code).toBe(0);
     expect(out).toMatch(/^A stale leader rejoins\n/);
@@ -43,7 +43,7 @@ describe('raft-lab scenario', () => {
     expect(out).toMatch(/\n3 of 3 steps went as expected\.\n$/);
   });
 
-  it('ends with 1 at the first step that does not, with what was found instead', async () => {
+  it('exits with 1 at the first failed step, and reports what it found instead', async () => {
     const path = await file(
       '  - { say: A leads., do: { type: campaign, node: A }, expect: { leader: B } }\n  - say: Never played.\n',
     );
@@ -63,7 +63,7 @@ describe('raft-lab scenario', () => {
     ]);
   });
 
-  it('ends with 2 for a mistake in the file, with its line and column', async () => {
+  it('exits with 2 for a mistake in the file, and reports its line and column', async () => {
     const { code, err } = await raftLab(
       'scenario',
       await file('  - { say: s, do: { type: crash, nod: A } }'),
@@ -73,7 +73,7 @@ describe('raft-lab scenario', () => {
     expect(err).toContain('unknown field "nod"');
   });
 
-  it('ends with 2 for a name that nothing has, and proposes one', async () => {
+  it('exits with 2 for an unknown name, and suggests another', async () => {
     const { code, err } = await raftLab('scenario figure8');
     expect(code).toBe(2);
     expect(err).toContain('No file or scenario named "figure8". Did you mean figure-8?');

@@ -9,7 +9,7 @@ import { parseScenario } from '../../../src/tools/scenarios/scenarioFile';
 const ROOT = join(import.meta.dirname, '../../..');
 const PAGE = readFileSync(join(ROOT, 'docs/scenarios.md'), 'utf8');
 
-it('the example in docs/scenarios.md holds', async () => {
+it('the example in docs/scenarios.md passes', async () => {
   const example = /```yaml\n(.*?)```/s.exec(PAGE)?.[1] ?? '';
   const scenario = parseScenario(example, 'docs/scenarios.md');
   const run = new ScenarioRun(scenario, new VirtualNodes(scenario));

@@ -35,7 +35,7 @@ const conflicts = (node: NodeView, other: NodeView, lastIndex = Infinity): boole
   node.log.entries.some(({ term }, i) => i < lastIndex && (other.log.entries[i]?.term ?? term) !== term);
 
 describe('the lessons', () => {
-  it('say so in each step that overwrites entries', () => {
+  it('mention overwriting in each step that overwrites entries', () => {
     const overwriting = steps.filter(({ before, after }) =>
       before.some((node, i) => conflicts(node, after[i]!)),
     );
@@ -43,12 +43,12 @@ describe('the lessons', () => {
     for (const { name, say } of overwriting) expect(say, name).toContain('overwrite');
   });
 
-  it('never show a refused candidate that has stepped down, which the paper does not have', () => {
+  it('never show a rejected candidate stepping down, which is not in the Raft paper', () => {
     const shown = steps.filter(({ after }) => after.some(({ status }) => status.lostElection));
     expect(namesOf(shown)).toEqual([]);
   });
 
-  it('do not ask which entries or values survive while the logs strike out the others', () => {
+  it('do not ask which entries or values survive while the logs already show the answer', () => {
     const struckOut = steps.filter(({ before }) =>
       before.some((node) => before.some((other) => conflicts(node, other, other.log.commitIndex))),
     );
@@ -57,7 +57,7 @@ describe('the lessons', () => {
       expect(predict?.choices.join() ?? '', name).not.toMatch(/overwrit|replace|[=←]/);
   });
 
-  it('keep their numbers of steps, by which progress is stored', () => {
+  it('keep their step counts, on which saved progress depends', () => {
     expect(lessons.map((lesson) => lesson.steps)).toEqual([5, 5, 5, 5, 4, 3, 7]);
   });
 });

@@ -36,12 +36,12 @@ const { heartbeatMs: USUAL_MS } = FIRST_SETTINGS;
 const { heartbeatMs: SCENARIO_MS } = SCENARIO_SETTINGS;
 const state = () => frames.findLast((frame) => 'scenario' in frame)?.scenario;
 
-describe('a scenario that is open', () => {
+describe('an open scenario', () => {
   beforeEach(async () => {
     await api.openScenario({ id: 'any' });
   });
 
-  it('has a cluster of its own in the place of the live one, which comes back when it is left', async () => {
+  it('replaces the live cluster with its own, and restores the live cluster on leaving', async () => {
     expect(heartbeats()).toEqual([USUAL_MS, SCENARIO_MS]);
     expect(running()).toHaveLength(1);
     await api.leaveScenario();
@@ -49,13 +49,13 @@ describe('a scenario that is open', () => {
     expect(running()).toHaveLength(1);
   });
 
-  it('brings back the live cluster after it was repeated, too', async () => {
+  it('also restores the live cluster after a replay', async () => {
     await api.replayScenario(0);
     await api.leaveScenario();
     expect(heartbeats()).toEqual([USUAL_MS, SCENARIO_MS, SCENARIO_MS, USUAL_MS]);
   });
 
-  it('is told to windows when it changes, and only then', async () => {
+  it('is sent to the windows only when it changes', async () => {
     await vi.advanceTimersByTimeAsync(200);
     await api.nextStep();
     await vi.advanceTimersByTimeAsync(200);
@@ -64,13 +64,13 @@ describe('a scenario that is open', () => {
     expect(backend.steps).toBe(1);
   });
 
-  it('is in the way of a measurement', async () => {
+  it('blocks a measurement', async () => {
     await expect(api.measure({ trials: 1, crash: 'kill', seed: 1 })).rejects.toThrow(
       'A scenario is open: leave it to measure.',
     );
   });
 
-  it('is over when somebody starts another cluster', async () => {
+  it('ends when another cluster is started', async () => {
     await api.startCluster(FIRST_SETTINGS);
     await expect(api.nextStep()).rejects.toThrow('No scenario is open.');
     await api.leaveScenario();
@@ -86,7 +86,7 @@ describe('a lesson in slow motion', () => {
   });
   const controls = () => backend.controls.splice(0);
 
-  it('repeats the completed steps at full speed, and slows down after them', async () => {
+  it('replays the completed steps at full speed, and slows down after them', async () => {
     expect(controls()).toEqual(['step 1', 'speed 30']);
     await vi.advanceTimersByTimeAsync(100);
     expect(state()).toMatchObject({ id: 'lesson', replaying: null, takenOver: false, modified: false });
@@ -99,7 +99,7 @@ describe('a lesson in slow motion', () => {
     expect(controls()).toEqual(['step 1', 'step 2', 'step 3', 'speed 1']);
   });
 
-  it('stays open for windows while its cluster is replaced', async () => {
+  it('stays open in the windows while its cluster is replaced', async () => {
     await vi.advanceTimersByTimeAsync(100);
     frames.length = 0;
     const start = backend.scenarios.start.bind(backend.scenarios);
@@ -141,7 +141,7 @@ describe('a lesson in slow motion', () => {
     expect(controls()).toEqual(['interrupt', 'timers off']);
   });
 
-  it('cannot go on with a cluster that was taken over in the middle of a step', async () => {
+  it('cannot continue on a cluster that was taken over in the middle of a step', async () => {
     backend.stepsHang = true;
     await api.nextStep();
     await api.takeOverScenario(true);
@@ -151,7 +151,7 @@ describe('a lesson in slow motion', () => {
     expect(state()).toMatchObject({ interrupted: false, takenOver: false });
   });
 
-  it('gets its timers back as its completed steps left them', async () => {
+  it('restores the timer state of its completed steps when the user hands control back', async () => {
     await api.takeOverScenario(true);
     controls();
     await api.handBackScenario();
@@ -172,7 +172,7 @@ describe('a scenario that cannot be opened', () => {
     expect(backend.clusters).toHaveLength(1);
   });
 
-  it('gives the live cluster back when its nodes do not start', async () => {
+  it('restores the live cluster when its nodes do not start', async () => {
     const start = vi.spyOn(backend.scenarios, 'start').mockRejectedValue(new Error('no port'));
     await expect(api.openScenario({ id: 'any' })).rejects.toThrow('no port');
     start.mockRestore();

@@ -7,7 +7,7 @@ import { VirtualNodes } from '../../../src/tools/scenarios/virtualNodes';
 
 const FOLDER = join(import.meta.dirname, '../../../scenarios');
 
-describe('each shipped scenario holds in virtual time', () => {
+describe('each shipped scenario passes in virtual time', () => {
   it.each(readdirSync(FOLDER))('%s', async (file) => {
     const scenario = parseScenario(readFileSync(join(FOLDER, file), 'utf8'), file);
     const run = new ScenarioRun(scenario, new VirtualNodes(scenario));

@@ -14,7 +14,7 @@ async function play(actions: string, expected: string, cluster = '') {
 
 const ELECT_A = '{ type: campaign, node: A }, { type: await, commitIndex: 1 }';
 
-describe('timeout', () => {
+describe('the timeout action', () => {
   it.each(['latency: 0', 'latency: 15'])(
     'splits the vote among nodes that expire together, with %s',
     async (cluster) => {
@@ -27,7 +27,7 @@ describe('timeout', () => {
     },
   );
 
-  it('is not undone by the last heartbeat of a leader that has crashed', async () => {
+  it('is not undone by the last heartbeat of a crashed leader', async () => {
     const crash = '{ type: heartbeat, node: A }, { type: crash, node: A }';
     const step = await play(
       `${ELECT_A}, ${crash}, { type: timeout, nodes: [B] }`,
@@ -37,7 +37,7 @@ describe('timeout', () => {
     expect(step?.state).toBe('held');
   });
 
-  it('is reset by a leader that the node still hears', async () => {
+  it('is cancelled by a leader that the node still hears from', async () => {
     expect((await play(`${ELECT_A}, { type: timeout, nodes: [B] }`, 'leader: A, term: 1'))?.state).toBe(
       'held',
     );
@@ -52,8 +52,8 @@ describe('timeout', () => {
   });
 });
 
-describe('startTimers', () => {
-  it('lets the nodes elect a leader, which they do not without it', async () => {
+describe('the startTimers action', () => {
+  it('is required for the nodes to elect a leader by themselves', async () => {
     expect((await play('{ type: startTimers }', 'leader: anybody'))?.state).toBe('held');
     expect((await play('', 'leader: anybody'))?.checks).toEqual([
       { expected: 'there is a leader', found: 'there is no leader' },
@@ -63,7 +63,7 @@ describe('startTimers', () => {
   it.each([
     ['pause', 'resume'],
     ['crash', 'restart'],
-  ])('reaches a node after a %s', async (stop, go) => {
+  ])('takes effect on a node that returns from a %s', async (stop, go) => {
     const alone = `{ type: crash, node: B }, { type: crash, node: C }, { type: ${stop}, node: A }`;
     const step = await play(
       `${alone}, { type: startTimers }, { type: ${go}, node: A }`,
@@ -85,7 +85,7 @@ describe('a question', () => {
   });
 });
 
-it('progress tells of a client that waits, and of its response in a later step', async () => {
+it('scenario progress reports a waiting client, and its response in a later step', async () => {
   const scenario = parseScenario(readFileSync('scenarios/write-to-commit.yaml', 'utf8'), 'x.yaml');
   const heard: (string | undefined)[] = [];
   const run = new ScenarioRun(scenario, new VirtualNodes(scenario), ({ commands }) => {

@@ -63,7 +63,7 @@ it('a long quiet uptime does not hide elections that have just begun', async () 
   expect(await verdictOf(deposed)).toBe('raise');
 });
 
-it('no more elections than a rolling restart causes count since startup', () => {
+it('with no more elections than a rolling restart causes, the rate is taken since startup', () => {
   const leaderChanges = { sinceStartup: 5, uptimeMs: 100 * DAY_MS, whileWatching: 3 };
   expect(adviseCommandOf(watched({ events: elections(3) }, { leaderChanges })).command).toContain(
     '--elections-per-day 0.05 --observed-for 8640000s',
@@ -77,7 +77,7 @@ it('elections between two polls count too', () => {
   );
 });
 
-it('passes pauses as a rate per node, without those that are counted elsewhere', () => {
+it('the advise command passes pauses as a rate per node, without those counted elsewhere', () => {
   const pause = { member: 'A', at: '' };
   const pauses = [
     { ...pause, ms: 1500, excluded: null },
@@ -89,7 +89,7 @@ it('passes pauses as a rate per node, without those that are counted elsewhere',
   expect(notes).toContainEqual(expect.stringMatching(/^1 pause excluded: .* WAL sync/));
 });
 
-it('warns of the round trip of members that have just started', () => {
+it('the advise command warns that round trips of recently started members may be too low', () => {
   const leaderChanges = { sinceStartup: 0, uptimeMs: 60_000, whileWatching: 0 };
   expect(adviseCommandOf(watched({}, { leaderChanges })).notes.join()).toContain('too low');
   expect(adviseCommandOf(watched()).notes.join()).not.toContain('too low');

@@ -13,14 +13,14 @@ const member = async (routes: Routes): Promise<string> => (await fakeEtcd(routes
 const watch = (flags: string): Promise<Said> =>
   raftLab(`watch --for 20 --dial-timeout 60s --command-timeout 60s ${flags}`);
 
-it('says that no leader is seen at the end', async () => {
+it('watch reports that no leader is seen at the end', async () => {
   const { out } = await watch(
     `--endpoints ${await member({ [STATUS]: () => status({ leader: undefined }) })}`,
   );
   expect(out).toMatch(/Leader seen +not for the last [\d.]+ s\n/);
 });
 
-it('ends between two polls, and says what it misses of members that are not watched', async () => {
+it('watch can end between two polls, and reports what it lacks from unwatched members', async () => {
   const address = await member(LEADER);
   const { out, err } = await watch(`--every 60s --json --endpoints ${address}`);
   expect(JSON.parse(out)).toMatchObject({
@@ -32,7 +32,7 @@ it('ends between two polls, and says what it misses of members that are not watc
   expect(err).toContain('List all members in --endpoints');
 });
 
-it('sends nothing but reads', async () => {
+it('watch sends only read requests', async () => {
   const { address, requests } = await fakeEtcd(LEADER);
   await watch(`--user root:hunter2 --endpoints ${address}`);
   expect(new Set([...requests, 'GET /version'])).toEqual(
@@ -40,7 +40,7 @@ it('sends nothing but reads', async () => {
   );
 });
 
-it('refuses a server that is not etcd', async () => {
+it('watch rejects a server that is not etcd', async () => {
   const { code, err } = await watch(
     `--endpoints ${await member({ [STATUS]: () => [200, { hello: 'world' }] })}`,
   );
@@ -48,7 +48,7 @@ it('refuses a server that is not etcd', async () => {
   expect(err).toContain('status: the response is not from etcd; /metrics: HTTP 404: 404 page not found');
 });
 
-it('refuses members of different clusters', async () => {
+it('watch rejects members of different clusters', async () => {
   const of = (id: string) =>
     member({ [STATUS]: () => status({ header: { member_id: id, cluster_id: id } }) });
   const { code, err } = await watch(`--endpoints ${await of('1')},${await of('2')}`);
@@ -56,12 +56,12 @@ it('refuses members of different clusters', async () => {
   expect(err).toContain('are in different clusters');
 });
 
-it('counts the syncs of a member once if two endpoints lead to it', async () => {
+it('watch counts a member’s syncs once if two endpoints lead to it', async () => {
   const { out } = await watch(`--endpoints ${await member(LEADER)},${await member(LEADER)}`);
   expect(out).toContain('--persist histogram:1-2:50/2-4:50 ');
 });
 
-it('--cluster watches the members of the list, and counts no learner as a node', async () => {
+it('--cluster watches the listed members, and does not count learners as nodes', async () => {
   const listed = await member(LEADER);
   const members = [{ clientURLs: ['unix://socket', `http://${listed}`] }, { isLearner: true }];
   const seed = await member({ ...LEADER, [MEMBERS]: () => [200, { members }] });
@@ -70,13 +70,13 @@ it('--cluster watches the members of the list, and counts no learner as a node',
   expect(err).toContain('1 of 2 members advertise no http:// client URL');
 });
 
-it('keeps what a server says out of the command', async () => {
+it('watch keeps server-supplied text out of the suggested command', async () => {
   const address = await member({ [STATUS]: () => status({ version: '3.5.1; echo $(id)' }) });
   const { out } = await watch(`--endpoints ${address}`);
   expect(out).toMatch(/^ {2}raft-lab advise --for etcd --present etcd:3\.5\.1 [\w .:/-]+$/m);
 });
 
-it('prints no password of a URL', async () => {
+it('watch does not print a URL’s password', async () => {
   const [up, down] = [await member(LEADER), await member({})];
   for (const flags of [`root:hunter2@${down}`, `root:hunter2@${up},http://root:hunter2@${down} --json`]) {
     const { out, err } = await watch(`--endpoints ${flags}`);
@@ -97,7 +97,7 @@ it.each([
   ['--cert package.json', 'needs both --cert and --key'],
   ['--cacert package.json', 'has no PEM certificate'],
   ['--cert package.json --key package.json', 'must be a PEM certificate and its unencrypted key'],
-])('refuses %s, and quotes no password', async (flags, message) => {
+])('watch rejects %s without printing the password', async (flags, message) => {
   const { code, err } = await watch(`--endpoints ${await member(LEADER)} ${flags}`);
   expect(code).toBe(2);
   expect(err).toContain(message);

@@ -17,13 +17,13 @@ async function endpointOf(routes: Routes, options: Partial<EndpointOptions> = {}
   return { endpoint, requests };
 }
 
-it('does not log in where the status needs no token', async () => {
+it('an endpoint does not log in if the status needs no token', async () => {
   const { endpoint, requests } = await endpointOf({ [STATUS]: () => status() }, { login });
   expect(await endpoint.poll()).toEqual({ id: '26', leader: '26', term: 3 });
   expect(requests).toEqual([`POST ${STATUS}`]);
 });
 
-it('logs in when etcd asks for a token, and again when the token has expired', async () => {
+it('an endpoint logs in when etcd asks for a token, and again when the token has expired', async () => {
   let valid = 'first';
   const logins: unknown[] = [];
   const { endpoint } = await endpointOf(
@@ -47,7 +47,7 @@ it('logs in when etcd asks for a token, and again when the token has expired', a
   expect(logins).toEqual([login, login]);
 });
 
-it('tries a wrong password once, and reports the error without it', async () => {
+it('an endpoint tries a wrong password once, and omits it from the error', async () => {
   const { endpoint, requests } = await endpointOf(
     {
       ...METRICS,
@@ -67,7 +67,7 @@ it('tries a wrong password once, and reports the error without it', async () => 
   );
 });
 
-it('reads the metrics while the status is refused, and tries the status again later', async () => {
+it('an endpoint reads the metrics while the status is refused, and retries the status later', async () => {
   const routes = { ...METRICS };
   const { endpoint } = await endpointOf(routes);
   await endpoint.poll();
@@ -83,13 +83,13 @@ it('reads the metrics while the status is refused, and tries the status again la
   expect(endpoint.state).toMatchObject({ source: 'status', problem: null });
 });
 
-it('gives up on a member that does not respond', async () => {
+it('an endpoint times out on a member that does not respond', async () => {
   const { endpoint } = await endpointOf({ [STATUS]: () => new Promise(() => null) }, { requestTimeoutMs: 5 });
   expect(await endpoint.poll()).toBeNull();
   expect(endpoint.state.problem).toBe('no response within 5 ms');
 });
 
-it('takes a closed idle connection for no failure of the member', async () => {
+it('an endpoint does not treat a closed idle connection as a member failure', async () => {
   let polls = 0;
   const { endpoint } = await endpointOf({ [STATUS]: () => (++polls === 2 ? null : status()) });
   await endpoint.poll();
@@ -97,7 +97,7 @@ it('takes a closed idle connection for no failure of the member', async () => {
   expect(polls).toBe(3);
 });
 
-it('takes the uptime from the member’s clock, not from its own', async () => {
+it('an endpoint computes the uptime from the member’s clock, not the local one', async () => {
   const page = metricsPage({ startedAtMs: Date.now() - 86_400_000 });
   const { endpoint } = await endpointOf({ '/metrics': () => [200, page] });
   const now = vi.spyOn(Date, 'now').mockReturnValue(0);

@@ -12,7 +12,7 @@ const steady = (page: string, uptimeMs?: number | null): MemberScrapes => ({
   last: scrape(page, uptimeMs),
 });
 
-it('reads the members’ delays out of their histograms, and how many members there are', () => {
+it('the environment includes the member count and the delays from the members’ histograms', () => {
   expect(environmentIn([steady(metricsPage()), steady(metricsPage())], null)).toMatchObject({
     members: 3,
     fsyncMs: 2,
@@ -30,7 +30,7 @@ it('reads the members’ delays out of their histograms, and how many members th
   });
 });
 
-it('keeps every bucket, also of a member that is down at the end, and gives the rate per member', () => {
+it('the environment keeps all buckets, even of a member that went down, with a per-member rate', () => {
   const gone = { first: scrape(metricsPage({ syncs: 298, slowSyncs: 2 }), 30_000), last: null };
   expect(environmentIn([steady(metricsPage()), gone], null)).toMatchObject({
     persist: {
@@ -44,7 +44,7 @@ it('keeps every bucket, also of a member that is down at the end, and gives the 
   });
 });
 
-it('takes leader changes from the member that has run longest, without the first leader', () => {
+it('leader changes come from the longest-running member and exclude the first leader', () => {
   const oldest = {
     first: scrape(metricsPage({ changesSeen: 5 }), 50_000),
     last: scrape(metricsPage({ changesSeen: 8 }), 60_000),
@@ -56,7 +56,7 @@ it('takes leader changes from the member that has run longest, without the first
   });
 });
 
-it('subtracts no counters across a restart', () => {
+it('counters are not subtracted across a restart', () => {
   const restarted = {
     first: scrape(metricsPage({ changesSeen: 5 })),
     last: scrape(metricsPage({ startedAtMs: 2e12 })),
@@ -65,14 +65,14 @@ it('subtracts no counters across a restart', () => {
   expect(syncsOf(restarted).before).toEqual([]);
 });
 
-it('counts members by the member list, or else without peers that have left', () => {
+it('members are counted from the member list, or else from the peers that have not left', () => {
   const peers = ['1b"} 1', '2c"} 0'].map((end) => `etcd_network_active_peers{Local="1a",Remote="${end}\n`);
   const member = steady(metricsPage() + peers.join(''));
   expect(environmentIn([member], null).members).toBe(2);
   expect(environmentIn([member], 5).members).toBe(5);
 });
 
-it('leaves out a malformed histogram, and says so', () => {
+it('a malformed histogram is omitted and reported', () => {
   expect(environmentIn([steady(metricsPage({ slowSyncs: -1 }))], null)).toMatchObject({
     persist: null,
     roundTripMs: 0.1,

@@ -7,7 +7,7 @@ import {
 } from '../../../src/tools/watch/etcdPauses';
 import type { HttpResponse } from '../../../src/tools/watch/httpConnection';
 
-describe('the probe', () => {
+describe('the pause probe', () => {
   beforeEach(() => vi.useFakeTimers());
   afterEach(() => vi.useRealTimers());
 
@@ -40,13 +40,13 @@ describe('the probe', () => {
       return response;
     };
 
-  it('measures a pause without the round trip', async () => {
+  it('measures a pause excluding the round trip', async () => {
     expect(await pausesAfter(after(2080))).toEqual([2000]);
     expect(await pausesAfter(after(2080, { status: 404 }))).toEqual([2000]);
     expect(await pausesAfter(after(350))).toEqual([]);
   });
 
-  it('takes no crash or restart for a pause', async () => {
+  it('does not count a crash or restart as a pause', async () => {
     const crash = (): never => {
       vi.advanceTimersByTime(2000);
       throw new Error('socket hang up');
@@ -56,7 +56,7 @@ describe('the probe', () => {
     expect(await pausesAfter(after(2000, { status: 502 }))).toEqual([]);
   });
 
-  it('takes no suspension of its own process for a pause', async () => {
+  it('does not count a suspension of its own process as a pause', async () => {
     // The clock advances, and the probe's own timer does not fire.
     vi.useRealTimers();
     vi.useFakeTimers({ toFake: ['hrtime'] });
@@ -72,7 +72,7 @@ const member = (name: string, pauses: [startMs: number, ms: number][], newSlowSy
 });
 const exclusions = (...members: MemberPauses[]) => classifyPauses(members).map(({ excluded }) => excluded);
 
-it('excludes one pause for each new WAL sync that was as long', () => {
+it('one pause is excluded for each new WAL sync of the same duration', () => {
   const pauses: [number, number][] = [
     [0, 400],
     [10_000, 2500],
@@ -82,7 +82,7 @@ it('excludes one pause for each new WAL sync that was as long', () => {
   expect(exclusions(member('A', pauses), member('B', [], 1))).toEqual([null, null, null]);
 });
 
-it('excludes pauses of all members at once', () => {
+it('simultaneous pauses of all members are excluded', () => {
   const both = [member('A', [[0, 900]]), member('B', [[50, 900]])];
   expect(exclusions(...both)).toEqual(['all-members', 'all-members']);
   expect(exclusions(...both, member('C', [[5000, 900]]))).toEqual([null, null, null]);

@@ -17,12 +17,12 @@ it.each([
   ['--insecure-skip-tls-verify=false', 'http:'],
   ['--insecure-transport=false', 'https:'],
   ['--insecure-transport', 'http:'],
-])('with "%s", an endpoint without a scheme has %s', (flags, protocol) => {
+])('with "%s", an endpoint without a scheme uses %s', (flags, protocol) => {
   const { urls } = targetOf(`--endpoints 127.0.0.1:1,http://127.0.0.1:2 ${flags}`);
   expect(urls.map((url) => url.protocol)).toEqual([protocol, 'http:']);
 });
 
-it('reads ETCDCTL_* variables, and lets flags override them', () => {
+it('watch reads ETCDCTL_* variables, and lets flags override them', () => {
   const env = {
     ETCDCTL_ENDPOINTS: '127.0.0.1:1, 127.0.0.1:2',
     ETCDCTL_INSECURE_SKIP_TLS_VERIFY: '1',
@@ -44,6 +44,6 @@ it.each([
   ['--user root', { ETCDCTL_PASSWORD: ' b ' }, { name: 'root', password: ' b ' }],
   ['--user root:a', { ETCDCTL_PASSWORD: 'b' }, { name: 'root', password: 'a' }],
   ['', { ETCDCTL_USER: 'root:a' }, { name: 'root', password: 'a' }],
-])('reads the login of "%s" with %o', (flags, env, login) => {
+])('watch reads the login from "%s" with the environment %o', (flags, env, login) => {
   expect(targetOf(`--endpoints 127.0.0.1:1 ${flags}`, env).options.login).toEqual(login);
 });

@@ -20,14 +20,14 @@ it('a gap lasts from when the leader was last seen until another is', () => {
   });
 });
 
-it('a leader that misses an answer and then leads on has lost nothing but time', () => {
+it('a leader that misses a poll and then responds again is reported as back, not re-elected', () => {
   const watch = new LeadershipWatch();
   watch.observe('a', says('A', 'A', 4), 0);
   watch.observe('a', null, 100);
   expect(watch.observe('a', says('A', 'A', 4), 350)).toEqual({ type: 'back', leader: 'A', waitedMs: 350 });
 });
 
-it('a leader that is not watched itself leads for as long as the others know it', () => {
+it('an unwatched leader counts as leading for as long as the other members report it', () => {
   const watch = new LeadershipWatch();
   expect(watch.observe('b', says('B', 'A', 4), 0)).toMatchObject({ type: 'leads', leader: 'A' });
   expect(watch.observe('b', says('B', null, 4), 100)).toMatchObject({ type: 'lost' });
@@ -43,7 +43,7 @@ it('the gap of a leader that hangs starts at its last answer, not at the timeout
   expect(watch.leaderlessSinceMs).toBeNull();
 });
 
-it('a member that is cut off and counts terms alone causes no gap', () => {
+it('an isolated member that keeps increasing its term causes no gap', () => {
   const watch = new LeadershipWatch();
   watch.observe('a', says('A', 'A', 4), 0);
   watch.observe('b', says('B', 'A', 4), 0);
@@ -60,7 +60,7 @@ function eventsOf(...answers: readonly (NonNullable<MemberAnswer> | string)[]): 
   });
 }
 
-it('ignores a deposed leader that still answers for its old term', () => {
+it('a deposed leader that still reports its old term is ignored', () => {
   const [deposed, leader] = [says('A', 'A', 4), says('B', 'B', 5)];
   expect(eventsOf(deposed, leader, deposed, 'B', deposed, leader)).toEqual([
     'leads A',
@@ -70,7 +70,7 @@ it('ignores a deposed leader that still answers for its old term', () => {
   ]);
 });
 
-it('counts one election where the new leader first reports the old term', () => {
+it('one election is counted if the new leader first reports the old term', () => {
   expect(eventsOf(says('A', 'A', 4), 'A', says('B', 'B', 4), says('B', 'B', 5))).toEqual([
     'leads A',
     'lost A',
@@ -78,11 +78,11 @@ it('counts one election where the new leader first reports the old term', () => 
   ]);
 });
 
-it('counts the re-election of the same member', () => {
+it('the re-election of the same member counts as an election', () => {
   expect(eventsOf(says('A', 'A', 4), says('A', 'A', 6))).toEqual(['leads A', 'elected A']);
 });
 
-describe('from metrics', () => {
+describe('when leadership is read from metrics,', () => {
   const leads = (id: string, leaderChanges: number, startedAtMs = 0) =>
     ({ id, leader: id, term: null, leaderChanges, startedAtMs }) as const;
   const follows = (id: string, leaderChanges: number, startedAtMs = 0) => ({
@@ -125,14 +125,14 @@ describe('from metrics', () => {
     ]);
   });
 
-  it('a scrape in the instant that a leader steps down is no election', () => {
+  it('a scrape at the instant a leader steps down does not count as an election', () => {
     const torn = leads('A', 2);
     expect(
       eventsOf(leads('A', 1), 'A', leads('B', 2), torn, ...twice(follows('A', 2)), leads('B', 2)),
     ).toEqual(['leads A', 'lost A', 'elected B']);
   });
 
-  it('two members that both claim to lead at the start do not take turns', () => {
+  it('two members that both claim to lead at the start are not reported as alternating', () => {
     expect(eventsOf(leads('B', 2), leads('A', 1), leads('B', 2), leads('A', 1))).toEqual(['leads B']);
   });
 
@@ -150,7 +150,7 @@ describe('from metrics', () => {
     expect(eventsOf(...[1, 1, 2, 2, 2].flatMap(round))).toEqual(['leads unknown', 'elected unknown']);
   });
 
-  it('the restart of a follower is no election', () => {
+  it('the restart of a follower does not count as an election', () => {
     expect(eventsOf(...twice(follows('B', 3)), 'B', ...twice(follows('B', 1, 9000)))).toEqual([
       'leads unknown',
       'lost unknown',
@@ -165,7 +165,7 @@ describe('from metrics', () => {
     expect(eventsOf(...before, says('C', 'B', 5), ...after)).toEqual(['leads A', 'lost A', 'elected B']);
   });
 
-  it('a leader whose source changes is not elected again', () => {
+  it('switching between metrics and status does not count as a re-election', () => {
     expect(eventsOf(leads('A', 1), says('A', 'A', 4), leads('A', 1))).toEqual(['leads A']);
     expect(eventsOf(says('A', 'A', 4), leads('A', 1), says('A', 'A', 4))).toEqual(['leads A']);
   });

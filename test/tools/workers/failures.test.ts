@@ -6,7 +6,7 @@ const failed = (machines: readonly string[], able: readonly string[]): boolean[]
   return machines.map((machine) => failures.isEnough('job', machine, new Set(able)));
 };
 
-it('a job is given up when three machines have failed at it, or all that there are', () => {
+it('a job is abandoned after three failures once three machines, or all, have failed at it', () => {
   expect(failed(['a', 'a', 'a'], ['a'])).toEqual([false, false, true]);
   expect(failed(['a', 'a', 'a', 'a', 'b'], ['a', 'b'])).toEqual([false, false, false, false, true]);
   expect(failed(['a', 'b', 'a', 'c'], ['a', 'b', 'c', 'd'])).toEqual([false, false, false, true]);

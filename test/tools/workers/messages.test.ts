@@ -11,8 +11,8 @@ const finished = [...simulateTrials({ experiment, runId: 'cell-0003' })];
 const ANSWER = { job: 'a-1', machine: 'rack-3', cell: 3, from: 0, tookMs: 1.5, problem: null };
 const BYTES = writeTrials(ANSWER, packTrials(finished));
 
-describe('a worker’s answer', () => {
-  it('arrives with every bit of its trials and terms', () => {
+describe('a worker’s response', () => {
+  it('preserves its trials and terms bit for bit', () => {
     expect(readAnswer(BYTES)).toEqual({ kind: 'trials', ...ANSWER, finished });
     const none = { ...ANSWER, problem: 'No leader lasts.' };
     expect(readAnswer(writeTrials(none, packTrials([])))).toEqual({ kind: 'trials', ...none, finished: [] });
@@ -20,17 +20,17 @@ describe('a worker’s answer', () => {
     expect(readAnswer(writeProblem(problem))).toEqual({ kind: 'problem', ...problem });
   });
 
-  it('that is cut off anywhere is refused', () => {
+  it('that is truncated anywhere is rejected', () => {
     for (const length of BYTES.keys())
       expect(() => readAnswer(BYTES.subarray(0, length)), `${length} bytes`).toThrow(LabError);
   });
 
-  it('with numbers but no first trial is refused', () => {
+  it('with numbers but no first trial is rejected', () => {
     const bytes = writeTrials(ANSWER, { ...packTrials(finished), first: null });
     expect(() => readAnswer(bytes)).toThrow('These trials are incomplete.');
   });
 
-  it('with any byte changed is refused, or read as trials', () => {
+  it('with any byte changed is either rejected or parsed as trials', () => {
     fc.assert(
       fc.property(fc.nat({ max: BYTES.length - 1 }), fc.integer({ min: 1, max: 255 }), (at, change) => {
         const changed = Buffer.from(BYTES);
@@ -46,7 +46,7 @@ describe('a worker’s answer', () => {
   });
 });
 
-it('a machine takes its name from its host, as far as that suits', () => {
+it('a machine’s name is its sanitised host name, or "machine" if nothing remains', () => {
   expect(['rack-3.example', 'my host', '_-', 'ü'].map(machineNameFrom)).toEqual([
     'rack-3.example',
     'my-host',

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { OpenJobs } from '../../../src/tools/workers/openJobs';
 
-it('knows which trials have not come back, however they come', () => {
+it('OpenJobs tracks the outstanding trials across partial and duplicate results', () => {
   const open = new OpenJobs();
   const id = open.open('run', [
     { cell: 0, from: 0, to: 10 },
@@ -17,7 +17,7 @@ it('knows which trials have not come back, however they come', () => {
   expect(open.size).toBe(0);
 });
 
-it('closes a job when nothing more can come of it', () => {
+it('OpenJobs closes a job when it can yield no more results', () => {
   const open = new OpenJobs();
   open.open('run', [{ cell: 0, from: 0, to: 10 }]);
   open.open('run', [{ cell: 1, from: 0, to: 10 }]);

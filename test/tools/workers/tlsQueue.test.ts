@@ -60,7 +60,7 @@ describe.runIf(hasRedis())('a queue with TLS and its own certificate', () => {
     expect(code, err).toBe(0);
   });
 
-  it('is refused without the CA file, with another one, and under another name', async () => {
+  it('is rejected without the CA file, with a wrong CA file, or under another host name', async () => {
     const other = join(folder, 'other.crt');
     await writeFile(other, rootCertificates[0]!);
     expect((await raftLab(`worker ${address}`)).err).toMatch(/is not trusted here.*--cacert/);
@@ -69,7 +69,7 @@ describe.runIf(hasRedis())('a queue with TLS and its own certificate', () => {
     expect((await raftLab(`worker ${byIp} --cacert`, certificate)).err).toContain('is for another host');
   });
 
-  it('is chosen in the window with a pasted path', async () => {
+  it('can be selected in the UI with a pasted CA file path', async () => {
     const machines = new SweepMachines(openQueue);
     await expect(machines.choose({ address, caFile: key })).rejects.toThrow('has no PEM certificate');
     await expect(machines.choose({ address, caFile: 'queue.crt' })).rejects.toThrow('not an absolute path');
@@ -77,7 +77,7 @@ describe.runIf(hasRedis())('a queue with TLS and its own certificate', () => {
     expect(await machines.choose({ address, caFile: `"${certificate}"` })).toBe(address);
   });
 
-  it('is told the host name (SNI)', async () => {
+  it('receives the host name through SNI', async () => {
     const names: unknown[] = [];
     const server = createServer({ cert: await readFile(certificate), key: await readFile(key) }, (socket) => {
       names.push(socket.servername);
