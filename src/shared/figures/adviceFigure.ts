@@ -25,7 +25,7 @@ const MISSED: Readonly<Record<GoalName, CellLook & { readonly name: string }>> =
   },
 };
 
-/** The recommendation among the settings around it. A cell's id is its index in `map.cells.flat()`. */
+/** Builds a heat map of the settings around the recommendation. A cell's id is its index in `map.cells.flat()`. */
 export function adviceFigure({ map, recommended, request }: MappedAdvice): Chart<MapPlot> {
   const goal = goalsInForce(request);
   const { minsMs, widthsMs } = map;
@@ -68,7 +68,7 @@ export function adviceFigure({ map, recommended, request }: MappedAdvice): Chart
   };
 }
 
-/** A setting, then what is predicted for it. */
+/** Formats a setting and its predicted p99 downtime, split votes and spurious elections, one string each. */
 export function outlookInWords(point: AdvicePoint): string[] {
   const { p99DowntimeMs, splitVotes, spurious } = point.outlook;
   return [
@@ -79,7 +79,10 @@ export function outlookInWords(point: AdvicePoint): string[] {
   ];
 }
 
-/** The goal that a setting misses most; `time` if it only lacks time for a vote; null if it is feasible. */
+/**
+ * Returns the goal that a setting misses by the largest factor, `time` if its timeout is merely too short for a vote,
+ * or null if the setting is feasible.
+ */
 function missOf(goal: AdviceGoal, { feasible, outlook }: AdvicePoint): GoalName | 'time' | null {
   if (feasible) return null;
   let [worst, excess]: [GoalName | 'time', number] = ['time', 1];
@@ -91,7 +94,7 @@ function missOf(goal: AdviceGoal, { feasible, outlook }: AdvicePoint): GoalName 
   return worst;
 }
 
-/** The fractional index of a value among ascending values, interpolated by the logarithm. */
+/** Returns the fractional index of `value` in the ascending `values`, interpolated on a log scale. */
 function along(values: readonly number[], value: number): number {
   const after = values.findIndex((one) => one >= value);
   const upper = values[after];

@@ -1,27 +1,27 @@
 import { multiplesOf, niceStep } from '../basics/histogram';
 
-/** One axis of a plot, linear unless it says otherwise. */
+/** One axis of a plot. The scale is linear unless `logarithmic` is set. */
 export interface Axis {
-  /** What is measured, with its unit. */
+  /** The axis title: the quantity and its unit. */
   readonly label: string;
   readonly min: number;
   readonly max: number;
   readonly tick: (value: number) => string;
-  /** A value in a table, where a tick's text is too short. */
+  /** Formats a value for the chart's data table. Defaults to `tick`, which may be too terse. */
   readonly words?: (value: number) => string;
-  /** About how many ticks there is room for; 5 unless said otherwise. */
+  /** Approximate number of ticks. Defaults to 5. */
   readonly ticks?: number;
-  /** Ticks at whole numbers only. */
+  /** Whether ticks are placed only at integers. */
   readonly whole?: boolean;
-  /** By the logarithm; its ends are above 0. */
+  /** Whether the scale is logarithmic, which requires `min` and `max` to be positive. */
   readonly logarithmic?: boolean;
-  /** Draws grid lines on screen, which the left axis always has. */
+  /** Whether the axis has grid lines on screen. The left axis always has them. */
   readonly hasGrid?: boolean;
   /** Fixed tick positions. */
   readonly at?: readonly number[];
 }
 
-/** Round values within the axis, in ascending order. */
+/** Returns an axis's tick positions in ascending order: round values, unless `at` fixes them. */
 export function ticksOf({
   min,
   max,
@@ -43,7 +43,7 @@ function powersOfTen(min: number, max: number): number[] {
   return Array.from({ length: Math.max(0, last - first + 1) }, (_, i) => 10 ** (first + i));
 }
 
-/** From a value to its place between two pixels. */
+/** Returns a function that maps axis values to pixel positions between `fromPx` and `toPx`. */
 export function scaleOf(
   { min, max, logarithmic = false }: Axis,
   fromPx: number,
@@ -55,7 +55,7 @@ export function scaleOf(
     span > 0 ? fromPx + ((by(value) - by(min)) / span) * (toPx - fromPx) : (fromPx + toPx) / 2;
 }
 
-/** The end of an axis from zero: the first tick at or above `highest`, with about `ticks` ticks. */
+/** Returns a round maximum for a zero-based axis with about `ticks` ticks: the first tick at or above `highest`. */
 export function roundTop(highest: number, ticks = 5): number {
   const step = niceStep(highest / ticks);
   return Number((Math.ceil((highest / step) * (1 - 1e-9)) * step).toPrecision(12));

@@ -4,25 +4,25 @@ import { text } from './text';
 
 type Hatch = 'upright' | 'level' | 'slanted' | 'dotted';
 
-/** How one cell of a map is drawn. */
+/** The appearance of one heat map cell. */
 export interface CellLook {
   /** The colour of the hatching if there is one, otherwise of the cell. */
   readonly colour: ColourName;
   readonly hatch?: Hatch;
   readonly opacity?: number;
   readonly text?: string;
-  /** The colour of the text, the cross and the frame. */
+  /** The colour of the cell's text, cross and frame. */
   readonly ink?: ColourName;
-  /** A cell that will never have a value is crossed out where its text does not fit. */
+  /** Whether to draw a cross if the text does not fit. Marks a cell that will never have a value. */
   readonly crossed?: boolean;
-  /** `unsure` is dashed. */
+  /** The cell's outline: solid for `sure`, dashed for `unsure`. */
   readonly frame?: 'sure' | 'unsure';
 }
 
 const HATCH_PX = 5;
 const FRAME_INSET_PX = 2.5;
 
-/** The first element is the cell's background. */
+/** Renders a heat map cell. The first element returned is the cell's background. */
 export function cellSvg(cell: CellLook, width: number, height: number, hasText: boolean): SvgElement[] {
   const { colour, hatch, opacity, ink: inkName = 'ink', frame } = cell;
   const rx = Math.min(4, width / 5, height / 5);
@@ -49,7 +49,7 @@ export function cellSvg(cell: CellLook, width: number, height: number, hasText: 
   return parts;
 }
 
-/** Hatching is drawn line by line, because a pattern needs an id that a page could have twice. */
+/** Builds hatching from individual lines, because an SVG pattern needs an id, which could collide on a page. */
 function hatchPath(width: number, height: number, hatch: Hatch): string {
   const lines = (length: number, line: (at: number) => string) => {
     const n = Math.round(length / HATCH_PX);

@@ -11,7 +11,7 @@ export interface ChartTable {
 const MOST_ROWS = 200;
 const SAMPLES = 12;
 
-/** A chart's numbers for people who cannot see the picture, or prefer to read. */
+/** Converts a chart to a table of formatted values, as an accessible alternative to the picture. */
 export function tableOf(chart: Chart): ChartTable {
   if (chart.isSampled === true) return sampled(chart);
   const { columns, rows } = chart.data();
@@ -26,7 +26,10 @@ export function tableOf(chart: Chart): ChartTable {
   };
 }
 
-/** A column per named layer, read at the end of each bar or at round values. Each dot has a row of its own. */
+/**
+ * Builds a table with one column per named layer, sampled at each bar's end or at round x values. Each dot gets its own
+ * row.
+ */
 function sampled({ x, y, right = y, layers }: Chart): ChartTable {
   const named = layers.filter(({ name, points }) => name !== undefined && points.length > 0);
   const columns = named.filter(({ kind }) => kind !== 'dots');

@@ -6,7 +6,7 @@ import { seriesColour, seriesLook } from './look';
 import type { Chart } from './plot';
 import { rowsFigure } from './rowsFigure';
 
-/** The distribution functions of several runs over one axis, each in its 95% band. */
+/** Builds a chart of the downtime CDFs of several runs, each with its 95% confidence band. */
 export function comparedFigure(
   runs: readonly Pick<ComparedRun, 'runId' | 'name' | 'label' | 'trials' | 'steps' | 'bandHalfWidth'>[],
 ): Chart {
@@ -39,7 +39,7 @@ export function comparedFigure(
   };
 }
 
-/** The split-vote rates of several runs on one scale, each with its interval. */
+/** Builds a chart of the split-vote rates of several runs, each with its 95% confidence interval. */
 export function splitRatesFigure(
   runs: readonly Pick<ComparedRun, 'runId' | 'name' | 'label' | 'splitVoteRate'>[],
 ): Chart {

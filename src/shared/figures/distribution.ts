@@ -3,13 +3,13 @@ import { niceStep, type Step } from '../basics/histogram';
 import type { Axis } from './axis';
 import type { Layer, LineLayer } from './plot';
 
-/** The axes and layers of distribution functions. */
+/** Axes and layers for plotting cumulative distribution functions (CDFs). */
 
-/** A function with at most this many steps is drawn in steps. */
+/** A CDF with at most this many points is drawn as a step function. */
 const FEW_STEPS = 60;
-/** Values beyond this fraction of a sample do not widen the axis. */
+/** Values above this quantile of a sample do not widen the axis. */
 export const TAIL = 0.995;
-/** The least span of an axis, so that a single trial has ticks to read: in ms, and as a fraction of its end. */
+/** Minimum span of a time axis, in ms and as a fraction of the largest value, so that even one trial gets ticks. */
 const LEAST_SPAN = { ms: 10, fraction: 0.1 } as const;
 
 export const FRACTION_AXIS: Axis = {
@@ -21,12 +21,12 @@ export const FRACTION_AXIS: Axis = {
   at: [0, 0.25, 0.5, 0.75, 1],
 };
 
-/** The first and the last value of a function, without its far tail; empty for an empty function. */
+/** Returns a CDF's first and last x values, ignoring the tail beyond `TAIL`. Empty for an empty CDF. */
 export function bulkOf(steps: readonly Step[]): number[] {
   return [steps[0], steps.findLast(({ y }) => y <= TAIL)].flatMap((step) => step?.x ?? []);
 }
 
-/** An axis with round ends that holds the given times. */
+/** Returns a time axis with round ends that covers the given values. */
 export function timeAxis(label: string, valuesMs: readonly number[]): Axis {
   const look = { label: `${label}, ms`, tick: count, words: duration, ticks: 9 };
   if (valuesMs.length === 0) return { ...look, min: 0, max: 500 };
@@ -39,7 +39,7 @@ export function timeAxis(label: string, valuesMs: readonly number[]): Axis {
 
 type Look = Pick<Layer, 'name' | 'colour' | 'onRight'> & Pick<LineLayer, 'dash' | 'width'>;
 
-/** A distribution function across the whole axis. */
+/** Builds a line layer for a CDF, extended to both ends of the axis. */
 export function curve(steps: readonly Step[], { min, max }: Axis, look: Look): Layer & LineLayer {
   const [first, last] = [steps[0], steps.at(-1)];
   const points =

@@ -1,13 +1,13 @@
 import { ink, type ColourName } from './look';
 import { element, type Point, type SvgElement } from './svg';
 
-/** Shapes of marks: colour is never the only difference. */
+/** Marker shapes, used so that series never differ by colour alone. */
 export type DotShape = 'dot' | 'triangle' | 'cross' | 'square' | 'diamond' | 'plus' | 'star';
 
 export interface DotLook {
   readonly shape: DotShape;
   readonly colour: ColourName;
-  /** An outline on paper. */
+  /** Whether the marker is drawn as an outline filled with the background colour. */
   readonly hollow?: boolean;
   /** Radius, px. */
   readonly size?: number;

@@ -8,30 +8,30 @@ import type { Chart } from './plot';
 export interface DowntimeFigure {
   /** The name of `spread` in the legend. */
   readonly name: string;
-  /** The axis ends with the histogram, which may leave out a far tail. */
+  /** The measured downtime distribution. The axis ends with its histogram, which may omit the far tail. */
   readonly spread: DowntimeSpread;
-  /** Ascending. */
+  /** Predicted downtimes in ascending order. */
   readonly predictedMs?: readonly number[];
   /** Half the height of the confidence band, 0 to 1. */
   readonly bandHalfWidth?: number;
-  /** The previous run. */
+  /** The downtime CDF of the previous run, drawn for comparison. */
   readonly before?: readonly Step[];
   readonly pinned?: readonly { readonly name: string; readonly steps: readonly Step[] }[];
   /** Downtimes of manual elections, which are marked along the axis and not counted in the bars. */
   readonly manualMs?: readonly number[];
-  /** What was timed, and what is counted. */
+  /** Nouns used in labels for the timed quantity and the counted item. Default to "downtime" and "trial". */
   readonly words?: { readonly time: string; readonly counted: string };
   /** Times that the axis must include. */
   readonly includedMs?: readonly number[];
 }
 
 const PREDICTED_STEPS = 240;
-/** A manual election widens the axis to this multiple at most: a user can leave a cluster leaderless for minutes. */
+/** Maximum factor by which a manual election may widen the axis. A user can leave a cluster leaderless for minutes. */
 const MANUAL_REACH = 3;
-/** Pinned runs take the colours that nodes have least often. */
+/** Index of the first series style for pinned runs, chosen to avoid the colours of the first few nodes. */
 const FIRST_PINNED_LOOK = 4;
 
-/** A histogram of downtimes, and their distribution function beside those of other runs. */
+/** Builds a chart with a histogram of downtimes and their CDF, alongside the CDFs of other runs. */
 export function downtimeFigure(figure: DowntimeFigure): Chart {
   const { name, spread, predictedMs = [], bandHalfWidth, before = [], pinned = [], includedMs = [] } = figure;
   const { time, counted } = figure.words ?? { time: 'downtime', counted: 'trial' };

@@ -6,7 +6,7 @@ import { FRACTION_AXIS } from './distribution';
 import { seriesLook } from './look';
 import type { Chart, Layer } from './plot';
 
-/** The two panels of the paper's figure. The 150–300 ms line is in both. */
+/** The two panels of Figure 16 in the Raft paper. The 150–300 ms line appears in both. */
 export const FIGURE_16_PANELS = [
   {
     title: 'More randomness',
@@ -24,11 +24,15 @@ export const FIGURE_16_PANELS = [
   },
 ] as const;
 
-/** Extremes are left out, because they depend on the number of trials. */
+/** The published quantiles drawn as dots. The minimum and maximum are omitted: they depend on the number of trials. */
 const MARKED = ['p5', 'p10', 'p25', 'p50', 'p75', 'p90', 'p95', 'p99'] as const;
 const SHAPES = ['dot', 'square', 'triangle', 'diamond', 'plus', 'star'] as const;
 
-/** Our curve of a line, and the published quantiles as dots. @param index in `FIGURE_16_LINES` */
+/**
+ * Builds the layers for one timeout range of Figure 16: the reproduced CDF, and the published quantiles as dots.
+ *
+ * @param index the line's index in `FIGURE_16_LINES`
+ */
 export function figure16Layers(line: Figure16Line, index: number, ours: readonly Step[] = []): Layer[] {
   const look = { name: lineName(line), ...seriesLook(index) };
   const shape = SHAPES[index % SHAPES.length] ?? 'dot';
@@ -38,7 +42,11 @@ export function figure16Layers(line: Figure16Line, index: number, ours: readonly
   ];
 }
 
-/** @param ours in the order of `FIGURE_16_LINES`; null until a line is reproduced */
+/**
+ * Builds one panel of the Raft paper's Figure 16.
+ *
+ * @param ours reproduced results in the order of `FIGURE_16_LINES`; null for a line that is not reproduced yet
+ */
 export function figure16Figure(
   { title, about, has, axis }: (typeof FIGURE_16_PANELS)[number],
   ours: readonly (ReproducedLine | null)[],

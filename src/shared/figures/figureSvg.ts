@@ -10,10 +10,10 @@ const WIDTH = 720;
 const HEADING_PX = 52;
 const MARGIN_PX = 16;
 const TITLE_CHARACTER_PX = 8.2;
-/** The room for a printed map, px: per row of cells, and for labels and the legend. */
+/** Layout of an exported heat map: px per row of cells, px for labels and the legend, and panels per row. */
 const MAP = { row: 36, around: 130, panelsAcross: 3 } as const;
 
-/** A standalone SVG picture on white. Reports pass no heading, because they have a caption. */
+/** Renders a figure as a standalone SVG on white. Reports omit `heading`, because they add a caption. */
 export function figureSvg(figure: Figure, heading?: Pick<Chart, 'title' | 'about'>): string {
   const drawing =
     'panels' in figure

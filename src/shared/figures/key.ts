@@ -7,7 +7,7 @@ import { CHARACTER_PX, text } from './text';
 /** An entry of a legend. */
 export interface KeyEntry {
   readonly name: string;
-  /** Drawn within `SWATCH`. */
+  /** The entry's sample graphic, drawn within the size `SWATCH`. */
   readonly swatch: readonly SvgElement[];
 }
 
@@ -16,7 +16,7 @@ export const ROW_PX = 18;
 const GAP_PX = 16;
 const MOST_CHARACTERS = 56;
 
-/** One entry per name, for the names that have something drawn. */
+/** Builds a plot's legend, with one entry per distinct name among the non-empty layers. */
 export function keyOf({ layers }: Plot): KeyEntry[] {
   const names = new Set(layers.flatMap(({ name, points }) => (points.length === 0 ? [] : (name ?? []))));
   return [...names].map((name) => ({
@@ -25,7 +25,7 @@ export function keyOf({ layers }: Plot): KeyEntry[] {
   }));
 }
 
-/** Draws a sample of each layer in a unit square. */
+/** Renders a legend swatch by overlaying a small sample of each layer. */
 export function swatchOf(layers: readonly Layer[]): SvgElement[] {
   const { width, height } = SWATCH;
   const scales = { x: (x: number) => x * width, y: (y: number) => (1 - y) * height };
@@ -54,7 +54,7 @@ function sampleOf(layer: Layer): Layer {
   }
 }
 
-/** Lays a legend out in as many rows as it needs. */
+/** Renders a legend, wrapping its entries into as many rows as `widthPx` requires. */
 export function keySvg(
   key: readonly KeyEntry[],
   widthPx: number,

@@ -15,7 +15,7 @@ export interface Frame {
 
 const BAR_GAP_PX = 1;
 const WHISKER_PX = 4;
-/** A mark this close to the right edge has its label on the left, px. */
+/** A vertical marker within this distance of the right edge gets its label on the left, px. */
 const LABEL_PX = 60;
 
 export function layerSvg(layer: Layer, { x, y, top, right, bottom }: Frame): SvgElement[] {
@@ -68,7 +68,7 @@ export function layerSvg(layer: Layer, { x, y, top, right, bottom }: Frame): Svg
   }
 }
 
-/** Along the upper edge of a band, and back along the lower one. */
+/** Returns a band's polygon: forward along the upper edge, then back along the lower edge. */
 function outline(band: readonly Bounds[], stepped = false): Point[] {
   const edge = (side: 'low' | 'high') =>
     band.flatMap((bounds, i) => {

@@ -1,6 +1,6 @@
 import { MAP_COLOURS, type ColourPair, type MapColour } from './mapColours';
 
-/** Colours of a figure on white paper, and what stands for each on a dark page. Series colours are Okabe–Ito's. */
+/** Figure colours as [light theme, dark theme] pairs. The series colours are based on the Okabe–Ito palette. */
 const COLOURS = {
   paper: ['#ffffff', '#14171c'],
   ink: ['#161920', '#eceef2'],
@@ -21,8 +21,8 @@ const COLOURS = {
   node6: ['#2b86b8', '#8fd3f8'],
   node7: ['#857a00', '#e2d848'],
   node8: ['#4d5666', '#b4bcc9'],
-  // What is written on the scale's colours. A dark page finds a colour by its value, so that these two differ a little
-  // from paper and from each other.
+  // Text colours for heat map cells. The dark theme looks colours up by their light value, so these values must differ
+  // slightly from `paper` and from each other.
   onLow: ['#000001', '#ffffff'],
   onMiddle: ['#000000', '#000000'],
   onHigh: ['#fffffe', '#000000'],
@@ -31,7 +31,7 @@ export type ColourName = keyof typeof COLOURS | MapColour;
 
 const PAIRS: ReadonlyMap<string, ColourPair> = new Map([...Object.entries(COLOURS), ...MAP_COLOURS]);
 
-/** The colour as `#rrggbb`. */
+/** Returns a named colour as `#rrggbb`. */
 export function ink(name: ColourName, isDark = false): string {
   const pair = PAIRS.get(name);
   if (pair === undefined) throw new RangeError(`there is no colour ${name}`);
@@ -40,7 +40,7 @@ export function ink(name: ColourName, isDark = false): string {
 
 const NODE_COLOURS = ['node1', 'node2', 'node3', 'node4', 'node5', 'node6', 'node7', 'node8'] as const;
 
-/** The colour of the i-th of several lines, from 0; from the ninth on they come again. */
+/** Returns the colour of the i-th series (0-based). Colours repeat after eight series. */
 export function seriesColour(i: number): ColourName {
   return NODE_COLOURS[i % NODE_COLOURS.length] ?? 'ink';
 }
@@ -56,7 +56,7 @@ const DASHES: readonly (readonly number[])[] = [
   [6, 2, 1, 2, 1, 2],
 ];
 
-/** The colour and dash of the i-th of several lines, from 0. The first 64 all differ. */
+/** Returns the colour and dash pattern of the i-th series (0-based). The first 64 combinations are distinct. */
 export function seriesLook(i: number): { readonly colour: ColourName; readonly dash: readonly number[] } {
   const turn = Math.floor(i / NODE_COLOURS.length);
   return { colour: seriesColour(i), dash: DASHES[(i + turn * 3) % DASHES.length] ?? [] };
@@ -66,13 +66,13 @@ export const FONT = "Inter, 'Helvetica Neue', Helvetica, Arial, sans-serif";
 
 const DARK: ReadonlyMap<string, string> = new Map(PAIRS.values());
 
-/** The CSS colour that follows the page's `color-scheme`, for a colour on paper. */
+/** Converts a light-theme colour to a CSS colour that follows the page's `color-scheme`. */
 export function inBothThemes(light: string): string {
   const dark = DARK.get(light);
   return dark === undefined ? light : `light-dark(${light}, ${dark})`;
 }
 
-/** CSS rules that turn figures inside `within` for a dark page. */
+/** Returns CSS rules that switch the figures under the selector `within` to dark-theme colours. */
 export function darkRules(within: string): string {
   return [...PAIRS.values()]
     .flatMap(([light, dark]) =>

@@ -1,10 +1,10 @@
-/** A colour on white paper, and what stands for it on a dark page; `#rrggbb` both. */
+/** A colour's light-theme and dark-theme values, both as `#rrggbb`. */
 export type ColourPair = readonly [light: string, dark: string];
 
-/** A colour of the scale of maps, numbered from the low end. */
+/** The name of a colour on the heat map scale, numbered from the low end. */
 export type MapColour = `map${number}`;
 
-/** Nine stops at equal steps in OKLab, from low to high on a light page. */
+/** Nine stops of the heat map scale, evenly spaced in OKLab, from low to high in the light theme. */
 const MAP_STOPS = [
   '#f4f5d2',
   '#bbe6ad',
@@ -16,20 +16,20 @@ const MAP_STOPS = [
   '#363682',
   '#282353',
 ] as const;
-/** Finer than the eye can see. */
+/** Number of steps in the heat map colour scale, enough to look continuous. */
 export const STEPS = 40;
 
-/** The colour at a place of the scale, 0 (low) to 1 (high). */
+/** Returns the heat map colour at a scale position from 0 (low) to 1 (high). */
 export function mapColour(place: number): MapColour {
   return `map${Math.round(Math.min(1, Math.max(0, place)) * STEPS)}`;
 }
 
-/** What can be read on the colour at a place. */
+/** Returns a text colour that is legible on the heat map colour at a scale position from 0 to 1. */
 export function inkOnMap(place: number): 'onLow' | 'onMiddle' | 'onHigh' {
   return place < 3 / 8 ? 'onLow' : place > 5 / 8 ? 'onHigh' : 'onMiddle';
 }
 
-/** On a dark page the scale runs the other way: the low end recedes on either. */
+/** The heat map colours by name. The dark theme reverses the scale, so that low values blend into either background. */
 export const MAP_COLOURS: readonly (readonly [MapColour, ColourPair])[] = Array.from(
   { length: STEPS + 1 },
   (_, i) => [`map${i}`, [colourAt(i / STEPS), colourAt(1 - i / STEPS)]],
@@ -40,7 +40,7 @@ function colourAt(place: number): string {
   const below = Math.min(MAP_STOPS.length - 2, Math.floor(at));
   const share = at - below;
   const [low, high] = [channelsOf(MAP_STOPS[below]), channelsOf(MAP_STOPS[below + 1])];
-  // Stops are so near to each other that mixing linear light looks even.
+  // Interpolate in approximately linear light. The stops are close enough that the result looks even.
   const mixed = low.map((value, i) => Math.sqrt((1 - share) * value ** 2 + share * (high[i] ?? 0) ** 2));
   return `#${mixed.map((value) => Math.round(value).toString(16).padStart(2, '0')).join('')}`;
 }

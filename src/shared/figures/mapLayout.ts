@@ -1,11 +1,11 @@
-/** What decides how large a map's cells can be. Lengths are px. */
+/** The inputs that determine a heat map's cell size. Lengths are in px. */
 export interface MapSpec {
   readonly width: number;
   readonly height: number;
   readonly panels: number;
   readonly rows: number;
   readonly columns: number;
-  /** Letters of the longest label of a row. */
+  /** Length of the longest row label, in characters. */
   readonly rowLetters: number;
 }
 
@@ -14,7 +14,7 @@ export interface MapLayout {
   readonly height: number;
   readonly cellWidth: number;
   readonly cellHeight: number;
-  /** Left of the cells: the rows' labels and their axis' name. */
+  /** Width of the margin left of the cells, which holds the row labels and the axis title, px. */
   readonly left: number;
   readonly panels: readonly PanelLayout[];
   readonly panelWidth: number;
@@ -22,12 +22,12 @@ export interface MapLayout {
 }
 
 export interface PanelLayout {
-  /** Of the upper left cell's corner. */
+  /** The x coordinate of the panel's top-left cell corner, px. */
   readonly x: number;
   readonly y: number;
-  /** The leftmost panels have the row labels. */
+  /** Whether the panel is leftmost in its row, and so shows the row labels. */
   readonly first: boolean;
-  /** The lowest panels have the column labels. */
+  /** Whether the panel is lowest in its column, and so shows the column labels. */
   readonly last: boolean;
 }
 
@@ -40,7 +40,7 @@ const AXIS_NAME_PX = 20;
 const LARGEST_CELL = { width: 150, height: 84 };
 const LEAST_CELL_PX = 7;
 
-/** The arrangement of panels in which the cells are largest, in whole pixels. */
+/** Chooses the arrangement of heat map panels that gives the largest cells, in whole pixels. */
 export function mapLayout(spec: MapSpec): MapLayout {
   const candidates = Array.from({ length: spec.panels }, (_, i) => layoutIn(spec, i + 1));
   const [first] = candidates;
@@ -48,7 +48,7 @@ export function mapLayout(spec: MapSpec): MapLayout {
   return candidates.reduce((best, next) => (sizeOf(next) > sizeOf(best) ? next : best), first);
 }
 
-/** What counts of a cell's size: numbers want width more than height. */
+/** Scores a layout by its cell size. Cells that show numbers need about twice as much width as height. */
 function sizeOf({ cellWidth, cellHeight }: MapLayout): number {
   return Math.min(cellWidth / 2, cellHeight);
 }
@@ -85,12 +85,12 @@ function cellSize(room: number, cells: number, largest: number): number {
   return Math.max(LEAST_CELL_PX, Math.min(largest, Math.floor((room + GAP_PX) / cells) - GAP_PX));
 }
 
-/** Do the letters fit into a cell? */
+/** Returns true if a label of `letters` characters fits in a cell. */
 export function fits({ cellWidth, cellHeight }: MapLayout, letters: number): boolean {
   return cellHeight >= 15 && cellWidth >= letters * LETTER_PX + 4;
 }
 
-/** Every n-th label is drawn, so that none touches the next. Returns n. */
+/** Returns the smallest n such that drawing every n-th label avoids overlaps. */
 export function labelStep(cellPx: number, letters: number): number {
   return Math.max(1, Math.ceil((letters * LETTER_PX + 4) / (cellPx + GAP_PX)));
 }

@@ -3,8 +3,8 @@ import { roundTop } from './axis';
 import { multiplesOf, niceStep } from '../basics/histogram';
 
 /**
- * Places values on the map's scale, 0 (low) to 1 (high). Rates use the square root, so that 0.5% and 2% differ visibly
- * beside 60%. Times use the logarithm once they differ tenfold; calculated daily rates always do.
+ * The transform of a heat map's colour scale. Rates use `root` (square root), so that 0.5% and 2% look different beside
+ * 60%. Times use `log` if they span a factor of ten, and calculated daily rates always use `log`.
  */
 export type ScaleKind = 'root' | 'linear' | 'log';
 
@@ -15,12 +15,12 @@ export interface Scale {
 }
 
 const WIDE = 10;
-/** One a year, as a daily rate. Anything rarer counts as never. */
+/** One event per year as a daily rate: the bottom of the colour scale for daily rates. */
 const ONE_A_YEAR = 0.003;
-/** About how many the legend has room for. */
+/** Approximate number of ticks on the colour bar. */
 const TICKS = 4;
 
-/** A scale that has room for all values; without any, from 0 to 1. */
+/** Returns a colour scale that covers the values, or a scale from 0 to 1 if there are none. */
 export function scaleOf(values: readonly number[], unit: Metric['unit']): Scale {
   if (values.length === 0) return { kind: 'linear', min: 0, max: 1 };
   const low = values.reduce((a, b) => Math.min(a, b));
@@ -36,14 +36,14 @@ export function scaleOf(values: readonly number[], unit: Metric['unit']): Scale 
   return { kind: 'linear', min, max: Math.max(Math.ceil(high / step) * step, min + step) };
 }
 
-/** A value's place, 0 to 1; values outside are at the ends. */
+/** Maps a value to its position on the scale, clamped to [0, 1]. */
 export function placeOf({ kind, min, max }: Scale, value: number): number {
   const by = { root: Math.sqrt, linear: (x: number) => x, log: Math.log }[kind];
   const at = (by(value) - by(min)) / (by(max) - by(min));
   return Number.isFinite(at) ? Math.min(1, Math.max(0, at)) : 0;
 }
 
-/** A few round values on the scale, low to high, the ends among them where they are round. */
+/** Returns round tick values for a colour scale in ascending order, including the ends if they are round. */
 export function ticksOf(scale: Scale): readonly number[] {
   const { kind, min, max } = scale;
   const all =
@@ -57,7 +57,7 @@ export function ticksOf(scale: Scale): readonly number[] {
   });
 }
 
-/** 1, 2 and 5 of every power of ten within [min, max]. */
+/** Returns the values 1, 2 and 5 times a power of ten that lie within [min, max]. */
 function decadeTicks(min: number, max: number): number[] {
   const ticks: number[] = [];
   for (let power = Math.floor(Math.log10(min)); power <= Math.log10(max); power++)

@@ -17,9 +17,9 @@ const BAR = { most: 280, least: 120, height: 9, top: 25, room: 56 } as const;
 const AXIS_NAME = { anchor: 'middle', weight: 540 } as const;
 
 /**
- * Fits a map and its legend into `room`. The drawing is larger if cells would be too small to see.
+ * Renders a heat map and its legend to fit `room`. The drawing exceeds `room` if cells would be too small to see.
  *
- * @param tabStop the id of the cell that Tab reaches; if given, the cells have the roles and labels of a grid
+ * @param tabStop id of the cell that the Tab key focuses; if given, the cells get ARIA grid roles and labels
  */
 export function mapSvg(map: MapPlot, room: Pick<Drawing, 'width' | 'height'>, tabStop?: number): Drawing {
   const { columns, panels } = map;
@@ -107,7 +107,7 @@ function decoration(children: readonly SvgElement[]): SvgElement {
   return element('g', { 'aria-hidden': 'true', 'pointer-events': 'none' }, children);
 }
 
-/** The colour bar, with the other entries beside it. */
+/** Renders a heat map's legend: the colour bar, if any, with the other entries beside it. */
 function legendSvg({ scale, key }: MapPlot, width: number): Omit<Drawing, 'width'> {
   const entries = key.map((cell) => ({
     name: cell.name,
@@ -136,7 +136,7 @@ function legendSvg({ scale, key }: MapPlot, width: number): Omit<Drawing, 'width
   };
 }
 
-/** Both ends, and from the top as many ticks between them as do not touch. */
+/** Drops ticks whose labels would overlap. The lowest tick has priority, then the others from the top down. */
 function apart<Tick extends { readonly x: number; readonly text: string }>(ticks: readonly Tick[]): Tick[] {
   const kept: Tick[] = [];
   for (const tick of [...ticks.slice(0, 1), ...ticks.slice(1).reverse()]) {

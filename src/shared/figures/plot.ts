@@ -5,22 +5,22 @@ import type { DotLook } from './dots';
 import type { ColourName } from './look';
 import type { Point } from './svg';
 
-/** The one description of a chart. The window's canvases, the SVG, the legend, the table and the CSV derive from it. */
+/** A declarative chart definition, from which the UI canvas, SVG, legend, data table and CSV are all derived. */
 export interface Plot {
-  /** The picture in one sentence, for a screen reader. */
+  /** A one-sentence description of the chart for screen readers. */
   readonly description: string;
-  /** The height in print, px. */
+  /** The chart's height in reports and exported SVG, px. */
   readonly height: number;
   readonly x: Axis;
   readonly y: Axis;
   readonly right?: Axis;
-  /** From back to front. */
+  /** The layers in drawing order, from back to front. */
   readonly layers: readonly Layer[];
-  /** A second panel with the same x axis. */
+  /** A second plot, drawn below this plot with the same x axis. */
   readonly beneath?: Plot;
 }
 
-/** The interval of y at an x. */
+/** A y interval at one x value, used for confidence bands and error bars. */
 export interface Bounds {
   readonly x: number;
   readonly low: number;
@@ -31,30 +31,30 @@ export interface Bounds {
 export interface Mark {
   readonly x: number;
   readonly label: string;
-  /** Defaults to the layer's colour. */
+  /** The marker line's colour. Defaults to the layer's colour. */
   readonly colour?: ColourName;
 }
 
 export interface LineLayer {
   readonly kind: 'line';
-  /** A `y` of NaN is a gap. */
+  /** The line's points. A `y` of NaN leaves a gap. */
   readonly points: readonly Point[];
   readonly width?: number;
   readonly dash?: readonly number[];
-  /** Shades the area under the line. Only charts over time draw the shade. */
+  /** Whether to shade the area under the line. Only time-series charts support shading. */
   readonly filled?: boolean;
-  /** Raises the line by so many pixels, so that equal lines stay visible. */
+  /** Upward offset of the line in px, which keeps coinciding lines visible. */
   readonly asidePx?: number;
 }
 
-/** Coordinates are in the units of the axes, and widths of lines in pixels. */
+/** One data series of a plot. Coordinates are in axis units, and line widths are in px. */
 export type Layer = {
-  /** The entry in the legend. Layers with the same name share an entry. */
+  /** The layer's label in the legend. Layers with the same name share an entry. */
   readonly name?: string;
   readonly colour: ColourName;
-  /** Uses the right axis. */
+  /** Whether the layer uses the right y axis. */
   readonly onRight?: boolean;
-  /** A value holds until the next one. */
+  /** Whether to draw a step function, in which each value holds until the next point. */
   readonly stepped?: boolean;
 } & (
   | LineLayer
@@ -63,7 +63,7 @@ export type Layer = {
   | ({ readonly kind: 'dots'; readonly points: readonly Point[] } & DotLook)
   | {
       readonly kind: 'spans';
-      /** Intervals of x, each at a y. */
+      /** Horizontal intervals from `low` to `high` on the x axis, each drawn at height `y`. */
       readonly points: readonly { readonly y: number; readonly low: number; readonly high: number }[];
       readonly width: number;
       readonly opacity?: number;
@@ -74,13 +74,13 @@ export type Layer = {
 export const LINE_PX = 1.8;
 export const OPACITY = { bars: 0.32, band: 0.16 } as const;
 
-/** A value for each pair of two settings, with a panel for each value of a third. */
+/** A heat map over two settings, with one panel per value of an optional third setting. */
 export interface MapPlot {
   readonly description: string;
   readonly columns: MapAxis;
   readonly rows: MapAxis;
   readonly panels: readonly MapPanel[];
-  /** The colour bar. A tick's place is between 0 and 1. */
+  /** The colour bar. Each tick's `place` is its position along the bar, from 0 to 1. */
   readonly scale?: {
     readonly name: string;
     readonly ticks: readonly { readonly place: number; readonly text: string }[];
@@ -95,27 +95,27 @@ export interface MapAxis {
 
 export interface MapPanel {
   readonly title: string | null;
-  /** Rows from the bottom. `words` is for a screen reader. */
+  /** The cells as `cells[row][column]`, with row 0 at the bottom. `words` is the screen reader label. */
   readonly cells: readonly (readonly (CellLook & { readonly id: number; readonly words: string })[])[];
-  /** A highlighted position in columns and rows, which may lie between cells. */
+  /** A highlighted position as column and row indices, which may be fractional. */
   readonly marker?: Point;
 }
 
 export type Figure = Plot | MapPlot;
 
-/** The numbers behind a chart. */
+/** A chart's underlying data, used for CSV export and the data table. */
 export interface ChartData {
-  /** The CSV columns by name, each with the format of its numbers on screen. */
+  /** The CSV column names, each with the function that formats its numbers on screen. */
   readonly columns: Readonly<Record<string, (value: number) => string>>;
   readonly rows: readonly (readonly CsvValue[])[];
 }
 
-/** A figure that can be saved. */
+/** A figure with the title, subtitle and data needed to export it. */
 export type Chart<Drawn extends Figure = Plot> = Drawn & {
   readonly title: string;
-  /** The subtitle of a saved picture. */
+  /** The subtitle shown in an exported image. */
   readonly about: string;
   readonly data: () => ChartData;
-  /** The table on screen samples the named layers instead of listing `data`. */
+  /** If true, the on-screen data table samples the named layers instead of listing the rows of `data`. */
   readonly isSampled?: boolean;
 };

@@ -14,12 +14,12 @@ export interface Drawing {
 }
 
 const EDGES = { left: 58, right: 18, rightAxis: 54, top: 10, bottom: 44 } as const;
-/** The width of a vertical axis label with its gaps. */
+/** Width reserved for the y-axis title, including its padding. */
 const LABEL_PX = 30;
-/** Dots may reach this far beyond the axes. */
+/** Margin by which the clip area exceeds the axes, so that dots on an edge are not cut off. */
 const OVERHANG_PX = 5;
 
-/** The legend, and beneath it the axes and layers. A legend of several rows makes the drawing taller. */
+/** Renders a plot with its legend above it. A legend of several rows makes the drawing taller. */
 export function plotSvg(plot: Plot, width: number): Drawing {
   const { x: xAxis, y: yAxis, right: rightAxis, layers } = plot;
   const longest = Math.max(0, ...ticksOf(yAxis).map((value) => yAxis.tick(value).length));
@@ -61,7 +61,7 @@ export function plotSvg(plot: Plot, width: number): Drawing {
   return { width, height: height + (beneath?.height ?? 0), body };
 }
 
-/** A nested `svg` clips its content without an id, which a page could have twice. */
+/** Clips content to the plot area with a nested `svg`. A clipPath would need an id, which could collide on a page. */
 function clipped(
   content: SvgElement[],
   left: number,

@@ -1,7 +1,7 @@
 import { inRoom } from '../basics/characters';
 import type { Layer, Plot } from './plot';
 
-/** An estimate with its interval. Null is not known. */
+/** A labelled estimate with its confidence interval. Null values are unknown. */
 export interface FigureRow {
   readonly label: string;
   readonly look: Pick<Layer, 'name' | 'colour'>;
@@ -14,7 +14,7 @@ const ROW_PX = 34;
 const AROUND_PX = 74;
 const MOST_CHARACTERS = 34;
 
-/** Estimates on one scale, one per row. The i-th row from the top has the y value −i. */
+/** Builds a plot of estimates and their intervals, one per row. The i-th row from the top has the y value −i. */
 export function rowsFigure(rows: readonly FigureRow[]): Pick<Plot, 'height' | 'y' | 'layers'> {
   return {
     height: AROUND_PX + rows.length * ROW_PX,

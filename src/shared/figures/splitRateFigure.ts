@@ -6,20 +6,20 @@ import type { Chart } from './plot';
 export interface SplitRateFigure {
   /** The name of `rates` in the legend. */
   readonly name: string;
-  /** The rate after more and more trials. */
+  /** The cumulative split-vote rate at increasing numbers of trials. */
   readonly rates: readonly Proportion[];
-  /** The number of trials at the end of the axis. */
+  /** The number of trials at which the x axis ends. */
   readonly trials: number;
-  /** 0 to 1; null for none. */
+  /** The predicted split-vote rate from 0 to 1, or null if there is no prediction. */
   readonly predicted: number | null;
   readonly predictedName?: string;
-  /** The rates of the previous run. */
+  /** The previous run's cumulative split-vote rates, drawn for comparison. */
   readonly before?: readonly Proportion[];
 }
 
 const POINTS = 300;
 
-/** The split-vote rate as trials come in, with its 95% Wilson interval. */
+/** Builds a chart of the cumulative split-vote rate by number of trials, with its 95% Wilson interval. */
 export function splitRateFigure(figure: SplitRateFigure): Chart {
   const { name, rates, predicted, predictedName = 'predicted', before = [] } = figure;
   const last = rates.findLast(({ n }) => n > 0);

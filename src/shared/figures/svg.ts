@@ -1,8 +1,8 @@
-/** SVG is built as a tree: files and reports write it as text, and the window renders it with Vue. */
+/** A node of an SVG tree. Exports and reports serialize the tree, and the UI renders it with Vue. */
 export interface SvgElement {
   readonly name: string;
   readonly attributes: Readonly<Record<string, string | number | undefined>>;
-  /** A string is unescaped text. */
+  /** Child elements and text nodes. Text is stored unescaped. */
   readonly children: readonly (SvgElement | string)[];
 }
 
@@ -28,11 +28,11 @@ export function svgText(node: SvgElement | string): string {
   return content === '' ? `<${name}${written}/>` : `<${name}${written}>${content}</${name}>`;
 }
 
-/** Text, escaped for XML and HTML. */
+/** Escapes text for XML and HTML. */
 export function escaped(characters: string): string {
   return (
     characters
-      // What XML cannot hold at all.
+      // Replace characters that XML forbids even when escaped.
       .replaceAll(/[^\t\n\r\u0020-\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu, '\uFFFD')
       .replaceAll('&', '&amp;')
       .replaceAll('<', '&lt;')
@@ -42,7 +42,7 @@ export function escaped(characters: string): string {
   );
 }
 
-/** A hundredth of a pixel is enough, and keeps files small. */
+/** Formats an attribute value, rounding numbers to two decimals to keep files small. */
 function inShort(value: string | number): string {
   return typeof value === 'number' ? String(Math.round(value * 100) / 100) : value;
 }
@@ -52,7 +52,7 @@ export interface Point {
   readonly y: number;
 }
 
-/** A path through the points: straight, or in steps that keep each value until the next. It lifts where `y` is NaN. */
+/** Builds SVG path data through the points, as straight segments or as steps. A `y` of NaN leaves a gap. */
 export function pathThrough(points: readonly Point[], stepped = false): string {
   const at = ({ x, y }: Point) => `${inShort(x)} ${inShort(y)}`;
   return points

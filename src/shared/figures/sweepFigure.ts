@@ -13,11 +13,11 @@ import { inkOnMap, mapColour } from './mapColours';
 import { placeOf, scaleOf, ticksOf } from './mapScale';
 import type { Chart, ChartData, Figure, Layer, MapAxis, MapPlot, Plot } from './plot';
 
-/** One metric of every cell of a sweep. */
+/** The input for a chart that shows one metric across all cells of a sweep. */
 export interface SweepFigure {
   readonly name: string;
   readonly sweep: Pick<Sweep, 'axes'>;
-  /** By cell number; null for cells without trials. */
+  /** The sweep's cells, indexed by cell number. Null for a cell without trials. */
   readonly cells: readonly (SweepCell | null)[];
   readonly arrangement: Arrangement;
   readonly metric: Metric;
@@ -27,7 +27,7 @@ export interface SweepFigure {
 const NO_AXIS: AxisLook = { label: '', unit: null, values: [''] };
 const NOT_KNOWN: CellLook = { hatch: 'slanted', colour: 'axis' };
 const SCALE_WORDS = { root: ', square-root scale', log: ', logarithmic scale', linear: '' } as const;
-/** The margin at both ends of a line, as a fraction of its length. */
+/** Margin at each end of a line chart's x axis, as a fraction of the data range. */
 const MARGIN = 0.03;
 const COLUMN_UNITS = {
   share: '',
@@ -38,7 +38,7 @@ const COLUMN_UNITS = {
   perSecond: '_per_second',
 } as const;
 
-/** A line over one setting, a map over two, and a panel for each value of a third. */
+/** Builds a sweep's chart: a line for one axis, a heat map for two, and one heat map panel per value of a third. */
 export function sweepFigure(figure: SweepFigure): Chart<Figure> {
   const { name, sweep, cells, arrangement, metric, knee } = figure;
   const axes = sweep.axes.map(axisLook);
@@ -102,7 +102,10 @@ function sweepMap(figure: SweepFigure, axes: readonly AxisLook[]): Omit<MapPlot,
   };
 }
 
-/** Cell i lies at `x.at[i]`: at its value, or in even steps if the values are not ascending numbers. */
+/**
+ * Builds the line chart of a one-axis sweep. Cell i is drawn at `x.at[i]`: its value, or evenly spaced if the values
+ * are not ascending numbers.
+ */
 function sweepLine({ cells, metric, knee }: SweepFigure, axis: AxisLook): Omit<Plot, 'description'> {
   const numbers = axis.values.map((value) => Number(value.replace(/%$/, '')));
   const isPlain = numbers.every(

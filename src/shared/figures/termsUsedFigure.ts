@@ -2,7 +2,7 @@ import type { Proportion } from '../basics/estimates';
 import { percent, percentTick, plural } from '../basics/format';
 import type { Plot } from './plot';
 
-/** How many terms trials took to elect a leader. @param shares ascending by `terms`, without gaps */
+/** Builds a bar chart of how many terms each election took. @param shares ascending by `terms`, without gaps */
 export function termsUsedFigure(
   shares: readonly { readonly terms: number; readonly share: Proportion }[],
 ): Plot {

@@ -10,7 +10,7 @@ interface TextLook {
   readonly colour?: ColourName;
   readonly weight?: number;
   readonly size?: number;
-  /** Rotated to be read from below. */
+  /** Whether the text is rotated 90° to read from bottom to top. */
   readonly upright?: boolean;
 }
 

@@ -3,10 +3,13 @@ import { THESIS_WAN_SETTINGS, THESIS_WAN_TOLERANCE, type ThesisWanComparison } f
 import type { Chart } from './plot';
 import { rowsFigure } from './rowsFigure';
 
-/** By the number of failed servers. */
+/** Labels indexed by the number of failed servers. */
 export const FAILED = ['none failed', 'one failed', 'two failed'] as const;
 
-/** The published wide-area means with their tolerance, and ours. An entry of `ours` is null until it is simulated. */
+/**
+ * Builds a chart of the thesis's mean WAN election times and their tolerance, beside the simulated means. An entry of
+ * `ours` is null until it has been simulated.
+ */
 export function thesisWanFigure(ours: readonly (ThesisWanComparison | null)[]): Chart {
   const rows = THESIS_WAN_SETTINGS.map(({ failed, publishedMeanMs }, i) => {
     const { mean = null, low = null, high = null } = ours[i]?.simulated ?? {};

@@ -3,9 +3,9 @@ import { roundTop } from './axis';
 import type { Plot } from './plot';
 
 export interface ShownTrial {
-  /** The position in the run, from 1. */
+  /** The trial's 1-based position in the run. */
   readonly place: number;
-  /** Null if the trial hit the time cap. */
+  /** The trial's downtime, or null if the trial reached its time limit. */
   readonly downtimeMs: number | null;
   readonly split: boolean;
   readonly clean: boolean;
@@ -18,7 +18,7 @@ const KINDS = [
   { name: 'both', shape: 'cross', colour: 'warm', clean: false, split: true },
 ] as const;
 
-/** The downtime of each trial in order, which shows drift and bursts. */
+/** Builds a scatter plot of downtime by trial number, which reveals drift and bursts. */
 export function trialsFigure(trials: readonly ShownTrial[]): Plot {
   const longest = Math.max(1, ...trials.map(({ downtimeMs }) => downtimeMs ?? 0));
   const capped = trials.some(({ downtimeMs }) => downtimeMs === null);
