@@ -2,14 +2,13 @@ import { fork } from 'node:child_process';
 import { HOST_ARGUMENT } from '../../shared/cluster/control/hosted';
 import type { ForkedProcess, Spawner } from './spawner';
 
-/** Four helper threads in every host would take the processors from timers. These flags work only at the start. */
+/** V8 startup flags for host processes. The default four helper threads per host would take CPU time from timers. */
 const HOST_FLAGS = ['--v8-pool-size=1', '--single-threaded-gc'];
 
 /**
  * Forks nodes with Node's child_process, from the built node entry (`out/main/node.cjs`).
  *
- * Each node has its own session, so that Ctrl+C and Ctrl+\ in a terminal reach only the lab. A node's standard error is
- * the lab's.
+ * Each node has its own session, so that Ctrl+C and Ctrl+\ in a terminal reach only Raft Lab. Nodes inherit stderr.
  */
 export function childSpawner(nodeEntry: string): Spawner {
   return {
@@ -26,7 +25,7 @@ function forkChild(nodeEntry: string, name: string, args: readonly string[]): Fo
     execArgv: [`--title=${name}`, ...(args.includes(HOST_ARGUMENT) ? HOST_FLAGS : [])],
     env: nodeEnvironment(process.env),
   });
-  // Writing to a closing channel causes an 'error'. The exit follows, and is handled.
+  // Ignore the 'error' from writing to a closing IPC channel: an 'exit' event follows and is handled.
   child.on('error', ignore);
   return {
     pid: child.pid ?? 0,
@@ -48,8 +47,8 @@ function forkChild(nodeEntry: string, name: string, args: readonly string[]): Fo
 }
 
 /**
- * The environment variables of a node: the lab's, without extra root certificates. A node uses no TLS, and reading
- * certificates takes two thirds of Node's start.
+ * Returns the environment for a node process: `own` without extra root certificates. Nodes use no TLS, and loading the
+ * certificates takes two thirds of Node's startup time.
  */
 export function nodeEnvironment(own: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
   return { ...own, NODE_EXTRA_CA_CERTS: undefined };

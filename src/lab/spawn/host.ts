@@ -9,37 +9,41 @@ import { toLabSchema, type ToLab } from '../../shared/cluster/control/toLab';
 import type { ForkedProcess, HostProcess } from './spawner';
 
 const CHECK_MS = 250;
-/** A host with instances is killed after this much silence, ms. Many hosts that start on a busy machine take long. */
+/** Time without a message after which a host process is killed, by state, ms. Startup is slow on a busy machine. */
 const PATIENCE_MS = { running: 5000, starting: 30_000, stopping: 1000 };
 
 export interface HostListener {
-  /** Aborted when the work is being stopped. */
+  /** Aborted when the run is being stopped, which shortens the wait for an unresponsive host process. */
   readonly signal: AbortSignal;
   stalled(forMs: number): void;
-  /** Called when the process has ended, before its instances are reported. */
+  /** Called when the host process exits, before the exit listeners of its nodes. */
   exited(wasUnresponsive: boolean): void;
 }
 
-/** Numbers are never reused: a warm host may still have the crash of an earlier instance on its clock. */
+/**
+ * Last node instance number issued. Never reused, as a reused host may still have an old instance's crash scheduled.
+ */
 let lastInstance = 0;
 
 interface Instance {
   onMessage: (message: unknown) => void;
   onExit: (code: number | null, signal: string | null) => void;
-  /** Told when the host has dropped the instance; null for any other end. */
+  /**
+   * Called when the node instance ends: with the crash times if the host dropped it as planned, otherwise with null.
+   */
   onDropped: (dropped: Dropped | null) => void;
 }
 
-/** The lab's end of one host process. */
+/** Controls one host process, which runs many node instances. */
 export class Host {
   readonly #process: HostProcess;
   readonly #instances = new Map<number, Instance>();
   readonly #exited: Promise<void>;
-  /** The host's own `ready`, which each instance repeats. */
+  /** The host process's `ready` message, replayed to each node instance. Null until it arrives. */
   #ready: ToLab | null = null;
   #outbox: ToHost[] = [];
   readonly #watchdog: NodeJS.Timeout;
-  /** Counted in checks, so that a suspension of the lab is not blamed on the host. */
+  /** Time since the host's last message, counted in watchdog ticks so that a suspension of this process is excluded. */
   #silentMs = 0;
   #isUnresponsive = false;
 
@@ -137,7 +141,7 @@ export class Host {
     }
   }
 
-  /** A message of the process itself, `ready` or `failed`, holds for all its instances. */
+  /** Forwards a message from the host process itself, `ready` or `failed`, to all its node instances. */
   #receiveOwn(raw: unknown): void {
     const { data: message } = toLabSchema.safeParse(raw);
     if (message?.type === 'ready') {

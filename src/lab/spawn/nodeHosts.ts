@@ -6,13 +6,13 @@ import type { Hosting } from '../../shared/cluster/control/hosted';
 import { Host } from './host';
 import type { ForkedProcess, HostProcess, Spawner } from './spawner';
 
-/** Stalls that end within this time share a warning, because a stalled machine stalls all hosts, ms. */
+/** Host stalls that end within this time of each other share one warning, as a machine stall hits all hosts, ms. */
 const SAME_STALL_MS = 1000;
 
 /**
- * Runs the nodes of many clusters in one process per node ID, so messages still cross between processes. To a cluster, an
- * instance in a host looks like a process. A host that dies or stops responding takes its instances along, and the next
- * node gets a new host.
+ * Runs the nodes of many clusters in one host process per node id, so messages still cross process boundaries. To a
+ * cluster, each node instance looks like a process. If a host dies or hangs, all its instances end, and the next fork
+ * starts a new host.
  */
 export class NodeHosts implements Spawner {
   stalledUntilMs = -Infinity;
@@ -20,8 +20,8 @@ export class NodeHosts implements Spawner {
   readonly #hosts = new Map<NodeId, Host>();
 
   /**
-   * @param signal aborted when the work is being stopped
-   * @throws LabError `unsupported` when the spawner starts members of another system
+   * @param signal aborted when the run is being stopped
+   * @throws LabError `unsupported` if the spawner is for an external system
    */
   constructor(
     spawner: Spawner,
@@ -38,7 +38,7 @@ export class NodeHosts implements Spawner {
     return (this.#hosts.get(node) ?? this.#start(node)).add();
   }
 
-  /** Ends or releases all hosts. */
+  /** Kills all host processes, or releases them for reuse if the spawner supports that. */
   async close(): Promise<void> {
     const hosts = [...this.#hosts.values()];
     this.#hosts.clear();

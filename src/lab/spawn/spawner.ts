@@ -5,36 +5,36 @@ import type { MeasuredSystem } from '../../shared/cluster/wantedCluster';
 
 /** A forked node process: Electron's utilityProcess or Node's child_process. */
 export interface ForkedProcess<Message = ToNode> {
-  /** 0 until the process runs, in Electron. */
+  /** The process id. In Electron it is 0 until the process has started. */
   readonly pid: number;
-  /** Never throws. Messages to an ended process are lost; its exit is reported. */
+  /** Sends a message without ever throwing. Messages to a process that has exited are dropped. */
   send(message: Message): void;
-  /** Messages are unchecked: parse them with `toLabSchema`. */
+  /** Subscribes to the process's messages, which are unvalidated: parse them with `toLabSchema`. */
   onMessage(listener: (message: unknown) => void): void;
-  /** Called once, when the process has ended. */
+  /** Registers a listener that is called once, when the process exits. */
   onExit(listener: (code: number | null, signal: string | null) => void): void;
   /** Sends a signal. Does nothing when the process has ended. */
   kill(signal: NodeJS.Signals): void;
-  /** Crashes a hosted node. Resolves to null when the node ended for another reason. */
+  /** Crashes a node that runs in a shared host process. Resolves to null if the node ended for another reason. */
   drop?(plan: DropPlan): Promise<Dropped | null>;
-  /** Keeps a host without instances for later use, in place of `kill`. */
+  /** Keeps an empty host process alive for reuse. Called instead of `kill`. */
   release?(): void;
 }
 
 export type HostProcess = ForkedProcess<readonly ToHost[]>;
 
-/** Forks nodes. A node ends itself when its channel to the lab closes, so no node outlives its lab. */
+/** Forks node processes. A node exits when its IPC channel closes, so it never outlives Raft Lab. */
 export interface Spawner {
-  /** Whose members it starts; absent: the lab's own nodes. */
+  /** The external system whose members this spawner starts. Undefined for built-in nodes. */
   readonly system?: MeasuredSystem;
-  /** Absent: the disks of its members can be slowed. */
+  /** The reason why the nodes' disks cannot be slowed, or undefined if they can. */
   readonly whyNoSlowDisk?: string;
-  /** Present where its nodes are instances in shared processes. */
+  /** Timing tolerances of the shared host processes. Undefined if each node has its own process. */
   readonly hosting?: Hosting;
-  /** When the lab last learned that a shared process had stalled, monotonic ms. */
+  /** Time at which a stall of a shared host process was last reported, monotonic ms. */
   readonly stalledUntilMs?: number;
-  /** @param name shown in process lists: "raft-lab node A" */
+  /** @param name process title shown in process lists, such as "raft-lab node A" */
   fork(name: string, node: NodeId): ForkedProcess;
-  /** Forks a process that runs many nodes (`NodeHosts`). Absent for other systems. */
+  /** Forks a host process that runs many nodes (`NodeHosts`). Undefined for external systems. */
   forkHost?(name: string): HostProcess;
 }

@@ -1,9 +1,9 @@
 import type { HostProcess, Spawner } from './spawner';
 
-/** An unused host ends after this time, which frees about 70 MB, ms. */
+/** Idle time after which a cached host process is killed to free its roughly 70 MB, ms. */
 const IDLE_MS = 5 * 60_000;
 
-/** Keeps released hosts for the next measurement, because a new host needs some 15 s to optimise its code. */
+/** Wraps a spawner to reuse host processes across measurements, because a new host needs about 15 s of JIT warm-up. */
 export function withWarmHosts(spawner: Spawner): Spawner & { close(): Promise<void> } {
   const hosts = new Set<KeptHost>();
   const forkHost = spawner.forkHost?.bind(spawner);
@@ -24,10 +24,10 @@ export function withWarmHosts(spawner: Spawner): Spawner & { close(): Promise<vo
   };
 }
 
-/** A host process that looks newly forked to each of its users. */
+/** A reusable host process that appears newly forked to each successive caller. */
 class KeptHost implements HostProcess {
   readonly #exited: Promise<void>;
-  /** The process's first message, which each later user also gets. */
+  /** The process's first message (`ready`), replayed to each later listener. */
   #ready: unknown;
   #onMessage: Parameters<HostProcess['onMessage']>[0] | null = null;
   #onExit: Parameters<HostProcess['onExit']>[0] | null = null;

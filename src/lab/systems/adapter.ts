@@ -4,64 +4,64 @@ import type { Timing } from '../../shared/cluster/settings';
 import type { Command } from '../../node/kv/command';
 import type { Result } from '../../node/kv/result';
 
-/** What the lab needs to know of a system to run and measure its members. One file a system has all of it. */
+/** Everything needed to run and measure an external Raft system, such as etcd. Each system has one adapter. */
 export interface SystemAdapter {
   readonly name: string;
-  /** The program's file, as it is looked for on the PATH. */
+  /** Name of the executable to search for on the PATH. */
   readonly program: string;
-  /** Completes "… was not found on the PATH: ". */
+  /** Installation advice that completes the error message "… was not found on the PATH: ". */
   readonly howToGet: string;
-  /** Asks the program for its version. */
+  /** Command-line flag that makes the program print its version. */
   readonly versionFlag: string;
-  /** The version in what it answers; null where that is not this program. */
+  /** Extracts the version from the program's output, or returns null if the output is from another program. */
   readonly versionIn: (answer: string) => string | null;
-  /** The command line of a member. Writes its files, if it needs any, to its folder, which exists. */
+  /** Returns a member's command-line arguments, after writing any files that it needs to its existing folder. */
   readonly launch: (member: MemberSetup) => readonly string[] | Promise<readonly string[]>;
-  /** Completes the setup of a running process. If it fails, so does the member. `ended` aborts with the process. */
+  /** Finishes setup after a member's process has started. A rejection kills the member. `ended` aborts on exit. */
   readonly started?: (member: MemberSetup, ended: AbortSignal) => Promise<void>;
-  /** Makes the reader of one process's log. */
+  /** Creates a parser for the log of one member process. */
   readonly logReader: (member: MemberSetup) => LogReader;
   /**
-   * Carries out a client's command through this member, once however often it is sent. Resolves when it is committed.
-   * @throws any error when it is not, or is given up
+   * Executes a client command through a member, at most once even if it is retried. Resolves when it is committed.
+   * @throws if the command fails or the signal aborts
    */
   readonly request: (member: MemberSetup, command: Command, signal: AbortSignal) => Promise<Result>;
-  /** Who opened a connection between members, by bytes that it sent; null where they do not tell. */
+  /** Identifies the member that opened a peer connection from the bytes it sent, or returns null if unknown. */
   readonly callerOf: (sent: string, member: MemberSetup) => NodeId | null;
 }
 
-/** One member, as its process is to start. All ports are on 127.0.0.1. */
+/** Launch configuration for one member of an external system's cluster. All ports are on 127.0.0.1. */
 export interface MemberSetup {
   readonly id: NodeId;
   readonly servers: readonly NodeId[];
   readonly timing: Timing;
-  /** Its own, for whatever it keeps. */
+  /** The member's private folder for data and configuration files. */
   readonly folder: string;
   readonly clientPort: number;
-  /** Where it listens for other members. They reach it at `addresses` only. */
+  /** Port on which the member listens for peers. Peers connect only through the relay ports in `addresses`. */
   readonly peerPort: number;
   readonly addresses: ReadonlyMap<NodeId, number>;
 }
 
-/** What one line of a log tells of elections. */
+/** The election events parsed from one log line. */
 export interface LogReport {
-  /** The line's own time: ms since 1970, rounded down. */
+  /** The log line's timestamp, in ms since the Unix epoch, rounded down. */
   readonly wallMs: number;
   readonly facts: readonly Fact[];
-  /** The member knows of no leader from now on. */
+  /** True if the line shows that the member no longer has a known leader. */
   readonly leaderLost?: boolean;
 }
 
-/** Takes one line after the other. Null for lines about other things. */
+/** Parses a process's log lines, which must be passed in order. Returns null for lines unrelated to elections. */
 export type LogReader = (line: string) => LogReport | null;
 
-/** The same for messages without their time and level. */
+/** Parses log messages that have no timestamp or level prefix. Returns null for messages unrelated to elections. */
 export type MessageReader = (message: string) => Omit<LogReport, 'wallMs'> | null;
 
-/** The node that a log calls by this name; null for a stranger. */
+/** Maps a server name in a log to a node id, or to null if the name is unknown. */
 export type NodeLookup = (name: string) => NodeId | null;
 
-/** The member's address for others, as a URL. */
+/** Returns the `host:port` address at which peers reach member `id`. */
 export function addressOf({ addresses }: MemberSetup, id: NodeId): string {
   return `127.0.0.1:${addresses.get(id) ?? 0}`;
 }

@@ -2,17 +2,17 @@ import type { Socket } from 'node:net';
 import { monotonicMs } from '../../shared/basics/time';
 import { setFineTimeout } from '../../node/fineTimeout';
 
-/** Bytes under way; null: the connection's end. */
+/** A chunk of bytes in flight on a delayed connection. Null `bytes` marks the end of the stream. */
 interface UnderWay {
   readonly bytes: Buffer | null;
-  /** When they arrive, monotonic ms; Infinity while the link is cut. */
+  /** Delivery time, monotonic ms. Infinity while the link is cut. */
   dueMs: number;
 }
 
-/** Timers have whole ms and fire up to one late: rounded like this they are as often early as late, ms. */
+/** Offset subtracted from timer delays, ms. Timers fire up to 1 ms late, so this centres the error on zero. */
 const EARLY_MS = 0.6;
 
-/** One direction of a connection: what comes from one socket reaches the other in order, each part after its time. */
+/** One direction of a TCP connection, which forwards chunks in order, each after a simulated link delay. */
 export class DelayedPipe {
   readonly #to: Socket;
   readonly #holdMs: () => number;
@@ -20,13 +20,13 @@ export class DelayedPipe {
   #lastDueMs = 0;
   #cancelWait: (() => void) | null = null;
 
-  /** @param holdMs how long what is sent now is under way; Infinity: for as long as `changed` is not called */
+  /** @param holdMs returns the delay for a chunk sent now; Infinity holds the chunk until `changed` releases it */
   constructor(to: Socket, holdMs: () => number) {
     this.#to = to;
     this.#holdMs = holdMs;
   }
 
-  /** @param bytes null: the sender has closed the connection */
+  /** Forwards a chunk after the link's delay. @param bytes null if the sender has closed the connection */
   send(bytes: Buffer | null): void {
     const holdMs = this.#holdMs();
     if (holdMs === 0 && this.#underWay.length === 0) {
@@ -37,7 +37,7 @@ export class DelayedPipe {
     this.#attend();
   }
 
-  /** The link may have been mended: what was held back is sent again. */
+  /** Call when the link changes. Releases the chunks held back by a cut, if the link is restored. */
   changed(): void {
     if (this.#underWay.every(({ dueMs }) => dueMs < Infinity)) return;
     const holdMs = this.#holdMs();
@@ -55,7 +55,7 @@ export class DelayedPipe {
     this.#underWay.length = 0;
   }
 
-  /** Nothing overtakes what was sent before. */
+  /** Returns a chunk's delivery time, which is never earlier than the previous chunk's. */
   #dueMs(holdMs: number): number {
     this.#lastDueMs = Math.max(this.#lastDueMs, monotonicMs() + holdMs);
     return this.#lastDueMs;

@@ -5,7 +5,7 @@ import { addressOf, type MemberSetup, type SystemAdapter } from './adapter';
 import { etcdLogReader } from './etcdLog';
 import { requestOfEtcd } from './etcdClient';
 
-/** `--initial-cluster-token`: part of what member ids are made of. */
+/** Value of etcd's `--initial-cluster-token`, an input to the hash that gives member ids. */
 const TOKEN = 'raft-lab';
 
 export const etcd: SystemAdapter = {
@@ -49,9 +49,12 @@ function peerUrl(member: MemberSetup, id: NodeId): string {
   return `http://${addressOf(member, id)}`;
 }
 
-/** As its log has it: the first 8 bytes of a hash of URL and token (server/etcdserver/api/membership/member.go). */
+/**
+ * Computes a member's id as etcd logs it: the first 8 bytes of the SHA-1 of its peer URL and the cluster token
+ * (server/etcdserver/api/membership/member.go).
+ */
 export function memberId(member: MemberSetup, id: NodeId): string {
   const hash = createHash('sha1').update(peerUrl(member, id) + TOKEN);
-  // Written as a number: without zeros before it.
+  // etcd logs the id as a hexadecimal number without leading zeros.
   return hash.digest().readBigUInt64BE().toString(16);
 }

@@ -4,7 +4,7 @@ import type { Result } from '../../node/kv/result';
 import type { MemberSetup } from './adapter';
 import { post } from './post';
 
-/** The gateway leaves out what is 0 or false, and writes numbers as text. */
+/** Response to an etcd range request. The JSON gateway omits fields that are empty, 0 or false. */
 const rangeSchema = z.object({ kvs: z.array(z.object({ value: z.string().default('') })).default([]) });
 const txnSchema = z.object({
   responses: z
@@ -12,7 +12,7 @@ const txnSchema = z.object({
     .default([]),
 });
 
-/** Sends a client's command to a member of etcd, by its JSON gateway. @throws Error when it is not answered */
+/** Sends a client command to an etcd member through its JSON gateway. @throws Error if the request fails */
 export async function requestOfEtcd(
   { clientPort }: MemberSetup,
   command: Command,
@@ -31,7 +31,7 @@ export async function requestOfEtcd(
       ? { status: 'missing' }
       : { status: 'value', value: Buffer.from(found.value, 'base64').toString('utf8') };
   }
-  // etcd does not know its clients. A command may be sent again when its leader dies, so each leaves a key of its own.
+  // etcd has no client sessions, so each write creates a unique marker key that makes retries idempotent.
   const mark = base64(`raft-lab/${command.clientId}/${command.sequence}`);
   const change =
     command.type === 'put'

@@ -3,13 +3,15 @@ import type { NodeId } from '../../shared/basics/ids';
 import type { Fact, Role, RoleReason, VoteReason } from '../../shared/cluster/facts';
 import type { LogReader, MessageReader, NodeLookup } from './adapter';
 
-/** A line of `--logger=zap`. */
+/** A JSON log line that etcd writes with `--logger=zap`. */
 const lineSchema = z.object({ ts: z.string(), msg: z.string() });
 
 const ID = '([0-9a-f]+)';
 const LOG = String.raw`\[logterm: (\d+), index: (\d+)(?:, vote: [0-9a-f]+)?\]`;
 
-/** Words of etcd's Raft (raft.go and node.go, the same from 3.4 to 3.6), and what the lab's own nodes say for them. */
+/**
+ * A log pattern of etcd's Raft (raft.go and node.go, 3.4 to 3.6) and a function that turns a match into node events.
+ */
 type Translation = readonly [
   words: RegExp,
   read: (found: readonly string[], state: MemberState) => readonly Fact[],
@@ -18,17 +20,17 @@ type Translation = readonly [
 interface MemberState {
   role: Role;
   term: number;
-  /** The last that its log has named, unless it has lost it. */
+  /** The leader most recently named in the member's log, or null if the member has since lost it. */
   leader: NodeId | null;
-  /** It has just heard no majority for a timeout. */
+  /** True if the member has just logged that it is stepping down for lack of a quorum. */
   quorumLost: boolean;
   readonly nodeOf: NodeLookup;
 }
 
 /**
- * Translates the log of one etcd process into facts.
+ * Creates a parser that turns one etcd process's log lines into node events.
  *
- * @param members by the ids that the log has
+ * @param members node ids by the hexadecimal member ids used in the log
  */
 export function etcdLogReader(members: ReadonlyMap<string, NodeId>): LogReader {
   const read = etcdMessageReader((id) => members.get(id) ?? null);
@@ -73,7 +75,7 @@ function lineOf(text: string): { wallMs: number; message: string } | null {
 const TRANSLATIONS: readonly Translation[] = [
   [
     / is starting a new election at term \d+/,
-    // The log's time is the time of the tick. How late that was it does not say.
+    // etcd's log gives neither the timer's deadline nor its lateness, so both are placeholders.
     () => [{ type: 'timerFired', timer: 'election', deadlineMs: 0, lateMs: 0 }],
   ],
   [
@@ -89,7 +91,7 @@ const TRANSLATIONS: readonly Translation[] = [
     },
   ],
   [
-    // Its leader was elected again without its vote. The log names a leader only when that is another.
+    // Detect that the same leader was re-elected without this member's vote: etcd logs a leader only on a change.
     new RegExp(` received a Msg(?:App|Heartbeat|Snap) message with higher term from ${ID} \\[term: (\\d+)`),
     ([sender = '', named], state) => {
       const { leader, nodeOf } = state;
@@ -115,7 +117,7 @@ const TRANSLATIONS: readonly Translation[] = [
   ],
   [
     new RegExp(` ${LOG} ignored Msg(Pre)?Vote from ${ID} ${LOG} at term (\\d+): lease is not expired`),
-    // The term is the voter's own; the candidate asks for the next one.
+    // The logged term is the voter's own. The candidate is asking for the next term.
     ([, , pre, candidate = '', , , term], { nodeOf }) =>
       answer(nodeOf(candidate), Number(term) + 1, pre !== undefined, 'leaderAlive'),
   ],
@@ -137,7 +139,7 @@ const ROLES: Readonly<Record<string, Role>> = {
   leader: 'leader',
 };
 
-/** A follower that becomes one again has only learned of a term. */
+/** Updates a member's role and term and returns the events. Follower to follower gives at most a term change. */
 function changeRole(state: MemberState, role: Role, term: number): readonly Fact[] {
   const before = { role: state.role, term: state.term };
   const reason = reasonOf(state, role, term);

@@ -2,23 +2,23 @@ import { monotonicMs } from '../../shared/basics/time';
 import { timerResolution } from '../../node/timerResolution';
 
 const INTERVAL_MS = 5;
-/** What was late before is forgotten after this time, ms. */
+/** Retention time for timer lateness samples, ms. */
 const KEPT_MS = 120_000;
-/** Node's timers are up to this late on a machine that has nothing else to do, ms. */
+/** Normal lateness of Node's timers on an idle machine, ms. */
 const USUAL_MS = 1.5;
 
 /**
- * How late timers are on this machine. Members of other systems do not tell that of theirs: a busy machine is as late for
- * them as for the lab, whose own timer is watched here.
+ * Measures timer lateness in this process, as a proxy for that of external systems, which do not report theirs. A busy
+ * machine delays both alike.
  */
 export class LatenessWatch {
   readonly #late: { readonly atMs: number; readonly lateMs: number }[] = [];
   #timer: NodeJS.Timeout | null = null;
-  /** When it last fired, monotonic ms. */
+  /** Time at which the probe timer last fired, monotonic ms. */
   #firedMs = 0;
   #users = 0;
 
-  /** Begins, or goes on for one more. Returns what ends it. */
+  /** Starts measuring timer lateness, with reference counting. Returns a function that releases the reference. */
   use(): () => void {
     this.#users += 1;
     if (this.#timer === null) {
@@ -37,7 +37,10 @@ export class LatenessWatch {
     };
   }
 
-  /** The greatest lateness since then, ms. One that is late now counts, too: logs may be read before it fires. */
+  /**
+   * Returns the maximum timer lateness since `fromMs`. Includes a probe timer that is overdue now, since a log line may
+   * be read before that timer fires.
+   */
   worstSince(fromMs: number): number {
     const overdueMs = this.#overdueMs(monotonicMs());
     return this.#late.reduce(
@@ -46,7 +49,7 @@ export class LatenessWatch {
     );
   }
 
-  /** A wait for the next tick of a coarse clock is not the machine's load. */
+  /** Returns how overdue the probe timer is, ms. Excludes one tick of the system timer, which is not due to load. */
   #overdueMs(nowMs: number): number {
     return nowMs - this.#firedMs - INTERVAL_MS - timerResolution().tickMs;
   }

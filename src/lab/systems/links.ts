@@ -7,12 +7,12 @@ import { drawDelayMs } from '../../node/transport/delay';
 import { BurstyLinks } from '../../node/transport/burstyLinks';
 import { drawRetransmissionsMs, retransmissionsMs } from '../basics/retransmission';
 
-/** Logs are read a little after they were written: so many delays of each link are remembered for them. */
+/** Number of recent delays kept per link, for matching with log lines that are read slightly later. */
 const MOST_RECENT = 100;
-/** Logs and the relay's timers have whole ms. */
+/** Tolerance when matching log timestamps to relay delays, both of which have 1 ms resolution. */
 const ROUNDING_MS = 1.5;
 
-/** The directed links between the members of one cluster, whose connections are TCP: nothing is ever lost for good. */
+/** Simulates the directed links between a cluster's members. They use TCP, so loss appears as retransmission delay. */
 export class Links {
   readonly #rules = new Map<number, LinkRule>();
   readonly #recent = new Map<number, { readonly atMs: number; readonly heldMs: number }[]>();
@@ -26,7 +26,7 @@ export class Links {
     this.#bursts = new BurstyLinks(random);
   }
 
-  /** Sets rules for what a member sends. @param applyAtMs monotonic ms */
+  /** Sets the rules for a member's outgoing links. @param applyAtMs when they take effect, monotonic ms */
   schedule(from: NodeId, rules: readonly LinkRule[], applyAtMs = 0): void {
     const apply = (): void => {
       for (const rule of rules) this.#rules.set(key(from, rule.to), rule);
@@ -44,7 +44,7 @@ export class Links {
     this.#timers.add(timer);
   }
 
-  /** How long bytes that are sent now are under way, ms; Infinity while the link is cut. */
+  /** Draws and records the delay for bytes sent now, ms. Returns Infinity while the link is cut. */
   holdMs(from: NodeId, to: NodeId): number {
     const link = key(from, to);
     const rule = this.#rules.get(link);
@@ -56,7 +56,7 @@ export class Links {
     return heldMs;
   }
 
-  /** Does any link from or to the member carry nothing? */
+  /** Returns true if any link from or to the member is cut or has 100% loss. */
   hasCutAt(member: NodeId): boolean {
     return [...this.#rules].some(
       ([link, rule]) => carriesNothing(rule) && (rule.to === member || link === key(member, rule.to)),
@@ -67,15 +67,15 @@ export class Links {
     if (carriesNothing(rule)) return Infinity;
     const { delay, loss, lossBursts } = rule;
     const random = this.#random;
-    // Only a first try is lost to a burst: how long that lasts is not known ahead.
+    // A loss burst costs only one retransmission, because the burst's length is not known in advance.
     const inBurst = lossBursts !== null && this.#bursts.loses(link, lossBursts, atMs);
     const againMs = inBurst ? retransmissionsMs(1) : drawRetransmissionsMs(loss, random);
     return drawDelayMs(delay, random) + againMs;
   }
 
   /**
-   * How long the link held a message, ms: the longest of what it carried between these times of two members' logs
-   * (monotonic ms). Null where that is not known any more.
+   * Returns the link delay of a message: the longest delay of any chunk carried between the logged send and arrival
+   * times (monotonic ms). Returns null if no such chunk is still on record.
    */
   heldMs(from: NodeId, to: NodeId, sentMs: number, arrivedMs: number): number | null {
     const carried = (this.#recent.get(key(from, to)) ?? []).filter(
@@ -89,7 +89,7 @@ export class Links {
     return Math.max(0, ...Array.from(this.#rules.values(), ({ delay }) => medianOf(delay)));
   }
 
-  /** Calls back after each change. Returns what ends that. */
+  /** Calls `listener` after each change of the link rules. Returns a function that unsubscribes. */
   onChange(listener: () => void): () => void {
     this.#listeners.add(listener);
     return () => {

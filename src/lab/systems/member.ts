@@ -20,26 +20,26 @@ import { MemberReports } from './memberReports';
 import type { Program } from './program';
 import type { GateCommand } from './syncGate';
 
-/** A port that was free may be taken before a process listens on it. So often it starts again, with other ports. */
+/** Number of restarts with new ports if another process takes a free port before the member binds it. */
 const PORT_RETRIES = 3;
 const DISK_STREAM = 1;
 
-/** What the members of all clusters share. */
+/** Resources shared by the members of all clusters of one external system. */
 export interface MemberHost {
   readonly adapter: SystemAdapter;
   readonly program: Program;
-  /** Null: disks are not slowed. */
+  /** Wrapper command that delays a member's fsync calls, or null if disks are not slowed. */
   readonly gate: GateCommand | null;
   readonly lateness: LatenessWatch;
   readonly guard: (pid: number) => () => void;
   readonly networkOf: (config: NodeConfig) => MemberNetwork;
-  /** The last term of each member that has run, by its folder. */
+  /** The last known term of each member that has run, keyed by its data folder. */
   readonly terms: Map<string, number>;
 }
 
 /**
- * A member of another system's cluster that the lab controls and hears as if it were one of its own nodes: its process is
- * started with the settings of the lab's messages, and its log is told as facts.
+ * Makes a member of an external system, such as etcd, behave like a built-in node's process. Control messages are
+ * translated into launch settings and signals, and the member's log is translated into node events.
  */
 export class Member implements ForkedProcess, RelayedMember {
   readonly #host: MemberHost;
@@ -50,11 +50,11 @@ export class Member implements ForkedProcess, RelayedMember {
   #addresses: ReadonlyMap<NodeId, number> = new Map();
   #process: MemberProcess | null = null;
   #reports: MemberReports | null = null;
-  /** Its process ends in order to start with other settings. */
+  /** True while the process is being killed in order to restart it with new settings. */
   #restarts = false;
   #portRetries = 0;
   #hasExited = false;
-  /** Aborts when it no longer leads: etcd would let clients wait for seconds longer. */
+  /** Aborts pending client requests when the member is not the leader. etcd would keep them waiting for seconds. */
   #leadership = leadership();
   #starting: NodeJS.Timeout | null = null;
 
@@ -90,7 +90,7 @@ export class Member implements ForkedProcess, RelayedMember {
     else if (signal === 'SIGKILL') this.#exit(null, signal);
   }
 
-  /** What only the lab's own nodes can do is left out. */
+  /** Handles a control message. Messages that only built-in nodes support are ignored. */
   send(message: ToNode): void {
     switch (message.type) {
       case 'start':
@@ -107,7 +107,7 @@ export class Member implements ForkedProcess, RelayedMember {
         this.#retune(message.timing);
         return;
       case 'requests':
-        // Each on its own: none waits for another.
+        // Send the requests concurrently.
         for (const request of unpackRequests(message.requests) ?? []) void this.#write(request);
         return;
       case 'persist':
@@ -156,8 +156,8 @@ export class Member implements ForkedProcess, RelayedMember {
   }
 
   /**
-   * A process counts its ticks from its start. In the wild members start at any time; here one would always start just
-   * after an election, in step with the new leader. So each waits for a drawn part of a tick.
+   * Starts the process after a random fraction of a tick. A process counts ticks from its start, so a member that
+   * always restarted just after an election would tick in phase with the new leader, unlike in production.
    */
   #startSoon(): void {
     if (this.#config === null) return;
@@ -180,7 +180,7 @@ export class Member implements ForkedProcess, RelayedMember {
     const [clientPort, peerPort] = [await freePort(), await freePort()];
     const setup = { id, servers, timing, folder, clientPort, peerPort, addresses: this.#addresses };
     const words = await adapter.launch(setup);
-    // Killed meanwhile.
+    // The member may have been killed during the awaits above.
     if (this.#hasExited) return;
     reports.begin();
     const ended = new AbortController();
@@ -225,12 +225,12 @@ export class Member implements ForkedProcess, RelayedMember {
     return this.#portRetries <= PORT_RETRIES;
   }
 
-  /** Other systems read their timing once, at their start. */
+  /** Applies new timing by restarting the process, because external systems read it only at startup. */
   #retune(timing: Timing): void {
     const config = this.#config;
     if (config === null || isSame(config.timing, timing)) return;
     this.#config = { ...config, timing };
-    // Nobody may take the cluster for stable with settings that it is about to lose.
+    // Report no leader, so that the cluster does not count as stable while it still has the old settings.
     this.#reports?.leaderForgotten();
     if (this.#process === null) return;
     this.#restarts = true;
@@ -285,12 +285,12 @@ export class Member implements ForkedProcess, RelayedMember {
   }
 }
 
-/** In place of the log of one of the lab's own nodes. */
+/** Returns an external member's data folder: the log path of a built-in node without `.wal`. */
 function folderOf({ walPath }: NodeConfig): string {
   return (walPath ?? '').replace(/\.wal$/, '');
 }
 
-/** Ends the requests that wait for the leader when it no longer leads. There may be any number of them. */
+/** Creates the controller that aborts a member's pending client requests, with no limit on listeners. */
 function leadership(): AbortController {
   const controller = new AbortController();
   setMaxListeners(0, controller.signal);

@@ -6,32 +6,32 @@ import { Links } from './links';
 import { Relay } from './relay';
 import { VoteDelays } from './voteDelays';
 
-/** Who a relay asks about its member's present process. */
+/** The information that a TCP relay needs about its member's current process. */
 export interface RelayedMember {
   readonly peerPort: number | null;
   callerOf(sent: string): NodeId | null;
 }
 
-/** The addresses and links of one cluster's members, for as long as any of them is there. */
+/** The relays and simulated links of one external cluster. Closed when its last member leaves. */
 export class MemberNetwork {
   readonly links: Links;
   readonly #relays = new Map<NodeId, Relay>();
   readonly #members = new Map<NodeId, RelayedMember>();
   readonly #votes = new VoteDelays();
-  /** The last term that each member led. */
+  /** The last term in which each member was leader. */
   readonly #termsLed = new Map<NodeId, number>();
   readonly #closed: () => void;
 
-  /** @param closed called when the last member is gone */
+  /** @param closed called when the last member has left the network */
   constructor(seed: number, closed: () => void) {
     this.links = new Links(seededRandom(seed));
     this.#closed = closed;
   }
 
   /**
-   * Opens the member's address, which stays when its process ends, or gives it to its next process.
-   * @param port the one it had; 0: any
-   * @returns the port
+   * Registers a member and opens its relay. The relay outlives the member's process and is reused after a restart.
+   * @param port the member's previous relay port, or 0 for any free port
+   * @returns the relay's port
    */
   async enter(id: NodeId, member: RelayedMember, port: number): Promise<number> {
     this.#members.set(id, member);
@@ -39,7 +39,7 @@ export class MemberNetwork {
     return relay.port;
   }
 
-  /** The member's process has ended. */
+  /** Unregisters a member whose process has ended. Closes the network if it was the last member. */
   leave(id: NodeId, member: RelayedMember): void {
     if (this.#members.get(id) !== member) return;
     this.#members.delete(id);
@@ -49,14 +49,21 @@ export class MemberNetwork {
     this.#closed();
   }
 
-  /** Logs that name a leader may not name its term: its own does. @param member whose log has the fact */
+  /**
+   * Fills in the term of a `leaderRecognised` event from the leader's own log, since a follower's log may omit it.
+   *
+   * @param member the node whose log contains the event
+   */
   withTerm(member: NodeId, fact: Fact): Fact {
     if (fact.type === 'roleChanged' && fact.role === 'leader') this.#termsLed.set(member, fact.term);
     if (fact.type !== 'leaderRecognised') return fact;
     return { ...fact, term: Math.max(fact.term, this.#termsLed.get(fact.leader) ?? 0) };
   }
 
-  /** Votes whose time under way is known with this fact: when the link let them arrive, and when they were handled. */
+  /**
+   * Returns a delay sample for each vote message whose send and arrival times are both known after this event. A sample
+   * gives the time when the link delivered the message and the time when it was handled.
+   */
   votesCompletedBy(
     member: NodeId,
     fact: Fact,

@@ -11,27 +11,27 @@ export interface MemberProcessOptions {
   readonly adapter: SystemAdapter;
   readonly program: Program;
   readonly setup: MemberSetup;
-  /** Absent: its log syncs cannot be delayed. */
+  /** Settings for delaying the process's log fsyncs. If null or omitted, they are not delayed. */
   readonly disk?: {
     readonly gate: GateCommand;
     readonly delay: Distribution;
     readonly random: Random;
   } | null;
-  /** Makes sure that a process does not outlive the lab. Returns what takes that back. */
+  /** Ensures that a process does not outlive Raft Lab. Returns a function that cancels the guard. */
   readonly guard: (pid: number) => () => void;
-  /** @param atMs the log's time, monotonic ms */
+  /** Called with the events of each relevant log line. @param atMs the line's timestamp, monotonic ms */
   readonly onReport: (report: LogReport, atMs: number) => void;
-  /** Called once, when all that the process has written was read. @param lastWords the log's last line */
+  /** Called once, after the process has exited and its output has been read. @param lastWords the last log line */
   readonly onEnd: (code: number | null, signal: string | null, lastWords: string) => void;
 }
 
-/** One process of a member, whose log is read as it is written. */
+/** A running process of an external system's member, whose log is parsed as it is written. */
 export class MemberProcess {
   readonly setup: MemberSetup;
   readonly #child: ChildProcess;
   readonly #gate: SyncGate | null;
 
-  /** @param words of its command line */
+  /** @param words the process's command-line arguments */
   constructor(
     { adapter, program, setup, disk, guard, onReport, onEnd }: MemberProcessOptions,
     words: readonly string[],
@@ -41,7 +41,8 @@ export class MemberProcess {
     let lastWords = '';
     const [path, ...before] = disk ? [...disk.gate, program.path] : ([program.path] as const);
     const child = spawn(path, [...before, ...words], {
-      // Its own session: Ctrl+C reaches only the lab. Other variables may be settings of the system.
+      // Detach so that Ctrl+C reaches only Raft Lab. Keep `env` minimal: inherited variables could configure the
+      // server.
       detached: process.platform !== 'win32',
       env: { PATH: process.env['PATH'], HOME: setup.folder, TZ: 'UTC' },
       windowsHide: true,

@@ -10,28 +10,28 @@ import { MemberStatus } from './memberStatus';
 export interface MemberReportsOptions {
   readonly id: NodeId;
   readonly servers: readonly NodeId[];
-  /** The last that its log told before. */
+  /** The last term logged by the member's previous process, or 0. */
   readonly currentTerm: number;
   readonly network: MemberNetwork;
   readonly lateness: LatenessWatch;
   readonly tell: (telemetry: Telemetry) => void;
 }
 
-/** A member that has just found its leader has yet to connect to all others, ms. */
+/** Time allowed for a member to connect to all its peers after it first finds a leader, ms. */
 const CONNECTS_MS = 400;
-/** And to catch up. NATS learns that it has from the heartbeat after that, and does not stand for election before. */
+/** Round trips allowed for a restarted member to catch up. NATS does not campaign until a heartbeat confirms that. */
 const CATCH_UP_ROUND_TRIPS = 4;
-/** How often it reports while its log says nothing, ms: whoever waits for a stable cluster looks at each report. */
+/** Interval between a member's periodic status reports, ms. Stability is rechecked only when a report arrives. */
 const REPORT_MS = 20;
 const DROPPED = Object.fromEntries(dropReasonSchema.options.map((reason) => [reason, 0])) as Readonly<
   Record<(typeof dropReasonSchema.options)[number], number>
 >;
 
-/** Turns what a member's log tells into the reports that one of the lab's own nodes would send. */
+/** Converts the events parsed from an external member's log into the telemetry that a built-in node would send. */
 export class MemberReports {
   readonly #options: MemberReportsOptions;
   #status: MemberStatus;
-  /** From when on its process counts for a stable cluster, monotonic ms; Infinity while it has not known any leader. */
+  /** Time from which the member may count as stable, monotonic ms. Infinity until it first knows a leader. */
   #settledMs = Infinity;
   #stop: (() => void) | null = null;
 
@@ -48,7 +48,7 @@ export class MemberReports {
     return this.#status.now.role === 'leader';
   }
 
-  /** A process begins: it knows only what is on its disk. */
+  /** Resets the status for a newly started process, keeping only the term, and starts periodic reports. */
   begin(): void {
     this.#status = new MemberStatus(this.#options.id, this.currentTerm);
     this.#settledMs = Infinity;
@@ -67,7 +67,7 @@ export class MemberReports {
     this.#stop?.();
   }
 
-  /** Its process is about to end: nobody may take the cluster for stable. */
+  /** Reports that the member has no leader, so that the cluster does not count as stable before its restart. */
   leaderForgotten(): void {
     this.#status.leaderLost();
     this.#settledMs = Infinity;
@@ -75,8 +75,10 @@ export class MemberReports {
   }
 
   /**
-   * @param atMs the log's time, monotonic ms
-   * @param heartbeatMs is also how often it looks at its timers: only the last look decides when one fires
+   * Updates the member's status from one parsed log line, and emits telemetry.
+   *
+   * @param atMs the line's timestamp, monotonic ms
+   * @param heartbeatMs the member's tick interval; only lateness within the last tick can delay a timer
    */
   report({ facts, leaderLost = false }: LogReport, atMs: number, heartbeatMs: number): void {
     const { id, servers, network, lateness } = this.#options;

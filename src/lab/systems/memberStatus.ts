@@ -2,7 +2,7 @@ import type { NodeId } from '../../shared/basics/ids';
 import type { NodeStatus } from '../../shared/cluster/control/toLab';
 import type { Fact } from '../../shared/cluster/facts';
 
-/** What a member's log has told of it so far, as the lab's own nodes report it. Logs tell nothing of entries. */
+/** An external member's status as derived from its log output. Log indexes stay 0, as the output omits them. */
 export class MemberStatus {
   readonly #id: NodeId;
   #status: NodeStatus;

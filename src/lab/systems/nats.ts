@@ -5,7 +5,7 @@ import { nodeLetter, type NodeId } from '../../shared/basics/ids';
 import { addressOf, type MemberSetup, type SystemAdapter } from './adapter';
 import { natsLogReader } from './natsLog';
 
-/** NATS JetStream. Its metadata group is measured: all members are in it, and its leader places streams. */
+/** Adapter for NATS JetStream. Measures the metadata Raft group, which includes all servers and places streams. */
 export const nats: SystemAdapter = {
   name: 'NATS',
   program: 'nats-server',
@@ -16,7 +16,7 @@ export const nats: SystemAdapter = {
   async launch(member) {
     const path = join(member.folder, 'nats.conf');
     await writeFile(path, configurationOf(member));
-    // The log tells of votes only with -D.
+    // nats-server logs votes only in debug mode (-D).
     return ['-D', '-c', path];
   },
   logReader: ({ servers }) => natsLogReader(new Map(servers.map((id) => [peerName(id), id]))),
@@ -27,7 +27,10 @@ export const nats: SystemAdapter = {
   },
 };
 
-/** Whoever dials says in its user name who it is: nobody asks for one, and the relay reads it. */
+/**
+ * Renders a member's nats.conf. Route URLs carry the caller's name as a user name, which NATS does not check but the
+ * relay uses to identify the link.
+ */
 function configurationOf(member: MemberSetup): string {
   const { id, servers, folder, clientPort, peerPort } = member;
   const others = servers.filter((server) => server !== id);
@@ -48,7 +51,7 @@ function configurationOf(member: MemberSetup): string {
 const DIGITS = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz';
 const PEER_NAME_BYTES = 8;
 
-/** As its log has a member: eight digits made of a hash of its name (server/server.go, getHash). */
+/** Computes a member's name in NATS logs: eight base-62 digits of a hash of its name (server/server.go, getHash). */
 export function peerName(id: NodeId): string {
   const hash = createHash('sha256').update(nodeLetter(id)).digest();
   return [...hash.subarray(0, PEER_NAME_BYTES)].map((byte) => DIGITS.charAt(byte % DIGITS.length)).join('');

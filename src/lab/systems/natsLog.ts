@@ -2,22 +2,24 @@ import type { NodeId } from '../../shared/basics/ids';
 import type { Fact, Role } from '../../shared/cluster/facts';
 import type { LogReader, MessageReader, NodeLookup } from './adapter';
 
-/** A line of `nats-server -D` with TZ=UTC about the group that all members are in: `[pid] date time [DBG] RAFT […]`. */
+/**
+ * Matches a line of `nats-server -D` output: `[pid] date time [DBG]`, an optional metadata group prefix, the message.
+ */
 const LINE =
   /^\[\d+\] (\d{4})\/(\d\d)\/(\d\d) (\d\d:\d\d:\d\d\.\d+) \[[A-Z]{3}\] (?:RAFT \[\w+ - _meta_\] )?(.*)$/;
 
 interface MemberState {
   role: Role;
   term: number;
-  /** The request for a vote that is to be answered next. */
+  /** The last vote request received, to which the next logged vote response belongs. */
   asked: { readonly candidate: NodeId; readonly term: number } | null;
   readonly nodeOf: NodeLookup;
 }
 
 /**
- * Translates the log of one nats-server process into facts about JetStream's metadata group.
+ * Creates a parser that turns one nats-server process's log lines into events of JetStream's metadata group.
  *
- * @param members by the names that the log has for them
+ * @param members node ids by the peer names used in the log
  */
 export function natsLogReader(members: ReadonlyMap<string, NodeId>): LogReader {
   const read = natsMessageReader((peer) => members.get(peer) ?? null);
@@ -96,7 +98,7 @@ const TRANSLATIONS: readonly (readonly [
     },
   ],
   [
-    // Its log names the leader only here; "Switching to follower" comes after it.
+    // For a candidate, only this NATS log line names the new leader. "Switching to follower" is logged after it.
     /^Received append entry in candidate state from "(\w+)", converting to follower$/,
     ([peer = ''], state) => {
       const leader = state.nodeOf(peer);

@@ -6,7 +6,7 @@ import { disableRateLimit, requestOfOvsdb } from './ovsdbClient';
 import { createDatabase, withAddresses } from './ovsdbFile';
 import { nodeOf, ovsdbLogReader, serverId } from './ovsdbLog';
 
-/** OVSDB, the database of Open vSwitch and OVN: its own Raft, in C. */
+/** Adapter for OVSDB, the database of Open vSwitch and OVN, which has its own Raft implementation in C. */
 export const ovsdb: SystemAdapter = {
   name: 'OVSDB',
   program: 'ovsdb-server',
@@ -24,7 +24,7 @@ export const ovsdb: SystemAdapter = {
         ? createDatabase(serverId(member.id), addresses, timing.electionTimeoutMinMs)
         : withAddresses(before, addresses),
     );
-    // A process that was killed leaves it behind.
+    // Remove the stale control socket that a killed process leaves behind.
     await removePath(controlOf(member));
     return [
       `--remote=ptcp:${clientPort}:127.0.0.1`,
@@ -37,19 +37,22 @@ export const ovsdb: SystemAdapter = {
       path,
     ];
   },
-  // It would leave out votes where there are many writes.
+  // Disable OVSDB's log rate limit, which would drop vote messages under a heavy write load.
   started: (member, ended) => disableRateLimit(controlOf(member), ended),
   logReader: ({ id }) => ovsdbLogReader(id),
   request: requestOfOvsdb,
   callerOf: (sent) => nodeOf(/"from":"([0-9a-f-]+)"/.exec(sent)?.[1] ?? ''),
 };
 
-/** The server would take a relative path to be in its own run directory. It shortens a long one itself. */
+/**
+ * Returns the control socket's path. It must be absolute, or ovsdb-server resolves it against its run directory. The
+ * server handles overlong paths itself.
+ */
 function controlOf({ folder }: MemberSetup): string {
   return resolve(folder, 'ctl');
 }
 
-/** By server id, as this member is to know them: its own is where it listens, the others' are their relays. */
+/** Returns the addresses for a member's database file by server id: its own listening port, and its peers' relays. */
 function addressesFor(member: MemberSetup): Readonly<Record<string, string>> {
   return Object.fromEntries(
     member.servers.map((id) => [

@@ -14,7 +14,7 @@ const answerSchema = z.object({
   result: z.unknown(),
   error: z.unknown(),
 });
-/** One result for each operation; after the last there may be one more, with what was wrong with the whole. */
+/** An OVSDB transaction's results: one per operation, plus an optional last entry for a transaction-wide error. */
 const resultsSchema = z.array(
   z.nullable(
     z.object({
@@ -27,7 +27,7 @@ const resultsSchema = z.array(
 const AGAIN_MS = 20;
 const MOST_TRIES = 1500;
 
-/** Sends a client's command to a member (RFC 7047). @throws Error when it is not answered, or was not carried out */
+/** Sends a client command to an OVSDB member (RFC 7047). @throws Error if it gets no response or fails */
 export async function requestOfOvsdb(
   { clientPort }: MemberSetup,
   command: Command,
@@ -37,7 +37,7 @@ export async function requestOfOvsdb(
   const answer = await ask(at, 'transact', [DATABASE, ...operationsFor(command)], signal);
   const results = resultsSchema.parse(answer);
   const failed = results.find((result) => result?.error !== undefined)?.error;
-  // Its mark is there: it was carried out before, and only the answer was lost.
+  // The command's marker row already exists, so this is a retry of a command that has been applied.
   if (failed === 'constraint violation') return { status: 'done' };
   if (failed !== undefined) throw new Error(failed);
   const changed = results[1];
@@ -49,8 +49,9 @@ export async function requestOfOvsdb(
 }
 
 /**
- * OVSDB does not know its clients: each change leaves a mark, which it cannot leave again. A read leaves a new one each
- * time, as a leader would answer by itself where nothing is written.
+ * Builds the OVSDB operations for a command. OVSDB has no client sessions, so each write inserts a unique marker row
+ * that makes a retry fail. A read inserts a random marker to force it through Raft, since a leader answers read-only
+ * transactions locally.
  */
 function operationsFor(command: Command): readonly object[] {
   const insert = (key: string, value: string) => ({ op: 'insert', table: TABLE, row: { key, value } });
@@ -69,7 +70,7 @@ function operationsFor(command: Command): readonly object[] {
   }
 }
 
-/** Lets a server log every message, however many there are. Waits until it takes commands, or has ended. */
+/** Disables ovsdb-server's Raft log rate limit. Retries until the control socket responds or the process ends. */
 export function disableRateLimit(controlSocket: string, ended: AbortSignal): Promise<void> {
   return withShortSocketPath(controlSocket, async (path) => {
     for (let tries = 1; !ended.aborted; tries += 1) {
@@ -87,7 +88,7 @@ export function disableRateLimit(controlSocket: string, ended: AbortSignal): Pro
   });
 }
 
-/** One JSON-RPC call on a connection of its own. @throws Error when it is refused or not answered */
+/** Makes one JSON-RPC call on a new connection. @throws Error on an error response or no response */
 function ask(
   at: NetConnectOpts,
   method: string,
@@ -99,7 +100,7 @@ function ask(
     const giveUp = (): void => {
       socket.destroy(new Error('given up'));
     };
-    // By the option `signal` a socket would listen for as long as the signal lives.
+    // Do not use the socket's `signal` option: its listener would stay attached for the signal's whole lifetime.
     signal.addEventListener('abort', giveUp);
     let text = '';
     socket.setEncoding('utf8');
@@ -120,7 +121,7 @@ function ask(
   });
 }
 
-/** Null while it has not come as a whole. */
+/** Parses a JSON-RPC response, or returns null if the text is not yet a complete response. */
 function answerIn(text: string): z.infer<typeof answerSchema> | null {
   try {
     return answerSchema.parse(JSON.parse(text));

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 
-/** A clustered OVSDB's file: a header with the cluster as it was at first, and a record for each entry after it. */
+/** Writes clustered OVSDB files: a header with the initial cluster configuration, then one record per log entry. */
 
-/** What the lab's clients write to. */
+/** Name of the OVSDB database that the workload's clients write to. */
 export const DATABASE = 'raft_lab';
 export const TABLE = 'pairs';
 const TEXT = { type: 'string' };
@@ -21,9 +21,9 @@ interface Header {
 }
 
 /**
- * The file of a server that has not run yet, in a cluster whose servers know each other already.
+ * Builds the initial OVSDB database file for a server in a cluster whose membership is already fixed.
  *
- * @param addresses of all servers, by id
+ * @param addresses the addresses of all servers, by server id
  */
 export function createDatabase(
   id: string,
@@ -43,7 +43,7 @@ export function createDatabase(
   });
 }
 
-/** The same file for a server that starts again, and listens elsewhere. */
+/** Rewrites the addresses in an OVSDB file's header, for a server that restarts on another port. */
 export function withAddresses(file: Buffer, addresses: Readonly<Record<string, string>>): Buffer {
   const lineEnd = file.indexOf('\n') + 1;
   const [, length] = /^OVSDB CLUSTER (\d+) /.exec(file.toString('latin1', 0, lineEnd)) ?? [];

@@ -2,7 +2,7 @@ import type { NodeId } from '../../shared/basics/ids';
 import type { Fact, Role, VoteReason } from '../../shared/cluster/facts';
 import type { LogReader, MessageReader, NodeLookup } from './adapter';
 
-/** In its log a server is called by the first four digits of its id. */
+/** Added to a node id to form the first four hex digits of its OVSDB server id, the part that appears in logs. */
 const CALLED = 0xc000;
 
 /** The id of a node in OVSDB's files and messages. */
@@ -10,7 +10,7 @@ export function serverId(id: NodeId): string {
   return `${(CALLED + id).toString(16)}0000-0000-4000-8000-000000000000`;
 }
 
-/** @param server its id, or what its log calls it */
+/** Maps an OVSDB server id, or its four-digit prefix from a log, to a node id. Null if it is not a node's id. */
 export function nodeOf(server: string): NodeId | null {
   const id = Number.parseInt(server.slice(0, 4), 16) - CALLED;
   return id > 0 && id < 0x1000 ? id : null;
@@ -21,11 +21,11 @@ interface MemberState {
   readonly lookup: NodeLookup;
   role: Role;
   term: number;
-  /** The request for a vote that was read last. */
+  /** The vote request most recently parsed from the log, or null. */
   asked: { readonly candidate: NodeId; readonly term: number } | null;
 }
 
-/** Translates the log of one ovsdb-server process into facts: module raft at level dbg, each line with its time. */
+/** Creates a parser that turns an ovsdb-server's timestamped `raft` debug log lines into node events. */
 export function ovsdbLogReader(id: NodeId): LogReader {
   const read = ovsdbMessageReader(id, nodeOf);
   return (line) => {
@@ -125,7 +125,7 @@ function adopt(state: MemberState, term: number): readonly Fact[] {
   return [{ type: 'roleChanged', role: 'follower', term, reason: 'higherTerm' }];
 }
 
-/** A candidate has lost its own term. */
+/** Turns a candidate into a follower when another server has won the candidate's term, and returns the event. */
 function giveUp(state: MemberState, term: number): readonly Fact[] {
   if (state.role !== 'candidate' || term !== state.term) return [];
   state.role = 'follower';

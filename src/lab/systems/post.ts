@@ -1,13 +1,13 @@
 import { Agent, request } from 'node:http';
 
-/** A write that is caught by a crash may hang for longer than any election. Its client has asked others by then. */
+/** HTTP request timeout, ms. A write interrupted by a crash may hang long after its client has retried elsewhere. */
 const TIMEOUT_MS = 10_000;
 
 const agent = new Agent({ keepAlive: true, maxSockets: 1000 });
 
 /**
- * Sends JSON to a port on 127.0.0.1. Resolves to the answer's text.
- * @throws Error when it is not answered with 200, or the signal aborts before
+ * POSTs JSON to a port on 127.0.0.1 and resolves to the response body.
+ * @throws Error if the status is not 200, the request times out or the signal aborts
  */
 export function post(port: number, path: string, body: object, signal: AbortSignal): Promise<string> {
   return new Promise((resolve, reject) => {

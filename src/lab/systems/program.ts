@@ -6,7 +6,7 @@ import { LabError, messageOf } from '../../shared/basics/errors';
 import { plainLine } from '../../shared/basics/plainLine';
 import type { SystemAdapter } from './adapter';
 
-/** A system's program on this machine. */
+/** The path and version of an external system's executable. */
 export interface Program {
   readonly path: string;
   readonly version: string;
@@ -20,11 +20,11 @@ const UNIX_FOLDERS = ['/usr/sbin', '/usr/local/sbin'];
 const MAC_FOLDERS = ['/opt/homebrew/bin', '/opt/homebrew/sbin', '/usr/local/bin', '/opt/local/bin'];
 
 /**
- * Finds a system's program and asks for its version.
+ * Locates an external system's executable and queries its version.
  *
- * @param given its path; absent: the first on the PATH
- * @param howToGivePath completes "install it, or …"
- * @throws LabError `unsupported` that says how to get it
+ * @param given explicit path; by default, the PATH and the usual install folders are searched
+ * @param howToGivePath advice that completes the error message "install it, or …"
+ * @throws LabError `unsupported` with installation advice if the program is not found
  */
 export async function findProgram(
   adapter: SystemAdapter,
@@ -41,7 +41,7 @@ export async function findProgram(
   throw new LabError('unsupported', `${problem}: ${howToGet}, or ${howToGivePath}.`);
 }
 
-/** Where a program may be, in the order of the search. @param given an absolute path */
+/** Returns the paths to try for a program, in search order. @param given an explicit absolute path, if any */
 export function candidatePaths(
   program: string,
   given: string | undefined,

@@ -4,24 +4,24 @@ import { DelayedPipe } from './delayedPipe';
 import type { Links } from './links';
 
 export interface RelayOptions {
-  /** Whose address this is. */
+  /** The member to which this relay forwards connections. */
   readonly member: NodeId;
   readonly links: Links;
-  /** Where the member itself listens now; null while it has no process. */
+  /** Returns the port on which the member's process currently listens, or null if it has no process. */
   readonly target: () => number | null;
-  /** Who opened a connection, by bytes that it sent; null: they do not tell. */
+  /** Identifies the member that opened a connection from the bytes it sent, or returns null if unknown. */
   readonly callerOf: (sent: string) => NodeId | null;
 }
 
-/** A caller's name may be split between two reads: this many bytes of the earlier ones are searched again. */
+/** Bytes of earlier data to search again on each read, in case the caller's name is split between two reads. */
 const OVERLAP_BYTES = 256;
 
 /**
- * The address at which the other members reach one member. Delay, loss and cuts of links are made here, without root:
- * bytes from the caller travel on the link from it, bytes to the caller on the link back.
+ * A TCP proxy through which peers reach one member. It applies link delay, loss and cuts in each direction, without
+ * needing root.
  *
- * A caller may name itself late: etcd sends Raft messages on connections that it opened for anonymous health probes.
- * Until it does, its connection could be on any link, so it is held while any link of the member is cut.
+ * A caller may identify itself late: etcd sends Raft messages on connections first opened for anonymous health probes.
+ * Until then the connection could belong to any link, so it is held while any of the member's links is cut.
  */
 export class Relay {
   readonly #server: Server;
@@ -35,7 +35,7 @@ export class Relay {
     });
   }
 
-  /** @param port 0: any that is free @throws Error when the port is taken */
+  /** Starts a relay on `port`, or on any free port if it is 0. @throws Error if the port is in use */
   static async listen(options: RelayOptions, port: number): Promise<Relay> {
     const relay = new Relay(options);
     await new Promise<void>((resolve, reject) => {
@@ -88,7 +88,7 @@ export class Relay {
       [callee, back],
     ] as const) {
       this.#open.add(socket);
-      // A process that was killed resets its connections: the other side hears of it as late as of all else.
+      // A killed process resets its connections. Forward the reset as a close, with the same link delay as data.
       socket.on('error', () => {
         pipe.send(null);
       });

@@ -7,7 +7,7 @@ const MAX_SOCKET_PATH_BYTES = 103;
 
 const fits = (path: string): boolean => Buffer.byteLength(path) <= MAX_SOCKET_PATH_BYTES;
 
-/** Calls `use` with a path to a Unix socket that `connect` accepts: a long one goes through a temporary link. */
+/** Calls `use` with a Unix socket path short enough for `connect`, through a temporary symlink if necessary. */
 export async function withShortSocketPath<T>(path: string, use: (path: string) => Promise<T>): Promise<T> {
   if (fits(path)) return use(path);
   const prefix = `raft-lab-${process.pid}-`;

@@ -10,18 +10,18 @@ import type { Random } from '../../node/random';
 import { drawDelayMs } from '../../node/transport/delay';
 import { SYNC_GATE_SCRIPT } from './syncGateScript';
 
-/** A command that runs the program after it, under the same pid, with a gate before its log syncs. */
+/** A wrapper command that execs the program given after it, with the same pid, and intercepts its log fsyncs. */
 export type GateCommand = readonly [program: string, ...words: string[]];
 
-/** The gate talks to the lab on this file descriptor. */
+/** File descriptor over which the fsync-delaying wrapper communicates with Raft Lab. */
 const CHANNEL = 3;
 const PROBE_MS = 10_000;
 const PYTHON_FLAGS = ['-I', '-S', '-c', SYNC_GATE_SCRIPT];
 
 /**
- * Tries the gate once.
+ * Tests whether fsync interception works on this machine. Returns the wrapper command, or the reason it does not.
  *
- * @param logSuffix how the names of the program's log files end
+ * @param logSuffix file name suffix of the program's log files
  */
 export async function findSyncGate(
   logSuffix: string,
@@ -36,7 +36,7 @@ export async function findSyncGate(
       text(probe.stderr),
       once(probe, 'close'),
     ]);
-    // The interpreter itself starts faster than a version manager's shim.
+    // Use the interpreter's real path, which starts faster than a version manager's shim.
     if (probe.exitCode === 0) return [python.trim(), ...PYTHON_FLAGS, logSuffix];
     return { problem: `${needs} (${plainLine(errors.trim().split('\n').at(-1) ?? '')})` };
   } catch (error) {
@@ -44,7 +44,7 @@ export async function findSyncGate(
   }
 }
 
-/** Delays the log syncs of a process that was started with a `GateCommand`. Its other threads keep running. */
+/** Delays the log fsyncs of a process started with a `GateCommand`. The process's other threads keep running. */
 export class SyncGate {
   readonly #channel: Duplex | null;
   #delay: Distribution;
@@ -57,13 +57,13 @@ export class SyncGate {
     if (this.#channel === null) return;
     createInterface({ input: this.#channel })
       .on('line', (sync) => this.#channel?.write(`${sync} ${drawDelayMs(this.#delay, random)}\n`))
-      // The gate has ended, and so has the process.
+      // Ignore channel errors: they mean that the wrapper and its process have exited.
       .on('error', () => undefined);
     child.once('exit', () => this.#channel?.destroy());
     this.setDelay(delay);
   }
 
-  /** Applies to syncs that begin from now on. */
+  /** Sets the delay for fsync calls that begin from now on. */
   setDelay(delay: Distribution): void {
     this.#delay = delay;
     this.#channel?.write(isNone(delay) ? 'open 0\n' : 'ask 0\n');

@@ -1,10 +1,10 @@
 /**
- * Holds a program's fsync and fdatasync calls with seccomp_unotify(2), which needs no privileges. Node cannot make these
- * system calls, Go programs bypass LD_PRELOAD, and strace injects only one fixed delay.
+ * Python script that delays a program's fsync and fdatasync calls with seccomp_unotify(2), which needs no privileges.
+ * Node cannot make these system calls, Go programs bypass LD_PRELOAD, and strace injects only one fixed delay.
  *
- * Arguments: the suffix of the log's files, then the program. Without arguments it checks the kernel and prints the
- * interpreter's path. On descriptor 3 it writes the id of each held sync and reads `ID DELAY_MS`; `open 0` lets syncs pass
- * without asking, until `ask 0`. It ends when that descriptor closes.
+ * Arguments: the suffix of the log files, then the program. Without arguments, the script checks kernel support and
+ * prints the interpreter's path. On descriptor 3 it writes the id of each intercepted sync and reads `ID DELAY_MS`.
+ * `open 0` lets syncs pass undelayed until `ask 0`. The script exits when that descriptor closes.
  */
 export const SYNC_GATE_SCRIPT = String.raw`
 import ctypes, fcntl, os, select, signal, struct, sys, time

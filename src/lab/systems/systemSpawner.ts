@@ -20,17 +20,17 @@ import { findSyncGate } from './syncGate';
 export const ADAPTERS: Readonly<Record<MeasuredSystem, SystemAdapter>> = { etcd, nats, ovsdb };
 
 export interface SystemSpawner extends Spawner {
-  /** "etcd 3.4.23" */
+  /** The system's name and version, such as "etcd 3.4.23". */
   readonly version: string;
 }
 
 /**
- * Starts members of another system in place of the lab's own nodes. Whoever has a spawner can measure, crash, cut and
- * show them as it does its own.
+ * Creates a spawner for members of an external system, which can then be measured, crashed, partitioned and displayed
+ * like built-in nodes.
  *
- * @param binary the system's program; absent: the one on the PATH
- * @param slowDisks whether disks can be slowed, which adds some tens of microseconds to every sync
- * @throws LabError `unsupported` that says how to get the program
+ * @param binary path of the system's executable; defaults to the one on the PATH
+ * @param slowDisks enables disk delays, at a cost of tens of microseconds per fsync
+ * @throws LabError `unsupported` with installation advice if the program is not found
  */
 export async function systemSpawner(
   system: MeasuredSystem,
@@ -39,7 +39,7 @@ export async function systemSpawner(
 ): Promise<SystemSpawner> {
   const adapter = ADAPTERS[system];
   const program = await findProgram(adapter, binary);
-  // The relays delay messages with the lab's timers, and no built-in node reports their resolution.
+  // Measure the timer resolution here: the relays depend on it, and no built-in node will report it.
   setTimerResolution(await measureTimerResolution());
   const { logSuffix } = LAB_PROFILES[system];
   const gate =
@@ -79,18 +79,18 @@ export async function systemSpawner(
   };
 }
 
-/** Who takes part in trials, and the system's version where these are not the lab's own nodes. */
+/** The spawner for the nodes under test and, for an external system, its version. */
 export interface Members {
   readonly spawner: Spawner;
-  /** "etcd 3.4.23" */
+  /** The external system's name and version, such as "etcd 3.4.23". Undefined for built-in nodes. */
   readonly systemVersion?: string;
 }
 
 /**
- * The members that an experiment or a sweep is about.
+ * Chooses the spawner for an experiment or sweep: built-in nodes or an external system.
  *
- * @param own starts the lab's own nodes
- * @throws LabError as `systemSpawner`, and `unsupported` for slow disks that this machine cannot provide
+ * @param own the spawner for built-in nodes
+ * @throws LabError `unsupported` if the system's program is missing, or slow disks are needed but unavailable
  */
 export async function membersFor(work: Experiment | Sweep, own: Spawner, binary?: string): Promise<Members> {
   const { base, axes } = 'base' in work ? work : { base: work, axes: [] };

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../shared/basics/ids';
 import type { Fact } from '../../shared/cluster/facts';
 
-/** A request for a vote, or a vote, from one member to another. By the log of the one and by that of the other, ms. */
+/** A vote request or vote between two members, with its send and arrival times from their logs, ms. */
 export interface VoteUnderWay {
   readonly from: NodeId;
   readonly to: NodeId;
@@ -9,19 +9,19 @@ export interface VoteUnderWay {
   readonly arrivedMs: number;
 }
 
-/** Of elections that are over, some parts never come. */
+/** Limit on unmatched send or arrival records, since some messages of past elections are never matched. */
 const MOST_PARTS = 200;
 
 /**
- * How long votes are under way between the members of one cluster: from a candidacy until another member answers it, and
- * from the answer until the candidate counts it. What a member has to write before it sends is part of that. The logs of
- * two members may be read in any order.
+ * Measures vote message delays by matching the logs of a cluster's members: from a candidacy to a voter's response, and
+ * from the response until the candidate counts it. Disk writes before sending are included. The members' logs may be
+ * read in any order.
  */
 export class VoteDelays {
-  /** By message; one of its two times. */
+  /** Per unmatched message, whichever of its send time and arrival time is known so far. */
   readonly #parts = new Map<string, { readonly sentMs: number } | { readonly arrivedMs: number }>();
 
-  /** @param member whose log has the fact @returns what is complete with it */
+  /** Records an event from `member`'s log. Returns the messages whose send and arrival times are now both known. */
   observe(member: NodeId, fact: Fact, atMs: number, members: readonly NodeId[]): readonly VoteUnderWay[] {
     const sent = { sentMs: atMs };
     const arrived = { arrivedMs: atMs };

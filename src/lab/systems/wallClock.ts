@@ -1,13 +1,13 @@
 import { monotonicMs } from '../../shared/basics/time';
 
-/** A log's times are rounded down to a whole ms: on average they are half of one later. */
+/** Average error of log timestamps that are rounded down to whole milliseconds. */
 const ROUNDED_MS = 0.5;
-/** More than rounding and a slow read explain, ms. */
+/** Drift between wall clock and monotonic clock that counts as a clock jump rather than measurement noise, ms. */
 const JUMP_MS = 20;
 
 /**
- * Turns recent times of the wall clock, such as those of logs, into monotonic ms. It follows the wall clock when that is
- * set, or runs on while the machine sleeps. Making one takes up to a ms, until the next whole one begins.
+ * Returns a function that converts recent wall-clock times, such as log timestamps, to monotonic ms. It recalibrates
+ * after a clock change or system sleep. Calibration busy-waits for up to 1 ms.
  */
 export function wallClock(): (wallMs: number) => number {
   let offsetMs = exactOffsetMs();

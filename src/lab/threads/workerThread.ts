@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { createBirpc, type BirpcReturn } from 'birpc';
 
-/** The thread's side of `Calls`. An answer may load its code first. */
+/** The worker thread's implementation of `Calls`. Any handler may be async, for example to import its code lazily. */
 export type ThreadAnswers<Calls> = {
   [Name in keyof Calls]: Calls[Name] extends (...args: infer Args) => infer Result
     ? (...args: Args) => Promise<Awaited<Result>> | Result
@@ -17,21 +17,21 @@ interface Running<Calls extends object> {
 }
 
 /**
- * A thread for long computations, so that the lab's timers stay on time. `Calls` are the calls of worker.ts that are
- * used. The thread starts with the first call and stays for the next ones. It keeps the process alive only while a call
- * is open. When it dies, its open calls fail and the next call starts a new one.
+ * Runs long computations on a worker thread, so that the main thread's timers stay on time. `Calls` is the subset of
+ * worker.ts's functions in use. The thread starts on the first call and is reused. It keeps the process alive only
+ * while a call is pending. If it dies, pending calls reject and the next call starts a new thread.
  */
 export class WorkerThread<Calls extends object> {
   readonly #entry: string;
   #running: Running<Calls> | null = null;
   #terminated: Promise<void> = Promise.resolve();
 
-  /** @param entry the built worker.ts */
+  /** @param entry path of the compiled worker.ts */
   constructor(entry: string) {
     this.#entry = entry;
   }
 
-  /** Ends the thread; its open calls fail. A later call starts a new thread, even before the old one has ended. */
+  /** Terminates the thread and rejects its pending calls. A later call starts a new thread without waiting. */
   async close(): Promise<void> {
     this.#terminated = Promise.all([this.#terminated, this.#running?.worker.terminate()]).then(
       () => undefined,
@@ -40,7 +40,7 @@ export class WorkerThread<Calls extends object> {
     await this.#terminated;
   }
 
-  /** Calls are answered one after another. @throws what the called function throws, but as a plain Error */
+  /** Makes a call on the worker thread, which serves calls in turn. @throws the callee's error, as a plain Error */
   async ask<T>(question: (calls: BirpcReturn<Calls>) => Promise<T>): Promise<T> {
     const running = (this.#running ??= this.#start());
     running.openCalls += 1;
@@ -79,8 +79,8 @@ export class WorkerThread<Calls extends object> {
 }
 
 /**
- * The path of the built worker.ts; null where the lab runs from source. The bundler puts this module beside the worker,
- * or one folder below it.
+ * Returns the path of the compiled worker.ts, or null when running from source. The bundler puts this module in the
+ * worker's folder or one level below it.
  */
 export function builtWorkerEntry(): string | null {
   const places = ['.', '..'].map((folder) => join(import.meta.dirname, folder, 'worker.js'));

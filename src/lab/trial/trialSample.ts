@@ -12,7 +12,7 @@ export class TrialSample {
   #every = 1;
   #n = 0;
   #slowest: TrialPoint[] = [];
-  /** A shorter downtime cannot be among the slowest any more. */
+  /** Trials with a downtime below this threshold can no longer be among the slowest, ms. */
   #slowFromMs = -Infinity;
 
   add({ trial, downtimeMs }: TrialPoint): void {
@@ -31,7 +31,7 @@ export class TrialSample {
     }
   }
 
-  /** In the order in which they came. */
+  /** The sampled trials, in arrival order for a short run and by trial number for a long one. */
   get points(): readonly TrialPoint[] {
     if (this.#every === 1) return [...this.#sampled];
     const byTrial = new Map([...this.#sampled, ...slowestOf(this.#slowest)].map((p) => [p.trial, p]));
