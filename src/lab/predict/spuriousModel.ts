@@ -9,13 +9,13 @@ import { oneWay, roundTrip, silenceAfter, silenceIn, silentAt, type Path } from 
 import { meanOfFalling, NEGLIGIBLE, quantileOf } from './quadrature';
 import { electionsPerDay, isGuarded, NEW_TERMS_PER_DAY, type Stalls } from './stallModel';
 
-/** The error that each arrival may add, as a share of the sum so far. */
+/** Integration error allowed per heartbeat arrival time, as a fraction of the running total. */
 const ERROR_PER_ARRIVAL = 0.005;
 
 interface PreVoteRound {
-  /** The probability that enough pre-votes are not lost. */
+  /** Probability that enough pre-votes for a majority survive message loss. */
   readonly chance: number;
-  /** The time until they have returned, for each arrival of the last heartbeat. */
+  /** Duration of the pre-vote round, for each arrival time of the last heartbeat. */
   readonly lengthsMs: readonly number[];
 }
 const NO_ROUND: PreVoteRound = { chance: 1, lengthsMs: [] };
@@ -24,23 +24,27 @@ export interface SpuriousEnvironment extends Pick<
   AdviceEnvironment,
   'nodes' | 'latency' | 'loss' | 'stalls'
 > {
-  /** The log syncs of each server; absent: they take no time. */
+  /** Rate and duration of each server's log syncs. If undefined, syncs take no time. */
   readonly syncs?: Stalls | undefined;
-  /** A delay of every message besides `latency`. It makes no heartbeat late, but lengthens a pre-vote round. */
+  /**
+   * Constant delay added to `latency` for every message. It makes no heartbeat late, but lengthens a pre-vote round.
+   */
   readonly constantMs?: number;
 }
 
 /**
- * The calculated rate of elections against a healthy leader. They may happen a few times a year, too rarely to count in
- * a simulation. Delays and losses are independent from message to message, so the expected number of silent spells
- * longer than a timeout is a product over the heartbeats that would have ended them. docs/advisor.md has the
- * derivation; the simulation agrees where the rate is high enough to count.
+ * Calculates the rate of elections against a healthy leader, which may be a few per year: too rare to simulate. Delays
+ * and losses are independent between messages, so the expected number of silences longer than a timeout is a product
+ * over
+ * the heartbeats that would have ended them. See docs/advisor.md for the derivation. The simulation agrees where the
+ * rate
+ * is high enough to count.
  */
 export class SpuriousModel {
   readonly #environment: SpuriousEnvironment;
   readonly #followers: number;
   readonly #majority: number;
-  /** How many silent followers cost the leader its quorum. */
+  /** Number of unresponsive followers at which the leader loses its quorum. */
   readonly #tooMany: number;
   readonly #heartbeats: Paths;
   readonly #answers: Paths;
@@ -56,9 +60,10 @@ export class SpuriousModel {
   }
 
   /**
-   * Expected elections a day against a leader that is alive and connected to a majority.
+   * Returns the expected elections per day against a leader that is alive and connected to a majority.
    *
-   * @param newTermsPerDay for other reasons, such as restarts; Infinity: the rate at the start of a term
+   * @param newTermsPerDay rate of new terms from other causes, such as restarts; Infinity gives the rate at a term's
+   * start
    */
   rate(rules: ElectionRules, newTermsPerDay = NEW_TERMS_PER_DAY): SpuriousRate {
     if (this.#followers === 0) return { perDay: 0, network: 0, stalls: 0, disk: 0 };
@@ -76,9 +81,9 @@ export class SpuriousModel {
     return Math.max(quorumLosses, timeouts > quorumLosses ? timeouts * this.#winsPreVote(rules) : 0);
   }
 
-  /** How often a day one follower times out: the mean over the last heartbeat's delay and the timeout that it starts. */
+  /** Returns one follower's timeouts per day, averaged over the last heartbeat's delay and the timeout drawn. */
   #timeoutsPerDay(rules: ElectionRules): number {
-    // With PreVote but no guard, a built-in node starts a term if it has its pre-votes before the next heartbeat.
+    // With PreVote but no lease, a built-in node starts a term only if it wins the pre-vote before the next heartbeat.
     const asksFirst = rules.preVote && !isGuarded(rules) && !rules.retransmits;
     const { chance, lengthsMs } = asksFirst ? this.#preVoteRound() : NO_ROUND;
     const perHeartbeat = this.#heartbeats.causes(rules).map((path) => {
@@ -94,8 +99,11 @@ export class SpuriousModel {
   }
 
   /**
-   * Instead of a third integral, each arrival is paired with the round at half its normal score. For normal delays, that
-   * adds about as much variance as an independent round.
+   * Computes the success probability and durations of a pre-vote round. To avoid a third integral, each heartbeat
+   * arrival
+   * is paired with the round at half its normal score. For normal delays this adds about as much variance as an
+   * independent
+   * round.
    */
   #timePreVotes(): PreVoteRound {
     const { loss, longerThan, arrivals } = this.#answers.datagram();
@@ -115,8 +123,9 @@ export class SpuriousModel {
   }
 
   /**
-   * The probability that, the candidate included, a majority has not heard the leader for as long as it refuses votes.
-   * An upper estimate: the request comes at the worst moment of the heartbeat interval.
+   * Returns the probability that a candidate wins its pre-vote: that a majority, itself included, has not heard the
+   * leader
+   * for the whole lease. An upper estimate: it assumes the request comes at the worst point of the heartbeat interval.
    */
   #winsPreVote(rules: ElectionRules): number {
     const { refuses, follower } = rules;
@@ -135,8 +144,9 @@ export class SpuriousModel {
   }
 
   /**
-   * How often a day a leader steps down for lack of answers: one follower's last answer becomes too old while just
-   * enough others are silent already.
+   * Returns how often per day a leader steps down for lack of replies: one follower's last reply expires while just
+   * enough
+   * other followers are already silent.
    */
   #quorumLossesPerDay(rules: ElectionRules): number {
     const { heartbeatMs, stepsDown } = rules;
@@ -144,7 +154,7 @@ export class SpuriousModel {
     const causes = this.#answers.causes(rules).map((path) =>
       path.arrivals.flatMap(({ ms, ranks }) => {
         const silence = silenceIn(path, rules, ms, waitQuantile(stepsDown, 0));
-        // Answers with equal delays expire in the order of their ranks, so that one loss of quorum counts once.
+        // Replies with equal delays expire in rank order, so that each loss of quorum is counted once.
         return ranks.map(({ share, weight }) => ({
           expires: weight * silence.after,
           silent: silentAt(silence, share),
@@ -152,7 +162,8 @@ export class SpuriousModel {
       }),
     );
     if (rules.retransmits || stepsDown.kind === 'ticks') {
-      // An upper estimate: every check comes at the worst moment. A leader that counts ticks checks once per timeout.
+      // An upper estimate that puts every quorum check at the worst moment. A tick-based leader checks once per
+      // timeout.
       const silent = sum(causes.map((moments) => Math.max(...moments.map((moment) => moment.silent))));
       const everyMs = stepsDown.kind === 'ticks' ? stepsDown.min * stepsDown.tickMs : heartbeatMs;
       return (atLeast(this.#tooMany, this.#followers, Math.min(1, silent)) * MS_PER_DAY) / everyMs;
@@ -164,8 +175,9 @@ export class SpuriousModel {
   }
 
   /**
-   * Adds the elections against new leaders that fail their first quorum check. That check allows for no answers in
-   * flight, so a built-in leader fails it often where a round trip takes nearly the minimum timeout.
+   * Adds to `perDay` the elections caused by new leaders failing their first quorum check. No replies are in flight
+   * when a
+   * term starts, so a built-in leader often fails that check if a round trip takes nearly the minimum timeout.
    */
   #withFailedStarts({ heartbeatMs, stepsDown, retransmits }: ElectionRules, perDay: number): number {
     if (stepsDown === null || retransmits) return perDay;
@@ -182,7 +194,9 @@ export class SpuriousModel {
 
 interface Paths {
   readonly datagram: () => Path;
-  /** One path for each cause of silence. Over TCP, either a retransmission or a delay is enough, so the two add up. */
+  /**
+   * Returns one path per cause of silence. Over TCP, either a retransmission or a delay suffices, so their rates add.
+   */
   readonly causes: (rules: ElectionRules) => readonly Path[];
 }
 
@@ -197,11 +211,14 @@ function once<T>(make: () => T): () => T {
   return () => (made ??= make());
 }
 
-/** The rate where links differ, or several delays add up: that of the delay which causes the most elections. */
+/**
+ * Calculates the spurious election rate for unequal links or summed delays, using the delay that gives the highest
+ * rate.
+ */
 export class SpuriousRates {
   readonly #models: readonly SpuriousModel[];
 
-  /** @param added what the machines add to every link's delay */
+  /** @param added the delay that the machines add to every link */
   constructor(
     environment: Omit<SpuriousEnvironment, 'latency'>,
     links: readonly Distribution[],

@@ -6,16 +6,16 @@ import { MS_PER_DAY } from '../../shared/basics/quantity';
 import { waitQuantile, type ElectionRules } from '../../shared/systems/elections';
 import { meanOfFalling } from './quadrature';
 
-/** An assumption: restarts and leadership transfers begin a new term this often. Fewer would predict fewer elections. */
+/** Assumed daily rate of new terms from restarts and leadership transfers. A lower rate predicts fewer elections. */
 export const NEW_TERMS_PER_DAY = 1;
 
 export interface Stalls {
-  /** Of each server. */
+  /** Stalls per day on each server. */
   readonly perDay: number;
   readonly duration: Distribution;
 }
 
-/** PreVote refuses a candidate only where voters remember that they hear their leader. */
+/** Whether PreVote protects a healthy leader, which requires voters to refuse candidates while they hear from it. */
 export const isGuarded = ({ preVote, refuses }: ElectionRules): boolean => preVote && refuses !== null;
 
 /** The longest pause that cannot depose a leader on a healthy network, even if it begins just before a heartbeat. */
@@ -24,16 +24,19 @@ export function survivesPauseMs(rules: ElectionRules): number {
 }
 
 /**
- * The elections per day that each source of stalls causes.
+ * Returns the elections per day that each source of stalls causes.
  *
- * A stalled leader sends no heartbeats. The silence lasts for the stall and the part of the interval before it. The
- * first follower to time out stands for election, and the others, which hear nothing either, vote for it. A follower
- * that stalls finds its own timeout over; without PreVote that counts too. One that counts ticks counts none meanwhile.
+ * A stalled leader sends no heartbeats, so the silence lasts for the stall plus the time since the previous heartbeat.
+ * The
+ * first follower to time out campaigns, and the others, equally without heartbeats, vote for it. A stalled follower
+ * finds
+ * its own timeout expired, which also counts unless PreVote blocks it or it counts ticks, which stop during a stall.
  *
- * Followers that keep their timeouts draw again only in a new term. Terms with long timeouts last longer, so each draw is
+ * Followers that keep their timeouts redraw them only in a new term. Terms with long timeouts last longer, so each draw
+ * is
  * weighted by the expected length of its term.
  *
- * @param otherTermsPerDay new terms for other reasons; Infinity: the rate just after a draw
+ * @param otherTermsPerDay rate of new terms from other causes; Infinity gives the rate just after a draw
  */
 export function electionsPerDay(
   rules: ElectionRules,
@@ -56,12 +59,13 @@ export function electionsPerDay(
 }
 
 /**
- * The elections per day that measured stalls cause among the built-in nodes. Only the leader's stalls count: after a
- * stall, a follower reads the heartbeats in its socket before it looks at its timer.
+ * Returns the elections per day that measured stalls cause among built-in nodes. Only the leader's stalls count: after
+ * a
+ * stall, a follower reads the heartbeats in its socket before it checks its timer.
  *
- * The stalls may have been measured at another heartbeat interval. A heartbeat that was L late at interval I shows that
- * the leader was stalled at moments with L, L − I, L − 2I, … still to go, each of which stands for a time I. With
- * interval H and timeout T, a stall causes an election if a heartbeat falls due while between T − H and T are to go.
+ * The stalls may have been measured at another heartbeat interval. A heartbeat that was L late at interval I implies
+ * moments with L, L − I, L − 2I, … of the stall remaining, each representing a time I. With interval H and timeout T, a
+ * stall causes an election if a heartbeat is due while between T − H and T of it remains.
  */
 export function measuredElectionsPerDay(
   rules: ElectionRules,
@@ -85,12 +89,12 @@ function firstTimeoutMs(rules: ElectionRules, followers: number, p: number): num
   return Math.min(ownLimitMs(rules), waitQuantile(rules.follower, 1 - (1 - p) ** (1 / followers)));
 }
 
-/** The silence after which a stalled leader steps down by itself. */
+/** Returns the length of silence after which a stalled leader steps down by itself, or Infinity if it never does. */
 function ownLimitMs({ stepsDown, stepsDownAfterStall = false }: ElectionRules): number {
   return stepsDownAfterStall && stepsDown !== null ? waitQuantile(stepsDown, 0) : Infinity;
 }
 
-/** The probability that the silence around a stall outlasts a wait. */
+/** Returns the probability that the gap in heartbeats caused by a stall is longer than `waitMs`. */
 function outlasts({ heartbeatMs }: ElectionRules, duration: Distribution, waitMs: number): number {
   return meanOfFalling((phase) => longerThan(waitMs - heartbeatMs * (1 - phase), duration));
 }

@@ -1,15 +1,15 @@
-/** With fewer simulated elections there is no result: a handful of them may all be split. */
+/** Minimum number of simulated elections for a result. In a tiny sample, all may be split votes by chance. */
 const FEWEST_ELECTIONS = 100;
-/** A busy machine may take this many times the budget to reach that number. */
+/** Multiple of the time budget that a simulation may use to reach `FEWEST_ELECTIONS` on a busy machine. */
 const MOST_BUDGETS = 5;
 
-/** Should a simulation that began at `startedMs` (of `performance.now`) stop after this many elections? */
+/** Whether a simulation started at `startedMs` (a `performance.now` time) should stop after this many elections. */
 export function isOutOfTime(startedMs: number, budgetMs: number, elections: number): boolean {
   const budgets = elections < FEWEST_ELECTIONS ? MOST_BUDGETS : 1;
   return performance.now() - startedMs > budgets * budgetMs;
 }
 
-/** Why so few elections give no result, as an assumption; null when they are enough. */
+/** Returns a note for the prediction's assumptions if too few elections were simulated, or null if there are enough. */
 export function whyTooFew(elections: number, wanted: number): string | null {
   return elections >= Math.min(wanted, FEWEST_ELECTIONS)
     ? null

@@ -11,11 +11,11 @@ export interface MeasuredTrials extends Downtimes {
 }
 
 export interface PredictedTrials extends Downtimes {
-  /** Between 0 and 1, with the sampling error of as many elections as there are downtimes; null when not known. */
+  /** Predicted split vote rate, 0 to 1, or null if unknown. Its sample size is the number of simulated elections. */
   readonly splitVoteRate: number | null;
 }
 
-/** Fewer trials would show only a huge difference, so they are never said to agree. */
+/** Minimum number of trials for the verdict "agrees". Fewer trials could detect only a huge difference. */
 const ENOUGH_TRIALS = 20;
 
 /** Compares measured trials with simulated ones, allowing for `TOLERANCE` and for the sampling error of both. */
@@ -32,7 +32,7 @@ export function agreementOf(measured: MeasuredTrials, predicted: PredictedTrials
     measuredShare: compared.at.a,
     predictedShare: compared.at.b,
   };
-  // Each split vote lengthens a downtime, so a tolerated difference in their rate must be tolerated here too.
+  // Split votes lengthen downtime, so the tolerance on their rate also applies to the downtime distribution.
   const shareTolerance = rateTolerance(predicted.splitVoteRate ?? 0);
   const excess = ks && downtimeExcess(measured, predicted, shareTolerance);
   const p50 = compareQuantile(measured, predicted, 0.5);
@@ -79,7 +79,9 @@ function compareRates(measured: Proportion, prediction: PredictedTrials): RateCo
   return { verdict, measured, predicted, difference: { value, low, high, tolerance } };
 }
 
-/** Wilson's plain interval is too narrow for a handful of split votes, and would raise false alarms in short runs. */
+/**
+ * Widens a Wilson interval, which is otherwise too narrow for a few split votes and gives false alarms in short runs.
+ */
 function withContinuityCorrection(rate: Proportion): Proportion {
   const { successes, n } = rate;
   return {

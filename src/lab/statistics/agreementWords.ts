@@ -2,7 +2,7 @@ import type { Agreement, QuantileComparison, RateComparison } from '../../shared
 import { duration, percent } from '../../shared/basics/format';
 import { toleranceAt, type Excess } from './downtimeExcess';
 
-/** The verdict on downtimes with the difference that decided it, or else with that of the medians. */
+/** Formats the verdict on downtimes, with the difference that decided it or else the difference of the medians. */
 export function downtimeInWords(
   comparison: Pick<Agreement, 'verdict' | 'toleranceMs' | 'trials' | 'ks' | 'p50' | 'p99'>,
   excess: Excess | null,
@@ -32,7 +32,9 @@ export function splitVotesInWords({ verdict, measured, predicted, difference }: 
   return `${opening}: ${points(value)} points from ${percent(predicted)} (95% CI ${points(low)} to ${points(high)}, tolerance ±${(100 * tolerance).toFixed(1)})`;
 }
 
-/** Qualifies an agreement whose interval reaches beyond the tolerance: more trials could still show a difference. */
+/**
+ * Suffix for an "agrees" verdict whose confidence interval exceeds the tolerance: more trials could show a difference.
+ */
 const WITHIN_ERROR = ' within sampling error';
 
 function isWithin(tolerance: number | null, low: number | null, high: number | null): boolean {

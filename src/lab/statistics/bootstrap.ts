@@ -4,10 +4,10 @@ import { Z_95 } from '../../shared/basics/proportion';
 import { ascending, quantile } from '../../shared/basics/quantile';
 
 const RESAMPLES = 1000;
-/** From here on the mean is as good as normal, and resampling would only cost time. */
+/** Sample size from which the mean is practically normal, so that bootstrap resampling is skipped. */
 const MANY_SAMPLES = 10_000;
 
-/** A mean with its 95% interval, in the samples' unit. */
+/** A mean with its 95% confidence interval, in the samples' unit. */
 export interface MeanInterval {
   readonly mean: number;
   readonly low: number;
@@ -15,8 +15,9 @@ export interface MeanInterval {
 }
 
 /**
- * The mean with its 95% percentile bootstrap interval (Efron 1979), from 1,000 resamples; from 10,000 samples on with
- * the normal interval, to which it converges. The same samples and seed give the same interval.
+ * Returns the mean with its 95% percentile bootstrap interval (Efron 1979), from 1,000 resamples. With 10,000 samples
+ * or
+ * more it uses the normal interval, to which the bootstrap converges. Deterministic for the same samples and seed.
  *
  * @returns null with fewer than two samples
  */

@@ -1,9 +1,11 @@
-/** A value counts for at most this quantile of all values, rounded up to whole ms, plus the margin. */
+/** Cap on each value in the winsorised mean: this quantile of all values, rounded up to whole ms, plus the margin. */
 const BOUND = { quantile: 0.9, marginMs: 4 };
 
-/** A winsorised mean of delays: a slow disk counts in full, and a few stalls do not decide the result. */
+/**
+ * A winsorised mean of delays. A consistently slow disk counts in full, but a few stalls cannot dominate the result.
+ */
 export class BoundedMean {
-  /** By the value, rounded up. */
+  /** Count and sum of the values, keyed by value rounded up to whole ms. */
   readonly #buckets = new Map<number, { count: number; sumMs: number }>();
   #count = 0;
 
@@ -13,7 +15,7 @@ export class BoundedMean {
     this.#count += 1;
   }
 
-  /** Null without values. */
+  /** The winsorised mean, or null if no values were added. */
   get meanMs(): number | null {
     let [seen, totalMs, boundMs] = [0, 0, Infinity];
     for (const [upToMs, { count, sumMs }] of [...this.#buckets].sort(([a], [b]) => a - b)) {

@@ -2,14 +2,14 @@ import { seededRandom, type Random } from '../../node/random';
 import type { Proportion } from '../../shared/basics/estimates';
 import { ascending, isInnerQuantile, quantile } from '../../shared/basics/quantile';
 
-/** Later − earlier, with its 95% interval; null where the samples are too few. */
+/** A difference of two estimates with its 95% confidence interval. Fields are null if there are too few samples. */
 export interface Difference {
   readonly value: number | null;
   readonly low: number | null;
   readonly high: number | null;
 }
 
-/** Samples ascending, and how many more are only known to lie above all of them. */
+/** Samples in ascending order, plus the number of right-censored samples, known only to exceed all of them. */
 export interface CensoredSamples {
   readonly sorted: ArrayLike<number>;
   readonly censored: number;
@@ -32,9 +32,10 @@ export function proportionDifference(a: Proportion, b: Proportion): Difference {
 const RESAMPLES = 2000;
 
 /**
- * The difference of two medians, a − b, with its 95% percentile bootstrap interval. A resample need not be drawn to
- * have its median: the k-th smallest of n uniform numbers follows Beta(k, n − k + 1), so that its place among the
- * samples is drawn directly, at the same cost for a million of them. The same samples and seed give the same interval.
+ * Returns the difference of two medians, a − b, with its 95% percentile bootstrap interval. Each resample's median is
+ * drawn directly, as the k-th smallest of n uniform numbers follows Beta(k, n − k + 1), so the cost does not depend on
+ * the
+ * sample size. Deterministic for the same samples and seed.
  */
 export function medianDifference(a: CensoredSamples, b: CensoredSamples, seed: number): Difference {
   const medians = [medianOf(a), medianOf(b)] as const;
@@ -56,14 +57,14 @@ function medianOf({ sorted, censored }: CensoredSamples): number | null {
   return isInnerQuantile(n, 0.5) ? quantile(ascending(sorted), 0.5, censored) : null;
 }
 
-/** The median of as many draws with replacement; infinite where it is a censored one. */
+/** Draws the median of one bootstrap resample. Returns Infinity if the median is a censored sample. */
 function resampledMedian({ sorted, censored }: CensoredSamples, random: Random): number {
   const n = sorted.length + censored;
   const rank = Math.ceil(n / 2);
   const share = beta(rank, n - rank + 1, random);
   const lower = sorted[Math.floor(share * n)] ?? Infinity;
   if (n % 2 === 1) return lower;
-  // The next order statistic, given this one: the least of the n − rank that remain above it.
+  // Draw the next order statistic: the minimum of the n − rank uniform numbers above `share`.
   const next = 1 - (1 - share) * random() ** (1 / (n - rank));
   return (lower + (sorted[Math.min(n - 1, Math.floor(next * n))] ?? Infinity)) / 2;
 }
@@ -73,7 +74,7 @@ function beta(a: number, b: number, random: Random): number {
   return x / (x + gamma(b, random));
 }
 
-/** Marsaglia and Tsang (ACM TOMS 26, 2000); shape ≥ 1. */
+/** Draws from a gamma distribution with shape ≥ 1 (Marsaglia and Tsang, ACM TOMS 26, 2000). */
 function gamma(shape: number, random: Random): number {
   const d = shape - 1 / 3;
   const c = 1 / Math.sqrt(9 * d);
@@ -84,7 +85,7 @@ function gamma(shape: number, random: Random): number {
   }
 }
 
-/** Box and Muller. */
+/** Draws a standard normal number with the Box–Muller transform. */
 function normal(random: Random): number {
   return Math.sqrt(-2 * Math.log(1 - random())) * Math.cos(2 * Math.PI * random());
 }

@@ -1,29 +1,30 @@
 import { TOLERANCE, type Agreement, type QuantileComparison } from '../../shared/predict/agreement';
 import { ascending, isInnerQuantile, quantile, quantileRanks } from '../../shared/basics/quantile';
 
-/** Downtimes of trials. */
 export interface Downtimes {
-  /** Ascending, ms. */
+  /** Downtimes of the uncapped trials in ascending order, ms. */
   readonly downtimesMs: ArrayLike<number>;
-  /** Further trials that hit their time cap. They count as longer than all others. */
+  /** Number of additional trials that hit their time cap. They count as longer than all others. */
   readonly capped: number;
 }
 
 type Direction = NonNullable<Agreement['direction']>;
 
-/** Where measured downtimes differ from predicted ones by more than tolerance and sampling error together. */
+/** A statistic in which measured and predicted downtimes differ by more than tolerance plus sampling error. */
 export type Excess =
   | { readonly at: 'p50' | 'p99'; readonly direction: Direction }
   | {
       readonly at: 'share';
       readonly direction: Direction;
       readonly atMs: number;
-      /** The shares of trials that take at most `atMs`. */
+      /** Fraction of measured trials with a downtime of at most `atMs`. */
       readonly measuredShare: number;
       readonly predictedShare: number;
     };
 
-/** Two intervals of this confidence give their difference at least 95% (Bonferroni). */
+/**
+ * Confidence level of each of two intervals, so that the interval of their difference has at least 95% (Bonferroni).
+ */
 const EACH_INTERVAL = 0.975;
 /** The Kolmogorov–Smirnov coefficient at the 0.5% level. The level is low because the quantiles are tested as well. */
 const KS_COEFFICIENT = Math.sqrt(-Math.log(0.005 / 2) / 2);
@@ -44,10 +45,11 @@ export function toleranceAt(predictedMs: number): number {
 }
 
 /**
- * Tests the median, then the p99, then the whole distribution. Neither sample may be empty.
+ * Tests measured against predicted downtimes: the median, then the p99, then the whole distribution. Neither sample may
+ * be empty.
  *
- * @param shareTolerance the share of trials that may lie outside the tolerance
- * @returns the first excess found; null for none
+ * @param shareTolerance the fraction of trials that may lie outside the tolerance
+ * @returns the first significant difference, or null if there is none
  */
 export function downtimeExcess(
   measured: Downtimes,
@@ -111,7 +113,10 @@ function tailExcess(measured: Downtimes, predicted: Downtimes): Excess | null {
   );
 }
 
-/** @param lowMs and `highMs` bound the difference, measured − predicted */
+/**
+ * Reports a difference if the confidence interval of measured − predicted (`lowMs` to `highMs`) is beyond the
+ * tolerance.
+ */
 function quantileExcess(
   at: 'p50' | 'p99',
   predictedMs: number | null,
@@ -140,7 +145,9 @@ function shareExcess(measured: Downtimes, predicted: Downtimes, shareTolerance: 
   };
 }
 
-/** The greatest share by which `ahead` has ended more trials at some time than `behind` has one tolerance later. */
+/**
+ * Returns the largest gap F_ahead(t) − F_behind(t + tolerance) between two empirical CDFs, and the time t of that gap.
+ */
 function greatestLead(
   ahead: Downtimes,
   behind: Downtimes,
@@ -156,7 +163,7 @@ function greatestLead(
   return greatest;
 }
 
-/** The share of trials that take at most a given time. The times that are asked for must not decrease. */
+/** Returns the sample's empirical CDF as a function, which must be called with non-decreasing times. */
 function shareCounter(sample: Downtimes): (atMs: number) => number {
   const total = countOf(sample);
   let ended = 0;

@@ -19,8 +19,8 @@ export function shareAtOrBelow(samples: Ascending, x: number, censored = 0): num
 }
 
 /**
- * Half the height of the Dvoretzky–Kiefer–Wolfowitz band: with the given confidence the true distribution function
- * lies nowhere further from the empirical one (Massart's constant, 1990). 1 when n = 0.
+ * Returns the half-width of the Dvoretzky–Kiefer–Wolfowitz band (Massart's constant, 1990): with the given confidence,
+ * the true CDF is everywhere within this distance of the empirical CDF. Returns 1 if n = 0.
  */
 export function dkwHalfWidth(n: number, confidence = 0.95): number {
   if (n === 0) return 1;

@@ -2,16 +2,16 @@
 export interface KolmogorovSmirnov {
   /** The greatest distance between the two empirical distribution functions, 0 to 1. */
   readonly distance: number;
-  /** Two samples of one distribution exceed it one time in twenty (asymptotic; good from a few dozen samples on). */
+  /** Critical value of the distance at the 5% level (asymptotic; accurate from a few dozen samples). */
   readonly limit: number;
-  /** Where the distance is greatest (the least such x), in the samples' unit, and each function's value there. */
+  /** The smallest x at which the distance is greatest, in the samples' unit, and both empirical CDFs at that x. */
   readonly at: { readonly x: number; readonly a: number; readonly b: number };
 }
 
-/** Neither function ever leaves 0. */
+/** Placeholder location when all samples are censored, so that both empirical CDFs are 0 everywhere. */
 const ALL_CENSORED: KolmogorovSmirnov['at'] = { x: Infinity, a: 0, b: 0 };
 
-/** c(0.05) = √(−½ ln 0.025). */
+/** The Kolmogorov–Smirnov coefficient at the 5% level: c(0.05) = √(−½ ln 0.025). */
 const C_05 = Math.sqrt(-Math.log(0.025) / 2);
 
 /**
@@ -33,7 +33,7 @@ export function kolmogorovSmirnov(
   let j = 0;
   while (i < a.length || j < b.length) {
     const x = Math.min(a[i] ?? Infinity, b[j] ?? Infinity);
-    // Ties step together: the distance is only taken where both functions have made their step.
+    // Advance both samples past tied values before measuring the distance.
     while (i < a.length && (a[i] ?? Infinity) <= x) i += 1;
     while (j < b.length && (b[j] ?? Infinity) <= x) j += 1;
     const apart = Math.abs(i / n - j / m);

@@ -5,8 +5,8 @@ import { Z_95 } from '../../shared/basics/proportion';
 const EXACT_UP_TO = 100;
 
 /**
- * The 95% interval of the mean of a Poisson variable that was observed once as `events` (Garwood 1936: both tails
- * 2.5%, conservative). With no events the lower bound is exactly 0 and the upper one 3.69.
+ * Returns the 95% confidence interval of a Poisson mean from one observed count (Garwood 1936: 2.5% in each tail,
+ * conservative). With no events the bounds are exactly 0 and about 3.69.
  */
 export function poissonInterval(events: number): { readonly low: number; readonly high: number } {
   if (events > EXACT_UP_TO) return { low: byar(events, -Z_95), high: byar(events + 1, Z_95) };
@@ -34,7 +34,7 @@ function atMost(most: number, mean: number): number {
   return sum;
 }
 
-/** Breslow & Day 1987, formula 2.13. */
+/** Byar's approximation of a Poisson confidence bound (Breslow & Day 1987, formula 2.13). */
 function byar(events: number, z: number): number {
   return events * (1 - 1 / (9 * events) + z / (3 * Math.sqrt(events))) ** 3;
 }

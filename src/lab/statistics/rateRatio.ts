@@ -1,27 +1,28 @@
 import { gammaln } from 'simple-statistics';
 import { Z_95 } from '../../shared/basics/proportion';
 
-/** Events, and how long was watched for them, in any unit. */
+/** An event count and the length of the observation, in any unit of time. */
 export interface Counted {
   readonly events: number;
   readonly exposure: number;
 }
 
-/** A rate over another, with its 95% interval; null where nothing is known, or no bound. */
+/** A ratio of two rates with its 95% confidence interval. A field is null if it is unknown or unbounded. */
 export interface Ratio {
   readonly value: number | null;
   readonly low: number | null;
   readonly high: number | null;
 }
 
-/** With this many events on both sides the logarithm of the ratio is normal: the bounds differ by less than 2%. */
+/** If both counts exceed this, the log of the ratio is treated as normal. The bounds then differ by less than 2%. */
 const EXACT_UP_TO = 100;
 const NOTHING: Ratio = { value: null, low: null, high: null };
 
 /**
- * The ratio of two Poisson rates, a ÷ b, with its exact conditional interval (Przyborowski and Wilenski 1940): given
- * how many events there are in all, those of a are binomial, and each end of their share (Clopper and Pearson) is an
- * end of the ratio. Both tails 2.5%, conservative. No events of b leave the ratio open above, and unknown.
+ * Returns the ratio of two Poisson rates, a ÷ b, with its exact conditional 95% interval (Przyborowski and Wilenski
+ * 1940). Given the total, a's count is binomial, and the Clopper–Pearson bounds of its share give the bounds of the
+ * ratio
+ * (2.5% in each tail, conservative). If b has no events, the ratio and its upper bound are null.
  */
 export function rateRatio(a: Counted, b: Counted): Ratio {
   if (a.exposure <= 0 || b.exposure <= 0 || a.events + b.events === 0) return NOTHING;
@@ -36,7 +37,7 @@ export function rateRatio(a: Counted, b: Counted): Ratio {
   return { value, low: low * scale, high: Number.isFinite(high) ? high * scale : null };
 }
 
-/** The interval of the odds of a share that was observed as `a` of a + b. Infinity is no bound. */
+/** Returns the Clopper–Pearson interval for `a` successes and `b` failures, as odds. Infinity means unbounded. */
 function oddsInterval(a: number, b: number): { readonly low: number; readonly high: number } {
   if (a > b) {
     const { low, high } = oddsInterval(b, a);
@@ -49,7 +50,7 @@ function oddsInterval(a: number, b: number): { readonly low: number; readonly hi
   };
 }
 
-/** The odds of a share at which `most` or fewer of n have it with the given probability. */
+/** Returns the odds p / (1 − p) at which a Binomial(n, p) variable is at most `most` with the given probability. */
 function oddsWithTail(most: number, n: number, probability: number): number {
   let low = 0;
   let high = 1;
@@ -61,7 +62,7 @@ function oddsWithTail(most: number, n: number, probability: number): number {
   return high / (1 - high);
 }
 
-/** Of a binomial variable. */
+/** Returns the binomial CDF: the probability of at most `most` successes in `n` trials with probability `share`. */
 function atMost(most: number, n: number, share: number): number {
   let sum = 0;
   for (let k = 0; k <= most; k++) {

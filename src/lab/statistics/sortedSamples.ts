@@ -1,20 +1,22 @@
-/** Samples in one chunk, at most; a full one is halved. */
+/** Capacity of a chunk of samples. A full chunk is split in two. */
 const CHUNK = 256;
 
 interface Chunk {
   readonly values: Float64Array;
   size: number;
-  /** The values before this index are ascending; later ones are in the order in which they came. */
+  /** Length of the chunk's sorted prefix. Later values are in insertion order. */
   sorted: number;
 }
 
 /**
- * Numbers in ascending chunks, each sorted only when it is read or halved: adding one moves no others, and the
- * k-th smallest is found by walking over chunks. Lets the quantiles of a long run be read on every frame.
+ * A sorted collection of numbers, stored in ordered chunks that are each sorted only when read or split. Adding a
+ * number
+ * moves no others, and the k-th smallest is found by walking the chunks, so a long run's quantiles can be read every
+ * frame.
  */
 export class SortedSamples {
   readonly #chunks: Chunk[] = [];
-  /** The greatest sample of each chunk but the last, so that a search touches no chunk. */
+  /** The greatest sample of each chunk except the last, so that a search need not read the chunks. */
   readonly #bounds: number[] = [];
   #size = 0;
   #sum = 0;
@@ -41,7 +43,7 @@ export class SortedSamples {
     this.#sum += value;
   }
 
-  /** The sample of this rank, 0 for the smallest; undefined where there is none. */
+  /** Returns the sample with this rank (0 is the smallest), or undefined if the rank is out of range. */
   at(rank: number): number | undefined {
     let before = 0;
     for (const chunk of this.#chunks) {
@@ -62,7 +64,7 @@ export class SortedSamples {
     return all;
   }
 
-  /** The first chunk whose greatest sample is not below `value`, else the last. */
+  /** Returns the index of the first chunk whose greatest sample is at least `value`, or else of the last chunk. */
   #chunkFor(value: number): number {
     let low = 0;
     let high = this.#bounds.length;
@@ -87,7 +89,7 @@ function sortedValues(chunk: Chunk): Float64Array {
   return chunk.values;
 }
 
-/** Keeps the lower half and returns the upper. */
+/** Splits a full chunk: leaves the lower half in it, and returns the upper half as a new chunk. */
 function halve(chunk: Chunk): Chunk {
   const kept = CHUNK / 2;
   const values = new Float64Array(CHUNK);

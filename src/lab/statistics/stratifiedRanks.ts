@@ -4,9 +4,9 @@ export interface GroupedValue {
 }
 
 /**
- * How far each group's values lie above those of all groups, in standard errors: Wilcoxon's rank sums, added up over
- * strata that are not comparable with each other (van Elteren, 1960, with equal weights). Values of one distribution
- * give a standard normal number; 0 where there is nothing to compare.
+ * Returns a z-score per group for how far its values rank above all values: Wilcoxon rank sums, added over strata that
+ * are not comparable with each other (van Elteren 1960, with equal weights). The score is standard normal if all values
+ * come from one distribution, and 0 if there is nothing to compare.
  */
 export function stratifiedRanks(strata: readonly (readonly GroupedValue[])[]): Map<string, number> {
   const sums = new Map<string, { excess: number; variance: number }>();
@@ -34,7 +34,7 @@ export function stratifiedRanks(strata: readonly (readonly GroupedValue[])[]): M
   );
 }
 
-/** Equal values share the mean of their ranks. `ties`: t³ − t of each such set of t, added up. */
+/** Ranks the values, giving ties their mean rank. `ties` is the sum of t³ − t over all groups of t equal values. */
 function ranksOf(values: readonly GroupedValue[]): {
   readonly ranks: readonly number[];
   readonly ties: number;

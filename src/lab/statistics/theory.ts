@@ -10,25 +10,27 @@ import { hasClients } from '../../shared/cluster/load';
  * under `theoryAssumptions`; beyond them the simulation is the reference.
  */
 
-/** Timeouts uniform on [min, min + width], as every live server draws them (ms). */
+/** Election timeouts, drawn by each of `alive` servers uniformly from [minMs, minMs + widthMs]. */
 export interface TimeoutRange {
   readonly alive: number;
   readonly minMs: number;
   readonly widthMs: number;
 }
 
-/** What the formulas know of a cluster that has lost its leader. */
+/** The inputs of the election formulas: a cluster that has lost its leader. */
 export interface ElectionModel extends TimeoutRange {
-  /** All servers, dead ones included. */
+  /** Cluster size, including crashed servers. */
   readonly servers: number;
   readonly latencyMs: number;
-  /** From a message's arrival until its server acts upon it. Its timers wait meanwhile, so it splits no votes. */
+  /**
+   * Time from a message's arrival until the server handles it. Timers wait meanwhile, so this delay splits no votes.
+   */
   readonly reactionMs: number;
   readonly heartbeatMs: number;
   readonly preVote: boolean;
 }
 
-/** Above this split probability the formula for the mean is no good any more. */
+/** Split vote probability above which the formula for mean downtime is no longer accurate. */
 const MOST_SPLIT_FOR_MEAN = 0.3;
 
 /** The mean time from the last heartbeat to the first timeout, ms. */
@@ -37,33 +39,34 @@ export function firstTimeoutMeanMs({ alive, minMs, widthMs }: TimeoutRange): num
 }
 
 /**
- * Mean downtime after a leader crash at a random moment between two of its heartbeats, ms: the last heartbeat's delay,
- * the first timeout, request, vote and the new leader's heartbeat; for each split term the same again.
+ * Returns the mean downtime after a leader crash at a random time between two heartbeats, ms. It sums the last
+ * heartbeat's delay, the first timeout, the request, the vote and the new leader's heartbeat, plus any split terms.
  *
- * @returns null where the formula does not hold: no majority, splits above 30%, or heartbeats no shorter than the
- * timeout
+ * @returns null if the formula does not apply: no majority, a split probability above 30%, or a heartbeat interval of
+ * at
+ * least the minimum timeout
  */
 export function meanDowntimeMs(model: ElectionModel): number | null {
   const split = splitProbability(model);
   if (split === null || split > MOST_SPLIT_FOR_MEAN || model.heartbeatMs >= model.minMs) return null;
   const firstMs = firstTimeoutMeanMs(model);
   const again = split / (1 - split);
-  // A term that split has used up a timeout and the request that came too late, and PreVote's questions before it.
+  // A split term costs one timeout, the vote request that came too late, and the PreVote round before it.
   const failedTermMs = firstMs + (preVoteMessages(model) + 1) * messageMs(model);
   return firstMs + messagesInRow(model) * messageMs(model) - model.heartbeatMs / 2 + again * failedTermMs;
 }
 
 /**
- * The shortest possible downtime, ms: a crash just before the next heartbeat, and a timeout at the minimum.
+ * Returns the shortest possible downtime, ms: a crash just before the next heartbeat, and a timeout at the minimum.
  *
- * @returns null where it does not hold, as `meanDowntimeMs`, splits apart
+ * @returns null without a majority, or if the heartbeat interval is at least the minimum timeout
  */
 export function floorDowntimeMs(model: ElectionModel): number | null {
   if (model.alive < majorityOf(model.servers) || model.heartbeatMs >= model.minMs) return null;
   return model.minMs - model.heartbeatMs + messagesInRow(model) * messageMs(model);
 }
 
-/** Last heartbeat, RequestVote, vote, first heartbeat; PreVote asks and is answered before. */
+/** Counts a failover's sequential messages: last heartbeat, RequestVote, vote, first heartbeat, and two for PreVote. */
 function messagesInRow(model: ElectionModel): number {
   return 4 + preVoteMessages(model);
 }
@@ -77,11 +80,11 @@ function preVoteMessages(model: ElectionModel): number {
 }
 
 /**
- * The model of a cluster whose leader has crashed.
+ * Builds the formulas' model of a cluster whose leader has crashed.
  *
- * @param ownLatencyMs one-way latency of the machine itself, on top of what the settings add
- * @param reactionMs from a message's arrival until its server acts upon it
- * @param absent how many servers take no part, not counting the leader
+ * @param ownLatencyMs one-way latency of the machine itself, added to the configured latency
+ * @param reactionMs time from a message's arrival until the server handles it
+ * @param absent number of servers that take no part, excluding the leader
  */
 export function electionModel(
   settings: ClusterSettings,
@@ -99,7 +102,7 @@ export function electionModel(
   };
 }
 
-/** What the formulas take for granted, in short phrases, for the place where their results are drawn. */
+/** Returns the formulas' assumptions as short phrases, for display next to their results. */
 export function theoryAssumptions(settings: ClusterSettings): readonly string[] {
   const { loss } = settings;
   const latency = typicalLink(settings);

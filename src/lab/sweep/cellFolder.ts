@@ -20,8 +20,8 @@ import { upgradeTrialsFile } from '../runs/upgradeTrials';
 import { BACKUP_FOLDER } from './sweepFiles';
 
 /**
- * One cell on disk: a run's folder, made with its first trials. A sweep has hundreds, so no file stays open; and
- * summary.json is there only as long as it is about all the trials that are.
+ * A sweep cell's run folder, created when its first trials are appended. No file stays open, because a sweep has
+ * hundreds of cells. summary.json exists only while it covers all stored trials.
  */
 export class CellFolder {
   readonly path: string;
@@ -30,14 +30,14 @@ export class CellFolder {
   #ready = false;
   #last: Promise<void> = Promise.resolve();
 
-  /** @param cellsFolder where the cells of its sweep are, each in a folder called by its run id */
+  /** @param cellsFolder the folder of the sweep's cells, each in a subfolder named after its run id */
   constructor(cellsFolder: string, file: ExperimentFile) {
     this.path = join(cellsFolder, file.runId);
     this.#file = file;
   }
 
   /**
-   * Resolves when the system has the trials. What is appended later comes later in the files.
+   * Appends trials to the cell's files, in call order. Resolves once the operating system has the data.
    *
    * @throws LabError `io`, for instance when the disk is full
    */
@@ -45,7 +45,7 @@ export class CellFolder {
     return this.#inTurn(async () => {
       if (!this.#ready) await this.#prepare();
       const terms = finished.flatMap((each) => each.terms);
-      // Terms first: where a trial's row stands, its terms stand too.
+      // Write terms first, so that every stored trial has its terms stored too.
       if (terms.length > 0) await appendFile(this.#of('terms'), encodeTerms(terms));
       this.#writer ??= new TrialWriter(rowSettings(this.#file));
       await appendFile(this.#of('trials'), this.#writer.encode(finished.map(({ trial }) => trial)));
@@ -61,11 +61,12 @@ export class CellFolder {
   }
 
   /**
-   * The trials that are there, after a stop or a crash of any kind. What was only half written is cut off, files of
-   * earlier versions get the columns that they lack, and all can be appended to.
+   * Reads the stored trials after a stop or crash, and prepares the files for appending: truncates partial writes and
+   * adds
+   * the columns missing from files of earlier versions.
    *
-   * @param onRepair called with a sentence if duplicated trials were set aside
-   * @throws LabError `bad-file` when they are not a cell's trials, from 0 on without a gap
+   * @param onRepair called with a message if duplicate trials were moved to a backup
+   * @throws LabError `bad-file` if the trials are not numbered from 0 without gaps
    */
   async recover(onRepair: (text: string) => void): Promise<TrialRecord[]> {
     const text = await this.#text('trials');
@@ -89,8 +90,8 @@ export class CellFolder {
   }
 
   /**
-   * Version 0.1.0 let two processes append to one sweep. Terms and traces do not say which process wrote them, so the
-   * cell is cut before the first trial that both ran.
+   * Backs up the cell and truncates it before the first duplicated trial. Version 0.1.0 let two processes append to one
+   * sweep, and terms and traces do not record which process wrote them.
    */
   async #setDuplicatesAside(text: string, trials: readonly TrialRecord[]): Promise<string> {
     if (trials.every(({ trial }, i) => trial > (trials[i - 1]?.trial ?? -1))) {
@@ -116,7 +117,7 @@ export class CellFolder {
     return join(this.path, RUN_FILES[file]);
   }
 
-  /** Null where there is none. */
+  /** Reads one of the cell's files, or returns null if it does not exist. */
   async #text(file: 'trials' | 'terms'): Promise<string | null> {
     return storedSize(this.#of(file))
       .then(() => readFile(this.#of(file), 'utf8'))
@@ -126,7 +127,7 @@ export class CellFolder {
       });
   }
 
-  /** Leaves of a file what is `kept`, or its header where that is not whole. */
+  /** Truncates a file to its prefix `kept`, or resets it to `header` if `kept` is empty. */
   async #cut(file: 'trials' | 'terms', kept: string, header: string): Promise<void> {
     if (kept === '') await writeFile(this.#of(file), header);
     else await truncate(this.#of(file), Buffer.byteLength(kept));
@@ -156,7 +157,9 @@ export class CellFolder {
   }
 }
 
-/** The lines of terms.csv that belong to trials below `trial`. Their second column is the trial; no field has a line break. */
+/**
+ * Returns the header and rows of terms.csv for trials below `trial`. Column 2 is the trial; no field has a line break.
+ */
 function termsBefore(trial: number, text: string): string {
   let end = text.indexOf('\n') + 1;
   while (end > 0 && end < text.length) {

@@ -10,32 +10,32 @@ import type { FinishedTrial } from '../trial/finishedTrial';
 import { SummaryBuilder } from '../trial/summary';
 import { expectedTrials, isEnough, mostTrials, type TrialCounts } from '../../shared/results/stopRule';
 
-/** Trials handed out together: from the first up to, not including, the last. */
+/** A range of trial numbers assigned together, from `from` up to but excluding `to`. */
 export interface Batch {
   readonly from: number;
   readonly to: number;
 }
 
-/** Trials that were handed out together, as they came back. */
+/** The results of one batch of trials. */
 interface Portion {
   readonly finished: readonly FinishedTrial[];
-  /** Why there can be no trial after these; null: there can. */
+  /** Reason why the cell cannot run further trials, or null if it can. */
   readonly problem: string | null;
 }
 
 /**
- * What one cell has and still wants. Its trials count in the order of their numbers and up to the one with which it is
- * done, however they were handed out and in whatever order they come back: so a cell ends the same on any number of
- * threads, and after any stop.
+ * Tracks one sweep cell's finished and remaining trials. Trials are counted in number order until the stop rule is met,
+ * however they were batched and whenever they finish. A cell therefore has the same result on any number of threads and
+ * after any interruption.
  */
 export class CellLog {
   readonly #stop: SweepStop;
   readonly #builder = new SummaryBuilder();
-  /** Finished before others of lower numbers, by their first. */
+  /** Batches that finished out of order, keyed by their first trial number. */
   readonly #early = new Map<number, Portion>();
   #handedOut = 0;
   #done: boolean;
-  /** Why there can be no more trials. */
+  /** Reason why the cell cannot run further trials, or null if it has not failed. */
   problem: string | null = null;
 
   constructor(stop: SweepStop) {
@@ -55,22 +55,22 @@ export class CellLog {
     return cellState(this.#stop, this.#builder.counted, this.problem);
   }
 
-  /** Has it enough trials, or was it given up? */
+  /** Whether the cell has enough trials or has failed. */
   get isOver(): boolean {
     return this.done || this.problem !== null;
   }
 
-  /** Trials that are finished, and wait for others of lower numbers. */
+  /** Number of finished trials that are waiting for lower-numbered trials. */
   get early(): number {
     return [...this.#early.values()].reduce((sum, { finished }) => sum + finished.length, 0);
   }
 
-  /** Would more trials be of use, beyond those handed out? */
+  /** Whether the cell may need more trials than those already assigned. */
   get wants(): boolean {
     return !this.isOver && this.#handedOut < mostTrials(this.#stop);
   }
 
-  /** So many trials it will have, as far as its rate tells by now. */
+  /** Estimated final number of trials in the cell, based on its results so far. */
   get expected(): number {
     return this.isOver ? this.trials : expectedTrials(this.#stop, this.#builder.counted);
   }
@@ -85,16 +85,17 @@ export class CellLog {
     return { from, to: this.#handedOut };
   }
 
-  /** Trials that were recorded before. */
+  /** Counts the trials stored by an earlier session, when a sweep is resumed. */
   recover(trials: readonly TrialRecord[]): void {
     for (const trial of trials) this.#count(trial);
     this.#handedOut = this.trials;
   }
 
   /**
-   * Takes what was handed out from `from` on; returns the trials that count now, and are to be written down.
+   * Accepts the results of the batch that starts at `from`. Returns the trials that are now in order, for the caller to
+   * store.
    *
-   * @param problem why there can be no trial after these: the cell is given up where it still wants one then
+   * @param problem reason why no further trial can be run; the cell fails if it still needs more
    */
   take(from: number, finished: readonly FinishedTrial[], problem: string | null = null): FinishedTrial[] {
     if (from < this.trials) return [];
@@ -131,13 +132,16 @@ export function cellState(stop: SweepStop, counted: TrialCounts, problem: string
   return counted.trials === 0 ? 'waiting' : 'running';
 }
 
-/** Rates without measured stalls. Each takes up to some milliseconds, and windows get a cell again and again. */
+/**
+ * Cache of spurious election rates without measured stalls. Each takes up to a few ms, and cells are sent to the UI
+ * often.
+ */
 const known = new WeakMap<Experiment, number | null>();
 
 /**
  * Adds the calculated rate of spurious elections to the summary of a cell that has trials.
  *
- * @param stalls measured during the whole sweep; undefined: none were
+ * @param stalls the stalls measured over the whole sweep, or undefined if not measured
  */
 export function withCalculated(
   summary: RunSummary,

@@ -3,15 +3,15 @@ import { TracedClusters, type Tracing } from '../processes/trialTracing';
 import { TraceRecorder } from '../runs/traces';
 import type { SweepLog } from './sweepLog';
 
-/** What the traces of a whole sweep may take: every cell has the same part of it, and no more than a run has. */
+/** Size limit for all traces of a sweep. Each cell gets an equal share, up to `MOST_BYTES_A_CELL`. */
 const MOST_BYTES = 256 * 2 ** 20;
 const MOST_BYTES_A_CELL = 64 * 2 ** 20;
 
-/** Keeps the traces of a sweep's trials, each cell's in its folder. */
+/** Stores the traces of a sweep's trials in their cells' folders. */
 export class CellTraces {
   readonly #log: SweepLog;
   readonly #mostBytes: number;
-  /** Several clusters may be at one cell. */
+  /** One trace recorder per cell, shared because several clusters may measure a cell concurrently. */
   readonly #recorders = new Map<number, Promise<TracedClusters>>();
 
   constructor(log: SweepLog) {
@@ -20,7 +20,7 @@ export class CellTraces {
   }
 
   /**
-   * Listens to a cluster on its visit to a cell; null if the visit is not traced.
+   * Starts tracing a cluster while it runs a cell's trials. Returns null if these trials are not traced.
    *
    * @throws LabError `io`
    */

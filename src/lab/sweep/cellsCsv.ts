@@ -8,7 +8,7 @@ import { METRICS, metricOf, type Metric, type MetricId } from '../../shared/resu
 import { formatPlaces } from '../../shared/delays/placesText';
 import { REPEATED_COLUMNS } from '../runs/settingColumns';
 
-/** What a cell is, for its row. */
+/** The data of one cell that its row in cells.csv is built from. */
 export type CellRow = Pick<SweepCell, 'cell' | 'values' | 'state' | 'summary'> & {
   readonly runId: string;
   readonly experiment: Experiment;
@@ -17,9 +17,8 @@ export type CellRow = Pick<SweepCell, 'cell' | 'values' | 'state' | 'summary'> &
 type Columns = readonly (readonly [column: string, value: CsvValue])[];
 
 /**
- * cells.csv: one row a cell (long form, as pandas and R like it): the axes' values, the cell's settings, and its results.
- * As in trials.csv, what is not known is an empty field. Where a column is given twice, it keeps its first place and has
- * the last value.
+ * Formats cells.csv with one row per cell (long form, for pandas and R): axis values, settings and results. As in
+ * trials.csv, unknown values are empty fields. A column that occurs twice keeps its first position and its last value.
  */
 export function formatCells(axes: readonly SweepAxis[], cells: readonly CellRow[]): string {
   const rows = cells.map((cell) => rowOf(axes, cell));
@@ -43,7 +42,7 @@ function remainingSettings(experiment: Experiment): Columns {
   ];
 }
 
-/** Without what binary fractions add. */
+/** Rounds numbers to 12 significant digits to remove floating-point noise. */
 function inCsv(value: CsvValue): CsvValue {
   return typeof value === 'number' ? Number(value.toPrecision(12)) : value;
 }
@@ -60,7 +59,7 @@ function cellColumns(
     ['engine', experiment.engine],
     ['seed', experiment.seed],
     ...settingColumns(BEFORE_AXES, experiment),
-    // After the settings: an axis with the name of a setting has its value in that column.
+    // Axes come after the settings, so that an axis overrides the setting column of the same name.
     ...axes.map(({ parameter }, axis) => [columnOf(parameter), values[axis] ?? null] as const),
     ...settingColumns(['load'], experiment),
   ];
@@ -91,7 +90,7 @@ function resultColumns(summary: RunSummary): Columns {
     ...metric('terms'),
     ['terms_used_max', termsUsed.max],
     ['downtime_min_ms', downtimeMs.min],
-    // Among capped trials a quantile is not known, but an end of its interval may be.
+    // A quantile that falls among capped trials is unknown, but a bound of its confidence interval may be known.
     ...metric('p50'),
     ['downtime_p50_low_ms', downtimeIntervals?.p50.low ?? null],
     ['downtime_p50_high_ms', downtimeIntervals?.p50.high ?? null],
@@ -109,7 +108,7 @@ function resultColumns(summary: RunSummary): Columns {
     ...metric('spurious'),
     ['observed_ms', spurious?.observedMs ?? null],
     ...metric('calculatedSpurious'),
-    // A metric without a place above comes last.
+    // Metrics not listed above become the last columns.
     ...METRICS.flatMap(({ id }) => metric(id)),
   ];
 }

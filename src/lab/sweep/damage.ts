@@ -8,10 +8,10 @@ import { RUN_FILES } from '../runs/folder';
 import { listRuns } from '../runs/library';
 import { CELLS_FOLDER, noSuchSweep, SWEEP_FILES, sweepFolderOf } from './sweepFiles';
 
-/** What a list shows of a sweep, but for what people say of it. */
+/** A sweep's entry in the library, without the user's tags, note and pin. */
 type SweepState = Omit<SweepInfo, 'tags' | 'note' | 'pinned'>;
 
-/** How long the trials.csv of all cells are together: a complete sweep of another length has lost trials. */
+/** Returns the total size of all cells' trials.csv files. If a complete sweep's total changes, it has lost trials. */
 export async function bytesOfTrials(folder: string): Promise<number> {
   const cells = join(folder, CELLS_FOLDER);
   const names = await readdir(cells).catch(() => []);
@@ -25,9 +25,9 @@ export async function bytesOfTrials(folder: string): Promise<number> {
 }
 
 /**
- * A sweep whose sweep.json is lost. Which settings varied nobody knows then; its cells are runs all the same.
+ * Describes a sweep whose sweep.json is lost. Its axes are then unknown, but its cells remain readable as runs.
  *
- * @throws LabError `no-such-run` when there is no file of a sweep
+ * @throws LabError `no-such-run` if the folder has no sweep files
  */
 export async function sweepWithoutFile(sweepsFolder: string, sweepId: string): Promise<SweepState> {
   const folder = sweepFolderOf(sweepsFolder, sweepId);
@@ -64,7 +64,7 @@ export async function sweepWithoutFile(sweepsFolder: string, sweepId: string): P
   };
 }
 
-/** What a complete sweep has lost since: `3500 of 3600 trials are left`. */
+/** Formats the warning for a sweep that has lost trials, such as `3500 of 3600 trials are left`. */
 export function lostTrials(left: number, were: number): string {
   return `${count(left)} of ${plural(were, 'trial')} are left. Resume the sweep to measure the others.`;
 }

@@ -9,12 +9,12 @@ import { cellRunId, CELLS_FOLDER, sweepFolderOf } from './sweepFiles';
 const cellsOf = (sweepsFolder: string, sweepId: string): string =>
   join(sweepFolderOf(sweepsFolder, sweepId), CELLS_FOLDER);
 
-/** @throws LabError as `openRun` */
+/** Opens a sweep's cell as a run. @throws LabError with the same codes as `openRun` */
 export function openCell(sweepsFolder: string, { sweepId, cell }: SweepCellRequest): Promise<OpenRun> {
   return openRun(cellsOf(sweepsFolder, sweepId), cellRunId(cell));
 }
 
-/** @throws LabError as `exportRun` */
+/** Exports a sweep's cell as a run. @throws LabError with the same codes as `exportRun` */
 export async function exportSweepCell(
   sweepsFolder: string,
   { sweepId, cell, kind }: SweepCellRequest & { readonly kind: ExportKind },

@@ -43,7 +43,9 @@ import { upgradedRows } from '../runs/upgradeTrials';
 
 const CSV = 'text/csv;charset=utf-8';
 
-/** All sweeps in the folder, the newest first. Other folders are skipped; no folder means no sweeps. */
+/**
+ * Lists the sweeps in the folder, newest first. Skips other subfolders, and returns [] if the folder does not exist.
+ */
 export async function listSweeps(sweepsFolder: string): Promise<SweepInfo[]> {
   const names = await readdir(sweepsFolder).catch((error: unknown) => {
     if (isSystemError(error, 'ENOENT')) return [];
@@ -67,7 +69,7 @@ async function infoOrNull(sweepsFolder: string, name: string): Promise<SweepInfo
 }
 
 /**
- * One sweep as the list has it.
+ * Reads one sweep's entry for the library's list.
  *
  * @throws LabError `no-such-run`
  */
@@ -80,7 +82,7 @@ export async function sweepInfo(sweepsFolder: string, sweepId: string): Promise<
   return { ...state, name, tags, note, pinned };
 }
 
-/** As it was written down last; where that is lost, or trials are, as the cells have it. */
+/** Reads a sweep's saved progress, or recounts it from the cells if it is missing or trials have been lost. */
 async function stateOfSweep(
   sweepsFolder: string,
   sweepId: string,
@@ -109,7 +111,7 @@ async function stateOfSweep(
 }
 
 /**
- * Changes what people say of a sweep.
+ * Updates a sweep's name, tags, note and pin.
  *
  * @throws LabError `no-such-run`, `io`
  */
@@ -123,9 +125,9 @@ export async function relabelSweep(
 }
 
 /**
- * A sweep with what each of its cells has shown.
+ * Loads a sweep with the state and summary of each cell.
  *
- * @throws LabError `no-such-run`, or `bad-file` when its files cannot be read
+ * @throws LabError `no-such-run`, or `bad-file` if its files cannot be read
  */
 export async function loadSweep(sweepsFolder: string, sweepId: string): Promise<SweepData> {
   const file = await readSweepFile(sweepsFolder, sweepId);
@@ -139,7 +141,7 @@ export async function loadSweep(sweepsFolder: string, sweepId: string): Promise<
     startedAt: file.startedAt,
     sweep: file.sweep,
     cells,
-    // Whatever was written down last, the trials themselves tell.
+    // Derive completeness from the stored trials, since the saved progress may be out of date.
     complete: cells.every(({ state }) => state === 'done' || state === 'failed'),
     cellsDone: cells.filter(({ state }) => state === 'done' || state === 'failed').length,
     trialsDone: cells.reduce((sum, { summary }) => sum + summary.trials, 0),
@@ -173,9 +175,9 @@ async function summaryOf(cellsFolder: string, runId: string): Promise<RunSummary
 }
 
 /**
- * One cell's trials, as a run.
+ * Loads one cell's trials as a run.
  *
- * @throws LabError `no-such-run` also for a cell that has no trials yet
+ * @throws LabError `no-such-run`, also for a cell that has no trials yet
  */
 export async function loadSweepCell(
   sweepsFolder: string,
@@ -184,13 +186,13 @@ export async function loadSweepCell(
   return loadRun(join(sweepFolderOf(sweepsFolder, sweepId), CELLS_FOLDER), cellRunId(cell));
 }
 
-/** Makes the page for people of one sweep. */
+/** Renders a sweep's HTML report. */
 export type MakeSweepReport = (sweepsFolder: string, sweepId: string) => Promise<string>;
 
 /**
- * A file to hand to a person.
+ * Exports a sweep as a file: cells or trials as CSV, the definition as JSON, or the report as HTML.
  *
- * @throws LabError as `loadSweep`
+ * @throws LabError with the same codes as `loadSweep`
  */
 export async function exportSweep(
   sweepsFolder: string,
@@ -221,7 +223,7 @@ export async function exportSweep(
   }
 }
 
-/** The trials of all cells under one header; their run ids are those of cells.csv. */
+/** Streams the trials of all cells as one CSV file. Their run ids match those in cells.csv. */
 async function* allTrials(
   cellsFolder: string,
   { sweep, versions }: SweepFile,
@@ -237,17 +239,17 @@ async function* allTrials(
 }
 
 /**
- * Moves a sweep with all its trials to the trash beside the sweeps.
+ * Moves a sweep with all its trials to the trash folder.
  *
- * @returns what `restoreSweep` takes
- * @throws LabError `no-such-run`, `busy` if it is running, `io`
+ * @returns the undo token for `restoreSweep`
+ * @throws LabError `no-such-run`, `busy` if the sweep is running, `io`
  */
 export async function deleteSweep(sweepsFolder: string, sweepId: string): Promise<string> {
   await sweepInfo(sweepsFolder, sweepId);
   return moveToTrash(sweepsFolder, sweepId, 'sweep');
 }
 
-/** @throws LabError `no-such-run` when it is not there any more, `io` */
+/** Restores a deleted sweep. @throws LabError `no-such-run` if it is no longer in the trash, `io` */
 export async function restoreSweep(sweepsFolder: string, undoToken: string): Promise<void> {
   await takeFromTrash(sweepsFolder, undoToken, 'sweep');
 }

@@ -11,18 +11,18 @@ import { ascending, quantile } from '../../shared/basics/quantile';
 import { stratifiedRanks } from '../statistics/stratifiedRanks';
 import { cellRunId, CELLS_FOLDER, SWEEP_FILES } from './sweepFiles';
 
-/** Machines that are alike are told apart in one sweep of a hundred. */
+/** Significance level per sweep: the probability of reporting a difference between identical machines. */
 const ERROR_RATE = 0.01;
-/** Trials without a host were measured by the sweep's own machine. */
+/** Display name for trials without a host, which were measured locally. */
 const OWN_MACHINE = 'the machine that started the sweep';
 
-/** The machines that have shared a sweep, as they were compared last; null where it was not shared. */
+/** Reads the last saved comparison of the machines that ran a sweep, or returns null if there is none. */
 export async function readMachines(folder: string): Promise<readonly SweepMachine[] | null> {
   const machines = await readJson(join(folder, SWEEP_FILES.machines), z.array(sweepMachineSchema));
   return typeof machines === 'string' ? null : machines;
 }
 
-/** Compares the machines that have measured a sweep's real trials, and writes that down. */
+/** Compares the downtimes that each machine measured in a sweep on real nodes, and saves the result. */
 export async function compareMachines(folder: string, cells: number): Promise<readonly SweepMachine[]> {
   const ofCells: TrialRecord[][] = [];
   for (let cell = 0; cell < cells; cell += 1) ofCells.push(await trialsOf(folder, cell));

@@ -11,20 +11,20 @@ import { measureVisits, processesOf, VISIT_TRIALS, type VisitPlan } from './visi
 
 export interface MeasureSweepOptions extends Pick<PlacementOptions, 'onCluster'> {
   readonly spawner: Spawner;
-  /** Its abort ends the sweep; what is done is kept. */
+  /** Aborting this signal stops the sweep and keeps the finished trials. */
   readonly signal: AbortSignal;
-  /** Called with problems. */
+  /** Called when a problem occurs during the sweep. */
   readonly onEvent?: (event: RunEvent) => void;
-  /** Whether each trial can be opened as a timeline afterwards, as far as there is room; absent: no. */
+  /** Whether to store traces, up to a size limit, so that trials can be opened as timelines. Defaults to false. */
   readonly keepTraces?: boolean;
-  /** When leaders crash; absent: an alarm clock. */
+  /** Timer used to schedule disturbances. By default, all clusters share one. */
   readonly setAlarm?: SetAlarm;
 }
 
 /**
- * Measures what the cells of a sweep still want, as `measureVisits` does.
+ * Measures a sweep's remaining trials on real nodes, using `measureVisits`.
  *
- * @throws LabError when clusters cannot be started, or trials not be written down
+ * @throws LabError if clusters cannot be started or trials cannot be stored
  */
 export async function measureSweep(log: SweepLog, options: MeasureSweepOptions): Promise<void> {
   const { base } = log.sweep;
@@ -32,7 +32,7 @@ export async function measureSweep(log: SweepLog, options: MeasureSweepOptions):
   const traces = options.keepTraces === true ? new CellTraces(log) : null;
   const turns = turnsOfClusters(log);
   const plan: VisitPlan = {
-    // A resumed sweep must not draw the timeouts of its first trials again.
+    // Derive a new seed on resume, so that the sweep does not repeat the timeouts of its first trials.
     seed: trialsDone === 0 ? base.seed : derivedSeed(base.seed, trialsDone),
     originMs: log.originMs,
     stalls: log.stalls,
@@ -63,7 +63,9 @@ export async function measureSweep(log: SweepLog, options: MeasureSweepOptions):
   }
 }
 
-/** Turns of all cells, those that can be done on one cluster one after another. */
+/**
+ * Creates the order in which cells take turns, grouping cells that can share a cluster so that they run consecutively.
+ */
 export function turnsOfClusters({ experiments, sweep }: Pick<SweepLog, 'experiments' | 'sweep'>): Turns {
   const groups = new Map<string, number[]>();
   for (const [cell, experiment] of experiments.entries()) {

@@ -9,16 +9,16 @@ import { requireBearableLoad, requireQuorum } from '../trial/requireQuorum';
 
 /** One cell of a sweep before its first trial. */
 export interface PlannedCell {
-  /** Counted from 0. */
+  /** Zero-based index of the cell in the sweep's grid. */
   readonly cell: number;
   readonly values: readonly string[];
   readonly experiment: Experiment;
 }
 
 /**
- * All cells of a sweep, each with a seed of its own.
+ * Expands a sweep into its cells, each with its own seed.
  *
- * @throws LabError `bad-argument` or `unsupported` that names the first cell of which there cannot be trials
+ * @throws LabError `bad-argument` or `unsupported`, naming the first cell that cannot be run
  */
 export function planCells(sweep: Sweep): PlannedCell[] {
   return Array.from({ length: gridSize(sweep.axes) }, (_, cell) => {
@@ -37,9 +37,10 @@ export function planCells(sweep: Sweep): PlannedCell[] {
 }
 
 /**
- * The same for a sweep that is about to begin. One that is stored opens whatever it varied.
+ * Like `planCells`, with additional checks for a new sweep. Stored sweeps skip them so that they can always be opened.
  *
- * @throws LabError as `planCells`, and `bad-argument` for an axis or a load that the measured system does not take
+ * @throws LabError as `planCells` does, and `bad-argument` for an axis or load that the measured system does not
+ * support
  */
 export function planNewSweep(sweep: Sweep): PlannedCell[] {
   for (const { parameter } of sweep.axes) {
@@ -53,8 +54,9 @@ export function planNewSweep(sweep: Sweep): PlannedCell[] {
 }
 
 /**
- * An unsigned 32-bit number of the sweep's seed and the cell's own values, whatever other values the axes have and in
- * whatever order: a cell's trials stay the same when the grid around it grows.
+ * Derives a cell's unsigned 32-bit seed from the sweep's seed and the cell's own axis values. It does not depend on
+ * other
+ * values or on axis order, so a cell's trials stay the same when the grid grows.
  */
 function cellSeed({ base, axes }: Sweep, cell: number): number {
   const values = valuesOf(axes, cell);

@@ -7,9 +7,9 @@ import type { SweepLog } from './sweepLog';
 export type RunSweepOptions = SimulateSweepOptions & MeasureSweepOptions;
 
 /**
- * Does what is left of a sweep. An abort ends it; what is done is kept, and can be resumed.
+ * Runs a sweep's remaining trials. Aborting stops it and keeps the finished trials, so that it can be resumed.
  *
- * @throws LabError when it cannot be brought to its end; what is done until then is kept
+ * @throws LabError if the sweep cannot be completed; finished trials are kept
  */
 export async function runSweep(log: SweepLog, options: RunSweepOptions): Promise<void> {
   await toItsEnd(log, () =>
@@ -17,7 +17,12 @@ export async function runSweep(log: SweepLog, options: RunSweepOptions): Promise
   );
 }
 
-/** Writes down how a sweep ended. @param work gives its cells their trials @throws what `work` throws */
+/**
+ * Runs `work`, then saves the sweep's final state: done, stopped or failed.
+ *
+ * @param work runs the trials of the sweep's cells
+ * @throws any error from `work`
+ */
 export async function toItsEnd(log: SweepLog, work: () => Promise<void>): Promise<void> {
   try {
     await work();
@@ -29,7 +34,7 @@ export async function toItsEnd(log: SweepLog, work: () => Promise<void>): Promis
     }
     await log.end(log.isComplete ? 'done' : 'stopped', null);
   } catch (error) {
-    // What ended it counts, not that it cannot be written down: the disk may be full.
+    // Rethrow the original error even if saving the failure fails too, for example on a full disk.
     await log.end('failed', messageOf(error)).catch(() => undefined);
     throw error;
   }

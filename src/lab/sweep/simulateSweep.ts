@@ -4,17 +4,21 @@ import { unpackTrials } from '../trial/packedTrials';
 import type { SweepLog } from './sweepLog';
 import { Turns } from './turns';
 
-/** Trials of a cell's first turn: the whole map is there soon. Later turns double, which costs less for each trial. */
+/**
+ * Size of a cell's first batch of trials, small so that all cells show results early. Later batches double for
+ * efficiency.
+ */
 const FIRST_BATCH = 50;
 const LARGEST_BATCH = 500;
 
 export type SimulateSweepOptions = Pick<InParallelOptions, 'signal' | 'simulators'>;
 
 /**
- * Simulates what the cells of a sweep still want, on all processors. A cell in which no leader lasts until its crash is
- * given up; the others go on.
+ * Simulates a sweep's remaining trials on multiple threads. A cell in which no leader lasts until its crash is marked
+ * as
+ * failed, and the other cells continue.
  *
- * @throws whatever ends the sweep; nothing for an abort
+ * @throws any error that ends the sweep, but not on abort
  */
 export async function simulateSweep(log: SweepLog, options: SimulateSweepOptions): Promise<void> {
   const turns = new Turns([Array.from({ length: log.size }, (_, cell) => cell)], log.sweep.base.seed);

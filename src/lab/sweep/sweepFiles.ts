@@ -7,7 +7,7 @@ import { sweepSchema } from '../../shared/sweep/sweep';
 import { readJson } from '../runs/jsonFile';
 import { recordedOnShape } from '../runs/runFiles';
 
-/** A sweep's folder: these files, and in `cells` a run's folder for each cell that has trials. */
+/** Names of the files in a sweep's folder. Its `cells` subfolder holds a run folder for each cell that has trials. */
 export const SWEEP_FILES = {
   sweep: 'sweep.json',
   progress: 'progress.json',
@@ -15,7 +15,7 @@ export const SWEEP_FILES = {
   machines: 'machines.json',
 } as const;
 export const CELLS_FOLDER = 'cells';
-/** Copies of cells as they were before a repair. */
+/** Subfolder of a sweep that holds copies of cells from before a repair. */
 export const BACKUP_FOLDER = 'backup';
 
 /** The name of a cell's folder, which is its run id: `cell-0007`. */
@@ -23,12 +23,12 @@ export function cellRunId(cell: number): string {
   return `cell-${String(cell).padStart(4, '0')}`;
 }
 
-/** Sweeps are in a folder beside the runs' or, where that has a custom name, inside it. */
+/** Returns the sweeps folder: next to the runs folder if that is named `runs`, otherwise inside it. */
 export function sweepsFolderFor(runsFolder: string): string {
   return basename(runsFolder) === 'runs' ? join(dirname(runsFolder), 'sweeps') : join(runsFolder, 'sweeps');
 }
 
-/** sweep.json: the sweep with all defaults, and the versions and host that it began on. */
+/** Schema of sweep.json: the sweep with all defaults filled in, and the versions and host it started on. */
 const sweepFileSchema = z.object({
   format: z.literal(1),
   sweepId: z.string(),
@@ -40,33 +40,33 @@ const sweepFileSchema = z.object({
 });
 export type SweepFile = z.infer<typeof sweepFileSchema>;
 
-/** progress.json: how far it got when that was last written down. The trials themselves may be further. */
+/** Schema of progress.json: a sweep's progress at the last checkpoint. More trials may have been stored since. */
 const sweepStandSchema = z.object({
   format: z.literal(1),
   complete: z.boolean(),
   cells: z.int(),
   cellsDone: z.int(),
   trialsDone: z.int(),
-  /** Cells that cannot have trials, and why. */
+  /** Failed cells, each with the reason it cannot run trials. */
   problems: z.array(z.object({ cell: z.int(), problem: z.string() })),
-  /** Of all cells' trials.csv when the sweep was complete; absent in sweeps from before it was written down. */
+  /** Total size of all cells' trials.csv files at completion. Missing for incomplete sweeps and older versions. */
   trialsBytes: z.int().optional(),
-  /** Of all cells together; absent unless built-in nodes were measured on this machine. */
+  /** Stalls measured across all cells. Present only if built-in nodes were measured on this machine. */
   stalls: measuredStallsSchema.optional(),
 });
 export type SweepStand = z.infer<typeof sweepStandSchema>;
 
 /**
- * The folder of a sweep. A sweep's id is a plain folder name: one that could lead elsewhere names no sweep.
+ * Returns a sweep's folder. The id must be a plain folder name, which prevents path traversal.
  *
- * @throws LabError `no-such-run`
+ * @throws LabError `no-such-run` if the id is not a plain folder name
  */
 export function sweepFolderOf(sweepsFolder: string, sweepId: string): string {
   if (/^[A-Za-z0-9][A-Za-z0-9._-]*$/.test(sweepId)) return join(sweepsFolder, sweepId);
   throw noSuchSweep(sweepsFolder, sweepId);
 }
 
-/** @throws LabError `no-such-run`, or `bad-file` when its file cannot be read */
+/** @throws LabError `no-such-run` if sweep.json is missing, or `bad-file` if it is damaged */
 export async function readSweepFile(sweepsFolder: string, sweepId: string): Promise<SweepFile> {
   const path = join(sweepFolderOf(sweepsFolder, sweepId), SWEEP_FILES.sweep);
   const file = await readJson(path, sweepFileSchema);
@@ -75,7 +75,7 @@ export async function readSweepFile(sweepsFolder: string, sweepId: string): Prom
   throw new LabError('bad-file', `${path} is damaged or from another version of Raft Lab.`);
 }
 
-/** Null where none was written yet, or not whole. */
+/** Reads a sweep's progress.json, or returns null if it is missing or damaged. */
 export async function readStand(folder: string): Promise<SweepStand | null> {
   const stand = await readJson(join(folder, SWEEP_FILES.progress), sweepStandSchema);
   return typeof stand === 'string' ? null : stand;

@@ -30,7 +30,7 @@ import {
   type SweepStand,
 } from './sweepFiles';
 
-/** The stand of a sweep is written down this often while it goes on, ms; its trials are as they come. */
+/** Interval between saves of a running sweep's progress, ms. Trials are saved as they finish. */
 const CHECKPOINT_MS = 5000;
 
 interface LoggedCell extends PlannedCell {
@@ -39,18 +39,21 @@ interface LoggedCell extends PlannedCell {
   readonly folder: CellFolder;
 }
 
-/** A sweep under way: what its cells have and want, on disk and for whoever watches. Its folder is locked until `end` or `close`. */
+/**
+ * The state of a running sweep: tracks and stores its cells' trials, and notifies a listener of progress. The sweep's
+ * folder is locked until `end` or `close`.
+ */
 export class SweepLog {
   readonly sweepId: string;
   readonly folder: string;
   readonly sweep: Sweep;
-  /** This start, monotonic ms: 0 on the records' axis of real trials. */
+  /** Monotonic time at which the sweep was started or resumed, ms. Times in real trials' records are relative to it. */
   readonly originMs = monotonicMs();
-  /** Who works on it, or has, where it is shared out; else null. */
+  /** The machines that work or have worked on a distributed sweep, or null if the sweep is local. */
   machines: readonly SweepMachine[] | null = null;
-  /** What was repaired when it was resumed, in sentences. */
+  /** Messages describing the repairs made when the sweep was resumed. */
   readonly repairs: string[] = [];
-  /** Stalls belong to the machine, so all cells share them. They count from the next checkpoint on. */
+  /** Stalls measured on this machine, shared by all cells. New stalls affect the results from the next checkpoint. */
   readonly stalls = new StallTally();
   #savedStalls: MeasuredStalls | undefined;
   readonly #lock: string;
@@ -91,11 +94,11 @@ export class SweepLog {
   }
 
   /**
-   * Makes the folder of a new sweep, with all that it begins with, or nothing.
+   * Creates a new sweep's folder and initial files. Leaves nothing behind on failure.
    *
-   * @param version of Raft Lab
-   * @param system whose members are measured, with its version; absent: the lab's own nodes
-   * @throws LabError `bad-argument` that names a cell of which there cannot be trials; `io`
+   * @param version Raft Lab's version
+   * @param system name and version of the measured system; undefined for the built-in nodes
+   * @throws LabError `bad-argument` naming a cell that cannot be run, or `io`
    */
   static async create(
     sweepsFolder: string,
@@ -123,9 +126,9 @@ export class SweepLog {
   }
 
   /**
-   * Opens one that was stopped, or that a crash ended, with all trials that are whole.
+   * Reopens a stopped or crashed sweep, recovering all completely written trials.
    *
-   * @throws LabError `no-such-run`, `busy` if it is running, or `bad-file` when its files cannot be read
+   * @throws LabError `no-such-run`, `busy` if the sweep is running, or `bad-file` if its files cannot be read
    */
   static async resume(sweepsFolder: string, sweepId: string): Promise<SweepLog> {
     const file = await readSweepFile(sweepsFolder, sweepId);
@@ -150,12 +153,12 @@ export class SweepLog {
     return this.#cells.length;
   }
 
-  /** Told of each cell that got on. */
+  /** Sets the listener that is called with a cell's index whenever that cell changes. */
   onChange(listener: (cell: number) => void): void {
     this.#changed = listener;
   }
 
-  /** Of all cells. */
+  /** The experiment of each cell, indexed by cell. */
   get experiments(): Experiment[] {
     return this.#cells.map(({ experiment }) => experiment);
   }
@@ -168,19 +171,19 @@ export class SweepLog {
     return this.#require(cell).runId;
   }
 
-  /** Where the cell is kept, from its first trial on. */
+  /** Returns the path of a cell's folder, which exists once the cell has a trial. */
   cellFolder(cell: number): string {
     return this.#require(cell).folder.path;
   }
 
   readonly wants = (cell: number): boolean => this.#require(cell).log.wants;
 
-  /** Has it enough trials, or was it given up? */
+  /** Whether the cell has enough trials or has failed. */
   isOver(cell: number): boolean {
     return this.#require(cell).log.isOver;
   }
 
-  /** Finished trials that wait for others of lower numbers. */
+  /** Number of finished trials, across all cells, that are waiting for lower-numbered trials. */
   get early(): number {
     return this.#cells.reduce((sum, { log }) => sum + log.early, 0);
   }
@@ -194,9 +197,10 @@ export class SweepLog {
   }
 
   /**
-   * Takes trials that were handed out from `from` on. Resolves when those that count are written down.
+   * Records the results of a cell's batch that starts at trial `from`. Resolves once the trials now in order are
+   * stored.
    *
-   * @param problem why there can be no trial after these; null: there can
+   * @param problem reason why the cell cannot run further trials, or null if it can
    * @throws LabError `io`
    */
   async record(
@@ -219,7 +223,7 @@ export class SweepLog {
     await this.#checkpointNowAndThen();
   }
 
-  /** Gives a cell up: its settings allow no trial. */
+  /** Marks a cell as failed because no trial can be run with its settings. */
   fail(cell: number, problem: string): void {
     const { log } = this.#require(cell);
     if (log.isOver) return;
@@ -228,7 +232,7 @@ export class SweepLog {
     this.#changed(cell);
   }
 
-  /** Writes down how far it got: what a list of sweeps shows, and the table of cells. */
+  /** Saves the sweep's progress to progress.json and its results to cells.csv. */
   async checkpoint(): Promise<void> {
     this.#checkpointMs = monotonicMs();
     this.#applyStalls();
@@ -250,9 +254,9 @@ export class SweepLog {
   }
 
   /**
-   * It is over for now: cells without an end get a summary of what they have.
+   * Ends this session of the sweep: writes summaries for unfinished cells, saves the progress and unlocks the folder.
    *
-   * @throws LabError `io` when that cannot be written down; over it is all the same, and has failed
+   * @throws LabError `io` if saving fails; the sweep then still ends, in the state `failed`
    */
   async end(state: Exclude<SweepProgress['state'], 'running'>, problem: string | null): Promise<void> {
     try {
@@ -288,7 +292,7 @@ export class SweepLog {
     return { cell, values, state, problem, summary };
   }
 
-  /** As `loadSweep` would find it. */
+  /** The sweep's current data, in the form that `loadSweep` returns. */
   get data(): SweepData {
     const { sweepId, sweep } = this;
     const cells = this.#cells.map(({ cell }) => this.cell(cell));

@@ -1,16 +1,16 @@
 import { seededRandom, type Random } from '../../node/random';
 import { derivedSeed } from '../basics/seeds';
 
-/** One cell's turn. Rounds count from 0. */
+/** One cell's turn to run a batch of trials in a sweep. Rounds are numbered from 0. */
 export interface Turn {
   readonly cell: number;
   readonly round: number;
 }
 
 /**
- * Whose turn it is: round after round, each cell that wants more has one turn, in an order drawn anew for every round.
- * So a machine that gets slower or noisier does so for all cells alike. Cells of one group come one after another
- * within a round, where it costs something to change from group to group.
+ * Schedules a sweep's cells in rounds. Each unfinished cell gets one turn per round, in a new random order, so that a
+ * machine getting slower or noisier affects all cells equally. Cells of one group run consecutively, because switching
+ * between groups has a cost.
  */
 export class Turns {
   readonly #seed: number;
@@ -18,18 +18,18 @@ export class Turns {
   #round = -1;
   #waiting: number[] = [];
 
-  /** @param groups of cells, each cell in one of them */
+  /** @param groups lists of cell indexes; each cell must be in exactly one */
   constructor(groups: readonly (readonly number[])[], seed: number) {
     this.#groups = groups;
     this.#seed = seed;
   }
 
-  /** Null when no cell wants any more. */
+  /** Returns the next turn, or null if no cell needs more trials. */
   next(wants: (cell: number) => boolean): Turn | null {
     return this.#ofThisRound(wants) ?? this.#ofNextRound(wants);
   }
 
-  /** The cells of the next round, all at once. None when no cell wants any more. */
+  /** Returns the remaining cells of the current or next round, or an empty array if no cell needs more trials. */
   round(wants: (cell: number) => boolean): number[] {
     const cells: number[] = [];
     for (let turn = this.next(wants); turn !== null; turn = this.#ofThisRound(wants)) cells.push(turn.cell);
@@ -51,7 +51,7 @@ export class Turns {
   }
 }
 
-/** Fisher and Yates, as of Durstenfeld (1964). */
+/** Returns a shuffled copy of the items (Fisher–Yates). */
 function shuffled<T>(items: readonly T[], random: Random): T[] {
   const rest = [...items];
   return items.flatMap(() => rest.splice(Math.floor(random() * rest.length), 1));

@@ -12,11 +12,12 @@ import type { FinishedTrial } from '../trial/finishedTrial';
 import { loadOf } from '../../shared/cluster/load';
 
 /**
- * Trials of a cell's turn: a retune and the rest after it are worth a few, and no cell gets far ahead of the others.
+ * Trials per turn of a cell on real nodes: enough to offset the cost of retuning the cluster and letting it settle, and
+ * few enough that no cell gets far ahead.
  */
 export const VISIT_TRIALS = 5;
 
-/** Trials of one cell that are measured one after another: from the first up to, not including, the last. */
+/** A batch of one cell's trials, measured consecutively on one cluster: from `from` up to but excluding `to`. */
 export interface Visit {
   readonly cell: number;
   readonly experiment: Experiment;
@@ -25,45 +26,45 @@ export interface Visit {
   readonly to: number;
 }
 
-/** Whose visits they are: a sweep on this machine, or a part of one that came from another. */
+/** Supplies batches of trials to measure and receives their results, for a local sweep or part of a remote one. */
 export interface VisitPlan {
-  /** Of all that clusters do for it. */
+  /** Seed from which the seeds of all clusters are derived. */
   readonly seed: number;
-  /** 0 on the records' axis, monotonic ms. */
+  /** Monotonic time that corresponds to 0 in the trial records, ms. */
   readonly originMs: number;
-  /** Null when there is nothing left to do. */
+  /** Returns the next batch of trials, or null if none is left. */
   next(): Visit | null;
-  /** Need the rest of a cell's trials not be measured any more? */
+  /** Whether the cell is finished, so that its remaining trials can be skipped. */
   isOver(cell: number): boolean;
-  /** @throws whatever ends all visits */
+  /** Records a finished trial. A rejection ends the whole measurement. */
   record(cell: number, finished: FinishedTrial): Promise<void>;
-  /** Its settings allow no trial. */
+  /** Marks a cell as failed because no trial can be run with its settings. */
   fail(cell: number, problem: string): Promise<void> | void;
   /** Collects the stalls that the nodes measure. */
   readonly stalls?: StallTally;
-  /** Called when a visit is over, whether or not there were trials. */
+  /** Called after each visit (a batch of one cell's trials), even if it produced no trials. */
   readonly onEnd?: (visit: Visit) => Promise<void>;
-  /** Listens to the cluster for timelines of the trials; null: the visit is not traced. */
+  /** Starts tracing the cluster for the trials' timelines. Resolves to null if these trials are not traced. */
   readonly trace?: (cluster: Cluster, cell: number) => Promise<Tracing | null>;
 }
 
 /**
- * Measures visit after visit on clusters of real processes made for it. From one to the next a cluster is retuned;
- * another one is started only where the number of nodes or their durability differs. A cell in which no trial can be
- * brought about is given up; the others go on.
+ * Measures the plan's visits on newly started clusters of real processes. A cluster is retuned between visits, and
+ * replaced if the number of nodes or the durability differs. A cell whose settings allow no trial is marked as failed,
+ * and the other cells continue.
  *
- * @throws LabError when clusters cannot be started, and whatever `record` throws
+ * @throws LabError if clusters cannot be started; also rethrows errors from `record`
  */
 export async function measureVisits(plan: VisitPlan, options: ParallelClustersOptions): Promise<void> {
   await onParallelClusters(options, (member) => new Share(plan, member).work());
 }
 
-/** Experiments for which this is the same can be done on one cluster. */
+/** Returns a key that is equal for experiments that can run on the same cluster. */
 export function processesOf({ cluster: { nodes, durability } }: Experiment): string {
   return `${nodes} ${durability}`;
 }
 
-/** What one cluster after another does, each for as long as it can be retuned. */
+/** One worker's share of a sweep. It runs batches of trials, reusing its cluster for as long as retuning suffices. */
 class Share {
   readonly #plan: VisitPlan;
   readonly #member: ClusterWorker;
@@ -100,7 +101,7 @@ class Share {
         tracing?.add(finished.trial);
         this.#member.observe(finished.trial, experiment);
         const stalls = cluster.takeStalls();
-        // A host is late because of its other nodes, which says nothing about a node with a process of its own.
+        // Ignore the stalls of hosted nodes: they are caused by the other nodes in the same process.
         if (stalls !== undefined && cluster.hosting === undefined) plan.stalls?.add(stalls);
         await plan.record(cell, finished);
       }
@@ -110,7 +111,7 @@ class Share {
       await tracing?.end().catch(() => undefined);
       if (signal.aborted || !isCausedBySettings(error)) throw error;
       await plan.fail(cell, error.message);
-      // Who knows what state it is in.
+      // Discard the cluster, whose state is unknown after the failure.
       await this.#end();
     }
   }
