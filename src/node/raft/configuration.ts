@@ -1,13 +1,13 @@
 import type { LogIndex, NodeId } from '../../shared/basics/ids';
 import type { Configuration, Entry, ServerChange } from './types';
 
-/** A configuration with the index of its entry. */
+/** A cluster configuration with the log index of its entry. */
 export interface ConfigurationAt {
   readonly index: LogIndex;
   readonly configuration: Configuration;
 }
 
-/** Bytes that a configuration takes in an AppendEntries, an InstallSnapshot and on disk. */
+/** Encoded size of a configuration in an AppendEntries, in an InstallSnapshot and on disk, bytes. */
 export const CONFIGURATION_BYTES = 8;
 
 export function isMember({ voters, learners }: Configuration, server: NodeId): boolean {
@@ -26,20 +26,23 @@ function inOrder(servers: readonly NodeId[]): NodeId[] {
   return servers.toSorted((a, b) => a - b);
 }
 
-/** A learner gets its vote. */
+/** Returns the configuration with the learner promoted to a voter. */
 export function promoted({ voters, learners }: Configuration, learner: NodeId): Configuration {
   return { voters: inOrder([...voters, learner]), learners: learners.filter((other) => other !== learner) };
 }
 
 /**
- * The configurations that a log has. The last one holds, committed or not (thesis §4.1); when its entry is replaced, the one
- * before holds again.
+ * Tracks the configurations in a log. The latest is in effect, committed or not (thesis §4.1). If its entry is
+ * overwritten, the previous configuration takes effect again.
  */
 export class Configurations {
-  /** Oldest first, never empty. The first is older than all entries that can still be replaced. */
+  /** The log's configurations, oldest first and never empty. The first precedes all entries that can be overwritten. */
   #all: ConfigurationAt[];
 
-  /** @param first held before `entries`, which follow on `base` */
+  /**
+   * @param first the configuration in effect at `first.index`; configuration entries up to that index are skipped
+   * @param base the log index just before the first of `entries`
+   */
   constructor(first: ConfigurationAt, base: LogIndex, entries: readonly Entry[]) {
     this.#all = [first];
     entries.forEach((entry, place) => {
@@ -52,13 +55,13 @@ export class Configurations {
     return found(this.#all.at(-1));
   }
 
-  /** Those that may turn out to be the committed one: the last up to `commitIndex`, and all after it. */
+  /** Returns the last configuration at or before `commitIndex`, followed by all later, uncommitted ones. */
   open(commitIndex: LogIndex): readonly ConfigurationAt[] {
     const committed = this.#before(commitIndex);
     return this.#all.filter(({ index }) => index >= committed.index);
   }
 
-  /** The one that held once the entry at `index` was there. It may be no older than the log's base. */
+  /** Returns the configuration in effect at log index `index`, which must not precede the log's base. */
   at(index: LogIndex): Configuration {
     return this.#before(index).configuration;
   }
@@ -71,7 +74,7 @@ export class Configurations {
     if (this.latest.index >= index) this.#all = this.#all.filter((one) => one.index < index);
   }
 
-  /** Entries up to `index` are gone. */
+  /** Drops the configurations that are obsolete after compacting the log up to `index`. */
   compactedTo(index: LogIndex): void {
     this.#all = [...this.open(index)];
   }

@@ -35,18 +35,18 @@ import type {
 } from './types';
 
 /**
- * One Raft server as a deterministic machine: each step takes an input and the time, and says what to do. It has no I/O,
- * no clock, and no randomness but the generator it is given. The UDP node, the simulator and the conformance tests all
- * drive this class.
+ * One Raft server as a deterministic state machine: each step takes an input and the time, and returns the effects to
+ * perform. It has no I/O, no clock, and no randomness except the generator it is given. The UDP node, the simulator and
+ * the conformance tests all drive this class.
  *
- * Times are monotonic ms as floats. `nowMs` never goes back.
+ * Times are monotonic ms as floats. `nowMs` must never decrease.
  */
 export class RaftCore {
   readonly #state: RaftState;
   #applied: LogIndex = 0;
 
   /**
-   * @param restored what the server has on disk; null when it never ran
+   * @param restored the state recovered from disk, or null on a first start
    * @param nowMs when the first election timeout starts
    */
   constructor(config: RaftConfig, restored: RestoredState | null, nowMs: number) {
@@ -75,41 +75,41 @@ export class RaftCore {
   get lastLogIndex(): LogIndex {
     return this.#state.log.lastIndex;
   }
-  /** Entries up to this one are gone; 0 while all are there. */
+  /** Index of the last entry removed by compaction, or 0 if none was. */
   get compactedIndex(): LogIndex {
     return this.#state.log.base.index;
   }
   get lastLogTerm(): Term {
     return this.#state.log.lastTerm;
   }
-  /** Up to here the log is on this server's disk. */
+  /** Index of the last log entry that is durable on this server's disk. */
   get durableIndex(): LogIndex {
     return this.#state.durableIndex;
   }
-  /** What a leader knows of the others' logs; empty for the others. */
+  /** The leader's replication progress for each follower. Empty on other servers. */
   get followers(): readonly Readonly<Pick<Progress, 'id' | 'matchIndex' | 'nextIndex'>>[] {
     return this.#state.progress;
   }
-  /** Who is in the cluster, as far as this server knows. */
+  /** The latest cluster configuration in this server's log, committed or not. */
   get configuration(): Configuration {
     return this.#state.configuration;
   }
-  /** Is `configuration` committed, as far as this server knows? */
+  /** Whether this server knows its latest configuration to be committed. */
   get isConfigurationCommitted(): boolean {
     return this.#state.isConfigurationCommitted;
   }
   get timing(): Timing {
     return this.#state.timing;
   }
-  /** Who has granted this candidate its vote or pre-vote, itself included. */
+  /** The servers that granted this candidate a vote or pre-vote, including itself. */
   get votesGranted(): readonly NodeId[] {
     return this.#state.votesGranted;
   }
-  /** A follower that a majority refused in this term, and that has heard of no other leader. */
+  /** True if this server lost an election in the current term and knows of no leader yet. */
   get lostElection(): boolean {
     return this.#state.lostElection && this.#state.leader === null;
   }
-  /** When the election timer was last reset; null for a leader and a learner, which have none. */
+  /** When the election timer was last reset. Null for a server without that timer, such as a leader or learner. */
   get electionFromMs(): number | null {
     return this.#hasElectionTimer ? this.#state.electionFromMs : null;
   }
@@ -119,26 +119,26 @@ export class RaftCore {
   get #hasElectionTimer(): boolean {
     return this.#state.role !== 'leader' && this.#state.mayLead;
   }
-  /** Does it take commands? Only a leader does, and not while it hands over. */
+  /** Whether the server accepts commands: true only for a leader that is not transferring leadership. */
   get canPropose(): boolean {
     return this.#state.role === 'leader' && this.#state.transfer === null;
   }
-  /** Who is to take over leadership; null when nobody is. */
+  /** The target of the leadership transfer in progress, or null if there is none. */
   get transferTarget(): NodeId | null {
     return this.#state.transfer?.target ?? null;
   }
 
-  /** Null: `changeServers` makes this change now. */
+  /** Returns why a membership change would be refused now, or null if it would be accepted. */
   whyNoChange(change: ServerChange): ChangeRefusal | null {
     return whyNoChange(this.#state, change);
   }
 
-  /** As of an entry that is no older than `compactedIndex`. */
+  /** Returns the configuration in effect at `index`, which must be at least `compactedIndex`. */
   configurationAt(index: LogIndex): Configuration {
     return this.#state.log.configurations.at(index);
   }
 
-  /** When the next `tick` is due, ms; Infinity when none is. */
+  /** When the next `tick` input is due, ms, or Infinity if no timer is running. */
   get deadlineMs(): number {
     const state = this.#state;
     if (state.role !== 'leader') return state.electionDeadlineMs;
@@ -154,18 +154,18 @@ export class RaftCore {
     return this.#state.log.entryAt(index);
   }
 
-  /** What its disk has once all writes are done. */
+  /** The hard state and log as they will be on disk once all pending writes finish. */
   get logged(): LoggedState {
     const { hardState, log } = this.#state;
     return { ...hardState, base: log.base, entries: log.entriesFrom(log.base.index + 1) };
   }
 
-  /** The term of the entry at `index`; 0 where there is none. */
+  /** Returns the term of the entry at `index`, or 0 if the log has no such entry. */
   termAt(index: LogIndex): Term {
     return this.#state.log.termAt(index);
   }
 
-  /** Takes one input at `nowMs` and says what to do. */
+  /** Processes one input at time `nowMs` and returns what the caller must persist, send and apply. */
   step(input: Input, nowMs: number): Output {
     const state = this.#state;
     state.effects = noEffects(nowMs);
@@ -239,8 +239,8 @@ export class RaftCore {
 
   #receive(message: Message): void {
     const state = this.#state;
-    // RequestVote has exceptions to the term rule of §5.1: pre-votes, and servers that hear their leader.
-    // A granted pre-vote carries the request's term, which nobody has yet.
+    // Exceptions to the term rule of §5.1: RequestVote applies it in its own handler (pre-votes, live leader), and a
+    // granted pre-vote carries the requested term, which has not started yet.
     const exempt =
       message.type === 'RequestVote' ||
       (message.type === 'RequestVoteReply' && message.preVote && message.voteGranted);
@@ -286,7 +286,9 @@ export class RaftCore {
     }
   }
 
-  /** A new range redraws the current election deadline. Shorter deadlines of a leader hold at once. */
+  /**
+   * Applies new timing. A changed timeout range redraws the election deadline; shorter leader deadlines apply at once.
+   */
   #retune(timing: Timing): void {
     const state = this.#state;
     const before = state.timing;

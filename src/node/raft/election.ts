@@ -6,7 +6,10 @@ import { areMajority, rulesOutMajority } from './quorum';
 import type { RaftState } from './state';
 import type { RequestVote, RequestVoteReply, TimeoutNow } from './types';
 
-/** The election timeout has fired, or the lab asks for an election. A leader ignores it, and a server without a vote. */
+/**
+ * Starts an election or pre-vote, after a timeout or on request. Leaders and servers that may not lead start none, and
+ * an active lease postpones it.
+ */
 export function campaign(state: RaftState, reason: RoleReason): void {
   if (state.role === 'leader') return;
   if (!state.mayLead || awaitsOwnVote(state)) {
@@ -20,14 +23,14 @@ export function campaign(state: RaftState, reason: RoleReason): void {
 }
 
 /**
- * All followers' promises end at about the same moment, so a timeout that was put off is randomised again (§5.2). The
- * spread is that of the usual range, T to 2T, with the same maximum.
+ * Returns a random extra delay for an election timeout that a lease postponed, because the lease ends at about the same
+ * moment on all followers (§5.2). The spread is half the maximum timeout, as in the usual range of T to 2T.
  */
 function delayAfterLeaseMs({ random, timing }: RaftState, reason: RoleReason): number {
   return reason === 'electionTimeout' ? (random() * timing.electionTimeoutMaxMs) / 2 : 0;
 }
 
-/** Thesis §9.6: ask first; neither the term nor the vote changes. */
+/** Starts a pre-vote round, which changes neither the term nor the vote (thesis §9.6). */
 function becomePreCandidate(state: RaftState, reason: RoleReason): void {
   state.leader = null;
   state.setRole('preCandidate', reason);
@@ -45,7 +48,7 @@ function becomeCandidate(state: RaftState, reason: RoleReason, leadershipTransfe
 }
 
 function requestVotes(state: RaftState, preVote: boolean, leadershipTransfer: boolean): void {
-  // A candidate's vote for itself must be on disk first. A pre-vote promises nothing.
+  // Vote requests wait until the candidate's own vote is durable. Pre-votes change no state and are sent immediately.
   const { effects } = state;
   const outbox = preVote ? effects.sendNow : effects.sendOncePersisted;
   for (const server of state.configuration.voters) {
@@ -64,9 +67,9 @@ function requestVotes(state: RaftState, preVote: boolean, leadershipTransfer: bo
   countVote(state, state.id, true, preVote);
 }
 
-/** RequestVote RPC, receiver implementation (Figure 2), before and after the term rule (§5.1). */
+/** RequestVote RPC, receiver implementation (Figure 2). Also applies the higher-term rule (§5.1). */
 export function handleRequestVote(state: RaftState, message: RequestVote): void {
-  // A server that has not heard of its removal still obeys a late TimeoutNow.
+  // Only a voter can be a transfer's target: a server unaware of its removal still obeys a late TimeoutNow.
   const isSuccessor = message.leadershipTransfer && state.configuration.voters.includes(message.from);
   if (!isSuccessor && keepsLeader(state, message)) {
     noteAnswer(state, message, 'leaderAlive');
@@ -92,13 +95,16 @@ export function handleRequestVote(state: RaftState, message: RequestVote): void 
   });
 }
 
-/** Thesis §4.2.3: a server that hears its leader ignores those who would depose it. A lease binds it in later terms, too. */
+/**
+ * True if a vote request must be ignored because the current leader is alive (thesis §4.2.3) or because a lease is
+ * active. A lease still binds the server after its term has advanced.
+ */
 function keepsLeader(state: RaftState, { term }: RequestVote): boolean {
   if (term > state.currentTerm && hearsLeader(state)) return true;
   return term >= state.currentTerm && state.nowMs < promisedUntilMs(state);
 }
 
-/** With CheckQuorum: has this server heard its leader (or is it the leader) within the minimum timeout? */
+/** True if CheckQuorum is on and this server leads or has heard from its leader within the minimum election timeout. */
 function hearsLeader(state: RaftState): boolean {
   if (!state.timing.checkQuorum || state.leader === null) return false;
   if (state.role === 'leader') return true;
@@ -106,9 +112,9 @@ function hearsLeader(state: RaftState): boolean {
 }
 
 /**
- * 1. "Reply false if term < currentTerm" (§5.1). 2. "If votedFor is null or candidateId, and candidate's log is at
- * least as up-to-date as receiver's log, grant vote" (§5.2, §5.4). A pre-vote for a later term binds nobody, so an
- * earlier vote does not stand against it.
+ * Decides a vote request. 1. "Reply false if term < currentTerm" (§5.1). 2. "If votedFor is null or candidateId, and
+ * candidate's log is at least as up-to-date as receiver's log, grant vote" (§5.2, §5.4). A pre-vote for a later term is
+ * not binding, so an earlier vote does not prevent it.
  */
 function judge(state: RaftState, message: RequestVote): VoteReason {
   if (message.term < state.currentTerm) return 'staleTerm';
@@ -126,7 +132,9 @@ function noteAnswer(state: RaftState, message: RequestVote, reason: VoteReason):
   state.effects.facts.push({ type: 'voteAnswered', candidate, term, preVote, granted, reason });
 }
 
-/** A voter's answer. The caller has dealt with higher terms (a granted pre-vote carries the request's term). */
+/**
+ * Counts a vote or pre-vote reply. The caller has handled higher terms; a granted pre-vote carries the request's term.
+ */
 export function handleRequestVoteReply(state: RaftState, message: RequestVoteReply): void {
   const expected = message.preVote && message.voteGranted ? state.currentTerm + 1 : state.currentTerm;
   const running = state.role === (message.preVote ? 'preCandidate' : 'candidate');
@@ -136,8 +144,8 @@ export function handleRequestVoteReply(state: RaftState, message: RequestVoteRep
 }
 
 /**
- * "If votes received from majority of servers: become leader" (§5.2). Lost once the others are too few for one. A server
- * that is not in its latest configuration does not count itself.
+ * Records a vote: "If votes received from majority of servers: become leader" (§5.2). The election is lost once
+ * refusals rule out a majority. A server that is not a voter in its latest configuration does not count itself.
  */
 function countVote(state: RaftState, voter: NodeId, granted: boolean, preVote: boolean): void {
   const { votesGranted, votesRefused, currentTerm } = state;
@@ -148,26 +156,31 @@ function countVote(state: RaftState, voter: NodeId, granted: boolean, preVote: b
   state.effects.facts.push({ type: 'voteCounted', voter, term, preVote, granted });
   if (areMajority(state, votesGranted)) {
     if (preVote) becomeCandidate(state, 'preVoteWon', false);
-    // Its own vote counts once it is on disk: after a crash it could vote for another in this term.
+    // A candidate's own vote counts only once it is durable: after a crash it could vote for another in this term.
     else if (voter !== state.id) becomeLeader(state);
   } else if (rulesOutMajority(state, votesRefused)) {
     state.becomeFollower('electionLost', null);
   }
 }
 
-/** A candidate's vote for itself is on disk. The only voter needs no other. */
+/**
+ * Called when a candidate's own vote is durable. Makes the candidate leader if it has a majority, as a sole voter does.
+ */
 export function ownVoteDurable(state: RaftState): void {
   if (awaitsOwnVote(state)) becomeLeader(state);
 }
 
-/** It has won but for its disk. It begins no further term, or with a disk slower than its timeout it would never lead. */
+/**
+ * True if the candidate has a majority and only waits for its own vote to be durable. It must not start a new term
+ * meanwhile, or with a disk slower than its timeout it would never lead.
+ */
 function awaitsOwnVote(state: RaftState): boolean {
   return state.role === 'candidate' && areMajority(state, state.votesGranted);
 }
 
 /**
- * Thesis §3.10: the leader itself asks for this election; there is no need to ask first. The message may arrive after
- * the recipient has lost its vote.
+ * Starts an election at the leader's request, without a pre-vote (thesis §3.10). Ignored if the recipient is no longer
+ * a voter when the message arrives.
  */
 export function handleTimeoutNow(state: RaftState, message: TimeoutNow): void {
   if (state.role === 'follower' && state.isVoter && message.term === state.currentTerm) {

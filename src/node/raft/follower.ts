@@ -3,17 +3,17 @@ import { renewPromise } from './lease';
 import type { RaftState } from './state';
 import type { AppendEntries, InstallSnapshot } from './types';
 
-/** AppendEntries that are kept at most. A leader has no more on their way to one follower. */
+/** Maximum number of out-of-order AppendEntries that a follower buffers. Matches the leader's in-flight limit. */
 const MAX_EARLY_APPENDS = 1024;
 
-/** AppendEntries RPC, receiver implementation (Figure 2). The caller has dealt with higher terms. */
+/** AppendEntries RPC, receiver implementation (Figure 2). The caller has handled higher terms. */
 export function handleAppendEntries(state: RaftState, message: AppendEntries): void {
   // 1. "Reply false if term < currentTerm" (§5.1).
   if (message.term < state.currentTerm) {
     refuse(state, message, message);
     return;
   }
-  // Election Safety: nobody else can lead this term. Whoever says so is not to be answered.
+  // By Election Safety no other server can lead this term, so a leader ignores the message.
   if (state.role === 'leader') return;
   recogniseLeader(state, message);
   // 2. "Reply false if log doesn't contain an entry at prevLogIndex whose term matches prevLogTerm" (§5.3).
@@ -28,7 +28,7 @@ export function handleAppendEntries(state: RaftState, message: AppendEntries): v
   accept(state, message);
 }
 
-/** §5.2: a leader of a term at least as high as mine is legitimate; hearing it resets the election timer. */
+/** Accepts the sender as leader of the current term and resets the election timer (§5.2). */
 export function recogniseLeader(state: RaftState, message: AppendEntries | InstallSnapshot): void {
   renewPromise(state, message);
   if (state.role !== 'follower') state.becomeFollower('leaderFound', message.from);
@@ -46,7 +46,9 @@ function heardLeader(state: RaftState): void {
   state.resetElectionTimer();
 }
 
-/** Takes the entries, and all that came early and follow on them. */
+/**
+ * Stores the message's entries and any buffered out-of-order entries that now follow them, then replies with success.
+ */
 function accept(state: RaftState, message: AppendEntries): void {
   let { leaderCommit } = message;
   let lastNewIndex = storeEntries(state, message);
@@ -55,7 +57,7 @@ function accept(state: RaftState, message: AppendEntries): void {
     next !== undefined && next.prevLogIndex <= lastNewIndex;
     next = state.earlyAppends[0]
   ) {
-    // It is from the same leader, and the logs match up to there. So it counts as if it came now.
+    // The buffered message is from the same leader and the logs now match up to it, so handle it as if it just arrived.
     lastNewIndex = Math.max(lastNewIndex, storeEntries(state, next));
     leaderCommit = Math.max(leaderCommit, next.leaderCommit);
     state.earlyAppends.shift();
@@ -66,8 +68,8 @@ function accept(state: RaftState, message: AppendEntries): void {
 }
 
 /**
- * 3. and 4.: delete what conflicts, append what is new; entries already there stay untouched (§5.3).
- * @returns the index of the last entry that the message has, or of the one that it follows on
+ * AppendEntries steps 3 and 4: deletes conflicting entries, appends new ones and keeps matching ones (§5.3).
+ * @returns the index of the message's last entry, or `prevLogIndex` if it has no entries
  */
 function storeEntries(state: RaftState, message: AppendEntries): number {
   const { log, effects } = state;
@@ -88,7 +90,7 @@ function storeEntries(state: RaftState, message: AppendEntries): number {
   return index;
 }
 
-/** Datagrams overtake each other. Entries that come too early are refused, but kept, so they are not sent again. */
+/** Buffers an AppendEntries that arrived out of order. It is still refused, but the leader need not resend it. */
 function keepEarly(state: RaftState, message: AppendEntries): void {
   if (message.entries.length === 0) return;
   const { earlyAppends } = state;
@@ -98,7 +100,10 @@ function keepEarly(state: RaftState, message: AppendEntries): void {
   if (earlyAppends.length > MAX_EARLY_APPENDS) earlyAppends.pop();
 }
 
-/** @param lacking the AppendEntries whose `prevLogIndex` the log has not reached */
+/**
+ * Refuses `message`, with a hint of the last index at which the logs can match.
+ * @param lacking the AppendEntries whose `prevLogIndex` is reported as not matching
+ */
 function refuse(state: RaftState, message: AppendEntries, lacking: AppendEntries): void {
   const { prevLogIndex, prevLogTerm } = lacking;
   const hintIndex = state.log.lastPossibleMatch(prevLogIndex, prevLogTerm);
@@ -125,7 +130,10 @@ export function reply(
   });
 }
 
-/** A server that restarts counts its rounds anew. If it leads again, one of an older term would confirm its reads. */
+/**
+ * Returns the message's round (sequence number) to echo in the reply, or 0 if its term is stale. Rounds reset on
+ * restart, so echoing an old term's round could wrongly confirm reads of a re-elected leader.
+ */
 export function roundToAnswer(state: RaftState, { term, round }: AppendEntries | InstallSnapshot): number {
   return term < state.currentTerm ? 0 : round;
 }

@@ -9,7 +9,9 @@ import { appendToLog, replicate, sendEntries, sendHeartbeat, sendHeartbeats } fr
 import type { RaftState } from './state';
 import type { TransferRequest } from './types';
 
-/** §5.2, §8: a new leader announces itself at once, with a no-op that commits what earlier terms left. */
+/**
+ * Becomes leader and immediately replicates a no-op, which asserts leadership and commits earlier entries (§5.2, §8).
+ */
 export function becomeLeader(state: RaftState): void {
   const { nowMs, timing } = state;
   state.setRole('leader', 'electionWon');
@@ -22,12 +24,14 @@ export function becomeLeader(state: RaftState): void {
   restartHeartbeatInterval(state);
 }
 
-/** A cluster of one has no heartbeats. */
+/** Schedules the next heartbeat one interval from now, or never if there are no followers. */
 function restartHeartbeatInterval(state: RaftState): void {
   state.heartbeatDeadlineMs = state.progress.length === 0 ? Infinity : state.nowMs + state.timing.heartbeatMs;
 }
 
-/** New timing can bring a deadline forward, but never puts it off: settings that keep changing would do so for ever. */
+/**
+ * Applies new timing to a leader. Deadlines only move earlier, or repeated changes could postpone them indefinitely.
+ */
 export function retuneLeader(state: RaftState, before: Timing): void {
   const { nowMs, timing } = state;
   const dueMs = state.heartbeatDeadlineMs;
@@ -37,7 +41,7 @@ export function retuneLeader(state: RaftState, before: Timing): void {
   state.quorumDeadlineMs = before.checkQuorum ? Math.min(state.quorumDeadlineMs, quorumMs) : quorumMs;
   for (const follower of state.progress)
     follower.responsiveUntilMs = Math.min(follower.responsiveUntilMs, nowMs + silenceLimitMs(timing));
-  // The next messages state the new length, which may release followers from their promises.
+  // Drop the leases if their length changed: the next messages state the new length, which may release followers early.
   if (timing.leaseMs !== before.leaseMs) state.reads.leases &&= [];
 }
 
@@ -45,12 +49,12 @@ export function retuneLeader(state: RaftState, before: Timing): void {
 export function heartbeat(state: RaftState): void {
   requestLease(state);
   sendHeartbeats(state);
-  // TimeoutNow may have been lost.
+  // Retry the transfer with each heartbeat, as TimeoutNow may have been lost.
   if (state.transfer !== null) hurryTransfer(state);
   restartHeartbeatInterval(state);
 }
 
-/** A leader's timers: heartbeats, CheckQuorum, and the end of a transfer that failed. */
+/** Runs a leader's due timers: heartbeat, leadership transfer timeout and CheckQuorum. */
 export function leaderTick(state: RaftState): void {
   const { nowMs } = state;
   if (nowMs >= state.heartbeatDeadlineMs) {
@@ -89,7 +93,10 @@ export function timerFired(state: RaftState, timer: TimerName, deadlineMs: numbe
   state.effects.facts.push({ type: 'timerFired', timer, deadlineMs, lateMs: state.nowMs - deadlineMs });
 }
 
-/** Thesis §3.10. A follower passes the request on. A new target replaces the old one; the leader itself cancels it. */
+/**
+ * Starts a leadership transfer (thesis §3.10). A follower forwards the request to its leader. A new target replaces the
+ * previous one, and naming the leader itself cancels the transfer.
+ */
 export function transferLeadership(state: RaftState, target: NodeId): void {
   if (state.role !== 'leader') {
     if (state.leader !== null) {
@@ -103,13 +110,13 @@ export function transferLeadership(state: RaftState, target: NodeId): void {
   if (target === state.id) return;
   state.transfer = { target, deadlineMs: state.nowMs + state.timing.electionTimeoutMinMs };
   state.effects.facts.push({ type: 'transferStarted', target, term: state.currentTerm });
-  // Entries to the target may have been lost. This shows it before the next heartbeat.
+  // Entries sent to the target may have been lost. An immediate heartbeat detects that sooner than the scheduled one.
   const follower = state.progress.find((peer) => peer.id === target);
   if (follower !== undefined && follower.matchIndex < state.log.lastIndex) sendHeartbeat(state, follower);
   hurryTransfer(state);
 }
 
-/** Sends the target what it lacks and then, when its log is complete, TimeoutNow. */
+/** Advances a leadership transfer: sends the target its missing entries, or TimeoutNow if its log is up to date. */
 export function hurryTransfer(state: RaftState): void {
   const follower = state.progress.find((peer) => peer.id === state.transfer?.target);
   if (follower === undefined) return;
@@ -117,7 +124,7 @@ export function hurryTransfer(state: RaftState): void {
     sendEntries(state, follower);
     return;
   }
-  // Its election waits for no lease, however late this arrives.
+  // Stop using leases in this term: the target's election ignores them, however late TimeoutNow arrives.
   state.reads.leases = null;
   const { id: from, currentTerm: term } = state;
   state.effects.sendNow.push({ type: 'TimeoutNow', from, to: follower.id, term });

@@ -2,29 +2,29 @@ import type { RaftState } from './state';
 import type { AppendEntries, InstallSnapshot } from './types';
 
 /**
- * Leases (thesis §6.4.1). A follower that hears its leader helps to elect no other for `leaseMs`. So a leader whose
- * heartbeat a majority has answered is the only one for that long, and reads without asking.
+ * Leader leases (thesis §6.4.1). After a message from its leader, a follower promises not to help elect another for
+ * `leaseMs`. Once a majority has answered a heartbeat, the leader can serve reads locally for that long.
  *
- * Servers are retuned at different times, so the length of a promise is the one in the leader's message, and it is on the
- * follower's disk before the follower answers.
+ * Servers are reconfigured at different times, so a follower uses the lease length in the leader's message, and
+ * persists it before replying.
  */
 
-/** The leader uses this share of a lease: its clock may run a tenth slower than a follower's. */
+/** Fraction of a lease that the leader relies on, allowing its clock to run 10% slower than a follower's. */
 const USED_SHARE = 0.9;
 
-/** Until then this server neither votes nor stands for election, ms. */
+/** Returns the time until which a lease forbids this server to vote or campaign, ms. */
 export function promisedUntilMs({ promise }: RaftState): number {
   return Math.max(promise.untilMs, promise.inheritedUntilMs);
 }
 
-/** Follower: it has heard the leader of its term. */
+/** Renews a follower's promise not to elect another leader, on a message from the current leader. */
 export function renewPromise(state: RaftState, message: AppendEntries | InstallSnapshot): void {
   const { promise, nowMs } = state;
   const { term, round } = message;
   const leaseMs = message.leaseMs ?? state.timing.leaseMs;
   if (message.leaseMs !== undefined && (term > promise.term || round > promise.round)) {
-    // A leader drops its leases when their length changes, and none outlasts the election of a later leader. So the newest
-    // message may shorten the promise.
+    // The newest message may shorten the promise: a leader drops its leases when their length changes, and no lease
+    // outlasts the election of a later leader.
     if (term > promise.term) promise.inheritedUntilMs = -Infinity;
     promise.term = term;
     promise.round = round;
@@ -35,7 +35,7 @@ export function renewPromise(state: RaftState, message: AppendEntries | InstallS
   persistLease(state, leaseMs ?? 0);
 }
 
-/** Changes the lease on disk, unless a restart would then cut a promise short. */
+/** Persists a new lease length, unless it is so short that a restart would end an active promise early. */
 function persistLease(state: RaftState, leaseMs: number): void {
   const { promise } = state;
   if (leaseMs === promise.persistedMs) return;
@@ -44,23 +44,28 @@ function persistLease(state: RaftState, leaseMs: number): void {
   state.effects.hardStateChanged = true;
 }
 
-/** Leader, before it sends heartbeats. The lease counts from now: followers hear them later. */
+/**
+ * Records a pending lease before the leader sends heartbeats. It counts from now, before any follower receives them.
+ */
 export function requestLease(state: RaftState): void {
   const { reads, timing, nowMs, round } = state;
-  // Otherwise a restart would make it wait for a lease that has long been shortened.
+  // Lower the persisted lease length to the configured one, or a restart would wait out an obsolete, longer lease.
   persistLease(state, Math.min(state.promise.persistedMs, timing.leaseMs ?? 0));
   if (timing.leaseMs === undefined || reads.leases === null) return;
   reads.leases = reads.leases.filter(({ untilMs }) => untilMs > nowMs);
   reads.leases.push({ round: round + 1, untilMs: nowMs + USED_SHARE * timing.leaseMs });
 }
 
-/** Leader: any answer can confirm a lease, so every message that has a round states the lease's length. */
+/** Sends a leader's message with the lease length attached, because a reply to any such message can confirm a lease. */
 export function sendWithLease(state: RaftState, message: AppendEntries | InstallSnapshot): void {
   const { leaseMs } = state.timing;
   state.effects.sendNow.push(leaseMs === undefined ? message : { ...message, leaseMs });
 }
 
-/** Leader: it has a lease now if a majority has answered this round, or a later one; Infinity: there is none. */
+/**
+ * Returns the round (message number) that a majority must have answered for the leader to hold a lease now, or Infinity
+ * if no requested lease is still valid.
+ */
 export function leaseRound({ reads, nowMs }: RaftState): number {
   return reads.leases?.find(({ untilMs }) => untilMs > nowMs)?.round ?? Infinity;
 }

@@ -2,7 +2,7 @@ import type { LogIndex, Term } from '../../shared/basics/ids';
 import { CONFIGURATION_BYTES, Configurations, type ConfigurationAt } from './configuration';
 import type { Configuration, Entry, LogPosition } from './types';
 
-/** Bytes that an entry takes in an AppendEntries besides its command. */
+/** Encoded size of an entry in an AppendEntries, excluding its command, bytes. */
 export const ENTRY_OVERHEAD_BYTES = 9;
 
 export function entryBytes(entry: Entry): number {
@@ -10,26 +10,26 @@ export function entryBytes(entry: Entry): number {
   return ENTRY_OVERHEAD_BYTES + (entry.configuration === undefined ? 0 : CONFIGURATION_BYTES);
 }
 
-/** What an entry takes in memory besides its command, about. */
+/** Approximate memory use of an entry, excluding its command, bytes. */
 export const ENTRY_OBJECT_BYTES = 200;
 
-/** Before the first entry of all. */
+/** The position before the first log entry. */
 export const LOG_START: LogPosition = { index: 0, term: 0 };
 
 const NOBODY: ConfigurationAt = { index: 0, configuration: { voters: [], learners: [] } };
 
 /**
- * The replicated log (§5.3). Entries count from 1. The oldest can be gone, once a snapshot has what they did (§7): the
- * log then begins after its `base`. What is gone is committed, so every log that a later leader has agrees with it.
+ * The replicated log (§5.3). Indexes start at 1. After compaction (§7), the log begins just after `base`. Compacted
+ * entries are committed, so they match the log of every later leader.
  */
 export class RaftLog {
-  /** Entry `index` stands at `index - base.index - 1`. */
+  /** The entries after the base. Log index `i` is at array position `i - base.index - 1`. */
   #entries: Entry[];
   #base: LogPosition;
-  /** Kept by the log itself, as its entries decide who is in the cluster. */
+  /** The cluster configurations in the log, updated whenever entries are appended or removed. */
   #configurations: Configurations;
 
-  /** @param first the configuration that an entry at or after `base` has found */
+  /** @param first the initial configuration, such as a snapshot's; only entries after `first.index` override it */
   constructor(entries: readonly Entry[], base: LogPosition = LOG_START, first: ConfigurationAt = NOBODY) {
     this.#entries = entries.slice();
     this.#base = base;
@@ -40,7 +40,7 @@ export class RaftLog {
     return this.#configurations;
   }
 
-  /** The last entry that is gone; `LOG_START` when none is. */
+  /** Position of the last compacted entry, or `LOG_START` if the log was never compacted. */
   get base(): LogPosition {
     return this.#base;
   }
@@ -53,13 +53,13 @@ export class RaftLog {
     return this.termAt(this.lastIndex);
   }
 
-  /** The term of the entry at `index`; 0 at index 0, beyond the end, and before the base, as nobody knows it. */
+  /** Returns the term of the entry at `index`, or 0 at index 0, past the end, and before the compacted base. */
   termAt(index: LogIndex): Term {
     if (index === this.#base.index) return this.#base.term;
     return this.#entries[index - this.#base.index - 1]?.term ?? 0;
   }
 
-  /** @throws RangeError when there is no such entry, or no longer. */
+  /** @throws RangeError if the entry does not exist or was compacted */
   entryAt(index: LogIndex): Entry {
     const entry = this.#entries[index - this.#base.index - 1];
     if (entry === undefined)
@@ -72,7 +72,7 @@ export class RaftLog {
     return this.#entries.slice(from - this.#base.index - 1);
   }
 
-  /** As many entries from `from` up to `to` as fit into `maxBytes`, but at least one if there is one. */
+  /** Returns the entries from `from` to `to` inclusive that fit in `maxBytes`, but at least one if any exists. */
   batch(from: LogIndex, to: LogIndex, maxBytes: number): readonly Entry[] {
     const start = from - this.#base.index - 1;
     let bytes = 0;
@@ -87,12 +87,14 @@ export class RaftLog {
     return this.#entries.slice(start, end);
   }
 
-  /** Log Matching (§5.3): is there an entry at `index` with `term`? Of entries that are gone, every leader has the same. */
+  /**
+   * True if the entry at `index` has `term` (Log Matching, §5.3). Compacted entries match, as every leader has them.
+   */
   matches(index: LogIndex, term: Term): boolean {
     return index < this.#base.index || (index <= this.lastIndex && this.termAt(index) === term);
   }
 
-  /** §5.4.1: is a log that ends with (`lastTerm`, `lastIndex`) at least as up to date as this one? */
+  /** True if a log that ends with (`lastTerm`, `lastIndex`) is at least as up to date as this log (§5.4.1). */
   isUpToDate(lastIndex: LogIndex, lastTerm: Term): boolean {
     return lastTerm > this.lastTerm || (lastTerm === this.lastTerm && lastIndex >= this.lastIndex);
   }
@@ -108,7 +110,7 @@ export class RaftLog {
     this.#configurations.truncatedFrom(index);
   }
 
-  /** Gives up the entries up to `index`. */
+  /** Discards the entries up to and including `index`. */
   compactTo(index: LogIndex): void {
     if (index <= this.#base.index) return;
     const base = { index, term: this.termAt(index) };
@@ -117,7 +119,7 @@ export class RaftLog {
     this.#configurations.compactedTo(index);
   }
 
-  /** Gives up all entries, for a snapshot that ends at `base` (Figure 13). */
+  /** Discards the whole log and restarts it after a snapshot that ends at `base` (Figure 13). */
   restart(base: LogPosition, configuration: Configuration): void {
     this.#entries = [];
     this.#base = base;
@@ -125,8 +127,8 @@ export class RaftLog {
   }
 
   /**
-   * The last place where this log can agree with one that has `term` at `index`: entries after it have higher terms. With
-   * it, both sides of a refused AppendEntries skip whole terms (§5.3).
+   * Returns the highest index up to `index` whose term is at most `term`: the last point where this log can match a log
+   * with `term` at `index`. Lets both sides of a refused AppendEntries skip whole terms (§5.3).
    */
   lastPossibleMatch(index: LogIndex, term: Term): LogIndex {
     let candidate = Math.min(index, this.lastIndex);

@@ -3,7 +3,7 @@ import { isMember } from './configuration';
 import { freshProgress, type Progress } from './progress';
 import type { RaftState } from './state';
 
-/** Leader: a `Progress` for each server that gets entries. One that is removed gets them until that is committed. */
+/** Rebuilds the leader's `Progress` list from its configurations. A removed server stays until its removal commits. */
 export function followServers(state: RaftState): void {
   const { log, id, nowMs } = state;
   const progress: Progress[] = [];
@@ -20,7 +20,7 @@ export function followServers(state: RaftState): void {
     state.heartbeatDeadlineMs = nowMs + state.timing.heartbeatMs;
 }
 
-/** The server's `Progress` so far, or a fresh one, with its role in the latest configuration. */
+/** Returns the server's existing or new `Progress`, updated with its role in the latest configuration. */
 function follow({ log, nowMs, configuration, progress }: RaftState, server: NodeId): Progress {
   const follower = progressOf(server, progress) ?? freshProgress(server, log.lastIndex, nowMs);
   follower.isVoter = configuration.voters.includes(server);
@@ -34,7 +34,7 @@ function progressOf(server: NodeId, progress: readonly Progress[]): Progress | u
   return progress.find(({ id }) => id === server);
 }
 
-/** Is this server's own removal committed? */
+/** True if this server's own removal from the cluster is committed. */
 export function isRemoved({ id, configuration, isConfigurationCommitted }: RaftState): boolean {
   return isConfigurationCommitted && !isMember(configuration, id);
 }

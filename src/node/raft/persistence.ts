@@ -4,7 +4,7 @@ import { advanceCommitIndex } from './replication';
 import type { RaftState } from './state';
 import type { Persist } from './types';
 
-/** After each step: what it has changed that must be on disk; null when nothing is. */
+/** Returns the write that makes the current step's changes durable, or null if no persistent state changed. */
 export function takePersist(state: RaftState): Persist | null {
   const { effects, log } = state;
   const { installed, hardStateChanged } = effects;
@@ -21,7 +21,11 @@ export function takePersist(state: RaftState): Persist | null {
   return installed === null ? persist : { ...persist, snapshot: installed };
 }
 
-/** @param kept the last entry that this write leaves as it was: later ones of earlier writes never count as durable */
+/**
+ * Records a pending log write.
+ * @param kept the last index that the write leaves unchanged; earlier pending writes no longer count as durable beyond
+ * it
+ */
 function awaitDurable(state: RaftState, kept: LogIndex): void {
   const newest = state.unsynced.at(-1);
   if (newest !== undefined && newest.lastIndex > kept) {
@@ -33,7 +37,10 @@ function awaitDurable(state: RaftState, kept: LogIndex): void {
   state.unsynced.push({ sequence: state.persistSequence, lastIndex: state.log.lastIndex });
 }
 
-/** All up to `sequence` is durable. A leader counts itself towards a majority once an entry is on its own disk (§5.3). */
+/**
+ * Marks all writes up to `sequence` as durable. A leader counts itself towards a majority only for durable entries
+ * (§5.3).
+ */
 export function persisted(state: RaftState, sequence: number): void {
   for (let write = state.unsynced[0]; write !== undefined; write = state.unsynced[0]) {
     if (write.sequence > sequence) break;

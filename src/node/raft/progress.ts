@@ -2,56 +2,58 @@ import type { LogIndex, NodeId } from '../../shared/basics/ids';
 import type { Timing } from '../../shared/cluster/settings';
 import type { Snapshot } from './types';
 
-/** A snapshot on its way to a follower. */
+/** The leader's state for sending a snapshot to one follower. */
 export interface SnapshotTransfer {
   readonly snapshot: Required<Snapshot>;
-  /** Bytes that have been sent, from the start. */
+  /** Number of snapshot bytes sent so far. */
   sent: number;
-  /** The leader's round when it last sent a part. */
+  /** The leader's round (message counter) when it last sent a snapshot chunk. */
   sentRound: number;
-  /** Bytes that the follower has without a gap. */
+  /** Number of contiguous snapshot bytes that the follower has acknowledged. */
   received: number;
-  /** The leader's round when `received` last changed. An answer of an earlier round can be older than that. */
+  /** The leader's round (message counter) when `received` last changed. Replies up to this round may be stale. */
   receivedRound: number;
-  /** `received` at the last heartbeat. */
+  /** The value of `received` at the last heartbeat, to detect a stalled transfer. */
   receivedBefore: number;
 }
 
 /** What a leader knows of one follower (Figure 2: `nextIndex[]`, `matchIndex[]`). */
 export interface Progress {
   readonly id: NodeId;
-  /** False of a learner, and of a server that is being removed. */
+  /** False for a learner and for a server that is being removed. */
   isVoter: boolean;
-  /** Of a learner: the round of catching up that is under way (thesis §4.2.1). It has all entries up to `endIndex` then. */
+  /** A learner's current catch-up round, complete once it has `endIndex` (thesis §4.2.1). Null for other servers. */
   catchUp: { readonly endIndex: LogIndex; readonly sinceMs: number } | null;
   nextIndex: LogIndex;
   matchIndex: LogIndex;
-  /** The leader's round when `matchIndex` last rose. A refusal of an earlier round can be older than that. */
+  /** The leader's round (message counter) when `matchIndex` last rose. Refusals up to this round may be stale. */
   matchRound: number;
   /**
    * True until the logs are known to agree at `nextIndex − 1`. Until then one AppendEntries is sent at a time. Afterwards
    * entries are pipelined: `nextIndex` runs ahead of `matchIndex`.
    */
   probing: boolean;
-  /** While probing: entries are on their way. The next heartbeat clears it, as they may be lost. */
+  /** True while a probe with entries is in flight. The next heartbeat clears the flag, as the probe may be lost. */
   awaitingProbe: boolean;
-  /** While pipelining: missing entries were sent again up to here. The next heartbeat clears it, as they may be lost. */
+  /**
+   * The last index retransmitted while pipelining. The next heartbeat resets it, as those entries may be lost again.
+   */
   resentIndex: LogIndex;
-  /** The entries that it needs are gone: it is sent a snapshot instead. */
+  /** The snapshot transfer in progress, if the follower needs compacted entries; otherwise null. */
   sending: SnapshotTransfer | null;
-  /** It has needed a snapshot and has not caught up since, so compaction keeps the entries that it lacks. */
+  /** True from when the follower needs a snapshot until it catches up. Compaction keeps the entries that it lacks. */
   isRecovering: boolean;
-  /** The highest `leaderCommit` sent to it. */
+  /** The highest `leaderCommit` sent to the follower. */
   commitSent: LogIndex;
-  /** The highest round that it has answered. */
+  /** The highest round (the leader's message counter) that the follower has answered. */
   answeredRound: number;
   /** When the follower last answered (for CheckQuorum). */
   lastContactMs: number;
-  /** It counts as responsive until then; -Infinity before its first answer to this leader. */
+  /** The follower counts as responsive until this time. -Infinity before its first reply to this leader. */
   responsiveUntilMs: number;
 }
 
-/** A follower that is silent for longer than this is taken to be down, ms. A healthy one answers every heartbeat. */
+/** Returns how long a follower may be silent before it counts as down, ms. A healthy one answers every heartbeat. */
 export function silenceLimitMs({ electionTimeoutMinMs, heartbeatMs }: Timing): number {
   return Math.max(electionTimeoutMinMs, 2 * heartbeatMs);
 }

@@ -3,11 +3,11 @@ import { isResponsive, type Progress } from './progress';
 import type { RaftState } from './state';
 
 /**
- * Majorities, of the voters in the latest configuration. Everything that needs one asks here: votes, commits, reads,
- * CheckQuorum. A leader that is being removed counts only the others (thesis §4.2.2).
+ * Majority calculations for votes, commits, reads and CheckQuorum, over the voters of the latest configuration. A
+ * leader that is being removed does not count itself (thesis §4.2.2).
  */
 
-/** The highest value that a majority has reached. There is one value for each voter. */
+/** Returns the highest value that a majority has reached, given one value per voter. */
 export function majorityReached(values: readonly number[]): number {
   if (values.length === 0) return 0;
   let highest = -Infinity;
@@ -24,9 +24,9 @@ function countAtLeast(values: readonly number[], least: number): number {
 }
 
 /**
- * Leader: a value for each voter.
- * @param own this server's
- * @param of a follower's
+ * Collects one value per voter on the leader.
+ * @param own the leader's own value, included only if it is a voter
+ * @param of returns a follower's value
  */
 export function valuesOfVoters(
   state: RaftState,
@@ -38,12 +38,12 @@ export function valuesOfVoters(
   return values;
 }
 
-/** Are these a majority of the voters? All of them must be voters. */
+/** True if `servers` are a majority of the voters. The caller must pass only voters. */
 export function areMajority(state: RaftState, servers: readonly NodeId[]): boolean {
   return servers.length > state.configuration.voters.length / 2;
 }
 
-/** Leader: could it commit if these were the voters? */
+/** True if the leader could commit with `voters` as the configuration, because a majority of them is responsive. */
 export function hasResponsiveMajority(
   { id, progress, nowMs }: RaftState,
   voters: readonly NodeId[],
@@ -54,7 +54,7 @@ export function hasResponsiveMajority(
   return voters.filter((voter) => voter === id || responsive.includes(voter)).length > voters.length / 2;
 }
 
-/** So many voters are against it that the others are no majority. */
+/** True if so many voters have refused that the rest cannot form a majority. */
 export function rulesOutMajority(state: RaftState, against: readonly NodeId[]): boolean {
   return against.length >= state.configuration.voters.length / 2;
 }

@@ -4,16 +4,15 @@ import { askFollowers } from './replication';
 import type { RaftState } from './state';
 
 /**
- * Reads that are linearizable without entries in the log (thesis §6.4). A leader answers what was committed when it was
- * asked, if it was still the leader then. That is proved by a majority that answers what it has sent since, or by a
- * lease.
+ * Queues linearizable reads, which need no log entry (thesis §6.4). The leader serves them at its commit index once it
+ * has confirmed its leadership, either by a lease or by a majority replying to a message sent after the request.
  */
 
 export function requestReads(state: RaftState, ids: readonly number[]): void {
   if (state.role === 'leader') state.reads.waiting.push(...ids);
 }
 
-/** Leader, after each step: a majority may have answered, or an entry of its own term may be committed. */
+/** Confirms pending reads that a lease or a majority's replies now allow. The leader calls this after each step. */
 export function confirmReads(state: RaftState): void {
   const { reads, effects } = state;
   if (reads.waiting.length > 0 && knowsCommitted(state) && isAnswered(state, leaseRound(state))) {
@@ -30,7 +29,7 @@ export function confirmReads(state: RaftState): void {
   askForReads(state);
 }
 
-/** Begins the next round. */
+/** Starts a round of messages to confirm leadership for the waiting reads, if there are any. */
 function askForReads(state: RaftState): void {
   const { reads, commitIndex: readIndex } = state;
   if (reads.waiting.length === 0 || !knowsCommitted(state)) return;
@@ -39,7 +38,7 @@ function askForReads(state: RaftState): void {
   askFollowers(state);
 }
 
-/** Before an entry of its own term is committed, a leader does not know what else is. */
+/** True once an entry of the current term is committed. Until then a leader's commit index may be out of date. */
 function knowsCommitted({ log, commitIndex, currentTerm }: RaftState): boolean {
   return log.termAt(commitIndex) === currentTerm;
 }

@@ -7,37 +7,39 @@ import { beginSnapshot, resendLostParts } from './snapshot';
 import type { RaftState } from './state';
 import type { AppendEntriesReply, Entry } from './types';
 
-/** Entries that a follower has not confirmed, at most. One that is slow or paused has that much to catch up with. */
+/** Maximum number of unacknowledged entries per follower. Limits the backlog of a slow or paused follower. */
 const MAX_ENTRIES_IN_FLIGHT = 1024;
 
-/** Leader: "append entry to local log" (§5.3); it counts as replicated here once it is durable. */
+/** Appends an entry to the leader's own log (§5.3). The leader's copy counts towards a majority once it is durable. */
 export function appendToLog(state: RaftState, entry: Entry): void {
   state.log.append(entry);
   state.effects.logChangedFrom = Math.min(state.effects.logChangedFrom, state.log.lastIndex);
 }
 
-/** Leader: sends each follower the entries that it lacks, as far as its `Progress` allows. */
+/** Sends each follower the entries that it lacks, as far as its `Progress` allows. */
 export function replicate(state: RaftState): void {
   for (const follower of state.progress) sendEntries(state, follower);
 }
 
-/** Leader: one AppendEntries without entries to each follower (§5.2). */
+/** Sends an empty AppendEntries to each follower (§5.2). */
 export function sendHeartbeats(state: RaftState): void {
   for (const follower of state.progress) sendHeartbeat(state, follower);
 }
 
-/** Leader: to be answered by a majority. Says nothing of what may be lost, as a heartbeat does. */
+/**
+ * Sends each follower an empty AppendEntries to confirm leadership. Unlike a heartbeat, resets no retransmission state.
+ */
 export function askFollowers(state: RaftState): void {
   const oldest = state.log.base.index + 1;
   for (const follower of state.progress)
     sendAppend(state, follower, Math.max(follower.nextIndex, oldest), []);
 }
 
-/** The follower refuses it when entries were lost, and is then sent them again. */
+/** Sends one follower a heartbeat. If entries were lost, the follower refuses it, which triggers a retransmission. */
 export function sendHeartbeat(state: RaftState, follower: Progress): void {
   follower.awaitingProbe = false;
   follower.resentIndex = 0;
-  // Before the log's base no entry's term is known.
+  // A heartbeat cannot start before the log's base, because the terms of compacted entries are unknown.
   const oldest = state.log.base.index + 1;
   sendAppend(state, follower, Math.max(follower.nextIndex, oldest), []);
   if (follower.sending !== null) resendLostParts(state, follower);
@@ -66,14 +68,14 @@ export function sendEntries(state: RaftState, follower: Progress): void {
   }
 }
 
-/** As many entries from `from` up to `to` as a datagram holds. Returns the index after them. */
+/** Sends as many entries from `from` to `to` as fit in one datagram. Returns the index after the last one sent. */
 function sendBatch(state: RaftState, follower: Progress, from: LogIndex, to: LogIndex): LogIndex {
   const entries = state.log.batch(from, to, state.maxAppendBytes);
   sendAppend(state, follower, from, entries);
   return from + entries.length;
 }
 
-/** @param from index of the first entry, or of the one that would be next */
+/** @param from index of the first entry to send, or `prevLogIndex + 1` if `entries` is empty */
 function sendAppend(state: RaftState, follower: Progress, from: LogIndex, entries: readonly Entry[]): void {
   const prevLogIndex = from - 1;
   state.round += 1;
@@ -91,7 +93,7 @@ function sendAppend(state: RaftState, follower: Progress, from: LogIndex, entrie
   });
 }
 
-/** Leader: a follower's answer. The caller has dealt with higher terms. */
+/** Handles a follower's AppendEntries reply on the leader. The caller has handled higher terms. */
 export function handleAppendEntriesReply(state: RaftState, message: AppendEntriesReply): void {
   if (state.role !== 'leader' || message.term < state.currentTerm) return;
   const follower = state.progress.find((peer) => peer.id === message.from);
@@ -103,7 +105,7 @@ export function handleAppendEntriesReply(state: RaftState, message: AppendEntrie
 
 /** "If successful: update nextIndex and matchIndex for follower" (§5.3). */
 function acceptMatch(state: RaftState, follower: Progress, message: AppendEntriesReply): void {
-  // An index beyond the log cannot have come from what this leader sent.
+  // Ignore an index beyond the log: it cannot acknowledge anything that this leader sent.
   if (message.index > state.log.lastIndex) return;
   if (message.index > follower.matchIndex) {
     follower.matchIndex = message.index;
@@ -125,7 +127,7 @@ function acceptMatch(state: RaftState, follower: Progress, message: AppendEntrie
   sendCommit(state, follower);
 }
 
-/** A follower that has all entries learns the commit index, unless the next entries are about to bring it. */
+/** Sends the new commit index to a caught-up follower, unless more entries are expected that will carry it. */
 function sendCommit(state: RaftState, follower: Progress): void {
   if (state.moreFollow) return;
   const caughtUp = follower.sending === null && follower.nextIndex - 1 === follower.matchIndex;
@@ -134,17 +136,18 @@ function sendCommit(state: RaftState, follower: Progress): void {
 }
 
 function handleRefusal(state: RaftState, follower: Progress, message: AppendEntriesReply): void {
-  // It lacks what the snapshot has.
+  // Refusals are expected while a snapshot is being sent, as the follower still lacks the entries that it covers.
   if (follower.sending !== null) return;
   if (message.index <= follower.matchIndex) {
-    // It refuses what it has confirmed. Either the refusal is late, or the disk was lost and nothing is known of the log.
+    // The follower refuses an index that it acknowledged: either the refusal is stale, or the follower lost its disk.
     if (message.round <= follower.matchRound) return;
     follower.matchIndex = 0;
     backUp(state, follower, message);
   } else if (!follower.probing) {
     sendMissing(state, follower, message);
   } else if (message.index < follower.nextIndex) {
-    // Lower than what was probed: the follower keeps early entries, and misses the one before them.
+    // The refused index can be below the probed one: a follower that buffers out-of-order entries reports its first
+    // gap.
     backUp(state, follower, message);
   }
 }
@@ -162,13 +165,14 @@ function backUp(
   sendEntries(state, follower);
 }
 
-/** Sends entries again, once, that are lost or late. The follower keeps those that came after them. */
+/** Retransmits lost or delayed entries, once per heartbeat. The follower has buffered the entries that follow them. */
 function sendMissing(
   state: RaftState,
   follower: Progress,
   { index, hintIndex, hintTerm }: AppendEntriesReply,
 ): void {
-  // Entries of this term are this leader's. Older ones may conflict with its log.
+  // Trust the hint only if it is from the current term: the follower's older entries may conflict with the leader's
+  // log.
   const has = hintTerm === state.currentTerm ? Math.min(hintIndex, index - 1) : 0;
   const to = Math.min(index, follower.nextIndex - 1);
   let next = Math.max(has, follower.matchIndex, follower.resentIndex) + 1;
@@ -180,7 +184,7 @@ function sendMissing(
   follower.resentIndex = Math.max(follower.resentIndex, to);
 }
 
-/** Leader: commits what a majority has (§5.3, §5.4.2) and tells the followers that have all entries. */
+/** Commits the entries that a majority has stored (§5.3, §5.4.2) and notifies the followers that are caught up. */
 export function advanceCommitIndex(state: RaftState): void {
   const matchIndexes = valuesOfVoters(state, state.durableIndex, (follower) => follower.matchIndex);
   const next = nextCommitIndex(

@@ -5,19 +5,24 @@ import type { RaftState } from './state';
 import type { Snapshot } from './types';
 
 /**
- * Which entries a server keeps after a snapshot (§7). Under load, sending a snapshot can take longer than the interval
- * between two compactions. If the leader dropped the entries that follow on it, the follower would need one snapshot after
- * another and never catch up.
+ * Decides which entries a server keeps after a snapshot (§7). Under load, sending a snapshot can take longer than the
+ * interval between compactions. If the leader dropped the entries after that snapshot, the follower would need one
+ * snapshot after another and never catch up.
  */
 
-/** The most memory that a leader spends on entries for recovering followers, bytes. */
+/** Maximum memory that a leader spends on entries kept for followers that are recovering from a snapshot, bytes. */
 const MAX_RETAINED_BYTES = 256 * 2 ** 20;
-/** A recovery is abandoned after this many silence limits without an answer, so that a few lost messages do not undo it. */
+/**
+ * How long a leader keeps entries for a silent recovering follower, in multiples of `silenceLimitMs`. More than 1, so
+ * that a few lost messages do not abort the recovery.
+ */
 const PATIENCE = 4;
 
-/** The snapshot is durable. Drops the entries that it covers, except the last `keep` and those of recovering followers. */
+/**
+ * Drops the entries that a durable snapshot covers, except the last `keep` and those that recovering followers need.
+ */
 export function compact(state: RaftState, snapshot: Snapshot, keep: number): void {
-  // A leader's newer snapshot has come meanwhile.
+  // A newer snapshot from the leader was installed in the meantime.
   if (state.snapshot !== null && state.snapshot.index >= snapshot.index) return;
   state.snapshot = snapshot;
   const wanted = snapshot.index - keep;
@@ -28,12 +33,16 @@ export function compact(state: RaftState, snapshot: Snapshot, keep: number): voi
     if (resumesAfter(follower) < state.log.base.index) follower.sending = null;
 }
 
-/** The follower needs all entries after this one. */
+/** Returns the index after which the follower needs log entries: the end of its snapshot, or its `matchIndex`. */
 function resumesAfter({ sending, matchIndex }: Progress): LogIndex {
   return sending?.snapshot.index ?? matchIndex;
 }
 
-/** @param wanted the last entry that would be dropped without this follower */
+/**
+ * True if compaction should keep entries for a recovering follower: it is alive, still behind, and within the memory
+ * limit.
+ * @param wanted the last index that would be dropped without this follower
+ */
 function isWorthWaitingFor({ log, nowMs, timing }: RaftState, follower: Progress, wanted: LogIndex): boolean {
   const after = resumesAfter(follower);
   const hasCaughtUp = follower.sending === null && after >= wanted;

@@ -8,12 +8,12 @@ import type { RaftState } from './state';
 import type { ChangeRefusal, Configuration, ServerChange } from './types';
 
 /**
- * Servers are added and removed one at a time (thesis §4), so that any majority before a change shares a server with any
- * majority after it. A leader also waits until an entry of its own term is committed: otherwise changes of two leaders,
- * neither of them committed, can have majorities without a common server (the correction of 2015).
+ * Membership changes. Servers are added and removed one at a time (thesis §4), so that any majorities before and after
+ * a change overlap. A leader also waits until an entry of its own term is committed: otherwise uncommitted changes of
+ * two leaders could have disjoint majorities (the 2015 correction to the thesis).
  */
 
-/** Null: the change can be made now. */
+/** Returns why a membership change must be refused, or null if it can be made now. */
 export function whyNoChange(state: RaftState, { type, server }: ServerChange): ChangeRefusal | null {
   const why = whyFixed(state);
   if (why !== null) return why;
@@ -38,27 +38,27 @@ export function changeServers(state: RaftState, change: ServerChange): void {
   if (whyNoChange(state, change) === null) configure(state, changed(state.configuration, change));
 }
 
-/** The configuration takes effect here at once, and elsewhere as its entry arrives. */
+/** Appends and replicates a configuration. It takes effect on the leader immediately, and on followers on arrival. */
 function configure(state: RaftState, configuration: Configuration): void {
   appendToLog(state, { term: state.currentTerm, command: null, configuration });
   followServers(state);
   replicate(state);
 }
 
-/** Leader, after each step: a removal may be committed, or a learner may have caught up. */
+/** Completes committed removals and promotes caught-up learners. The leader calls this after each step. */
 export function manageServers(state: RaftState): void {
   const { progress } = state;
   if (state.isVoter && progress.every(({ isVoter }) => isVoter)) return;
   if (!state.isConfigurationCommitted) return;
   const removed = progress.filter(({ id }) => !isMember(state.configuration, id));
-  // Who knows that its removal is committed stands for election no more.
+  // Send removed servers the commit index, so that they learn of their removal and stop campaigning.
   for (const follower of removed) sendHeartbeat(state, follower);
   if (removed.length > 0) followServers(state);
   if (isRemoved(state)) handOver(state);
   else promoteLearner(state);
 }
 
-/** A leader that is removed lets the server take over that has the most of its log. */
+/** Transfers leadership from a removed leader to the voter with the highest `matchIndex`. */
 function handOver(state: RaftState): void {
   if (state.transfer !== null) return;
   const [next] = state.progress
@@ -68,9 +68,9 @@ function handOver(state: RaftState): void {
 }
 
 /**
- * Thesis §4.2.1: a learner catches up in rounds, each with the entries that came during the one before. When a round takes
- * less than an election timeout, the learner gets its vote: it cannot hold up commits for long. A learner that is down
- * completes a round too when no entries came, so it must also be responsive.
+ * Promotes a learner that has caught up (thesis §4.2.1). Each catch-up round replicates the entries appended during the
+ * previous one. If a round takes at most an election timeout, the learner cannot delay commits for long and becomes a
+ * voter. It must also be responsive, because a learner that is down completes an empty round too.
  */
 function promoteLearner(state: RaftState): void {
   const { progress, nowMs, timing, log } = state;

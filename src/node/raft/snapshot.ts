@@ -5,11 +5,13 @@ import { isResponsive, recordAnswer, type Progress } from './progress';
 import type { PartialSnapshot, RaftState } from './state';
 import type { InstallSnapshot, InstallSnapshotReply, Snapshot } from './types';
 
-/** Parts of a snapshot that a follower has not confirmed, at most: they fit into a socket's receive buffer. */
+/** Maximum number of unacknowledged snapshot chunks per follower, chosen to fit in a socket's receive buffer. */
 const MAX_PARTS_IN_FLIGHT = 16;
 const MAX_PART_BYTES = 8192;
 
-/** Leader: the follower needs entries that are gone. One that is down gets the newest snapshot when it answers again. */
+/**
+ * Starts sending the newest snapshot to a follower that needs compacted entries. Does nothing while it is unresponsive.
+ */
 export function beginSnapshot(state: RaftState, follower: Progress): void {
   if (!isResponsive(follower, state.nowMs)) return;
   if (state.snapshot === null) throw new Error('entries were compacted, but no snapshot covers them');
@@ -30,8 +32,9 @@ export function beginSnapshot(state: RaftState, follower: Progress): void {
 }
 
 /**
- * Leader: with each heartbeat. Parts are lost when the follower has got no more of them since the last one, although it has
- * answered the last part or a later message. Silence proves nothing: the link may be slow, or the follower down.
+ * Retransmits lost snapshot chunks; called with each heartbeat. Chunks count as lost if the follower made no progress
+ * since the previous heartbeat, although it answered the last chunk or a later message. Silence alone is not loss: the
+ * link may be slow, or the follower down.
  */
 export function resendLostParts(state: RaftState, follower: Progress): void {
   const transfer = follower.sending;
@@ -69,7 +72,7 @@ function sendParts(state: RaftState, follower: Progress): void {
   }
 }
 
-/** Leader: a follower has a part. The caller has dealt with higher terms. */
+/** Handles a follower's acknowledgement of a snapshot chunk. The caller has handled higher terms. */
 export function handleInstallSnapshotReply(state: RaftState, message: InstallSnapshotReply): void {
   if (state.role !== 'leader' || message.term < state.currentTerm) return;
   const follower = state.progress.find((peer) => peer.id === message.from);
@@ -78,7 +81,7 @@ export function handleInstallSnapshotReply(state: RaftState, message: InstallSna
   const transfer = follower.sending;
   if (transfer === null || message.lastIncludedIndex !== transfer.snapshot.index) return;
   if (message.received < transfer.received) {
-    // The follower has restarted and lost its parts, unless the answer is late.
+    // Unless this reply is stale, the follower has restarted and lost its chunks, so start again.
     if (message.round > transfer.receivedRound) beginSnapshot(state, follower);
     return;
   }
@@ -88,7 +91,7 @@ export function handleInstallSnapshotReply(state: RaftState, message: InstallSna
   sendParts(state, follower);
 }
 
-/** InstallSnapshot RPC, receiver implementation (Figure 13). The caller has dealt with higher terms. */
+/** InstallSnapshot RPC, receiver implementation (Figure 13). The caller has handled higher terms. */
 export function handleInstallSnapshot(state: RaftState, message: InstallSnapshot): void {
   // 1. "Reply immediately if term < currentTerm".
   if (message.term < state.currentTerm) {
@@ -99,7 +102,7 @@ export function handleInstallSnapshot(state: RaftState, message: InstallSnapshot
   recogniseLeader(state, message);
   const { lastIncludedIndex: index, lastIncludedTerm: term, configuration } = message;
   if (index > state.commitIndex) {
-    // A late part of a snapshot that the leader has abandoned must not displace the newer one.
+    // A late chunk of a snapshot that the leader has abandoned must not displace the newer snapshot.
     if (state.partialSnapshot?.leaderTerm === message.term && index < state.partialSnapshot.index) return;
     const partial = addPart(state, message);
     if (partial.received < message.size) {
@@ -111,11 +114,14 @@ export function handleInstallSnapshot(state: RaftState, message: InstallSnapshot
   reply(state, message, true, index, index);
 }
 
-/** 2. to 5.: "create new snapshot file if first chunk; write data at given offset; wait for more data chunks". */
+/**
+ * Stores one snapshot chunk (Figure 13, steps 2 to 5): "create new snapshot file if first chunk; write data at given
+ * offset; wait for more data chunks".
+ */
 function addPart(state: RaftState, message: InstallSnapshot): PartialSnapshot {
   const { lastIncludedIndex: index, lastIncludedTerm: term, term: leaderTerm, offset, data, size } = message;
   let partial = state.partialSnapshot;
-  // Two servers' snapshots of one state can have different bytes.
+  // Never mix chunks from different leaders: their snapshots of the same state can differ in bytes.
   if (partial?.leaderTerm !== leaderTerm || partial.index !== index || partial.data.length !== size) {
     partial = { leaderTerm, index, term, data: new Uint8Array(size), parts: new Map(), received: 0 };
     state.partialSnapshot = partial;
@@ -133,7 +139,10 @@ function addPart(state: RaftState, message: InstallSnapshot): PartialSnapshot {
   return partial;
 }
 
-/** 6. to 8.: keep entries that follow on the snapshot; else the snapshot takes the place of log and state machine. */
+/**
+ * Installs a complete snapshot (Figure 13, steps 6 to 8). A log that contains the snapshot's last entry is kept;
+ * otherwise the snapshot replaces the log and the state machine.
+ */
 function install(state: RaftState, snapshot: Required<Snapshot>): void {
   state.partialSnapshot = null;
   if (!state.log.matches(snapshot.index, snapshot.term)) {

@@ -15,14 +15,14 @@ import type {
   Snapshot,
 } from './types';
 
-/** What the current step has done so far. `RaftCore.step` makes it an `Output`. */
+/** The effects accumulated during the current step. `RaftCore.step` converts them into an `Output`. */
 export interface Effects {
   /** The time of the step, ms. */
   readonly nowMs: number;
   hardStateChanged: boolean;
-  /** The first index that was changed; Infinity when none was. */
+  /** The first log index changed in this step, or Infinity if the log is unchanged. */
   logChangedFrom: LogIndex;
-  /** A leader's snapshot that took the place of the log. */
+  /** The leader's snapshot that replaced the log in this step, or null. */
   installed: Snapshot | null;
   readonly sendNow: Message[];
   readonly sendOncePersisted: Message[];
@@ -43,50 +43,49 @@ export function noEffects(nowMs: number): Effects {
   };
 }
 
-/** A leadership transfer under way (thesis §3.10). */
+/** A leadership transfer in progress (thesis §3.10). */
 export interface Transfer {
   readonly target: NodeId;
-  /** When it is given up, ms. */
+  /** When the transfer times out, ms. */
   readonly deadlineMs: number;
 }
 
-/** Clients' reads that a leader has not confirmed yet, and what can confirm them. */
+/** Client reads for which a leader has not yet confirmed its leadership, and the leases that can confirm it. */
 export interface PendingReads {
-  /** For the next round. */
+  /** IDs of the reads that wait for the next round of leadership confirmation. */
   waiting: number[];
-  /** One round at a time waits for answers. It has all reads that came during the one before. */
+  /** The reads whose leadership confirmation is in flight, or null. Only one such round runs at a time. */
   asked: (ConfirmedReads & { readonly round: number }) | null;
-  /** What its last heartbeats asked for, oldest first; null: it takes no lease any more in this term. */
+  /**
+   * Leases requested by recent heartbeats, oldest first. Null once the leader has stopped using leases in this term.
+   */
   leases: { readonly round: number; readonly untilMs: number }[] | null;
 }
 
-/** A server's promise to elect no other leader while a lease may last. Times are ms. */
+/** A server's promise not to help elect another leader while a lease may be active. Times are in ms. */
 export interface LeasePromise {
   untilMs: number;
-  /** The end of whatever the server promised before it started. */
+  /** The latest time at which a lease promise made before the server's restart can expire. */
   inheritedUntilMs: number;
-  /** Of the newest message that stated a lease. */
+  /** Term of the newest leader message that stated a lease length. */
   term: Term;
   round: number;
-  /** `HardState.leaseMs`; 0: none. */
+  /** The lease length stored in `HardState.leaseMs`, or 0 if there is none. */
   persistedMs: number;
 }
 
-/** As a follower: a snapshot of which parts have come. They come in any order. */
+/** A snapshot that a follower is receiving. Chunks can arrive in any order. */
 export interface PartialSnapshot extends LogPosition {
-  /** The term in which the parts were sent, which identifies their sender. */
+  /** The term in which the chunks were sent, which identifies the leader that sent them. */
   readonly leaderTerm: Term;
   readonly data: Uint8Array;
-  /** Ends of the parts that are there, by their offsets. */
+  /** End offsets of received chunks that `received` does not cover yet, by start offset. */
   readonly parts: Map<number, number>;
-  /** Bytes from the start that are there without a gap. */
+  /** Number of contiguous bytes received from the start of the snapshot. */
   received: number;
 }
 
-/**
- * One server's state (Figure 2) and the transitions that all rules share. The rules are functions over it, in the files
- * beside this one.
- */
+/** One server's state (Figure 2) and the basic transitions on it. The Raft rules are functions in the sibling files. */
 export class RaftState {
   readonly id: NodeId;
   readonly random: () => number;
@@ -97,7 +96,7 @@ export class RaftState {
   currentTerm: Term;
   votedFor: NodeId | null;
   readonly log: RaftLog;
-  /** The newest; null while the log has all entries. */
+  /** The newest snapshot, or null if the server has none. */
   snapshot: Snapshot | null;
 
   // Volatile state on all servers.
@@ -109,32 +108,35 @@ export class RaftState {
   readonly promise: LeasePromise;
   electionFromMs: number;
   electionDeadlineMs = Infinity;
-  /** As a follower: entries that came before those that they follow on, in the order of the log. */
+  /** AppendEntries that a follower received out of order and buffered, sorted by `prevLogIndex`. */
   earlyAppends: AppendEntries[] = [];
   partialSnapshot: PartialSnapshot | null = null;
-  /** As a follower: a majority refused it in this term, and it waits for its next timeout. */
+  /** True if this server lost an election in the current term and waits as a follower for its next timeout. */
   lostElection = false;
 
-  /** That of the last `Persist`. */
+  /** Sequence number of the last `Persist` issued. */
   persistSequence = 0;
   /** Writes to the log that are not yet durable, oldest first. */
   unsynced: { readonly sequence: number; readonly lastIndex: LogIndex }[] = [];
 
-  // As a candidate or preCandidate.
+  // Volatile state on candidates and pre-candidates.
   votesGranted: NodeId[] = [];
   votesRefused: NodeId[] = [];
 
-  // As a leader.
+  // Volatile state on leaders.
   progress: Progress[] = [];
-  /** The round of the last AppendEntries. */
+  /** Counter of AppendEntries and InstallSnapshot messages sent. Replies echo it, which shows how recent they are. */
   round = 0;
-  /** As the last proposals said. */
+  /** True if more proposals are expected soon, so the commit index can be sent with them instead of separately. */
   moreFollow = false;
   heartbeatDeadlineMs = Infinity;
   quorumDeadlineMs = Infinity;
   transfer: Transfer | null = null;
   reads: PendingReads = { waiting: [], asked: null, leases: [] };
-  /** The leader's own matchIndex: only what is on its disk counts towards a majority. */
+  /**
+   * The last durable log index. Serves as the leader's own matchIndex, as only durable entries count towards a
+   * majority.
+   */
   durableIndex: LogIndex;
 
   effects: Effects;
@@ -154,7 +156,7 @@ export class RaftState {
     this.commitIndex = Math.min(restored?.commitIndex ?? this.snapshot?.index ?? 0, this.log.lastIndex);
     this.durableIndex = this.log.lastIndex;
     const persistedMs = restored?.leaseMs ?? 0;
-    // Without a disk, the configured lease is all that the server knows of its promises.
+    // Honour at least the configured lease after a start: a server without a disk has no record of its promises.
     const owedMs = Math.max(persistedMs, config.timing.leaseMs ?? 0);
     const inheritedUntilMs = owedMs > 0 ? nowMs + owedMs : -Infinity;
     this.promise = { untilMs: -Infinity, inheritedUntilMs, term: this.currentTerm, round: 0, persistedMs };
@@ -187,8 +189,9 @@ export class RaftState {
   }
 
   /**
-   * Until its removal is committed, a server may be needed as leader (thesis §4.2.2). Learners never are. Only the latest
-   * change can be uncommitted, even if a restart has reset the commit index: a leader waits for each before the next.
+   * Whether this server may campaign: a voter may, and so may a former voter until its removal is committed (thesis
+   * §4.2.2). Only the latest change can be uncommitted, even if a restart has reset the commit index, because a leader
+   * commits each change before the next.
    */
   get mayLead(): boolean {
     if (this.isVoter) return true;
@@ -196,15 +199,16 @@ export class RaftState {
     return previous?.configuration.voters.includes(this.id) ?? false;
   }
 
-  /** §5.2: each reset draws a new timeout. Candidates can have a range of their own. */
+  /** Restarts the election timer with a new random timeout (§5.2). Candidates can have their own range. */
   resetElectionTimer(): void {
     this.electionFromMs = this.nowMs;
     this.electionDeadlineMs = this.nowMs + this.drawElectionTimeoutMs();
   }
 
   /**
-   * Draws from a new range. A shorter timeout starts now, as the leader's next heartbeat may still come after the old
-   * interval. A longer one counts from the last reset, so that repeated tuning cannot put an election off for ever.
+   * Redraws the election deadline after the timeout range has changed. A shorter timeout starts now, as the leader's
+   * next heartbeat may still follow the old interval. A longer one counts from the last reset, so that repeated tuning
+   * cannot postpone an election indefinitely.
    */
   redrawElectionDeadline(): void {
     const timeoutMs = this.drawElectionTimeoutMs();
@@ -221,7 +225,7 @@ export class RaftState {
     return minMs + this.random() * (maxMs - minMs);
   }
 
-  /** Terms only rise, and each has a vote of its own (§5.1). */
+  /** Sets the term and the vote in that term, and marks both for persisting. The term must never decrease (§5.1). */
   setTerm(term: Term, votedFor: NodeId | null): void {
     if (this.earlyAppends.length > 0) this.earlyAppends = [];
     this.currentTerm = term;
@@ -242,8 +246,8 @@ export class RaftState {
   }
 
   /**
-   * A leader has no election timer and starts it when it steps down. Other servers' timers run on: only AppendEntries of
-   * the leader or a vote resets them (Figure 2, Rules for Followers).
+   * Becomes a follower. Only a former leader restarts its election timer. On other servers the timer keeps running, as
+   * only the leader's AppendEntries or granting a vote resets it (Figure 2, Rules for Followers).
    */
   becomeFollower(reason: RoleReason, leader: NodeId | null): void {
     const wasLeader = this.role === 'leader';
@@ -261,7 +265,7 @@ export class RaftState {
     this.effects.facts.push({ type: 'roleChanged', role, term: this.currentTerm, reason });
   }
 
-  /** False when that much was committed already. */
+  /** Advances the commit index. Returns false if `index` was already committed. */
   setCommitIndex(index: LogIndex): boolean {
     if (index <= this.commitIndex) return false;
     this.commitIndex = index;

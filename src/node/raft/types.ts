@@ -2,43 +2,47 @@ import type { Fact } from '../../shared/cluster/facts';
 import type { LogIndex, NodeId, Term } from '../../shared/basics/ids';
 import type { Timing } from '../../shared/cluster/settings';
 
-/** The servers of a cluster (thesis §4). Learners get entries and have no vote: they are catching up. */
+/** The members of a cluster (thesis §4). Learners receive entries to catch up, but do not vote. */
 export interface Configuration {
   readonly voters: readonly NodeId[];
   readonly learners: readonly NodeId[];
 }
 
-/** One log entry. `command: null` is the no-op with which a leader opens its term (§8), or a configuration. */
+/** A log entry. `command` is null for a configuration entry and for the no-op that starts a leader's term (§8). */
 export interface Entry {
   readonly term: Term;
   readonly command: Uint8Array | null;
-  /** Who is in the cluster from this entry on, committed or not (thesis §4.1). */
+  /** The cluster's members from this entry on, whether or not it is committed (thesis §4.1). */
   readonly configuration?: Configuration;
 }
 
-/** A place in a log: an entry's index and term. */
+/** The index and term of a log entry. */
 export interface LogPosition {
   readonly index: LogIndex;
   readonly term: Term;
 }
 
-/** What applying all entries up to and including this one has made of the state machine (§7), in its own bytes. */
+/** The serialised state machine after applying all entries up to and including `index` (§7). */
 export interface Snapshot extends LogPosition {
   readonly data: Uint8Array;
-  /** As of its last entry. Absent: the one with which the server first started. */
+  /** The configuration at the snapshot's last entry. Defaults to the server's initial configuration. */
   readonly configuration?: Configuration;
 }
 
-/** A change of one server (thesis §4.1). One that is added is a learner until its log has caught up. */
+/** A single-server membership change (thesis §4.1). An added server is a learner until its log has caught up. */
 export interface ServerChange {
   readonly type: 'add' | 'remove';
   readonly server: NodeId;
 }
 
 /**
- * Why a leader does not change the servers now. `changing`: an earlier change is not committed yet. `newLeader`: no entry
- * of its own term is. `known`: the server is there already. `unknown`: it is not. `lastVoter`: nobody would be left to vote.
- * `noMajority`: no majority of the remaining voters has answered the leader recently.
+ * Why a membership change is refused.
+ *
+ * - `changing`: an earlier change is not committed yet.
+ * - `newLeader`: no entry of the leader's term is committed yet.
+ * - `known`, `unknown`: the server is already a member, or is not a member.
+ * - `lastVoter`: no voter would remain.
+ * - `noMajority`: no majority of the remaining voters has answered the leader recently.
  */
 export type ChangeRefusal =
   | 'notLeader'
@@ -59,11 +63,11 @@ export interface RequestVote {
   readonly lastLogIndex: LogIndex;
   readonly lastLogTerm: Term;
   readonly preVote: boolean;
-  /** The leader itself requested this election (thesis §3.10), so voters grant it although their leader lives. */
+  /** True if the leader requested this election (thesis §3.10), so voters may grant it although the leader is alive. */
   readonly leadershipTransfer: boolean;
 }
 
-/** `term` is the voter's own, but in a granted pre-vote the request's. */
+/** Reply to RequestVote. `term` is the voter's term, except in a granted pre-vote, where it is the request's. */
 export interface RequestVoteReply {
   readonly type: 'RequestVoteReply';
   readonly from: NodeId;
@@ -73,7 +77,7 @@ export interface RequestVoteReply {
   readonly preVote: boolean;
 }
 
-/** AppendEntries RPC (Figure 2); a heartbeat is one without entries. */
+/** AppendEntries RPC (Figure 2). A heartbeat is an AppendEntries without entries. */
 export interface AppendEntries {
   readonly type: 'AppendEntries';
   readonly from: NodeId;
@@ -83,9 +87,9 @@ export interface AppendEntries {
   readonly prevLogTerm: Term;
   readonly entries: readonly Entry[];
   readonly leaderCommit: LogIndex;
-  /** Counts this leader's AppendEntries to all followers, from 1. The reply carries it back. */
+  /** Sequence number of this message among all that the leader sends, from 1. The reply echoes it. */
   readonly round: number;
-  /** For how long an answer promises to elect no other leader, ms. Absent: the leader takes no leases. */
+  /** How long a follower that replies promises not to help elect another leader, ms. Omitted if leases are off. */
   readonly leaseMs?: number;
 }
 
@@ -96,18 +100,18 @@ export interface AppendEntriesReply {
   readonly term: Term;
   readonly success: boolean;
   /**
-   * On success: the last index known to match the leader's log. On refusal: the last entry that is missing. That is the
-   * `prevLogIndex` refused, or a lower one, where the follower already keeps entries that came early.
+   * On success, the last index known to match the leader's log. On refusal, the refused `prevLogIndex`, or a lower one
+   * if the follower has buffered out-of-order entries that start earlier.
    */
   readonly index: LogIndex;
-  /** On refusal: the follower's last entry that could match (§5.3), so that a whole term is skipped at a time. */
+  /** On refusal, the follower's last index that could match the leader's log, to skip a term at a time (§5.3). */
   readonly hintIndex: LogIndex;
   readonly hintTerm: Term;
-  /** Of the AppendEntries that is answered; 0 when that is of an older term. */
+  /** The `round` of the request being answered, or 0 if that request had a stale term. */
   readonly round: number;
 }
 
-/** InstallSnapshot RPC (Figure 13): a part of the leader's snapshot, for a follower that needs entries which are gone. */
+/** InstallSnapshot RPC (Figure 13): one chunk of the leader's snapshot, for a follower that needs compacted entries. */
 export interface InstallSnapshot {
   readonly type: 'InstallSnapshot';
   readonly from: NodeId;
@@ -115,33 +119,33 @@ export interface InstallSnapshot {
   readonly term: Term;
   readonly lastIncludedIndex: LogIndex;
   readonly lastIncludedTerm: Term;
-  /** As of the last included entry. */
+  /** The cluster configuration at the snapshot's last included entry. */
   readonly configuration: Configuration;
-  /** Of the whole snapshot, bytes. */
+  /** Size of the whole snapshot, bytes. */
   readonly size: number;
-  /** Where `data` belongs in it. */
+  /** Byte offset of this chunk in the snapshot. */
   readonly offset: number;
   readonly data: Uint8Array;
-  /** Counted together with AppendEntries. */
+  /** The leader's sequence number for this message, from the same counter as `AppendEntries.round`. */
   readonly round: number;
-  /** As in AppendEntries. */
+  /** Lease length that a reply promises to honour, ms; see `AppendEntries.leaseMs`. */
   readonly leaseMs?: number;
 }
 
-/** Answers each part but the one that completes the snapshot: that has an AppendEntriesReply, as the logs match then. */
+/** Acknowledges a snapshot chunk. The chunk that completes the snapshot gets an AppendEntriesReply instead. */
 export interface InstallSnapshotReply {
   readonly type: 'InstallSnapshotReply';
   readonly from: NodeId;
   readonly to: NodeId;
   readonly term: Term;
   readonly lastIncludedIndex: LogIndex;
-  /** Bytes from the snapshot's start that are there without a gap. */
+  /** Number of contiguous bytes received from the start of the snapshot. */
   readonly received: number;
-  /** Of the InstallSnapshot that is answered; 0 when that is of an older term. */
+  /** The `round` of the InstallSnapshot being answered, or 0 if that request had a stale term. */
   readonly round: number;
 }
 
-/** Leadership transfer (thesis §3.10): the recipient starts an election at once. */
+/** Tells the target of a leadership transfer to start an election immediately (thesis §3.10). */
 export interface TimeoutNow {
   readonly type: 'TimeoutNow';
   readonly from: NodeId;
@@ -149,7 +153,7 @@ export interface TimeoutNow {
   readonly term: Term;
 }
 
-/** A follower passes a request for a leadership transfer on to its leader. */
+/** A leadership transfer request that a follower forwards to its leader. */
 export interface TransferRequest {
   readonly type: 'TransferRequest';
   readonly from: NodeId;
@@ -170,120 +174,125 @@ export type Message =
 
 export type MessageType = Message['type'];
 
-/** What can happen to a server. The driver hands it to `RaftCore.step` with the current time. */
+/** An event for a Raft server. The driver passes it to `RaftCore.step` with the current time. */
 export type Input =
   | { readonly type: 'message'; readonly message: Message }
-  /** `RaftCore.deadlineMs` has come. Harmless before that. */
+  /** Runs the timers that are due. Send it at `RaftCore.deadlineMs`; an earlier tick is harmless. */
   | { readonly type: 'tick' }
-  /** Everything up to the output with this `persist.sequence` is durable. */
+  /** Reports that all writes up to the one with this `Persist.sequence` are durable. */
   | { readonly type: 'persisted'; readonly sequence: number }
-  /** A client's command. Ignored unless `RaftCore.canPropose`. */
+  /** Proposes a client's command. Ignored unless `RaftCore.canPropose` is true. */
   | { readonly type: 'propose'; readonly command: Uint8Array }
-  /** Several commands, which are written and sent together. */
+  /** Proposes several commands, which are written and sent together. */
   | {
       readonly type: 'proposeAll';
       readonly commands: readonly Uint8Array[];
-      /** More are about to come. Followers learn of commits with them, or with the next heartbeat. */
+      /**
+       * True if more proposals are expected soon. Followers then learn of commits with those, or with the next
+       * heartbeat.
+       */
       readonly moreFollow?: boolean;
     }
   /**
-   * This snapshot of what was applied is durable. Entries that it covers are given up, but for the last `keep`: a follower
-   * that is a little behind can still be sent them. A leader also keeps what a follower needs after a snapshot.
+   * Compacts the log once `snapshot` is durable. Drops the entries that it covers, except the last `keep` for slightly
+   * lagging followers. A leader also keeps the entries that a follower needs after receiving a snapshot.
    */
   | { readonly type: 'compact'; readonly snapshot: Snapshot; readonly keep: number }
   /**
-   * Clients want to read what is committed now. The ids are the caller's, and come back in `Output.reads` unless the server
-   * stops leading before. Ignored by others than the leader.
+   * Requests linearizable reads. The caller's `ids` are returned in `Output.reads` once confirmed, unless the server
+   * loses leadership first. Ignored unless the server is the leader.
    */
   | { readonly type: 'read'; readonly ids: readonly number[] }
-  /** Start an election now, as if the election timeout had fired. Ignored by a leader. */
+  /** Starts an election now, as if the election timeout had fired. Ignored by a leader. */
   | { readonly type: 'campaign' }
-  /** Send heartbeats now and restart their interval. Only a leader does. */
+  /** Makes a leader send heartbeats now and restart the heartbeat interval. Ignored by other servers. */
   | { readonly type: 'heartbeat' }
   | { readonly type: 'transferLeadership'; readonly target: NodeId }
-  /** Ignored unless `RaftCore.whyNoChange` is null. */
+  /** Adds or removes a server. Ignored unless `RaftCore.whyNoChange` returns null. */
   | { readonly type: 'changeServers'; readonly change: ServerChange }
-  /** New timing. The current election deadline is redrawn. */
+  /** Replaces the timing settings. The election deadline is redrawn if the timeout range has changed. */
   | { readonly type: 'retune'; readonly timing: Timing }
-  /** Moves the current election deadline. The next reset draws as usual. */
+  /** Overrides the current election deadline. The next timer reset draws a random timeout as usual. */
   | {
       readonly type: 'setElectionDeadline';
       readonly deadlineMs: number;
       readonly restart?: boolean | undefined;
     };
 
-/** A change to make durable. Parts that are null have not changed. */
+/** A change of persistent state to write to disk. Null fields are unchanged. */
 export interface Persist {
-  /** Counts up from 1. The `persisted` input reports it back. */
+  /** Sequence number of this write, from 1. The `persisted` input reports it once the write is durable. */
   readonly sequence: number;
   readonly hardState: HardState | null;
-  /** `entries` replace the log from `fromIndex` on. */
+  /** The log change: `entries` replace everything from `fromIndex` on. Null if the log is unchanged. */
   readonly log: { readonly fromIndex: LogIndex; readonly entries: readonly Entry[] } | null;
-  /** Rarely there: it takes the place of the whole log, and `log` has what follows on it. */
+  /** A snapshot installed from the leader, if any. It replaces the whole log, and `log` holds the entries after it. */
   readonly snapshot?: Snapshot;
 }
 
 export interface HardState {
   readonly currentTerm: Term;
   readonly votedFor: NodeId | null;
-  /** The longest lease that the server may still owe to a leader, ms. Absent: none. */
+  /**
+   * The longest lease that the server may have promised a leader and must honour after a restart, ms. Omitted if none.
+   */
   readonly leaseMs?: number;
 }
 
-/** What to do after one input, in this order. */
+/** The effects that the caller must perform after one step of the Raft core, in the order of the fields. */
 export interface Output {
   /**
-   * Send these at once. They depend on nothing that must be durable first, so others write while this server does (thesis
-   * §10.2.1).
+   * Messages to send immediately. They depend on no pending write, so followers can write in parallel with the leader
+   * (thesis §10.2.1).
    */
   readonly sendNow: readonly Message[];
-  /** Make this durable (Figure 2: "updated on stable storage before responding to RPCs"). */
+  /** State to make durable, or null (Figure 2: "updated on stable storage before responding to RPCs"). */
   readonly persist: Persist | null;
-  /** Send these when this output's persist, and every earlier one, is durable. */
+  /** Messages to send once this output's `persist` and all earlier ones are durable. */
   readonly sendOncePersisted: readonly Message[];
-  /** Rarely there: put this in place of the state machine before anything is applied. */
+  /** A snapshot from the leader that must replace the state machine before any entry is applied. */
   readonly install?: Snapshot;
-  /** There when reads are confirmed: they may be answered from the state machine once `readIndex` is applied. */
+  /** Reads confirmed in this step, if any. They may be served from the state machine once `readIndex` is applied. */
   readonly reads?: ConfirmedReads;
-  /** Apply the entries after `applyFrom` up to `applyTo`. Both are equal when there are none. */
+  /** The entries after `applyFrom`, up to and including `applyTo`, must be applied. Equal values mean none. */
   readonly applyFrom: LogIndex;
   readonly applyTo: LogIndex;
   readonly facts: readonly Fact[];
 }
 
-/** Reads that see all that was committed when they were asked for. */
+/** Reads that are linearizable if served once the entry at `readIndex` is applied (thesis §6.4). */
 export interface ConfirmedReads {
   readonly ids: readonly number[];
   readonly readIndex: LogIndex;
 }
 
-/** All that a server's log file has to say. */
+/** The contents of a server's write-ahead log: hard state and entries. */
 export interface LoggedState extends HardState {
-  /** The last entry that is gone; index 0 when none is. */
+  /** Position of the last compacted entry; index 0 if the log was never compacted. */
   readonly base: LogPosition;
-  /** Those after `base`. */
+  /** The log entries after `base`. */
   readonly entries: readonly Entry[];
 }
 
-/** What a server has on disk after a crash (Figure 2, persistent state). */
+/** The state that a server recovers from disk on restart (Figure 2, persistent state). */
 export interface RestoredState extends HardState {
   readonly entries: readonly Entry[];
-  /** Where older entries are gone: the last of them, and a snapshot of at least all that they did. */
+  /** Set if the server has a snapshot: the last compacted entry, and a snapshot that covers at least that entry. */
   readonly compacted?: { readonly base: LogPosition; readonly snapshot: Snapshot };
-  /** Known to be committed; 0 when absent, which is always safe. */
+  /** An index known to be committed. Defaults to the snapshot's index or 0, which is always safe. */
   readonly commitIndex?: LogIndex;
 }
 
 export interface RaftConfig {
   readonly id: NodeId;
   /**
-   * Who votes in the cluster as long as neither log nor snapshot say otherwise: its first servers. None for a server that
-   * joins a running cluster: it waits until a leader sends it the log.
+   * The cluster's initial voters, used until the log or a snapshot has a configuration. Empty for a server that joins a
+   * running cluster, which waits for a leader to send it the log.
    */
   readonly servers: readonly NodeId[];
   readonly timing: Timing;
-  /** Uniform on [0, 1). Each server has a generator of its own. */
+  /** Returns uniform random numbers in [0, 1). Each server has its own generator. */
   readonly random: () => number;
-  /** Most bytes of entries in one AppendEntries. Each counts its command and `ENTRY_OVERHEAD_BYTES`. */
+  /** Maximum size of the entries in one AppendEntries, bytes, including `ENTRY_OVERHEAD_BYTES` per entry. */
   readonly maxAppendBytes: number;
 }
