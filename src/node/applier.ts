@@ -13,24 +13,24 @@ export interface ApplierParts {
   readonly clock: Pick<Clock, 'nowMs' | 'runAt'>;
   readonly store: KeyValueStore;
   readonly answer: (answers: readonly Answer[]) => void;
-  /** Absent: the log keeps all entries. */
+  /** Log compaction, notified of applied entries. If omitted, the log keeps all entries. */
   readonly compaction?: Pick<Compaction, 'applied'>;
 }
 
-/** A node with a million entries to apply after a restart reads its datagrams this often, ms. */
+/** Time limit for one slice of applying entries, ms. Between slices a node with a long backlog reads its datagrams. */
 const APPLY_SLICE_MS = 5;
 
-/** Applies committed entries in the order of the log, and answers the clients that wait for them. */
+/** Applies committed entries in log order and answers the clients that wait for them. */
 export class Applier {
   appliedIndex: LogIndex;
   private committedIndex: LogIndex = 0;
-  /** The next slice is planned. */
+  /** True while applying is suspended until the next scheduled slice. */
   private isResting = false;
-  /** Clients that wait for the entry at an index, by that index. Only a leader has any. */
+  /** Pending client request IDs, by the log index of their entry. Empty unless the server is the leader. */
   private readonly waiting = new Map<LogIndex, number>();
   readonly reader: Reader;
 
-  /** @param appliedIndex what the store has already */
+  /** @param appliedIndex the last index already applied to the store */
   constructor(
     private readonly parts: ApplierParts,
     appliedIndex: LogIndex = 0,
@@ -39,12 +39,12 @@ export class Applier {
     this.reader = new Reader(parts);
   }
 
-  /** The client is answered once the entry at `index` is applied. */
+  /** Registers a client request to be answered once the entry at `index` is applied. */
   expect(index: LogIndex, requestId: number): void {
     this.waiting.set(index, requestId);
   }
 
-  /** This server no longer leads. Commands that it has not applied may still be committed by the next leader. */
+  /** Fails all pending client requests after a loss of leadership. The next leader may still commit their commands. */
   loseClients(leader: NodeId | null): void {
     this.reader.loseClients(leader);
     if (this.waiting.size === 0) return;
@@ -55,13 +55,13 @@ export class Applier {
     this.parts.answer(lost);
   }
 
-  /** Applies up to that index, a slice at a time. */
+  /** Applies committed entries up to `index`, in time slices so that the event loop is not blocked. */
   applyTo(index: LogIndex): void {
     this.committedIndex = index;
     if (!this.isResting) this.applySlice();
   }
 
-  /** The leader's snapshot takes the store's place. */
+  /** Replaces the store's content with the leader's snapshot. */
   install({ index, data }: Snapshot): void {
     this.parts.store.restore(data);
     this.appliedIndex = index;

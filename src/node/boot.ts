@@ -6,9 +6,9 @@ import { codeCacheFolderIn } from '../shared/cluster/control/codeCacheFolder';
 import { HOST_ARGUMENT } from '../shared/cluster/control/hosted';
 
 /**
- * A forked node starts here. It loads the node's program with V8's code cache, so that nothing is compiled at the start or
- * in the middle of an election: 80 ms of processor time from fork to ready, not 95. The first node that finds no cache for
- * its V8 makes one. Where it cannot be written, V8 compiles as usual.
+ * Entry point of a forked node. Loads the node's program with V8's code cache, so that nothing is compiled at startup
+ * or during an election: 80 ms of CPU time from fork to ready, instead of 95. The first node that finds no cache for
+ * its V8 version creates one. If the cache cannot be written, V8 compiles as usual.
  */
 
 const PROGRAM = join(__dirname, 'raftNode.cjs');
@@ -16,7 +16,7 @@ const CACHE_FOLDER = codeCacheFolderIn(process.argv) ?? __dirname;
 const CODE_CACHE = join(CACHE_FOLDER, `raftNode.${process.versions.v8}-${process.arch}.cache`);
 
 const cached = codeCache();
-// A host may have other V8 flags, and single nodes would refuse its cache.
+// A host process never writes the code cache: its V8 flags may differ, so single nodes would reject that cache.
 const script =
   cached === undefined && !process.argv.includes(HOST_ARGUMENT) && mayWrite()
     ? compileWithCache()
@@ -33,19 +33,22 @@ function compile(cachedData?: Buffer): Script {
   return new Script(text, { filename: PROGRAM, cachedData });
 }
 
-/** Compiles everything: V8 usually waits until a function is called, and caches only what is compiled. */
+/**
+ * Compiles the program eagerly and writes the code cache. By default V8 compiles lazily and caches only compiled code.
+ */
 function compileWithCache(): Script {
   v8.setFlagsFromString('--no-lazy');
   const script = compile();
-  // V8 refuses a cache that was made with other flags than the next process has.
+  // Restore the default: V8 rejects a cache created with flags that differ from those of the loading process.
   v8.setFlagsFromString('--lazy');
-  // Nodes start side by side: none may read half a cache.
+  // Write to a temporary file and rename it, so that nodes starting concurrently never read a partial cache.
   const part = `${CODE_CACHE}.${process.pid}`;
   try {
     writeFileSync(part, script.createCachedData());
     renameSync(part, CODE_CACHE);
   } catch {
-    // A full disk, or Windows while another node reads the cache. The next node tries again if there is none.
+    // The write fails on a full disk, or on Windows while another node reads the cache. The next node retries if
+    // needed.
     rm(part, { force: true }, () => undefined);
   }
   return script;

@@ -1,9 +1,9 @@
 import { isUtf8 } from 'node:buffer';
 
-/** Unsigned 48-bit integers: terms, indexes, microseconds. */
+/** Largest unsigned 48-bit integer, the type used for terms, indexes and microsecond timestamps. */
 export const MAX_UINT48 = 2 ** 48 - 1;
 
-/** The same bytes, not a copy. */
+/** Returns a Buffer view of the bytes, without copying. */
 export function asBuffer(bytes: Uint8Array): Buffer {
   return Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 }
@@ -48,7 +48,7 @@ export class ByteWriter {
     this.offset += value.length;
   }
 
-  /** A length u16 and UTF-8. */
+  /** Writes a string as a u16 byte length followed by UTF-8. */
   text(value: string): void {
     const length = Buffer.byteLength(value);
     this.uint16(length);
@@ -57,8 +57,8 @@ export class ByteWriter {
 }
 
 /**
- * Reads big-endian fields in order and never throws. After a field that is missing or not allowed, `ok` is false for good
- * and all fields read as 0 or empty.
+ * Reads big-endian fields in order and never throws. After a missing or invalid field, `ok` stays false and all further
+ * fields read as 0 or empty.
  */
 export class ByteReader {
   private valid = true;
@@ -74,7 +74,7 @@ export class ByteReader {
     return this.valid;
   }
 
-  /** Is everything read, with every field as it should be? */
+  /** True if all bytes have been read and every field was valid. */
   get complete(): boolean {
     return this.valid && this.offset === this.end;
   }
@@ -103,34 +103,34 @@ export class ByteReader {
     return this.take(6) ? this.buffer.readIntBE(this.offset - 6, 6) : 0;
   }
 
-  /** A float64 that is finite and above 0. */
+  /** Reads a float64. Fails the reader unless the value is finite and positive. */
   duration(): number {
     const value = this.take(8) ? this.buffer.readDoubleBE(this.offset - 8) : 0;
     if (!(value > 0 && value < Infinity)) this.fail();
     return this.valid ? value : 0;
   }
 
-  /** One byte, 0 or 1. */
+  /** Reads one byte as a boolean. Fails the reader unless the byte is 0 or 1. */
   boolean(): boolean {
     const value = this.uint8();
     if (value > 1) this.fail();
     return value === 1;
   }
 
-  /** A view, not a copy. */
+  /** Returns the next `length` bytes as a view, without copying. */
   bytes(length: number): Buffer {
     return this.take(length)
       ? this.buffer.subarray(this.offset - length, this.offset)
       : this.buffer.subarray(0, 0);
   }
 
-  /** A length u16 and UTF-8. */
+  /** Reads a u16 byte length followed by a UTF-8 string. Fails the reader on invalid UTF-8. */
   text(): string {
     const length = this.uint16();
     if (!this.take(length)) return '';
     const { buffer, offset } = this;
     const text = buffer.toString('utf8', offset - length, offset);
-    // Bytes that are no UTF-8 become U+FFFD, which a text may have, too.
+    // Invalid UTF-8 decodes to U+FFFD, but valid text may contain that character too, so check the bytes.
     if (text.includes('\uFFFD') && !isUtf8(buffer.subarray(offset - length, offset))) this.fail();
     return this.valid ? text : '';
   }

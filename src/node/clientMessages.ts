@@ -3,11 +3,11 @@ import type { ClientRequest } from '../shared/cluster/control/toNode';
 import { asBuffer, ByteReader, ByteWriter } from './bytes';
 
 /**
- * Clients' commands on their way to a node, and the answers on their way back: as many as there are in one run of bytes,
- * as that costs a tenth of what an object each does.
+ * Binary format of client requests to a node and of the node's answers. A whole batch is packed into one buffer, which
+ * costs a tenth as much as one object per message.
  *
  *     request: id i48 · length u32 · command
- *     answer:  id i48 · code u8 · 0: index u48 · term u48 · length u32 · result; others: leader u8 (0: none is known)
+ *     answer:  id i48 · code u8 · 0: index u48 · term u48 · length u32 · result; others: leader u8 (0: unknown)
  */
 
 type Reason = Extract<Outcome, { ok: false }>['reason'];
@@ -40,7 +40,7 @@ export function packRequests(requests: readonly ClientRequest[]): Uint8Array<Arr
   return bytes;
 }
 
-/** Null when these are no requests. The commands are views of `bytes`. */
+/** Decodes a batch of client requests, or returns null if it is malformed. The commands are views of `bytes`. */
 export function unpackRequests(bytes: Uint8Array): ClientRequest[] | null {
   return unpack(bytes, (reader) => ({ requestId: reader.int48(), command: reader.bytes(reader.uint32()) }));
 }
@@ -68,7 +68,7 @@ export function packAnswers(answers: readonly Answer[]): Uint8Array<ArrayBuffer>
   return bytes;
 }
 
-/** Null when these are no answers. Results are views of `bytes`. */
+/** Decodes a batch of answers, or returns null if it is malformed. The results are views of `bytes`. */
 export function unpackAnswers(bytes: Uint8Array): Answer[] | null {
   return unpack(bytes, (reader) => ({ requestId: reader.int48(), outcome: readOutcome(reader) }));
 }

@@ -2,47 +2,47 @@ import { monotonicMs, watchUntil } from '../shared/basics/time';
 import { TimerHeap, type Due } from './timerHeap';
 import { NAP_MS, rest, timerResolution } from './timerResolution';
 
-/** A deadline that can be moved. */
+/** A one-shot timer whose deadline can be moved. */
 export interface Timer {
   /**
-   * Sets or moves the deadline (monotonic ms; Infinity: none). The action runs once, at that time or soon after.
-   * @param mayBeLate the clock does not poll for it, and is as late as a plain timeout
+   * Sets or moves the deadline (monotonic ms; Infinity clears it). The action runs once, at that time or soon after.
+   * @param mayBeLate if true, the clock does not poll for this deadline, so it is only as accurate as `setTimeout`
    */
   set(dueMs: number, mayBeLate?: boolean): void;
   clear(): void;
 }
 
 export interface Clock {
-  /** Monotonic ms as a float, the same in all processes of the machine. */
+  /** Returns monotonic time in fractional ms, comparable across all processes on the machine. */
   nowMs(): number;
   timer(action: () => void): Timer;
-  /** Runs the action once at that time; in the next turn of the event loop if that is not later than now. */
+  /** Runs the action once at `dueMs`, or in the next turn of the event loop if that time has passed. */
   runAt(dueMs: number, action: () => void): void;
-  /** The same for simulated delays: from 5 ms on it may be some 0.2 ms late, and leaves the processor to others. */
+  /** Like `runAt`, but for simulated delays: a wait of 5 ms or more uses less CPU and may end about 0.2 ms late. */
   runAbout(dueMs: number, action: () => void): void;
 }
 
-/** A clock that a paused node can stop. */
+/** A clock whose timers can be suspended while the node is paused. */
 export interface HoldableClock extends Clock {
-  /** No action runs until `release`. */
+  /** Suspends all timer actions until `release` is called. */
   hold(): void;
   release(): void;
-  /** In a shared process: how much of the running action's lateness `nowMs` does not show, ms. */
+  /** Lateness of the running timer action that `nowMs` hides, ms. Only set for nodes that share a process. */
   readonly absorbedMs?: number;
 }
 
-/** How the runtime waits. Tests give another. */
+/** The runtime's primitives for reading the time and waiting. Tests substitute a fake. */
 export interface TimeSource {
   readonly nowMs: () => number;
-  /** A sleep may end this much later still, where the system's timers are coarse, ms. */
+  /** Returns how much a sleep may overrun because the system's timers are coarse, ms. */
   readonly tickMs: () => number;
-  /** In whole ms; may end up to 1 ms early, or late. Returns a function that cancels it. */
+  /** Calls `wake` after `ms` whole milliseconds, possibly late or up to 1 ms early. Returns a cancel function. */
   readonly sleep: (ms: number, wake: () => void) => () => void;
-  /** Later in this turn of the event loop, when the datagrams that have arrived are handled. */
+  /** Calls `wake` later in this turn of the event loop, after received datagrams have been handled. */
   readonly afterIo: (wake: () => void) => void;
-  /** Blocks until that time, exact to a few µs, and keeps the processor busy. Returns the time. */
+  /** Busy-waits until `untilMs`, accurate to a few µs, and returns the current time. */
   readonly watch: (untilMs: number) => number;
-  /** Leaves the processor to others for about that long, and goes on in a later turn. */
+  /** Yields the CPU for about `ms`, then calls `wake` in a later turn of the event loop. */
   readonly rest: (ms: number, wake: () => void) => void;
 }
 
@@ -62,48 +62,47 @@ export const SYSTEM_TIME: TimeSource = {
   rest,
 };
 
-/** Timeouts are inexact, so the clock polls from so long before a deadline, ms. */
+/** How long before a deadline the clock starts polling, because timeouts are inexact, ms. */
 const POLL_WINDOW_MS = 2;
 /**
- * Between polls the node rests, as other nodes may need the processor for deadlines of their own. For the last
- * millisecond it does not: a processor that rests can be slow to come back. With 0.3 ms or 2 ms instead, more trials are
- * contaminated.
+ * How long before a deadline the clock busy-waits, ms. Earlier it sleeps between polls, as other nodes may need the
+ * CPU, but an idle CPU can be slow to wake. With 0.3 ms or 2 ms, more trials are contaminated by late timers.
  */
 const WATCH_MS = 1;
 /**
- * Simulated delays this long sleep until just before the deadline. With 15 ms on all links, a cluster then takes 0.7
- * times the processor time.
+ * Simulated delays of at least this length sleep until just before their deadline, ms. With 15 ms on all links, this
+ * cuts a cluster's CPU time by 30%.
  */
 const RELAXED_FROM_MS = 5;
 const RELAXED_WINDOW_MS = 1;
 /**
- * Datagrams are read at least this often while a deadline is near, ms. One may be another candidate's request, which
- * keeps this node from standing too: with 0.3 ms, more votes are split.
+ * Maximum interval between socket reads while a deadline is near, ms. Another candidate's vote request may be waiting,
+ * which would keep this node from campaigning too: with 0.3 ms, there are more split votes.
  */
 const LOOK_MS = 0.1;
-/** After a turn longer than this, the process was stopped or starved and may have datagrams to read, ms. */
+/** An event-loop turn longer than this means the process was stopped or starved and may have unread datagrams, ms. */
 const STALE_MS = 1;
 const SHORTEST_SLEEP_MS = 1;
-/** Node's timers overflow after 2^31 − 1 ms, so longer waits are made of several. */
+/** Maximum length of one sleep. Node's timers overflow after 2^31 − 1 ms, so long waits use several sleeps. */
 const LONGEST_SLEEP_MS = 60_000;
 
-/** How a clock spends the time just before a deadline, ms. */
+/** How a clock waits just before a deadline: when it polls, sleeps and busy-waits. All fields are in ms. */
 export interface Approach {
-  /** Polling starts this long before. */
+  /** How long before a deadline polling starts. */
   readonly pollMs: number;
-  /** The longest rest between two polls. */
+  /** The longest sleep between two polls. */
   readonly napMs: number;
-  /** For this last part, the clock does not rest. */
+  /** How long before a deadline the clock stops sleeping and busy-waits. */
   readonly watchMs: number;
-  /** The clock aims this long after the first deadline, and runs everything that is due by then. */
+  /** How long after the earliest deadline the clock wakes, so that it can run all timers due by then together. */
   readonly slackMs: number;
 }
 
 const EXACT: Approach = { pollMs: POLL_WINDOW_MS, napMs: NAP_MS, watchMs: WATCH_MS, slackMs: 0 };
 
 /**
- * For a process with thousands of deadlines per second, where waking costs more than the work. The clock never spins, and
- * with slack no datagram wakes it shortly before a deadline.
+ * Returns a low-CPU waiting strategy for a process with thousands of deadlines per second, where waking costs more than
+ * the work. The clock never spins, and with slack no datagram wakes it shortly before a deadline.
  */
 export function thrifty(slackMs: number): Approach {
   const pollMs = RELAXED_WINDOW_MS + slackMs;
@@ -111,20 +110,21 @@ export function thrifty(slackMs: number): Approach {
 }
 
 /**
- * Meets deadlines to a few microseconds. It sleeps until 2 ms and a tick before, then polls with short rests, and without rests for
- * the last millisecond. An election timer that each heartbeat resets costs neither polls nor timeouts.
+ * A clock that meets deadlines to a few microseconds. It sleeps until 2 ms plus one system tick before a deadline,
+ * polls with short sleeps, and busy-waits for the last millisecond. An election timer that each heartbeat resets causes
+ * no polls or timeouts.
  *
- * Datagrams that came before a deadline are handled before its action runs. So a process that was stopped first reads the
- * heartbeats in its socket, and only then decides whether its leader is silent.
+ * Datagrams that arrive before a deadline are handled before its action runs. A process that was stopped therefore
+ * reads the heartbeats in its socket before it decides that its leader has failed.
  */
 export class PreciseClock implements HoldableClock {
   private readonly heap = new TimerHeap<ClockTimer>();
   private polling = false;
   private isHeld = false;
-  /** When the turn that is under way was requested. */
+  /** When the current polling turn was requested, to detect that the process stalled in between. */
   private askedMs = -Infinity;
   private wasStale = false;
-  /** When the pending sleep ends, Infinity when there is none. */
+  /** When the pending sleep ends, or Infinity if there is none. */
   private wakeAtMs = Infinity;
   private cancelSleep: (() => void) | null = null;
 
@@ -159,7 +159,7 @@ export class PreciseClock implements HoldableClock {
     this.attend();
   }
 
-  /** Wakes the clock in time for the first deadline. */
+  /** Schedules a sleep or starts polling, so that the clock wakes in time for the earliest deadline. */
   private readonly attend = (): void => {
     const first = this.heap.first;
     if (first === undefined || this.polling || this.isHeld) return;
@@ -171,7 +171,7 @@ export class PreciseClock implements HoldableClock {
   };
 
   private pollWindowMs({ isRelaxed, mayBeLate }: ClockTimer): number {
-    // Sleeps are rounded down, and may end 1 ms early.
+    // A timer that may be late gets a negative polling window, because sleeps are rounded down and may end 1 ms early.
     if (mayBeLate) return -SHORTEST_SLEEP_MS;
     return (isRelaxed ? RELAXED_WINDOW_MS : this.approach.pollMs) + this.time.tickMs();
   }
@@ -221,7 +221,7 @@ export class PreciseClock implements HoldableClock {
   };
 
   private runDue(nowMs: number): void {
-    // An action may set its timer again. As many run as were waiting, so that datagrams are read in between.
+    // An action may set its timer again, so limit the loop to the initial timer count to let datagrams be read.
     for (let left = this.heap.size; left > 0; left -= 1) {
       const next = this.heap.first;
       if (next === undefined || next.dueMs > nowMs) break;

@@ -5,24 +5,24 @@ import { ENTRY_OBJECT_BYTES } from './raft/log';
 import type { Input, Snapshot } from './raft/types';
 import type { CompactingStorage } from './storage/storage';
 
-/** How much of the log is applied before old entries are given up, bytes in memory. */
+/** In-memory size of newly applied entries that triggers a snapshot and log compaction, bytes. */
 const LOG_BYTES = 8 * 2 ** 20;
-/** This share of the applied log is kept: who is a little behind gets entries, not a snapshot. */
+/** Fraction of applied entries kept after compaction, so that a slightly lagging follower needs no snapshot. */
 const KEPT_SHARE = 0.25;
 
 export interface CompactionParts {
   readonly core: Pick<RaftCore, 'termAt' | 'configurationAt' | 'compactedIndex' | 'logged'>;
   readonly store: Pick<KeyValueStore, 'encode'>;
   readonly storage: CompactingStorage;
-  /** Hands the core an input. */
+  /** Passes an input to the Raft core. */
   readonly step: (input: Input) => void;
-  /** A snapshot cannot be written. */
+  /** Called when a snapshot cannot be written. */
   readonly onError: (error: unknown) => void;
-  /** Tests give less. */
+  /** Size of applied entries that triggers compaction, bytes. Defaults to `LOG_BYTES`; tests use less. */
   readonly logBytes?: number;
 }
 
-/** Log compaction (§7): once the log has grown enough, a snapshot of the store takes the place of old entries. */
+/** Log compaction (§7): once the log has grown enough, replaces old entries with a snapshot of the store. */
 export class Compaction {
   private bytes = 0;
   private entries = 0;
@@ -31,7 +31,10 @@ export class Compaction {
 
   constructor(private readonly parts: CompactionParts) {}
 
-  /** So many entries more were applied, up to `index`. @param bytes that they take on their way */
+  /**
+   * Records that `count` more entries were applied, up to `index`, and compacts if the log has grown enough.
+   * @param bytes the encoded size of those entries
+   */
   applied(index: LogIndex, count: number, bytes: number): void {
     this.entries += count;
     this.bytes += bytes + count * ENTRY_OBJECT_BYTES;
@@ -64,10 +67,11 @@ export class Compaction {
 
   private compact(snapshot: Snapshot, keep: number): void {
     const { core, step, storage } = this.parts;
-    // A leader's snapshot has replaced the log meanwhile.
+    // A snapshot from the leader replaced the log while this one was being saved.
     if (core.compactedIndex >= snapshot.index) return;
     step({ type: 'compact', snapshot, keep });
-    // Clients wait while the file is written, so what is kept for followers stays in memory alone.
+    // Rewrite the file without the entries kept for followers, which stay only in memory: clients wait during the
+    // write.
     const { base, entries, ...hardState } = core.logged;
     const { index, term } = snapshot;
     storage.compact({ ...hardState, base: { index, term }, entries: entries.slice(index - base.index) });

@@ -3,7 +3,7 @@ import { ByteWriter, type ByteReader } from './bytes';
 import { CONFIGURATION_BYTES } from './raft/configuration';
 import type { Configuration } from './raft/types';
 
-/** A configuration as bytes: voters u32 · learners u32. Bit n − 1 is server n. */
+/** Writes a configuration as two bit sets: voters u32 · learners u32. Bit n − 1 is server n. */
 
 export function writeConfiguration(writer: ByteWriter, { voters, learners }: Configuration): void {
   writer.uint32(bitsOf(voters));
@@ -16,7 +16,7 @@ export function configurationBytes(configuration: Configuration): Buffer {
   return writer.buffer;
 }
 
-/** Fails the reader when a server is not possible, or has a vote and is a learner. */
+/** Reads a configuration. Fails the reader if a server ID is out of range or is both a voter and a learner. */
 export function readConfiguration(reader: ByteReader): Configuration {
   const [voters, learners] = [reader.uint32(), reader.uint32()];
   if (Math.max(voters, learners) >= 2 ** MAX_NODES || (voters & learners) !== 0) reader.fail();

@@ -3,10 +3,10 @@ import type { FromHost } from '../shared/cluster/control/hosted';
 import type { ToLab } from '../shared/cluster/control/toLab';
 import { toNodeSchema, type ToNode } from '../shared/cluster/control/toNode';
 
-/** The node's end of the channel to its lab. */
+/** The node's end of the control channel to the lab process that forked it. */
 export interface ControlChannel {
   readonly send: (message: ToLab | readonly FromHost[]) => void;
-  /** Sends the last message, and calls `then` when it has left or cannot leave. */
+  /** Sends a final message before exit, and calls `then` once it has been sent or cannot be sent. */
   readonly sendLast: (message: ToLab, then: () => void) => void;
 }
 
@@ -16,7 +16,7 @@ interface ParentPort {
   postMessage(message: unknown): void;
 }
 
-/** The part of `process` that a node uses to speak with its parent. */
+/** The part of `process` that a node uses to communicate with its parent. */
 export interface ForkedProcess {
   readonly send?: NodeJS.Process['send'];
   readonly connected: boolean;
@@ -24,13 +24,13 @@ export interface ForkedProcess {
   readonly parentPort?: unknown;
 }
 
-/** The process ends after this, whether its last message has left or not. */
+/** How long an exiting process waits for its final message to be sent. */
 const LAST_MESSAGE_MS = 200;
 
 /**
- * Opens the channel to the lab, over Electron's `parentPort` or the IPC of `child_process.fork`. Null when the process
- * has neither.
- * @param onClose called when the lab is gone
+ * Opens the control channel to the lab over Electron's `parentPort` or the IPC of `child_process.fork`. Returns null if
+ * the process has neither.
+ * @param onClose called when the lab disconnects (IPC only)
  */
 export function openControl(
   onMessage: (message: unknown) => void,
@@ -49,7 +49,7 @@ function overParentPort(port: ParentPort, onMessage: (message: unknown) => void)
     send: (message) => {
       port.postMessage(message);
     },
-    // Electron does not tell when a message has left.
+    // Electron does not report when a message has been sent, so wait a fixed time.
     sendLast: (message, then) => {
       port.postMessage(message);
       setTimeout(then, LAST_MESSAGE_MS);
@@ -89,7 +89,7 @@ export function understoodByNode(data: unknown): ToNode {
   );
 }
 
-/** The last message of a node that cannot continue. */
+/** Converts a fatal error into the node's final `failed` message to the lab. */
 export function failureOf(error: unknown): ToLab {
   const code = error instanceof LabError ? error.code : 'node-failed';
   return { type: 'failed', code, message: messageOf(error) };

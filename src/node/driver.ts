@@ -11,26 +11,26 @@ import type { Input, Message, Persist } from './raft/types';
 import type { Storage } from './storage/storage';
 import { MAX_COMMAND_BYTES, type Arrival, type Envelope } from './transport/wireFormat';
 
-/** A message that is handled this late shows a stall of its sender or its recipient, ms. */
+/** A message handled at least this late is reported as a stall of its sender or recipient, ms. */
 const LATE_MESSAGE_MS = 10;
 
-/** Observes the driver. Times are monotonic ms. */
+/** Receives events and timings from the driver that runs the Raft core. Times are monotonic ms. */
 export interface Observer {
   fact(fact: Fact, atMs: number): void;
-  /** From an AppendEntries without entries to its reply, conditioned delays included. */
+  /** Reports the time from an empty AppendEntries to its reply, including simulated link delays. */
   roundTrip(ms: number): void;
-  /** A RequestVote or its reply: when its link's delay was over, and when the node handled it. */
+  /** Reports a received RequestVote or reply: when its simulated link delay ended, and when the node handled it. */
   vote(dueMs: number, handledMs: number): void;
-  /** How long a persist took to become durable. */
+  /** Reports how long a write took to become durable. */
   persisted(ms: number): void;
-  /** A write is durable. */
+  /** Called when a write has become durable. */
   wrote(persist: Persist, atMs: number): void;
   waited(wait: Wait): void;
-  /** Called after each step of the core. */
+  /** Called after each step of the Raft core. */
   stepped(): void;
 }
 
-/** What a driver uses of the core. */
+/** The part of `RaftCore` that the driver uses. */
 export type DrivenCore = Pick<
   RaftCore,
   | 'step'
@@ -47,44 +47,50 @@ export type DrivenCore = Pick<
 
 export interface DriverParts extends ApplierParts {
   readonly clock: Clock;
-  /** What the store has already, from a snapshot; absent: nothing. */
+  /** The last index already applied to the store, from a snapshot. Defaults to 0. */
   readonly appliedIndex?: LogIndex;
   readonly core: DrivenCore;
   readonly storage: Storage;
-  /** @param sentMs when the core sent it, or when the persist it waited for was durable; its link's delay starts then */
+  /**
+   * Sends a message to a peer.
+   * @param sentMs start of the link's delay: when the core emitted the message, or when the write it waited for became
+   * durable
+   */
   readonly send: (envelope: Envelope, sentMs: number) => void;
   readonly observer: Observer;
 }
 
-/** A write that is under way. */
+/** A write that is not yet durable. */
 interface Unsynced {
   readonly persist: Persist;
   readonly sinceMs: number;
-  /** Until it is durable, the log on disk stays as it is up to here. */
+  /** The last log index on disk that this write leaves unchanged; Infinity if it changes no entries. */
   readonly keptIndex: LogIndex;
 }
 
-/** A message that waits for the disk. */
+/** An outgoing message that is held until earlier writes are durable. */
 interface Held {
-  /** It leaves when everything up to this sequence is durable. */
+  /** The message is sent once all writes up to this sequence number are durable. */
   readonly sequence: number;
   readonly envelope: Envelope;
 }
 
 /**
- * Hands inputs to the core and carries out its outputs, in the order that `Output` prescribes. Messages that depend on a
- * persist wait here until it is durable.
+ * Passes inputs to the Raft core and executes its outputs in the order that `Output` prescribes. Holds messages that
+ * depend on a write until that write is durable.
  */
 export class Driver {
   private readonly timer: Timer;
-  /** A storage may report a persist durable before `append` returns. The report waits until the step is done. */
+  /**
+   * True during a step of the core. Storage may report durability before `append` returns; the report is then deferred.
+   */
   private stepping = false;
   private appendedSequence = 0;
   private durableSequence = 0;
   private reportedSequence = 0;
   private readonly unsynced: Unsynced[] = [];
   private readonly held: Held[] = [];
-  /** The message that the core is handling. Its reply carries its stamp back. */
+  /** The message that the core is handling, kept so that the reply can echo its timestamp. */
   private incoming: Envelope | null = null;
   private readonly applier: Applier;
   private readonly pace = new Pace();
@@ -102,18 +108,18 @@ export class Driver {
     return this.applier.appliedIndex;
   }
 
-  /** Entries up to here are applied, and on this server's disk as they were applied. */
+  /** The highest index up to which entries are both applied and durable on this server's disk. */
   get appliedOnDisk(): LogIndex {
     return Math.min(this.appliedIndex, ...this.unsynced.map(({ keptIndex }) => keptIndex));
   }
 
-  /** Lets a leader wait for its deadlines without polling. */
+  /** Sets whether a leader may wait for its deadlines without polling, at the cost of slightly late heartbeats. */
   allowLateHeartbeats(isAllowed: boolean): void {
     this.mayDelayHeartbeats = isAllowed;
     this.setTimer();
   }
 
-  /** Hands one input to the core and carries out the output. */
+  /** Passes one input to the Raft core and executes the output. */
   step(input: Input): void {
     this.stepping = true;
     this.stepOnce(input);
@@ -134,7 +140,7 @@ export class Driver {
     this.tellDelay(arrival, nowMs);
   }
 
-  /** Reports what the machine has added to a link's delay. */
+  /** Reports a received message's timing to the observer: a stall, a round-trip time, or the lateness of a vote. */
   private tellDelay({ message, stampUs, dueUs }: Arrival, handledMs: number): void {
     const { observer } = this.parts;
     const lateMs = handledMs - dueUs / 1000;
@@ -147,15 +153,15 @@ export class Driver {
     }
   }
 
-  /** The storage reports that everything up to `sequence` is durable. */
+  /** Called by the storage when all writes up to `sequence` are durable. */
   durable(sequence: number): void {
     this.durableSequence = sequence;
     if (!this.stepping) this.settle();
   }
 
   /**
-   * Clients' commands, whose bytes the log keeps. Each is answered when its entry is applied, or at once when it cannot be
-   * taken. A read needs no entry.
+   * Handles client requests. A write is answered when its entry is applied, a read needs no entry, and a refused
+   * request is answered immediately. The log keeps the commands' bytes without copying them.
    */
   request(requests: readonly ClientRequest[]): void {
     const { core, answer } = this.parts;
@@ -199,7 +205,7 @@ export class Driver {
     return core.canPropose ? null : 'notLeader';
   }
 
-  /** Sends what waited for the disk and tells the core, until nothing new is durable. */
+  /** Sends the messages held for writes that are now durable and notifies the core, until no new write is durable. */
   private settle(): void {
     this.stepping = true;
     while (this.reportedSequence < this.durableSequence) {
@@ -240,11 +246,11 @@ export class Driver {
     const output = core.step(input, nowMs);
     for (const message of output.sendNow) this.parts.send(this.envelopeOf(message, nowMs), nowMs);
     if (output.persist !== null) this.persist(output.persist, nowMs);
-    // A storage that blocks has finished the write by now, and a link's delay begins after it.
+    // Read the clock again: blocking storage has finished the write by now, and the link's delay starts after it.
     this.sendOncePersisted(output.sendOncePersisted, output.persist === null ? nowMs : clock.nowMs());
-    // After sending: observers can wait, a vote cannot.
+    // Notify the observer only after sending, so that it cannot delay a vote.
     for (const fact of output.facts) observer.fact(fact, nowMs);
-    // Before applying: a new leader may have put its own entry where a client's stood, and committed it.
+    // Fail pending clients before applying: a new leader may have committed a different entry at a client's index.
     if (core.role !== 'leader') this.applier.loseClients(core.leader);
     if (output.install !== undefined) this.applier.install(output.install);
     if (output.reads !== undefined) this.applier.reader.confirm(output.reads);
@@ -272,7 +278,7 @@ export class Driver {
       const envelope = this.envelopeOf(message, nowMs);
       const mayLeave = this.held.length === 0 && this.appendedSequence <= this.durableSequence;
       if (mayLeave) this.parts.send(envelope, nowMs);
-      // Without a stamp: this round trip would include the disk.
+      // A held message gets no timestamp, because its round-trip time would include the disk write.
       else this.held.push({ sequence: this.appendedSequence, envelope: { message, stampUs: 0 } });
     }
   }
@@ -281,7 +287,10 @@ export class Driver {
     return { message, stampUs: this.stampOf(message, nowMs) };
   }
 
-  /** Only heartbeats are stamped, as replies to entries wait for the follower's disk. */
+  /**
+   * Returns a message's round-trip timestamp in µs, or 0. Only heartbeats are timed, as replies to entries wait for the
+   * follower's disk.
+   */
   private stampOf(message: Message, nowMs: number): number {
     if (message.type === 'AppendEntries') return message.entries.length === 0 ? Math.floor(nowMs * 1000) : 0;
     const answered = this.incoming;
@@ -291,7 +300,7 @@ export class Driver {
   }
 }
 
-/** Of entries that one write made durable, the leader need only hear the last. */
+/** True if `later` is a successful AppendEntries reply that supersedes `earlier`, so only `later` need be sent. */
 function saysAllOf(later: Message, earlier: Message): boolean {
   return (
     later.type === 'AppendEntriesReply' &&

@@ -2,10 +2,10 @@ import { monotonicMs } from '../shared/basics/time';
 import { NAP_MS, rest, timerResolution } from './timerResolution';
 
 /**
- * `setTimeout` with an accuracy of about 1 ms on every system, for delays that are part of a measurement. Where timers
- * are coarse, it polls during the last tick. A delay that has passed counts as 0.
+ * `setTimeout` with an accuracy of about 1 ms on every system, for delays that are part of a measurement. On systems
+ * with coarse timers, it polls during the last tick. A negative delay counts as 0.
  *
- * @returns a function that cancels it
+ * @returns a function that cancels the timeout
  */
 export function setFineTimeout(action: () => void, ms: number): () => void {
   const { tickMs } = timerResolution();

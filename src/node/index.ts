@@ -11,9 +11,9 @@ import { collectGarbage, quietenV8, shortenCollections } from './v8Housekeeping'
 import { warmUpElection, warmUpClock } from './warmUp';
 import { prepareProcess } from './hosting/prepareProcess';
 
-/** The forked process of one node, or the host of that node in many clusters. It lives as long as its lab. */
+/** Main program of a forked process that runs one node, or hosts nodes of many clusters. It exits with the lab. */
 
-/** How often it checks that its parent lives, in case the channel's end goes unnoticed. */
+/** Interval between checks that the parent process is alive, in case a closed channel goes unnoticed. */
 const PARENT_CHECK_MS = 500;
 
 const isHost = process.argv.includes(HOST_ARGUMENT);
@@ -33,7 +33,7 @@ if (control === null) {
 }
 const { send, sendLast } = control;
 
-// A terminal sends Ctrl+C and Ctrl+\ to the whole group. The lab decides what they mean for its nodes.
+// A terminal sends Ctrl+C and Ctrl+\ to the whole process group. Ignore them: the lab decides when its nodes stop.
 for (const signal of ['SIGINT', 'SIGQUIT'] as const) process.on(signal, () => undefined);
 process.on('uncaughtException', fail);
 
@@ -45,7 +45,7 @@ setInterval(() => {
   if (process.ppid !== parent) process.exit(0);
 }, PARENT_CHECK_MS).unref();
 
-// Before it says that it is ready: a process that is forked ahead has then compiled all that an election runs.
+// Warm up before reporting ready, so that a pre-forked process has compiled all code that an election runs.
 const clock = new PreciseClock();
 warmUpElection();
 getReady().catch(fail);
@@ -86,7 +86,7 @@ function exit(reason: LabError | null): void {
   fail(reason);
 }
 
-/** Says why the node cannot go on, and ends it. */
+/** Reports a fatal error to the lab and exits with code 1. */
 function fail(error: unknown): void {
   if (failing) return;
   failing = true;

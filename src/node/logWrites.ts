@@ -4,7 +4,7 @@ import type { LogNews, LogWrite } from '../shared/cluster/logReport';
 import { configurationBytes } from './configurationBytes';
 import type { Entry, Persist, RestoredState } from './raft/types';
 
-/** All that a node finds on its disk; null when it never ran. */
+/** Describes the log that a node restored from disk, for its report to the lab. `restored` is null on a first start. */
 export function foundLog(restored: RestoredState | null): LogNews {
   const { entries = [], compacted } = restored ?? {};
   const compactedIndex = compacted?.base.index ?? 0;
@@ -15,18 +15,18 @@ export function foundLog(restored: RestoredState | null): LogNews {
   };
 }
 
-/** Gathers what has become durable in a node's log until its next report. Digests are made only then. */
+/** Collects a node's durable log writes until its next report. Entry digests are computed only when reporting. */
 export class LogWrites {
   private writes: { readonly persist: Persist; readonly atMs: number }[] = [];
 
-  /** @param reported how far the log is applied and compacted, as the lab knows it */
+  /** @param reported the applied and compacted indexes last reported to the lab */
   constructor(private reported: Pick<LogNews, 'appliedIndex' | 'compactedIndex'>) {}
 
   add(persist: Persist, atMs: number): void {
     if (persist.log !== null) this.writes.push({ persist, atMs });
   }
 
-  /** Undefined when there is nothing new. */
+  /** Returns and clears the log changes since the last call, or undefined if there are none. */
   take(appliedIndex: LogIndex, compactedIndex: LogIndex): LogNews | undefined {
     const { reported } = this;
     const isKnown = appliedIndex === reported.appliedIndex && compactedIndex === reported.compactedIndex;

@@ -27,21 +27,21 @@ import { openUdp, type UdpSocket } from './transport/udp';
 import { MAX_APPEND_BYTES, type Arrival } from './transport/wireFormat';
 import { V8Housekeeping } from './v8Housekeeping';
 
-/** Streams of a node's seed, so that draws for links and disk do not shift those of the election timer. */
+/** Separate random streams of a node's seed, so that link and disk draws do not affect election timeouts. */
 const TIMEOUT_STREAM = 0;
 const LINK_STREAM = 1;
 const DISK_STREAM = 2;
 
-/** What the node needs of its process. */
+/** The services that a node needs from the process that runs it. */
 export interface NodeHost {
-  /** Present where other nodes run in the same process. */
+  /** The process's shared socket. Set only if other nodes run in the same process. */
   readonly shared?: SharedSocket;
   readonly send: (message: ToLab) => void;
-  /** The node was stopped (null), or cannot go on. */
+  /** Called when the node ends: with null after a normal stop, or with the fatal error. */
   readonly exit: (reason: LabError | null) => void;
 }
 
-/** What a node has once it takes part in its cluster. */
+/** The components that a node creates once it knows its peers and starts running Raft. */
 interface Running {
   readonly core: RaftCore;
   readonly driver: Driver;
@@ -49,16 +49,16 @@ interface Running {
   readonly outbound: Outbound;
   readonly telemetry: TelemetryBatcher;
   readonly compaction: Compaction;
-  /** Null in a shared process, which has no moment without a deadline. */
+  /** Schedules garbage collection between deadlines. Null in a shared process, where a deadline is always near. */
   readonly housekeeping: V8Housekeeping | null;
 }
 
 /**
- * One Raft node. It recovers its log, binds its socket, takes part as soon as it knows its peers, and does what the lab
- * asks.
+ * One Raft node. It recovers its log, binds its socket, starts running Raft as soon as it knows its peers, and executes
+ * the lab's control messages.
  */
 export class RaftNode {
-  /** Where each server listens; the lab sends it. */
+  /** Each server's UDP port, as sent by the lab. */
   private readonly ports = new Map<NodeId, number>();
   private readonly gate: PauseGate;
   private readonly conditioner: LinkConditioner;
@@ -74,7 +74,7 @@ export class RaftNode {
   private isIdle = false;
   private stopped = false;
 
-  /** @throws LabError when the write-ahead log cannot be used, or must not be. */
+  /** @throws LabError if the write-ahead log cannot be opened or is unsafe to use */
   constructor(
     private readonly config: NodeConfig,
     private readonly host: NodeHost,
@@ -106,7 +106,7 @@ export class RaftNode {
     ({ storage: this.storage, restored: this.restored, tornBytes: this.tornBytes } = this.openStorage());
   }
 
-  /** Binds the socket and tells the lab. @throws LabError `io` when there is no free port */
+  /** Binds the socket and reports the port and recovered state to the lab. @throws LabError `io` if no port is free */
   async listen(): Promise<void> {
     this.socket = await this.bind();
     this.host.send({
@@ -121,7 +121,7 @@ export class RaftNode {
     });
   }
 
-  /** The port that the node had may be taken by now, or still held by its killed process. */
+  /** Binds the configured port, or any free port if that one is taken or still held by the node's killed process. */
   private bind(): Promise<UdpSocket> {
     const onDatagram = this.gate.datagrams(this.inbound.receive);
     if (this.host.shared) return Promise.resolve(this.host.shared.attach(this.config.clusterId, onDatagram));
@@ -130,7 +130,7 @@ export class RaftNode {
 
   handle(message: Exclude<ToNode, { type: 'start' }>): void {
     if (message.type === 'pause') {
-      // A hosted node's reports wait on its clock, which the pause holds.
+      // Flush first: a node in a shared process sends its reports on its own clock, which the pause suspends.
       if (this.host.shared) this.running?.telemetry.flush();
       this.gate.pause();
     } else if (message.type === 'resume') this.gate.resume();
@@ -209,7 +209,7 @@ export class RaftNode {
         if (this.running !== null) {
           const { core, store, driver, telemetry } = this.running;
           const { appliedIndex } = driver;
-          // After a crash the lab knows of the disk what was reported: as much as this answer says, then.
+          // Flush first, so that after a crash the lab's record of the disk is at least as recent as this answer.
           telemetry.flush();
           this.host.send(readLog({ core, store, appliedIndex }, message, this.clock.nowMs()));
         }
@@ -225,7 +225,7 @@ export class RaftNode {
     if (!this.isIdle) this.running.housekeeping?.handled(arrival.message);
   }
 
-  /** @param atMs a timer like any other, whose lateness is reported; absent: now */
+  /** Makes a leader send heartbeats at `atMs` and reports the timer's lateness. Without `atMs`, sends them now. */
   private heartbeat(atMs?: number): void {
     const { clock } = this;
     clock.runAt(atMs ?? clock.nowMs(), () => {
@@ -265,7 +265,7 @@ export class RaftNode {
     return { storage: disk.over(wal), restored, tornBytes };
   }
 
-  /** Starts the core, once. Its first election timeout starts here. */
+  /** Creates and starts the Raft core, unless it is already running. The first election timeout starts here. */
   private takePart(): void {
     const { config, clock, codec, conditioner, ports, socket, storage } = this;
     if (this.running !== null || socket === null) return;
@@ -378,7 +378,7 @@ export class RaftNode {
     return { sent, received, conditioned, dropped: { ...dropped } };
   }
 
-  /** The node takes no further step, even if it is paused. Resolves when its port and log are free. */
+  /** Stops the node, even if it is paused. Resolves when its socket and log are closed. */
   async close(): Promise<void> {
     this.running?.telemetry.flush();
     this.running?.telemetry.cancel();

@@ -1,11 +1,11 @@
-/** With less than this between proposals, on average, the next one is worth waiting for, ms. */
+/** If the mean gap between proposals is below this, another proposal is expected soon and worth waiting for, ms. */
 const BUSY_GAP_MS = 5;
-/** The average goes no higher, so that a long pause is soon forgotten, ms. */
+/** Upper limit of the mean gap between proposals, so that the mean recovers quickly after a long pause, ms. */
 const LONGEST_GAP_MS = 20;
-/** Of the newest gap in the average: it takes some twenty proposals in a row to be busy. */
+/** Weight of the newest gap in the moving average. About twenty rapid proposals are needed to count as busy. */
 const WEIGHT = 1 / 16;
 
-/** How quickly proposals follow each other, at a leader or a follower. Times are monotonic ms. */
+/** Tracks the moving average of the time between proposals. Times are monotonic ms. */
 export class Pace {
   #lastMs = -Infinity;
   #meanGapMs = LONGEST_GAP_MS;
@@ -16,7 +16,7 @@ export class Pace {
     this.#lastMs = nowMs;
   }
 
-  /** Is another proposal to be expected within a few ms? */
+  /** True if another proposal is expected within a few ms. */
   isBusy(nowMs: number): boolean {
     return this.#meanGapMs < BUSY_GAP_MS && nowMs - this.#lastMs < LONGEST_GAP_MS;
   }

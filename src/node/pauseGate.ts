@@ -1,8 +1,8 @@
 import type { HoldableClock } from './clock';
 
-/** What a socket's receive buffer would hold. Later datagrams are lost. */
+/** Size of the emulated socket receive buffer of a paused node. Datagrams beyond it are dropped. */
 const MAX_DATAGRAM_BYTES = 4 << 20;
-/** A kernel charges each datagram about this much besides its payload. */
+/** Approximate buffer space that a kernel uses per datagram in addition to the payload. */
 const DATAGRAM_OVERHEAD_BYTES = 768;
 
 /**
@@ -10,7 +10,7 @@ const DATAGRAM_OVERHEAD_BYTES = 768;
  * fires and inputs wait in order, as they would in the kernel for a stopped process.
  */
 export class PauseGate {
-  /** Null while the node runs. */
+  /** Inputs queued during a pause, or null if the node is not paused. */
   #waiting: (() => void)[] | null = null;
   #datagramBytes = 0;
 
@@ -21,7 +21,7 @@ export class PauseGate {
     this.clock.hold();
   }
 
-  /** Inputs come before timers: a follower reads its heartbeats before it decides that the leader is silent. */
+  /** Handles queued inputs and then resumes timers, so that a follower reads its heartbeats before it times out. */
   resume(): void {
     const waiting = this.#waiting ?? [];
     this.#waiting = null;
@@ -35,7 +35,7 @@ export class PauseGate {
     else this.#waiting.push(handle);
   }
 
-  /** Puts the gate in front of a socket's listener. */
+  /** Wraps a socket listener so that datagrams are queued during a pause, and dropped once the queue is full. */
   datagrams<Source>(receive: (datagram: Buffer, source: Source) => void): typeof receive {
     return (datagram, source) => {
       if (this.#waiting === null) {

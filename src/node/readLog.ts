@@ -7,7 +7,7 @@ import type { KeyValueStore } from './kv/store';
 import type { RaftCore } from './raft/core';
 import type { Entry } from './raft/types';
 
-/** Longer keys and values are cut. */
+/** Keys and values longer than this are truncated for display. */
 const MAX_SHOWN_CHARACTERS = 40;
 
 export interface ReadableNode {
@@ -26,7 +26,7 @@ export interface ReadableNode {
   readonly appliedIndex: LogIndex;
 }
 
-/** What the lab asks of a node's log while somebody looks at it. */
+/** Answers the lab's request for a range of log entries and the node's replication state, for display. */
 export function readLog(
   { core, store, appliedIndex }: ReadableNode,
   { requestId, fromIndex, count }: Omit<ReadLog, 'type'>,

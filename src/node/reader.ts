@@ -12,9 +12,9 @@ export interface ReaderParts {
 
 /** Answers clients' reads from the store, without an entry in the log (thesis §6.4). */
 export class Reader {
-  /** The commands that wait for an answer, by their requests. */
+  /** Pending read commands, by request ID. */
   private readonly commands = new Map<number, Uint8Array>();
-  /** Of these the core knows how much the store must have applied. */
+  /** Reads that the core has confirmed and that wait for their read index to be applied, oldest first. */
   private readonly confirmed: ConfirmedReads[] = [];
 
   constructor(private readonly parts: ReaderParts) {}
@@ -27,7 +27,7 @@ export class Reader {
     this.confirmed.push(reads);
   }
 
-  /** Answers what can be answered now. */
+  /** Answers the confirmed reads whose read index is at most `appliedIndex`. */
   applied(appliedIndex: LogIndex): void {
     for (
       let reads = this.confirmed[0];
@@ -39,7 +39,7 @@ export class Reader {
     }
   }
 
-  /** The server no longer leads: others may have committed meanwhile. */
+  /** Refuses all pending reads after a loss of leadership, because a new leader may have committed newer writes. */
   loseClients(leader: NodeId | null): void {
     if (this.commands.size === 0) return;
     const answers = [...this.commands.keys()].map((requestId): Answer => ({
@@ -53,7 +53,7 @@ export class Reader {
 
   private answer({ ids, readIndex: index }: ConfirmedReads): void {
     const { core, store, answer } = this.parts;
-    // A leader confirms no read before an entry of its own term is committed.
+    // The entry at the read index has the current term: a leader confirms reads only after committing one in its term.
     const { currentTerm: term } = core;
     const answers: Answer[] = [];
     for (const requestId of ids) {

@@ -9,8 +9,8 @@ interface FrozenNode {
 }
 
 /**
- * Restarts the timers that expired while a node was frozen, so that the freeze costs no leader. Call it before the clock is
- * released.
+ * Restarts the timers that expired while a node was frozen, so that the freeze does not cause an election. Must be
+ * called before the clock is released.
  */
 export function restartTimers(
   { core, driver }: FrozenNode,
@@ -18,7 +18,7 @@ export function restartTimers(
   { timing, graceMs }: { readonly timing: Timing; readonly graceMs: number },
 ): void {
   if (core.role === 'leader') {
-    // Switching CheckQuorum on gives the followers a whole election timeout to answer.
+    // Toggling CheckQuorum restarts its deadline, which gives the followers a full election timeout to answer.
     driver.step({ type: 'retune', timing: { ...timing, checkQuorum: false } });
     driver.step({ type: 'retune', timing });
     driver.step({ type: 'heartbeat' });
@@ -31,6 +31,6 @@ export function restartTimers(
     driver.step({ type: 'setElectionDeadline', deadlineMs, restart: true });
   };
   postpone();
-  // Heartbeats that were on a slow link are all delivered first, and would cancel the grace.
+  // Postpone again after the heartbeats delayed on slow links are delivered, as they would cancel the grace period.
   clock.runAt(clock.nowMs(), postpone);
 }

@@ -9,36 +9,39 @@ import type { LogWrites } from './logWrites';
 import type { RaftCore } from './raft/core';
 import type { Persist } from './raft/types';
 
-/** Trials wait for these facts, so they are sent to the lab soon. */
+/** Event types that trials wait for, and that are therefore reported to the lab promptly. */
 const PROMPT: ReadonlySet<Fact['type']> = new Set(['roleChanged', 'leaderRecognised', 'voteCounted']);
-/** How long after the last of them, ms: a report takes as long as a vote, and must not delay the election. */
+/** Delay between the last urgent event and its report, ms. A report costs as much as a vote and must not delay one. */
 const PROMPT_MS = 2;
-/** A timer later than this may spoil a trial, ms. */
+/** A timer later than this may contaminate a trial, so it is reported promptly, ms. */
 const LATE_MS = 0.1;
-/** A hosted node reports a change of leader or log within this time, or with its first commit under a new leader, ms. */
+/**
+ * Maximum delay before a node in a shared process reports a change of leader or log, ms. The first commit under a new
+ * leader is reported immediately.
+ */
 const HOSTED_CHANGE_MS = 100;
-/** Samples of one kind in a batch. Enough for quantiles, whatever the load. */
+/** Maximum number of samples of each kind per report. Enough for quantiles at any load. */
 const MAX_SAMPLES = 200;
-/** How long a report of an idle node may wait, ms. */
+/** Reporting interval of an idle node, ms. */
 const IDLE_INTERVAL_MS = 1_000;
-/** How often the resident set is read, as that reads a file, ms. */
+/** Minimum interval between reads of the resident set size, because each one reads a file, ms. */
 const RSS_INTERVAL_MS = 1_000;
 
 export interface TelemetryParts extends Reporting {
-  /** Of a node that shares its process with others: see `HoldableClock`. */
+  /** The node's clock. Set only if the node shares its process with other nodes. */
   readonly hosted?: Pick<HoldableClock, 'absorbedMs' | 'timer'>;
   readonly nowMs: () => number;
   readonly status: () => NodeStatus;
   readonly counters: () => Counters;
   readonly rssBytes: () => number;
   readonly logWrites: LogWrites;
-  /** How far the log on disk is applied, and compacted. */
+  /** Returns the highest index that is both applied and durable. */
   readonly appliedOnDisk: () => LogIndex;
   readonly compactedIndex: () => LogIndex;
   readonly report: (telemetry: Telemetry) => void;
 }
 
-/** Reports what happens in a node to its lab, in batches: at most one in each interval, sooner for what cannot wait. */
+/** Reports a node's events and measurements to the lab in batches: once per interval, or sooner for urgent events. */
 export class TelemetryBatcher implements Observer {
   private facts: Telemetry['facts'] = [];
   private traces: MessageTrace[] = [];
@@ -49,7 +52,7 @@ export class TelemetryBatcher implements Observer {
   private waits: Wait[] = [];
   private lastStatus = '';
   private isCommitAwaited = false;
-  /** The next report of a hosted node. A timeout would wake the host between its turns. */
+  /** Timer for the next report of a node in a shared process, where `setTimeout` would cause extra wake-ups. */
   private readonly hostedReport: Timer | undefined;
   private hostedReportMs = Infinity;
   private lastDrops = 0;
@@ -71,7 +74,7 @@ export class TelemetryBatcher implements Observer {
     this.flush();
   }
 
-  /** An idle node reports rarely, and not the lateness of its heartbeats, which says nothing about the machine then. */
+  /** Sets idle mode, in which the node reports rarely and omits heartbeat lateness, as idle heartbeats may be late. */
   setIdle(isIdle: boolean): void {
     if (isIdle === this.isIdle) return;
     this.isIdle = isIdle;
@@ -81,7 +84,7 @@ export class TelemetryBatcher implements Observer {
   fact(fact: Fact, atMs: number): void {
     if (this.isIdle && fact.type === 'timerFired' && fact.timer !== 'election') return;
     const { hosted } = this.parts;
-    // A report has a timer's real lateness, including the part that the node's clock has absorbed.
+    // Report the timer's real lateness, including the part that the node's clock hides in a shared process.
     const isAbsorbed = hosted !== undefined && fact.type === 'timerFired';
     this.facts.push({
       atMs,
@@ -94,8 +97,8 @@ export class TelemetryBatcher implements Observer {
   }
 
   /**
-   * A trial waits for a hosted node's new leader and commits, and clients for the leader itself. The rest can wait, because
-   * a hosted node still reports when it crashes.
+   * Schedules the report of a node in a shared process. An election win and the first commit after a leader change are
+   * sent immediately, as trials and clients wait for them. Other events can wait: such a node reports even on a crash.
    */
   private reportIfAwaited(fact: Fact): void {
     const hasWon = fact.type === 'roleChanged' && fact.role === 'leader';
@@ -135,7 +138,7 @@ export class TelemetryBatcher implements Observer {
     if (this.hostedReport !== undefined && persist.log !== null) this.reportWithin(HOSTED_CHANGE_MS);
   }
 
-  /** Starts no report, as the candidate is still sending its requests. Its facts start one. */
+  /** Records how long sending a RequestVote took. Schedules no report, as the candidate is still sending requests. */
   requested(ms: number): void {
     if (this.requestMs.length < MAX_SAMPLES) this.requestMs.push(ms);
   }
@@ -153,11 +156,12 @@ export class TelemetryBatcher implements Observer {
 
   stepped(): void {
     if (this.pending !== null) return;
-    // For a hosted node, a report that finds nothing new costs less than a comparison after every step.
+    // In a shared process, always schedule a report: an empty one costs less than comparing the status after every
+    // step.
     if (this.parts.hosted !== undefined || this.statusText() !== this.lastStatus) this.touch();
   }
 
-  /** Something may have changed. If it has, it is reported within the interval. */
+  /** Schedules a report within the reporting interval, unless one is already scheduled. */
   touch(): void {
     const { intervalMs } = this;
     if (this.hostedReport === undefined)
@@ -170,7 +174,7 @@ export class TelemetryBatcher implements Observer {
     this.cancelPrompt = setFineTimeout(this.flush, PROMPT_MS);
   }
 
-  /** Reports now, if there is anything new or the lab has requested a report. */
+  /** Sends a report now, if there is anything new or the lab has requested one. */
   readonly flush = (isRequested = false): void => {
     this.cancel();
     const status = this.parts.status();
@@ -181,7 +185,7 @@ export class TelemetryBatcher implements Observer {
     const log = this.parts.logWrites.take(appliedIndex, this.parts.compactedIndex());
     if (log !== undefined) report.log = log;
     if (waits.length > 0) report.waits = waits;
-    // A log that is applied in slices goes on without a step of the core.
+    // Schedule another report while entries remain to be applied: applying continues without a step of the core.
     if (appliedIndex < status.commitIndex) this.touch();
     if (this.hostedReport !== undefined) report.status = status;
     else if (!this.addChanges(report, status) && !isRequested && log === undefined) {
@@ -197,7 +201,10 @@ export class TelemetryBatcher implements Observer {
     this.waits = [];
   };
 
-  /** Adds the counters, and the status if it has changed. @returns whether either is worth a report */
+  /**
+   * Adds the counters to the report, and the status if it has changed.
+   * @returns whether the status or the number of dropped datagrams has changed
+   */
   private addChanges(report: Telemetry, status: NodeStatus): boolean {
     const statusText = this.statusText();
     const counters = this.parts.counters();
@@ -210,7 +217,7 @@ export class TelemetryBatcher implements Observer {
     return hasChanged;
   }
 
-  /** Drops the reports that are planned. */
+  /** Cancels all scheduled reports. */
   cancel(): void {
     if (this.pending !== null) clearTimeout(this.pending);
     this.cancelPrompt?.();
@@ -220,7 +227,7 @@ export class TelemetryBatcher implements Observer {
     this.cancelPrompt = null;
   }
 
-  /** Differs when the status has changed in a way that is reported. */
+  /** Serialises the reported fields of the node's status, to detect changes. */
   private statusText(): string {
     const { electionFromMs, electionDeadlineMs, ...rest } = this.parts.status();
     return JSON.stringify(this.parts.deadlines ? { electionFromMs, electionDeadlineMs, ...rest } : rest);
@@ -235,7 +242,10 @@ export class TelemetryBatcher implements Observer {
   }
 }
 
-/** Reported at once, as the leader may be killed at any moment. The heartbeat has left, and no election is under way. */
+/**
+ * True for a late heartbeat timer. It is reported immediately, as the leader may be killed at any moment; the heartbeat
+ * has already been sent, so the report delays nothing.
+ */
 function isLateHeartbeat(fact: Fact): boolean {
   return fact.type === 'timerFired' && fact.timer === 'heartbeat' && fact.lateMs > LATE_MS;
 }
@@ -245,7 +255,7 @@ function cannotWait(fact: Fact): boolean {
   return fact.timer === 'election' || fact.lateMs > LATE_MS;
 }
 
-/** What a node tells of its core. */
+/** Returns the core's current status for a report to the lab. */
 export function statusOf(core: RaftCore): NodeStatus {
   const { role, currentTerm, votedFor, leader, commitIndex, lastLogIndex } = core;
   const { electionFromMs, electionDeadlineMs, votesGranted, lostElection, configuration } = core;

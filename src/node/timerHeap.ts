@@ -1,13 +1,13 @@
-/** Something that is due at a time. Its heap keeps its position, so that it can be moved and taken out. */
+/** An item of a `TimerHeap`. It stores its heap position, so that it can be moved or removed without a search. */
 export interface Due {
   dueMs: number;
-  /** Position in the heap, −1 outside. Only the heap sets it and `order`. */
+  /** Position in the heap, or −1 if the item is not in it. Only the heap sets this field and `order`. */
   heapIndex: number;
-  /** Of two with the same time, the one placed first is due first. */
+  /** Insertion counter that breaks ties: of two items with the same due time, the one placed first is due first. */
   order: number;
 }
 
-/** A binary heap of things by the time they are due; each can be moved or removed in O(log n). */
+/** A binary min-heap ordered by due time. Any item can be moved or removed in O(log n). */
 export class TimerHeap<T extends Due> {
   private readonly items: T[] = [];
   private placements = 0;
@@ -16,12 +16,12 @@ export class TimerHeap<T extends Due> {
     return this.items.length;
   }
 
-  /** The one that is due first. */
+  /** The item with the earliest due time, or undefined if the heap is empty. */
   get first(): T | undefined {
     return this.items[0];
   }
 
-  /** Adds or moves it. */
+  /** Inserts the item with the given due time, or moves it if it is already in the heap. */
   place(item: T, dueMs: number): void {
     item.dueMs = dueMs;
     item.order = this.placements += 1;
@@ -32,7 +32,7 @@ export class TimerHeap<T extends Due> {
     if (!this.moveUp(item)) this.moveDown(item);
   }
 
-  /** Does nothing when it is not in the heap. */
+  /** Removes the item. Does nothing if it is not in the heap. */
   remove(item: T): void {
     const index = item.heapIndex;
     if (index < 0) return;

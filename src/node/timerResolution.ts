@@ -3,19 +3,19 @@ import { monotonicMs } from '../shared/basics/time';
 import type { TimerResolution } from '../shared/cluster/control/toLab';
 
 /**
- * Some systems end a wait only at the next tick of a coarse clock: Windows every 15.6 ms. A process that must be on time
- * there wakes one tick early and polls for the rest.
+ * Resolution of a system with accurate timers. Other systems end a wait only at the next tick of a coarse clock (every
+ * 15.6 ms on Windows), so a punctual process must wake one tick early and poll.
  */
 
 const FINE: TimerResolution = { tickMs: 0, canNap: true };
 /**
- * Windows changes a process's resolution while it runs, so a finer measurement would not last. Its blocking waits take
- * whole ms: a shorter one spins, or lasts until the tick.
+ * Assumed timer resolution on Windows. It is not measured, because Windows can change it while a process runs. Blocking
+ * waits take whole ms there: a shorter one spins, or lasts until the next tick.
  */
 const WINDOWS: TimerResolution = { tickMs: 15.625, canNap: false };
-/** A 1 ms timeout that takes less than this is as accurate as Node's timers get, ms. */
+/** Timers count as coarse if a 1 ms timeout takes at least this long, ms. */
 const COARSE_FROM_MS = 3.5;
-/** A clock's ticks are this regular; the delays of a busy machine are not, ms. */
+/** Two consecutive waits that differ by less than this indicate clock ticks, not the delays of a busy machine, ms. */
 const JITTER_MS = 0.5;
 const MAX_SAMPLES = 12;
 export const NAP_MS = 0.1;
@@ -27,16 +27,16 @@ export function timerResolution(): TimerResolution {
   return resolution;
 }
 
-/** Applies to all timers of this process from now on. */
+/** Sets the timer resolution that all timers of this process assume from now on. */
 export function setTimerResolution(measured: TimerResolution): void {
   resolution = measured;
 }
 
-/** What a measurement uses of the system. Tests give another. */
+/** The system calls used to measure timer resolution. Tests substitute a fake. */
 export interface Waits {
   readonly platform: NodeJS.Platform;
   readonly nowMs: () => number;
-  /** A timeout of 1 ms. */
+  /** Resolves after a timeout of 1 ms. */
   readonly sleep: () => Promise<void>;
   readonly nap: () => void;
 }
@@ -52,7 +52,10 @@ const SYSTEM_WAITS: Waits = {
   },
 };
 
-/** Takes about 3 ms, or a few ticks. Call it while the process has no I/O, which would end its waits early. */
+/**
+ * Measures the system's timer resolution in about 3 ms, or a few ticks. Call it without pending I/O, which ends waits
+ * early.
+ */
 export async function measureTimerResolution(waits = SYSTEM_WAITS): Promise<TimerResolution> {
   if (waits.platform === 'win32') return WINDOWS;
   const tickMs = await measureTick(waits);
@@ -60,7 +63,7 @@ export async function measureTimerResolution(waits = SYSTEM_WAITS): Promise<Time
 }
 
 async function measureTick({ nowMs, sleep }: Waits): Promise<number> {
-  // The first wait starts anywhere between two ticks.
+  // Discard the first wait, which starts at an arbitrary point between two ticks.
   await sleep();
   const samples: number[] = [];
   for (let fromMs = nowMs(); samples.length < MAX_SAMPLES;) {
@@ -76,7 +79,7 @@ async function measureTick({ nowMs, sleep }: Waits): Promise<number> {
   return medianMs < COARSE_FROM_MS ? 0 : medianMs;
 }
 
-/** Two in a row, as a single one may end at a tick by chance. */
+/** True if two consecutive sub-millisecond sleeps end on time. A single one could end at a tick by chance. */
 function napsAreShort({ nowMs, nap: napOnce }: Waits): boolean {
   let wasShort = false;
   for (let naps = 0; naps < 4; naps += 1) {
@@ -92,8 +95,8 @@ function napsAreShort({ nowMs, nap: napOnce }: Waits): boolean {
 const SPARE_BYTE = new Uint8Array(1);
 
 /**
- * Leaves the core to others for a moment, and calls `wake` in a later turn of the event loop. A nap takes about
- * 0.07 ms longer than `ms`. Where naps are coarse, a round trip to the thread pool gives up the core without a timer.
+ * Yields the CPU for about `ms` plus 0.07 ms, then calls `wake` in a later turn of the event loop. On systems without
+ * short sleeps, a round trip to the thread pool yields the CPU instead.
  */
 export function rest(ms: number, wake: () => void): void {
   if (resolution.canNap) {
@@ -108,6 +111,6 @@ function blockingWait(): (ms: number) => void {
     Atomics.wait(cell, 0, 0, 0);
     return (ms) => void Atomics.wait(cell, 0, 0, ms);
   } catch {
-    return () => undefined; // The host forbids it.
+    return () => undefined; // The runtime forbids `Atomics.wait` here.
   }
 }

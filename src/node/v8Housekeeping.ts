@@ -4,34 +4,36 @@ import { Pace } from './pace';
 import type { Message } from './raft/types';
 
 /*
- * V8 compiles and collects garbage when it likes, also in the last millisecond before an election is due. Here both are
- * put off until no deadline is near.
+ * V8 may compile or collect garbage at any time, even just before an election timeout. This module defers both until no
+ * deadline is near.
  */
 
-/** Call at the start. */
+/** Sets V8 flags that avoid background compilation and long garbage collections. Call at process start. */
 export function quietenV8(): void {
-  // The young generation stays at one megabyte: collections are short.
+  // Keep the young generation at one megabyte, so that collections are short.
   setFlagsFromString('--semi-space-growth-factor=1');
-  // Without clients nothing runs as often as the wait for a deadline, so that is what would be optimised, on a helper
-  // thread that takes the processor from it.
+  // Disable the JIT compilers. Without clients, the hottest code is the wait for a deadline, and compiling it on a
+  // helper thread would take the CPU from that very wait.
   setFlagsFromString('--no-opt');
   setFlagsFromString('--no-maglev');
   setFlagsFromString('--no-sparkplug');
-  // An election runs code that has not run for long: it must still be compiled.
+  // Keep unused bytecode: election code runs rarely, but must not need recompiling when it does.
   setFlagsFromString('--no-flush-bytecode');
 }
 
-/** Call at the start of a host, which needs optimised code and has no moment without a deadline. */
+/**
+ * Sets V8 flags for short collections in a process that hosts many nodes and needs optimised code. Call at its start.
+ */
 export function shortenCollections(): void {
   setFlagsFromString('--semi-space-growth-factor=1');
-  // On a busy machine, a collection would wait for helper threads that have no processor.
+  // On a busy machine, a parallel collection would wait for helper threads that get no CPU time.
   setFlagsFromString('--no-parallel-scavenge');
 }
 
-/** From now on V8 optimises what runs often, and collects garbage less often: clients get more commands a second. */
+/** Switches V8 to throughput for client load: enables the JIT compilers and collects garbage less often. */
 function allowCompiling(): void {
   setFlagsFromString('--semi-space-growth-factor=2');
-  // Entries that were compacted away are garbage of the old generation, which would grow to four times what it needs.
+  // Limit heap growth: compacted entries are old-generation garbage, which would grow it to four times its live size.
   setFlagsFromString('--heap-growing-percent=100');
   setFlagsFromString('--sparkplug');
   setFlagsFromString('--opt');
@@ -46,7 +48,7 @@ export function collectGarbage(): void {
   collectYoung?.({ type: 'minor' });
 }
 
-/** V8 gives the collector only to contexts that are made after this flag is set. */
+/** Returns V8's `gc` function, or null. V8 exposes it only in contexts created after `--expose-gc` is set. */
 function exposedCollector(): CollectYoung | null {
   setFlagsFromString('--expose-gc');
   const gc: unknown = runInNewContext('globalThis.gc');
@@ -57,24 +59,24 @@ function isCollector(value: unknown): value is CollectYoung {
   return typeof value === 'function';
 }
 
-/** Often enough that the young generation is never full, ms. */
+/** Minimum interval between forced collections, short enough that the young generation never fills up, ms. */
 const COLLECT_EVERY_MS = 150;
-/** No garbage is collected when a deadline is nearer than this, ms. */
+/** No collection is forced when a deadline is nearer than this, ms. */
 const CALM_MS = 10;
-/** A heartbeat's replies are back by then, on links without latency, ms. */
+/** Time allowed for the replies to a heartbeat to arrive, on links without latency, ms. */
 const REPLIES_MS = 10;
 
-/** So many commands within so long come from clients, not from an experiment: they are worth optimising for. */
+/** This many commands within `COUNTED_MS` indicate real client load, for which V8's JIT compilers are enabled. */
 const MANY_COMMANDS = 100;
 const COUNTED_MS = 1000;
 
-/** Tests give others. */
+/** The V8 operations that housekeeping triggers. Tests substitute fakes. */
 export interface Chores {
   collectGarbage(): void;
   allowCompiling(): void;
 }
 
-/** Has V8 do its work when no deadline is near, or when clients' commands matter more. */
+/** Runs garbage collection when no deadline is near, and enables V8's JIT compilers once there is client load. */
 export class V8Housekeeping {
   private collectedMs = -Infinity;
   private hasClients = false;
@@ -84,9 +86,9 @@ export class V8Housekeeping {
   private repliesAwaited = false;
 
   constructor(
-    /** Monotonic ms. */
+    /** Returns the current monotonic time, ms. */
     private readonly nowMs: () => number,
-    /** When the node's next timer is due. */
+    /** Returns when the node's next timer is due. */
     private readonly deadlineMs: () => number,
     private readonly chores: Chores = { collectGarbage, allowCompiling },
   ) {}
@@ -100,7 +102,7 @@ export class V8Housekeeping {
     }
   }
 
-  /** Clients' commands have come, directly or from the leader. */
+  /** Records client commands received directly or from the leader, and enables the JIT compilers under load. */
   commandsCame(count: number): void {
     const nowMs = this.nowMs();
     this.pace.proposed(nowMs);
@@ -115,7 +117,9 @@ export class V8Housekeeping {
     this.chores.allowCompiling();
   }
 
-  /** A leader waits for all replies first, as their round trips are measured. */
+  /**
+   * Delays a leader's garbage collection until the heartbeat replies have arrived, as their round trips are measured.
+   */
   private awaitReplies(): void {
     if (this.repliesAwaited) return;
     this.repliesAwaited = true;
@@ -125,11 +129,11 @@ export class V8Housekeeping {
     }, REPLIES_MS).unref();
   }
 
-  /** Nobody stands for election until the shortest timeout is over. */
+  /** Collects garbage if due. Just after a heartbeat is safe: no node campaigns before the minimum election timeout. */
   private heartbeatOver(): void {
     const nowMs = this.nowMs();
     if (this.deadlineMs() - nowMs < CALM_MS || nowMs - this.collectedMs < COLLECT_EVERY_MS) return;
-    // Clients would wait for it, and fill the young generation again at once.
+    // Skip the collection under load: it would delay clients, and the young generation would refill immediately.
     if (this.pace.isBusy(nowMs)) return;
     this.collectedMs = nowMs;
     this.chores.collectGarbage();

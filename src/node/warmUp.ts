@@ -12,11 +12,11 @@ import { Inbound } from './transport/inbound';
 import { Outbound } from './transport/outbound';
 import { MAX_APPEND_BYTES } from './transport/wireFormat';
 
-/** Enough to have what an election runs compiled. Takes some 6 ms of processor time. */
+/** Number of warm-up commands, enough to compile all election code. The warm-up takes about 6 ms of CPU time. */
 const COMMANDS = 4;
 const SERVERS = [1, 2];
 
-/** The number of waits has the clock compiled, not their length. */
+/** Number of warm-up waits. Their count, not their length, is what gets the clock's code compiled. */
 const WAITS = 12;
 const WAIT_MS = 0.25;
 
@@ -32,11 +32,10 @@ const SILENT: Observer = {
 };
 
 /**
- * Elects a leader of two servers in memory and has it commit a few commands. JavaScript is compiled when it first runs;
- * without this, that would take some 4 ms in the middle of the first real election. All but the socket and the disk is
- * the code of a real node.
+ * Runs an in-memory election between two servers and commits a few commands, so that V8 compiles that code now.
+ * Otherwise compilation would add about 4 ms to the first real election. Only the socket, disk and clock are fakes.
  *
- * @returns the leader's commit index: its no-op and the commands
+ * @returns the leader's commit index, which counts its no-op and the commands
  */
 export function warmUpElection(): number {
   const network = new MemoryNetwork();
@@ -53,7 +52,7 @@ export function warmUpElection(): number {
   return leader.core.commitIndex;
 }
 
-/** Waits for a few deadlines: the first real one would be late while the clock is compiled. */
+/** Waits for a few short deadlines to compile the clock's code, which would otherwise delay the first real deadline. */
 export async function warmUpClock(clock: Pick<Clock, 'nowMs' | 'timer'>): Promise<void> {
   for (let wait = 0; wait < WAITS; wait += 1) {
     await new Promise<void>((resolve) => {
@@ -62,7 +61,7 @@ export async function warmUpClock(clock: Pick<Clock, 'nowMs' | 'timer'>): Promis
   }
 }
 
-/** Datagrams wait in it until they are delivered, and time stands still. */
+/** An in-memory network with a fixed clock. Datagrams are queued until `deliverAll` is called. */
 class MemoryNetwork {
   private readonly datagrams: (() => void)[] = [];
   private readonly inbounds = new Map<number, Inbound>();
@@ -74,7 +73,7 @@ class MemoryNetwork {
     runAbout: nothing,
   };
 
-  /** Until nothing is under way any more. */
+  /** Delivers queued datagrams, and those that they cause, until the queue is empty. */
   deliverAll(): void {
     for (let next = this.datagrams.shift(); next !== undefined; next = this.datagrams.shift()) next();
   }

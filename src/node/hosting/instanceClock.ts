@@ -1,28 +1,31 @@
 import { COUNTED_ACTION_MS } from '../../shared/cluster/control/hosted';
 import type { Clock, HoldableClock, Timer } from '../clock';
 
-/** A clock that stood still during a step would give a fact and the write that it causes the same time. */
+/**
+ * Fraction of a step's real duration that the clock counts for a node that does not flush. Nonzero, so that an event
+ * and the write that it causes get different timestamps.
+ */
 const UNCOUNTED_SHARE = 0.01;
 
 /**
- * One hosted node's share of its process's clock. Holding or closing it affects no other node.
+ * One node's view of the clock of a process that hosts many nodes. Holding or closing it affects no other node.
  *
- * A hosted node waits for others to leave the processor and the disk, which a node with a machine of its own would not.
- * During an action the clock therefore runs from the action's deadline, for at most `COUNTED_ACTION_MS`. The rest of the
- * wait becomes part of the link's simulated delay. A wait that is too long for that shows on the clock.
+ * A hosted node waits for other nodes' CPU and disk use, which it would not on its own machine. To hide that wait,
+ * during an action the clock starts at the action's deadline and advances by at most `COUNTED_ACTION_MS`. The hidden
+ * time becomes part of the link's simulated delay. A wait beyond `mostAbsorbedMs` does show on the clock.
  */
 export class InstanceClock implements HoldableClock {
   /** When the running action began, in real time and on this clock; null between actions. */
   #action: { readonly realMs: number; readonly ownMs: number } | null = null;
-  /** When the last action ended. The next one never begins earlier. */
+  /** When the last action ended, on this clock. The next action never begins earlier. */
   #idleFromMs = -Infinity;
-  /** Actions that became due while the clock was held; null while it runs. */
+  /** Actions that became due while the clock was held, or null if it is not held. */
   #held: (() => void)[] | null = null;
   #isClosed = false;
 
   /**
-   * @param mostAbsorbedMs see `Hosting`
-   * @param flushes false for a node whose writes are charged: the write time then stands for its steps too
+   * @param mostAbsorbedMs the most that this clock may lag real time; see `Hosting.absorbedMs`
+   * @param flushes false if the node's write time is simulated instead of an fsync; that time then covers its steps too
    */
   constructor(
     private readonly shared: Clock,
@@ -68,19 +71,19 @@ export class InstanceClock implements HoldableClock {
     this.#held ??= [];
   }
 
-  /** Held actions queue behind the messages that are already due. */
+  /** Resumes the clock. Held actions are queued behind the messages that are already due. */
   release(): void {
     const held = this.#held ?? [];
     this.#held = null;
     for (const action of held) this.runAt(this.nowMs(), action);
   }
 
-  /** No action runs from now on. */
+  /** Stops the clock permanently: no further timer action runs. */
   close(): void {
     this.#isClosed = true;
   }
 
-  /** Runs an action that was due at that time, even while the clock is held. */
+  /** Runs an action now with the clock set back towards `dueMs`, even while the clock is held. */
   act(dueMs: number, action: () => void): void {
     const realMs = this.shared.nowMs();
     this.#action = { realMs, ownMs: Math.max(dueMs, this.#idleFromMs, realMs - this.mostAbsorbedMs) };

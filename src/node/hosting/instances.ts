@@ -22,12 +22,12 @@ interface Instance {
   readonly listening: Promise<void>;
 }
 
-/** The nodes that one host process runs, each of a different cluster. */
+/** The Raft nodes that one host process runs, each in a different cluster. */
 export class Instances {
   readonly #running = new Map<number, Instance>();
   readonly #later: Timer;
   readonly #nextAlive: Timer;
-  /** The time of the last sign of life; null while the host is idle. */
+  /** When the host last sent an `alive` message, or null while it runs no nodes. */
   #aliveMs: number | null = null;
   #outbox: FromHost[] = [];
   #hosting: Hosting = { absorbedMs: 0, slackMs: 0, batchMs: 0 };
@@ -55,7 +55,7 @@ export class Instances {
         continue;
       }
       const { instance } = order;
-      // Through the clock, so that nothing overtakes a crash that is already due.
+      // Orders are scheduled on the clock, so that none overtakes a crash that is already due.
       if (order.type === 'node') {
         this.#actAt(nowMs, instance, () => {
           this.#handle(instance, order.message);
@@ -73,7 +73,7 @@ export class Instances {
       this.#end(id);
       return;
     }
-    // The heartbeat takes its place in the clock first, so it is sent even if the crash is due at the same moment.
+    // The heartbeat is scheduled first, so it is sent even if the crash is due at the same moment.
     if (plan.heartbeat) this.#handle(id, { type: 'heartbeat', atMs: fromMs });
     const scheduledMs = fromMs + plan.afterMs;
     this.#actAt(scheduledMs, id, () => {
@@ -123,7 +123,7 @@ export class Instances {
     if (this.#aliveMs === null) this.#post(this.#alive());
   }
 
-  /** Makes a sign of life, and plans the next. */
+  /** Creates an `alive` message for the lab and schedules the next one. */
   #alive(): FromHost {
     const nowMs = this.clock.nowMs();
     const gapMs = nowMs - (this.#aliveMs ?? nowMs);
@@ -137,14 +137,14 @@ export class Instances {
     this.#end(id);
   }
 
-  /** Always answers, also for an instance that never started: the lab waits for the end of each. */
+  /** Closes an instance and reports `ended`, even if it never started, because the lab waits for that report. */
   #end(id: number, dropped: Dropped | null = null): void {
     const instance = this.#running.get(id);
     const ended: FromHost = { type: 'ended', instance: id, dropped };
     instance?.clock.close();
     const closed = instance?.node.close();
     this.#running.delete(id);
-    // A node that was still binding gets its socket after the first `close`.
+    // Close twice: a node that was still binding gets its socket after the first `close`.
     const released = Promise.all([closed, instance?.listening]).then(() => instance?.node.close());
     const report = (): void => {
       this.#post(ended);
@@ -170,7 +170,7 @@ export class Instances {
   };
 }
 
-/** Clients send nothing until the lab knows the new leader, so a wait for a batch would count as their downtime. */
+/** True if the report announces a new leader. Batching such a report would add to the downtime of waiting clients. */
 function announcesLeader(report: FromHost): boolean {
   if (report.type !== 'node' || report.message.type !== 'telemetry') return false;
   return report.message.facts.some(({ fact }) => fact.type === 'roleChanged' && fact.role === 'leader');

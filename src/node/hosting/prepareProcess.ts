@@ -1,12 +1,12 @@
 import { closeSync, openSync, readdirSync } from 'node:fs';
 import { devNull, setPriority } from 'node:os';
 
-/** More than the logs of all nodes in a host. */
+/** Number of file descriptors to reserve room for: more than the log files of all nodes in a host process need. */
 const DESCRIPTORS = 300;
-/** A garbage collection waits for the helper threads, so they must not starve. */
+/** Niceness of V8's helper threads. Moderate, because garbage collection waits for them, so they must not starve. */
 const HELPER_NICENESS = 4;
 
-/** Removes two causes of late timers in a host on Linux. A system that refuses either step only runs fewer clusters. */
+/** Removes two causes of late timers in a host process on Linux. If either step fails, fewer clusters can run. */
 export function prepareProcess(): void {
   if (process.platform !== 'linux') return;
   for (const step of [growDescriptorTable, lowerHelperThreads]) {
@@ -18,7 +18,7 @@ export function prepareProcess(): void {
   }
 }
 
-/** The kernel stalls a process with threads for tens of milliseconds whenever its descriptor table doubles. */
+/** Grows the descriptor table in advance: each doubling stalls a multithreaded process for tens of milliseconds. */
 function growDescriptorTable(): void {
   const descriptors: number[] = [];
   try {
@@ -28,7 +28,10 @@ function growDescriptorTable(): void {
   }
 }
 
-/** V8 compiles on helper threads, which would take the processor from timers. In Electron, one carries the lab's orders. */
+/**
+ * Lowers the priority of helper threads, so that V8's background compilation does not delay timers. Skipped in
+ * Electron, where one such thread carries the lab's messages.
+ */
 function lowerHelperThreads(): void {
   if ('electron' in process.versions) return;
   for (const thread of readdirSync('/proc/self/task').map(Number))

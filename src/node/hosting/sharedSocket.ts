@@ -3,7 +3,7 @@ import { openUdp, type UdpOptions, type UdpSocket } from '../transport/udp';
 import { clusterIdOf, dueMsOf, HEADER_BYTES, MAX_DATAGRAM_BYTES } from '../transport/wireFormat';
 
 const LENGTH_BYTES = 2;
-/** A batch leaves in the middle of a turn once one of its datagrams must arrive within this time, ms. */
+/** A batch is sent immediately, not at the end of the turn, if one of its datagrams is due within this time, ms. */
 const URGENT_MS = 2;
 
 interface Batch {
@@ -12,13 +12,13 @@ interface Batch {
 }
 
 /**
- * The UDP socket of all nodes in a host. What they send to one other host in a turn of the event loop travels as one
- * datagram, in which each node's datagram follows its length (u16). The receiving node authenticates its own part.
+ * The UDP socket shared by all nodes in a host process. Datagrams sent to the same host in one turn of the event loop
+ * are packed into one, each prefixed with its length (u16). The receiving node authenticates its own part.
  */
 export class SharedSocket {
-  /** By cluster ID. */
+  /** Datagram listeners, by cluster ID. */
   readonly #listeners = new Map<number, UdpOptions['onDatagram']>();
-  /** By port. */
+  /** Pending outgoing batches, by destination port. */
   readonly #batches = new Map<number, Batch>();
   #firstDueMs = Infinity;
 
@@ -37,7 +37,7 @@ export class SharedSocket {
     return shared;
   }
 
-  /** The socket as one cluster's node sees it. */
+  /** Registers a cluster's datagram listener and returns a socket for that cluster's node. */
   attach(clusterId: number, onDatagram: UdpOptions['onDatagram']): UdpSocket {
     this.#listeners.set(clusterId, onDatagram);
     return {

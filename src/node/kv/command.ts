@@ -6,19 +6,19 @@ import { unreachable } from '../../shared/basics/errors';
  *
  *     type u8 · clientId u48 · sequence u48 · key length u16 · key (UTF-8) [· value length u16 · value (UTF-8)]
  *
- * A client numbers its commands 1, 2, 3, … and has one under way at a time. It sends a command again, with the same
- * number, until it is answered, and the store applies each number once (§8).
+ * A client numbers its commands 1, 2, 3, … and has one in flight at a time. It retries a command with the same number
+ * until it is answered, and the store applies each number once (§8).
  */
 export type Command =
   | (ClientStamp & { readonly type: 'put'; readonly key: string; readonly value: string })
   | (ClientStamp & { readonly type: 'get' | 'delete'; readonly key: string })
-  /** Changes nothing: for measuring how long a commit takes. */
+  /** A command that changes nothing, used to measure commit latency. */
   | (ClientStamp & { readonly type: 'noop' });
 
 export interface ClientStamp {
-  /** 0 … 2^48 − 1. */
+  /** Client ID, from 0 to 2^48 − 1. */
   readonly clientId: number;
-  /** 1 … 2^48 − 1. */
+  /** The client's sequence number for the command, from 1 to 2^48 − 1. */
   readonly sequence: number;
 }
 
@@ -53,7 +53,7 @@ function textsOf(command: Command): string[] {
   }
 }
 
-/** Null for bytes that are not a command. */
+/** Decodes a command, or returns null if the bytes are malformed. */
 export function decodeCommand(bytes: Uint8Array): Command | null {
   const reader = new ByteReader(asBuffer(bytes));
   const code = reader.uint8();

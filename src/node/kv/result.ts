@@ -1,9 +1,9 @@
 /**
- * The answer to a client's command, as bytes: a status, and after `value` the value as UTF-8.
+ * The result of a client's command. Encoded as a status byte, followed for `value` by the value in UTF-8.
  *
  * - `done`: put, delete or noop was applied.
- * - `value`: the key's value. `missing`: the key has none.
- * - `stale`: a later command of the same client was applied, so this one's answer is gone.
+ * - `value`: the key's value. `missing`: the key does not exist.
+ * - `stale`: a later command of the same client was applied, so this command's result is no longer stored.
  * - `invalid`: the entry holds no command that this version knows. Nothing was changed.
  */
 export type Result =
@@ -20,7 +20,7 @@ export function encodeResult(result: Result): Uint8Array<ArrayBuffer> {
   return bytes;
 }
 
-/** Null for bytes that are not a result. */
+/** Decodes a result, or returns null if the bytes are malformed. */
 export function decodeResult(bytes: Uint8Array): Result | null {
   const code = bytes[0];
   if (code === STATUS_CODES.value)

@@ -1,24 +1,24 @@
 import { ByteReader, ByteWriter } from '../bytes';
 
-/** A client's last write: sent again, it is answered and not executed. */
+/** A client's last write and its result, so that a retry is answered without being executed again. */
 export interface Session {
   readonly sequence: number;
   readonly result: Uint8Array<ArrayBuffer>;
 }
 
-/** All that the key–value store remembers. */
+/** The complete state of the key–value store. */
 export interface StoreContent {
   readonly values: ReadonlyMap<string, string>;
-  /** By client. Without them, a command that is sent again could be applied again. */
+  /** Each client's last write, by client ID. Prevents a retried command from being applied twice. */
   readonly sessions: ReadonlyMap<number, Session>;
 }
 
 /**
- * The content as bytes, big-endian:
+ * Encodes the store's content, big-endian:
  *
  *     sessions u32 · [client u48 · sequence u48 · result length u16 · result] · values u32 · [key · value]
  *
- * Keys and values are a length u16 and UTF-8.
+ * Each key and value is a u16 length followed by UTF-8.
  */
 export function encodeStore({ values, sessions }: StoreContent): Buffer {
   let size = 8;
@@ -40,7 +40,9 @@ export function encodeStore({ values, sessions }: StoreContent): Buffer {
   return writer.buffer;
 }
 
-/** @throws Error for bytes that are no content: the snapshot's checksums were right, so another version wrote it */
+/**
+ * @throws Error if the bytes are malformed; as the snapshot passed its checksums, another version must have written it
+ */
 export function decodeStore(bytes: Uint8Array): {
   values: Map<string, string>;
   sessions: Map<number, Session>;

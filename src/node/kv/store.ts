@@ -8,28 +8,28 @@ const MISSING = encodeResult({ status: 'missing' });
 const STALE = encodeResult({ status: 'stale' });
 const INVALID = encodeResult({ status: 'invalid' });
 
-/** So many of the keys that were set last are shown; more are kept, as some of them may be deleted. */
+/** Number of most recently set keys to display. More are tracked, because some may be deleted. */
 const SHOWN_KEYS = 8;
 const KEPT_KEYS = 64;
 
 /**
- * The replicated state machine: a key–value store that applies each client's command once, however often it stands in
- * the log (§8). The same commands in the same order give the same store and the same results on every server.
+ * The replicated state machine: a key–value store that applies each client command once, even if it appears in the log
+ * repeatedly (§8). The same commands in the same order give the same state and results on every server.
  *
- * No client is ever forgotten, so memory has no limit: some 100 bytes a client.
+ * Client sessions never expire, so memory grows by about 100 bytes per client.
  */
 export class KeyValueStore {
-  /** In the order in which they were set. */
+  /** Values by key, in the order in which they were last set. */
   private values = new Map<string, string>();
   private sessions = new Map<number, Session>();
-  /** The keys that were set last, the newest at the end. */
+  /** The most recently set keys, newest last. */
   private recent = new Set<string>();
 
   get size(): number {
     return this.values.size;
   }
 
-  /** The keys that were set last, newest first, with their values. */
+  /** Returns the most recently set keys with their values, newest first. */
   lastChanged(): [key: string, value: string][] {
     return [...this.recent]
       .reverse()
@@ -37,7 +37,7 @@ export class KeyValueStore {
       .map((key) => [key, this.values.get(key) ?? '']);
   }
 
-  /** Applies a committed entry's command; the bytes are a `Result`. */
+  /** Applies a committed entry's command and returns the encoded `Result`. */
   apply(bytes: Uint8Array): Uint8Array<ArrayBuffer> {
     const command = decodeCommand(bytes);
     if (command === null) return INVALID;
@@ -47,18 +47,21 @@ export class KeyValueStore {
       return sequence === session.sequence ? session.result : STALE;
     }
     const result = this.execute(command);
-    // A value that was read is not kept: read again, it is as good an answer, and it may be long.
+    // Results of reads are not stored in the session: they may be large, and repeating a read is equally valid.
     if (command.type !== 'get') this.sessions.set(clientId, { sequence, result });
     return result;
   }
 
-  /** All that it remembers, for a snapshot. */
+  /** Serialises the store's values and sessions for a snapshot. */
   encode(): Uint8Array {
     const { values, sessions } = this;
     return encodeStore({ values, sessions });
   }
 
-  /** Becomes what `encode` gave. @throws Error when another version did */
+  /**
+   * Replaces the store's content with the output of `encode`. @throws Error if the bytes are not in this version's
+   * format
+   */
   restore(bytes: Uint8Array): void {
     ({ values: this.values, sessions: this.sessions } = decodeStore(bytes));
     this.recent = new Set([...this.values.keys()].slice(-KEPT_KEYS));

@@ -2,8 +2,8 @@ import { rename, rm } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 /**
- * Windows refuses to replace, move or delete a file that is open, and virus scanners and indexers open new files for a
- * moment. Every rename and delete goes through here, and is retried for about two seconds.
+ * Delays between retries of a rename or delete, about two seconds in total. Windows refuses to replace, move or delete
+ * an open file, and virus scanners and indexers briefly open new files.
  */
 
 const RETRY_DELAYS_MS = [0, 5, 10, 20, 40, 80, 160, 320, 640, 800];
@@ -13,7 +13,7 @@ export function renameFile(from: string, to: string, closeTarget?: () => Promise
   return retryWhileBusy(() => rename(from, to), closeTarget);
 }
 
-/** Deletes a file, or a folder with its contents. One that does not exist is no error. */
+/** Deletes a file, or a folder with its contents. A missing path is not an error. */
 export function removePath(path: string): Promise<void> {
   return retryWhileBusy(() => rm(path, { recursive: true, force: true }));
 }
@@ -32,7 +32,7 @@ async function retryWhileBusy(change: () => Promise<void>, onBusy?: () => Promis
   await change();
 }
 
-/** How libuv reports a denied access and a sharing violation, and a folder whose files are still being deleted. */
+/** True if the error may be a temporary lock: access denied, a sharing violation, or a folder with pending deletes. */
 function isBusy(error: unknown): boolean {
   if (!(error instanceof Error && 'code' in error)) return false;
   const isRemoving = 'syscall' in error && error.syscall === 'rmdir';

@@ -6,22 +6,22 @@ import { CONFIGURATION_BYTES } from '../raft/configuration';
 import type { Entry, LogPosition, Persist } from '../raft/types';
 
 /**
- * The write-ahead log's layout: a file header, then one record for each persist, big-endian.
+ * The write-ahead log's layout: a file header, then one record per `Persist`, big-endian.
  *
- *     file header:    magic "RaftLab\0" · version u32 · CRC-32 of these u32
- *     record header:  length u32 · sequence u48 · CRC-32 of the payload u32 · CRC-32 of these u32
- *     payload:        flags u8 · [currentTerm u48 · votedFor u8 (0: nobody) · [leaseMs float64]]
+ *     file header:    magic "RaftLab\0" · version u32 · header CRC-32 u32
+ *     record header:  length u32 · sequence u48 · payload CRC-32 u32 · header CRC-32 u32
+ *     payload:        flags u8 · [currentTerm u48 · votedFor u8 (0: none) · [leaseMs float64]]
  *                     [base: index u48 · term u48]
  *                     [fromIndex u48 · count u32 · entries: term u48 · length u32 · command]
  *                     end u8 (255)
  *
- * Two things tell an unfinished write from damage (`recover`). The header has a CRC of its own, so the length is known
- * to be right before the payload is read. And no record ends in a zero, so a file that ends in zeros was not written to
- * its end. The sequence counts records from 1 and shows one that is missing, doubled or out of place.
+ * Two properties let `recover` distinguish a torn write from corruption. The header has its own CRC, so the length is
+ * verified before the payload is read. No record ends in a zero, so trailing zeros mean an incomplete write. The
+ * sequence numbers records from 1, to detect missing, duplicated or reordered ones.
  *
  * An entry without a command has a length of 2^32−1 and no bytes, or of 2^32−2 and a configuration.
  *
- * Version 3 is a log that was compacted: its first record has the base, the last entry that is gone. Version 2 has none.
+ * Version 3 is a compacted log, whose first record has the base: the last compacted entry. Version 2 has no base.
  */
 const MAGIC = Buffer.from('RaftLab\0', 'latin1');
 const VERSION = 2;
@@ -49,11 +49,11 @@ export function fileHeader(isCompacted = false): Buffer {
 }
 
 export interface RecordContent extends Pick<Persist, 'hardState' | 'log'> {
-  /** The log begins anew after this entry. Only a compacted log's first record has it. */
+  /** The last compacted entry, after which the log starts. Set only in the first record of a compacted log. */
   readonly base?: LogPosition;
 }
 
-/** One record, header and payload. `sequence` is the record's number in its file, from 1. */
+/** Encodes a record with its header. `sequence` is the record's number in its file, from 1. */
 export function encodeRecord({ hardState, log, base }: RecordContent, sequence: number): Buffer {
   const leaseMs = hardState?.leaseMs;
   const payloadBytes =
@@ -112,13 +112,13 @@ function contentBytes({ command, configuration }: Entry): number {
 }
 
 export interface RecordHeader {
-  /** Bytes of the payload. */
+  /** Payload length, bytes. */
   readonly length: number;
   readonly sequence: number;
   readonly payloadCrc: number;
 }
 
-/** Null when its CRC is wrong. `bytes` has exactly the header's length. */
+/** Decodes a record header, or returns null if its CRC is wrong. `bytes` must have exactly the header's length. */
 export function decodeRecordHeader(bytes: Buffer): RecordHeader | null {
   const reader = new ByteReader(bytes);
   const length = reader.uint32();
@@ -129,7 +129,7 @@ export function decodeRecordHeader(bytes: Buffer): RecordHeader | null {
   return checks ? { length, sequence, payloadCrc } : null;
 }
 
-/** Null when the payload does not match its header. Commands are views of `payload`. */
+/** Decodes a record's payload, or returns null if it is malformed or fails its CRC. Commands are views of `payload`. */
 export function decodePayload(payload: Buffer, header: RecordHeader): RecordContent | null {
   if (payload.length !== header.length || crc32(payload) !== header.payloadCrc) return null;
   const reader = new ByteReader(payload);

@@ -13,11 +13,11 @@ import {
 
 export interface Recovery {
   readonly state: LoggedState;
-  /** Length of the part to keep; 0 when not even the file header is whole. */
+  /** Length of the file's valid prefix. 0 if even the file header is incomplete. */
   readonly soundBytes: number;
-  /** Length of the unfinished last write after it, which is cut off. None of it was ever acknowledged. */
+  /** Length of the incomplete last write, which must be truncated. None of its content was acknowledged. */
   readonly tornBytes: number;
-  /** Records in the sound part. */
+  /** Number of valid records in the file. */
   readonly records: number;
 }
 
@@ -26,28 +26,28 @@ const CHUNK_BYTES = 1 << 20;
 const SECTOR_BYTES = 512;
 
 /**
- * Reads a whole write-ahead log. An unfinished last write is cut off; damage is refused.
+ * Reads a whole write-ahead log. Skips a torn last write, and throws on corruption.
  *
- * Writes are appended one after another, and each starts when the one before is durable. So a crash can only damage the
- * last one, none of which was acknowledged. It leaves the file in one of two ways:
+ * Each write starts only when the previous one is durable, so a crash can only damage the last write, which was never
+ * acknowledged. A torn write takes one of two forms:
  *
- * - **Too short**: the file ends within a record. The process was killed, the disk was full, or the new size was not on
- *   disk yet.
- * - **Zeros at the end**: the file has its new size, but from some sector on, or from the start of a record or payload,
- *   its content was never written. No record that was written looks like this, not even with one bit flipped.
+ * - **Too short**: the file ends within a record. The process was killed, the disk was full, or the new size was not
+ *   on disk yet.
+ * - **Trailing zeros**: the file has its new size, but from some sector on, or from the start of a record or payload,
+ *   its content was never written. No complete record looks like this, even with one bit flipped.
  *
- * Everything else is refused. That includes zeros before a sector that was written: a file system that does not order
- * writes could leave them, but a lost sector under acknowledged records looks the same.
- * @param fd open for reading
- * @param path for messages only
- * @throws LabError `log-corrupt` when a vote or an entry that was acknowledged may be lost
+ * Anything else counts as corruption, including zeros before a written sector: a file system that reorders writes could
+ * leave them, but a lost sector of acknowledged records looks the same.
+ * @param fd the log file, open for reading
+ * @param path used only in error messages
+ * @throws LabError `log-corrupt` if an acknowledged vote or entry may be lost
  */
 export function recover(fd: number, path: string): Recovery {
   const file = new FileWindow(fd);
   const found = file.read(FILE_HEADER_BYTES);
   const compacted = fileHeader(true);
   const wanted = found.equals(compacted) ? compacted : fileHeader();
-  // The file header is durable before the first record is written. With records after it, zeros in it are damage.
+  // The file header is durable before any record is written, so a partial header is harmless only if nothing follows.
   const unfinished = isZero(found) || found.equals(wanted.subarray(0, found.length));
   if (file.left === 0 && unfinished && !found.equals(wanted)) {
     return { state: new LogReplay().state(), soundBytes: 0, tornBytes: found.length, records: 0 };
@@ -94,7 +94,7 @@ function readRecord(
   throw corrupt(path, offset, "a record's content does not match its checksum");
 }
 
-/** Is the file all zeros from the start of the last sector in `bytes` on, or from the start of `bytes` if that is later? */
+/** True if the file has only zeros from the last sector boundary in `bytes`, or from its start if there is none. */
 function endsInZeros(bytes: Buffer, offset: number, file: FileWindow): boolean {
   const end = offset + bytes.length;
   const border = Math.floor((end - 1) / SECTOR_BYTES) * SECTOR_BYTES;
@@ -109,13 +109,13 @@ function corrupt(path: string, offset: number, what: string): LabError {
   );
 }
 
-/** Applies records one after another to get the state that they leave. */
+/** Rebuilds the hard state and log by replaying write-ahead log records in order. */
 class LogReplay {
   private hardState: HardState = { currentTerm: 0, votedFor: null };
   private readonly entries: Entry[] = [];
   private base = LOG_START;
 
-  /** False when a record's entries would leave a gap, or change what is gone. */
+  /** Applies a record. Returns false if its entries would leave a gap or overwrite compacted entries. */
   apply({ hardState, log, base }: RecordContent): boolean {
     if (hardState !== null) this.hardState = hardState;
     if (base !== undefined) {
@@ -139,7 +139,7 @@ function isZero(bytes: Buffer): boolean {
   return bytes.every((byte) => byte === 0);
 }
 
-/** Reads a file from start to end in chunks, and hands out views of them. */
+/** Reads a file sequentially in large chunks and returns views of those chunks. */
 class FileWindow {
   private readonly size: number;
   private position = 0;
@@ -149,12 +149,12 @@ class FileWindow {
     this.size = fstatSync(fd).size;
   }
 
-  /** Bytes that are not read yet. */
+  /** Number of bytes not yet read. */
   get left(): number {
     return this.size - this.position + this.chunk.length;
   }
 
-  /** The next `length` bytes, or all that are left if they are fewer. */
+  /** Returns the next `length` bytes, or fewer at the end of the file. */
   read(length: number): Buffer {
     const wanted = Math.min(length, this.left);
     if (this.chunk.length < wanted) this.fill(wanted);
@@ -163,7 +163,7 @@ class FileWindow {
     return bytes;
   }
 
-  /** Reads all that is left. */
+  /** Consumes the rest of the file and returns whether it contains only zeros. */
   restIsZero(): boolean {
     while (this.left > 0) if (!isZero(this.read(CHUNK_BYTES))) return false;
     return true;

@@ -11,11 +11,11 @@ const syncFile = promisify(fsync);
 const writeFile = promisify(write);
 
 /**
- * Writes a file anew. Whoever opens it later finds the old content or the new, each whole, also after a power cut with
- * durability `fsync`. Nothing waits for the disk but the promise.
- * @param flag with which it is opened, too
- * @param closeOld closes the old file, where the system cannot replace an open one
- * @returns the new file, open for writing
+ * Replaces a file atomically, without blocking the thread. A later reader sees either the old or the new content in
+ * full; with durability `fsync`, even after a power cut.
+ * @param flag additional flags for opening the new file
+ * @param closeOld closes the old file; called if the system cannot replace an open file
+ * @returns the new file's descriptor, open for writing
  */
 export async function replaceFile(
   path: string,
@@ -45,9 +45,9 @@ export async function replaceFile(
   }
 }
 
-/** Without this, a power cut can undo a change of names in the directory. */
+/** Flushes a directory to disk. Otherwise a power cut could undo a rename in it. */
 async function syncDirectory(path: string): Promise<void> {
-  if (process.platform === 'win32') return; // A directory cannot be opened there.
+  if (process.platform === 'win32') return; // Windows cannot open a directory.
   const fd = await openFile(path, 'r');
   try {
     await syncFile(fd);

@@ -6,18 +6,18 @@ import type { CompactingStorage } from './storage';
 
 interface Write {
   readonly sequence: number;
-  /** Not durable before, monotonic ms. */
+  /** Earliest time at which the write may be reported as durable, monotonic ms. */
   readonly dueMs: number;
 }
 
 /**
- * Makes a storage slower. Each write takes at least the time drawn for it. It stands between a storage (`over`, `written`)
- * and the driver (`onDurable`).
+ * Simulates a slow disk: each write takes at least a randomly drawn delay. `over` wraps a storage, which reports to
+ * `written`; `onDurable` is called once the delay has also elapsed.
  */
 export class SlowDisk {
-  /** Drawn for each write from now on. */
+  /** Distribution of the minimum write time. A change applies only to later writes. */
   delay: Distribution;
-  /** Writes whose time is not over, oldest first. */
+  /** Writes whose delay has not elapsed, oldest first. */
   private readonly writes: Write[] = [];
   private writtenSequence = 0;
 
@@ -30,7 +30,7 @@ export class SlowDisk {
     this.delay = delay;
   }
 
-  /** @param storage reports to `written` */
+  /** Wraps a storage to delay its writes. The storage must report durability to this object's `written`. */
   over(storage: CompactingStorage): CompactingStorage {
     return {
       append: (persist) => {
@@ -45,7 +45,7 @@ export class SlowDisk {
     };
   }
 
-  /** The storage reports that everything up to `sequence` is durable. */
+  /** Callback for the wrapped storage: all writes up to `sequence` are durable. */
   readonly written = (sequence: number): void => {
     this.writtenSequence = sequence;
     this.settle();

@@ -10,24 +10,24 @@ import { snapshotPath } from './paths';
 import { replaceFile } from './replaceFile';
 
 /**
- * The snapshot's file, beside the write-ahead log, big-endian:
+ * Layout of the snapshot file, which is stored next to the write-ahead log, big-endian:
  *
- *     magic "RaftSnap" · version u32 · index u48 · term u48 · length u48 · CRC-32 of what follows u32 · CRC-32 of these u32
+ *     magic "RaftSnap" · version u32 · index u48 · term u48 · length u48 · body CRC-32 u32 · header CRC-32 u32
  *     [configuration 8 bytes] · data
  *
- * Version 1 has no configuration: it is from before servers could be added and removed.
+ * Version 1 has no configuration.
  */
 const MAGIC = Buffer.from('RaftSnap', 'latin1');
 const VERSION = 2;
 const VERSION_WITHOUT_CONFIGURATION = 1;
 const HEADER_BYTES = MAGIC.length + 4 + 3 * 6 + 2 * 4;
 
-/** Keeps a node's newest snapshot. */
+/** Stores a node's newest snapshot in a file. */
 export class SnapshotFile {
   readonly #path: string;
   readonly #durability: Exclude<Durability, 'memory'>;
   #savedIndex = 0;
-  /** One is written at a time, so that an older one never takes the place of a newer. */
+  /** The last queued save. Saves run one at a time, so that an older snapshot never replaces a newer one. */
   #last: Promise<void> = Promise.resolve();
 
   constructor(walPath: string, durability: Exclude<Durability, 'memory'>) {
@@ -35,7 +35,7 @@ export class SnapshotFile {
     this.#durability = durability;
   }
 
-  /** Null when there is none. @throws LabError `log-corrupt` */
+  /** Reads the snapshot, or returns null if there is no file. @throws LabError `log-corrupt` if the file is damaged */
   read(): Snapshot | null {
     if (statSync(this.#path, { throwIfNoEntry: false }) === undefined) return null;
     const snapshot = decodeSnapshot(readFileSync(this.#path));

@@ -3,23 +3,28 @@ import type { LoggedState, Persist, Snapshot } from '../raft/types';
 /** Keeps a node's persistent state (Figure 2). */
 export interface Storage {
   /**
-   * Writes a persist; they come in the order of their sequences. The storage reports when it is durable, possibly before
-   * this returns.
+   * Writes a change of state. Calls must be in sequence order. The storage's callback reports when the change is
+   * durable, possibly before this method returns.
    */
   append(persist: Persist): void;
-  /** Finishes what is under way and closes the storage. */
+  /** Finishes pending writes and closes the storage. */
   close(): Promise<void>;
 }
 
-/** A storage that can give up old entries of the log (§7). */
+/** A storage that can discard old log entries (§7). */
 export interface CompactingStorage extends Storage {
-  /** Makes a snapshot durable, beside the log. Rejects when it cannot. */
+  /** Writes a snapshot durably, separately from the log. Rejects if the write fails. */
   saveSnapshot(snapshot: Snapshot): Promise<void>;
-  /** Writes the log anew, without entries that a durable snapshot covers. @param state as of now, writes under way included */
+  /**
+   * Rewrites the log without the entries that a durable snapshot covers.
+   * @param state the current state, including writes that are still pending
+   */
   compact(state: LoggedState): void;
 }
 
-/** Durability `memory`: everything is durable at once, and nothing outlives the process. */
+/**
+ * Opens a storage for durability `memory`: writes are reported durable immediately, and nothing survives the process.
+ */
 export function openMemory(onDurable: (sequence: number) => void): CompactingStorage {
   return {
     append: ({ sequence }) => {

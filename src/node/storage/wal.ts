@@ -22,7 +22,7 @@ import { reachesSnapshot, restartLog, restore } from './restore';
 import { SnapshotFile } from './snapshotFile';
 import type { CompactingStorage } from './storage';
 
-/** How a log writes its file. Tests give another. */
+/** The file operations of the write-ahead log. Tests substitute a fake. */
 export interface WalIo {
   readonly write: (
     fd: number,
@@ -31,9 +31,9 @@ export interface WalIo {
     done: (error: Error | null, written: number) => void,
   ) => void;
   readonly sync: (fd: number, done: (error: Error | null) => void) => void;
-  /** Makes a file, or a directory's names, durable before it returns. */
+  /** Synchronously flushes a file or directory to disk. */
   readonly syncNow: (fd: number) => void;
-  /** A file that is opened with O_DSYNC needs no `sync`, which saves each write a trip to a thread. */
+  /** True if O_DSYNC makes writes durable without `sync`, which saves one round trip to the thread pool per write. */
   readonly hasDsync?: boolean;
 }
 
@@ -43,15 +43,15 @@ const SYSTEM_IO: WalIo = {
   },
   sync: fdatasync,
   syncNow: fsyncSync,
-  // Windows lacks it, and on macOS it leaves data in the drive's cache.
+  // Windows lacks O_DSYNC, and on macOS it leaves data in the drive's cache.
   hasDsync: process.platform === 'linux',
 };
 
 /**
- * Writes on the calling thread. In a process with many nodes, a write that goes to another thread would wait twice more
- * for a processor.
+ * Returns file operations that block the calling thread. In a process with many nodes, a write passed to another thread
+ * would wait for a CPU two more times.
  *
- * @param beforeWrite does what must not wait for the disk
+ * @param beforeWrite called before each write, for work that must not wait for the disk
  */
 export const blockingIo = (beforeWrite?: () => void): WalIo => ({
   ...SYSTEM_IO,
@@ -81,25 +81,25 @@ function blocking(call: () => number, done: (error: Error | null, result: number
 export interface WalOptions {
   readonly path: string;
   readonly durability: Exclude<Durability, 'memory'>;
-  /** Called with the highest durable sequence, each time it rises. */
+  /** Called with the highest durable sequence number whenever it increases. */
   readonly onDurable: (sequence: number) => void;
-  /** A write failed. Nothing becomes durable any more, so the node must end. Called at most once. */
+  /** Called at most once, when a write fails. No later write becomes durable, so the node must exit. */
   readonly onError: (error: LabError) => void;
   readonly io?: WalIo;
 }
 
 export interface RecoveredWal {
   readonly wal: CompactingStorage;
-  /** Null for a log without records. */
+  /** The recovered state, or null if there are no log records and no snapshot. */
   readonly restored: RestoredState | null;
-  /** Length of the unfinished last write that was cut off. */
+  /** Length of the incomplete last write that was truncated. */
   readonly tornBytes: number;
 }
 
 /**
- * Opens a node's write-ahead log, creating it where there is none; reads what it holds, and cuts off a torn tail. With
- * durability `fsync`, all that it restores is on the disk by then, whatever became of the process that wrote it.
- * @throws LabError `log-corrupt` when it does not check (`recover` says when), `io` when it cannot be used.
+ * Opens or creates a node's write-ahead log, recovers its state and truncates a torn tail. With durability `fsync`, the
+ * recovered state is durable on return, even if the process that wrote it never synced it.
+ * @throws LabError `log-corrupt` if the log is damaged (see `recover`), or `io` if the file cannot be used
  */
 export function openWal(options: WalOptions): RecoveredWal {
   const { path, durability, io = SYSTEM_IO } = options;
@@ -109,7 +109,7 @@ export function openWal(options: WalOptions): RecoveredWal {
     if (tornBytes > 0) ftruncateSync(fd, soundBytes);
     const isNew = soundBytes === 0;
     if (isNew) writeSync(fd, fileHeader(), 0, FILE_HEADER_BYTES, 0);
-    // A process that was killed may have written what it never synced, and the node is about to answer by it.
+    // A killed process may have left unsynced writes. Sync them before the node sends replies that depend on them.
     if (durability === 'fsync') {
       io.syncNow(fd);
       syncDirectory(dirname(path), io);
@@ -129,26 +129,26 @@ export function openWal(options: WalOptions): RecoveredWal {
   }
 }
 
-/** A file that is to take the log's place. */
+/** The content of a file that will replace the write-ahead log. */
 interface NewFile {
   readonly log: Buffer[];
-  /** To be durable before the log that follows on it. */
+  /** A snapshot that must be durable before the new log is written, or null. */
   readonly snapshot: Snapshot | null;
 }
 
 /**
- * Appends records to the file. Persists that come during a write wait for it, and then share one write and one fdatasync
- * (group commit).
+ * Appends records to the log file. Records that arrive during a write are queued, and then share one write and one
+ * fdatasync (group commit).
  */
 class WriteAheadLog implements CompactingStorage {
   private fd: number;
-  /** False from the closing of a replaced file until the new one is in its place. */
+  /** False between closing a replaced log file and switching to the new one. */
   private isOpen = true;
   private position: number;
   private records: number;
   private readonly snapshots: SnapshotFile;
   private waiting: Buffer[] = [];
-  /** To be written before what is waiting. */
+  /** A pending replacement of the log file, written ahead of the queued records. */
   private newFile: NewFile | null = null;
   private waitingSequence = 0;
   private writing = false;
@@ -184,7 +184,7 @@ class WriteAheadLog implements CompactingStorage {
     if (!this.closed) this.startAnew(state, this.newFile?.snapshot ?? null);
   }
 
-  /** What waits to be written is in `state`, too. */
+  /** Queues a rewrite of the log file with the given state. Queued records are dropped, as that state includes them. */
   private startAnew({ base, entries, ...hardState }: LoggedState, snapshot: Snapshot | null): void {
     const log = { fromIndex: base.index + 1, entries };
     this.records = 1;
@@ -238,7 +238,7 @@ class WriteAheadLog implements CompactingStorage {
         syncFlag(this.options),
         () => this.closeReplaced(),
       );
-      // Freeing the old file takes milliseconds, and nothing in it is needed any more.
+      // Do not wait for the close: freeing the old file takes milliseconds, and its content is no longer needed.
       void this.closeReplaced();
       this.fd = fd;
       this.isOpen = true;
@@ -262,7 +262,7 @@ class WriteAheadLog implements CompactingStorage {
     });
   }
 
-  /** On a disk that is nearly full, a write can be cut short. The rest is written again until that fails. */
+  /** Writes all bytes, continuing after a short write (as on a nearly full disk) until done or an error occurs. */
   private writeFully(bytes: Buffer, done: () => void): void {
     this.io.write(this.fd, bytes, this.position, (error, written) => {
       if (error !== null) {
@@ -276,7 +276,7 @@ class WriteAheadLog implements CompactingStorage {
   }
 
   private becameDurable(sequence: number): void {
-    // First the next write, so that the disk never waits for the node.
+    // Start the next write before notifying the node, so that the disk is not left idle.
     if (this.waiting.length > 0 || this.newFile !== null) {
       this.writeWaiting();
     } else {
@@ -287,7 +287,7 @@ class WriteAheadLog implements CompactingStorage {
   }
 
   private fail(error: unknown): void {
-    // It stays `writing`, so nothing is written after the failed write.
+    // `writing` stays true, so nothing is written after the failed write.
     this.closed = true;
     this.options.onError(cannotUse(this.options.path, error));
     this.whenIdle?.();
@@ -306,9 +306,9 @@ function openFile(path: string, flag: number): number {
   }
 }
 
-/** Without this, a power cut can remove a new file's name from its directory. */
+/** Flushes a directory to disk. Otherwise a power cut could remove a new file from it. */
 function syncDirectory(path: string, io: WalIo): void {
-  if (process.platform === 'win32') return; // A directory cannot be opened there.
+  if (process.platform === 'win32') return; // Windows cannot open a directory.
   const fd = openSync(path, 'r');
   try {
     io.syncNow(fd);

@@ -2,14 +2,14 @@ import type { LossBursts } from '../../shared/cluster/lossBursts';
 import type { Random } from '../random';
 
 interface LinkState {
-  /** With other bursts, the link starts afresh. */
+  /** The burst parameters of this state. The link's state is reset when they change. */
   readonly bursts: LossBursts;
   inBurst: boolean;
-  /** When the burst, or the gap, ends. */
+  /** When the current burst, or the gap between bursts, ends. */
   untilMs: number;
 }
 
-/** Loss in bursts, independent for each directed link: the model of Gilbert and Elliott in continuous time. */
+/** Simulates bursty packet loss, independently per directed link: the Gilbert–Elliott model in continuous time. */
 export class BurstyLinks {
   private readonly links = new Map<number, LinkState>();
 
@@ -20,9 +20,9 @@ export class BurstyLinks {
   }
 
   /**
-   * Is a datagram lost that is sent at `sentMs`?
+   * Returns whether a datagram sent at `sentMs` is lost.
    * @param link any number that identifies the link
-   * @param sentMs never goes back on one link
+   * @param sentMs must not decrease between calls for the same link
    */
   loses(link: number, bursts: LossBursts, sentMs: number): boolean {
     const state = this.stateOf(link, bursts, sentMs);
@@ -33,7 +33,7 @@ export class BurstyLinks {
     return state.inBurst && this.random() < bursts.loss;
   }
 
-  /** A new link is in a burst with the probability that it has at any time. */
+  /** Returns a link's state, creating it if needed. A new link starts in a burst with the steady-state probability. */
   private stateOf(link: number, bursts: LossBursts, nowMs: number): LinkState {
     const known = this.links.get(link);
     if (known !== undefined && areSame(known.bursts, bursts)) return known;

@@ -17,15 +17,16 @@ import {
 } from './wireFormat';
 
 export interface ClusterIdentity {
-  /** Unsigned 32-bit. */
+  /** Cluster ID, an unsigned 32-bit integer. */
   readonly clusterId: number;
-  /** The cluster's key, 64 hex digits. */
+  /** The cluster's HMAC key, 64 hex digits. */
   readonly key: string;
 }
 
 /**
- * Turns messages into datagrams and back. A datagram ends with a tag, HMAC-SHA256 of all before it, truncated to 16 bytes
- * (RFC 2104 §5), that only this cluster can make. The header names the recipient, so no other server accepts a copy.
+ * Encodes and decodes Raft messages as datagrams. Each ends with an HMAC-SHA256 of the preceding bytes under the
+ * cluster's key, truncated to 16 bytes (RFC 2104 §5). The header names the recipient, so no other server accepts a
+ * copy.
  */
 export class WireCodec {
   private readonly hmac: HmacSha256;
@@ -40,8 +41,9 @@ export class WireCodec {
   }
 
   /**
-   * Throws `RangeError` for a message that does not fit in a datagram, or a number that does not fit its field.
-   * @param dueUs see `Arrival`
+   * Encodes a message as an authenticated datagram.
+   * @param dueUs when the link's simulated delay ends, monotonic µs
+   * @throws RangeError if the message does not fit in a datagram, or a number does not fit its field
    */
   encode(envelope: Envelope, dueUs = 0): Buffer {
     const { message } = envelope;
@@ -66,9 +68,9 @@ export class WireCodec {
   }
 
   /**
-   * The message in a datagram, or why it is dropped. Never throws, whatever the bytes.
-   * @param sourcePort where the datagram came from
-   * @param ports where each server of the cluster listens
+   * Returns the message in a datagram, or the reason to drop it. Never throws, whatever the bytes.
+   * @param sourcePort the sender's UDP port
+   * @param ports each server's UDP port
    */
   decode(datagram: Buffer, sourcePort: number, ports: ReadonlyMap<NodeId, number>): Arrival | DropReason {
     if (datagram.length < HEADER_BYTES + TAG_BYTES) return 'short';
@@ -88,7 +90,7 @@ export class WireCodec {
     return envelope === null ? 'malformed' : { message: envelope.message, stampUs: envelope.stampUs, dueUs };
   }
 
-  /** Compares every byte of the tag, so that the time does not reveal the first difference. */
+  /** Verifies the datagram's HMAC tag in constant time, so that timing does not reveal the first differing byte. */
   private isAuthentic(datagram: Buffer): boolean {
     const from = datagram.length - TAG_BYTES;
     const tag = this.hmac.of(datagram, from);

@@ -4,16 +4,18 @@ import type { Random } from '../random';
 import { BurstyLinks } from './burstyLinks';
 import { drawDelayMs } from './delay';
 
-/** The copies of one datagram to deliver, each with its delay in ms: none when it is lost, two when duplicated. */
+/**
+ * The delay of each delivered copy of a datagram, ms. Empty if the datagram is lost; two values if it is duplicated.
+ */
 export type Delays = readonly number[];
 
-/** The part of a link's rule that applies to each datagram by itself. */
+/** The settings of a link rule that apply to each datagram independently. */
 export type LinkConditions = Omit<LinkRule, 'to' | 'lossBursts'>;
 
 const LOST: Delays = [];
 const AT_ONCE: Delays = [0];
 
-/** What happens to one datagram on a link with these conditions. */
+/** Draws whether a datagram is lost or duplicated under these link conditions, and returns each copy's delay. */
 export function decide(conditions: LinkConditions, random: Random): Delays {
   const { cut, loss, delay, duplicate } = conditions;
   if (cut || (loss > 0 && random() < loss)) return LOST;
@@ -23,27 +25,30 @@ export function decide(conditions: LinkConditions, random: Random): Delays {
 }
 
 /**
- * The outgoing links of one node. New rules apply to what is sent from a given time on. All nodes share that clock, so
- * rules change everywhere at once, however late a node's timers are. Datagrams that were sent before still arrive.
+ * Applies simulated delay, loss and partitions to one node's outgoing links. New rules apply to datagrams sent from a
+ * given time on. All nodes share that clock, so rules change everywhere simultaneously, even if a node's timers are
+ * late. Datagrams sent earlier still arrive.
  */
 export class LinkConditioner {
   private readonly rules = new Map<NodeId, LinkRule>();
-  /** Rules for later, by time. */
+  /** Rule changes that have not taken effect yet, sorted by time. */
   private readonly scheduled: { readonly applyAtMs: number; readonly rules: readonly LinkRule[] }[] = [];
   private readonly burstyLinks: BurstyLinks;
 
-  /** @param random a generator for links alone */
+  /** @param random a generator used only for link conditions */
   constructor(private readonly random: Random) {
     this.burstyLinks = new BurstyLinks(random);
   }
 
-  /** Other links keep their rules. */
+  /** Schedules new rules for the given links from `applyAtMs` on. Other links keep their rules. */
   schedule(rules: readonly LinkRule[], applyAtMs: number): void {
     const later = this.scheduled.findIndex((other) => other.applyAtMs > applyAtMs);
     this.scheduled.splice(later < 0 ? this.scheduled.length : later, 0, { applyAtMs, rules });
   }
 
-  /** What happens to a datagram that is sent to `to` at `nowMs`. A link without a rule delivers at once. */
+  /**
+   * Returns the delay of each delivered copy of a datagram sent to `to` at `nowMs`. A link without a rule has no delay.
+   */
   delaysTo(to: NodeId, nowMs: number): Delays {
     if (this.scheduled.length > 0) this.applyUpTo(nowMs);
     const rule = this.rules.get(to);

@@ -3,7 +3,7 @@ import { unreachable } from '../../shared/basics/errors';
 import { histogramQuantile } from '../../shared/delays/histogram';
 import type { Random } from '../random';
 
-/** One delay in ms, never negative. A fixed one takes nothing from `random`. */
+/** Draws a non-negative delay from the distribution, ms. A fixed delay consumes no random numbers. */
 export function drawDelayMs(distribution: Distribution, random: Random): number {
   switch (distribution.kind) {
     case 'fixed':
@@ -27,7 +27,7 @@ export function drawDelayMs(distribution: Distribution, random: Random): number 
   }
 }
 
-/** Half of Box–Muller: always two uniforms, so that streams of draws stay aligned. */
+/** Draws a standard normal value (Box–Muller). Always consumes two uniforms, so that random streams stay aligned. */
 function standardNormal(random: Random): number {
   const radius = Math.sqrt(-2 * Math.log(1 - random()));
   return radius * Math.cos(2 * Math.PI * random());

@@ -12,7 +12,7 @@ let input = new Uint8Array(0);
  */
 export class HmacSha256 {
   readonly #innerPad: Buffer;
-  /** The outer pad, and room for the inner digest. */
+  /** The outer pad, followed by room for the inner digest. */
   readonly #outer: Buffer;
 
   /** @param key at most 64 bytes */
@@ -21,7 +21,7 @@ export class HmacSha256 {
     this.#outer = padded(key, 0x5c, BLOCK_BYTES + DIGEST_BYTES);
   }
 
-  /** The digest of the first `length` bytes, as binary text: a native buffer costs more than the hash. */
+  /** Returns the HMAC of the first `length` bytes as a binary string, as a Buffer would cost more than the hash. */
   of(message: Uint8Array, length = message.length): string {
     if (input.length < BLOCK_BYTES + message.length) input = new Uint8Array(BLOCK_BYTES + message.length);
     input.set(this.#innerPad);

@@ -4,7 +4,7 @@ import type { Clock } from '../clock';
 import type { WireCodec } from './codec';
 import type { Arrival } from './wireFormat';
 
-/** From the socket to the driver: checks and counts datagrams, and delivers each when its link's delay is over. */
+/** The receive path of a node: validates and counts datagrams, and delivers each when its simulated link delay ends. */
 export class Inbound {
   private arrived = 0;
   private readonly drops: Record<DropReason, number> = {
@@ -19,9 +19,9 @@ export class Inbound {
   };
 
   /**
-   * @param deliver called for each sound message when it is due
-   * @param onDrop called for each datagram that is dropped
-   * @param keepsOrder a message that is already due waits for timers and messages that were due before it
+   * @param deliver called for each valid message when it is due
+   * @param onDrop called for each dropped datagram
+   * @param keepsOrder if true, a message that is already due still waits for timers and messages that were due earlier
    */
   constructor(
     private readonly codec: WireCodec,
@@ -32,17 +32,17 @@ export class Inbound {
     private readonly keepsOrder = false,
   ) {}
 
-  /** Datagrams that arrived, dropped ones included. */
+  /** Number of datagrams received, including dropped ones. */
   get received(): number {
     return this.arrived;
   }
 
-  /** Dropped datagrams by reason. */
+  /** Number of dropped datagrams, by reason. */
   get dropped(): Readonly<Record<DropReason, number>> {
     return this.drops;
   }
 
-  /** Never throws, whatever the datagram holds. */
+  /** Handles a datagram from the socket. Never throws on malformed content. */
   readonly receive = (datagram: Buffer, sourcePort: number): void => {
     this.arrived += 1;
     const result = this.codec.decode(datagram, sourcePort, this.ports);

@@ -12,32 +12,32 @@ import type { Envelope } from './wireFormat';
 export interface OutboundParts {
   readonly codec: WireCodec;
   readonly conditioner: LinkConditioner;
-  /** Where each server listens on 127.0.0.1. */
+  /** Each server's UDP port on 127.0.0.1. */
   readonly ports: ReadonlyMap<NodeId, number>;
   readonly socket: UdpSocket;
   readonly nowMs: () => number;
-  /** Told how long after `sentMs` a RequestVote was handed to the socket. */
+  /** Called for each RequestVote with the time from the start of its link delay until it is passed to the socket. */
   readonly onRequest: (tookMs: number) => void;
   readonly onTrace: (trace: MessageTrace) => void;
-  /** Told when a link loses a request for a vote, or a vote. */
+  /** Called when a simulated link drops a RequestVote or a granted vote. */
   readonly onVoteLost: (fact: FactOf<'voteLost'>, atMs: number) => void;
 }
 
-/** From the driver to the socket: applies the link's conditions, then encodes and sends the message. */
+/** The send path of a node: applies the link's simulated conditions, then encodes and sends the message. */
 export class Outbound {
-  /** Datagrams handed to the socket. */
+  /** Number of datagrams passed to the socket. */
   sent = 0;
-  /** Messages that a link lost (cut or loss). */
+  /** Number of messages dropped by a simulated partition or packet loss. */
   conditioned = 0;
-  /** One in this many messages is traced; 0 traces none. */
+  /** Sampling interval for message traces: one in this many is traced. 0 disables tracing. */
   traceEvery = 0;
   private readonly sample = new EvenSample();
 
   constructor(private readonly parts: OutboundParts) {}
 
   /**
-   * @param sentMs when its link's delay starts, monotonic ms. The time to encode and send is part of that delay, unless
-   *   it is longer.
+   * @param sentMs when the link's simulated delay starts, monotonic ms. That delay overlaps the time to encode and
+   * send.
    */
   send(envelope: Envelope, sentMs: number): void {
     const { codec, conditioner, ports, socket, nowMs, onRequest, onVoteLost } = this.parts;
@@ -56,7 +56,7 @@ export class Outbound {
       const dueUs = Math.round((sentMs + delayMs) * 1000);
       this.sent += 1;
       const datagram = codec.encode(envelope, dueUs);
-      // Before sending: the recipient may take this processor before the call returns.
+      // Measure before sending: the recipient may preempt this process before `send` returns.
       if (message.type === 'RequestVote') onRequest(nowMs() - sentMs);
       socket.send(datagram, port);
     }
@@ -69,7 +69,7 @@ export class Outbound {
   }
 }
 
-/** The vote that a candidate lacks when this message is lost. Null for other messages. */
+/** Returns the `voteLost` event for a dropped RequestVote or granted vote, or null for other messages and pre-votes. */
 export function voteLostWith(message: Message): FactOf<'voteLost'> | null {
   const { from, to, term } = message;
   if (message.type === 'RequestVote' && !message.preVote) {
@@ -81,7 +81,7 @@ export function voteLostWith(message: Message): FactOf<'voteLost'> | null {
   return null;
 }
 
-/** The name of a message in traces. */
+/** Returns the kind under which a message appears in traces. */
 export function kindOf(message: Message): MessageKind {
   switch (message.type) {
     case 'RequestVote':

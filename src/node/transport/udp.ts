@@ -5,8 +5,8 @@ import { LabError, messageOf } from '../../shared/basics/errors';
 const LOOPBACK = '127.0.0.1';
 
 /**
- * Asked for in turn until one is granted, so that few datagrams are lost while the node is busy. Linux refuses none: it
- * silently grants no more than `net.core.rmem_max`, by default 208 KiB. What overflows is lost and sent again.
+ * Receive buffer sizes to try in order, so that few datagrams are lost while the node is busy. Linux accepts any size
+ * but silently caps it at `net.core.rmem_max` (208 KiB by default). Raft retransmits whatever overflows.
  */
 const RECEIVE_BUFFER_BYTES = [4 << 20, 1 << 20, 256 << 10];
 
@@ -15,29 +15,29 @@ export interface UdpSocket {
   readonly port: number;
   /** Sends one datagram to a port on 127.0.0.1. If that fails, the datagram is lost. */
   send(datagram: Buffer, port: number): void;
-  /** May be called more than once. */
+  /** Closes the socket. Safe to call more than once. */
   close(): Promise<void>;
 }
 
 export interface UdpOptions {
-  /** 0 lets the system choose. */
+  /** The port to bind, or 0 to let the system choose. */
   readonly port: number;
-  /** The listener may keep the bytes. It gets datagrams from 127.0.0.1 only. */
+  /** Called for each datagram from 127.0.0.1; others are ignored. The listener may keep the buffer. */
   readonly onDatagram: (datagram: Buffer, sourcePort: number) => void;
-  /** Used instead of `node:dgram`. */
+  /** A replacement for the `node:dgram` module. */
   readonly dgram?: typeof dgram;
 }
 
 /**
- * Binds a UDP socket on 127.0.0.1. Of dgram-as-promised it uses the callback, as `recv` keeps no queue and loses
- * datagrams; it sends on the socket beneath, as nobody awaits a datagram.
- * @throws LabError `io` when the port is taken
+ * Binds a UDP socket on 127.0.0.1. Receives through dgram-as-promised's callback, because its `recv` has no queue and
+ * loses datagrams. Sends on the underlying socket, because no caller awaits a send.
+ * @throws LabError `io` if the port is taken
  */
 export async function openUdp({ port, onDatagram, dgram: module }: UdpOptions): Promise<UdpSocket> {
   const promised = DgramAsPromised.createSocket(
     {
       type: 'udp4',
-      // Without this, each datagram would wait for the resolver and leave a tick later.
+      // A synchronous lookup: otherwise each datagram would wait for the resolver and be sent a tick later.
       lookup: (_host, _options, callback) => {
         callback(null, LOOPBACK, 4);
       },
@@ -48,7 +48,7 @@ export async function openUdp({ port, onDatagram, dgram: module }: UdpOptions): 
     },
   );
   const { socket } = promised;
-  // A datagram that cannot be sent is lost. Without a listener, its error would end the process.
+  // Treat send errors as packet loss. Without an error listener, they would end the process.
   const ignore = (): void => undefined;
   socket.on('error', ignore);
   const bound = await promised.bind({ port, address: LOOPBACK, exclusive: true }).catch((error: unknown) => {
@@ -75,7 +75,7 @@ function growReceiveBuffer(socket: dgram.Socket): void {
       socket.setRecvBufferSize(bytes);
       return;
     } catch {
-      // Too much for this system. If all are, its default stays.
+      // The system refuses this size; try the next. If all fail, its default applies.
     }
   }
 }

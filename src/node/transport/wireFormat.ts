@@ -12,42 +12,47 @@ import type { AppendEntries, Entry, InstallSnapshot, Message, MessageType } from
  *
  *     magic u16 · version u8 · type u8 · cluster u32 · from u8 · to u8 · due u48 · term u48 · fields… · tag 16 bytes
  *
- * Terms, indexes, rounds and stamps are u48. An entry is: term u48 · kind u8 (0 no-op, 1 command, 2 configuration) · length
- * u16 · command or configuration. `leaseMs` is a flag u8, followed by a float64 if the leader takes leases.
+ * Terms, indexes, rounds and timestamps are u48. An entry is: term u48 · kind u8 (0 no-op, 1 command, 2 configuration)
+ * · length u16 · command or configuration. `leaseMs` is a flag u8, followed by a float64 if the leader uses leases.
  *
- * A new field needs its size in `bodyBytes`, and a line each in `writeBody` and `readFields`.
+ * To add a field, add its size to `bodyBytes` and a line each to `writeBody` and `readFields`.
  */
 export const MAGIC = 0x524c;
 export const VERSION = 4;
 export const HEADER_BYTES = 22;
 export const TAG_BYTES = 16;
 
-/** Header fields by which a host routes a datagram without authenticating it. */
+/** Reads the cluster ID from a datagram's header without authenticating it, for routing in a shared process. */
 export const clusterIdOf = (datagram: Buffer): number => datagram.readUInt32BE(4);
 export const dueMsOf = (datagram: Buffer): number => datagram.readUIntBE(10, 6) / 1000;
 
-/** Under every platform's default limit for one datagram (macOS: 9216 bytes). */
+/** A datagram size below every platform's default limit (macOS: 9216 bytes). */
 const PORTABLE_DATAGRAM_BYTES = 8192;
-/** Linux's loopback carries more in one piece: many entries then share a signature, a write and an answer. */
+/**
+ * Maximum datagram size. Larger on Linux, whose loopback allows it, so that more entries share one HMAC, write and
+ * reply.
+ */
 export const MAX_DATAGRAM_BYTES = process.platform === 'linux' ? 60 * 1024 : PORTABLE_DATAGRAM_BYTES;
 
-/** prevLogIndex, prevLogTerm, leaderCommit, round, stamp and the number of entries. */
+/**
+ * Size of an AppendEntries' fixed fields: prevLogIndex, prevLogTerm, leaderCommit, round, timestamp and entry count.
+ */
 const APPEND_FIXED_BYTES = 5 * 6 + 2;
 const LEASE_BYTES = 1 + 8;
 const EMPTY_APPEND_BYTES = HEADER_BYTES + APPEND_FIXED_BYTES + LEASE_BYTES + TAG_BYTES;
 
-/** The entries' bytes that fit in one AppendEntries (`RaftConfig.maxAppendBytes`). */
+/** Maximum total size of the entries in one AppendEntries (`RaftConfig.maxAppendBytes`). */
 export const MAX_APPEND_BYTES = MAX_DATAGRAM_BYTES - EMPTY_APPEND_BYTES;
 
-/** The largest command, the same on all platforms: its entry fits in a datagram on each. */
+/** Maximum size of a command, chosen so that its entry fits in one datagram on every platform. */
 export const MAX_COMMAND_BYTES = PORTABLE_DATAGRAM_BYTES - EMPTY_APPEND_BYTES - ENTRY_OVERHEAD_BYTES;
 
-/** A follower keeps a snapshot in memory until it is whole. */
+/** Maximum size of a received snapshot, which a follower holds in memory until it is complete. */
 export const MAX_SNAPSHOT_BYTES = 2 ** 30;
 
 /**
- * A message as it travels. `stampUs` measures round trips: an AppendEntries has its sender's clock in µs, and the reply
- * carries it back, as TCP's timestamps do (RFC 7323). 0 is no stamp. Other messages have none.
+ * A message with a timestamp for measuring round trips. An AppendEntries carries its sender's clock in µs and the reply
+ * echoes it, like TCP timestamps (RFC 7323). `stampUs` is 0 if unset, as for all other message types.
  */
 export interface Envelope {
   readonly message: Message;
@@ -55,8 +60,8 @@ export interface Envelope {
 }
 
 /**
- * A message that has come in. `dueUs` is when its link's delay is over, in µs on the clock that all processes of the
- * machine share. The recipient waits for it, so a message arrives even if its sender is killed meanwhile. 0 is now.
+ * A received message. `dueUs` is when its simulated link delay ends, in µs on the machine's monotonic clock; 0 means
+ * immediately. The recipient does the waiting, so the message arrives even if its sender is killed meanwhile.
  */
 export interface Arrival extends Envelope {
   readonly dueUs: number;
@@ -80,7 +85,7 @@ export function typeCode(type: MessageType): number {
   return TYPE_CODES[type];
 }
 
-/** Bytes of the message's fields, without header and tag. */
+/** Returns the encoded size of the message's fields, without header and authentication tag. */
 export function bodyBytes(message: Message): number {
   switch (message.type) {
     case 'RequestVote':
@@ -185,7 +190,7 @@ function writeEntry(writer: ByteWriter, { term, command, configuration }: Entry)
   if (command !== null) writer.bytes(command);
 }
 
-/** The header without the cluster. */
+/** The decoded header fields needed to read a message's body. `code` is the message type. */
 export interface Header {
   readonly code: number;
   readonly from: number;
@@ -194,8 +199,8 @@ export interface Header {
 }
 
 /**
- * Reads the fields of a message up to the reader's end. Null when a field holds what it may not, when bytes are
- * missing or left over, or when the type is not known.
+ * Reads a message's fields up to the reader's end. Returns null if the type is unknown, a field is invalid, or bytes
+ * are missing or left over.
  */
 export function readBody(reader: ByteReader, { code, from, to, term }: Header): Envelope | null {
   const type = TYPE_OF_CODE.get(code);
