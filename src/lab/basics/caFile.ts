@@ -5,7 +5,7 @@ import { LabError } from '../../shared/basics/errors';
 const CERTIFICATE = /-----BEGIN ((?:TRUSTED |X509 )?CERTIFICATE)-----([^]*?)(?:-----END \1-----|$)/g;
 
 /**
- * The certificates in a PEM file, for the `ca` option of TLS, which would ignore anything that it cannot parse.
+ * Reads and validates the certificates in a PEM file for the TLS `ca` option, which silently ignores invalid ones.
  *
  * @throws LabError `bad-file`
  */

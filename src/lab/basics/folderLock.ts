@@ -7,22 +7,23 @@ import { removePath } from '../../node/storage/busyFiles';
 import { livenessOf, ownIdentity, type Liveness } from './processIdentity';
 
 /**
- * A process locks a folder by creating a file there, and has the lock if it then finds no other living owner's file.
- * No name is used twice, so deleting a stale lock can never delete a new one. The name identifies the owner, so a lock
- * is valid even if a crash or a full disk left it empty. Its lines are the host name and the folder's inode and path.
+ * Name of a lock file. A process locks a folder by creating such a file, and holds the lock if it then finds no file of
+ * another live process. Names are never reused, so deleting a stale lock cannot delete a new one. The name identifies
+ * the owner, so a lock is valid even if a crash or a full disk left it empty. The file's lines are the host name and
+ * the folder's inode and path.
  */
 const LOCK_NAME = /^([1-9]\d*)-(\d+)-([\da-f]+)-([\da-f]+)-([\da-f]+)-[\da-f]+\.(lock|edit)$/;
 const MAX_BACKOFF_MS = 50;
 
-/** `lock` is held while a folder is in use, and `edit` while a small file is changed. Neither excludes the other. */
+/** Two independent kinds of lock: `lock` is held while a folder is in use, and `edit` while a small file is changed. */
 type Purpose = 'lock' | 'edit';
 
 export interface FolderLock {
   readonly path: string;
   readonly pid: number;
-  /** Empty if unknown. */
+  /** Host name of the lock's owner, or empty if unknown. */
   readonly host: string;
-  /** `ended` also for a lock that was copied with its folder on this machine. */
+  /** Whether the owning process is alive. Also `ended` for a lock that was copied with its folder on this machine. */
   readonly owner: Liveness;
 }
 
@@ -30,7 +31,7 @@ export function isHeld({ owner }: FolderLock): boolean {
   return owner !== 'ended';
 }
 
-/** All locks in a folder, including stale ones. @throws the system's error */
+/** Lists all locks in a folder, including stale ones. @throws the file system's error */
 export async function locksIn(folder: string, purpose: Purpose = 'lock'): Promise<FolderLock[]> {
   const locks: FolderLock[] = [];
   for (const name of await readdir(folder)) {
@@ -40,7 +41,8 @@ export async function locksIn(folder: string, purpose: Purpose = 'lock'): Promis
     const identity = { pid: Number(pid), started: Number(started), machine, boot, namespace };
     const [host = '', ...place] = (await readFile(path, 'utf8').catch(() => '')).split('\n');
     const owner = await livenessOf(identity);
-    // A move changes the path, and some file systems change inodes. Another machine may see both differently.
+    // A lock is a copy only if both inode and path differ: a move changes the path, and some file systems change
+    // inodes. Only local owners are checked, as another machine may see both differently.
     const isCopy =
       owner === 'running' &&
       place.length === 3 &&
@@ -51,10 +53,10 @@ export async function locksIn(folder: string, purpose: Purpose = 'lock'): Promis
 }
 
 /**
- * Locks a folder, and deletes stale locks. A folder that is locked already is not changed.
+ * Locks a folder and deletes its stale locks. Leaves a folder that is already locked unchanged.
  *
- * @returns the path of the new lock, which is released by deleting it; or the lock that is in the way
- * @throws the system's error
+ * @returns the path of the new lock file, which is released by deleting it, or else the conflicting lock
+ * @throws the file system's error
  */
 export async function lockFolder(folder: string, purpose: Purpose = 'lock'): Promise<string | FolderLock> {
   const { pid, started, machine, boot, namespace } = await ownIdentity();
@@ -65,7 +67,7 @@ export async function lockFolder(folder: string, purpose: Purpose = 'lock'): Pro
     const path = join(folder, `${name}.${purpose}`);
     try {
       await writeFile(path, '', { flag: 'wx' });
-      // A run or sweep on a full disk must still be deletable.
+      // Ignore a failed write of the lock's content: a run or sweep on a full disk must still be deletable.
       await writeFile(path, [hostname(), ...(await placeOf(folder)), ''].join('\n')).catch(() => undefined);
       const others = (await locksIn(folder, purpose)).filter((lock) => lock.path !== path);
       if (!others.some(isHeld)) {
@@ -76,13 +78,13 @@ export async function lockFolder(folder: string, purpose: Purpose = 'lock'): Pro
       await unlock(path);
       throw error;
     }
-    // Two came at once, and each may have seen the other.
+    // Two processes tried simultaneously and may have seen each other's lock. Back off and retry.
     await removePath(path);
     await sleep(randomInt(MAX_BACKOFF_MS));
   }
 }
 
-/** A lock that cannot be deleted becomes stale when its process ends. */
+/** Deletes a lock file, ignoring errors. A lock that remains becomes stale when its process ends. */
 export async function unlock(path: string): Promise<void> {
   await removePath(path).catch(() => undefined);
 }

@@ -5,12 +5,13 @@ import { decodeText } from '../../shared/basics/decodeText';
 import { LabError, messageOf } from '../../shared/basics/errors';
 import { checkSize, type FileKind } from '../../shared/basics/limits';
 
-/** Reads input files within the limits of their kind. */
+/** Size of the chunks in which input files are read. */
 
 const PIECE_BYTES = 1 << 16;
 
 /**
- * The text of a file that the user names, which may be a pipe or a device. Synchronous, because flags are read so.
+ * Reads a user-specified text file, which may be a pipe or a device, within the size limit of its kind. Synchronous,
+ * because command-line flags are parsed synchronously.
  *
  * @throws LabError `bad-file`
  */
@@ -36,7 +37,7 @@ export function readTextFile(path: string, kind: FileKind): string {
 }
 
 /**
- * The text of a file that the lab finds in one of its folders; null if there is none.
+ * Reads a text file from one of the lab's own folders. Returns null if the file does not exist.
  *
  * @throws LabError `bad-file`
  */
@@ -51,9 +52,10 @@ export async function readStoredText(path: string, kind: FileKind = 'stored'): P
 }
 
 /**
- * Call this before reading a stored file of any length: a pipe or a device in its place would never end.
+ * Returns the size of a stored file. Call this before reading it: reading a pipe or device in its place would never
+ * end.
  *
- * @throws LabError `bad-file` unless it is a regular file; the system's error if there is none
+ * @throws LabError `bad-file` if the path is not a regular file; the system's error if it does not exist
  */
 export async function storedSize(path: string): Promise<number> {
   const found = await stat(path);
@@ -61,7 +63,7 @@ export async function storedSize(path: string): Promise<number> {
   throw new LabError('bad-file', `${basename(path)} cannot be read: it is not a regular file.`);
 }
 
-/** A file of any length that the user names, in pieces. @throws LabError `bad-file` */
+/** Streams a user-specified file of any size in chunks. @throws LabError `bad-file` */
 export async function* readPieces(path: string): AsyncGenerator<Uint8Array> {
   try {
     yield* createReadStream(path, { highWaterMark: PIECE_BYTES }) as AsyncIterable<Buffer>;
@@ -70,21 +72,21 @@ export async function* readPieces(path: string): AsyncGenerator<Uint8Array> {
   }
 }
 
-/** By the system's error code. */
+/** Messages for common read failures, by system error code. */
 const REASONS: Readonly<Record<string, (path: string) => string>> = {
   ENOENT: (path) => `There is no file ${path}.`,
   EISDIR: (path) => `${path} is a folder: specify a file.`,
   EACCES: (path) => `${path} cannot be read: permission denied.`,
 };
 
-/** The error for a file that the system refuses to read. */
+/** Converts a read failure into a `bad-file` LabError with a message for the user. */
 export function unreadable(path: string, error: unknown): LabError {
   if (error instanceof LabError) return error;
   const inWords = REASONS[systemCodeOf(error)]?.(path) ?? `${path} cannot be read: ${messageOf(error)}.`;
   return new LabError('bad-file', inWords, { cause: error });
 }
 
-/** Such as `ENOENT`; empty unless a system call failed. */
+/** Returns the code of a failed system call, such as `ENOENT`, or an empty string for other errors. */
 export function systemCodeOf(error: unknown): string {
   return error instanceof Error && 'syscall' in error && 'code' in error ? String(error.code) : '';
 }

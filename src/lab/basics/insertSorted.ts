@@ -1,4 +1,4 @@
-/** Stable. For a handful of items this is several times faster than `Array.sort`. */
+/** Inserts an item into a sorted array, after equal keys. For a few items, several times faster than `Array.sort`. */
 export function insertSorted<T>(items: T[], item: T, keyOf: (item: T) => number): void {
   let at = items.length;
   items.push(item);

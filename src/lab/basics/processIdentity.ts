@@ -5,19 +5,21 @@ import { hostname } from 'node:os';
 import { promisify } from 'node:util';
 import { systemCodeOf } from './inputFile';
 
-/** Tells a process from any other that has or had its pid. The strings are short hexadecimal hashes. */
+/** Identifies a process even if its pid is reused. The strings are short hexadecimal hashes. */
 export interface ProcessIdentity {
   readonly pid: number;
-  /** On Linux, clock ticks since boot, which setting the clock does not change. Elsewhere, Unix time in seconds. */
+  /**
+   * Process start time. On Linux, clock ticks since boot, unaffected by clock changes; elsewhere, Unix time in seconds.
+   */
   readonly started: number;
   readonly machine: string;
-  /** Linux's boot id. Elsewhere the same as `machine`. */
+  /** Hash of the Linux boot ID. On other systems, the same as `machine`. */
   readonly boot: string;
-  /** Linux's pid namespace: a container cannot see the processes of another. */
+  /** Hash of the Linux pid namespace, as one container cannot see the processes of another. */
   readonly namespace: string;
 }
 
-/** A stopped or suspended process is `running`. One on another machine or in another container is `unknown`. */
+/** Whether a process exists. A suspended process is `running`; one on another machine or container is `unknown`. */
 export type Liveness = 'running' | 'ended' | 'unknown';
 
 const IS_LINUX = process.platform === 'linux';
@@ -25,7 +27,9 @@ const QUERY_TIMEOUT_MS = 10_000;
 
 let own: ProcessIdentity | undefined;
 
-/** @throws the system's error, such as too many open files */
+/**
+ * Returns this process's identity, cached after the first call. @throws the system's error, such as too many open files
+ */
 export async function ownIdentity(): Promise<ProcessIdentity> {
   if (own !== undefined) return own;
   const { pid } = process;
@@ -58,21 +62,23 @@ export function isPidInUse(pid: number): boolean {
   }
 }
 
-/** Is the pid now a zombie's, or a later process's? False where the system does not say. */
+/** True if the pid now belongs to a zombie or to a newer process. False if the system cannot tell. */
 async function hasEndedUnderItsPid({ pid, started }: ProcessIdentity): Promise<boolean> {
   if (!IS_LINUX) return (await startTimeOf(pid).catch(() => NaN)) > started;
   const status = await linuxStatus(pid);
   return status !== null && (status.isZombie || status.started !== started);
 }
 
-/** Fields 3 and 22 of proc_pid_stat(5). Field 2, the name in parentheses, may contain anything. */
+/**
+ * Reads a process's state and start time: fields 3 and 22 of proc_pid_stat(5). Field 2, the name, may contain anything.
+ */
 async function linuxStatus(pid: number): Promise<{ isZombie: boolean; started: number } | null> {
   const text = await linuxFact(readFile, `/proc/${pid}/stat`);
   const fields = text.slice(text.lastIndexOf(')') + 2).split(' ');
   return text === '' ? null : { isZombie: fields[0] === 'Z', started: Number(fields[19]) };
 }
 
-/** Unix time in seconds, on Windows and macOS. */
+/** Returns a process's start time on Windows or macOS, as Unix time in seconds. */
 async function startTimeOf(pid: number): Promise<number> {
   const onWindows = `(Get-Process -Id ${pid}).StartTime.ToUniversalTime().ToString('r')`;
   const [program, words] =
@@ -88,7 +94,7 @@ async function startTimeOf(pid: number): Promise<number> {
   return Date.parse(`${stdout.replace('GMT', '').trim()} GMT`) / 1000;
 }
 
-/** Empty on other systems, and where it is missing or hidden. */
+/** Reads a Linux system file or link. Returns an empty string on other systems, or if it is missing or inaccessible. */
 async function linuxFact(
   read: (path: string, encoding: 'utf8') => Promise<string>,
   path: string,

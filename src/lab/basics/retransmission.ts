@@ -1,11 +1,11 @@
 import type { Random } from '../../node/random';
 
-/** Linux sends a segment again after this time at the earliest (TCP_RTO_MIN), and doubles it each time, ms. */
+/** Linux's minimum TCP retransmission timeout (TCP_RTO_MIN), ms. It doubles with each retry. */
 const RETRANSMISSION_MS = 200;
-/** A segment that is lost again and again is not followed further. */
+/** Maximum number of consecutive losses simulated for one TCP segment. */
 const MOST_LOSSES = 8;
 
-/** How much later a TCP segment arrives that is lost so many times, ms. */
+/** Returns the extra delay of a TCP segment that is lost `losses` times, ms. */
 export function retransmissionsMs(losses: number): number {
   return RETRANSMISSION_MS * (2 ** losses - 1);
 }
@@ -15,7 +15,10 @@ export function retransmittedBeyond(ms: number, loss: number): number {
   return loss ** (Math.floor(Math.log2(Math.max(0, ms) / RETRANSMISSION_MS + 1)) + 1);
 }
 
-/** The delay by retransmissions, drawn. @param loss of each try, 0 to 1; 0 takes nothing from `random` */
+/**
+ * Draws the delay that TCP retransmissions add to one segment, ms.
+ * @param loss probability of losing each attempt, 0 to 1; 0 consumes no random numbers
+ */
 export function drawRetransmissionsMs(loss: number, random: Random): number {
   let losses = 0;
   while (losses < MOST_LOSSES && loss > 0 && random() < loss) losses += 1;

@@ -2,22 +2,22 @@ import { uptime } from 'node:os';
 import { duration } from '../../shared/basics/format';
 import { monotonicMs } from '../../shared/basics/time';
 
-/** A process that has not run for this long was suspended: no load delays a timer so much, ms. */
+/** A process that has not run for this long counts as suspended, as no CPU load delays a timer that much, ms. */
 const SUSPENDED_FROM_MS = 2_000;
 const CHECK_INTERVAL_MS = 500;
 
-/** Tests give others. */
+/** The clocks used to detect a suspension. Tests substitute fakes. */
 export interface Clocks {
-  /** Counts a machine's sleep on Windows and macOS, but not on Linux. */
+  /** Monotonic time. Includes system sleep on Windows and macOS, but not on Linux. */
   readonly monotonicMs: () => number;
   readonly wallMs: () => number;
-  /** Counts sleep everywhere, and is slow to read. */
+  /** System uptime. Includes system sleep on all platforms, but is slow to read. */
   readonly uptimeMs: () => number;
 }
 
 const SYSTEM_CLOCKS: Clocks = { monotonicMs, wallMs: () => Date.now(), uptimeMs: () => uptime() * 1000 };
 
-/** "the lab was suspended for 31 s" */
+/** Formats a suspension, e.g. "the lab was suspended for 31 s". */
 export function suspensionInWords(forMs: number): string {
   return `the lab was suspended for ${duration(forMs)}`;
 }
@@ -29,7 +29,7 @@ export class SuspensionWatch {
   readonly #timer: NodeJS.Timeout;
   #checkedMs: number;
   #checkedWallMs: number;
-  /** Uptime minus monotonic time: it grows by each sleep that the monotonic clock misses. */
+  /** Uptime minus monotonic time. Grows by the length of each system sleep that the monotonic clock misses. */
   #uncountedMs: number;
   #isStopped = false;
   #suspendedMs = 0;
@@ -53,17 +53,20 @@ export class SuspensionWatch {
     return this.#resumedMs;
   }
 
-  /** Monotonic ms without the suspensions. */
+  /** Monotonic time, excluding the time spent suspended, ms. */
   get awakeMs(): number {
     this.check();
     return this.#checkedMs - this.#suspendedMs;
   }
 
-  /** Call before acting on the time: after a suspension, other timers and I/O may come before this one's. */
+  /**
+   * Checks for a suspension now. Call before acting on elapsed time, as other callbacks may run before the periodic
+   * check.
+   */
   check(): void {
     const [nowMs, wallMs] = [this.#clocks.monotonicMs(), this.#clocks.wallMs()];
     const gapMs = nowMs - this.#checkedMs;
-    // The wall clock also jumps when it is set, so the uptime decides.
+    // The wall clock also jumps when it is set, so a jump counts as sleep only if the uptime confirms it.
     const hasJumped = wallMs - this.#checkedWallMs - gapMs >= SUSPENDED_FROM_MS - CHECK_INTERVAL_MS;
     const forMs = gapMs + (hasJumped ? this.#takeUncountedMs(nowMs) : 0);
     this.#checkedMs = nowMs;

@@ -1,6 +1,6 @@
 import { monotonicMs } from '../../shared/basics/time';
 
-/** Resolves at a time (monotonic ms) or up to some ms later. Too inaccurate for measuring. */
+/** Resolves at `atMs` (monotonic ms) or up to a few ms later. Too inaccurate for measurements. */
 export async function sleepUntil(atMs: number): Promise<void> {
   for (let leftMs = atMs - monotonicMs(); leftMs > 0; leftMs = atMs - monotonicMs()) {
     await new Promise((resolve) => setTimeout(resolve, Math.ceil(leftMs)));

@@ -3,10 +3,10 @@ import type { Load } from '../../shared/cluster/load';
 import type { Random } from '../../node/random';
 import type { Job } from './clients';
 
-/** Where only reads or a skew are asked for, bytes. */
+/** Default value size for a load that specifies only a share of reads or a key skew, bytes. */
 const USUAL_VALUE_BYTES = 64;
 
-/** Makes the commands of a load that writes and reads keys. */
+/** Returns a generator of put and get commands with the load's value size, share of reads and key skew. */
 export function bulkLoad({ valueBytes, reads, keySkew }: Load, random: Random): () => Job['content'] {
   const value = 'x'.repeat(valueBytes || USUAL_VALUE_BYTES);
   const nextKey = zipfian(BULK_KEYS, keySkew ?? 0, random);
@@ -16,7 +16,7 @@ export function bulkLoad({ valueBytes, reads, keySkew }: Load, random: Random): 
   };
 }
 
-/** Draws from 1 to `count`, each n in proportion to 1 / n ** skew. */
+/** Returns a Zipf sampler: it draws n from 1 to `count` with probability proportional to 1 / n ** skew. */
 function zipfian(count: number, skew: number, random: Random): () => number {
   const upTo = new Float64Array(count);
   let sum = 0;

@@ -7,68 +7,70 @@ import { MAX_CLIENTS } from '../../shared/cluster/load';
 import type { Acknowledgement } from './clusterEvents';
 import { encodeCommand, type ClientStamp, type Command } from '../../node/kv/command';
 
-/** After this long without an answer, ms, a client sends its command to the new leader, if there is one. */
+/** After this long without an answer, a client resends its command if another node is now the leader, ms. */
 const NEW_LEADER_TIMEOUT_MS = 100;
 
-/** What clients need of their cluster. */
+/** The cluster operations that clients use. */
 export interface ClientPort {
   leader(): NodeId | null;
-  /** False when the node does not run: then none of these will be answered. */
+  /** Sends requests to a node. Returns false if the node is not running, in which case none will be answered. */
   request(node: NodeId, requests: readonly ClientRequest[]): boolean;
   acknowledged(acknowledged: Acknowledgement): void;
 }
 
 type Unnumbered<C> = C extends Command ? Omit<C, keyof ClientStamp> : never;
 
-/** What a client is to have done. */
+/** A command for a client to execute. */
 export interface Job {
   readonly content: Unnumbered<Command>;
-  /** Its latency counts from here, however long it waits for a client or a leader. */
+  /** When the command was issued. Its latency counts from here, including any wait for a free client or a leader. */
   readonly issuedMs: number;
-  /** See `Acknowledgement`. */
+  /** True for a read issued only for the consistency checks, which client metrics exclude. */
   readonly forChecks?: boolean;
   readonly follower?: JobFollower;
 }
 
-/** Who wants to know what becomes of a command. */
+/** Callbacks that track the progress of one client command. */
 export interface JobFollower {
-  /** It is sent for the first time. */
+  /** Called when the command is first sent. */
   started?(): void;
   detour(detour: Detour): void;
   ended(end: JobEnd): void;
 }
 
-/** How a command ended. `refused`: no node has it in its log. `unknown`: one may have. */
+/** The outcome of a command. `refused`: no node has it in its log. `unknown`: a node may have it. */
 export type JobEnd =
   | ({ readonly type: 'applied'; readonly node: NodeId } & Omit<Extract<Outcome, { ok: true }>, 'ok'>)
   | { readonly type: 'refused' | 'unknown'; readonly because: 'tooLarge' | 'timeout' | 'stopped' };
 
-/** A client with its command under way. */
+/** A client with a command in flight. */
 interface BusyClient {
   readonly job: Job;
   readonly clientId: number;
   readonly request: ClientRequest;
-  /** Who has the command now; null while it waits to be sent again. */
+  /** The node to which the command was last sent, or null while the command waits to be resent. */
   node: NodeId | null;
   sentMs: number;
-  /** A node has had it and did not refuse it. */
+  /** True if a node received the command and never refused it, so it may have been appended. */
   mayBeInLog: boolean;
 }
 
 /**
- * Clients of the key–value store. They write through the leader, follow redirects, and send again under the same number
- * what may be lost. A live leader answers every command, so each is sent to it once.
+ * Clients of the key–value store. They send commands to the leader, follow redirects, and retry possibly lost commands
+ * with the same sequence number. A live leader answers every command, so commands pending there are not resent.
  */
 export class Clients {
   readonly #port: ClientPort;
-  /** By the number of the request. */
+  /** Clients with a command in flight, by request ID. */
   readonly #busy = new Map<number, BusyClient>();
-  /** The load's, free ones. Each has one command under way at a time (§8). */
+  /** IDs of the idle clients that generate load. Each client has at most one command in flight (§8). */
   readonly #free: number[] = [];
-  /** Clients of people, free ones. They never wait for the load's, and there are as many as people need. */
+  /**
+   * IDs of the idle clients for users' manual commands. This pool grows on demand, so users never wait for the load.
+   */
   readonly #freePersonal: number[] = [];
   #personal = 0;
-  /** The last that each client used. */
+  /** The last sequence number used, by client ID. */
   readonly #sequences: number[] = [];
   #lastRequestId = 0;
 
@@ -81,7 +83,7 @@ export class Clients {
     return this.#free.length;
   }
 
-  /** How many of the load's are at work. */
+  /** Number of load-generating clients with a command in flight. */
   get busy(): number {
     return MAX_CLIENTS - this.#free.length;
   }
@@ -90,14 +92,14 @@ export class Clients {
     return this.#busy.size === 0;
   }
 
-  /** When the oldest command under way was issued; Infinity when there is none. */
+  /** When the oldest command in flight was issued, or Infinity if there is none. */
   get oldestMs(): number {
     let oldestMs = Infinity;
     for (const { job } of this.#busy.values()) oldestMs = Math.min(oldestMs, job.issuedMs);
     return oldestMs;
   }
 
-  /** Sends these to the leader together. There must be as many free clients. */
+  /** Sends the jobs to the leader in one batch. The caller must ensure that there is a free client for each. */
   start(jobs: readonly Job[], leader: NodeId): void {
     const clients: BusyClient[] = [];
     for (const job of jobs) {
@@ -108,8 +110,8 @@ export class Clients {
   }
 
   /**
-   * Sends a person's command to a node. It is followed until it is applied, or until the returned function gives it up:
-   * then it is sent no more.
+   * Sends a user's manual command to a node and retries it until it ends. Returns a function that abandons the command
+   * as timed out.
    */
   startPersonal(job: Job, node: NodeId): () => void {
     const client = this.#open(job, this.#freePersonal.pop() ?? MAX_CLIENTS + (this.#personal += 1));
@@ -143,14 +145,14 @@ export class Clients {
     if (newLeader !== null && newLeader !== node) this.#send(redirected, newLeader);
   }
 
-  /** A node is gone, and with it what it had under way. */
+  /** Marks the commands in flight to a node that has died as lost, so that they are resent. */
   nodeGone(node: NodeId): void {
     for (const client of this.#busy.values()) {
       if (client.node === node) lose(client, node);
     }
   }
 
-  /** Sends to the leader the commands that no node has, or only a former leader. */
+  /** Resends to the leader each command that is lost, refused, or unanswered by another node for too long. */
   sendAgain(leader: NodeId): void {
     const nowMs = monotonicMs();
     const lost: BusyClient[] = [];
@@ -163,7 +165,7 @@ export class Clients {
     this.#send(lost, leader);
   }
 
-  /** Ends all that is under way. */
+  /** Abandons all commands in flight. */
   stop(): void {
     for (const client of [...this.#busy.values()]) this.#giveUp(client, 'stopped');
   }
@@ -177,7 +179,7 @@ export class Clients {
   #open(job: Job, clientId: number): BusyClient {
     const sequence = (this.#sequences[clientId] ?? 0) + 1;
     this.#sequences[clientId] = sequence;
-    // In this order: V8 is slow to add fields to a copy.
+    // The spread comes last, because V8 is slow to add fields to a copied object.
     const command: Command = { clientId, sequence, ...job.content };
     this.#lastRequestId += 1;
     const request = { requestId: this.#lastRequestId, command: encodeCommand(command) };
@@ -208,7 +210,7 @@ export class Clients {
   }
 }
 
-/** The node had the command, and is gone before it answered. */
+/** Marks a command as lost after its node failed to complete it. The command may still be in the log. */
 function lose(client: BusyClient, node: NodeId): void {
   client.node = null;
   client.mayBeInLog = true;

@@ -40,32 +40,34 @@ import { Workload } from './workload';
 import { loadOf, NO_LOAD } from '../../shared/cluster/load';
 import { seededRandom } from '../../node/random';
 
-/** Reports as often as a window draws. */
+/** Default reporting: nodes report at the UI's frame rate, including their election deadlines. */
 const WINDOW_REPORTING: Reporting = { intervalMs: 33, deadlines: true };
-/** Messages and writes that a suspension interrupted have been reported this long after it, besides a round trip, ms. */
+/**
+ * Time after a suspension, in addition to one round trip, by which interrupted messages and writes are reported, ms.
+ */
 const RESUMED_WITHIN_MS = 250;
 
 export interface ClusterOptions {
   readonly settings: ClusterSettings;
   readonly spawner: Spawner;
-  /** The folder of the nodes' logs; created where it is missing. Nodes recover from the logs in it. */
+  /** Folder for the nodes' logs, created if missing. Nodes recover from any logs already in it. */
   readonly dataFolder: string;
-  /** How long a durable write takes at least; absent: as long as the disk needs. */
+  /** Minimum duration of a durable write, to simulate a slow disk. Defaults to no added delay. */
   readonly persist?: Distribution;
   /** Seed of all random numbers in the nodes. */
   readonly seed: number;
-  /** How often nodes report; absent: as often as a window draws. */
+  /** How often nodes report. Defaults to the UI's frame rate. */
   readonly reporting?: Reporting;
-  /** See `Tuning.timersHeld`. */
+  /** If true, election timers are effectively off: nodes use the longest allowed timeout. */
   readonly timersHeld?: boolean;
 }
 
-/** A cluster of real node processes. lab/faults has what can be done to it. */
+/** A cluster of real node processes. The faults that can be injected into it are in lab/faults. */
 export class Cluster {
-  /** Whose members it has; absent: the lab's own nodes. */
+  /** The external Raft system that the cluster runs, or undefined for the built-in nodes. */
   readonly system: MeasuredSystem | undefined;
   readonly whyNoSlowDisk: string | undefined;
-  /** Present where its nodes share processes with those of other clusters. */
+  /** Timing limits of the host processes. Defined only if the nodes share processes with other clusters' nodes. */
   readonly hosting: Hosting | undefined;
   readonly events = new ClusterEvents();
   readonly safety = new ClusterSafety(this.events);
@@ -167,8 +169,8 @@ export class Cluster {
   }
 
   /**
-   * Starts the nodes. Resolves when all take part; they have yet to elect a leader.
-   * @throws LabError `node-failed` with the node's own message. All processes have ended then.
+   * Starts a cluster. Resolves when all nodes are running, before they have elected a leader.
+   * @throws LabError `node-failed` with the node's own message, after all processes have ended
    */
   static async start(options: ClusterOptions): Promise<Cluster> {
     if (options.settings.durability !== 'memory') await mkdir(options.dataFolder, { recursive: true });
@@ -184,12 +186,12 @@ export class Cluster {
     return cluster;
   }
 
-  /** All that are in the cluster, learners included. */
+  /** IDs of all nodes in the cluster, including learners. */
   get servers(): readonly NodeId[] {
     return this.members.servers;
   }
 
-  /** See `Spawner`. */
+  /** When the lab last learned that a shared host process had stalled, monotonic ms; −Infinity if never. */
   get stalledUntilMs(): number {
     return this.#spawner.stalledUntilMs ?? -Infinity;
   }
@@ -198,7 +200,7 @@ export class Cluster {
     return this.tuning.settings;
   }
 
-  /** One in this many messages is traced; 0: none. */
+  /** Sampling interval for message traces: one in this many is traced. 0 means no tracing. */
   get traceEvery(): number {
     return this.traces.every;
   }
@@ -212,12 +214,12 @@ export class Cluster {
     return this.#stopped;
   }
 
-  /** @throws LabError `not-running` once it has been stopped */
+  /** @throws LabError `not-running` if the cluster has been stopped */
   requireOpen(): void {
     if (this.#stopped) throw new LabError('not-running', 'The cluster has been stopped: start a new one.');
   }
 
-  /** The present state, for a window. */
+  /** Returns the cluster's current state for the UI. */
   snapshot(): ClusterSnapshot {
     return {
       settings: this.settings,
@@ -239,7 +241,7 @@ export class Cluster {
     };
   }
 
-  /** The delays that the machine has added recently. */
+  /** Recent measurements of the delays that this machine adds to messages and writes. */
   get machine(): MachineDelays {
     return this.#monitor.machine(monotonicMs());
   }
@@ -250,8 +252,8 @@ export class Cluster {
   }
 
   /**
-   * Changes settings of the running cluster, on all nodes at the same moment. Resolves once it has taken effect.
-   * @throws LabError `bad-argument` when the settings contradict each other
+   * Changes the running cluster's settings on all nodes simultaneously. Resolves once the change has taken effect.
+   * @throws LabError `bad-argument` if the settings contradict each other
    */
   async retune(change: Retune): Promise<void> {
     this.requireOpen();
@@ -259,9 +261,9 @@ export class Cluster {
   }
 
   /**
-   * Lets everything run `times` slower than the settings say, which stay as they are; null: at full speed. Every message
-   * is traced meanwhile, and the machine's delays are not measured.
-   * @throws LabError `bad-argument` when the timeouts leave no room for it
+   * Runs the cluster `times` slower without changing its settings; null restores full speed. In slow motion, every
+   * message is traced and the machine's delays are not measured.
+   * @throws LabError `bad-argument` if the timeouts are too long to be slowed
    */
   async setSlowMotion(times: SlowMotion | null): Promise<void> {
     this.requireOpen();
@@ -272,8 +274,8 @@ export class Cluster {
   }
 
   /**
-   * Stops the timers of built-in nodes and the clients during `work`, so that the cluster takes no processor time. It then
-   * continues with the same leader, term and faults. Nothing may change the cluster meanwhile.
+   * Suspends the clients and the built-in nodes' timers during `work`, so that the cluster uses no CPU. The cluster
+   * then continues with the same leader, term and faults. It must not be changed meanwhile.
    */
   async frozenDuring<T>(work: () => Promise<T>): Promise<T> {
     const running = this.servers.filter((id) => this.members.runs(id));
@@ -290,7 +292,7 @@ export class Cluster {
     }
   }
 
-  /** Changes how long the nodes' reports may wait, also after a restart. */
+  /** Sets the nodes' reporting interval. The interval also applies to nodes that restart later. */
   reportEvery(intervalMs: number): void {
     this.#nodeConfigs.reportEveryMs = intervalMs;
     for (const id of this.servers) this.members.send(id, { type: 'reportEvery', intervalMs });
@@ -331,14 +333,14 @@ export class Cluster {
     this.events.report({ kind: 'info', node: null, text, marker: isPaused ? 'load paused' : null });
   }
 
-  /** Starts a crashed node with the cluster's present settings. @throws LabError `node-failed` */
+  /** Restarts a crashed node with the cluster's current settings. @throws LabError `node-failed` */
   async startNode(id: NodeId): Promise<Recovered> {
     const recovered = await this.recoverNode(id);
     this.joinNode(id);
     return recovered;
   }
 
-  /** Can the node exchange messages with a majority of running nodes, itself included? */
+  /** True if the node can exchange messages with a majority of the voters, counting itself. */
   reachesMajority(node: NodeId): boolean {
     const { faults } = this.network;
     const canCommunicate = (a: NodeId, b: NodeId): boolean =>
@@ -346,25 +348,30 @@ export class Cluster {
     return connectedToMajority(this.membership.voters, canCommunicate).includes(node);
   }
 
-  /** Call when a fault of the leader ends at `fromMs`. It may still be cut off by other faults. */
+  /**
+   * Call when a fault of the leader ends at `fromMs`. Does nothing if other faults still cut it off from a majority.
+   */
   leaderBack(leader: NodeId, fromMs: number): void {
     if (this.reachesMajority(leader))
       this.elections.leaderBack(leader, fromMs + this.tuning.slowed.electionTimeoutMaxMs);
   }
 
-  /** Call when a node resumes. Its answers to old messages say nothing about the network's round trip. */
+  /** Call when a paused node resumes. Discards round-trip measurements, as its late replies would distort them. */
   resumed(id: NodeId): void {
     const nowMs = monotonicMs();
     this.#forgetRoundTrips(nowMs, this.network.delays);
     this.leaderBack(id, nowMs);
   }
 
-  /** Ignores round trips that began before `fromMs`, on links with these delays. */
+  /** Discards the measurements of round trips that began before `fromMs`. `delays` bounds how long those can take. */
   #forgetRoundTrips(fromMs: number, delays: readonly Distribution[]): void {
     this.#monitor.forgetRoundTrips(fromMs + longestRoundTripMs(delays) + this.#reporting.intervalMs);
   }
 
-  /** Nothing that a suspension or a freeze interrupted is timed. @returns how long such messages may still arrive, ms */
+  /**
+   * Excludes messages and writes interrupted by a suspension or freeze from the measurements.
+   * @returns how long such messages may still arrive, ms
+   */
   #forgetInterrupted(): number {
     const forMs = longestRoundTripMs(this.network.delays) + RESUMED_WITHIN_MS;
     this.#reports.delaysFromMs = monotonicMs() + forMs;
@@ -378,14 +385,14 @@ export class Cluster {
     this.events.report({ kind: 'warning', node: null, text, marker: 'suspended', suspendedMs });
   }
 
-  /** Sends a node the delay of its disk, for its next write on. */
+  /** Sends a node its current simulated disk delay, which applies from its next write. */
   sendDiskDelay(id: NodeId): void {
     this.members.send(id, { type: 'persist', delay: this.disks.delayOf(id) });
     this.#monitor.forgetWrites(monotonicMs() + this.#reporting.intervalMs);
   }
 
   /**
-   * The first part of `startNode`. The node has a process then, has read its log, and waits for its peers.
+   * First half of `startNode`: starts the node's process, which recovers its log and then waits for its peers' ports.
    * @throws LabError `node-failed`
    */
   async recoverNode(id: NodeId): Promise<Recovered> {
@@ -394,7 +401,8 @@ export class Cluster {
     const oldPort = node.port;
     const listen = (): Promise<Recovered> => node.listen(() => this.#nodeConfigs.config(node));
     const recovered = await listen().catch((error: unknown) => {
-      // When a host dies, some of its many nodes are always starting. The second attempt gets a new host.
+      // Retry once in a shared process: when a host dies, some of its many nodes are always starting. The retry gets a
+      // new host.
       if (this.hosting === undefined || this.#stopped) throw error;
       return listen();
     });
@@ -406,14 +414,20 @@ export class Cluster {
     return recovered;
   }
 
-  /** The second part of `startNode`: the node takes part from now on. */
+  /**
+   * Second half of `startNode`: sends the node its peers' ports and the latest settings, so that it starts running
+   * Raft.
+   */
   joinNode(id: NodeId): void {
     const node = this.members.require(id);
     node.join(this.members.ports);
     for (const change of this.#nodeConfigs.changesSince(id)) node.send(change);
   }
 
-  /** Starts a node that nobody knows yet. It takes part once the leader has added it. @throws LabError `node-failed` */
+  /**
+   * Starts a node that is not a member yet. It participates once the leader has added it. @throws LabError
+   * `node-failed`
+   */
   async startNewcomer(node: NodeHandle): Promise<void> {
     await node.listen(() => this.#nodeConfigs.config(node));
     for (const id of this.servers) this.members.send(id, { type: 'peers', ports: this.members.ports });

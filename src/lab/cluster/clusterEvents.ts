@@ -8,16 +8,18 @@ import { monotonicMs } from '../../shared/basics/time';
 import type { DelaySamples } from './machineDelayLog';
 import type { NewEvent } from './electionReporter';
 
-/** A command that was acknowledged, at `atMs` on the facts' axis. */
+/** The acknowledgement of a client command. `atMs` is monotonic time, comparable with the nodes' event times. */
 export interface Acknowledgement {
   readonly atMs: number;
   readonly latencyMs: number;
-  /** A read that the load has only for the checks. Reads may be served while nobody can write. */
+  /**
+   * True for a read issued only for the consistency checks. Metrics exclude it: reads can succeed while writes cannot.
+   */
   readonly forChecks?: boolean;
 }
 
 export interface NodeWait extends Wait {
-  /** Null for a stall of the lab's clients. */
+  /** The node that was delayed, or null for a stall of the lab's clients. */
   readonly node: NodeId | null;
 }
 
@@ -57,7 +59,9 @@ export class ClusterEvents {
     return this.#events.add(listener);
   }
 
-  /** Facts of one node come in order, those of different nodes in any order. */
+  /**
+   * Subscribes to the nodes' Raft events. Events of one node arrive in order; those of different nodes in any order.
+   */
   onFact(listener: (fact: StampedFact) => void): () => void {
     return this.#facts.add(listener);
   }
@@ -70,42 +74,42 @@ export class ClusterEvents {
     return this.#samples.add(listener);
   }
 
-  /** Waits that the machine alone caused: without pauses, and without the delay of a disk that was made slow. */
+  /** Subscribes to delays caused by the machine itself, excluding deliberate pauses and simulated disk delay. */
   onWait(listener: (wait: NodeWait) => void): () => void {
     return this.#waits.add(listener);
   }
 
-  /** What nodes have written to their logs, and applied. */
+  /** Subscribes to reports of the entries that nodes have written and applied. */
   onLog(listener: (report: LogReport) => void): () => void {
     return this.#logs.add(listener);
   }
 
-  /** Called after each report of a node, and when a process has died: the node's state may have changed. */
+  /** Subscribes to possible changes of a node's state: fires after each of its reports and when its process dies. */
   onChange(listener: (node: NodeId) => void): () => void {
     return this.#changes.add(listener);
   }
 
-  /** What clients do with keys, and hear, in order of time. */
+  /** Subscribes to the clients' key–value calls and their results, in time order. */
   onClient(listener: (event: ClientEvent) => void): () => void {
     return this.#clients.add(listener);
   }
 
-  /** Called for each answer to a client, whatever it says. */
+  /** Subscribes to all answers to clients, including refusals. */
   onAnswer(listener: (answer: Answer) => void): () => void {
     return this.#answers.add(listener);
   }
 
-  /** Called for each acknowledged client command. */
+  /** Subscribes to acknowledgements of client commands. */
   onAcknowledged(listener: (acknowledged: Acknowledgement) => void): () => void {
     return this.#acknowledged.add(listener);
   }
 
-  /** Null before the first. */
+  /** The most recent acknowledgement of a client command, or null if there has been none. */
   get lastAcknowledged(): Acknowledgement | null {
     return this.#lastAcknowledged;
   }
 
-  /** Reports an event. @param event happened now, or at its `atMs` */
+  /** Numbers an event and notifies its subscribers. `event.atMs` defaults to now. */
   report(event: Omit<NewEvent, 'atMs'> & { readonly atMs?: number }): void {
     this.#eventCount += 1;
     this.#events.notify({ sequence: this.#eventCount, ...event, atMs: event.atMs ?? monotonicMs() });

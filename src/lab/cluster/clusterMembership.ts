@@ -1,6 +1,6 @@
 import { majorityOf, nodeLetter, type NodeId, type Term } from '../../shared/basics/ids';
 
-/** A change in words, as the cluster's events have it. */
+/** A membership change, described for the cluster's event log. */
 export interface MembershipEvent {
   readonly node: NodeId;
   readonly text: string;
@@ -15,7 +15,7 @@ interface Configuration {
   readonly committed: boolean;
 }
 
-/** Who is in the cluster, real or virtual: what its leaders have committed, and which changes were asked for. */
+/** Tracks the members of a real or simulated cluster: the committed configuration and the requested changes. */
 export class ClusterMembership {
   #voters: readonly NodeId[];
   #learners: readonly NodeId[] = [];
@@ -23,22 +23,22 @@ export class ClusterMembership {
   readonly #pending = new Map<NodeId, MembershipChange>();
   #revision = 0;
 
-  /** @param voters with whom the cluster starts */
+  /** @param voters the cluster's initial voters */
   constructor(voters: readonly NodeId[]) {
     this.#voters = voters;
   }
 
-  /** Ascending. */
+  /** IDs of the voters, in ascending order. */
   get voters(): readonly NodeId[] {
     return this.#voters;
   }
 
-  /** Changes that have begun and are not complete. */
+  /** Membership changes that have begun but not completed, by node. */
   get pending(): ReadonlyMap<NodeId, MembershipChange> {
     return this.#pending;
   }
 
-  /** Grows whenever the voters or the pending changes do. */
+  /** A counter that increases whenever the voters or the pending changes change. */
   get revision(): number {
     return this.#revision;
   }
@@ -61,15 +61,19 @@ export class ClusterMembership {
     return this.has(node) === (change === 'add');
   }
 
-  /** The voters with whom a node's empty log begins: none for a node that joins, as it learns them from the leader. */
+  /**
+   * Returns the initial voters for a node with an empty log. Empty for a joining node, which learns them from the
+   * leader.
+   */
   firstVotersOf(node: NodeId): readonly NodeId[] {
     return this.#voters.includes(node) ? this.#voters : [];
   }
 
   /**
-   * @param term of the leader that reports it. One that is cut off keeps reporting what its successors have changed.
-   * @param highestTerm of all nodes. It falls when they lose their logs.
-   * @returns what has changed
+   * Updates the membership from a leader's report. Ignores uncommitted configurations and stale leaders.
+   * @param term the reporting leader's term; a partitioned leader keeps reporting an outdated configuration
+   * @param highestTerm the highest term of any node, which falls if the nodes lose their logs
+   * @returns one event per change
    */
   take(
     { voters, learners, committed }: Configuration,
@@ -92,7 +96,7 @@ export class ClusterMembership {
       text: `${nodeLetter(node)} ${what}`,
     });
     return [
-      // A node may have caught up before its leader reports that it joined.
+      // Include new voters: a node may already have been promoted when its leader first reports it.
       ...[...learners, ...voters]
         .filter((node) => !had.has(node))
         .map((node) => event(node, 'joins as a learner: it receives the log first and cannot vote yet')),

@@ -7,11 +7,11 @@ import { isHeld, lockFolder, locksIn } from '../basics/folderLock';
 import { isPidInUse } from '../basics/processIdentity';
 import { guardFolder } from './pauseGuard';
 
-/** In the folder of a run or sweep, the parent of its data folders. */
+/** Name of the subfolder of a run or sweep that holds the nodes' data folders. */
 export const NODES_FOLDER = 'nodes';
-/** The pid, and a suffix as `mkdtemp` makes it. */
+/** Name of a data folder: the lab's pid and a random six-character suffix. */
 const DATA_FOLDER = /^raft-lab-(\d+)-[A-Za-z\d]{6}$/;
-/** Cancels the guard of each data folder that this process has. */
+/** Functions that cancel the clean-up process of each data folder that this process owns, by path. */
 const guards = new Map<string, () => void>();
 
 /** Linux's magic numbers of tmpfs and ramfs. */
@@ -22,17 +22,17 @@ export async function isInMemory(folder: string): Promise<boolean> {
   return info !== null && IN_MEMORY.has(info.type);
 }
 
-/** Null where the nodes' syncs reach a disk, or are not asked for. */
+/** Returns a warning if durability is `fsync` but the folder is on an in-memory file system; otherwise null. */
 export async function memoryFolderWarning(folder: string, durability: Durability): Promise<string | null> {
   if (durability !== 'fsync' || !(await isInMemory(folder))) return null;
   return `The nodes' logs are on a tmpfs, where fsync takes no time, so elections and commits are faster than on a disk: ${folder}`;
 }
 
 /**
- * Makes a locked folder for the data of nodes. If the lab is killed, a guard process deletes it, or else the next lab.
+ * Creates and locks a folder for node data. If the lab is killed, a guard process or the next lab deletes the folder.
  *
  * @param parent an existing folder, or the `NODES_FOLDER` of a result
- * @throws the system's error
+ * @throws the file system's error
  */
 export async function makeDataFolderIn(parent: string): Promise<string> {
   const folder = resolve(parent, `raft-lab-${process.pid}-${randomBytes(3).toString('hex')}`);
@@ -49,19 +49,19 @@ export async function makeDataFolderIn(parent: string): Promise<string> {
   return folder;
 }
 
-/** Deletes the data folders in `parent` whose labs have ended. */
+/** Deletes the data folders in `parent` whose lab processes have exited. */
 export async function removeAbandonedIn(parent: string): Promise<void> {
   for (const name of await readdir(parent).catch(() => [])) {
     const pid = DATA_FOLDER.exec(name)?.[1];
     if (pid === undefined) continue;
     const locks = await locksIn(join(parent, name)).catch(() => null);
-    // A folder has no lock in its first moment, or if an earlier version made it.
+    // Fall back on the pid if there is no lock: the folder was just created, or an earlier version made it.
     const isInUse = locks === null || (locks.length === 0 ? isPidInUse(Number(pid)) : locks.some(isHeld));
     if (!isInUse) await removeDataFolder(join(parent, name));
   }
 }
 
-/** Deletes the logs of clusters that have ended. A folder that cannot be deleted is left: results matter more. */
+/** Deletes a data folder with its nodes' logs. Ignores failures, so that clean-up cannot fail a run. */
 export async function removeDataFolder(folder: string): Promise<void> {
   await removePath(folder).catch(() => undefined);
   guards.get(folder)?.();

@@ -2,17 +2,17 @@ import type { LogIndex, NodeId, Term } from '../../shared/basics/ids';
 import { monotonicMs } from '../../shared/basics/time';
 import type { LogReport, LogWrite } from '../../shared/cluster/logReport';
 
-/** So many writes of each node are kept with their times: a few minutes of a busy cluster. */
+/** Minimum number of write times kept per node: a few minutes' worth on a busy cluster. */
 const KEPT_WRITES = 20_000;
 
-/** Something that holds from an index on, up to where the next of its kind begins. */
+/** A run of consecutive log entries that share a property, from `fromIndex` up to the start of the next run. */
 interface Run {
   readonly fromIndex: LogIndex;
 }
 
 interface TermRun extends Run {
   readonly term: Term;
-  /** Its first entry is the no-op with which its leader began (§8). */
+  /** True if the run's first entry is the no-op with which its leader began the term (§8). */
   readonly hasNoOp: boolean;
 }
 
@@ -21,8 +21,8 @@ interface WriteRun extends Run {
 }
 
 /**
- * The terms in one node's log on disk, and since when the newest entries are there. It takes little memory however long the
- * log is: terms are kept for each leader, not for each entry. Terms of entries that are gone are kept as well.
+ * The lab's record of one node's log on disk: the entries' terms, and when the newest entries became durable. Terms are
+ * run-length encoded, so a long log takes little memory. Terms of compacted entries are kept too.
  */
 export class DiskLog {
   readonly #terms: TermRun[] = [];
@@ -40,28 +40,31 @@ export class DiskLog {
     return this.#appliedIndex;
   }
 
-  /** Entries up to here are gone, and a snapshot has what they did. */
+  /** Index of the last entry removed by compaction. */
   get compactedIndex(): LogIndex {
     return this.#compactedIndex;
   }
 
-  /** When the lab last heard of it, monotonic ms. */
+  /** When the lab last received a report of this log, monotonic ms. */
   get toldMs(): number {
     return this.#toldMs;
   }
 
-  /** 0 where there is no entry, or where it was gone before the lab heard of it. */
+  /**
+   * Returns the term of the entry at `index`, or 0 if there is none or it was compacted before the lab learned its
+   * term.
+   */
   termAt(index: LogIndex): Term {
     return index > this.#lastIndex ? 0 : (runAt(this.#terms, index)?.term ?? 0);
   }
 
-  /** Is it the no-op with which a leader began? */
+  /** True if the entry at `index` is the no-op with which a leader began its term. */
   isNoOp(index: LogIndex): boolean {
     const run = index > this.#lastIndex ? undefined : runAt(this.#terms, index);
     return run?.fromIndex === index && run.hasNoOp;
   }
 
-  /** When the entry was durable, monotonic ms; null where that is not known. */
+  /** Returns when the entry became durable, monotonic ms, or null if that is unknown. */
   sinceMs(index: LogIndex): number | null {
     return index > this.#lastIndex ? null : (runAt(this.#writes, index)?.sinceMs ?? null);
   }
@@ -76,12 +79,12 @@ export class DiskLog {
     this.#toldMs = monotonicMs();
   }
 
-  /** What a node finds on its disk was mostly there before, and keeps its times. */
+  /** Records the log that a restarted node recovered. Entries that were already known keep their write times. */
   #recovered(write: LogWrite): void {
     const { fromIndex, terms, digests } = write;
     let same = 0;
     while (same < terms.length && this.termAt(fromIndex + same) === terms[same]) same += 1;
-    // What is gone was committed. Where the lab has heard of it, it is as the lab has heard.
+    // If the recovered log continues the known one, keep the known terms of compacted entries: they were committed.
     const afterSnapshot = write.afterSnapshot && same === 0;
     this.#written({
       ...write,
@@ -97,7 +100,7 @@ export class DiskLog {
     cutFrom(this.#terms, cutIndex);
     cutFrom(this.#writes, cutIndex);
     if (terms.length > 0) this.#writes.push({ fromIndex, sinceMs: durableMs });
-    // In halves, as removing the oldest moves all others.
+    // Trim many writes at a time, because removing from the front shifts the whole array.
     if (this.#writes.length > 2 * KEPT_WRITES) this.#writes.splice(0, KEPT_WRITES);
     terms.forEach((term, place) => {
       if (term !== this.#terms.at(-1)?.term)
@@ -107,7 +110,7 @@ export class DiskLog {
   }
 }
 
-/** The run that an index is in. */
+/** Returns the run that contains `index`, by binary search. */
 function runAt<R extends Run>(runs: readonly R[], index: LogIndex): R | undefined {
   let [low, high] = [0, runs.length];
   while (low < high) {
@@ -123,10 +126,10 @@ function cutFrom(runs: Run[], index: LogIndex): void {
 }
 
 /**
- * The first index at which two logs differ; null when they agree. Once they differ, they differ to their ends (§5.3).
- * Entries that are gone agree: they were committed.
+ * Returns the first index at which two logs differ, or null if they agree. Binary search works because logs that differ
+ * at one index differ at all later ones (§5.3). Compacted entries count as equal, as they were committed.
  *
- * @param lastIndex both have entries up to there
+ * @param lastIndex the last index to compare; both logs must reach it
  */
 export function firstDifference(
   one: Pick<DiskLog, 'termAt'>,
@@ -142,12 +145,12 @@ export function firstDifference(
   return low > lastIndex ? null : low;
 }
 
-/** Are these terms of entries at one index those of one entry? 0 is that of an entry that is gone. */
+/** True if two terms at the same index can belong to the same entry. 0, for a compacted entry, matches any term. */
 export function agree(one: Term, other: Term): boolean {
   return one === other || one === 0 || other === 0;
 }
 
-/** What all nodes of a cluster have on their disks. */
+/** The lab's record of the on-disk logs of all nodes in a cluster. */
 export class DiskLogs {
   readonly #logs = new Map<NodeId, DiskLog>();
 
@@ -155,7 +158,7 @@ export class DiskLogs {
     this.of(report.node).take(report);
   }
 
-  /** An empty one for a node that has told nothing. */
+  /** Returns a node's log record, which is empty if the node has not reported yet. */
   of(node: NodeId): DiskLog {
     let log = this.#logs.get(node);
     if (log === undefined) this.#logs.set(node, (log = new DiskLog()));

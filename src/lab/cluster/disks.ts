@@ -9,14 +9,14 @@ import { allPaths } from '../../node/storage/paths';
 import type { Change } from './settingsChange';
 import type { Tuning } from './tuning';
 
-/** The nodes' disks: the paths of their logs, and how slow they are made. */
+/** The nodes' disks: the paths of their logs and their simulated write delays. */
 export class Disks {
   readonly #folder: string;
   readonly #tuning: Pick<Tuning, 'slowdown'>;
   #delay: Distribution;
   readonly #own = new Map<NodeId, Distribution>();
 
-  /** @param delay how long a durable write takes at least, on every node without a delay of its own */
+  /** @param delay minimum duration of a durable write, for every node without its own delay */
   constructor(folder: string, tuning: Pick<Tuning, 'slowdown'>, delay: Distribution = NO_DELAY) {
     this.#folder = folder;
     this.#tuning = tuning;
@@ -31,12 +31,12 @@ export class Disks {
     return this.#delay;
   }
 
-  /** How long a node's writes take at least, as it is given. */
+  /** Returns the minimum write time in effect for a node, scaled for slow motion. */
   delayOf(id: NodeId): Distribution {
     return scaledDelay(this.#own.get(id) ?? this.#delay, this.#tuning.slowdown);
   }
 
-  /** Null where the node has the others' delay. */
+  /** Returns a node's own write delay, or null if it uses the cluster's. */
   ownDelay(id: NodeId): Distribution | null {
     return this.#own.get(id) ?? null;
   }
@@ -48,7 +48,7 @@ export class Disks {
     return { text: `A durable write takes ${words} on every node`, marker: `writes ${words}` };
   }
 
-  /** @param delay null: the others' delay */
+  /** Sets one node's write delay; null restores the cluster's. Returns a description of the change. */
   setOwnDelay(id: NodeId, delay: Distribution | null): Change {
     const who = nodeLetter(id);
     if (delay === null) {
@@ -61,18 +61,18 @@ export class Disks {
     return { text: `${who}'s disk is slow: a durable write takes ${words}`, marker: `slow disk ${who}` };
   }
 
-  /** The write-ahead log's file. */
+  /** Returns the path of a node's write-ahead log. */
   logPath(id: NodeId): string {
     return logPathIn(this.#folder, id);
   }
 
   /**
-   * Deletes all of the node's files. The node must not run. Nothing can start it meanwhile, as this is synchronous.
+   * Deletes all files of a node, which must not be running. Synchronous, so that nothing can start the node meanwhile.
    * @throws LabError `io`
    */
   wipe(id: NodeId): void {
     try {
-      // Node retries a busy file only with `recursive`.
+      // Node.js retries deleting a busy file only if `recursive` is set.
       for (const path of allPaths(this.logPath(id)))
         rmSync(path, { force: true, recursive: true, maxRetries: 5 });
     } catch (error) {
@@ -83,7 +83,7 @@ export class Disks {
   }
 }
 
-/** Where the node's write-ahead log is in the folder of its cluster. */
+/** Returns the path of a node's write-ahead log in its cluster's folder. */
 export function logPathIn(folder: string, id: NodeId): string {
   return join(folder, `node-${nodeLetter(id)}.wal`);
 }

@@ -3,19 +3,21 @@ import type { FactOf, StampedFact } from '../../shared/cluster/facts';
 import { majorityOf, nodeLetter, type NodeId, type Term } from '../../shared/basics/ids';
 import { duration, inSeries } from '../../shared/basics/format';
 
-/** An event without its number. */
+/** An event that has not been given a sequence number yet. */
 export type NewEvent = Omit<LabEvent, 'sequence'>;
 
-/** A term that had a candidate. */
+/** The votes and outcome of a term that had a candidate. */
 interface Election {
-  /** Votes given to each candidate, its own included, whether they reached it or not. */
+  /** The voters that granted each candidate a vote, including the candidate itself and votes that never arrived. */
   readonly votes: Map<NodeId, Set<NodeId>>;
   /** How many votes each candidate has counted. */
   readonly counted: Map<NodeId, number>;
   /** Candidates whose logs were behind a voter's. */
   readonly behind: Set<NodeId>;
   leader: NodeId | null;
-  /** When a later term was first reported. The result waits a little for late facts. */
+  /**
+   * When a later term was first reported, or null. The outcome is reported a little later, to allow for late events.
+   */
   supersededMs: number | null;
   reported: boolean;
 }
@@ -23,24 +25,24 @@ interface Election {
 /** A fault that has cost the cluster its leader, or may do so. */
 interface LeaderLoss {
   readonly atMs: number;
-  /** "the crash", "the pause". */
+  /** The fault as a noun phrase, e.g. "the crash" or "the pause". */
   readonly what: string;
-  /** Null: unknown. */
+  /** The leader at the time of the fault, or null if unknown. */
   readonly leader: NodeId | null;
-  /** A leader that still leads then has survived the fault. */
+  /** If the leader still leads at this time, it has survived the fault. */
   untilMs: number;
-  /** The leader stepped down before `untilMs`. */
+  /** True if the leader stepped down before `untilMs`. */
   deposed: boolean;
 }
 
-/** Reports of two nodes may be this far apart, ms. Until then an old term may still turn out to have a leader. */
+/** Delay before a superseded term is reported as leaderless, as different nodes' reports can lag by this much, ms. */
 const RESULT_AFTER_MS = 150;
-/** Only so many terms are kept. */
+/** Number of past terms whose elections are remembered. */
 const TERMS_KEPT = 50;
 
 /**
- * Turns the nodes' facts into events in words: who stands for election, who wins with how many votes and how long after
- * which fault, and which terms got no leader and why. Window and terminal show the same events.
+ * Turns the nodes' Raft events into readable messages: who campaigns, who wins with how many votes and how long after
+ * which fault, and which terms elected no leader and why. The UI and the terminal show the same messages.
  */
 export class ElectionReporter {
   readonly #isSlowed: () => boolean;
@@ -48,32 +50,32 @@ export class ElectionReporter {
   readonly #elections = new Map<Term, Election>();
   #leaderLoss: LeaderLoss | null = null;
 
-  /** @param voters how many servers have a vote now */
+  /** @param voters returns the current number of voters */
   constructor(voters: () => number, isSlowed: () => boolean = () => false) {
     this.#voters = voters;
     this.#isSlowed = isSlowed;
   }
 
-  /** Call when a fault costs the cluster its leader. @param what the fault in words: "the crash", "the pause" */
+  /** Call when a fault costs the cluster its leader. @param what the fault as a noun phrase, e.g. "the crash" */
   leaderLost(atMs: number, what: string, leader: NodeId | null): void {
     this.#leaderLoss = { atMs, what, leader, untilMs: Infinity, deposed: false };
   }
 
-  /** The next election is attributed to no fault, and is not timed. */
+  /** Forgets the last fault, so that the next election is not attributed to it or timed from it. */
   forgetLoss(): void {
     this.#leaderLoss = null;
   }
 
   /**
-   * Call when the others can hear their leader again. If it does not step down by `untilMs`, the fault did not cause
-   * the next election.
+   * Call when the followers can reach their leader again. If the leader does not step down by `untilMs`, the next
+   * election is not attributed to the fault.
    */
   leaderBack(leader: NodeId, untilMs: number): void {
     const lost = this.#leaderLoss;
     if (lost?.leader === leader) lost.untilMs = Math.min(lost.untilMs, untilMs);
   }
 
-  /** The events that a fact causes. Facts of one node come in order, those of different nodes in any order. */
+  /** Returns the log events for one node's Raft event. Input must be in order per node; nodes may interleave freely. */
   observe({ atMs, node, fact }: StampedFact): NewEvent[] {
     switch (fact.type) {
       case 'roleChanged':
@@ -109,7 +111,7 @@ export class ElectionReporter {
     }
   }
 
-  /** Events for terms that ended without a leader, as soon as that is certain. Call it regularly. */
+  /** Returns events for the terms newly known to have ended without a leader. Must be called regularly. */
   failedTerms(nowMs: number): NewEvent[] {
     const events: NewEvent[] = [];
     for (const [term, held] of this.#elections) {
@@ -127,7 +129,7 @@ export class ElectionReporter {
     const who = nodeLetter(node);
     switch (fact.role) {
       case 'candidate':
-        // A node stands twice in a term only when all disks were lost and terms began anew.
+        // A node campaigns twice in the same term only if all disks were lost and terms restarted.
         if (this.#elections.get(fact.term)?.votes.get(node)?.has(node)) this.#elections.delete(fact.term);
         this.#voteGiven(fact.term, node, node);
         this.#supersede(fact.term, atMs);
@@ -167,7 +169,7 @@ export class ElectionReporter {
 
   #voteCounted(term: Term, candidate: NodeId, voter: NodeId): void {
     const { counted } = this.#election(term);
-    // Its own is the first, and not every system's log tells of it.
+    // The count starts at 1 for the candidate's own vote, which not every system logs.
     if (voter !== candidate) counted.set(candidate, (counted.get(candidate) ?? 1) + 1);
     this.#voteGiven(term, candidate, voter);
   }
@@ -208,7 +210,7 @@ function reasonToStand({ reason }: FactOf<'roleChanged'>): string {
   return reason === 'leadershipTransfer' ? ", at the leader's request" : '';
 }
 
-/** "Term 43 got no leader: the votes were split, B 2 and C 2 of 5". */
+/** Describes a failed term, e.g. "Term 43 elected no leader: split vote, B 2 and C 2 of 5". */
 function failureInWords(term: Term, election: Election, servers: number): string {
   const shares = [...election.votes]
     .toSorted(([a], [b]) => a - b)
@@ -216,7 +218,7 @@ function failureInWords(term: Term, election: Election, servers: number): string
   return `Term ${term} elected no leader: ${whyNobodyWon(election, servers)}, ${inSeries(shares)} of ${servers}`;
 }
 
-/** The votes alone give only a rough idea of the class of docs/measuring.md. */
+/** Returns why a term elected no leader. Uses only the votes, so it approximates the classes in docs/measuring.md. */
 function whyNobodyWon({ votes, behind }: Election, servers: number): string {
   const given = [...votes.values()].map(({ size }) => size);
   const majority = majorityOf(servers);

@@ -3,10 +3,10 @@ import { mostPerSecond, type Load } from '../../shared/cluster/load';
 import { type Timing } from '../../shared/cluster/settings';
 import { longestDelayMs } from '../../shared/delays/delayTail';
 
-/** A look at another window changes nothing, ms. */
+/** How long a cluster must be unwatched before it idles, so that a brief switch of windows has no effect, ms. */
 const UNWATCHED_MS = 5_000;
 
-/** Decides when a cluster saves power: while nobody watches it and nothing measures it. */
+/** Decides when a cluster idles to save power: while no window shows it and no measurement uses it. */
 export class Idleness {
   readonly #onChange: () => void;
   readonly #claims = new Set<object>();
@@ -40,7 +40,7 @@ export class Idleness {
     this.#unwatched = null;
   }
 
-  /** Keeps timers exact and reports prompt. @returns a function that ends the claim */
+  /** Prevents idling, so that timers stay exact and reports prompt. @returns a function that allows idling again */
   prevent(): () => void {
     const claim = {};
     this.#claims.add(claim);
@@ -59,7 +59,7 @@ export class Idleness {
   }
 }
 
-/** A load up to this only gives the window something to show. A heavier one keeps running. */
+/** Client loads up to this rate are only for display and pause while the cluster idles. Heavier loads keep running. */
 const LIGHT_PER_SECOND = 20;
 
 export function pausesWhenIdle(load: Load): boolean {
@@ -67,11 +67,11 @@ export function pausesWhenIdle(load: Load): boolean {
   return perSecond > 0 && perSecond <= LIGHT_PER_SECOND;
 }
 
-/** A plain timeout is up to this late, besides the tick of a coarse clock, ms. */
+/** Maximum lateness of a plain `setTimeout`, not counting the tick of a coarse clock, ms. */
 const LATE_MS = 2;
 const SAFETY_FACTOR = 4;
 
-/** Can heartbeats come from plain timeouts without making an election more likely? */
+/** True if the timeouts leave enough margin for heartbeats to use imprecise timers without risking an election. */
 export function mayDelayHeartbeats(
   timings: readonly Timing[],
   links: readonly LinkRule[],

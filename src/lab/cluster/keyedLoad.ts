@@ -4,30 +4,30 @@ import type { ClientEvent, ClientOperation } from '../../shared/safety/clientEve
 import { decodeResult } from '../../node/kv/result';
 import type { Job, JobEnd } from './clients';
 
-/** One command in this many uses a key. */
+/** One load command in this many is a checked operation: a read or write recorded for the consistency checks. */
 const ONE_IN = 10;
-/** And not sooner after the last, however many commands there are, ms. */
+/** Minimum interval between the load's operations that are recorded for the consistency checks, ms. */
 const EVERY_MS = 20;
 
 type KeyedOperation = Exclude<ClientOperation, { type: 'append' | 'cas' }>;
 
 /**
- * The commands of a load. Some read or write a few keys, and what their clients do and hear is told, so that there is
- * something to check.
+ * Generates the commands of a client load. A sample of them reads or writes a few fixed keys, and their calls and
+ * results are reported for the consistency checks.
  */
 export class KeyedLoad {
   readonly #tell: (event: ClientEvent) => void;
   #count = 0;
   #keyed = 0;
   #keyedMs = -Infinity;
-  /** What all others ask for. */
+  /** Generates the commands that are not recorded for the consistency checks. Defaults to no-ops. */
   ordinary: () => Job['content'] = changesNothing;
 
   constructor(tell: (event: ClientEvent) => void) {
     this.#tell = tell;
   }
 
-  /** The next command. */
+  /** Returns the load's next command. */
   next(issuedMs: number): Job {
     this.#count += 1;
     if (this.#count < ONE_IN || issuedMs - this.#keyedMs < EVERY_MS)
@@ -53,7 +53,7 @@ export class KeyedLoad {
     };
   }
 
-  /** Each key is written once in three times, with a value that no other command writes. */
+  /** Returns the next checked operation. For each key, one in three is a put with a unique value; the rest are gets. */
   #operation(): KeyedOperation {
     const round = Math.floor(this.#keyed / LOAD_KEYS.length);
     const key = LOAD_KEYS[this.#keyed % LOAD_KEYS.length] ?? LOAD_KEYS[0];
@@ -61,7 +61,7 @@ export class KeyedLoad {
   }
 }
 
-/** For measuring how long a commit takes. */
+/** Returns a no-op command, used to measure commit latency. */
 export function changesNothing(): Job['content'] {
   return { type: 'noop' };
 }
@@ -70,7 +70,7 @@ type Heard =
   | { readonly type: 'answered'; readonly value?: string | null }
   | { readonly type: 'refused' | 'gaveUp' };
 
-/** What a client knows when its command has ended. */
+/** Converts a command's outcome into the client-visible result that is recorded in the history. */
 export function heardOf(end: JobEnd, { type }: KeyedOperation): Heard {
   if (end.type !== 'applied') return { type: end.type === 'refused' ? 'refused' : 'gaveUp' };
   if (type !== 'get') return { type: 'answered' };

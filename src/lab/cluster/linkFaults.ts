@@ -8,14 +8,14 @@ import type { NodeId } from '../../shared/basics/ids';
 import type { LinkConditions } from '../../shared/cluster/linkConditions';
 import type { ClusterSettings } from '../../shared/cluster/settings';
 
-/** A directed link, "1>2". */
+/** Key of a directed link, e.g. "1>2". */
 type LinkKey = `${NodeId}>${NodeId}`;
 
-/** All faults of a network's links. An immutable value: each change makes a new one. */
+/** All link faults of a network. Immutable: each change returns a new value. */
 export interface LinkFaults {
   readonly cut: ReadonlySet<LinkKey>;
   readonly isolated: ReadonlySet<NodeId>;
-  /** Which side of the partition each server is on; null without a partition. */
+  /** The partition group of each server, or null if there is no partition. */
   readonly sides: ReadonlyMap<NodeId, number> | null;
   readonly conditions: ReadonlyMap<LinkKey, LinkConditions>;
 }
@@ -34,7 +34,7 @@ export function changesLinks({ type }: { readonly type: string }): boolean {
   return LINK_FAULTS.some((linkFault) => linkFault === type);
 }
 
-/** What a fault makes of the links, on every engine. */
+/** Returns the link faults after applying `fault`. Shared by real and simulated clusters. */
 export function linksAfter(faults: LinkFaults, fault: LinkFault, servers: readonly NodeId[]): LinkFaults {
   switch (fault.type) {
     case 'isolate':
@@ -52,7 +52,7 @@ export function linksAfter(faults: LinkFaults, fault: LinkFault, servers: readon
   }
 }
 
-/** The directed links that a fault names. */
+/** Returns the directed links that a cut or mend affects: one direction or both. */
 export function linksOf({ from, to, both }: Extract<LinkFault, { both: boolean }>): [NodeId, NodeId][] {
   const there: [NodeId, NodeId] = [from, to];
   return both ? [there, [to, from]] : [there];
@@ -62,12 +62,12 @@ export function isCut(faults: LinkFaults, from: NodeId, to: NodeId): boolean {
   return hasOwnCut(faults, from, to) || cutByGroup(faults, from, to);
 }
 
-/** Is the link cut by itself? Such a cut outlasts an isolation or a partition. */
+/** True if the link was cut individually. Such a cut remains after an isolation or partition ends. */
 export function hasOwnCut(faults: LinkFaults, from: NodeId, to: NodeId): boolean {
   return faults.cut.has(key(from, to));
 }
 
-/** Would `rejoinNode` change anything? */
+/** True if the node is isolated or has a cut link that `rejoinNode` would mend. */
 export function isSeparated(faults: LinkFaults, node: NodeId, servers: readonly NodeId[]): boolean {
   return (
     faults.isolated.has(node) ||
@@ -104,8 +104,8 @@ export function isolateNode(faults: LinkFaults, node: NodeId): LinkFaults {
 }
 
 /**
- * Undoes `isolateNode`. Where the node was not isolated, or still reaches nobody afterwards, all its links are mended,
- * whatever cut them.
+ * Undoes `isolateNode`. If the node was not isolated, or would still reach no other node, mends its links regardless of
+ * what cut them.
  */
 export function rejoinNode(faults: LinkFaults, node: NodeId, servers: readonly NodeId[]): LinkFaults {
   const others = nodesToJoin(faults, node, servers);
@@ -120,8 +120,8 @@ export function rejoinNode(faults: LinkFaults, node: NodeId, servers: readonly N
 }
 
 /**
- * Cuts all links between groups and mends all links within a group. Servers without a group form one more, in which
- * other cuts stay. Replaces an earlier partition.
+ * Cuts all links between groups and mends all links within each group, replacing any earlier partition. Unlisted
+ * servers form one more group, within which existing cuts remain.
  */
 export function partition(
   faults: LinkFaults,
@@ -142,7 +142,7 @@ export function partition(
   return { ...faults, cut, isolated, sides };
 }
 
-/** A node that the partition does not know joins the side with the most voters, the only one that can admit it. */
+/** Puts a new node on the side of the partition with the most voters, the only side that could commit its addition. */
 export function withNewcomer(faults: LinkFaults, node: NodeId, voters: readonly NodeId[]): LinkFaults {
   const { sides } = faults;
   if (sides === null || sides.has(node)) return faults;
@@ -151,7 +151,7 @@ export function withNewcomer(faults: LinkFaults, node: NodeId, voters: readonly 
   return { ...faults, sides: new Map(sides).set(node, largest) };
 }
 
-/** Sets one link's own conditions; null: the cluster's setting. */
+/** Sets one link's own loss, delay and duplication. A null field falls back to the cluster's setting. */
 export function conditionLink(
   faults: LinkFaults,
   from: NodeId,
@@ -173,7 +173,7 @@ export function conditionLink(
   return { ...faults, conditions };
 }
 
-/** Adds single links of an experiment's conditions. */
+/** Applies an experiment's per-link cuts and conditions on top of `faults`. */
 export function withLinks(faults: LinkFaults, links: Conditions['links']): LinkFaults {
   return links.reduce((so, { from, to, cut, loss = null, delay = null, duplicate = null }) => {
     const conditioned = conditionLink(so, from, to, { loss, delay, duplicate });
@@ -182,8 +182,8 @@ export function withLinks(faults: LinkFaults, links: Conditions['links']): LinkF
 }
 
 /**
- * The rules that a node's transport follows for its outgoing links.
- * @param all the conditions of links without their own
+ * Returns the rules that a node's transport applies to its outgoing links.
+ * @param all the default conditions, for links without their own
  */
 export function rulesOf(
   faults: LinkFaults,
@@ -206,7 +206,7 @@ export function rulesOf(
     });
 }
 
-/** The links that differ from the cluster's settings. */
+/** Lists the links that are cut or have their own conditions. */
 export function linkSnapshots(faults: LinkFaults, servers: readonly NodeId[]): LinkSnapshot[] {
   const links: LinkSnapshot[] = [];
   for (const from of servers) {
@@ -225,7 +225,7 @@ function cutByGroup(faults: LinkFaults, from: NodeId, to: NodeId): boolean {
   return faults.sides !== null && faults.sides.get(from) !== faults.sides.get(to);
 }
 
-/** Turns isolations and the partition into single cuts, so that one link can be mended. */
+/** Converts isolations and the partition into individual cuts, so that a single link can be mended. */
 function asSingleCuts(faults: LinkFaults, servers: readonly NodeId[]): LinkFaults {
   const cut = new Set(faults.cut);
   for (const from of servers) {
@@ -236,7 +236,9 @@ function asSingleCuts(faults: LinkFaults, servers: readonly NodeId[]): LinkFault
   return { ...faults, cut, isolated: new Set(), sides: null };
 }
 
-/** The nodes that a returning node joins: the others that are not isolated, or all others if all are isolated. */
+/**
+ * Returns the peers that a rejoining node reconnects to: those not isolated, or all others if every one is isolated.
+ */
 function nodesToJoin(faults: LinkFaults, node: NodeId, servers: readonly NodeId[]): readonly NodeId[] {
   const others = servers.filter((server) => server !== node);
   const free = others.filter((other) => !faults.isolated.has(other));

@@ -5,31 +5,31 @@ import type { EntryHolders, LogRange, LogsView } from '../../shared/cluster/logV
 import type { LogIndex, NodeId } from '../../shared/basics/ids';
 import { LogsComposer, type ComposerPort } from './logsComposer';
 
-/** How often nodes are asked while somebody looks, ms. */
+/** Interval at which nodes are polled for their logs while a log view is open, ms. */
 const READ_INTERVAL_MS = 100;
-/** More nodes than this are asked as many times less often. */
+/** Above this number of nodes, the log polling interval grows in proportion to the cluster's size. */
 const NODES_AT_FULL_PACE = 8;
-/** A node that has not answered for so long is asked again, ms. */
+/** Timeout for a node's answer to a log request, after which the node can be polled again, ms. */
 const ANSWER_TIMEOUT_MS = 1000;
 
 export interface LogReaderPort extends ComposerPort {
   ask(node: NodeId, request: ReadLog): void;
 }
 
-/** Somebody's interest in the logs, until `end`. */
+/** A subscription to a range of the nodes' logs, active until `end` is called. */
 export interface LogWatch {
-  /** What is shown from now on. */
+  /** Changes the range of log entries to watch. */
   show(range: LogRange): void;
-  /** The logs if they have changed since the last call, else null. */
+  /** Returns the logs if they have changed since the last call; otherwise null. */
   take(): LogsView | null;
   end(): void;
 }
 
-/** Reads the nodes' logs while somebody looks at them, and only then. */
+/** Reads the nodes' logs on demand, and polls them only while a watch is open. */
 export class LogReader {
   readonly #port: LogReaderPort;
   readonly #watches = new Set<Watch>();
-  /** By the number of the request. */
+  /** Callbacks of pending log requests, by request ID. */
   readonly #asked = new Map<number, (answer: LogAnswer | null) => void>();
   #lastRequestId = 0;
 
@@ -43,7 +43,7 @@ export class LogReader {
     return watch;
   }
 
-  /** The logs as they are now. A node that does not answer is shown as the lab last knew it. */
+  /** Reads all nodes' logs once. A node that does not answer is shown with its last known state. */
   async read(range: LogRange): Promise<LogsView> {
     const composer = new LogsComposer(this.#port);
     const running = this.#port.nodes.filter(({ process }) => process === 'running');
@@ -56,7 +56,10 @@ export class LogReader {
     return composer.compose(range);
   }
 
-  /** Who has an entry on disk, as far as the lab has heard: that is some 30 ms old at most. */
+  /**
+   * Returns the nodes that have the entry at `index` on disk, according to their last reports (about 30 ms old at
+   * most).
+   */
   holders(index: LogIndex): EntryHolders {
     const { nodes, disks } = this.#port;
     return {
@@ -70,7 +73,7 @@ export class LogReader {
     };
   }
 
-  /** One node's own answer; null when it gives none within a second. */
+  /** Requests a range of one node's log. Resolves to null if the node does not answer within a second. */
   ask(node: NodeId, range: LogRange): Promise<LogAnswer | null> {
     this.#lastRequestId += 1;
     const requestId = this.#lastRequestId;
@@ -90,7 +93,7 @@ export class LogReader {
     this.#asked.get(answer.requestId)?.(answer);
   }
 
-  /** Ends all watches and questions. */
+  /** Ends all watches and resolves pending requests with null. */
   stop(): void {
     for (const watch of [...this.#watches]) watch.end();
     for (const end of [...this.#asked.values()]) end(null);
@@ -103,7 +106,7 @@ class Watch implements LogWatch {
   readonly #onEnd: () => void;
   readonly #composer: LogsComposer;
   readonly #timer: NodeJS.Timeout;
-  /** Nodes that have not answered yet. */
+  /** Nodes with a pending log request. */
   readonly #open = new Set<NodeId>();
   #range: LogRange;
   #view: LogsView | null = null;
@@ -117,7 +120,7 @@ class Watch implements LogWatch {
     this.#composer = new LogsComposer(port);
     const pace = Math.max(1, port.nodes.length / NODES_AT_FULL_PACE);
     this.#timer = setInterval(() => {
-      // Also when a node is slow: it does not hold up the others.
+      // Update the view on every tick, so that a slow node does not hold up the others.
       this.#compose();
       this.#askAll();
     }, READ_INTERVAL_MS * pace);
@@ -142,7 +145,7 @@ class Watch implements LogWatch {
     this.#onEnd();
   }
 
-  /** Asks each node that runs and has answered the last question. */
+  /** Requests the log of each running node that has no request pending. */
   #askAll(): void {
     for (const { id, process } of this.#port.nodes) {
       if (process === 'running' && !this.#open.has(id)) void this.#ask(id);
@@ -167,7 +170,7 @@ class Watch implements LogWatch {
   }
 }
 
-/** Without the times of the answers, which are new each time. */
+/** Returns the view without its timestamps, which change with every answer, for comparing content. */
 function contentOf({ nodes, ...view }: LogsView): unknown {
   return [view, nodes.map((log) => ({ ...log, atMs: 0 }))];
 }

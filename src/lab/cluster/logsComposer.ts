@@ -11,14 +11,14 @@ export interface ComposerPort {
 
 interface Answered {
   readonly answer: LogAnswer;
-  /** Which of the node's processes answered. */
+  /** The node's start count when it answered, which identifies the process that answered. */
   readonly starts: number;
 }
 
 /**
- * Makes one picture of what nodes answer. A running node is shown as it has answered; one that does not run has what is on
- * its disk, which the lab knows but for the commands. These are found where the node, or another one, has told an entry of
- * the same term at the same index: it is the same entry (Log Matching, §5.3).
+ * Combines the nodes' answers into one view of all logs. A running node is shown as it answered. For other nodes the
+ * lab knows the terms on disk but not the commands. It takes those from any answer with an entry of the same index and
+ * term, which must be the same entry (Log Matching, §5.3).
  */
 export class LogsComposer {
   readonly #port: ComposerPort;
@@ -72,7 +72,7 @@ export class LogsComposer {
     };
   }
 
-  /** What a running node has answered since it started. */
+  /** Returns the latest answer from the node's current process, or null if there is none or the node is not running. */
   #liveAnswer({ id, process, starts }: ComposerPort['nodes'][number]): LogAnswer | null {
     const answered = this.#answers.get(id);
     return process === 'running' && answered?.starts === starts ? answered.answer : null;
@@ -91,7 +91,9 @@ export class LogsComposer {
     return { term, command: { type: disk.isNoOp(index) ? 'leader' : 'unknown' } };
   }
 
-  /** The log of the node that has applied most. Those that run come first: disks may have been wiped. */
+  /**
+   * Returns the log of the node with the highest applied index. Prefers running nodes, as others may have been wiped.
+   */
   #committed(): DiskLog | null {
     const { nodes, disks } = this.#port;
     const running = nodes.filter(({ process }) => process === 'running');
@@ -104,9 +106,9 @@ export class LogsComposer {
 }
 
 /**
- * Where a log begins to differ from what is committed.
+ * Returns the first index at which a node's log conflicts with the committed log, or null if none does.
  *
- * @param entries what is shown of it, from `fromIndex` on; newer than what the lab knows of its disk
+ * @param entries the displayed entries, starting at `fromIndex`; they may be newer than `disk`
  */
 function replacedFrom(
   entries: readonly EntryView[],
@@ -120,7 +122,7 @@ function replacedFrom(
   const comparable = entries.slice(0, Math.max(0, upTo - fromIndex + 1));
   const place = comparable.findIndex(({ term }, at) => !agree(term, committed.termAt(fromIndex + at)));
   if (place > 0) return fromIndex + place;
-  // Logs that agree at an entry agree in all before it.
+  // Logs that agree at one entry also agree at all earlier entries (Log Matching).
   if (place < 0 && comparable.length > 0) return null;
   const before = firstDifference(disk, committed, Math.min(upTo, disk.lastIndex));
   return place === 0 ? Math.min(before ?? fromIndex, fromIndex) : before;

@@ -8,23 +8,26 @@ export interface DelaySamples {
   readonly atMs: number;
   readonly roundTripMs: readonly number[];
   readonly persistMs: readonly number[];
-  /** From the core's decision until a request for votes was sent. */
+  /** Times from the Raft core emitting a RequestVote until it was passed to the socket. */
   readonly requestMs: readonly number[];
-  /** From the end of a link's delay until a request for a vote, or a vote, was handled. */
+  /** Times from the end of a link's simulated delay until a RequestVote or its reply was handled. */
   readonly voteDelayMs: readonly number[];
 }
 
 const SLICES = 12;
-/** A distribution is described by so many quantiles. Simulations draw from them. */
+/** Number of quantiles that summarise a delay distribution. Simulations sample from these quantiles. */
 const SPREAD = 100;
-/** With fewer votes than this their delays are unknown. */
+/** Minimum number of vote samples needed to report vote delays. */
 const FEWEST_VOTES = 20;
-/** With fewer recent writes than this, older ones count, too. */
+/** Minimum number of recent write samples. With fewer, older samples are used too. */
 const FEWEST_WRITES = 20;
-/** With fewer values than this the 99th percentile would be the slowest of them. */
+/** Minimum number of samples for a 99th percentile. With fewer, it would just be the maximum. */
 const FEWEST_FOR_P99 = 100;
 
-/** @param resumedMs when the node last resumed from a pause. Votes that waited for it do not count. */
+/**
+ * Extracts the delay samples from a node's report.
+ * @param resumedMs when the node last resumed from a pause; votes due before then are excluded
+ */
 export function delaySamplesOf({ atMs, samples }: Telemetry, resumedMs: number): DelaySamples {
   const { roundTripMs, persistMs, requestMs, votes } = samples;
   const voteDelayMs = votes
@@ -33,7 +36,7 @@ export function delaySamplesOf({ atMs, samples }: Telemetry, resumedMs: number):
   return { atMs, roundTripMs, persistMs, requestMs, voteDelayMs };
 }
 
-/** Collects the delays that a machine adds: how long messages and durable writes take on it. */
+/** Collects measurements of how long messages and durable writes take on this machine. */
 export class MachineDelayLog {
   readonly #roundTripMs: SlidingHistogram;
   readonly #persistMs: SlidingHistogram;
@@ -42,8 +45,8 @@ export class MachineDelayLog {
   readonly #voteDelayMs: SlidingHistogram;
 
   /**
-   * @param spanMs how long heartbeats count, and writes where there are many; Infinity: for ever
-   * @param electionsSpanMs the same for votes, and for writes where only elections cause any
+   * @param spanMs how long samples of round trips and of frequent writes are kept; Infinity keeps them forever
+   * @param electionsSpanMs how long samples of votes are kept, and of writes if only elections cause them
    */
   constructor(spanMs: number, electionsSpanMs = spanMs) {
     this.#roundTripMs = new SlidingHistogram(spanMs, SLICES);
@@ -72,7 +75,7 @@ export class MachineDelayLog {
     this.#lastingPersistMs.clear();
   }
 
-  /** Are there enough votes to know their delays? */
+  /** True if there are enough vote samples to report vote delays. */
   knowsVotes(nowMs: number): boolean {
     return this.#voteDelayMs.count(nowMs) >= FEWEST_VOTES;
   }

@@ -4,23 +4,23 @@ import { nodeLetter, serverIds, type NodeId } from '../../shared/basics/ids';
 import type { NodeHandle } from './nodeHandle';
 import { inSeries } from '../../shared/basics/format';
 
-/** The nodes of a cluster, those that were removed included. */
+/** The nodes of a cluster, including removed ones. */
 export class Members {
   readonly #all: NodeHandle[] = [];
   readonly #create: (id: NodeId) => NodeHandle;
 
-  /** @param count so many are there at the start */
+  /** @param count the initial number of nodes */
   constructor(count: number, create: (id: NodeId) => NodeHandle) {
     this.#create = create;
     for (const id of serverIds(count)) this.#all.push(create(id));
   }
 
-  /** In the order of their ids, from 1 on without a gap. */
+  /** All nodes, including removed ones, ordered by ID. IDs run from 1 without gaps. */
   get all(): readonly NodeHandle[] {
     return this.#all;
   }
 
-  /** All that are in the cluster, or are about to be. */
+  /** The nodes that are in the cluster or are joining it. */
   get present(): readonly NodeHandle[] {
     return this.#all.filter(({ isRemoved }) => !isRemoved);
   }
@@ -29,12 +29,12 @@ export class Members {
     return this.present.map(({ id }) => id);
   }
 
-  /** A node that is not in the cluster: one that was removed, or the next new one. */
+  /** Returns the handle for a node about to be added: a removed node's old handle, or a new one for the next ID. */
   newcomer(id: NodeId): NodeHandle {
     return (this.#all[id - 1] ??= this.#create(id));
   }
 
-  /** The running leader, that of the highest term if there are several; null when nobody leads. */
+  /** The running leader with the highest term, or null if there is none. */
   get leader(): NodeId | null {
     let found: NodeHandle | null = null;
     for (const node of this.all) {
@@ -60,17 +60,17 @@ export class Members {
     return node;
   }
 
-  /** Does the node run? False for one that the cluster does not have. */
+  /** True if the node is running. False for an ID that is not in the cluster. */
   runs(id: NodeId): boolean {
     return this.#find(id)?.process === 'running';
   }
 
-  /** Has the node crashed? False for one that the cluster does not have. */
+  /** True if the node has crashed. False for an ID that is not in the cluster. */
   hasDied(id: NodeId): boolean {
     return this.#find(id)?.process === 'crashed';
   }
 
-  /** Messages to a node without a process are lost. */
+  /** Sends a control message to a node. The message is dropped if the node has no process. */
   send(id: NodeId, message: ToNode): void {
     this.#all[id - 1]?.send(message);
   }

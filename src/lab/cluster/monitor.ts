@@ -8,18 +8,18 @@ import { SlidingHistogram } from './slidingHistogram';
 import { StallLog, type HeartbeatTiming } from './stallLog';
 
 const MINUTE_MS = 60_000;
-/** Commit latency covers the last 5 s. */
+/** Length of the sliding window for commit latency. */
 const LATENCY_SPAN_MS = 5_000;
-/** Elections cover the last hour, as they are rare. */
+/** Length of the sliding window for delays measured in elections. It is long because elections are rare. */
 const ELECTIONS_SPAN_MS = 60 * MINUTE_MS;
 /**
- * Starting the processes keeps processors and disk busy for this long. Measurements of that time say little about later
- * ones.
+ * Warm-up period after a cluster starts. Starting processes loads the CPU and disk, so early samples are
+ * unrepresentative.
  */
 const STARTING_MS = 3_000;
-/** Commits per second cover the last 2 s. */
+/** Length of the sliding window for commits per second. */
 const COMMITS_SPAN_MS = 2_000;
-/** See `MeasuredDelays.stallsObservedMs`. */
+/** Granularity of the reported time over which stalls were observed; see `MeasuredDelays.stallsObservedMs`. */
 const STALLS_STEP_MS = 5_000;
 
 export type Measurements = Pick<
@@ -33,13 +33,13 @@ export class Monitor {
   readonly #timerLateMs = new SlidingHistogram(MINUTE_MS, 30);
   readonly #machine = new MachineDelayLog(MINUTE_MS, ELECTIONS_SPAN_MS);
   readonly #commitLatencyMs = new SlidingHistogram(LATENCY_SPAN_MS, 10);
-  /** From the time in which the processes start. Their medians are used until there are later values. */
+  /** Round trips measured while the processes start. Their median is used until later samples exist. */
   readonly #startingRoundTripMs = new SlidingHistogram(Infinity, 1);
   readonly #startingPersistMs = new SlidingHistogram(Infinity, 1);
   readonly #settledMs: number;
   #roundTripsFromMs = -Infinity;
   #writesFromMs = -Infinity;
-  /** The last elected leader. Not that of the highest term, as terms begin anew when all disks are lost. */
+  /** The most recently elected leader. Chosen by time, not term, because terms restart when all disks are lost. */
   #leader: { readonly id: NodeId; readonly term: Term; readonly sinceMs: number } | null = null;
   /** The leader's commit index each time it rose, oldest first. */
   readonly #commits: { readonly atMs: number; readonly index: number }[] = [];
@@ -49,7 +49,7 @@ export class Monitor {
     this.#settledMs = startedMs + STARTING_MS;
   }
 
-  /** Takes a node's report. Timers that were due while the node was paused do not count. */
+  /** Records a node's report. Timers that were due during start-up or while the node was paused are ignored. */
   observe(
     telemetry: Telemetry,
     {
@@ -93,9 +93,10 @@ export class Monitor {
   }
 
   /**
-   * Call when the network has changed: earlier round trips no longer count.
+   * Discards the measured round trips. Call when the network's delays have changed.
    *
-   * @param fromMs when all round trips that began before the change have been reported
+   * @param fromMs the time by which all round trips begun before the change have been reported; earlier reports are
+   * ignored
    */
   forgetRoundTrips(fromMs: number): void {
     this.#roundTripsFromMs = fromMs;
@@ -103,7 +104,7 @@ export class Monitor {
     this.#startingRoundTripMs.clear();
   }
 
-  /** Call when a disk has become slower or faster: writes reported before `fromMs` no longer count. */
+  /** Discards the measured write times and ignores those reported before `fromMs`. Call when a disk's delay changes. */
   forgetWrites(fromMs: number): void {
     this.#writesFromMs = fromMs;
     this.#machine.forgetWrites();
@@ -129,7 +130,9 @@ export class Monitor {
     };
   }
 
-  /** The machine's own delays, for a prediction: those of the last minute and of the last hour's elections, and recent stalls. */
+  /**
+   * Returns measured delays for predictions: the last minute's messages and writes, the last hour's votes, and stalls.
+   */
   machine(nowMs: number): MachineDelays {
     const machine = this.#machine;
     return {
@@ -148,7 +151,7 @@ export class Monitor {
     };
   }
 
-  /** A leader has all committed entries (§5.4), so a lower commit index means that a majority has lost its logs. */
+  /** Records the leader's commit index. A decrease means that a majority lost its logs (§5.4), so counting restarts. */
   #committed(atMs: number, index: number): void {
     if (index < (this.#commits.at(-1)?.index ?? 0)) this.#commits.length = 0;
     const last = this.#commits.at(-1);
@@ -160,13 +163,13 @@ export class Monitor {
     this.#forget(nowMs);
     const first = this.#commits[0];
     const last = this.#commits.at(-1);
-    // Members of other systems do not tell how far they have committed: what clients heard counts.
+    // Other Raft systems do not report their commit index, so count client acknowledgements instead.
     if (first === undefined || last === undefined)
       return (this.#commitLatencyMs.count(nowMs) * 1000) / LATENCY_SPAN_MS;
     return ((last.index - first.index) * 1000) / COMMITS_SPAN_MS;
   }
 
-  /** Forgets old indexes, but keeps one from before the span: commits are counted from it. */
+  /** Drops commit samples older than the window, except the newest of them, which is the baseline for the rate. */
   #forget(nowMs: number): void {
     const kept = this.#commits.findIndex(({ atMs }) => atMs > nowMs - COMMITS_SPAN_MS);
     const from = kept < 0 ? this.#commits.length - 1 : kept - 1;

@@ -9,10 +9,10 @@ import { linkSnapshots, NO_FAULTS, rulesOf, type LinkFaults } from './linkFaults
 import { slowedLink } from './slowMotion';
 import type { Tuning } from './tuning';
 
-/** A change takes effect this long after the lab sends it, ms: by then every node has received it. */
+/** Delay between sending a change and its taking effect, long enough for every node to receive it, ms. */
 export const LEAD_MS = 8;
 
-/** The links of a cluster, and the rules that its nodes follow for them. */
+/** Holds a cluster's link faults and sends the resulting link rules to its nodes. */
 export class Network {
   readonly #servers: () => readonly NodeId[];
   readonly #tuning: Pick<Tuning, 'settings' | 'placesById' | 'slowdown'>;
@@ -34,7 +34,7 @@ export class Network {
     return this.#faults;
   }
 
-  /** All delays as they are now: the cluster's, and those of single links. */
+  /** All link delay distributions in effect, cluster-wide and per link, scaled for slow motion. */
   get delays(): readonly Distribution[] {
     const own = [...this.#faults.conditions.values()].flatMap(({ delay }) => delay ?? []);
     return [...linkDelays(this.#tuning.settings), ...own].map((delay) => this.#slowed(delay));
@@ -58,36 +58,36 @@ export class Network {
   }
 
   /**
-   * Changes the faults of links, on all nodes at the same moment: at `atMs`, or as soon as possible.
-   * @returns that moment, monotonic ms
+   * Replaces the link faults on all nodes simultaneously, at `atMs` or by default as soon as possible.
+   * @returns when the change takes effect, monotonic ms
    */
   change(faults: LinkFaults, atMs?: number): number {
     this.#faults = faults;
     return this.refresh(atMs);
   }
 
-  /** On every link, besides the loss in the settings. */
+  /** Bursty packet loss on every link, in addition to the loss in the settings. Null if there is none. */
   get lossBursts(): LossBursts | null {
     return this.#lossBursts;
   }
 
-  /** @returns as `change` */
+  /** Sets bursty packet loss on every link. @returns when the change takes effect, monotonic ms */
   setLossBursts(lossBursts: LossBursts | null): number {
     this.#lossBursts = lossBursts;
     return this.refresh();
   }
 
   /**
-   * Sends all nodes their rules: the settings have changed, or `impose` ends.
-   * @param applyAtMs at least `LEAD_MS` ahead
-   * @returns when the rules take effect, monotonic ms
+   * Sends every node its current link rules, after a change of settings or to undo `impose`.
+   * @param applyAtMs when the rules take effect; at least `LEAD_MS` in the future
+   * @returns `applyAtMs`, monotonic ms
    */
   refresh(applyAtMs = monotonicMs() + LEAD_MS): number {
     this.#sendRules(applyAtMs, (node) => this.rules(node));
     return applyAtMs;
   }
 
-  /** Replaces all nodes' rules for a while: from `fromMs` until the next change. */
+  /** Temporarily overrides all nodes' link rules, from `fromMs` until the next change or refresh. */
   impose(fromMs: number, replace: (rules: readonly LinkRule[], node: NodeId) => readonly LinkRule[]): void {
     this.#sendRules(fromMs, (node) => replace(this.rules(node), node));
   }

@@ -29,17 +29,17 @@ export interface NodeConfigOptions {
   readonly reporting: Reporting;
 }
 
-/** Cluster IDs are consecutive, because a host routes datagrams by them. */
+/** The last cluster ID issued. IDs are consecutive, hence unique, because a shared process routes datagrams by them. */
 let lastClusterId = randomBytes(4).readUInt32BE();
 
-/** Makes the configurations with which a cluster's nodes start. */
+/** Builds the start-up configuration of each node in a cluster. */
 export class NodeConfigs {
-  /** Replaces the interval of `NodeConfigOptions.reporting`, ms; null: that one holds. */
+  /** Overrides the reporting interval of `NodeConfigOptions.reporting`, ms. Null if there is no override. */
   reportEveryMs: number | null = null;
   readonly #cluster: ConfiguredCluster;
   readonly #options: NodeConfigOptions;
   readonly #key = randomBytes(32).toString('hex');
-  /** By node: with whom its log began. */
+  /** The initial voters with which each node's log was started, by node. */
   readonly #voters = new Map<NodeId, readonly NodeId[]>();
   readonly #clusterId = (lastClusterId = (lastClusterId + 1) >>> 0);
 
@@ -57,7 +57,7 @@ export class NodeConfigs {
       servers: [...this.#firstServers(id, durability === 'memory')],
       clusterId: this.#clusterId,
       key: this.#key,
-      // Each process has its own seed. With the same draws after each restart, some trials would be favoured.
+      // Each restart gets a new seed. Repeating the same random draws after each restart would bias the trials.
       seed: derivedSeed(this.#options.seed, id, starts),
       timing: tuning.timing(id),
       port: port ?? 0,
@@ -75,7 +75,7 @@ export class NodeConfigs {
     this.#voters.delete(id);
   }
 
-  /** Who voted when the node's log began. */
+  /** Returns the cluster's voters at the time the node's log was started. */
   #firstServers(id: NodeId, isNewLog: boolean): readonly NodeId[] {
     const known = isNewLog ? undefined : this.#voters.get(id);
     const servers = known ?? this.#cluster.membership.firstVotersOf(id);
@@ -83,7 +83,7 @@ export class NodeConfigs {
     return servers;
   }
 
-  /** Messages with everything that may have changed since the node got its configuration. */
+  /** Returns the messages that update a node with every setting that may have changed since it was configured. */
   changesSince(id: NodeId): ToNode[] {
     const { tuning, disks, network, traceEvery } = this.#cluster;
     const applyAtMs = monotonicMs();

@@ -9,18 +9,18 @@ import type { Spawner } from '../spawn/spawner';
 import { NodeProcess } from './nodeProcess';
 import type { Dropped, DropPlan } from '../../shared/cluster/control/hosted';
 
-/** What a node found on its disk when it started. */
+/** A summary of the state that a node recovered from disk at start-up. */
 export type Recovered = Extract<ToLab, { type: 'listening' }>['recovered'];
 
 /** Receives what nodes report. */
 export interface NodeListener {
   telemetry(node: NodeHandle, message: Telemetry): void;
-  /** What the node has written to its log, and applied. */
+  /** Called with the entries that a node has written and applied. */
   logged(report: LogReport): void;
   answered(node: NodeHandle, answers: readonly Answer[], atMs?: number): void;
-  /** The node's answer to `readLog`. */
+  /** Called with a node's answer to a `readLog` request. */
   logRead(answer: LogAnswer): void;
-  /** The node's process ended by itself. */
+  /** Called when a node's process exits without being killed by the lab. */
   died(node: NodeHandle, why: string): void;
 }
 
@@ -37,7 +37,7 @@ const INITIAL_STATUS: NodeStatus = {
   lostElection: false,
 };
 
-/** One node of a cluster, through all its processes: starting → running ⇄ paused, and crashed from each of them. */
+/** The lab's handle to one node, across restarts. States: starting → running ⇄ paused; any of them → crashed. */
 export class NodeHandle {
   readonly id: NodeId;
   /** The time of the node's latest report, monotonic ms. */
@@ -46,14 +46,14 @@ export class NodeHandle {
   readonly #listener: NodeListener;
   #current: NodeProcess | null = null;
   #prepared: NodeProcess | null = null;
-  /** The last process that has started to listen. Only its end is reported. */
+  /** The last process that finished starting. Only this process's exit is reported as the node's death. */
   #listening: NodeProcess | null = null;
   #process: ProcessState = 'starting';
   #isRemoved = false;
   #port: number | null = null;
   #status = INITIAL_STATUS;
   #rssBytes: number | null = null;
-  /** How often the node has been started. */
+  /** Number of times the node has been started. */
   #starts = 0;
   #resumedMs = -Infinity;
 
@@ -67,7 +67,7 @@ export class NodeHandle {
     return this.#process;
   }
 
-  /** Is it no part of the cluster any more? It has no process then. */
+  /** True if the node has been removed from the cluster. A removed node has no process. */
   get isRemoved(): boolean {
     return this.#isRemoved;
   }
@@ -90,12 +90,12 @@ export class NodeHandle {
     return this.#starts;
   }
 
-  /** When the node last resumed from a pause, monotonic ms; −Infinity when it never did. */
+  /** When the node last resumed from a pause, monotonic ms; −Infinity if it never did. */
   get resumedMs(): number {
     return this.#resumedMs;
   }
 
-  /** Does the node run, and believe that it leads? */
+  /** True if the node is running and last reported itself as leader. */
   get leads(): boolean {
     return this.#process === 'running' && this.#status.role === 'leader';
   }
@@ -114,8 +114,8 @@ export class NodeHandle {
   }
 
   /**
-   * Forks a process in advance, so that the next `listen` need not wait for one. Resolves when it is ready, or has
-   * ended; null when there is one already.
+   * Forks a process in advance, so that the next `listen` need not wait for one. The promise resolves when the process
+   * is ready or has exited. Returns null if a process is already prepared.
    */
   prepare(): Promise<void> | null {
     if (this.#prepared !== null && !this.#prepared.hasExited) return null;
@@ -124,7 +124,7 @@ export class NodeHandle {
   }
 
   /**
-   * Starts the node. Resolves once it has its port. The node takes part after `join`.
+   * Starts the node and resolves once it has bound its port. The node runs Raft only after `join`.
    * @throws LabError `node-failed`
    */
   async listen(config: () => NodeConfig): Promise<Recovered> {
@@ -132,9 +132,9 @@ export class NodeHandle {
     this.#isRemoved = false;
     this.#starts += 1;
     const start = this.#starts;
-    // Port and log are free only when the previous process has ended.
+    // The node's port and log file are free only once the previous process has exited.
     await this.#current?.exited;
-    // The node was crashed meanwhile, and perhaps started again: two processes must not share one port and one log.
+    // Abort if the node was crashed or restarted during the wait: two processes must not share a port and a log.
     if (this.#crashedMeanwhile() || start !== this.#starts) {
       throw new LabError('node-failed', `Node ${nodeLetter(this.id)} was killed before it had started.`);
     }
@@ -166,24 +166,26 @@ export class NodeHandle {
     return recovered;
   }
 
-  /** Sends the node everyone's port. It takes part from now on. */
+  /** Sends the node its peers' ports, after which it starts running Raft. */
   join(ports: readonly (readonly [NodeId, number])[]): void {
     this.send({ type: 'peers', ports: ports.map(([id, port]) => [id, port]) });
     if (this.#process === 'starting') this.#process = 'running';
   }
 
-  /** Messages to a crashed node are lost. A paused one receives them when it resumes. */
+  /** Sends a control message. A crashed node never receives it; a paused node handles it on resuming. */
   send(message: ToNode): void {
     this.#current?.send(message);
   }
 
-  /** SIGKILL. The signal is sent before this returns; the promise resolves when the process has ended. */
+  /**
+   * Kills the node with SIGKILL. The signal is sent synchronously; the promise resolves when the process has exited.
+   */
   async kill(): Promise<void> {
     this.#crashed();
     await this.#current?.kill();
   }
 
-  /** As `NodeProcess.drop`. The node counts as crashed once this resolves. */
+  /** Has the host process crash this node according to `plan`. The node counts as crashed once this resolves. */
   async drop(plan: DropPlan): Promise<Dropped | null> {
     const life = this.#current;
     const dropped = (await life?.drop(plan)) ?? null;
@@ -202,13 +204,13 @@ export class NodeHandle {
     this.#process = 'running';
   }
 
-  /** The node is no part of its cluster any more. Resolves when its process has ended. */
+  /** Marks the node as removed from its cluster and stops it. Resolves when its process has exited. */
   async remove(): Promise<void> {
     this.#isRemoved = true;
     await this.stop();
   }
 
-  /** Ends the node's process and the one forked in advance. */
+  /** Kills the node's process and any process forked in advance. */
   async stop(): Promise<void> {
     await Promise.all([this.kill(), this.#prepared?.kill()]);
   }
@@ -220,21 +222,23 @@ export class NodeHandle {
     );
   }
 
-  /** A killed process's last report may arrive after its death. Its facts count, its state does not. */
+  /**
+   * Handles a node's report. If the process has since been killed, its events are forwarded but its status is ignored.
+   */
   #telemetry(life: NodeProcess, message: Telemetry): void {
     if (life === this.#current && this.#process !== 'crashed') {
       this.reportedMs = message.atMs;
       if (message.status) this.#status = message.status;
       this.#rssBytes = message.counters?.rssBytes ?? null;
     }
-    // The next process tells all that is in the log: what an earlier one says after that is old.
+    // Ignore log reports from a previous process: the new process reports the whole log, so they are stale.
     if (message.log !== undefined && life === this.#current)
       this.#listener.logged({ node: this.id, started: false, ...message.log });
     this.#listener.telemetry(this, message);
   }
 
   #exited(life: NodeProcess, why: string | null): void {
-    // After `kill` the node is crashed already, and its next process may be starting.
+    // Ignore an exit caused by `kill`: the node is already marked as crashed, and its next process may be starting.
     if (why === null || life !== this.#current || this.#process === 'crashed') return;
     this.#crashed();
     if (life === this.#listening) this.#listener.died(this, why);
@@ -244,7 +248,7 @@ export class NodeHandle {
     return this.#process === 'crashed';
   }
 
-  /** Only what is on its disk survives a crash. */
+  /** Marks the node as crashed and resets its status, except for the term, vote, commit index and last log index. */
   #crashed(): void {
     const { currentTerm, votedFor, commitIndex, lastLogIndex } = this.#status;
     this.#process = 'crashed';

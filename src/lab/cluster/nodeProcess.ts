@@ -20,7 +20,7 @@ export interface NodeProcessListener {
   telemetry(message: Telemetry): void;
   answered(answers: readonly Answer[], atMs?: number): void;
   logRead(answer: LogAnswer): void;
-  /** The process has ended; `why` in words, null when `kill` did it. */
+  /** Called when the process exits. `why` is a readable reason, or null if the lab killed the process. */
   exited(why: string | null): void;
 }
 
@@ -39,10 +39,10 @@ export class NodeProcess {
 
   /** Resolves when the process has ended. */
   readonly exited: Promise<void>;
-  /** Resolves when the process can take its configuration, or has ended. */
+  /** Resolves when the process is ready to receive its configuration, or has exited. */
   readonly ready: Promise<void>;
 
-  /** @param name for people, e.g. "node A" */
+  /** @param name the name used in error messages, e.g. "Node A" */
   constructor(process: ForkedProcess, name: string) {
     this.#process = process;
     this.#name = name;
@@ -69,9 +69,9 @@ export class NodeProcess {
   }
 
   /**
-   * Hands the node its configuration as soon as it can take it; resolves once it listens on its port.
-   * @param config called at that moment
-   * @throws LabError `node-failed` when the process ends before, with the node's own message if there is one
+   * Sends the node its configuration once the process is ready, and resolves when the node has bound its port.
+   * @param config called just before sending, so that the configuration is current
+   * @throws LabError `node-failed` if the process exits first, with the node's own message if there is one
    */
   async start(config: () => NodeConfig, listener: NodeProcessListener): Promise<Listening> {
     this.#listener = listener;
@@ -81,12 +81,12 @@ export class NodeProcess {
     return await this.#unlessExited<Listening>((resolve) => (this.#onListening = resolve));
   }
 
-  /** Messages before the start are dropped: the configuration has everything. */
+  /** Sends a control message. Messages before `start` are dropped, as the configuration already reflects them. */
   send(message: ToNode): void {
     if (this.#started && !this.#hasExited) this.#process.send(message);
   }
 
-  /** SIGKILL. Resolves when the process has ended. */
+  /** Kills the process with SIGKILL. Resolves when it has exited. */
   async kill(): Promise<void> {
     if (!this.#hasExited) {
       this.#killed = true;
@@ -96,8 +96,8 @@ export class NodeProcess {
   }
 
   /**
-   * Has the host crash this node. Resolves when the node has ended; to null if it ended for another reason.
-   * @throws Error for a node with a process of its own
+   * Has the shared host process crash this node. Resolves to the crash's times, or null if the node ended otherwise.
+   * @throws Error if the node has its own process
    */
   async drop(plan: DropPlan): Promise<Dropped | null> {
     if (this.#process.drop === undefined) throw new Error('only a hosted node can be dropped');
@@ -118,7 +118,8 @@ export class NodeProcess {
   #handle(message: ToLab): void {
     switch (message.type) {
       case 'ready':
-        // A node that has just started has no I/O that would shorten its waits, as the lab has.
+        // Adopt the node's measurement of timer resolution: unlike the lab, a new node has no I/O that ends its waits
+        // early.
         if (message.timers !== undefined) setTimerResolution(message.timers);
         this.#onReady();
         return;
@@ -155,7 +156,7 @@ export class NodeProcess {
     for (const listener of this.#onExit.splice(0)) listener();
   }
 
-  /** Waits for a value from `subscribe`. @throws LabError `node-failed` when the process ends before */
+  /** Waits for a value from `subscribe`. @throws LabError `node-failed` if the process exits first */
   #unlessExited<T = void>(subscribe: (resolve: (value: T) => void) => void): Promise<T> {
     return new Promise<T>((resolve, reject) => {
       let isSettled = false;
@@ -181,7 +182,7 @@ export class NodeProcess {
   }
 }
 
-/** A host's reports are not checked: see control/hosted.ts. */
+/** True for a node in a shared host process, whose messages skip schema validation; see control/hosted.ts. */
 function isFromHost(process: ForkedProcess, _message: unknown): _message is ToLab {
   return process.drop !== undefined;
 }

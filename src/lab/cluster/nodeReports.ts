@@ -36,7 +36,7 @@ interface ReportingCluster {
 
 /** Routes the nodes' reports to the parts of their cluster. */
 export class NodeReports implements NodeListener {
-  /** Delays that are reported before this time may include a suspension or a freeze, monotonic ms. */
+  /** Delay samples reported before this time are discarded, as they may span a suspension or freeze, monotonic ms. */
   delaysFromMs = -Infinity;
 
   constructor(
@@ -51,11 +51,12 @@ export class NodeReports implements NodeListener {
     const resumedMs = Math.max(node.resumedMs, cluster.resumedMs);
     const isTimed = !cluster.idleness.isIdle && tuning.slowdown === 1 && !tuning.timersHeld;
     const heartbeatMs = isTimed ? tuning.settings.heartbeatMs : null;
-    // No window shows the readings or the event log of a hosted cluster.
+    // Skip live metrics and the event log for a cluster in shared processes, which the UI never shows.
     const isShown = cluster.hosting === undefined;
     if (isShown) monitor.observe(message, { id: node.id, resumedMs, heartbeatMs });
     if (node.id === cluster.members.leader) this.#membership(node.status);
-    // The delays of a stalled host belong to trials that start over, and would distort the run's prediction.
+    // Discard the samples of a stalled host process: its trials are repeated, and they would distort the run's
+    // prediction.
     const hasStalled =
       !isShown &&
       message.waits?.some(({ kind, forMs }) => kind === 'stall' && forMs >= STALLED_FROM_MS) === true;

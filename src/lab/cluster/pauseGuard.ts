@@ -2,20 +2,27 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { LabError } from '../../shared/basics/errors';
 import type { MeasuredSystem } from '../../shared/cluster/wantedCluster';
 
-/** Why members of other systems cannot be paused on this platform; null when they can. Built-in nodes always can. */
+/**
+ * Returns why external systems' nodes cannot be paused on this platform, or null if they can. Built-in nodes always
+ * can.
+ */
 export function pauseUnavailable(platform: NodeJS.Platform = process.platform): string | null {
   return platform === 'win32' ? 'Only built-in nodes can be paused on Windows, which has no SIGSTOP.' : null;
 }
 
-/** @param system absent: the built-in nodes. @throws LabError `unsupported` */
+/**
+ * Checks that the system's nodes can be paused on this platform.
+ * @param system undefined for the built-in nodes
+ * @throws LabError `unsupported`
+ */
 export function requirePausable(system: MeasuredSystem | undefined, platform = process.platform): void {
   const reason = system === undefined ? null : pauseUnavailable(platform);
   if (reason !== null) throw new LabError('unsupported', reason);
 }
 
 /**
- * Reads lines of pids. The last line has the processes that are stopped now. When its input ends, because the lab has
- * ended, it kills them: a stopped process cannot notice that by itself.
+ * Shell script that reads lines of pids, each line listing the currently stopped processes. When the lab exits and the
+ * input ends, the script kills those on the last line, as a stopped process cannot notice the exit itself.
  */
 const GUARD = 'while read -r line; do pids=$line; done; [ -z "$pids" ] || kill -KILL $pids';
 
@@ -29,7 +36,7 @@ export class PauseGuard {
     this.#update();
   }
 
-  /** Call when the process runs again, or has been killed. */
+  /** Stops guarding a process. Call when it has resumed or been killed. */
   remove(pid: number): void {
     if (this.#paused.delete(pid)) this.#update();
   }
@@ -40,15 +47,18 @@ export class PauseGuard {
   }
 }
 
-/** Waits for the end of its input, as `GUARD` does. Nodes may still write while they end, so it deletes twice. */
+/**
+ * Shell script that deletes a folder when the lab exits and closes its input. Deletes twice, as exiting nodes may
+ * write.
+ */
 const FOLDER_GUARD =
   'read -r line; for again in 1 0; do rm -rf -- "$1"; [ -z "$2" ] || rmdir -- "$2"; sleep $again; done';
 
 /**
- * Deletes a folder as soon as the lab ends, however it ends. Does nothing on Windows.
+ * Starts a guard process that deletes the folder when the lab exits for any reason. Does nothing on Windows.
  *
- * @param parent is deleted too, if it is empty then
- * @returns a function that cancels this
+ * @param parent a folder to delete as well, if it is then empty
+ * @returns a function that cancels the deletion
  */
 export function guardFolder(folder: string, parent = ''): () => void {
   const shell = process.platform === 'win32' ? null : startGuard(FOLDER_GUARD, 'sh', folder, parent);
@@ -66,7 +76,7 @@ function startGuard(script: string, ...words: readonly string[]): ChildProcess {
   return shell;
 }
 
-/** Without a shell there is no guard, but everything else still works. */
+/** Ignores errors of the guard's shell: without a shell there is no clean-up, but everything else works. */
 function ignore(): void {
   return;
 }

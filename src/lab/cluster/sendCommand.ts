@@ -10,9 +10,9 @@ import { inSeries } from '../../shared/basics/format';
 type Applied = Extract<JobEnd, { type: 'applied' }>;
 
 /**
- * One command of a person, through the leader or a node of choice, followed until it is known what became of it.
+ * Sends a user's command to the leader or a chosen node, and resolves with its outcome.
  *
- * @throws LabError `not-running` once the cluster has been stopped, `bad-argument` for a node that it does not have
+ * @throws LabError `not-running` if the cluster has been stopped, or `bad-argument` for an unknown node
  */
 export async function sendCommand(
   cluster: Cluster,
@@ -52,7 +52,7 @@ function contentOf(operation: Operation): Exclude<Job['content'], { type: 'noop'
   return operation.type === 'set' ? { ...operation, type: 'put' } : operation;
 }
 
-/** Null when the node can at least say who leads. */
+/** Returns why a command cannot be sent through the node, or null if the node is running and knows a leader. */
 function whyNotThrough(cluster: Cluster, through: NodeId): string | null {
   const { process, status } = cluster.members.require(through);
   const who = nodeLetter(through);
@@ -78,7 +78,9 @@ function whyNot({ type, because }: Exclude<JobEnd, Applied>, detours: readonly D
   return `The command was not confirmed ${when}.${lost} It may or may not have been appended: check the log.`;
 }
 
-/** Who has the entry on disk: the leader knows best (Figure 2, `matchIndex`). If it is gone, what the lab has heard. */
+/**
+ * Returns the nodes that have the entry on disk, by the leader's `matchIndex` (Figure 2) or else by their last reports.
+ */
 async function holdersOf(cluster: Cluster, { node, index, term }: Applied): Promise<readonly NodeId[]> {
   const log = await cluster.logs.ask(node, { fromIndex: index, count: 1 });
   if (log?.followers == null)

@@ -5,17 +5,17 @@ import type { ClusterSettings, TimeoutRange } from '../../shared/cluster/setting
 import { delayInWords } from '../../shared/delays/delayWords';
 import { placesInWords } from '../../shared/delays/placesText';
 
-/** A change in words, for the list of events and as a marker on charts. */
+/** A description of a change: a sentence for the event log and a short marker for charts. */
 export interface Change {
   readonly text: string;
   readonly marker: string;
 }
 
-/** A setting that a retune can change. */
+/** A setting that can be changed on a running cluster. */
 interface Tunable {
   readonly name: string;
   readonly isSame: (a: ClusterSettings, b: ClusterSettings) => boolean;
-  /** Rounded or summarised, so different values can read alike. */
+  /** Formats the setting's value. The text is rounded or summarised, so different values can look the same. */
   readonly inWords: (settings: ClusterSettings) => string;
 }
 
@@ -50,7 +50,7 @@ function tunable<T>(
   };
 }
 
-/** @returns null when all values are equal, and the nodes need not be told */
+/** Describes the differences between two sets of cluster settings. Returns null if no tunable setting differs. */
 export function changeBetween(before: ClusterSettings, after: ClusterSettings): Change | null {
   const changed = TUNABLES.filter(({ isSame }) => !isSame(before, after));
   const [first, ...more] = changed;
@@ -67,7 +67,7 @@ export function changeBetween(before: ClusterSettings, after: ClusterSettings): 
   };
 }
 
-/** "150–300 ms". */
+/** Formats a timeout range, e.g. "150–300 ms". */
 export function rangeInWords({ minMs, maxMs }: TimeoutRange): string {
   return `${minMs}–${maxMs} ms`;
 }

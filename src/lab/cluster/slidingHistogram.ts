@@ -1,20 +1,23 @@
-/** Buckets of a histogram grow by 2% each: a quantile is within 1% of the value that it stands for. */
+/** Logarithm of the ratio between histogram buckets. With 2% per bucket, quantiles are accurate to 1%. */
 const GROWTH = Math.log(1.02);
 const SMALLEST_MS = 0.001;
 const BUCKETS = Math.ceil(Math.log(1e8) / GROWTH) + 1;
 
-/** A slice gets its buckets with its first value: most histograms of hosted clusters stay empty. */
+/** Placeholder for a time slice's buckets until its first value, as most histograms of hosted clusters stay empty. */
 const UNUSED = new Uint32Array(0);
 
 /**
- * A histogram of recent values, with one part for each slice of time. Adding and reading take the same time however
- * many values there are. Values go from 0.001 to 100,000 (ms); smaller ones count as 0, larger ones as the largest.
+ * A histogram over a sliding time window, which is divided into slices. The cost of adding and reading does not depend
+ * on the number of values. Values below 0.001 count as 0, and values above 100,000 (ms) are clamped.
  */
 export class SlidingHistogram {
   readonly #sliceMs: number;
   readonly #slices: { slice: number; n: number; counts: Uint32Array }[];
 
-  /** @param spanMs how long a value counts, accurate to one of `slices` slices */
+  /**
+   * @param spanMs length of the sliding window
+   * @param slices number of time slices in the window; values expire one slice at a time
+   */
   constructor(spanMs: number, slices: number) {
     this.#sliceMs = spanMs / slices;
     this.#slices = Array.from({ length: slices }, () => ({
@@ -38,7 +41,6 @@ export class SlidingHistogram {
     kept.n += 1;
   }
 
-  /** Forgets all values. */
   clear(): void {
     for (const kept of this.#slices) {
       kept.n = 0;
@@ -46,17 +48,19 @@ export class SlidingHistogram {
     }
   }
 
-  /** How many values there are. */
+  /** Returns the number of values in the sliding window. */
   count(nowMs: number): number {
     return this.#live(nowMs).reduce((sum, kept) => sum + kept.n, 0);
   }
 
-  /** The smallest value that a share `q` of them does not exceed; null when there are none. */
+  /** Returns the `q` quantile (0 to 1) of the values in the sliding window, or null if there are none. */
   quantile(q: number, nowMs: number): number | null {
     return this.#quantiles([q], nowMs)[0] ?? null;
   }
 
-  /** Quantiles in the middle of `shares` equal parts, ascending; empty without values. */
+  /**
+   * Returns `shares` evenly spaced quantiles, at (i + 0.5) / shares, in ascending order. Empty if there are no values.
+   */
   spread(shares: number, nowMs: number): number[] {
     return this.#quantiles(
       Array.from({ length: shares }, (_, i) => (i + 0.5) / shares),
@@ -64,7 +68,7 @@ export class SlidingHistogram {
     );
   }
 
-  /** @param qs ascending, so that one pass over the buckets finds them all */
+  /** @param qs quantile levels in ascending order, so that one pass over the buckets finds them all */
   #quantiles(qs: readonly number[], nowMs: number): number[] {
     const live = this.#live(nowMs);
     const n = live.reduce((sum, kept) => sum + kept.n, 0);
@@ -91,7 +95,7 @@ function bucketOf(value: number): number {
   return Math.min(BUCKETS - 1, 1 + Math.floor(Math.log(value / SMALLEST_MS) / GROWTH));
 }
 
-/** The geometric middle of a bucket. */
+/** Returns the geometric midpoint of a histogram bucket. */
 function valueOf(bucket: number): number {
   return bucket === 0 ? 0 : SMALLEST_MS * Math.exp((bucket - 0.5) * GROWTH);
 }

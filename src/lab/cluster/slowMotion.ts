@@ -4,7 +4,7 @@ import { scaledDelay } from '../../shared/delays/scaledDelay';
 import { MAX_TIMEOUT_MS, type ClusterSettings, type TimeoutRange } from '../../shared/cluster/settings';
 import { leastSlowLinkMs } from '../../shared/cluster/slowMotion';
 
-/** The settings of a cluster that runs `times` slower. Latency is not among them: each link is slowed by itself. */
+/** Scales timeouts, heartbeat and client load to run `times` slower. Latency is scaled per link by `slowedLink`. */
 export function slowedSettings(settings: ClusterSettings, times: number): ClusterSettings {
   return {
     ...settings,
@@ -15,18 +15,22 @@ export function slowedSettings(settings: ClusterSettings, times: number): Cluste
   };
 }
 
-/** One node's own range, or the candidates'; no longer than is allowed. */
+/** Scales a timeout range by `times`, capped at the maximum allowed timeout. */
 export function slowedRange({ minMs, maxMs }: TimeoutRange, times: number): TimeoutRange {
   const slowed = (ms: number): number => Math.min(MAX_TIMEOUT_MS, ms * times);
   return { minMs: slowed(minMs), maxMs: slowed(maxMs) };
 }
 
-/** A whole number, so small that nobody's timeout gets longer than is allowed; 1 where there is no room at all. */
+/**
+ * Limits the wanted slowdown factor so that the longest timeout stays within the allowed maximum. Returns at least 1.
+ */
 export function possibleSlowdown(wanted: number, longestTimeoutMs: number): number {
   return Math.max(1, Math.min(wanted, Math.floor(MAX_TIMEOUT_MS / longestTimeoutMs)));
 }
 
-/** A link's delay, so long that its messages can be seen. */
+/**
+ * Scales a link's delay for slow motion, first raising it to a minimum so that messages are visible in the animation.
+ */
 export function slowedLink(delay: Distribution, settings: ClusterSettings, times: number): Distribution {
   if (times === 1) return delay;
   const leastMs = leastSlowLinkMs(settings);

@@ -3,15 +3,15 @@ import type { Telemetry } from '../../shared/cluster/control/toLab';
 import { STALL_FROM_MS, StallTally, type MeasuredStalls } from '../../shared/delays/measuredStalls';
 
 const MINUTE_MS = 60_000;
-/** Stalls are rare, so they count for longer than other delays, in minutes. */
+/** Length of the sliding window for stalls. Longer than for other delays, because stalls are rare. */
 const RECENT_MINUTES = 10;
 
-/** The circumstances of a node's report. */
+/** The context needed to interpret the heartbeat lateness in a node's report. */
 export interface HeartbeatTiming {
   readonly id: NodeId;
-  /** Heartbeats that were due earlier do not count: the node was starting, paused or suspended. */
+  /** Heartbeats due before this time are ignored, because the node was starting, paused or suspended. */
   readonly fromMs: number;
-  /** Null while lateness says nothing about the machine, as in an idle or slowed cluster. */
+  /** The heartbeat interval, or null while lateness does not reflect the machine, as in an idle or slowed cluster. */
   readonly heartbeatMs: number | null;
 }
 
@@ -23,7 +23,7 @@ export class StallLog {
   #untaken = new StallTally();
   #observedMs = 0;
 
-  /** How long heartbeats have been timed since the cluster's start, ms. */
+  /** Total time over which heartbeat lateness has been measured since the cluster started, ms. */
   get observedMs(): number {
     return this.#observedMs;
   }
@@ -38,8 +38,8 @@ export class StallLog {
         this.#dueMs.set(id, atMs + heartbeatMs);
         if (fact.deadlineMs >= fromMs) this.#add(atMs, fact.lateMs, heartbeatMs);
       } else if (fact.type === 'roleChanged') {
-        // After a stall a node reads its messages first. A leader that the stall deposed therefore steps down before
-        // its overdue timer fires, and reports no lateness for the very stalls that matter.
+        // Count an overdue heartbeat at step-down. After a stall a node reads its messages first, so a leader deposed
+        // by the stall steps down before its timer fires and would never report that lateness.
         const dueMs = this.#dueMs.get(id) ?? -Infinity;
         const wasOverdue = this.#dueMs.delete(id) && dueMs >= fromMs && dueMs < atMs;
         if (wasOverdue && fact.role === 'follower') this.#add(atMs, atMs - dueMs, heartbeatMs);
@@ -47,7 +47,7 @@ export class StallLog {
     }
   }
 
-  /** The stalls of the last ten minutes; undefined if no heartbeat was timed in them. */
+  /** Returns the stalls of the last ten minutes, or undefined if no heartbeat was measured in that time. */
   recent(nowMs: number): MeasuredStalls | undefined {
     this.#forgetOld(nowMs);
     const sum = new StallTally();
@@ -55,7 +55,7 @@ export class StallLog {
     return sum.total;
   }
 
-  /** The stalls since the last call. */
+  /** Returns the stalls measured since the last call, or undefined if no heartbeat was measured. */
   take(): MeasuredStalls | undefined {
     const { total } = this.#untaken;
     this.#untaken = new StallTally();
@@ -64,7 +64,7 @@ export class StallLog {
 
   #add(atMs: number, lateMs: number, intervalMs: number): void {
     const stalls = {
-      // A leader skips the heartbeats that a long stall made it miss.
+      // A leader skips the heartbeats that it missed in a long stall, so add the stall to the observed time.
       observedMs: lateMs < intervalMs ? intervalMs : intervalMs + lateMs,
       lateHeartbeats: lateMs < STALL_FROM_MS ? [] : [{ lateMs: Math.round(lateMs), intervalMs, count: 1 }],
     };

@@ -1,8 +1,8 @@
 /** A request to trace messages. */
 export interface TraceRequest {
-  /** @param every one in this many messages; 0: none */
+  /** Changes the requested sampling to one in `every` messages; 0 requests no tracing. */
   change(every: number): void;
-  /** May be called again. */
+  /** Withdraws the tracing request. Safe to call more than once. */
   end(): void;
 }
 
@@ -11,21 +11,18 @@ interface Request {
   readonly givesWay: boolean;
 }
 
-/**
- * Decides how many messages the nodes trace: as many as the most demanding request. Windows and measurements make
- * requests independently of each other.
- */
+/** Combines independent tracing requests from windows and measurements. Nodes trace at the highest requested rate. */
 export class TraceRequests {
   readonly #onChange: (every: number) => void;
   readonly #requests = new Set<Request>();
   #every = 0;
 
-  /** @param onChange called whenever the number changes */
+  /** @param onChange called whenever the effective sampling interval changes */
   constructor(onChange: (every: number) => void) {
     this.#onChange = onChange;
   }
 
-  /** One in this many messages is traced; 0: none. */
+  /** The effective sampling interval: one in this many messages is traced. 0 means no tracing. */
   get every(): number {
     return this.#every;
   }
@@ -34,7 +31,7 @@ export class TraceRequests {
     return this.#add({ every, givesWay: false });
   }
 
-  /** As `request`, but it counts only while there are no other requests. */
+  /** Adds a low-priority tracing request, which applies only while no normal request asks for tracing. */
   requestUnlessOthers(every: number): TraceRequest {
     return this.#add({ every, givesWay: true });
   }

@@ -18,7 +18,7 @@ import { leastSlowLinkMs, type SlowMotion } from '../../shared/cluster/slowMotio
 import { changeBetween, rangeInWords, timeoutInWords, type Change } from './settingsChange';
 import { possibleSlowdown, slowedRange, slowedSettings } from './slowMotion';
 
-/** The settings of a running cluster, and the timeout ranges of single nodes. */
+/** The settings of a running cluster, including per-node election timeout ranges and slow motion. */
 export class Tuning {
   #settings: ClusterSettings;
   #voters: readonly NodeId[];
@@ -30,7 +30,7 @@ export class Tuning {
 
   readonly #system: MeasuredSystem | undefined;
 
-  /** @param system whose members follow the settings; absent: the lab's own nodes */
+  /** @param system the external Raft system that the settings apply to; omitted for the built-in nodes */
   constructor(settings: ClusterSettings, system?: MeasuredSystem, timersHeld = false) {
     this.#timersHeld = timersHeld;
     this.#settings = settings;
@@ -43,12 +43,14 @@ export class Tuning {
     return this.#settings;
   }
 
-  /** The sites by node id. Nodes keep theirs when others come and go; `settings` has only the voters'. */
+  /**
+   * The nodes' sites, indexed by node ID and stable across membership changes. `settings.places` covers only voters.
+   */
   get placesById(): ClusterSettings['places'] {
     return this.#placesById;
   }
 
-  /** @param voters ascending */
+  /** @param voters IDs of the current voters, in ascending order */
   setVoters(voters: readonly NodeId[]): void {
     if (isDeepStrictEqual(voters, this.#voters)) return;
     this.#voters = voters;
@@ -68,19 +70,21 @@ export class Tuning {
     return this.#ownRanges.get(id) ?? null;
   }
 
-  /** The cluster runs this many times slower than its settings say: as slow as is wanted and its timeouts allow. */
+  /** The effective slow-motion factor: the requested one, limited by the maximum timeout. 1 at full speed. */
   get slowdown(): number {
     if (this.#slowMotion === null) return 1;
     const { electionTimeoutMaxMs, heartbeatMs } = this.#settings;
     return possibleSlowdown(this.#slowMotion, Math.max(electionTimeoutMaxMs, heartbeatMs));
   }
 
-  /** The settings as the nodes and the clients follow them now. */
+  /** The settings scaled for slow motion, as the nodes and clients currently use them. */
   get slowed(): ClusterSettings {
     return slowedSettings(this.#settings, this.slowdown);
   }
 
-  /** What a node is given. */
+  /**
+   * Returns the timing to send to a node, including its own timeout range, slow motion and disabled election timers.
+   */
   timing(id: NodeId): Timing {
     const { slowdown } = this;
     const slowed = (range: TimeoutRange | null): TimeoutRange | null => range && slowedRange(range, slowdown);
@@ -88,12 +92,14 @@ export class Tuning {
     return this.#timersHeld ? withTimersHeld(timing) : timing;
   }
 
-  /** Nodes have the longest election timeout instead of that in the settings. */
+  /**
+   * True if election timers are effectively off: nodes use the longest allowed timeout instead of the configured one.
+   */
   get timersHeld(): boolean {
     return this.#timersHeld;
   }
 
-  /** @returns null when nothing changes */
+  /** Turns election timers off (`held`) or on. Returns a description of the change, or null if nothing changes. */
   setTimersHeld(held: boolean): Change | null {
     if (held === this.#timersHeld) return null;
     this.#timersHeld = held;
@@ -103,9 +109,9 @@ export class Tuning {
   }
 
   /**
-   * @param times null: full speed
-   * @returns null when nothing changes
-   * @throws LabError `bad-argument` when the timeouts are so long that nothing can be slower
+   * @param times the slow-motion factor, or null for full speed
+   * @returns a description of the change, or null if nothing changes
+   * @throws LabError `bad-argument` if the timeouts are too long to be slowed
    */
   setSlowMotion(times: SlowMotion | null): Change | null {
     const before = this.#slowMotion;
@@ -128,7 +134,7 @@ export class Tuning {
     return this.#candidateRange;
   }
 
-  /** @param range from which candidates draw their timeouts; null: the same range as followers */
+  /** @param range the candidates' election timeout range, or null to use the followers' range */
   setCandidateRange(range: TimeoutRange | null): Change {
     this.#candidateRange = range;
     if (range === null)
@@ -138,8 +144,9 @@ export class Tuning {
   }
 
   /**
-   * @returns null when nothing changes
-   * @throws LabError `bad-argument` when the settings contradict each other; nothing changes then
+   * Applies new settings.
+   * @returns a description of the change, or null if nothing changes
+   * @throws LabError `bad-argument` if the settings contradict each other; the old settings then remain
    */
   change(retune: Retune): Change | null {
     const before = this.#settings;
@@ -159,8 +166,8 @@ export class Tuning {
   }
 
   /**
-   * @param range null: the cluster's range
-   * @throws LabError `bad-argument` when it is in the wrong order
+   * @param range the node's own election timeout range, or null to use the cluster's
+   * @throws LabError `bad-argument` if the minimum exceeds the maximum
    */
   setOwnRange(id: NodeId, range: TimeoutRange | null): Change {
     const who = nodeLetter(id);

@@ -12,59 +12,58 @@ import { bulkLoad } from './bulkLoad';
 import { Clients, type ClientPort, type Job, type JobEnd } from './clients';
 import { changesNothing, KeyedLoad } from './keyedLoad';
 
-/** So many commands wait at most, for a leader most of all. */
+/** Maximum number of queued client commands. The queue fills mainly while there is no leader. */
 const MAX_WAITING = 100_000;
-/** While there is a leader, a command of the load that has waited so long for a free client is dropped, ms. */
+/** While there is a leader, a load command that has waited this long for a free client is dropped, ms. */
 const MAX_WAIT_MS = 2_000;
-/** How often what waits is tried again while nothing new is due, ms. */
+/** Interval between retries of queued and lost commands while no new command is due, ms. */
 const TURN_MS = 4;
-/** The same for hosted clusters, which call `followLeader` instead of waiting for a turn. */
+/** Retry interval for clusters in shared processes, ms. It can be long, as those call `followLeader` on each report. */
 const HOSTED_TURN_MS = 100;
-/** A command that is sent this late shows a stall of the lab: garbage collections are shorter, ms. */
+/** A command sent at least this late is reported as a stall of the lab, ms. Garbage collection pauses are shorter. */
 const LATE_COMMAND_MS = 100;
-/** How long one command of a person is tried, ms. */
+/** How long a user's manual command is retried, ms. */
 const PERSONAL_TIMEOUT_MS = 10_000;
 
 export interface WorkloadPort extends ClientPort {
-  /** The cluster does not keep up with so many commands a second. Told once for each load. */
+  /** Called once per load if the cluster cannot keep up with its rate and commands are dropped. */
   heldBack(perSecond: number): void;
-  /** The lab sent a command of an open load this much too late. */
+  /** Called when the lab itself stalls and issues an open-loop command `forMs` later than it was due. */
   stalled?(fromMs: number, forMs: number): void;
-  /** What the load's clients do with keys, and hear. */
+  /** Called with each call and result of the load's operations that are recorded for the consistency checks. */
   client(event: ClientEvent): void;
   /** The end of the last suspension or freeze, monotonic ms. Commands that were due meanwhile are not sent. */
   resumedMs(): number;
 }
 
 /**
- * What clients ask of a cluster: a load, and single commands of people.
+ * Generates a cluster's client traffic: a continuous load, and users' manual commands.
  *
- * With an open load, when each command is due stands beforehand, and its latency counts from then on, so neither a
- * cluster without a leader nor a client that is late itself is spared (no coordinated omission). Only where a cluster
- * does not keep up are commands dropped, as the line would grow without end. With a closed load, a client sends its next
- * command when the last is answered.
+ * An open-loop load schedules commands in advance and measures latency from their due time, so leaderless periods and
+ * late clients count in full (no coordinated omission). Commands are dropped only if the cluster cannot keep up, to
+ * bound the queue. In a closed-loop load, each client sends its next command when the previous one is answered.
  */
 export class Workload {
   readonly #port: WorkloadPort;
   readonly #clients: Clients;
   readonly #load: KeyedLoad;
   readonly #random: Random;
-  /** For a free client, or for a leader, the oldest first. */
+  /** Commands waiting for a free client or a leader, oldest first. */
   readonly #waiting: Job[] = [];
-  /** Who leads, and since when clients know of it. */
+  /** The current leader and when the clients first learned of it, or null if there is no leader. */
   #served: { readonly leader: NodeId; readonly sinceMs: number } | null = null;
   #people = 0;
   #asked = NO_LOAD;
   #loadSinceMs = 0;
-  /** Of an open load: when its next command is due; Infinity when none is. */
+  /** When the next command of an open-loop load is due, or Infinity if none is scheduled. */
   #dueMs = Infinity;
   #toldHeldBack = false;
   #isFrozen = false;
   #cancelTurn: (() => void) | null = null;
-  /** When the timer is to fire. */
+  /** When the pending timer for issuing and retrying commands is due. */
   #turnMs = 0;
 
-  /** @param random for arrivals, keys and reads */
+  /** @param random draws arrival times, keys, and whether a command is a read */
   constructor(
     port: WorkloadPort,
     random: Random,
@@ -78,13 +77,13 @@ export class Workload {
     });
   }
 
-  /** When the oldest command without an acknowledgement was issued; null when all are acknowledged. */
+  /** When the oldest queued or in-flight command was issued, or null if there is none. */
   get oldestOpenMs(): number | null {
     const oldestMs = Math.min(this.#waiting[0]?.issuedMs ?? Infinity, this.#clients.oldestMs);
     return oldestMs === Infinity ? null : oldestMs;
   }
 
-  /** What is under way of an earlier load is still followed to its end. */
+  /** Replaces the client load. Commands of the previous load that are still in flight run to completion. */
   setLoad(load: Load): void {
     if (isDeepStrictEqual(load, this.#asked)) return;
     this.#asked = load;
@@ -92,23 +91,24 @@ export class Workload {
     this.#loadSinceMs = monotonicMs();
     this.#dueMs = this.#loadSinceMs;
     this.#planNext();
-    // A trial ends with a command, so hosted clusters with the same phase would restart their nodes all at once.
+    // Randomise the phase: a trial ends with a command, so clusters in step would all restart their nodes
+    // simultaneously.
     if (this.isHosted && this.#dueMs < Infinity)
       this.#dueMs -= this.#random() * (this.#dueMs - this.#loadSinceMs);
     this.#toldHeldBack = false;
     this.#attend();
   }
 
-  /** A name for somebody who sends commands, which nobody else has. */
+  /** Returns a unique client name for a user's command. */
   newClient(): string {
     this.#people += 1;
     return `client ${this.#people}`;
   }
 
   /**
-   * One command of a person, sent to `node` first. It is followed until it is applied or refused, 10 s at most.
+   * Sends a user's command, starting with `node`, and retries until it is applied or refused, for at most 10 s.
    *
-   * @param onDetour told of each node that was asked in vain
+   * @param onDetour called for each node that redirected the command or failed to answer
    */
   send(content: Job['content'], node: NodeId, onDetour: (detour: Detour) => void): Promise<JobEnd> {
     return new Promise((resolve) => {
@@ -123,12 +123,12 @@ export class Workload {
     });
   }
 
-  /** Sends waiting commands at once if the leader has changed. */
+  /** Sends waiting commands immediately if the leader has changed. */
   followLeader(): void {
     if (this.#cancelTurn !== null && this.#port.leader() !== (this.#served?.leader ?? null)) this.#turn();
   }
 
-  /** @param atMs when the node answered; absent: now */
+  /** @param atMs when the node answered; defaults to now */
   answered(node: NodeId, answers: readonly Answer[], atMs?: number): void {
     this.#clients.answered(node, answers, atMs);
     this.#issueClosed();
@@ -136,13 +136,13 @@ export class Workload {
     this.#attend();
   }
 
-  /** A node is gone: commands that it had under way are sent again, under the same number. */
+  /** Call when a node has died. Its in-flight commands are resent with the same sequence numbers. */
   nodeGone(node: NodeId): void {
     this.#clients.nodeGone(node);
     this.#attend();
   }
 
-  /** No command is sent until `thaw`. */
+  /** Stops sending commands until `thaw` is called. */
   freeze(): void {
     this.#isFrozen = true;
     this.#cancelTurn?.();
@@ -151,7 +151,7 @@ export class Workload {
 
   thaw(): void {
     this.#isFrozen = false;
-    // Commands that waited through the freeze do not show that the cluster is too slow.
+    // Reset the load's start time, so that commands queued during the freeze are not reported as overload.
     this.#loadSinceMs = monotonicMs();
     this.#attend();
   }
@@ -165,7 +165,7 @@ export class Workload {
     this.#waiting.length = 0;
   }
 
-  /** Takes the next turn in time, while there is anything to do. */
+  /** Schedules the timer that issues and retries commands, unless there is nothing to do. */
   #attend(): void {
     const isIdle = this.#clients.areIdle && this.#waiting.length === 0 && !this.#asked.clients;
     if (this.#isFrozen || (this.#dueMs === Infinity && isIdle)) return;
@@ -202,7 +202,7 @@ export class Workload {
     this.#attend();
   }
 
-  /** Puts in line what has become due. */
+  /** Queues the open-loop commands that have become due. */
   #issueOpen(nowMs: number): void {
     while (this.#dueMs <= nowMs) {
       if (this.#waiting.length < MAX_WAITING) this.#waiting.push(this.#load.next(this.#dueMs));
@@ -217,7 +217,7 @@ export class Workload {
     else this.#dueMs += betweenMs(clientLoadPerSecond, arrivals === 'poisson' ? this.#random : null);
   }
 
-  /** Puts in line the next command of each client of a closed load that has none. */
+  /** Queues a command for each idle client of a closed-loop load. */
   #issueClosed(): void {
     const free = (this.#asked.clients ?? 0) - this.#clients.busy - this.#waiting.length;
     if (free <= 0) return;
@@ -230,7 +230,7 @@ export class Workload {
     if (this.#served === null || this.#served.sinceMs > overdueMs) return;
     const kept = this.#waiting.findIndex((job) => job.issuedMs > overdueMs);
     const dropped = this.#waiting.splice(0, kept < 0 ? this.#waiting.length : kept);
-    // Those of an earlier load say nothing of this one.
+    // Report overload only if a dropped command belongs to the current load.
     if (dropped.some(({ issuedMs }) => issuedMs > this.#loadSinceMs)) this.#holdBack();
   }
 
