@@ -24,7 +24,11 @@ import { electionsFigure } from './electionsFigure';
 const MOST_ROWS = 1000;
 const MOST_EXPLAINED = 100;
 
-/** A self-contained HTML page for a postmortem. @param version of Raft Lab */
+/**
+ * Renders a diagnosis as a self-contained HTML page for a postmortem.
+ *
+ * @param version Raft Lab's version, shown in the footer
+ */
 export function diagnosisReportPage(diagnosis: Diagnosis, version: string): string {
   const { span, remedy, elections, notes } = diagnosis;
   const plot = span && electionsFigure(elections, span);

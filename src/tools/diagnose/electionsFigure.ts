@@ -5,7 +5,7 @@ import { CAUSE_LABELS } from '../../shared/diagnosis/words';
 import type { DotLook } from '../../shared/figures/dots';
 import type { Layer, Plot } from '../../shared/figures/plot';
 
-/** Of one cause; more would cover each other. */
+/** Maximum number of marks plotted per cause; more would overlap. */
 const MOST_MARKS = 1000;
 
 const LOOKS: Readonly<Record<Cause, Pick<DotLook, 'shape' | 'colour'>>> = {
@@ -19,7 +19,7 @@ const LOOKS: Readonly<Record<Cause, Pick<DotLook, 'shape' | 'colour'>>> = {
   unknown: { shape: 'dot', colour: 'ink' },
 };
 
-/** The first unit that the span does not exceed 180 times, or the last. */
+/** Units for the time axis. The first one of which the span is at most 180 is used; days if there is none. */
 const UNITS = [
   { name: 'seconds', ms: 1000 },
   { name: 'minutes', ms: 60_000 },
@@ -27,7 +27,7 @@ const UNITS = [
 ] as const;
 const DAYS = { name: 'days', ms: 86_400_000 } as const;
 
-/** The term over time, with each election marked by its cause. Null unless some election has a term and a time. */
+/** Plots the term over time, marking each election by its cause. Returns null if no election has a term and a time. */
 export function electionsFigure(
   elections: readonly Election[],
   span: { readonly fromMs: number; readonly toMs: number },

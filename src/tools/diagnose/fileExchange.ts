@@ -18,11 +18,15 @@ export type ReadFiles<Result> = (
   options: Omit<DiagnosisRequest, 'files'> & { readonly signal: AbortSignal },
 ) => Promise<Result>;
 
-/** The calls of worker.ts for files that a window has. */
+/** Calls into the worker thread (worker.ts) that stream files from an app window to a reader. */
 export interface ExchangeCalls<Result> {
-  /** @throws what the reader throws */
+  /** Starts the reader, and resolves to its first chunk request or its result. Rejects if the reader throws. */
   startReading(request: DiagnosisRequest): Promise<ReadingStep<Result>>;
-  /** @throws what the reader throws; LabError `bad-argument` for a chunk that is not awaited */
+  /**
+   * Delivers a requested chunk, and resolves to the next chunk request or the result. Rejects if the reader throws.
+   *
+   * @throws LabError `bad-argument` if the chunk is not the one requested
+   */
   supplyChunk(chunk: Chunk): Promise<ReadingStep<Result>>;
 }
 
@@ -64,7 +68,7 @@ export class FileExchange<Result> {
     this.#read = read;
   }
 
-  /** An open call fails. */
+  /** Aborts reading. A pending call rejects with LabError `busy`. */
   close(): void {
     this.#end({ error: new LabError('busy', 'Reading was cancelled.') });
     this.#stop.abort();
@@ -84,13 +88,13 @@ export class FileExchange<Result> {
     }
   }
 
-  /** One chunk ahead, so that the next one travels while this one is parsed. */
+  /** Yields a file's chunks, requesting one ahead so that the next is transferred while the current one is parsed. */
   async *#chunksOf(file: number): AsyncGenerator<Uint8Array> {
     let next: Promise<Uint8Array> | null = this.#ask(file, 0);
     for (let offset = CHUNK_BYTES; next !== null; offset += CHUNK_BYTES) {
       const bytes: Uint8Array = await next;
       next = bytes.length === CHUNK_BYTES ? this.#ask(file, offset) : null;
-      // The request leaves before the reader takes the thread.
+      // Yield to the event loop so that the request is sent before parsing blocks the thread.
       await new Promise(setImmediate);
       if (bytes.length > 0) yield bytes;
     }

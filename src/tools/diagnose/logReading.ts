@@ -17,7 +17,7 @@ interface Reader {
   close(): Promise<void>;
 }
 
-/** The diagnosis of one window's files. Each has a thread, which ends with it; the files are not stored. */
+/** Diagnoses the log files of one app window. Each diagnosis runs in its own thread, and the files are not stored. */
 export class LogReading {
   #reader: Reader | null = null;
   #diagnosis: Diagnosis | null = null;

@@ -1,28 +1,28 @@
 import type { LoggedSystem } from '../../shared/diagnosis/findings';
 
-/** How a system behaves and what it logs, as far as a diagnosis depends on that. */
+/** The behavior and logging traits of a system that the diagnosis depends on. */
 interface SystemTraits {
-  /** Runs etcd, so etcd's metrics can be read and stalls can be replayed on a real etcd. */
+  /** Whether the system runs etcd, so that etcd's metrics can be read and stalls can be replayed on real etcd. */
   readonly runsEtcd: boolean;
-  /** A leader steps down when its lease expires, before a follower can win an election. */
+  /** Whether a leader steps down when its lease expires, before a follower can win an election. */
   readonly hasLease: boolean;
-  /** A leader that hears from no majority starts an election at once, instead of logging the loss of quorum. */
+  /** Whether a leader that loses its majority starts an election immediately instead of logging the loss of quorum. */
   readonly campaignsWithoutQuorum: boolean;
-  /** A leader that is told to stop transfers its leadership first. */
+  /** Whether a leader transfers leadership before a graceful shutdown. */
   readonly transfersOnStop: boolean;
-  /** The timeouts cannot be configured, so they are known without being logged. */
+  /** Whether the timeouts are not configurable, and are therefore known without being logged. */
   readonly hasFixedTimeouts: boolean;
-  /** A server starts sealed: it takes part in Raft only after it is unsealed, or initialized as the only voter. */
+  /** Whether a server starts sealed, and joins Raft only once it is unsealed or initialized as the only voter. */
   readonly startsSealed: boolean;
-  /** How users get PreVote. `unknown`: the advisor only assumes that the system lacks PreVote. */
+  /** How users can enable PreVote. `nothing`: they cannot. `unknown`: the advisor only assumes that it is missing. */
   readonly preVoteBy: 'flag' | 'upgrade' | 'nothing' | 'unknown';
-  /** Which members log a new leader. */
+  /** The members that log a newly elected leader: all, some, or only the winner. */
   readonly leaderLoggedBy: 'all' | 'some' | 'winner';
-  /** A member logs the signal that stops it. */
+  /** Whether a member logs the signal that stops it. */
   readonly logsSignals: boolean;
-  /** The winner's log shows whether leadership was transferred to it. */
+  /** Whether the winner's log shows that leadership was transferred to it. */
   readonly logsTransfers: boolean;
-  /** A pattern for the system's name in systemd's messages. Absent: the system's id. */
+  /** Regular expression source for the system's name in systemd messages. Defaults to the system's ID. */
   readonly unitPattern?: string;
 }
 
@@ -56,7 +56,7 @@ export const TRAITS: Readonly<Record<LoggedSystem, SystemTraits>> = {
   ovsdb: { ...USUAL, campaignsWithoutQuorum: true, preVoteBy: 'unknown', leaderLoggedBy: 'all' },
 };
 
-/** "enable it with --pre-vote=true" */
+/** Returns a clause that tells the user how to get PreVote, such as "enable it with --pre-vote=true". */
 export function howToGetPreVote(system: LoggedSystem): string {
   return `enable it${TRAITS[system].preVoteBy === 'flag' ? ' with --pre-vote=true' : ', or upgrade to a version that has it'}`;
 }

@@ -1,5 +1,5 @@
 import { FileExchange } from './fileExchange';
 import { diagnose } from './remedy/diagnose';
 
-/** A thread serves one diagnosis. */
+/** The worker thread's handlers for diagnosis. Each thread serves a single diagnosis. */
 export const { calls } = new FileExchange(diagnose);

@@ -8,10 +8,14 @@ import { crashRemedy, diskRemedy, pauseRemedy } from '../diagnosis/checks';
 import { howToGetPreVote, TRAITS } from '../systemTraits';
 
 const MOST_NAMED = 5;
-/** A leader that hands over is replaced sooner than this. */
+/** Longest leaderless period that is consistent with a leadership transfer. */
 const HANDOVER_MS = 500;
 
-/** What helps against each cause, apart from timeouts. @param setting null if it is not known */
+/**
+ * Returns the recommended actions for each cause of elections, other than timeout changes.
+ *
+ * @param setting the current setting, or null if unknown
+ */
 export function actionsFor(findings: Findings, setting: SystemSetting | null): RemedyAction[] {
   const preVote = preVoteRemedy(findings, setting);
   return incidentGroups(findings).flatMap((group) => {
@@ -80,7 +84,7 @@ function stallRemedy(group: readonly Election[], members: string): string {
     : `${pauseRemedy(members)} A longer timeout keeps the leader, but requests still wait for a stalled one.`;
 }
 
-/** Null where PreVote is on, or not known. */
+/** Returns advice about the risk of running without PreVote, or null if PreVote is on or its state is unknown. */
 function preVoteRemedy({ system, settings }: Findings, setting: SystemSetting | null): string | null {
   const isOn = settings.preVote ?? setting?.elections.preVote;
   if (isOn !== false) return null;

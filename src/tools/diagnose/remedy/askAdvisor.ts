@@ -25,13 +25,13 @@ export interface Situation {
 
 export interface Answer {
   readonly advice: SystemAdvice;
-  /** It rests on rates or on measured files, and not only on the longest stall. */
+  /** True if the advice is based on observed rates or measurement files, not only on the longest stall. */
   readonly hasMeasurements: boolean;
-  /** The advice with measurements, if it found no reasonable timeout and was therefore not used. */
+  /** The advice based on measurements, if it was discarded for finding no reasonable timeout; otherwise null. */
   readonly overruled: SystemAdvice | null;
 }
 
-/** Asks for a setting that survives the stalls that caused elections, and meets the advisor's default goals. */
+/** Asks the advisor for a setting that survives the stalls that caused elections and meets its default goals. */
 export function askAdvisor(situation: Situation): Answer {
   const { measured, stalls } = situation;
   const inputs = {
@@ -66,7 +66,10 @@ function adviceFor(
   });
 }
 
-/** Leaves out stalls that no timeout covers, and slow syncs that stop no heartbeats or that the metrics count already. */
+/**
+ * Builds the advisor's stall input from the logs. Omits stalls too long for any timeout, and slow syncs that do not
+ * block heartbeats or that the metrics already count.
+ */
 function stallsIn({ findings, configuration, measured, stalls }: Situation): AdviceInputs['stall'] {
   const { span, members } = findings;
   if (span === null || span.toMs - span.fromMs < MIN_SPAN_MS) return undefined;
@@ -88,7 +91,10 @@ function stallsIn({ findings, configuration, measured, stalls }: Situation): Adv
   };
 }
 
-/** The elections that stalls caused under the current settings, where the logs have enough for a daily rate. */
+/**
+ * Returns the observed rate of stall-caused elections under the current settings, or undefined if the logs show too
+ * little.
+ */
 function observationIn({ findings, nodes, stalls }: Situation): AdviceInputs['observed'] {
   const { span, settings, elections } = findings;
   if (span === null) return undefined;
@@ -97,7 +103,7 @@ function observationIn({ findings, nodes, stalls }: Situation): AdviceInputs['ob
   const { length } = ofKind(stalls, 'timeout', 'unexplained', 'unknown-length').filter(
     ({ election }) => !isEarlier(election, findings),
   );
-  // An election of unknown cause, or one in a missing log, may have followed a stall.
+  // Do not report a rate of zero if an election of unknown cause, or one in a missing log, may have followed a stall.
   if (
     length === 0 &&
     (lacksLogs(findings) ||

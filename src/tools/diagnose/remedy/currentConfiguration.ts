@@ -22,28 +22,29 @@ export interface TextFile {
 }
 
 interface Read extends Configuration {
-  /** For the advisor. */
+  /** The configuration text to pass to the advisor. */
   readonly text: string;
 }
 
 export interface CurrentConfiguration extends Read {
   readonly source: CurrentSetting['source'];
-  /** Says why other timeouts than the defaults are assumed; else null. */
+  /** Sentence explaining why non-default timeouts are assumed, or null if they are not. */
   readonly assumption: string | null;
-  /** The number of voters that the configuration states. */
+  /** Number of voters stated in the configuration, or null if it states none. */
   readonly voters: number | null;
   readonly notes: readonly string[];
   readonly uses: readonly OtherFileUse[];
 }
 
-/** A file that mentions these was probably meant as a configuration, so its problem is worth reporting. */
+/** Matches timeout settings. A file that has them was probably meant as a configuration, so its errors are reported. */
 const TIMING_WORDS = /election.?(?:timeout|timer)|heartbeat.?(?:interval|timeout)|_multiplier/i;
 
 /**
- * The user's text overrides the logs, and the logs override a file: they show what the servers ran with. A file that
- * agrees with them is still used, for its syntax and for the values that they lack.
+ * Determines the cluster's current configuration. The user's text (`given`) overrides the logs, and the logs override
+ * files because they show what the servers ran with. A file that agrees with the logs is still used, for its syntax and
+ * for values that the logs lack.
  *
- * @throws LabError `bad-argument` if `given` cannot be read
+ * @throws LabError `bad-argument` if `given` cannot be parsed
  */
 export function currentConfiguration(
   findings: Findings,
@@ -81,7 +82,7 @@ export function currentConfiguration(
       uses: uses(null),
     };
   }
-  // With different timeouts on different servers, the shortest starts the elections.
+  // Prefer the file with the shortest timeout: where servers differ, the shortest timeout starts the elections.
   const [file] = usable
     .filter(({ read }) => agrees(read) && !(read.isAssumed && assumption !== null))
     .sort(
@@ -126,7 +127,7 @@ function fromLogs(findings: Findings): {
   return { logged: read, hasTimeout: loggedTimeoutMs(findings) !== undefined, notes: [], assumption };
 }
 
-/** A file's timeouts with the PreVote that the logs show, which a file often leaves to the version's default. */
+/** Combines a file's timeouts with the PreVote state from the logs, since files often leave PreVote at its default. */
 function withLoggedPreVote(findings: Findings, file: Read): Read {
   const { elections } = file.setting;
   if ((findings.settings.preVote ?? elections.preVote) === elections.preVote) return file;
@@ -136,7 +137,7 @@ function withLoggedPreVote(findings: Findings, file: Read): Read {
   return 'problem' in read ? file : { ...read, isAssumed: file.isAssumed };
 }
 
-/** A text without timeouts, such as `pre-vote=true`, adds to those in the logs. */
+/** Parses the user's configuration. Text without timeouts, such as `pre-vote=true`, is added to the logged settings. */
 function readGiven(findings: Findings, given: string, logged: Read | null): Read {
   const alone = readConfiguration(findings.system, given);
   if ('problem' in alone) throw new LabError('bad-argument', alone.problem);
@@ -150,7 +151,7 @@ function readFile(findings: Findings, text: string): Read | Problem {
     problem: `It is not a log or a configuration of ${name}, nor metrics, fio or ping output.`,
   };
   if (text.trim() === '') return { problem: 'It is empty.' };
-  // Without the version comment, which would make any text pass for a configuration.
+  // Parse without the version comment first, because that comment would make any text pass as a configuration.
   const alone = readConfiguration(findings.system, text);
   if ('problem' in alone) return TIMING_WORDS.test(text) ? alone : unknown;
   if (findings.system === 'consul' && alone.system.name !== name)

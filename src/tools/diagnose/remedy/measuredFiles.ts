@@ -15,7 +15,7 @@ import type { TextFile } from './currentConfiguration';
 interface Measurement extends DelayFile {
   readonly name: string;
   readonly of: 'disk' | 'network';
-  /** It counts every sync of a running server, including the slow ones in its log. */
+  /** True if the file is a metrics page, which counts every sync, including the slow ones that the log reports. */
   readonly isMetrics: boolean;
 }
 
@@ -23,11 +23,11 @@ export interface MeasuredFiles {
   readonly disk: Measurement | undefined;
   readonly network: Measurement | undefined;
   readonly uses: readonly OtherFileUse[];
-  /** The text files that hold no measurements. */
+  /** The text files that contain no measurements. */
   readonly rest: readonly TextFile[];
 }
 
-/** Files are compared by their share of delays above these, the first difference deciding. */
+/** Thresholds for ranking measurement files by their fraction of longer delays. The first difference decides. */
 const THRESHOLDS_MS = [1000, 100, 10, 1];
 
 /** Finds metrics pages and the output of fio and ping. Of several files of one kind, the slowest is used. */
@@ -65,7 +65,11 @@ export function measuredFiles(system: LoggedSystem, files: readonly OtherFile[])
   return { ...used, uses: [...uses, ...refused], rest };
 }
 
-/** @throws LabError `bad-file` for a measurement that cannot be used */
+/**
+ * Parses a metrics page, fio output or ping output. Returns null for any other file.
+ *
+ * @throws LabError `bad-file` for a measurement that cannot be used
+ */
 function measurementIn(system: LoggedSystem, { name, text }: TextFile): Measurement | null {
   if (isMetricsPage(text)) {
     if (!TRAITS[system].runsEtcd || !text.includes(WAL_FSYNC))

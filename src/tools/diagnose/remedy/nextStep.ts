@@ -14,12 +14,12 @@ import { offersPreVote, TRAITS } from '../systemTraits';
 import type { Situation } from './askAdvisor';
 import { ofKind, type StallElection } from './stallElections';
 
-/** The causes on which no timeout has any effect. */
+/** Causes of elections that no timeout setting can prevent. */
 const UNAVOIDABLE: readonly Cause[] = ['crash', 'shutdown', 'transfer'];
 
 /**
- * The one thing to do first: the remedy for a stated cause, else a change of settings, else the step for the latest or
- * the most frequent loss of a leader. A request for more logs comes last.
+ * Returns the single most important action: the remedy for a cause stated in the logs, else a change of settings, else
+ * the step for the latest or most frequent leader loss. A request for more logs is the last resort.
  */
 export function nextStep(
   situation: Situation,
@@ -66,7 +66,10 @@ function changeStep({ findings, stalls }: Situation, current: CurrentSetting, ch
   return `The advisor recommends ${settings}: ${pause}${cost}.${caveat}`;
 }
 
-/** For elections that stalls or a returning follower caused, and that no longer timeout prevents. */
+/**
+ * Returns the next step for elections caused by stalls or a returning follower when no timeout change is advised, or
+ * null.
+ */
 function stallStep({ findings, stalls, configuration }: Situation): string | null {
   const incidents = incidentsOf(findings);
   const { name, needs } = SYSTEMS[findings.system];
@@ -108,7 +111,7 @@ function electionStep(findings: Findings, actions: readonly RemedyAction[]): str
   return `Find the cause first. ${unplanned.at(-1)?.wouldDecide ?? ''}`.trim();
 }
 
-/** For a fault that the logs show, whether or not it cost a leader. */
+/** Returns the next step for a logged fault, whether or not it caused an election, or null if there is none. */
 function faultStep(findings: Findings): string | null {
   const { stalls, system } = findings;
   const [unreachable] = findings.unreachable;
@@ -151,7 +154,7 @@ function lacksPreVote({ system }: Findings, { setting }: Situation['configuratio
   return offersPreVote(system) && !setting.elections.preVote;
 }
 
-/** "8 of these 9 elections" */
+/** Formats a share of the elections, such as "8 of these 9 elections". */
 function shareOf(part: number, total: number, all?: 'any'): string {
   if (total === 1) return 'this election';
   if (part < total) return `${count(part)} of these ${count(total)} elections`;

@@ -23,14 +23,14 @@ import { nextStep, stepForOne } from './nextStep';
 import { adviceNotes, stallNotes } from './remedyWords';
 import { ofKind, pauseToSurviveMs, stallElections } from './stallElections';
 
-/** The advisor models no smaller cluster. */
+/** The smallest cluster that the advisor can model. */
 const MIN_NODES = 3;
 const MOST_REPLAYED_STALLS = 20;
 
 /**
- * What to do about the elections in the findings. If the advisor fails, the remedy says so and has no settings.
+ * Recommends actions and settings for the findings. If the advisor fails, the remedy reports that and has no settings.
  *
- * @throws LabError `bad-argument` if `given.present` cannot be read
+ * @throws LabError `bad-argument` if `given.present` cannot be parsed
  */
 export function remedyFor(
   findings: Findings,
@@ -89,7 +89,7 @@ function remedyOf(situation: Situation, answer: Answer, isSizeKnown: boolean): R
   const current = { ...rated(answer.advice.present), source: configuration.source };
   const change = changeOf(situation, answer);
   const actions = actionsFor(findings, configuration.setting);
-  // With measurements, the notes have the advisor's own warning about assumed timeouts.
+  // With measurements, the notes already include the advisor's own warning about assumed timeouts.
   const namesDefaults = change === null ? stalls.all.length > 0 : !answer.hasMeasurements;
   const assumptions = [
     ...(configuration.assumption === null ? [] : [configuration.assumption]),
@@ -125,7 +125,7 @@ function rated({ setting, point: { outlook } }: JudgedSetting): RatedSetting {
   };
 }
 
-/** Null if the advisor changes nothing, or only for reasons that it assumed. */
+/** Returns the recommended setting change, or null if there is none or it rests only on the advisor's assumptions. */
 function changeOf({ stalls }: Situation, { advice, hasMeasurements }: Answer): SettingChange | null {
   const advised = rated(advice.advised);
   const prevented = ofKind(stalls, 'timeout', 'earlier', 'too-long')

@@ -13,7 +13,7 @@ import { SYSTEMS } from '../../../shared/systems';
 import type { Answer, Situation } from './askAdvisor';
 import { ofKind, type StallElection } from './stallElections';
 
-/** Why elections that stalls caused are not counted as prevented. */
+/** Returns notes on the logged stalls, including why some stall-caused elections do not count as prevented. */
 export function stallNotes(
   { findings, stalls, configuration }: Situation,
   prevented: readonly number[],
@@ -64,7 +64,7 @@ export function stallNotes(
   ];
 }
 
-/** What the advice rests on. */
+/** Returns notes on the evidence and assumptions behind the timeout advice. */
 export function adviceNotes({ advice, hasMeasurements, overruled }: Answer, isChanged: boolean): string[] {
   const { evidence } = advice.request;
   const notes: string[] = [];
@@ -82,7 +82,7 @@ export function adviceNotes({ advice, hasMeasurements, overruled }: Answer, isCh
       observed?.forMs !== undefined && observed.perDay === from
         ? `${perDay(observed.perDay)} now, ${observed.forMs < MS_PER_DAY ? 'extrapolated from' : 'over'} ${periodInWords(observed.forMs)}`
         : `${predictedPerDay(from ?? 0)} now, according to the advisor’s model`;
-    // Where the model predicts none, it is the stalls in the logs that call for the change.
+    // Quote the rates only if the current one exceeds the goal; otherwise the logged stalls motivate the change.
     if ((from ?? 0) > advice.request.goal.spuriousPerDay)
       notes.push(`Elections against a live leader: ${now}. After the change: ${predictedPerDay(to ?? 0)}.`);
     notes.push(...advice.warnings);

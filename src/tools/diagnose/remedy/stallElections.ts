@@ -7,33 +7,34 @@ import { STOPGAP_FACTOR } from '../../advisor/verdict';
 import { loggedTimeoutMs } from '../diagnosis/loggedConfiguration';
 import { survivesPauseMs } from '../../../lab/predict/stallModel';
 
-/** A stall alone does not justify a longer timeout than this, or than twice the current one. */
+/** Longest election timeout that a stall alone can justify, unless twice the current timeout is longer. */
 const LONGEST_TIMEOUT_MS = 20_000;
 
 export interface StallElection {
-  /** In `Findings.elections`. */
+  /** Index of the election in `Findings.elections`. */
   readonly place: number;
   readonly election: Election;
-  /** The pause that a setting must survive to rule it out; null if the logs do not show the stall's length. */
+  /** Pause that a setting must survive to prevent the election, or null if the logs do not show the stall's length. */
   readonly pauseMs: number | null;
   /**
-   * `timeout`: a longer timeout rules it out. `too-long`: no reasonable one does. `earlier`: it happened under earlier
-   * settings, and the current ones rule it out. `unexplained`: the current settings should have survived this stall.
+   * Whether a timeout can prevent the election. `timeout`: a longer one does. `too-long`: no reasonable one does.
+   * `earlier`: the current settings do, but were not yet in effect. `unexplained`: the current settings should have
+   * survived the stall. `unknown-length`: the logs do not show the stall's exact length.
    */
   readonly kind: 'timeout' | 'too-long' | 'earlier' | 'unexplained' | 'unknown-length';
 }
 
 export interface StallElections {
   readonly all: readonly StallElection[];
-  /** The stalls and gaps in contact behind other lost leaders that a longer timeout outlasts. */
+  /** Durations of the stalls and losses of contact behind other leader losses, where a longer timeout would help. */
   readonly otherPausesMs: readonly number[];
-  /** The longest reasonable timeout. The advisor's headroom comes on top of it. */
+  /** The longest reasonable election timeout, before the advisor's headroom is applied. */
   readonly longestTimeoutMs: number;
-  /** The pause that it survives. */
+  /** The longest leader pause that any reasonable timeout survives. */
   readonly longestPauseMs: number;
 }
 
-/** The elections that stalls caused, by what a timeout can do about each. */
+/** Classifies the elections that stalls caused by whether a longer timeout would prevent them. */
 export function stallElections(findings: Findings, { system, setting }: Configuration): StallElections {
   const usualMs = Math.min(
     LONGEST_TIMEOUT_MS,
@@ -49,7 +50,7 @@ export function stallElections(findings: Findings, { system, setting }: Configur
   const kindOf = (election: Election, stall: LoggedStall): StallElection['kind'] => {
     const hadOtherSettings = isRaised || isEarlier(election, findings);
     if (stall.ms <= currentPauseMs) return hadOtherSettings ? 'earlier' : 'unexplained';
-    // An inferred length is an upper bound, so the current settings may be enough.
+    // An inferred stall length is only an upper bound, so the current settings may already suffice.
     if (hadOtherSettings && stall.kind === 'inferred') return 'unknown-length';
     if (stall.ms <= longestPauseMs) return 'timeout';
     return stall.kind === 'inferred' ? 'unknown-length' : 'too-long';
@@ -75,7 +76,7 @@ export function pauseToSurviveMs(stalls: StallElections): number {
   return pausesMs.reduce((a, b) => Math.max(a, b), 0);
 }
 
-/** Did it happen before the settings last changed? */
+/** Whether the election happened before the timing settings last changed. */
 export function isEarlier({ atMs }: { readonly atMs: number | null }, { settings }: Findings): boolean {
   return atMs !== null && settings.changedAtMs !== undefined && atMs < settings.changedAtMs;
 }
