@@ -6,15 +6,15 @@ import type { ListedCommand } from '../terminal/commandLine/command';
 export interface ToolContext extends ServiceParts<Cluster> {
   readonly spawner: Spawner;
   readonly runsFolder: string;
-  /** The scenarios that are shipped. */
+  /** Folder of the scenarios bundled with Raft Lab. */
   readonly scenariosFolder: string;
 }
 
-/** What a tool adds to the hosts. Every command imports all definitions, so a definition loads its code on demand. */
+/** A tool's CLI commands and API handlers. Every CLI command imports all tools, so a tool loads its code on demand. */
 export interface Tool {
   readonly commands: Readonly<Record<string, ListedCommand>>;
-  /** Loads what answers the calls of windows. */
+  /** Loads the factory of the service that handles the app's API calls for this tool. */
   readonly loadService?: () => Promise<(context: ToolContext) => ToolService>;
-  /** What the worker thread answers. */
+  /** The tool's handlers for calls into the worker thread. */
   readonly threadCalls?: object;
 }

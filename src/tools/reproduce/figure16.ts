@@ -12,15 +12,9 @@ import { quantile } from '../../shared/basics/quantile';
 import type { SortedSamples } from '../../lab/statistics/sortedSamples';
 
 /**
- * The experiment of the Raft paper's Figure 16 (Ongaro & Ousterhout, extended version, §9.3): five servers whose
- * leader is crashed at a random moment of its heartbeat interval, half the minimum timeout, after a heartbeat that
- * reached all at once; the four that are left have logs of four lengths, so that two of them cannot win.
- */
-
-/**
- * The hardware of the published trials, estimated by fitting all ten lines at once: 0.4 ms one way, writes of 0 to 7.4
- * ms, each equally likely (as a disk's rotation gives), timers up to 0.06 ms late. The line without randomness,
- * 150–150, depends on the timers alone: nothing else differs between servers.
+ * The hardware behind the Raft paper's Figure 16, estimated by fitting all ten lines together: 0.4 ms one-way latency,
+ * writes uniform in 0–7.4 ms (as from disk rotation), and timers up to 0.06 ms late. The 150–150 ms line depends only
+ * on timer noise, because nothing else differs between servers.
  */
 const FIGURE_16_ENVIRONMENT: Environment = {
   ...IDEAL,
@@ -30,20 +24,24 @@ const FIGURE_16_ENVIRONMENT: Environment = {
   extraEntries: [3, 3, 2, 1, 0],
 };
 
-/** The authors' line without randomness takes half a minute a trial, and has this many. */
+/** Trial limit for Figure 16's line with a fixed timeout, as in the paper. Each trial takes about half a minute. */
 const TRIALS_WITHOUT_RANDOMNESS = 100;
 
 export interface Figure16Options {
   readonly engine: Engine;
   readonly trials: number;
   readonly seed: number;
-  /** Clusters side by side, or threads. */
+  /** Number of real clusters, or simulation threads, to run in parallel. */
   readonly concurrency?: Experiment['concurrency'];
 }
 
 /**
- * One line. Real nodes have the fitted latency and write times. Durability is `os`: data survives a crash of the
- * process, and the machine's own disk adds no time. Timers are as late as the machine makes them.
+ * Builds the experiment for one line of the Raft paper's Figure 16 (Ongaro & Ousterhout, extended version, §9.3). The
+ * leader of five servers sends a simultaneous heartbeat, then crashes at a random point in its heartbeat interval (half
+ * the minimum timeout). The four survivors have logs of different lengths, so two of them cannot win.
+ *
+ * Real nodes use the fitted latency and write times, with durability `os` so that the machine's disk adds no time.
+ * Their timer noise is the machine's own.
  */
 export function figure16Experiment(
   { minMs, maxMs }: Figure16Line,
@@ -68,14 +66,14 @@ export function figure16Experiment(
   });
 }
 
-/** Extremes depend on the number of trials. */
+/** Quantiles compared with the published ones. Minimum and maximum are omitted: they depend on the number of trials. */
 const INNER_QUANTILES = ['p5', 'p10', 'p25', 'p50', 'p75', 'p90', 'p95', 'p99'] as const;
 
-/** Our downtimes on one line, ms. */
+/** The downtimes measured for one line of Figure 16, ms. */
 export interface LineDowntimes {
-  /** At least one. */
+  /** Downtimes of all trials that recovered. Must not be empty. */
   readonly all: SortedSamples;
-  /** Those of trials in which every timer was in time; null of a simulation, which has no others. */
+  /** Downtimes of the clean trials (no late timer, write or message); null in a simulation, where all are clean. */
   readonly clean: SortedSamples | null;
 }
 

@@ -14,7 +14,7 @@ export interface Figure16Hooks {
   readonly onLine: (line: ReproducedLine) => void;
   /** Called with the reason when a line cannot be finished. */
   readonly onProblem: (problem: string) => void;
-  /** Trials that start over, nodes that died. */
+  /** Called for incidents during the measurement, such as a restarted trial or a node that died. */
   readonly onEvent: (event: { readonly text: string }) => void;
 }
 
@@ -23,7 +23,7 @@ export type MeasureFigure16 = (request: MeasureFigure16Request, hooks: Figure16H
 
 type Calls = Pick<LabApi, 'measureFigure16' | 'figure16Measurement' | 'stopMeasuringFigure16'>;
 
-/** Figure 16 on real nodes, as a job. */
+/** Runs the measurement of the Raft paper's Figure 16 on real nodes as a background job. */
 export class Figure16Job {
   readonly calls: Calls;
   private progress: Figure16Measurement | null = null;

@@ -1,26 +1,22 @@
 import type { Figure16Line } from '../../shared/reference/figure16';
 
-/** How long Figure 16 takes on real nodes, and how many clusters bear to run side by side. */
-
-/**
- * Time of a trial without its downtime: a process starts, the cluster settles, the logs become unequal, ms (measured).
- */
+/** Measured time per trial besides its downtime, ms: starting a process, stabilizing, and making the logs unequal. */
 const OVERHEAD_MS = 300;
-/** Clusters that a processor bears where the mean downtime is at least so long, ms: they mostly wait for timeouts. */
+/** Parallel clusters per core, by minimum mean downtime. Clusters with long downtimes mostly wait for timeouts. */
 const CLUSTERS_PER_CORE = [
   { fromMs: 10_000, clusters: 4 },
   { fromMs: 1_000, clusters: 3 },
   { fromMs: 300, clusters: 1.5 },
 ];
-/** The experiment's own bound. */
+/** The maximum concurrency that an experiment accepts. */
 const MOST_CLUSTERS = 16;
-/** With shorter timeouts, starting a process beside the cluster triggers an election, ms. */
+/** Election timeout, ms, below which starting a process on the same machine triggers an election. */
 const STARTLED_MS = 25;
 
 /**
- * One cluster a processor: more distort the lines that do not mostly wait (measured on two processors: at 150–300 ms
- * three take 0.8 times as long as two, with medians 5% longer; at 150–155 ms as well, with the same medians), and two at
- * 12–24 ms startle each other (twice the time).
+ * Returns how many clusters can measure a Figure 16 line in parallel without distorting it: one per core, or more if
+ * the line mostly waits. Measured on two cores: three clusters take 0.8 times as long as two, with medians 5% longer at
+ * 150–300 ms and unchanged at 150–155 ms; at 12–24 ms, two clusters disturb each other and double the time.
  */
 export function clustersFor({ minMs, published }: Figure16Line, cores: number): number {
   if (minMs < STARTLED_MS) return 1;
@@ -28,16 +24,16 @@ export function clustersFor({ minMs, published }: Figure16Line, cores: number): 
   return Math.min(MOST_CLUSTERS, Math.floor(cores * perCore));
 }
 
-/** The time of one line on a number of clusters, ms: an estimate from the published mean and `OVERHEAD_MS`. */
+/** Estimates the time to measure one line of Figure 16, ms, from its published mean downtime and `OVERHEAD_MS`. */
 export function expectedMs({ published }: Figure16Line, trials: number, clusters: number): number {
   return (trials * (published.mean + OVERHEAD_MS)) / clusters;
 }
 
 /**
- * The remaining time at the pace so far; null before anything is done.
+ * Estimates the remaining time from the pace so far. Returns null before any progress.
  *
- * @param expected for each line, ms
- * @param finished how many lines are done, and the `share` of the next one
+ * @param expected estimated duration of each line, ms
+ * @param finished number of completed lines; `share` is the completed fraction of the next one
  */
 export function remainingMs(
   expected: readonly number[],

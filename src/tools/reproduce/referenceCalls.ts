@@ -5,10 +5,10 @@ import { THESIS_WAN_SETTINGS } from '../../shared/reference/reference';
 import { reproduceFigure16Line } from './runFigure16';
 import { reproduceThesisWanSetting } from './thesisWan';
 
-/** A single line takes about a second and cannot be stopped. */
+/** A signal that never aborts: simulating a single line takes only about a second. */
 const { signal } = new AbortController();
 
-/** Windows reproduce published experiments by these calls, a line at a time. */
+/** API handlers with which the app reproduces published experiments, one line or setting per call. */
 export const REFERENCES: Pick<LabApi, 'reproduceFigure16' | 'reproduceThesisWan'> = {
   async reproduceFigure16({ line, trials, seed }) {
     const wanted = FIGURE_16_LINES[line];

@@ -16,38 +16,39 @@ import { compareWithFigure16, figure16Experiment, type LineDowntimes } from './f
 import { clustersFor, expectedMs, remainingMs } from './figure16Pace';
 
 export interface ReproduceOptions {
-  /** A line, or a setting. */
+  /** Number of trials per line of Figure 16, or per setting of the thesis experiment. */
   readonly trials: number;
   readonly seed: number;
-  /** Its abort ends it with what is done. */
+  /** Aborting this signal ends the reproduction and keeps the completed results. */
   readonly signal: AbortSignal;
 }
 
 export interface ReproduceFigure16Options extends ReproduceOptions {
   readonly lines: readonly Figure16Line[];
   readonly engine: Engine;
-  /** Clusters side by side; `auto`: as many as a line bears. Of a simulation: threads. */
+  /** Number of real clusters, or simulation threads, to run in parallel. `auto` chooses it per line. */
   readonly concurrency?: Experiment['concurrency'];
-  /** Makes the processes. */
+  /** Starts the processes of real nodes. */
   readonly spawner: Spawner;
-  /** Each line's run gets its folder here. */
+  /** Parent folder in which each line's run is stored. */
   readonly folder: string;
-  /** Raft Lab's own, for the record. */
+  /** Raft Lab's version, recorded with each run. */
   readonly version: string;
   readonly onProgress: (progress: Figure16Progress) => void;
-  /** Called for each line that is done. */
+  /** Called with the result of each completed line. */
   readonly onLine?: (line: ReproducedLine) => void;
-  /** Called with a sentence when a line cannot be finished; the others are still measured. */
+  /** Called with the reason when a line of the figure is abandoned; the other lines are still measured. */
   readonly onProblem?: (problem: string) => void;
-  /** Called with the problems of real nodes. */
+  /** Called for incidents on real nodes, such as a restarted trial or a node that died. */
   readonly onEvent?: (event: RunEvent) => void;
 }
 
 /**
- * Measures line after line. After an abort: the complete lines and, for real nodes, the trials of the current one. A
- * line whose timeouts are too short for the machine (no leader lasts) has fewer trials.
+ * Measures the lines of Figure 16 in order and compares them with the published ones. After an abort, returns the
+ * completed lines and, for real nodes, the partial current line. A line whose timeouts are too short for a stable
+ * leader on this machine has fewer trials.
  *
- * @throws LabError when nothing can be run, or written down
+ * @throws LabError if the experiment cannot be run or its results cannot be saved
  */
 export async function reproduceFigure16(options: ReproduceFigure16Options): Promise<Figure16Comparison[]> {
   const { lines, engine, signal } = options;
@@ -93,7 +94,7 @@ export async function reproduceFigure16(options: ReproduceFigure16Options): Prom
 interface Job {
   readonly line: Figure16Line;
   readonly experiment: Experiment;
-  /** Side by side. */
+  /** Number of real clusters, or simulation threads, that run in parallel. */
   readonly clusters: number;
 }
 
@@ -116,10 +117,10 @@ async function run(
   else await runOnNewClusters({ ...job, spawner, ...(onEvent && { onEvent }) });
 }
 
-/** Steps of our distribution function that a chart can show. */
+/** Maximum number of points in the downtime CDF that is sent to a chart. */
 const STEPS = 400;
 
-/** Takes trials as they come. */
+/** Accumulates the downtimes of one Figure 16 line as trials finish. */
 class LineSamples {
   readonly downtimes: LineDowntimes;
   contaminated = 0;
@@ -151,7 +152,7 @@ class LineSamples {
   }
 }
 
-/** One line alone in virtual time, kept nowhere. */
+/** Simulates a single line of Figure 16 without storing the run. */
 export async function reproduceFigure16Line(
   line: Figure16Line,
   { trials, seed, signal }: ReproduceOptions,

@@ -14,12 +14,10 @@ import { bootstrapMean } from '../../lab/statistics/bootstrap';
 import type { ReproduceOptions } from './runFigure16';
 
 /**
- * Elections over a wide area as Ongaro simulated them (Consensus: Bridging Theory and Practice, 2014, chapter 9): five
- * servers, one-way latency uniform 30–40 ms, timeouts 300–600 ms that all start together, no disk; the time until
- * a leader is elected, over 10,000 elections.
+ * Builds the wide-area election simulation of Ongaro's thesis (Consensus: Bridging Theory and Practice, 2014, chapter
+ * 9): five servers, `failed` of them down, one-way latency uniform in 30–40 ms, timeouts of 300–600 ms that all start
+ * together, and no disk. The thesis reports the time to elect a leader over 10,000 elections.
  */
-
-/** One setting in virtual time. */
 function thesisWanSimulation(failed: number, elections: number, seed: number): Simulation {
   return {
     experiment: experimentSchema.parse({
@@ -41,7 +39,7 @@ function thesisWanSimulation(failed: number, elections: number, seed: number): S
   };
 }
 
-/** All settings, one after another; aborted, those that were completed. */
+/** Simulates each wide-area setting of the thesis in turn. After an abort, returns only the completed ones. */
 export async function reproduceThesisWan(options: ReproduceOptions): Promise<ThesisWanComparison[]> {
   const comparisons: ThesisWanComparison[] = [];
   for (const setting of THESIS_WAN_SETTINGS) {
@@ -52,7 +50,7 @@ export async function reproduceThesisWan(options: ReproduceOptions): Promise<The
   return comparisons;
 }
 
-/** One setting alone; null when it was stopped before its second election. */
+/** Simulates one wide-area setting of the thesis. Returns null if fewer than two elections completed. */
 export async function reproduceThesisWanSetting(
   setting: ThesisWanSetting,
   { trials, seed, signal }: ReproduceOptions,

@@ -12,7 +12,7 @@ export interface Findings {
   readonly commands: readonly SentCommand[];
 }
 
-/** Holds an expectation against what is found, a line for each thing that is expected. */
+/** Compares a step's expectation with the cluster's state, and returns one check per expected fact. */
 export function checksOf(expectation: Expectation, { nodes, commands }: Findings): Check[] {
   const { leader, role, term, votedFor, commitIndex, matchIndex, log, value, loses, client } = expectation;
   const on = <T>(expected: OnNodes<T> | undefined, fact: FactOfNode<T>): Check[] =>
@@ -48,7 +48,7 @@ export function checksOf(expectation: Expectation, { nodes, commands }: Findings
 
 interface FactOfNode<T> {
   readonly of: (node: NodeView) => T;
-  /** @param who a node's letter, or all of them in words */
+  /** Describes the value as a sentence about `who`, which is a node's letter or "every node". */
   readonly words: (who: string, value: T) => string;
   readonly agree?: (expected: T, found: T) => boolean;
 }
@@ -74,7 +74,7 @@ function checkNodes<T>(
   };
 }
 
-/** The running leader of the highest term: older ones may not know yet. */
+/** Returns the running leader with the highest term, or null. Older leaders may not know that they were deposed. */
 export function leaderAmong(nodes: readonly NodeView[]): NodeView | null {
   const leaders = nodes.filter(({ process, status }) => process === 'running' && status.role === 'leader');
   return leaders.reduce<NodeView | null>(
@@ -112,7 +112,7 @@ function checkProgress(
   };
 }
 
-/** `electionLost`: so many have refused that the others are too few for a majority (§5.2). */
+/** Checks that the node lost its election: so many servers refused their vote that a majority is impossible (§5.2). */
 function checkLoser(nodes: readonly NodeView[], id: NodeId): Check {
   const status = nodes.find((node) => node.id === id)?.status;
   const who = nodeLetter(id);
@@ -136,7 +136,7 @@ function checkClient(commands: readonly SentCommand[], name: string | null, expe
   return { expected: words(expected), found: command?.status === expected ? null : found };
 }
 
-/** Those on its disk: others may be gone when it crashes. */
+/** Returns only the node's durable log entries, since the others may be lost in a crash. */
 function entriesOf({ log }: NodeView): readonly WrittenEntry[] {
   return log.entries.slice(0, log.durableIndex).map(({ term, command }) => ({
     term,
@@ -144,7 +144,7 @@ function entriesOf({ log }: NodeView): readonly WrittenEntry[] {
   }));
 }
 
-/** An entry that is expected by its term alone may have any command. */
+/** Whether a log matches the expected one. An expected entry that gives only a term matches any command. */
 function logsAgree(expected: readonly WrittenEntry[], found: readonly WrittenEntry[]): boolean {
   return (
     expected.length === found.length &&

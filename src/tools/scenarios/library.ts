@@ -8,13 +8,13 @@ import type { ScenarioInfo, ScenarioList } from '../../shared/scenario/scenarioI
 import { fewAtOnce } from '../../lab/runs/fewAtOnce';
 import { isSystemError } from '../../lab/runs/folder';
 
-/** Where scenarios are. The two are one where the lab is started in its own folder. */
+/** The folders of the bundled and the user's scenarios. They coincide when Raft Lab runs from its own folder. */
 export interface ScenarioFolders {
   readonly shipped: string;
   readonly own: string;
 }
 
-/** The lessons of the Learn screen. */
+/** IDs of the scenarios that make up the course on the Learn screen, in order. */
 const COURSE = [
   'roles-and-timeouts',
   'election',
@@ -25,7 +25,7 @@ const COURSE = [
   'figure-8',
 ];
 
-/** From the simple to the intricate. Those that are not here come after them, by name. */
+/** Listing order of scenario IDs, simplest first. Other scenarios follow, sorted by ID. */
 const ORDER = [
   ...COURSE,
   'split-vote',
@@ -43,12 +43,12 @@ const ORDER = [
 
 const ENDINGS = ['.yaml', '.yml', '.json'];
 
-/** People's own scenarios are in a folder beside the runs' or, where that has a custom name, inside it. */
+/** Returns the folder for the user's scenarios: beside the runs folder if that is named `runs`, otherwise inside it. */
 export function scenariosFolderFor(runsFolder: string): string {
   return join(basename(runsFolder) === 'runs' ? dirname(runsFolder) : runsFolder, 'scenarios');
 }
 
-/** Those that are shipped, then people's own. A file with a mistake is listed with it. */
+/** Lists the bundled scenarios, then the user's. An invalid file is listed with its error. */
 export async function listScenarios(folders: ScenarioFolders): Promise<ScenarioList> {
   const files = await scenarioFiles(folders);
   const scenarios = await fewAtOnce(files, async ({ path, own }): Promise<ScenarioInfo> => {
@@ -64,20 +64,26 @@ export async function listScenarios(folders: ScenarioFolders): Promise<ScenarioL
   return { ownFolder: folders.own, scenarios };
 }
 
-/** Null where there is none of this id. @throws LabError `bad-file` for one with a mistake */
+/**
+ * Loads the scenario with this ID, or returns null if there is none.
+ *
+ * @throws LabError `bad-file` if its file is invalid
+ */
 export async function findScenario(folders: ScenarioFolders, id: string): Promise<Scenario | null> {
   const found = (await scenarioFiles(folders)).find(({ path }) => idOf(path) === id);
   return found === undefined ? null : readScenario(found.path);
 }
 
-/** @throws LabError `bad-file`: one line for each thing wrong, with its line and column */
+/**
+ * @throws LabError `bad-file` if the file is missing or invalid; the message lists each error with its line and column
+ */
 async function readScenario(path: string): Promise<Scenario> {
   const text = await readStoredText(path, 'scenario');
   if (text === null) throw new LabError('bad-file', `File not found: ${path}.`);
   return parseScenario(text, basename(path));
 }
 
-/** An id is there once: a file of one's own stands for a shipped one of the same name. */
+/** Lists the scenario files, one per ID. A user's file overrides a bundled one of the same name. */
 async function scenarioFiles({
   shipped,
   own,
@@ -91,7 +97,7 @@ async function scenarioFiles({
   ];
 }
 
-/** None where there is no such folder. */
+/** Returns the paths of a folder's scenario files in listing order; empty if the folder does not exist. */
 async function filesIn(folder: string): Promise<string[]> {
   const names = await readdir(folder).catch((error: unknown) => {
     if (isSystemError(error, 'ENOENT')) return [];

@@ -14,26 +14,26 @@ import type { StartedCluster } from '../../service/cluster/liveCluster';
 import type { JobQueue } from '../../service/jobs/jobQueue';
 import type { ScenarioPlayer } from '../../service/toolService';
 
-/** A cluster that has what the scenario begins with, and what plays it there. */
+/** A cluster started in a scenario's initial state, with the controls for playing the scenario on it. */
 export interface ScenarioCluster<C> extends StartedCluster<C> {
   readonly run: Pick<ScenarioRun, 'next' | 'interrupt'>;
   readonly setTimersHeld: (held: boolean) => Promise<void>;
   readonly setSlowMotion: (times: SlowMotion | null) => Promise<void>;
 }
 
-/** What does the work behind the calls. */
+/** Lists, loads and starts scenarios on behalf of the scenario API. */
 export interface ScenarioBackend<C> {
   list(): Promise<ScenarioList>;
-  /** @throws LabError `bad-file` for one with a mistake */
+  /** @throws LabError `bad-file` if the scenario is invalid */
   read(choice: ScenarioChoice): Promise<Scenario>;
   start(scenario: Scenario, onProgress: (progress: ScenarioProgress) => void): Promise<ScenarioCluster<C>>;
 }
 
-/** Has the live cluster. */
+/** The owner of the live cluster, which a scenario temporarily replaces. */
 interface Host<C> {
-  /** Ends the cluster that runs and starts this one in its place. */
+  /** Stops the running cluster and replaces it with the one that `start` creates. */
   launchForScenario(start: () => Promise<StartedCluster<C>>): Promise<void>;
-  /** Ends it, and starts one like the cluster that was there before. */
+  /** Stops the scenario's cluster and starts a new one with the settings of the previous cluster. */
   endScenario(): Promise<void>;
 }
 
@@ -48,19 +48,19 @@ type ScenarioCalls = Pick<
   | 'leaveScenario'
 >;
 
-/** A scenario on one cluster. Real nodes cannot go back in time, so an earlier step takes a new playback. */
+/** One playback of a scenario on a cluster. Real nodes cannot rewind, so going back a step starts a new playback. */
 interface Playback<C> {
   readonly choice: ScenarioChoice;
   readonly scenario: Scenario;
   state: OpenScenarioState;
   slowMotion: SlowMotion | null;
-  /** Null until its nodes run. */
+  /** The scenario's cluster and its controls, or null until the nodes are running. */
   player: ScenarioCluster<C> | null;
 }
 
 /**
- * The one scenario that windows play. It has a cluster of its own in the place of the live one, and is over when that
- * cluster ends, whoever ends it.
+ * Manages the one scenario that the app can have open. The scenario's cluster replaces the live one, and the scenario
+ * closes when that cluster stops for any reason.
  */
 export class OpenScenario<C> implements ScenarioPlayer {
   private playback: Playback<C> | null = null;
@@ -85,19 +85,21 @@ export class OpenScenario<C> implements ScenarioPlayer {
     private readonly jobs: JobQueue,
   ) {}
 
-  /** Null while none is open. Another object whenever something has changed. */
+  /** State of the open scenario, or null if none is open. Each change produces a new object. */
   get state(): OpenScenarioState | null {
     return this.playback?.state ?? null;
   }
 
-  /** @throws LabError `busy` while a scenario has the cluster */
+  /** @throws LabError `busy` if a scenario is open */
   requireNone(wish: string): void {
     if (this.playback !== null) throw new LabError('busy', `A scenario is open: leave it to ${wish}.`);
   }
 
   /**
-   * The user is about to act on the scenario's cluster. Anything but a change of speed takes it over.
-   * @param action null: a client command
+   * Must be called before a user action on the scenario's cluster. Any action but a speed change switches the cluster
+   * to manual control.
+   *
+   * @param action the user's action, or null for a client command
    */
   async beforeAction(action: Action | null): Promise<void> {
     const { playback } = this.requireReady();
@@ -105,7 +107,7 @@ export class OpenScenario<C> implements ScenarioPlayer {
     else if (!playback.state.takenOver) await this.takeOver(true);
   }
 
-  /** @param slowMotion absent: as the file says */
+  /** Starts a scenario and replays its first `completed` steps. `slowMotion` defaults to the scenario's own setting. */
   private async open(
     choice: ScenarioChoice,
     completed: number,
@@ -170,14 +172,14 @@ export class OpenScenario<C> implements ScenarioPlayer {
     }
   }
 
-  /** Ends early at a step that fails. */
+  /** Runs the first `steps` steps at full speed, stopping at a failed one, and then applies the slow motion. */
   private async replay(playback: Playback<C>, steps: number): Promise<void> {
     const { player } = playback;
     for (let step = 0; step < steps; step += 1) await player?.run.next();
     if (this.playback === playback) await player?.setSlowMotion(playback.slowMotion);
   }
 
-  /** Resolves as soon as the step has begun. */
+  /** Starts the next step, and resolves without waiting for it to finish. */
   private async next(): Promise<void> {
     const { playback, player } = this.requireReady();
     if (playback.state.takenOver)
@@ -208,7 +210,7 @@ export class OpenScenario<C> implements ScenarioPlayer {
   }
 
   private async leave(): Promise<void> {
-    // Between two clusters the host does not know which one to bring back.
+    // Wait for a launch in progress: until it ends, the host does not know which cluster to restore.
     await this.launching;
     if (this.playback !== null) await this.host.endScenario();
   }

@@ -8,27 +8,27 @@ import { requirePossible } from '../../lab/faults/rules';
 import { ScenarioTimers } from './scenarioTimers';
 import type { NodeView, StepAction, SteppedCluster } from './steppedCluster';
 
-/** More than a scenario can have. */
+/** Number of log entries read per node; more than a scenario's log can hold. */
 const MAX_ENTRIES = 200;
 
 interface WaitingClient {
   readonly node: NodeId;
-  /** Which of the node's processes was asked. */
+  /** The node's start count when the request was sent, to detect a restart. */
   readonly starts: number;
   readonly resolve: (outcome: Outcome | null) => void;
 }
 
-/** A scenario's cluster of real nodes. */
+/** Drives a cluster of real nodes through a scenario's steps. */
 export class RealNodes implements SteppedCluster {
   readonly #cluster: Cluster;
   readonly timers: ScenarioTimers;
   readonly #waiting = new Map<number, WaitingClient>();
-  /** Who waits for a change. */
+  /** Callbacks that wake the pending `changed` calls. */
   readonly #sleepers = new Set<() => void>();
   readonly #subscriptions: readonly (() => void)[];
-  /** Negative, unlike those of the cluster's own clients. */
+  /** Request IDs count down from zero, so they never collide with those of the cluster's own clients. */
   #lastRequestId = 0;
-  /** Both clocks when the speed last changed. */
+  /** Real time and scenario time at the last speed change, and the slowdown factor since then. */
   #pace: { readonly awakeMs: number; readonly ownMs: number; readonly slowdown: number };
 
   constructor(cluster: Cluster) {
@@ -41,7 +41,7 @@ export class RealNodes implements SteppedCluster {
       events.onAnswer(({ requestId, outcome }) => {
         this.#answer(requestId, outcome);
       }),
-      // A crash that the lab asks for is an event, one by itself a change.
+      // Subscribe to both: a requested crash is reported as an event, an unexpected one as a change.
       events.onEvent(() => {
         this.#giveUpLost();
         this.#followSpeed();
@@ -56,7 +56,7 @@ export class RealNodes implements SteppedCluster {
     return this.#cluster.servers;
   }
 
-  /** A suspension does not use up a step's time. */
+  /** Scenario time, scaled by slow motion. Excludes time in which the machine or this process was suspended. */
   get nowMs(): number {
     const { awakeMs, ownMs, slowdown } = this.#pace;
     return ownMs + (this.#cluster.suspension.awakeMs - awakeMs) / slowdown;
@@ -130,7 +130,7 @@ export class RealNodes implements SteppedCluster {
     this.#waiting.delete(requestId);
   }
 
-  /** Clients whose node has crashed hear nothing more. */
+  /** Resolves the pending requests to crashed or restarted nodes with null, since no response can arrive. */
   #giveUpLost(): void {
     for (const [requestId, { node, starts }] of [...this.#waiting]) {
       const handle = this.#cluster.members.require(node);
@@ -138,7 +138,7 @@ export class RealNodes implements SteppedCluster {
     }
   }
 
-  /** Resolves when it has left: the links may change then. */
+  /** Makes the node send a heartbeat. Resolves once it is sent, after which links can safely be changed. */
   #heartbeat(node: NodeId): Promise<void> {
     const { events, members } = this.#cluster;
     requirePossible({ type: 'heartbeat', node }, ruledCluster(this.#cluster));

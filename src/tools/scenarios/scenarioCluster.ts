@@ -12,8 +12,9 @@ import type { ScenarioBackend, ScenarioCluster } from './openScenario';
 import { startScratchCluster } from '../../service/cluster/scratchCluster';
 
 /**
- * Starts real nodes that find on their disks what the scenario begins with.
- * @throws LabError `node-failed`; nothing is left running then
+ * Starts real nodes with the scenario's initial terms and logs on their disks.
+ *
+ * @throws LabError `node-failed` if a node cannot start; no node is then left running
  */
 export async function startScenarioCluster(
   spawner: Spawner,
@@ -38,7 +39,7 @@ export async function startScenarioCluster(
   };
 }
 
-/** Scenarios of two folders, played on real nodes. */
+/** Creates the backend that loads scenarios from the bundled and user folders and plays them on real nodes. */
 export function scenarioBackend(spawner: Spawner, folders: ScenarioFolders): ScenarioBackend<Cluster> {
   return {
     list: () => listScenarios(folders),

@@ -6,7 +6,7 @@ import { withFieldsRead } from '../../shared/files/fieldForms';
 import { parseFile, type FileForm } from '../../shared/files/parseFile';
 import { SCENARIO_SETTINGS, scenarioSchema, type Scenario } from '../../shared/scenario/scenario';
 
-/** Fields of text: 1.10 and `true` are values like any other. */
+/** YAML keys whose values are kept as written, so that 1.10 and `true` stay strings. */
 const TEXTS = ['name', 'about', 'say', 'question', 'choices', 'key', 'value'];
 
 const SCENARIO: FileForm<Scenario> = {
@@ -24,7 +24,11 @@ const SCENARIO: FileForm<Scenario> = {
     isRecord(given) ? { ...given, cluster: completeCluster(given['cluster'] ?? {}) } : given,
 };
 
-/** @throws LabError `bad-file`: one line for each thing wrong, with its line and column and what is allowed */
+/**
+ * Parses and validates a scenario file.
+ *
+ * @throws LabError `bad-file` with one line per error, giving its line, column and the allowed values
+ */
 export function parseScenario(text: string, name: string): Scenario {
   return parseFile(text, name, SCENARIO);
 }
@@ -51,7 +55,7 @@ function keepTexts({ key, value }: Pair): void {
     });
 }
 
-/** A single action need not be in a list. */
+/** Wraps a single `do` action in a list, so that scenario files can omit the list syntax. */
 function listAction(pair: Pair): void {
   const { key, value } = pair;
   if (!isScalar(key) || key.value !== 'do' || !isMap(value)) return;
@@ -61,7 +65,7 @@ function listAction(pair: Pair): void {
   pair.value = list;
 }
 
-/** Null stays: a key without a value. */
+/** Keeps a YAML scalar as its source text, except for null (a key without a value). */
 function keepText(scalar: Scalar): void {
   if (scalar.value !== null) keepAsTyped(scalar);
 }

@@ -17,20 +17,22 @@ import { checksOf, leaderAmong } from './checks';
 import { StepClients } from './stepClient';
 import type { SteppedCluster } from './steppedCluster';
 
-/** So long is waited for what is expected, ms of the cluster's time. */
+/** Time for which a step waits for its expectation to hold, in ms of cluster time. */
 const PATIENCE_MS = 10_000;
-/** Where elections come by themselves, so many of the longest timeouts, if that is longer. */
+/** With election timers running, a step waits at least this many maximum election timeouts for its expectation. */
 const PATIENCE_TIMEOUTS = 10;
-/** What is expected must last two heartbeats: what is about to change is not there yet. */
+/** Number of heartbeat intervals for which an expectation must hold, so that a transient state does not pass. */
 const HEARTBEATS_THAT_IT_LASTS = 2;
-/** At most, ms. */
+/** Upper limit on the time for which an expectation must hold, ms. */
 const LASTING_MS = 500;
-/** After the user has changed the cluster, a step may never pass. It fails this soon also in slow motion, ms of real time. */
+/**
+ * Real-time limit, ms, on a step's wait in slow motion once the user has modified the cluster and it may never pass.
+ */
 const MODIFIED_PATIENCE_MS = 20_000;
-/** A timer that a step lets expire runs down for this many heartbeats, so that a reachable leader resets it at any speed. */
+/** Heartbeat intervals until a scripted timeout expires, so that a reachable leader can still reset the timer. */
 const COUNTDOWN_HEARTBEATS = 2;
 
-/** One performance of a scenario, step by step. */
+/** Executes a scenario on a cluster, one step at a time. */
 export class ScenarioRun {
   readonly #scenario: Scenario;
   readonly #cluster: SteppedCluster;
@@ -68,14 +70,14 @@ export class ScenarioRun {
     return { name, about, steps: [...this.#steps], commands, verdict: verdictOf(this.#steps) };
   }
 
-  /** The step under way is not finished, and no other begins. Call it in any case, before the cluster ends. */
+  /** Abandons the running step and prevents further ones. Must always be called before the cluster is stopped. */
   end(): void {
     this.#ended = true;
     this.#abandonStep();
     this.#cluster.end();
   }
 
-  /** The user changes the cluster. The step under way is abandoned, and is the next one again. */
+  /** Records that the user is modifying the cluster. The running step is abandoned and becomes the next step again. */
   interrupt(): void {
     this.#modified = true;
     this.#abandonStep();
@@ -89,7 +91,7 @@ export class ScenarioRun {
     this.#update(at, { state: 'ahead', checks: [] });
   }
 
-  /** Does the next step. Resolves to its result; null where none can begin now, or it was abandoned. */
+  /** Runs the next step and resolves to its result, or to null if no step can start or the step is abandoned. */
   async next(): Promise<StepProgress | null> {
     const at = this.#steps.findIndex(({ state }) => state === 'ahead');
     const step = this.#scenario.steps[at];
@@ -117,7 +119,7 @@ export class ScenarioRun {
         if (!(await this.#await(action, at, 0, signal))) return false;
       } else await this.#act(action, signal).catch(unlessSoAlready);
     }
-    // Text alone needs no slow motion.
+    // A step with only narration does not wait longer in slow motion.
     const isText = step.do.length === 0 && Object.keys(step.expect).length === 0;
     return this.#await(step.expect, at, this.#lastingMs / (isText ? this.#cluster.slowdown : 1), signal);
   }
@@ -147,7 +149,7 @@ export class ScenarioRun {
     else await this.#cluster.perform(resolveTargets(action, leaders));
   }
 
-  /** Who leads, or is about to: a step may begin with an election. */
+  /** Returns the leader's ID, first waiting for one to be elected if necessary. */
   async #leader(signal: AbortSignal): Promise<NodeId> {
     const cluster = this.#cluster;
     const untilMs = cluster.nowMs + this.#patienceMs;
@@ -164,7 +166,7 @@ export class ScenarioRun {
     }
   }
 
-  /** @param lastingMs how long it must be so */
+  /** Waits until the expectation has held for `lastingMs`. Returns false on timeout. `at` is the step's index. */
   async #await(
     expectation: Expectation,
     at: number,
@@ -204,7 +206,7 @@ export class ScenarioRun {
   }
 }
 
-/** All steps of a scenario that has not begun. */
+/** Returns the initial progress of each step of a scenario. */
 export function stepsAhead({ steps }: Scenario): StepProgress[] {
   return steps.map((step) => ({
     say: step.say,
@@ -221,7 +223,7 @@ function verdictOf(steps: readonly StepProgress[]): ScenarioProgress['verdict'] 
   return steps.every(({ state }) => state === 'held') ? 'held' : null;
 }
 
-/** A step asks for a state, such as a mended link. It does not fail when the cluster is in that state already. */
+/** Rethrows the error unless the action failed only because the cluster was already in the requested state. */
 function unlessSoAlready(error: unknown): void {
   if (!(error instanceof ImpossibleFault) || error.reason !== 'noChange') throw error;
 }

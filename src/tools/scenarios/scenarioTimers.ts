@@ -10,27 +10,27 @@ import { LEAD_MS } from '../../lab/cluster/network';
 import { ruledCluster } from '../../lab/faults/actions';
 import { requirePossible } from '../../lab/faults/rules';
 
-/** Nobody reads a step for so long, ms. */
+/** Delay by which held election timers are postponed, ms: longer than any user spends on a step. */
 const NEVER_MS = 24 * 3_600_000;
-/** Well before the longest timeout ends, ms. */
+/** Interval between postponements of held election timers, ms. Well below the longest election timeout. */
 const POSTPONE_INTERVAL_MS = 15_000;
 /**
- * A node on a busy machine may act this much later than it should, ms. Nodes that time out together are told this early,
- * and their requests take this long, so that none hears of another before its own timer has expired.
+ * Allowance for a node that runs late on a busy machine, ms. Nodes that must time out together get this much notice,
+ * and their messages are delayed this long, so that none receives a vote request before its own timer expires.
  */
 const MARGIN_MS = 400;
 
-/** The election timers of a scenario's real nodes. */
+/** Holds, releases and expires the election timers of a scenario's real nodes. */
 export class ScenarioTimers {
   readonly #cluster: Cluster;
   readonly #postponing: NodeJS.Timeout;
   readonly #ended = new AbortController();
-  /** Timers that a step lets expire are not postponed until then, monotonic ms. */
+  /** Monotonic time, ms, until which postponement is suspended so that a step's timers can expire. */
   #expiringUntilMs = -Infinity;
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster;
-    // The longest timeout is a minute, and a person may read a step for longer.
+    // Postpone held timers periodically: the longest timeout is a minute, and a user may spend longer on a step.
     this.#postponing = setInterval(() => {
       if (cluster.tuning.timersHeld && monotonicMs() > this.#expiringUntilMs)
         this.#restart(cluster.servers, monotonicMs() + NEVER_MS);
@@ -40,17 +40,22 @@ export class ScenarioTimers {
   async setHeld(held: boolean): Promise<void> {
     const cluster = this.#cluster;
     if (held === cluster.tuning.timersHeld) return;
-    // Each node then draws a timeout that counts from now.
+    // Restart the timers so that each node's new timeout counts from now.
     this.#restart(cluster.servers, monotonicMs() + MAX_TIMEOUT_MS);
     await cluster.setTimersHeld(held);
   }
 
-  /** @param afterMs at full speed @throws ImpossibleFault for a node that cannot start an election */
+  /**
+   * Makes the nodes' election timers expire together.
+   *
+   * @param afterMs delay until expiry at full speed; slow motion scales it
+   * @throws ImpossibleFault if a node cannot start an election
+   */
   async expire(nodes: readonly NodeId[], afterMs: number): Promise<void> {
     const cluster = this.#cluster;
     for (const node of nodes) requirePossible({ type: 'campaign', node }, ruledCluster(cluster));
     const { signal } = this.#ended;
-    // A message still in flight, such as a crashed leader's last heartbeat, would reset the timers.
+    // Wait for messages in flight, such as a crashed leader's last heartbeat, which would reset the timers.
     await sleep(Math.max(...cluster.network.delays.map(p99Of)) + MARGIN_MS, undefined, { signal });
     const marginMs = nodes.length > 1 ? MARGIN_MS : 0;
     const deadlineMs = monotonicMs() + Math.max(marginMs, afterMs * cluster.tuning.slowdown);

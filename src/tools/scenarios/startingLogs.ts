@@ -6,16 +6,16 @@ import type { Entry, RestoredState } from '../../node/raft/types';
 import { openWal } from '../../node/storage/wal';
 import { logPathIn } from '../../lab/cluster/disks';
 
-/** Beyond those of all clients that run. */
+/** Base client ID for a scenario's initial log entries, above the IDs of all running clients. */
 const FIRST_CLIENT_ID = 4_000_000;
 
-/** What a node finds on its disk when the scenario begins. */
+/** Returns a node's persistent state (term, vote and log) at the start of the scenario. */
 export function startingState({ cluster }: Scenario, node: NodeId): RestoredState {
   const { term, log } = diskOf(cluster, node);
   return { currentTerm: term, votedFor: null, entries: log.map((entry, i) => entryOf(entry, i + 1)) };
 }
 
-/** The same entry in two logs has the same bytes; each index has a client of its own, so that each command counts. */
+/** Encodes an initial log entry identically on every node. Each index gets its own client ID to avoid deduplication. */
 function entryOf({ term, set }: WrittenEntry, index: number): Entry {
   const stamp = { clientId: FIRST_CLIENT_ID + index, sequence: term };
   return {
@@ -24,7 +24,11 @@ function entryOf({ term, set }: WrittenEntry, index: number): Entry {
   };
 }
 
-/** Writes the nodes' disks, before they start. @throws LabError `io` */
+/**
+ * Writes each node's initial term and log to disk. Must be called before the nodes start.
+ *
+ * @throws LabError `io` if a log cannot be written
+ */
 export async function writeStartingLogs(scenario: Scenario, dataFolder: string): Promise<void> {
   const { durability, nodes } = scenario.cluster;
   if (durability === 'memory') return;

@@ -4,7 +4,7 @@ import type { ClientStatus } from '../../shared/scenario/expectation';
 import { encodeCommand } from '../../node/kv/command';
 import type { SteppedCluster } from './steppedCluster';
 
-/** Beyond those of a cluster's own clients. */
+/** Base client ID for a scenario's commands, above the IDs of the cluster's own clients. */
 const FIRST_CLIENT_ID = 3_000_000;
 
 export interface SentCommand {
@@ -14,8 +14,8 @@ export interface SentCommand {
 }
 
 /**
- * A scenario's clients. Unlike real ones they send each command once: it is to be seen what becomes of that very entry.
- * They only follow a redirect, as a node that does not lead has put nothing into its log.
+ * Sends a scenario's client commands. Unlike real clients, it never retries, so that the fate of each log entry stays
+ * visible. It does follow redirects, because a non-leader has appended nothing.
  */
 export class StepClients {
   readonly sent: SentCommand[] = [];
@@ -27,7 +27,7 @@ export class StepClients {
     this.#onChange = onChange;
   }
 
-  /** The answer may take as long as the scenario. */
+  /** Sends a command without waiting for the response, which has no timeout and updates the command's status. */
   send(operation: Operation, node: NodeId, name: string | null): void {
     const command: SentCommand = { name, operation, status: 'waiting' };
     const stamp = { clientId: FIRST_CLIENT_ID + this.sent.length, sequence: 1 };

@@ -27,11 +27,11 @@ import { VirtualFaults } from '../../lab/simulation/virtualFaults';
 import { startingState } from './startingLogs';
 import type { NodeView, StepAction, SteppedCluster } from './steppedCluster';
 
-/** More than a scenario can have. */
+/** Number of log entries read per node; more than a scenario's log can hold. */
 const MAX_ENTRIES = 200;
 const LOAD_CLIENT_ID = 1;
 
-/** What a virtual node's process has besides its core. */
+/** The in-memory state of a running simulated node. */
 interface Process {
   readonly core: RaftCore;
   readonly store: KeyValueStore;
@@ -43,7 +43,7 @@ interface WaitingClient {
   readonly resolve: (outcome: Outcome | null) => void;
 }
 
-/** A scenario's cluster in virtual time: the same steps always lead to the same end, and no second passes. */
+/** A scenario's cluster in virtual time. Runs are deterministic and do not wait in real time. */
 export class VirtualNodes implements SteppedCluster {
   readonly slowdown = 1;
   readonly #settings: ClusterSettings;
@@ -56,10 +56,10 @@ export class VirtualNodes implements SteppedCluster {
   readonly #processes = new Map<NodeId, Process>();
   readonly #waiting = new Map<number, WaitingClient>();
   #lastRequestId = 0;
-  /** Of nodes that have crashed. */
+  /** The last status and durable log of each node that has crashed. */
   readonly #last = new Map<NodeId, { readonly status: NodeStatus; readonly log: NodeLog }>();
 
-  /** @throws LabError `bad-argument` for a load that virtual time does not have */
+  /** @throws LabError `bad-argument` if the scenario uses a client load that the simulation does not support */
   constructor(scenario: Scenario) {
     const settings = (this.#settings = settingsOf(scenario));
     this.#timersHeld = timersHeldAfter(scenario, 0);
@@ -88,7 +88,7 @@ export class VirtualNodes implements SteppedCluster {
           this.#processOf(node).applier.applyTo(index);
           this.#load?.applied(node, index);
         },
-        // As a real node does that is told to give up a committed entry.
+        // Treat a core's fatal error as a crash, as a real node exits when asked to overwrite a committed entry.
         died: (node) => {
           this.#ended(node);
         },
@@ -139,7 +139,7 @@ export class VirtualNodes implements SteppedCluster {
       const deadlineMs = this.nowMs + action.afterMs;
       for (const node of action.nodes) this.#cluster.step(node, { type: 'setElectionDeadline', deadlineMs });
       this.#wait(action.afterMs);
-      // All of them expire before any request arrives, also on links without delay.
+      // Expire all the timers before any vote request arrives, even on links without delay.
       for (const node of action.nodes) this.#cluster.step(node, { type: 'tick' });
     } else if (action.type === 'startTimers') {
       this.#timersHeld = false;
@@ -157,7 +157,7 @@ export class VirtualNodes implements SteppedCluster {
     return this.#timersHeld ? withTimersHeld(timing) : timing;
   }
 
-  /** A paused node takes no input, so it gets its timing when it resumes. */
+  /** Applies the current timing to the nodes. A paused node accepts no input, so it is retuned when it resumes. */
   #retune(nodes: readonly NodeId[]): void {
     const timing = this.#timing;
     for (const node of nodes) {
@@ -195,7 +195,7 @@ export class VirtualNodes implements SteppedCluster {
     return Promise.resolve();
   }
 
-  /** Its time stands still already. */
+  /** Drops the pending requests. Nothing else needs stopping, since virtual time advances only on demand. */
   end(): void {
     this.#waiting.clear();
   }
@@ -218,7 +218,7 @@ export class VirtualNodes implements SteppedCluster {
     return { id, process: 'crashed', ...last };
   }
 
-  /** A link change takes a moment on real nodes, in which messages in flight arrive. */
+  /** Advances virtual time by `ms`, letting messages in flight arrive as they would on real nodes. */
   #wait(ms: number): void {
     const untilMs = this.nowMs + ms;
     this.#cluster.plan(untilMs, () => undefined);
@@ -252,7 +252,7 @@ export class VirtualNodes implements SteppedCluster {
     this.#cluster.start(core, undefined, restored);
   }
 
-  /** What the lab still shows of it is what is on its disk. */
+  /** Records a node's crash: fails its pending requests and keeps only its durable log entries for display. */
   #ended(id: NodeId): void {
     const { status, log } = this.#view(id);
     for (const [requestId, client] of [...this.#waiting]) {

@@ -4,7 +4,7 @@ import type { FaultTarget } from '../../shared/experiment/faultSchedule';
 import type { WrittenEntry } from '../../shared/scenario/expectation';
 import type { ScenarioAction } from '../../shared/scenario/scenario';
 
-/** What a step does, in a few words; null for what only waits. */
+/** Returns a short description of a scenario action, or null for `await`. */
 export function actionInWords(action: ScenarioAction): string | null {
   switch (action.type) {
     case 'await':
@@ -45,7 +45,7 @@ function who(target: FaultTarget): string {
   return typeof target === 'number' ? nodeLetter(target) : 'the leader';
 }
 
-/** `1 1 2:x←5`: each entry's term, and what it sets. */
+/** Formats a log as each entry's term and the value it sets, such as `1 1 2:x←5`. */
 export function logInWords(log: readonly WrittenEntry[]): string {
   if (log.length === 0) return 'empty';
   return log

@@ -69,7 +69,7 @@ const FLAGS = {
   json,
 };
 
-/** The exit code is 0 when our result is the published one. */
+/** The `reproduce` command. Exits with code 0 only if the results match the published ones. */
 export const reproduce = command({
   takes: one('what', EXPERIMENTS),
   flags: FLAGS,
@@ -87,7 +87,7 @@ async function reproduceAndPrint(
   }
   const { engine, concurrency, trials, seed = defaultSeed(engine), json: asJson } = flags;
   if (what === 'thesis-wan') requireNoneOf(flags);
-  // Without randomness, real nodes take an hour for a line.
+  // By default, real nodes skip Figure 16's line with a fixed timeout, which would take an hour.
   const lines = flags.lines ?? (engine === 'processes' ? FIGURE_16_RANDOMISED : FIGURE_16_LINES);
   const runsFolder = await writableFolder(flags.out ?? defaultRunsFolder());
 
@@ -110,7 +110,7 @@ async function reproduceAndPrint(
   }
 }
 
-/** What only Figure 16 has. */
+/** Rejects the flags that apply only to `reproduce fig16`. */
 function requireNoneOf(flags: Values<typeof FLAGS>): void {
   if (flags.engine === 'processes') {
     throw new LabError(
@@ -124,7 +124,7 @@ function requireNoneOf(flags: Values<typeof FLAGS>): void {
   }
 }
 
-/** Lines of the figure, in its order. */
+/** Parses `--lines` into lines of Figure 16, in the figure's order. */
 function readLines(text: string): readonly Figure16Line[] {
   const wanted = text.split(',').map((name) => name.trim().replace('–', '-'));
   const nameOf = ({ minMs, maxMs }: Figure16Line): string => `${minMs}-${maxMs}`;

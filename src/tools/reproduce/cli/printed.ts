@@ -11,13 +11,13 @@ import {
 import { dkwHalfWidth } from '../../../lab/statistics/ecdf';
 import { blocksAsText } from '../../../terminal/io/blockLines';
 
-/** The verdict on a whole reproduction. */
+/** The overall result of reproducing a published experiment. */
 export interface Reproduction {
-  /** Null when it was not brought to its end, or has nothing that is judged. */
+  /** Whether the results match the published ones; null if the run was incomplete or nothing was evaluated. */
   readonly reproduced: boolean | null;
   readonly trials: number;
   readonly seed: number;
-  /** Where the runs and the CSV are. */
+  /** Folder that holds the runs and the CSV file. */
   readonly folder: string;
 }
 

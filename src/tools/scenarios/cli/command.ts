@@ -20,7 +20,7 @@ import { EXIT_INTERRUPTED, onInterrupt } from '../../../terminal/io/interrupt';
 import { EXIT_FAILED, note, print } from '../../../terminal/io/output';
 import { ProgressDisplay } from '../../../terminal/io/progress';
 
-/** The exit code is 1 when something was not as expected. */
+/** The `scenario` command. Exits with code 1 if a step does not go as expected. */
 export const scenario = command({
   takes: atMostOne('file or name'),
   flags: { engine, json },
@@ -52,7 +52,11 @@ export const scenario = command({
   },
 });
 
-/** A file, wherever it is, or the name of one that is listed. @throws LabError `bad-argument`, `bad-file` */
+/**
+ * Loads a scenario by file path or by ID.
+ *
+ * @throws LabError `bad-argument` if there is no such scenario; `bad-file` if it is invalid
+ */
 async function chosenScenario(folders: ScenarioFolders, name: string): Promise<Scenario> {
   if (existsSync(name)) return parseScenario(readTextFile(name, 'scenario'), basename(name));
   const found = await findScenario(folders, name);
@@ -64,7 +68,7 @@ async function chosenScenario(folders: ScenarioFolders, name: string): Promise<S
   );
 }
 
-/** Prints each step as soon as it is over. */
+/** Runs a scenario, printing each step as it finishes, and returns the exit code. */
 async function play(run: ScenarioRun, display: ProgressDisplay, asJson: boolean): Promise<number> {
   const stop = new AbortController();
   const takeOff = onInterrupt(() => {
@@ -93,7 +97,7 @@ async function play(run: ScenarioRun, display: ProgressDisplay, asJson: boolean)
   }
 }
 
-/** The step under way, and what it waits for. */
+/** Shows the running step, or the expectation that it is waiting for, in the progress display. */
 function showStep(display: ProgressDisplay, { steps }: ScenarioProgress): void {
   const done = steps.findIndex(({ state }) => state === 'running');
   const step = steps[done];

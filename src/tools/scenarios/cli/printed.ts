@@ -26,7 +26,7 @@ export function headOfScenario({ name, about }: Scenario): string {
   return `${colors.bold(plainLine(name))}\n${colors.dim(plainLine(about))}\n`;
 }
 
-/** @param number counted from 1 */
+/** Formats a finished step and its failed checks for the terminal. `number` is 1-based. */
 export function stepLines({ say, state, checks, problem }: StepProgress, number: number): string {
   const mark = state === 'held' ? colors.green('✓') : colors.red('✕');
   const wrong = checks.filter(({ found }) => found !== null);
