@@ -9,7 +9,7 @@ const called = (client: string): ClientEvent => ({
 });
 const answered = (client: string): ClientEvent => ({ type: 'answered', client, value: '1' });
 
-it('draws an operation without an answer to the end, and marks the one answered last', () => {
+it('operationRowsOf extends an unanswered operation to the end, and marks the last answered', () => {
   const { rows, columns } = operationRowsOf([
     { ...called('a'), file: 'f', line: 1 },
     { ...called('b'), file: 'f', line: 2 },
@@ -30,14 +30,14 @@ it('draws an operation without an answer to the end, and marks the one answered 
   ]);
 });
 
-it('keeps the offending operation among 12 rows, however early it was called', () => {
+it('operationRowsOf keeps the offending operation among its 12 rows, however early it began', () => {
   const between = Array.from({ length: 20 }, () => [called('b'), answered('b')]).flat();
   const { rows, omitted } = operationRowsOf([called('a'), ...between, answered('a')]);
   expect([rows.length, omitted]).toEqual([12, 9]);
   expect(rows[0]).toMatchObject({ client: 'a', from: 0, to: 23, isOffending: true });
 });
 
-it('shows both ends of a long value', () => {
+it('operationRowsOf shows both ends of a long value', () => {
   const { rows } = operationRowsOf([
     called('a'),
     { type: 'answered', client: 'a', value: `A${'x'.repeat(99)}Z` },

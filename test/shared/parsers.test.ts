@@ -95,7 +95,7 @@ it('a duration is a number or null', () => {
 });
 
 // At this length, quadratic time is many minutes.
-describe('a long repetition does not hang', () => {
+describe('a parser does not hang on long repetitive input:', () => {
   const long = (piece: string): string => piece.repeat(900_000 / piece.length);
   const readEtcd = (text: string): unknown => readConfiguration('etcd', text);
 

@@ -4,7 +4,7 @@ import { FileOffers } from '../../../src/service/windows/fileOffers';
 
 const file = (fileName: string) => textFile(fileName, 'text/plain', fileName);
 
-it('an offered file is taken once, under a path of its own', () => {
+it('an offered file has a unique path and can be fetched once', () => {
   const offers = new FileOffers();
   const first = offers.offer(file('a'));
   const second = offers.offer(file('b'));
@@ -14,7 +14,7 @@ it('an offered file is taken once, under a path of its own', () => {
   expect(offers.take(first.path)).toBeUndefined();
 });
 
-it('files that nobody fetches make room for later ones', () => {
+it('the oldest unfetched file is dropped when too many are offered', () => {
   const offers = new FileOffers();
   const [first, ...later] = Array.from({ length: 17 }, (_, i) => offers.offer(file(String(i))));
   expect(offers.take(first!.path)).toBeUndefined();

@@ -26,7 +26,7 @@ function event(sequence: number): LabEvent {
 }
 
 describe('FrameFeed', () => {
-  it('has at most two frames unacknowledged, and counts what it folds together', async () => {
+  it('has at most two frames unacknowledged, and counts the frames it coalesces', async () => {
     const window = new SlowWindow();
     const feed = new FrameFeed(window, [], [], []);
     for (let i = 0; i < 5; i += 1) feed.offer(NOTHING);
@@ -64,7 +64,7 @@ describe('FrameFeed', () => {
     expect(frame!.messages).toHaveLength(400);
   });
 
-  it('goes on when a window fails to acknowledge', async () => {
+  it('keeps sending frames after a window fails to acknowledge one', async () => {
     const frames: LabFrame[] = [];
     const feed = new FrameFeed(
       {

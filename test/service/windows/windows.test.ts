@@ -26,8 +26,8 @@ function open(): { readonly frames: LabFrame[]; readonly close: () => void } {
 
 const told = (frames: readonly LabFrame[]) => frames.flatMap(({ events }) => events.map(({ text }) => text));
 
-describe('the windows on a lab', () => {
-  it('are all told the same, and who comes later what came before, up to 500 events', async () => {
+describe('windows connected to a lab', () => {
+  it('all receive the same events, and a late one receives up to 500 earlier events', async () => {
     const first = open();
     for (let i = 1; i <= 600; i += 1) windows.note(`event ${i}`);
     const later = open();
@@ -39,7 +39,7 @@ describe('the windows on a lab', () => {
     expect(later.frames.at(-1)?.events.at(-1)?.sequence).toBe(601);
   });
 
-  it('get no more frames once they have closed, and the others go on', async () => {
+  it('receive no frames after closing, while the others still do', async () => {
     const [one, other] = [open(), open()];
     await vi.advanceTimersByTimeAsync(50);
     one.close();

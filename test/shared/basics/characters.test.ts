@@ -8,6 +8,6 @@ it.each([
   ['👩‍👩‍👧👩‍👩‍👧👩‍👩‍👧', 3, '👩‍👩‍👧👩‍👩‍👧👩‍👩‍👧'],
   ['👩‍👩‍👧👩‍👩‍👧👩‍👩‍👧', 2.5, '👩‍👩‍👧…'],
   ['abc', 0.4, 'a…'],
-])('%j in the room of %d characters is %j', (written, room, shown) => {
+])('inRoom shortens %j to a width of %d characters as %j', (written, room, shown) => {
   expect(inRoom(written, room)).toBe(shown);
 });

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { csvRows, textOfCsv } from '../../../src/shared/basics/csv';
 
 describe('CSV', () => {
-  it('is read back as it was written by another reader of RFC 4180, apostrophes of formulas apart', () => {
+  it('round-trips through another RFC 4180 parser, except for apostrophes that escape formulas', () => {
     const field = fc.oneof(
       fc.string(),
       fc.constantFrom('=1+1', '-5', '＝x', 'a "b"', 'two\r\nlines', 'a,b', ' '),
@@ -24,12 +24,12 @@ describe('CSV', () => {
     );
   });
 
-  it('writes numbers and booleans plainly, negative ones too, and null as nothing', () => {
+  it('writes numbers (also negative) and booleans plainly, and null as an empty field', () => {
     expect(csvRows([[-1.5, true, null, 0]])).toBe('-1.5,true,,0\r\n');
   });
 
   it.each(['=1+1', '+1', '-1', '@x', '\tx', '\rx', '＝1', '＋1', '－1', '＠x'])(
-    'lets no spreadsheet make a formula of %j',
+    'escapes %j so that a spreadsheet does not treat it as a formula',
     (text) => {
       const [[field]] = parse(csvRows([[text]])) as [[string]];
       expect(field).toBe(`'${text}`);

@@ -9,7 +9,7 @@ describe('an even sample', () => {
     expect(sample.offered).toBe(4800);
   });
 
-  it('of every eighth message to 24 followers in turn has some to each', () => {
+  it('of one in 8 messages sent round-robin to 24 followers includes every follower', () => {
     const sample = new EvenSample();
     const receivers = Array.from({ length: 100 * 24 }, (_, i) => i % 24);
     expect(new Set(receivers.filter(() => sample.takes(8))).size).toBe(24);

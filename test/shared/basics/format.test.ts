@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { perDayShort, predictedPerDay } from '../../../src/shared/basics/format';
 
-describe('how often a day', () => {
+describe('a rate per day', () => {
   it.each([
     [0, 'none predicted', '<0.01'],
     [50_000, '> 1 per minute', '>1440'],
@@ -11,7 +11,7 @@ describe('how often a day', () => {
     [0.01, '3.7 per year', '0.01'],
     [1e-4, 'none predicted', '<0.01'],
     [1e-12, 'none predicted', '<0.01'],
-  ])('%d is "%s", and "%s" in a table', (value, words, short) => {
+  ])('of %d is formatted as "%s", and as "%s" in a table', (value, words, short) => {
     expect(predictedPerDay(value)).toBe(words);
     expect(perDayShort(value)).toBe(short);
   });

@@ -8,7 +8,7 @@ function refused(schema: z.ZodType, data: unknown): z.ZodError {
   return parsed.error;
 }
 
-describe('what a schema refused', () => {
+describe('a schema validation error', () => {
   it.each([
     [z.object({ nodes: z.int().max(25) }), { nodes: 30 }, 'nodes: at most 25'],
     [z.object({ nodes: z.int().min(1) }), { nodes: 0 }, 'nodes: at least 1'],
@@ -32,11 +32,11 @@ describe('what a schema refused', () => {
       'unknown field "heartbaetMs"',
     ],
     [z.string().regex(/^x$/, 'Only x.'), 'y', 'Only x.'],
-  ])('is said in plain words (%#)', (schema, data, words) => {
+  ])('is described in plain words (%#)', (schema, data, words) => {
     expect(issuesInWords(refused(schema, data))).toBe(words);
   });
 
-  it('of the arguments of a call does not number them', () => {
+  it('in the arguments of a call omits the argument’s position', () => {
     const call = z.tuple([z.object({ tags: z.array(z.string().max(3)) })]);
     expect(argumentIssuesInWords(refused(call, [{ tags: ['lan', 'wide'] }]))).toBe(
       'tags.1: at most 3 characters',

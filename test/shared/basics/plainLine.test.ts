@@ -8,11 +8,11 @@ describe('a plain line', () => {
     ['one\r\ntwo\tthree\u2028four', 'one two three four'],
     ['\u202Eabc\u202C', 'abc'],
     ['\u0007bell\u0000', 'bell'],
-  ])('has nothing that a terminal obeys: %j', (text, line) => {
+  ])('has no terminal control characters: %j', (text, line) => {
     expect(plainLine(text)).toBe(line);
   });
 
-  it('keeps what people write', () => {
+  it('keeps ordinary text unchanged', () => {
     expect(plainLine('Größe 1.10 · 三 ✓')).toBe('Größe 1.10 · 三 ✓');
   });
 });

@@ -56,7 +56,7 @@ describe('trialsForHalfWidth', () => {
     [0.05, 1851],
     [0.2, 6165],
     [0.5, 9675],
-  ])('asks for ±0.01 at %f for about %i trials', (p, documented) => {
+  ])('estimates that ±0.01 at a rate of %f takes about %i trials', (p, documented) => {
     const trials = trialsForHalfWidth(p, 0.01);
     expect(trials).toBeLessThanOrEqual(documented);
     expect(trials * 1.01 + 1).toBeGreaterThanOrEqual(documented);

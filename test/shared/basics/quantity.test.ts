@@ -17,17 +17,17 @@ describe('a duration', () => {
     ['1m30s', 90_000],
     ['2 seconds', 2000],
     ['1.1s', 1100],
-  ])('%j is %d ms', (text, ms) => {
+  ])('written as %j is %d ms', (text, ms) => {
     expect(durationMs(text)).toBe(ms);
   });
 
-  it('counts a bare number in the unit of who wrote it', () => {
+  it('without a unit is read in the caller’s default unit', () => {
     expect(durationMs('3000000000', 1e-6)).toBe(3000);
     expect(durationMs('3s', 1e-6)).toBe(3000);
   });
 
   it.each(['', 'fast', '-1', '5 apples', '1m30', '5%', '1,5', '0x10', 'Infinity', '5ms!'])(
-    '%j is none',
+    'written as %j is rejected',
     (text) => {
       expect(durationMs(text)).toBeNull();
     },
@@ -42,11 +42,11 @@ describe('a share', () => {
     ['0.3%', 0.003],
     ['100%', 1],
     ['0', 0],
-  ])('%j is %d', (text, share) => {
+  ])('written as %j is %d', (text, share) => {
     expect(shareIn(text)).toBe(share);
   });
 
-  it.each(['', '%', '101%', '1.5', '-5%', '5%%', 'half'])('%j is none', (text) => {
+  it.each(['', '%', '101%', '1.5', '-5%', '5%%', 'half'])('written as %j is rejected', (text) => {
     expect(shareIn(text)).toBeNull();
   });
 });
@@ -67,13 +67,16 @@ describe('a range', () => {
     '0.15s-0.3s',
     '0.15-0.3s',
     '150ms to 0.3s',
-  ])('%j runs from 150 to 300 ms', (text) => {
+  ])('written as %j runs from 150 to 300 ms', (text) => {
     expect(rangeMs(text)).toEqual([150, 300]);
   });
 
-  it.each(['', '150', '150-', '-150', '150-200-300', '150,300', '1.5.2', 'a-b'])('%j is none', (text) => {
-    expect(rangeMs(text)).toBeNull();
-  });
+  it.each(['', '150', '150-', '-150', '150-200-300', '150,300', '1.5.2', 'a-b'])(
+    'written as %j is rejected',
+    (text) => {
+      expect(rangeMs(text)).toBeNull();
+    },
+  );
 });
 
 it('a plain number has no unit, sign or hexadecimal digits', () => {

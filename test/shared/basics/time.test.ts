@@ -5,20 +5,20 @@ import { monotonicMs, watchUntil } from '../../../src/shared/basics/time';
 const youngBytes = (): number =>
   getHeapSpaceStatistics().find(({ space_name }) => space_name === 'new_space')!.space_used_size;
 
-describe('watching the clock', () => {
-  it('ends at the time or after it, and says when', () => {
+describe('watchUntil', () => {
+  it('returns the current time, at or after the deadline', () => {
     const atMs = monotonicMs() + 1;
     const endedMs = watchUntil(atMs);
     expect(endedMs).toBeGreaterThanOrEqual(atMs);
     expect(monotonicMs()).toBeGreaterThanOrEqual(endedMs);
   });
 
-  it('looks at least once where the time is over', () => {
+  it('reads the clock at least once if the deadline has passed', () => {
     const beforeMs = monotonicMs();
     expect(watchUntil(-Infinity)).toBeGreaterThanOrEqual(beforeMs);
   });
 
-  it('leaves little for the garbage collector, which would make the next deadline late', () => {
+  it('allocates little, because garbage collection would make the next deadline late', () => {
     const leftBytes = Array.from({ length: 21 }, () => {
       const before = youngBytes();
       watchUntil(monotonicMs() + 2);

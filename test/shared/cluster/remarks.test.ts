@@ -37,7 +37,7 @@ describe('advice on legal settings', () => {
     expect(texts({ loss: 0.3 })[0]).toContain('At 30% loss');
   });
 
-  it('puts the most harmful first: what leaves no leader, then what splits votes', () => {
+  it('lists the most harmful first: settings that leave no leader, then split votes', () => {
     const harms = texts({ loss: 1, heartbeatMs: 200, electionTimeoutMaxMs: 180 });
     expect(harms.map((text) => /no leader|depose|expect split/.exec(text)?.[0])).toEqual([
       'no leader',
@@ -59,14 +59,14 @@ describe('advice on legal settings', () => {
     expect(texts({ nodes: 2 })[0]).toBe('note: 2 nodes tolerate 0 crashes, the same as 1.');
   });
 
-  it('speaks of nothing but itself to a cluster of one', () => {
+  it('is only a single-node note for a cluster of one', () => {
     expect(texts({ nodes: 1, heartbeatMs: 500, electionTimeoutMaxMs: 150 })).toEqual([
       'note: A single node is its own majority, so it becomes leader immediately.',
     ]);
   });
 });
 
-describe('late timers', () => {
+describe('the remark on late timers', () => {
   it.each([
     [29, 20, null],
     [null, 20, null],
@@ -76,7 +76,10 @@ describe('late timers', () => {
       'Timers are 117 ms late: 5 nodes are too many for this machine right now. Use fewer nodes or less load.',
     ],
     [117.3, 0, 'Timers are 117 ms late: 5 nodes are too many for this machine right now. Use fewer nodes.'],
-  ])('of %s ms at %i commands a second and timeouts from 150 ms on', (lateMs, clientLoadPerSecond, text) => {
-    expect(latenessRemark({ ...paper, clientLoadPerSecond }, lateMs)?.text ?? null).toBe(text);
-  });
+  ])(
+    'is as expected for %s ms late at %i commands per second and a 150 ms minimum timeout',
+    (lateMs, clientLoadPerSecond, text) => {
+      expect(latenessRemark({ ...paper, clientLoadPerSecond }, lateMs)?.text ?? null).toBe(text);
+    },
+  );
 });

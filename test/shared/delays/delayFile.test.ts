@@ -63,18 +63,18 @@ describe('delays in a table', () => {
       [3, 4],
     ],
     ['lost messages', 'latency_ms\n1\n-\nNaN\n*\n2', [1, 2]],
-  ])('%s', (_what, text, delaysMs) => {
+  ])('are read correctly: %s', (_what, text, delaysMs) => {
     expect(delaysIn(text)).toEqual(delaysMs);
   });
 
-  it('say which rows were left out', () => {
+  it('come with a note on the rows that were skipped', () => {
     expect(readDelayFile('ms\n1\nNA\n2', 'write').readAs).toContain('1 row without a value skipped');
     expect(readDelayFile(sampleInput('delays-total-row.csv'), 'write').readAs).toBe(
       '5 values of column rtt_ms; 1 summary row skipped, starting at line 7',
     );
   });
 
-  it('are those of the column that is named', () => {
+  it('are taken from the named column', () => {
     const text = 'min_ms,avg_ms,max_ms\n1,2,3\n4,5,6';
     expect(delaysIn(text, 'avg_ms')).toEqual([2, 5]);
     expect(delaysIn(text, '3')).toEqual([3, 6]);
@@ -107,11 +107,11 @@ describe('delays in a table', () => {
     ['host,port\na,2380\nb,2380', 'The file has no delays'],
     ['ms\n', 'The file has no delays'],
     ['', 'The file has no delays'],
-  ])('%j is refused with what to do', (text, words) => {
+  ])('are refused with advice for %j', (text, words) => {
     expect(() => delaysIn(text)).toThrow(words);
   });
 
-  it('become a histogram when there are many, ends included, and can be written as any other', () => {
+  it('become a histogram if there are many, which keeps both extremes and can be formatted', () => {
     const { delay } = readDelayFile(Array.from({ length: 50_001 }, (_, i) => i / 1000).join('\n'), 'latency');
     if (delay.kind !== 'histogram') throw new Error('not a histogram');
     expect(sampleCount(delay)).toBe(50_001);
@@ -120,7 +120,7 @@ describe('delays in a table', () => {
   });
 });
 
-describe('round trips that a tool printed are halved:', () => {
+describe('round trips in a tool’s output', () => {
   it.each([
     [
       'ping on Linux',
@@ -157,13 +157,13 @@ describe('round trips that a tool printed are halved:', () => {
       'fping',
       '10.0.0.2 : [0], 84 bytes, 15.2 ms (15.2 avg, 0% loss)\n10.0.0.2 : [1], 84 bytes, 16.0 ms (15.6 avg, 0% loss)',
     ],
-  ])('%s', (_tool, text) => {
+  ])('are halved to one-way delays: %s', (_tool, text) => {
     expect(delaysIn(text)).toEqual([7.6, 8]);
     const [what] = readDelayFile(text, 'latency').readAs.split('; ');
     expect(what).toBe('2 ping responses, halved to get the one-way delay');
   });
 
-  it('but not where the delay is no message’s', () => {
+  it('are not halved when read as write times', () => {
     expect(readDelayFile('rtt_ms\n3\n', 'write')).toEqual({
       delay: { kind: 'empirical', samplesMs: [3] },
       facts: { count: 1 },
@@ -172,7 +172,7 @@ describe('round trips that a tool printed are halved:', () => {
   });
 });
 
-it('takes the requests of ioping as they are, without the first, which warms the disk up', () => {
+it('ioping requests are read unhalved, without the first, which warms up the disk', () => {
   const text = [
     '4 KiB <<< . (ext4 /dev/sda1 100.0 GiB): request=1 time=241.9 us (warmup)',
     '4 KiB <<< . (ext4 /dev/sda1 100.0 GiB): request=2 time=417.5 us',
@@ -192,6 +192,6 @@ it.each([
     'mtr --report',
     'HOST: a      Loss%   Snt   Last   Avg  Best  Wrst StDev\n  1.|-- b  0.0%    10    0.4   0.5   0.3   0.9   0.2',
   ],
-])('says what is missing where %s gives only averages', (_tool, text) => {
+])('a delay file is refused with advice if %s gives only averages', (_tool, text) => {
   expect(() => readDelayFile(text, 'latency')).toThrow(/only averages.*ping without -q/);
 });

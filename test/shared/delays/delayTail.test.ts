@@ -38,19 +38,19 @@ const delays: readonly Distribution[] = [
   },
 ];
 
-describe.each(delays)('delays of $kind', (delay) => {
+describe.each(delays)('$kind delays', (delay) => {
   it('are longer than their p-quantile with probability 1 − p', () => {
     for (const p of [0.01, 0.5, 0.99, 0.999999]) {
       expect(longerThan(delayQuantile(p, delay), delay) / (1 - p)).toBeCloseTo(1, 6);
     }
   });
 
-  it('are never shorter than nothing, and become rarer', () => {
+  it('are never negative, and their tail probability does not increase', () => {
     expect(longerThan(-1, delay)).toBe(1);
     expect(longerThan(20, delay)).toBeGreaterThanOrEqual(longerThan(21, delay));
   });
 
-  it('are typically spread over all of it', () => {
+  it('have typical values that fall evenly on both sides of the median', () => {
     const typical = typicalDelays(12, delay);
     expect(typical).toHaveLength(12);
     expect(typical.filter((ms) => ms < delayQuantile(0.5, delay))).toHaveLength(6);
@@ -73,7 +73,7 @@ it('measured delays have the quantiles of their samples', () => {
   }
 });
 
-it('spikes leave the median alone and make the tail', () => {
+it('spikes leave the median unchanged and determine the tail', () => {
   const spiky: Distribution = {
     kind: 'spikes',
     usual: { kind: 'fixed', ms: 15 },
@@ -85,7 +85,7 @@ it('spikes leave the median alone and make the tail', () => {
   expect(longerThan(15, spiky)).toBeCloseTo(0.02, 12);
 });
 
-it('a fixed delay is longer than less, and no longer than itself', () => {
+it('a fixed delay exceeds every smaller value, but not its own', () => {
   const fixed: Distribution = { kind: 'fixed', ms: 4 };
   expect([longerThan(3.9, fixed), longerThan(4, fixed)]).toEqual([1, 0]);
   expect(typicalDelays(12, fixed)).toEqual([4]);

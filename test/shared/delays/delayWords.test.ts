@@ -27,7 +27,7 @@ it.each([
   expect(delayInShort(parseDistribution(typed))).toBe(words);
 });
 
-it('conditions of a link are told in a few words, and only those that are its own', () => {
+it('a link’s description lists only the conditions set on that link', () => {
   expect(conditionsInWords({ loss: 0.125, delay: { kind: 'fixed', ms: 40 } })).toBe(
     'loss 12.5%, latency 40 ms',
   );

@@ -26,7 +26,7 @@ const spiked = fc
 const any = fc.oneof(plain, spiked).map((given) => distributionSchema.parse(given));
 
 describe('the short form of a delay', () => {
-  it('reads back as what it was written from', () => {
+  it('parses back to the delay that was formatted', () => {
     fc.assert(
       fc.property(any, (delay) => {
         expect(parseDistribution(formatDistribution(delay))).toEqual(delay);
@@ -55,7 +55,7 @@ describe('the short form of a delay', () => {
         spike: { kind: 'uniform', minMs: 100, maxMs: 200 },
       },
     ],
-  ])('%s is a delay', (text, delay) => {
+  ])('accepts %s', (text, delay) => {
     expect(parseDistribution(text)).toEqual(delay);
   });
 
@@ -75,17 +75,17 @@ describe('the short form of a delay', () => {
     '15+1%:',
     '1+1%:2+1%:3',
     'fixed:15',
-  ])('%j is refused with what is allowed', (text) => {
+  ])('refuses %j and states what is allowed', (text) => {
     expect(() => parseDistribution(text)).toThrow(`"${text}" is not a delay: ${DISTRIBUTION_HELP}.`);
   });
 });
 
 describe('the label of a delay', () => {
-  it('is the short form, as long as that can be read', () => {
+  it('is the short form while that is readable', () => {
     expect(distributionLabel(parseDistribution('15+1%:empirical:1/2'))).toBe('15+1%:empirical:1/2');
   });
 
-  it('says of many samples how many and their median', () => {
+  it('gives the count and median of a long list of samples', () => {
     const samplesMs = Array.from({ length: 1001 }, (_, i) => i / 10);
     expect(distributionLabel({ kind: 'empirical', samplesMs })).toBe('empirical(n=1001 median=50)');
   });

@@ -46,7 +46,7 @@ describe('the text output of fio', () => {
     expect(histogramTail(95, bucketsIn(text))).toBeCloseTo(0.0001, 8);
   });
 
-  it('may be cut down to the percentiles of sync, and then says what is missing', () => {
+  it('may contain only the sync percentiles, and then gets a note on what is missing', () => {
     const text = 'sync percentiles (msec):\n | 1.00th=[ 2], 50.00th=[ 4],\n | 99.00th=[ 9], 99.99th=[ 1200]';
     expect(figuresIn(text)).toEqual([2, 4, 9, 1200]);
     const { facts, readAs } = readDelayFile(text, 'write');
@@ -54,7 +54,7 @@ describe('the text output of fio', () => {
     expect(readAs).toMatch(/count is not in the file.*maximum is missing/);
   });
 
-  it('adds up its jobs', () => {
+  it('is summed over its jobs', () => {
     expect(readDelayFile(sampleInput('fio-two-jobs.txt'), 'write').readAs).toMatch(
       /^178 syncs of 2 fio jobs/,
     );
@@ -104,7 +104,7 @@ describe('the JSON output of fio', () => {
     expect(() => readDelayFile(text, 'write', 'x')).toThrow('Available jobs: fast, slow, reader.');
   });
 
-  it('counts the interim reports of a run once, and separate runs each', () => {
+  it('counts a run’s interim reports once, and each separate run', () => {
     const at = (timestamp: number, elapsed: number, count: number): string =>
       report([binned('wal', { 1e6: count }, 1e6, { elapsed })], { timestamp });
     expect(readDelayFile(at(110, 10, 50) + at(120, 21, 90) + at(500, 5, 7), 'write').facts.count).toBe(97);
@@ -127,10 +127,10 @@ it.each([
   ['terse output', '3;fio-3.33;a;0;0;0;0;1.000000%=0;200;8691', 'Use --output-format=normal or json'],
   ['JSON that is cut off', JSON_TEXT.slice(0, -40), 'The fio JSON is incomplete'],
   ['text that is cut off', TEXT.slice(0, TEXT.indexOf('70.00th=[ 7700]')), 'lacks percentiles'],
-])('fio: %s is refused', (_what, text, words) => {
+])('fio output is refused: %s', (_what, text, words) => {
   expect(() => readDelayFile(text, 'write')).toThrow(words);
 });
 
-it('does not take a disk for a network', () => {
+it('fio output is refused as network latency', () => {
   expect(() => readDelayFile(TEXT, 'latency')).toThrow('measures a disk');
 });

@@ -30,14 +30,14 @@ describe('a histogram', () => {
   });
 
   it.each(['histogram:1e-7-2e-7:0.5/3:2', 'histogram:0-1:5+1%:histogram:9-10:1'])(
-    '%s round-trips',
+    'round-trips through the text %s',
     (text) => {
       expect(formatDistribution(parseDistribution(text))).toBe(text);
     },
   );
 
   it.each(['', '1-2', '2-1:5', '0-2:1/1-3:1', '0-1:0', '0-1:1:1', '0-70000:1'])(
-    'histogram:%s is refused',
+    'written as histogram:%s is refused',
     (text) => {
       expect(() => parseDistribution(`histogram:${text}`)).toThrow('is not a delay');
     },

@@ -56,7 +56,7 @@ it('a matrix has one number format', () => {
   expect(() => longest('12;1,200')).toThrow('"1,200"');
 });
 
-it('a resaved trials file has one number format', () => {
+it('a re-saved trials file has one number format', () => {
   const rewritten = (text: string) => foreignCsv(text)!(text).split('\n')[1];
   expect(rewritten('a,b,c\nTRUE,"1,204",153.25')).toBe('true,1204,153.25');
   expect(rewritten('a;b;c\nWAHR;1,204;153,25')).toBe('true,1.204,153.25');
@@ -69,7 +69,7 @@ it('a log has one number format, and the JVM writes its locale’s decimal comma
   expect(() => msOf('Unreasonably long 2,500ms poll interval')).toThrow('"2,500ms"');
 });
 
-it('a field takes a decimal comma, but no number with two readings', () => {
+it('a field accepts a decimal comma, but not an ambiguous number', () => {
   expect(['2,5', '0,125', '2.500', '2,500'].map((text) => numberInField(text, 'ms'))).toEqual([
     2.5,
     0.125,

@@ -68,19 +68,19 @@ it.each<[string, string, number, number, number]>([
     1,
     2,
   ],
-])('counts lost pings from %s', (_what, text, count, lost, sent) => {
+])('readDelayFile counts lost pings from %s', (_what, text, count, lost, sent) => {
   const { facts, readAs } = readDelayFile(text, 'latency');
   expect(facts.count).toBe(count);
   expect((1 - (facts.loss ?? 0)) ** 2).toBeCloseTo(1 - lost / sent, 9);
   expect(readAs).toContain(`${lost} of ${sent} lost`);
 });
 
-it('tells no loss from an unknown one', () => {
+it('readDelayFile distinguishes zero loss from unknown loss', () => {
   expect(readDelayFile(answers([1, 2]), 'latency').facts).toEqual({ count: 2, loss: 0 });
   expect(readDelayFile(REPLY, 'latency').facts).toEqual({ count: 1 });
 });
 
-it('says when no ping was answered', () => {
+it('readDelayFile reports when no ping was answered', () => {
   const text = '--- a ping statistics ---\n5 packets transmitted, 0 received, 100% packet loss, time 4077ms';
   expect(() => readDelayFile(text, 'latency')).toThrow('None of the 5 pings was answered');
 });

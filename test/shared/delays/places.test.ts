@@ -33,7 +33,7 @@ describe('places in text', () => {
       'London+Paris+x@London:Paris=11@London:x=5@Paris:x=6',
       'London, Paris, x (London–Paris 11 ms, London–x 5 ms, Paris–x 6 ms)',
     ],
-  ])('%s have the round trips that these sites need', (text, canonical, words) => {
+  ])('parse from %s with the round trips that their sites need', (text, canonical, words) => {
     const places = parsePlaces(text);
     expect(placesSchema.parse(places)).toEqual(places);
     expect(formatPlaces(places!)).toBe(canonical);
@@ -41,7 +41,7 @@ describe('places in text', () => {
     expect(placesInWords(places!)).toBe(words);
   });
 
-  it('leave out what is known where there is little room', () => {
+  it('omit known round trips in their short form', () => {
     expect(placesInShort(parsePlaces('us-east+us-east+london')!)).toBe('us-east+us-east+london');
     expect(placesInShort(parsePlaces('us-east+london@us-east:london=70')!)).toBe(
       'us-east+london@us-east:london=70',
@@ -56,9 +56,12 @@ describe('places in text', () => {
     expect('b' in {}).toBe(false);
   });
 
-  it.each(['', 'london', 'a++b', 'a:b+c@5', 'a+b@a=5', 'a+b@5@6'])('are not "%s"', (text) => {
-    expect(parsePlaces(text)).toBeNull();
-  });
+  it.each(['', 'london', 'a++b', 'a:b+c@5', 'a+b@a=5', 'a+b@5@6'])(
+    'are rejected if written as "%s"',
+    (text) => {
+      expect(parsePlaces(text)).toBeNull();
+    },
+  );
 });
 
 describe('places in a file', () => {
@@ -66,7 +69,7 @@ describe('places in a file', () => {
     [{ sites: ['a', 'a', 'b'], roundTrips: 70 }],
     [{ sites: ['a', 'a', 'b'], roundTrips: { b: { a: '70ms' } } }],
     [{ sites: 'a, a, b', roundTrips: { a: { b: 70, elsewhere: 200 } } }],
-  ])('%j are the same as in text', (given) => {
+  ])('written as %j equal their text form', (given) => {
     expect(placesGiven(given)).toEqual(parsePlaces('a+a+b@a:b=70'));
   });
 
@@ -87,10 +90,10 @@ describe('places in a file', () => {
   });
 });
 
-describe('the links between places', () => {
+describe('the sites of a cluster', () => {
   const cluster = { nodes: 5, latency: fixed(0.2), places: parsePlaces('us-east+us-east+london') };
 
-  it('begin the list of sites anew where there are more nodes', () => {
+  it('repeat from the start if there are more nodes than sites', () => {
     expect([1, 2, 3, 4, 5].map((node) => siteOf(cluster.places!, node))).toEqual([
       'us-east',
       'us-east',
@@ -100,12 +103,12 @@ describe('the links between places', () => {
     ]);
   });
 
-  it('are left out where they would have no node, and all of them with a single node', () => {
+  it('are dropped if they have no node, and entirely for a single node', () => {
     expect(placesFor(cluster.places!, 2)?.sites).toEqual(['us-east', 'us-east']);
     expect(placesFor(cluster.places!, 1)).toBeNull();
   });
 
-  it('take half of the round trip, and within a site the latency', () => {
+  it('are linked with half their round trip, and with the latency within a site', () => {
     expect(linkDelay(cluster, 1, 3)).toEqual(fixed(40));
     expect(linkDelay(cluster, 3, 5)).toEqual(fixed(40));
     expect(linkDelay(cluster, 1, 2)).toEqual(fixed(0.2));

@@ -21,17 +21,17 @@ it.each([
   ['one-way delays', 'one-way ms,a,b,c\na,,5,10.25\nb,,,15'],
   ['no corner, as R writes it', '"a" "b" "c"\n"a" 0 10 20.5\n"b" 10 0 30\n"c" 20.5 30 0'],
   ['Markdown', '| | a | b | c |\n|---|---|---|---|\n| a | | 10 | 20.5 |\n| b | | | 30 |'],
-])('reads %s', (_what, text) => {
+])('readPlacesMatrix reads %s', (_what, text) => {
   expect(placesIn(text)).toBe('a+b+c@a:b=10@a:c=20.5@b:c=30');
 });
 
-it('keeps both directions where they differ, and the round trip within a site', () => {
+it('readPlacesMatrix keeps asymmetric directions and the round trip within a site', () => {
   const text = ',a,b\na,0.5,70\nb,74,0';
   expect(placesIn(text)).toBe('a+b@a:a=0.5@a:b=70@b:a=74');
   expect(readPlacesMatrix(text).readAs).toContain('the two directions differ for 1 pair');
 });
 
-it('places the nodes in the sites that are named', () => {
+it('readPlacesMatrix places the nodes in the named sites', () => {
   expect(placesIn(FULL, ['c', 'C', 'a'])).toBe('c+c+a@c:a=20.5');
   expect(() => placesIn(FULL, ['a', 'd'])).toThrow('There is no site d. Available sites: a, b and c.');
 });
@@ -47,6 +47,6 @@ it.each([
   ['0,10,20\n10,0,30\n20,30,0', 'The first row and the first column name the sites'],
   [`${FULL}Average,15,20,25`, 'Line 5 has "Average", which is not a site'],
   ['', 'This is not a round-trip matrix'],
-])('refuses %j', (text, words) => {
+])('readPlacesMatrix refuses %j', (text, words) => {
   expect(() => placesIn(text)).toThrow(words);
 });

@@ -15,7 +15,7 @@ describe('a scaled delay', () => {
     expect(scaledDelay(parseDistribution(delay), 10)).toEqual(parseDistribution(scaled));
   });
 
-  it('is no longer than a node takes', () => {
+  it('is capped at the longest delay that a node accepts', () => {
     const scaled = scaledDelay(parseDistribution('normal:10000:9000'), 30);
     expect(distributionSchema.safeParse(scaled).success).toBe(true);
   });

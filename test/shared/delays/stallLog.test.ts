@@ -67,7 +67,7 @@ describe('stalls in a log', () => {
       '[9.1s][info][gc,start] GC(3) Pause Full (System.gc())\n[9.9s][info][gc] GC(3) Pause Full (System.gc()) 90M->40M(256M) 812.5ms',
       [812.5],
     ],
-  ])('%s', (_what, text, stallsMs) => {
+  ])('are read correctly: %s', (_what, text, stallsMs) => {
     expect(stallsIn(text)).toEqual(stallsMs);
   });
 
@@ -80,7 +80,7 @@ describe('stalls in a log', () => {
     expect(() => stallsIn('\n{"msg":"slow fdatasync","took":1.5}')).toThrow(/Line 2 .* "1\.5"/);
   });
 
-  it('are neither all syncs nor latency', () => {
+  it('are refused as write times and as network latency', () => {
     expect(() => readDelayFile(sync('wal:'), 'write')).toThrow(/only slow syncs.*--stall/);
     expect(() => readDelayFile(sync('wal:'), 'latency')).toThrow('not network latency');
   });
@@ -106,7 +106,7 @@ describe('the time that a log covers', () => {
       sync('[pod/etcd-0/etcd] 2026-03-03T10:00:00Z') + sync('[pod/etcd-1/etcd] 2026-03-03T11:00:00Z'),
       2,
     ],
-  ])('%s', (_what, text, hours) => {
+  ])('is computed correctly: %s', (_what, text, hours) => {
     expect(readDelayFile(text, 'stall').facts.spanMs).toBeCloseTo(hours * HOUR_MS);
   });
 
@@ -120,7 +120,7 @@ describe('the time that a log covers', () => {
     expect(readAs).toMatch(words);
   });
 
-  it('says when less than a day is extrapolated', () => {
+  it('gets a note when less than a day is extrapolated', () => {
     const { readAs } = readDelayFile(sync('Mar 3 10:00:00') + sync('Mar 3 22:00:00'), 'stall');
     expect(readAs).toContain('it covers 12 hours, which gives 4 per day, extrapolated');
   });
@@ -137,7 +137,7 @@ it.each([
   ['etcd at startup', sampleInput('etcd-startup-log.txt')],
   ['ports', 'cannot connect to port 2380\ncannot connect to port 2379'],
   ['leases', 'level=info msg=granted ttl=60 took=5ms'],
-])('refuses any other log: %s', (_what, text) => {
+])('readDelayFile refuses a log without stalls: %s', (_what, text) => {
   for (const role of ['latency', 'write', 'stall'] as const)
     expect(() => readDelayFile(text, role)).toThrow('Line 1 looks like a log message');
 });

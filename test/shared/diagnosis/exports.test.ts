@@ -11,7 +11,7 @@ import { requireWellFormed } from '../../markup';
 const asText = (diagnosis: Diagnosis, all = false): string =>
   diagnosisAsText(diagnosis, { all, columns: Infinity, offersReplay: true });
 
-describe('text from logs stays text', () => {
+describe('text from logs', () => {
   const odd = '=1+1<script>\x1b[35m\x07\u202E\nforged: line';
   const evidence = [{ file: odd, line: 7, member: odd, atMs: null, text: odd }];
   const named = { leader: odd, previousLeader: odd, member: odd, explanation: odd, evidence };
@@ -30,19 +30,19 @@ describe('text from logs stays text', () => {
     ['the terminal', asText(diagnosis)],
     ['CSV', electionsCsv(diagnosis)],
     ['HTML', diagnosisReportPage(diagnosis, '1.0.0')],
-  ])('in %s', (_, text) => {
+  ])('has no control characters in %s', (_, text) => {
     expect(text).toContain('forged: line');
     for (const raw of ['\x1b[35m', '\x07', '\u202E', '\nforged']) expect(text).not.toContain(raw);
   });
 
-  it('and is neither a formula nor markup', () => {
+  it('becomes neither a CSV formula nor HTML markup', () => {
     expect(electionsCsv(diagnosis)).not.toMatch(/,"?=/);
     const page = diagnosisReportPage(diagnosis, '1.0.0');
     expect(page).not.toContain('<script');
     requireWellFormed(page);
   });
 
-  it('and does not reach a replay', () => {
+  it('is not copied into a replay file', () => {
     expect(replayFile(diagnosis, 'etcd')).not.toContain('forged');
   });
 });

@@ -29,7 +29,7 @@ function cellsOnEtcd(findings: Findings): string[] {
   });
 }
 
-it('in simulation every stall deposes the current leader, and none does with the advised settings', async () => {
+it('in a simulated replay every stall deposes the leader, but none with the advised settings', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'raft-lab-replay-'));
   onTestFinished(() => {
     rmSync(folder, { recursive: true });
@@ -45,7 +45,7 @@ it('in simulation every stall deposes the current leader, and none does with the
   expect(out.match(/Elections \d+/g)).toEqual(['Elections 200', 'Elections 0']);
 });
 
-it('on etcd the cells have the current and the advised settings', () => {
+it('a replay on etcd has cells for the current and the advised settings', () => {
   expect(cellsOnEtcd(findingsOf([stalled(3000)]))).toEqual(['100/1000 true', '500/5000 true']);
   expect(cellsOnEtcd(findingsOf([stalled(3000)], withSettings(100, 1000, false)))).toEqual([
     '100/1000 false',
@@ -55,18 +55,18 @@ it('on etcd the cells have the current and the advised settings', () => {
   ]);
 });
 
-it('a heartbeat that does not scale with the timeout stays, which the file says', () => {
+it('a replay keeps a heartbeat that does not scale with the timeout, and notes this', () => {
   const findings = findingsOf([stalled(3000)], withSettings(70, 1400, true));
   expect(cellsOnEtcd(findings)).toEqual(['70/1400 true', '70/5000 true']);
   expect(replayFile(diagnosisOf(findings), 'etcd')).toContain('current heartbeat interval');
 });
 
-it('of many stalls it takes twenty, with the longest', () => {
+it('a replay takes at most twenty stalls, including the longest', () => {
   const { replay } = diagnosisOf(findingsOf(Array.from({ length: 500 }, (_, i) => stalled(2000 + i)))).remedy;
   expect([replay?.stallsMs.length, replay?.stallsMs.at(-1)]).toEqual([20, 2499]);
 });
 
-it('is refused without advice, and on etcd for another system', () => {
+it('a replay is refused without advice, and on etcd for another system’s logs', () => {
   expect(() => replayFile(diagnosisOf(findingsOf([election('crash')])), 'simulation')).toThrow(
     /nothing to replay/,
   );

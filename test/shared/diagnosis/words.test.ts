@@ -41,7 +41,7 @@ it.each([
     }),
     'A leader was lost',
   ],
-])('headline %#', (findings, headline) => {
+])('headlineOf summarises the findings of case %#', (findings, headline) => {
   expect(headlineOf(findings)).toBe(headline);
 });
 
@@ -49,13 +49,13 @@ it('a range keeps both units where they differ', () => {
   expect([rangeInWords([850, 2000]), rangeInWords([3001, 3004])]).toEqual(['850 ms to 2 s', '3 s']);
 });
 
-it('a lower bound is marked', () => {
+it('a leaderless time that is a lower bound is marked as such', () => {
   expect(leaderlessInWords(election('crash', { leaderless: { ms: 12, isLowerBound: true } }))).toBe(
     'at least 12 ms',
   );
 });
 
-it('names stalls that caused no election, and logs that cannot show one', () => {
+it('the headline names stalls that caused no election, and logs that cannot show one', () => {
   const stalls = [1500, 2500].map(
     (ms) => ({ member: 'm3', atMs: ms, ms, kind: 'disk', wasLeader: false }) as const,
   );

@@ -52,7 +52,7 @@ it.each([
   expect(diskOf(withFlags(parseSweep(sweepFile(base), 'test', undefined, {}, flags), flags).base)).toBe(disk);
 });
 
-it('a sweep that varies the durability is charged nothing', () => {
+it('a sweep that varies the durability gets no assumed write time', () => {
   expect(diskOf(sweepOf({ fast: true, vary: ['durability=fsync,os'] }).base)).toBe('fsync 0');
 });
 

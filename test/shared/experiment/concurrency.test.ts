@@ -4,14 +4,14 @@ import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { DEFAULT_SETTINGS } from '../../../src/shared/cluster/settings';
 import { mostClientLoad } from '../../../src/shared/sweep/grid';
 
-describe('clusters with clients side by side', () => {
-  it('says what a given number of real clusters does to what clients wait for', () => {
+describe('the warning about parallel clusters with clients', () => {
+  it('explains that the clusters compete for CPU and distort latencies', () => {
     expect(crowdedRemark({ engine: 'processes', concurrency: 2 }, 200)).toBe(
       '2 parallel clusters, each with 200 commands per second, compete for CPU, so their latencies and downtimes do not represent a single cluster. auto runs one.',
     );
   });
 
-  it('goes by the cell of a sweep that has the most', () => {
+  it('uses the highest client load among a sweep’s cells', () => {
     const base = experimentSchema.parse({ cluster: { ...DEFAULT_SETTINGS, clientLoadPerSecond: 5 } });
     expect(mostClientLoad({ base, axes: [] })).toBe(5);
     expect(mostClientLoad({ base, axes: [{ parameter: 'load', values: ['10', '300', '20'] }] })).toBe(300);
@@ -22,7 +22,7 @@ describe('clusters with clients side by side', () => {
     ['there is one', 'processes', 1, 200],
     ['the load is light', 'processes', 2, 20],
     ['they are threads of a simulation', 'simulation', 2, 200],
-  ] as const)('says nothing where %s', (_, engine, concurrency, load) => {
+  ] as const)('is omitted where %s', (_, engine, concurrency, load) => {
     expect(crowdedRemark({ engine, concurrency }, load)).toBeNull();
   });
 });

@@ -14,13 +14,13 @@ function problemsOf(given: object): string[] {
 }
 
 describe('an experiment', () => {
-  it.each(EXPERIMENT_KINDS)('of kind %s is resolved by its parsing, which may be repeated', (kind) => {
+  it.each(EXPERIMENT_KINDS)('of kind %s gets its defaults from parsing, which is idempotent', (kind) => {
     const experiment = experimentSchema.parse({ kind, cluster: withLoad });
     expect(experiment.name).toBe(kind);
     expect(experimentSchema.parse(experiment)).toEqual(experiment);
   });
 
-  it('has an outage where its kind has one, and a time of observation where its kind is observed', () => {
+  it('has an outage and an observation time only if its kind uses them', () => {
     const lengths = (kind: string): unknown => {
       const { outageMs, observeMs } = experimentSchema.parse({ kind, cluster: withLoad });
       return [outageMs, observeMs];
@@ -115,7 +115,7 @@ describe('an experiment', () => {
       { conditions: { crashOffset: 'late' } },
       'conditions.crashOffset: "uniform", or a fraction of the heartbeat interval from 0 to 1',
     ],
-  ])('says what does not go together: %j', (given, start) => {
+  ])('is refused with an explanation of conflicting settings: %j', (given, start) => {
     expect(problemsOf(given)).toHaveLength(1);
     expect(problemsOf(given)[0]).toContain(start);
   });

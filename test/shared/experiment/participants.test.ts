@@ -19,8 +19,8 @@ const apart = (node: number) =>
       .flatMap((other) => [[node, other] as const, [other, node] as const]),
   );
 
-describe('who takes part in a trial', () => {
-  it('is who runs and is connected to a majority, both ways', () => {
+describe('the participants of a trial', () => {
+  it('are the running nodes connected to a majority in both directions', () => {
     expect(participants(5, DEFAULT_CONDITIONS)).toEqual([1, 2, 3, 4, 5]);
     expect(participants(5, conditions({ down: [2] }))).toEqual([1, 3, 4, 5]);
     expect(participants(5, conditions(apart(1)))).toEqual([2, 3, 4, 5]);
@@ -29,8 +29,8 @@ describe('who takes part in a trial', () => {
   });
 });
 
-describe('what a prediction leaves out', () => {
-  it('is all that nodes and links have for themselves, but not who takes no part', () => {
+describe('the conditions that a prediction omits', () => {
+  it('are the per-node and per-link ones, except those of non-participants', () => {
     const range = { minMs: 50, maxMs: 60 };
     expect(unpredicted(conditions({ nodeTimeouts: [{ node: 3, range }], down: [4] }), 5)).toEqual([
       'C 50–60 ms',
@@ -39,13 +39,13 @@ describe('what a prediction leaves out', () => {
     expect(unpredicted(conditions(apart(1)), 5)).toEqual([]);
   });
 
-  it('is a server that is cut off and still heard, as its candidacies disturb the others', () => {
+  it('include a partly cut-off server that can still disturb the others by campaigning', () => {
     const half = cut([1, 2], [1, 3], [1, 4]);
     expect(participants(5, conditions(half))).toEqual([2, 3, 4, 5]);
     expect(unpredicted(conditions(half), 5)).toEqual(['A→B, A→C, A→D cut']);
   });
 
-  it('is why real leader crashes are not compared; of others nobody asks', () => {
+  it('are given as the reason for not comparing real leader crashes, and only those', () => {
     const lossy = { conditions: { links: [{ from: 2, to: 3, loss: 0.1 }] } };
     expect(whyNotCompared(experimentSchema.parse(lossy))).toBe(
       'Not compared with a prediction, because the model does not cover these conditions: B→C loss 10%.',

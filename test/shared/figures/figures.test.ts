@@ -54,7 +54,7 @@ describe('an axis', () => {
     );
   });
 
-  it('has no half trials', () => {
+  it('of whole numbers has no fractional ticks', () => {
     expect(ticksOf({ label: '', min: 0, max: 2.12, tick, whole: true })).toEqual([0, 1, 2]);
   });
 
@@ -86,7 +86,7 @@ describe('the downtime figure', () => {
     svgOf(chart);
   });
 
-  it.each([[[300.6]], [[0]], [[0, 0, 0]]])('has an axis with numbers to tell apart for %j alone', (alone) => {
+  it.each([[[300.6]], [[0]], [[0, 0, 0]]])('has an axis at least 5 ms wide for the downtimes %j', (alone) => {
     const { min, max } = downtime(alone).x;
     expect(max - min).toBeGreaterThanOrEqual(5);
     expect(min).toBeLessThanOrEqual(alone[0]!);
@@ -107,7 +107,7 @@ describe('the downtime figure', () => {
     ]);
   });
 
-  it('has room for all that is measured or pinned, but not for the last of what is predicted', () => {
+  it('fits all measured and pinned downtimes, but not the extreme tail of the prediction', () => {
     const predictedMs = [...Array.from({ length: 999 }, (_, i) => 150 + i / 10), 9000];
     const { x } = downtime([400], { before: spreadOf([120], 1).steps, predictedMs });
     expect([x.min, x.max]).toEqual([100, 400]);
@@ -125,7 +125,7 @@ describe('the downtime figure', () => {
     ]);
   });
 
-  it('escapes what people wrote', () => {
+  it('escapes user-supplied text', () => {
     const svg = svgOf(downtime(downtimesMs), { title: '<script>alert("1")</script>', about: 'a & b' });
     expect(svg).toContain('&lt;script&gt;alert(&quot;1&quot;)&lt;/script&gt;');
     expect(svg).not.toContain('<script');
@@ -136,7 +136,7 @@ describe('the split-vote figure', () => {
   const of = (rates: ReturnType<typeof wilson>[], predicted: number | null = null) =>
     splitRateFigure({ name: 'measured', rates, trials: rates.at(-1)?.n ?? 0, predicted });
 
-  it('has the rate as the run filled, its interval all along, and the prediction', () => {
+  it('shows the cumulative rate, its confidence interval and the prediction', () => {
     const chart = of([wilson(1, 1), wilson(1, 2), wilson(1, 4)], 0.052);
     expect(namesIn(chart)).toEqual(['measured', 'predicted']);
     expect(tableOf(chart).head).toEqual(['trials', '95% CI', 'predicted', 'measured']);
@@ -160,13 +160,13 @@ describe('the split-vote figure', () => {
   });
 });
 
-describe('the other figures', () => {
-  it('terms used say each share in words, too', () => {
+describe('other figures:', () => {
+  it('the terms-used figure also describes each share in text', () => {
     const shares = [9, 1].map((successes, i) => ({ terms: i + 1, share: wilson(successes, 10) }));
     expect(svgOf(termsUsedFigure(shares))).toContain('Terms used by 10 trials: 1 in 90.0%, 2 in 10.0%');
   });
 
-  it('trials are told apart by shape, and only kinds that are there stand in the legend', () => {
+  it('trials are distinguished by shape, and the legend lists only the kinds present', () => {
     const trial = { place: 1, downtimeMs: 200, split: false, clean: true };
     expect(namesIn(trialsFigure([trial]))).toEqual(['trial']);
     const all = trialsFigure([
@@ -179,7 +179,7 @@ describe('the other figures', () => {
     svgOf(all);
   });
 
-  it('lines have their dashes, marks their labels, and a second panel stands beneath', () => {
+  it('lines are dashed, marks are labelled, and a second panel is drawn below', () => {
     const axis = { label: 's', min: 0, max: 9, tick };
     const plot: Plot = {
       description: 'Terms',
@@ -196,7 +196,7 @@ describe('the other figures', () => {
     expect(svg).toContain('viewBox="0 0 720 400"');
   });
 
-  it('lines have the gaps that their points have', () => {
+  it('lines have gaps where their points do', () => {
     const points = [
       { x: 0, y: 1 },
       { x: 2, y: NaN },
@@ -208,7 +208,7 @@ describe('the other figures', () => {
   });
 });
 
-describe('figures of what is compared', () => {
+describe('comparison figures', () => {
   const run = (name: string) => ({
     runId: name,
     name,
@@ -218,7 +218,7 @@ describe('figures of what is compared', () => {
     bandHalfWidth: 0.2,
   });
 
-  it('a curve, a band and a name for each run, in looks of their own', () => {
+  it('give each run a curve, a band and a name in its own style', () => {
     const svg = svgOf(comparedFigure([run('Narrow'), run('Wide')]));
     for (const text of ['>Narrow<', '>Wide<', ink('node1'), ink('node2')]) expect(svg).toContain(text);
     // Two of the bands are in the legend.
@@ -229,11 +229,11 @@ describe('figures of what is compared', () => {
   it.each([
     [0, 0, 6],
     [150, 142, 158],
-  ])('curves that all rise at %d have an axis of several steps', (x, min, max) => {
+  ])('have an axis of several steps if all curves rise at %d', (x, min, max) => {
     expect(comparedFigure([{ ...run('A'), steps: [{ x, y: 1 }] }]).x).toMatchObject({ min, max });
   });
 
-  it('many long names take rows of their own, shortened, and nothing from the plot', () => {
+  it('shorten many long names and add rows for them without shrinking the plot', () => {
     const heightOf = (svg: string) => Number(/height="(\d+)"/.exec(svg)?.[1]);
     const svg = svgOf(
       comparedFigure(Array.from({ length: 12 }, (_, i) => run(`${i} ${'a very long name '.repeat(6)}`))),
@@ -242,7 +242,7 @@ describe('figures of what is compared', () => {
     expect(heightOf(svg)).toBe(heightOf(svgOf(comparedFigure([run('A')]))) + 11 * 18);
   });
 
-  it('a rate on each row with its interval; an unknown one has just its name', () => {
+  it('show a rate with its interval on each row, and only the name if the rate is unknown', () => {
     const chart = splitRatesFigure([
       { runId: 'a', name: 'Narrow', label: 'Narrow', splitVoteRate: wilson(10, 100) },
       { runId: 'b', name: 'Empty', label: 'Empty', splitVoteRate: wilson(0, 0) },
@@ -255,7 +255,7 @@ describe('figures of what is compared', () => {
     ]);
   });
 
-  it('the wide-area means stand beside what was published, before and after they are simulated', () => {
+  it('show the published wide-area means, both before and after ours are simulated', () => {
     const simulated = { mean: 431, low: 429, high: 433 };
     const ours = {
       failed: 0,
@@ -271,7 +271,7 @@ describe('figures of what is compared', () => {
     expect(svgOf(after)).toContain('ours, with 95% CI');
   });
 
-  it('Figure 16 has its marks, on a logarithmic axis too', () => {
+  it('show the marks of Figure 16, also on a logarithmic axis', () => {
     const [upper, lower] = FIGURE_16_PANELS.map((panel) => figure16Figure(panel, []));
     expect(svgOf(upper!)).toContain('1000 s');
     // One of the circles is in the legend.
@@ -280,7 +280,7 @@ describe('figures of what is compared', () => {
   });
 });
 
-describe('a map', () => {
+describe('a heatmap', () => {
   const axis = (n: number) => ({
     label: 'latency, ms',
     values: Array.from({ length: n }, (_, i) => String(i)),
@@ -303,13 +303,13 @@ describe('a map', () => {
     expect(count(svgOf(map(60, 3)), '5%')).toBe(0);
   });
 
-  it('has a small one for each value of a third setting', () => {
+  it('has a small panel for each value of a third setting', () => {
     const titles = ['loss 0%', 'loss 1%', 'loss 5%', 'loss 9%'];
     for (const title of titles) expect(svgOf(map(3, 2, titles))).toContain(title);
   });
 });
 
-it('every colour of a figure has one for dark pages', () => {
+it('every colour of a figure has a dark-theme counterpart', () => {
   const rules = darkRules('figure');
   const svg = svgOf(downtime([1, 2], { predictedMs: [1], bandHalfWidth: 0.2 }));
   for (const [, paint] of svg.matchAll(/(?:fill|stroke)="(#[0-9a-f]+)"/g))

@@ -23,7 +23,7 @@ it.each([
   ['latency: 15', 8, true],
   ['latency: 15', 1.5, false],
   ['latency: 0', 1.5, false],
-])('%s with %d ms added is too narrow: %s', (cluster, addedDelayMs, isNarrow) => {
+])('the range of %s with %d ms of added delay is too narrow: %s', (cluster, addedDelayMs, isNarrow) => {
   const remarks = remarksOnRun(withCluster(cluster), { addedDelayMs });
   expect(remarks).toEqual(isNarrow ? [expect.stringContaining('too narrow for this machine')] : []);
 });
@@ -57,7 +57,7 @@ describe('experiment files', () => {
   });
 });
 
-it('states no part of the rate that exceeds the measured rate', () => {
+it('the part of the rate attributed to added delay never exceeds the measured rate', () => {
   const narrow = parseExperiment('cluster: { electionTimeout: 150-155, latency: 0.5 }', 'narrow.yaml');
   const partOf = (splits: number) =>
     addedDelayOf(narrow, { addedDelayMs: 1.92, trials: 400, splitVoteRate: wilson(splits, 400) })

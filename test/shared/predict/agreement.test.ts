@@ -3,8 +3,8 @@ import { machineFacts } from '../../../src/shared/delays/machineDelays';
 
 const spread = (medianMs: number) => [0, medianMs, 2 * medianMs];
 
-describe('what a machine is said to add', () => {
-  it('is how soon requests leave, how soon votes are handled, and a write, each by its median', () => {
+describe('the delays reported for a machine', () => {
+  it('are the medians of sending a request, handling a vote and writing', () => {
     const votes = { requestSpreadMs: spread(0.5), voteDelaySpreadMs: spread(1.2) };
     expect(machineFacts({ roundTripMs: 2.4, persistMs: 2, ...votes })).toEqual([
       ['request sent in', 0.5],
@@ -13,13 +13,13 @@ describe('what a machine is said to add', () => {
     ]);
   });
 
-  it('is the round trip of heartbeats where no votes are known', () => {
+  it('use the heartbeat round trip if no votes were measured', () => {
     const none = { requestSpreadMs: [], voteDelaySpreadMs: [] };
     expect(machineFacts({ roundTripMs: 2.4, persistMs: null, ...none })).toEqual([['round trip', 2.4]]);
     expect(machineFacts({ roundTripMs: 2.4, persistMs: null })).toEqual([['round trip', 2.4]]);
   });
 
-  it('is nothing where nothing is known', () => {
+  it('are empty if nothing was measured', () => {
     expect(machineFacts({ roundTripMs: null, persistMs: null })).toEqual([]);
   });
 });

@@ -41,7 +41,7 @@ it.each([
   expect(bestMeasured(ranges, 150).best.id).toBe(id);
 });
 
-it('a best range with a shorter minimum than the current one comes with its price', () => {
+it('a best range with a shorter minimum than the current one states the trade-off', () => {
   expect(bestMeasured([recommended, range(50, 300, 0.012, 300)], 150).why).toMatch(/tolerates longer pauses/);
   expect(bestMeasured([usual, recommended], 150).why).toBe('150–300 ms splits more votes.');
 });

@@ -17,8 +17,8 @@ const counted = (
 const RATE = { halfWidth: 0.01, minTrials: 100, maxTrials: 20_000 };
 const MEDIAN = { downtime: 'p50', halfWidthMs: 5, minTrials: 100, maxTrials: 20_000 } as const;
 
-describe('trials are enough', () => {
-  it('when as many as were asked for are done', () => {
+describe('a run has enough trials', () => {
+  it('when the requested number is done', () => {
     expect(isEnough({ trials: 50 }, counted(49))).toBe(false);
     expect(isEnough({ trials: 50 }, counted(50))).toBe(true);
   });
@@ -28,25 +28,25 @@ describe('trials are enough', () => {
     expect(isEnough(RATE, counted(9600, 4800))).toBe(true);
   });
 
-  it('when the quantile is, exactly so or better', () => {
+  it('when the quantile’s interval is within the requested half-width', () => {
     expect(isEnough(MEDIAN, counted(100, 0, 200, 210))).toBe(true);
     expect(isEnough(MEDIAN, counted(100, 0, 200, 210.1))).toBe(false);
     expect(isEnough({ ...MEDIAN, downtime: 'p99' }, counted(100, 0, 200, 201))).toBe(false);
   });
 
-  it('never while a bound of the quantile is not known', () => {
+  it('only once both bounds of the quantile are known', () => {
     expect(isEnough(MEDIAN, counted(500, 0, null, 3))).toBe(false);
     expect(isEnough(MEDIAN, counted(500, 0, 3, null))).toBe(false);
   });
 
-  it('never before the fewest, always with the most', () => {
+  it('never below the minimum count, and always at the maximum', () => {
     expect(isEnough(MEDIAN, counted(99, 0, 200, 200))).toBe(false);
     expect(isEnough(MEDIAN, counted(20_000))).toBe(true);
     expect(isEnough({ ...RATE, halfWidth: 0.5 }, counted(99))).toBe(false);
     expect(isEnough({ ...RATE, halfWidth: 0.5 }, counted(100))).toBe(true);
   });
 
-  it('by what a summary has counted', () => {
+  it('according to the counts in its summary', () => {
     const trials = Array.from({ length: 6 }, (_, i) => trialWith({ downtimeMs: 200 + i, splitTerms: i % 2 }));
     const read = countsOf(summarise(trials, null));
     expect(read).toMatchObject({ trials: 6, splits: 3 });
@@ -55,22 +55,22 @@ describe('trials are enough', () => {
   });
 });
 
-describe('the trials that there will be', () => {
-  it('are those asked for, where a number is', () => {
+describe('the expected number of trials', () => {
+  it('is the requested number if there is one', () => {
     expect(expectedTrials({ trials: 50 }, counted(10))).toBe(50);
   });
 
-  it('quadruple where an interval is to be half as wide', () => {
+  it('quadruples if the interval must be half as wide', () => {
     expect(expectedTrials(MEDIAN, counted(400, 0, 200, 220))).toBe(1600);
     expect(expectedTrials(MEDIAN, counted(401, 0, 200, 215))).toBe(903);
   });
 
-  it('take a rate of which nothing was seen yet for one success in n + 2', () => {
+  it('assumes a rate of 1 in n + 2 while no split vote has been seen', () => {
     // ± 0.01 takes 457 trials at 1% (docs/measuring.md): with 98 trials and no split vote the rate may well be that.
     expect(Math.abs(expectedTrials(RATE, counted(98)) - 457)).toBeLessThan(5);
   });
 
-  it('are never fewer than the fewest, nor than there are, nor more than the most', () => {
+  it('is at least the minimum and the trials done, and at most the maximum', () => {
     expect(expectedTrials(MEDIAN, counted(50, 0, 200, 201))).toBe(100);
     expect(expectedTrials(MEDIAN, counted(300, 0, 200, 201))).toBe(300);
     expect(expectedTrials(MEDIAN, counted(300, 0, 200, 900))).toBe(20_000);

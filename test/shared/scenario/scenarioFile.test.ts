@@ -29,7 +29,7 @@ describe('a scenario file', () => {
     ]);
   });
 
-  it('has elections only when a step says so, unless it gives a timeout', () => {
+  it('has elections only when a step triggers them, unless it sets a timeout', () => {
     expect(withSteps('  - say: s').cluster.electionTimeoutMinMs).toBe(MAX_TIMEOUT_MS);
     const own = withSteps('  - say: s', '{ electionTimeout: 150-300, latency: 5ms }').cluster;
     expect(own).toMatchObject({

@@ -22,8 +22,8 @@ const UNUSUAL = experimentSchema.parse({
 });
 const USUAL = experimentSchema.parse({ engine: 'simulation' });
 
-describe('what is not the default in an experiment', () => {
-  it('is all told, and defaults are not', () => {
+describe('the non-default settings of an experiment', () => {
+  it('are all listed, and the defaults are not', () => {
     expect(nonDefaults(USUAL)).toEqual([]);
     expect(nonDefaults(UNUSUAL)).toEqual([
       'candidate timeout 50–100 ms',
@@ -47,7 +47,7 @@ describe('what is not the default in an experiment', () => {
     ]);
   });
 
-  it('of single nodes and links is told by their letters, or by how many they are', () => {
+  it('name single nodes and links by letter, or give their count', () => {
     const delay = { kind: 'fixed', ms: 40 };
     const all = [1, 2, 3, 4].flatMap((a) => [
       { from: 5, to: a, cut: true },
@@ -64,7 +64,7 @@ describe('what is not the default in an experiment', () => {
     expect(wordsOf({ links: all.slice(0, 4) })).toEqual(['4 links cut']);
   });
 
-  it('beside another run stands under its own name: a burst’s loss is not the links’', () => {
+  it('have distinct names in a comparison, such as burst loss and link loss', () => {
     const lossy = { ...USUAL, cluster: { ...USUAL.cluster, loss: 0.1 } };
     const settings = differingSettings(
       [lossy, { ...lossy, environment: UNUSUAL.environment, conditions: UNUSUAL.conditions }].map(

@@ -111,10 +111,10 @@ const TEXTS: Readonly<Record<SettingId, fc.Arbitrary<string>>> = {
   reaction: delays,
 };
 
-describe.each(SETTING_IDS)('%s', (id) => {
+describe.each(SETTING_IDS)('the setting %s', (id) => {
   const parameter = SETTINGS[id];
 
-  it('reads its canonical form as it read what was typed', () => {
+  it('parses its canonical form to the same value as the typed form', () => {
     fc.assert(
       fc.property(TEXTS[id], (text) => {
         const canonical = parameter.canonical(text);
@@ -125,7 +125,7 @@ describe.each(SETTING_IDS)('%s', (id) => {
     );
   });
 
-  it('reads from an experiment what was put into it', () => {
+  it('reads back the value that it applied to an experiment', () => {
     fc.assert(
       fc.property(TEXTS[id], (text) => {
         const applied = parameter.apply(text, BASE);
@@ -134,7 +134,7 @@ describe.each(SETTING_IDS)('%s', (id) => {
     );
   });
 
-  it('refuses what is none, with what is allowed', () => {
+  it('refuses invalid values and states what is allowed', () => {
     for (const text of ['', 'x', '-1', '1e99', 'NaN', '5 miles']) {
       expect(() => parameter.canonical(text)).toThrow(/ (must be|is not a delay)/);
     }
@@ -148,22 +148,22 @@ describe.each(SETTING_IDS)('%s', (id) => {
   });
 });
 
-describe('what a value does to an experiment', () => {
+describe('applying a setting:', () => {
   const applied = (id: SettingId, text: string) => SETTINGS[id].apply(text, BASE).cluster;
 
-  it('moving the shortest timeout keeps the width', () => {
+  it('moving the minimum timeout keeps the range’s width', () => {
     expect(applied('electionTimeoutMin', '50')).toMatchObject({
       electionTimeoutMinMs: 50,
       electionTimeoutMaxMs: 200,
     });
   });
 
-  it('a share of the heartbeat is one of the shortest timeout', () => {
+  it('a heartbeat percentage is relative to the minimum timeout', () => {
     expect(applied('heartbeat', '20%').heartbeatMs).toBe(30);
     expect(applied('heartbeat', '20').heartbeatMs).toBe(20);
   });
 
-  it('a load of one kind takes the place of the other', () => {
+  it('one kind of client load replaces the other', () => {
     const closed = SETTINGS.clients.apply('8', SETTINGS.load.apply('50', BASE)).cluster;
     expect([closed.clientLoadPerSecond, closed.clients]).toEqual([0, 8]);
     const open = SETTINGS.load.apply('50', SETTINGS.clients.apply('8', BASE)).cluster;
@@ -175,19 +175,19 @@ describe('what a value does to an experiment', () => {
   });
 });
 
-describe('what people write', () => {
+describe('a typed value is canonicalised', () => {
   it.each([
     ['electionTimeout', '150–300 ms', '150-300'],
     ['electionTimeout', '0.15-0.3s', '150-300'],
     ['heartbeat', '0.05s', '50'],
     ['loss', '5 %', '0.05'],
     ['outage', '2s', '2000'],
-  ] as const)('%s: %s is %s', (id, text, canonical) => {
+  ] as const)('for %s: %s becomes %s', (id, text, canonical) => {
     expect(SETTINGS[id].canonical(text)).toBe(canonical);
   });
 });
 
-describe('values written short', () => {
+describe('expandValues', () => {
   it.each([
     ['0,5,10', '0 5 10'],
     ['0..30/5', '0 5 10 15 20 25 30'],
@@ -199,7 +199,7 @@ describe('values written short', () => {
     ['50-100..150-200/50', '50-100 100-150 150-200'],
     ['0ms..30ms/10ms', '0ms 10ms 20ms 30ms'],
     ['uniform:1:2..uniform:3:4/1, 9', 'uniform:1:2 uniform:2:3 uniform:3:4 9'],
-  ])('%s', (text, values) => {
+  ])('expands %s', (text, values) => {
     expect(expandValues(text).join(' ')).toBe(values);
   });
 
@@ -215,11 +215,11 @@ describe('values written short', () => {
     '1..a/1',
     '0ms..1ms/1s',
     '0..99999/1',
-  ])('not %j', (text) => {
+  ])('refuses %j', (text) => {
     expect(() => expandValues(text)).toThrow(/values/);
   });
 
-  it('a range ends where its last step does', () => {
+  it('ends a range at its last step', () => {
     fc.assert(
       fc.property(
         tenths(1000),

@@ -4,7 +4,7 @@ import { arrange, axisIn, panelsOf, putAxis, type Arrangement } from '../../../s
 const axis = (length: number) => ({ values: Array.from({ length }, (_, i) => String(i)) });
 
 describe('the arrangement of a sweep’s axes', () => {
-  it('lays the longest axis across and the next longest upright', () => {
+  it('puts the longest axis horizontally and the next longest vertically', () => {
     expect(arrange([axis(3), axis(8), axis(5)])).toEqual({ columns: 1, rows: 2, panels: 0, held: null });
   });
 
@@ -16,7 +16,7 @@ describe('the arrangement of a sweep’s axes', () => {
     });
   });
 
-  it('moves an axis by changing places with the one that was there', () => {
+  it('moves an axis by swapping it with the one in that position', () => {
     const swapped = putAxis(arrange([axis(3), axis(8)]), 'rows', 1);
     expect(swapped).toMatchObject({ columns: 0, rows: 1 });
     const four: Arrangement = { columns: 0, rows: 1, panels: 2, held: { axis: 3, value: 1 } };
@@ -24,7 +24,7 @@ describe('the arrangement of a sweep’s axes', () => {
     expect([axisIn(moved, 'panels'), moved.held]).toEqual([3, { axis: 2, value: 0 }]);
   });
 
-  it('puts every cell into one place, its rows from the bottom', () => {
+  it('gives every cell one position, with rows counted from the bottom', () => {
     const axes = [axis(2), axis(3), axis(2)];
     const panels = panelsOf(axes, { columns: 1, rows: 0, panels: 2, held: null });
     expect(panels.map(({ value }) => value)).toEqual([0, 1]);
@@ -36,7 +36,7 @@ describe('the arrangement of a sweep’s axes', () => {
     expect(all).toEqual(Array.from({ length: 12 }, (_, i) => i));
   });
 
-  it('shows of a fourth axis only the cells of the value it is held at', () => {
+  it('shows only the cells at the value where a fourth axis is held', () => {
     const axes = [axis(2), axis(2), axis(1), axis(3)];
     const [panel] = panelsOf(axes, { columns: 0, rows: 1, panels: 2, held: { axis: 3, value: 2 } });
     expect(panel?.cells.flat()).toEqual([2, 8, 5, 11]);

@@ -6,7 +6,7 @@ import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { DEFAULT_SETTINGS } from '../../../src/shared/cluster/settings';
 
 describe('an experiment file', () => {
-  it('may leave out what is as usual', () => {
+  it('may omit settings that have their defaults', () => {
     const seed = expect.any(Number) as number;
     expect(parseExperiment('{}', 'a.yaml')).toEqual({ ...experimentSchema.parse({}), seed });
     expect(parseExperiment('name: usual', 'a.yaml')).toEqual({
@@ -16,7 +16,7 @@ describe('an experiment file', () => {
     expect(parseExperiment('trials: 20', 'a.yaml').trials).toBe(20);
   });
 
-  it('is not empty: that is rather one that was not saved', () => {
+  it('is refused if empty, since it was probably not saved', () => {
     for (const text of ['', '\n', '# nothing yet\n', '---\n']) {
       expect(() => parseExperiment(text, 'a.yaml')).toThrow(/^a\.yaml is empty: .* or \{\} for none\.$/);
     }
@@ -47,7 +47,7 @@ describe('an experiment file', () => {
     });
   });
 
-  it('may be of a simulation, with what its cluster runs on', () => {
+  it('may describe a simulation and its environment', () => {
     const { engine, environment } = parseExperiment(
       'engine: simulation\nenvironment:\n  persist: exponential:5\n  extraEntries: [3, 3, 2, 1, 0]\n',
       'a.yaml',
@@ -96,20 +96,17 @@ describe('an experiment file', () => {
     expect(() => parseExperiment(text, 'a.yaml')).toThrow(start);
   });
 
-  it.each([parseExperiment, parseEither])(
-    'refuses aliases of nothing, and those that never end: %o',
-    (parse) => {
-      expect(() => parse('trials: *many', 'a.yaml')).toThrow(LabError);
-      expect(() => parse('trials: *many', 'a.yaml')).toThrow('a.yaml: an alias such as *name');
-      const levels = ['a', 'b', 'c', 'd', 'e'].map(
-        (name, i, all) =>
-          `${name}: &${name} [${Array(9)
-            .fill(i === 0 ? '1' : `*${all[i - 1]}`)
-            .join(', ')}]`,
-      );
-      expect(() => parse(levels.join('\n'), 'a.yaml')).toThrow(LabError);
-    },
-  );
+  it.each([parseExperiment, parseEither])('refuses undefined and endless aliases: %o', (parse) => {
+    expect(() => parse('trials: *many', 'a.yaml')).toThrow(LabError);
+    expect(() => parse('trials: *many', 'a.yaml')).toThrow('a.yaml: an alias such as *name');
+    const levels = ['a', 'b', 'c', 'd', 'e'].map(
+      (name, i, all) =>
+        `${name}: &${name} [${Array(9)
+          .fill(i === 0 ? '1' : `*${all[i - 1]}`)
+          .join(', ')}]`,
+    );
+    expect(() => parse(levels.join('\n'), 'a.yaml')).toThrow(LabError);
+  });
 
   it('takes numbers with their units, ranges and switches as people write them', () => {
     const text = [
@@ -139,7 +136,7 @@ describe('an experiment file', () => {
     expect(parseEither(sweep, 'a.yaml')).toMatchObject({ sweep: { stop: { halfWidth: 0.01 } } });
   });
 
-  it('takes numbers in quotes, and the blanks and line ends of other programs', () => {
+  it('accepts quoted numbers, and the whitespace and line endings of other programs', () => {
     expect(parseExperiment('trials: "20"\rseed:\u00A03', 'a.yaml')).toMatchObject({ trials: 20, seed: 3 });
   });
 
@@ -175,11 +172,11 @@ describe('an experiment file', () => {
     ['nodes: 3', /^a\.yaml:1:1: unknown field "nodes"; write nodes in cluster$/],
     ['cluster: {heart_beat: 5}', /unknown field "heart_beat"; write heartbeatMs$/],
     ['name: "x', /^a\.yaml:1:9: a quote, bracket, comma or colon is missing here\.$/],
-  ])('says what a field takes, in words of its own: %j', (text, words) => {
+  ])('gets an error in plain words that states what a field accepts: %j', (text, words) => {
     expect(() => parseEither(text, 'a.yaml')).toThrow(words);
   });
 
-  it('says in which site each node is; there are as many nodes as sites', () => {
+  it('assigns each node a site, and has as many nodes as listed sites', () => {
     const placesIn = (places: string) => parseExperiment(`cluster: { places: ${places} }`, 'a.yaml').cluster;
     const { nodes, places } = placesIn('us-east+us-east+london');
     expect(nodes).toBe(3);
@@ -193,7 +190,7 @@ describe('an experiment file', () => {
     expect(() => placesIn('{ sites: [a, b, c] }')).toThrow('there is no round trip between a and b');
   });
 
-  it('names every thing that is wrong, a line each', () => {
+  it('gets one error line per problem', () => {
     expect(() => parseExperiment('trials: 0\nseed: -1', 'a.yaml')).toThrow(
       /^a\.yaml:1:9: trials.*\na\.yaml:2:7: seed/,
     );

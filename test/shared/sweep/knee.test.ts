@@ -27,8 +27,8 @@ function cellOf(cell: number, splits: number, trials: number, p99: number | null
 const line = (splits: readonly number[], trials: number): SweepCell[] =>
   splits.map((count, cell) => cellOf(cell, count, trials, null));
 
-describe('the knee', () => {
-  it('is the smallest value from which on the rate stays low, whatever the order of the axis', () => {
+describe('the knee of a sweep', () => {
+  it('is the smallest value beyond which the rate stays low, in any axis order', () => {
     // In the order 10, 20, 50, 100: 30%, 0.5%, 0.9%, 0.1%.
     const [knee] = kneesOf([WIDTHS], line([90, 3000, 50, 10], 10_000), 0, FEW_SPLIT_VOTES);
     expect(knee).toMatchObject({ places: [2], cell: 2 });
@@ -46,7 +46,7 @@ describe('the knee', () => {
     expect(many).toMatchObject([{ places: [2], certain: true }]);
   });
 
-  it('is nowhere when the greatest value is not good enough, or has no trials', () => {
+  it('does not exist if the greatest value is not good enough, or has no trials', () => {
     expect(kneesOf([WIDTHS], line([0, 0, 0, 5000], 10_000), 0, FEW_SPLIT_VOTES)).toEqual([
       { places: [null], cell: null, certain: false },
     ]);
@@ -54,7 +54,7 @@ describe('the knee', () => {
     expect(kneesOf([WIDTHS], untried, 0, FEW_SPLIT_VOTES)[0]?.cell).toBeNull();
   });
 
-  it('is one for each combination of the other axes', () => {
+  it('is found for each combination of the other axes', () => {
     const cells = [0, 0, 5000, 5000, 0, 5000, 0, 5000].map((splits, cell) =>
       cellOf(cell, splits, 10_000, null),
     );
@@ -65,7 +65,7 @@ describe('the knee', () => {
     ]);
   });
 
-  it('may also be where a number is least, the smallest value among equals; a censored one is no number', () => {
+  it('may also be a metric’s minimum, taking the smallest tied value and ignoring censored ones', () => {
     const cells = [300, null, 250, 250].map((p99, cell) => cellOf(cell, 0, 100, p99));
     const leastP99: KneeCriterion = { kind: 'least', valueOf: (summary) => summary.downtimeMs.p99 };
     expect(kneesOf([WIDTHS], cells, 0, leastP99)).toEqual([{ places: [2], cell: 2, certain: false }]);

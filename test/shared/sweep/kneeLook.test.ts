@@ -10,16 +10,16 @@ const overMinimums = {
   axes: sweep.axes.with(0, { parameter: 'electionTimeoutMin', values: ['10', '50', '100'] }),
 };
 
-describe('the knee', () => {
+describe('the knee outlined on a heatmap', () => {
   const arrangement = arrange(sweep.axes);
   const split = metricOf('split', METRICS);
 
-  it('is looked for along what an operator chooses, not what a network gives', () => {
+  it('is sought along a setting that operators choose, not a property of the network', () => {
     expect(kneeAxis(sweep.axes, arrangement)).toBe(0);
     expect(kneeAxis(sweep.axes, { ...arrangement, columns: 1, rows: 0 })).toBe(0);
   });
 
-  it('is framed for each value of the other axis, and is sure only when its whole interval is below', () => {
+  it('is found per value of the other axis, and is certain only if its whole interval is low', () => {
     const cells = [
       cell(0, summary(300, 1000)),
       cell(1, summary(900, 1000)),
@@ -53,13 +53,13 @@ describe('the knee', () => {
     expect(kneeLook(overMinimums, cells, arrangement, split, DEFAULT_THRESHOLDS).cells.size).toBe(0);
   });
 
-  it('of a time is where it is least', () => {
+  it('is at the minimum for a time metric', () => {
     const cells = [200, 0, 120, 0, 150, 0].map((p99, i) => cell(i, summary(0, 100, p99 === 0 ? null : p99)));
     const look = kneeLook(overMinimums, cells, arrangement, metricOf('p99', METRICS), DEFAULT_THRESHOLDS);
     expect([...look.cells]).toEqual([[2, true]]);
   });
 
-  describe('where short timeouts elect for nothing', () => {
+  describe('when short timeouts cause spurious elections', () => {
     const p99 = metricOf('p99', METRICS);
     const lookAt = (perDay: readonly number[], metric = p99, thresholds = DEFAULT_THRESHOLDS) => {
       const cells = [100, 0, 120, 0, 150, 0].map((ms, i) =>
@@ -68,7 +68,7 @@ describe('the knee', () => {
       return kneeLook(overMinimums, cells, arrangement, metric, thresholds);
     };
 
-    it('is the least downtime among those that do so no more often than the threshold', () => {
+    it('is the lowest downtime among the cells within the spurious-election threshold', () => {
       const look = lookAt([12, 0.5, 0.1]);
       expect([...look.cells]).toEqual([[2, true]]);
       expect(look.sentence).toMatch(
@@ -79,7 +79,7 @@ describe('the knee', () => {
       ]);
     });
 
-    it('is nowhere when all do, and it says so', () => {
+    it('is absent, with an explanation, if all cells exceed the threshold', () => {
       expect(lookAt([12, 5, 2])).toEqual({
         cells: new Map(),
         name: '',
@@ -89,7 +89,7 @@ describe('the knee', () => {
       expect(lookAt([0, 0, 0]).sentence).toMatch(/lowest p99 downtime\.$/);
     });
 
-    it('of the cost itself is the shortest from which on it is bearable, which more trials do not change', () => {
+    it('is, for that metric, the shortest timeout beyond which it stays within the threshold', () => {
       const look = lookAt([12, 0.5, 0.1], metricOf('calculatedSpurious', METRICS));
       expect([...look.cells]).toEqual([
         [2, true],

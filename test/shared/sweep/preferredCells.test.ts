@@ -35,14 +35,14 @@ it('a sweep prefers the widest range within 5% of the lowest p99, in any order o
   ]);
 });
 
-it('the choice is uncertain while a wider range may be as fast', () => {
+it('the preferred range is uncertain while a wider range may be as fast', () => {
   expect(preferred({ ...CURVE, '150-600': 470 })).toMatchObject([{ maxMs: 500, isCertain: false }]);
   expect(preferred({ '150-300': 460, '150-500': 455 }, { errorMs: 60 })).toMatchObject([
     { isCertain: false, isWidest: true },
   ]);
 });
 
-it('the minimum of the base is kept, although a shorter one fails over sooner', () => {
+it('the preferred range keeps the base’s minimum, although a shorter one fails over sooner', () => {
   expect(preferred({ '100-300': 380, '150-500': 455, '300-600': 700 })).toMatchObject([{ minMs: 150 }]);
 });
 

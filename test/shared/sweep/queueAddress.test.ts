@@ -29,7 +29,7 @@ describe('the address of a queue', () => {
   });
 
   it.each(['127.0.0.1.example', '0.0.0.0', '128.0.0.1', 'localhost.example', '[::]', '2130706433'])(
-    'that only looks like this machine is another one: %s',
+    'is treated as remote if it only resembles a local one: %s',
     (host) => {
       expect(() => parseQueueAddress(`redis://${host}`)).toThrow('needs TLS and a password');
     },
@@ -45,11 +45,11 @@ describe('the address of a queue', () => {
     'redis://127.0.0.1/lab',
     'redis://127.0.0.1?x=1',
     'redis://:%zz@127.0.0.1',
-  ])('is refused where it is none, with the form that it has: %j', (text) => {
+  ])('is refused with the expected format if malformed: %j', (text) => {
     expect(() => parseQueueAddress(text)).toThrow('A queue address must have the form redis://HOST:PORT');
   });
 
-  it('is refused where it is too long to be one', () => {
+  it('is refused if it is too long', () => {
     expect(() => parseQueueAddress(`redis://127.0.0.1:6379/${'0'.repeat(600)}`)).toThrow(
       'must have the form redis://',
     );

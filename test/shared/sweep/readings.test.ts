@@ -27,11 +27,11 @@ const NO_CAUSES = {
 /** So many that no word fits into a cell. */
 const manyOf = (values: readonly string[]): string[] => Array.from({ length: 40 }, () => values[0] ?? '');
 
-describe('what a cell shows', () => {
+describe('the reading of a sweep cell', () => {
   const axes = sweep.axes.map(axisLook);
   const split = metricOf('split', METRICS);
 
-  it('is its value with interval and n, in words too, and n/a where it is not known', () => {
+  it('has its value, interval and n, also as text, and is n/a if unknown', () => {
     const cells = [cell(0, summary(12, 100)), cell(1, empty), null];
     const [known, untried, missing] = readingsOf(axes, cells, split);
     expect(known).toEqual({
@@ -45,7 +45,7 @@ describe('what a cell shows', () => {
     expect(censored).toMatchObject({ value: null, short: 'n/a' });
   });
 
-  it('says that it failed, with the reason in words', () => {
+  it('reports a failed cell with the reason', () => {
     const failed = { ...cell(1, empty), state: 'failed' as const, problem: 'Too few servers.' };
     const [reading] = readingsOf(axes, [failed], split);
     expect(reading).toEqual({
@@ -56,7 +56,7 @@ describe('what a cell shows', () => {
     });
   });
 
-  it('is crossed out in a figure where the word does not fit, and the key has it', () => {
+  it('is crossed out in a figure if its word does not fit, and explained in the legend', () => {
     const failed = { ...cell(1, empty), state: 'failed' as const, problem: 'Too few servers.' };
     const wide = { ...sweep, axes: sweep.axes.map((axis) => ({ ...axis, values: manyOf(axis.values) })) };
     const picture = (cells: readonly SweepCell[]) =>
@@ -77,7 +77,7 @@ describe('what a cell shows', () => {
     expect(picture([cell(0, summary(12, 100))])).not.toContain('failed');
   });
 
-  it('is taken along with its settings and its interval, units in the columns, nothing where it is not known', () => {
+  it('is exported with its settings and interval, units in the header, and blank if unknown', () => {
     const figure = {
       name: '',
       sweep,
@@ -103,7 +103,7 @@ describe('what a cell shows', () => {
     expect(Object.keys(waits.columns)[3]).toBe('commit_p99_ms');
   });
 
-  it('with nothing seen is the upper bound, never 0 alone', () => {
+  it('is an upper bound if no event was seen, never just 0', () => {
     const [unseen] = readingsOf(axes, [cell(0, summary(0, 100))], split);
     expect(unseen).toMatchObject({ value: 0, short: '<3.7%' });
     expect(unseen?.words).toContain('split-vote rate 0% (at most 3.7%)');
@@ -121,7 +121,7 @@ describe('what a cell shows', () => {
     expect(summaryWords(p99, summary(0, 100, 312))).toBe('312 ms');
   });
 
-  it('of events has the hour with it, and with none seen the Poisson bound', () => {
+  it('of an event rate is per hour, and is the Poisson bound if none was seen', () => {
     const spurious = metricOf('spurious', METRICS);
     const of = (value: number, low: number, high: number): RunSummary => ({
       ...empty,
@@ -133,7 +133,7 @@ describe('what a cell shows', () => {
     expect(tickWords(spurious, 200)).toBe('200/h');
   });
 
-  it('of what is calculated is a number without an interval, rare ones by the year', () => {
+  it('of a calculated rate has no interval, and is per year if rare', () => {
     const calculated = metricOf('calculatedSpurious', METRICS);
     const of = (calculatedSpuriousPerDay: number | null) => ({
       ...summary(0, 100),
@@ -159,7 +159,7 @@ describe('what a cell shows', () => {
     expect(axisLook({ parameter: 'heartbeat', values: ['10%', '20%'] }).unit).toBeNull();
   });
 
-  it('says what all cells have in common and leaves out what is varied', () => {
+  it('lists the settings common to all cells and omits the varied ones', () => {
     const facts = new Map(baseFacts(sweep));
     expect(facts.get('minimum election timeout')).toBe('150 ms');
     expect(facts.has('latency')).toBe(false);
@@ -199,7 +199,7 @@ describe('the metrics of a sweep', () => {
     );
   });
 
-  it('are those of clients wherever there are some', () => {
+  it('include the client metrics whenever there are clients', () => {
     expect(idsOf(sweepOf('leader-crash', 50))).toEqual(expect.arrayContaining(['clientP50', 'clientP99']));
     expect(idsOf(sweepOf('leader-pause', 0, { parameter: 'load', values: '10,100' }))).toContain('clientP99');
     expect(idsOf(sweepOf('leader-crash', 50))).not.toContain('throughput');
@@ -210,7 +210,7 @@ describe('the metrics of a sweep', () => {
     expect(idsOf(both)).toEqual(expect.arrayContaining(['split', 'spurious']));
   });
 
-  it.each(EXPERIMENT_KINDS)('of %s have one to show first', (kind) => {
+  it.each(EXPERIMENT_KINDS)('of kind %s include a headline metric', (kind) => {
     expect(headlinesOf(sweepOf(kind))[0]).toBeDefined();
   });
 });

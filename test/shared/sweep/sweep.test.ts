@@ -17,7 +17,7 @@ const experimentOf = (sweep: Sweep, cell: number) => {
 };
 
 describe('a sweep', () => {
-  it('parsed again is the same', () => {
+  it('is unchanged by parsing it again', () => {
     const sweep = sweepOf([
       { parameter: 'electionTimeout', values: '150-200..150-300/25' },
       { parameter: 'latency', values: [0, '1..9/4'] },
@@ -39,7 +39,7 @@ describe('a sweep', () => {
     for (let cell = 0; cell < 12; cell += 1) expect(cellAt(axes, placesOf(axes, cell))).toBe(cell);
   });
 
-  it('applies its values in the order that they need, whatever the order of its axes', () => {
+  it('applies its values in dependency order, whatever the order of its axes', () => {
     const sweep = sweepOf([
       { parameter: 'heartbeat', values: '10%' },
       { parameter: 'timeoutWidth', values: '50' },
@@ -52,13 +52,13 @@ describe('a sweep', () => {
     });
   });
 
-  it('keeps the share of the heartbeat, or its milliseconds if that is wished', () => {
+  it('keeps the heartbeat’s proportion, or its milliseconds on request', () => {
     const axes = [{ parameter: 'electionTimeout', values: '12-24,150-300' }];
     expect(experimentOf(sweepOf(axes), 0).cluster.heartbeatMs).toBe(6);
     expect(experimentOf(sweepOf(axes, { heartbeat: 'fixed' }), 0).cluster.heartbeatMs).toBe(75);
   });
 
-  it('gives each cell its own number of trials and a name that says what it is', () => {
+  it('gives each cell its own number of trials and a descriptive name', () => {
     const experiment = experimentOf(
       sweepOf([{ parameter: 'latency', values: '7' }], { stop: { trials: 30 } }),
       0,
@@ -124,7 +124,7 @@ describe('a sweep', () => {
 });
 
 describe('a sweep that ends its cells by precision', () => {
-  it('is refused where there is no election to be precise about', () => {
+  it('is refused for a kind without elections', () => {
     const stop = { halfWidth: 0.01 };
     const axes = [{ parameter: 'latency', values: '1,2' }];
     expect(() => sweepSchema.parse({ base: { kind: 'steady' }, axes, stop })).toThrow(

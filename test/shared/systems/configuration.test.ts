@@ -185,7 +185,7 @@ const CASES: readonly (readonly [SystemId, text: string, name: string, inShort: 
   ],
 ];
 
-describe.each(CASES)('%s: %j', (id, text, name, inShort, advice) => {
+describe.each(CASES)('the configuration of %s, %j,', (id, text, name, inShort, advice) => {
   it('is read, also with Windows line ends and a byte-order mark', () => {
     for (const saved of [text, `\uFEFF${text.replaceAll('\n', '\r\n')}`]) {
       expect(read(id, saved)).toMatchObject({ system: { id, name }, setting: { inShort } });
@@ -199,7 +199,7 @@ describe.each(CASES)('%s: %j', (id, text, name, inShort, advice) => {
   });
 });
 
-describe('PreVote, now and as advised', () => {
+describe('current and advised PreVote', () => {
   it.each<[SystemId, string, boolean, boolean]>([
     ['consul', 'image: hashicorp/consul:1.19.2', false, false],
     ['consul', 'image: hashicorp/consul:1.20.0', true, true],
@@ -221,7 +221,7 @@ describe('PreVote, now and as advised', () => {
     ['etcd', 'etcd Version: 3.4.23', false, true],
     ['etcd', 'docker run etcd:v3.4.23 etcd --pre-vote --name a', true, true],
     ['tikv', 'prevote = false', false, false],
-  ])('%s: %j', (id, text, now, advised) => {
+  ])('are as expected for %s with %j', (id, text, now, advised) => {
     const { system, setting } = read(id, text);
     expect([setting.elections.preVote, system.nearest(WANTED).elections.preVote]).toEqual([now, advised]);
   });
@@ -236,8 +236,8 @@ it.each([
   expect(read('tikv', text).setting.elections.diskStallsLeader).toBe(stalls);
 });
 
-describe('the origin', () => {
-  it('separates what was read, defaulted and assumed', () => {
+describe('the origin notes of a configuration', () => {
+  it('separate what was read, defaulted and assumed', () => {
     expect(read('etcd', sampleInput('k3s-heartbeat-only.yaml')).origin).toEqual([
       'Recognised as k3s.',
       'Read from the configuration: heartbeat-interval.',
@@ -246,7 +246,7 @@ describe('the origin', () => {
     ]);
   });
 
-  it.each(systemIdSchema.options)('says that the defaults of %s are assumed without a text', (id) => {
+  it.each(systemIdSchema.options)('state that the defaults of %s are assumed without a text', (id) => {
     const { setting, origin } = read(id, '');
     expect(setting).toEqual(SYSTEMS[id].installed);
     expect(origin[0]).toMatch(/^No configuration was given/);
@@ -265,7 +265,7 @@ describe('the origin', () => {
     ['vault', 'storage "raft" {\n raft_multiplier = 1\n}', 'raft_multiplier was not read'],
     ['vault', 'Sealed          false\nVersion         1.15.2', 'Not shown in this output'],
     ['tikv', '| tikv | a:20160 | raftstore.raft-heartbeat-ticks | 3 |', 'Not shown in this output'],
-  ])('of %s, %j says: %s', (id, text, sentence) => {
+  ])('of %s, %j, include: %s', (id, text, sentence) => {
     expect(read(id, text).origin.join(' ')).toContain(sentence);
   });
 });
@@ -304,6 +304,6 @@ it.each<[SystemId, string, RegExp]>([
     '| tikv | a:1 | raftstore.raft-heartbeat-ticks | 2 |\n| tikv | b:1 | raftstore.raft-heartbeat-ticks | 3 |',
     /set to both 2 and 3/,
   ],
-])('%s refuses %j', (id, text, problem) => {
+])('the configuration reader of %s refuses %j', (id, text, problem) => {
   expect(() => read(id, text)).toThrow(problem);
 });

@@ -8,21 +8,21 @@ const etcd = (cluster: object, more: object = {}) =>
   experimentSchema.safeParse({ system: 'etcd', cluster: { ...usualSettings('etcd'), ...cluster }, ...more });
 
 describe('an experiment on etcd', () => {
-  it('takes the shortest timeout for etcd’s key: the longest is what etcd makes of it', () => {
+  it('uses the minimum timeout as etcd’s election timeout, and derives the maximum from it', () => {
     const { data } = etcd({ electionTimeoutMinMs: 500, electionTimeoutMaxMs: 500, heartbeatMs: 50 });
     expect(data?.cluster).toMatchObject({ electionTimeoutMinMs: 500, electionTimeoutMaxMs: 950 });
     expect(data?.cluster.checkQuorum).toBe(true);
     expect(experimentSchema.parse(data)).toEqual(data);
   });
 
-  it('is refused with what etcd itself refuses', () => {
+  it('is refused with settings that etcd itself refuses', () => {
     expect(etcd({ electionTimeoutMinMs: 300 }).error?.issues[0]?.message).toContain(
       'at least 5 heartbeat-intervals',
     );
     expect(etcd({ heartbeatMs: 7.5 }).error?.issues[0]?.message).toBe('etcd accepts only whole milliseconds');
   });
 
-  it('is refused with what only the lab’s own nodes have', () => {
+  it('is refused with settings that only the built-in nodes have', () => {
     const { error } = etcd({}, { conditions: { candidateTimeout: { minMs: 10, maxMs: 20 } } });
     expect(error?.issues[0]?.message).toBe('The lab does not support this for etcd');
     expect(etcd({}, { engine: 'simulation' }).success).toBe(false);
@@ -36,7 +36,7 @@ describe('an experiment on etcd', () => {
     ]);
   });
 
-  it('has etcd’s defaults where its file says nothing else', () => {
+  it('has etcd’s defaults for settings that its file omits', () => {
     const { cluster, system } = parseExperiment('system: etcd\ncluster: { nodes: 5 }\n', 'e.yaml');
     expect(system).toBe('etcd');
     expect(cluster).toEqual({ ...usualSettings('etcd'), nodes: 5 });
@@ -49,12 +49,12 @@ describe('an experiment on etcd', () => {
   });
 });
 
-it('an experiment without a system is what it was: the lab’s own nodes', () => {
+it('an experiment without a system runs on the built-in nodes', () => {
   expect(experimentSchema.parse({})).not.toHaveProperty('system');
   expect(parseExperiment('cluster: { nodes: 3 }', 'e.yaml').cluster.electionTimeoutMinMs).toBe(150);
 });
 
-it('a sweep over etcd varies its own key, and ranges stay what they are without a system', () => {
+it('a sweep on etcd varies its election timeout, and ranges are unchanged without a system', () => {
   const file = (system: string, values: string): string =>
     `base: { ${system} }\naxes: [{ parameter: electionTimeout, values: [${values}] }]\nstop: { trials: 5 }`;
   expect(parseSweep(file('system: etcd', '500, 1000'), 's.yaml').axes).toEqual([
@@ -95,7 +95,7 @@ it('the lab starts each system with its released defaults', () => {
   });
 });
 
-describe('a file', () => {
+describe('an experiment file for another system', () => {
   function warningsOf(
     text: string,
     parse: typeof parseExperiment | typeof parseSweep = parseExperiment,
@@ -118,7 +118,7 @@ describe('a file', () => {
     ]);
   });
 
-  it('gets it in the base of a sweep, too', () => {
+  it('gets the same warning for the base of a sweep', () => {
     const text =
       'base:\n  system: etcd\n  cluster: { checkQuorum: false }\naxes: [{ parameter: nodes, values: [3] }]';
     expect(warningsOf(text, parseSweep)).toEqual([
@@ -131,7 +131,7 @@ describe('a file', () => {
     'system: etcd\ncluster: { electionTimeout: 2s, heartbeatMs: 200 }',
     'system: ovsdb\ncluster: { electionTimeoutMinMs: 600, heartbeatMs: 200 }',
     'cluster: { heartbeatMs: 50, preVote: true }',
-  ])('gets none for %j', (text) => {
+  ])('gets no warning for %j', (text) => {
     expect(warningsOf(text)).toEqual([]);
   });
 
@@ -149,7 +149,7 @@ describe('a file', () => {
     }
   });
 
-  it('is told why NATS has no workload, and nothing else', () => {
+  it('gets only one error for a NATS workload, explaining why there is none', () => {
     expect(() => parseExperiment('system: nats\nkind: workload', 'f.yaml')).toThrow(
       /^f\.yaml:2:7: kind: NATS streams have their own leaders$/,
     );

@@ -9,7 +9,7 @@ describe.each([...PRESETS, ...SYSTEM_PRESETS])('preset $name', (preset) => {
     expect(() => clusterSettingsSchema.parse({ ...DEFAULT_SETTINGS, ...preset.change })).not.toThrow();
   });
 
-  it('is not unwise', () => {
+  it('causes no warnings', () => {
     const remarks = remarksOn({ ...DEFAULT_SETTINGS, ...preset.change });
     expect(remarks.filter((a) => a.level === 'warning')).toEqual([]);
   });

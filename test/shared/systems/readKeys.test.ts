@@ -104,7 +104,7 @@ describe('etcd’s keys are found in', () => {
   });
 });
 
-describe('hashicorp/raft’s keys are found in Go', () => {
+describe('hashicorp/raft’s keys in Go source', () => {
   const timeout = (ms: number): string => `HeartbeatTimeout ${ms} ms`;
   it.each([
     ['c.HeartbeatTimeout = time.Second * 3\nc.ElectionTimeout = time.Second * 3', 3000],
@@ -122,11 +122,11 @@ describe('hashicorp/raft’s keys are found in Go', () => {
     ['const n = 3\nc.HeartbeatTimeout = n * time.Second\nc.ElectionTimeout = n * time.Second', 3000],
     ['/* c.HeartbeatTimeout = time.Minute */\nc := raft.DefaultConfig()', 1000],
     ['{"HeartbeatTimeout": 2000000000, "ElectionTimeout": "2s"}', 2000],
-  ])('%s', (code, ms) => {
+  ])('are found: %s', (code, ms) => {
     expect(keysIn('hashicorp-raft', code)).toContain(timeout(ms));
   });
 
-  it('whose comparisons are no settings, and whose changes are not guessed', () => {
+  it('are not read from comparisons, nor guessed from compound assignments', () => {
     const checked =
       'c.HeartbeatTimeout = 2*time.Second\nc.ElectionTimeout = 2*time.Second\nif c.HeartbeatTimeout == 0 {}';
     expect(keysIn('hashicorp-raft', checked)).toContain(timeout(2000));
@@ -141,7 +141,7 @@ describe('hashicorp/raft’s keys are found in Go', () => {
   });
 });
 
-describe('the keys of others are found in', () => {
+describe('other systems’ keys are found', () => {
   it.each<[SystemId, string, string]>([
     [
       'consul',
@@ -235,7 +235,7 @@ describe('the keys of others are found in', () => {
       '%% quorum queues\n[{aten, [{poll_interval, 1000}]},\n {rabbit, []}].',
       'raft.adaptive_failure_detector.poll_interval 1000 ms',
     ],
-  ])('%s: %s', (system, text, inShort) => {
+  ])('for %s: %s', (system, text, inShort) => {
     expect(keysIn(system, text)).toBe(inShort);
   });
 });
@@ -244,7 +244,7 @@ it.each([
   '--election-timeout=5,000 --heartbeat-interval=1,000',
   'ETCD_ELECTION_TIMEOUT="1,5s"',
   'ETCD_ELECTION_TIMEOUT={{ etcd_election_timeout }}',
-])('half a number is none: %s', (text) => {
+])('an incomplete number is reported as no numeric value: %s', (text) => {
   expect(keysIn('etcd', text)).toMatch(/^problem: .* has no numeric value in this text\.$/);
 });
 
@@ -264,7 +264,7 @@ it('a system’s PreVote may be off', () => {
   ]);
 });
 
-describe('a whole file that leaves the timing as installed', () => {
+describe('a configuration file without timing keys', () => {
   const FILES: Readonly<Record<SystemId, string>> = {
     etcd: '#[Member]\nETCD_DATA_DIR="/var/lib/etcd"\n#ETCD_HEARTBEAT_INTERVAL="50"\n#ETCD_ELECTION_TIMEOUT="500"',
     k3s: 'cluster-init: true',
@@ -283,7 +283,7 @@ describe('a whole file that leaves the timing as installed', () => {
 
   const ALSO_READ_BY: Partial<Record<SystemId, SystemId>> = { k3s: 'etcd', vault: 'consul', nomad: 'consul' };
 
-  it.each(systemIdSchema.options)('is known as one of %s, and only of it', (system) => {
+  it.each(systemIdSchema.options)('is recognised as belonging to %s, and to no other system', (system) => {
     expect(keysIn(system, FILES[system])).toBe(allDefault(system));
     for (const other of systemIdSchema.options.filter((id) => id !== system)) {
       if (other === ALSO_READ_BY[system]) expect(keysIn(other, FILES[system])).toBe(allDefault(system));
@@ -297,20 +297,20 @@ describe('a whole file that leaves the timing as installed', () => {
     ['consul', 'node_name = "a"\ndata_dir = "/opt/consul"'],
     ['tikv', 'global:\n  user: tidb\ntikv_servers:\n  - host: 10.0.1.7'],
     ['kafka', 'env:\n- name: KAFKA_NODE_ID\n  value: "1"'],
-  ])('may be known by its program or a variable: %s, %s', (system, text) => {
+  ])('may be recognised by its program or a variable: %s, %s', (system, text) => {
     expect(keysIn(system, text)).toBe(allDefault(system));
   });
 
   it.each(['hello world', 'listen 80;\nserver_tokens off;', 'timeout: 5', 'about etcd and Kafka: read on'])(
-    '%j is nobody’s',
+    'such as %j matches no system',
     (text) => {
       for (const system of systemIdSchema.options) expect(keysIn(system, text)).toMatch(/^problem/);
     },
   );
 });
 
-describe('what cannot be taken for sure', () => {
-  it('is said: different values in different places', () => {
+describe('readKeys', () => {
+  it('reports conflicting values for a key', () => {
     const text =
       'services:\n  a:\n    environment: {ETCD_ELECTION_TIMEOUT: 1000}\n  b:\n    environment: {ETCD_ELECTION_TIMEOUT: 5000}';
     expect(keysIn('etcd', text)).toBe(
@@ -318,7 +318,7 @@ describe('what cannot be taken for sure', () => {
     );
   });
 
-  it('is said: a key without a number', () => {
+  it('reports a key without a number', () => {
     expect(keysIn('etcd', 'election-timeout:\nheartbeat-interval: 100')).toMatch(/^election|^problem/);
     expect(keysIn('etcd', '--election-timeout=$TIMEOUT')).toBe(
       'problem: election-timeout has no numeric value in this text.',
@@ -326,7 +326,7 @@ describe('what cannot be taken for sure', () => {
     expect(keysIn('etcd', '--election-timeout=5000x')).toMatch(/^problem/);
   });
 
-  it('is refused at once where it is too long', () => {
+  it('refuses a text larger than 1 MB', () => {
     expect(keysIn('etcd', 'x'.repeat(1_000_001))).toMatch(/^problem: This text is larger than 1 MB/);
   });
 });
@@ -334,7 +334,7 @@ describe('what cannot be taken for sure', () => {
 it.each([
   'broker.id=1\nzookeeper.connect=zk1:2181\nlog.dirs=/tmp/kafka',
   'environment:\n  KAFKA_BROKER_ID: 1\n  KAFKA_ZOOKEEPER_CONNECT: "zk1:2181"',
-])('Kafka with ZooKeeper is told that it has no Raft: %j', (text) => {
+])('Kafka with ZooKeeper is refused because it does not use Raft: %j', (text) => {
   expect(keysIn('kafka', text)).toMatch(/^problem: .*ZooKeeper/);
 });
 

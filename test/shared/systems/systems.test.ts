@@ -49,8 +49,8 @@ describe.each(ids)('%s', (id) => {
   });
 });
 
-describe.each(settable)('%s in its own keys', (id) => {
-  it('is written only as the system takes it, down to the shortest timeouts', () => {
+describe.each(settable)('the configuration of %s', (id) => {
+  it('is always generated in a form that the system accepts, even for the shortest timeouts', () => {
     fc.assert(
       fc.property(wantedTimings(1, 40), (wanted) => {
         expect(problemIn(id, SYSTEMS[id].nearest(wanted).text)).toBeNull();
@@ -58,7 +58,7 @@ describe.each(settable)('%s in its own keys', (id) => {
     );
   });
 
-  it('comes from settings to text and back to the same settings', () => {
+  it('round-trips from settings to text and back', () => {
     fc.assert(
       fc.property(wantedTimings(20, 6000), (wanted) => {
         const setting = SYSTEMS[id].nearest(wanted);
@@ -67,7 +67,7 @@ describe.each(settable)('%s in its own keys', (id) => {
     );
   });
 
-  it('never waits less than was wanted, where it can be told to wait so long', () => {
+  it('never has a shorter timeout than requested, if the system allows that timeout', () => {
     fc.assert(
       fc.property(wantedTimings(20, 6000), (wanted) => {
         const { follower } = SYSTEMS[id].nearest(wanted).elections;
@@ -76,15 +76,15 @@ describe.each(settable)('%s in its own keys', (id) => {
     );
   });
 
-  it('reads a text without its keys as installed', () => {
+  it('has the default values if the text has none of its keys', () => {
     expect(read(id, '')).toEqual(SYSTEMS[id].installed);
   });
 });
 
-describe('the texts', () => {
+describe('generated configurations', () => {
   const text = (id: SystemId): string => SYSTEMS[id].nearest(WANTED).text;
 
-  it('are in the keys of each system', () => {
+  it('use each system’s own keys', () => {
     expect(text('etcd')).toBe('--heartbeat-interval=50 --election-timeout=250 --pre-vote=true');
     expect(text('consul')).toBe('performance {\n  raft_multiplier = 1\n}');
     expect(text('hashicorp-raft')).toContain('config.HeartbeatTimeout = 200 * time.Millisecond');
@@ -109,7 +109,7 @@ describe('a lease', () => {
   });
 });
 
-it('TiKV gets a minimum one tick above its election timeout, so that nobody stands while others ignore votes', () => {
+it('TiKV’s minimum is a tick above its timeout, so no node campaigns while votes are ignored', () => {
   fc.assert(
     fc.property(wantedTimings(1, 6000), (wanted) => {
       const { follower, refuses } = SYSTEMS.tikv.nearest(wanted).elections;
@@ -120,69 +120,69 @@ it('TiKV gets a minimum one tick above its election timeout, so that nobody stan
   );
 });
 
-it('etcd without PreVote is told from etcd with it', () => {
+it('the etcd reader distinguishes PreVote off from PreVote on', () => {
   expect(read('etcd', 'ETCD_PRE_VOTE=0').elections.preVote).toBe(false);
   expect(read('etcd', 'ETCD_ELECTION_TIMEOUT=2000').elections.preVote).toBe(true);
 });
 
-describe('what the defaults come to', () => {
-  it('etcd: 10 to 19 ticks of 100 ms, that may begin up to a tick before the heartbeat', () => {
+describe('the default election timeout of', () => {
+  it('etcd is 10 to 19 ticks of 100 ms, which may begin up to a tick before the heartbeat', () => {
     expect(defaultsOf('etcd')).toMatchObject({
       electionTimeoutMinMs: 900,
       electionTimeoutMaxMs: 1900,
       heartbeatMs: 100,
     });
   });
-  it('Consul: a look every 5 to 10 s whether the leader was heard within 5 s', () => {
+  it('Consul is a check every 5 to 10 s for leader contact within 5 s', () => {
     expect(defaultsOf('consul')).toMatchObject({
       electionTimeoutMinMs: 5000,
       electionTimeoutMaxMs: 12_500,
       heartbeatMs: 750,
     });
   });
-  it('TiKV counts ticks as well', () => {
+  it('TiKV is counted in ticks', () => {
     expect(defaultsOf('tikv')).toMatchObject({
       electionTimeoutMinMs: 9000,
       electionTimeoutMaxMs: 19_000,
       heartbeatMs: 2000,
     });
   });
-  it('CockroachDB: 3 s of support and its expiry, then up to 4 ticks of 500 ms', () => {
+  it('CockroachDB is 3 s of support and its expiry, then up to 4 ticks of 500 ms', () => {
     expect(defaultsOf('cockroachdb')).toMatchObject({
       electionTimeoutMinMs: 3050,
       electionTimeoutMaxMs: 5050,
       heartbeatMs: 1000,
     });
   });
-  it('hashicorp/raft: a look every 1 to 2 s whether the leader was heard within one', () => {
+  it('hashicorp/raft is a check every 1 to 2 s for leader contact within 1 s', () => {
     expect(defaultsOf('hashicorp-raft')).toMatchObject({
       electionTimeoutMinMs: 1000,
       electionTimeoutMaxMs: 2500,
       heartbeatMs: 150,
     });
   });
-  it('Redpanda: a look every 1.5 to 2.25 s whether the leader was heard within 1.5', () => {
+  it('Redpanda is a check every 1.5 to 2.25 s for leader contact within 1.5 s', () => {
     expect(defaultsOf('redpanda')).toMatchObject({
       electionTimeoutMinMs: 1500,
       electionTimeoutMaxMs: 3375,
       heartbeatMs: 150,
     });
   });
-  it('RabbitMQ: up to 5 s until the failure detector looks, then 5 to 6 s', () => {
+  it('RabbitMQ is up to 5 s until the failure detector polls, then 5 to 6 s', () => {
     expect(defaultsOf('rabbitmq')).toMatchObject({
       electionTimeoutMinMs: 5000,
       electionTimeoutMaxMs: 11_000,
       heartbeatMs: 100,
     });
   });
-  it('Kafka: 2 s after a fetch, whose answer comes up to 0.5 s later', () => {
+  it('Kafka is 2 s after a fetch, whose response comes up to 0.5 s later', () => {
     expect(defaultsOf('kafka')).toMatchObject({
       electionTimeoutMinMs: 1750,
       electionTimeoutMaxMs: 2250,
       heartbeatMs: 500,
     });
   });
-  it('NATS JetStream: 4 to 9 s, built in', () => {
+  it('NATS JetStream is fixed at 4 to 9 s', () => {
     expect(defaultsOf('nats')).toMatchObject({
       electionTimeoutMinMs: 4000,
       electionTimeoutMaxMs: 9000,
@@ -191,20 +191,20 @@ describe('what the defaults come to', () => {
   });
 });
 
-describe('keys that stand for others', () => {
-  it('CockroachDB draws from as many ticks as its jitter says, 4 as installed', () => {
+describe('derived timeouts:', () => {
+  it('CockroachDB draws from as many ticks as its jitter setting, 4 by default', () => {
     expect(timingIn('cockroachdb', 'COCKROACH_RAFT_ELECTION_TIMEOUT_JITTER_TICKS=2')).toMatchObject({
       electionTimeoutMinMs: 3050,
       electionTimeoutMaxMs: 4050,
     });
   });
-  it('TiKV takes 0 ticks for either end as nothing said', () => {
+  it('TiKV treats 0 ticks for either bound as unset', () => {
     const text = 'raft-min-election-timeout-ticks = 0\nraft-max-election-timeout-ticks = 0';
     expect(timingIn('tikv', text)).toEqual(defaultsOf('tikv'));
   });
 });
 
-describe('what a system refuses', () => {
+describe('invalid configurations:', () => {
   it.each([
     ['etcd', '--heartbeat-interval=100 --election-timeout=400'],
     ['etcd', '--election-timeout=60000'],
@@ -222,7 +222,7 @@ describe('what a system refuses', () => {
   });
 });
 
-describe('what people have', () => {
+describe('a user’s configuration', () => {
   it.each([
     ['etcd', 'name: a\nheartbeat-interval: 50\nelection-timeout: 500', [450, 950]],
     ['etcd', 'ETCD_ELECTION_TIMEOUT="500"\nETCD_HEARTBEAT_INTERVAL="50"', [450, 950]],
@@ -238,11 +238,11 @@ describe('what people have', () => {
     ['kafka', 'controller.quorum.fetch.timeout.ms=4000', [3750, 4250]],
     ['redpanda', 'election_timeout_ms: 2000', [2000, 4500]],
     ['rabbitmq', 'raft.adaptive_failure_detector.poll_interval = 1000', [1000, 3000]],
-  ] as const)('%s: %j', (id, text, [min, max]) => {
+  ] as const)('gives the expected timeout range for %s: %j', (id, text, [min, max]) => {
     expect(timingIn(id, text)).toMatchObject({ electionTimeoutMinMs: min, electionTimeoutMaxMs: max });
   });
 
-  it('is not taken for as installed where it has none of the keys, or a key without a number', () => {
+  it('is not taken as the defaults if it has none of the keys, or a key without a number', () => {
     expect(SYSTEMS.etcd.read('election_timeout=500')).toEqual({
       problem:
         'This text sets none of etcd’s election timing options. Defaults: election-timeout 1000 ms, heartbeat-interval 100 ms.',
@@ -253,8 +253,8 @@ describe('what people have', () => {
   });
 });
 
-describe('a timer that looks now and then', () => {
-  it('ends a follower’s wait as often by any time as its quantiles say', () => {
+describe('a periodically checking election timer', () => {
+  it('has simulated waits that match its calculated quantiles', () => {
     // Followers' timers run on, each interval T to 2T, and the last heartbeat may come at any moment of them.
     let seed = 12_345;
     const random = (): number => (seed = (seed * 1_103_515_245 + 12_345) % 2 ** 31) / 2 ** 31;

@@ -42,7 +42,7 @@ const ask = (): Promise<string> =>
     (error: unknown) => String(error),
   );
 
-it('calls off every question but the newest, also those that come while an older one is being ended', async () => {
+it('the advisor cancels all but the newest request, even those sent during a cancellation', async () => {
   const first = ask();
   const second = ask();
   const third = ask();

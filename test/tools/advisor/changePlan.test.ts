@@ -13,12 +13,12 @@ const settingOf = (system: SystemId, text: string): SystemSetting => {
   return read;
 };
 
-describe('the way from the present keys to others', () => {
+describe('the rollout plan for a configuration change', () => {
   const judge = new SystemJudge(requestFor('etcd', { nodes: 5 }), SYSTEMS.etcd.installed);
   const planFor = (system: SystemId, from: string, to: string) =>
     changePlan(SYSTEMS[system], settingOf(system, from), settingOf(system, to), judge);
 
-  it('is one step where old and new timeouts go together, and none where nothing changes', () => {
+  it('has one step if old and new timeouts are compatible, and none if nothing changes', () => {
     const from = 'heartbeat-interval=100 election-timeout=1000';
     const steps = planFor('etcd', from, 'heartbeat-interval=80 election-timeout=800');
     expect(steps.map(({ setting }) => setting.text)).toEqual([
@@ -30,22 +30,19 @@ describe('the way from the present keys to others', () => {
   it.each([
     ['heartbeat-interval=500 election-timeout=5000', 'heartbeat-interval=10 election-timeout=100'],
     ['heartbeat-interval=10 election-timeout=100', 'heartbeat-interval=500 election-timeout=5000'],
-  ])(
-    'has a step between where the one’s heartbeats are further apart than the other waits: %s',
-    (from, to) => {
-      const steps = planFor('etcd', from, to);
-      expect(steps.length).toBeGreaterThan(1);
-      for (const { spuriousPerHour } of steps) expect(spuriousPerHour).toBeLessThan(1 / 24);
-      const settings = [settingOf('etcd', from), ...steps.map(({ setting }) => setting)];
-      for (const [i, { elections }] of settings.slice(1).entries()) {
-        const before = settings[i]!.elections;
-        expect(waitQuantile(elections.follower, 0)).toBeGreaterThan(before.heartbeatMs);
-        expect(waitQuantile(before.follower, 0)).toBeGreaterThan(elections.heartbeatMs);
-      }
-    },
-  );
+  ])('has an intermediate step if one side’s heartbeat exceeds the other’s timeout: %s', (from, to) => {
+    const steps = planFor('etcd', from, to);
+    expect(steps.length).toBeGreaterThan(1);
+    for (const { spuriousPerHour } of steps) expect(spuriousPerHour).toBeLessThan(1 / 24);
+    const settings = [settingOf('etcd', from), ...steps.map(({ setting }) => setting)];
+    for (const [i, { elections }] of settings.slice(1).entries()) {
+      const before = settings[i]!.elections;
+      expect(waitQuantile(elections.follower, 0)).toBeGreaterThan(before.heartbeatMs);
+      expect(waitQuantile(before.follower, 0)).toBeGreaterThan(elections.heartbeatMs);
+    }
+  });
 
-  it('never lets a TiKV leader answer reads alone for longer than others wait for it', () => {
+  it('never lets a TiKV leader’s read lease outlast the followers’ timeout', () => {
     const { advised, present, change } = systemAdvice(requestFor('tikv', { goal: { p99DowntimeMs: 500 } }));
     const settings = [present.setting, ...change.map(({ setting }) => setting)];
     expect(change.length).toBeGreaterThan(1);
@@ -62,7 +59,7 @@ describe('the way from the present keys to others', () => {
     expect(steps.map(({ setting }) => setting.timing.electionTimeoutMinMs)).toEqual([2000, 4000, 8000, 9000]);
   });
 
-  it('goes by several steps where one key sets timeouts and heartbeats alike', () => {
+  it('has several steps if one key sets both the timeout and the heartbeat', () => {
     const keys = (ms: number): string =>
       ['HeartbeatTimeout', 'ElectionTimeout', 'LeaderLeaseTimeout']
         .map((key, i) => `${key} = ${i === 2 ? ms / 2 : ms} * time.Millisecond`)

@@ -20,7 +20,7 @@ describe('advise', () => {
     expect(out).toMatch(/Leader pause survived +up to \d+ ms/);
   });
 
-  it('calls a slow disk slow without a system too', async () => {
+  it('reports a slow disk even without a system', async () => {
     expect((await raftLab('advise --nodes 3 --persist 200')).out).toMatch(
       /disk is slow: its syncs take 200 ms/,
     );
@@ -29,14 +29,14 @@ describe('advise', () => {
   it.each([
     ['5 --latency 15', '150–500'],
     ['3 --latency 15', '150–450'],
-  ])('and predict recommend the same range without a goal: --nodes %s', async (flags, range) => {
+  ])('recommends the same range as predict without a goal: --nodes %s', async (flags, range) => {
     for (const command of ['advise', 'predict --trials 100 --seed 7']) {
       const { code, out } = await raftLab(`${command} --nodes ${flags}`);
       expect([code, /Recommended {2}(\S+)/.exec(out)?.[1]]).toEqual([0, range]);
     }
   });
 
-  it('and predict agree in every figure for the same inputs', async () => {
+  it('agrees with predict in every figure for the same inputs', async () => {
     const inputs = '--nodes 4 --latency 40 --loss 1% --persist 5 --election-timeout 300-400 --json';
     const advice = JSON.parse((await raftLab(`advise --no-check-quorum ${inputs}`)).out);
     const { recommendation } = JSON.parse((await raftLab(`predict --trials 100 --pre-vote ${inputs}`)).out);
@@ -49,7 +49,7 @@ describe('advise', () => {
     });
   });
 
-  it('prices a costly limit on split votes first, and exits with 1 because the recommended range misses it', async () => {
+  it('states the cost of a strict split-vote limit first, and exits with 1 as it is missed', async () => {
     const { code, out } = await raftLab('advise --nodes 3 --latency 15 --max-split 2%');
     expect(code).toBe(1);
     expect(out).toMatch(
@@ -98,7 +98,7 @@ describe('advise', () => {
     });
   });
 
-  it('takes a file with the keys by its name', async () => {
+  it('reads the current configuration from a named file', async () => {
     const folder = await mkdtemp(join(tmpdir(), 'raft-lab-keys-'));
     const path = join(folder, 'etcd.conf');
     await writeFile(path, 'ETCD_ELECTION_TIMEOUT=2000\n');
@@ -107,7 +107,7 @@ describe('advise', () => {
     expect(out).toContain('Current  election-timeout 2000 ms');
   });
 
-  it('for machines has all systems, and says with its exit code that no setting meets the goals', async () => {
+  it('lists all systems with --json, and exits with 1 if no setting meets the goals', async () => {
     const { code, out } = await raftLab(
       'advise --goal-p99 50 --round-trip 100 --max-split 0.1% --stall exponential:5 --persist 0 --json',
     );
@@ -118,7 +118,7 @@ describe('advise', () => {
     expect((advice['why'] as string[])[0]).toMatch(/^No setting meets all goals here/);
   });
 
-  it('takes off the guards that are on by default', async () => {
+  it('turns off PreVote with --no-pre-vote and leaves CheckQuorum on', async () => {
     const { out } = await raftLab('advise --no-pre-vote --goal-p99 300ms --json');
     expect(JSON.parse(out)).toMatchObject({
       goal: { p99DowntimeMs: 300 },

@@ -35,7 +35,7 @@ const advice = (goal: Partial<AdviceGoal> = {}, environment: Partial<AdviceEnvir
 describe('the advice', () => {
   const given = advice();
 
-  it('is a setting that meets every goal, on paper and when checked', () => {
+  it('is a setting that meets every goal, both as calculated and when checked', () => {
     const { recommended, request, verified, timing } = given;
     expect(recommended.feasible).toBe(true);
     for (const name of ['p99DowntimeMs', 'splitVotes', 'spuriousPerDay'] as const) {
@@ -69,14 +69,14 @@ describe('the advice', () => {
     expect(other.verified).not.toEqual(given.verified);
   });
 
-  it('spends no allowed downtime, and says what a stricter goal would lead to', () => {
+  it('ignores slack in the downtime goal, and shows the result of a stricter goal', () => {
     const pointAt = (goal) =>
       given.alternatives.find(({ instead }) => instead === `p99 downtime up to ${goal}`)!.point;
     expect(pointAt('1000 ms')).toEqual(given.recommended);
     expect(pointAt('250 ms')!.outlook.p99DowntimeMs).toBeLessThan(250);
   });
 
-  it('shows every setting on its map as feasible just where all goals are met', () => {
+  it('marks a setting on its map as feasible exactly if all goals are met', () => {
     const { request } = given;
     const map = settingsMap(given);
     expect(map.cells.flat()).toContain(given.recommended);
@@ -91,7 +91,7 @@ describe('the advice', () => {
 });
 
 describe('goals that no setting meets', () => {
-  it('are answered with the nearest trade-off, and with what stands against what', () => {
+  it('are answered with the nearest trade-off and the conflicting goals', () => {
     const { recommended, warnings, why } = advice({ p99DowntimeMs: 40, splitVotes: 0.001 });
     expect(recommended.feasible).toBe(false);
     expect(warnings[0]).toMatch(
@@ -100,7 +100,7 @@ describe('goals that no setting meets', () => {
     expect(why.at(-1)).toMatch(/It is enough to allow|Relaxing a single goal is not enough/);
   });
 
-  it('name a limit on heartbeats when that is what stands in the way', () => {
+  it('name the heartbeat limit if that is the obstacle', () => {
     const lossy = { loss: 0.01, stalls: { ...ZONES.stalls, perDay: 0 }, preVote: false };
     expect(advice({}, lossy).recommended.feasible).toBe(true);
     const { recommended, alternatives } = advice({ heartbeatsPerSecond: 8 }, lossy);

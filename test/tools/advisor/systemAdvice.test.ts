@@ -15,9 +15,9 @@ const spuriousOf = (system: SystemId, given: Given) =>
 const SLOW_DISK = { persist: delay('2+0.1%:2500') };
 const TEN_MINUTES_MS = 600_000;
 
-describe('keep', () => {
+describe('the advisor keeps', () => {
   it.each(systemIdSchema.options)(
-    'the defaults of %s without goals or evidence, and claim no stability',
+    'the defaults of %s without goals or evidence, and claims no stability',
     (system) => {
       const { verdict, advised, change, warnings } = adviceFor(system);
       expect({ verdict, change }).toEqual({ verdict: 'keep', change: [] });
@@ -53,9 +53,9 @@ describe('keep', () => {
   });
 });
 
-describe('lower', () => {
+describe('the advisor lowers', () => {
   it.each(['etcd', 'k3s', 'tikv', 'cockroachdb', 'redpanda'] as const)(
-    '%s no further than the stated goal needs, and name the cost',
+    'the timeout of %s no further than the stated goal needs, and names the cost',
     (system) => {
       const { verdict, advised, why } = adviceFor(system, { nodes: 5, goal: { p99DowntimeMs: 1400 } });
       expect(verdict).toBe('lower');
@@ -66,7 +66,7 @@ describe('lower', () => {
   );
 
   it.each(['etcd', 'tikv', 'cockroachdb', 'redpanda'] as const)(
-    '%s within both goals over 30 ms of round trip',
+    'the timeout of %s to meet both goals with a 30 ms round trip',
     (system) => {
       const given = {
         nodes: 5,
@@ -91,7 +91,7 @@ describe('a slow disk', () => {
     expect(spuriousOf('etcd', { ...SLOW_DISK, writesPerSecond: 1 }).disk).toBeCloseTo(86.4);
   });
 
-  it('does so just above the pause that the setting survives, and not below', () => {
+  it('deposes the leader just above the pause that the setting survives, and not below', () => {
     expect(adviceFor('etcd').present.point.outlook.survivesPauseMs).toBe(800);
     expect(spuriousOf('etcd', { persist: delay('2+1%:800') }).disk).toBe(0);
     expect(spuriousOf('etcd', { persist: delay('2+1%:805') }).disk).toBeGreaterThan(0);
@@ -146,7 +146,7 @@ describe('a slow disk', () => {
     expect(warnings.join().includes('The disk is slow')).toBe(isSlow);
   });
 
-  it('is reported even where heartbeats do not wait for it', () => {
+  it('is reported even if heartbeats do not wait for the disk', () => {
     expect(spuriousOf('nomad', SLOW_DISK).disk).toBe(0);
     expect(adviceFor('nomad', SLOW_DISK)).toMatchObject({ verdict: 'fix-disk', change: [] });
   });
@@ -165,7 +165,7 @@ it('a leader of hashicorp/raft that stalls for its lease steps down, though no f
 });
 
 describe('observed elections', () => {
-  it('override a calm model, and the extrapolation is labeled as assumed', () => {
+  it('override a model that predicts few, and the extrapolation is labelled as assumed', () => {
     const advice = adviceFor('etcd', { observed: { perDay: 12 } });
     const spurious = (of: 'present' | 'advised') =>
       systemFigures(advice, advice[of]).find(({ name }) => name === 'spuriousPerDay');
@@ -174,7 +174,7 @@ describe('observed elections', () => {
     expect(spurious('advised')?.basis).toContain('assumed stall length');
   });
 
-  it('are said to show no stall lengths only where none are known', () => {
+  it('get a caveat about unknown stall lengths only if none are known', () => {
     const caveatOf = (given: Given, pauseMs?: number) =>
       systemAdvice({ ...requestFor('etcd', { observed: { perDay: 12 }, ...given }), pauseMs }).warnings.find(
         (warning) => warning.includes('times fewer elections'),
@@ -186,7 +186,7 @@ describe('observed elections', () => {
     }
   });
 
-  it('override an alarmed model, which is said', () => {
+  it('override a model that predicts many, with a note', () => {
     const { verdict, warnings } = adviceFor('etcd', { ...SLOW_DISK, observed: { perDay: 0 } });
     expect(verdict).toBe('keep');
     expect(warnings.join()).toContain('The observation overrides it');
@@ -212,7 +212,7 @@ describe('observed elections', () => {
     );
   });
 
-  it('need their cause found where nothing can be set', () => {
+  it('lead to the verdict find-cause if the system has no timeouts to set', () => {
     expect(adviceFor('nats', { observed: { perDay: 9 } })).toMatchObject({
       verdict: 'find-cause',
       change: [],
@@ -220,7 +220,7 @@ describe('observed elections', () => {
   });
 });
 
-it('a change says so if the present timeouts are only assumed', () => {
+it('advice to change warns if the current timeouts are only assumed', () => {
   const warns = (present?: string): boolean =>
     adviceFor('etcd', { ...SLOW_DISK, ...(present !== undefined && { present }) })
       .warnings.join()

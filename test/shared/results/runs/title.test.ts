@@ -30,7 +30,7 @@ it.each([
     { system: 'etcd', cluster: { ...usualSettings('etcd'), nodes: 3 } },
     'Leader crash, etcd, 3 nodes, 1000–1900 ms, CheckQuorum',
   ],
-])('%j is called "%s"', (experiment, title) => {
+])('the run %j has the title "%s"', (experiment, title) => {
   expect(titleOfRun(experimentSchema.parse(experiment))).toBe(title);
 });
 
