@@ -22,18 +22,18 @@ function runOf(trials: readonly { readonly delayMs: number; readonly clean: bool
   return { longestMs: Math.max(...requestSpreadMs, ...voteDelaySpreadMs), roundTripMs };
 }
 
-describe('what the machine has added to a run', () => {
+describe('the machine delays of a run', () => {
   const clean = Array.from({ length: 10 }, () => ({ delayMs: 1, clean: true }));
 
-  it('is what its clean trials had, when they tell enough', () => {
+  it('come from its clean trials when there are enough of them', () => {
     expect(runOf([...clean, { delayMs: 9, clean: false }]).longestMs).toBeCloseTo(1, 1);
   });
 
-  it('is what all trials had, as long as they do not', () => {
+  it('come from all trials while too few are clean', () => {
     expect(runOf([...clean.slice(1), { delayMs: 9, clean: false }]).longestMs).toBeCloseTo(9, 0);
   });
 
-  it('has round trips and writes where there were no elections', () => {
+  it('include round trips and writes even without elections', () => {
     const delays = new RunDelays();
     const events = new ClusterEvents();
     const clusterDelays = delays.of({ events });

@@ -26,7 +26,7 @@ afterEach(async () => {
 });
 
 describe('measuring on a live cluster', () => {
-  it('crashes one leader a trial and records what happened', async () => {
+  it('crashes one leader per trial and records the results', async () => {
     const summary = await passing(live.run());
     expect(live.trials.map(({ trial }) => trial)).toEqual([0, 1, 2]);
     for (const trial of live.trials) {
@@ -55,14 +55,14 @@ describe('measuring on a live cluster', () => {
     expect(live.states()).toEqual(Array(5).fill('running'));
   });
 
-  it('ends as soon as what is asked for is known well enough', async () => {
+  it('ends as soon as the requested precision is reached', async () => {
     const precision = { downtime: 'p50', halfWidthMs: 50, minTrials: 7 } as const;
     const summary = await passing(live.run({ trials: 40, precision }));
     expect(summary.trials).toBe(7);
     expect(progress.at(-1)).toMatchObject({ state: 'done', done: 7, total: 7 });
   });
 
-  it('keeps to the schedule that was drawn beforehand, counted from a heartbeat it asked for', async () => {
+  it('crashes the leader at the predetermined offset from a requested heartbeat', async () => {
     await passing(live.run());
     const heartbeats = nodes.sent.filter(({ message }) => message.type === 'heartbeat');
     nodes.signals.forEach((kill, trial) => {
@@ -74,7 +74,7 @@ describe('measuring on a live cluster', () => {
     expect(nodes.signals).toHaveLength(3);
   });
 
-  describe('makes the process that will restart the leader', () => {
+  describe('forks the leader’s replacement process', () => {
     /** From each fork to the heartbeat of its trial, ms. */
     async function untilHeartbeat(live: LiveRun): Promise<number[]> {
       const { nodes } = live;
@@ -92,14 +92,14 @@ describe('measuring on a live cluster', () => {
       return forkedMs.map((atMs, trial) => heartbeatsMs[trial]! - atMs);
     }
 
-    it('once everybody has had the heartbeat, which would be late beside it', async () => {
+    it('after all followers have received the heartbeat, so as not to delay it', async () => {
       for (const waitedMs of await untilHeartbeat(live)) {
         expect(waitedMs).toBeLessThanOrEqual(-3);
         expect(waitedMs).toBeGreaterThan(-6);
       }
     });
 
-    it('before the heartbeat, which waits, where that takes longer than a timeout', async () => {
+    it('before a postponed heartbeat if forking takes longer than a timeout', async () => {
       const timing = { electionTimeoutMinMs: 20, electionTimeoutMaxMs: 40, heartbeatMs: 10 };
       const short = await new LiveRun(timing).start();
       // It takes 50 ms, and no timer is due for 20 ms after the heartbeat; of the first nothing is known.
@@ -111,7 +111,7 @@ describe('measuring on a live cluster', () => {
     });
   });
 
-  it('with pause the old leader is stopped and resumed, not killed', async () => {
+  it('pauses and resumes the old leader instead of killing it in pause mode', async () => {
     await passing(live.run({ crash: 'pause' }));
     expect(nodes.pauses.map(({ message }) => message.type)).toEqual(
       Array(3).fill(['pause', 'resume']).flat(),
@@ -123,7 +123,7 @@ describe('measuring on a live cluster', () => {
     expect(live.states()).toEqual(Array(5).fill('running'));
   });
 
-  it('tells its progress: rate and time left as soon as they can be told', async () => {
+  it('reports progress, with rate and remaining time as soon as they are known', async () => {
     await passing(live.run({ trials: 4 }));
     expect(progress.map(({ done }) => done)).toEqual([0, 1, 2, 3, 4, 4]);
     expect(progress.map(({ state }) => state)).toEqual([...Array<string>(5).fill('running'), 'done']);
@@ -134,7 +134,7 @@ describe('measuring on a live cluster', () => {
     expect(progress.at(-1)!.summary).toMatchObject({ trials: 4 });
   });
 
-  it('can be stopped at any time: what is done is kept, and every node runs again', async () => {
+  it('can be stopped at any time, keeping finished trials and restoring every node', async () => {
     live.afterSignal('SIGKILL', 3, () => {
       live.stop.abort();
     });
@@ -146,7 +146,7 @@ describe('measuring on a live cluster', () => {
     expect(live.states()).toEqual(Array(5).fill('running'));
   });
 
-  it('a trial in which an election began before the crash starts over, and that is told', async () => {
+  it('retries a trial in which an election began before the crash, and reports it', async () => {
     let heartbeats = 0;
     const push = nodes.sent.push.bind(nodes.sent);
     nodes.sent.push = (...sent) => {
@@ -167,7 +167,7 @@ describe('measuring on a live cluster', () => {
     expect(live.finished[0]!.startedOver).toBe(1);
   });
 
-  it('is given up, in words, when no leader lasts until its crash, and leaves no empty run', async () => {
+  it('fails with an explanation if no leader lasts until its crash, and leaves no empty run', async () => {
     const push = nodes.sent.push.bind(nodes.sent);
     nodes.sent.push = (...sent) => {
       if (sent[0]?.message.type === 'heartbeat' && sent[0].message.atMs !== undefined) {
@@ -185,7 +185,7 @@ describe('measuring on a live cluster', () => {
     expect([live.discarded, live.finished]).toEqual([true, []]);
   });
 
-  it('a trial in which another node dies starts over, and that node is brought back', async () => {
+  it('retries a trial in which another node dies, and restarts that node', async () => {
     live.afterSignal('SIGKILL', 1, () => {
       nodes.node(5).die(1, null);
     });
@@ -198,7 +198,7 @@ describe('measuring on a live cluster', () => {
     expect(live.states()).toEqual(Array(5).fill('running'));
   });
 
-  it('a trial that hits its cap is censored; a node is asked to stand, and it goes on', async () => {
+  it('censors a trial that hits its cap, asks a node to campaign, and continues', async () => {
     nodes.electing = false;
     const summary = await passing(live.run({ trials: 2, trialCapMs: 1000 }));
     for (const trial of live.trials) {
@@ -208,7 +208,7 @@ describe('measuring on a live cluster', () => {
     expect(nodes.sent.some(({ message }) => message.type === 'campaign')).toBe(true);
   });
 
-  it('ends in words when nothing makes the cluster stable; what is done is kept', async () => {
+  it('fails with an explanation if the cluster never stabilises, and keeps finished trials', async () => {
     live.afterSignal('SIGKILL', 3, () => {
       nodes.failStart = () => 'No space left on device';
     });
@@ -219,7 +219,7 @@ describe('measuring on a live cluster', () => {
     expect(live.discarded).toBe(false);
   });
 
-  it('says what ended it even where that cannot be written down', async () => {
+  it('reports the original error even if the results cannot be written', async () => {
     live.afterSignal('SIGKILL', 3, () => {
       nodes.failStart = () => 'Port taken';
       live.diskIsFull = true;
@@ -229,7 +229,7 @@ describe('measuring on a live cluster', () => {
     expect(progress.at(-1)!.problem).toContain('Port taken');
   });
 
-  it('leaves a node alone that was crashed before, and counts with those that run', async () => {
+  it('leaves a previously crashed node down, and counts only the running nodes', async () => {
     await passing(perform(cluster, { type: 'crash', node: 5 }));
     await passing(live.run({ trials: 1 }));
     expect(live.trials[0]).toMatchObject({ nodes: 5, alive: 3 });

@@ -26,7 +26,7 @@ function suspend(ms: number): void {
 }
 
 describe('a lab that was suspended', () => {
-  it('repeats the trial in which that happened, instead of recording it at the time cap', async () => {
+  it('retries the interrupted trial instead of recording it as capped', async () => {
     live = await new LiveRun().start();
     live.afterSignal('SIGKILL', 2, () => {
       suspend(65_000);
@@ -44,7 +44,7 @@ describe('a lab that was suspended', () => {
     );
   });
 
-  it('does not give a run up, however often it sleeps in one trial', async () => {
+  it('does not abandon a run, however often one trial is interrupted', async () => {
     live = await new LiveRun().start();
     for (let nth = 1; nth <= 30; nth += 1) {
       live.afterSignal('SIGKILL', nth, () => {
@@ -55,7 +55,7 @@ describe('a lab that was suspended', () => {
     expect(live.trials).toMatchObject([{ outcome: 'recovered', startedOver: 30 }]);
   });
 
-  it('does not time the election after a fault across it', async () => {
+  it('does not time an election across the suspension', async () => {
     live = await new LiveRun().start();
     await passing(perform(live.cluster, { type: 'crashLeader' }));
     suspend(30_000);
@@ -64,7 +64,7 @@ describe('a lab that was suspended', () => {
     expect(live.texts.filter((text) => text.startsWith('The lab was suspended for 30'))).toHaveLength(1);
   });
 
-  it('does not send the commands that were due meanwhile', async () => {
+  it('does not send the commands that were due during the suspension', async () => {
     live = await new LiveRun({ clientLoadPerSecond: 20 }).start();
     const before = live.nodes.log.length;
     suspend(60_000);
@@ -74,7 +74,7 @@ describe('a lab that was suspended', () => {
   });
 });
 
-describe('a stall that is too short for a suspension', () => {
+describe('a stall too short to count as a suspension', () => {
   const timeline = [
     { atMs: 20, action: { type: 'pause', node: 5 } },
     { atMs: 100, action: { type: 'resume', node: 5 } },
@@ -95,7 +95,7 @@ describe('a stall that is too short for a suspension', () => {
     expect(live.trials[0].maxTimerLateMs).toBeCloseTo(1000, -1);
   });
 
-  it('contaminates the trial in which it holds back the clients', async () => {
+  it('contaminates the trial in which it delays the clients', async () => {
     live = await new LiveRun({ latency: { kind: 'fixed', ms: 5 }, clientLoadPerSecond: 20 }).start();
     live.afterSignal('SIGKILL', 2, () => {
       suspend(1000);

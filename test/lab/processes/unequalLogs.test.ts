@@ -8,7 +8,7 @@ import { experimentSchema } from '../../../src/shared/experiment/experiment';
 const PAPER = [3, 3, 2, 1, 0];
 
 describe('extra entries', () => {
-  it('are the old leader’s first, then those of the others in the order of their ids', () => {
+  it('are assigned to the old leader first, then to the other nodes in id order', () => {
     expect([...extraEntriesOf(PAPER, 3, [1, 2, 3, 4, 5])]).toEqual([
       [3, 3],
       [1, 3],
@@ -18,16 +18,16 @@ describe('extra entries', () => {
     ]);
   });
 
-  it('are none where the list ends', () => {
+  it('default to zero for nodes beyond the end of the list', () => {
     expect(extraEntriesOf([1], 2, [1, 2]).get(1)).toBe(0);
   });
 });
 
-describe('batches', () => {
+describe('batches of extra entries', () => {
   const followersOf = (wanted: readonly number[]) =>
     batchesOf(extraEntriesOf(wanted, 1, [1, 2, 3, 4, 5]), 1).map(({ entries, to }) => [entries, [...to]]);
 
-  it('reach fewer followers one after another: each has what it is to have, in an unbroken row', () => {
+  it('reach successively fewer followers, so each gets its target count without gaps', () => {
     expect(followersOf(PAPER)).toEqual([
       [1, [2, 3, 4]],
       [1, [2, 3]],
@@ -39,14 +39,14 @@ describe('batches', () => {
     ]);
   });
 
-  it('are none where all logs are to be equal', () => {
+  it('are not needed if all logs are to be equal', () => {
     expect(followersOf([])).toEqual([]);
     expect(followersOf([0, 0])).toEqual([]);
   });
 });
 
 describe('a trial that ends before the cut', () => {
-  it('mends the links after it: what comes first would be undone by the cut', async () => {
+  it('restores the links only after the cut, which would undo an earlier restore', async () => {
     let cutMs = Infinity;
     let mendedMs = -Infinity;
     const slow = { kind: 'fixed', ms: 200 } as const;

@@ -4,7 +4,7 @@ import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
 import { simulated } from '../simulation/experiments';
 
 describe('the trace of a simulated trial', () => {
-  it('is of the trial as it was among all', () => {
+  it('matches the same trial in the full run', () => {
     const experiment = simulated({}, { loss: 0.1 });
     const all = Array.from(simulateTrials({ experiment, runId: 'a-run' }), ({ trial }) => trial);
     const { record, runId } = replayTrial({ experiment, runId: 'a-run' }, 17);
@@ -12,7 +12,7 @@ describe('the trace of a simulated trial', () => {
     expect(runId).toBe('a-run');
   });
 
-  it('of a leader crash has its heartbeat, the crash, votes asked for and given, and the new leader’s word', () => {
+  it('of a leader crash has the heartbeat, crash, vote requests, votes and new leader’s heartbeat', () => {
     const trace = replayTrial({ experiment: simulated({}) }, 0);
     expect(trace.startsWith).toEqual({ leader: 1, term: 1 });
     expect(trace.disturbances).toEqual([
@@ -29,7 +29,7 @@ describe('the trace of a simulated trial', () => {
     expect(elected).toMatchObject({ atMs: trace.record.electedMs, node: trace.record.newLeader });
   });
 
-  it('shows what a paused server reads when it goes on', () => {
+  it('shows the messages that a paused server reads when it resumes', () => {
     const trace = replayTrial({ experiment: simulated({ kind: 'leader-pause', outageMs: 400 }) }, 3);
     const resumedMs = trace.record.crashMs + 400;
     expect(trace.disturbances[0]).toMatchObject({ effect: 'paused', text: 'pause A', node: 1 });
@@ -37,14 +37,14 @@ describe('the trace of a simulated trial', () => {
     expect(asked?.arrivedMs).toBe(resumedMs);
   });
 
-  it('of lost messages says that they did not arrive', () => {
+  it('marks lost messages as never arriving', () => {
     const { messages } = replayTrial({ experiment: simulated({ kind: 'steady' }, { loss: 0.3 }) }, 0);
     const lost = messages.filter(({ arrivedMs }) => arrivedMs === null).length / messages.length;
     expect(lost).toBeGreaterThan(0.2);
     expect(lost).toBeLessThan(0.4);
   });
 
-  it('is not to be had of a trial that there is not', () => {
+  it('is unavailable for a trial that does not exist', () => {
     expect(() => replayTrial({ experiment: simulated({}) }, 40)).toThrow(/0 to 39/);
   });
 });

@@ -49,14 +49,14 @@ async function imported(runId: string, edit = (csv: string) => csv): Promise<str
   return importRun(runsFolder, { fileName: 'x.csv', text }, { version: VERSION });
 }
 
-it('a trial of a simulated run on disk is played again, and is the one that was written down', async () => {
+it('replaying a trial of a stored simulated run reproduces its record', async () => {
   const runId = await run(simulated({ kind: 'leader-partition', trials: 5 }, { clientLoadPerSecond: 50 }));
   const { record } = await traced(runId, 3);
   expect(asWritten(record)).toEqual((await loadTrials(runsFolder, runId))[3]);
   await expect(traced(runId, 5)).rejects.toThrow(/0 to 4/);
 });
 
-it('a trial of a cell of a simulated sweep is played again, and is the one that was written down', async () => {
+it('replaying a trial of a simulated sweep’s cell reproduces its record', async () => {
   const sweep = sweepSchema.parse({
     base: simulated({ kind: 'leader-pause' }),
     axes: [{ parameter: 'latency', values: '1,20' }],
@@ -72,8 +72,8 @@ it('a trial of a cell of a simulated sweep is played again, and is the one that 
   await expect(traceTrial(folders, { sweepId: '../x', cell: 0, trial: 0 })).rejects.toThrow(/no sweep/);
 });
 
-describe('a trial that comes out differently when it is played again', () => {
-  it('is not shown in place of that of an imported run, whose CSV does not tell all settings', async () => {
+describe('a replay that differs from the recorded trial', () => {
+  it('is rejected for an imported run whose CSV lacks some settings', async () => {
     const environment = { persist: { kind: 'uniform', minMs: 2, maxMs: 9 }, extraEntries: [2, 1] };
     const original = await run(simulated({ environment, trials: 5 }));
     expect((await traced(await imported(original), 3)).facts).toEqual((await traced(original, 3)).facts);
@@ -83,7 +83,7 @@ describe('a trial that comes out differently when it is played again', () => {
     );
   });
 
-  it('is not shown in place of one that was simulated before the simulation changed', async () => {
+  it('is rejected for a run recorded by an older version of the simulator', async () => {
     const runId = await run(simulated({ trials: 5 }));
     // As if elections had taken longer then.
     const before = (await loadTrials(runsFolder, runId)).map((trial) => ({
@@ -97,13 +97,13 @@ describe('a trial that comes out differently when it is played again', () => {
   });
 });
 
-it('a trial of an imported run is played again where its CSV tells all that matters', async () => {
+it('a trial of an imported run can be replayed if its CSV has all relevant settings', async () => {
   const runId = await imported(await run(simulated({ trials: 5 }, { preVote: true })));
   const { record } = await traced(runId, 3);
   expect(asWritten(record)).toEqual((await loadTrials(runsFolder, runId))[3]);
 });
 
-it('there is no timeline of a trial that a run was stopped before', async () => {
+it('a trial that a stopped run never reached has no timeline', async () => {
   const runId = await run(simulated({ trials: 5 }));
   const some = (await loadTrials(runsFolder, runId)).slice(0, 2);
   await writeFile(join(runsFolder, runId, 'trials.csv'), RECORDS_HEADER + formatTrials(some));

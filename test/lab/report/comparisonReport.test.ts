@@ -39,7 +39,7 @@ async function recorded(name: string, fromMs: number, more: Partial<TrialRecord>
 const BY = { madeAt: '2026-11-21T08:00:00Z', version: '1.2.3' };
 
 describe('the report of several runs', () => {
-  it('says in words how each differs from the baseline, draws both, and loads nothing', async () => {
+  it('describes each run’s difference from the baseline, plots both, and loads no resources', async () => {
     const runIds = [await recorded('<Narrow> & =1+1', 150), await recorded('Wide', 300)];
     const request = { runIds, baseline: runIds[0]!, trials: 'all' as const };
     const page = comparisonReportPage(await readComparisonReport(folder, request, BY));
@@ -51,7 +51,7 @@ describe('the report of several runs', () => {
     expect(page).toMatch(/2 runs with\s+100 trials,\s+compared\s+with/);
   });
 
-  it('of watched clusters has their rates of spurious elections', async () => {
+  it('shows the spurious election rates of observed clusters', async () => {
     const watched = { kind: 'steady' as const, downtimeMs: 0, observedMs: 36_000, spuriousElections: 1 };
     const runIds = [
       await recorded('a', 0, watched),
@@ -64,7 +64,7 @@ describe('the report of several runs', () => {
     expect(page).toMatch(/300 per hour<\/span> <small>95% CI 254–352/);
   });
 
-  it('of clean trials says that others are left out', async () => {
+  it('states that contaminated trials are excluded when only clean trials are compared', async () => {
     const runIds = [await recorded('a', 150), await recorded('b', 150)];
     const request = { runIds, baseline: runIds[1]!, trials: 'clean' as const };
     const page = comparisonReportPage(await readComparisonReport(folder, request, BY));
@@ -72,7 +72,7 @@ describe('the report of several runs', () => {
     expect(page).toContain(`--baseline ${runIds[1]!} --clean`);
   });
 
-  it('of a run that is gone is refused', async () => {
+  it('is refused if a run no longer exists', async () => {
     const runIds = [await recorded('a', 150), '2026-01-01T00-00-00Z-gone'];
     await expect(
       exportComparison(folder, { runIds, baseline: runIds[0]!, trials: 'all' }, '1.2.3'),

@@ -63,7 +63,7 @@ const wordsOf = (page: string) =>
   page.replaceAll(/<style>[^<]*<\/style>|<[^>]*>/g, ' ').replaceAll(/\s+/g, ' ');
 
 describe('the report of a run', () => {
-  it('says what single nodes and links had for themselves, and that no prediction knows it', async () => {
+  it('lists per-node and per-link conditions, and notes that predictions ignore them', async () => {
     const conditions = {
       nodeTimeouts: [{ node: 3, range: { minMs: 50, maxMs: 60 } }],
       links: [{ from: 2, to: 3, cut: true }],
@@ -77,7 +77,7 @@ describe('the report of a run', () => {
       expect(words).toContain(row);
   });
 
-  it('carries the name, tags and note of its run, and is called by the settings where nobody named it', async () => {
+  it('shows the run’s name, tags and note, and titles an unnamed run by its settings', async () => {
     const report = await reportOf();
     const note = 'Before <the> upgrade.\nRepeated on Monday.';
     const page = runReportPage({ ...report, name: 'Three zones', tags: ['wan', 'prod'], note });
@@ -87,13 +87,13 @@ describe('the report of a run', () => {
     expect(wordsOf(runReportPage(report))).toContain('Leader crash, 5 nodes, 150–300 ms, latency 15 ms');
   });
 
-  it('says how many attempts at trials started over', async () => {
+  it('states how many trial attempts were retried', async () => {
     const trials = TRIALS.map((trial) => ({ ...trial, startedOver: trial.trial === 3 ? 2 : 0 }));
     expect(wordsOf(await pageOf({}, trials))).toContain('2 trial attempts were invalidated');
     expect(wordsOf(await pageOf())).not.toContain('invalidated');
   });
 
-  it('gives the answer first: the rate with its n and interval, and downtime, beside what was predicted', async () => {
+  it('leads with the rate, its n and interval, and the downtime, beside the predictions', async () => {
     const words = wordsOf(await pageOf());
     expect(words).toMatch(/Split-vote rate 5\.0% 95% CI 2\.7–9\.0% · 10 of 200 · predicted \d/);
     expect(words).toMatch(/Median downtime 250 ms 95% CI 235–265 ms · predicted \d/);
@@ -101,14 +101,14 @@ describe('the report of a run', () => {
     expect(words.indexOf('Split-vote rate')).toBeLessThan(words.indexOf('Settings'));
   });
 
-  it('is well-formed, loads nothing and runs nothing', async () => {
+  it('is well-formed, loads no resources and runs no scripts', async () => {
     const page = await pageOf();
     requireWellFormed(page);
     expect(page).not.toMatch(/<script|<img|<link|<iframe|\son\w+=|\sstyle=|javascript:|url\(|@import/i);
     expect(page.match(/https?:\/\/[^"]+/g)?.every((url) => url === 'http://www.w3.org/2000/svg')).toBe(true);
   });
 
-  it('has a policy that allows its own style and nothing else', async () => {
+  it('has a content security policy that allows only its own style', async () => {
     const page = await pageOf();
     const style = /<style>([^]*?)<\/style>/.exec(page)![1]!;
     const digest = createHash('sha256').update(style).digest('base64');
@@ -124,7 +124,7 @@ describe('the report of a run', () => {
     expect(page.match(/<caption>/g)).toHaveLength(2);
   });
 
-  it('says all that was asked, clocks and network of a simulation too', async () => {
+  it('lists all requested settings, including a simulation’s clocks and network', async () => {
     const environment = {
       timerQuantumMs: 4,
       timerPhase: 'own',
@@ -143,20 +143,20 @@ describe('the report of a run', () => {
       expect(words).toContain(row);
   });
 
-  it('says what clean means, how many trials are, and what the clean ones show', async () => {
+  it('defines clean trials, counts them and gives their results', async () => {
     const words = wordsOf(await pageOf());
     expect(words).toContain('late by more than 7.5 ms');
     expect(words).toContain('195 of 200 trials are clean. Nothing was dropped.');
     expect(words).toContain('All trials and clean trials only all 200 clean 195');
   });
 
-  it('says that a trial was capped, and gives no mean then', async () => {
+  it('notes a capped trial and omits the mean', async () => {
     const words = wordsOf(await pageOf());
     expect(words).toContain('1 of 200 trials reached the time cap');
     expect(words).toMatch(/max mean all 200( [\d.]+){5} n\/a n\/a/);
   });
 
-  it('has all that repeats it: the experiment, the command, the seed, the machine', async () => {
+  it('includes everything needed to repeat it: experiment, command, seed and machine', async () => {
     const page = await pageOf({ seed: 77 });
     const words = wordsOf(page);
     expect(words).toContain('raft-lab run 2026-11-21T07-56-12Z-run-experiment.json');
@@ -166,12 +166,12 @@ describe('the report of a run', () => {
     expect(words).toContain(`Raft Lab, Node.js 0.1.0, ${process.versions.node}`);
   });
 
-  it('says of a simulation with which version its trials are the same again', async () => {
+  it('names the version that reproduces a simulation’s trials', async () => {
     const words = wordsOf(await pageOf({ engine: 'simulation' }));
     expect(words).toContain('and run it: with Raft Lab 0.1.0, the trials will be byte-for-byte identical.');
   });
 
-  it('of an imported run tells no setting, machine or repetition that its CSV does not', async () => {
+  it('claims no setting, machine or repeat command that an imported CSV lacks', async () => {
     const imported = { fileName: 'wide area', runId: '2026-01-02T03-04-05Z-there' };
     for (const engine of ['processes', 'simulation']) {
       const page = await pageOf({ engine, kind: 'leader-partition' }, TRIALS, imported);
@@ -190,7 +190,7 @@ describe('the report of a run', () => {
     '"><img src=x onerror=alert(1)>',
     "</title></style>' & <b>",
     '${x}&lt;',
-  ])('shows the name %j as it was written, and nothing else of it', async (name) => {
+  ])('shows the name %j literally, without interpreting it', async (name) => {
     const page = await pageOf({ name });
     requireWellFormed(page);
     expect(page).not.toContain(name);
@@ -205,19 +205,19 @@ describe('the report of a run', () => {
     expect(read).toBe(name);
   });
 
-  it('of a run without a trial says that there is nothing to say', async () => {
+  it('states that there are no results if the run has no trials', async () => {
     const page = await pageOf({}, []);
     requireWellFormed(page);
     expect(wordsOf(page)).toContain('This run has no completed trials');
     expect(page).not.toMatch(/NaN|Infinity|undefined/);
   });
 
-  it('of nothing seen gives the upper bound, never 0% alone', async () => {
+  it('gives an upper bound instead of a bare 0% if no vote was split', async () => {
     const trials = TRIALS.map((trial) => ({ ...trial, splitTerms: 0, firstTermSplit: false }));
     expect(wordsOf(await pageOf({}, trials))).toContain('there was no split vote: the rate is at most 1.9%');
   });
 
-  it('of a steady run speaks of spurious elections, and not of downtime', async () => {
+  it('covers spurious elections instead of downtime for a steady run', async () => {
     const trials = TRIALS.map((trial) => ({
       ...trial,
       ...CAPPED,
@@ -236,7 +236,7 @@ describe('the report of a run', () => {
     expect(page).not.toContain('<h2>Downtime</h2>');
   });
 
-  it('of many trials draws some hundred of them, and says so', async () => {
+  it('plots a sample of a few hundred trials for a long run, and says so', async () => {
     const many = Array.from({ length: 5000 }, (_, trial) => ({ ...TRIALS[trial % 99]!, trial }));
     const page = await pageOf({ engine: 'simulation', trials: 5000 }, many);
     expect(wordsOf(page)).toContain('1500 of 5000 trials, evenly sampled');
@@ -244,13 +244,13 @@ describe('the report of a run', () => {
   });
 });
 
-it('html escapes what is put into it, lists and all, and leaves out null', () => {
+it('html escapes interpolated values, including arrays, and omits null', () => {
   const inner = html`<i>${'<'}</i>`;
   expect(html`<p>${['a & b', inner, null, 3]}</p>`.text).toBe('<p>a &amp; b<i>&lt;</i>3</p>');
 });
 
 it.each(['etcd', 'nats', 'ovsdb'] as const)(
-  'the report of %s says nothing that is true of the lab’s nodes alone',
+  'the report of %s makes no claim that holds only for built-in nodes',
   async (system) => {
     const clean = TRIALS.map((trial) => ({ ...trial, clean: true }));
     const page = await pageOf({ system, cluster: usualSettings(system) }, clean);
@@ -261,7 +261,7 @@ it.each(['etcd', 'nats', 'ovsdb'] as const)(
   },
 );
 
-it('the report of an import without a system claims none', async () => {
+it('the report of an imported run without a system column names no system', async () => {
   const page = await pageOf({}, TRIALS, { fileName: 'old', runId: 'old' });
   expect(page).toContain('(not in the CSV): system, durability');
   expect(page).not.toMatch(/\bUDP\b|same core/);

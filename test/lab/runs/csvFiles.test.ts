@@ -60,7 +60,7 @@ describe('trials.csv', () => {
     expect(missing.map(({ name }) => name)).toEqual([]);
   });
 
-  it('ends each line with CRLF, writes booleans as words and leaves empty what does not apply', () => {
+  it('uses CRLF line endings, words for booleans and empty fields for missing values', () => {
     expect(formatTrials([trialWith(CAPPED)])).toBe(
       '2026-01-02T03-04-05Z-example,0,1,5,4,150,300,75,0,0,false,false,kill,1000,1000.05,1160,,,,1,,1,,,' +
         '0,0,0,0,0,0.05,true,capped,false,processes,leader-crash,,,,,,,,,,,,,,,0,,,,0\r\n',
@@ -99,7 +99,7 @@ describe('trials.csv', () => {
     );
   });
 
-  it('reads back what it wrote', () => {
+  it('round-trips through the writer and the parser', () => {
     fc.assert(
       fc.property(fc.array(trials, { maxLength: 5 }), (written) => {
         expect(parseTrials(RECORDS_HEADER + formatTrials(written))).toEqual(written);
@@ -107,7 +107,7 @@ describe('trials.csv', () => {
     );
   });
 
-  it('drops a last line that a crash tore, wherever it was torn', () => {
+  it('drops a last line truncated by a crash at any position', () => {
     const kept = trialWith({ trial: 1 });
     const whole = RECORDS_HEADER + formatTrials([kept]);
     const last = formatTrials([trialWith({ trial: 2 })]);
@@ -117,7 +117,7 @@ describe('trials.csv', () => {
     expect(parseTrials(whole + last)).toHaveLength(2);
   });
 
-  it('finds columns by name, whatever their order, and ignores further ones', () => {
+  it('is parsed by column name in any order, ignoring unknown columns', () => {
     const [header, row] = [RECORDS_HEADER, formatTrials([trialWith()])].map((line) => line.trimEnd());
     const mixed = `note,${header!}\nhello,${row!}\n`;
     expect(parseTrials(mixed)).toEqual([trialWith()]);
@@ -129,7 +129,7 @@ describe('trials.csv', () => {
     expect(() => parseTrials(`${header}${more}\n${row}${more}\n`)).toThrow(/1,?000 columns/);
   });
 
-  it('reads the CSV of a lab that did not record engine and kind yet: they were leader crashes of real processes', () => {
+  it('without engine and kind columns is read as leader crashes of real processes', () => {
     const older = (line: string): string => line.replace(/(,[^,]*){21}\r\n$/, '\r\n');
     const row = formatTrials([trialWith({ engine: 'simulation' })]);
     expect(parseTrials(older(RECORDS_HEADER) + older(row))).toEqual([
@@ -137,7 +137,7 @@ describe('trials.csv', () => {
     ]);
   });
 
-  it('takes a field of blanks for an empty one: what is not known is not 0', () => {
+  it('treats a whitespace-only field as empty, not as 0', () => {
     const rows = [CAPPED, { ...CAPPED, trial: 1 }].map((given) => formatTrials([trialWith(given)]));
     const blank = rows.map((row) => row.replace('1160,,,,1', '1160, , ,\t,1'));
     expect(parseTrials(RECORDS_HEADER + blank.join(''))).toEqual([
@@ -146,7 +146,7 @@ describe('trials.csv', () => {
     ]);
   });
 
-  it('passes over an empty line, also where fields are in quotes', () => {
+  it('skips empty lines, also among rows with quoted fields', () => {
     const quoted = formatTrials([trialWith({ runId: 'one, of two' })]);
     for (const row of [formatTrials([trialWith()]), quoted]) {
       expect(parseTrials(`${RECORDS_HEADER}${row}\r\n${row}\r\n`)).toHaveLength(2);
@@ -170,7 +170,7 @@ describe('trials.csv', () => {
     'old_term',
     'split_terms',
   ];
-  it.each(REQUIRED)('refuses a row whose %s is blank, wherever it stands', (column) => {
+  it.each(REQUIRED)('refuses a row whose %s is blank, at any position in the file', (column) => {
     const row = formatTrials([trialWith()]);
     const at = fieldsOf(RECORDS_HEADER).indexOf(column);
     const blank = `${fieldsOf(row).with(at, ' ').join(',')}\r\n`;
@@ -179,7 +179,7 @@ describe('trials.csv', () => {
     expect(() => parseTrials(RECORDS_HEADER + row + blank)).toThrow(where(3));
   });
 
-  it('refuses a file that is no CSV', () => {
+  it('refuses a file that is not CSV', () => {
     expect(() => parseTrials('a,b\r\n1,2,3\r\n')).toThrow(LabError);
     expect(() => parseTrials('a,b\r\n1,2\r\n')).toThrow(/Line 2, column run_id/);
   });
@@ -202,7 +202,7 @@ describe('terms.csv', () => {
     endedMs: null,
   };
 
-  it('has a line for each term, with its candidates and the votes given, and leaves empty what is not known', () => {
+  it('has one line per term with its candidates and votes, and leaves unknown fields empty', () => {
     const won: TermRecord = { ...split, term: 10, votes: [], leader: 2, outcome: 'won', endedMs: 2.0004 };
     expect(TERMS_HEADER + encodeTerms([split, won]).toString()).toBe(
       'run_id,trial,term,candidates,votes,leader,outcome,started_ms,ended_ms\r\n' +

@@ -57,14 +57,14 @@ const WAYS: readonly Damaged[] = [
 ];
 
 describe('a run whose summary.json is', () => {
-  it.each(WAYS)('%s is whole: its trials tell the same', async (_how, damage) => {
+  it.each(WAYS)('%s is fully recovered from its trials', async (_how, damage) => {
     await damage('summary.json');
     expect(await listed()).toEqual(whole);
   });
 });
 
 describe('a run whose experiment.json is', () => {
-  it.each(WAYS)('%s has the settings that its trials tell', async (_how, damage) => {
+  it.each(WAYS)('%s recovers its settings from trials.csv', async (_how, damage) => {
     await damage('experiment.json');
     const { experiment, summary, name, startedAt, damage: told } = await listed();
     expect(experiment).toMatchObject({ seed: 7, cluster: whole.experiment.cluster });
@@ -76,7 +76,7 @@ describe('a run whose experiment.json is', () => {
 });
 
 describe('a run whose trials.csv is', () => {
-  it('cut off has the trials that are left, and says how many', async () => {
+  it('truncated keeps the remaining trials and reports their number', async () => {
     await cutTrials(22);
     const { summary, damage } = await listed();
     expect(summary).toMatchObject({ trials: 22, downtimeMs: { max: 121 } });
@@ -84,7 +84,7 @@ describe('a run whose trials.csv is', () => {
     expect(damage?.words).toBe('trials.csv is truncated: 22 of 30 trials are left.');
   });
 
-  it('cut off is told also of runs from before its length was written down', async () => {
+  it('truncated is detected even if summary.json predates the recorded file size', async () => {
     const { trialsBytes, ...earlier } = JSON.parse(await readFile(file('summary.json'), 'utf8')) as Record<
       string,
       unknown
@@ -96,7 +96,7 @@ describe('a run whose trials.csv is', () => {
     expect((await listed()).damage?.words).toMatch(/29 of 30 trials are left/);
   });
 
-  it('missing has what was written down of its trials, and cannot be opened or compared', async () => {
+  it('missing keeps its stored summary, but cannot be opened or compared', async () => {
     await rm(file('trials.csv'));
     const { summary, damage } = await listed();
     expect(summary).toEqual(whole.summary);
@@ -108,13 +108,13 @@ describe('a run whose trials.csv is', () => {
   });
 });
 
-it('a run whose trials.csv is a folder does not keep the others from the list', async () => {
+it('a run whose trials.csv is a folder does not break the run list', async () => {
   await rm(file('trials.csv'));
   await mkdir(file('trials.csv'));
   expect((await listed()).damage?.words).toMatch(/^trials\.csv cannot be read: .*0 of 30 trials are left/);
 });
 
-it('trials that a spreadsheet has saved in their place can be opened', async () => {
+it('a run whose trials.csv was overwritten by a spreadsheet can be opened', async () => {
   const text = await readFile(file('trials.csv'), 'utf8');
   const saved = text.replaceAll(',', ';').replaceAll('true', 'WAHR').replaceAll('false', 'FALSCH');
   await writeFile(file('trials.csv'), `\uFEFF${saved}`);
@@ -124,7 +124,7 @@ it('trials that a spreadsheet has saved in their place can be opened', async () 
   expect((await loadRun(runsFolder, runId)).summary.downtimeMs).toEqual(whole.summary!.downtimeMs);
 });
 
-it('a run of which nothing can be read is listed, and can be deleted', async () => {
+it('a completely unreadable run is listed and can be deleted', async () => {
   for (const name of ['experiment.json', 'trials.csv', 'summary.json']) await writeFile(file(name), '');
   const { summary, damage } = await listed();
   expect(summary).toBeNull();
@@ -133,7 +133,7 @@ it('a run of which nothing can be read is listed, and can be deleted', async () 
   expect(await listRuns(runsFolder)).toEqual([]);
 });
 
-it('a name that someone sent along cannot command a terminal', async () => {
+it('a run name with terminal escape sequences is sanitised', async () => {
   const text = await readFile(file('experiment.json'), 'utf8');
   await writeFile(file('experiment.json'), text.replaceAll('"narrow"', String.raw`"\u001b[31mred\u001b[2J"`));
   expect((await listed()).name).toBe('[31mred [2J');

@@ -42,7 +42,7 @@ function digestOf(rows: readonly TrialRecord[]): ReturnType<SummaryBuilder['dige
 }
 
 describe('the digest of a run', () => {
-  it('is what its trials say, read for the first time or from digest.bin', async () => {
+  it('matches its trials, whether built from the CSV or read from digest.bin', async () => {
     await write(LONG_ROWS);
     const fresh = await digestOfRun(folder);
     expect(fresh).toEqual(digestOf(LONG));
@@ -51,13 +51,13 @@ describe('the digest of a run', () => {
     expect(await digestOfRun(folder)).toEqual(fresh);
   });
 
-  it('of a short run is read from its trials, and leaves no file', async () => {
+  it('is not cached for a short run', async () => {
     await write(formatTrials(trials(20)));
     expect((await digestOfRun(folder)).summary.trials).toBe(20);
     expect(await readdir(folder)).toEqual(['trials.csv']);
   });
 
-  it('is made anew when the CSV has changed: the CSV is the source of truth', async () => {
+  it('is rebuilt when the CSV has changed', async () => {
     await write(LONG_ROWS);
     expect((await digestOfRun(folder)).summary.trials).toBe(10_000);
     await appendFile(join(folder, 'trials.csv'), formatTrials([trialWith({ trial: 10_000 })]));
@@ -68,7 +68,7 @@ describe('the digest of a run', () => {
     ['empty', Buffer.alloc(0)],
     ['cut off', null],
     ['of another format', Buffer.from('{"format":2}\n')],
-  ])('that is %s on disk is passed over', async (_, bytes) => {
+  ])('that is %s on disk is ignored', async (_, bytes) => {
     await write(LONG_ROWS);
     await digestOfRun(folder);
     const path = join(folder, 'digest.bin');

@@ -66,8 +66,8 @@ const contentOf = (file: OutgoingFile): Promise<string> => text(Readable.from(fi
 const textOf = async (runId: string, kind: ExportKind): Promise<string> =>
   contentOf(await exported(runId, kind));
 
-describe('a CSV', () => {
-  it('is handed out as it is on disk, and says how many rows it has', async () => {
+describe('an exported CSV', () => {
+  it('is identical to the stored file and reports its row count', async () => {
     const { runId, folder } = await record(3);
     const file = await exported(runId, 'trials');
     expect(file).toMatchObject({
@@ -79,7 +79,7 @@ describe('a CSV', () => {
     expect(await textOf(runId, 'terms')).toContain('2>2');
   });
 
-  it('of a run that has the setting columns but no skipped_faults has all columns', async () => {
+  it('has all current columns even if the stored file lacks skipped_faults', async () => {
     const { runId, folder } = await record(3);
     const path = join(folder, 'trials.csv');
     const [whole, trials] = [await readFile(path, 'utf8'), await loadTrials(runsFolder, runId)];
@@ -93,7 +93,7 @@ describe('a CSV', () => {
     expect(rowsOf(await textOf(runId, 'trials'))).toEqual(rowsOf(whole));
   });
 
-  it('leaves out a row that is half written', async () => {
+  it('omits a partly written row', async () => {
     const { runId, folder } = await record(2);
     const whole = await readFile(join(folder, 'trials.csv'), 'utf8');
     await appendFile(join(folder, 'trials.csv'), `${runId},2,42,5,4,15`);
@@ -101,15 +101,15 @@ describe('a CSV', () => {
     expect(await textOf(runId, 'trials')).toBe(whole);
   });
 
-  it('of a run that has no trial is its header', async () => {
+  it('is only a header for a run without trials', async () => {
     const { runId } = await record(0);
     expect((await exported(runId, 'trials')).rows).toBe(0);
     expect(await textOf(runId, 'trials')).toMatch(/^run_id,trial,.*\r\n$/);
   });
 });
 
-describe('the report', () => {
-  it('is the page that was made of the run', async () => {
+describe('the exported report', () => {
+  it('is the page rendered for the run', async () => {
     const { runId } = await record(1);
     const file = await exported(runId, 'report');
     expect(file).toMatchObject({ fileName: `${runId}.html`, mimeType: 'text/html;charset=utf-8' });
@@ -117,15 +117,15 @@ describe('the report', () => {
   });
 });
 
-describe('the summary', () => {
-  it('is there even of a run that never finished', async () => {
+describe('the exported summary', () => {
+  it('is available even for an unfinished run', async () => {
     const { runId } = await record(2);
     expect(JSON.parse(await textOf(runId, 'summary'))).toMatchObject({ trials: 2 });
   });
 });
 
 describe('the JSON of a run', () => {
-  it.each([0, 1, 7])('has all that is known of it: %d trials', async (n) => {
+  it.each([0, 1, 7])('contains all of the run’s data: %d trials', async (n) => {
     const { runId, folder } = await record(n);
     const json = runJsonSchema.parse(JSON.parse(await textOf(runId, 'json')));
     const { summary } = await loadRun(runsFolder, runId);
@@ -135,7 +135,7 @@ describe('the JSON of a run', () => {
     expect(await textOf(runId, 'json')).not.toContain(folder);
   });
 
-  it('comes a piece at a time, and whole', async () => {
+  it('is streamed in chunks that form a complete document', async () => {
     // Several times what a stream reads at once.
     const { runId } = await record(20_000);
     const pieces = await Readable.from((await exported(runId, 'json')).open()).toArray();
@@ -145,7 +145,7 @@ describe('the JSON of a run', () => {
   });
 });
 
-describe('the experiment file', () => {
+describe('the exported experiment file', () => {
   const simulate = (simulated: Experiment) =>
     runSimulation({
       experiment: simulated,
@@ -161,7 +161,7 @@ describe('the experiment file', () => {
     expect(experimentSchema.parse(JSON.parse(await textOf(runId, 'experiment')))).toEqual(experiment);
   });
 
-  it('repeats a simulated run to the byte, the run’s id apart', async () => {
+  it('reproduces a simulated run byte for byte, except for the run id', async () => {
     const first = await simulate(
       experimentSchema.parse({
         name: 'as it was',
@@ -201,7 +201,7 @@ describe('the experiment file', () => {
 });
 
 it.each(['no-such-thing', '..', '../secrets', 'a/b', 'a\\b', '/etc', '.hidden', ''])(
-  'there is no run %j',
+  'exporting the unknown run %j fails with no-such-run',
   async (runId) => {
     await expect(exported(runId, 'trials')).rejects.toMatchObject({ name: 'LabError', code: 'no-such-run' });
   },

@@ -15,15 +15,15 @@ describe('a CSV that another program saved', () => {
       'run_id\tlatency\tclean\tdowntime_ms\nr\tuniform:3:8\tTRUE\t139,24\nr\t15\tFALSE\t',
     ],
     ['R', '"run_id","latency","clean","downtime_ms"\n"r","uniform:3:8",TRUE,139.24\n"r","15",FALSE,NA'],
-  ])('%s, is rewritten as the lab has it', (_program, text) => {
+  ])('is converted to Raft Lab’s format: %s', (_program, text) => {
     expect(asOwnCsv(text)).toBe(OWN);
   });
 
-  it('keeps its lines, and what is in quotes', () => {
+  it('keeps its line count and its quoted fields', () => {
     expect(asOwnCsv('a;b\n;\n"x;y, ""z""";TRUE\n')).toBe('a,b\n\n"x;y, ""z""",true\n');
   });
 
-  it('is left alone where it is as the lab writes it', () => {
+  it('is not converted if it is already in Raft Lab’s format', () => {
     expect(asOwnCsv(OWN)).toBe(OWN);
     expect(asOwnCsv('note\nNot TRUE at all\n')).toBe('note\nNot TRUE at all\n');
   });

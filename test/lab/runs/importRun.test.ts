@@ -52,7 +52,7 @@ describe('a trials CSV that was exported', () => {
       { kind, load: 0 },
       { kind, load: 40 },
     ]).filter(({ kind, load }) => kind !== 'workload' || load > 0),
-  )('comes back as the run it was: $kind, $load commands a second', async ({ kind, load }) => {
+  )('is imported as the same run: $kind, $load commands per second', async ({ kind, load }) => {
     const { runId, csv } = await exported({ kind }, load);
     const again = await bring(csv);
     const { summary, spread, rates, trials } = await loadRun(runsFolder, runId);
@@ -67,31 +67,34 @@ describe('a trials CSV that was exported', () => {
     );
   });
 
-  it.each(EXPERIMENT_KINDS)('of real nodes comes back with all that a row can tell: %s', async (kind) => {
-    const measured = {
-      observedMs: 2000.125,
-      spuriousElections: 7,
-      spuriousLateHeartbeat: 1,
-      spuriousLostDatagrams: 2,
-      spuriousStall: 1,
-      spuriousPaused: 1,
-      spuriousAsymmetricLink: 1,
-      termInflation: 3,
-      leaderDeposed: true,
-      clientDowntimeMs: 210.5,
-      acknowledgedCommands: 400,
-      commitP50Ms: 3.25,
-      commitP99Ms: 9.125,
-      commitMsCounts: '390x3.25 10x9.125',
-    } satisfies Record<keyof typeof NOT_MEASURED, number | boolean | string>;
-    const given = { kind, preVote: true, checkQuorum: true, latency: '15+1%:uniform:100:200', loss: 0.01 };
-    const trials = [0, 1, 2].map((trial) => trialWith({ trial, ...given, ...measured }));
-    const runId = await bring(csvOf(trials));
-    expect(await loadTrials(runsFolder, runId)).toEqual(trials.map((trial) => ({ ...trial, runId })));
-    expect((await runInfo(runsFolder, runId)).experiment).toMatchObject({ kind, engine: 'processes' });
-  });
+  it.each(EXPERIMENT_KINDS)(
+    'from real nodes is imported with everything that its rows record: %s',
+    async (kind) => {
+      const measured = {
+        observedMs: 2000.125,
+        spuriousElections: 7,
+        spuriousLateHeartbeat: 1,
+        spuriousLostDatagrams: 2,
+        spuriousStall: 1,
+        spuriousPaused: 1,
+        spuriousAsymmetricLink: 1,
+        termInflation: 3,
+        leaderDeposed: true,
+        clientDowntimeMs: 210.5,
+        acknowledgedCommands: 400,
+        commitP50Ms: 3.25,
+        commitP99Ms: 9.125,
+        commitMsCounts: '390x3.25 10x9.125',
+      } satisfies Record<keyof typeof NOT_MEASURED, number | boolean | string>;
+      const given = { kind, preVote: true, checkQuorum: true, latency: '15+1%:uniform:100:200', loss: 0.01 };
+      const trials = [0, 1, 2].map((trial) => trialWith({ trial, ...given, ...measured }));
+      const runId = await bring(csvOf(trials));
+      expect(await loadTrials(runsFolder, runId)).toEqual(trials.map((trial) => ({ ...trial, runId })));
+      expect((await runInfo(runsFolder, runId)).experiment).toMatchObject({ kind, engine: 'processes' });
+    },
+  );
 
-  it('tells how long a trial was watched, and of clients how many commands were acknowledged', async () => {
+  it('preserves the observation time and the number of acknowledged commands', async () => {
     const { csv } = await exported({ kind: 'workload', observeMs: 2000 }, 100);
     const { experiment } = await runInfo(runsFolder, await bring(csv));
     expect(experiment).toMatchObject({ kind: 'workload', observeMs: 2000 });
@@ -99,13 +102,13 @@ describe('a trials CSV that was exported', () => {
     expect(experiment.cluster.clientLoadPerSecond).toBeLessThan(110);
   });
 
-  it('of a workload from before clients were measured can be imported, too', async () => {
+  it('from a workload that predates client metrics can be imported', async () => {
     const runId = await bring(csvOf([trialWith({ kind: 'workload' })]));
     expect(await loadTrials(runsFolder, runId)).toHaveLength(1);
   });
 });
 
-describe('a trials CSV that someone has saved again', () => {
+describe('a trials CSV that was re-saved', () => {
   const trials = [0, 1].map((trial) => trialWith({ trial, latency: '0.5', downtimeMs: 200.125 + trial }));
   const ours = csvOf(trials);
   const rowsOf = (csv: string): string[][] =>
@@ -161,7 +164,7 @@ describe('a trials CSV that someone has saved again', () => {
     ['pandas with its index', Buffer.from(withIndex)],
     ['R', Buffer.from(savedAs(r))],
     ['an editor that leaves out the last line break', Buffer.from(ours.trimEnd())],
-  ])('comes back whole from %s', async (_program, bytes) => {
+  ])('is imported intact from %s', async (_program, bytes) => {
     const path = join(runsFolder, 'saved.csv');
     await writeFile(path, bytes);
     const runId = await importFile(runsFolder, path, BY);
@@ -173,7 +176,7 @@ it.each<[string, (csv: string) => string]>([
   ['CR alone', (csv) => csv.replaceAll('\r\n', '\r')],
   ['blank lines', (csv) => `\n${csv.replaceAll('\r\n', '\n \t\n')}   `],
   ['a header in capitals', (csv) => csv.replace(RECORDS_HEADER, RECORDS_HEADER.toUpperCase())],
-])('a trials CSV with %s has the same trials', async (_what, saved) => {
+])('a trials CSV with %s is imported with the same trials', async (_what, saved) => {
   // Longer than one piece of the file.
   const trials = Array.from({ length: 600 }, (_, trial) => trialWith({ trial }));
   const runId = await bring(saved(csvOf(trials)));

@@ -35,8 +35,8 @@ const rows = (n: number, given: Partial<TrialRecord> = {}): TrialRecord[] =>
 const bring = (text: string, fileName = 'x-trials.csv'): Promise<string> =>
   importRun(runsFolder, { fileName, text }, BY);
 
-describe('what people say of a run', () => {
-  it('is kept beside it, and what is not changed stays', async () => {
+describe('a run’s labels', () => {
+  it('are stored with the run, and an update keeps the other fields', async () => {
     const runId = await bring(csvOf(rows(3)));
     await relabelRun(runsFolder, { runId, name: 'Narrow', tags: ['lan'] });
     await relabelRun(runsFolder, { runId, pinned: true });
@@ -48,14 +48,14 @@ describe('what people say of a run', () => {
     });
   });
 
-  it('is lost of no change, although several come at once', async () => {
+  it('lose no change under concurrent updates', async () => {
     const runId = await bring(csvOf(rows(3)));
     const changes = [{ name: 'Narrow' }, { tags: ['lan'] }, { note: 'At night.' }, { pinned: true }];
     await Promise.all(changes.map((change) => relabelRun(runsFolder, { runId, ...change })));
     expect(await runInfo(runsFolder, runId)).toMatchObject(Object.assign({}, ...changes) as object);
   });
 
-  it('has no characters that show nothing or turn the writing round', () => {
+  it('contain no invisible or text-direction characters', () => {
     const parsed = relabelSchema.parse({ runId: 'x', name: '\u202Egnp\u0000.exe ', tags: [' LAN ', 'lan'] });
     expect(parsed).toEqual({ runId: 'x', name: 'gnp .exe', tags: ['lan'] });
     expect(relabelSchema.safeParse({ runId: 'x', name: ' \u200B' }).success).toBe(false);
@@ -70,7 +70,7 @@ describe('what people say of a run', () => {
     ['imported', true],
     ['simulation', false],
     ['narrow wan', false],
-  ])('is searched by words, with the settings: %s', async (query, found) => {
+  ])('are searchable by word, together with the settings: %s', async (query, found) => {
     const runId = await bring(csvOf(rows(2, { preVote: true })));
     await relabelRun(runsFolder, { runId, name: 'Narrow', tags: ['lan'] });
     expect(searchRuns(await listRuns(runsFolder), query)).toHaveLength(found ? 1 : 0);
@@ -78,7 +78,7 @@ describe('what people say of a run', () => {
 });
 
 describe('a deleted run', () => {
-  it('is out of the list, and comes back whole', async () => {
+  it('leaves the list and can be restored intact', async () => {
     const runId = await bring(csvOf(rows(3)));
     const before = await runInfo(runsFolder, runId);
     const undoToken = await deleteRun(runsFolder, runId);
@@ -88,7 +88,7 @@ describe('a deleted run', () => {
     await expect(restoreRun(runsFolder, undoToken)).rejects.toMatchObject({ code: 'no-such-run' });
   });
 
-  it('that two ask for at once is deleted once, and the other is told that there is none', async () => {
+  it('is deleted once under concurrent requests, and the second request finds no such run', async () => {
     const runId = await bring(csvOf(rows(3)));
     const ends = await Promise.allSettled([1, 2, 3].map(() => deleteRun(runsFolder, runId, 1000)));
     const tokens = ends.flatMap((end) => (end.status === 'fulfilled' ? [end.value] : []));
@@ -99,7 +99,7 @@ describe('a deleted run', () => {
     expect(await listRuns(runsFolder)).toHaveLength(1);
   });
 
-  it('is kept beside another of its name that was deleted within the same millisecond', async () => {
+  it('is kept beside a run of the same name deleted in the same millisecond', async () => {
     const runId = await bring(csvOf(rows(3)));
     const copy = join(runsFolder, 'copy');
     await cp(join(runsFolder, runId), copy, { recursive: true });
@@ -111,7 +111,7 @@ describe('a deleted run', () => {
     expect(await readdir(join(runsFolder, '.trash'))).toEqual([second]);
   });
 
-  it('is gone for good after a week, and not before', async () => {
+  it('is permanently removed after a week, and not before', async () => {
     const undoToken = await deleteRun(runsFolder, await bring(csvOf(rows(3))), 1000);
     await emptyTrash(runsFolder, 1000 + WEEK_MS);
     expect(await readdir(join(runsFolder, '.trash'))).toEqual([undoToken]);
@@ -119,15 +119,18 @@ describe('a deleted run', () => {
     expect(await readdir(join(runsFolder, '.trash'))).toEqual([]);
   });
 
-  it.each(['..', '../../etc', '', 'x', '.trash', 'a~b'])('cannot be %j', async (undoToken) => {
-    await mkdir(join(runsFolder, '.trash'));
-    await expect(restoreRun(runsFolder, undoToken)).rejects.toMatchObject({ code: 'no-such-run' });
-    await expect(deleteRun(runsFolder, undoToken)).rejects.toMatchObject({ code: 'no-such-run' });
-  });
+  it.each(['..', '../../etc', '', 'x', '.trash', 'a~b'])(
+    'cannot be identified by the invalid id or undo token %j',
+    async (undoToken) => {
+      await mkdir(join(runsFolder, '.trash'));
+      await expect(restoreRun(runsFolder, undoToken)).rejects.toMatchObject({ code: 'no-such-run' });
+      await expect(deleteRun(runsFolder, undoToken)).rejects.toMatchObject({ code: 'no-such-run' });
+    },
+  );
 });
 
-describe('a trials CSV from elsewhere', () => {
-  it('becomes a run with the settings that its rows tell', async () => {
+describe('an imported trials CSV', () => {
+  it('becomes a run with the settings recorded in its rows', async () => {
     const trials = rows(3, { latency: 'uniform:30:40', preVote: true, seed: 9, runId: 'there' });
     const runId = await bring(csvOf(trials), '/home/ada/wide area-trials.csv');
     expect(await runInfo(runsFolder, runId)).toMatchObject({
@@ -139,7 +142,7 @@ describe('a trials CSV from elsewhere', () => {
     expect(await loadTrials(runsFolder, runId)).toEqual(trials.map((trial) => ({ ...trial, runId })));
   });
 
-  it('has the sites of its nodes again', async () => {
+  it('keeps the sites of its nodes', async () => {
     const runId = await bring(csvOf(rows(2, { latency: '0.2 oslo+new york+rome@80' })));
     const { cluster } = (await runInfo(runsFolder, runId)).experiment;
     expect(cluster.latency).toEqual({ kind: 'fixed', ms: 0.2 });
@@ -171,15 +174,15 @@ describe('a trials CSV from elsewhere', () => {
       csvOf([...rows(2), trialWith({ trial: 2, nodes: 7 })]),
       /Line 4, column nodes: 7 differs from 5 above/,
     ],
-  ])('with %s is refused with its place, and nothing is written', async (_, text, words) => {
+  ])('with %s is refused with the error’s location, and nothing is written', async (_, text, words) => {
     await expect(bring(text)).rejects.toMatchObject({ code: 'bad-file' });
     await expect(bring(text)).rejects.toThrow(words);
     expect(await readdir(runsFolder)).toEqual([]);
   });
 });
 
-describe('a run that nobody named', () => {
-  it('is called by what was done and its settings, and keeps its id', async () => {
+describe('an unnamed run', () => {
+  it('is titled by its kind and settings, and keeps its id', async () => {
     const runId = await bring(csvOf(rows(3)), 'leader-crash.csv');
     expect(await runInfo(runsFolder, runId)).toMatchObject({
       name: expect.stringMatching(/^Leader crash, \d+ nodes, \d+–\d+ ms/) as string,
@@ -191,8 +194,8 @@ describe('a run that nobody named', () => {
   });
 });
 
-describe('runs beside each other', () => {
-  it('say in words what is known to differ, and only the settings that do', async () => {
+describe('run comparisons', () => {
+  it('describe the significant differences, and list only the settings that differ', async () => {
     const narrow = await bring(
       csvOf(rows(200, { downtimeMs: 100, electionTimeoutMaxMs: 200 })),
       'narrow.csv',
@@ -215,7 +218,7 @@ describe('runs beside each other', () => {
     );
   });
 
-  it('count the trials of pooled runs as those of the first, and fold the KS test away', async () => {
+  it('count pooled runs’ trials under the first run, and collapse the KS test', async () => {
     const one = await bring(csvOf(rows(100, { downtimeMs: 100 })), 'one.csv');
     const two = await bring(csvOf(rows(300, { downtimeMs: 200 })), 'two.csv');
     const other = await bring(csvOf(rows(50, { downtimeMs: 400 })), 'other.csv');
@@ -246,7 +249,7 @@ describe('runs beside each other', () => {
     expect(differences[0]?.words[2]).toBe(words);
   });
 
-  it('have no split-vote rate where trials need no election, and say why', async () => {
+  it('omit the split-vote rate if trials need no election, and say why', async () => {
     const crash = await bring(csvOf(rows(5)), 'crash.csv');
     const steady = await bring(csvOf(rows(5, { kind: 'steady' })), 'steady.csv');
     const compared = await compareRuns(runsFolder, {
@@ -263,7 +266,7 @@ describe('runs beside each other', () => {
     expect(difference?.words[1]).toMatch(/steady-state observations involve no election\.$/);
   });
 
-  it('of a steady cluster have no downtime that could be shorter than a crash’s, and say when none had any', async () => {
+  it('do not compare a steady run’s downtime with a crash’s, and note when there was none', async () => {
     const calm = { kind: 'steady' as const, downtimeMs: 0 };
     const quiet = (n: number) => Array.from({ length: n }, (_, trial) => trialWith({ trial, ...calm }));
     const crash = await bring(csvOf(rows(5)), 'crash.csv');
@@ -311,7 +314,7 @@ describe('runs beside each other', () => {
       'Spurious elections are more frequent: 8 in 50.0 s vs 0 in 100.0 s (ratio 95% CI at least 3.4).',
     ],
   ] as const)(
-    'of calm clusters compare their rates of spurious elections: %i against %i',
+    'of steady clusters compare spurious election rates: %i against %i',
     async (a, b, value, words) => {
       const watched = (n: number, elections: number) =>
         Array.from({ length: n }, (_, trial) =>

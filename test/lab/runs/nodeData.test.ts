@@ -21,7 +21,7 @@ async function made(...names: string[]): Promise<string> {
 }
 
 it.each([RUN, join('2026-01-01T00-00-00Z-reproduce-fig16', RUN)])(
-  'deletes the node data of a dead lab, and no result: %s',
+  'removeAbandonedData deletes a dead process’s node data but no results: %s',
   async (run) => {
     await leaveLock(await made(run, 'nodes', `raft-lab-${process.pid}-abcdef`), { started: 1 });
     await writeFile(join(runs, run, 'trials.csv'), '');
@@ -30,7 +30,7 @@ it.each([RUN, join('2026-01-01T00-00-00Z-reproduce-fig16', RUN)])(
   },
 );
 
-it('keeps the data of a living lab, and of one on another machine', async () => {
+it('removeAbandonedData keeps the data of a running process and of another machine', async () => {
   const own = await makeNodeData(await made(RUN));
   const pid = endedPid();
   const foreign = await made(RUN, 'nodes', `raft-lab-${pid}-abcdef`);
@@ -40,7 +40,7 @@ it('keeps the data of a living lab, and of one on another machine', async () => 
   await removeDataFolder(own);
 });
 
-it('deletes data without an owner after a day without a write, and only in a result', async () => {
+it('removeAbandonedData deletes ownerless data after an idle day, only in result folders', async () => {
   const [cluster, other] = [await made(RUN, 'nodes', 'cluster-1'), await made('mine', 'nodes', 'cluster-1')];
   await removeAbandonedData(runs);
   expect(existsSync(cluster)).toBe(true);
@@ -49,7 +49,7 @@ it('deletes data without an owner after a day without a write, and only in a res
   expect([cluster, other].map(existsSync)).toEqual([false, true]);
 });
 
-it('judges a scratch folder without a lock by its pid, and leaves similar names alone', async () => {
+it('cleanup judges an unlocked scratch folder by its pid, and ignores similar names', async () => {
   const pid = endedPid();
   const kept = [`raft-lab-${pid}-results`, `raft-lab-${process.pid}-abcdef`];
   for (const name of [...kept, `raft-lab-${pid}-abcdef`]) await made(name);

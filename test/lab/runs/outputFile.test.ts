@@ -12,7 +12,7 @@ beforeEach(async () => {
 });
 afterEach(() => rm(folder, { recursive: true }));
 
-describe.skipIf(process.platform === 'win32')('a file that the user named', () => {
+describe.skipIf(process.platform === 'win32')('an output file chosen by the user', () => {
   it('is written through a symbolic link, even a dangling one', async () => {
     const link = join(folder, 'link');
     await symlink('target', link);

@@ -28,14 +28,14 @@ it.each([
   ['a rate that grows tenfold in 8 s', trialsAt(66, (second) => 4 * 10 ** Math.min(1, second / 8))],
   ['a rate that grows tenfold in 20 s', trialsAt(120, (second) => 4 * 10 ** Math.min(1, second / 20))],
   ['a steady rate after 3 s without a trial', trialsAt(40, (second) => (second < 3 ? 0 : 2))],
-])('the time left of %s is within a factor of two, and known for most of the run', (_, trials) => {
+])('the estimated time left for %s is within a factor of two for most of the run', (_, trials) => {
   const errors = errorsOf(trials);
   expect(errors.length).toBeGreaterThan(0.7 * trials.length);
   expect(Math.min(...errors)).toBeGreaterThan(0.5);
   expect(Math.max(...errors)).toBeLessThan(2);
 });
 
-it('trials that are minutes apart have a rate', () => {
+it('Pace estimates a rate for trials that are minutes apart', () => {
   const pace = new Pace(0);
   expect(pace.msFor(1)).toBeNull();
   for (const trials of [1, 2]) pace.mark(trials * 100_000, trials);

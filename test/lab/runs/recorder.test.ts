@@ -64,13 +64,13 @@ async function recordTrials(n: number): Promise<RunRecorder> {
 }
 
 describe('a run on disk', () => {
-  it('is a folder named by its start in UTC and its name', async () => {
+  it('is a folder named after its UTC start time and its name', async () => {
     const { runId, folder } = await record();
     expect(runId).toMatch(/^\d{4}-\d\d-\d\dT\d\d-\d\d-\d\dZ-crash-under-load$/);
     expect(folder).toBe(join(runsFolder, runId));
   });
 
-  it('says in experiment.json what was run, with which seed and versions, and on what', async () => {
+  it('records the experiment, seed, versions and machine in experiment.json', async () => {
     const { folder } = await record();
     expect(JSON.parse(await readFile(join(folder, 'experiment.json'), 'utf8'))).toMatchObject({
       seed: 42,
@@ -104,13 +104,13 @@ describe('a run on disk', () => {
     expect(trials.map(({ trial }) => trial)).toEqual(Array.from({ length: 50 }, (_, i) => i));
   });
 
-  it('loses at most the trial under way: a torn line is passed over', async () => {
+  it('loses at most the current trial, since a partly written line is skipped', async () => {
     const { runId, folder } = await recordTrials(2);
     await appendFile(join(folder, 'trials.csv'), `${runId},2,42,5,4,15`);
     expect(await loadTrials(runsFolder, runId)).toHaveLength(2);
   });
 
-  it('is listed with what it has so far, and with its summary once it has finished', async () => {
+  it('is listed with partial results while running, and with its summary once finished', async () => {
     const recorder = await recordTrials(2);
     expect((await listRuns(runsFolder))[0]).toMatchObject({
       runId: recorder.runId,
@@ -128,11 +128,11 @@ describe('a run on disk', () => {
 });
 
 describe('listRuns', () => {
-  it('finds none where there is no folder', async () => {
+  it('returns no runs if the folder does not exist', async () => {
     expect(await listRuns(join(runsFolder, 'nowhere'))).toEqual([]);
   });
 
-  it('passes over what is not a run', async () => {
+  it('skips entries that are not runs', async () => {
     await writeFile(join(runsFolder, 'notes.txt'), 'hello');
     await mkdir(join(runsFolder, 'pictures'));
     const { runId } = await record();
@@ -140,7 +140,7 @@ describe('listRuns', () => {
   });
 });
 
-it('no split-vote rate is read of trials that need no election, though earlier versions wrote one', async () => {
+it('an old summary’s split-vote rate is ignored for trials that need no election', async () => {
   const steady = experimentSchema.parse({ kind: 'steady' });
   const recorder = await RunRecorder.create(runsFolder, steady, BY);
   recorders.push(recorder);
@@ -153,7 +153,7 @@ it('no split-vote rate is read of trials that need no election, though earlier v
   });
 });
 
-it('no commit latency is read of summaries from before it was that of all commands', async () => {
+it('an old summary’s commit latencies are ignored if not pooled over all commands', async () => {
   const cluster = { ...DEFAULT_SETTINGS, clientLoadPerSecond: 50 };
   const workload = experimentSchema.parse({ kind: 'workload', cluster });
   const recorder = await RunRecorder.create(runsFolder, workload, BY);
@@ -169,9 +169,9 @@ it('no commit latency is read of summaries from before it was that of all comman
   expect(await latency()).toBeNull();
 });
 
-describe('errors for people', () => {
+describe('run storage errors', () => {
   it.each(['no-such-thing', '..', '../secrets', 'a/b', 'a\\b', '/etc', '.hidden', ''])(
-    'there is no run %j',
+    'report that there is no run %j',
     async (runId) => {
       await writeFile(join(runsFolder, 'experiment.json'), '{}');
       for (const load of [loadRun, loadTrials]) {
@@ -183,13 +183,13 @@ describe('errors for people', () => {
     },
   );
 
-  it('a run whose settings are lost says which file had them', async () => {
+  it('name experiment.json when a run’s settings are lost', async () => {
     const { runId, folder } = await record();
     await writeFile(join(folder, 'experiment.json'), '{"half":');
     await expect(loadRun(runsFolder, runId)).rejects.toThrow(/experiment\.json is lost/);
   });
 
-  it('a folder that cannot be written to says what to do', async () => {
+  it('say what to do when a folder is not writable', async () => {
     await writeFile(join(runsFolder, 'file'), '');
     const attempt = RunRecorder.create(join(runsFolder, 'file', 'runs'), experiment, BY);
     await expect(attempt).rejects.toBeInstanceOf(LabError);

@@ -47,7 +47,7 @@ describe('a run with a target', () => {
     expect(progress.at(-2).total).toBeLessThan(2 * trials);
   });
 
-  it('goes on when a trial that was under way undoes its verdict', async () => {
+  it('continues when an in-flight trial makes the verdict undecided again', async () => {
     const { log } = logOf({});
     const numbers = new TrialNumbers(20_000, () => log.isEnough);
     let release: () => void;

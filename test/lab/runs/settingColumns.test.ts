@@ -118,7 +118,7 @@ const experiments = fc
   );
 
 describe('export and import', () => {
-  it('keep every setting, also the second time', async () => {
+  it('keep every setting, even over two round trips', async () => {
     await fc.assert(
       fc.asyncProperty(experiments, async (experiment) => {
         const once = await imported(await csvOf(experiment));
@@ -159,12 +159,12 @@ describe('export and import', () => {
     expect((await imported(rows.join('\n'))).experiment).toEqual(FAULTY);
   });
 
-  it('need no first row where the conditions are the defaults', async () => {
+  it('do not need the first row if the conditions are the defaults', async () => {
     const { experiment, unknownSettings } = await imported(withoutFirstRow(await csvOf(ETCD)));
     expect([experiment, unknownSettings]).toEqual([ETCD, []]);
   });
 
-  it('say that other conditions are unknown without the first row', async () => {
+  it('mark non-default conditions as unknown if the first row is missing', async () => {
     const { experiment, unknownSettings } = await imported(withoutFirstRow(await csvOf(FAULTY)));
     expect([experiment.cluster, unknownSettings]).toEqual([FAULTY.cluster, ['conditions', 'environment']]);
   });
@@ -201,14 +201,14 @@ it.each([67, 65])('a fast run is imported as one from its first %i columns', asy
   });
 });
 
-it('an import of an earlier version has an unknown system', async () => {
+it('a run imported by an earlier version has an unknown system', async () => {
   const runId = await record(experimentWith({}));
   await writeAbout(join(folder, runId), { imported: { fileName: 'x', runId } });
   expect((await runInfo(folder, runId)).unknownSettings).toContain('system');
 });
 
 describe.each([50, 51, 66])('a stored trials.csv of an earlier version, with %i columns,', (columns) => {
-  it('is exported with its settings, and stays as it is', async () => {
+  it('is exported with its settings, and is not modified', async () => {
     const runId = await record(ETCD);
     const path = join(folder, runId, 'trials.csv');
     const current = await readFile(path, 'utf8');

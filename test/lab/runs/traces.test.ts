@@ -27,7 +27,7 @@ const trace = (trial: number) => {
 };
 
 describe('the traces of a run', () => {
-  it('come back as they were written, one trial at a time', async () => {
+  it('are read back as written, one trial at a time', async () => {
     const recorder = await TraceRecorder.open(join(runs, 'run-1'));
     for (const trial of [3, 1, 13]) await recorder.append(trace(trial));
     await recorder.close();
@@ -35,7 +35,7 @@ describe('the traces of a run', () => {
     expect(await loadTrace(runs, 'run-1', 13)).toEqual(trace(13));
   });
 
-  it.runIf(process.platform === 'linux')('leave no file open when one has been read', async () => {
+  it.runIf(process.platform === 'linux')('leave no file open after a trace is read', async () => {
     const recorder = await TraceRecorder.open(join(runs, 'run-1'));
     for (const trial of [1, 2]) await recorder.append(trace(trial));
     await loadTrace(runs, 'run-1', 1);
@@ -44,7 +44,7 @@ describe('the traces of a run', () => {
     });
   });
 
-  it('are written until there is no more room, by whoever opens them again, too', async () => {
+  it('are written up to the size limit, even across reopening', async () => {
     const folder = join(runs, 'run-2');
     const first = await TraceRecorder.open(folder, 1);
     await first.append(trace(0));
@@ -56,7 +56,7 @@ describe('the traces of a run', () => {
     await expect(loadTrace(runs, 'run-2', 1)).rejects.toThrow('No timeline was saved');
   });
 
-  it('are cut where a run goes on: what is of later trials, or half a line', async () => {
+  it('lose later trials and a partial line when the run is resumed', async () => {
     const folder = join(runs, 'run-1');
     await cutTraces(folder, 3);
     const before = await TraceRecorder.open(folder);
@@ -70,7 +70,7 @@ describe('the traces of a run', () => {
     for (const trial of [0, 13]) await expect(loadTrace(runs, 'run-1', trial)).rejects.toThrow('No timeline');
   });
 
-  it('say so where a trial’s was not kept', async () => {
+  it('report an error for a trial whose trace was not saved', async () => {
     const notKept = 'No timeline was saved for trial 2';
     await expect(loadTrace(runs, 'run-1', 2)).rejects.toThrow(notKept);
     await (await TraceRecorder.open(join(runs, 'run-1'))).close();

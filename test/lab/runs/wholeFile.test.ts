@@ -12,7 +12,7 @@ afterEach(async () => {
   await rm(folder, { recursive: true });
 });
 
-it('replaces a file at once', async () => {
+it('writeWhole replaces a file atomically', async () => {
   const path = join(folder, 'summary.json');
   await writeWhole(path, 'old');
   await writeWhole(path, ['new', Buffer.from(' and whole')]);
@@ -20,7 +20,7 @@ it('replaces a file at once', async () => {
   expect(await readdir(folder)).toEqual(['summary.json']);
 });
 
-it('lets two write at once: one of both stands, whole', async () => {
+it('concurrent writeWhole calls leave one writer’s complete content', async () => {
   const path = join(folder, 'about.json');
   const texts = ['a', 'b', 'c'].map((letter) => letter.repeat(1 << 20));
   await Promise.all(texts.map((text) => writeWhole(path, text)));
@@ -28,7 +28,7 @@ it('lets two write at once: one of both stands, whole', async () => {
   expect(await readdir(folder)).toEqual(['about.json']);
 });
 
-it('leaves what was there, and nothing half written, when it fails', async () => {
+it('a failed writeWhole keeps the old content and leaves no partial file', async () => {
   const path = join(folder, 'taken');
   await mkdir(join(path, 'by-a-folder'), { recursive: true });
   await expect(writeWhole(path, 'text')).rejects.toThrow(/^Cannot write to .* with free disk space\.$/);

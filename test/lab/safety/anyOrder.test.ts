@@ -191,7 +191,7 @@ describe('in every interleaving', () => {
       expect(verdictsOf(check(order)).leaderCompleteness).toBe('unchecked');
   });
 
-  it('Leader Completeness holds when another node tells the term of what a snapshot contains', () => {
+  it('Leader Completeness holds when another node reveals the term of a snapshot’s entries', () => {
     const events = [
       leads('A', 1),
       leads('A', 2),
@@ -205,7 +205,7 @@ describe('in every interleaving', () => {
       expect(verdictsOf(check(order)).leaderCompleteness).toBe('holds');
   });
 
-  it('a live cluster shows a leader without a committed entry at once', () => {
+  it('a live check immediately flags a leader that lacks a committed entry', () => {
     const events = [wrote('A', 1, '1a'), applied('A', 1, 1), leads('B', 2), crashed('B')];
     for (const order of interleavings(events))
       expect(violated(checkLive(order))).toEqual(['leaderCompleteness']);

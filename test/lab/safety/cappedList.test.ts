@@ -15,7 +15,7 @@ function runOn(safety: SafetyChecker): SafetyOfRun {
   return run;
 }
 
-it('lists the first violation of a property after the list is full, and counts all', () => {
+it('the checker lists a property’s first violation even if the list is full, and counts all', () => {
   const checker = new SafetyChecker();
   voteTwice(checker, 1, 25);
   for (const node of ['A', 'B']) checker.take(leads(node, 25));
@@ -25,7 +25,7 @@ it('lists the first violation of a property after the list is full, and counts a
   expect(countsOf(report)).toMatchObject({ violations: 26, listed: 21 });
 });
 
-it('lists violations of Raft and of clients in order of discovery', () => {
+it('the checker lists Raft and client violations in order of discovery', () => {
   const checker = new SafetyChecker();
   for (let i = 0; checker.report.violations.length === 0 && i < 10_000; i += 1) {
     checker.take({ type: 'called', client: 'c', operation: { type: 'get', key: 'x' } });
@@ -46,7 +46,7 @@ it('a later run reports violations that the full list has no room for', () => {
   );
 });
 
-it('a later run reports the repetition of a violation, and only if it is repeated', () => {
+it('a later run reports an earlier violation only if it recurs', () => {
   const checker = new SafetyChecker();
   for (const event of [wrote('A', 1, '1a'), wrote('B', 1, '1b')]) checker.take(event);
   const run = runOn(checker);

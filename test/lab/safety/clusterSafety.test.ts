@@ -25,11 +25,11 @@ it('a vote that its candidate has counted must survive a restart', () => {
   expect(violations(true)).toEqual(['B voted for A and for C in term 4']);
 });
 
-it('one that nobody has heard of need not: the crash may have come before its write', () => {
+it('an uncounted vote need not survive a restart, since the crash may precede its write', () => {
   expect(violations(false)).toEqual([]);
 });
 
-it('the snapshot that a node restarts with is not dated by the last term that it reported', () => {
+it('a restarted node’s snapshot is not attributed to the last term that the node reported', () => {
   const onFact = vi.fn<SafetyFeed['onFact']>();
   const onLog = vi.fn<SafetyFeed['onLog']>();
   const onChange = vi.fn<SafetyFeed['onChange']>();

@@ -29,7 +29,7 @@ class ScriptedNetwork implements DelayModel {
   }
 }
 
-it("finds the commit of an earlier term's entry by counting its copies (Figure 8)", () => {
+it('the checker detects committing an earlier term’s entry by counting replicas (Figure 8)', () => {
   const network = new ScriptedNetwork();
   const cluster = new CheckedCluster({ nodes: 5, seed: 1, network, maxAppendBytes: 9 });
   const entriesReachOnly = (follower: number, terms: readonly number[]): void => {

@@ -19,7 +19,7 @@ class GenerousVoter extends ToldCore {
   }
 }
 
-it('finds a server that votes twice in a term, and the two leaders that come of it', () => {
+it('the checker detects a server that votes twice in a term, and the resulting two leaders', () => {
   const cluster = new CheckedCluster({ nodes: 3, seed: 1, core: GenerousVoter }).disturb();
   cluster.run(600_000);
   expect(violationOf(cluster.checker, 'oneVote').text).toMatch(/^. voted for . and for . in term \d+$/);
@@ -27,7 +27,7 @@ it('finds a server that votes twice in a term, and the two leaders that come of 
   expect(violationOf(cluster.checker, 'electionSafety').nodes).toHaveLength(2);
 });
 
-it('finds a server that forgets its vote when it restarts', () => {
+it('the checker detects a server that forgets its vote when it restarts', () => {
   const cluster = new CheckedCluster({
     nodes: 3,
     seed: 7,

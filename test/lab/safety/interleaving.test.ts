@@ -71,7 +71,7 @@ function expectEvidence({ violations }: RaftChecker): void {
 }
 
 describe('random events', () => {
-  it('violate what a brute-force oracle finds, in any order, as a trace and live', () => {
+  it('violate the same properties as a brute-force oracle finds, in any order, as a trace and live', () => {
     const found = new Set<string>();
     fc.assert(
       fc.property(randomTrace(true), order, (events, { seed, burst }) => {
@@ -86,7 +86,7 @@ describe('random events', () => {
     expect(found.size).toBe(6);
   });
 
-  it('have the same verdicts in any order, and evidence that shows each violation, also with events left out', () => {
+  it('give the same verdicts in any order, with valid evidence, even if events are omitted', () => {
     const omission = fc.subarray([e.withoutTerms, e.withoutStepDowns]);
     fc.assert(
       fc.property(randomTrace(false), omission, order, (all, omissions, { seed, burst }) => {
@@ -127,7 +127,7 @@ function expectSameInAnyOrder(events: readonly RaftEvent[], members?: readonly s
 }
 
 describe('runs of a cluster, in any order', () => {
-  it.each([1, 2, 3, 4])('violate nothing when it is correct (seed %i)', (seed) => {
+  it.each([1, 2, 3, 4])('violate nothing if the cluster is correct (seed %i)', (seed) => {
     const members = seed % 2 === 0 ? NODES : [...NODES, 'D', 'E'];
     const events = runOf({ nodes: members.length, seed });
     expect(
@@ -168,7 +168,7 @@ describe('runs of a cluster, in any order', () => {
   });
 });
 
-describe('a long trace, one node after another', () => {
+describe('a long trace ordered node by node', () => {
   const TERMS = 12_000;
   const PER_TERM = 20;
   const long = (node: string, isLeader: boolean): RaftEvent[] =>
@@ -179,7 +179,7 @@ describe('a long trace, one node after another', () => {
       e.applied(node, (i + 1) * PER_TERM, i + 2),
     ]).flat();
 
-  it('holds when it is correct', () => {
+  it('passes the check if it is correct', () => {
     const events = [...long('A', true), ...long('B', false)];
     for (const variant of [events, e.withoutTerms(events)])
       expect(verdictsOf(check(variant, NODES))).toMatchObject({

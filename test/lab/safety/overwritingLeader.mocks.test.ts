@@ -15,7 +15,7 @@ vi.mock(import('../../../src/node/raft/replication'), async (original) => {
   };
 });
 
-it('finds a leader that overwrites its own log', () => {
+it('the checker detects a leader that overwrites its own log', () => {
   const cluster = new CheckedCluster({ nodes: 3, seed: 1 }).disturb();
   cluster.run(60_000);
   expect(violationOf(cluster.checker, 'leaderAppendOnly').text).toMatch(

@@ -108,7 +108,7 @@ describe('the list of members', () => {
       expect(verdictsOf(check(order)).electionQuorum).toBe('violated');
   });
 
-  it('adds two properties, and only if it is given', () => {
+  it('enables the two quorum properties only if it is given', () => {
     const properties = (members?: string[]) =>
       resultsOf(new SafetyChecker({ isTrace: true, members }).report).map(({ property }) => property);
     expect(properties()).toEqual(SAFETY_PROPERTIES);
@@ -131,7 +131,7 @@ describe('the list of members', () => {
     );
   });
 
-  it('does not blame what a truncated node may have done', () => {
+  it('leaves the quorum properties unchecked if a node’s trace is truncated', () => {
     const checker = new SafetyChecker({ isTrace: true, members: MEMBERS });
     for (const event of [voted('A', 1, 'A'), leads('A', 1), wrote('A', 1, '1a'), applied('A', 1, 1), ...IDLE])
       checker.take(event);

@@ -25,8 +25,8 @@ const wrote = (node: string, from: number, to: number, digest = 0): RaftEvent =>
   ...entries(from, to, digest),
 });
 
-describe('from hand-written events', () => {
-  it('finds two logs that have another command at the same index and term', () => {
+describe('given hand-written events, the checker', () => {
+  it('finds two logs with different commands at the same index and term', () => {
     const checker = check([wrote('A', 1, 5), wrote('B', 1, 3), wrote('B', 4, 5, 7)]);
     const { text, events } = violationOf(checker, 'logMatching');
     expect(text).toBe('A and B both have an entry of term 1 at index 4, with different commands');
@@ -43,7 +43,7 @@ describe('from hand-written events', () => {
     );
   });
 
-  it('checks a live server that was away from the oldest entry that is kept', () => {
+  it('checks a long-absent live server starting from the oldest retained entry', () => {
     const checker = new RaftChecker({ keptEntries: 2000 });
     checker.take({ type: 'started', node: 'C' });
     for (let from = 1; from < 20_000; from += 100) {
@@ -61,7 +61,7 @@ describe('from hand-written events', () => {
     expect(violationOf(checker, 'logMatching').index).toBe(18_001);
   });
 
-  it('takes over a snapshot, and checks what follows on it', () => {
+  it('accepts a snapshot and checks the entries after it', () => {
     const checker = check([
       wrote('A', 1, 5),
       { type: 'applied', node: 'A', index: 5, term: 1 },

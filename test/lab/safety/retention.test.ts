@@ -28,8 +28,8 @@ function checked(events: readonly RaftEvent[], members?: string[]) {
   return { violated: checker.violations.map(({ property }) => property), incomplete: checker.incomplete };
 }
 
-describe('a trace that is too long to keep', () => {
-  it('is decided when its nodes are read side by side', () => {
+describe('a trace too long to keep in memory', () => {
+  it('gets a verdict if its nodes’ events are interleaved', () => {
     const election = { type: 'becameLeader', node: 'b', term: 2 } as const;
     expect(checked([...sideBySide(eventsOf('a'), eventsOf('b')), election])).toEqual({
       violated: [],
@@ -41,7 +41,7 @@ describe('a trace that is too long to keep', () => {
     ]);
   });
 
-  it('has an early leader checked before the entry that it lacks is forgotten', () => {
+  it('has an early leader checked before the entry that it lacks is discarded', () => {
     const leads: RaftEvent[] = [
       { type: 'wrote', node: 'c', fromIndex: 1, terms: [0], digests: [5] },
       { type: 'becameLeader', node: 'c', term: 2 },
@@ -53,7 +53,7 @@ describe('a trace that is too long to keep', () => {
     expect(checker.violations).toMatchObject([{ property: 'leaderCompleteness', index: 1 }]);
   });
 
-  it('does not hold when a node is read after its entries are forgotten', () => {
+  it('is reported as incomplete if a node is read after the entries were discarded', () => {
     const { violated, incomplete } = checked([...eventsOf('a'), ...eventsOf('b', 5)].flat());
     expect(violated).toEqual([]);
     expect(incomplete).toEqual(expect.arrayContaining(['logMatching', 'stateMachineSafety']));

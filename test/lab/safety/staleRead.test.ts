@@ -10,7 +10,7 @@ it.each([1, 2, 3])('reads through the log are linearizable under crashes and cut
   expect(cluster.history.undecided).toBe(0);
 });
 
-it('finds the stale read of a leader that answers from its own store, and is no leader any more', () => {
+it('the checker detects a stale read by a deposed leader that answers from its own store', () => {
   const cluster = new ServedCluster({ nodes: 3, seed: 1 }, { readsLocally: true });
   cluster.run(60_000);
   const [violation] = cluster.history.violations;

@@ -21,12 +21,12 @@ function splitByTicks(quantumMs: number, phaseMs: number, widthMs: number): numb
   return sum;
 }
 
-describe('timers that are due only at ticks', () => {
+describe('timers that fire only on ticks', () => {
   it.each([
     // Counted from the last heartbeat: 150 ms is a multiple of 1 ms, and 2 ms more than one of 4 ms.
     [1, 0, 0.07],
     [4, 2, 0.31],
-  ])('of %i ms for all servers split votes that they should not', (timerQuantumMs, phaseMs, published) => {
+  ])('of %i ms shared by all servers cause extra split votes', (timerQuantumMs, phaseMs, published) => {
     const environment = { timerQuantumMs, timerPhase: NARROW.latency.ms };
     const { firstTermSplitRate } = summaryOf(simulated({ ...SPLITS, environment }, NARROW));
     const p = splitByTicks(timerQuantumMs, phaseMs, 5);
@@ -35,20 +35,20 @@ describe('timers that are due only at ticks', () => {
     expect(Math.abs(deviation)).toBeLessThan(3.5);
   });
 
-  it('that differ from server to server do not', () => {
+  it('that differ between servers cause no extra split votes', () => {
     const environment = { timerQuantumMs: 1, timerPhase: 'own' };
     const { firstTermSplitRate } = summaryOf(simulated({ ...SPLITS, environment }, NARROW));
     expect(firstTermSplitRate.value!).toBeLessThan(0.02);
   });
 
-  it('make no trial unclean: the server itself does not know of them', () => {
+  it('contaminate no trial, because a server cannot observe the rounding', () => {
     const { clean } = summaryOf(simulated({ environment: { timerQuantumMs: 0.1 } }, NARROW));
     expect(clean).toBe(40);
   });
 });
 
 describe('clocks that drift', () => {
-  it('move the first timeout, earlier for one that is fast', () => {
+  it('shift the first timeout, which is earlier on a fast clock', () => {
     const least = (clockDriftPpm: number): number =>
       Math.min(
         ...trialsOf(simulated({ trials: 400, environment: { clockDriftPpm } })).map((t) => t.downtimeMs!),
@@ -57,7 +57,7 @@ describe('clocks that drift', () => {
   });
 });
 
-describe('a range of their own for candidates', () => {
+describe('a separate timeout range for candidates', () => {
   it('shortens the second term, not the first', () => {
     const crowded = { ...NARROW, latency: { kind: 'fixed', ms: 3 } } as const;
     const wish = { trials: 300 };
@@ -70,8 +70,8 @@ describe('a range of their own for candidates', () => {
   });
 });
 
-describe('ranges of single servers', () => {
-  it('let the one with the shortest win', () => {
+describe('per-server timeout ranges', () => {
+  it('let the server with the shortest timeout win', () => {
     const nodeTimeouts = [{ node: 4, range: { minMs: 100, maxMs: 110 } }];
     const winners = trialsOf(simulated({ conditions: { nodeTimeouts } })).map(({ newLeader }) => newLeader);
     expect(new Set(winners)).toEqual(new Set([4]));
@@ -79,13 +79,13 @@ describe('ranges of single servers', () => {
 });
 
 describe('the crash offset', () => {
-  it('may be fixed: the leader crashes always that long after its heartbeat', () => {
+  it('can be fixed, so the leader always crashes that long after its heartbeat', () => {
     const floor = (crashOffset: number): number =>
       summaryOf(simulated({ trials: 400, conditions: { crashOffset } })).downtimeMs.min!;
     expect(floor(0) - floor(1)).toBeCloseTo(75, 6);
   });
 
-  it('can be read off the time of the crash, also where heartbeats are lost or late', () => {
+  it('can be derived from the crash time, even if heartbeats are lost or late', () => {
     const latency = { kind: 'exponential', meanMs: 5 } as const;
     for (const cluster of [{}, { latency }, { loss: 0.1 }]) {
       for (const { crashMs } of trialsOf(simulated({ conditions: { crashOffset: 0.25 } }, cluster))) {
@@ -96,7 +96,7 @@ describe('the crash offset', () => {
 });
 
 describe('without a synchronised heartbeat', () => {
-  it('clients still decide how fresh the followers’ timers are', () => {
+  it('client traffic still determines when the followers’ timers were last reset', () => {
     const conditions = { synchronisedHeartbeat: false };
     const { downtimeMs, capped } = summaryOf(simulated({ conditions }, { clientLoadPerSecond: 20 }));
     expect(capped).toBe(0);
@@ -111,12 +111,12 @@ describe('a network that loses datagrams', () => {
   it.each<[string, object, object]>([
     ['one by one', {}, { loss: 0.2 }],
     ['in bursts', { environment: { lossBursts: { meanGapMs: 500, meanLengthMs: 500 } } }, {}],
-  ])('%s loses elections: they are not taken for overtaken by a higher term', (_how, given, cluster) => {
+  ])('%s causes failed terms that are classified as lost, not preempted', (_how, given, cluster) => {
     const lossy = simulated({ trials: 300, ...given }, cluster);
     expect(termsOf(lossy, 'lostTerms')).toBeGreaterThan(5 * termsOf(lossy, 'preemptedTerms'));
   });
 
-  it('loses them under short timeouts, too, where the next term comes soon', () => {
+  it('causes lost terms even with short timeouts, when the next term follows quickly', () => {
     const short = { electionTimeoutMinMs: 25, electionTimeoutMaxMs: 50, heartbeatMs: 12.5, loss: 0.2 };
     const lossy = simulated({ trials: 1000 }, { ...short, latency: { kind: 'fixed', ms: 1 } });
     expect(termsOf(lossy, 'lostTerms')).toBeGreaterThan(100);
@@ -125,7 +125,7 @@ describe('a network that loses datagrams', () => {
 });
 
 describe('bursts of loss', () => {
-  it('hit the heartbeats before a crash, too, so that some are noticed early', () => {
+  it('also drop heartbeats before a crash, so some crashes are detected early', () => {
     const environment = { lossBursts: { meanGapMs: 1000, meanLengthMs: 100 } };
     const soonest = (given: object): number =>
       summaryOf(simulated({ trials: 500, ...given })).downtimeMs.min!;

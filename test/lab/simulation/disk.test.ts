@@ -5,7 +5,7 @@ const entries = (...terms: number[]) => terms.map((term) => ({ term, command: nu
 const FRESH = { currentTerm: 3, votedFor: 2, entries: entries(1, 1, 3) };
 
 describe('a virtual server’s disk', () => {
-  it('gives back what it began with', () => {
+  it('returns its initial state', () => {
     expect(new Disk(FRESH).restored()).toEqual(FRESH);
   });
 
@@ -21,7 +21,7 @@ describe('a virtual server’s disk', () => {
     expect(disk.restored()).toEqual(kept);
   });
 
-  it('does not write into the log that it was given', () => {
+  it('does not mutate the log that it was given', () => {
     const given = entries(1, 1, 3);
     const disk = new Disk({ ...FRESH, entries: given });
     disk.write({ sequence: 1, hardState: null, log: { fromIndex: 2, entries: [] } });

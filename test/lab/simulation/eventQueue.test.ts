@@ -9,7 +9,7 @@ function drain<T>(queue: EventQueue<T>): T[] {
 }
 
 describe('EventQueue', () => {
-  it('gives events back by time, and those of one time in the order in which they came', () => {
+  it('returns events in time order, and simultaneous events in insertion order', () => {
     fc.assert(
       fc.property(fc.array(fc.nat({ max: 20 }), { maxLength: 300 }), (times) => {
         const queue = new EventQueue<{ atMs: number; i: number }>();
@@ -20,7 +20,7 @@ describe('EventQueue', () => {
     );
   });
 
-  it('keeps its order while events come and go', () => {
+  it('stays ordered under interleaved insertions and removals', () => {
     fc.assert(
       fc.property(fc.array(fc.option(fc.nat({ max: 50 })), { maxLength: 300 }), (moves) => {
         const queue = new EventQueue<{ atMs: number; i: number }>();

@@ -35,7 +35,7 @@ const elections = (id: keyof typeof SYSTEMS, text = ''): ElectionRules => {
   return setting.elections;
 };
 
-describe('by the lab’s own rules', () => {
+describe('the failover model with the built-in node’s rules', () => {
   it.each([
     ['with late timers', false, { timerNoise: { kind: 'exponential', meanMs: 30 } }],
     ['with a range for candidates', false, { nodes: 3, candidateTimeout: { minMs: 40, maxMs: 90 } }],
@@ -43,7 +43,7 @@ describe('by the lab’s own rules', () => {
     ['with PreVote and CheckQuorum', true, {}],
     ['with loss', false, { loss: 0.05 }],
     ['in New York, New York and London', false, { nodes: 3, places: parsePlaces('ny+ny+london@30') }],
-  ])('failovers are those of the lab’s core: %s', (_, guarded, more) => {
+  ])('matches the failovers of the Raft core: %s', (_, guarded, more) => {
     const timing = {
       electionTimeoutMinMs: 150,
       electionTimeoutMaxMs: 300,
@@ -79,20 +79,20 @@ describe('etcd', () => {
     expect(crash(elections('etcd'), { nodes: 3 }).lost).toBeLessThan(0.01);
   });
 
-  it('loses terms by late timers as by a slow link: a request for a vote finds them overdue', () => {
+  it('loses as many terms to late timers as to an equally slow link', () => {
     const rules = elections('etcd', 'heartbeat-interval=10 election-timeout=100 pre-vote=0');
     const fixed = (ms: number) => ({ kind: 'fixed', ms }) as const;
     const late = crash(rules, { nodes: 3, latency: fixed(10), reaction: fixed(8) });
     expect(late.lost).toBeCloseTo(crash(rules, { nodes: 3, latency: fixed(18) }).lost, 1);
   });
 
-  it('loses no term by a lost vote where TCP sends it again', () => {
+  it('rarely loses a term to a dropped vote, because TCP retransmits it', () => {
     const rules = elections('etcd', 'heartbeat-interval=1000 election-timeout=30000');
     expect(crash({ ...rules, retransmits: false }, { nodes: 3, loss: 0.1 }).lost).toBeGreaterThan(0.15);
     expect(crash(rules, { nodes: 3, loss: 0.1 }).lost).toBeLessThan(0.02);
   });
 
-  it('waits for retransmissions, of the dead leader’s last heartbeats too', () => {
+  it('waits for retransmissions, including those of the dead leader’s last heartbeats', () => {
     const rules = elections('etcd', 'heartbeat-interval=50 election-timeout=500');
     const lossy = crash(rules, { nodes: 3, loss: 0.1 });
     expect(lossy.at(0.5)).toBeGreaterThan(crash(rules, { nodes: 3 }).at(0.5) + 100);
@@ -122,7 +122,7 @@ describe('etcd', () => {
   );
 });
 
-it('TiKV as installed ignores the first to stand now and then; a minimum one tick higher avoids it', () => {
+it('TiKV’s defaults sometimes ignore the first candidate; a minimum one tick higher avoids it', () => {
   const installed = crash(elections('tikv'));
   const higher = crash(elections('tikv', 'raft-min-election-timeout-ticks = 11'));
   // Nobody is ignored: the first to stand has won when the others have voted.
@@ -142,7 +142,7 @@ describe('hashicorp/raft', () => {
   });
 });
 
-it('Kafka’s controllers differ by when they last fetched, and the one that completes a majority decides', () => {
+it('Kafka’s failover depends on the last fetch of the controller that completes a majority', () => {
   const { at } = crash(elections('kafka'));
   expect(at(0)).toBeGreaterThan(1500);
   expect(at(0.5)).toBeGreaterThan(1750);
@@ -156,7 +156,7 @@ it('CockroachDB waits for its stores’ support to end, 3 s after their last hea
   expect(at(0.99)).toBeLessThan(5100);
 });
 
-it('Redpanda’s second replica may not stand at its first timeout when the first has died', () => {
+it('Redpanda’s second-ranked replica may not campaign at its first timeout after the first dies', () => {
   const ranked = elections('redpanda');
   const free = { ...ranked, ranked: false };
   expect(crash(ranked).at(0)).toBeGreaterThan(2 * 1500 - 150);

@@ -12,7 +12,7 @@ import { simulated, summaryOf, trialsOf } from './experiments';
 
 const at = (atMs: number, action: FaultAction) => ({ atMs, action });
 
-it('a skipped fault is in each trial, counted in the summary, and put into words', () => {
+it('a skipped fault is recorded in each trial, counted in the summary, and described', () => {
   const timeline = [at(10, { type: 'remove', node: 3 }), at(20.5, { type: 'resume', node: 2 })];
   const experiment = simulated({ trials: 3, conditions: { timeline } });
   expect(trialsOf(experiment).map(({ skippedFaults }) => skippedFaults)).toEqual(
@@ -28,13 +28,13 @@ it('a skipped fault is in each trial, counted in the summary, and put into words
   expect(skippedInSweep([{ summary }, { summary: other }, { summary }])[0]).toContain('in 6 of 10 trials');
 });
 
-it('a leader crash by a pause leaves a leader that can resume', () => {
+it('a leader crash in pause mode leaves a leader that can resume', () => {
   const conditions = { timeline: [at(10, { type: 'resume', node: 'oldLeader' })] };
   const skipped = (crash: string) => trialsOf(simulated({ trials: 1, crash, conditions }))[0]?.skippedFaults;
   expect([skipped('pause'), skipped('kill')]).toEqual([null, 'resume@10:notPaused']);
 });
 
-it('sameLeader is the node that leader last stood for, even after another was elected', () => {
+it('sameLeader is the node that leader last resolved to, even after a new election', () => {
   const timeline = [
     at(0, { type: 'resume', node: 'sameLeader' }),
     ...[100, 3000].flatMap((atMs) => [
@@ -48,7 +48,7 @@ it('sameLeader is the node that leader last stood for, even after another was el
   expect(trial).toMatchObject({ skippedFaults: 'resume@0:noLeader', spuriousElections: 2 });
 });
 
-it('a crashed node that is removed and added again has its disk', () => {
+it('a crashed node that is removed and added again keeps its disk', () => {
   const timeline = [
     at(0, { type: 'transfer', to: 2 }),
     at(200, { type: 'crash', node: 3 }),
@@ -62,7 +62,7 @@ it('a crashed node that is removed and added again has its disk', () => {
   ).toHaveLength(1);
 });
 
-it('after a removal, a vote between two of three voters is split, not without a quorum', () => {
+it('after a removal, a tie between two of three voters counts as split, not as noQuorum', () => {
   const timeline = [
     at(0, { type: 'remove', node: 5 }),
     at(0, { type: 'remove', node: 4 }),
@@ -98,7 +98,7 @@ function problemOf(work: () => unknown): string {
   }
 }
 
-it('a committed entry that is lost with durability memory ends the run with its reason', () => {
+it('losing a committed entry with durability memory ends the run with an explanation', () => {
   const timeline = [
     at(0, { type: 'isolate', node: 3 }),
     at(500, { type: 'isolate', node: 1 }),

@@ -30,7 +30,7 @@ describe.each(EXPERIMENT_KINDS)('%s', (kind) => {
   };
   const cluster = { ...CLIENTS, loss: 0.02, preVote: true };
 
-  it('is the same from the same seed, byte for byte, and each trial stands alone', () => {
+  it('is byte-for-byte reproducible from its seed, and each trial is independent', () => {
     const texts = [
       simulated(wild, cluster),
       simulated(wild, cluster),
@@ -42,7 +42,7 @@ describe.each(EXPERIMENT_KINDS)('%s', (kind) => {
     expect(JSON.stringify(alone[0])).toBe(JSON.stringify((JSON.parse(texts[0]!) as unknown[])[4]));
   });
 
-  it('gives rows of the contract', () => {
+  it('produces trial records that match the schema', () => {
     for (const trial of trialsOf(simulated(wild, cluster))) {
       expect(trialRecordSchema.parse(trial)).toEqual(trial);
       expect(trial).toMatchObject({
@@ -54,7 +54,7 @@ describe.each(EXPERIMENT_KINDS)('%s', (kind) => {
 });
 
 describe('a leader crash', () => {
-  it('whose leader is simulated too takes as long as one whose heartbeats alone are', () => {
+  it('takes as long in the full simulation as in the heartbeat-only fast path', () => {
     const quick = meanOf(trialsOf(simulated({ trials: 1500 })));
     // A deed in a timeline that changes nothing.
     const timeline = [{ atMs: 0, action: { type: 'mend', from: 2, to: 3 } }];
@@ -63,7 +63,7 @@ describe('a leader crash', () => {
     expect(quick.low).toBeLessThan(whole.high);
   });
 
-  it('on a network that loses heartbeats is noticed as soon in both', () => {
+  it('on a lossy network is detected equally fast in the full simulation and the fast path', () => {
     const noticed = (given: object) => {
       const trials = trialsOf(simulated({ trials: 1500, ...given }, { loss: 0.2 }));
       const interval = bootstrapMean(
@@ -80,14 +80,14 @@ describe('a leader crash', () => {
     expect(quick.low).toBeLessThan(whole.high);
   });
 
-  it('finds followers whose timers clients keep fresh, so that it takes longer by half a heartbeat', () => {
+  it('lasts half a heartbeat longer when client traffic keeps resetting the followers’ timers', () => {
     const alone = meanOf(trialsOf(simulated({ trials: 300 })));
     const served = meanOf(trialsOf(simulated({ trials: 300 }, { clientLoadPerSecond: 500 })));
     expect(served.low - alone.high).toBeLessThan(37.5);
     expect(served.high - alone.low).toBeGreaterThan(37.5);
   });
 
-  it('is longer for clients by a commit and the time until the next command', () => {
+  it('lasts longer for clients, by one commit plus the wait for the next command', () => {
     for (const { downtimeMs, clientDowntimeMs } of trialsOf(simulated({}, CLIENTS))) {
       expect(clientDowntimeMs!).toBeGreaterThan(downtimeMs! - 15);
       expect(clientDowntimeMs!).toBeLessThan(downtimeMs! + 40);
@@ -96,7 +96,7 @@ describe('a leader crash', () => {
 });
 
 describe('client downtime', () => {
-  it('counts from the last acknowledgement before the disturbance, wherever between two that was', () => {
+  it('counts from the last acknowledgement before the disturbance, whatever its timing', () => {
     // A command every 50 ms, acknowledged 10 ms later; the next after the election waits for none.
     const trials = trialsOf(simulated({}, { clientLoadPerSecond: 20 }));
     const beyond = trials.map(({ downtimeMs, clientDowntimeMs }) => clientDowntimeMs! - downtimeMs!);
@@ -114,7 +114,7 @@ describe('a cold start', () => {
     }
   });
 
-  it('of unequal logs is won by one of the longer ones', () => {
+  it('with unequal logs is won by a server with one of the longer logs', () => {
     const environment = { extraEntries: [0, 1, 2, 3, 3] };
     const winners = trialsOf(simulated({ kind: 'cold-start', environment })).map(
       ({ newLeader }) => newLeader,
@@ -124,7 +124,7 @@ describe('a cold start', () => {
 });
 
 describe.each(['leader-partition', 'leader-pause'])('%s', (kind) => {
-  it('that outlasts the timeouts is a leader crash to the others', () => {
+  it('that outlasts the timeouts looks like a leader crash to the other nodes', () => {
     const crashes = meanOf(trialsOf(simulated({ trials: 300 })));
     const trials = trialsOf(simulated({ kind, trials: 300 }));
     expect(trials.every(({ termsUsed, newLeader }) => termsUsed! > 0 && newLeader !== 1)).toBe(true);
@@ -132,14 +132,14 @@ describe.each(['leader-partition', 'leader-pause'])('%s', (kind) => {
     expect(meanOf(trials).high).toBeGreaterThan(crashes.low);
   });
 
-  it('that is shorter than any timeout needs no election and is over when it is over', () => {
+  it('that is shorter than any timeout needs no election, and recovers as soon as it ends', () => {
     for (const trial of trialsOf(simulated({ kind, outageMs: 50 }))) {
       expect(trial).toMatchObject({ termsUsed: 0, newLeader: 1, electedMs: null, detectedMs: null });
       expect(trial.downtimeMs).toBeCloseTo(50, 6);
     }
   });
 
-  it('in between is either', () => {
+  it('of intermediate length may or may not cause an election', () => {
     const trials = trialsOf(simulated({ kind, outageMs: 120 }));
     const elections = trials.filter(({ termsUsed }) => termsUsed! > 0).length;
     expect(elections).toBeGreaterThan(5);
@@ -148,7 +148,7 @@ describe.each(['leader-partition', 'leader-pause'])('%s', (kind) => {
 });
 
 describe('a leader removal', () => {
-  it('is over after an election that no timeout delays: commit, TimeoutNow, votes, first heartbeat', () => {
+  it('ends without waiting for a timeout: commit, TimeoutNow, votes, first heartbeat', () => {
     for (const trial of trialsOf(simulated({ kind: 'leader-removal' }))) {
       expect(trial).toMatchObject({ outcome: 'recovered', alive: 4, termsUsed: 1, detectedMs: null });
       expect(trial.newLeader).not.toBe(trial.oldLeader);
@@ -158,7 +158,7 @@ describe('a leader removal', () => {
     }
   });
 
-  it('of a fault schedule can be taken back, and the node comes back with its vote', () => {
+  it('in a fault schedule can be undone, and the node becomes a voter again', () => {
     const timeline = [
       { atMs: 100, action: { type: 'remove', node: 5 } },
       { atMs: 1000, action: { type: 'add', node: 5 } },
@@ -171,7 +171,7 @@ describe('a leader removal', () => {
   });
 });
 
-describe('a leader crash with a timeline', () => {
+describe('a leader crash with a fault schedule', () => {
   const conditions = (timeline: readonly { atMs: number; action: FaultAction }[]) => ({ timeline });
 
   it('that kills two more servers has terms without a quorum until one is back, as on real processes', () => {
@@ -193,19 +193,19 @@ describe('a rejoin after a partition', () => {
     expect(downtimeMs.min).toBeGreaterThan(15);
   });
 
-  it('with PreVote never does', () => {
+  it('with PreVote never comes back with a higher term', () => {
     const { rejoin: seen, downtimeMs } = summaryOf(simulated(rejoin, { preVote: true }));
     expect(seen).toMatchObject({ inflated: { successes: 0, n: 40 }, termInflation: { max: 0 } });
     expect(downtimeMs.p50).toBe(0);
   });
 
-  it('with PreVote and CheckQuorum leaves the leader alone, every time', () => {
+  it('with PreVote and CheckQuorum never deposes the leader', () => {
     const { rejoin: seen, downtimeMs } = summaryOf(simulated(rejoin, { preVote: true, checkQuorum: true }));
     expect(seen).toMatchObject({ inflated: { successes: 0 }, leaderDeposed: { successes: 0, n: 40 } });
     expect(downtimeMs.max).toBe(0);
   });
 
-  it('does not count the terms of the time away', () => {
+  it('does not count the terms that passed during the isolation', () => {
     const { failedTerms, termsUsed } = summaryOf(simulated(rejoin));
     expect(termsUsed.mean).toBeGreaterThan(4);
     expect(failedTerms.preempted).toBeLessThan(60);
@@ -217,14 +217,14 @@ describe('a steady cluster', () => {
   const perHour = (given: object, cluster: object): number =>
     summaryOf(simulated({ ...steady, ...given }, cluster)).spurious!.perHour!.value;
 
-  it('on a good network has no spurious elections, which is told with the upper bound', () => {
+  it('on a good network has no spurious elections, reported with an upper bound', () => {
     const { spurious, downtimeMs } = summaryOf(simulated(steady));
     expect(spurious).toMatchObject({ elections: 0, observedMs: 100_000, perHour: { value: 0, low: 0 } });
     expect(spurious!.perHour!.high).toBeCloseTo(3.689 * 36, 0);
     expect(downtimeMs.max).toBe(0);
   });
 
-  it('has the more of them the closer the shortest timeout comes to heartbeat and latency', () => {
+  it('has more spurious elections as the minimum timeout nears heartbeat plus latency', () => {
     const latency = { kind: 'normal', meanMs: 20, sdMs: 10 };
     const rates = [140, 115, 100].map((electionTimeoutMinMs) =>
       perHour({}, { latency, electionTimeoutMinMs, electionTimeoutMaxMs: 160 }),
@@ -234,14 +234,14 @@ describe('a steady cluster', () => {
     expect(rates[2]).toBeGreaterThan(200);
   });
 
-  it('that loses datagrams has them for that reason', () => {
+  it('that loses datagrams attributes its spurious elections to the loss', () => {
     const { spurious, downtimeMs } = summaryOf(simulated(steady, { loss: 0.2 }));
     expect(spurious!.elections).toBeGreaterThan(50);
     expect(spurious!.causes.lostDatagrams).toBe(spurious!.elections);
     expect(downtimeMs.min).toBeGreaterThan(0);
   });
 
-  it('counts elections after a leader that heard no majority gave up, too', () => {
+  it('also counts elections after a leader steps down under CheckQuorum', () => {
     const guarded = { loss: 0.4, preVote: true, checkQuorum: true };
     const { spurious, termsUsed } = summaryOf(simulated(steady, guarded));
     expect(termsUsed.mean).toBeGreaterThan(1);
@@ -257,7 +257,7 @@ describe('a steady cluster', () => {
       { clientLoadPerSecond: 20 },
       'stall',
     ],
-  ])('whose leaders give up over %s tells why', (_what, given, cluster, cause) => {
+  ])('whose leaders step down because of %s reports that cause', (_what, given, cluster, cause) => {
     const guarded = { preVote: true, checkQuorum: true, ...cluster };
     const { elections, causes } = summaryOf(simulated({ ...steady, ...given }, guarded)).spurious!;
     expect(elections).toBeGreaterThan(5);
@@ -265,7 +265,7 @@ describe('a steady cluster', () => {
     expect({ ...causes }[cause]).toBeGreaterThan(elections * 0.6);
   });
 
-  it('with clients loses fewer leaders: their commands reset the timers, too', () => {
+  it('with clients loses fewer leaders, because commands also reset the timers', () => {
     expect(perHour({}, { loss: 0.2, clientLoadPerSecond: 50 })).toBeLessThan(perHour({}, { loss: 0.2 }) / 10);
   });
 
@@ -283,7 +283,7 @@ describe('a steady cluster', () => {
       {},
       'lostDatagrams',
     ],
-  ])('on %s has them mostly for that reason', (_what, given, cluster, cause) => {
+  ])('with %s attributes most spurious elections to that cause', (_what, given, cluster, cause) => {
     const { elections, causes } = summaryOf(simulated({ ...steady, ...given }, cluster)).spurious!;
     expect(elections).toBeGreaterThan(10);
     expect({ ...causes }[cause]).toBeGreaterThan(elections * 0.6);
@@ -297,7 +297,7 @@ describe('a steady cluster', () => {
       'asymmetricLink',
     ],
     ['server that is isolated', { type: 'isolate', node: 3 }, 'lostDatagrams'],
-  ])('counts one against a %s, with its cause', (_what, action, cause) => {
+  ])('counts one spurious election for a %s, with its cause', (_what, action, cause) => {
     const timeline = [{ atMs: 2000, action }];
     const experiment = simulated({ kind: 'steady', trials: 1, observeMs: 4000, conditions: { timeline } });
     const { elections, causes } = summaryOf(experiment).spurious!;
@@ -320,7 +320,7 @@ describe('a steady cluster', () => {
 });
 
 describe('a workload', () => {
-  it('can come as a Poisson process, at the same rate', () => {
+  it('can arrive as a Poisson process with the same mean rate', () => {
     const trials = simulated({ kind: 'workload', trials: 4 }, { ...CLIENTS, arrivals: 'poisson' });
     const { clients } = summaryOf(trials);
     expect(clients?.commandsPerSecond).toBeGreaterThan(0.8 * CLIENTS.clientLoadPerSecond);
@@ -328,7 +328,7 @@ describe('a workload', () => {
     expect(clients?.commandsPerSecond).not.toBe(CLIENTS.clientLoadPerSecond);
   });
 
-  it('of a healthy cluster is served in a round trip each', () => {
+  it('on a healthy cluster commits each command in one round trip', () => {
     const { clients } = summaryOf(simulated({ kind: 'workload', trials: 4 }, CLIENTS));
     expect(clients).toMatchObject({ acknowledged: 4000, commandsPerSecond: 100 });
     expect(clients!.commitP50Ms).toBeCloseTo(10, 6);

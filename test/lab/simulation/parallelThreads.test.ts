@@ -27,28 +27,31 @@ function simulate(simulation: Simulation, options: Partial<InParallelOptions>): 
   });
 }
 
-describe('trials split into parts', () => {
+describe('a simulation split across threads', () => {
   it.each([
     [1, 1],
     [1, 16],
     [7, 3],
     [1234, 1],
     [1234, 5],
-  ])('%i trials on %i threads: all of them, in order, one taken after another', async (trials, threads) => {
-    const simulation = simulationOf(trials);
-    const all: FinishedTrial[] = [];
-    let taking = 0;
-    const take = async (finished: readonly FinishedTrial[]): Promise<void> => {
-      expect((taking += 1)).toBe(1);
-      await Promise.resolve();
-      all.push(...finished);
-      taking -= 1;
-    };
-    await simulate(simulation, { threads, take });
-    expect(all).toEqual([...simulateTrials(simulation)]);
-  });
+  ])(
+    'of %i trials on %i threads delivers every trial in order, one part at a time',
+    async (trials, threads) => {
+      const simulation = simulationOf(trials);
+      const all: FinishedTrial[] = [];
+      let taking = 0;
+      const take = async (finished: readonly FinishedTrial[]): Promise<void> => {
+        expect((taking += 1)).toBe(1);
+        await Promise.resolve();
+        all.push(...finished);
+        taking -= 1;
+      };
+      await simulate(simulation, { threads, take });
+      expect(all).toEqual([...simulateTrials(simulation)]);
+    },
+  );
 
-  it('each simulation has its own trials, whatever was simulated before on the same thread', async () => {
+  it('is unaffected by earlier simulations on the same thread', async () => {
     const withSamples = (longestMs: number) =>
       simulationOf(20, { latency: { kind: 'empirical', samplesMs: [1, 2, longestMs] } });
     for (const simulation of [withSamples(3), withSamples(30), { ...withSamples(30), runId: 'other' }]) {
@@ -58,7 +61,7 @@ describe('trials split into parts', () => {
     }
   });
 
-  it('an abort ends it, without an error and with nothing taken after it', async () => {
+  it('ends on abort without an error, and delivers nothing afterwards', async () => {
     const stop = new AbortController();
     const taken: number[] = [];
     await simulate(simulationOf(10_000), {
@@ -72,13 +75,13 @@ describe('trials split into parts', () => {
     expect(taken).toEqual(Array.from({ length: 500 }, (_, trial) => trial));
   });
 
-  it('whatever cannot be simulated ends it with its reason', async () => {
+  it('fails with the reason if a trial cannot be simulated', async () => {
     await expect(simulate(simulationOf(50, { heartbeatMs: 5000 }), { threads: 2 })).rejects.toThrow(
       /^No leader lasts until the scheduled crash/,
     );
   });
 
-  it('whoever cannot take more ends it, and is given no more', async () => {
+  it('fails when its consumer throws, and delivers nothing more', async () => {
     let calls = 0;
     const full = simulate(simulationOf(10_000), {
       threads: 2,

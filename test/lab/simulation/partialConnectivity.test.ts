@@ -106,7 +106,7 @@ function outcomes(joined: Joined, mode: (typeof MODES)[number]): string {
   return [...new Set([1, 2, 3, 4, 5].map((seed) => outcome(joined, mode, seed)))].join(' or ');
 }
 
-it('docs/raft.md says what becomes of a cluster that has lost some of its links', () => {
+it('docs/raft.md matches the simulated outcomes under partial connectivity', () => {
   const rows = Object.entries(TOPOLOGIES).map(([name, joined]) => [
     name,
     ...MODES.map((mode) => outcomes(joined, mode)),

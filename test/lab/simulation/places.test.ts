@@ -28,7 +28,7 @@ function errorsFrom(expected: number, values: readonly number[]): number {
 }
 
 describe('a cluster in New York, New York and London', () => {
-  it('elects at once within New York when London’s leader crashes', () => {
+  it('elects a leader within New York when the leader in London crashes', () => {
     const trials = crashesOf(3);
     expect(new Set(trials.map(({ newLeader }) => newLeader))).toEqual(new Set([1, 2]));
     expect(trials.every(({ splitTerms }) => splitTerms === 0)).toBe(true);
@@ -57,7 +57,7 @@ describe('a cluster in New York, New York and London', () => {
     expect(firstMs).toBeGreaterThan(1000 - 200 + 3 * ONE_WAY_MS);
   });
 
-  it('is led by whom earlier crashes have left, unless a leader is named', () => {
+  it('starts each trial with the leader that earlier crashes would leave, unless one is named', () => {
     const trials = crashesOf(undefined);
     const ledBy = (node: number): number =>
       trials.filter(({ oldLeader }) => oldLeader === node).length / TRIALS;
@@ -68,7 +68,7 @@ describe('a cluster in New York, New York and London', () => {
     expect(ledBy(3)).toBeLessThan(ledBy(1));
   });
 
-  it('commits within New York, or across the sea where London leads', () => {
+  it('commits within New York, or across the Atlantic when London leads', () => {
     const wait = (leader: number): number =>
       summaryOf(
         simulated(
@@ -81,8 +81,8 @@ describe('a cluster in New York, New York and London', () => {
   });
 });
 
-describe('conditions of single links and disks in a simulation', () => {
-  it.each([{ cut: true }, { loss: 1 }])('a server that reaches one other alone never wins: %j', (own) => {
+describe('with simulated per-link and per-disk conditions', () => {
+  it.each([{ cut: true }, { loss: 1 }])('a server that can reach only one other never wins: %j', (own) => {
     const links = [2, 3, 4].map((to) => ({ from: 1, to, ...own }));
     const winners = trialsOf(simulated({ kind: 'cold-start', conditions: { links } })).map(
       ({ newLeader }) => newLeader,
@@ -100,7 +100,7 @@ describe('conditions of single links and disks in a simulation', () => {
     expect(mean(downtimesMs({ leader: 1, links })) - mean(downtimesMs({ leader: 1 }))).toBeLessThan(65);
   });
 
-  it('messages that arrive twice elect nobody twice', () => {
+  it('duplicated messages do not prevent recovery or cause refused terms', () => {
     const links = [1, 2, 3, 4].map((from) => ({ from, to: from + 1, duplicate: 1 }));
     const trials = trialsOf(simulated({ conditions: { links } }));
     expect(trials.every(({ outcome, refusedTerms }) => outcome === 'recovered' && refusedTerms === 0)).toBe(

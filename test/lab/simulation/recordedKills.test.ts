@@ -51,6 +51,6 @@ it.each([
 it.each([
   ['vault', '# Vault 1.17\nperformance_multiplier = 1'],
   ['consul', '# Consul 1.20\nraft_multiplier = 1'],
-] as const)('the kills of %s refute a model with the wrong PreVote', (system, configuration) => {
+] as const)('recorded crashes of %s refute a model with the wrong PreVote', (system, configuration) => {
   expect(compare(system, configuration)).toMatchObject({ downtimesAgree: false, lostTermsAgree: false });
 });

@@ -51,7 +51,7 @@ const file = (summary: RunSummary, name: string): Promise<string> =>
   readFile(join(summary.runFolder!, name), 'utf8');
 
 describe('a simulated run', () => {
-  it('leaves the folder that a real one leaves', async () => {
+  it('writes the same files as a real run', async () => {
     const experiment = experimentOf({ environment: { persist: { kind: 'fixed', ms: 2 } } });
     const summary = await run(experiment);
     const runId = summary.runFolder!.slice(runsFolder.length + 1);
@@ -70,7 +70,7 @@ describe('a simulated run', () => {
     expect(splits).toHaveLength(summary.failedTerms.split);
   });
 
-  it('is the same on any number of threads but for its name', async () => {
+  it('is identical on any number of threads, except for its name', async () => {
     const texts = [1, 3].map(async (concurrency) => {
       const summary = await run(experimentOf({ concurrency }));
       const runId = summary.runFolder!.slice(runsFolder.length + 1);
@@ -109,7 +109,7 @@ describe('a simulated run', () => {
     },
   );
 
-  it('tells its progress, each trial once', async () => {
+  it('reports each trial exactly once in its progress', async () => {
     const told: MeasurementProgress[] = [];
     await run(experimentOf(), { onProgress: (progress) => told.push(progress) });
     expect(told[0]).toMatchObject({ state: 'running', done: 0, total: 1300, remainingMs: null });
@@ -120,7 +120,7 @@ describe('a simulated run', () => {
     expect(told.at(-2)!.remainingMs).toBe(0);
   });
 
-  it('stopped, keeps what is done', async () => {
+  it('keeps its finished trials when stopped', async () => {
     const stop = new AbortController();
     let last: MeasurementProgress | null = null;
     const summary = await run(experimentOf({ trials: 100_000 }), {
@@ -135,23 +135,23 @@ describe('a simulated run', () => {
     expect((await file(summary, 'trials.csv')).trimEnd().split('\n')).toHaveLength(501);
   });
 
-  it('stopped before its first trial, leaves nothing', async () => {
+  it('leaves no files when stopped before its first trial', async () => {
     const summary = await run(experimentOf(), { signal: AbortSignal.abort() });
     expect(summary).toMatchObject({ trials: 0, runFolder: null });
     expect(await readdir(runsFolder)).toEqual([]);
   });
 
-  it('needs a majority without its leader, as a real one', async () => {
+  it('needs a majority without its leader, like a real run', async () => {
     const experiment = experimentOf({ cluster: { ...DEFAULT_SETTINGS, nodes: 2 } });
     await expect(run(experiment)).rejects.toThrow(/needs at least 3 nodes/);
   });
 
-  it('that loses too many heartbeats is told to lose fewer', async () => {
+  it('that loses too many heartbeats fails with advice to lower the loss', async () => {
     const experiment = experimentOf({ cluster: { ...DEFAULT_SETTINGS, loss: 0.99 } });
     await expect(run(experiment)).rejects.toThrow(/a lower loss, or longer election timeouts/);
   });
 
-  it('that cannot be done says why, there and in its progress', async () => {
+  it('that fails gives the reason in its error and its progress', async () => {
     const told: MeasurementProgress[] = [];
     const experiment = experimentOf({ cluster: { ...DEFAULT_SETTINGS, heartbeatMs: 5000 } });
     await expect(run(experiment, { onProgress: (progress) => told.push(progress) })).rejects.toThrow(

@@ -54,7 +54,7 @@ function run(wish: Wish): { readonly trials: readonly TrialRecord[]; readonly su
 const latencyOf = (ms: number): Partial<ClusterSettings> => ({ latency: { kind: 'fixed', ms } });
 const environmentOf = (given: Partial<Environment>): Environment => ({ ...IDEAL, ...given });
 
-describe('determinism', () => {
+describe('the simulation is deterministic:', () => {
   const wild: Wish = {
     cluster: { latency: { kind: 'lognormal', medianMs: 5, sigma: 1 }, loss: 0.05, preVote: true },
     environment: environmentOf({ persist: { kind: 'exponential', meanMs: 2 } }),
@@ -66,7 +66,7 @@ describe('determinism', () => {
     expect(text(7)).not.toBe(text(8));
   });
 
-  it('a trial replayed alone is the one among all, with all that happened in it', () => {
+  it('a trial replayed alone matches the same trial in the full run, event for event', () => {
     const all = [...simulateTrials(simulation(wild))];
     const facts: StampedFact[] = [];
     const tracer = {
@@ -80,7 +80,7 @@ describe('determinism', () => {
   });
 
   it.each([0, 20])(
-    'a trial tells how often it started over, with %i commands a second',
+    'a trial records its number of retries, with %i commands per second',
     (clientLoadPerSecond) => {
       const shaky = simulation({ cluster: { loss: 0.3, clientLoadPerSecond }, trials: 30 });
       let attempts = 0;
@@ -102,7 +102,7 @@ describe('a leader crash on a quiet network', () => {
   const { trials } = run({ cluster: latencyOf(5), trials: 2000 });
   const model = electionModel({ ...DEFAULT_SETTINGS, ...latencyOf(5) });
 
-  it('is stamped in the order in which it happens', () => {
+  it('has timestamps in causal order', () => {
     for (const t of trials) {
       expect(t.crashMs).toBe(t.scheduledCrashMs);
       expect(t.crashMs).toBeLessThanOrEqual(t.detectedMs!);
@@ -111,19 +111,19 @@ describe('a leader crash on a quiet network', () => {
     }
   });
 
-  it('takes one message to ask, one to answer and one to tell', () => {
+  it('takes three message delays: vote request, vote and first heartbeat', () => {
     const first = trials.find(({ termsUsed }) => termsUsed === 1)!;
     expect(first.electedMs! - first.detectedMs!).toBeCloseTo(10, 9);
     expect(first.recoveredMs! - first.electedMs!).toBeCloseTo(5, 9);
   });
 
-  it('is over no sooner than the floor of the theory', () => {
+  it('never ends before the theoretical minimum', () => {
     const least = Math.min(...trials.map((t) => t.downtimeMs!));
     expect(least).toBeGreaterThanOrEqual(floorDowntimeMs(model)!);
     expect(least).toBeLessThan(floorDowntimeMs(model)! + 10);
   });
 
-  it('lasts on average what the theory says', () => {
+  it('has the mean downtime that the theory predicts', () => {
     const { low, high } = bootstrapMean(
       trials.map((t) => t.downtimeMs!),
       1,
@@ -132,7 +132,7 @@ describe('a leader crash on a quiet network', () => {
     expect(high).toBeGreaterThan(meanDowntimeMs(model)!);
   });
 
-  it('crashes the leader evenly over its heartbeat interval', () => {
+  it('is uniformly distributed over the heartbeat interval', () => {
     const offsets = trials.map((t) => t.crashMs);
     expect(Math.min(...offsets)).toBeGreaterThanOrEqual(0);
     expect(Math.max(...offsets)).toBeLessThan(75);
@@ -170,7 +170,7 @@ describe('split votes', () => {
     },
   );
 
-  it('are as frequent with PreVote, which takes a round trip more', () => {
+  it('are equally frequent with PreVote, which adds a round trip', () => {
     const wish = { cluster: { ...latencyOf(15), preVote: true }, trials: 10_000 };
     const { summary, trials } = run(wish);
     const model = electionModel({ ...DEFAULT_SETTINGS, ...wish.cluster });
@@ -186,23 +186,23 @@ describe('split votes', () => {
   });
 });
 
-describe('what else a cluster may run on', () => {
+describe('the simulation models', () => {
   const quiet = run({}).trials;
   const downtimes = (trials: readonly TrialRecord[]): number[] => trials.map((t) => t.downtimeMs!);
 
-  it('a disk: the candidate writes before it asks, each voter before it answers', () => {
+  it('disk writes: the candidate writes before requesting votes, each voter before answering', () => {
     const { trials } = run({ environment: environmentOf({ persist: { kind: 'fixed', ms: 2 } }) });
     downtimes(trials).forEach((ms, i) => {
       if (trials[i]!.termsUsed === 1) expect(ms).toBeCloseTo(downtimes(quiet)[i]! + 4, 9);
     });
   });
 
-  it("the machine's own latency, on top of what the settings add", () => {
+  it('the machine’s own latency, on top of the configured latency', () => {
     const own = run({ environment: environmentOf({ ownLatency: { kind: 'fixed', ms: 1 } }) });
     expect(downtimes(own.trials)).toEqual(downtimes(run({ cluster: latencyOf(1) }).trials));
   });
 
-  it('servers slow to react: each message of a downtime waits, but no more votes are split', () => {
+  it('slow servers, which delay each message but split no more votes', () => {
     const reaction = { kind: 'fixed', ms: 1 } as const;
     const slow = run({ environment: environmentOf({ reaction }) });
     downtimes(slow.trials).forEach((ms, i) => {
@@ -219,7 +219,7 @@ describe('what else a cluster may run on', () => {
     expect(Math.abs(deviation)).toBeLessThan(3.5);
   });
 
-  it('late timers, which are told of and make the trial unclean', () => {
+  it('late timers, which are reported and contaminate the trial', () => {
     const { trials } = run({ environment: environmentOf({ timerNoise: { kind: 'fixed', ms: 1 } }) });
     trials.forEach((trial, i) => {
       expect(trial.downtimeMs).toBeCloseTo(quiet[i]!.downtimeMs! + 1, 9);
@@ -228,25 +228,25 @@ describe('what else a cluster may run on', () => {
     });
   });
 
-  it('unequal logs: only a server that enough others are behind can win, and those in vain are refused', () => {
+  it('unequal logs: only a sufficiently up-to-date server wins, and the others are refused', () => {
     const { trials, summary } = run({ environment: environmentOf({ extraEntries: [3, 3, 2, 1, 0] }) });
     expect(new Set(trials.map((t) => t.newLeader))).toEqual(new Set([2, 3]));
     expect(summary.failedTerms.refused).toBeGreaterThan(20);
   });
 
-  it('a lossy network: some terms fail for it alone', () => {
+  it('a lossy network, on which some terms fail only because of loss', () => {
     const { summary } = run({ cluster: { ...latencyOf(2), loss: 0.2 }, trials: 500 });
     expect(summary.capped).toBe(0);
     expect(summary.failedTerms.lost).toBeGreaterThan(20);
   });
 
-  it('CheckQuorum, which makes no difference to a leader that is gone', () => {
+  it('CheckQuorum, which has no effect when the leader has crashed', () => {
     expect(downtimes(run({ cluster: { checkQuorum: true } }).trials)).toEqual(downtimes(quiet));
   });
 });
 
-describe('limits', () => {
-  it('equal timeouts on a network without a delay split every vote: nobody is first', () => {
+describe('in edge cases', () => {
+  it('equal timeouts on a zero-latency network split every vote', () => {
     const { summary } = run({
       cluster: { electionTimeoutMaxMs: 150, latency: { kind: 'fixed', ms: 0 } },
       trials: 5,
@@ -263,20 +263,20 @@ describe('limits', () => {
     expect(trials[0]).toMatchObject({ alive: 1, outcome: 'capped', downtimeMs: null, newLeader: null });
   });
 
-  it('a cluster of one has nobody left', () => {
+  it('a single-node cluster has no server left after the crash', () => {
     expect(run({ cluster: { nodes: 1 }, trials: 1 }).trials[0]).toMatchObject({
       alive: 0,
       outcome: 'capped',
     });
   });
 
-  it('says so when no leader can last', () => {
+  it('the simulation reports that no leader can last', () => {
     const attempt = (): unknown => run({ cluster: { heartbeatMs: 5000 }, trials: 1 });
     expect(attempt).toThrow(LabError);
     expect(attempt).toThrow(/heartbeat shorter than 5000 ms/);
   });
 
-  it('a latency longer than the timeout is steady as long as heartbeats come often enough', () => {
+  it('a latency above the timeout is stable as long as heartbeats are frequent enough', () => {
     const { summary } = run({
       cluster: {
         electionTimeoutMinMs: 10,

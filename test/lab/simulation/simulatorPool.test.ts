@@ -8,8 +8,8 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-describe('threads that simulate', () => {
-  it('are the same for the next simulation', () => {
+describe('simulator threads', () => {
+  it('are reused by the next simulation', () => {
     const pool = simulators();
     const first = pool.borrow(2);
     pool.giveBack(first);
@@ -23,7 +23,7 @@ describe('threads that simulate', () => {
     expect(new Set([...pool.borrow(2), ...pool.borrow(2)]).size).toBe(4);
   });
 
-  it('end when the lab closes, or when nobody has wanted them for a minute; borrowed ones do not', async () => {
+  it('end when the lab closes or after an idle minute, unless they are in use', async () => {
     vi.useFakeTimers();
     const pool = simulators();
     const [idle, borrowed] = pool.borrow(2);

@@ -5,7 +5,7 @@ import { Timers } from '../../../src/lab/simulation/timers';
 const next = (timers: Timers) => [timers.next, timers.nextMs];
 
 describe('the servers’ timers', () => {
-  it('fire the earliest first, and of several at once the lowest id’s', () => {
+  it('fire in deadline order, with ties going to the lowest id', () => {
     const timers = new Timers();
     expect(next(timers)).toEqual([0, Infinity]);
     timers.set(3, 200);
@@ -14,7 +14,7 @@ describe('the servers’ timers', () => {
     expect(next(timers)).toEqual([2, 200]);
   });
 
-  it('are looked at again when the next is put off, stopped or overtaken', () => {
+  it('are re-evaluated when the earliest is postponed, stopped or overtaken', () => {
     const timers = new Timers();
     timers.set(1, 150);
     timers.set(2, 180);
@@ -31,12 +31,12 @@ describe('the servers’ timers', () => {
 });
 
 describe('a server’s clock', () => {
-  it('sees a deadline at once where it has no ticks, sooner where it runs fast', () => {
+  it('reaches a deadline exactly if it has no ticks, and earlier if it runs fast', () => {
     expect(seenMs(150, TRUE_CLOCK)).toBe(150);
     expect(seenMs(150, { ...TRUE_CLOCK, rate: 1.5 })).toBe(100);
   });
 
-  it('sees it at its next tick, counted from its phase', () => {
+  it('notices a deadline at its next tick, counted from its phase', () => {
     const clock = { rate: 1, quantumMs: 4, phaseMs: 1 };
     expect([149, 150, 153, 153.1].map((deadlineMs) => seenMs(deadlineMs, clock))).toEqual([
       149, 153, 153, 157,

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { nodeEnvironment } from '../../../src/lab/spawn/childSpawner';
 
-describe('what a node inherits', () => {
-  it('is all but the extra root certificates, which it would read at every start for nothing', () => {
+describe('a node’s environment', () => {
+  it('is inherited except for the extra root certificates, which would slow every start', () => {
     const own = { HOME: '/home/ada', NODE_EXTRA_CA_CERTS: '/etc/ssl/certs/ca-certificates.crt' };
     const inherited = nodeEnvironment(own);
     expect(inherited['HOME']).toBe('/home/ada');

@@ -19,7 +19,7 @@ function measured(n: number, seed: number, laterMs = 0, capped = 0): MeasuredTri
   };
 }
 
-describe('measured downtimes beside predicted ones', () => {
+describe('measured and predicted downtimes', () => {
   it('agree within the tolerance, although the Kolmogorov–Smirnov test tells them apart', () => {
     const { verdict, ks, downtimeInWords } = agreementOf(measured(10_000, 2, 5), PREDICTED);
     expect(ks!.distance).toBeGreaterThan(ks!.limit);
@@ -55,7 +55,7 @@ describe('measured downtimes beside predicted ones', () => {
       /^differs, faster than the model: p50 −[23]\d\.\d ms \(95% CI −[34]\d\.\d to −2\d\.\d, tolerance/,
     ],
   ])(
-    'differ when they are shifted by %i ms, and the interval holds that shift',
+    'differ when shifted by %i ms, and the confidence interval contains that shift',
     (shiftMs, direction, words) => {
       const compared = agreementOf(measured(400, 3, shiftMs), PREDICTED);
       expect(compared).toMatchObject({ verdict: 'differs', direction });
@@ -91,21 +91,21 @@ describe('measured downtimes beside predicted ones', () => {
     );
   });
 
-  it('are too few to tell below twenty, unless the difference shows all the same', () => {
+  it('are inconclusive below twenty trials, unless the difference is already significant', () => {
     expect(agreementOf(measured(8, 5), PREDICTED).downtimeInWords).toMatch(
       /^too few trials to tell \(n = 8\)$/,
     );
     expect(agreementOf(measured(8, 5, 500), PREDICTED).verdict).toBe('differs');
   });
 
-  it('a capped trial is longer than all, and makes a quantile in its tail unknown', () => {
+  it('rank a capped trial above all others, and leave a quantile in its tail unknown', () => {
     const { ks, p99, trials } = agreementOf(measured(60, 6, 0, 40), PREDICTED);
     expect(trials).toBe(100);
     expect(ks!.distance).toBeGreaterThan(0.35);
     expect(p99).toMatchObject({ measuredMs: null, differenceMs: null });
   });
 
-  it('without trials there is nothing to say', () => {
+  it('are inconclusive without trials', () => {
     const none = agreementOf({ downtimesMs: [], capped: 0, splitVoteRate: wilson(0, 0) }, PREDICTED);
     expect(none).toMatchObject({
       verdict: 'too-few',
@@ -115,7 +115,7 @@ describe('measured downtimes beside predicted ones', () => {
     });
   });
 
-  it('have an interval of the medians’ difference that holds the true one in 95% of runs', () => {
+  it('have an interval for the difference of medians with 95% coverage', () => {
     const held = Array.from(
       { length: 300 },
       (_, run) => agreementOf(measured(100, 100 + run), PREDICTED).p50,
@@ -124,7 +124,7 @@ describe('measured downtimes beside predicted ones', () => {
   });
 });
 
-describe('measured split votes beside the predicted rate', () => {
+describe('comparing measured and predicted split votes', () => {
   const words = (successes: number, n: number, predicted: number | null): string =>
     agreementOf(
       { downtimesMs: [], capped: n, splitVoteRate: wilson(successes, n) },
@@ -147,7 +147,7 @@ describe('measured split votes beside the predicted rate', () => {
     [20, 20, 1, 'agree within sampling error: 0.0 points from 100% (95% CI −20.0 to 0.0, tolerance ±1.0)'],
     [19, 19, 1, 'too few trials to tell (n = 19)'],
     [1, 100, null, 'no prediction to compare with'],
-  ])('%i of %i, predicted %s: %s', (successes, n, predicted, expected) => {
+  ])('judges %i of %i, predicted %s, as: %s', (successes, n, predicted, expected) => {
     expect(words(successes, n, predicted)).toBe(expected);
   });
 

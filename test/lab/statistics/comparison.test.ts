@@ -28,7 +28,7 @@ describe('dkwHalfWidth', () => {
     expect(dkwHalfWidth(1)).toBe(1);
   });
 
-  it('holds the whole distribution function at least 95 times in 100', () => {
+  it('gives a band that contains the whole distribution function at least 95 times in 100', () => {
     const runs = 5000;
     const n = 100;
     const half = dkwHalfWidth(n);
@@ -56,24 +56,24 @@ describe('kolmogorovSmirnov', () => {
     expect(kolmogorovSmirnov(thousand, thousand)?.limit).toBeCloseTo(0.0607, 4);
   });
 
-  it('sees that one of two runs hit the cap', () => {
+  it('detects that one of two runs hit the cap', () => {
     expect(kolmogorovSmirnov([1, 2], [1, 2], { a: 0, b: 2 })?.distance).toBe(0.5);
   });
 
-  it('is found at the least x at which it is greatest, beyond the end of either sample, too', () => {
+  it('is located at the smallest x with the greatest distance, even beyond either sample’s end', () => {
     expect(kolmogorovSmirnov([3, 4], [1, 2])).toMatchObject({ distance: 1, at: { x: 2, a: 0, b: 1 } });
     expect(kolmogorovSmirnov([1, 4], [2, 3])?.at).toEqual({ x: 1, a: 0.5, b: 0 });
     const capped = kolmogorovSmirnov([1], [1, 2, 3, 4], { a: 3, b: 0 });
     expect(capped).toMatchObject({ distance: 0.75, at: { x: 4, a: 0.25, b: 1 } });
   });
 
-  it('is nowhere for the same samples, and tells what both functions are at the first of them', () => {
+  it('is 0 for identical samples, and reports both functions at the first sample', () => {
     expect(kolmogorovSmirnov([1, 2, 2, 3], [1, 2, 2, 3])?.at).toEqual({ x: 1, a: 0.25, b: 0.25 });
     const allCapped = kolmogorovSmirnov([], [], { a: 2, b: 3 });
     expect(allCapped).toMatchObject({ distance: 0, at: { x: Infinity, a: 0, b: 0 } });
   });
 
-  it('cannot tell anything from no samples', () => {
+  it('has no result without samples', () => {
     expect(kolmogorovSmirnov([], [1])).toBeNull();
   });
 
@@ -95,7 +95,7 @@ describe('bootstrapMean', () => {
     expect(bootstrapMean([1, 3], 1)).toEqual({ mean: 2, low: 1, high: 3 });
   });
 
-  it('has no width where all samples are alike', () => {
+  it('has zero width if all samples are equal', () => {
     expect(bootstrapMean([5, 5, 5], 1)).toEqual({ mean: 5, low: 5, high: 5 });
   });
 
@@ -116,7 +116,7 @@ describe('bootstrapMean', () => {
     expect(covered / runs).toBeLessThan(0.99);
   });
 
-  it('passes into the normal interval with many samples', () => {
+  it('converges to the normal interval with many samples', () => {
     const few = bootstrapMean(exponentialSamples(9_999, 40, 3), 1)!;
     const many = bootstrapMean(exponentialSamples(10_000, 40, 3), 1)!;
     expect((many.high - many.low) / (few.high - few.low)).toBeCloseTo(1, 1);

@@ -31,24 +31,24 @@ describe('the difference of two medians', () => {
   };
   const whole = (sorted: ArrayLike<number>) => ({ sorted, censored: 0 });
 
-  it('repeats with its seed', () => {
+  it('is reproducible from its seed', () => {
     const [a, b] = [whole(exponential(101, 100, 1)), whole(exponential(80, 150, 2))];
     expect(medianDifference(a, b, 7)).toEqual(medianDifference(a, b, 7));
     expect(medianDifference(a, b, 7)).not.toEqual(medianDifference(a, b, 8));
   });
 
-  it('is of the medians themselves, capped trials the longest', () => {
+  it('uses the sample medians, ranking capped trials as the longest', () => {
     expect(medianDifference(whole([1, 2, 3]), whole([10, 20, 30]), 1).value).toBe(-18);
     expect(medianDifference({ sorted: [1, 2, 3], censored: 2 }, whole([1, 2, 3]), 1).value).toBe(1);
   });
 
-  it('has the interval that seven samples give: their second and sixth', () => {
+  it('has an interval from the second to the sixth of seven samples', () => {
     // Four of seven draws are the smallest with 1.0%, one of the two smallest with 10.8%: 2.5% lies between.
     const seven = whole([1, 2, 3, 4, 5, 6, 7]);
     expect(medianDifference(seven, whole([0, 0, 0]), 1)).toEqual({ value: 4, low: 2, high: 6 });
   });
 
-  it('has the interval that drawing whole resamples gives', () => {
+  it('has the same interval as a full bootstrap resampling', () => {
     const [a, b] = [exponential(40, 100, 3), exponential(50, 160, 4)];
     const random = seededRandom(5);
     const median = (sorted: Float64Array) => {
@@ -76,7 +76,7 @@ describe('the difference of two medians', () => {
     expect(covered / 150).toBeLessThan(1);
   });
 
-  it('counts capped trials as longer than everything: what they leave open is not told', () => {
+  it('ranks capped trials above all others, and omits values that they leave undetermined', () => {
     const a = { sorted: exponential(60, 100, 9), censored: 40 };
     const b = whole(exponential(100, 100, 10));
     expect(medianDifference(a, b, 1).value).toBeGreaterThan(0);

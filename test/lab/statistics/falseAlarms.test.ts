@@ -91,7 +91,7 @@ describe.each([15, 6])('verdicts on simulated runs at 150–300 ms with %i ms la
     expect(alarms(2000, { downtime: (ms) => factor * ms, rate: 0 }).downtime).toBeGreaterThanOrEqual(0.99);
   });
 
-  it('find 3 points more split votes in 2,000 trials', () => {
+  it('detect a split-vote rate 3 points higher in 2,000 trials', () => {
     expect(alarms(2000, { ...NONE, rate: 0.03 }).splitVotes).toBeGreaterThanOrEqual(0.8);
   });
 });

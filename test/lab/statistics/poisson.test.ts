@@ -30,7 +30,7 @@ describe('the 95% interval of a Poisson mean', () => {
     expect(poissonInterval(events).high).toBeCloseTo(high, 2);
   });
 
-  it('goes on smoothly where it is no longer computed exactly', () => {
+  it('is continuous where the approximation replaces the exact computation', () => {
     const widths = [99, 100, 101, 102].map((events) => {
       const { low, high } = poissonInterval(events);
       return { low: low - events, high: high - events };

@@ -31,7 +31,7 @@ describe('quantile', () => {
   });
 });
 
-it('a quantile is within the samples where one of them at least is expected beyond it, on either side', () => {
+it('a quantile is inner if at least one sample is expected on each side of it', () => {
   const fewest = (p: number) => [1, 2, 9, 10, 99, 100].find((n) => isInnerQuantile(n, p));
   expect([0.01, 0.1, 0.5, 0.9, 0.99].map(fewest)).toEqual([100, 10, 2, 10, 100]);
   expect(innerQuantile(ascending([1, 2, 3]), 0.9)).toBeNull();
@@ -44,18 +44,18 @@ describe('quantileRanks', () => {
     expect(quantileRanks(1000, 0.99)).toEqual({ low: 983, high: 997 });
   });
 
-  it('leave a bound open where no sample gives it', () => {
+  it('leave a bound open if no sample provides it', () => {
     expect(quantileRanks(100, 0.99)).toMatchObject({ high: null });
     expect(quantileRanks(5, 0.5)).toEqual({ low: null, high: null });
     // Six samples are the fewest with which the extremes bound the median at 95%.
     expect(quantileRanks(6, 0.5)).toEqual({ low: 1, high: 6 });
   });
 
-  it('are none without samples', () => {
+  it('are null without samples', () => {
     expect(quantileRanks(0, 0.5)).toEqual({ low: null, high: null });
   });
 
-  it('are read from the samples, of which the censored are the last', () => {
+  it('index the sorted samples, with censored samples last', () => {
     const known = ascending(Array.from({ length: 990 }, (_, i) => i + 1));
     expect(quantileInterval(known, 0.5, 10)).toEqual({ low: 469, high: 532 });
     expect(quantileInterval(known, 0.99, 10)).toEqual({ low: 983, high: null });
@@ -81,7 +81,7 @@ describe('quantileRanks', () => {
 });
 
 describe('SortedSamples', () => {
-  it('keeps whatever comes in ascending order', () => {
+  it('keeps all added values in ascending order', () => {
     fc.assert(
       fc.property(fc.array(fc.double({ noNaN: true }), { maxLength: 5000 }), (values) => {
         const samples = new SortedSamples();

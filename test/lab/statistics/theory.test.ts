@@ -54,7 +54,7 @@ describe('the probability of a split vote (thesis, chapter 9)', () => {
     expect(splitProbability({ servers: 5, alive: 2, latencyMs: 1, widthMs: 100 })).toBeNull();
   });
 
-  it('two servers split whenever both stand; one alone never does', () => {
+  it('is the chance that both campaign in a two-server cluster, and 0 for a single server', () => {
     // |X − Y| of two uniform draws is at most l with probability 1 − (1 − l)².
     expect(splitProbability({ servers: 2, alive: 2, latencyMs: 10, widthMs: 100 })).toBeCloseTo(0.19, 12);
     expect(splitProbability({ servers: 2, alive: 1, latencyMs: 10, widthMs: 100 })).toBeNull();
@@ -64,7 +64,7 @@ describe('the probability of a split vote (thesis, chapter 9)', () => {
 });
 
 describe('the first timeout', () => {
-  it('comes a (s + 1)-th of the width after the minimum, on average', () => {
+  it('fires 1/(s + 1) of the range’s width after the minimum, on average', () => {
     expect(firstTimeoutMeanMs(FIVE)).toBe(180);
     // It is the least of four draws, and a mean is the area above its distribution function.
     const stillWaiting = (t: number) => (t < 150 ? 1 : (1 - (t - 150) / 150) ** 4);
@@ -75,7 +75,7 @@ describe('the first timeout', () => {
 });
 
 describe('mean downtime', () => {
-  it('is first timeout and four messages, less half a heartbeat interval', () => {
+  it('is the first timeout plus four messages, minus half a heartbeat interval', () => {
     expect(meanDowntimeMs(FIVE)).toBeCloseTo(150 + 150 / 5 - 37.5, 9);
     const p = splitProbability({ ...FIVE, latencyMs: 15 })!;
     expect(meanDowntimeMs({ ...FIVE, latencyMs: 15 })).toBeCloseTo(
@@ -91,7 +91,7 @@ describe('mean downtime', () => {
     expect(more).toBeCloseTo(2 * latencyMs, 4);
   });
 
-  it('is not given where it does not hold', () => {
+  it('is omitted where the formula does not apply', () => {
     expect(meanDowntimeMs({ ...FIVE, latencyMs: 50 })).toBeNull();
     expect(meanDowntimeMs({ ...FIVE, alive: 2 })).toBeNull();
     expect(meanDowntimeMs({ ...FIVE, heartbeatMs: 150 })).toBeNull();
@@ -105,15 +105,15 @@ describe('mean downtime', () => {
     expect(two(16.5)).toBeNull();
   });
 
-  it('has its floor at a crash just before the next heartbeat', () => {
+  it('is lowest for a crash just before the next heartbeat', () => {
     expect(floorDowntimeMs({ ...FIVE, latencyMs: 1 })).toBe(79);
     expect(floorDowntimeMs({ ...FIVE, alive: 1 })).toBeNull();
     expect(floorDowntimeMs({ ...FIVE, heartbeatMs: 150 })).toBeNull();
   });
 });
 
-describe('what the formulas assume', () => {
-  it('is said along with what the settings leave out', () => {
+describe('the theory', () => {
+  it('lists its assumptions, including the settings that it simplifies or ignores', () => {
     const said = theoryAssumptions({
       ...DEFAULT_SETTINGS,
       latency: { kind: 'uniform', minMs: 30, maxMs: 40 },
@@ -125,20 +125,20 @@ describe('what the formulas assume', () => {
     expect(theoryAssumptions(DEFAULT_SETTINGS)).toContain('the same latency for every message');
   });
 
-  it('names client load where there is some: it resets the timers as heartbeats do', () => {
+  it('notes any client load, which resets the timers as heartbeats do', () => {
     expect(theoryAssumptions(DEFAULT_SETTINGS).join(' ')).not.toMatch(/client load/);
     expect(theoryAssumptions({ ...DEFAULT_SETTINGS, clientLoadPerSecond: 1 }).join(' ')).toMatch(
       /client load/,
     );
   });
 
-  it('takes the machine’s own latency in', () => {
+  it('accounts for the machine’s own latency', () => {
     expect(electionModel(DEFAULT_SETTINGS)).toMatchObject({ latencyMs: 0, reactionMs: 0, widthMs: 150 });
     const model = electionModel(DEFAULT_SETTINGS, { ownLatencyMs: 0.05, reactionMs: 0 });
     expect(model).toMatchObject({ servers: 5, alive: 4, latencyMs: 0.05 });
   });
 
-  it('takes in how long servers need to react: in every message of a downtime, in no split vote', () => {
+  it('adds the servers’ reaction time to each message of a downtime, but not to split votes', () => {
     const slow = { ...FIVE, latencyMs: 10, reactionMs: 2 };
     const quick = { ...FIVE, latencyMs: 10 };
     expect(splitProbability(slow)).toBe(splitProbability(quick));
