@@ -1,11 +1,11 @@
 const CHARACTERS = new Intl.Segmenter(undefined, { granularity: 'grapheme' });
 
-/** As people count: an emoji is one. */
+/** Splits text into user-perceived characters (graphemes), so that an emoji counts as one. */
 export function charactersOf(written: string): readonly string[] {
   return Array.from(CHARACTERS.segment(written), ({ segment }) => segment);
 }
 
-/** As much of what people wrote as there is room for, in characters. It may be long: no more of it is read. */
+/** Truncates text to `room` graphemes, ending with an ellipsis. Segments only as much of a long text as needed. */
 export function inRoom(written: string, room: number): string {
   if (written.length <= room) return written;
   const read: string[] = [];

@@ -1,11 +1,14 @@
-/** CSV as RFC 4180 has it, which spreadsheets and pandas read without help. Null is an empty field. */
+/** A field value for RFC 4180 CSV, which spreadsheets and pandas read directly. Null is an empty field. */
 export type CsvValue = string | number | boolean | null;
 
-/** Of these a spreadsheet would make a formula (OWASP, CSV injection). The last four are the first, full width. */
+/**
+ * Leading characters that make a spreadsheet treat a field as a formula, with their full-width forms (OWASP, CSV
+ * injection).
+ */
 const FORMULA_START = '=+-@\t\r＝＋－＠';
 const NEEDS_QUOTES = /[",\r\n]/;
 
-/** Rows of one table, each with its line break. */
+/** Formats rows as CSV, each ending in CRLF. */
 export function csvRows(rows: readonly (readonly CsvValue[])[]): string {
   return rows.map((row) => `${row.map(csvField).join(',')}\r\n`).join('');
 }
@@ -15,13 +18,13 @@ function csvField(value: CsvValue): string {
   return typeof value === 'string' ? csvText(value) : String(value);
 }
 
-/** Text as a field: with an apostrophe in front where it would be taken for a formula, in quotes where it must. */
+/** Escapes text as a CSV field: prefixes an apostrophe if it could be read as a formula, and quotes it if needed. */
 export function csvText(text: string): string {
   const safe = isFormula(text, 0) ? `'${text}` : text;
   return NEEDS_QUOTES.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
 }
 
-/** What `csvText` was given, from a field that is out of its quotes. */
+/** Removes the apostrophe that `csvText` adds against formula injection. The field must already be unquoted. */
 export function textOfCsv(field: string): string {
   return field.startsWith("'") && isFormula(field, 1) ? field.slice(1) : field;
 }
@@ -31,7 +34,7 @@ function isFormula(text: string, at: number): boolean {
   return first !== undefined && FORMULA_START.includes(first);
 }
 
-/** `electionTimeoutMinMs` → `election_timeout_min_ms`. */
+/** Converts a field name to its CSV column name: `electionTimeoutMinMs` → `election_timeout_min_ms`. */
 export function columnOf(field: string): string {
   return field.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
 }

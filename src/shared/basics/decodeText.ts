@@ -1,16 +1,16 @@
 import { checkSize, type FileKind } from './limits';
 
-/** How much of a file is read to find its encoding, bytes. */
+/** Number of leading bytes examined to detect a file's encoding. */
 const SAMPLE = 1000;
 
-/** A decoder for a saved file, chosen from its beginning: UTF-16 if it looks like that, else UTF-8. */
+/** Returns a decoder based on a file's first bytes: UTF-16 if they look like it, otherwise UTF-8. */
 export function decoderFor(beginning: Uint8Array): TextDecoder {
   return new TextDecoder(utf16Of(beginning) ?? 'utf-8');
 }
 
 /**
- * The text of a file that someone saved: UTF-8, UTF-16 as spreadsheets write it, or else the Windows code page of
- * western Europe. Byte-order marks are not part of the text.
+ * Decodes a file as UTF-8, as UTF-16 (written by spreadsheets), or failing that as Windows-1252. Strips any byte-order
+ * mark.
  */
 export function decodeText(bytes: Uint8Array): string {
   const utf16 = utf16Of(bytes);
@@ -22,13 +22,17 @@ export function decodeText(bytes: Uint8Array): string {
   }
 }
 
-/** The text of a file chosen in a window. @throws LimitError, whose sentence begins with `name` */
+/**
+ * Reads and decodes a file that the user picked in the window.
+ *
+ * @throws LimitError if the file is too large; the message begins with `name`
+ */
 export async function textOfFile(file: Blob, kind: FileKind, name = 'The file'): Promise<string> {
   checkSize(name, file.size, kind);
   return decodeText(new Uint8Array(await file.arrayBuffer()));
 }
 
-/** By its mark, or by the zero that every second byte of plain text is. */
+/** Detects UTF-16 from a byte-order mark, or from zeros in every second byte. Returns null otherwise. */
 function utf16Of(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | null {
   const [first, second] = bytes;
   if (first === 0xff && second === 0xfe) return 'utf-16le';

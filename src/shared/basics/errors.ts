@@ -1,4 +1,4 @@
-/** What can go wrong in ways that a person can do something about. Stable: scripts may match on it. */
+/** Codes of errors that the user can act on. The codes are stable, so scripts may match on them. */
 export type LabErrorCode =
   | 'bad-argument'
   | 'bad-file'
@@ -11,7 +11,7 @@ export type LabErrorCode =
   | 'no-such-run'
   | 'io';
 
-/** An error for people: says what was wrong, what is allowed and what to do. */
+/** A user-facing error. Its message states what was wrong, what is allowed and what to do. */
 export class LabError extends Error {
   override readonly name = 'LabError';
 
@@ -24,12 +24,12 @@ export class LabError extends Error {
   }
 }
 
-/** The message of anything thrown. */
+/** Returns the message of any thrown value. */
 export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }
 
-/** For the `default` of a switch that must be exhaustive. */
+/** Makes the compiler check that a switch is exhaustive when called in its `default` case. */
 export function unreachable(value: never): never {
   throw new Error(`unreachable: ${JSON.stringify(value)}`);
 }

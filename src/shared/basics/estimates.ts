@@ -1,4 +1,4 @@
-/** Numbers that were estimated from samples, with their 95% intervals. */
+/** Types for sample estimates with 95% confidence intervals. */
 
 /** A proportion with its 95% Wilson interval; `value` is null when n = 0. All between 0 and 1. */
 export interface Proportion {
@@ -9,13 +9,13 @@ export interface Proportion {
   readonly n: number;
 }
 
-/** The 95% interval of a quantile, exact, between order statistics; a bound is null with too few trials. */
+/** The exact 95% confidence interval of a quantile, from order statistics. A bound is null with too few trials. */
 export interface QuantileInterval {
   readonly low: number | null;
   readonly high: number | null;
 }
 
-/** Intervals of the downtime’s quantiles, ms. */
+/** Confidence intervals of the median and p99 downtime, ms. */
 export type DowntimeIntervals = Readonly<Record<'p50' | 'p99', QuantileInterval>>;
 
 /** Events per hour with their exact 95% Poisson interval. */

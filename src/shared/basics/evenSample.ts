@@ -1,11 +1,11 @@
 /**
- * An even sample, taken by steps of the golden ratio. Every eighth message would not do: a leader sends to 24 followers
- * in turn, so the sample would have the same three.
+ * Selects about one in n items of a stream, using golden-ratio steps. A fixed stride would alias: with 24 followers
+ * contacted in turn, every eighth message goes to the same three.
  */
 export class EvenSample {
   #offered = 0;
 
-  /** How many there were to choose from. */
+  /** Total number of items offered to the sample so far. */
   get offered(): number {
     return this.#offered;
   }

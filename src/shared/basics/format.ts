@@ -1,15 +1,15 @@
 import type { Proportion, QuantileInterval } from './estimates';
 
-/** What a number that is not known reads as. */
+/** Placeholder text for an unknown number. */
 export const UNKNOWN = 'n/a';
 
-/** A thin space groups thousands: 2037 stays, 18 204 is grouped from five digits on. */
+/** Formats a rounded count, grouping thousands with a thin space from five digits on: 2037, 18 204. */
 export function count(value: number): string {
   const digits = Math.round(value).toString();
   return digits.length < 5 ? digits : digits.replace(/\B(?=(\d{3})+$)/g, '\u202f');
 }
 
-/** Milliseconds with as many decimals as matter: "0.12 ms", "7.4 ms", "178 ms", "12.4 s". */
+/** Formats a duration with a precision that suits its size: "0.12 ms", "7.4 ms", "178 ms", "12.4 s". */
 export function duration(valueMs: number | null): string {
   if (valueMs === null) return UNKNOWN;
   if (valueMs === 0) return '0 ms';
@@ -18,7 +18,7 @@ export function duration(valueMs: number | null): string {
   return `${valueMs.toFixed(size < 1 ? 2 : size < 10 ? 1 : 0)} ms`;
 }
 
-/** How long to wait, in words for people: "12 s", "3 min", "1 h 05 min". */
+/** Formats a waiting time coarsely: "12 s", "3 min", "1 h 05 min". */
 export function timeLeft(valueMs: number | null): string {
   if (valueMs === null) return '';
   const seconds = Math.max(0, Math.round(valueMs / 1000));
@@ -29,7 +29,7 @@ export function timeLeft(valueMs: number | null): string {
     : `${Math.floor(minutes / 60)} h ${String(minutes % 60).padStart(2, '0')} min`;
 }
 
-/** "5.2%"; small shares keep two digits ("0.063%"). */
+/** Formats a fraction as a percentage: "5.2%". Small values keep two significant digits: "0.063%". */
 export function percent(share: number | null): string {
   if (share === null) return UNKNOWN;
   const value = share * 100;
@@ -39,17 +39,17 @@ export function percent(share: number | null): string {
   return value < 0.0001 ? '<0.0001%' : `${Number(value.toPrecision(2))}%`;
 }
 
-/** A share as a tick of an axis: "20%", "2.5%". */
+/** Formats a fraction as a percentage without trailing zeros, as for an axis tick: "20%", "2.5%". */
 export function percentTick(share: number): string {
   return `${Number((share * 100).toPrecision(3))}%`;
 }
 
-/** The 95% interval of a proportion: "3.2–9.7%". */
+/** Formats the confidence interval of a proportion: "3.2–9.7%". */
 export function interval(p: Pick<Proportion, 'low' | 'high' | 'n'>): string {
   return p.n === 0 ? UNKNOWN : `${percent(p.low).slice(0, -1)}–${percent(p.high)}`;
 }
 
-/** "298–330 ms", "−2.1 to +0.4", "at least 298 ms"; null if neither bound is known. */
+/** Formats an interval: "298–330 ms", "−2.1 to +0.4", "at least 298 ms". Returns null if neither bound is known. */
 export function boundsInWords(
   { low, high }: QuantileInterval,
   words: (value: number) => string,
@@ -62,34 +62,33 @@ export function boundsInWords(
   return from.endsWith(unit) && /^[^+−].*\d$|^\d$/.test(number) ? `${number}–${to}` : `${from} to ${to}`;
 }
 
-/** A rate with its interval and n. Nothing seen is never "0%" alone: "0% (at most 3.7%)". */
+/** Formats a rate with its confidence interval. A zero rate shows its upper bound: "0% (at most 3.7%)". */
 export function rate(p: Proportion): string {
   if (p.value === null) return UNKNOWN;
   return p.successes === 0 ? `0% (at most ${percent(p.high)})` : `${percent(p.value)} (${interval(p)})`;
 }
 
-/** With three significant digits: "0.0123", "312". */
+/** Formats a number to three significant digits: "0.0123", "312". */
 export function threeDigits(value: number): string {
   return String(Number(value.toPrecision(3)));
 }
 
-/** "A, B and C". */
+/** Joins items as an English list: "A, B and C". */
 export function inSeries(items: readonly string[], word = 'and'): string {
   const last = items.at(-1) ?? '';
   return items.length < 2 ? last : `${items.slice(0, -1).join(', ')} ${word} ${last}`;
 }
 
-/** With a capital first letter. */
 export function capitalised(words: string): string {
   return words.charAt(0).toUpperCase() + words.slice(1);
 }
 
-/** With a capital and a full stop, to stand alone. */
+/** Turns a clause into a sentence by adding a capital letter and a full stop. */
 export function asSentence(clause: string): string {
   return `${capitalised(asClause(clause))}.`;
 }
 
-/** Without the full stop at its end: to be part of another sentence. */
+/** Removes a sentence's final full stop, so that it can be embedded in another sentence. */
 export function asClause(sentence: string): string {
   return sentence.replace(/\.$/, '');
 }
@@ -98,18 +97,18 @@ export function plural(n: number, one: string, many = `${one}s`): string {
   return `${count(n)} ${n === 1 ? one : many}`;
 }
 
-/** Memory in whole megabytes. */
+/** Formats a byte count in whole megabytes. */
 export function megabytes(bytes: number | null): string {
   return bytes === null ? UNKNOWN : `${Math.round(bytes / 1e6)} MB`;
 }
 
 const MINUTES_OF_A_DAY = 1440;
 const HOURS_OF_A_DAY = 24;
-/** From this many a day, a rate is given per hour. */
+/** Daily rate at or above which a rate is shown per hour. */
 const OFTEN_A_DAY = 100;
 const DAYS_OF_A_YEAR = 365.25;
 
-/** A daily rate in the unit that suits it: "4.2 per hour", "0.43 per day", "3 per year". */
+/** Formats a daily rate in a suitable unit: "4.2 per hour", "0.43 per day", "3 per year". */
 export function perDay(value: number): string {
   if (value === 0) return 'none';
   if (value > MINUTES_OF_A_DAY) return '> 1 per minute';
@@ -118,15 +117,17 @@ export function perDay(value: number): string {
   return `${Number((value * DAYS_OF_A_YEAR).toPrecision(2))} per year`;
 }
 
-/** The same for a model's rate. No input says enough about rare stalls to support a figure below one per year. */
+/**
+ * Formats a predicted daily rate. Below one per year it shows "none predicted", as no input covers such rare stalls.
+ */
 export function predictedPerDay(value: number): string {
   return value * DAYS_OF_A_YEAR < 1 ? 'none predicted' : perDay(value);
 }
 
 /**
- * A calculated rate of spurious elections with the source of its stalls.
+ * Formats a calculated daily rate of spurious elections, noting whether stalls were measured or assumed.
  *
- * @param stallsObservedMs how long stalls were measured; absent: they are only assumed
+ * @param stallsObservedMs how long stalls were measured; undefined if they are only assumed
  */
 export function calculatedPerDay(value: number, stallsObservedMs?: number): string {
   const source =
@@ -134,7 +135,7 @@ export function calculatedPerDay(value: number, stallsObservedMs?: number): stri
   return `${predictedPerDay(value)} (stalls ${source})`;
 }
 
-/** The same in short, under a heading that says "a day": "12", "0.43", "<0.01". */
+/** Formats a daily rate compactly, without the unit: "12", "0.43", "<0.01". */
 export function perDayShort(value: number): string {
   if (value > MINUTES_OF_A_DAY) return `>${MINUTES_OF_A_DAY}`;
   if (value >= 10) return String(Math.round(value));

@@ -7,12 +7,12 @@ export const MAX_NODES = 25;
 export type NodeId = number;
 /** A Raft term (§5.1), 0 before the first election. */
 export type Term = number;
-/** A position in the replicated log, counted from 1; 0 stands before the first entry. */
+/** A position in the replicated log, counted from 1. Index 0 precedes the first entry. */
 export type LogIndex = number;
 
 export const nodeIdSchema = z.int().check(z.minimum(1), z.maximum(MAX_NODES));
 
-/** The letter people see for a server: 1 → A … 25 → Y. */
+/** Returns the letter displayed for a server: 1 → A … 25 → Y. */
 export function nodeLetter(id: NodeId): string {
   return String.fromCharCode(64 + id);
 }
@@ -22,7 +22,6 @@ export function serverIds(n: number): NodeId[] {
   return Array.from({ length: n }, (_, i) => i + 1);
 }
 
-/** The fewest servers of `n` that are a majority. */
 export function majorityOf(n: number): number {
   return Math.floor(n / 2) + 1;
 }

@@ -4,22 +4,22 @@ import { inSeries } from './format';
 export const MAX_LISTED_ISSUES = 20;
 const MAX_MESSAGE_LENGTH = 1000;
 
-/** A message may quote input of any length. */
+/** Truncates an error message, which may quote input of any length. */
 export function shortened(message: string): string {
   return message.length > MAX_MESSAGE_LENGTH ? `${message.slice(0, MAX_MESSAGE_LENGTH)}…` : message;
 }
 
-/** What a schema refused, in one line: `electionTimeoutMaxMs: the election timeout range runs …; nodes: …`. */
+/** Formats a schema's validation errors as one line of `path: reason` items separated by semicolons. */
 export function issuesInWords(error: z.core.$ZodError): string {
   return shortened(error.issues.slice(0, MAX_LISTED_ISSUES).map(issueInWords).join('; '));
 }
 
-/** The same for the arguments of a call, without their places in it: people did not choose those. */
+/** Formats validation errors in a call's arguments, omitting the argument index, which means nothing to the user. */
 export function argumentIssuesInWords(error: z.ZodError): string {
   return error.issues.map((issue) => issueInWords({ ...issue, path: issue.path.slice(1) })).join('; ');
 }
 
-/** One thing that was refused, after its place in the data: `cluster.nodes: at most 25`. */
+/** Formats one validation error with its path: `cluster.nodes: at most 25`. */
 export function issueInWords(issue: z.core.$ZodIssue): string {
   const { path } = issue;
   const words = reasonOf(issue);
@@ -28,7 +28,7 @@ export function issueInWords(issue: z.core.$ZodIssue): string {
 
 function reasonOf(issue: z.core.$ZodIssue): string {
   const { code, message } = issue;
-  // Zod's own words for a bound; a schema that has words of its own keeps them.
+  // Replace Zod's default messages for bounds, but keep a schema's custom message.
   if (code === 'too_big' && message.startsWith('Too big:'))
     return `${issue.inclusive === false ? 'less than' : 'at most'} ${sizeInWords(issue.maximum, issue.origin)}`;
   if (code === 'too_small' && message.startsWith('Too small:'))
@@ -37,16 +37,16 @@ function reasonOf(issue: z.core.$ZodIssue): string {
   if (code === 'unrecognized_keys') return `unknown field ${oneOf(issue.keys.map(quoted))}`;
   const taken = takenBy(issue);
   if (taken === null) return nearestReason(issue);
-  // JSON and YAML have no `undefined`: what is not there is missing.
+  // JSON and YAML have no `undefined`, so report such a value as missing.
   return message.endsWith('received undefined') ? `missing, expected ${taken}` : `expected ${taken}`;
 }
 
-/** For a value that fits none of several kinds: what is wrong with it, taken as the nearest kind. */
+/** Explains a failed union by the errors of its closest member, which is the member with the fewest errors. */
 function nearestReason({ message, ...issue }: z.core.$ZodIssue): string {
   const kinds = issue.code === 'invalid_union' ? issue.errors : [];
   const [nearest] = [...kinds].sort((a, b) => a.length - b.length);
   if (nearest !== undefined) return nearest.map(issueInWords).join('; ');
-  // Zod names the words that tell kinds apart in quotes.
+  // Zod's message lists the valid discriminator values in single quotes.
   const words = Array.from(message.matchAll(/'([^']+)'/g), ([, word = '']) => word);
   return words.length > 0 ? `expected ${oneOf(words)}` : 'not allowed here';
 }
@@ -61,7 +61,7 @@ const TYPES: Readonly<Record<string, string>> = {
   null: 'null',
 };
 
-/** What a schema takes where it refused a value; null where that is not a matter of kind. */
+/** Describes the type or values that the schema expected, or returns null if the error is of another kind. */
 function takenBy(issue: z.core.$ZodIssue): string | null {
   if (issue.code === 'invalid_type') return TYPES[issue.expected] ?? null;
   if (issue.code === 'invalid_value') return oneOf(issue.values.map(String));
@@ -72,7 +72,7 @@ function takenBy(issue: z.core.$ZodIssue): string | null {
 
 const quoted = (word: string): string => `"${word}"`;
 
-/** `a, b or c`. */
+/** Joins words as alternatives: `a, b or c`. */
 export function oneOf(words: readonly string[]): string {
   return inSeries(words, 'or');
 }

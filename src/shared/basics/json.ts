@@ -1,10 +1,11 @@
 import { MAX_DEPTH, MAX_TOKENS, tooDeep, tooMany } from './limits';
 
 /**
- * `JSON.parse` within the limits. They are checked first, because a few megabytes of brackets fill the heap.
+ * Parses JSON after checking the limits on depth and value count, because a few megabytes of brackets would exhaust the
+ * heap.
  *
- * @param name the subject of an error's sentence
- * @throws LimitError, SyntaxError
+ * @param name name of the input, which begins the error message
+ * @throws LimitError if a limit is exceeded, or SyntaxError if the JSON is invalid
  */
 export function parseLimitedJson(text: string, name: string, maxValues = MAX_TOKENS): unknown {
   let depth = 0;
@@ -25,7 +26,11 @@ export function parseLimitedJson(text: string, name: string, maxValues = MAX_TOK
   return JSON.parse(text);
 }
 
-/** Null for invalid JSON. @throws LimitError */
+/**
+ * Parses JSON, or returns null if it is invalid.
+ *
+ * @throws LimitError if the input is too deeply nested or has too many values
+ */
 export function jsonOrNull(text: string, name: string, maxValues?: number): unknown {
   try {
     return parseLimitedJson(text, name, maxValues);

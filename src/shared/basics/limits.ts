@@ -1,8 +1,10 @@
 import { LabError } from './errors';
 
-/** The limits of all input. docs/inputs.md lists them. */
+/** Size limits for all input. docs/inputs.md lists them. */
 
-/** Files that are read whole. Traces and the CSV files of runs are streamed, and only their lines are limited. */
+/**
+ * Size limits for files that are read whole. Traces and run CSV files are streamed, so only their lines are limited.
+ */
 export const FILE_LIMITS = {
   experiment: { bytes: 4_000_000, of: 'an experiment or sweep file' },
   scenario: { bytes: 500_000, of: 'a scenario' },
@@ -10,7 +12,7 @@ export const FILE_LIMITS = {
   places: { bytes: 1_000_000, of: 'a round-trip matrix' },
   pem: { bytes: 4_000_000, of: 'a certificate or key file' },
   delays: { bytes: 200_000_000, of: 'a delay file' },
-  /** Removing the codes takes a second copy of the text. */
+  /** A lower limit, because stripping colour codes needs a second copy of the text. */
   colouredDelays: { bytes: 100_000_000, of: 'a delay file with colour codes or no-break spaces' },
   stored: { bytes: 32_000_000, of: 'a stored JSON file' },
   besideLogs: { bytes: 32_000_000, of: 'the files that accompany logs' },
@@ -24,7 +26,7 @@ export const FILE_LIMITS = {
 export type FileKind = keyof typeof FILE_LIMITS;
 
 export const MAX_DEPTH = 100;
-/** Of YAML, and of JSON that is not a table. */
+/** Maximum number of tokens or values in YAML, in non-tabular JSON, or in one Jepsen operation. */
 export const MAX_TOKENS = 500_000;
 export const MAX_KEYS = 20_000;
 export const MAX_ALIASES = 1000;
@@ -33,40 +35,42 @@ export const MAX_DELAY_LINES = 2_000_000;
 export const MAX_TABLE_CELLS = 5_000_000;
 export const MAX_TABLE_COLUMNS = 1000;
 export const MAX_MATRIX_ROWS = 200;
-/** Lines and labels. */
+/** Maximum total number of lines and labels in a Prometheus metrics page. */
 export const MAX_METRIC_VALUES = 1_000_000;
 export const MAX_FIO_REPORTS = 10_000;
-/** That the timeouts in a configuration refer to. */
+/** Maximum number of variables that the timeouts in a configuration may refer to. */
 export const MAX_VARIABLES = 100;
-/** In characters. One row of a trials CSV holds the whole experiment. */
+/**
+ * Maximum length of a CSV line, in characters. It is large because one row of a trials CSV holds the whole experiment.
+ */
 export const MAX_CSV_LINE = 8_000_000;
-/** Also of one operation of a Jepsen history. */
+/** Maximum length of a trace line, or of one operation in a Jepsen history. */
 export const MAX_TRACE_LINE = 4_000_000;
-/** Of a node or a client. */
+/** Maximum length of a node or client name in a trace. */
 export const MAX_TRACE_NAME = 100;
 export const MAX_TRACE_KEY = 1000;
 export const MAX_TRACE_VALUE = 100_000;
-/** More are a mistake, such as an id for each message. */
+/** Maximum number of nodes in a trace. More indicates a mistake, such as a new id for each message. */
 export const MAX_TRACE_NODES = 100;
 export const MAX_WINDOW_TRACE_FILES = 200;
-/** In a log, before its first Jepsen operation. */
+/** Maximum number of lines in a log before its first Jepsen operation. */
 export const MAX_LINES_BEFORE_HISTORY = 100_000;
-/** Lines that a diagnosis keeps: those about leaders, starts, stops and stalls. */
+/** Maximum number of log events (leader changes, starts, stops and stalls) that a diagnosis keeps. */
 export const MAX_LOG_EVENTS = 300_000;
-/** Files, hosts, pods and containers with such lines. */
+/** Maximum number of files, hosts, pods and containers with relevant log lines in a diagnosis. */
 export const MAX_LOG_STREAMS = 2000;
 export const MAX_COMMAND_BYTES = 1_000_000;
-/** Of one diagnosis. */
+/** Maximum number of log files in one diagnosis. */
 export const MAX_LOG_FILES = 10_000;
 
-/** Input past a limit. Code that tries several formats in turn must not take it for a syntax error. */
+/** Thrown when input exceeds a limit. Code that tries several formats must not treat it as a syntax error. */
 export class LimitError extends LabError {
   constructor(message: string) {
     super('bad-file', message);
   }
 }
 
-/** "NAME has more than 1,000 aliases, which is the limit." */
+/** Creates an error such as "NAME has more than 1,000 aliases, which is the limit." */
 export function tooMany(name: string, limit: number, things: string): LimitError {
   return new LimitError(
     `${name} has more than ${limit.toLocaleString('en-US')} ${things}, which is the limit.`,
@@ -77,14 +81,14 @@ export function tooDeep(name: string): LimitError {
   return tooMany(name, MAX_DEPTH, 'levels of nesting');
 }
 
-/** @throws LimitError */
+/** @throws LimitError if `bytes` exceeds the size limit for this kind of file */
 export function checkSize(name: string, bytes: number, kind: FileKind): void {
   const limit = FILE_LIMITS[kind];
   if (bytes > limit.bytes)
     throw new LimitError(`${name} is larger than ${sizeInWords(limit.bytes)}, the limit for ${limit.of}.`);
 }
 
-/** Do the marks occur more than `limit` times in all? Much faster than parsing the text to find out. */
+/** Whether the marks occur more than `limit` times in total. Much faster than parsing the text. */
 export function hasMoreThan(limit: number, marks: readonly string[], text: string): boolean {
   if (text.length <= limit) return false;
   let count = 0;

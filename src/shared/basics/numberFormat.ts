@@ -1,10 +1,10 @@
 import { LabError } from './errors';
 
-/** Whether a file writes 2.5 or 2,5, and therefore what its `2,500` and `2.500` mean. */
+/** A file's decimal separator, which determines what `2,500` and `2.500` mean. */
 
 type Mark = '.' | ',';
 
-/** Digits with commas and points, then an optional exponent and unit. */
+/** Matches digits with commas and points, then an optional exponent and unit. */
 const MARKED = /^(-?)(\d[\d.,]{0,40}\d)((?:e[+-]?\d+)?)(\s*[a-zµμ%]*)$/i;
 const WHOLE = /^\d+\s*[a-zµμ]*$/i;
 const FORMS: Readonly<Record<Mark, RegExp>> = {
@@ -13,7 +13,7 @@ const FORMS: Readonly<Record<Mark, RegExp>> = {
 };
 const MARKS = ['.', ','] as const;
 
-/** The decimal marks with which a cell is a number: both for `2,500`, none for a word. */
+/** Returns the decimal separators under which a cell is a valid number: both for `2,500`, none for a word. */
 function marksOf(cell: string): readonly Mark[] {
   const [, , digits, exponent = ''] = MARKED.exec(cell) ?? [];
   if (digits === undefined) return [];
@@ -24,7 +24,7 @@ function withMark(cell: string, mark: Mark): string {
   return mark === '.' ? cell.replaceAll(',', '') : cell.replaceAll('.', '').replace(',', '.');
 }
 
-/** Whether a text is a number in either format, such as `0,6 ms` or `1,234.5`. */
+/** Whether a text is a number with either decimal separator, such as `0,6 ms` or `1,234.5`. */
 export function isFormattedNumber(cell: string): boolean {
   return marksOf(cell).length > 0;
 }
@@ -33,7 +33,10 @@ export function isAmbiguous(cell: string): boolean {
   return marksOf(cell).length > 1 && /[.,]/.test(cell);
 }
 
-/** A cell with a decimal point and no grouping. A lone mark is taken as decimal: for output that never groups digits. */
+/**
+ * Rewrites a number with a decimal point and no grouping. Reads a lone separator as decimal, for sources that never
+ * group.
+ */
 export function withDecimalPoint(cell: string): string {
   const marks = marksOf(cell);
   const mark = marks.length > 1 ? marks.find((one) => cell.includes(one)) : marks[0];
@@ -41,17 +44,17 @@ export function withDecimalPoint(cell: string): string {
 }
 
 export interface NumberContext {
-  /** The rest of the file, which decides when the numbers themselves do not. */
+  /** Returns the file's other cells, used to detect the format if these numbers are ambiguous. */
   readonly others?: () => readonly string[];
-  /** Spreadsheets separate columns with semicolons where the comma is the decimal mark. */
+  /** The file's column delimiter. Spreadsheets use semicolons in locales with a decimal comma. */
   readonly delimiter?: string | null;
 }
 
 /**
- * Decides the format of a file's numbers.
+ * Detects the number format of a file's cells.
  *
- * @returns rewrites a cell with a decimal point and no grouping, and leaves other text unchanged
- * @throws LabError `bad-file` from the returned function, for a cell that the file leaves ambiguous
+ * @returns a function that rewrites a number with a decimal point and no grouping, and leaves other text unchanged
+ * @throws LabError `bad-file` from the returned function, if a cell remains ambiguous
  */
 export function numberFormatOf(
   cells: readonly string[],
@@ -60,14 +63,14 @@ export function numberFormatOf(
   let decided: ((cell: string) => Mark | null) | undefined;
   const decide = (): ((cell: string) => Mark | null) => {
     const own = decimalMarksIn(cells);
-    // An IP address has the form of a number with grouping points.
+    // Skip other cells with two or more points: an IP address looks like a number with grouping points.
     const [usual, rare] =
       own.length > 0 ? own : decimalMarksIn(others?.().filter((cell) => !/\..*\./.test(cell)) ?? []);
     if (usual !== undefined) return (cell) => (rare === undefined || cell.includes(usual) ? usual : null);
     const hasWholes = cells.some((cell) => WHOLE.test(cell));
     return (cell) => {
       if (cell.includes(',')) return delimiter === ';' && !hasWholes ? ',' : null;
-      // A program that writes 2 without decimals does not write 2.5 as 2.500.
+      // A program that writes 2 without decimals would not write 2.5 as 2.500, so such a cell stays ambiguous.
       return hasWholes && (delimiter === ';' || /\.\d\d0/.test(cell)) ? null : '.';
     };
   };
@@ -88,7 +91,7 @@ export function numberFormatOf(
   };
 }
 
-/** The marks of the cells that have only one reading, the more frequent first. */
+/** Returns the decimal separators used by the unambiguous cells, most frequent first. */
 function decimalMarksIn(cells: readonly string[]): readonly Mark[] {
   const counts = { '.': 0, ',': 0 };
   for (const cell of cells) {

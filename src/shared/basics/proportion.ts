@@ -30,7 +30,11 @@ export function trialsForHalfWidth(p: number, halfWidth: number): number {
   return fewestTrials((n) => scoreInterval(p, n).halfWidth <= halfWidth);
 }
 
-/** The smallest positive number of trials that suffices. @param suffices false up to some number, and true from there on */
+/**
+ * Returns the smallest positive number of trials for which `suffices` is true.
+ *
+ * @param suffices a monotonic predicate: false up to some number, and true from there on
+ */
 export function fewestTrials(suffices: (trials: number) => boolean): number {
   let tooFew = 0;
   let enough = 1;

@@ -12,13 +12,13 @@ export function ascending(sorted: ArrayLike<number>): Ascending {
 }
 
 /**
- * The p-quantile, interpolated linearly between order statistics as NumPy, pandas and spreadsheets do (Hyndman and
- * Fan's type 7). simple-statistics takes another definition, which would disagree with what people compute from the
- * exported CSV.
+ * Returns the p-quantile, interpolated linearly between order statistics as in NumPy, pandas and spreadsheets (Hyndman
+ * and Fan's type 7). The simple-statistics package uses another definition, which would disagree with what users
+ * compute from the exported CSV.
  *
  * @param p between 0 and 1
- * @param censored how many more samples are only known to lie above all of these (capped trials)
- * @returns null when there are no samples, or when the quantile lies among the censored
+ * @param censored number of further samples known only to exceed all of `samples` (capped trials)
+ * @returns null if there are no samples, or if the quantile falls among the censored samples
  */
 export function quantile(samples: Ascending, p: number, censored = 0): number | null {
   const position = (samples.size + censored - 1) * p;
@@ -29,30 +29,32 @@ export function quantile(samples: Ascending, p: number, censored = 0): number | 
 }
 
 /**
- * Is the p-quantile of n samples strictly between the extremes: is at least one sample expected beyond it on either
- * side? With fewer than 100 samples "the 99th percentile" would only be another name for the maximum.
+ * Whether n samples are enough for the p-quantile, meaning that at least one is expected beyond it on each side. With
+ * fewer than 100 samples, the 99th percentile would just be the maximum.
  */
 export function isInnerQuantile(n: number, p: number): boolean {
-  // 10 × (1 − 0.9) is a little under 1 in floats.
+  // Allow for floating-point error: 10 × (1 − 0.9) is slightly below 1.
   return Math.min(p, 1 - p) * n >= 1 - 1e-9;
 }
 
-/** As `quantile`, but null with too few samples (see `isInnerQuantile`). */
+/** Returns the p-quantile, or null if there are too few samples to estimate it (see `isInnerQuantile`). */
 export function innerQuantile(samples: Ascending, p: number, censored = 0): number | null {
   return isInnerQuantile(samples.size + censored, p) ? quantile(samples, p, censored) : null;
 }
 
-/** Ranks counted from 1; null where even the extreme sample does not bound the quantile at that confidence. */
+/**
+ * A quantile's confidence interval as 1-based ranks. A bound is null if even the extreme sample does not provide it.
+ */
 export interface RankInterval {
   readonly low: number | null;
   readonly high: number | null;
 }
 
 /**
- * Between which order statistics the p-quantile lies, with at least the given confidence whatever the distribution
- * (exact, from the binomial; at n = 1000 and 95%: ranks 469–532 for the median, 983–997 for p99).
+ * Returns the ranks of the order statistics that bound the p-quantile with at least the given confidence, for any
+ * distribution (exact, from the binomial). At n = 1000 and 95%: 469–532 for the median, 983–997 for p99.
  *
- * @param n number of samples, capped trials included
+ * @param n number of samples, including capped trials
  * @param p strictly between 0 and 1
  */
 export function quantileRanks(n: number, p: number, confidence = 0.95): RankInterval {
@@ -62,7 +64,7 @@ export function quantileRanks(n: number, p: number, confidence = 0.95): RankInte
   return { low: low < 1 ? null : low, high: high > n ? null : high };
 }
 
-/** The quantile's interval in the samples' own unit; a bound is null where it is not known. */
+/** Returns the p-quantile's confidence interval in the samples' unit. A bound is null if it is unknown. */
 export function quantileInterval(
   samples: Ascending,
   p: number,
@@ -76,10 +78,10 @@ export function quantileInterval(
   };
 }
 
-/** The smallest k for which a binomial variable is at most k with the given probability. */
+/** Returns the smallest k such that P(X ≤ k) ≥ `probability`, for X ~ Binomial(n, p). */
 function binomialQuantile(n: number, p: number, probability: number): number {
   const spread = Math.sqrt(n * p * (1 - p));
-  // Twelve standard deviations below the mean there is nothing left to add up.
+  // Start twelve standard deviations below the mean: the probability mass below that is negligible.
   let k = Math.max(0, Math.floor(n * p - 12 * spread - 12));
   let mass = Math.exp(
     gammaln(n + 1) - gammaln(k + 1) - gammaln(n - k + 1) + k * Math.log(p) + (n - k) * Math.log1p(-p),

@@ -1,10 +1,10 @@
 import { isAmbiguous } from './numberFormat';
 
-/** Numbers with units as people write them. One set of forms for flags, files, the window and pasted configuration. */
+/** Parsers for numbers with units, shared by flags, files, the window and pasted configuration. */
 
 export const MS_PER_DAY = 86_400_000;
 
-/** Milliseconds in one of each unit. */
+/** Milliseconds per time unit. */
 const UNITS_MS: Readonly<Record<string, number>> = {
   ns: 1e-6,
   us: 1e-3,
@@ -33,22 +33,22 @@ const UNITS_MS: Readonly<Record<string, number>> = {
 const NUMBER = String.raw`(?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?`;
 const PLAIN = new RegExp(`^${NUMBER}$`, 'i');
 const PART = new RegExp(String.raw`\s*(${NUMBER})\s*([a-zµμ]+)`, 'iy');
-/** `150-300`, `150–300 ms`, `0.15s..0.3s`, `150 to 300`. */
+/** Matches a range such as `150-300`, `150–300 ms`, `0.15s..0.3s` or `150 to 300`. */
 const RANGE = new RegExp(
   String.raw`^(${NUMBER}(?:\s*[a-zµμ]+)?)\s*(?:[-‐‑‒–—−~]|\.{2,3}|…|\bto\b)\s*(${NUMBER}\s*([a-zµμ]*))$`,
   'i',
 );
 
-/** A decimal number that is not negative; null for anything else. */
+/** Parses a non-negative decimal number. Returns null for any other text. */
 export function plainNumber(text: string): number | null {
   const trimmed = text.trim();
   return PLAIN.test(trimmed) ? Number(trimmed) : null;
 }
 
 /**
- * A duration in ms: `15`, `15ms`, `0.15s`, `500us`, `1m30s`; null for anything else.
+ * Parses a duration such as `15`, `15ms`, `0.15s`, `500us` or `1m30s` into ms. Returns null for any other text.
  *
- * @param bareMs what a number without a unit counts, ms
+ * @param bareMs the unit of a number written without one, in ms
  */
 export function durationMs(text: string, bareMs = 1): number | null {
   const bare = plainNumber(text);
@@ -68,7 +68,7 @@ export function durationMs(text: string, bareMs = 1): number | null {
   return at === 0 ? null : tidy(sum);
 }
 
-/** A share from 0 to 1: `0.05` or `5%`; null for anything else. */
+/** Parses a fraction from 0 to 1, written as `0.05` or `5%`. Returns null for any other text. */
 export function shareIn(text: string): number | null {
   const trimmed = text.trim();
   const isPercent = trimmed.endsWith('%');
@@ -79,8 +79,8 @@ export function shareIn(text: string): number | null {
 }
 
 /**
- * Two durations in ms, in the order they were written: `150-300`, `150–300`, `150..300`, `150 to 300`. A unit after the
- * second holds for both: `0.15-0.3s`.
+ * Parses a range such as `150-300`, `150..300` or `150 to 300` into two durations in ms, in the order written, or
+ * returns null. A unit after the second number applies to both: `0.15-0.3s`.
  */
 export function rangeMs(text: string): readonly [number, number] | null {
   const [, first = '', second = '', unit = ''] = RANGE.exec(text.trim()) ?? [];
@@ -90,8 +90,8 @@ export function rangeMs(text: string): readonly [number, number] | null {
 }
 
 /**
- * What someone typed into a field that has its unit behind it: `15`, `15ms` or `0.015s` where that is ms, `5` or `5%`
- * where it is %. A comma may be the decimal point, except in a number such as `2,500`, which has two readings.
+ * Parses the input of a form field with the given unit: `15`, `15ms` or `0.015s` for ms, and `5` or `5%` for %. Accepts
+ * a decimal comma, except in an ambiguous number such as `2,500`. Returns null if the input is invalid.
  */
 export function numberInField(text: string, unit: string): number | null {
   if (isAmbiguous(text.trim()) && text.includes(',')) return null;
@@ -100,7 +100,7 @@ export function numberInField(text: string, unit: string): number | null {
   return plainNumber(unit !== '' && typed.endsWith(unit) ? typed.slice(0, -unit.length) : typed);
 }
 
-/** Without what arithmetic on tenths leaves behind. */
+/** Rounds away floating-point error. */
 function tidy(value: number): number {
   return Number(value.toPrecision(12));
 }

@@ -1,7 +1,7 @@
-/** The leading digits of numbers that people would write down. */
+/** Mantissas of the numbers that count as round. */
 const ROUND = [1, 1.2, 1.5, 2, 2.5, 3, 3.5, 4, 4.5, 5, 6, 7, 8, 9];
 
-/** The numbers with these leading digits from one value to another, inclusive and ascending. @param from above 0 */
+/** Returns the round numbers (a mantissa times a power of ten) in [from, to], ascending. `from` must be positive. */
 export function roundBetween(from: number, to: number, mantissas: readonly number[] = ROUND): number[] {
   const values: number[] = [];
   for (let size = 10 ** Math.floor(Math.log10(from)); size <= to; size *= 10) {

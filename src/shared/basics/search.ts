@@ -1,6 +1,6 @@
 /**
- * Those in whose texts every word of the query is found. Capitals, dashes and spaces make no difference; a query
- * without words finds all.
+ * Returns the items whose texts contain every word of the query, ignoring case, dashes and spaces. An empty query
+ * matches every item.
  */
 export function withAllWords<T>(
   items: readonly T[],

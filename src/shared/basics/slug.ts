@@ -1,4 +1,4 @@
-/** Words as part of a file name for any system: letters, digits and hyphens; `otherwise` if none are left. */
+/** Converts text to a portable file name part (letters, digits, hyphens). Returns `otherwise` if nothing remains. */
 export function slug(words: string, longest: number, otherwise: string): string {
   const plain = words
     .normalize('NFKD')

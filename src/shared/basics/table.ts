@@ -1,23 +1,23 @@
 import { hasMoreThan, MAX_TABLE_CELLS, MAX_TABLE_COLUMNS, tooMany } from './limits';
 import { LabError } from './errors';
 
-/** Tables as people save them: with commas, semicolons, tabs or bars between the columns, and quotes. */
+/** Parses delimited text tables: comma, semicolon, tab or bar separators, with optional quotes. */
 
 export interface TableRow {
-  /** From 1. */
+  /** The row's 1-based line number. */
   readonly line: number;
   readonly cells: readonly string[];
 }
 
 /** How many lines are read to find the column separator. */
 const LINES_LOOKED_AT = 50;
-/** In one cell. Each takes room on the stack of the pattern below. */
+/** Maximum number of escaped quotes in one cell. Each one uses stack space in the regular expression for cells. */
 const MAX_QUOTES = 1_000_000;
 const DELIMITERS = [';', '\t', '|'] as const;
 
 /**
- * The column separator. A blank counts after a quote, as R writes it; a comma only if there is no other, as it may be a
- * decimal comma.
+ * Detects a table's column separator. A space counts only after a quoted cell, as R writes it. The comma is the last
+ * resort, because it may be a decimal comma.
  */
 export function delimiterOf(text: string): string {
   const lines: string[] = [];
@@ -35,9 +35,9 @@ export function delimiterOf(text: string): string {
 }
 
 /**
- * The rows that hold anything, without blanks around their cells.
+ * Parses a table into its non-empty rows, with trimmed cells.
  *
- * @throws LabError `bad-file` for a quote that is not closed
+ * @throws LabError `bad-file` if a quote is not closed
  */
 export function rowsOf(text: string, delimiter = delimiterOf(text)): TableRow[] {
   if (hasMoreThan(MAX_TABLE_CELLS, [delimiter, '\n'], text))
@@ -46,18 +46,18 @@ export function rowsOf(text: string, delimiter = delimiterOf(text)): TableRow[] 
   let cells: string[] = [];
   let line = 1;
   let rowLine = 1;
-  // An array that has grown keeps spare room, which its copy does not.
+  // Store a copy of `cells`, because an array grown by push keeps spare capacity.
   const endRow = (): void => {
     if (cells.some((cell) => cell !== '')) rows.push({ line: rowLine, cells: cells.slice() });
     cells = [];
   };
   const between = delimiter === '\t' ? String.raw`\t` : delimiter;
-  // One cell with what ends it; in quotes, two quotes are one.
+  // Matches one cell and its terminator. Inside quotes, a doubled quote is an escaped quote.
   const cell = new RegExp(
     String.raw`[ ]*(?:"([^"]*(?:""[^"]*){0,${MAX_QUOTES}})"[ ]*|(?!")([^${between}\r\n]*))([${between}]|\r\n|\n|\r|$)`,
     'y',
   );
-  // A row that is still open at the end of the text has one more cell, an empty one.
+  // If the text ends with a delimiter, loop once more to add the final empty cell.
   while (cell.lastIndex < text.length || cells.length > 0) {
     const at = cell.lastIndex;
     const found = cell.exec(text);
@@ -79,18 +79,18 @@ export function rowsOf(text: string, delimiter = delimiterOf(text)): TableRow[] 
   return rows;
 }
 
-/** @throws LimitError */
+/** Returns the cells unchanged, or throws a LimitError if there are too many columns. */
 export function withinColumns<Cells extends readonly unknown[]>(cells: Cells): Cells {
   if (cells.length > MAX_TABLE_COLUMNS) throw tooMany('The file', MAX_TABLE_COLUMNS, 'columns');
   return cells;
 }
 
-/** `---` between a table's header and its rows, as in Markdown and in databases' shells. */
+/** Whether a cell is empty or part of a separator line such as `---`, as in Markdown and database shells. */
 export function isRule(cell: string): boolean {
   return /^(?::?[-=+]{2,}:?)?$/.test(cell);
 }
 
-/** What a spreadsheet saves for a formula that failed, in any language: `#DIV/0!`, `#NAME?`, `#N/A`, `Err:502`. */
+/** Whether a cell is a spreadsheet formula error, in any language: `#DIV/0!`, `#NAME?`, `#N/A`, `Err:502`. */
 export function isSpreadsheetError(cell: string): boolean {
   return /^(?:#[¡¿]?[\p{Lu}/0_.]+[!?]|#(?:N\/[ABD]|NV|Н\/Д)|Err:\d{3})$/u.test(cell);
 }

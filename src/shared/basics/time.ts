@@ -4,20 +4,19 @@ export function monotonicMs(): number {
   return seconds * 1e3 + nanoseconds / 1e6;
 }
 
-/** So long before its time a watch looks at the clock without a pause, ms. */
+/** Time before the deadline at which a busy-wait starts reading the clock continuously, ms. */
 const NEAR_MS = 0.03;
-/** How long a pause between two looks should be, ms. */
+/** Target range for the spin between two clock reads, ms. */
 const SHORTEST_PAUSE_MS = 0.005;
 const LONGEST_PAUSE_MS = 0.01;
 const MOST_ROUNDS = 65_536;
 let rounds = 64;
 
 /**
- * Watches the clock until a time (monotonic ms), to less than a microsecond, and does nothing else. Returns the time
- * then.
+ * Busy-waits until `atMs` (monotonic ms), accurate to under a microsecond, and returns the current time.
  *
- * It counts between its looks. Each look leaves a number behind for the garbage collector, and tens of thousands of
- * them make it collect just before what is waited for (measured: in every fourth wait of 2 ms, for a millisecond).
+ * It spins on a counter between clock reads, because each read allocates. Tens of thousands of reads would trigger a
+ * garbage collection just before the deadline (measured: a 1 ms pause in every fourth 2 ms wait).
  */
 export function watchUntil(atMs: number): number {
   let nowMs = monotonicMs();
@@ -28,7 +27,7 @@ export function watchUntil(atMs: number): number {
   return nowMs;
 }
 
-/** How fast a processor counts depends on whether the counting is compiled already. */
+/** Spins briefly and adapts the iteration count, because the loop's speed depends on whether V8 has compiled it. */
 function pause(fromMs: number): void {
   count(rounds);
   const tookMs = monotonicMs() - fromMs;

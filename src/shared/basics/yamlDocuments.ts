@@ -27,28 +27,28 @@ import {
 } from './limits';
 
 export interface YamlOptions {
-  /** The subject of an error's sentence. */
+  /** Name of the input, which begins error messages. */
   readonly name: string;
   readonly lines?: LineCounter;
-  /** As other programs read their configuration: `<<` merges, and a key may be repeated. */
+  /** Whether to allow `<<` merge keys and duplicate keys, as other programs do in their configuration. */
   readonly isLenient?: boolean;
 }
 
 /**
- * The documents of a YAML text. Those without `errors` are within the limits even with all aliases expanded;
- * do not read the values of the others.
+ * Parses a YAML text into documents. Documents without `errors` are within the limits even with all aliases expanded.
+ * Do not read values from a document that has errors.
  *
- * @throws LimitError
+ * @throws LimitError if the text exceeds a limit
  */
 export function yamlDocuments(text: string, options: YamlOptions): Document.Parsed[] {
   const { name, isLenient = false } = options;
-  // The library's own search for repeated keys takes quadratic time.
+  // Disable the yaml library's duplicate-key check, which takes quadratic time.
   const composer = new Composer({ uniqueKeys: false, logLevel: 'silent', ...(isLenient && { merge: true }) });
   const tokens = [...tokensOf(text, options)];
   const documents = withoutStackTraces(() => [...composer.compose(tokens, true, text.length)]);
   const expansion = new Expansion(name);
   for (const { contents, errors } of documents) {
-    // Bad indentation can look like nesting: the syntax error is the better message.
+    // Skip the limit checks after a syntax error: bad indentation can look like nesting, and its message is clearer.
     if (errors.length > 0) continue;
     expansion.measure(contents, 0, (map) => {
       const repeated = isLenient ? null : repeatedKeyIn(map);
@@ -58,7 +58,10 @@ export function yamlDocuments(text: string, options: YamlOptions): Document.Pars
   return documents;
 }
 
-/** The library makes an Error for each bad token, and their stack traces would take most of the time. */
+/**
+ * Runs `work` without capturing stack traces, which dominate parse time as the yaml library creates an Error per bad
+ * token.
+ */
 function withoutStackTraces<T>(work: () => T): T {
   const { stackTraceLimit } = Error;
   Error.stackTraceLimit = 0;
@@ -81,7 +84,7 @@ function* tokensOf(text: string, { name, lines }: YamlOptions): Generator<CST.To
         throw tooMany(name, MAX_DOCUMENTS, 'documents');
     }
     if (++tokens > MAX_TOKENS) throw tooMany(name, MAX_TOKENS, 'tokens');
-    // The stack also holds the document and a scalar.
+    // Allow 2 extra levels, because the parser's stack also holds the document and a scalar.
     if (parser.stack.length > MAX_DEPTH + 2) throw tooDeep(name);
     if (keysIn(parser.stack.at(-1)) > MAX_KEYS) throw tooMany(name, MAX_KEYS, 'keys in one mapping');
   }
@@ -91,7 +94,7 @@ function* tokensOf(text: string, { name, lines }: YamlOptions): Generator<CST.To
 function keysIn(token: CST.Token | undefined): number {
   const isMapping =
     token?.type === 'block-map' || (token?.type === 'flow-collection' && token.start.source === '{');
-  // The last item may be only the space before the next key.
+  // Do not count a last item without a separator: it is only the white space before the next key.
   return isMapping ? token.items.length - Number(token.items.at(-1)?.sep === undefined) : 0;
 }
 
@@ -112,9 +115,9 @@ interface Extent {
   readonly levels: number;
 }
 
-/** Measures what documents amount to once their aliases are expanded, without expanding them. */
+/** Computes the size that YAML documents would have with their aliases expanded, without expanding them. */
 class Expansion {
-  /** Null while the anchored value is being measured. */
+  /** The size of each anchored value. An entry is null while its value is being measured, to detect cycles. */
   readonly #anchors = new Map<string, Extent | null>();
   #aliases = 0;
   #values = 0;
@@ -122,10 +125,10 @@ class Expansion {
 
   constructor(private readonly name: string) {}
 
-  /** @returns the levels of nesting in `node` */
+  /** Adds a node's expanded size to the totals, and returns its nesting depth. */
   measure(node: unknown, depth: number, onMap: (map: YAMLMap) => void): number {
     if (isPair(node)) {
-      // The library turns such a key into text, again at each level.
+      // Limit nesting in keys, because the yaml library stringifies a collection key again at each level.
       const keyLevels = this.measure(node.key, depth, onMap);
       if (keyLevels > 3) throw new LimitError(`${this.name} has a nested list or mapping as a key.`);
       return Math.max(keyLevels, this.measure(node.value, depth, onMap));
