@@ -1,19 +1,19 @@
 import { isRecord } from '../basics/isRecord';
 
 /**
- * How a window reaches its lab. Either way the two then speak birpc (`LabApi` one way, `WindowApi` the other), every
- * message being one JSON text made by `encodeMessage` and read by `decodeMessage`.
+ * The transport between a window and the lab. Both variants carry birpc (`LabApi` to the lab, `WindowApi` to the
+ * window), with each message as one JSON text from `encodeMessage`, parsed by `decodeMessage`.
  *
- * Browser: a WebSocket to `SOCKET_PATH` on the page's own origin; the page's cookie opens it.
+ * Browser: a WebSocket to `SOCKET_PATH` on the page's own origin, authorised by the page's cookie.
  *
- * Electron: `window.raftLab` is there. Listen for the `message` event whose `source` is this window and whose `data` is
- * `PORT_MESSAGE`; its `ports[0]` is the channel. Then call `window.raftLab.connect()`. A second call ends the first
- * channel and hands over another.
+ * Electron: `window.raftLab` is defined. Listen for the `message` event whose `source` is this window and whose `data`
+ * is `PORT_MESSAGE`; its `ports[0]` is the channel. Then call `window.raftLab.connect()`. A second call closes the
+ * first channel and delivers a new one.
  */
 
 export const SOCKET_PATH = '/ws';
 
-/** The origin of the window's page in Electron; the browser host's is http://127.0.0.1:PORT. */
+/** URL scheme of the window's page in Electron. The browser host serves it from http://127.0.0.1:PORT instead. */
 export const APP_SCHEME = 'app';
 const APP_HOST = 'lab';
 export const APP_ORIGIN = `${APP_SCHEME}://${APP_HOST}`;
@@ -29,7 +29,7 @@ export const ipcChannel = {
   saved: 'raft-lab:saved',
 } as const;
 
-/** What the application menu asks of the window; the window has the same actions on keys. */
+/** Actions that the application menu sends to the window, which also binds them to keyboard shortcuts. */
 export const menuActions = [
   'pauseView',
   'crashLeader',
@@ -49,12 +49,12 @@ export const menuActions = [
 ] as const;
 export type MenuAction = (typeof menuActions)[number];
 
-/** What the preload script puts on `window` in Electron, and nothing more. */
+/** The complete API that Electron's preload script exposes on `window`. */
 export interface Bridge {
   connect(): void;
-  /** Returns its unsubscribe. */
+  /** Subscribes to application menu actions. Returns a function that unsubscribes. */
   onMenuAction(listener: (action: MenuAction) => void): () => void;
-  /** Told a `SavedFile` each time; returns its unsubscribe. */
+  /** Calls the listener with a `SavedFile` after each download. Returns a function that unsubscribes. */
   onSaved(listener: (file: unknown) => void): () => void;
   /** The path of a file that the user has picked. */
   pathOf(file: File): string;
@@ -66,7 +66,7 @@ declare global {
   }
 }
 
-/** One birpc message as JSON text. An error travels as its message, and its `program` if it has one. */
+/** Encodes a birpc message as JSON. An Error is reduced to its `message` and, if present, its `program`. */
 export function encodeMessage(message: unknown): string {
   return JSON.stringify(message, (_key, value: unknown) =>
     value instanceof Error ? { message: value.message, program: programOf(value) } : value,
@@ -74,8 +74,8 @@ export function encodeMessage(message: unknown): string {
 }
 
 /**
- * The birpc message in a JSON text; an error (`e`) becomes an Error again.
- * @throws SyntaxError when it is not JSON, TypeError when it is not a message at all.
+ * Decodes a birpc message from JSON, restoring its error field (`e`) as an Error.
+ * @throws SyntaxError if the text is not JSON, or TypeError if the data is not a JSON object
  */
 export function decodeMessage(data: unknown): unknown {
   const message: unknown = typeof data === 'string' ? JSON.parse(data) : undefined;
@@ -86,7 +86,7 @@ export function decodeMessage(data: unknown): unknown {
     : message;
 }
 
-/** The system whose program an error is about, if it is a `ProgramError` or was one before it was sent. */
+/** Returns the system named by a `ProgramError`, including one received over RPC, or undefined for other errors. */
 export function programOf(error: unknown): string | undefined {
   return error instanceof Error && 'program' in error && typeof error.program === 'string'
     ? error.program

@@ -59,22 +59,22 @@ import {
 import { programChoiceSchema, typedPathSchema, type ProgramStatus } from './programs';
 import { watchRequestSchema, type WatchProgress } from './watching';
 
-/** What a window first hears of its lab. */
+/** Information about the lab that a window requests when it connects. */
 export interface Hello {
   readonly version: string;
   readonly host: 'electron' | 'browser';
   readonly platform: string;
-  /** This machine, in the form of `Origin.machine`. */
+  /** Description of the lab's machine, in the format of `Origin.machine`. */
   readonly machine: string;
-  /** Why members of other systems cannot be paused on this platform, for the disabled control; null where it can. */
+  /** Why third-party servers cannot be paused on this platform, shown on the disabled control. Null if they can. */
   readonly pauseUnavailable: string | null;
   readonly runsFolder: string;
 }
 
-/** A call that a window may make: the schemas of what it gives, and the type of the answer. */
+/** An RPC from a window to the lab: the schema of its arguments and the type of its result. */
 interface Call<Given, Answer> {
   readonly given: z.ZodType<Given>;
-  /** For its type alone: it is never there. */
+  /** Phantom field that only carries the result type. Never set at run time. */
   readonly answer?: Answer;
 }
 
@@ -84,31 +84,31 @@ interface Asking<Given> extends Call<Given, void> {
 
 const asking = <Given>(given: z.ZodType<Given>): Asking<Given> => ({ given, answers: () => ({ given }) });
 
-/** `call(schema)` answers nothing but that it is done, `call(schema).answers<T>()` a T. */
+/** Declares an RPC. `call(schema)` returns nothing; `call(schema).answers<T>()` returns a T. */
 function call(): Asking<[]>;
 function call<Argument>(schema: z.core.$ZodType<Argument>): Asking<[Argument]>;
 function call(schema?: z.core.$ZodType): Asking<[]> | Asking<[unknown]> {
   return schema === undefined ? asking(z.tuple([])) : asking(z.tuple([schema]));
 }
 
-/** Counted from 0. */
+/** A zero-based trial number. */
 const trialSchema = z.int().min(0);
 
-/** Of a run, or of a cell of a sweep. */
+/** Identifies one trial of a run or of a sweep cell. */
 const traceRequestSchema = z.union([
   z.strictObject({ runId: runIdSchema, trial: trialSchema }),
   z.strictObject({ ...sweepCellRequestSchema.shape, trial: trialSchema }),
 ]);
 export type TraceRequest = z.infer<typeof traceRequestSchema>;
 
-/** Where trials are: a run, or a sweep's cell. */
+/** Identifies a set of trials: a run, or a sweep cell. */
 const trialsOfSchema = z.union([z.strictObject({ runId: runIdSchema }), sweepCellRequestSchema]);
 export type TrialsOf = Readonly<z.infer<typeof trialsOfSchema>>;
 const poolSchema = z.array(trialsOfSchema).min(1).readonly();
 
 const queueChoiceSchema = z.strictObject({
   address: z.string().max(500),
-  /** Absent: the default certificate authorities. */
+  /** Path of a CA certificate file. Defaults to the standard certificate authorities. */
   caFile: typedPathSchema.optional(),
 });
 export type QueueChoice = z.infer<typeof queueChoiceSchema>;
@@ -119,166 +119,174 @@ interface Undo {
 const undoTokenSchema = z.string().min(1).max(200);
 
 /**
- * All that a window may ask of its lab. What it gives is parsed by these schemas where it enters; an error reaches the
- * window as an Error whose message is for people.
+ * Every RPC that a window can make to the lab. The lab validates arguments with these schemas on receipt. Failures
+ * reach the window as an Error with a user-facing message.
  */
 export const CALLS = {
   hello: call().answers<Hello>(),
 
   preferences: call().answers<Preferences>(),
-  /** Stores the given sections; the others stay. */
+  /** Stores the given sections of the preferences, leaving the others unchanged. */
   remember: call(rememberedSchema),
-  /** Answers all presets. Fails if the name is taken. */
+  /** Saves a preset and returns all presets. Fails if the name is taken. */
   savePreset: call(savedPresetSchema).answers<readonly SavedPreset[]>(),
   deletePreset: call(presetNameSchema).answers<readonly SavedPreset[]>(),
-  /** The program of each other system, checked now. */
+  /** Checks the executable of each third-party system and returns its status. */
   programs: call().answers<readonly ProgramStatus[]>(),
-  /** Checks and stores the program for new clusters and sweeps. Fails, and stores nothing, if it cannot be used. */
+  /** Checks and stores a system's executable for new clusters and sweeps. Fails without storing if it is unusable. */
   chooseProgram: call(programChoiceSchema).answers<ProgramStatus>(),
 
-  /** Ends the running cluster, if any, and starts another. */
+  /** Stops the running cluster, if any, and starts a new one. */
   startCluster: call(wantedClusterSchema),
   stopCluster: call(),
   /** Changes the running cluster without a restart. */
   retune: call(retuneSchema),
   act: call(actionSchema),
-  /** Since the lab started, oldest first. */
+  /** Returns the elections that user actions have caused since the lab started, oldest first. */
   manualElections: call().answers<readonly ManualElection[]>(),
-  /** What was checked of the live cluster, and what was violated; null without one. */
+  /** Returns the live cluster's safety checks and violations, or null if no cluster is running. */
   safetyReport: call().answers<SafetyReport | null>(),
-  /** One command of a person to the replicated key–value store. Answers within 10 s or so, whatever became of it. */
+  /** Sends a user's command to the replicated key–value store. Returns an outcome within about 10 s in every case. */
   command: call(clientCommandSchema).answers<CommandOutcome>(),
-  /** The nodes' logs come in this window's frames from now on; null: no more. */
+  /** Subscribes this window's frames to a range of the nodes' logs. Null unsubscribes. */
   watchLogs: call(z.nullable(logRangeSchema)),
-  /** While all windows are hidden, frames are rare and a cluster that is not measured idles. A window starts visible. */
+  /**
+   * Sets the window's visibility (initially true). If all are hidden, frames slow down and an unmeasured cluster idles.
+   */
   setVisible: call(z.boolean()),
-  /** Which nodes have an entry on disk, and since when. */
+  /** Returns the nodes that have the entry at an index on disk, and since when. */
   entryHolders: call(z.int().min(1)).answers<EntryHolders>(),
-  /** Starts measuring on the live cluster; progress comes in frames. */
+  /** Starts a measurement on the live cluster. Progress is reported in frames. */
   measure: call(measurementRequestSchema).answers<{ readonly runId: string }>(),
-  /** Ends the measurement; what is done is kept. */
+  /** Stops the measurement and keeps its finished trials. */
   stopMeasure: call(),
 
   listScenarios: call().answers<ScenarioList>(),
   /**
-   * Starts a cluster for a scenario in the place of the live one. Its steps come in frames, and none is done yet
-   * unless the choice says so. A file with errors fails with a line for each.
+   * Replaces the live cluster with one for a scenario, whose steps are reported in frames. No step runs yet unless the
+   * request asks for it. An invalid file fails with one line per error.
    */
   openScenario: call(scenarioChoiceSchema),
-  /** Starts the open scenario on a new cluster and repeats this many steps at full speed. Its file is read again. */
+  /** Reloads the open scenario's file, and replays the given number of steps at full speed on a new cluster. */
   replayScenario: call(stepCountSchema),
-  /** Gives the scenario's cluster to the user, as any fault or command does. Takes whether election timers run. */
+  /**
+   * Gives the user control of the scenario's cluster, as any fault or command does. Pass whether election timers run.
+   */
   takeOverScenario: call(z.boolean()),
-  /** Lets the steps go on with the cluster as the user has left it. */
+  /** Returns control to the scenario, which continues with the cluster in its current state. */
   handBackScenario: call(),
-  /** Begins the next step, unless one is under way. */
+  /** Starts the scenario's next step, unless a step is in progress. */
   nextStep: call(),
-  /** Ends it, and starts a cluster like the one before. */
+  /** Closes the scenario and starts a cluster with the settings from before it was opened. */
   leaveScenario: call(),
 
-  /** Predicts leader crashes from the settings alone. Nothing is simulated while real nodes are measured. */
+  /** Predicts the outcome of leader crashes from the settings alone. Skips simulation while real nodes are measured. */
   predict: call(predictRequestSchema).answers<Prediction>(),
-  /** The range to use for built-in nodes with these settings. Fails for a loss above 50%. */
+  /** Recommends a timeout range for built-in nodes with these settings. Fails if loss exceeds 50%. */
   recommend: call(recommendRequestSchema).answers<Recommendation>(),
   predictCurve: call(curveRequestSchema).answers<CurveLines>(),
-  /** Takes a few seconds, in a thread of its own. A newer question ends an older one, which then fails. */
+  /**
+   * Runs the advisor in a worker thread, which takes a few seconds. A newer request cancels an older one, which fails.
+   */
   advise: call(adviceRequestSchema).answers<MappedAdvice | SystemAdvice>(),
-  /** The range of `advise` without a system, sooner and without its evidence. */
+  /** Returns only the timeout range that `advise` recommends for built-in nodes: faster, but without the evidence. */
   adviseRange: call(adviceRequestSchema).answers<Recommendation>(),
-  /** Ends the question under way, if there is one: it fails. */
+  /** Cancels the pending advisor request, if any, which then fails. */
   stopAdvising: call(),
 
-  /** Begins to diagnose files that this window has, in a thread. It ends the window's earlier diagnosis. */
+  /** Starts diagnosing this window's files in a worker thread, cancelling the window's previous diagnosis. */
   startDiagnosis: call(diagnosisRequestSchema).answers<ReadingStep<Diagnosis>>(),
-  /** Supplies what the last step asked for. */
+  /** Sends the file chunk that the diagnosis last requested, and returns the next request or the result. */
   sendChunk: call(chunkSchema).answers<ReadingStep<Diagnosis>>(),
-  /** Ends this window's diagnosis, and forgets its result. An open call fails. */
+  /** Cancels this window's diagnosis and discards its result. A pending call fails. */
   closeDiagnosis: call(),
-  /** Makes the report of this window's diagnosis ready to be fetched. */
+  /** Offers the report of this window's diagnosis for download. */
   exportDiagnosis: call().answers<FileOffer>(),
-  /** Watches an etcd cluster in place of the one that this window watched. Fails if no member can be read. */
+  /** Starts watching an etcd cluster, replacing this window's previous watch. Fails if no member can be read. */
   startWatch: call(watchRequestSchema),
-  /** Takes the number of entries that the window has. */
+  /** Returns the state of the etcd watch. Pass the number of entries that the window already has. */
   watchProgress: call(z.int().min(0)).answers<WatchProgress>(),
-  /** Answers when the summary is ready. */
+  /** Stops the etcd watch. Resolves when its summary is ready. */
   stopWatch: call(),
 
   listRuns: call().answers<readonly RunInfo[]>(),
   loadRun: call(runIdSchema).answers<RunData>(),
-  /** Runs and cells as one sample. */
+  /** Loads the trials of several runs or sweep cells as one pooled sample. */
   loadPool: call(poolSchema).answers<PooledTrials>(),
-  /** How much of a run's trials has been read, 0 to 1, while it is being loaded; else null. */
+  /** Returns the loading progress of a run's trials, 0 to 1, or null if the run is not being loaded. */
   readSoFar: call(runIdSchema).answers<number | null>(),
   /**
-   * A finished run against the prediction for its settings; null where there is nothing to compare: no trials, or a run
-   * that was itself simulated.
+   * Compares a finished run with the prediction for its settings. Returns null if the run has no trials or was itself
+   * simulated.
    */
   agreement: call(runIdSchema).answers<RunAgreement | null>(),
-  /** One trial of a run or of a sweep's cell, message by message. */
+  /** Returns the message-level timeline of one trial of a run or sweep cell. */
   traceTrial: call(traceRequestSchema).answers<TrialTrace>(),
-  /** The trials on real nodes that have a trace. Fast mode traces only a few clusters. */
+  /** Returns the numbers of the trials on real nodes that have a timeline. Fast mode traces only a few clusters. */
   tracedTrials: call(trialsOfSchema).answers<readonly number[]>(),
-  /** The first trials that have both a split vote and a timeline. */
+  /** Returns the numbers of the first trials that have both a split vote and a timeline. */
   splitVoteTrials: call(trialsOfSchema).answers<readonly number[]>(),
   /** Names, tags, annotates or pins a run. */
   relabelRun: call(relabelSchema).answers<RunInfo>(),
-  /** Moves a run to the trash, from which it can be taken back for a week. */
+  /** Moves a run to the trash, from which it can be restored for a week. */
   deleteRun: call(runIdSchema).answers<Undo>(),
   restoreRun: call(undoTokenSchema),
-  /** Makes a run of a trials CSV that was exported earlier. */
+  /** Imports a previously exported trials CSV as a run. */
   importRun: call(importSchema).answers<RunInfo>(),
   /** Checks a trace that any Raft implementation has written (docs/traces.md). */
   checkTrace: call(traceFilesSchema).answers<TraceView>(),
   compareRuns: call(comparisonRequestSchema).answers<Comparison>(),
-  /** Makes a file of a run ready to be fetched. */
+  /** Offers one of a run's exports for download. */
   exportRun: call(exportRequestSchema).answers<FileOffer>(),
   exportPool: call(z.strictObject({ parts: poolSchema, kind: poolExportKindSchema })).answers<FileOffer>(),
-  /** Makes the report of several runs compared ready to be fetched. */
+  /** Offers a report that compares several runs for download. */
   exportComparison: call(comparisonRequestSchema).answers<FileOffer>(),
 
   /**
-   * Starts a sweep; progress comes in frames. One runs at a time, and none beside a measurement: until then it waits
-   * for its turn. One of real processes ends the live cluster, and starts another like it when it is over.
+   * Starts a sweep, whose progress is reported in frames. It is queued while another sweep or a measurement runs. A
+   * sweep on real processes stops the live cluster, and starts an equivalent one afterwards.
    */
   startSweep: call(sweepSchema).answers<{ readonly sweepId: string }>(),
-  /** Ends the sweep that runs; what is done is kept, and can be resumed. The next that waits begins. */
+  /** Stops the running sweep, keeping its results so that it can be resumed. The next queued sweep starts. */
   stopSweep: call(),
-  /** Resumes one that was stopped or interrupted, when its turn comes. */
+  /** Queues a stopped or interrupted sweep to be resumed. */
   resumeSweep: call(sweepIdSchema),
-  /** Lets one that waits have the next turn. */
+  /** Moves a queued sweep to the front of the queue. */
   queueSweepFirst: call(sweepIdSchema),
-  /** One that waits does so no more. It stays among the sweeps, and can be resumed. */
+  /** Removes a sweep from the queue. It stays in the list of sweeps and can be resumed. */
   unqueueSweep: call(sweepIdSchema),
   /**
-   * Shares out the sweeps that begin from now on among the machines that work for a queue, `redis://HOST`; null: they
-   * run here. Answers what `sweepQueueAddress` does.
+   * Distributes future sweeps to the workers of a job queue (`redis://HOST`), or runs them locally if null. Returns the
+   * same value as `sweepQueueAddress`.
    */
   shareSweeps: call(queueChoiceSchema.nullable()).answers<string | null>(),
-  /** The address of that queue, without its password; null where sweeps run here. */
+  /** Returns the job queue's address without its password, or null if sweeps run locally. */
   sweepQueueAddress: call().answers<string | null>(),
-  /** The newest first. */
+  /** Lists the sweeps, newest first. */
   listSweeps: call().answers<readonly SweepInfo[]>(),
   loadSweep: call(sweepIdSchema).answers<SweepData>(),
-  /** One cell's trials, as a run. */
+  /** Loads one sweep cell's trials as a run. */
   loadSweepCell: call(sweepCellRequestSchema).answers<RunData>(),
-  /** One cell's files, as those of a run. */
+  /** Offers a sweep cell's trials for download, in the export formats of a run. */
   exportSweepCell: call(sweepCellRequestSchema.extend({ kind: exportKindSchema })).answers<FileOffer>(),
   exportSweep: call(sweepExportRequestSchema).answers<FileOffer>(),
-  /** Names, tags, annotates or pins a sweep, also one that runs. */
+  /** Names, tags, annotates or pins a sweep, even while it is running. */
   relabelSweep: call(relabelSweepSchema).answers<SweepInfo>(),
-  /** Moves a sweep that does not run to the trash, from which it can be taken back for a week. */
+  /** Moves a sweep that is not running to the trash, from which it can be restored for a week. */
   deleteSweep: call(sweepIdSchema).answers<Undo>(),
   restoreSweep: call(undoTokenSchema),
 
-  /** Simulates one line of Figure 16, in about a second at 1,000 trials. Nothing is kept on disk. */
+  /** Simulates one line of the Raft paper's Figure 16, in about a second per 1,000 trials. Nothing is saved. */
   reproduceFigure16: call(figure16RequestSchema).answers<ReproducedLine>(),
-  /** Simulates one setting of the thesis, likewise. */
+  /** Simulates one setting of the wide-area experiment in Ongaro's thesis. Nothing is saved. */
   reproduceThesisWan: call(thesisWanRequestSchema).answers<ThesisWanComparison>(),
-  /** Begins to measure lines of Figure 16 on real nodes, which takes minutes; each becomes a run on disk. */
+  /**
+   * Starts measuring lines of the Raft paper's Figure 16 on real nodes, which takes minutes. Each is saved as a run.
+   */
   measureFigure16: call(measureFigure16RequestSchema),
-  /** How far that is; null when none was begun. */
+  /** Returns the progress of the Figure 16 measurement, or null if none has been started. */
   figure16Measurement: call().answers<Figure16Measurement | null>(),
-  /** Ends it; what is done is kept. */
+  /** Stops the Figure 16 measurement and keeps its finished trials. */
   stopMeasuringFigure16: call(),
 } as const;
 
@@ -286,12 +294,12 @@ export type CallName = keyof typeof CALLS;
 export type Given = { [Name in CallName]: (typeof CALLS)[Name] extends Call<infer T, unknown> ? T : never };
 type Answers = { [Name in CallName]: (typeof CALLS)[Name] extends Call<unknown, infer T> ? T : never };
 
-/** The lab as a window sees it. */
+/** The lab's RPC interface, as called by a window. */
 export type LabApi = { [Name in CallName]: (...given: Given[Name]) => Promise<Answers[Name]> };
 
 const isCall = (name: string): name is CallName => Object.hasOwn(CALLS, name);
 
-/** A lab whose calls all go through `ask`. */
+/** Creates a `LabApi` that forwards every call to `ask`. */
 export function labThrough(
   ask: <Name extends CallName>(name: Name, given: Given[Name]) => Promise<Answers[Name]>,
 ): LabApi {

@@ -10,49 +10,49 @@ import type { MeasurementProgress } from './measurement';
 
 export type { Hello, LabApi } from './calls';
 
-/** What a lab sends to its windows; calls.ts has what they may ask. Both hosts use this code. */
+/** Messages from the lab to its windows, in both Electron and the browser. calls.ts defines the opposite direction. */
 
-/** One of the clusters of a fast measurement or sweep. */
+/** The cluster that the window displays during a fast measurement or sweep, which runs many clusters. */
 export interface FollowedCluster {
-  /** Differs for each cluster that the lab has followed. */
+  /** A number that is unique to each cluster that the lab has picked for display. */
   readonly serial: number;
   readonly cluster: ClusterSnapshot;
 }
 
-/** One frame: at most 30 a second, at most 2 unacknowledged. */
+/** A state update from the lab to a window. At most 30 are sent per second, with at most 2 unacknowledged. */
 export interface LabFrame {
   readonly sequence: number;
-  /** Monotonic ms of the lab, the "now" of every time in this frame. */
+  /** The lab's monotonic time when the frame was built, ms. All other times in the frame use this clock. */
   readonly nowMs: number;
-  /** The same moment by the lab's clock on the wall, ms since 1970. */
+  /** The lab's wall-clock time at `nowMs`, in Unix ms. */
   readonly wallMs: number;
-  /** The live cluster. */
+  /** The live cluster, or null if none is running. */
   readonly cluster: ClusterSnapshot | null;
   /** The cluster to draw instead of the live one. `messages`, `facts` and `traceEvery` then describe this cluster. */
   readonly followed?: FollowedCluster;
-  /** What was checked of the cluster since it started; null without one. */
+  /** Counts of the safety checks since the cluster started, or null if no cluster is running. */
   readonly safety: SafetyCounts | null;
   readonly events: readonly LabEvent[];
   readonly messages: readonly MessageTrace[];
-  /** Roles, terms and votes: enough to tell how each node stood at any moment. Those of one node in order. */
+  /** Role, term and vote events, enough to reconstruct each node's state at any time. Ordered per node. */
   readonly facts: readonly StampedFact[];
-  /** What this window asked for with `watchLogs`, in the frames in which it has changed; else null. */
+  /** The log range that this window subscribed to with `watchLogs`. Null unless it has changed. */
   readonly logs: LogsView | null;
-  /** One in this many messages is in `messages`. */
+  /** Sampling interval: `messages` holds one in this many messages. */
   readonly traceEvery: number;
-  /** The scenario that is open, or null; absent when nothing has changed since the last frame. */
+  /** The open scenario, or null if there is none. Omitted if unchanged since the last frame. */
   readonly scenario?: OpenScenarioState | null;
   readonly measure: MeasurementProgress | null;
   readonly sweep: SweepProgress | null;
-  /** Ids of the sweeps that wait for their turn, the next one first. */
+  /** Ids of the queued sweeps, in the order in which they will run. */
   readonly sweepQueue: readonly string[];
-  /** How many elections users have caused so far; `manualElections` lists them. Absent: none. */
+  /** Number of elections that user actions have caused so far (listed by the `manualElections` call). Defaults to 0. */
   readonly manualElections?: number;
-  /** Frames folded into this one because the window was behind. */
+  /** Number of frames merged into this frame because the window was lagging. */
   readonly coalesced: number;
 }
 
-/** Messages from the lab to a window. The promise is the acknowledgement. */
+/** The window's RPC interface, as called by the lab. Resolving the promise acknowledges the frame. */
 export interface WindowApi {
   frame(frame: LabFrame): Promise<void>;
 }

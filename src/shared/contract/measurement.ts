@@ -7,13 +7,13 @@ import type { RunSummary } from '../results/runStatistics';
 import { targetSchema } from '../results/target';
 import type { TrialRecord } from '../results/trialRecord';
 
-/** Reasons for a run to end before its last trial. They are not stored with the run. */
+/** Conditions that end a run before its last trial. They are not stored with the run. */
 const earlyEndSchema = z.object({
-  /** With `fast`: no trial begins after this time. Absent: no limit. */
+  /** Time limit for a fast run, after which no new trial starts. Defaults to no limit. */
   timeLimitMs: z.number().min(1000).optional(),
   /**
-   * The run ends once this rate is met or missed, and its precision, if any, is reached. `splits` and `trials` are those
-   * of earlier runs with the same settings, which count towards the verdict.
+   * Ends the run once this split-vote rate is known to be met or missed, and any precision is reached. `splits` and
+   * `trials` come from earlier runs with the same settings, and count towards the verdict.
    */
   target: z.strictObject({ rate: targetSchema, splits: z.int().min(0), trials: z.int().min(0) }).optional(),
 });
@@ -21,24 +21,27 @@ export type EarlyEnd = z.infer<typeof earlyEndSchema>;
 
 export const measurementRequestSchema = z
   .strictObject({
-    /** Absent: leader-crash. */
+    /** Defaults to `leader-crash`. */
     kind: experimentKindSchema.optional(),
-    /** At most so many, with `precision` or `target`. */
+    /** Number of trials, or the maximum if `precision` or `target` is set. */
     trials: z.int().min(1).max(MAX_TRIALS),
-    /** Absent: all requested trials run, however precise the result is. */
+    /** The precision at which the run stops early. If omitted, precision never ends the run. */
     precision: precisionSchema.optional(),
     ...earlyEndSchema.shape,
     crash: crashModeSchema,
-    /** On many new clusters with the live cluster's settings, while the live cluster keeps running. Absent: false. */
+    /**
+     * Whether to measure on many new clusters with the live cluster's settings while it keeps running. Defaults to
+     * false.
+     */
     fast: z.boolean().optional(),
-    /** With `fast`: writes are flushed to disk instead of being charged a write time. Absent: false. */
+    /** Whether a fast run flushes writes to disk instead of using an artificial write time. Defaults to false. */
     flush: z.boolean().optional(),
-    /** Absent: the kind's default, as in an experiment. */
+    /** Outage and observation times. They default to the kind's values, as in an experiment. */
     outageMs: z.number().optional(),
     observeMs: z.number().optional(),
-    /** Absent: random. */
+    /** Defaults to a random seed. */
     seed: seedSchema.optional(),
-    /** Absent: durable writes take as long as the disk needs. */
+    /** The minimum duration of durable writes. By default they take as long as the disk needs. */
     environment: environmentSchema.pick({ persist: true }).optional(),
     name: z.string().trim().min(1).max(80).optional(),
   })
@@ -46,12 +49,12 @@ export const measurementRequestSchema = z
     path: ['timeLimitMs'],
     error: 'applies only to a fast measurement',
   });
-/** An experiment on the live cluster with its present settings. */
+/** A request to run an experiment on the live cluster with its current settings. */
 export type MeasurementRequest = z.infer<typeof measurementRequestSchema>;
 
 /**
- * During a fast measurement or sweep, windows are updated and drawn this often, ms. Drawing takes processors from trials,
- * but most failovers with the default timeouts, about 200 ms long, should fall on a frame.
+ * Interval between window updates during a fast measurement or sweep, ms. Drawing takes CPU time from trials, but most
+ * failovers at the default timeouts (about 200 ms) should still appear in a frame.
  */
 export const FAST_FRAME_MS = 200;
 
@@ -62,11 +65,11 @@ export interface MeasurementProgress {
   readonly done: number;
   readonly total: number;
   readonly elapsedMs: number;
-  /** Null until it is known. */
+  /** Estimated time remaining, or null if there is no estimate yet. */
   readonly remainingMs: number | null;
   readonly summary: RunSummary;
   /** Trials finished since the last frame. */
   readonly newTrials: readonly TrialRecord[];
-  /** Why it failed, when it did. */
+  /** The error message if the measurement failed, otherwise null. */
   readonly problem: string | null;
 }

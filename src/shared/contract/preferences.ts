@@ -19,7 +19,7 @@ import { scenarioIdSchema, stepCountSchema } from '../scenario/scenarioInfo';
 import { systemIdSchema } from '../systems';
 import { SETTING_IDS } from '../settings/settings';
 
-/** What survives a restart. A form is stored as it was left, so its fields may contradict each other. */
+/** Preferences that persist across restarts. Forms are stored as the user left them, so their fields may conflict. */
 
 const amount = z.number().min(0);
 const trials = z.int().min(1).max(MAX_TRIALS);
@@ -54,12 +54,12 @@ const delayFileSchema = z.object({
 });
 
 const advisorSchema = z.object({
-  /** Null or absent: not chosen yet. */
+  /** The system selected in the advisor. Null or undefined if the user has not chosen one yet. */
   system: z.union([systemIdSchema, z.literal('own')]).nullish(),
-  /** Absent: the goals that differ from their defaults. */
+  /** The goals that the user set explicitly. Defaults to the goals that differ from their default values. */
   statedGoals: z.array(z.enum(FAILOVER_GOALS)).optional(),
   observed: z.partialRecord(systemIdSchema, amount.nullable()).optional(),
-  /** The longest stall that a setting must survive. */
+  /** Per system, the longest stall that a setting must survive. */
   pausesMs: z.partialRecord(systemIdSchema, amount.nullable()).optional(),
   goal: adviceGoalSchema,
   form: z.object({
@@ -90,34 +90,34 @@ const measurementSchema = z.object({
   halfWidth: amount,
   halfWidthMs: amount,
   crash: crashModeSchema,
-  /** Absent in what version 0.1.0 stored. */
+  /** Whether to measure in fast mode. Missing from preferences stored by version 0.1.0. */
   fast: z.boolean().optional(),
   flush: z.boolean().optional(),
   outageMs: amount,
   observeMs: amount,
-  /** Null: random. */
+  /** The measurement's seed, or null for a random one. */
   seed: seedSchema.nullable(),
 });
 
-/** By scenario id: the steps completed when the scenario was last open, and whether it was ever finished. */
+/** Lesson progress by scenario id: the steps completed when it was last open, and whether it was ever finished. */
 const lessonsSchema = z.record(
   scenarioIdSchema,
   z.object({ completed: stepCountSchema, finished: z.boolean() }),
 );
 type Lessons = z.infer<typeof lessonsSchema>;
 
-/** The sections that a window writes. */
+/** The sections of the preferences that a window writes. */
 export const windowPreferencesSchema = z
   .object({
     theme: z.enum(['system', 'light', 'dark']),
-    /** Null: chosen by the window's height. */
+    /** Height of the lower panel, or null to derive it from the window's height. */
     lowerPanelPx: amount.nullable(),
     measurement: measurementSchema,
-    /** The limit on the split-vote rate; null for none, which the file records by omitting the key. */
+    /** The target split-vote rate, or null for none. The file stores null by omitting the key. */
     target: targetSchema.nullable(),
-    /** The CSV that Export saves for a run. */
+    /** The form of the trials CSV that Export saves for a run. */
     trialsCsv: trialsCsvSchema,
-    /** Which run Live shows where several have the same settings; null: the newest. */
+    /** Id of the run that the Live screen shows if several have the same settings. Null selects the newest. */
     selectedRun: z.string().nullable(),
     advisor: advisorSchema,
     sweepForm: sweepFormSchema,
@@ -126,11 +126,13 @@ export const windowPreferencesSchema = z
   .partial();
 export type WindowPreferences = z.infer<typeof windowPreferencesSchema>;
 
-/** Each section replaces the stored one, except `lessons`, of which only the changes from `lessonsBefore` apply. */
+/**
+ * A preferences update. Each section replaces the stored one, but `lessons` is applied as a diff from `lessonsBefore`.
+ */
 export const rememberedSchema = windowPreferencesSchema.extend({ lessonsBefore: lessonsSchema.optional() });
 export type Remembered = z.infer<typeof rememberedSchema>;
 
-/** The stored progress with one window's changes, so that the progress made in another window stays. */
+/** Merges one window's changes into the stored lesson progress, preserving progress made in other windows. */
 export function mergedLessons(
   stored: Lessons | undefined,
   before: Lessons | undefined,

@@ -7,19 +7,19 @@ export const typedPathSchema = z.string().trim().min(1).max(4096);
 
 export const programChoiceSchema = z.strictObject({
   system: measuredSystemSchema,
-  /** Null: search the PATH. */
+  /** Path of the executable, or null to search the PATH. */
   path: typedPathSchema.nullable(),
 });
 export type ProgramChoice = z.infer<typeof programChoiceSchema>;
 
-/** The program that the lab would start for a system. */
+/** The executable that the lab would start for a system, or the reason why it cannot. */
 export type ProgramStatus = {
   readonly system: MeasuredSystem;
-  /** Null: the PATH is searched. */
+  /** The path that the user chose, or null if the PATH is searched. */
   readonly chosen: string | null;
 } & ({ readonly path: string; readonly version: string } | { readonly problem: string });
 
-/** A system's program cannot be used. The window offers to choose another. */
+/** Thrown if a system's executable is unusable. The window then offers to choose another. */
 export class ProgramError extends LabError {
   constructor(
     readonly program: MeasuredSystem,

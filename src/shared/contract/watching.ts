@@ -3,7 +3,7 @@ import { typedPathSchema } from './programs';
 
 /** The connection flags of `raft-lab watch`. The window's requests never use ETCDCTL_* variables. */
 export const watchRequestSchema = z.strictObject({
-  /** Separated by commas. */
+  /** Comma-separated etcd endpoints. */
   endpoints: z
     .string()
     .max(10_000)
@@ -17,10 +17,10 @@ export const watchRequestSchema = z.strictObject({
 });
 export type WatchRequest = z.infer<typeof watchRequestSchema>;
 
-/** A change of leadership as `WatchEvent` has it, or a pause of a member. */
+/** A leadership change (see `WatchEvent`) or a member's pause in a watched etcd cluster. */
 export interface WatchEntry {
   readonly type: 'leads' | 'lost' | 'elected' | 'back' | 'pause';
-  /** Unix time. Of a pause, its start. */
+  /** Time of the event, or the start of a pause, in Unix ms. */
   readonly atMs: number;
   readonly member: string;
   readonly term: number | null;
@@ -29,30 +29,30 @@ export interface WatchEntry {
   readonly text: string;
 }
 
-/** A command of the advisor that carries what a watch saw. */
+/** An advisor command line whose arguments hold the measurements from a watch. */
 export interface AdviseCommand {
-  /** Holds nothing but numbers from the servers, and needs no quoting in any shell. */
+  /** The command line. Only numbers from the servers go into it, so it needs no quoting in any shell. */
   readonly command: string;
-  /** What the command assumes or lacks. */
+  /** Notes on the command's assumptions and missing inputs. */
   readonly notes: readonly string[];
 }
 
 export interface WatchSummary {
-  /** An empty name continues the row above. */
+  /** Name and value rows of the summary. A row with an empty name continues the previous row. */
   readonly rows: readonly (readonly [name: string, value: string])[];
   readonly advise: AdviseCommand;
 }
 
 export interface WatchProgress {
-  /** Unix time. `toMs` is now, or when the watch ended. */
+  /** Start and end of the watch, in Unix ms. `toMs` is the current time if the watch is still running. */
   readonly fromMs: number;
   readonly toMs: number;
-  /** Those after the ones that the window has, in the order in which they became known. */
+  /** The entries that the window does not have yet, in the order in which they were detected. */
   readonly entries: readonly WatchEntry[];
-  /** Their URLs, without credentials. */
+  /** The watched endpoints. URLs have their credentials removed. */
   readonly endpoints: readonly { readonly url: string; readonly isResponding: boolean }[];
-  /** The latest ones. */
+  /** The watch's most recent status messages. */
   readonly notes: readonly string[];
-  /** Null until the watch has ended. */
+  /** The final summary, or null until the watch has ended. */
   readonly summary: WatchSummary | null;
 }
