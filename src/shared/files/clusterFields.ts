@@ -7,10 +7,12 @@ import { placesSchema } from '../delays/places';
 import { usualSettings } from '../systems/measured';
 import { loadShape } from '../cluster/load';
 
-/** A cluster's fields in a file: `electionTimeout` may give both ends of the range. */
+/** The cluster field names that a file may use. `electionTimeout` is shorthand for both ends of the range. */
 const CLUSTER_FIELDS = ['electionTimeout', 'places', ...Object.keys({ ...loadShape, ...DEFAULT_SETTINGS })];
 
-/** What was meant by fields that are not there, where that is a cluster's setting: `; write heartbeatMs`. */
+/**
+ * Returns a hint such as `; write heartbeatMs` if unknown fields resemble cluster settings, otherwise an empty string.
+ */
 export function clusterFieldsMeant({ keys, path }: z.core.$ZodIssueUnrecognizedKeys): string {
   const bare = (name: string): string => name.toLowerCase().replaceAll(/[^a-z]|ms$/g, '');
   const meant = keys
@@ -21,7 +23,7 @@ export function clusterFieldsMeant({ keys, path }: z.core.$ZodIssueUnrecognizedK
   return path.length === 0 ? `; write ${meant.join(', ')} in cluster` : '';
 }
 
-/** The cluster with the defaults of fields that are left out. */
+/** Completes a file's cluster fields with defaults, and expands the `electionTimeout` shorthand. */
 export function wholeCluster(
   { electionTimeout, ...given }: Record<string, unknown>,
   defaults: ClusterSettings = DEFAULT_SETTINGS,
@@ -29,7 +31,7 @@ export function wholeCluster(
   const range = typeof electionTimeout === 'string' ? rangeMs(electionTimeout) : null;
   const written = {
     ...(range && { electionTimeoutMinMs: range[0], electionTimeoutMaxMs: range[1] }),
-    // Text that is not a range stays, and the schema refuses it.
+    // Pass an invalid range through, so that the schema rejects it.
     ...(range === null && electionTimeout !== undefined && { electionTimeout }),
     ...given,
   };
@@ -42,7 +44,7 @@ export function wholeCluster(
   };
 }
 
-/** The same for a system. One number as `electionTimeout` is the system's own key. */
+/** Completes a file's cluster fields with a system's defaults. A single `electionTimeout` value sets its own option. */
 export function systemCluster(
   system: MeasuredSystem,
   { electionTimeout, ...given }: Record<string, unknown>,
@@ -55,19 +57,19 @@ export function systemCluster(
     ...usualSettings(system),
     ...nodesOf(given),
     ...(range && { electionTimeoutMinMs: range[0], electionTimeoutMaxMs: range[1] }),
-    // Text that is neither stays, and the schema refuses it.
+    // Pass through a value that is neither a duration nor a range, so that the schema rejects it.
     ...(range === null && electionTimeout !== undefined && { electionTimeout }),
     ...given,
   };
 }
 
-/** As many as there are sites, unless another number is given. */
+/** Returns a default node count of one per entry in `places`, or no fields if `places` is missing or invalid. */
 function nodesOf({ places }: Record<string, unknown>): Partial<ClusterSettings> {
   const parsed = placesSchema.safeParse(places);
   return parsed.success ? { nodes: parsed.data.sites.length } : {};
 }
 
-/** What an axis varies in a sweep over another system: election timeouts that are no ranges are the system's own key. */
+/** Returns the setting that an axis varies for a third-party system: single election timeouts set the minimum. */
 export function systemParameter<Id>(parameter: Id, values: unknown): Id | 'electionTimeoutMin' {
   const areRanges = [values].flat().some((value) => typeof value === 'string' && value.includes('-'));
   return parameter === 'electionTimeout' && !areRanges ? 'electionTimeoutMin' : parameter;

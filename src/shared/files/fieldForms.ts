@@ -4,12 +4,12 @@ import { durationMs, plainNumber, rangeMs, shareIn } from '../basics/quantity';
 import { DISTRIBUTION_HELP, parseDistribution } from '../delays/distribution';
 import { parsePlaces, placesGiven, PLACES_HELP } from '../delays/placesText';
 
-/** What people may write as text in a field of an experiment's file, by the field's name. */
+/** A text shorthand that experiment files accept for the fields whose names `fits` matches. */
 interface FieldForm {
   readonly fits: (name: string) => boolean;
-  /** The value; null if the text is not one. */
+  /** Parses the text, or returns null if it is invalid. */
   readonly read: (text: string) => unknown;
-  /** Completes "takes …". */
+  /** Description of the valid values for error messages, such as "true or false". */
   readonly takes: string;
 }
 
@@ -18,7 +18,7 @@ const oneOf =
   (name: string): boolean =>
     names.includes(name);
 
-/** Null for what the parser refuses, too. */
+/** Wraps a parser so that it returns null instead of throwing a LabError. */
 function unlessRefused<T>(parse: (text: string) => T): (text: string) => T | null {
   return (text) => {
     try {
@@ -30,7 +30,7 @@ function unlessRefused<T>(parse: (text: string) => T): (text: string) => T | nul
   };
 }
 
-/** Fields whose text stays text, though it may be a number: a name, and the values of a sweep's axis. */
+/** Fields that stay text even if they look numeric: a name, and the values of a sweep's axis. */
 const TEXTS = { fits: oneOf('name', 'values') };
 
 const DELAYS: FieldForm = {
@@ -68,7 +68,7 @@ const FORMS: readonly FieldForm[] = [
   },
 ];
 
-/** The value with its fields in the schema's form. Text without a meaning stays: the schema refuses it. */
+/** Recursively converts text shorthands to the schema's form. Invalid text is left for the schema to reject. */
 export function withFieldsRead(value: unknown, name = ''): unknown {
   if (name === 'places' && isRecord(value)) return placesGiven(value);
   if (Array.isArray(value)) return value.map((item: unknown) => withFieldsRead(item, name));
@@ -80,7 +80,7 @@ export function withFieldsRead(value: unknown, name = ''): unknown {
   return formOf(name)?.read(value) ?? plainNumber(value) ?? value;
 }
 
-/** Completes "takes …" for a field that was given something else; null if its schema has better words. */
+/** Describes the valid values of a field that was given an invalid one. Null if the schema's own message is better. */
 export function takenInstead(name: string, given: unknown): string | null {
   const form = formOf(name);
   if (form === undefined) return null;
@@ -89,7 +89,7 @@ export function takenInstead(name: string, given: unknown): string | null {
   return isRefused ? form.takes : null;
 }
 
-/** May a field of this name be written as text? */
+/** Whether a field with this name accepts a text shorthand. */
 export function mayBeText(name: string): boolean {
   return formOf(name) !== undefined;
 }

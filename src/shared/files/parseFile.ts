@@ -11,25 +11,27 @@ export interface Ignored {
   readonly message: string;
 }
 
-/** Takes a warning that begins with the file's name, line and column. */
+/** Callback for a warning, which begins with the file's name, line and column. */
 export type Warn = (warning: string) => void;
 
-/** What a kind of file says, and how. */
+/** Defines how one kind of YAML or JSON file is parsed and validated. */
 export interface FileForm<T> {
   readonly schema: z.ZodType<T>;
-  /** What to write where there is nothing, after "NAME is empty: ". */
+  /** Hint for an empty file, shown after "NAME is empty: ". */
   readonly empty: string;
-  /** May change the document before its values are read. */
+  /** Hook that can modify the YAML document before its values are read. */
   readonly prepare?: (document: Document.Parsed) => void;
-  /** The values in the schema's form, at the same paths. */
+  /** Converts the parsed values to the schema's form, keeping their paths so that errors can be located. */
   readonly complete: (given: unknown) => unknown;
-  /** What the file says and a run will not follow. */
+  /** Returns the fields that the file sets but a run will ignore, to be reported as warnings. */
   readonly ignored?: (given: unknown, value: T) => readonly Ignored[];
 }
 
 /**
- * @param name is before line and column in errors
- * @throws LabError `bad-file`: one line for each thing wrong, with its line and column and what is allowed
+ * Parses and validates a YAML or JSON file.
+ *
+ * @param name the file name, which precedes the line and column in errors
+ * @throws LabError `bad-file` with one line per error, giving its position and the allowed values
  */
 export function parseFile<T>(text: string, name: string, form: FileForm<T>, warn?: Warn): T {
   const { document, given, placeOf } = readYaml(text, { name, ...form });
@@ -48,7 +50,7 @@ export function parseFile<T>(text: string, name: string, form: FileForm<T>, warn
   throw new LabError('bad-file', problems.join('\n'));
 }
 
-/** A field that is written as text has an error about that text; the schema only knows its value. */
+/** Formats a validation error. For a text shorthand it describes the text as written, which the schema never sees. */
 function problemInWords(issue: z.core.$ZodIssue, document: Document.Parsed): string {
   if (issue.code === 'unrecognized_keys') return issueInWords(issue) + clusterFieldsMeant(issue);
   const node: unknown = document.getIn(issue.path, true);
@@ -57,7 +59,7 @@ function problemInWords(issue: z.core.$ZodIssue, document: Document.Parsed): str
     : isNode(node)
       ? node.toJS(document, { maxAliasCount: -1 })
       : undefined;
-  // The table of round trips has sites for names.
+  // Keys under `roundTrips` are site names, so treat each value as a delay.
   const name = issue.path.includes('roundTrips') ? 'delay' : String(issue.path.at(-1));
   const taken = given === undefined ? null : takenInstead(name, given);
   if (taken === null) return issueInWords(issue);

@@ -3,26 +3,30 @@ import type { z } from 'zod';
 import { yamlDocuments } from '../basics/yamlDocuments';
 import { LabError } from '../basics/errors';
 
-/** Text as people write it in YAML or JSON. */
+/** A parsed YAML or JSON text, with source positions for error messages. */
 export interface YamlText {
   readonly document: Document.Parsed;
   readonly given: unknown;
-  /** `NAME:LINE:COLUMN` of an offset in the text. */
+  /** Formats an offset in the text as `NAME:LINE:COLUMN`. */
   readonly placeOf: (offset: number) => string;
 }
 
 export interface YamlReading {
-  /** Stands before line and column in errors. */
+  /** The file name, which precedes the line and column in errors. */
   readonly name: string;
-  /** What to write where there is nothing, after "NAME is empty: ". */
+  /** Hint for an empty file, shown after "NAME is empty: ". */
   readonly empty: string;
-  /** May change the document before its values are read. */
+  /** Hook that can modify the YAML document before its values are read. */
   readonly prepare?: (document: Document.Parsed) => void;
 }
 
-/** @throws LabError `bad-file` for what is no YAML, or nothing */
+/**
+ * Parses a text that holds a single YAML or JSON document.
+ *
+ * @throws LabError `bad-file` if the text is invalid, empty or has several documents
+ */
 export function readYaml(written: string, { name, empty, prepare }: YamlReading): YamlText {
-  // Line ends of old Macs and blanks that do not break: the parser takes them for text.
+  // Normalise lone CR line ends and no-break spaces, which the parser would treat as content.
   const text = written.replaceAll(/\r(?!\n)/g, '\n').replaceAll('\u00A0', ' ');
   const lines = new LineCounter();
   const [document, second] = yamlDocuments(text, { name, lines });
@@ -38,7 +42,7 @@ export function readYaml(written: string, { name, empty, prepare }: YamlReading)
   if (second) throw new LabError('bad-file', `${placeOf(second.range[0])}: ${yamlProblem('MULTIPLE_DOCS')}.`);
   prepare?.(document);
   const given = valueOf(document, name);
-  // Likely a file that was not saved, or not fetched.
+  // Reject an empty file: it is probably one that was not saved or downloaded properly.
   if (given === null) throw new LabError('bad-file', `${name} is empty: ${empty}`);
   return { document, given, placeOf };
 }
@@ -55,12 +59,12 @@ function valueOf(document: Document.Parsed, name: string): unknown {
   }
 }
 
-/** A value such as 1.10 is text here and no number, and so are `true` and `off`. */
+/** Turns a YAML scalar back into its source text, so that `1.10` or `true` stays a string. */
 export function keepAsTyped(value: unknown): void {
   if (isScalar(value) && typeof value.value !== 'string' && value.source !== '') value.value = value.source;
 }
 
-/** Where in the text the value is that a schema refused, or the nearest thing around it that is there. */
+/** Returns the text offset of the value that failed validation, or of its nearest existing ancestor. */
 export function offsetOf(document: Document.Parsed, issue: z.core.$ZodIssue): number {
   for (let depth = issue.path.length; depth >= 0; depth -= 1) {
     const node: unknown = document.getIn(issue.path.slice(0, depth), true);
@@ -73,7 +77,7 @@ export function offsetOf(document: Document.Parsed, issue: z.core.$ZodIssue): nu
   return 0;
 }
 
-/** The mistakes in a text that is not valid YAML. JSON is YAML, too. */
+/** User-facing messages for YAML syntax errors, by error code. They also cover JSON, which is parsed as YAML. */
 const YAML_PROBLEMS: Readonly<Partial<Record<ErrorCode, string>>> = {
   MULTIPLE_DOCS:
     'a second document begins here; a file holds one experiment, sweep or scenario, so split it into two files',
