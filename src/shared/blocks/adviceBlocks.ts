@@ -61,7 +61,10 @@ function figureRow({ name, label, value, goal, basis }: AdviceFigure): [Cell, Ce
   ];
 }
 
-/** What simulated or real crashes say about the goals that crashes can decide. A goal without a verdict has no limit. */
+/**
+ * Shows the p99 downtime and split-vote rate of simulated or real crashes, with a verdict for each goal that has a
+ * limit.
+ */
 export function checkedFacts(
   { p99DowntimeMs, splitVotes }: Pick<Verification, 'p99DowntimeMs' | 'splitVotes'>,
   verdicts: Partial<Record<GoalName, GoalVerdict>>,
@@ -76,7 +79,7 @@ export function checkedFacts(
   ]);
 }
 
-/** The recommended setting for the user's own implementation, in large type. */
+/** Shows the recommended timeout range, heartbeat and median downtime as prominent facts. */
 export function recommendationFacts({ recommended }: Advice): Block | null {
   const { heartbeatMs, outlook } = recommended;
   return facts(
@@ -89,12 +92,12 @@ export function recommendationFacts({ recommended }: Advice): Block | null {
   );
 }
 
-/** Whether the recommendation is only the nearest setting, because none meets the goals. */
+/** Returns true if no setting meets the goals, so that the recommendation is only the closest one. */
 export function isNearest({ recommended, forSplitLimit }: Recommendation): boolean {
   return !recommended.feasible && forSplitLimit === null;
 }
 
-/** The answer in a line, for the terminal. */
+/** Builds the one-line recommendation for the terminal, preceded by any warnings. */
 export function recommendationLead(recommendation: Recommendation): Block[] {
   const { recommended, warnings } = recommendation;
   const title = isNearest(recommendation) ? 'Nearest' : 'Recommended';
@@ -104,7 +107,7 @@ export function recommendationLead(recommendation: Recommendation): Block[] {
   );
 }
 
-/** The recommended range compared with the current one. @param currentName the label of the current range's row */
+/** Compares the recommended range with the current one. @param currentName label of the current range's row */
 export function tradeBlocks(
   { current, recommended, forSplitLimit, trade, why }: Recommendation,
   currentName: string,
@@ -137,7 +140,7 @@ export function environmentInWords({ request: { environment } }: Advice): string
   );
 }
 
-/** The evidence for a recommended range. */
+/** Builds the report blocks that justify a recommended range: comparison, prediction, check and alternatives. */
 export function adviceBlocks(advice: Advice): Block[] {
   const { recommended, request, verified, alternatives, leaders } = advice;
   const stated = FAILOVER_GOALS.filter((name) => request.statedGoals?.includes(name));
@@ -166,7 +169,7 @@ export function adviceBlocks(advice: Advice): Block[] {
   );
 }
 
-/** What to expect while each site has the leader. */
+/** Builds a table of the predicted performance for each site as leader. Returns null if `leaders` is empty. */
 export function leaderSection(leaders: readonly LeaderOutlook[]): Block | null {
   if (leaders.length === 0) return null;
   const tip =
@@ -188,7 +191,7 @@ export function assumptionSection({ assumptions }: Pick<Advice, 'assumptions'>):
   return section('Assumptions', text(assumptions, 'soft'));
 }
 
-/** The verdict for a system, with its reasons. */
+/** Builds the blocks for a system's verdict, reasons and warnings. */
 export function verdictBlocks({
   description,
   verdict,
@@ -208,7 +211,7 @@ export function verdictBlocks({
   );
 }
 
-/** The present setting of a system, and the advised one if it differs. */
+/** Builds a section for a system's current setting, and another for the advised setting if a change is advised. */
 export function judgedSettings(
   advice: SystemAdvice,
 ): { readonly title: string; readonly judged: JudgedSetting; readonly block: Block | null }[] {
@@ -227,13 +230,13 @@ export function judgedSettings(
   ];
 }
 
-/** The configurations to paste, in order, and how to apply them. */
+/** Builds the rollout section: the configuration for each step, followed by instructions. */
 export function rolloutSection(
   place: string,
   steps: readonly string[],
   how: readonly string[],
 ): Block | null {
-  // A step says when it is due and not where, because some systems take one command for all servers.
+  // The label states when to apply a step, not on which server: some systems use one command for all servers.
   const labelOf = (i: number) =>
     `Step ${i + 1} of ${steps.length}${i === 0 ? '' : `, once step ${i} is in effect on every server`}`;
   return section(

@@ -2,20 +2,20 @@ import { plainLine } from '../basics/plainLine';
 import type { Figure } from '../figures/plot';
 
 /**
- * The one description of a result, which the terminal, the HTML report and the window draw. Build blocks with the
- * functions below: they make users' text safe to print, and leave out what is empty.
+ * An output-independent piece of a result, rendered by the terminal, the HTML report and the UI. Create blocks with
+ * this module's builder functions, which sanitize user text and omit empty content.
  */
 export type Block =
   | { readonly kind: 'lead'; readonly value: Value }
   | { readonly kind: 'text'; readonly value: Value }
   | { readonly kind: 'list'; readonly items: readonly string[] }
-  /** Prominent facts are the few numbers that answer the question. */
+  /** A list of name-value pairs. `isProminent` highlights the few numbers that are the main result. */
   | { readonly kind: 'facts'; readonly rows: readonly Fact[]; readonly isProminent: boolean }
   | Table
-  /** Only reports draw figures. A screen places its charts itself. */
+  /** A figure, rendered only in HTML reports. The UI places its own charts. */
   | { readonly kind: 'figure'; readonly figure: Figure; readonly caption: string }
   | { readonly kind: 'code'; readonly text: string; readonly label: string }
-  /** Lines of a file, each with its source as the `detail`. */
+  /** Lines quoted from a file, each with its source in `detail`. */
   | { readonly kind: 'quote'; readonly lines: readonly Value[] }
   | Section;
 
@@ -23,7 +23,7 @@ export interface Section {
   readonly kind: 'section';
   readonly title: Value;
   readonly blocks: readonly Block[];
-  /** The reader opens a folded section. The terminal prints it open. */
+  /** Whether the section starts collapsed. The terminal always prints it expanded. */
   readonly isFolded: boolean;
 }
 
@@ -31,9 +31,9 @@ export interface Table {
   readonly kind: 'table';
   readonly caption: string;
   readonly head: readonly Value[];
-  /** The first value of a row is its heading. */
+  /** The table's rows. The first value of each row is the row heading. */
   readonly rows: readonly (readonly Value[])[];
-  /** Numbers are aligned to the right. */
+  /** Whether the table holds numbers, which are right-aligned. */
   readonly isNumeric: boolean;
 }
 
@@ -47,18 +47,18 @@ export type Tone = 'strong' | 'soft' | 'good' | 'warn' | 'bad';
 export interface Value {
   readonly text: string;
   readonly tone?: Tone;
-  /** Shown smaller, beside or beneath the text: an interval, a source. */
+  /** Secondary text shown smaller beside or below the value, such as a confidence interval or a source. */
   readonly detail?: string;
-  /** Whether the value meets its goal. */
+  /** A label stating whether the value meets its goal, such as "met" or "missed". */
   readonly verdict?: Value;
-  /** An explanation for the pointer. */
+  /** Tooltip text. */
   readonly tip?: string;
-  /** As the name of a fact: the fact belongs to the one before it. */
+  /** On the name of a fact, marks that fact as a sub-item of the preceding one. */
   readonly isMinor?: boolean;
 }
 
 export type Cell = string | Value;
-/** Nested lists are flattened, and `null` and `false` are left out. */
+/** A list of parts in which nested lists are flattened, and `null` and `false` are dropped. */
 export type Parts<Part> = readonly (Part | null | false | Parts<Part>)[];
 type Row = readonly [name: Cell, value: Cell];
 
@@ -77,7 +77,7 @@ export function lead(cell: Cell): Block {
   return { kind: 'lead', value: valueOf(cell) };
 }
 
-/** A paragraph for each sentence that is given. */
+/** Builds one paragraph per string, skipping null and empty strings. */
 export function text(sentences: string | null | readonly (string | null)[], tone?: Tone): Block[] {
   return [sentences]
     .flat()
@@ -97,18 +97,18 @@ export function facts(given: readonly (Row | null | false)[], isProminent = fals
 
 type Rows = readonly (readonly Cell[] | false)[];
 
-/** A table of words. */
+/** Builds a table of left-aligned text. Rows that are `false` are omitted. */
 export function table(head: readonly Cell[], given: Rows, caption = ''): Table {
   const rows = given.flatMap((row) => (row ? [row.map(valueOf)] : []));
   return { kind: 'table', caption, head: head.map(valueOf), rows, isNumeric: false };
 }
 
-/** A table of numbers. */
+/** Builds a table of right-aligned numbers. */
 export function numbers(head: readonly Cell[], rows: Rows, caption = ''): Table {
   return { ...table(head, rows, caption), isNumeric: true };
 }
 
-/** @param caption sentences */
+/** Builds a figure block. @param caption sentences to join into the caption; `false` entries are skipped */
 export function figure(drawn: Figure, ...caption: readonly (string | false)[]): Block {
   return { kind: 'figure', figure: drawn, caption: caption.filter(Boolean).join(' ') };
 }

@@ -4,11 +4,11 @@ import type { Metric, Reading } from '../results/metrics';
 import { readingParts } from '../results/metricWords';
 import type { Value } from './blocks';
 
-/** Each kind of number is formatted here, for every output. */
+/** Formatters that turn numbers into table cells, shared by all outputs. */
 
 export const NOT_KNOWN: Value = { text: UNKNOWN, tone: 'soft' };
 
-/** A rate always comes with its interval and counts. @param more further details */
+/** Formats a rate with its 95% confidence interval and counts. @param more extra details to append */
 export function rateCell(rate: Proportion, ...more: readonly string[]): Value {
   if (rate.value === null) return NOT_KNOWN;
   const details = [`95% CI ${interval(rate)}`, `${count(rate.successes)} of ${count(rate.n)}`, ...more];
@@ -26,7 +26,7 @@ export function decimal(value: number | null, digits = 1): string {
   return value === null ? UNKNOWN : value.toFixed(digits);
 }
 
-/** "+3.1", "−0.4". */
+/** Formats a number with an explicit sign, such as "+3.1" or "−0.4". */
 export function signed(value: number, digits = 1): string {
   return `${value < 0 ? '−' : '+'}${Math.abs(value).toFixed(digits)}`;
 }

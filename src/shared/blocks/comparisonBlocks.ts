@@ -10,11 +10,11 @@ import {
 import { blocksOf, folded, section, table, text, type Block, type Cell } from './blocks';
 import { decimal, estimateCell, NOT_KNOWN, rateCell, readingCell, signed } from './cells';
 
-/** More runs than this continue in another table. */
+/** Maximum number of runs per comparison table. Further runs continue in another table. */
 const RUNS_PER_TABLE = 6;
 const QUANTILES = ['p50', 'p90', 'p95', 'p99'] as const;
 
-/** How each run differs from the baseline, in words. */
+/** Builds sections that describe in prose how each run differs from the baseline. */
 export function differenceBlocks({ runs, baseline, differences }: Comparison): Block[] {
   const titleOf = (runId: string) => `${labelOf(runs, runId)} vs ${labelOf(runs, baseline)}`;
   return blocksOf(
@@ -33,7 +33,7 @@ function labelOf(runs: readonly ComparedRun[], id: string): string {
   return runs.find(({ runId }) => runId === id)?.label ?? id;
 }
 
-/** The runs side by side: the results, then the settings that differ. */
+/** Builds tables with one column per run, listing the results and then the settings that differ. */
 export function comparedNumbers({ runs, settings }: Comparison): Block[] {
   const row = (name: string, cellOf: (run: ComparedRun) => Cell) => [name, ...runs.map(cellOf)];
   const rows = [
@@ -63,7 +63,7 @@ export function comparedNumbers({ runs, settings }: Comparison): Block[] {
   );
 }
 
-/** The numbers behind `differenceBlocks`. */
+/** Builds a table of each run's differences from the baseline: median downtime, split votes and KS distance. */
 export function differenceTable({ runs, differences }: Comparison): Block {
   const rowOf = ({ runId, medianMs, splitVoteRate, ks }: RunDifference) => [
     labelOf(runs, runId),

@@ -23,11 +23,11 @@ export function quotedLines(lines: readonly QuotedLine[]): Block | null {
   return quote(lines.map(({ file, line, text: logged }) => ({ text: logged, detail: `${file}:${line}` })));
 }
 
-/** The warnings and errors that matter most, each with an example. Only the first can add a remedy to the advice. */
+/** Lists the most important logged warnings and errors, each with an example line. Only the first may add a remedy. */
 export function complaintBlocks({ complaints, remedy }: Diagnosis): Block[] {
   return complaints.flatMap((complaint, place) => {
     const { cause, role, example } = complaint;
-    // Whether a member that refused connections is still down is for the advice to say.
+    // Skip the remedy for refused connections: the main advice states whether that member is still down.
     const step = place === 0 && role === 'lasts' && cause?.id !== 'refused' ? (cause?.remedy ?? '') : '';
     return blocksOf(
       text([complaintInWords(complaint), remedy.headline.includes(step) ? null : step]),
@@ -36,7 +36,7 @@ export function complaintBlocks({ complaints, remedy }: Diagnosis): Block[] {
   });
 }
 
-/** A loss of the leader that no election ended, and members that cannot be reached. */
+/** Describes a leader loss that no election resolved or, if there is none, the unreachable members. */
 export function unresolvedBlocks({ unresolved, unreachable, remedy }: Diagnosis): Block[] {
   if (unresolved === null) {
     return unreachable.flatMap(({ member, evidence }) =>
@@ -54,7 +54,7 @@ export function unresolvedBlocks({ unresolved, unreachable, remedy }: Diagnosis)
   );
 }
 
-/** Why an election happened, without the lines that show it. */
+/** Builds the paragraphs that explain an election's cause, without the supporting log lines. */
 export function explanationBlocks(election: Election): Block[] {
   const { explanation, candidates, wouldDecide, account } = election;
   if (account?.statedCause) return text(explanation);
@@ -82,7 +82,7 @@ export function electionSection(election: Election, hasEvidence: boolean): Block
   );
 }
 
-/** The change of settings, and what else to do about each cause. */
+/** Builds the blocks for the advised settings change and for the further actions on each cause. */
 export function remedyBlocks({ headline, current, change, actions }: Remedy): Block[] {
   return blocksOf(
     current &&
@@ -100,7 +100,7 @@ export function remedyBlocks({ headline, current, change, actions }: Remedy): Bl
   );
 }
 
-/** The system, the period and the settings that the input shows. */
+/** Builds paragraphs on the system, time period, settings and parse coverage of the diagnosed logs. */
 export function inputBlocks(diagnosis: Diagnosis): Block[] {
   const { members, span, remedy } = diagnosis;
   const { current, change } = remedy;
@@ -117,7 +117,7 @@ export function inputBlocks(diagnosis: Diagnosis): Block[] {
   ]);
 }
 
-/** How each file was read: logs first, and unused files last. */
+/** Describes how each input file was read. Logs come first, and other files that were not used come last. */
 export function fileUses({ files, remedy }: Diagnosis): {
   readonly name: string;
   readonly words: string;
@@ -141,7 +141,7 @@ export function fileUses({ files, remedy }: Diagnosis): {
   ];
 }
 
-/** The summary of a watch, and the command that turns it into advice. */
+/** Builds the summary of a `watch` session, with the `advise` command line that uses its measurements. */
 export function watchedBlocks({ rows, advise }: WatchSummary): Block[] {
   return blocksOf(
     facts(rows),

@@ -34,7 +34,7 @@ export function figure16Verdict({ line, medianDifference, distance, within }: Fi
   return { text: reasons.filter(Boolean).join('; '), tone: 'warn' };
 }
 
-/** The paper's downtimes alone, for as long as no line is reproduced. */
+/** Builds a table of only the Raft paper's downtimes, shown until a line of Figure 16 has been reproduced. */
 export function publishedFigure16Table(statistics: readonly (keyof DowntimeStatistics)[]): Table {
   const rows = FIGURE_16_LINES.map((line) => [
     lineName(line),
@@ -43,7 +43,7 @@ export function publishedFigure16Table(statistics: readonly (keyof DowntimeStati
   return numbers(['timeouts', ...statistics], rows, 'Published downtime, ms. Reproduce adds ours.');
 }
 
-/** Our downtimes beside the published ones. `ours` is null until a line is reproduced. */
+/** Builds a table of reproduced and published downtimes. A line's `ours` is null until it has been reproduced. */
 export function figure16Table(
   lines: readonly { readonly line: Figure16Line; readonly ours: Figure16Comparison | null }[],
   statistics: readonly (keyof DowntimeStatistics)[],
@@ -82,13 +82,17 @@ export function thesisWanVerdict({ meanDifference, within }: ThesisWanComparison
 
 const THESIS_WAN_HEAD = ['of five servers', 'published mean, ms'];
 
-/** The thesis' means alone, for as long as no setting is simulated. */
+/** Builds a table of only the thesis's mean election times, shown until a setting has been simulated. */
 export function publishedThesisWanTable(): Table {
   const rows = THESIS_WAN_SETTINGS.map(({ publishedMeanMs }, i) => [FAILED[i] ?? '', count(publishedMeanMs)]);
   return numbers(THESIS_WAN_HEAD, rows, 'Published time to elect a leader. Reproduce adds ours.');
 }
 
-/** @param all in the order of `THESIS_WAN_SETTINGS`; null or missing until simulated */
+/**
+ * Builds a table of the thesis's mean WAN election times beside the simulated means.
+ *
+ * @param all results in the order of `THESIS_WAN_SETTINGS`; null or missing until simulated
+ */
 export function thesisWanTable(all: readonly (ThesisWanComparison | null)[]): Table {
   const rows = THESIS_WAN_SETTINGS.map(({ publishedMeanMs }, i) => {
     const ours = all[i] ?? null;

@@ -35,13 +35,13 @@ export interface RunResult {
   readonly experiment: Experiment;
   readonly summary: RunSummary;
   readonly agreement: RunAgreement | null;
-  /** The 95% intervals of the downtime's quantiles. Defaults to those of the summary. */
+  /** The 95% confidence intervals of the downtime quantiles. Defaults to `summary.downtimeIntervals`. */
   readonly intervals?: Partial<Record<keyof DowntimeQuantiles, QuantileInterval | null>>;
 }
 
 const TONES: Readonly<Record<Verdict, Tone>> = { agrees: 'good', differs: 'warn', 'too-few': 'soft' };
 
-/** What a run measured, beside what was predicted. */
+/** Builds the report blocks for a run's results, with the prediction for comparison if there is one. */
 export function runBlocks(run: RunResult): Block[] {
   const { experiment, summary, agreement } = run;
   const { trials, clean, capped, safety } = summary;
@@ -63,7 +63,7 @@ export function runBlocks(run: RunResult): Block[] {
   );
 }
 
-/** What makes a result differ from what its settings say. */
+/** Builds caveats on a result: scheduled faults that were skipped, and effects of the machine or of fast mode. */
 export function caveatBlocks(experiment: Experiment | null, summary: RunSummary): Block[] {
   return blocksOf(
     text(skippedFaultsInWords(summary), 'warn'),
@@ -101,7 +101,7 @@ function runFacts({ experiment, summary, agreement }: RunResult): Block | null {
   ]);
 }
 
-/** The head of a table whose rows are made by `quantileRow`. */
+/** The header of a table whose rows come from `quantileRow`. */
 export const QUANTILE_HEAD = ['Downtime, ms', ...DOWNTIME_QUANTILES];
 
 export function quantileRow(name: string, downtimeMs: DowntimeQuantiles): string[] {
@@ -118,7 +118,7 @@ function downtimeTable({
     const interval = intervals[name];
     return { text: interval ? (boundsInWords(interval, decimal) ?? '') : '', tone: 'soft' };
   });
-  // Extremes depend on the number of trials, so those of the simulation are not comparable.
+  // Omit the predicted minimum and maximum: extremes depend on the number of trials, so they are not comparable.
   const predicted = DOWNTIME_QUANTILES.map((name) =>
     name === 'min' || name === 'max' ? '' : decimal(agreement?.predicted.downtimeMs[name] ?? null),
   );

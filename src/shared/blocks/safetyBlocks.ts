@@ -10,7 +10,7 @@ const TONES: Readonly<Record<SafetyVerdict, Tone>> = {
   unchecked: 'soft',
 };
 
-/** Each property with its verdict. @param isExplained adds what the property guarantees */
+/** Builds a table of safety properties and verdicts. @param isExplained adds a column with each property's guarantee */
 export function propertyTable(results: readonly PropertyResult[], isExplained: boolean): Table {
   return table(
     ['Property', 'Verdict', 'Checked', ...(isExplained ? ['Guarantee'] : [])],

@@ -14,7 +14,7 @@ import type { Sweep } from '../sweep/sweep';
 import type { SweepData } from '../sweep/sweepData';
 import { blocksOf, numbers, section, text, type Block, type Cell } from './blocks';
 
-/** Axes that may have a knee, the likeliest first. */
+/** The timeout axes along which to search for a knee, in order of preference. */
 const TIMEOUT_AXES: readonly SettingId[] = [
   'electionTimeout',
   'timeoutWidth',
@@ -22,7 +22,7 @@ const TIMEOUT_AXES: readonly SettingId[] = [
   'electionTimeoutMin',
 ];
 
-/** What to keep rare, for the kinds of experiment that measure it. */
+/** The spurious election metrics to find knees for, each with its criterion and section title. */
 const WISHES: readonly (readonly [MetricId, KneeCriterion, string])[] = [
   ['spurious', FEW_SPURIOUS_ELECTIONS, 'Spurious elections stay at one per hour or fewer'],
   [
@@ -32,7 +32,10 @@ const WISHES: readonly (readonly [MetricId, KneeCriterion, string])[] = [
   ],
 ];
 
-/** Under a fault schedule the hourly rate depends on how the faults are spaced, so the count is shown, and no knee. */
+/**
+ * Returns true if a sweep should show election counts and no knee. With a fault schedule, the hourly rate would only
+ * reflect how the faults are spaced.
+ */
 export function countsElections(sweep: Sweep): boolean {
   return sweep.base.conditions.timeline.length > 0 && headlinesOf(sweep).some(({ id }) => id === 'spurious');
 }
@@ -41,7 +44,7 @@ export function electionCount(summary: RunSummary): string {
   return summary.spurious === undefined ? UNKNOWN : count(summary.spurious.elections);
 }
 
-/** One row per cell. Beneath a value is its 95% interval, where known. */
+/** Builds a table with one row per sweep cell, showing each value's 95% confidence interval where known. */
 export function cellsTable({ sweep, cells }: SweepData): Block {
   const axes = sweep.axes.map(axisLook);
   const metrics = headlinesOf(sweep);
@@ -74,7 +77,10 @@ export function cellsTable({ sweep, cells }: SweepData): Block {
   );
 }
 
-/** A table per metric: the first axis down, the last across, and a set of tables for each value of the others. */
+/**
+ * Builds one table per metric, with the first axis as rows and the last as columns. The set of tables is repeated for
+ * each combination of the other axes' values.
+ */
 export function gridTables({ sweep, cells }: SweepData, rows: SweepAxis, across: SweepAxis): Block[] {
   const between = sweep.axes.slice(1, -1);
   const shown = [
@@ -102,7 +108,7 @@ export function gridTables({ sweep, cells }: SweepData, rows: SweepAxis, across:
   });
 }
 
-/** The range that the rule prefers, for each combination of the other axes. */
+/** Builds a section with the recommended timeout range for each combination of the other axes' values. */
 export function recommendedSection({ sweep, cells }: SweepData): Block | null {
   const along = rangeAxis(sweep);
   if (along === null) return null;
@@ -124,7 +130,7 @@ export function recommendedSection({ sweep, cells }: SweepData): Block | null {
   );
 }
 
-/** From which timeout on the unwanted events stay rare, for each combination of the other axes. */
+/** Builds sections with the smallest timeout from which spurious elections stay rare, per combination of other axes. */
 export function kneeSections({ sweep, cells }: SweepData): Block[] {
   const { axes } = sweep;
   const along =
@@ -147,7 +153,7 @@ export function kneeSections({ sweep, cells }: SweepData): Block[] {
   );
 }
 
-/** The cells that could not run, by their reasons. */
+/** Builds one warning per failure reason, listing the sweep cells that could not run. */
 export function failureBlocks({ sweep, cells }: SweepData): Block[] {
   const axes = sweep.axes.map(axisLook);
   const reasons = new Set(cells.flatMap(({ problem }) => problem ?? []));
@@ -162,7 +168,7 @@ export function failureBlocks({ sweep, cells }: SweepData): Block[] {
   );
 }
 
-/** "Latency 5 ms". */
+/** Formats the axis value at index `place` with its label and unit, such as "Latency 5 ms". */
 function inWords(axis: SweepAxis, place: number): string {
   const { label, unit } = axisLook(axis);
   return `${label} ${withUnit(axis.values[place] ?? '', unit)}`;
