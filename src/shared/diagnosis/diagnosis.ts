@@ -2,27 +2,27 @@ import type { SystemAdvice } from '../predict/systemAdvice';
 import type { SystemSetting } from '../systems/system';
 import type { Cause, Findings } from './findings';
 
-/** What the logs show, and what to do about it. Plain data; any text in it may come from users' files. */
+/** The findings from a cluster's logs, with a recommended remedy. Any text in it may come from untrusted files. */
 export interface Diagnosis extends Findings {
   readonly remedy: Remedy;
 }
 
 export interface Remedy {
-  /** What to do, in one or two sentences. */
+  /** The recommended action, in one or two sentences. */
   readonly headline: string;
-  /** Null if the settings could not be determined; `notes` says why. */
+  /** The cluster's current setting. Null if it could not be determined, in which case `notes` explains why. */
   readonly current: CurrentSetting | null;
-  /** Null where no other setting would have helped. */
+  /** The recommended settings change, or null if no other setting would have helped. */
   readonly change: SettingChange | null;
-  /** What helps other than the change, by cause, the most frequent first. */
+  /** Recommended actions besides the settings change, grouped by election cause, most frequent first. */
   readonly actions: readonly RemedyAction[];
-  /** The advisor's full answer. Null if it was not needed, or if it failed; then `notes` says so. */
+  /** The advisor's full result. Null if the advisor was not needed or failed; a failure is reported in `notes`. */
   readonly advice: SystemAdvice | null;
-  /** The files that are not logs. */
+  /** The input files that are not logs, and how each was used. */
   readonly otherFiles: readonly OtherFileUse[];
-  /** Assumptions, conflicts and limits. Each is a sentence. */
+  /** Sentences on the assumptions, conflicts and limits of the diagnosis. */
   readonly notes: readonly string[];
-  /** Null without a change, or without a stall of known length. */
+  /** The parameters for replaying the logged stalls. Null if no change is advised or no stall has a known length. */
   readonly replay: Replay | null;
 }
 
@@ -30,29 +30,32 @@ export interface RatedSetting {
   readonly setting: SystemSetting;
   /** The longest pause of the leader that never causes an election. */
   readonly survivesPauseMs: number;
-  /** Predicted time without a leader after it crashes. */
+  /** Predicted time without a leader after a leader crash. */
   readonly crashDowntimeMs: { readonly p50: number | null; readonly p99: number | null };
 }
 
 export interface CurrentSetting extends RatedSetting {
-  /** Where the timeouts come from. `given`: from the user. `assumed`: the system's defaults. */
+  /**
+   * The source of the current timeouts: the user (`given`), the logs, a configuration file, or the defaults
+   * (`assumed`).
+   */
   readonly source: 'given' | 'logs' | 'file' | 'assumed';
 }
 
 export interface SettingChange extends RatedSetting {
-  /** Places in `Findings.elections`, from 0, of those that cannot happen with this setting. */
+  /** 0-based indices in `Findings.elections` of the elections that this setting would have prevented. */
   readonly prevented: readonly number[];
-  /** Where the configuration belongs, such as "the command line". */
+  /** The location in which to put the configuration, such as "the command line". */
   readonly place: string;
-  /** Configurations to paste. Each goes on all servers before the next. */
+  /** The configuration text of each rollout step. Each step is applied to all servers before the next. */
   readonly steps: readonly string[];
-  /** How to apply a step without an outage. */
+  /** Instructions for applying a rollout step without an outage. */
   readonly rollout: string;
 }
 
 export interface RemedyAction {
   readonly cause: Cause;
-  /** `what` and `statedCause` are those of the elections' `account`, where the action follows from it. */
+  /** The `what` of the elections' `Account` if the action is derived from one, otherwise null. */
   readonly what: string | null;
   readonly statedCause: string | null;
   readonly elections: number;
@@ -61,27 +64,27 @@ export interface RemedyAction {
 
 export interface OtherFileUse {
   readonly name: string;
-  /** Null if it was not used. */
+  /** The purpose for which the file was used, or null if it was not used. */
   readonly usedAs: 'configuration' | 'disk' | 'network' | null;
-  /** How it was read, or why it was not used. */
+  /** A description of how the file was read, or of why it was not used. */
   readonly detail: string;
 }
 
-/** Where a replay runs: the lab's own nodes in virtual time, or real etcd members. */
+/** The engines that can replay logged stalls: built-in nodes in virtual time, or real etcd members. */
 export const REPLAY_ENGINES = ['simulation', 'etcd'] as const;
 export type ReplayEngine = (typeof REPLAY_ENGINES)[number];
 
 export interface Replay {
-  /** Those that `replayFile` accepts for this diagnosis. */
+  /** The engines that `replayFile` accepts for this diagnosis. */
   readonly engines: readonly ReplayEngine[];
   readonly nodes: number;
-  /** Stalls of the leader, ascending. */
+  /** Durations of the leader stalls to replay, in ascending order. */
   readonly stallsMs: readonly number[];
 }
 
 export interface DiagnoseSettings {
-  /** The current configuration as text. It overrides the logs and any configuration file. */
+  /** The text of the current configuration. Overrides the settings in the logs and in any configuration file. */
   readonly present?: string | undefined;
-  /** The number of voters. It overrides the logs. */
+  /** The number of voting members. Overrides the number found in the logs. */
   readonly nodes?: number | undefined;
 }

@@ -25,7 +25,7 @@ const COLUMNS: Readonly<Record<string, (election: Election, isPrevented: boolean
 
 export const CSV_HEADER = Object.keys(COLUMNS).join(',');
 
-/** One row for each election. */
+/** Formats a diagnosis as CSV with one row per election. */
 export function electionsCsv({ elections, remedy: { change } }: Diagnosis): string {
   const prevented = new Set(change?.prevented);
   const rows = elections.map((election, place) =>

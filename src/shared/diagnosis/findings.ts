@@ -2,7 +2,7 @@ import type { StampedFact } from '../cluster/facts';
 import type { TracedDisturbance } from '../results/trace';
 import type { SystemId } from '../systems';
 
-/** What the logs of a cluster say about its elections. Times are ms since 1970. All text comes from users' files. */
+/** Types for the elections found in a cluster's logs. Times are Unix ms. All text comes from untrusted files. */
 
 export const CAUSES = [
   'startup',
@@ -23,22 +23,25 @@ export type LoggedSystem = Extract<
 
 export interface QuotedLine {
   readonly file: string;
-  /** From 1. */
+  /** 1-based line number in the file. */
   readonly line: number;
   readonly member: string;
   readonly atMs: number | null;
-  /** Without its wrappers, and shortened if it is long. */
+  /** The log message without its wrappers (such as journald or container prefixes), shortened if it is long. */
   readonly text: string;
 }
 
 export interface LoggedStall {
   readonly member: string;
-  /** When it ended. */
+  /** Time at which the stall ended, Unix ms. Null if the log has no timestamp. */
   readonly atMs: number | null;
   readonly ms: number;
-  /** `disk`: a sync. `process`: the member logged the delay but not its reason. `inferred`: from its peers' logs; it lasted at most so long. */
+  /**
+   * The kind of stall. `disk`: a slow sync. `process`: the member logged a delay but no reason. `inferred`: deduced
+   * from its peers' logs, so the length is an upper bound.
+   */
   readonly kind: 'disk' | 'process' | 'inferred';
-  /** Null where the logs do not say who led. */
+  /** Whether the stalled member was the leader. Null if the logs do not show who was leader. */
   readonly wasLeader: boolean | null;
 }
 
@@ -49,7 +52,10 @@ export interface FailedTerm {
   readonly isSplitVote: boolean;
 }
 
-/** Nodes are places in `Findings.members`, from 1. Times are relative to the election's `atMs`. */
+/**
+ * The events around one election. Node ids are 1-based indices into `Findings.members`, and times are relative to the
+ * election's `atMs`.
+ */
 export interface ElectionTimeline {
   readonly fromMs: number;
   readonly toMs: number;
@@ -59,16 +65,20 @@ export interface ElectionTimeline {
 }
 
 /**
- * `elections`: the fault can cost a leader or keep a member out of the cluster. `service`: the fault needs fixing, but
- * explains no election. `none`: the message is harmless, or only a symptom of what other lines show.
+ * The impact of a logged warning or error.
+ * - `elections`: the fault can depose a leader or keep a member out of the cluster.
+ * - `service`: the fault needs fixing, but explains no election.
+ * - `none`: the message is harmless, or only a symptom of a problem that other lines show.
  */
 export type Harm = 'elections' | 'service' | 'none';
 
-/** Warnings and errors of one pattern, or of one stated cause. */
+/** A group of logged warnings and errors that share a message pattern or a known cause. */
 export interface Complaint {
-  /** The most frequent message, with `*` for addresses, IDs and numbers. */
+  /** The group's most frequent message, with addresses, IDs and numbers replaced by `*`. */
   readonly pattern: string;
-  /** Null where Raft Lab has no rule for the message. `remedy` is null for a symptom or a harmless message. */
+  /**
+   * The known cause of the message, or null if no rule matches it. `remedy` is null for a symptom or harmless message.
+   */
   readonly cause: {
     readonly id: string;
     readonly what: string;
@@ -76,64 +86,75 @@ export interface Complaint {
     readonly remedy: string | null;
   } | null;
   readonly count: number;
-  /** The most frequent first. */
+  /** The members that logged the message, with their counts, most frequent first. */
   readonly members: readonly { readonly name: string; readonly count: number }[];
   readonly span: { readonly fromMs: number; readonly toMs: number } | null;
   readonly example: QuotedLine;
   /**
-   * Why the complaint is listed. `explains`: the stated cause of a lost leader. `lasts`: a stated cause, or a dominant
-   * message without a rule, that goes on when the logs end or accompanies a lost leader. `precedes`: first logged just before a
-   * leader was lost. `frequent`: none of these.
+   * The reason this group of log messages is listed.
+   * - `explains`: it is the logged cause of a leader loss.
+   * - `lasts`: it is a known cause or a dominant unknown message, and persists to the end of the logs or accompanies a
+   * leader loss.
+   * - `precedes`: it first appeared just before a leader loss.
+   * - `frequent`: none of the above.
    */
   readonly role: 'explains' | 'lasts' | 'precedes' | 'frequent';
 }
 
-/** How a leader was lost, as far as the lines before the next leader show. */
+/** An explanation of how a leader was lost, based on the log lines before the next leader was elected. */
 export interface Account {
-  /** A clause that does not begin with a name. */
+  /** A clause summarizing the leader loss. It never begins with a member's name, so it can be capitalized. */
   readonly summary: string;
-  /** Completes "3 elections followed …". */
+  /** A noun phrase for the cause, which completes "3 elections followed …". */
   readonly what: string;
   readonly nextStep: string;
-  /** The `id` of the cause that a log states, if one does. */
+  /** The `id` of the cause that a log states explicitly, or null if no log states one. */
   readonly statedCause: string | null;
-  /** The stall, or the gap in contact, that a timeout would have had to outlast. Null if no timeout could help. */
+  /** Length of the stall or loss of contact that the election timeout had to outlast. Null if no timeout could help. */
   readonly pauseMs: number | null;
 }
 
-/** A term that was won. */
+/** An election that produced a leader, reconstructed from logs. */
 export interface Election {
-  /** Null where the log has no terms. */
+  /** The term that was won, or null if the logs do not record terms. */
   readonly term: number | null;
   readonly leader: string;
   readonly atMs: number | null;
   readonly previousLeader: string | null;
-  /** Null for `startup`, and where the logs do not show when the previous leader was lost. */
+  /**
+   * The time without a leader before this election. Null at startup, or if the logs do not show when the leader was
+   * lost.
+   */
   readonly leaderless: {
     readonly ms: number;
-    /** The logs do not show the moment of the loss, or have whole seconds. */
+    /** True if the real duration may be longer: the logs miss the moment of the loss, or have only whole seconds. */
     readonly isLowerBound: boolean;
   } | null;
-  /** Since the previous election. `failedTerms` lists the last 100 at most. */
+  /** Number of failed terms since the previous election. `failedTerms` lists at most the last 100. */
   readonly failedTermCount: number;
   readonly failedTerms: readonly FailedTerm[];
-  /** Null where the logs have no terms. */
+  /** Number of failed terms with a split vote. Null if the logs do not record terms. */
   readonly splitVotes: number | null;
   readonly cause: Cause;
-  /** The member that crashed, stopped, handed over, stalled or was cut off. */
+  /** The member that caused the election by crashing, stopping, handing over, stalling or being partitioned. */
   readonly member: string | null;
-  /** The stall that caused it, if its length is known. */
+  /** The stall that caused the election. Null if there was none or its length is unknown. */
   readonly stall: LoggedStall | null;
-  /** One or two sentences. */
+  /** One or two sentences that explain why the election happened. */
   readonly explanation: string;
-  /** For `unknown`: the causes that fit the logs. Otherwise empty. */
+  /** The possible causes consistent with the logs. Empty unless `cause` is `unknown`. */
   readonly candidates: readonly Cause[];
-  /** For `unknown`: which log or metric would decide, in a sentence. */
+  /** A sentence naming the log or metric that would identify the cause. Set if `cause` is `unknown`. */
   readonly wouldDecide: string | null;
-  /** Null where `cause` says it all, and where the lines show only that a leader was lost. */
+  /**
+   * Details of how the previous leader was lost. Null if `cause` is sufficient or the logs show only the loss itself.
+   */
   readonly account: Account | null;
   readonly evidence: readonly QuotedLine[];
-  /** Null without timestamps, and for all but the last `MAX_TIMELINES` elections. */
+  /**
+   * Data for the election's timeline diagram. Null without timestamps, and for all but the last `MAX_TIMELINES`
+   * elections.
+   */
   readonly timeline: ElectionTimeline | null;
 }
 
@@ -141,17 +162,17 @@ export const MAX_TIMELINES = 1000;
 
 export interface LoggedMember {
   readonly name: string;
-  /** False for a member that only its peers' logs mention. */
+  /** Whether the member's own log was supplied. False for a member that only its peers' logs mention. */
   readonly hasLog: boolean;
-  /** It has left the cluster, so its log is not missing. */
+  /** Set if the member has left the cluster, so that its log does not count as missing. */
   readonly isRemoved?: true;
 }
 
 /** A member that its peers still could not reach when their logs ended. */
 export interface UnreachableMember {
-  /** With its address, where a line has one. */
+  /** The member's name, followed by its address if a log line gives one. */
   readonly member: string;
-  /** Its host answered, but nothing listened. */
+  /** Whether connections were refused, meaning that the host was up but nothing was listening. */
   readonly isRefused: boolean;
   readonly evidence: readonly QuotedLine[];
 }
@@ -160,84 +181,86 @@ export interface UnreachableMember {
 export interface GroupElections {
   readonly group: string;
   readonly elections: number;
-  /** How many of them closely followed a logged stall. */
+  /** Number of the group's elections that closely followed a logged stall. */
   readonly afterStall: number;
 }
 
 export interface FileSummary {
   readonly name: string;
-  /** Not counting empty lines. */
+  /** Number of non-empty lines in the file. */
   readonly lines: number;
-  /** The lines read: those in the log format of the system, whether or not a rule knows their message. */
+  /** Number of lines in the system's log format, whether or not a rule recognizes their message. */
   readonly understood: number;
 }
 
 export interface Findings {
   readonly system: LoggedSystem;
   readonly version: string | null;
-  /** The number of voters, if the logs state it. */
+  /** The number of voting members, or null if the logs do not state it. */
   readonly clusterSize: number | null;
   readonly members: readonly LoggedMember[];
   readonly files: readonly FileSummary[];
-  /** The first and last timestamp. */
+  /** The first and last timestamps in the logs, or null if there are none. */
   readonly span: { readonly fromMs: number; readonly toMs: number } | null;
-  /** The latest timing settings in the logs. Those that the logs do not state are absent. */
+  /** The most recent timing settings in the logs. Settings that the logs do not state are undefined. */
   readonly settings: {
     readonly electionTimeoutMs?: number;
     readonly heartbeatMs?: number;
     readonly preVote?: boolean;
-    /** Of Consul, Vault and Nomad. */
+    /** The Raft performance multiplier of Consul, Vault or Nomad. */
     readonly multiplier?: number;
-    /** When they last changed within the logs. Earlier elections happened under other settings. */
+    /** Time of the last change of settings in the logs, Unix ms. Earlier elections happened under other settings. */
     readonly changedAtMs?: number;
-    /** The shortest wait for a timeout that the logs show, where they do not state the timeout. */
+    /** The shortest observed wait before an election timeout fired. Set if the logs do not state the timeout. */
     readonly shortestWaitMs?: number;
-    /** The limits that the logs put on the timeout, where they do not state it. */
+    /** Lower bound on the election timeout, inferred from logs that do not state it. */
     readonly timeoutAtLeastMs?: number;
     readonly timeoutAtMostMs?: number;
     readonly evidence: readonly QuotedLine[];
   };
-  /** The etcd is the one embedded in PD, which has its own options and defaults. */
+  /**
+   * Set if the logs are from the etcd embedded in TiKV's Placement Driver (PD), which has its own options and defaults.
+   */
   readonly isPd?: true;
-  /** The logs have no lines about roles or votes, so they cannot show an election. */
+  /** Set if the logs have no lines about roles or votes, and so cannot show elections. */
   readonly lacksRaftLines?: true;
-  /** In order of terms. */
+  /** The elections found in the logs, in term order. */
   readonly elections: readonly Election[];
-  /** The last leader was lost, and the logs name no successor. */
+  /** Details of a final leader loss for which the logs show no successor. Null if there is none. */
   readonly unresolved: {
-    /** What happened, as a clause. */
+    /** A clause that summarizes the leader loss. */
     readonly summary: string;
     readonly explanation: string;
-    /** The causes that fit the logs. */
+    /** The possible causes that are consistent with the logs. */
     readonly candidates: readonly Cause[];
-    /** What to do or check next. */
+    /** Advice on what to do or check next. */
     readonly wouldDecide: string;
-    /** Null where the lines show only that a leader was lost. */
+    /** Details of how the leader was lost. Null if the logs show only the loss itself. */
     readonly account: Account | null;
     readonly evidence: readonly QuotedLine[];
-    /** Other members still had a leader. */
+    /** True if other members still had a leader, so only part of the cluster lost contact with it. */
     readonly isCutOff?: boolean;
-    /** Logs are missing or filtered, so they may lack an election. */
+    /** True if some logs are missing or filtered, so a later election may not be visible. */
     readonly isPartial?: boolean;
   } | null;
-  /** The few that matter most, in the order of their roles. */
+  /** The most important groups of logged warnings and errors, ordered by `Complaint.role`. */
   readonly complaints: readonly Complaint[];
   readonly unreachable: readonly UnreachableMember[];
-  /** Members that kept starting elections, and then found their leader still in office. */
+  /** Members that repeatedly started elections and then found that their leader was still active. */
   readonly cutOff: readonly string[];
-  /** The most frequent first. */
+  /** Elections in other Raft groups, such as NATS streams, with the most frequent group first. */
   readonly otherGroups: readonly GroupElections[];
-  /** Those that caused an election, and all others of 500 ms or more, in order of time. */
+  /** The stalls that caused an election and all others of at least 500 ms, in chronological order. */
   readonly stalls: readonly LoggedStall[];
-  /** What limits the answer, such as a missing log or skewed clocks. Each is a sentence. */
+  /** Sentences on the limits of the diagnosis, such as a missing log or skewed clocks. */
   readonly notes: readonly string[];
 }
 
-/** A file among the inputs that is no log of the system. */
+/** An input file that is not a log of the diagnosed system. */
 export interface OtherFile {
   readonly name: string;
-  /** Null if it is binary or too large for a configuration, a metrics page or the output of fio. */
+  /** The file's content. Null if it is binary, or too large to be a configuration, a metrics page or fio output. */
   readonly text: string | null;
-  /** A sentence, where there is another reason for `text` being null. */
+  /** A sentence explaining why `text` is null, if the reason is not that the file is binary or too large. */
   readonly whyUnread?: string;
 }

@@ -4,7 +4,7 @@ import { SYSTEMS } from '../systems';
 import type { CurrentSetting, OtherFileUse, RatedSetting, RemedyAction } from './diagnosis';
 import { CAUSES, type Account, type Cause, type Complaint, type Election, type Findings } from './findings';
 
-/** The wording that the terminal, the report and the window share. */
+/** Diagnosis text shared by the terminal, the HTML report and the UI. */
 
 export const CAUSE_LABELS: Readonly<Record<Cause, string>> = {
   startup: 'startup',
@@ -17,7 +17,7 @@ export const CAUSE_LABELS: Readonly<Record<Cause, string>> = {
   unknown: 'unknown',
 };
 
-/** Each completes "3 followed …". */
+/** A noun phrase for each election cause, to complete "3 followed …". */
 const FOLLOWED: Readonly<Record<Exclude<Cause, 'startup' | 'unknown'>, string>> = {
   crash: 'a crash',
   shutdown: 'a shutdown',
@@ -29,12 +29,14 @@ const FOLLOWED: Readonly<Record<Exclude<Cause, 'startup' | 'unknown'>, string>> 
 
 const MS_PER_HOUR = 3_600_000;
 
-/** The elections that need an explanation: all but those at startup. */
+/** Returns the elections that need an explanation: all except those at startup. */
 export function incidentsOf({ elections }: Pick<Findings, 'elections'>): readonly Election[] {
   return elections.filter(({ cause }) => cause !== 'startup');
 }
 
-/** "9 elections in 3 h; 8 followed an fsync of 1.2–3.4 s on the leader; 1 followed a crash" */
+/**
+ * Summarizes the findings: "9 elections in 3 h; 8 followed an fsync of 1.2–3.4 s on the leader; 1 followed a crash".
+ */
 export function headlineOf(findings: Findings): string {
   const { span, elections, unresolved, cutOff } = findings;
   const incidents = incidentsOf(findings);
@@ -43,7 +45,7 @@ export function headlineOf(findings: Findings): string {
   const complaint = complaintInHeadline(findings);
   const away = cutOff.length === 0 ? [] : [`${inSeries(cutOff)} lost contact for a while`];
   if (incidents.length === 0) {
-    // An account of a stall names the stall already.
+    // Avoid naming a stall twice: the summary of an unresolved leader stall already mentions it.
     const isNamed = findings.stalls.length === 1 && unresolved?.candidates.join() === 'leader-stall';
     const stalls = isNamed ? null : otherStallsInWords(findings);
     const shown = [...(stalls === null ? [] : [`the logs show ${stalls}`]), ...away];
@@ -76,8 +78,8 @@ export function headlineOf(findings: Findings): string {
 const MOST_CAUSES_NAMED = 6;
 
 /**
- * The most important complaint that explains no election, but goes on or accompanies one. Refused connections count only
- * where no lost leader and no unreachable member accounts for them.
+ * Returns the most important logged problem that explains no election, but persists or accompanies one. Refused
+ * connections count only if no leader loss or unreachable member accounts for them.
  */
 export function lastingComplaint(findings: Findings): Complaint | undefined {
   const { complaints, unresolved, unreachable } = findings;
@@ -85,7 +87,9 @@ export function lastingComplaint(findings: Findings): Complaint | undefined {
   return complaints.find(({ role, cause }) => role === 'lasts' && !(isSaid && cause?.id === 'refused'));
 }
 
-/** A clause on the lasting complaint or, in logs that show nothing else, on a fault that has ended. */
+/**
+ * Returns a headline clause about the persistent logged problem or, if the logs have no Raft lines, about a past fault.
+ */
 function complaintInHeadline(findings: Findings): string[] {
   const { complaints, unresolved, lacksRaftLines } = findings;
   const complaint =
@@ -101,7 +105,7 @@ function complaintInHeadline(findings: Findings): string[] {
   return [`${says} (${plural(complaint.count, 'line')}${ending})`];
 }
 
-/** "the logs of m1 and m2 report" */
+/** Formats the start of a clause that cites members' logs, such as "the logs of m1 and m2 report". */
 export function logsReport(members: readonly string[]): string {
   return members.length > 1
     ? `the logs of ${inSeries(members)} report`
@@ -114,7 +118,10 @@ function shortened(pattern: string): string {
   return pattern.length > MAX_PATTERN ? `${pattern.slice(0, MAX_PATTERN)}…` : pattern;
 }
 
-/** "A cluster ID mismatch · 1,058 lines (m1: 1,000, m2: 58), since 2026-12-20 14:03:07" */
+/**
+ * Formats a group of log messages: "A cluster ID mismatch · 1,058 lines (m1: 1,000, m2: 58), since 2026-12-20
+ * 14:03:07".
+ */
 export function complaintInWords({ count: lines, members, cause, pattern, span, role }: Complaint): string {
   const each = members.map((member) =>
     members.length > 1 ? `${member.name}: ${count(member.count)}` : member.name,
@@ -128,14 +135,17 @@ export function complaintInWords({ count: lines, members, cause, pattern, span, 
   return `${cause === null ? `No rule for “${shortened(pattern)}”` : capitalised(cause.what)} · ${plural(lines, 'line')} (${each.join(', ')})${since}`;
 }
 
-/** The account that stands in for an election's cause: one that a log states, or any where the cause is unknown. */
+/** Returns the account to show instead of an election's cause: if a log states the cause, or the cause is unknown. */
 export function accountShown({ cause, account }: Election): Account | null {
   return cause === 'unknown' || account?.statedCause ? account : null;
 }
 
 const MOST_GROUPS_NAMED = 3;
 
-/** Clauses on unreachable members and on other Raft groups. None begins with a name, which must keep its case. */
+/**
+ * Returns clauses about unreachable members and other Raft groups. No clause begins with a name, so each can be
+ * capitalized.
+ */
 function otherTroubleInWords({ unreachable, unresolved, otherGroups }: Findings): string[] {
   const names = unreachable.map(({ member }) => member);
   const total = otherGroups.reduce((sum, { elections }) => sum + elections, 0);
@@ -157,7 +167,7 @@ function otherTroubleInWords({ unreachable, unresolved, otherGroups }: Findings)
   ];
 }
 
-/** Leadership was handed over, for a shutdown or on request. Both are planned. */
+/** Returns true if the possible causes indicate a planned leadership handover, on request or for a shutdown. */
 export function isHandover({ candidates }: Pick<Election, 'candidates'>): boolean {
   return (
     candidates.includes('transfer') &&
@@ -165,7 +175,7 @@ export function isHandover({ candidates }: Pick<Election, 'candidates'>): boolea
   );
 }
 
-/** "4 fsyncs of 2.5 s on m3": the stalls that are the cause of no election. Null without any. */
+/** Describes the stalls that caused no election, such as "4 fsyncs of 2.5 s on m3". Null if there are none. */
 export function otherStallsInWords({ stalls, elections }: Findings): string | null {
   const causes = new Set(
     elections.flatMap(({ stall }) => (stall === null ? [] : `${stall.atMs} ${stall.member}`)),
@@ -181,13 +191,16 @@ export function otherStallsInWords({ stalls, elections }: Findings): string | nu
   return groups.length === 0 ? null : groups.join(', and ');
 }
 
-/** A single log that does not state the cluster's size is taken for one of several. */
+/** Returns true if some member's log is missing. If the cluster size is unknown, at least two members are assumed. */
 export function lacksLogs({ members, clusterSize }: Findings): boolean {
   const present = members.filter(({ isRemoved }) => isRemoved !== true);
   return present.filter(({ hasLog }) => hasLog).length < (clusterSize ?? Math.max(2, present.length));
 }
 
-/** By cause or account, with slow disks and handovers apart; the largest first, and the unexplained last. */
+/**
+ * Groups non-startup elections by cause or account, with slow disks and handovers in groups of their own. The largest
+ * group comes first, and unexplained elections come last.
+ */
 export function incidentGroups(findings: Pick<Findings, 'elections'>): Election[][] {
   const groups = new Map<string, Election[]>();
   const incidents = incidentsOf(findings);
@@ -230,7 +243,7 @@ function followsSlowSync({ cause, stall }: Election): boolean {
   return cause === 'leader-stall' && stall?.kind === 'disk';
 }
 
-/** "leader stall (disk)" */
+/** Returns a short label for an election's cause, such as "leader stall (disk)". */
 export function causeInWords({ cause, stall, candidates, account }: Election): string {
   if (account?.statedCause) return account.what.replace(/^an? /, '');
   if (isHandover({ candidates })) return 'handover';
@@ -239,7 +252,7 @@ export function causeInWords({ cause, stall, candidates, account }: Election): s
 
 export const ELECTION_COLUMNS = ['Term', 'Time', 'Winner', 'Without a leader', 'Split votes', 'Cause'];
 
-/** A row under `ELECTION_COLUMNS`. */
+/** Formats an election as a table row that matches `ELECTION_COLUMNS`. */
 export function electionInWords(election: Election): string[] {
   const { term, atMs, leader, splitVotes } = election;
   const row = [
@@ -253,7 +266,7 @@ export function electionInWords(election: Election): string[] {
   return row.map((value) => plainLine(String(value ?? UNKNOWN)));
 }
 
-/** "leader stall or partition" */
+/** Formats an election's possible causes, such as "leader stall or partition". */
 export function candidatesInWords({ candidates }: Pick<Election, 'candidates'>): string {
   return inSeries(
     candidates.map((cause) => CAUSE_LABELS[cause]),
@@ -261,13 +274,15 @@ export function candidatesInWords({ candidates }: Pick<Election, 'candidates'>):
   );
 }
 
-/** "1.4 s" or "at least 12 ms"; null where it is not known. */
+/** Formats the time without a leader, such as "1.4 s" or "at least 12 ms". Null if unknown. */
 export function leaderlessInWords({ leaderless }: Election): string | null {
   if (leaderless === null) return null;
   return `${leaderless.isLowerBound ? 'at least ' : ''}${lengthInWords(leaderless.ms)}`;
 }
 
-/** "2 failed terms, 1 with split votes"; null if the first term was won. */
+/**
+ * Formats an election's failed terms, such as "2 failed terms, 1 split vote". Null if none failed or terms are unknown.
+ */
 export function failedTermsInWords({ failedTermCount, splitVotes }: Election): string | null {
   if (failedTermCount === 0 || splitVotes === null) return null;
   return `${plural(failedTermCount, 'failed term')}, ${splitVotes === 0 ? 'no split votes' : plural(splitVotes, 'split vote')}`;
@@ -280,31 +295,31 @@ export const SOURCE_LABELS: Readonly<Record<CurrentSetting['source'], string>> =
   assumed: 'assumed',
 };
 
-/** "survives a stall of 900 ms; a crash costs 1.2 s (p99 2.7 s)" */
+/** Describes a setting's trade-off: "always survives a stall of 900 ms; a crash costs 1.2 s (p99 2.7 s)". */
 export function ratingInWords({ survivesPauseMs, crashDowntimeMs: { p50, p99 } }: RatedSetting): string {
   const tail = p99 === null ? '' : ` (p99 ${lengthInWords(p99)})`;
   const crash = p50 === null ? '' : `; a crash costs ${lengthInWords(p50)}${tail}`;
   return `always survives a stall of ${lengthInWords(survivesPauseMs)}${crash}`;
 }
 
-/** "Leader stall, 8 elections" */
+/** Formats the heading of a remedy action, such as "Leader stall, 8 elections". */
 export function actionTitle({ cause, what, elections }: RemedyAction): string {
   return `${capitalised(what ?? (cause === 'unknown' ? 'unknown cause' : CAUSE_LABELS[cause]))}, ${plural(elections, 'election')}`;
 }
 
-/** "Used for the disk. 1200 values in …" */
+/** Describes how an input file was used, such as "Used for the disk. 1200 values in …". */
 export function fileUseInWords({ usedAs, detail }: OtherFileUse): string {
   if (usedAs === null) return `Not used. ${detail}`;
   return `${usedAs === 'configuration' ? 'Used as the configuration' : `Used for the ${usedAs}`}. ${detail}`;
 }
 
-/** "850 ms", "1.2 s", "3 min" */
+/** Formats a duration, such as "850 ms", "1.2 s" or "3 min". */
 export function lengthInWords(ms: number): string {
   if (Math.round(ms) < 1000) return `${Math.round(ms)} ms`;
   return ms < 90_000 ? `${Number((ms / 1000).toFixed(1))} s` : periodInWords(ms);
 }
 
-/** "1.2–3.4 s", or one length if the ends read the same. */
+/** Formats the range of a non-empty list of durations, such as "1.2–3.4 s", or one value if both ends round alike. */
 export function rangeInWords(lengthsMs: readonly number[]): string {
   const from = lengthInWords(lengthsMs.reduce((a, b) => Math.min(a, b)));
   const to = lengthInWords(lengthsMs.reduce((a, b) => Math.max(a, b)));
@@ -313,23 +328,25 @@ export function rangeInWords(lengthsMs: readonly number[]): string {
   return to.endsWith(` ${unit.join(' ')}`) && unit.length === 1 ? `${number}–${to}` : `${from} to ${to}`;
 }
 
-/** "40 s", "3 h", "3 h 05 min", "12 days" */
+/** Formats a long period, such as "40 s", "3 h", "3 h 05 min" or "12 days". */
 export function periodInWords(ms: number): string {
   if (ms >= 48 * MS_PER_HOUR) return `${Number((ms / 24 / MS_PER_HOUR).toFixed(1))} days`;
   return ms < 1000 ? 'less than 1 s' : timeLeft(ms).replace(' 00 min', '');
 }
 
-/** "2026-12-20 14:03:07.120", in UTC unless the log has no time zone. */
+/**
+ * Formats a timestamp as "2026-12-20 14:03:07.120", in UTC. Times from logs without a zone appear as they were logged.
+ */
 export function timeInWords(atMs: number): string {
   return new Date(atMs).toISOString().replace('T', ' ').replace('Z', '');
 }
 
-/** "etcd 3.4.23" */
+/** Formats the system's name and version, such as "etcd 3.4.23". */
 export function systemInWords({ system, version }: Findings): string {
   return version === null ? SYSTEMS[system].name : `${SYSTEMS[system].name} ${version}`;
 }
 
-/** "Read 1180 of 1204 lines in 3 files" */
+/** Formats how much of the input was parsed, such as "Read 1,180 of 1,204 lines in 3 files". */
 export function coverageInWords({ files }: Findings): string {
   const understood = files.reduce((sum, file) => sum + file.understood, 0);
   const lines = files.reduce((sum, file) => sum + file.lines, 0);
