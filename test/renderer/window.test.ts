@@ -8,13 +8,13 @@ import { eventually } from '../eventually';
 
 const { start, opened, lastCall } = oneWindow();
 
-describe('launch', () => {
+describe('at launch, the window', () => {
   it('says that processes are starting until the first frame', async () => {
     const { text } = await start();
     expect(text()).toContain('Starting 5 node processes…');
   });
 
-  it('shows five nodes, and soon who leads which term', async () => {
+  it('shows five nodes, and then the leader and its term', async () => {
     const { pass, text } = await start();
     await pass(1500);
     expect(text()).toMatch(/Five nodes ?5 processes on loopback UDP/);
@@ -36,7 +36,7 @@ describe('launch', () => {
     expect(text()).toMatch(/leads term/);
   });
 
-  it('says so when the lab goes away, and what to do when it stays away', async () => {
+  it('reports a lost connection to the lab, and what to do if it stays lost', async () => {
     const { lab, pass, text, button } = await start();
     await pass(1500);
     lab.lose(1);
@@ -49,7 +49,7 @@ describe('launch', () => {
   });
 });
 
-describe('tuning', () => {
+describe('the settings panel', () => {
   it('retunes the running cluster when a bound is typed, and undoes it', async () => {
     const { pass, field, press } = await start();
     await pass(1500);
@@ -63,7 +63,7 @@ describe('tuning', () => {
     expect(field('to').value).toBe('300');
   });
 
-  it('retunes with each key on a thumb, and undoes one at a time', async () => {
+  it('retunes on each key press on a slider thumb, and undoes one at a time', async () => {
     const { pass, field, press } = await start();
     await pass(1500);
     const thumb = document.querySelector<HTMLElement>('[aria-label="Longest election timeout"]')!;
@@ -86,7 +86,7 @@ describe('tuning', () => {
     expect(lastCall('retune')).toEqual({ electionTimeoutMinMs: 400, electionTimeoutMaxMs: 400 });
   });
 
-  it('marks what is not a number in range, says what is, and sends nothing', async () => {
+  it('marks an invalid number, states the allowed range, and sends nothing', async () => {
     const { pass, field, lab } = await start();
     await pass(1500);
     await type(field('Heartbeat'), 'soon');
@@ -97,14 +97,14 @@ describe('tuning', () => {
     expect(lab.calls.some((call) => call.name === 'retune')).toBe(false);
   });
 
-  it('reads a delay in the terminal’s short form', async () => {
+  it('accepts a delay in the CLI’s short form', async () => {
     const { pass, field } = await start();
     await pass(1500);
     await type(field('Latency, one way'), 'uniform:30:40');
     expect(lastCall('retune')).toEqual({ latency: { kind: 'uniform', minMs: 30, maxMs: 40 } });
   });
 
-  it('warns of what is legal but unwise', async () => {
+  it('warns about valid but unwise settings', async () => {
     const { pass, field, text } = await start({ settings: { latency: { kind: 'fixed', ms: 15 } } });
     await pass(1500);
     expect(text()).not.toContain('followers depose a live leader');
@@ -112,7 +112,7 @@ describe('tuning', () => {
     expect(text()).toContain('followers depose a live leader');
   });
 
-  it('predicts for the settings in hand, with theory alone where nothing is simulated', async () => {
+  it('predicts for the edited settings, by formula alone where nothing is simulated', async () => {
     const { lab, pass, field, text } = await start({ settings: { latency: { kind: 'fixed', ms: 15 } } });
     lab.simulate = false;
     await pass(1500);
@@ -121,7 +121,7 @@ describe('tuning', () => {
     expect(text()).toMatch(/downtime p50 ?n\/a ?n\/a/);
   });
 
-  it('predicts nothing before it knows what the cluster runs with', async () => {
+  it('predicts nothing until it knows the cluster’s settings', async () => {
     const { lab, pass } = await start({ settings: { electionTimeoutMaxMs: 190 } });
     expect(lab.calls.some(({ name }) => name === 'predict')).toBe(false);
     await pass(100);
@@ -129,7 +129,7 @@ describe('tuning', () => {
     expect(asked[0]).toMatchObject({ settings: { electionTimeoutMaxMs: 190 } });
   });
 
-  it('has what short timeouts cost beside what they gain, once the cluster has shown how late heartbeats are', async () => {
+  it('shows the cost of short timeouts once the cluster has measured heartbeat lateness', async () => {
     const { lab, pass, field, text } = await start();
     lab.cluster!.knowsHeartbeats = false;
     await pass(1500);
@@ -144,7 +144,7 @@ describe('tuning', () => {
     });
   });
 
-  it('predicts again once a measurement has ended, also for who has left the screen meanwhile', async () => {
+  it('predicts again after a measurement, even if the user left the screen meanwhile', async () => {
     const { lab, pass, press, field, button, text } = await start();
     const asked = (): number => lab.calls.filter(({ name }) => name === 'predict').length;
     lab.simulate = false;
@@ -180,7 +180,7 @@ describe('tuning', () => {
     expect(field('to').value).toBe('155');
   });
 
-  it('a preset turns off what the one before it turned on, and says what it leaves', async () => {
+  it('turns off the previous preset’s options, and lists what a new preset leaves unchanged', async () => {
     const { pass, button, text, lab } = await start({
       settings: {
         latency: { kind: 'fixed', ms: 15 },
@@ -211,7 +211,7 @@ describe('tuning', () => {
     expect(remarks[3]).toContain('expect split votes');
   });
 
-  it('says that another number of nodes takes a new cluster, and starts it only when told', async () => {
+  it('says that a new node count needs a new cluster, and starts one only on request', async () => {
     const { pass, field, text, button, lab } = await start();
     await pass(1500);
     await type(field('Nodes'), '7');
@@ -224,7 +224,7 @@ describe('tuning', () => {
   });
 });
 
-describe('faults', () => {
+describe('on the Live screen', () => {
   it('K crashes the leader, the ring shows it, and R restarts it', async () => {
     const { pass, press, text, lab } = await start();
     await pass(1500);
@@ -242,7 +242,7 @@ describe('faults', () => {
     expect(document.querySelector('[aria-label*="crashed"]')).toBeNull();
   });
 
-  it('shows a partition in words and mends it', async () => {
+  it('a partition is described in words and can be healed', async () => {
     const { pass, press, text } = await start();
     await pass(1500);
     await press('p');
@@ -254,7 +254,7 @@ describe('faults', () => {
     expect(text()).not.toContain('2 partitions');
   });
 
-  it('parts the cluster into groups by drag and by arrow keys, and says who can still elect', async () => {
+  it('dragging or arrow keys partition the cluster, and the group that can elect is named', async () => {
     const { pass, press, text } = await start();
     await pass(1500);
     await press('g');
@@ -286,7 +286,7 @@ describe('faults', () => {
     expect(document.querySelector('[aria-label="Side 2"]')!.querySelectorAll('[data-chip]')).toHaveLength(2);
   });
 
-  it('opens a node’s menu by key, and does what is chosen', async () => {
+  it('a key opens a node’s menu, and the chosen action runs', async () => {
     const { pass, button } = await start();
     await pass(1500);
     const node = document.querySelector('[data-node="3"]')!;
@@ -296,7 +296,7 @@ describe('faults', () => {
     expect(lastCall('act')).toEqual({ type: 'isolate', node: 3 });
   });
 
-  it('opens the inspector’s menu with the first click after a link was dragged', async () => {
+  it('the first click after dragging a link opens the inspector’s menu', async () => {
     const { pass, press, button } = await start();
     await pass(1500);
     await press('2');
@@ -312,7 +312,7 @@ describe('faults', () => {
     expect(document.querySelector('[role="menu"]')).not.toBeNull();
   });
 
-  it('gives a link conditions of its own, leaves the rest to the cluster, and shows them the next time', async () => {
+  it('a link can override some conditions, inherits the rest, and shows them when reopened', async () => {
     const { pass, button, field, text, lab } = await start({
       settings: { latency: { kind: 'fixed', ms: 15 } },
     });
@@ -341,7 +341,7 @@ describe('faults', () => {
     expect(lossIn(await openDialog()).value).toBe('20');
   });
 
-  it('gives a node a timeout range of its own', async () => {
+  it('a node can have its own timeout range', async () => {
     const { pass, button, field } = await start();
     await pass(1500);
     document.querySelector('[data-node="3"]')!.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter' }));
@@ -353,7 +353,7 @@ describe('faults', () => {
     expect(lastCall('act')).toEqual({ type: 'nodeTimeout', node: 3, range: { minMs: 50, maxMs: 300 } });
   });
 
-  it('makes one node’s disk slow', async () => {
+  it('one node’s disk can be made slow', async () => {
     const { pass, button, field } = await start();
     await pass(1500);
     document.querySelector('[data-node="3"]')!.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter' }));
@@ -368,7 +368,7 @@ describe('faults', () => {
     expect(document.querySelector('[data-node="3"] .slow-disk')).not.toBeNull();
   });
 
-  it('adds a node, removes one, and brings it back with Undo', async () => {
+  it('nodes can be added and removed, and Undo restores a removed one', async () => {
     const { pass, press, button } = await start();
     await pass(1500);
     const drawn = () =>
@@ -390,7 +390,7 @@ describe('faults', () => {
     expect(lastCall('act')).toEqual({ type: 'add', node: id });
   });
 
-  it('wipes a disk only after saying what that breaks', async () => {
+  it('a disk is wiped only after a warning about the consequences', async () => {
     const { pass, button, text } = await start();
     await pass(1500);
     const wipes = () =>
@@ -404,7 +404,7 @@ describe('faults', () => {
     expect(lastCall('act')).toEqual({ type: 'wipe', node: 3 });
   });
 
-  it('1 to 9 show all that is known of a node, Escape lets go', async () => {
+  it('1 to 9 show a node’s details, and Escape closes them', async () => {
     const { pass, press } = await start();
     await pass(1500);
     await press('2');
@@ -413,7 +413,7 @@ describe('faults', () => {
     expect(document.querySelector('aside[aria-label="Node B"]')).toBeNull();
   });
 
-  it('shows the lab’s refusal in its words', async () => {
+  it('a refused action shows the lab’s error message', async () => {
     const { pass, lab, text } = await start();
     await pass(1500);
     lab.cluster!.act({ type: 'crashLeader' });
@@ -421,7 +421,7 @@ describe('faults', () => {
     expect(text()).toContain('There is no leader to crash. Wait for an election.');
   });
 
-  it('Space holds the view while the cluster goes on', async () => {
+  it('Space pauses the view while the cluster keeps running', async () => {
     const { pass, press, text, lab } = await start();
     await pass(1500);
     await press(' ');
@@ -433,7 +433,7 @@ describe('faults', () => {
     expect(text()).toMatch(/leads term [2-9]/);
   });
 
-  it('a held view keeps its charts, whatever the cluster comes to, and its menus offer what can be done now', async () => {
+  it('a paused view keeps its charts, and its menus reflect the cluster’s current state', async () => {
     const { pass, press, lab, button, text } = await start();
     await pass(1500);
     await press(' ');
@@ -461,7 +461,7 @@ describe('faults', () => {
   });
 });
 
-describe('measuring', () => {
+describe('measuring in the window', () => {
   const measured = async (trials: number): Promise<OpenWindow> => {
     const open = await start({ settings: { latency: { kind: 'fixed', ms: 15 } } });
     await open.pass(1500);
@@ -472,7 +472,7 @@ describe('measuring', () => {
     return open;
   };
 
-  it('holds it against the model once it has ended, in words', async () => {
+  it('compares the result with the model when the measurement ends', async () => {
     const { pass, text, lab } = await measured(30);
     expect(lab.calls.some(({ name }) => name === 'agreement')).toBe(false);
     await pass(60_000);
@@ -482,7 +482,7 @@ describe('measuring', () => {
     );
   });
 
-  it('with a node down says who takes part, is predicted for those, and is told from one with all up', async () => {
+  it('with a node down names and predicts for the participants, apart from healthy runs', async () => {
     const { lab, pass, press, text } = await start();
     await pass(1500);
     const asked = () => lab.calls.filter(({ name }) => name === 'predict').length;
@@ -507,7 +507,7 @@ describe('measuring', () => {
     expect(text()).toContain('Not measured');
   });
 
-  it('at 100% loss says why nothing can be measured, to a key press, too', async () => {
+  it('at 100% loss explains why nothing can be measured, also on a key press', async () => {
     const { pass, press, text, lab } = await start({ settings: { loss: 1 } });
     await pass(1500);
     await press('m');
@@ -517,7 +517,7 @@ describe('measuring', () => {
     expect(lab.calls.some(({ name }) => name === 'measure')).toBe(false);
   });
 
-  it('one that cannot begin says why', async () => {
+  it('explains why a measurement cannot start', async () => {
     const { pass, press, text, lab } = await start();
     await pass(1500);
     await press('m');
@@ -528,7 +528,7 @@ describe('measuring', () => {
     expect(lab.calls.some(({ name }) => name === 'agreement')).toBe(false);
   });
 
-  it('one that fails before the next frame says why', async () => {
+  it('explains a failure that occurs before the next frame', async () => {
     const { pass, press, text, lab } = await start();
     await pass(1500);
     await press('m');
@@ -537,7 +537,7 @@ describe('measuring', () => {
     expect(text()).toContain('The measurement stopped: No space left on device');
   });
 
-  it('says what to do while nothing is measured', async () => {
+  it('shows what to do while there is no measurement', async () => {
     const { pass, text, button } = await start();
     await pass(1500);
     expect(text()).toContain('Press M to measure leader crashes until ± 1 point or 30 s.');
@@ -558,7 +558,7 @@ describe('measuring', () => {
     expect(text()).toMatch(/contaminated ?0 of 6/);
   });
 
-  it('can be stopped, and keeps what is done', async () => {
+  it('can be stopped, and keeps the finished trials', async () => {
     const { pass, button, text, lab } = await measured(500);
     await pass(2000);
     await click(button('Stop'));
@@ -568,7 +568,7 @@ describe('measuring', () => {
     expect(button(/^Measure ?M?$/)).toBeDefined();
   });
 
-  it('blocks faults meanwhile, and says why', async () => {
+  it('blocks faults while it runs, and says why', async () => {
     const { pass, press, lab } = await measured(500);
     await pass(500);
     await press('p');
@@ -596,7 +596,7 @@ describe('measuring', () => {
     expect(text()).toContain('trials.csv saved to your downloads — 3 rows');
   });
 
-  it('keeps the run before in view, and lists both under Runs', async () => {
+  it('keeps the previous run in view, and lists both under Runs', async () => {
     const { pass, press, button, text } = await measured(3);
     await pass(4000);
     await type(opened().field('to'), '320');
@@ -636,8 +636,8 @@ describe('measuring', () => {
   });
 });
 
-describe('timelines', () => {
-  it('T opens the slowest trial, PageDown the next, keys zoom, the cross closes', async () => {
+describe('the timeline view', () => {
+  it('opens the slowest trial with T and the next with PageDown, zooms by key, and closes', async () => {
     const { pass, press, text } = await start();
     await pass(1500);
     await press('m');
@@ -676,7 +676,7 @@ describe('timelines', () => {
     expect(text()).toContain('slowest first, from the traced clusters, 1 of 2');
   });
 
-  it('says why there is none', async () => {
+  it('explains why a trial has no timeline', async () => {
     const { pass, press, text, lab } = await start();
     lab.traceTrial = () => Promise.reject(new Error('Of trial 3 no timeline was kept.'));
     await pass(1500);
@@ -687,7 +687,7 @@ describe('timelines', () => {
   });
 });
 
-describe('finding one’s way', () => {
+describe('in the window', () => {
   it('? lists every key', async () => {
     const { pass, press, text } = await start();
     await pass(200);
@@ -697,7 +697,7 @@ describe('finding one’s way', () => {
     expect(text()).toContain('Next failed term');
   });
 
-  it('⌘/Ctrl+K finds an action by name and does it', async () => {
+  it('⌘/Ctrl+K finds an action by name and runs it', async () => {
     const { pass, press } = await start();
     await pass(1500);
     await press('k', { ctrlKey: true });
@@ -709,7 +709,7 @@ describe('finding one’s way', () => {
     expect(lastCall('act')).toEqual({ type: 'spreadTimers' });
   });
 
-  it('shows all events in a drawer', async () => {
+  it('a drawer shows all events', async () => {
     const { pass, press, button } = await start();
     await pass(1500);
     await press('k');
@@ -720,7 +720,7 @@ describe('finding one’s way', () => {
     expect(story.textContent).toContain('is crashed (SIGKILL)');
   });
 
-  it('remembers the theme that was chosen', async () => {
+  it('the chosen theme is remembered', async () => {
     const { button } = await start();
     const chooseTheme = async (theme: string) => {
       await click(button('Help'));
@@ -734,7 +734,7 @@ describe('finding one’s way', () => {
     expect(document.documentElement.dataset['theme']).toBeUndefined();
   });
 
-  it('gives every button, field and picture a name', async () => {
+  it('every button, field and image has an accessible name', async () => {
     const { pass } = await start();
     await pass(1500);
     for (const element of document.querySelectorAll('button, [role="button"], [role="img"], [role="slider"]'))

@@ -7,7 +7,7 @@ const root = fileURLToPath(new URL('../../', import.meta.url));
 
 const page = readFileSync(`${root}docs/architecture.md`, 'utf8');
 
-it('every file that docs/architecture.md sends its reader to is there', () => {
+it('every file that docs/architecture.md refers to exists', () => {
   const paths = [
     ...page.matchAll(/`((?:shared|node|lab|service|terminal|tools|main|renderer)\/[\w/]+(?:\.ts|\/))`/g),
   ].map(([, path = '']) => path);

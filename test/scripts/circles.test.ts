@@ -22,7 +22,7 @@ function importsOf(path: string): string[] {
   });
 }
 
-it('no file imports itself by way of others', () => {
+it('there are no circular imports', () => {
   const open: string[] = [];
   const done = new Set<string>();
   const circles: string[] = [];

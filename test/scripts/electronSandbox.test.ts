@@ -9,7 +9,7 @@ const SANDBOX_ABORT =
   '[7:0101/120000.000000:FATAL:setuid_sandbox_host.cc:166] The SUID sandbox helper binary was found, but is not ' +
   "configured correctly. You need to make sure that /home/o'neil/dist/chrome-sandbox is owned by root and has mode 4755.";
 
-describe.runIf(process.platform === 'linux')('an Electron that aborts at its start', () => {
+describe.runIf(process.platform === 'linux')('an Electron that aborts at startup', () => {
   let folder: string;
   let printed: string;
 
@@ -38,7 +38,7 @@ describe.runIf(process.platform === 'linux')('an Electron that aborts at its sta
   it.each([
     ['npm start', start],
     ['npm run dev, where the signal is lost', async (binary: string) => Math.min(await start(binary), 1)],
-  ])('for its sandbox gets the signal, cause and fix from %s', async (_command, host) => {
+  ])('because of its sandbox is reported with the signal, cause and fix by %s', async (_command, host) => {
     await abortWith(SANDBOX_ABORT, 'TRAP');
     expect(await tryElectron(host)).toBe('Electron exited immediately (signal SIGTRAP)');
     expect(printed).toContain('restricts user namespaces');
@@ -49,7 +49,7 @@ describe.runIf(process.platform === 'linux')('an Electron that aborts at its sta
     );
   });
 
-  it('for another reason gets its signal and no advice about the sandbox', async () => {
+  it('for another reason is reported with its signal and no sandbox advice', async () => {
     await abortWith('Missing X server', 'SEGV');
     expect(await tryElectron(start)).toBe('Electron exited immediately (signal SIGSEGV)');
     expect(printed).toBe('');

@@ -32,7 +32,7 @@ function isBroken(page: string, link: string): boolean {
   return !existsSync(target) || (anchor !== undefined && !anchorsOf(target).includes(anchor));
 }
 
-it('links are found', () => {
+it('the link checker finds the links in a page', () => {
   expect(linksIn(join(root, 'CONTRIBUTING.md'))).toContain('docs/architecture.md');
 });
 

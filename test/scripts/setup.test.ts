@@ -38,7 +38,7 @@ async function put(path: string, text: string, mode = 0o644): Promise<string> {
   return full;
 }
 
-describe('packages are installed when node_modules is as the lock file says', () => {
+describe('the install check', () => {
   const LOCK = {
     '': { version: '1.0.0' },
     'node_modules/vue': { version: '3.5.0' },
@@ -49,7 +49,7 @@ describe('packages are installed when node_modules is as the lock file says', ()
     await put('node_modules/.package-lock.json', JSON.stringify({ packages: present }));
   };
 
-  it('also without the optional packages of other platforms', async () => {
+  it('passes if node_modules matches the lock file, without other platforms’ optional packages', async () => {
     await put2(LOCK, { 'node_modules/vue': { version: '3.5.0' } });
     expect(await isInstalled(root)).toBe(true);
   });
@@ -61,12 +61,12 @@ describe('packages are installed when node_modules is as the lock file says', ()
       'an optional package has another version',
       { 'node_modules/vue': { version: '3.5.0' }, 'node_modules/native-mac': { version: '0.9.0' } },
     ],
-  ])('not when %s', async (_what, present) => {
+  ])('fails when %s', async (_what, present) => {
     await put2(LOCK, present);
     expect(await isInstalled(root)).toBe(false);
   });
 
-  it('not when node_modules is missing or was left half made', async () => {
+  it('fails when node_modules is missing or incomplete', async () => {
     await put('package-lock.json', JSON.stringify({ packages: LOCK }));
     expect(await isInstalled(root)).toBe(false);
     await put('node_modules/.package-lock.json', '{ "packages": {');
@@ -74,7 +74,7 @@ describe('packages are installed when node_modules is as the lock file says', ()
   });
 });
 
-describe('the build is fresh when it was made from these very sources', () => {
+describe('the build', () => {
   beforeEach(async () => {
     for (const name of [
       'electron.vite.config.ts',
@@ -99,7 +99,7 @@ describe('the build is fresh when it was made from these very sources', () => {
     await put('out/.built-from', await sourceDigest(root));
   });
 
-  it('and is not made again', async () => {
+  it('is fresh, and not repeated, if it was made from the current sources', async () => {
     expect(await isBuilt(root, await sourceDigest(root))).toBe(true);
   });
 
@@ -110,12 +110,12 @@ describe('the build is fresh when it was made from these very sources', () => {
     ['the configuration has changed', () => put('electron.vite.config.ts', '{ }')],
     ['the manual has changed', () => put('docs/live.md', '# Live')],
     ['dependencies have changed', () => put('package-lock.json', '{ }')],
-  ])('not when %s', async (_what, change) => {
+  ])('is stale when %s', async (_what, change) => {
     await change();
     expect(await isBuilt(root, await sourceDigest(root))).toBe(false);
   });
 
-  it('which is seen at a glance while no file has been touched', async () => {
+  it('is recognized as fresh by a quick check while no file has been touched', async () => {
     expect(await isUntouched(root)).toBe(false);
     const installed = await put('node_modules/.package-lock.json', '{}');
     await remember(root);
@@ -127,7 +127,7 @@ describe('the build is fresh when it was made from these very sources', () => {
     expect(await isUntouched(root)).toBe(false);
   });
 
-  it('not when a built file is missing', async () => {
+  it('is stale when a built file is missing', async () => {
     await rm(join(root, 'out/main/node.cjs'));
     expect(await isBuilt(root, await sourceDigest(root))).toBe(false);
   });
@@ -180,12 +180,12 @@ it.each<[NodeJS.Platform, NodeJS.ProcessEnv, boolean]>([
   ['linux', { DISPLAY: '' }, false],
   ['linux', { DISPLAY: ':0' }, true],
   ['linux', { WAYLAND_DISPLAY: 'wayland-0' }, true],
-])('on %s with %j a window can appear: %s', (platform, env, expected) => {
+])('on %s with %j, hasDesktop returns %s', (platform, env, expected) => {
   expect(hasDesktop(platform, env)).toBe(expected);
 });
 
 describe('set-up work', () => {
-  it('of one folder is done one at a time', async () => {
+  it('in one folder runs one command at a time', async () => {
     const log: string[] = [];
     const work = (name: string) => async () => {
       log.push(`${name} begins`);
@@ -299,7 +299,7 @@ describe("the tally of vitest's report", () => {
     ]);
   });
 
-  it('adds up', () => {
+  it('can be summed with other tallies', () => {
     expect(
       sum([
         { passed: 1, failures: [] },

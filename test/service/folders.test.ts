@@ -15,22 +15,22 @@ afterEach(async () => {
   await rm(base, { recursive: true });
 });
 
-describe('a folder for results', () => {
-  it('is made with all that it lies in, and may be there already', async () => {
+describe('a results folder', () => {
+  it('is created with its parent folders, and may already exist', async () => {
     const path = join(base, 'a', 'b', 'c');
     expect(await writableFolder(path)).toBe(path);
     expect(await writableFolder(path)).toBe(path);
     expect((await stat(path)).isDirectory()).toBe(true);
   });
 
-  it('is refused where a file is, or lies in a file', async () => {
+  it('is refused if its path or a parent is a file', async () => {
     await writeFile(join(base, 'file'), '');
     for (const path of ['file', 'file/below']) {
       await expect(writableFolder(join(base, path))).rejects.toThrow(/^Results cannot be written to /);
     }
   });
 
-  it.runIf(existsSync('/proc/self'))('is refused at once where no folder can be made', async () => {
+  it.runIf(existsSync('/proc/self'))('is refused immediately where no folder can be created', async () => {
     await expect(writableFolder('/proc/nowhere/below')).rejects.toThrow(/^Results cannot be written to /);
   });
 });

@@ -69,7 +69,7 @@ describe('a window that connects first', () => {
     expect(frames.at(-1)!.cluster!.leader).toBe(1);
   });
 
-  it('shares the cluster with the next one, and with itself after a reload', async () => {
+  it('shares the cluster with the next window, and keeps it after a reload', async () => {
     const first = open();
     await pass(100);
     backend.clusters[0]!.happen('A leads');
@@ -80,7 +80,7 @@ describe('a window that connects first', () => {
     expect(second.frames.flatMap(({ events }) => events.map(({ text }) => text))).toEqual(['A leads']);
   });
 
-  it('is told in words when no cluster would start', async () => {
+  it('gets an error message if the cluster fails to start', async () => {
     backend.failStart = new Error('node A: no more processes');
     const { frames } = open();
     await pass(100);
@@ -98,7 +98,7 @@ describe('a window that connects first', () => {
 });
 
 describe('the cluster', () => {
-  it('is ended before another one starts, and events stay in order across the two', async () => {
+  it('is stopped before another one starts, and events stay in order across the two', async () => {
     const { frames } = open();
     await pass(50);
     backend.clusters[0]!.happen('one');
@@ -112,7 +112,7 @@ describe('the cluster', () => {
     ]);
   });
 
-  it('has members of another system where these are wanted, and goes on where their program is missing', async () => {
+  it('can run another system, and keeps running if the next system’s program is missing', async () => {
     await lab.startCluster({ ...DEFAULT_SETTINGS, system: 'etcd' });
     backend.missing = 'nats';
     await expect(lab.startCluster({ ...DEFAULT_SETTINGS, system: 'nats' })).rejects.toThrow(
@@ -121,12 +121,12 @@ describe('the cluster', () => {
     expect(backend.clusters.map(({ system, stopped }) => [system, stopped])).toEqual([['etcd', false]]);
   });
 
-  it('is only ever one, however many are asked for at once', async () => {
+  it('exists only once, however many starts are requested simultaneously', async () => {
     await Promise.all([lab.startCluster(DEFAULT_SETTINGS), lab.startCluster(DEFAULT_SETTINGS)]);
     expect(backend.clusters.map(({ stopped }) => stopped)).toEqual([true, false]);
   });
 
-  it('takes actions and retunes, and says when there is none to take them', async () => {
+  it('accepts actions and retunes, which are refused when no cluster is running', async () => {
     await expect(lab.act({ type: 'heal' })).rejects.toThrow('No cluster is running: start one first.');
     await lab.startCluster(DEFAULT_SETTINGS);
     await lab.act({ type: 'heal' });
@@ -137,7 +137,7 @@ describe('the cluster', () => {
     await expect(lab.retune({ loss: 0 })).rejects.toThrow('No cluster is running');
   });
 
-  it('tells a prediction what was measured on it', async () => {
+  it('supplies its measured latencies to predictions', async () => {
     const request = { settings: DEFAULT_SETTINGS, elections: 0, seed: 1 };
     await lab.predict(request);
     await lab.startCluster(DEFAULT_SETTINGS);
@@ -153,7 +153,7 @@ describe('the cluster', () => {
 });
 
 describe('message tracing', () => {
-  it('runs only while a window looks', async () => {
+  it('runs only while a window is watching', async () => {
     const { close } = open();
     await pass(50);
     expect(backend.clusters[0]!.traceEvery).toBe(1);
@@ -173,7 +173,7 @@ describe('message tracing', () => {
     expect(frames.at(-1)!.traceEvery).toBe(1);
   });
 
-  it('goes on for a measurement when the window closes, and is not thinned out while that wants all', async () => {
+  it('continues unsampled for a measurement that needs it, even after the window closes', async () => {
     const { close } = open();
     await pass(50);
     const [cluster] = backend.clusters;
@@ -193,7 +193,7 @@ describe('message tracing', () => {
     [4, 400, 4],
     [4, 800, 8],
     [4, 100, 2],
-  ])('one in %d, with %d seen in a second, becomes one in %d', (every, seen, next) => {
+  ])('at one in %d, with %d messages seen per second, changes to one in %d', (every, seen, next) => {
     expect(nextTraceEvery(every, seen)).toBe(next);
   });
 });
@@ -208,7 +208,7 @@ function slowly(cluster: FakeCluster): { end: () => void; fail: (error: Error) =
 }
 
 describe('a measurement', () => {
-  it('runs on the live cluster with its settings and tells each trial once', async () => {
+  it('runs on the live cluster with its settings and reports each trial once', async () => {
     const { frames } = open();
     await pass(50);
     expect(await lab.api.measure({ ...REQUEST, name: 'mine' })).toEqual({ runId: 'run-1' });
@@ -224,7 +224,7 @@ describe('a measurement', () => {
     expect(frames.at(-1)!.measure).toMatchObject({ state: 'done', done: 3, problem: null });
   });
 
-  it('is of the kind that was asked for, and refused in one sentence where that does not go together', async () => {
+  it('has the requested kind, and is refused in one sentence if its options conflict', async () => {
     open();
     await pass(50);
     const refused = lab.api.measure({ ...REQUEST, kind: 'steady', outageMs: 100 });
@@ -233,7 +233,7 @@ describe('a measurement', () => {
     expect(backend.task!.experiment).toMatchObject({ kind: 'steady', name: 'steady', observeMs: 5000 });
   });
 
-  it('has the nodes’ writes take as long as was asked for', async () => {
+  it('applies the requested write time to the nodes', async () => {
     open();
     await pass(50);
     const persist = { kind: 'fixed', ms: 8 } as const;
@@ -241,7 +241,7 @@ describe('a measurement', () => {
     expect(backend.task!.experiment.environment).toMatchObject({ persist });
   });
 
-  it('is recorded with what single nodes and links of the cluster have for themselves, and predicted for who votes', async () => {
+  it('records per-node and per-link conditions, and is predicted for the voting nodes', async () => {
     open();
     await pass(50);
     const cluster = backend.clusters[0]!;
@@ -272,7 +272,7 @@ describe('a measurement', () => {
     ]);
   });
 
-  it('is refused where too few nodes run to elect another leader, before there is a run', async () => {
+  it('is refused before a run is created if too few nodes are up to elect another leader', async () => {
     open();
     await pass(50);
     const alike = { ownRange: null, ownPersist: null };
@@ -283,7 +283,7 @@ describe('a measurement', () => {
     expect(backend.task).toBeNull();
   });
 
-  it('is told whole to a window that comes later', async () => {
+  it('is sent in full to a window that connects later', async () => {
     open();
     await pass(50);
     await lab.api.measure(REQUEST);
@@ -293,7 +293,7 @@ describe('a measurement', () => {
     expect(later.frames[0]!.measure!.newTrials.map(({ trial }) => trial)).toEqual([1]);
   });
 
-  it('is not to be disturbed, and says so', async () => {
+  it('refuses interference while it runs, and says why', async () => {
     open();
     await pass(50);
     await lab.api.measure(REQUEST);
@@ -310,29 +310,26 @@ describe('a measurement', () => {
     await lab.act({ type: 'crashLeader' });
   });
 
-  it.each(['taken effect', 'failed'])(
-    'begins when what was asked of the cluster before has %s',
-    async (how) => {
-      const { frames } = open();
-      await pass(50);
-      const restart = slowly(backend.clusters[0]!);
-      const acted = lab.act({ type: 'restart', node: 2 }).catch(() => undefined);
-      const measured = lab.api.measure(REQUEST);
-      await pass(500);
-      expect(backend.task).toBeNull();
-      await expect(lab.act({ type: 'crashLeader' })).rejects.toThrow('A measurement is running');
-      expect(frames.flatMap(({ events }) => events)).toMatchObject([
-        { kind: 'measure', text: 'The measurement will start when the cluster has finished its last change' },
-      ]);
-      if (how === 'failed') restart.fail(new Error('B does not start'));
-      else restart.end();
-      await acted;
-      expect(await measured).toEqual({ runId: 'run-1' });
-      expect(backend.task).not.toBeNull();
-    },
-  );
+  it.each(['taken effect', 'failed'])('starts once the pending cluster action has %s', async (how) => {
+    const { frames } = open();
+    await pass(50);
+    const restart = slowly(backend.clusters[0]!);
+    const acted = lab.act({ type: 'restart', node: 2 }).catch(() => undefined);
+    const measured = lab.api.measure(REQUEST);
+    await pass(500);
+    expect(backend.task).toBeNull();
+    await expect(lab.act({ type: 'crashLeader' })).rejects.toThrow('A measurement is running');
+    expect(frames.flatMap(({ events }) => events)).toMatchObject([
+      { kind: 'measure', text: 'The measurement will start when the cluster has finished its last change' },
+    ]);
+    if (how === 'failed') restart.fail(new Error('B does not start'));
+    else restart.end();
+    await acted;
+    expect(await measured).toEqual({ runId: 'run-1' });
+    expect(backend.task).not.toBeNull();
+  });
 
-  it('does not begin where the lab closes before the cluster has done what it was asked to', async () => {
+  it('does not start if the lab closes before a pending cluster action finishes', async () => {
     open();
     await pass(50);
     const restart = slowly(backend.clusters[0]!);
@@ -345,14 +342,14 @@ describe('a measurement', () => {
     expect(backend.task).toBeNull();
   });
 
-  it('is one even when two windows start it together', async () => {
+  it('starts only once when two windows request it simultaneously', async () => {
     open();
     await pass(50);
     const outcomes = await Promise.allSettled([lab.api.measure(REQUEST), lab.api.measure(REQUEST)]);
     expect(outcomes.map(({ status }) => status)).toEqual(['fulfilled', 'rejected']);
   });
 
-  it('keeps what is done when stopped', async () => {
+  it('keeps its finished trials when stopped', async () => {
     const { frames } = open();
     await pass(50);
     await lab.api.measure(REQUEST);
@@ -377,7 +374,7 @@ describe('a measurement', () => {
   });
 });
 
-it('ends measurement, cluster and threads when it closes, and sends nothing more', async () => {
+it('closing the lab stops its measurement, cluster and threads, and it sends no more frames', async () => {
   const { frames } = open();
   await pass(50);
   await lab.api.measure(REQUEST);
@@ -398,7 +395,7 @@ describe('a sweep of real processes', () => {
     lab = new LabService(backend, backend.tools);
   });
 
-  it('that is started during a measurement waits for its end, as all windows see, and then has the machine', async () => {
+  it('is queued behind a measurement, visibly to all windows, and then gets the machine', async () => {
     const { frames } = open();
     await pass(50);
     await lab.api.measure(REQUEST);
@@ -412,7 +409,7 @@ describe('a sweep of real processes', () => {
     expect(backend.clusters.map(({ stopped }) => stopped)).toEqual([true]);
   });
 
-  it('keeps its program while it waits', async () => {
+  it('prevents its program from being changed while it is queued', async () => {
     open();
     await pass(50);
     await lab.api.measure(REQUEST);
@@ -420,7 +417,7 @@ describe('a sweep of real processes', () => {
     await expect(lab.api.chooseProgram({ system: 'etcd', path: null })).rejects.toThrow('Queued sweeps');
   });
 
-  it('begins also where the measurement that it waits for does not come about', async () => {
+  it('starts even if the measurement that it waits for fails to start', async () => {
     open();
     await pass(50);
     const restart = slowly(backend.clusters[0]!);
@@ -435,7 +432,7 @@ describe('a sweep of real processes', () => {
     expect(storage.begun).toEqual(['s1']);
   });
 
-  it('ends a cluster that is only just starting, too', async () => {
+  it('also stops a cluster that is still starting', async () => {
     let arrive: () => void = () => undefined;
     backend.starting = new Promise((resolve) => {
       arrive = resolve;
@@ -467,7 +464,7 @@ describe('Figure 16 on real nodes', () => {
     return api;
   }
 
-  it('has the machine for itself, and gives it back to a cluster like the one that ended', async () => {
+  it('gets the machine to itself, and then restarts the cluster with its previous settings', async () => {
     const api = await begin();
     expect(backend.clusters.map(({ stopped }) => stopped)).toEqual([true]);
     await expect(lab.startCluster(DEFAULT_SETTINGS)).rejects.toThrow(/Figure 16 .* To start a cluster/);
@@ -477,7 +474,7 @@ describe('Figure 16 on real nodes', () => {
     expect(backend.clusters[1]!.settings).toEqual(FIRST_SETTINGS);
   });
 
-  it('is waited for by a sweep', async () => {
+  it('makes a sweep wait until it ends', async () => {
     const storage = new FakeSweepStorage();
     backend.sweeps = storage;
     const api = await begin();
@@ -488,13 +485,13 @@ describe('Figure 16 on real nodes', () => {
     expect(storage.begun).toEqual(['s1']);
   });
 
-  it('gives nothing back to a lab that closes', async () => {
+  it('does not restart the cluster if the lab is closing', async () => {
     await begin();
     await lab.close();
     expect(backend.clusters.map(({ stopped }) => stopped)).toEqual([true]);
   });
 
-  it('waits for no measurement, and spoils none', async () => {
+  it('is refused during a measurement, and leaves that measurement running', async () => {
     const { api } = open();
     await pass(50);
     await lab.api.measure(REQUEST);

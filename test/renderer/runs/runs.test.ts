@@ -23,8 +23,8 @@ async function twoRuns(): Promise<OpenWindow> {
 const names = (): (string | undefined)[] =>
   [...document.querySelectorAll('tbody .name')].map((one) => one.textContent.trim());
 
-describe('the runs on disk', () => {
-  it('are found by words and by tags', async () => {
+describe('stored runs', () => {
+  it('can be searched by text and by tag', async () => {
     await twoRuns();
     expect(names().toSorted()).toEqual(['Narrow', 'Wide']);
     await click(opened().button('Tags'));
@@ -37,7 +37,7 @@ describe('the runs on disk', () => {
     expect(opened().text()).toContain('No runs match your search');
   });
 
-  it('whose trials need no election have n/a for split votes, which says why', async () => {
+  it('show n/a for split votes, with the reason, if their trials need no election', async () => {
     await twoRuns();
     const { runs } = opened().lab;
     const wide = runs.find(({ name }) => name === 'Wide')!;
@@ -55,7 +55,7 @@ describe('the runs on disk', () => {
     expect(sortedRuns(runs, { by: 'split', descending: true }).at(-1)?.name).toBe('Wide');
   });
 
-  it('are made of files that are dropped anywhere on their screen; elsewhere a file is not imported', async () => {
+  it('are imported from files dropped on the Runs screen, but not on other screens', async () => {
     await twoRuns();
     const drop = async (on: Element, types: readonly string[]): Promise<boolean> => {
       const event = new Event('drop', { bubbles: true, cancelable: true });
@@ -81,7 +81,7 @@ describe('the runs on disk', () => {
     ).toBe(false);
   });
 
-  it('are deleted one at a time, by a double click, too: the next one moves up under the pointer', async () => {
+  it('are deleted one at a time, even if a double click lands on the next row', async () => {
     await twoRuns();
     const bins = () => [...document.querySelectorAll('tbody [aria-label^="Delete"]')];
     for (const detail of [1, 2]) {
@@ -92,7 +92,7 @@ describe('the runs on disk', () => {
     expect(opened().text()).not.toContain('There is no run');
   });
 
-  it('can be pinned, and stand first', async () => {
+  it('can be pinned to the top of the list', async () => {
     await twoRuns();
     await click(opened().button('Pin Narrow'));
     expect(names()[0]).toBe('Narrow');
@@ -101,7 +101,7 @@ describe('the runs on disk', () => {
     expect(names()[0]).toBe('Wide');
   });
 
-  it('that are pinned are drawn on the Live screen by their name, until they are unpinned there', async () => {
+  it('are drawn by name on the Live screen while pinned, and can be unpinned there', async () => {
     await twoRuns();
     await click(opened().button('Pin Narrow'));
     await click(opened().button('Live'));
@@ -113,7 +113,7 @@ describe('the runs on disk', () => {
     expect(opened().lab.runs.find(({ name }) => name === 'Narrow')?.pinned).toBe(false);
   });
 
-  it('stay in view while the lab is gone, and are read again when it is back', async () => {
+  it('stay listed while the lab is disconnected, and reload when it reconnects', async () => {
     await twoRuns();
     const { lab } = opened();
     lab.listRuns = () => Promise.reject(new Error('The lab is not connected.'));
@@ -127,7 +127,7 @@ describe('the runs on disk', () => {
     expect(names()).toHaveLength(1);
   });
 
-  it('show their tags, and of more than two how many there are', async () => {
+  it('show their tags, or a count if there are more than two', async () => {
     await twoRuns();
     const run = opened().lab.runs.find(({ name }) => name === 'Wide')!;
     Object.assign(run, { tags: ['lan', 'wan', 'quiet', 'rack-12'] });
@@ -142,7 +142,7 @@ describe('the runs on disk', () => {
     expect(shown()).toEqual(['lan', 'wan']);
   });
 
-  it('say what is wrong with a tag, keep it to be mended, and take it then', async () => {
+  it('reject an invalid tag with the reason, keep it for editing, and accept the correction', async () => {
     await twoRuns();
     await click(opened().button(/^Wide$/));
     const tags = [...document.querySelectorAll('label')]
@@ -162,7 +162,7 @@ describe('the runs on disk', () => {
     expect([tags.getAttribute('aria-invalid'), tagsOnDisk()]).toEqual(['false', ['wan', 'quiet']]);
   });
 
-  it('can be deleted, and taken back', async () => {
+  it('can be deleted and restored', async () => {
     await twoRuns();
     await click(opened().button('Delete Wide'));
     expect(names()).toEqual(['Narrow']);
@@ -171,7 +171,7 @@ describe('the runs on disk', () => {
     expect(names().toSorted()).toEqual(['Narrow', 'Wide']);
   });
 
-  it('that are deleted in a row share one toast, and one Undo brings all of them back', async () => {
+  it('share one toast when deleted in a row, and one Undo restores them all', async () => {
     await twoRuns();
     await click(opened().button('Delete Wide'));
     await click(opened().button('Delete Narrow'));
@@ -215,7 +215,7 @@ describe('the runs on disk', () => {
     expect(tags!.value).toBe('wan, slow');
   });
 
-  it('that are long say how far they are read, and can be left meanwhile', async () => {
+  it('show loading progress when they are long, and can be left while loading', async () => {
     await twoRuns();
     let finish = (): void => undefined;
     opened().lab.loaded = new Promise((resolve) => (finish = resolve));
@@ -232,7 +232,7 @@ describe('the runs on disk', () => {
     expect(names().toSorted()).toEqual(['Narrow', 'Wide']);
   });
 
-  it('that are gone from the disk are said to be, and leave the list', async () => {
+  it('are reported as missing and leave the list when their files are gone', async () => {
     await twoRuns();
     const row = opened().button(/^Wide$/);
     opened().lab.runs.splice(
@@ -245,7 +245,7 @@ describe('the runs on disk', () => {
     expect(names()).toEqual(['Narrow']);
   });
 
-  it('are compared against the first that was ticked, or another', async () => {
+  it('are compared against the first one selected, or against a chosen baseline', async () => {
     await twoRuns();
     expect(
       opened()
@@ -259,7 +259,7 @@ describe('the runs on disk', () => {
     expect(opened().text()).toMatch(/Election timeout ?150–200 ms ?150–300 ms/);
   });
 
-  it('are said to be damaged when they are compared', async () => {
+  it('are reported as damaged when a comparison cannot read them', async () => {
     await twoRuns();
     const { runs } = opened().lab;
     runs[0] = { ...runs[0]!, damage: { words: 'trials.csv is cut off.', trialsLeft: 1, settings: 'whole' } };
@@ -274,7 +274,7 @@ describe('sorting', () => {
   const run = (name: string, p50: number | null, pinned = false): RunInfo =>
     ({ name, startedAt: '', pinned, summary: { downtimeMs: { p50 } } }) as never;
 
-  it('puts pinned runs first and unknown values last, whichever way', () => {
+  it('puts pinned runs first and unknown values last, in either direction', () => {
     const runs = [run('a', null), run('b', 200), run('c', 100), run('d', 300, true)];
     const sorted = (descending: boolean) =>
       sortedRuns(runs, { by: 'p50', descending })

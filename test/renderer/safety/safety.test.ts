@@ -18,7 +18,7 @@ async function choose(text: string, name = 'trace.jsonl', ...more: File[]): Prom
   await settle();
 }
 
-it('counts what was checked of the cluster, and tells each property', async () => {
+it('the safety view counts the live cluster’s checks and describes each property', async () => {
   const { pass, button, text } = await start();
   await pass(3000);
   await click(button(/^checked/));
@@ -26,7 +26,7 @@ it('counts what was checked of the cluster, and tells each property', async () =
   expect(text()).toContain('Linearizabilitynot checked');
 });
 
-it('stops the view at the event that violates a property, and says which', async () => {
+it('a safety violation pauses the view at its event and names the property', async () => {
   const { lab, pass, button, text } = await start();
   await pass(3000);
   const atMs = lab.nowMs - 500;
@@ -39,7 +39,7 @@ it('stops the view at the event that violates a property, and says which', async
   expect(text()).toContain('A votes for C in term 9');
 });
 
-it('draws a node of the cluster in its colour, also when others have been removed', async () => {
+it('the safety view draws each node in its colour, even after others were removed', async () => {
   const { lab, pass, button } = await start();
   await pass(3000);
   const { leader } = lab.cluster!;
@@ -53,7 +53,7 @@ it('draws a node of the cluster in its colour, also when others have been remove
   expect([name.textContent.trim(), name.style.fill]).toEqual(['E', 'var(--node-5)']);
 });
 
-it('checks a trace and shows the event that violates a property first', async () => {
+it('the safety view checks a trace and shows the first violating event', async () => {
   const { button, text } = await start();
   await click(button(/^checked/));
   await choose(example);
@@ -71,7 +71,7 @@ it('checks a trace and shows the event that violates a property first', async ()
   expect(text()).not.toContain('trace.jsonl');
 });
 
-it('draws the operations of a violation in a Jepsen history, and warns of its cut', async () => {
+it('the safety view draws a violation in a Jepsen history and warns of truncation', async () => {
   const { button, text } = await start();
   await click(button(/^checked/));
   await choose('0 :invoke :read nil\n0 :ok :read 7\n1 :inv', 'history.txt');
@@ -83,7 +83,7 @@ it('draws the operations of a violation in a Jepsen history, and warns of its cu
   );
 });
 
-it('checks several files, and finds the events of a violation by file and line', async () => {
+it('the safety view checks several files and locates a violation by file and line', async () => {
   const { button, text } = await start();
   await click(button(/^checked/));
   const leads = (node: string): string => `{"type":"becameLeader","node":"${node}","term":1}\n`;
@@ -94,7 +94,7 @@ it('checks several files, and finds the events of a violation by file and line',
   expect(document.querySelector('[role="alert"]')!.textContent).toMatch(/^n3, line 2: /);
 });
 
-it('says what is wrong with a trace', async () => {
+it('the safety view reports what is wrong with an invalid trace', async () => {
   const { button } = await start();
   await click(button(/^checked/));
   await choose('hello', 'notes.txt');
@@ -103,7 +103,7 @@ it('says what is wrong with a trace', async () => {
   );
 });
 
-it('draws operations that overlap side by side, and tells how many found no room', () => {
+it('overlapping operations get separate lanes, and those that do not fit are counted', () => {
   const called = (client: string): ClientEvent => ({
     type: 'called',
     client,

@@ -43,14 +43,14 @@ describe('the Learn screen', () => {
     expect(open.text()).toContain('mine.yaml:4:9: steps.0.say: missing');
   });
 
-  it('does not keep a refusal on the list that is not about a file', async () => {
+  it('does not show an error in the list unless it concerns a file', async () => {
     vi.spyOn(open.lab, 'openScenario').mockRejectedValue(new Error('A measurement is running.'));
     await click(/^Figure 8/);
     expect(open.text()).toContain('A measurement is running.');
     expect(document.querySelector('main')?.textContent).not.toContain('A measurement is running.');
   });
 
-  it('says what is wrong with a file that cannot be played', async () => {
+  it('reports the error in a file that cannot be played', async () => {
     await click(/^mine/);
     expect(document.querySelector('[role="alert"]')?.textContent).toBe('mine.yaml:4:9: steps.0.say: missing');
   });
@@ -96,21 +96,21 @@ describe('a lesson', () => {
     expect(currentStep()).toBe('1');
   });
 
-  it('leaves Enter to the next step after a step number was pressed', async () => {
+  it('moves focus off a clicked step number, so that Enter starts the next step', async () => {
     await click(/^Figure 8/);
     open.button('Step 2 of 3').focus();
     await click('Step 2 of 3');
     expect(document.activeElement?.tagName).toBe('H2');
   });
 
-  it('shows what its clients have heard', async () => {
+  it('shows the status of its client commands', async () => {
     await click(/^Figure 8/);
     open.lab.scenarios.change({ commands: [{ text: 'set x to 7', status: 'waiting' }] });
     await open.pass(100);
     expect(open.text()).toContain('set x to 7: waiting');
   });
 
-  it('ends at a step that goes another way, says what was found, and can be reset', async () => {
+  it('stops at a failed step, shows what was found, and can be reset', async () => {
     open.lab.scenarios.failing = 0;
     await click(/^Figure 8/);
     await press('Enter');
@@ -120,7 +120,7 @@ describe('a lesson', () => {
     expect(lastCall('replayScenario')).toBe(0);
   });
 
-  it('plays by itself past its questions', async () => {
+  it('continues past its questions in autoplay', async () => {
     await click(/^Figure 8/);
     vi.useFakeTimers();
     open.button('Autoplay').click();
@@ -133,7 +133,7 @@ describe('a lesson', () => {
     expect(open.lab.scenarios.progress?.verdict).toBe('held');
   });
 
-  it('can be taken over, and returns to the step where that happened', async () => {
+  it('can be taken over by the user, and returns to the step where that happened', async () => {
     await click(/^Figure 8/);
     await press('Enter');
     expect(document.querySelector('form[aria-label="Client"]')).toBeNull();
@@ -153,7 +153,7 @@ describe('a lesson', () => {
     expect(open.text()).not.toContain('view paused');
   });
 
-  it('can be left from the Live screen, which then has its settings again', async () => {
+  it('can be left from the Live screen, which then restores its settings', async () => {
     await click(/^Figure 8/);
     await click('Live');
     expect(open.text()).not.toContain('Election timeout');
@@ -220,7 +220,7 @@ describe('a question', () => {
   });
 });
 
-describe('progress', () => {
+describe('lesson progress', () => {
   it('is stored, and a lesson resumes where it was left', async () => {
     await click(/^Figure 8/);
     await press('Enter');
@@ -230,7 +230,7 @@ describe('progress', () => {
     expect(lastCall('openScenario')).toEqual({ id: 'figure-8', completed: 1 });
   });
 
-  it('keeps a lesson finished that is started again, until it is reset', async () => {
+  it('keeps a restarted lesson marked as finished until it is reset', async () => {
     await click(/^Figure 8/);
     await click('Step 3 of 3');
     await click('Leave');

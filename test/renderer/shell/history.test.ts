@@ -20,8 +20,8 @@ async function withRun(): Promise<OpenWindow & { readonly runId: string }> {
   return { ...open, runId: open.lab.runs[0]!.runId };
 }
 
-describe('the address', () => {
-  it('has the screen and what is open on it', () => {
+describe('the URL', () => {
+  it('encodes the screen and the item open on it', () => {
     for (const place of [
       { screen: 'live', open: [] },
       { screen: 'reference', open: [] },
@@ -31,7 +31,7 @@ describe('the address', () => {
       expect(placeOf(hashOf(place))).toEqual(place);
   });
 
-  it('that nobody wrote is the live cluster', () => {
+  it('falls back to the Live screen if it is empty or invalid', () => {
     for (const hash of ['', '#', '#/nowhere', '#/%', 'x'])
       expect(placeOf(hash)).toEqual({ screen: 'live', open: [] });
   });
@@ -55,7 +55,7 @@ describe('Back and Forward', () => {
     expect(document.querySelector('.live')).not.toBeNull();
   });
 
-  it('to a run that was deleted lead to the list, and say so', async () => {
+  it('lead to the list, with a message, if the run was deleted', async () => {
     const { text, button } = await withRun();
     await click(button('Runs'));
     await come('#/runs/long-gone');

@@ -42,11 +42,14 @@ it.each<[string, Given, object]>([
     noMajority(2, 3),
   ],
   ['all messages lost', { loss: 1 }, noMajority(1, 4)],
-])('six nodes with %s', (_what, { nodes = {}, links = [], loss = 0 }, status) => {
-  const all = serverIds(6).map(
-    (id) => ({ id, process: 'running', currentTerm: 2, ...nodes[id] }) as NodeSnapshot,
-  );
-  expect(leaderStatus({ nodes: all, links, leader: 1, settings: { ...DEFAULT_SETTINGS, loss } })).toEqual(
-    status,
-  );
-});
+])(
+  'the leader status is correct for six nodes with %s',
+  (_what, { nodes = {}, links = [], loss = 0 }, status) => {
+    const all = serverIds(6).map(
+      (id) => ({ id, process: 'running', currentTerm: 2, ...nodes[id] }) as NodeSnapshot,
+    );
+    expect(leaderStatus({ nodes: all, links, leader: 1, settings: { ...DEFAULT_SETTINGS, loss } })).toEqual(
+      status,
+    );
+  },
+);

@@ -20,13 +20,13 @@ import { matching } from '../../../src/renderer/shell/matching';
 import { meaningOf, pressOf, type KeyPress } from '../../../src/renderer/actions/shortcuts';
 import { wilson } from '../../../src/shared/basics/proportion';
 
-describe('numbers for people', () => {
+describe('number formatting', () => {
   it.each([
     [0, '0'],
     [2037, '2037'],
     [18_204, '18\u202f204'],
     [1_234_567, '1\u202f234\u202f567'],
-  ])('counts %d', (n, words) => {
+  ])('formats the count %d', (n, words) => {
     expect(count(n)).toBe(words);
   });
 
@@ -36,7 +36,7 @@ describe('numbers for people', () => {
     [7.44, '7.4 ms'],
     [178.4, '178 ms'],
     [12_400, '12.4 s'],
-  ])('tells a duration of %s ms', (ms, words) => {
+  ])('formats a duration of %s ms', (ms, words) => {
     expect(duration(ms)).toBe(words);
   });
 
@@ -50,18 +50,18 @@ describe('numbers for people', () => {
     [0.052, '5.2%'],
     [0.105, '10.5%'],
     [1, '100%'],
-  ])('tells a share of %s', (share, words) => {
+  ])('formats the fraction %s', (share, words) => {
     expect(percent(share)).toBe(words);
   });
 
-  it('never tells a rate without its interval', () => {
+  it('never shows a rate without its confidence interval', () => {
     expect(rate(wilson(0, 100))).toBe('0% (at most 3.7%)');
     expect(rate(wilson(5, 100))).toBe('5.0% (2.2–11.2%)');
     expect(rate(wilson(0, 0))).toBe('n/a');
     expect(interval(wilson(0, 0))).toBe('n/a');
   });
 
-  it('is short where there is little room', () => {
+  it('has a short form for narrow spaces', () => {
     expect([0.2, 0.025].map(percentTick)).toEqual(['20%', '2.5%']);
     expect([12_000, 100_000, 3_900_000, null].map(timeLeft)).toEqual(['12 s', '2 min', '1 h 05 min', '']);
     expect([1, 2, 3, 11, 14, 22].map(ordinal)).toEqual(['1st', '2nd', '3rd', '11th', '14th', '22nd']);
@@ -74,7 +74,7 @@ describe('numbers for people', () => {
   });
 });
 
-describe('keys', () => {
+describe('key handling', () => {
   beforeEach(() => {
     setActivePinia(createPinia());
   });
@@ -101,30 +101,30 @@ describe('keys', () => {
     ['m', 'measure'],
     ['e', 'export'],
     ['?', 'showKeys'],
-  ])('%s means %s', (key, id) => {
+  ])('maps %s to %s', (key, id) => {
     expect(meaning({ key })).toEqual(action(id));
   });
 
-  it('⌘/Ctrl with K, E and Z mean the palette, export and undo', () => {
+  it('maps ⌘/Ctrl with K, E and Z to the palette, export and undo', () => {
     expect(meaning({ key: 'k', mod: true })).toEqual(action('commandPalette'));
     expect(meaning({ key: 'e', mod: true })).toEqual(action('export'));
     expect(meaning({ key: 'z', mod: true })).toEqual(action('undoRetune'));
     expect(meaning({ key: 'm', mod: true })).toBeNull();
   });
 
-  it('1 to 9 select a node, and Escape lets go', () => {
+  it('selects a node with 1 to 9, and deselects it with Escape', () => {
     expect(meaning({ key: '7' })).toEqual({ kind: 'selectNode', node: 7 });
     expect(meaning({ key: '0' })).toBeNull();
     expect(meaning({ key: 'Escape' })).toEqual({ kind: 'letGo' });
   });
 
-  it('leaves letters to a text field and its own undo, but not ⌘/Ctrl+K', () => {
+  it('leaves letters and undo to a focused text field, but not ⌘/Ctrl+K', () => {
     expect(meaning({ key: 'm', focus: 'text' })).toBeNull();
     expect(meaning({ key: 'z', mod: true, focus: 'text' })).toBeNull();
     expect(meaning({ key: 'k', mod: true, focus: 'text' })).toEqual(action('commandPalette'));
   });
 
-  it('leaves the space to a focused button, and everything to an open menu', () => {
+  it('leaves Space to a focused button, and all keys to an open menu', () => {
     expect(meaning({ key: ' ', focus: 'button' })).toBeNull();
     expect(meaning({ key: 'k', focus: 'button' })).toEqual(action('crashLeader'));
     expect(meaning({ key: 'k', covered: true })).toBeNull();
@@ -140,7 +140,7 @@ describe('keys', () => {
     ['<input type="range">', 'elsewhere'],
     ['<button type="button" class="segment" data-state="on"></button>', 'elsewhere'],
     ['<button type="button" class="segment" data-state="off"></button>', 'button'],
-  ])('know what is theirs: at %s the focus is "%s"', (markup, focus) => {
+  ])('classifies the focus on %s as "%s"', (markup, focus) => {
     document.body.innerHTML = markup;
     let press: KeyPress | null = null;
     document.body.addEventListener('keydown', (event) => (press = pressOf(event)), { once: true });
@@ -149,7 +149,7 @@ describe('keys', () => {
     document.body.innerHTML = '';
   });
 
-  it.each(['Enter', ' '])('leave "%s" to what has used it, such as the item of a closed menu', (key) => {
+  it.each(['Enter', ' '])('ignores "%s" once an element, such as a menu item, has handled it', (key) => {
     const item = document.body.appendChild(document.createElement('div'));
     item.addEventListener('keydown', (event) => {
       event.preventDefault();
@@ -164,12 +164,12 @@ describe('keys', () => {
     expect(meanings).toEqual([null]);
   });
 
-  it('are told apart: none means two actions', () => {
+  it('binds no key to two actions', () => {
     const keys = Object.values(useActions()).flatMap((one) => one.keys);
     expect(new Set(keys).size).toBe(keys.length);
   });
 
-  it('read as their caps', () => {
+  it('labels keys as they appear on the platform’s keyboard', () => {
     expect(['k', 'mod+k', 'space'].map((key) => keyCap(key, true))).toEqual(['K', '⌘K', 'Space']);
     expect(keyCap('mod+e', false)).toBe('Ctrl E');
   });
@@ -180,23 +180,23 @@ describe('actions', () => {
     setActivePinia(createPinia());
   });
 
-  it('answer to everything the application menu asks', () => {
+  it('exist for every command of the application menu', () => {
     const actions: Readonly<Record<string, unknown>> = useActions();
     for (const id of menuActions) expect(actions[id]).toBeDefined();
   });
 
-  it('are called by the key they are listed under', () => {
+  it('have the ID under which they are registered', () => {
     for (const [id, action] of Object.entries(useActions())) expect(action.id).toBe(id);
   });
 
-  it('say why they cannot be done, each in a sentence', () => {
+  it('explain in a sentence why they are unavailable', () => {
     for (const action of Object.values(useActions())) {
       expect(action.blocked() ?? 'Can be done.').toMatch(/^[A-Z].*\.$/);
       expect(action.about).toMatch(/^[A-Z].*\.$/);
     }
   });
 
-  it('are found by any part of their name, beginnings first, else by what they do', () => {
+  it('are found by any part of their name, prefixes first, or else by their description', () => {
     const names = (query: string) => matching(query, Object.values(useActions())).map((one) => one.title);
     expect(names('rest')).toEqual(['Restart crashed']);
     expect(names('timers al')).toEqual(['Align timers']);
@@ -233,7 +233,7 @@ describe('the draw loop', () => {
     return { loop, drawing, next, running: () => frame !== null };
   };
 
-  it('draws charts rarely while it rests', () => {
+  it('redraws charts less often while it is throttled', () => {
     vi.useFakeTimers();
     onTestFinished(() => void vi.useRealTimers());
     const { loop, drawing, next } = setUp();
@@ -256,7 +256,7 @@ describe('the draw loop', () => {
     expect(loop.readings.fps).toBe(1000);
   });
 
-  it('draws some every frame, and the others when their time has come', () => {
+  it('runs each drawing at its own interval, or on every frame', () => {
     const { loop, drawing, next } = setUp();
     loop.add(drawing('ring', 0, 0));
     loop.add(drawing('chart', 100, 0));
@@ -271,7 +271,7 @@ describe('the draw loop', () => {
     expect([next(0), next(16), next(32), next(48)]).toEqual([['a'], ['b'], ['c'], ['a']]);
   });
 
-  it('rests when there is nothing to draw, and counts its frames', () => {
+  it('idles when there is nothing to draw, and counts its frames', () => {
     const { loop, drawing, next, running } = setUp();
     const remove = loop.add(drawing('ring', 0, 2));
     for (let ms = 0; ms < 2000; ms += 20) next(ms);

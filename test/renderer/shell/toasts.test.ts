@@ -11,8 +11,8 @@ beforeEach(() => {
   return () => vi.useRealTimers();
 });
 
-describe('messages', () => {
-  it('are three at most, and the one with Undo outlasts those that only tell', () => {
+describe('toasts', () => {
+  it('are limited to three, and one with Undo outlasts informational ones', () => {
     const toasts = useToastStore();
     toasts.undoable('Wide deleted', () => undefined);
     for (const text of ['one', 'two', 'three']) toasts.done(text);
@@ -20,8 +20,8 @@ describe('messages', () => {
   });
 });
 
-describe('what is deleted', () => {
-  it('in a row is told together, for as long anew each time, and undone together', () => {
+describe('deletions', () => {
+  it('in a row share one toast, restart its timer, and are undone together', () => {
     const restored: (readonly string[])[] = [];
     const tell = useDeletions('run', (undoTokens) => restored.push(undoTokens));
     for (const name of ['a', 'b', 'c', 'd']) {
@@ -33,7 +33,7 @@ describe('what is deleted', () => {
     expect(restored).toEqual([['a~1', 'b~1', 'c~1', 'd~1']]);
   });
 
-  it('after the toast has gone is told on its own', () => {
+  it('after the toast has closed get a new toast', () => {
     const restored: (readonly string[])[] = [];
     const tell = useDeletions('run', (undoTokens) => restored.push(undoTokens));
     tell('a', 'a~1');

@@ -46,22 +46,22 @@ describe.each(['light', 'dark'] as const)('contrast in the %s theme', (theme) =>
   });
 });
 
-describe.each(['light', 'dark'] as const)('the scale of maps in the %s theme', (theme) => {
+describe.each(['light', 'dark'] as const)('the heat map colour scale in the %s theme', (theme) => {
   const colourAt = (place: number) => ink(mapColour(place), theme === 'dark');
   const stops = Array.from({ length: 9 }, (_, i) => oklab(colourAt(i / 8)));
   const steps = stops.slice(1).map((stop, i) => Math.hypot(...stop.map((value, k) => value - stops[i]![k]!)));
 
-  it('has an ink that can be read on each stop', () => {
+  it('has a legible text colour on each stop', () => {
     for (let place = 0; place <= 1; place += 1 / 8)
       expect(contrast(ink(inkOnMap(place), theme === 'dark'), colourAt(place))).toBeGreaterThanOrEqual(4.5);
   });
 
-  it('goes in steps that look alike', () => {
+  it('has perceptually even steps', () => {
     const mean = steps.reduce((a, b) => a + b) / steps.length;
     for (const step of steps) expect(Math.abs(step / mean - 1)).toBeLessThan(0.08);
   });
 
-  it('is told from light and dark alone, what is low nearest to the ground', () => {
+  it('is ordered by lightness, with low values closest to the background', () => {
     const lightness = stops.map(([l]) => l);
     const ground = oklab(tokens.get('surface')![theme])[0];
     const away = lightness.map((l) => Math.abs(l - ground));

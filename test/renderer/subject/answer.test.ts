@@ -23,7 +23,7 @@ async function live(settings = {}, runs = [], options = {}) {
   return open;
 }
 
-it('Live states the recommended range as a trade, and one key applies and measures it', async () => {
+it('Live shows the recommended range as a trade-off, and one key applies and measures it', async () => {
   const { press, pass, lab } = await live();
   expect(card()).toMatch(
     /^Split votes at 150–300 ms ?Predicted ?≈?5[.\d]*% ?95% CI [\d.]+–[\d.]+%.*Downtime \d+ ms median/,
@@ -94,7 +94,7 @@ it('earlier trials count towards a target', async () => {
   expect(lastCall('retune')).toBeUndefined();
 });
 
-it('a target that costs seconds is priced first, and is not the main action', async () => {
+it('a target that adds seconds of downtime shows that cost first, and is not the main action', async () => {
   const { button, pass, lab } = await withTarget(0.01, { nodes: 3 });
   expect(card()).toMatch(
     /below 1% split votes takes 150–7000 ms, which raises the p99 downtime from \d{3} ms to \d{4} ms\. Recommended 150–450 ms/,
@@ -156,7 +156,7 @@ it.each([
 });
 
 it.each([1, 2])(
-  'says that a cluster of %i cannot survive a crash, and suggests no measurement',
+  'Live warns that a cluster of %i cannot survive a crash, and suggests no measurement',
   async (nodes) => {
     const { text, button } = await live({ nodes });
     expect(card()).toMatch(/cannot survive a crash.*at least 3 nodes\.$/);
@@ -169,7 +169,7 @@ it.each([1, 2])(
 const primaries = () => [...document.querySelectorAll('.primary')].map((one) => one.textContent.trim());
 const degraded = () => document.querySelector('[aria-label="With the faults"]')?.textContent;
 
-it('says so too once a crash has used up the majority’s margin', async () => {
+it('Live warns that the cluster cannot survive another crash once only a majority is left', async () => {
   const { press, pass } = await live({ nodes: 3 });
   await press('k');
   await pass(1000);
@@ -180,25 +180,22 @@ it('says so too once a crash has used up the majority’s margin', async () => {
 it.each([
   ['k', 'down', 'Restart crashedR', 'r'],
   ['p', 'isolated', 'HealH', 'h'],
-])(
-  'the fault of key %s leaves the healthy answer, and has a figure of its own',
-  async (key, state, main, undo) => {
-    const { press, pass } = await live({}, [storedRun(300, 51, 1000)]);
-    await press(key);
-    await pass(1000);
-    expect(card()).toMatch(/^Split votes at 150–300 ms, healthy ?Measured ?5\.1%.*Recommended 150–500 ms/);
-    expect(degraded()).toMatch(
-      RegExp(`^If the leader also fails while [A-E] is ${state}.*% split votes.*predicted`),
-    );
-    expect(lastCall('predict').faults).not.toEqual(NO_FAULTS);
-    expect(primaries()).toEqual([main]);
-    await press('e');
-    expect(lastCall('exportRun')).toEqual({ runId: 'run-300', kind: 'trials' });
-    await press(undo);
-    await pass(1000);
-    expect([degraded(), primaries()]).toEqual([undefined, ['Use 150–500 ms and measureU']]);
-  },
-);
+])('the fault on key %s keeps the healthy result and gets its own figure', async (key, state, main, undo) => {
+  const { press, pass } = await live({}, [storedRun(300, 51, 1000)]);
+  await press(key);
+  await pass(1000);
+  expect(card()).toMatch(/^Split votes at 150–300 ms, healthy ?Measured ?5\.1%.*Recommended 150–500 ms/);
+  expect(degraded()).toMatch(
+    RegExp(`^If the leader also fails while [A-E] is ${state}.*% split votes.*predicted`),
+  );
+  expect(lastCall('predict').faults).not.toEqual(NO_FAULTS);
+  expect(primaries()).toEqual([main]);
+  await press('e');
+  expect(lastCall('exportRun')).toEqual({ runId: 'run-300', kind: 'trials' });
+  await press(undo);
+  await pass(1000);
+  expect([degraded(), primaries()]).toEqual([undefined, ['Use 150–500 ms and measureU']]);
+});
 
 it('a measurement under a fault changes only the degraded figure', async () => {
   const { press, pass, lab } = await live({}, [storedRun(300, 51, 1000)]);
@@ -220,7 +217,7 @@ it.each([
   ['A isolated, B, C down', 'while A is isolated and B and C are down'],
   ['partition AB / CDE', 'with partition AB / CDE'],
   ['C 50–60 ms, E down', 'with C 50–60 ms, E down'],
-])('the faults "%s" read "%s"', (faults, words) => {
+])('the faults "%s" are described as "%s"', (faults, words) => {
   expect(whileInWords(faults)).toBe(words);
 });
 
@@ -247,13 +244,16 @@ it('a prediction from few simulations is withdrawn during a measurement', async 
   expect(card()).not.toContain('Settings alone');
 });
 
-it.each(['Advisor', 'Diagnose', 'Runs'])('%s has no toolbar of the live cluster', async (screen) => {
-  const { button } = await live();
-  await click(button(screen));
-  const top = document.querySelector('header.top')!.textContent;
-  expect(top).toContain(screen);
-  expect(top).not.toMatch(/Crash leader|Faults|Measure|leads/);
-});
+it.each(['Advisor', 'Diagnose', 'Runs'])(
+  'the %s screen has no toolbar for the live cluster',
+  async (screen) => {
+    const { button } = await live();
+    await click(button(screen));
+    const top = document.querySelector('header.top')!.textContent;
+    expect(top).toContain(screen);
+    expect(top).not.toMatch(/Crash leader|Faults|Measure|leads/);
+  },
+);
 
 it('trials with charged writes are not pooled with trials that flushed', async () => {
   const charged = storedRun(300, 60, 1000);

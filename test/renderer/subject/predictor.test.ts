@@ -39,7 +39,7 @@ function setUp(perBatch: number, tookMs = 1) {
 }
 
 it.each([101, 2500])(
-  'with %i elections per batch, refines with new seeds until ±0.5 points, then stops',
+  'with %i elections per batch, the predictor refines with new seeds until ±0.5 points',
   async (n) => {
     const { lab, want, at } = setUp(n);
     want(300);
@@ -51,7 +51,7 @@ it.each([101, 2500])(
   },
 );
 
-it('skips the settings that the slider passed, and refines the wanted ones in turns', async () => {
+it('the predictor skips settings that the slider passed, and refines the wanted ones in turn', async () => {
   const { lab, want } = setUp(2500);
   for (const maxMs of [270, 280, 290, 300]) want(maxMs, [310]);
   await idle();
@@ -59,14 +59,14 @@ it('skips the settings that the slider passed, and refines the wanted ones in tu
   expect(asked.slice(0, 5)).toEqual([270, 300, 310, 300, 310]);
 });
 
-it('asks only for formulas during a measurement', async () => {
+it('the predictor requests only formulas during a measurement', async () => {
   const { lab, want } = setUp(2500);
   want(300, [200], false);
   await idle();
   expect(lab.asked.map(({ elections }) => elections)).toEqual([0, 0]);
 });
 
-it('refines a low rate until it can be compared with a target', async () => {
+it('the predictor refines a low rate until it can be compared with a target', async () => {
   const { want, at } = setUp(2500);
   want(900);
   await idle();
@@ -77,21 +77,21 @@ it.each([
   [1, [1, 10]],
   [20, [1, 4, 7, 10]],
   [100, [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]],
-])('with %i ms per batch, reports after the batches %j', async (tookMs, expected) => {
+])('with %i ms per batch, the predictor reports after the batches %j', async (tookMs, expected) => {
   const { reports, want } = setUp(2500, tookMs);
   want(900);
   await idle();
   expect(reports).toEqual(expected);
 });
 
-it('gives up on settings that cannot be simulated', async () => {
+it('the predictor gives up on settings that cannot be simulated', async () => {
   const { lab, want } = setUp(0);
   want(300);
   await idle();
   expect(lab.asked).toHaveLength(3);
 });
 
-it('calculates spurious elections again when more stalls are measured, and keeps what it has simulated', async () => {
+it('new stall measurements update the predicted spurious elections but keep the simulations', async () => {
   const { lab, predictor, want, at } = setUp(2500);
   want(250);
   await idle();
@@ -111,7 +111,7 @@ it('calculates spurious elections again when more stalls are measured, and keeps
   ]);
 });
 
-it('reports a failure once, and works again on the next request', async () => {
+it('the predictor reports a failure once, and recovers on the next request', async () => {
   const { lab, want, at } = setUp(2500);
   lab.failing = true;
   want(300);
@@ -123,7 +123,7 @@ it('reports a failure once, and works again on the next request', async () => {
   expect(at(300)!.splitVotes.n).toBeGreaterThan(0);
 });
 
-it('takes quantiles from all batches together, with capped elections as the longest', () => {
+it('predicted quantiles pool all batches, with capped elections as the longest', () => {
   const base = fakePrediction({ settings: FIRST_SETTINGS, elections: 100, seed: 1 }, true);
   const batch = (fromMs: number, length: number) => ({
     ...base,

@@ -64,7 +64,7 @@ async function openSweep(base: object, cell?: number): Promise<string> {
   return sweepId;
 }
 
-describe('table, charts and Export', () => {
+describe('the table, charts and Export', () => {
   it('return to the run of 150–300 ms when the range does', async () => {
     const window = await live();
     const wide = await measure(4);
@@ -80,7 +80,7 @@ describe('table, charts and Export', () => {
     expect(lastCall('exportRun')).toEqual({ runId: wide.runId, kind: 'trials' });
   });
 
-  it('count every run with the same settings and kind of crash, so that a stopped run displaces nothing', async () => {
+  it('pool all runs with the same settings and crash kind, so a stopped run replaces none', async () => {
     const window = await live();
     const [whole, short] = [await measure(5), await measure(2, { seed: 2 })];
     expect(window.text()).toMatch(/\d of 7 leader crashes/);
@@ -111,7 +111,7 @@ describe('table, charts and Export', () => {
     expect(window.text()).toMatch(/\d of 3 leader crashes.*1 run with a repeated seed not counted/);
   });
 
-  it('save the form of CSV that was chosen last, also in the next window', async () => {
+  it('use the last chosen CSV format, also in the next window', async () => {
     const storage = memoryStorage();
     const { lab, window } = await live({ storage });
     const { runId } = await measure(2);
@@ -183,7 +183,7 @@ describe('the live cluster', () => {
     expect(lab.frame().measure?.experiment).toMatchObject({ system: 'etcd', cluster: { nodes: 3 } });
   });
 
-  it('takes a cell’s nodes and load, and Undo brings back its own', async () => {
+  it('adopts a sweep cell’s nodes and load, and Undo restores its own', async () => {
     const { lab } = await live();
     await openSweep({ engine: 'simulation' }, 1);
     await press('Apply to the live cluster');
@@ -192,7 +192,7 @@ describe('the live cluster', () => {
     expect(lab.cluster!.settings).toEqual(FIRST_SETTINGS);
   });
 
-  it('takes a cell’s faults, and says what it cannot take', async () => {
+  it('adopts a sweep cell’s faults, and reports those that it cannot apply', async () => {
     const { text } = await live();
     await openSweep(
       { engine: 'simulation', conditions: { down: [2] }, environment: { timerQuantumMs: 5 } },
@@ -227,7 +227,7 @@ describe('the live cluster', () => {
   it.each([
     ['Advisor', ['etcd', 'Try it live']],
     ['Options for Tuning curve', ['Measure the curve']],
-  ])('of etcd is not ended without a question by %s', async (first, then) => {
+  ])('of etcd is not stopped by %s without confirmation', async (first, then) => {
     const { lab, pass, text } = await live();
     await lab.startCluster({ ...usualSettings('etcd'), system: 'etcd' });
     await pass(500);
@@ -313,7 +313,7 @@ describe('after a restart', () => {
     });
   });
 
-  it('a saved preset applies all of its settings, and Reset the defaults', async () => {
+  it('a saved preset applies all of its settings, and Reset restores the defaults', async () => {
     const cluster = { ...FIRST_SETTINGS, nodes: 3, clientLoadPerSecond: 5 };
     const { lab } = await live({ storage: memoryStorage({ presets: [{ name: '<b>mine</b>', cluster }] }) });
     await press('Presets');

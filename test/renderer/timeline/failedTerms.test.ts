@@ -68,7 +68,7 @@ describe('a failed term', () => {
     );
   });
 
-  it('is none that was won', () => {
+  it('is never a term that was won', () => {
     expect(failedTermsOf(threeServers())).toEqual([]);
   });
 

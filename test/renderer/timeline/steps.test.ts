@@ -18,7 +18,7 @@ function stands(node: number, atMs: number): StampedFact {
   return { atMs, node, fact: { type: 'roleChanged', role: 'candidate', term: 4, reason: 'electionTimeout' } };
 }
 
-describe('a message in words', () => {
+describe('a message’s description', () => {
   const refusal = message({ kind: 'voteRefused', from: C, to: B, sentMs: 110, arrivedMs: 120 });
 
   it.each([
@@ -32,7 +32,7 @@ describe('a message in words', () => {
     expect(messageInWords(message({}), facts)).toBe(`B asks C for its vote in term 4; C refuses: ${why}`);
   });
 
-  it('names the other candidate whom the voter preferred, not one it votes for later', () => {
+  it('names the candidate that the voter had already chosen, not one it votes for later', () => {
     const gives = (candidate: number, term: number, atMs: number): StampedFact => ({
       atMs,
       node: C,
@@ -42,7 +42,7 @@ describe('a message in words', () => {
     expect(messageInWords(refusal, facts)).toBe('C refuses to vote for B: it voted for D in this term');
   });
 
-  it('tells a pre-vote from a vote, which the answer’s kind does not', () => {
+  it('distinguishes a pre-vote from a vote, although their responses have the same kind', () => {
     const given = message({ kind: 'voteGranted', from: C, to: B, sentMs: 110, arrivedMs: 120 });
     expect(messageInWords(given, [answered('granted')])).toBe('C votes for B in term 4');
     expect(messageInWords(given, [answered('granted', true)])).toBe('C would vote for B in term 4');
@@ -51,7 +51,7 @@ describe('a message in words', () => {
     );
   });
 
-  it('says when it is lost', () => {
+  it('says when the message is lost', () => {
     expect(messageInWords(message({ arrivedMs: null }), [])).toBe(
       'B asks C for its vote in term 4; the message is lost',
     );
@@ -69,7 +69,7 @@ describe('a message in words', () => {
   });
 });
 
-it('steps are messages, each halfway, and new roles, in order of time', () => {
+it('timeline steps are messages, at mid-flight, and role changes, in time order', () => {
   const facts = [stands(B, 99), answered('granted')];
   const steps = stepsOf([message({}), message({ kind: 'heartbeat', sentMs: 60, arrivedMs: null })], facts);
   expect(steps.map(({ atMs }) => atMs)).toEqual([65, 99, 105]);

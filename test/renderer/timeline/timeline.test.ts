@@ -5,11 +5,11 @@ import { marksOf, phasesOf, spansOf } from '../../../src/renderer/widgets/timeli
 import { panned, tickWords, ticksOf, zoomed } from '../../../src/renderer/widgets/timeline/viewport';
 import { threeServers } from './trace';
 
-describe('a lane', () => {
+describe('a timeline lane', () => {
   const spans = (trace = threeServers()) =>
     spansOf(trace).map(({ node, state, term, fromMs, toMs }) => [node, state, term, fromMs, toMs]);
 
-  it('says what each server was from the first moment to the last, without a gap', () => {
+  it('shows its server’s state from start to end, without a gap', () => {
     expect(spans()).toEqual([
       [1, 'leader', 1, 0, 100],
       [1, 'down', 1, 100, 300],
@@ -21,7 +21,7 @@ describe('a lane', () => {
     ]);
   });
 
-  it('returns a restarted server as a follower, and a paused one as what it was', () => {
+  it('shows a restarted server as a follower, and a resumed one in its previous role', () => {
     const trace = threeServers({
       facts: [],
       disturbances: [
@@ -62,7 +62,7 @@ describe('a lane', () => {
     ]);
   });
 
-  it('is cut off from isolation to rejoin', () => {
+  it('is marked as cut off from isolation until rejoin', () => {
     const trace = threeServers({
       facts: [],
       disturbances: [
@@ -80,14 +80,14 @@ describe('a lane', () => {
 });
 
 describe('marks and phases', () => {
-  it('tell timeouts with their lateness, and what was done', () => {
+  it('describe faults, and timeouts with their lateness', () => {
     expect(marksOf(threeServers(), nodeLetter).map(({ words }) => words)).toEqual([
       'crash A',
       'B’s election timeout expires, 0.10 ms late',
     ]);
   });
 
-  it('part a trial into detection, election and recovery, as far as it came', () => {
+  it('divide a trial into detection, election and recovery, as far as it progressed', () => {
     expect(phasesOf(threeServers()).map(({ name, fromMs, toMs }) => [name, fromMs, toMs])).toEqual([
       ['detection', 100, 260],
       ['election', 260, 270],
@@ -99,8 +99,8 @@ describe('marks and phases', () => {
   });
 });
 
-describe('messages', () => {
-  it('are told with their way, or that they never arrive', () => {
+describe('timeline messages', () => {
+  it('are described with their time in flight, or as lost', () => {
     const { messages, facts } = threeServers();
     const [, , lost, asked] = messages;
     expect(messageWords(asked!, facts)).toBe(
@@ -109,12 +109,12 @@ describe('messages', () => {
     expect(messageWords(lost!, facts)).toBe('B asks A for its vote in term 2; the message is lost');
   });
 
-  it('are those that touch what is shown', () => {
+  it('are limited to those that overlap the visible range', () => {
     const kinds = shownMessages(threeServers().messages, { fromMs: 262, toMs: 266 }).messages;
     expect(kinds.map(({ kind }) => kind)).toEqual(['requestVote', 'voteGranted']);
   });
 
-  it('are thinned when there are too many, never those that elect', () => {
+  it('are thinned when there are too many, except for election messages', () => {
     const beats = Array.from({ length: 6000 }, (_, i) => ({
       kind: 'heartbeat' as const,
       from: 1,
@@ -131,7 +131,7 @@ describe('messages', () => {
   });
 });
 
-describe('the part that is shown', () => {
+describe('the visible time range', () => {
   const all = { fromMs: 0, toMs: 1000 };
 
   it('zooms around the pointer and never beyond the trial', () => {
@@ -141,7 +141,7 @@ describe('the part that is shown', () => {
     expect(panned({ fromMs: 100, toMs: 600 }, -900, all)).toEqual({ fromMs: 0, toMs: 500 });
   });
 
-  it('has round ticks with the decimals that tell them apart', () => {
+  it('has round ticks with enough decimals to distinguish them', () => {
     const ticks = ticksOf({ fromMs: -0.11, toMs: 0.31 }, 5);
     expect(ticks.map((tick) => tickWords(tick, ticks))).toEqual(['-0.1', '0.0', '0.1', '0.2', '0.3']);
     const wide = ticksOf({ fromMs: -80, toMs: 310 }, 4);

@@ -25,7 +25,7 @@ function opened(shown: TrialTrace) {
 }
 
 describe('a timeline', () => {
-  it('opens at the first failed term and says why it failed; then come the others, and the first again', () => {
+  it('opens at the first failed term, explains it, and cycles through the others', () => {
     const trace = unlucky();
     const { words, view, failedTerms, nextFailed } = opened(trace);
     const [first, second] = failedTerms.value;
@@ -39,7 +39,7 @@ describe('a timeline', () => {
     expect(words.value).toBe(`Term 2: ${first!.words}`);
   });
 
-  it('goes from event to event, and keeps each in sight', () => {
+  it('steps from event to event, and keeps each in view', () => {
     const { event, words, view, move } = opened(unlucky());
     const told: string[] = [];
     for (let last: unknown = undefined; event.value !== last;) {

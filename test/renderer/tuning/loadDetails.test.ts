@@ -3,7 +3,7 @@ import { click, oneWindow, settle, type } from '../support';
 
 const { start } = oneWindow();
 
-it('sets clients that wait for each answer in place of a rate, and is marked then', async () => {
+it('the load options can set closed-loop clients instead of a rate, and are then marked', async () => {
   const { lab, pass, button, field } = await start();
   await pass(1000);
   await click(button('Load options'));

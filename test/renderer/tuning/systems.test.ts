@@ -3,7 +3,7 @@ import { choose, click, oneWindow, selectOf, settle, showMoreSettings } from '..
 
 const { start, lastCall } = oneWindow();
 
-it('members of etcd take the place of the lab’s own nodes, and what they cannot do is disabled with the reason', async () => {
+it('etcd members replace the built-in nodes, and unsupported actions are disabled with a reason', async () => {
   const { pass, text, button, field } = await start();
   await pass(1500);
   await showMoreSettings();
@@ -26,7 +26,7 @@ it('members of etcd take the place of the lab’s own nodes, and what they canno
   expect(field('to').getAttribute('aria-description')).toContain('etcd derives the maximum timeout');
 });
 
-it('what is given to the live cluster reaches it while members of another system are planned', async () => {
+it('advice is applied to the live cluster even while a switch to another system is pending', async () => {
   const { pass, text, button } = await start();
   await pass(1500);
   await showMoreSettings();

@@ -19,8 +19,8 @@ import { fakePrediction, summaryOf } from '../fakeLab';
 
 const base = DEFAULT_SETTINGS;
 
-describe('settings in hand', () => {
-  it('retune only what differs, and never what takes a restart', () => {
+describe('edited settings', () => {
+  it('retune only what changed, and never what needs a restart', () => {
     expect(retuneBetween(base, base)).toBeNull();
     expect(
       retuneBetween(base, { ...base, nodes: 7, heartbeatMs: 50, latency: { kind: 'fixed', ms: 1 } }),
@@ -30,7 +30,7 @@ describe('settings in hand', () => {
     });
   });
 
-  it('push one bound along when the other passes it', () => {
+  it('move one timeout bound along when the other passes it', () => {
     expect(withRange(base, 'min', 400)).toMatchObject({
       electionTimeoutMinMs: 400,
       electionTimeoutMaxMs: 400,
@@ -45,46 +45,46 @@ describe('settings in hand', () => {
     });
   });
 
-  it('give the slider a round end with room to the right, and steps a hand can hit', () => {
+  it('give the slider a round maximum with headroom, and steps large enough to hit', () => {
     expect([20, 155, 300, 600, 50_000].map(sliderEnd)).toEqual([50, 400, 400, 1000, 60_000]);
     expect([50, 400, 10_000, 60_000].map(sliderStep)).toEqual([0.5, 1, 10, 100]);
   });
 });
 
-describe('following the cluster', () => {
+describe('the settings draft', () => {
   const draft = (settings: ClusterSettings, editedAtMs: number | null = null): Draft => ({
     settings,
     editedAtMs,
   });
   const edited = { ...base, heartbeatMs: 50 };
 
-  it('takes over what another window retuned', () => {
+  it('adopts what another window retuned', () => {
     expect(followCluster(draft(base), base, edited, 0).settings).toEqual(edited);
   });
 
-  it('keeps an edit until the cluster tells it back', () => {
+  it('keeps an edit until the cluster confirms it', () => {
     const mine = draft(edited, 100);
     expect(followCluster(mine, base, base, 200)).toBe(mine);
     expect(followCluster(mine, base, edited, 300)).toEqual(draft(edited));
   });
 
-  it('gives an edit up that the cluster never takes on', () => {
+  it('drops an edit that the cluster never applies', () => {
     expect(followCluster(draft(edited, 100), base, base, 100 + ANSWER_WITHIN_MS)).toEqual(draft(base));
   });
 
-  it('keeps a planned cluster size until there is another cluster', () => {
+  it('keeps a planned cluster size until a new cluster starts', () => {
     const planned = draft({ ...base, nodes: 9 });
     expect(followCluster(planned, base, base, 0)).toBe(planned);
     expect(followCluster(planned, base, { ...base, nodes: 3 }, 0).settings.nodes).toBe(3);
   });
 
-  it('changes nothing when nothing changed', () => {
+  it('stays the same when nothing changed', () => {
     const mine = draft(base);
     expect(followCluster(mine, base, { ...base }, 0)).toBe(mine);
   });
 });
 
-describe('prediction beside measurement', () => {
+describe('the table of predictions and measurements', () => {
   const paper: ClusterSettings = { ...base, latency: { kind: 'fixed', ms: 15 } };
   const ask = (elections: number, settings = paper) => fakePrediction({ settings, elections, seed: 1 }, true);
   const by = (prediction: Prediction) => predictedBy(pooled(null, prediction));
@@ -94,7 +94,7 @@ describe('prediction beside measurement', () => {
       expect([row.predicted, row.measured]).toEqual(['n/a', 'n/a']);
   });
 
-  it('shows theory alone at once, and n/a for what only a simulation knows', () => {
+  it('shows formula results immediately, and n/a for figures that need a simulation', () => {
     const rows = predictionRows(by(ask(0)), null);
     expect(rows.map((row) => row.predicted)).toEqual(['≈5%', 'n/a', 'n/a', 'n/a']);
     expect(by(ask(0)).source).toContain('Assumes equal logs');
@@ -109,7 +109,7 @@ describe('prediction beside measurement', () => {
     expect(shown(10_000)).toEqual(['5.2%', '4.8–5.7%']);
   });
 
-  it('writes a rate below the smallest figure as a bound alone', () => {
+  it('shows a rate below the display precision as an upper bound', () => {
     const [rate] = predictionRows({ ...by(ask(101)), splitShare: 1e-9 }, null);
     expect(rate?.predicted).toBe('<0.0001%');
   });
@@ -136,7 +136,7 @@ describe('prediction beside measurement', () => {
     expect(predictionRows(by(unseen), null)[0]?.predicted).toBe('≤3.7%');
   });
 
-  it('has what short timeouts cost beside what they gain, marked once that is more than one a day', () => {
+  it('shows the rate of spurious elections, highlighted above one a day', () => {
     const cost = (electionTimeoutMinMs: number) =>
       spuriousRow(ask(0, { ...base, electionTimeoutMinMs, heartbeatMs: electionTimeoutMinMs / 2 }).spurious);
     expect(cost(150)).toMatchObject({
@@ -152,7 +152,7 @@ describe('prediction beside measurement', () => {
     );
   });
 
-  it('reads n/a with the reason where the cost is not known', () => {
+  it('shows n/a with the reason if the rate of spurious elections is unknown', () => {
     const unknown = { rate: null, basis: ['Not known yet.'] };
     expect(spuriousRow(unknown)).toMatchObject({ predicted: 'n/a', source: 'Not known yet.' });
     expect(spuriousRow(null).predicted).toBe('n/a');

@@ -19,8 +19,8 @@ function field(modelValue: Distribution) {
   return { wrapper, input, told, choose };
 }
 
-describe('a delay', () => {
-  it('is typed in its short form and taken on Enter', async () => {
+describe('a delay field', () => {
+  it('accepts the short form on Enter', async () => {
     const { input, told } = field({ kind: 'fixed', ms: 15 });
     expect(input.element.value).toBe('15');
     await input.setValue('uniform:30:40');
@@ -37,7 +37,7 @@ describe('a delay', () => {
     expect(input.element.value).toBe('4');
   });
 
-  it('that is none is marked, says what is allowed, and is given up on leaving', async () => {
+  it('marks invalid text, explains what is allowed, and reverts on blur', async () => {
     const { input, told } = field({ kind: 'fixed', ms: 15 });
     await input.setValue('fast');
     expect(input.attributes('aria-invalid')).toBe('true');
@@ -47,7 +47,7 @@ describe('a delay', () => {
     expect(told()).toBeUndefined();
   });
 
-  it('that is too long for the field is summarised, and stays whole for editing and in the tip', async () => {
+  it('summarises a long value, but keeps all of it for editing and in the tooltip', async () => {
     const { wrapper, input } = field({ kind: 'lognormal', medianMs: 0.75, sigma: 0.5175 });
     expect(wrapper.get('.summarised .summary').text()).toBe('median 0.75 ms');
     expect(input.element.value).toBe('lognormal:0.75:0.5175');
@@ -58,20 +58,20 @@ describe('a delay', () => {
     }
   });
 
-  it('comes from a CSV file', async () => {
+  it('loads a delay from a CSV file', async () => {
     const { told, choose } = field({ kind: 'fixed', ms: 15 });
     await choose('mine.csv', 'ms\n0.4\n0.2\n');
     expect(told()).toEqual({ kind: 'empirical', samplesMs: [0.2, 0.4] });
   });
 
-  it('a file that has none is named with its line, and changes nothing', async () => {
+  it('reports an invalid file with its name and line, and keeps its value', async () => {
     const { input, told, choose } = field({ kind: 'fixed', ms: 15 });
     await choose('mine.csv', '0.4\nquick\n');
     expect(input.attributes('aria-description')).toContain('mine.csv: Line 2 has "quick"');
     expect(told()).toBeUndefined();
   });
 
-  it('that is typed after such a file is taken on leaving', async () => {
+  it('accepts text typed after an invalid file on blur', async () => {
     const { input, told, choose } = field({ kind: 'fixed', ms: 15 });
     await choose('mine.csv', 'quick\nquicker\n');
     await input.setValue('20');
@@ -80,7 +80,7 @@ describe('a delay', () => {
     expect(told()).toEqual({ kind: 'fixed', ms: 20 });
   });
 
-  it('of many samples is shown by their number, and kept when the field is left', async () => {
+  it('shows many samples by their count, and keeps them on blur', async () => {
     const samplesMs = Array.from({ length: 100 }, (_, i) => i);
     const { input, told } = field({ kind: 'empirical', samplesMs });
     expect(input.element.value).toBe('empirical(n=100 median=49)');

@@ -28,22 +28,22 @@ function field(modelValue: number, more: { whole?: boolean } = {}) {
   return { input: wrapper.get<HTMLInputElement>('input'), told, tip };
 }
 
-describe('a number', () => {
-  it('is shown to three decimals, and keeps the others when the field is left as it was', async () => {
+describe('a number field', () => {
+  it('shows three decimals, and keeps full precision if it is left unchanged', async () => {
     const { input, told } = field(100 / 3);
     expect(input.element.value).toBe('33.333');
     await input.trigger('blur');
     expect(told()).toBeUndefined();
   });
 
-  it('is taken on leaving, with a decimal comma too', async () => {
+  it('commits on blur, and accepts a decimal comma', async () => {
     const { input, told } = field(75);
     await input.setValue('12,5');
     await input.trigger('blur');
     expect(told()).toBe(12.5);
   });
 
-  it('out of its range is marked, and given up on leaving', async () => {
+  it('marks a value that is out of range, and reverts on blur', async () => {
     const { input, told } = field(75);
     await input.setValue('0.1');
     expect(input.attributes('aria-invalid')).toBe('true');
@@ -52,7 +52,7 @@ describe('a number', () => {
     expect([input.element.value, told()]).toEqual(['75', undefined]);
   });
 
-  it('with a fraction is refused where only whole ones count', async () => {
+  it('refuses a fraction where an integer is required', async () => {
     const { input, told } = field(100, { whole: true });
     await input.setValue('100.5');
     expect(input.attributes('aria-description')).toBe('Enter a whole number from 0.5 to 1000 ms.');
@@ -63,7 +63,7 @@ describe('a number', () => {
     expect(told()).toBe(101);
   });
 
-  it('out of its range says so beside the field while it is typed, pointed at or not', async () => {
+  it('shows a range error beside the field while typing, even without hover', async () => {
     const { input, tip } = field(75);
     await input.trigger('focus');
     expect(tip()).toEqual({ text: 'How often.', held: false });

@@ -8,11 +8,11 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-it('offers no picker in a browser, which reveals no paths', () => {
+it('a path field offers no picker in a browser, which reveals no paths', () => {
   expect(field().find('button').exists()).toBe(false);
 });
 
-it('submits the path of a file that is picked in Electron', async () => {
+it('a path field submits the path of a file picked in Electron', async () => {
   vi.stubGlobal('raftLab', { pathOf: ({ name }: File) => `/picked/${name}` });
   const shown = field();
   const picker = shown.get('input[type=file]');

@@ -4,7 +4,7 @@ import { click, oneWindow, showMoreSettings, type } from '../support';
 
 const { start } = oneWindow();
 
-it('nodes are put into several sites, and the ring says where each is', async () => {
+it('nodes can be assigned to several sites, and the ring shows each node’s site', async () => {
   const { pass, button, field, lab } = await start();
   await pass(1000);
   await showMoreSettings();
@@ -31,7 +31,7 @@ it('nodes are put into several sites, and the ring says where each is', async ()
   expect(document.querySelector('[data-node="3"]')!.textContent).not.toContain('mars');
 });
 
-it('round trips that have no field are as they were when the places are applied', async () => {
+it('applying sites preserves the round trips that have no input field', async () => {
   const places = parsePlaces('a+a+b@a:a=5@a:b=70@b:a=20');
   const { pass, button, field, lab } = await start({ settings: { nodes: 3, places } });
   await pass(1000);

@@ -37,7 +37,7 @@ async function shownAfter(ms) {
   return [...document.querySelectorAll('[role="tooltip"]')].map(({ textContent }) => textContent.trim());
 }
 
-it('opens after the delay although the pointer moves, and the next tooltip replaces it at once', async () => {
+it('a tooltip opens after the delay despite pointer movement, and the next replaces it at once', async () => {
   const { first, second } = await buttons();
   await send(first, 'pointermove');
   expect(await shownAfter(DELAY_MS - 1)).toEqual([]);
@@ -47,7 +47,7 @@ it('opens after the delay although the pointer moves, and the next tooltip repla
   expect(await shownAfter(0)).toEqual(['Second']);
 });
 
-it('stays closed if the pointer leaves early, and opens when the pointer returns', async () => {
+it('a tooltip stays closed if the pointer leaves early, and opens when it returns', async () => {
   const { first } = await buttons();
   await send(first, 'pointermove', 'pointerleave');
   expect(await shownAfter(DELAY_MS)).toEqual([]);
@@ -55,7 +55,7 @@ it('stays closed if the pointer leaves early, and opens when the pointer returns
   expect(await shownAfter(DELAY_MS)).toEqual(['First']);
 });
 
-it.each(['blur', 'click', 'pointerdown'])('describes a focused element until %s', async (type) => {
+it.each(['blur', 'click', 'pointerdown'])('a tooltip describes a focused element until %s', async (type) => {
   const { first } = await buttons();
   await send(first, 'focus');
   expect(document.getElementById(first.getAttribute('aria-describedby'))?.textContent).toContain('First');
@@ -64,7 +64,7 @@ it.each(['blur', 'click', 'pointerdown'])('describes a focused element until %s'
   expect(first.hasAttribute('aria-describedby')).toBe(false);
 });
 
-it('ignores a touch and the focus that a press gives, but not a later focus', async () => {
+it('a tooltip ignores a touch and the focus from a press, but not a later focus', async () => {
   const { first } = await buttons();
   await send(first, 'pointerdown', 'pointerup', 'focus');
   first.dispatchEvent(new PointerEvent('pointermove', { pointerType: 'touch' }));
@@ -73,13 +73,13 @@ it('ignores a touch and the focus that a press gives, but not a later focus', as
   expect(await shownAfter(0)).toEqual(['First']);
 });
 
-it('shows nothing without a text', async () => {
+it('a tooltip without text is not shown', async () => {
   const { first } = await buttons({ text: '' });
   await send(first, 'pointermove', 'focus');
   expect(await shownAfter(DELAY_MS)).toEqual([]);
 });
 
-it('is open while it is held, and keeps its element', async () => {
+it('a tooltip stays open while it is held, and keeps its element', async () => {
   const { props, first } = await buttons();
   props.held = true;
   expect(await shownAfter(0)).toEqual(['First']);

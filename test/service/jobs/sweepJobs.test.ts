@@ -40,14 +40,14 @@ const begun = async (...sweepIds: readonly string[]): Promise<void> => {
 };
 
 describe('a sweep', () => {
-  it('makes room for real processes, tells the cells there are, and gives the room back at the end', async () => {
+  it('on real processes reserves the machine, reports its cells, and releases it at the end', async () => {
     expect(await sweeps.calls.startSweep(sweepOf('processes'))).toEqual({ sweepId: 's1' });
     expect(told).toEqual(['room', 'cells 0']);
     await sweeps.calls.stopSweep();
     expect(told.at(-1)).toBe('room back');
   });
 
-  it('in fast mode slows the frames of windows until it ends', async () => {
+  it('in fast mode lowers the windows’ frame rate until it ends', async () => {
     const sweep = sweepOf('processes');
     await sweeps.calls.startSweep({ ...sweep, base: { ...sweep.base, fast: true } });
     await sweeps.calls.stopSweep();
@@ -62,20 +62,20 @@ describe('a sweep', () => {
     expect([...storage.locked]).toEqual(['s2']);
   });
 
-  it('needs no room for real processes on other machines', async () => {
+  it('on remote machines does not reserve the local machine', async () => {
     storage.isElsewhere = true;
     await start('processes');
     await sweeps.calls.stopSweep();
     expect(told).toEqual(['cells 0']);
   });
 
-  it('needs no room for virtual time', async () => {
+  it('in virtual time does not reserve the machine', async () => {
     await start('simulation');
     await sweeps.calls.stopSweep();
     expect(told).toEqual(['cells 0']);
   });
 
-  it('lets no measurement start beside one', async () => {
+  it('blocks measurements while it runs', async () => {
     expect(() => {
       jobs.requireIdle('measure');
     }).not.toThrow();
@@ -85,7 +85,7 @@ describe('a sweep', () => {
     }).toThrow('A sweep is running. To measure, stop it or wait for it to finish.');
   });
 
-  it('keeps clusters away from real processes only', async () => {
+  it('blocks starting a cluster only if it uses real processes', async () => {
     const startCluster = (): void => {
       jobs.requireCluster('start a cluster');
     };
@@ -98,7 +98,7 @@ describe('a sweep', () => {
     expect(startCluster).toThrow('To start a cluster');
   });
 
-  it('deletes none that runs', async () => {
+  it('cannot be deleted while it runs', async () => {
     await start('simulation');
     await expect(sweeps.calls.deleteSweep('s1')).rejects.toThrow('stop it first');
     await expect(sweeps.calls.deleteSweep('s2')).resolves.toEqual({ undoToken: 's2~1' });
@@ -106,7 +106,7 @@ describe('a sweep', () => {
     await expect(sweeps.calls.deleteSweep('s1')).resolves.toEqual({ undoToken: 's1~1' });
   });
 
-  it('counts one that is about to run as running: it is not deleted, nor lined up again', async () => {
+  it('that is about to run cannot be deleted or queued again', async () => {
     await start('simulation');
     await sweeps.calls.stopSweep();
     const resumed = sweeps.calls.resumeSweep('s1');
@@ -117,7 +117,7 @@ describe('a sweep', () => {
     await sweeps.calls.stopSweep();
   });
 
-  it('has the sweep that runs as it stands, and others from disk', async () => {
+  it('is read from memory while it runs, and from disk otherwise', async () => {
     await expect(sweeps.calls.loadSweep('s1')).rejects.toThrow('There is no sweep s1.');
     await start('simulation');
     storage.sweeps.clear();
@@ -126,8 +126,8 @@ describe('a sweep', () => {
   });
 });
 
-describe('what is started while a sweep runs', () => {
-  it('waits for its turn, and each begins by itself when the one before is over', async () => {
+describe('a sweep queued behind another', () => {
+  it('waits, and starts automatically when the previous one ends', async () => {
     await start('simulation', 'simulation', 'simulation');
     expect(storage.begun).toEqual(['s1']);
     expect(jobs.queue).toEqual(['s2', 's3']);
@@ -139,7 +139,7 @@ describe('what is started while a sweep runs', () => {
     expect(jobs.queue).toEqual([]);
   });
 
-  it('begins also after one that was stopped, or that failed, which is told', async () => {
+  it('starts even after the previous one was stopped or failed, and a failure is reported', async () => {
     await start('simulation', 'simulation', 'simulation');
     await sweeps.calls.stopSweep();
     await begun('s1', 's2');
@@ -148,7 +148,7 @@ describe('what is started while a sweep runs', () => {
     expect(told).toContain('The sweep “simulation” failed: The disk is full.');
   });
 
-  it('can be taken out, and moved to the front', async () => {
+  it('can be removed from the queue, or moved to the front', async () => {
     await start('simulation', 'simulation', 'simulation', 'simulation');
     await sweeps.calls.queueSweepFirst('s4');
     expect(jobs.queue).toEqual(['s4', 's2', 's3']);
@@ -160,7 +160,7 @@ describe('what is started while a sweep runs', () => {
     expect([...storage.sweeps.keys()]).toEqual(['s1', 's2', 's4']);
   });
 
-  it('may be an earlier one that is gone on with; one that there is not is refused at once', async () => {
+  it('can resume an earlier sweep, and is refused immediately if that does not exist', async () => {
     await start('simulation');
     await sweeps.calls.stopSweep();
     await start('simulation');
@@ -173,7 +173,7 @@ describe('what is started while a sweep runs', () => {
     await begun('s1', 's2', 's1');
   });
 
-  it('is passed over where it is gone by then, which is told', async () => {
+  it('is skipped, with a message, if it no longer exists when its turn comes', async () => {
     await start('simulation', 'simulation', 'simulation');
     storage.sweeps.delete('s2');
     storage.end();
@@ -181,7 +181,7 @@ describe('what is started while a sweep runs', () => {
     expect(told).toContain('A queued sweep failed to start: There is no sweep s2.');
   });
 
-  it('shares the room of the one before where both need it, and leaves it where only that did', async () => {
+  it('keeps the machine reserved if both need it, and releases it otherwise', async () => {
     await start('processes', 'processes', 'simulation');
     storage.end();
     await begun('s1', 's2');
@@ -191,7 +191,7 @@ describe('what is started while a sweep runs', () => {
     expect(told.slice(3)).toEqual(['room back', 'cells 0']);
   });
 
-  it('does not begin in a lab that closes', async () => {
+  it('does not start while the lab is closing', async () => {
     await start('simulation', 'simulation');
     await jobs.close();
     expect(storage.begun).toEqual(['s1']);
@@ -199,8 +199,8 @@ describe('what is started while a sweep runs', () => {
   });
 });
 
-describe('what is started while something is measured', () => {
-  it('waits until that is over', async () => {
+describe('a sweep started during a measurement', () => {
+  it('waits until the measurement ends', async () => {
     let end: () => void = () => undefined;
     await jobs.start('measurement', () =>
       Promise.resolve({ needs: 'cluster', run: () => new Promise<void>((resolve) => (end = resolve)) }),

@@ -20,7 +20,7 @@ const open = () => new StoredPreferences(settingsFile(folder), (message) => aler
 const put = (text: string) => writeFile(join(folder, 'settings.json'), text);
 const preset = (name: string) => ({ name, cluster: FIRST_SETTINGS });
 
-it('keeps simultaneous changes, those of another lab, and sections that it does not know', async () => {
+it('preferences keep concurrent changes, another lab’s changes, and unknown sections', async () => {
   await put('\uFEFF{ "format": 1, "bookmarks": [1] }');
   const [one, other] = [open(), open()];
   await Promise.all([one.remember({ theme: 'dark' }), one.calls.savePreset(preset('a'))]);
@@ -30,13 +30,13 @@ it('keeps simultaneous changes, those of another lab, and sections that it does 
   expect([alerts, await listRuns(folder)]).toEqual([[], []]);
 });
 
-it('does not overwrite a preset', async () => {
+it('saving a preset does not overwrite one with the same name', async () => {
   await open().calls.savePreset(preset('a'));
   await expect(open().calls.savePreset(preset('a'))).rejects.toThrow('A preset named “a” already exists');
 });
 
 it.each(['', '{"format":1,"theme":"da', '[]', '{"format":2}'])(
-  'sets %j aside, with one message',
+  'a preferences file containing %j is set aside, with one message',
   async (text) => {
     await put(text);
     expect(await open().read()).toEqual({});
@@ -50,14 +50,14 @@ it.each(['', '{"format":1,"theme":"da', '[]', '{"format":2}'])(
   },
 );
 
-it('keeps the presets when another section is invalid', async () => {
+it('presets are kept when another section of the preferences is invalid', async () => {
   await put(JSON.stringify({ format: 1, cluster: { nodes: 99 }, presets: [preset('a')] }));
   await open().read();
   expect(await open().read()).toEqual({ format: 1, presets: [preset('a')] });
   expect(alerts).toEqual([expect.stringContaining('Defaults are used for cluster.')]);
 });
 
-it('says once that settings cannot be saved, and refuses a preset', async () => {
+it('a failure to save preferences is reported once, and saving a preset is refused', async () => {
   await rm(folder, { recursive: true });
   const stored = open();
   await stored.remember({ theme: 'dark' });
@@ -66,7 +66,7 @@ it('says once that settings cannot be saved, and refuses a preset', async () => 
   await expect(stored.calls.savePreset(preset('a'))).rejects.toThrow('settings.json');
 });
 
-it('loses no preset when two labs save at the same time, and leaves no lock', async () => {
+it('two labs saving at the same time lose no preset and leave no lock', async () => {
   // Another spelling of the folder keeps the two labs out of one queue, as two processes are.
   const link = join(folder, 'link');
   await symlink(folder, link, 'junction');
@@ -77,7 +77,7 @@ it('loses no preset when two labs save at the same time, and leaves no lock', as
   expect((await readdir(folder)).sort()).toEqual(['link', 'settings.json']);
 });
 
-it('loses no label when two labs change a run at the same time', async () => {
+it('two labs changing a run at the same time lose no label', async () => {
   const link = join(folder, 'link');
   await symlink(folder, link, 'junction');
   for (let round = 0; round < 5; round += 1) {
@@ -87,7 +87,7 @@ it('loses no label when two labs change a run at the same time', async () => {
   }
 });
 
-it('keeps the lesson progress of another window, and resets only what a window shows', async () => {
+it('saving lesson progress keeps another window’s, and a reset clears only what was shown', async () => {
   const at = (completed: number, finished = false) => ({ completed, finished });
   await open().remember({ lessons: { one: at(5, true), two: at(1) }, lessonsBefore: {} });
   await open().remember({ lessons: { one: at(2), three: at(3) }, lessonsBefore: {} });
@@ -99,7 +99,7 @@ it('keeps the lesson progress of another window, and resets only what a window s
   expect((await open().read()).lessons).toEqual({ one: at(2, true), two: at(1), four: at(1) });
 });
 
-it('a cleared target leaves the file, which earlier releases can then still read', async () => {
+it('a cleared target is removed from the file, so that earlier releases can still read it', async () => {
   await open().remember({ target: 0.025, theme: 'dark' });
   await open().remember({ target: null });
   expect(await open().read()).toEqual({ format: 1, theme: 'dark' });
