@@ -102,20 +102,20 @@ it.each([
   ['Advisor', 'Which system'],
   ['Diagnose', 'Why did my cluster'],
   ['Runs', 'No runs yet'],
-])('%s can be used by everybody', async (screen, shows) => {
+])('%s passes the accessibility checks', async (screen, shows) => {
   await page.getByRole('button', { name: screen, exact: true }).click();
   await page.getByText(shows).first().waitFor();
   await expectAccessible(page);
 });
 
-it('published experiments can be used by everybody', async () => {
+it('the list of published experiments passes the accessibility checks', async () => {
   await page.getByRole('button', { name: 'Experiments', exact: true }).click();
   await page.getByRole('button', { name: /^Published experiments/ }).click();
   await page.getByText('More randomness').first().waitFor();
   await expectAccessible(page);
 });
 
-it('a verdict with its rollout can be used by everybody', async () => {
+it('a verdict with its rollout passes the accessibility checks', async () => {
   await page.getByRole('button', { name: 'Advisor', exact: true }).click();
   await page.getByRole('button', { name: 'etcd', exact: true }).click();
   await page.getByLabel('Elections observed').fill('12');
@@ -124,7 +124,7 @@ it('a verdict with its rollout can be used by everybody', async () => {
   await expectAccessible(page);
 });
 
-it.each(Object.entries(PANELS))('%s can be used by everybody', async (_, { open, leave }) => {
+it.each(Object.entries(PANELS))('%s passes the accessibility checks', async (_, { open, leave }) => {
   await page.getByRole('button', { name: 'Live', exact: true }).click();
   await open();
   await expectAccessible(page).finally(leave);

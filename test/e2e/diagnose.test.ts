@@ -54,7 +54,7 @@ async function saved(control: Locator): Promise<string> {
   return readFile(await (await download).path(), 'utf8');
 }
 
-it('diagnoses a folder that is dropped on Live', async () => {
+it('the window diagnoses a folder that is dropped on Live', async () => {
   await drop(SLOW_DISK);
   await region('What happened')
     .getByText(/^1 election in .*fsync of 3 s on the leader/)
@@ -67,7 +67,7 @@ it('diagnoses a folder that is dropped on Live', async () => {
   await page.screenshot({ path: join(ARTIFACTS, 'diagnose.png') });
 });
 
-it('saves the elections, the report and the replay', async () => {
+it('a diagnosis exports its elections, report and replay', async () => {
   expect(await window.export('Export CSV')).toMatchObject([
     { term: '2', leader: 'm1', cause: 'startup' },
     { term: '3', leader: 'm3', cause: 'leader-stall' },
@@ -79,7 +79,7 @@ it('saves the elections, the report and the replay', async () => {
   expect(await saved(window.button('Save file'))).toContain('engine: simulation');
 });
 
-it('replays the stall: elections with the current settings, and none with the advised', async () => {
+it('a replay of the stall has elections with the current settings and none with the advised', async () => {
   await window.button('Run replay').click();
   const rows = region('Try it').locator('tbody tr');
   await expect
@@ -90,7 +90,7 @@ it('replays the stall: elections with the current settings, and none with the ad
     ]);
 });
 
-it('steps through timelines by keyboard, and returns to the election that was shown last', async () => {
+it('the keyboard steps through timelines and returns to the election shown last', async () => {
   await window.button('Open timeline').press('Enter');
   await page.getByRole('dialog', { name: 'Term 3, won by m3' }).waitFor();
   await expectAccessible(page);
@@ -100,7 +100,7 @@ it('steps through timelines by keyboard, and returns to the election that was sh
   await expect.poll(() => hasFocus(window.button('Term 2, won by m1'))).toBe(true);
 });
 
-it('lists the known formats for a file that is no log, and shows no result', async () => {
+it('Diagnose lists the known formats, and no result, for a file that is not a log', async () => {
   await window.button('Remove all').click();
   await window.button('Paste').click();
   await window.field('Text').fill('Dear team,\nthe cluster is slow.');
@@ -113,7 +113,7 @@ it('lists the known formats for a file that is no log, and shows no result', asy
   await expectAccessible(page);
 });
 
-it('reads every line of a log of several chunks, and of a compressed one', async () => {
+it('Diagnose reads every line of a multi-chunk log and of a compressed log', async () => {
   const [m1, m2] = await Promise.all(
     ['m1', 'm2'].map((name) => readFile(join(SLOW_DISK, `${name}.log`), 'utf8')),
   );
@@ -129,7 +129,7 @@ it('reads every line of a log of several chunks, and of a compressed one', async
     expect(files).toContain(`of ${text.trimEnd().split('\n').length} lines read`);
 });
 
-it('gives the remedy for a stated cause, and then the lines that state it', async () => {
+it('Diagnose shows the remedy for a cause stated in the log, then the lines that state it', async () => {
   await window.button('Remove all').click();
   await drop(fileURLToPath(new URL('../fixtures/stated/etcd-expired', import.meta.url)));
   await region('What to do')
@@ -141,7 +141,7 @@ it('gives the remedy for a stated cause, and then the lines that state it', asyn
   await expectAccessible(page);
 });
 
-it('watches a cluster, at an address that a reload comes back to', async () => {
+it('Diagnose watches a cluster, and keeps its address across a reload', async () => {
   let raftTerm = '3';
   const { address } = await fakeEtcd({
     [STATUS]: () => status({ raftTerm }),

@@ -48,7 +48,7 @@ describe('the Electron app', () => {
     expect(await page.title()).toBe('Raft Lab');
   });
 
-  it('was set up as it should be', async () => {
+  it('uses a sandboxed, isolated renderer and a secure app scheme', async () => {
     const seen = await standInState();
     expect(seen['privileged']).toMatchObject([
       { scheme: 'app', privileges: { standard: true, secure: true } },
@@ -70,7 +70,7 @@ describe('the Electron app', () => {
     await expectEvent(page, 'heartbeat 75 ms → 60 ms');
   });
 
-  it('does what its menu asks: the leader crashes and another follows', async () => {
+  it('crashes the leader from its menu, and a new leader is elected', async () => {
     app.process.send({ click: 'crashLeader' });
     await expectEvent(page, 'is killed (SIGKILL)');
     await expectEvent(page, /elected in term \d+.* after the crash/);
@@ -96,7 +96,7 @@ describe('the Electron app', () => {
     await expect.poll(() => page.getByText('Copied to the clipboard').first().isVisible()).toBe(true);
   });
 
-  it('broke no rule of its own policy', () => {
+  it('logs no errors, including content security policy violations', () => {
     expect(complaints).toEqual([]);
   });
 

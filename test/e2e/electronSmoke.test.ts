@@ -9,7 +9,7 @@ import { expectEvent } from './labWindow';
 import { PATIENCE_MS } from './support';
 
 /** Runs where Electron's binary and a display are (vitest.config.ts leaves it out elsewhere, and npm test says so). */
-it('shows a live cluster in a real Electron window, and ends with it', async () => {
+it('the app shows a live cluster in a real Electron window, and exits when it closes', async () => {
   const executablePath = await findElectron(ROOT);
   expect(executablePath).not.toBeNull();
   const userData = await mkdtemp(join(tmpdir(), 'raft-lab-electron-'));

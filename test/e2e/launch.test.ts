@@ -60,7 +60,7 @@ async function namedLog({ dialogs }: StandInApp): Promise<string> {
   return readFile(/Details are in (.+)$/.exec(dialogs[0]!)![1]!, 'utf8');
 }
 
-describe('a failed launch shows a dialog that names the log', () => {
+describe('a failed launch', () => {
   it.each<[string, string, ((text: string) => string) | null, string]>([
     ['the page is missing', 'renderer/index.html', null, 'page did not start'],
     ['the preload script is missing', 'preload/index.cjs', null, 'preload script'],
@@ -70,7 +70,7 @@ describe('a failed launch shows a dialog that names the log', () => {
       (text) => `${text}\nsetImmediate(() => { throw new Error('nobody catches this'); });`,
       'nobody catches this',
     ],
-  ])('and exits with 1 when %s', async (_case, file, change, expected) => {
+  ])('names the log in a dialog and exits with 1 when %s', async (_case, file, change, expected) => {
     const failed = start({ out: await buildWith(file, change) });
     expect(await failed.exitCode).toBe(1);
     expect(await namedLog(failed)).toContain(expected);
@@ -78,14 +78,14 @@ describe('a failed launch shows a dialog that names the log', () => {
     expect(failed.dialogs[0]).toContain(expected);
   });
 
-  it('in a temporary folder when the user’s folder cannot be written', async () => {
+  it('names a log in a temporary folder when the user’s folder cannot be written', async () => {
     await writeFile(join(folder, 'file'), '');
     const failed = start({ userData: join(folder, 'file'), env: { TMPDIR: folder } });
     expect(await failed.exitCode).toBe(1);
     expect(await namedLog(failed)).toContain('Results cannot be written');
   });
 
-  it('with the nodes’ own output when they cannot start, and keeps the window', async () => {
+  it('logs the nodes’ own output when they cannot start, and keeps the window open', async () => {
     const opened = browser.context.waitForEvent('page');
     const failed = start({ out: await brokenNodes() });
     await expect
@@ -190,7 +190,7 @@ describe('--self-test', () => {
     expect(await tested).toMatchObject({ exitCode: 1, passed: false });
   });
 
-  it('refuses a time limit that is no number, in its default file', async () => {
+  it('rejects a non-numeric time limit and writes the error to its default file', async () => {
     expect(await start({ args: ['--self-test', '--self-test-limit=soon'] }).exitCode).toBe(1);
     expect(await readFile(join(userData, 'self-test.json'), 'utf8')).toContain('must be a number of seconds');
   });

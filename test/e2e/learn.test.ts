@@ -47,7 +47,7 @@ async function open(lesson: RegExp, step = 0): Promise<void> {
   await restsAfter(step);
 }
 
-it('shows a split vote in slow motion with the keyboard alone, goes back, and can be taken over', async () => {
+it('a lesson shows a split vote in slow motion by keyboard, goes back, and can be taken over', async () => {
   const lesson = window.button(/^A split vote, and why/);
   await expect.poll(() => window.button(/^Roles and/).evaluate((one) => one.matches(':focus'))).toBe(true);
   await expectAccessible(page);
@@ -87,7 +87,7 @@ it('shows a split vote in slow motion with the keyboard alone, goes back, and ca
   await lesson.getByText('Resume at step 1 of 5').waitFor();
 });
 
-it('remembers the progress in another browser', async () => {
+it('lesson progress is remembered in another browser', async () => {
   const other = await LabWindow.open(browser, lab.url);
   await other.page.keyboard.press('o');
   expect(await other.button(/Resume at step/).innerText()).toMatch(/A split vote[^]*Resume at step 1 of 5/);
@@ -110,7 +110,7 @@ it.each([
   );
 });
 
-it('opens the manual at the screen’s page, searches it and shows its pictures, all from the lab itself', async () => {
+it('the manual opens at the screen’s page, is searchable, and loads only from the lab', async () => {
   const origins = new Set<string>();
   page.on('request', (request) => origins.add(new URL(request.url()).origin));
   await page.keyboard.press('F1');

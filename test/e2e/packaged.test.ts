@@ -42,7 +42,7 @@ afterAll(async () => {
   await rm(folder, { recursive: true, force: true });
 });
 
-it('has the built app and no package beside it', () => {
+it('the package contains the built app and no other packages', () => {
   const files = asar.listPackage(join(APP, 'resources/app.asar')).map((path) => path.replaceAll('\\', '/'));
   expect(files).toEqual(
     expect.arrayContaining([
@@ -60,7 +60,7 @@ it('has the built app and no package beside it', () => {
   );
 });
 
-it('has the fuses that Electron’s security checklist asks for', async () => {
+it('the packaged app has the fuses that Electron’s security checklist asks for', async () => {
   const wire = await fuses.getCurrentFuseWire(join(APP, 'raft-lab-desktop'));
   const [off, on] = ['0', '1'].map((digit) => digit.charCodeAt(0));
   // In the order of the wire: running as plain Node, encrypted cookies, NODE_OPTIONS, --inspect, the archive's
@@ -68,7 +68,7 @@ it('has the fuses that Electron’s security checklist asks for', async () => {
   expect([0, 1, 2, 3, 4, 5, 6, 7].map((fuse) => wire[fuse])).toEqual([off, off, off, off, on, on, off, off]);
 });
 
-it('passes its self-test, with its nodes from plain files beside the archive', async () => {
+it('the packaged app passes its self-test, with nodes run from files outside the archive', async () => {
   const archive = join(folder, 'app.asar');
   asar.extractAll(join(APP, 'resources/app.asar'), archive);
   // As in the archive: these are not to be had from it.

@@ -49,7 +49,7 @@ it('a Jepsen history with a stale read shows the operations that prove it, and t
   await page.screenshot({ path: join(ARTIFACTS, 'stale-read.png') });
 });
 
-it('a malformed trace replaces that result with its line', async () => {
+it('a malformed trace replaces the previous result with an error that names the line', async () => {
   await check('broken.jsonl', ['{"type":"answered","client":"c1"}', '{"type":"nothing"}']);
   const dialog = page.getByRole('dialog');
   await dialog

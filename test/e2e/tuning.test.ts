@@ -97,7 +97,7 @@ it('settings, ranges, theme, panel height and presets survive a restart', async 
   await expect.poll(() => window.field('to').inputValue()).toBe('220');
 });
 
-it('a partition is a manual election; ranges measured with it have rows of their own, and it stays', async () => {
+it('a partition counts as a manual election, gets its own result rows, and stays in place', async () => {
   await window.button('Partition').click();
   await window.page.getByText('1 manual').waitFor();
   await expectRanges();

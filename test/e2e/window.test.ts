@@ -55,8 +55,8 @@ function brightness(): Promise<{ text: number; background: number }> {
   });
 }
 
-describe('launch, and see a live cluster', () => {
-  it('without a dialog or a message: five processes, a leader, no token left in the address', async () => {
+describe('after launch, the window', () => {
+  it('shows five processes and a leader, with no dialog, message or token in the address', async () => {
     await page.getByText(/leads term \d+/).waitFor();
     expect(await leader()).toMatch(/[A-E]/);
     expect(new URL(page.url()).search).toBe('');
@@ -67,7 +67,7 @@ describe('launch, and see a live cluster', () => {
     await page.screenshot({ path: join(ARTIFACTS, 'live-light-1280x800.png') });
   });
 
-  it('from a link in another web page, too, such as a terminal in the browser', async () => {
+  it('also opens from a link in another web page, such as a browser terminal', async () => {
     const terminal = createServer((_, response) => {
       response.setHeader('Content-Type', 'text/html').end(`<a href="${lab.url}">${lab.url}</a>`);
     }).listen(0, 'localhost');
@@ -82,7 +82,7 @@ describe('launch, and see a live cluster', () => {
     terminal.close();
   });
 
-  it('in the dark, too: light text on a dark background', async () => {
+  it('shows light text on a dark background in dark mode', async () => {
     const light = await brightness();
     expect(light.background).toBeGreaterThan(light.text + 0.5);
     await page.emulateMedia({ colorScheme: 'dark' });
@@ -93,8 +93,8 @@ describe('launch, and see a live cluster', () => {
   });
 });
 
-describe('disturb it', () => {
-  it('partition the leader from the rest: another one is elected; heal: all links are as they were', async () => {
+describe('when the cluster is disturbed', () => {
+  it('partitioning the leader elects another, and healing restores all links', async () => {
     const before = await leader();
     await page.keyboard.press('p');
     await expect.poll(leader).not.toBe(before);
@@ -102,7 +102,7 @@ describe('disturb it', () => {
     await expectEvent(page, 'All links are healed');
   });
 
-  it('go back to the election, vote by vote, and on with the cluster as it is now', async () => {
+  it('the user can rewind the election vote by vote and return to the live cluster', async () => {
     const told = page.getByRole('group', { name: 'Time', exact: true }).locator('p');
     const termIn = (text: string): number => Number(/term (\d+)/.exec(text)?.[1]);
     await page.keyboard.press('<');
@@ -120,7 +120,7 @@ describe('disturb it', () => {
   });
 });
 
-describe('tune the election timeout, see the split-vote rate', () => {
+describe('tuning the election timeout', () => {
   it('retunes the running cluster without a restart', async () => {
     const pids = async () => {
       await page.getByRole('button', { name: 'Details', exact: true }).click();
@@ -136,7 +136,7 @@ describe('tune the election timeout, see the split-vote rate', () => {
     expect(await pids()).toEqual(before);
   });
 
-  it('measures ten leader crashes, with the rate and its interval', async () => {
+  it('is followed by a measurement of ten leader crashes, with the split-vote rate and interval', async () => {
     await page.getByLabel('Measurement options').click();
     await page.getByLabel('Until').selectOption('trials');
     await page.getByLabel('Trials').fill('10');
@@ -159,7 +159,7 @@ describe('tune the election timeout, see the split-vote rate', () => {
 });
 
 describe('export', () => {
-  it('one click: a CSV of ten trials, as real as the run on disk', async () => {
+  it('saves a CSV of ten trials in one click, matching the run on disk', async () => {
     const download = page.waitForEvent('download');
     await page.getByRole('button', { name: 'Export trials' }).click();
     const file = await download;
@@ -183,6 +183,6 @@ describe('export', () => {
   });
 });
 
-it('broke no rule of its own policy, and logged no error', () => {
+it('the window logs no errors or warnings, including content security policy violations', () => {
   expect(complaints).toEqual([]);
 });

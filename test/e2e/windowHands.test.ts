@@ -63,7 +63,7 @@ describe('the ring', () => {
     await expect.poll(() => cut.count()).toBe(0);
   });
 
-  it('opens the menu of a node with the right button and pauses it: the process stops, and goes on', async () => {
+  it('opens a node’s menu on right-click, from which the node is paused and resumed', async () => {
     await disc(4).click({ button: 'right' });
     await page.getByRole('menuitem', { name: 'Pause' }).click();
     const label = () => page.locator('[data-node="4"]').getAttribute('aria-label');
@@ -114,8 +114,8 @@ describe('the slider', () => {
   });
 });
 
-describe('sizes', () => {
-  it('smaller than that it scrolls: a window magnified twice has all of its controls', async () => {
+describe('the window’s layout', () => {
+  it('scrolls in a very small window, so all controls are reachable at 200% zoom', async () => {
     await page.setViewportSize({ width: 640, height: 400 });
     const measure = page.getByRole('button', { name: 'Measure', exact: true });
     await measure.scrollIntoViewIfNeeded();
@@ -128,7 +128,7 @@ describe('sizes', () => {
     [1280, 640],
     [1024, 720],
     [1920, 1080],
-  ])('nothing of Live is cut off or has to be scrolled at %d × %d', async (width, height) => {
+  ])('fits Live without clipping or scrolling at %d × %d', async (width, height) => {
     await page.setViewportSize({ width, height });
     const overflowing = () =>
       page.evaluate(() =>
@@ -142,8 +142,8 @@ describe('sizes', () => {
   });
 });
 
-describe('a lab that goes away', () => {
-  it('is missed at once, and what was seen stays', async () => {
+describe('a lab that stops responding', () => {
+  it('is reported immediately, and the window keeps its last state', async () => {
     await page.setViewportSize({ width: 1280, height: 800 });
     await lab.end();
     ended = true;

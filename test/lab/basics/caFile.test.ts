@@ -25,7 +25,7 @@ it.each([
     'UTF-16 with CRLF, as PowerShell writes',
     Buffer.from(`\uFEFF${BUNDLE.replaceAll('\n', '\r\n')}`, 'utf16le'),
   ],
-])('reads %s', async (_form, content) => {
+])('readCaFile reads %s', async (_form, content) => {
   expect((await read(content)).map(fingerprintOf)).toEqual([first, second].map(fingerprintOf));
 });
 
@@ -34,6 +34,6 @@ it.each([
   ['DER', new X509Certificate(first).raw, 'has no PEM certificate'],
   ['a key', first.replaceAll('CERTIFICATE', 'PRIVATE KEY'), 'has no PEM certificate'],
   ['a truncated bundle', BUNDLE.slice(0, -200), /^Certificate 2 in .* is damaged/],
-])('refuses %s', async (_form, content, message) => {
+])('readCaFile rejects %s', async (_form, content, message) => {
   await expect(read(content)).rejects.toThrow(message);
 });

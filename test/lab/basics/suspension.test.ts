@@ -26,21 +26,21 @@ describe('a suspension', () => {
     watch.stop();
   });
 
-  it('is seen once where all clocks run on: stopped processes, or sleep on Windows and macOS', () => {
+  it('is detected once if all clocks keep running: a stopped process, or sleep on Windows or macOS', () => {
     pass(31_000, 'monotonic', 'wall', 'uptime');
     pass(400, 'monotonic', 'wall', 'uptime');
     expect(resumed).toEqual([31_000]);
     expect([watch.resumedMs, watch.awakeMs]).toEqual([31_100, 500]);
   });
 
-  it('is seen each time where the monotonic clock sleeps, too, as on Linux', () => {
+  it('is detected each time if the monotonic clock stops during sleep, as on Linux', () => {
     pass(60_000, 'wall', 'uptime');
     pass(5000, 'wall', 'uptime');
     expect(resumed).toEqual([60_000, 5000]);
     expect(watch.awakeMs).toBe(100);
   });
 
-  it('is not a clock that was set, nor a busy machine, nor the time after the watch has stopped', () => {
+  it('is not reported for a clock change, a busy machine, or after the watch has stopped', () => {
     pass(3_600_000, 'wall');
     pass(-7_200_000, 'wall');
     for (let i = 0; i < 5; i += 1) pass(1900, 'monotonic', 'wall', 'uptime');

@@ -87,7 +87,7 @@ describe('a frozen cluster', () => {
   });
 });
 
-describe('starting', () => {
+describe('starting a cluster', () => {
   it('gives every node the same key and cluster, its own seed, and everyone’s port', async () => {
     await start();
     const configs = nodes.forked.map(({ config }) => config!);
@@ -102,14 +102,14 @@ describe('starting', () => {
     expect(cluster.snapshot().nodes.map(({ process }) => process)).toEqual(Array(5).fill('running'));
   });
 
-  it('tells of the first election', async () => {
+  it('reports the first election', async () => {
     await start();
     await vi.advanceTimersByTimeAsync(300);
     expect(texts()).toEqual(['A starts an election in term 1', 'A elected in term 1 with 5 of 5 votes']);
     expect(cluster.snapshot()).toMatchObject({ leader: 1, term: 1 });
   });
 
-  it('a node that cannot start fails the start in its own words, and nothing is left running', async () => {
+  it('fails with the node’s own message if a node cannot start, and leaves nothing running', async () => {
     nodes.failStart = ({ id }) => (id === 3 ? 'The log is corrupt at byte 17' : null);
     const starting = start();
     await expect(starting).rejects.toThrow('Node C did not start: The log is corrupt at byte 17.');
@@ -119,7 +119,7 @@ describe('starting', () => {
   });
 });
 
-describe('processes', () => {
+describe('node processes', () => {
   it('a crash is a SIGKILL; the rest elect another leader', async () => {
     await startWithLeader();
     await act({ type: 'crashLeader' });
@@ -169,7 +169,7 @@ describe('processes', () => {
     expect(Date.now() - before).toBeLessThan(10);
   });
 
-  it('a restart may be asked for before the killed process is gone', async () => {
+  it('a restart may be requested before the killed process has exited', async () => {
     await startWithLeader();
     const crashing = perform(cluster, { type: 'crash', node: 2 });
     await act({ type: 'restart', node: 2 });
@@ -177,7 +177,7 @@ describe('processes', () => {
     expect(stateOf(2)).toBe('running');
   });
 
-  it('crashed and restarted once more before the first restart has begun, it has one process', async () => {
+  it('a node crashed and restarted again before its first restart has begun has one process', async () => {
     await startWithLeader();
     void perform(cluster, { type: 'crash', node: 2 });
     const first = expect(perform(cluster, { type: 'restart', node: 2 })).rejects.toThrow(
@@ -190,7 +190,7 @@ describe('processes', () => {
     expect(nodes.forked.filter(({ id, gone }) => id === 2 && !gone)).toHaveLength(1);
   });
 
-  it('a slow disk is one node’s own, through restarts, until it is as the others’ again', async () => {
+  it('a node’s own disk delay survives restarts until it is reset', async () => {
     await startWithLeader();
     const delay = { kind: 'fixed', ms: 20 } as const;
     await act({ type: 'slowDisk', node: 2, delay });
@@ -213,7 +213,7 @@ describe('processes', () => {
     expect(texts().at(-1)).toBe("B's disk matches the other nodes' again");
   });
 
-  it('what keeps nothing on disk cannot be wiped', async () => {
+  it('a node that keeps nothing on disk cannot be wiped', async () => {
     await startWithLeader({ durability: 'memory' });
     await expect(act({ type: 'wipe', node: 2 })).rejects.toThrow('B keeps nothing on disk');
     expect(stateOf(2)).toBe('running');
@@ -233,7 +233,7 @@ describe('processes', () => {
     expect(texts()).toContain('B elected in term 2 with 4 of 5 votes, 160 ms after the pause');
   });
 
-  it('a leader that is cut off from those who run is lost by the cut, though crashed nodes would make a majority', async () => {
+  it('an election is attributed to a cut that leaves the leader no majority of running nodes', async () => {
     await startWithLeader();
     await act({ type: 'crash', node: 4 });
     nodes.electing = false;
@@ -243,7 +243,7 @@ describe('processes', () => {
     expect(texts().at(-1)).toMatch(/^B elected .*after the cut$/);
   });
 
-  it('an election long after a pause or a cut that the leader came through is not told as after it', async () => {
+  it('an election long after a pause or cut that the leader survived is not attributed to it', async () => {
     await startWithLeader();
     await act({ type: 'pause', node: 1 });
     await vi.advanceTimersByTimeAsync(50);
@@ -261,7 +261,7 @@ describe('processes', () => {
     ]);
   });
 
-  it('a node that dies of itself is crashed, and its last words are told', async () => {
+  it('a node that exits by itself counts as crashed, and its last message is reported', async () => {
     await startWithLeader();
     nodes.node(4).say({ type: 'failed', code: 'io', message: 'No space left on device' });
     nodes.node(4).die(1, null);
@@ -270,7 +270,7 @@ describe('processes', () => {
     expect(events).toMatchObject([{ kind: 'warning', node: 4, text: 'D died: No space left on device' }]);
   });
 
-  it('a node that cannot be understood is killed, and that is told', async () => {
+  it('a node that sends an invalid message is killed, and that is reported', async () => {
     await startWithLeader();
     nodes.node(4).say({ type: 'telemetry', atMs: 'noon' });
     await vi.advanceTimersByTimeAsync(5);
@@ -289,7 +289,7 @@ describe('processes', () => {
     [{ type: 'rejoin', node: 2 }, 'bad-argument', 'B is not isolated'],
     [{ type: 'mend', from: 1, to: 2, both: true }, 'bad-argument', 'A and B are not cut'],
     [{ type: 'cut', from: 2, to: 2, both: true }, 'bad-argument', 'A link must connect two different nodes'],
-  ])('%j is refused in words', async (action, code, words) => {
+  ])('%j is refused with an explanation', async (action, code, words) => {
     await startWithLeader();
     await expect(act(action)).rejects.toMatchObject({
       code,
@@ -340,7 +340,7 @@ describe('links', () => {
     ]);
   });
 
-  it('isolate, rejoin and heal', async () => {
+  it('a node can be isolated and rejoined, and the network healed', async () => {
     await startWithLeader();
     await act({ type: 'isolate', node: 2 });
     expect(cluster.snapshot().links).toHaveLength(8);
@@ -364,7 +364,7 @@ describe('links', () => {
     ]);
   });
 
-  it('the leader that was parted from the rest can rejoin them', async () => {
+  it('a leader that was partitioned from the rest can rejoin them', async () => {
     await startWithLeader();
     await act({ type: 'partitionLeader' });
     await act({ type: 'rejoin', node: 1 });
@@ -372,7 +372,7 @@ describe('links', () => {
     expect(texts().at(-1)).toBe('A rejoins the others');
   });
 
-  it('the election after a partition is told as so long after it, only if it cost the leader its majority', async () => {
+  it('an election is attributed to a partition only if that cost the leader its majority', async () => {
     await startWithLeader();
     await act({
       type: 'partition',
@@ -391,7 +391,7 @@ describe('links', () => {
 });
 
 describe('retuning', () => {
-  it('reaches all nodes at one time and is told as one event', async () => {
+  it('reaches all nodes simultaneously and is reported as one event', async () => {
     await startWithLeader();
     await passing(cluster.retune({ electionTimeoutMinMs: 200, electionTimeoutMaxMs: 400, preVote: true }));
     const retunes = nodes.sent.flatMap(({ message }) => (message.type === 'retune' ? [message] : []));
@@ -415,7 +415,7 @@ describe('retuning', () => {
     expect(nodes.sent).toEqual([]);
   });
 
-  it('round trips measured before a change of latency, or begun before it, count no more', async () => {
+  it('discards round trips that were measured or begun before a change of latency', async () => {
     await startWithLeader({ latency: { kind: 'fixed', ms: 40 } });
     const measure = (ms: number): void => {
       nodes.node(1).report({}, [], [ms]);
@@ -432,7 +432,7 @@ describe('retuning', () => {
     expect(cluster.snapshot().measured.roundTripMs).toBeCloseTo(10, 0);
   });
 
-  it('round trips that waited for a paused node count no more once it has resumed', async () => {
+  it('discards round trips that waited for a paused node once it has resumed', async () => {
     await startWithLeader();
     await act({ type: 'pause', node: 2 });
     nodes.node(1).report({}, [], [1]);
@@ -441,7 +441,7 @@ describe('retuning', () => {
     expect(cluster.snapshot().measured.roundTripMs).toBeNull();
   });
 
-  it('a node keeps its own range through retunes until it gives it back', async () => {
+  it('leaves a node’s own timeout range in place until it is reset', async () => {
     await startWithLeader();
     const timingsOf = (id: number): number[] =>
       nodes.sent.flatMap(({ to, message }) =>
@@ -459,8 +459,8 @@ describe('retuning', () => {
   });
 });
 
-describe('timers', () => {
-  it('aligned: the leader cut off, all requests slow, one deadline for all followers, and all as before', async () => {
+describe('election timers', () => {
+  it('are aligned by cutting off the leader, slowing requests and setting one deadline, then reset', async () => {
     await startWithLeader();
     await act({ type: 'alignTimers' });
     const deadlines = nodes.sent.flatMap(({ to, message, atMs }) =>
@@ -489,7 +489,7 @@ describe('timers', () => {
     expect(texts()).toEqual(['The timers of B, C, D and E fire together, while A is cut off for 65 ms']);
   });
 
-  it('wait for what is still on its way on a link that is slower than the others', async () => {
+  it('are set only after messages in flight on the slowest link have arrived', async () => {
     await startWithLeader();
     const delay = { kind: 'fixed', ms: 60 } as const;
     await act({ type: 'condition', from: 1, to: 2, loss: null, delay, duplicate: null });
@@ -501,7 +501,7 @@ describe('timers', () => {
     }
   });
 
-  it('spread: deadlines evenly over the range, after a heartbeat', async () => {
+  it('are spread evenly over the range, after a heartbeat', async () => {
     await startWithLeader();
     await act({ type: 'spreadTimers' });
     const sent = nodes.sent.map(({ message }) => message);
@@ -513,7 +513,7 @@ describe('timers', () => {
     expect(gaps.map((gap) => Math.round(gap * 10) / 10)).toEqual([37.5, 37.5, 37.5]);
   });
 
-  it('need two followers', async () => {
+  it('can be aligned only with at least two running followers', async () => {
     await startWithLeader({ nodes: 3 });
     await act({ type: 'crash', node: 3 });
     await expect(act({ type: 'alignTimers' })).rejects.toThrow('two running followers');
@@ -521,7 +521,7 @@ describe('timers', () => {
 });
 
 describe('clients', () => {
-  it('a proposal goes through the leader and is told when acknowledged', async () => {
+  it('a proposal goes through the leader and is reported when acknowledged', async () => {
     await startWithLeader();
     await act({ type: 'propose', key: 'x', value: '1' });
     expect(nodes.sent.filter(({ message }) => message.type === 'requests').map(({ to }) => to)).toEqual([1]);
@@ -552,8 +552,8 @@ describe('clients', () => {
   });
 });
 
-describe('listening', () => {
-  it('facts come stamped with their node, and end with the subscription', async () => {
+describe('subscriptions', () => {
+  it('facts carry their node’s ID, and stop when the listener unsubscribes', async () => {
     await start();
     const heard: string[] = [];
     const end = cluster.events.onFact(({ node, fact }) => heard.push(`${node} ${fact.type}`));
@@ -566,7 +566,7 @@ describe('listening', () => {
     expect(heard).toEqual([]);
   });
 
-  it('tracing is asked of all nodes, and of those that start later', async () => {
+  it('tracing is requested from all nodes, including those that start later', async () => {
     await startWithLeader();
     await act({ type: 'crash', node: 2 });
     cluster.traces.request(4);
@@ -576,7 +576,7 @@ describe('listening', () => {
     expect(nodes.sent.filter(({ message }) => message.type === 'trace').length).toBeGreaterThanOrEqual(4);
   });
 
-  it('after the end nothing can be done, and nothing is left running', async () => {
+  it('a stopped cluster refuses all actions and leaves nothing running', async () => {
     await startWithLeader();
     await passing(cluster.stop());
     expect(nodes.forked.every(({ gone }) => gone)).toBe(true);

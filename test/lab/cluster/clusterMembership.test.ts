@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { ClusterMembership } from '../../../src/lab/cluster/clusterMembership';
 
-it('a node that caught up before its leader reported anything joins first, and votes then', () => {
+it('a node that caught up before its leader’s first report is shown joining, then voting', () => {
   const membership = new ClusterMembership([1, 2, 3]);
   const told = membership.take({ voters: [1, 2, 3, 4], learners: [], committed: true }, 1);
   expect(told.map(({ text }) => text)).toEqual([
@@ -11,7 +11,7 @@ it('a node that caught up before its leader reported anything joins first, and v
   expect(membership.voters).toEqual([1, 2, 3, 4]);
 });
 
-it('ignores the leader of an earlier term', () => {
+it('membership ignores reports from the leader of an earlier term', () => {
   const membership = new ClusterMembership([1, 2, 3]);
   membership.take({ voters: [1, 2, 3, 4], learners: [], committed: true }, 2);
   expect(membership.take({ voters: [1, 2, 3], learners: [], committed: true }, 1)).toEqual([]);

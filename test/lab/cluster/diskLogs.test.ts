@@ -23,7 +23,7 @@ function logOf(...writes: readonly LogWrite[]): DiskLog {
 const termsOf = (log: DiskLog) => Array.from({ length: log.lastIndex }, (_, place) => log.termAt(place + 1));
 
 describe('a log on disk', () => {
-  it('has the entries that were written last, and since when', () => {
+  it('has the most recently written entries and their write times', () => {
     const log = logOf(write(1, [1, 1, 1]), write(4, [1, 2]), write(3, [3, 3]));
     expect(termsOf(log)).toEqual([1, 1, 3, 3]);
     expect([1, 2, 3, 4].map((index) => log.sinceMs(index))).toEqual([1001, 1001, 1003, 1003]);
@@ -31,7 +31,7 @@ describe('a log on disk', () => {
     expect(log.sinceMs(5)).toBeNull();
   });
 
-  it('keeps its times over a restart, except of what it has lost or written unseen', () => {
+  it('keeps its write times over a restart, except for lost or unreported entries', () => {
     const log = logOf(write(1, [1, 1]), write(3, [2, 2]));
     const found = { started: true, appliedIndex: 0, compactedIndex: 0 };
     log.take({ ...found, writes: [write(1, [1, 1, 2], { durableMs: null })] });
@@ -43,12 +43,12 @@ describe('a log on disk', () => {
     expect(log.lastIndex).toBe(0);
   });
 
-  it('after a leader’s snapshot has nothing that was there before', () => {
+  it('drops all earlier entries after a snapshot from the leader', () => {
     const log = logOf(write(1, [1, 1, 1, 1]), write(4, [], { afterSnapshot: true }), write(4, [5]));
     expect(termsOf(log)).toEqual([0, 0, 0, 5]);
   });
 
-  it('found after a restart keeps the terms of entries that are gone, where they were known', () => {
+  it('keeps the known terms of compacted entries after a restart', () => {
     const log = logOf(write(1, [1, 2, 2, 2]));
     const writes = [write(3, [2, 2], { afterSnapshot: true, durableMs: null })];
     log.take({ started: true, writes, appliedIndex: 3, compactedIndex: 2 });
@@ -58,14 +58,14 @@ describe('a log on disk', () => {
 });
 
 describe('two logs', () => {
-  it('differ from where their terms do', () => {
+  it('differ from the first index at which their terms differ', () => {
     const log = logOf(write(1, [1, 1, 2, 2, 2]));
     expect(firstDifference(log, logOf(write(1, [1, 1, 3, 3, 3])), 5)).toBe(3);
     expect(firstDifference(log, logOf(write(1, [1, 1, 3, 3, 3])), 2)).toBeNull();
     expect(firstDifference(log, logOf(write(1, [1, 1, 2, 2, 2])), 5)).toBeNull();
   });
 
-  it('agree in what is gone, as it was committed', () => {
+  it('agree on compacted entries, as those were committed', () => {
     const log = logOf(write(1, [1, 1, 2, 2]));
     const compacted = logOf(write(3, [2, 3], { afterSnapshot: true }));
     expect(firstDifference(log, compacted, 4)).toBe(4);

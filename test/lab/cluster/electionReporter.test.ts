@@ -37,8 +37,8 @@ function teller(servers = 5) {
   };
 }
 
-describe('the story of a cluster', () => {
-  it('tells who was elected, with how many votes, and how long after the crash', () => {
+describe('the election reporter', () => {
+  it('reports who was elected, with how many votes, and how long after the crash', () => {
     const { story, becomes, counts } = teller();
     story.leaderLost(1000, 'the crash', A);
     expect(becomes(1170, B, 'candidate', 42)).toEqual(['B starts an election in term 42']);
@@ -53,14 +53,14 @@ describe('the story of a cluster', () => {
     expect(becomes(9001, C, 'leader', 43)).toEqual(['C elected in term 43 with 3 of 5 votes']);
   });
 
-  it('counts a candidate’s own vote, of which the logs of NATS and OVSDB say nothing', () => {
+  it('counts a candidate’s own vote, which NATS and OVSDB do not log', () => {
     const { becomes, counts } = teller(3);
     becomes(100, B, 'candidate', 2);
     counts(101, B, C, 2);
     expect(becomes(101, B, 'leader', 2)).toEqual(['B elected in term 2 with 2 of 3 votes']);
   });
 
-  it('tells that votes were split once a later term has begun and late facts have had their time', () => {
+  it('reports a split vote once a later term has begun and late facts have had time to arrive', () => {
     const { becomes, answers, verdicts } = teller();
     becomes(100, B, 'candidate', 7);
     becomes(100.1, C, 'candidate', 7);
@@ -73,7 +73,7 @@ describe('the story of a cluster', () => {
     expect(verdicts(900)).toEqual([]);
   });
 
-  it('calls votes split only where together they could have elected somebody', () => {
+  it('reports a split vote only if the votes together would have made a majority', () => {
     const { becomes, verdicts } = teller();
     for (const [atMs, term] of [
       [100, 7],
@@ -85,7 +85,7 @@ describe('the story of a cluster', () => {
     expect(verdicts(800)).toEqual(['Term 7 elected no leader: too few votes, B 1 and C 1 of 5']);
   });
 
-  it('tells of an election after a pause only if it was because of it', () => {
+  it('attributes an election to a pause only if the pause caused it', () => {
     const { story, hear, becomes } = teller();
     const pause = (atMs: number, backMs: number): void => {
       story.leaderLost(atMs, 'the pause', A);
@@ -103,7 +103,7 @@ describe('the story of a cluster', () => {
     ]);
   });
 
-  it('counts the votes of a term anew when all nodes have forgotten it', () => {
+  it('recounts the votes of a term that all nodes have forgotten', () => {
     const { becomes, counts } = teller(3);
     for (const atMs of [1, 9000]) {
       becomes(atMs, A, 'candidate', 1);
@@ -112,7 +112,7 @@ describe('the story of a cluster', () => {
     }
   });
 
-  it('tells that a candidate lost because its log was behind', () => {
+  it('reports that a candidate lost because its log was behind', () => {
     const { hear, becomes, verdicts } = teller(3);
     becomes(100, B, 'candidate', 7);
     hear(101, C, {
@@ -127,7 +127,7 @@ describe('the story of a cluster', () => {
     expect(verdicts(500)).toEqual(['Term 7 elected no leader: other logs are more up to date, B 1 of 3']);
   });
 
-  it('waits for the fact that a leader was there after all', () => {
+  it('does not report a term as failed if a late fact shows that it had a leader', () => {
     const { becomes, verdicts } = teller();
     becomes(100, B, 'candidate', 7);
     becomes(120, C, 'candidate', 8);
@@ -135,7 +135,7 @@ describe('the story of a cluster', () => {
     expect(verdicts(500)).toEqual([]);
   });
 
-  it('of a winner it tells the votes that it has counted, not those still on their way', () => {
+  it('reports the votes that the winner has counted, not those still in flight', () => {
     const { becomes, answers, counts } = teller();
     becomes(1, B, 'candidate', 2);
     for (const voter of [A, C, D, E]) answers(2, voter, B, 2);
@@ -143,7 +143,7 @@ describe('the story of a cluster', () => {
     expect(becomes(3, B, 'leader', 2)).toEqual(['B elected in term 2 with 3 of 5 votes']);
   });
 
-  it('counts a vote once, though voter and candidate both tell of it', () => {
+  it('counts a vote once, although voter and candidate both report it', () => {
     const { becomes, answers, counts, verdicts } = teller(3);
     becomes(1, A, 'candidate', 2);
     answers(2, B, A, 2);
@@ -153,7 +153,7 @@ describe('the story of a cluster', () => {
     expect(verdicts(1000)).toEqual(['Term 2 elected no leader: a later term started first, A 2 of 3']);
   });
 
-  it('tells why somebody stands who was asked to, and why a leader steps down', () => {
+  it('reports why a node campaigns on request, and why a leader steps down', () => {
     const { hear } = teller();
     expect(
       hear(1, C, { type: 'roleChanged', role: 'candidate', term: 3, reason: 'leadershipTransfer' }),

@@ -4,7 +4,7 @@ import type { ClusterSettings } from '../../../src/shared/cluster/settings';
 import { passing } from '../fakeNodes';
 import { LiveRun } from '../processes/liveRun';
 
-describe('a cluster that nobody watches', () => {
+describe('an unwatched cluster', () => {
   let live: LiveRun;
 
   async function unwatched(settings: Partial<ClusterSettings> = {}): Promise<void> {
@@ -50,7 +50,7 @@ describe('a cluster that nobody watches', () => {
     expect(await commandsInASecond()).toBeGreaterThan(90);
   });
 
-  it('changes nothing during a short look elsewhere', async () => {
+  it('changes nothing if it is unwatched only briefly', async () => {
     live = await new LiveRun().start();
     live.cluster.idleness.setWatched(false);
     await vi.advanceTimersByTimeAsync(4000);

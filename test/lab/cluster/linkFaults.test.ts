@@ -25,7 +25,7 @@ function cutLinks(faults: LinkFaults): string[] {
 }
 
 describe('links', () => {
-  it('without faults every link is as the cluster has it', () => {
+  it('without faults, every link has the cluster’s settings', () => {
     expect(linkSnapshots(NO_FAULTS, servers)).toEqual([]);
     expect(rulesOf(NO_FAULTS, 2, servers, settings)).toEqual(
       [1, 3, 4, 5].map((to) => ({
@@ -76,7 +76,7 @@ describe('links', () => {
     expect(isSeparated(isolateNode(NO_FAULTS, 5), 1, servers)).toBe(false);
   });
 
-  it('a node that is alone because all others are isolated rejoins them, who stay apart from each other', () => {
+  it('a node left alone by the others’ isolation rejoins them, and they stay apart from each other', () => {
     const three = serverIds(3);
     const faults = isolateNode(isolateNode(NO_FAULTS, 1), 2);
     expect(isSeparated(faults, 3, three)).toBe(true);
@@ -112,7 +112,7 @@ describe('links', () => {
     expect(isCut(rejoinNode(faults, 5, servers), 2, 5)).toBe(false);
   });
 
-  it("a link's own conditions replace the cluster's part by part, and null gives a part back", () => {
+  it('a link’s own conditions override the cluster’s field by field, and null resets a field', () => {
     const own = conditionLink(NO_FAULTS, 1, 3, { loss: 0.1, delay: null, duplicate: 0.05 });
     expect(rulesOf(own, 1, servers, settings)[1]).toEqual({
       to: 3,

@@ -79,8 +79,8 @@ function answers(node: NodeId, entries: readonly EntryView[], more: Partial<LogA
 
 const view = (fromIndex: number | null = 1, count = 10) => composer.compose({ fromIndex, count });
 
-describe('the logs side by side', () => {
-  it('begin at one entry, the newest when they are followed', () => {
+describe('the combined logs', () => {
+  it('start at the same index, and show the newest entries when following the end', () => {
     logged(1, [1, 1, 1, 1]);
     logged(2, [1, 1]);
     const { fromIndex, lastIndex, nodes: logs } = view(null, 2);
@@ -88,7 +88,7 @@ describe('the logs side by side', () => {
     expect(logs.map(({ entries }) => entries.length)).toEqual([2, 0, 0]);
   });
 
-  it('show a crashed node’s disk, with the commands that another node has told', () => {
+  it('show a crashed node’s disk, with the commands that another node has reported', () => {
     logged(1, [1, 1]);
     logged(3, [1, 2]);
     answers(1, [set(1, 'a'), set(1, 'b')]);
@@ -98,7 +98,7 @@ describe('the logs side by side', () => {
     expect(crashed!.followers).toBeNull();
   });
 
-  it('show the no-op of a leader that crashed before anybody looked', () => {
+  it('show the no-op of a leader that crashed before its log was read', () => {
     logged(3, [1, 1, 2, 2], 0, 0, 3);
     nodes[2]!.process = 'crashed';
     expect(view().nodes[2]!.entries.map(({ command }) => command.type)).toEqual([
@@ -109,14 +109,14 @@ describe('the logs side by side', () => {
     ]);
   });
 
-  it('show a node that has just started anew as its disk is, not as its last process told', () => {
+  it('show a restarted node’s disk, not the answer of its previous process', () => {
     logged(1, [1]);
     answers(1, [set(1, 'a'), set(1, 'b')], { followers: [{ id: 2, matchIndex: 2, nextIndex: 3 }] });
     nodes[0]!.starts = 2;
     expect(view().nodes[0]).toMatchObject({ lastIndex: 1, followers: null });
   });
 
-  it('say which entries are gone into a snapshot, and their terms where the lab has heard of them', () => {
+  it('mark compacted entries, with their terms if the lab knows them', () => {
     logged(1, [1, 1, 2], 3, 2);
     answers(
       1,
@@ -140,7 +140,7 @@ describe('the logs side by side', () => {
 describe('entries that will be replaced', () => {
   const replaced = (fromIndex = 1) => view(fromIndex).nodes.map(({ replacedFrom }) => replacedFrom);
 
-  it('are those in whose place another entry is committed', () => {
+  it('are those at whose index a different entry is committed', () => {
     logged(1, [1, 2, 2], 3);
     logged(2, [1, 2, 2], 2);
     logged(3, [1, 1, 1, 1]);
@@ -154,14 +154,14 @@ describe('entries that will be replaced', () => {
     expect(replaced()).toEqual([null, null, null]);
   });
 
-  it('are known though they begin before the entries in view', () => {
+  it('are detected even if they begin before the entries in view', () => {
     logged(1, [1, 2, 2, 2, 2, 2], 6);
     logged(3, [1, 1, 1, 1, 1]);
     expect(replaced(4)).toEqual([null, null, 2]);
     expect(replaced(6)).toEqual([null, null, 2]);
   });
 
-  it('are marked in what a node has just told, newer than its last report', () => {
+  it('are marked in a node’s answer that is newer than its last report', () => {
     logged(1, [1, 2], 2);
     logged(3, [1]);
     answers(3, [set(1, 'a'), set(1, 'b')]);

@@ -16,8 +16,8 @@ function telemetry(votes: Telemetry['samples']['votes']): Telemetry {
   };
 }
 
-describe('what a report tells of its machine', () => {
-  it('a vote was delayed from when its link let it arrive until it was handled', () => {
+describe('the delay samples of a report', () => {
+  it('measure a vote’s delay from the end of its link delay until it was handled', () => {
     const told = delaySamplesOf(telemetry([{ dueMs: 50, handledMs: 50.5 }]), -Infinity);
     expect(told).toEqual({
       atMs: 100,
@@ -28,7 +28,7 @@ describe('what a report tells of its machine', () => {
     });
   });
 
-  it('what waited while the node was paused tells nothing', () => {
+  it('exclude votes that waited while the node was paused', () => {
     const votes = [
       { dueMs: 50, handledMs: 80.1 },
       { dueMs: 80, handledMs: 80.25 },
@@ -37,10 +37,10 @@ describe('what a report tells of its machine', () => {
   });
 });
 
-describe('what is known of a machine', () => {
+describe('the log of machine delays', () => {
   const votesOf = (n: number) => Array.from({ length: n }, (_, i) => (i + 1) / 10);
 
-  it('is nothing at first', () => {
+  it('is empty at first', () => {
     expect(new MachineDelayLog(MINUTE_MS).delays(0)).toEqual({
       roundTripMs: null,
       persistMs: null,
@@ -50,7 +50,7 @@ describe('what is known of a machine', () => {
     });
   });
 
-  it('the spread of its votes is told from twenty on', () => {
+  it('reports the spread of vote delays once it has twenty samples', () => {
     const log = new MachineDelayLog(MINUTE_MS);
     log.add({ ...NOTHING, voteDelayMs: votesOf(19) });
     expect(log.delays(0).voteDelaySpreadMs).toEqual([]);
@@ -61,7 +61,7 @@ describe('what is known of a machine', () => {
     expect(spread[50]).toBeCloseTo(1.1, 1);
   });
 
-  it('votes and writes are remembered for longer than heartbeats', () => {
+  it('keeps votes and writes for longer than heartbeats', () => {
     const log = new MachineDelayLog(MINUTE_MS, 60 * MINUTE_MS);
     log.add({ atMs: 0, roundTripMs: [1], persistMs: [1], requestMs: [0.5], voteDelayMs: votesOf(20) });
     const later = log.delays(10 * MINUTE_MS);
@@ -71,7 +71,7 @@ describe('what is known of a machine', () => {
     expect(later.voteDelaySpreadMs).toHaveLength(100);
   });
 
-  it('where clients have many writes made, those of late count', () => {
+  it('uses only recent writes when clients cause many', () => {
     const log = new MachineDelayLog(MINUTE_MS, 60 * MINUTE_MS);
     const writes = (n: number, ms: number): number[] => Array.from({ length: n }, () => ms);
     log.add({ ...NOTHING, persistMs: writes(100, 9) });
@@ -83,7 +83,7 @@ describe('what is known of a machine', () => {
     expect(Math.max(...(log.delays(nowMs).persistSpreadMs ?? []))).toBeCloseTo(1, 1);
   });
 
-  it('a 99th percentile is told from a hundred values on, and is then as slow as the slow ones were', () => {
+  it('reports a 99th percentile that reflects the slow values once it has a hundred samples', () => {
     const log = new MachineDelayLog(MINUTE_MS);
     log.add({ ...NOTHING, persistMs: Array.from({ length: 97 }, () => 0.6), roundTripMs: [1] });
     log.add({ ...NOTHING, persistMs: [12, 12] });
@@ -92,7 +92,7 @@ describe('what is known of a machine', () => {
     expect(log.tails(0).persistP99Ms).toBeCloseTo(12, 0);
   });
 
-  it('over a whole run nothing is forgotten', () => {
+  it('keeps all samples when it spans a whole run', () => {
     const log = new MachineDelayLog(Infinity);
     log.add({ ...NOTHING, atMs: 1, roundTripMs: [3] });
     log.add({ ...NOTHING, atMs: 1000 * MINUTE_MS, roundTripMs: [1, 1, 3, 3] });

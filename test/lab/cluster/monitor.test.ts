@@ -14,8 +14,8 @@ const told = (atMs: number, ms: number) => ({
   voteDelayMs: Array.from({ length: 20 }, () => ms),
 });
 
-describe('what a running cluster is taken to be like', () => {
-  it('the election of processes that have just been started tells nothing of those to come', () => {
+describe('the monitor', () => {
+  it('excludes the start-up election from the measured delays', () => {
     const monitor = new Monitor(STARTED_MS);
     monitor.samples(told(STARTED_MS + 2999, 20));
     expect(monitor.machine(LATER_MS)).toMatchObject({
@@ -32,7 +32,7 @@ describe('what a running cluster is taken to be like', () => {
     expect(machine.voteDelaySpreadMs?.at(-1)).toBeCloseTo(1, 1);
   });
 
-  it('but for the median of its writes, as long as there are no others', () => {
+  it('uses the median of start-up writes until there are later ones', () => {
     const monitor = new Monitor(STARTED_MS);
     monitor.samples({ ...told(STARTED_MS + 500, 1), persistMs: [2, 3, 40] });
     expect(monitor.machine(LATER_MS).persistMs).toBeCloseTo(3, 1);
@@ -41,7 +41,7 @@ describe('what a running cluster is taken to be like', () => {
     expect(monitor.machine(LATER_MS).persistMs).toBeCloseTo(1, 1);
   });
 
-  it('a start tells nothing of how late heartbeats may be, but for their median as long as there are no others', () => {
+  it('uses only the median of start-up round trips, until there are later ones', () => {
     const monitor = new Monitor(STARTED_MS);
     const many = (ms: number) => Array.from({ length: 100 }, () => ms);
     monitor.samples({ ...told(STARTED_MS + 500, 1), roundTripMs: many(20) });
@@ -52,7 +52,7 @@ describe('what a running cluster is taken to be like', () => {
     expect(monitor.machine(LATER_MS).roundTripMs).toBeCloseTo(1, 1);
   });
 
-  it('once a disk has become slower, what writes took before is forgotten, and what is told late of it ignored', () => {
+  it('discards earlier write times, even if reported late, once a disk has become slower', () => {
     const monitor = new Monitor(STARTED_MS);
     monitor.samples(told(STARTED_MS, 1));
     monitor.samples(told(LATER_MS, 1));
@@ -63,7 +63,7 @@ describe('what a running cluster is taken to be like', () => {
     expect(monitor.machine(LATER_MS + 50).persistMs).toBeCloseTo(30, 0);
   });
 
-  it('once the network has changed, the same holds for round trips, and for them alone', () => {
+  it('discards earlier round trips, and nothing else, once the network has changed', () => {
     const monitor = new Monitor(STARTED_MS);
     monitor.samples(told(LATER_MS, 1));
     monitor.forgetRoundTrips(LATER_MS + 50);
@@ -93,7 +93,7 @@ function watched(startedMs = 0) {
   return { monitor, hear };
 }
 
-it('timers that are late while the processes start say nothing of the machine', () => {
+it('the monitor ignores timers that are late while the processes start', () => {
   const { monitor, hear } = watched(STARTED_MS);
   const fires = (deadlineMs: number, lateMs: number): void => {
     hear(deadlineMs + lateMs, 1, { type: 'timerFired', timer: 'election', deadlineMs, lateMs });
@@ -118,7 +118,7 @@ describe('commits per second', () => {
     };
   }
 
-  it('are counted again after all nodes have forgotten everything, and begin with the first index and term', () => {
+  it('are counted again after all nodes have lost their logs and restarted from the first index', () => {
     const { leads, commits, perSecond } = cluster();
     leads(0, 1, 7);
     for (let i = 0; i <= 40; i++) commits(i * 100, 1, 7, 5000 + i * 10);
@@ -128,7 +128,7 @@ describe('commits per second', () => {
     expect(perSecond(14_000)).toBeCloseTo(100, -1);
   });
 
-  it('are what clients heard where nobody tells how far it has committed', () => {
+  it('come from client acknowledgements if no node reports its commit index', () => {
     const monitor = new Monitor(STARTED_MS);
     for (let atMs = LATER_MS; atMs < LATER_MS + 5000; atMs += 20) monitor.acknowledged(atMs, 1);
     expect(monitor.measurements(LATER_MS + 4999).commitsPerSecond).toBe(50);

@@ -2,12 +2,12 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { SlidingHistogram } from '../../../src/lab/cluster/slidingHistogram';
 
-describe('values of the last while', () => {
-  it('knows nothing before there is anything', () => {
+describe('a sliding histogram', () => {
+  it('has no quantiles while it is empty', () => {
     expect(new SlidingHistogram(1000, 10).quantile(0.5, 0)).toBeNull();
   });
 
-  it('a quantile is within 1% of the exact order statistic', () => {
+  it('gives quantiles within 1% of the exact order statistic', () => {
     fc.assert(
       fc.property(
         fc.array(fc.double({ min: 0.001, max: 50_000, noNaN: true }), { minLength: 1, maxLength: 200 }),
@@ -34,14 +34,14 @@ describe('values of the last while', () => {
     expect(recent.count(5050)).toBe(1);
   });
 
-  it('a value that comes too late for its slice is not counted into a newer one', () => {
+  it('does not count a value that is too late for its slice in a newer slice', () => {
     const recent = new SlidingHistogram(1000, 10);
     recent.add(2050, 7);
     recent.add(50, 7);
     expect(recent.count(2050)).toBe(1);
   });
 
-  it('takes 0 and what is beyond its scale', () => {
+  it('accepts 0 and values beyond its scale', () => {
     const recent = new SlidingHistogram(1000, 1);
     recent.add(0, 0);
     expect(recent.quantile(1, 0)).toBe(0);
@@ -49,7 +49,7 @@ describe('values of the last while', () => {
     expect(recent.quantile(1, 0)).toBeGreaterThan(90_000);
   });
 
-  it('have a spread: the middles of equal shares', () => {
+  it('gives a spread of quantiles at the midpoints of equal shares', () => {
     const values = new SlidingHistogram(1000, 10);
     expect(values.spread(4, 0)).toEqual([]);
     for (let ms = 1; ms <= 100; ms += 1) values.add(0, ms);

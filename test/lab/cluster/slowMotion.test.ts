@@ -8,7 +8,7 @@ import { DEFAULT_SETTINGS, type ClusterSettings } from '../../../src/shared/clus
 import { parseDistribution } from '../../../src/shared/delays/distribution';
 import { FakeNodes, passing } from '../fakeNodes';
 
-it('a cluster is only so slow that its longest timeout is still allowed', () => {
+it('the slowdown is limited so that the longest timeout stays within the allowed maximum', () => {
   expect(possibleSlowdown(10, 300)).toBe(10);
   expect(possibleSlowdown(30, 7000)).toBe(8);
   expect(possibleSlowdown(30, 60_000)).toBe(1);
@@ -76,7 +76,7 @@ describe('slow motion', () => {
     });
   });
 
-  it('returns everything exactly when it is left', async () => {
+  it('restores all values exactly when it ends', async () => {
     await start({ latency: parseDistribution('lognormal:7:0.3'), clientLoadPerSecond: 40 });
     await act({
       type: 'condition',
@@ -98,7 +98,7 @@ describe('slow motion', () => {
     expect(cluster.snapshot().slowdown).toBe(1);
   });
 
-  it('gives links without a delay one that can be seen, and says so', async () => {
+  it('gives links without a delay a visible one, and reports that', async () => {
     await start();
     const texts: string[] = [];
     cluster.events.onEvent(({ text }) => texts.push(text));
@@ -107,7 +107,7 @@ describe('slow motion', () => {
     expect(texts).toEqual(['Slow motion: 10 times slower; each message takes at least 100 ms']);
   });
 
-  it('holds for a node that starts meanwhile, and for settings that change', async () => {
+  it('applies to a node that starts meanwhile, and to settings that change', async () => {
     await start();
     await act({ type: 'slowMotion', times: 10 });
     await passing(cluster.retune({ electionTimeoutMaxMs: 400 }));

@@ -42,7 +42,7 @@ describe('the stalls of a leader', () => {
     expect(lateMsOf(log)).toEqual([45]);
   });
 
-  it('do not include a step down between heartbeats, or the time until a crashed leader stands again', () => {
+  it('do not include a step-down between heartbeats, or the time until a crashed leader campaigns', () => {
     const log = new StallLog();
     log.observe([heartbeat(20), becomes('follower', 39)], TIMING);
     log.observe([heartbeat(100), becomes('candidate', 900), becomes('follower', 950)], TIMING);
@@ -65,7 +65,7 @@ describe('the stalls of a leader', () => {
     expect(lateMsOf(log)).toEqual([]);
   });
 
-  it('are taken once, and are recent for ten minutes', () => {
+  it('are returned once by take, and stay recent for ten minutes', () => {
     const log = new StallLog();
     log.observe([heartbeat(20, 30)], TIMING);
     expect([lateMsOf(log), lateMsOf(log)]).toEqual([[30], undefined]);

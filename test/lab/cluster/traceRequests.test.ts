@@ -8,8 +8,8 @@ beforeEach(() => {
   claims = new TraceRequests((every) => told.push(every));
 });
 
-describe('messages are traced', () => {
-  it('as many as whoever wants the most, until nobody wants any', () => {
+describe('the tracing rate', () => {
+  it('follows the most demanding request, until there is none', () => {
     const window = claims.request(4);
     const measurement = claims.request(1);
     window.change(8);
@@ -19,7 +19,7 @@ describe('messages are traced', () => {
     expect(claims.every).toBe(0);
   });
 
-  it('for a window that comes or goes meanwhile as before, once a measurement is over', () => {
+  it('returns to the remaining window’s request when a measurement ends', () => {
     const measurement = claims.request(1);
     const window = claims.request(2);
     measurement.end();
@@ -32,7 +32,7 @@ describe('messages are traced', () => {
     expect(claims.every).toBe(0);
   });
 
-  it('for whoever gives way only while nobody else wants any', () => {
+  it('follows a low-priority request only while no other request wants traces', () => {
     const window = claims.request(4);
     const trace = claims.requestUnlessOthers(1);
     expect(claims.every).toBe(4);

@@ -42,14 +42,14 @@ it.each<[string, Retune, Retune]>([
   ],
   ['loss', { loss: 0.9991 }, { loss: 0.9994 }],
   ['reads', { reads: 0.9991 }, { reads: 0.9994 }],
-])('a retune is a change even if both values read alike: %s', (_, first, second) => {
+])('a retune is a change even if both values are formatted alike: %s', (_, first, second) => {
   const tuning = new Tuning(DEFAULT_SETTINGS);
   tuning.change(first);
   expect(tuning.change(second)?.text).toContain('old and new differ');
   expect(tuning.change(second)).toBeNull();
 });
 
-it('the event of a retune tells apart the values that read alike from the others', () => {
+it('the event of a retune marks the changed values that are formatted alike', () => {
   const tuning = new Tuning({ ...DEFAULT_SETTINGS, latency: parseDistribution('empirical:1/2/3') });
   expect(tuning.change({ ...latency('empirical:1/2/900'), preVote: true })).toEqual({
     text: 'Settings changed: latency (old and new differ, but both are summarised as 3 samples with median 2 ms), PreVote off → on',

@@ -87,7 +87,7 @@ afterEach(() => {
 });
 
 describe('client load', () => {
-  it('uses keys in one of ten commands, at most 50 a second, and tells what comes of them', () => {
+  it('uses keys in one of ten commands, at most 50 a second, and reports their results', () => {
     workload.setLoad({ clientLoadPerSecond: 100 });
     vi.advanceTimersByTime(1000);
     const asked = port.taken();
@@ -106,7 +106,7 @@ describe('client load', () => {
     expect(port.told.filter(({ type }) => type === 'gaveUp')).toHaveLength(5);
   });
 
-  it('issues so many commands a second, each under a number of its own', () => {
+  it('issues the configured number of commands per second, each with its own number', () => {
     workload.setLoad({ clientLoadPerSecond: 500 });
     vi.advanceTimersByTime(2000);
     const numbers = port.taken().map(({ command }) => `${command.clientId}/${command.sequence}`);
@@ -115,7 +115,7 @@ describe('client load', () => {
     expect(different).toBeLessThanOrEqual(1000);
   });
 
-  it('keeps low rates too; 0 ends the load', () => {
+  it('supports low rates, and stops at a rate of 0', () => {
     workload.setLoad({ clientLoadPerSecond: 0.5 });
     vi.advanceTimersByTime(10_010);
     const asked = new Set(port.taken().map(({ requestId }) => requestId));
@@ -155,7 +155,7 @@ describe('client load', () => {
     expect(port.latencies).toEqual([expect.closeTo(7 - 10 / 3, 6)]);
   });
 
-  it('sends each command when it is due, whatever else is under way', () => {
+  it('sends each command when it is due, whatever else is in flight', () => {
     workload.setLoad({ clientLoadPerSecond: 200 });
     for (const number of [1, 2, 3]) {
       vi.advanceTimersByTime(5);
@@ -163,7 +163,7 @@ describe('client load', () => {
     }
   });
 
-  it('follows a new rate at once, however long the next command of the old one was off', () => {
+  it('follows a new rate immediately, however far off the old rate’s next command was', () => {
     workload.setLoad({ clientLoadPerSecond: 0.1 });
     vi.advanceTimersByTime(100);
     workload.setLoad({ clientLoadPerSecond: 100 });
@@ -171,7 +171,7 @@ describe('client load', () => {
     expect(port.taken()).toHaveLength(1);
   });
 
-  it('a low rate does not delay a person’s command that its leader has lost', () => {
+  it('at a low rate does not delay a user’s command that its leader has lost', () => {
     workload.setLoad({ clientLoadPerSecond: 0.1 });
     put();
     port.taken();
@@ -183,7 +183,7 @@ describe('client load', () => {
     expect(port.taken().map(({ command }) => command.type)).toEqual(['put']);
   });
 
-  it('a thousand commands at most are under way; the others wait', () => {
+  it('has at most a thousand commands in flight, and queues the others', () => {
     workload.setLoad({ clientLoadPerSecond: 20_000 });
     vi.advanceTimersByTime(100);
     const asked = port.taken();
@@ -196,7 +196,7 @@ describe('client load', () => {
   });
 });
 
-describe('a cluster that does not keep up', () => {
+describe('when the cluster does not keep up', () => {
   /** Answers so many a second of what it is asked, for so long. */
   function serve(perSecond: number, ms: number): number {
     let asked: number[] = [];
@@ -222,7 +222,7 @@ describe('a cluster that does not keep up', () => {
     expect(Math.max(...port.latencies)).toBeLessThan(2600);
   });
 
-  it('a person’s command waits for no client of the load', () => {
+  it('a user’s command does not wait for the load’s clients', () => {
     workload.setLoad({ clientLoadPerSecond: 5000 });
     serve(2000, 10_000);
     port.taken();
@@ -230,13 +230,13 @@ describe('a cluster that does not keep up', () => {
     expect(port.taken().map(({ command }) => command.type)).toEqual(['put']);
   });
 
-  it('a leader that lives is asked for each command once', () => {
+  it('a live leader is sent each command only once', () => {
     workload.setLoad({ clientLoadPerSecond: 5000 });
     vi.advanceTimersByTime(10_000);
     expect(port.taken()).toHaveLength(1000);
   });
 
-  it('with a lower rate, every command is done again', () => {
+  it('lowering the rate lets every command complete again', () => {
     workload.setLoad({ clientLoadPerSecond: 5000 });
     serve(2000, 10_000);
     workload.setLoad({ clientLoadPerSecond: 1000 });
@@ -249,7 +249,7 @@ describe('a cluster that does not keep up', () => {
 });
 
 describe('a long time without a leader', () => {
-  it('is waited through by 100,000 commands at most', () => {
+  it('queues at most 100,000 commands', () => {
     port.leads = null;
     workload.setLoad({ clientLoadPerSecond: 20_000 });
     vi.advanceTimersByTime(4_900);
@@ -259,7 +259,7 @@ describe('a long time without a leader', () => {
   });
 });
 
-describe('a person’s command', () => {
+describe('a user’s command', () => {
   it('follows a redirect, under the same number', () => {
     put();
     const [first] = port.taken();
@@ -295,7 +295,7 @@ describe('a person’s command', () => {
     expect(detours).toEqual([{ node: 1, why: 'gone' }]);
   });
 
-  it('a late refusal of a node that no longer has it changes nothing', () => {
+  it('is unaffected by a late refusal from a node that no longer has it', () => {
     put();
     const [first] = port.taken();
     answer(1, [first!.requestId], { ok: false, reason: 'notLeader', leader: 3 });
@@ -305,7 +305,7 @@ describe('a person’s command', () => {
     expect(port.taken()).toEqual([]);
   });
 
-  it('waits 10 s for a leader that does not answer; then it may be in the log, and is sent no more', async () => {
+  it('is abandoned with an unknown outcome after 10 s without an answer from the leader', async () => {
     put();
     port.taken();
     await vi.advanceTimersByTimeAsync(9_999);
@@ -318,7 +318,7 @@ describe('a person’s command', () => {
     expect(workload.oldestOpenMs).toBeNull();
   });
 
-  it('is refused for certain after 10 s in which no leader took it', async () => {
+  it('is definitely refused after 10 s in which no leader accepted it', async () => {
     port.leads = null;
     put(2);
     const [first] = port.taken();
@@ -327,7 +327,7 @@ describe('a person’s command', () => {
     expect(ends).toEqual([{ type: 'refused', because: 'timeout' }]);
   });
 
-  it('may be in the log when a leader that had it crashed, and nobody leads after it', async () => {
+  it('may be in the log if its leader crashed and no new leader is elected', async () => {
     put();
     port.leads = null;
     workload.nodeGone(1);
@@ -346,7 +346,7 @@ describe('a person’s command', () => {
 describe('a closed load', () => {
   const load = { clientLoadPerSecond: 0, clients: 8 };
 
-  it('has one command of each client under way, and the next as soon as that is answered', () => {
+  it('has one command in flight per client, and sends the next as soon as that is answered', () => {
     workload.setLoad(load);
     vi.advanceTimersByTime(50);
     const first = port.taken();
@@ -377,7 +377,7 @@ describe('a closed load', () => {
   });
 });
 
-describe('what a load asks for', () => {
+describe('a load', () => {
   /** The first commands of 500 clients. */
   const asked = (load: Partial<Load>): Command[] => {
     workload.setLoad({ clientLoadPerSecond: 0, clients: 500, ...load });
@@ -385,26 +385,26 @@ describe('what a load asks for', () => {
     return port.taken().map(({ command }) => command);
   };
 
-  it('is values of a size', () => {
+  it('writes values of the configured size', () => {
     const values = asked({ valueBytes: 1024 }).flatMap((command) =>
       command.type === 'put' ? command.value.length : [],
     );
     expect(values.filter((length) => length === 1024).length).toBeGreaterThan(490);
   });
 
-  it('is a share of reads', () => {
+  it('has the configured share of reads', () => {
     const reads = asked({ reads: 0.3 }).filter(({ type }) => type === 'get').length;
     expect(reads).toBeGreaterThan(110);
     expect(reads).toBeLessThan(190);
   });
 
-  it('is some keys more than others, if they are skewed', () => {
+  it('uses some keys more than others if they are skewed', () => {
     const first = (commands: Command[]) =>
       commands.filter((command) => 'key' in command && command.key === 'load 1').length;
     expect(first(asked({ keySkew: 1.5 }))).toBeGreaterThan(100);
   });
 
-  it('fits into one datagram between nodes, however long its values may be', () => {
+  it('has commands that fit in one datagram, even with the largest values', () => {
     const put = { type: 'put', key: 'load 1000', value: 'x'.repeat(MAX_VALUE_BYTES) } as const;
     const command = encodeCommand({ ...put, clientId: 2 ** 48 - 1, sequence: 2 ** 48 - 1 });
     expect(command.length).toBeLessThanOrEqual(MAX_COMMAND_BYTES);

@@ -25,7 +25,7 @@ function cluster({ servers = [1, 2, 3], voters = servers, pending = [], processe
   };
 }
 
-describe('remove', () => {
+describe('removing a node', () => {
   const removeB = { type: 'remove', node: 2 } as const;
 
   it.each<[string, Given]>([
@@ -41,7 +41,7 @@ describe('remove', () => {
     });
   });
 
-  it('of a dead node is possible when it gives the others a majority', () => {
+  it('is allowed for a dead node if the others then have a majority', () => {
     const half = cluster({ servers: [1, 2, 3, 4], processes: { 2: 'crashed', 3: 'crashed' } });
     expect(whyImpossible(removeB, half)).toBeNull();
   });
@@ -61,7 +61,7 @@ describe('remove', () => {
     expect(whyImpossible(removeB, cluster({ ...four, voters: [1, 2, 3] }))?.reason).toBe('noMajority');
   });
 
-  it('leaves one voter at least', () => {
+  it('leaves at least one voter', () => {
     const leaving = cluster({ servers: [1, 2], pending: [[1, 'remove']] });
     expect(whyImpossible(removeB, leaving)?.reason).toBe('lastVoter');
   });

@@ -4,7 +4,7 @@ import { answersIn, clientsChecked, drawn, evidenceOf } from './histories';
 
 const UNEXPLAINED = ', and no write in between explains it';
 
-describe('known histories', () => {
+describe('the checker', () => {
   it.each([
     [
       'a read beside a write sees the old value or the new one',
@@ -59,7 +59,7 @@ describe('known histories', () => {
       `
       |- put 1 -| |- cas 2>3 -! |- get=1 -|`,
     ],
-  ])('%s', (_, picture) => {
+  ])('accepts a history in which %s', (_, picture) => {
     const history = clientsChecked(drawn(picture));
     expect(history.violations).toEqual([]);
     expect(history.checked).toBe(answersIn(drawn(picture)));
@@ -168,7 +168,7 @@ describe('evidence', () => {
     ).toEqual(['c1 calls put x = "1"', 'c1 calls put x = "2"', 'c1 calls get x', 'c1 calls get x']);
   });
 
-  it('begins with one write that stands for a long history of appends', () => {
+  it('begins with one write that replaces a long history of appends', () => {
     const appends = '|- append ab -| '.repeat(50);
     const history = clientsChecked(
       drawn(`${appends}|- get=${'ab'.repeat(50)} -| |- get=${'ab'.repeat(49)} -|`),

@@ -66,7 +66,7 @@ describe('a write that timed out', () => {
     expect([history.violationCount, history.undecided]).toEqual([0, 0]);
   });
 
-  it('but only once', () => {
+  it('takes effect at most once', () => {
     const history = clientsChecked([late!, ...get('r', 'late'), ...writes(5000), ...get('r', 'late')], {
       isTrace: true,
     });
@@ -122,7 +122,7 @@ describe('overlapping writes', () => {
   });
 });
 
-describe('a running cluster', () => {
+describe('the history of a running cluster', () => {
   it('has a violation reported with the answer that shows it', () => {
     const history = new ClientHistory();
     for (const event of drawn('|- put 1 -| |- put 2 -| |- get=1 -|')) history.take(event);
@@ -152,7 +152,7 @@ describe('a trace of several batches', () => {
     expect([history.violationCount, history.checked]).toEqual([1, answersIn(events)]);
   });
 
-  it('waits for an answer that takes all of it', () => {
+  it('waits for an answer that arrives only at its end', () => {
     const [call, answer] = get('slow', 'never written');
     const history = clientsChecked([call!, ...simulatedClients(workload), answer!], { isTrace: true });
     expect([history.violationCount, history.undecided]).toEqual([1, 0]);

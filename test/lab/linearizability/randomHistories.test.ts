@@ -39,12 +39,12 @@ function inOneFile(events: readonly ClientEvent[]): ClientEvent[] {
   return events.map((event) => ({ ...event, file: 'evidence' }));
 }
 
-describe('random histories are judged as by trying every order', () => {
+describe('the verdict on random histories', () => {
   it.each([
     ['of a running cluster', false, null],
     ['in one file', true, null],
     ['in a file per client, with equal timestamps', true, fc.constantFrom(2, 6, 20, 1000)],
-  ])('%s', { timeout: 600_000 }, (_, isTrace, stepsPerTick) => {
+  ])('matches a search of every order: %s', { timeout: 600_000 }, (_, isTrace, stepsPerTick) => {
     const found = { true: 0, false: 0 };
     fc.assert(
       fc.property(workloads(stepsPerTick), (workload) => {
@@ -61,7 +61,7 @@ describe('random histories are judged as by trying every order', () => {
     expect(Math.min(found.true, found.false)).toBeGreaterThan(RUNS / 5);
   });
 
-  it('also when they are longer than the lookahead and the checkpoints', { timeout: 600_000 }, () => {
+  it('matches a search of every order beyond the lookahead and the checkpoints', { timeout: 600_000 }, () => {
     fc.assert(
       fc.property(workloads(fc.constantFrom(2, 6)), (short) => {
         const events = [...simulatedClients({ ...short, operations: 120, timeouts: 0.03, staleReads: 0.01 })];
@@ -72,7 +72,7 @@ describe('random histories are judged as by trying every order', () => {
     );
   });
 
-  it('or stay undecided when the budget is small, and are never judged wrongly', { timeout: 600_000 }, () => {
+  it('may be undecided with a small budget, but is never wrong', { timeout: 600_000 }, () => {
     let undecided = 0;
     fc.assert(
       fc.property(workloads(fc.constantFrom(2, 20)), (workload) => {

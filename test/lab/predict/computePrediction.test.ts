@@ -22,8 +22,8 @@ function runningWith(latencyMs: number, measured: Partial<RunningCluster['measur
 
 const latency15 = { latency: { kind: 'fixed', ms: 15 } } as const;
 
-describe('what to expect of leader crashes', () => {
-  it('is theory beside simulated elections', () => {
+describe('a prediction of leader crashes', () => {
+  it('has both theory and simulated elections', () => {
     const { theory, simulated, assumptions } = computePrediction(requestFor(latency15, 2000), null, NO_HURRY);
     expect(theory.splitProbability).toBeCloseTo(0.0523, 4);
     expect(theory.floorMs).toBe(150 - 75 + 60);
@@ -41,7 +41,7 @@ describe('what to expect of leader crashes', () => {
     expect(simulated!.downtimesMs).toEqual(simulated!.downtimesMs.toSorted((a, b) => a - b));
   });
 
-  it('is theory alone when no elections are asked for', () => {
+  it('has only theory when no elections are requested', () => {
     expect(computePrediction(requestFor({}, 0), null).simulated).toBeNull();
   });
 
@@ -50,7 +50,7 @@ describe('what to expect of leader crashes', () => {
     expect(downtimes()).toEqual(downtimes());
   });
 
-  it('stops at its budget, and says how many elections it came to', () => {
+  it('stops at its time budget, and reports how many elections it simulated', () => {
     let nowMs = 0;
     // Each look at the time takes a millisecond: one at the start, one after each election.
     const now = vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 1));
@@ -59,7 +59,7 @@ describe('what to expect of leader crashes', () => {
     expect(simulated!.summary.trials).toBe(251);
   });
 
-  it('takes longer where a handful is all that the budget allows, up to a hundred', () => {
+  it('exceeds its time budget to simulate up to a hundred elections', () => {
     let nowMs = 0;
     const now = vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 1));
     const { simulated } = computePrediction(requestFor({}, 100_000), null, 30);
@@ -67,24 +67,24 @@ describe('what to expect of leader crashes', () => {
     expect(simulated!.summary.trials).toBe(100);
   });
 
-  it('tells nothing of a handful of elections: all of them may be split', () => {
+  it('omits the simulation if too few elections finished in time', () => {
     const { simulated, assumptions, theory } = computePrediction(requestFor({}, 100_000), null, -1);
     expect(simulated).toBeNull();
     expect(assumptions.at(-1)).toBe('no simulation (too few elections finished in time: 1)');
     expect(theory.splitProbability).not.toBeNull();
   });
 
-  it('tells of as few as were asked for', () => {
+  it('reports a small number of elections if only those were requested', () => {
     expect(computePrediction(requestFor({}, 5), null, NO_HURRY).simulated!.summary.trials).toBe(5);
   });
 
-  it('says why nothing is simulated where no leader lasts', () => {
+  it('explains why nothing is simulated if no leader lasts', () => {
     const { simulated, assumptions } = computePrediction(requestFor({ heartbeatMs: 5000 }), null);
     expect(simulated).toBeNull();
     expect(assumptions.at(-1)).toMatch(/No leader lasts until the scheduled crash/);
   });
 
-  it('gives up elections that nobody can win, and counts them as capped', () => {
+  it('abandons elections that no node can win, and counts them as capped', () => {
     const request = requestFor({ nodes: 2 }, 5);
     expect(computePrediction(request, null, NO_HURRY).simulated!.summary.capped).toBe(5);
   });
@@ -139,20 +139,20 @@ describe.each([undefined, 'etcd'] as const)('batches of elections (system: %s)',
   });
 });
 
-describe('the running cluster tells what its machine adds', () => {
+describe('a prediction with a running cluster’s measured delays', () => {
   const floorWith = (running: RunningCluster | null): number =>
     computePrediction(requestFor(latency15, 0), running).theory.floorMs!;
 
-  it('half the round trip is latency', () => {
+  it('counts half the round trip as latency', () => {
     expect(floorWith(runningWith(0, { roundTripMs: 2 }))).toBeCloseTo(floorWith(null) + 4, 9);
   });
 
-  it('less what its own settings add, whatever the settings asked about', () => {
+  it('subtracts the running cluster’s own link delay, whatever settings are predicted', () => {
     expect(floorWith(runningWith(15, { roundTripMs: 30.2 }))).toBeCloseTo(floorWith(null) + 0.4, 9);
     expect(floorWith(runningWith(40, { roundTripMs: 79 }))).toBe(floorWith(null));
   });
 
-  it('nodes that are slow to react make a downtime longer, but split no more votes', () => {
+  it('has longer downtime, but no more split votes, if nodes are slow to react', () => {
     const narrow = { ...latency15, electionTimeoutMaxMs: 250 };
     const slow = { requestSpreadMs: [0.5], voteDelaySpreadMs: [20] };
     const of = (measured: Partial<RunningCluster['measured']>) =>
@@ -163,7 +163,7 @@ describe('the running cluster tells what its machine adds', () => {
     expect(of({ roundTripMs: 70 }).simulated!.summary.firstTermSplitRate.value).toBeGreaterThan(0.4);
   });
 
-  it('its disk delays candidate and voter, unless there is none', () => {
+  it('delays candidate and voter by the disk’s write time, unless there is no disk', () => {
     const medianOn = (durability: ClusterSettings['durability'], running: RunningCluster | null): number =>
       computePrediction(requestFor({ durability }), running, NO_HURRY).simulated!.summary.downtimeMs.p50!;
     const running = runningWith(0, { persistMs: 3 });
@@ -171,7 +171,7 @@ describe('the running cluster tells what its machine adds', () => {
     expect(medianOn('memory', running)).toBe(medianOn('memory', null));
   });
 
-  it('slow heartbeats split no votes on a slower link, before any vote was timed as after', () => {
+  it('has no more split votes from slow heartbeats on a slow link, even before votes are timed', () => {
     const running = runningWith(15, { roundTripMs: 38, requestSpreadMs: [], voteDelaySpreadMs: [] });
     expect(computePrediction(requestFor(latency15, 0), running).theory.splitProbability).toBeCloseTo(
       0.0523,
@@ -180,7 +180,7 @@ describe('the running cluster tells what its machine adds', () => {
     expect(floorWith(running)).toBeCloseTo(floorWith(null) + 4 * 4, 9);
   });
 
-  it('says how many samples its delays are based on', () => {
+  it('states how many samples its delays are based on', () => {
     const assumed = (measured: Partial<RunningCluster['measured']>): string =>
       computePrediction(requestFor({}, 0), runningWith(0, measured)).assumptions.join();
     const starting = { roundTripMs: 1, persistMs: 1.5, samples: { roundTrips: 0, writes: 0, votes: 0 } };
@@ -193,7 +193,7 @@ describe('the running cluster tells what its machine adds', () => {
     );
   });
 
-  it('says so while it has not seen a durable write', () => {
+  it('states when no durable write has been measured yet', () => {
     const assumed = (durability: ClusterSettings['durability'], running: RunningCluster | null): string =>
       computePrediction(requestFor({ durability }, 0), running).assumptions.join();
     expect(assumed('fsync', runningWith(0, {}))).toContain('instant durable writes');
@@ -202,7 +202,7 @@ describe('the running cluster tells what its machine adds', () => {
     expect(assumed('fsync', null)).not.toContain('durable writes');
   });
 
-  it('each write takes a time of its own: a median would split every vote of a range narrower than it', () => {
+  it('draws each write time, as a fixed median would split every vote of a narrower range', () => {
     const narrow = { electionTimeoutMinMs: 150, electionTimeoutMaxMs: 152, heartbeatMs: 75 };
     const splitsWith = (measured: Partial<RunningCluster['measured']>): number =>
       computePrediction(requestFor(narrow, 300), runningWith(0, measured), NO_HURRY).simulated!.summary
@@ -213,11 +213,11 @@ describe('the running cluster tells what its machine adds', () => {
   });
 });
 
-describe('a cluster of which not all take part', () => {
+describe('a cluster with absent nodes', () => {
   const without = (absent: number, elections = 5000) =>
     computePrediction(requestFor(latency15, elections), { ...runningWith(15, {}), absent }, NO_HURRY);
 
-  it('is predicted for those that are left to vote, in theory and simulated', () => {
+  it('is predicted for the remaining voters, in theory and in simulation', () => {
     const { theory, simulated, assumptions } = without(1);
     // All three votes are needed: one other that times out within the latency is enough to split them.
     expect(theory.splitProbability).toBeCloseTo(1 - 0.9 ** 3, 9);
@@ -225,13 +225,13 @@ describe('a cluster of which not all take part', () => {
     expect(assumptions[0]).toBe('3 of 5 servers left to vote');
   });
 
-  it('is not predicted where they could elect nobody, and says why', () => {
+  it('is not predicted if the remaining voters cannot elect a leader, and the reason is given', () => {
     const { theory, simulated, assumptions } = without(2);
     expect([theory.splitProbability, simulated]).toEqual([null, null]);
     expect(assumptions.at(-1)).toContain('needs 4 running nodes of 5');
   });
 
-  it('counts for a cluster of as many nodes alone', () => {
+  it('affects only predictions for the same number of nodes', () => {
     const running = { ...runningWith(15, {}), absent: 1, leftOut: ['C 50–60 ms'] };
     const assumed = (nodes: number) =>
       computePrediction(requestFor({ nodes }, 0), running).assumptions.join();
@@ -242,6 +242,6 @@ describe('a cluster of which not all take part', () => {
   });
 });
 
-it('predicts at once where the lab runs from source', async () => {
+it('predict returns a result directly when the lab runs from source', async () => {
   expect((await predict(requestFor({}, 10), null)).simulated?.summary.trials).toBe(10);
 });

@@ -20,14 +20,14 @@ const running = (roundTripP99Ms: number | null): RunningCluster => ({
   measured: { roundTripMs: 0.4, roundTripP99Ms, persistMs: null },
 });
 
-describe('the elections for nothing that settings let one expect', () => {
-  it('are what the advisor calculates for the same links and the stalls that it takes for usual', () => {
+describe('expected spurious elections', () => {
+  it('match the advisor’s calculation for the same links and its default stalls', () => {
     const latency = { kind: 'lognormal', medianMs: 20, sigma: 1 } as const;
     const model = new SpuriousModel({ nodes: 5, latency, loss: 0.02, stalls: ASSUMED_STALLS });
     expect(rateOf({ latency, loss: 0.02 })).toEqual(model.rate(labElections(DEFAULT_SETTINGS)));
   });
 
-  it('are more with every shorter range, on links that are never late as well', () => {
+  it('increase with every shorter range, even on links that are never late', () => {
     const perDay = [400, 200, 100, 50, 25].map(
       (minMs) =>
         rateOf({
@@ -42,7 +42,7 @@ describe('the elections for nothing that settings let one expect', () => {
     expect(perDay.at(-1)).toBeGreaterThan(10);
   });
 
-  it('are more where the running cluster’s own round trips have a longer tail, on whatever links', () => {
+  it('increase with a longer tail of the running cluster’s round trips, on any links', () => {
     const tight = { electionTimeoutMinMs: 80, electionTimeoutMaxMs: 100 };
     const [calm, busy] = [1, 20].map((p99Ms) => rateOf(tight, running(p99Ms)).network);
     expect(busy).toBeGreaterThan(10 * calm!);
@@ -50,7 +50,7 @@ describe('the elections for nothing that settings let one expect', () => {
     expect(rateOf(slowLink, running(20)).network).toBe(busy);
   });
 
-  it('are not known, and it says why, until the running cluster has shown how late a heartbeat may be', () => {
+  it('are unknown, with a reason, until the running cluster has measured heartbeat lateness', () => {
     expect(expectedSpurious(DEFAULT_SETTINGS, running(null))).toMatchObject({
       rate: null,
       basis: [expect.stringContaining('Too few heartbeats have been answered')],
@@ -61,14 +61,14 @@ describe('the elections for nothing that settings let one expect', () => {
     });
   });
 
-  it('are told as if all servers were there, and it says so where they are not', () => {
+  it('assume that all servers are present, and state that if some are not', () => {
     const basisOf = (more: Partial<RunningCluster>) =>
       expectedSpurious(DEFAULT_SETTINGS, { ...running(2), ...more }).basis.join(' ');
     expect(basisOf({})).not.toContain('all servers are running');
     expect(basisOf({ absent: 1 })).toContain('This assumes that all servers are running.');
   });
 
-  it('are not known where links differ: a slow one, whose delay is constant, would look like late heartbeats', () => {
+  it('are unknown if links differ, as a constantly slow link would look like late heartbeats', () => {
     const leftOut = ['A→B delay 40 ms'];
     expect(expectedSpurious(DEFAULT_SETTINGS, { ...running(2), leftOut })).toEqual({
       rate: null,
@@ -90,22 +90,22 @@ describe('the elections for nothing that settings let one expect', () => {
     expect([measured.stallsObservedMs, assumed.stallsObservedMs]).toEqual([60_000, undefined]);
   });
 
-  it('are none of a single node', () => {
+  it('are zero for a single node', () => {
     expect(rateOf({ nodes: 1 }).perDay).toBe(0);
   });
 });
 
-describe('those of an experiment', () => {
+describe('the expected spurious elections of an experiment', () => {
   const perDayOf = (input: object) => expectedSpuriousPerDay(experimentSchema.parse(input));
 
-  it('count what its machine adds to the links', () => {
+  it('include the delays that its machine adds to the links', () => {
     const cluster = settingsWith({ electionTimeoutMinMs: 80 });
     const ownLatency = { kind: 'exponential', meanMs: 5 };
     const calm = perDayOf({ engine: 'simulation', cluster });
     expect(perDayOf({ engine: 'simulation', cluster, environment: { ownLatency } })).toBeGreaterThan(calm!);
   });
 
-  it('are not known where single nodes or links have something for themselves, or loss comes in bursts', () => {
+  it('are unknown if single nodes or links have their own settings, or loss is bursty', () => {
     const nodeTimeouts = [{ node: 1, range: { minMs: 50, maxMs: 100 } }];
     expect(perDayOf({ conditions: { nodeTimeouts } })).toBeNull();
     expect(perDayOf({ conditions: { links: [{ from: 1, to: 2, loss: 0.5 }] } })).toBeNull();
@@ -115,7 +115,7 @@ describe('those of an experiment', () => {
   });
 });
 
-it('a cell of a sweep over etcd has them by etcd’s rules: a tick of the timeout may be gone already', () => {
+it('a cell of a sweep over etcd uses etcd’s rules: one tick of the timeout may have elapsed', () => {
   const keys = { ...usualSettings('etcd'), electionTimeoutMinMs: 200, heartbeatMs: 40 };
   const etcd = experimentSchema.parse({ system: 'etcd', cluster: keys });
   const { cluster } = etcd;

@@ -15,14 +15,14 @@ function measured(latencyMs: number, delays: Partial<RunningCluster['measured']>
 const fixed = (ms: number) => ({ kind: 'fixed', ms });
 const empirical = (...samplesMs: number[]) => ({ kind: 'empirical', samplesMs });
 
-describe('what a machine adds to a cluster', () => {
-  it('is nothing where nothing runs or nothing is known', () => {
+describe('the machine model', () => {
+  it('adds no delay without a running cluster or measurements', () => {
     const nothing = { ownLatency: NO_DELAY, reaction: NO_DELAY, persist: NO_DELAY };
     expect(machineModel(settingsWith(5), null)).toEqual(nothing);
     expect(machineModel(settingsWith(5), measured(5, {}))).toEqual(nothing);
   });
 
-  it('latency is what requests for votes take to leave; the rest of a vote’s delay is the reaction', () => {
+  it('takes a vote request’s send time as latency, and the rest of a vote’s delay as reaction', () => {
     const running = measured(0, { requestSpreadMs: [0.25, 0.5, 1], voteDelaySpreadMs: [0.25, 1, 3] });
     expect(machineModel(settingsWith(0), running)).toMatchObject({
       ownLatency: empirical(0.25, 0.5, 1),
@@ -30,7 +30,7 @@ describe('what a machine adds to a cluster', () => {
     });
   });
 
-  it('what takes place within a link’s delay is within it, in what was measured and in what is asked', () => {
+  it('counts time that overlaps a link’s delay only once, in measured and predicted settings', () => {
     const delays = { requestSpreadMs: [0.25, 0.5, 1], voteDelaySpreadMs: [0.25, 1, 3] };
     expect(machineModel(settingsWith(0.75), measured(15, delays))).toMatchObject({
       ownLatency: empirical(0, 0, 0.25),
@@ -38,7 +38,7 @@ describe('what a machine adds to a cluster', () => {
     });
   });
 
-  it('is half of a heartbeat’s round trip, less the links’ delay, where no votes are known', () => {
+  it('uses half a heartbeat’s round trip, less the link delay, if no votes were measured', () => {
     const running = measured(15, { roundTripMs: 31, requestSpreadMs: [], voteDelaySpreadMs: [] });
     expect(machineModel(settingsWith(0), running)).toMatchObject({
       ownLatency: fixed(0.5),
@@ -52,7 +52,7 @@ describe('what a machine adds to a cluster', () => {
     expect(machineModel(settingsWith(0), within)).toMatchObject({ ownLatency: fixed(0) });
   });
 
-  it('a write is what was asked for, else what was measured, and without a disk nothing', () => {
+  it('uses the requested write time, else the measured one, and none without a disk', () => {
     const running = measured(0, { persistMs: 2, persistSpreadMs: [1, 2, 3] });
     const asked = { persist: { kind: 'fixed', ms: 9 }, lossBursts: null, extraEntries: [] } as const;
     const memory = settingsWith(0, { durability: 'memory' });
@@ -67,7 +67,7 @@ describe('what a machine adds to a cluster', () => {
   });
 });
 
-describe('what a machine adds to a heartbeat', () => {
+describe('the delay that a machine adds to a heartbeat', () => {
   it('is half of what a round trip takes beyond the link, with its tail', () => {
     const delay = heartbeatDelay(measured(15, { roundTripMs: 31, roundTripP99Ms: 40 }))!;
     expect(medianOf(delay)).toBeCloseTo(0.5, 6);

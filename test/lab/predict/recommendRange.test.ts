@@ -18,7 +18,7 @@ const range = (electionTimeoutMinMs, electionTimeoutMaxMs) => ({
 });
 
 describe('five nodes at 15 ms', () => {
-  it('get 150–500 ms, stated as a trade', () => {
+  it('get 150–500 ms, stated as a trade-off', () => {
     expect(ask().trade).toBe(
       '150–500 ms: a fifth of the split votes and the same p99 downtime; the median is 28 ms longer.',
     );

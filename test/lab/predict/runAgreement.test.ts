@@ -36,7 +36,7 @@ const agreement = (run: ComparableRun) =>
     computePrediction({ ...request, elections: 2000 }, running, Infinity),
   );
 
-describe('a run beside its prediction', () => {
+describe('a run compared with its prediction', () => {
   it('agrees with the same core on the same machine, in downtimes and in split votes', async () => {
     const compared = await agreement(runOf(1000));
     expect(compared!.all.downtimeInWords).toMatch(/^agrees: p50 /);
@@ -59,7 +59,7 @@ describe('a run beside its prediction', () => {
     expect(adviceOnDifference(compared!)).toMatch(/^For this machine, use the measured figures/);
   });
 
-  it('is compared for clean trials apart', async () => {
+  it('is compared separately for its clean trials', async () => {
     const run = runOf(200);
     const trials = run.trials.map((trial, i) =>
       i < 50 ? { ...trial, clean: false, downtimeMs: 900 } : trial,
@@ -133,7 +133,7 @@ describe('a run beside its prediction', () => {
     expect(await agreement({ experiment, trials, summary: null })).not.toBeNull();
   });
 
-  it('has the run’s client load: commands reset the followers’ timers, so that downtimes are longer', async () => {
+  it('is predicted with its client load, whose commands reset timers and lengthen downtime', async () => {
     const run = runOf(5);
     const cluster = { ...settings, clientLoadPerSecond: 100 };
     const loaded = await agreement({ ...run, experiment: experimentSchema.parse({ cluster }) });

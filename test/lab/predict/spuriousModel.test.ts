@@ -86,12 +86,12 @@ function simulatedPerDay(environment: AdviceEnvironment, elections: number, seed
 }
 
 describe('spurious elections', () => {
-  it('are none where every heartbeat is on time and nobody stands still', () => {
+  it('are zero if every heartbeat is on time and no node stalls', () => {
     expect(perDay({})).toBe(0);
     expect(perDay({ latency: { kind: 'uniform', minMs: 1, maxMs: 40 } })).toBe(0);
   });
 
-  it('are none of a single node', () => {
+  it('are zero for a single node', () => {
     expect(perDay({ nodes: 1, loss: 0.1, stalls: { perDay: 24, duration: parseDistribution('500') } })).toBe(
       0,
     );
@@ -128,7 +128,7 @@ describe('spurious elections', () => {
     expect(perDay({ ...lossy, preVote: true })).toBeGreaterThan(base / 3);
   });
 
-  it('keep their digits far below what could be counted', () => {
+  it('keep their precision at rates far too low to count', () => {
     const rate = perDay(
       { latency: { kind: 'normal', meanMs: 10, sdMs: 2 } },
       { ...TIMING, minMs: 90, widthMs: 0 },
@@ -221,7 +221,7 @@ describe('stalls', () => {
     expect(guarded / ((stalls.perDay * outlasted) / draws)).toBeCloseTo(1, 1);
   });
 
-  it('of followers count as well where nothing guards against a single one', () => {
+  it('of followers also count if nothing guards against a single disruptive follower', () => {
     expect(perDay({ stalls })).toBeGreaterThan(1.5 * perDay({ stalls, preVote: true, checkQuorum: true }));
   });
 

@@ -12,7 +12,7 @@ function alarm(clock: AlarmClock, atMs: number): Promise<number> {
 }
 
 describe('an alarm', () => {
-  it('never comes early, in whatever order alarms are set, and however close they are', async () => {
+  it('never fires early, in whatever order alarms are set, and however close they are', async () => {
     const clock = new AlarmClock();
     const fromMs = monotonicMs();
     const times = [12.3, 3.21, 12.31, 12.9, 7, 13.4].map((ms) => fromMs + ms);
@@ -24,7 +24,7 @@ describe('an alarm', () => {
     expect(inOrder.map(({ cameMs }) => cameMs)).toEqual(came.toSorted((a, b) => a - b));
   });
 
-  it('of the past comes before one that is due now', async () => {
+  it('set in the past fires before one that is due now', async () => {
     const clock = new AlarmClock();
     const nowMs = monotonicMs();
     const due = alarm(clock, nowMs).then(() => 'due');
@@ -33,7 +33,7 @@ describe('an alarm', () => {
     await due;
   });
 
-  it('that is cancelled does not come; the others do', async () => {
+  it('that is cancelled does not fire, while the others do', async () => {
     const clock = new AlarmClock();
     const came: string[] = [];
     const fromMs = monotonicMs();

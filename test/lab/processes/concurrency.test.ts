@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { ConcurrencyGovernor, startingClusters } from '../../../src/lab/processes/concurrency';
 
-describe('clusters side by side', () => {
+describe('the number of concurrent clusters', () => {
   it.each([
     [1, 5, 1],
     [2, 5, 2],
@@ -10,22 +10,22 @@ describe('clusters side by side', () => {
     [8, 5, 4],
     [8, 25, 1],
     [16, 10, 4],
-  ])('auto: %i processors and %i nodes bear %i', (cores, nodes, clusters) => {
+  ])('on auto, for %i processors and %i nodes, is %i', (cores, nodes, clusters) => {
     expect(startingClusters(cores, { nodes, clientLoadPerSecond: 20 })).toBe(clusters);
   });
 
-  it('auto: clients whose commands are measured share their processors with no other cluster', () => {
+  it('on auto is 1 if client commands are measured, so that no other cluster shares the CPUs', () => {
     expect(startingClusters(8, { nodes: 5, clientLoadPerSecond: 200 })).toBe(1);
   });
 
-  it('goes on as long as few trials are contaminated', () => {
+  it('stays the same as long as few trials are contaminated', () => {
     const governor = new ConcurrencyGovernor(2);
     for (let trial = 0; trial < 1000; trial += 1)
       expect(governor.observe({ clean: trial % 14 !== 0 })).toBeNull();
     expect(governor.clusters).toBe(2);
   });
 
-  it('takes one away as soon as a tenth of the last forty are contaminated, and looks afresh then', () => {
+  it('drops by one when a tenth of the last forty trials are contaminated, and the count restarts', () => {
     const governor = new ConcurrencyGovernor(3);
     const verdicts = [false, false, false, false, false, false, false].map(
       (clean) => governor.observe({ clean }) !== null,
@@ -36,7 +36,7 @@ describe('clusters side by side', () => {
     expect(governor.clusters).toBe(1);
   });
 
-  it('never takes the last', () => {
+  it('never drops below one', () => {
     const governor = new ConcurrencyGovernor(1);
     for (let trial = 0; trial < 100; trial += 1) expect(governor.observe({ clean: false })).toBeNull();
     expect(governor.clusters).toBe(1);

@@ -27,14 +27,14 @@ describe('the crash schedule', () => {
     expect(distance).toBeLessThan(1.95 / Math.sqrt(sorted.length));
   });
 
-  it('does not go from one trial to the next: lag-1 correlation within its 4σ limit', () => {
+  it('is uncorrelated between trials: lag-1 correlation within its 4σ limit', () => {
     const centred = offsets.map((offset) => offset / 75 - 0.5);
     const product = centred.slice(1).reduce((sum, value, i) => sum + value * centred[i]!, 0);
     const correlation = (product / (centred.length - 1)) * 12;
     expect(Math.abs(correlation)).toBeLessThan(4 / Math.sqrt(centred.length));
   });
 
-  it('clusters have seeds of their own', () => {
+  it('gives each cluster its own seed', () => {
     const seeds = [0, 1, 2, 3].map((cluster) => clusterSeed(1, cluster));
     expect(new Set(seeds).size).toBe(4);
   });
@@ -49,17 +49,17 @@ describe('a crash that comes late', () => {
       conditions: { synchronisedHeartbeat },
     });
 
-  it('is no other crash while the leader would have been silent anyway', () => {
+  it('is harmless while the leader would have been silent anyway', () => {
     expect(harmfulLateMs(experiment(), schedule, 1040.02)).toBe(0);
     expect(harmfulLateMs(experiment(), schedule, 1074.9)).toBe(0);
   });
 
-  it('counts in full once a heartbeat can have gone out', () => {
+  it('counts in full once a heartbeat may have been sent', () => {
     expect(harmfulLateMs(experiment(), schedule, 1075)).toBe(35);
     expect(harmfulLateMs(experiment(), { ...schedule, scheduledMs: 1080 }, 1151)).toBe(71);
   });
 
-  it('counts in full where nobody knows when the leader speaks', () => {
+  it('counts in full if the times of the leader’s messages are unknown', () => {
     expect(harmfulLateMs(experiment({ clientLoadPerSecond: 20 }), schedule, 1042)).toBe(2);
     expect(harmfulLateMs(experiment({}, false), schedule, 1042)).toBe(2);
   });

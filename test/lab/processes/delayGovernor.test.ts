@@ -108,7 +108,7 @@ it('the most demanding experiment decides what shared hosts absorb', () => {
   expect(hostingFor([fast('latency: 0')])).toEqual({ absorbedMs: 0, slackMs: 0, batchMs: 50 });
 });
 
-it('a cluster waits for the trials under way before it decides that a run is precise enough', async () => {
+it('a cluster waits for the trials in progress before it decides that a run is precise enough', async () => {
   let isEnough = false;
   const numbers = new TrialNumbers(10, () => isEnough);
   let finish = () => undefined as unknown;

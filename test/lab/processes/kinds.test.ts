@@ -22,7 +22,7 @@ afterEach(async () => {
 });
 
 describe('leader-pause', () => {
-  it('stops the leader for the outage and lets it come back stale: it follows, and the trial is over', async () => {
+  it('pauses the leader for the outage, and ends when the stale leader has become a follower', async () => {
     await on();
     await passing(live.run({ kind: 'leader-pause', outageMs: 400, trials: 2 }));
     expect(live.nodes.pauses.map(({ message }) => message.type)).toEqual([
@@ -40,7 +40,7 @@ describe('leader-pause', () => {
     }
   });
 
-  it('too short for anybody to notice costs just itself: the old leader leads on', async () => {
+  it('that is too short to be noticed costs only its own length, and the leader stays', async () => {
     await on();
     await passing(live.run({ kind: 'leader-pause', outageMs: 50, trials: 1 }));
     const [trial] = live.trials;
@@ -51,7 +51,7 @@ describe('leader-pause', () => {
 });
 
 describe('leader-partition', () => {
-  it('cuts the leader off without killing it, exactly when that was to be, and heals the cut', async () => {
+  it('cuts the leader off at the scheduled time without killing it, and heals the cut', async () => {
     await on();
     await passing(live.run({ kind: 'leader-partition', outageMs: 400, trials: 2 }));
     expect(live.nodes.signals).toEqual([]);
@@ -69,7 +69,7 @@ describe('leader-partition', () => {
 });
 
 describe('rejoin-after-partition', () => {
-  it('without PreVote: the isolated follower has tried elections, and deposes the leader with its term', async () => {
+  it('without PreVote lets the isolated follower depose the leader with its inflated term', async () => {
     await on();
     const summary = await passing(live.run({ kind: 'rejoin-after-partition', outageMs: 400, trials: 2 }));
     for (const trial of live.trials) {
@@ -80,7 +80,7 @@ describe('rejoin-after-partition', () => {
     expect(summary.rejoin).toMatchObject({ inflated: { successes: 2 }, leaderDeposed: { successes: 2 } });
   });
 
-  it('with PreVote: no inflation, the leader stays, and nothing was down', async () => {
+  it('with PreVote inflates no term, keeps the leader and has no downtime', async () => {
     await on({ preVote: true });
     const summary = await passing(live.run({ kind: 'rejoin-after-partition', outageMs: 400, trials: 2 }));
     for (const trial of live.trials) {
@@ -97,7 +97,7 @@ describe('rejoin-after-partition', () => {
 });
 
 describe('cold-start', () => {
-  it('kills all nodes and starts them at once; downtime runs from there', async () => {
+  it('kills all nodes, starts them simultaneously and measures downtime from then', async () => {
     await on();
     await passing(live.run({ kind: 'cold-start', trials: 2 }));
     expect(live.nodes.signals.filter(({ signal }) => signal === 'SIGKILL')).toHaveLength(10);
@@ -113,7 +113,7 @@ describe('cold-start', () => {
     expect(live.texts).toContain('A, B, C, D and E start at once, from term 0');
   });
 
-  it('where one cannot read its log, that is told, and the others are there again', async () => {
+  it('reports a node that cannot read its log, and restarts the others', async () => {
     await on();
     live.nodes.failStart = ({ id }) => (id === 3 ? 'The log is damaged at byte 17' : null);
     const problem = 'Node C did not start: The log is damaged at byte 17';
@@ -135,7 +135,7 @@ describe('cold-start', () => {
     }, 1);
   }
 
-  it('stopped while all wait for their start, they start all the same', async () => {
+  it('still starts the nodes if the run is stopped while they wait for their start', async () => {
     await on();
     whileAllWait(() => {
       live.stop.abort();
@@ -145,7 +145,7 @@ describe('cold-start', () => {
     expect(live.states()).toEqual(Array(5).fill('running'));
   });
 
-  it('one that dies while it waits for its start spoils the trial, and that is told', async () => {
+  it('spoils the trial, and reports it, if a node dies while waiting for its start', async () => {
     await on();
     whileAllWait(() => {
       live.nodes.node(3).die(1, null);
@@ -157,8 +157,8 @@ describe('cold-start', () => {
   });
 });
 
-describe('steady', () => {
-  it('where nothing happens there is nothing to count', async () => {
+describe('a steady trial', () => {
+  it('counts nothing if nothing happens', async () => {
     await on();
     const summary = await passing(live.run({ kind: 'steady', observeMs: 2000, trials: 2 }));
     for (const trial of live.trials) {
@@ -176,7 +176,7 @@ describe('steady', () => {
     expect(summary.spurious).toMatchObject({ elections: 0 });
   });
 
-  it('counts an election against a leader that lives, and the time until a majority follows again', async () => {
+  it('counts an election against a live leader, and the time until a majority follows again', async () => {
     await on();
     setTimeout(() => {
       live.nodes.elect(3);
@@ -185,7 +185,7 @@ describe('steady', () => {
     expect(live.trials[0]).toMatchObject({ spuriousElections: 1, newLeader: 3, termsUsed: 1 });
   });
 
-  it('does not count one that somebody asked for, nor one after a crash', async () => {
+  it('does not count a requested election, or one after a crash', async () => {
     await on();
     const timeline = [{ atMs: 300, action: { type: 'crash', node: 'leader' } }];
     await passing(live.run({ kind: 'steady', observeMs: 2000, trials: 1, conditions: { timeline } }));
@@ -196,8 +196,8 @@ describe('steady', () => {
   });
 });
 
-describe('workload', () => {
-  it('counts what clients got: acknowledgements, their latency, and the longest gap between them', async () => {
+describe('a workload trial', () => {
+  it('counts acknowledgements, their latency, and the longest gap between them', async () => {
     await on({ clientLoadPerSecond: 100 });
     const timeline = [{ atMs: 500, action: { type: 'pause', node: 'leader' } }];
     const summary = await passing(
@@ -223,7 +223,7 @@ describe('client downtime', () => {
     for (const trial of live.trials) expect(trial.clientDowntimeMs).toBeGreaterThan(395);
   });
 
-  it('is nobody’s where there is no load, though somebody may have written', async () => {
+  it('is null without a load, even if a user has written', async () => {
     await on();
     await passing(perform(live.cluster, { type: 'propose', key: 'x', value: '1' }));
     await passing(live.run({ trials: 1 }));
@@ -232,7 +232,7 @@ describe('client downtime', () => {
 });
 
 describe('conditions', () => {
-  it('a fixed share of the heartbeat interval is where every disturbance comes', async () => {
+  it('every disturbance occurs at the configured fraction of the heartbeat interval', async () => {
     await on();
     await passing(live.run({ trials: 2, conditions: { crashOffset: 0.5 } }));
     const heartbeats = live.nodes.sent.filter(
@@ -286,7 +286,7 @@ describe('conditions', () => {
     expect(live.texts).toContain('Every link has loss bursts, 20 ms long, 1000 ms apart, 50% lost');
   });
 
-  it('disks, links and servers that are to be slow, cut or down are so in each trial, and as before after the run', async () => {
+  it('slow disks, cut links and stopped servers apply in each trial, and are restored after the run', async () => {
     await on();
     const persist = { kind: 'fixed', ms: 40 } as const;
     const down: string[][] = [];
@@ -310,7 +310,7 @@ describe('conditions', () => {
     expect(live.states()).toEqual(Array(5).fill('running'));
   });
 
-  it('the timeline brings faults about at their times, and what it did is undone after the trial', async () => {
+  it('the timeline injects faults at their times, and they are undone after the trial', async () => {
     await on();
     const timeline = [
       { atMs: 20, action: { type: 'isolate', node: 5 } },
@@ -325,14 +325,14 @@ describe('conditions', () => {
     expect(live.cluster.snapshot().links).toEqual([]);
   });
 
-  it('recovery waits for those alone that the timeline leaves in touch', async () => {
+  it('recovery waits only for the nodes that the timeline leaves connected', async () => {
     await on();
     const timeline = [{ atMs: 20, action: { type: 'isolate', node: 5 } }];
     await passing(live.run({ trials: 1, conditions: { timeline } }));
     expect(live.trials[0]).toMatchObject({ outcome: 'recovered', newLeader: 2 });
   });
 
-  it('what makes no sense as things stand is left out, and that is told', async () => {
+  it('a scheduled fault that is impossible at its time is skipped and reported', async () => {
     await on();
     const timeline = [{ atMs: 20, action: { type: 'resume', node: 3 } }];
     await passing(live.run({ trials: 1, conditions: { timeline } }));
@@ -341,7 +341,7 @@ describe('conditions', () => {
   });
 });
 
-describe('whatever the kind', () => {
+describe('for every kind of experiment', () => {
   it('a stopped run leaves all nodes running and no link cut', async () => {
     await on();
     const running = live.run({ kind: 'leader-partition', outageMs: 5000, trials: 1 });
@@ -354,7 +354,7 @@ describe('whatever the kind', () => {
     expect(live.states()).toEqual(Array(5).fill('running'));
   });
 
-  it('what the live cluster has already is left alone, so that it can be undone as it was done', async () => {
+  it('existing faults of the live cluster are left alone, so that they can be undone as usual', async () => {
     await on();
     await passing(perform(live.cluster, { type: 'isolate', node: 5 }));
     await passing(perform(live.cluster, { type: 'pause', node: 4 }));
@@ -375,7 +375,7 @@ describe('whatever the kind', () => {
     expect(live.cluster.snapshot().links).toEqual([{ from: 4, to: 5, cut: true, conditions: null }]);
   });
 
-  it('too small a cluster is refused in words that fit the kind', async () => {
+  it('a cluster that is too small is refused with a message specific to the kind', async () => {
     await on({ nodes: 2 });
     await expect(passing(live.run({ kind: 'leader-partition' }))).rejects.toThrow(
       'Isolating the leader needs at least 3 nodes: the others must have a majority to elect a new one.',
