@@ -4,7 +4,7 @@
  * in the public repository heidi-ann/ocaml-raft-data (raw/usableFormat.csv, MIT licence, copyright 2014 Heidi Howard).
  */
 
-/** Which share of the trials lies below each quantile. */
+/** The fraction of trials that lies below each named quantile. */
 export const QUANTILES = {
   min: 0,
   p5: 0.05,
@@ -32,10 +32,10 @@ export const STATISTICS = [
   'max',
   'mean',
 ] as const;
-/** Of downtimes, ms. */
+/** Quantiles and mean of a set of downtimes, ms. */
 export type DowntimeStatistics = Readonly<Record<(typeof STATISTICS)[number], number>>;
 
-/** One line of the figure: election timeouts drawn from [minMs, maxMs]. */
+/** One line of the Raft paper's Figure 16: the published downtimes for election timeouts in [minMs, maxMs]. */
 export interface Figure16Line {
   readonly minMs: number;
   readonly maxMs: number;
@@ -47,7 +47,7 @@ export function lineName({ minMs, maxMs }: Pick<Figure16Line, 'minMs' | 'maxMs'>
   return `${minMs}–${maxMs} ms`;
 }
 
-/** The upper chart's lines, then the lower one's. */
+/** The lines of the Raft paper's Figure 16: first the upper chart's, then the lower chart's. */
 export const FIGURE_16_LINES: readonly Figure16Line[] = [
   {
     minMs: 150,

@@ -3,99 +3,106 @@ import { seedSchema, type Engine } from '../experiment/experiment';
 import { FIGURE_16_LINES, type DowntimeStatistics, type Figure16Line } from './figure16';
 import type { Step } from '../basics/histogram';
 
-/** Published experiments beside ours. Words are those of docs/references.md. */
+/** Types for comparing Raft Lab's results with published experiments. Terms follow docs/references.md. */
 
-/** How far a line may be from the published one and count as reproduced. */
+/** The largest deviations from a published line of Figure 16 that still count as a reproduction. */
 export interface Figure16Tolerance {
-  /** |our median ÷ the published one − 1|. */
+  /** Limit on |reproduced median ÷ published median − 1|. */
   readonly median: number;
-  /** See `Figure16Comparison.distance`. */
+  /** Limit on the gap between the reproduced and published CDFs, 0 to 1; see `Figure16Comparison.distance`. */
   readonly distance: number;
 }
 
-/** The fewest trials a line for a comparison: with them, chance moves no share by more than 0.043 (DKW). */
+/**
+ * Minimum trials per line for a comparison. The empirical CDF is then within 0.043 at 95% confidence (DKW inequality).
+ */
 export const FIGURE_16_ENOUGH_TRIALS = 1000;
 
-/** Null for the line without randomness: it shows how long luck takes, and nothing about the others. */
+/** Returns a line's tolerance, or null for the line with a fixed timeout, whose downtime depends only on chance. */
 export function figure16Tolerance({ minMs, maxMs }: Figure16Line): Figure16Tolerance | null {
   if (minMs === maxMs) return null;
   return { median: maxMs - minMs === 1 ? 0.15 : 0.05, distance: 0.08 };
 }
 
 export interface Figure16Differences {
-  /** Our median ÷ the published one − 1. */
+  /** Relative difference of the medians: reproduced ÷ published − 1. */
   readonly medianDifference: number;
   /**
-   * The greatest difference, at a published quantile, between its share of the published trials and of ours: a lower
-   * bound of the Kolmogorov–Smirnov distance, which needs the trials themselves; 0 to 1.
+   * The largest gap between the reproduced and published CDFs at the published quantiles, 0 to 1. A lower bound on the
+   * Kolmogorov–Smirnov distance, which would need the individual published trials.
    */
   readonly distance: number;
 }
 
-/** A line's published downtimes beside ours. */
+/** A comparison of reproduced downtimes with one published line of Figure 16. */
 export interface Figure16Comparison extends Figure16Differences {
   readonly line: Figure16Line;
   readonly engine: Engine;
   readonly trials: number;
-  /** ms. */
+  /** Statistics of the reproduced downtimes, ms. */
   readonly ours: DowntimeStatistics;
-  /** Null where there is no tolerance. */
+  /** Whether the result is within the line's tolerance. Null if the line has no tolerance. */
   readonly within: boolean | null;
-  /** Clean trials alone; null for a simulation, where all are clean. */
+  /** The comparison for clean trials only. Null for a simulation, in which all trials are clean. */
   readonly clean: { readonly trials: number; readonly differences: Figure16Differences | null } | null;
 }
 
-/** The lines with randomness. Without it a trial takes a minute, so real nodes run that line only when it is named. */
+/**
+ * The lines of Figure 16 with randomized timeouts. With a fixed timeout a trial takes about a minute, so real nodes run
+ * that line only on request.
+ */
 export const FIGURE_16_RANDOMISED: readonly Figure16Line[] = FIGURE_16_LINES.filter(isRandomised);
 
-/** How far a reproduction is. */
+/** Progress of a reproduction of Figure 16. */
 export interface Figure16Progress {
-  /** Under way. */
+  /** The line that is being measured now. */
   readonly line: Figure16Line;
-  /** Lines done before it, of `lines`. */
+  /** Number of lines finished so far, out of `lines`. */
   readonly finished: number;
   readonly lines: number;
-  /** Trials of the line under way, of `total`. */
+  /** Number of trials finished for the current line, out of `total`. */
   readonly done: number;
   readonly total: number;
-  /** Of `done`, those in which a timer was too late. */
+  /** Number of the current line's finished trials that are contaminated, for example by a late timer. */
   readonly contaminated: number;
-  /** Of all lines; null until it is known. */
+  /** Estimated time until all lines are finished. Null until it can be estimated. */
   readonly remainingMs: number | null;
 }
 
 export interface ThesisWanSetting {
-  /** Servers of the five that are down. */
+  /** Number of servers that are down, out of five. */
   readonly failed: number;
   readonly publishedMeanMs: number;
 }
 
-/** Ongaro, Consensus: Bridging Theory and Practice (2014), chapter 9: mean time to elect a leader, wide area. */
+/**
+ * Mean election times on a wide-area network, from Ongaro, Consensus: Bridging Theory and Practice (2014), chapter 9.
+ */
 export const THESIS_WAN_SETTINGS: readonly ThesisWanSetting[] = [
   { failed: 0, publishedMeanMs: 430 },
   { failed: 1, publishedMeanMs: 469 },
   { failed: 2, publishedMeanMs: 632 },
 ];
 
-/** |our mean ÷ the published one − 1| may be as much in a reproduction. */
+/** The largest |simulated mean ÷ published mean − 1| that still counts as a reproduction. */
 export const THESIS_WAN_TOLERANCE = 0.04;
 
 export interface ThesisWanComparison extends ThesisWanSetting {
   readonly elections: number;
-  /** Our mean with its 95% interval, ms. */
+  /** The simulated mean election time with its 95% confidence interval, ms. */
   readonly simulated: { readonly mean: number; readonly low: number; readonly high: number };
-  /** Our mean ÷ the published one − 1. */
+  /** Relative difference of the means: simulated ÷ published − 1. */
   readonly meanDifference: number;
   readonly within: boolean;
 }
 
-/** The window offers few trials, so that nobody waits long; the terminal takes any number. */
+/** Maximum trials per reproduction started from the UI, which keeps waits short. The CLI is not bound by this limit. */
 const MOST_REFERENCE_TRIALS = 20_000;
 
 const trials = z.int().min(2).max(MOST_REFERENCE_TRIALS);
 
 export const figure16RequestSchema = z.strictObject({
-  /** Which of FIGURE_16_LINES, from 0. */
+  /** 0-based index into `FIGURE_16_LINES`. */
   line: z
     .int()
     .min(0)
@@ -106,7 +113,7 @@ export const figure16RequestSchema = z.strictObject({
 export type Figure16Request = z.infer<typeof figure16RequestSchema>;
 
 export const thesisWanRequestSchema = z.strictObject({
-  /** Which of THESIS_WAN_SETTINGS, from 0. */
+  /** 0-based index into `THESIS_WAN_SETTINGS`. */
   setting: z
     .int()
     .min(0)
@@ -118,15 +125,15 @@ export type ThesisWanRequest = z.infer<typeof thesisWanRequestSchema>;
 
 export interface ReproducedLine {
   readonly comparison: Figure16Comparison;
-  /** Our distribution function at a few hundred of its steps, ms. */
+  /** The reproduced downtime CDF, thinned to a few hundred points, with x in ms. */
   readonly steps: readonly Step[];
 }
 
-/** Real nodes take minutes a line. */
+/** Maximum trials per line of Figure 16 on real nodes, where each line takes minutes. */
 export const MOST_MEASURED_TRIALS = 1000;
 
 export const measureFigure16RequestSchema = z.strictObject({
-  /** Which of FIGURE_16_LINES, from 0; those without randomness would take real nodes an hour. */
+  /** 0-based indices into `FIGURE_16_LINES`. The fixed-timeout line is rejected: it takes an hour on real nodes. */
   lines: z
     .array(figure16RequestSchema.shape.line)
     .min(1)
@@ -142,14 +149,14 @@ function isRandomised(line: Figure16Line | undefined): boolean {
   return line !== undefined && line.minMs < line.maxMs;
 }
 
-/** A reproduction on real nodes that is under way, or the last one. */
+/** The state of the current or most recent reproduction of Figure 16 on real nodes. */
 export interface Figure16Measurement {
   readonly state: 'running' | 'done' | 'stopped' | 'failed';
   readonly request: MeasureFigure16Request;
-  /** Null before the first news. */
+  /** The latest progress report, or null before the first one. */
   readonly progress: Figure16Progress | null;
-  /** Done so far; of one that was stopped, the last has fewer trials. */
+  /** The lines finished so far. If the reproduction was stopped, the last line has fewer trials. */
   readonly lines: readonly ReproducedLine[];
-  /** Why it failed, when it did; or why the last line that was given up was. */
+  /** The reason the reproduction failed, or the reason a line was most recently abandoned. Null if neither happened. */
   readonly problem: string | null;
 }

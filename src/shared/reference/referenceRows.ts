@@ -1,7 +1,9 @@
 import { STATISTICS } from './figure16';
 import type { Figure16Comparison, ThesisWanComparison } from './reference';
 
-/** Comparisons as CSV in long form, as trials.csv is written: one row for each published number, ours beside it. */
+/**
+ * CSV export of comparisons with published results, in long format: one row per published value and its reproduction.
+ */
 
 const FIGURE_16_COLUMNS = [
   'engine',
