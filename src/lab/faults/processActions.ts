@@ -119,11 +119,7 @@ export interface RecoveredNodes {
   release(): void;
 }
 
-/**
- * Restarts crashed nodes and holds them after they have read their logs.
- *
- * @throws LabError `node-failed` if a node cannot recover; the other nodes are then started
- */
+/** Restarts crashed nodes but holds them back. @throws LabError `node-failed` if one fails; the rest then start */
 export async function recoverTogether(cluster: Cluster, ids: readonly NodeId[]): Promise<RecoveredNodes> {
   const release = (): void => {
     for (const id of ids) if (cluster.members.require(id).process === 'starting') cluster.joinNode(id);

@@ -59,9 +59,7 @@ function heldDelayMs({ electionTimeoutMinMs }: Timeouts): number {
   return Math.min(most, Math.max(least, HELD_SHARE * electionTimeoutMinMs));
 }
 
-/**
- * Returns a node's link rules during a forced split vote: leader links are cut, others delayed by at least `delayMs`.
- */
+/** Returns a node's link rules for a forced split vote: leader links cut, others delayed by at least `delayMs`. */
 export function heldRules(
   node: NodeId,
   rules: readonly LinkRule[],

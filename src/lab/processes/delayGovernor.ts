@@ -11,10 +11,7 @@ import type { Governor } from './concurrency';
 /** Initial number of parallel clusters. Kept low because new host processes are slow until the JIT warms up. */
 const FIRST_CLUSTERS = 12;
 const FIRST_NODES = 60;
-/**
- * Larger initial cluster count, and its conditions: small clusters without fsync whose configured delays are long
- * enough to hide timer lateness during JIT warm-up.
- */
+/** Larger initial cluster count, for small clusters without fsync whose link delays hide JIT warm-up lateness. */
 const QUICK_START = { clusters: 24, mostNodes: 5, leastAbsorbedMs: 10, leastHeartbeatMs: 50 };
 /** Limit on the total client load of the initial clusters, in commands per second. */
 const FIRST_LOAD_PER_SECOND = 200;
@@ -40,10 +37,7 @@ const SLOW_AFTER = 3;
 
 /** Allowed increase in the split-vote rate from sharing the machine: 8% of the rate, clamped to `least`..`most`. */
 const RATE_ALLOWANCE = { relative: 0.08, least: 0.0002, most: 0.005 };
-/**
- * Allowed added delay per message, as a fraction of the minimum election timeout. An election takes four sequential
- * messages, so downtime grows by at most 2% of that timeout.
- */
+/** Allowed added delay per message, as a fraction of the minimum timeout. An election's four messages add 2%. */
 const TIMEOUT_SHARE = 0.005;
 /** Lower bound on the allowed added delay, ms. No process wakes up more precisely than this. */
 const LEAST_ALLOWANCE_MS = 0.1;
@@ -147,10 +141,7 @@ export class DelayGovernor implements Governor {
   }
 }
 
-/**
- * Returns the factor by which to scale the cluster count, given the fraction of the delay allowance used. Steps are
- * small near the limit, because a round's mean is noisy.
- */
+/** Returns the scale factor for the cluster count. Steps are small near the delay limit, as the input is noisy. */
 function growth(usedAllowance: number): number {
   return Math.min(1.5, Math.max(0.7, Math.max(0.01, usedAllowance) ** -0.2));
 }

@@ -30,10 +30,7 @@ export function hostingFor(experiments: readonly Experiment[]): Hosting {
   };
 }
 
-/**
- * Returns true if node reports must not be batched: closed-loop clients wait for each response, and a fault schedule
- * starts when the crash is reported.
- */
+/** Returns true if node reports must not be batched, because closed-loop clients or a fault schedule await them. */
 function awaitsReports({ cluster, conditions }: Experiment): boolean {
   return mostPerSecond(cluster) === Infinity || conditions.timeline.length > 0;
 }

@@ -109,8 +109,7 @@ function staggered(start: Placement['start'], signal: AbortSignal): Placement['s
       signal.throwIfAborted();
       return start(settings, ...rest);
     });
-    // Wait for this start to finish if its duration is unknown: the first cluster spawns the hosts, and fsync blocks
-    // them.
+    // Await starts of unknown duration: the first cluster spawns the host processes, and fsync blocks them.
     const isAwaited = previous === null || settings.durability === 'fsync';
     turn = isAwaited
       ? started.catch(() => undefined)

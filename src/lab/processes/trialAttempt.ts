@@ -194,12 +194,7 @@ export class TrialAttempt {
     this.faultHistory = new FaultHistory(faultStateOf(ruledCluster(this.cluster)));
   }
 
-  /**
-   * Checks that the original leader still leads its term and that no election has begun.
-   *
-   * @param what name of the disturbance for the error message, such as "crash"
-   * @throws SpoiledTrial if the check fails
-   */
+  /** @throws SpoiledTrial if the leader changed or an election began before the disturbance named `what` */
   requireLeader(what: string): void {
     const { leader, term } = this.leadership;
     const node = this.cluster.members.require(leader);
@@ -299,10 +294,7 @@ export class TrialAttempt {
     return clientDowntimeMs(this.acknowledged, disturbance.scheduledMs, recovery?.sinceMs ?? null);
   }
 
-  /**
-   * Returns true if a participating node began an election before `beforeMs`. Isolated nodes are ignored, because they
-   * campaign continually without effect.
-   */
+  /** Returns true if a node began an election before `beforeMs`. Ignores isolated nodes, which always campaign. */
   #electionBegan(beforeMs: number): boolean {
     return this.facts.some(({ fact, node, atMs }) => {
       if (atMs >= beforeMs || node === this.#mayElect || !this.nodes.includes(node)) return false;

@@ -60,10 +60,7 @@ export class TrialRunner {
   readonly #stabiliser: Stabiliser;
   readonly #replacements: ReplacementProcesses;
 
-  /**
-   * @throws LabError `bad-argument` if the trial kind needs more nodes or the client load is too high, `busy` during a
-   * membership change
-   */
+  /** @throws LabError `bad-argument` for too few nodes or too much client load, `busy` during a membership change */
   constructor(options: TrialRunnerOptions) {
     const { cluster, experiment } = options;
     this.#options = options;

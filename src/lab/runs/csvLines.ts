@@ -36,10 +36,7 @@ export function columnNames(header: readonly string[]): string[] {
   return header.map((name) => name.trim().toLowerCase());
 }
 
-/**
- * Yields the rows of CSV text. Rows up to the last quote, which is usually in the first row, are parsed into fields.
- * Later rows are yielded as unsplit lines, for speed.
- */
+/** Yields CSV rows: parsed into fields up to the last quote (usually in row 1), then as unsplit lines for speed. */
 export function* rowsIn(text: string): Generator<string[] | Line> {
   const end = text.includes('"') ? endOfLineAt(text, text.lastIndexOf('"')) : 0;
   if (end > 0) yield* quotedRows(text.slice(0, end));
@@ -128,11 +125,7 @@ export async function* withLineFeeds(
   if (held !== '') yield '\n';
 }
 
-/**
- * Regroups text chunks into blocks of whole lines. Text after the last line break comes last, with `isTorn` set.
- *
- * @throws LimitError if a line is longer than `maxLine`
- */
+/** Regroups text chunks into whole lines, flagging a partial last line. @throws LimitError on an overlong line */
 export async function* wholeLines(
   pieces: AsyncIterable<string> | Iterable<string>,
   maxLine = MAX_CSV_LINE,

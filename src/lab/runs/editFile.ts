@@ -5,10 +5,7 @@ import { removePath } from '../../node/storage/busyFiles';
 import { lockFolder, unlock } from '../basics/folderLock';
 import { cannotWrite } from './folder';
 
-/**
- * Wait after which an edit lock counts as abandoned, ms. Edits take milliseconds, so the lock's owner must be suspended
- * or on an unreachable machine.
- */
+/** Wait before breaking an edit lock, ms. Edits take milliseconds, so its owner is suspended or unreachable. */
 const ABANDONED_MS = 10_000;
 const MAX_RETRY_MS = 20;
 

@@ -36,8 +36,7 @@ export interface RecoveredExperiment {
 }
 
 /**
- * Recovers the experiment of a trials CSV from its `experiment` column, or else as far as possible from the other
- * columns.
+ * Recovers the experiment of a trials CSV from its `experiment` column, or else from the other columns.
  *
  * @throws LabError `bad-file` if the experiment is invalid or the columns contradict each other
  */
@@ -152,9 +151,7 @@ function clientLoadOf({ kind }: TrialRecord, { clients }: RunSummary): number {
   return Math.min(MAX_CLIENT_LOAD, Math.max(1, acknowledged));
 }
 
-/**
- * Parses the `latency` column. Throws for measured distributions, whose label (`distributionLabel`) omits the values.
- */
+/** Parses the `latency` column. Throws for a measured distribution, whose label omits the values. */
 function latencyOf(text: string): Pick<ClusterSettings, 'latency' | 'places'> {
   if (/(empirical|histogram)\(/.test(text)) {
     throw new LabError(

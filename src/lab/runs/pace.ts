@@ -59,9 +59,7 @@ export class Pace {
     return later >= STEADY_GROWTH * (this.#trialsInLast(this.#windowMs) - later);
   }
 
-  /**
-   * Returns the number of trials finished in the last `ms`, interpolating between samples that can be minutes apart.
-   */
+  /** Counts the trials finished in the last `ms`, interpolating between samples that can be minutes apart. */
   #trialsInLast(ms: number): number {
     const fromMs = this.#latest.atMs - ms;
     const before = this.#marks.findLast(({ atMs }) => atMs <= fromMs) ?? this.#latest;

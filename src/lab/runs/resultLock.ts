@@ -29,10 +29,7 @@ export async function lockResult(folder: string, kind: ResultKind): Promise<stri
   );
 }
 
-/**
- * Returns true if a running local process has locked the folder. Locks from another machine or container are ignored,
- * because their owner may have exited long ago.
- */
+/** Returns true if a running local process has locked the folder. Remote locks may be stale and are ignored. */
 export async function isBeingWritten(folder: string): Promise<boolean> {
   return (await locksIn(folder).catch(() => [])).some(({ owner }) => owner === 'running');
 }

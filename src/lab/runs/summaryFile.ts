@@ -51,20 +51,14 @@ export async function readSummary(
 /** Empty split-vote rates, for experiment kinds whose trials need no election. */
 const NO_SPLIT_RATES = { splitVoteRate: wilson(0, 0), firstTermSplitRate: wilson(0, 0) };
 
-/**
- * Upgrades a summary from an older version, which counted split votes in trials that need no election and computed
- * commit latencies differently.
- */
+/** Clears values that older versions computed differently: commit latencies, and split rates without elections. */
 function asCountedToday(summary: RunSummary, kind: ExperimentKind): RunSummary {
   const pooled = withPooledLatency(summary);
   if (KIND_TRAITS[kind].elects) return pooled;
   return { ...pooled, ...NO_SPLIT_RATES, cleanOnly: { ...pooled.cleanOnly, ...NO_SPLIT_RATES } };
 }
 
-/**
- * Clears the commit latencies of an old summary, recognised by its lack of `startedOver`. Old versions stored the
- * median of per-trial quantiles, which is not comparable with pooled quantiles.
- */
+/** Clears the commit latencies of old summaries (no `startedOver`), which were medians of per-trial quantiles. */
 function withPooledLatency(summary: RunSummary): RunSummary {
   if (summary.startedOver !== undefined || summary.clients === undefined) return summary;
   const forget = (clients: ClientStatistics): ClientStatistics => ({

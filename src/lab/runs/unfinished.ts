@@ -28,8 +28,7 @@ export async function beginUnfinished(
 ): Promise<UnfinishedRun> {
   const trash = join(runsFolder, TRASH);
   const wanted = runIdOf(startedAt, name);
-  // Truncate to the second, as run ids do, so that two runs with the same id collide in the trash and one is
-  // renumbered.
+  // Truncate to the second, as run ids do, so that equal ids collide in the trash and one is renumbered.
   const second = new Date(startedAt).setMilliseconds(0);
   try {
     await mkdir(trash, { recursive: true });

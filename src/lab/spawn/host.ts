@@ -20,17 +20,13 @@ export interface HostListener {
   exited(wasUnresponsive: boolean): void;
 }
 
-/**
- * Last node instance number issued. Never reused, as a reused host may still have an old instance's crash scheduled.
- */
+/** Last node instance number. Never reused, as a reused host may still have an old instance's crash scheduled. */
 let lastInstance = 0;
 
 interface Instance {
   onMessage: (message: unknown) => void;
   onExit: (code: number | null, signal: string | null) => void;
-  /**
-   * Called when the node instance ends: with the crash times if the host dropped it as planned, otherwise with null.
-   */
+  /** Called when the node instance ends, with the crash times after a planned drop and null otherwise. */
   onDropped: (dropped: Dropped | null) => void;
 }
 

@@ -9,9 +9,7 @@ const lineSchema = z.object({ ts: z.string(), msg: z.string() });
 const ID = '([0-9a-f]+)';
 const LOG = String.raw`\[logterm: (\d+), index: (\d+)(?:, vote: [0-9a-f]+)?\]`;
 
-/**
- * A log pattern of etcd's Raft (raft.go and node.go, 3.4 to 3.6) and a function that turns a match into node events.
- */
+/** A log pattern of etcd's Raft (raft.go and node.go, 3.4 to 3.6), and its translation into node events. */
 type Translation = readonly [
   words: RegExp,
   read: (found: readonly string[], state: MemberState) => readonly Fact[],

@@ -37,10 +37,7 @@ export class LatenessWatch {
     };
   }
 
-  /**
-   * Returns the maximum timer lateness since `fromMs`. Includes a probe timer that is overdue now, since a log line may
-   * be read before that timer fires.
-   */
+  /** Returns the maximum timer lateness since `fromMs`, including a probe timer that is overdue but has not fired. */
   worstSince(fromMs: number): number {
     const overdueMs = this.#overdueMs(monotonicMs());
     return this.#late.reduce(

@@ -49,21 +49,14 @@ export class MemberNetwork {
     this.#closed();
   }
 
-  /**
-   * Fills in the term of a `leaderRecognised` event from the leader's own log, since a follower's log may omit it.
-   *
-   * @param member the node whose log contains the event
-   */
+  /** Fills in the term of `member`'s `leaderRecognised` event from the leader's log, as followers may not log it. */
   withTerm(member: NodeId, fact: Fact): Fact {
     if (fact.type === 'roleChanged' && fact.role === 'leader') this.#termsLed.set(member, fact.term);
     if (fact.type !== 'leaderRecognised') return fact;
     return { ...fact, term: Math.max(fact.term, this.#termsLed.get(fact.leader) ?? 0) };
   }
 
-  /**
-   * Returns a delay sample for each vote message whose send and arrival times are both known after this event. A sample
-   * gives the time when the link delivered the message and the time when it was handled.
-   */
+  /** Returns the link delivery and handling times of the vote messages whose timing this log event completes. */
   votesCompletedBy(
     member: NodeId,
     fact: Fact,

@@ -27,10 +27,7 @@ export const nats: SystemAdapter = {
   },
 };
 
-/**
- * Renders a member's nats.conf. Route URLs carry the caller's name as a user name, which NATS does not check but the
- * relay uses to identify the link.
- */
+/** Renders nats.conf. Route URLs carry the caller's name as an unchecked user name, for the relay to read. */
 function configurationOf(member: MemberSetup): string {
   const { id, servers, folder, clientPort, peerPort } = member;
   const others = servers.filter((server) => server !== id);

@@ -2,9 +2,7 @@ import type { NodeId } from '../../shared/basics/ids';
 import type { Fact, Role } from '../../shared/cluster/facts';
 import type { LogReader, MessageReader, NodeLookup } from './adapter';
 
-/**
- * Matches a line of `nats-server -D` output: `[pid] date time [DBG]`, an optional metadata group prefix, the message.
- */
+/** Matches a `nats-server -D` log line: `[pid] date time [DBG]`, an optional `RAFT […]` prefix, and the message. */
 const LINE =
   /^\[\d+\] (\d{4})\/(\d\d)\/(\d\d) (\d\d:\d\d:\d\d\.\d+) \[[A-Z]{3}\] (?:RAFT \[\w+ - _meta_\] )?(.*)$/;
 

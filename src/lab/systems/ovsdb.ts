@@ -44,10 +44,7 @@ export const ovsdb: SystemAdapter = {
   callerOf: (sent) => nodeOf(/"from":"([0-9a-f-]+)"/.exec(sent)?.[1] ?? ''),
 };
 
-/**
- * Returns the control socket's path. It must be absolute, or ovsdb-server resolves it against its run directory. The
- * server handles overlong paths itself.
- */
+/** Returns the control socket's absolute path. ovsdb-server would resolve a relative one in its run directory. */
 function controlOf({ folder }: MemberSetup): string {
   return resolve(folder, 'ctl');
 }

@@ -157,10 +157,7 @@ export function unpackForeignTrials(packed: PackedTrials): FinishedTrial[] {
   throw new LabError('bad-file', 'These trials have invalid terms.');
 }
 
-/**
- * Returns true if all values are valid for the column. Valid numbers form a range, so it is enough to check the
- * minimum, the maximum and one non-integer.
- */
+/** Returns true if all values are valid for the column. Checks only the extremes and one non-integer. */
 function takes({ field, holds, words }: TrialColumn, values: Float64Array): boolean {
   let least = Infinity;
   let greatest = -Infinity;

@@ -11,11 +11,7 @@ export interface Rejoining {
   readonly backMs: number;
 }
 
-/**
- * Computes how far an isolated follower's term rose, and whether its return deposed the leader.
- *
- * @param facts all node events since the isolation began, in order per node
- */
+/** Computes an isolated follower's term inflation and whether its return deposed the leader, from ordered events. */
 export function rejoinColumns(
   facts: readonly StampedFact[],
   { isolated, leader, term, backMs }: Rejoining,
