@@ -1,21 +1,23 @@
 import type { EventOrigin } from './raftEvent';
 
-/** What clients ask of a key–value store. `append` adds to the value's end. */
+/** An operation that a client requests from a key–value store. `append` adds text to the end of the value. */
 export type ClientOperation =
   | { readonly type: 'get' | 'delete'; readonly key: string }
   | { readonly type: 'put'; readonly key: string; readonly value: string }
   | { readonly type: 'append'; readonly key: string; readonly value: string }
-  /** Compare-and-set; null is no value. It is `answered` only if it succeeded, and `refused` if the comparison failed. */
+  /** Compare-and-set, where null means no value. The outcome is `answered` on success and `refused` on a mismatch. */
   | { readonly type: 'cas'; readonly key: string; readonly from: string | null; readonly to: string | null };
 
-/** What a client did, and heard. It has one operation at a time: with the next one, it has given up the one before. */
+/**
+ * A client's call or its outcome. A client has one pending operation at a time: a new call abandons the previous one.
+ */
 export type ClientEvent = EventOrigin & { readonly client: string } & (
     | { readonly type: 'called'; readonly operation: ClientOperation }
-    /** `value`: what `get` read, null for a key without one; absent for the others. */
+    /** The operation succeeded. `value` is the result of a `get` (null for a missing key), and undefined otherwise. */
     | { readonly type: 'answered'; readonly value?: string | null }
-    /** It certainly did not happen. */
+    /** The operation definitely did not take effect. */
     | { readonly type: 'refused' }
-    /** The client waits no more. It may still happen, and nobody will tell. */
+    /** The client stopped waiting. The operation may still take effect, but no response will be recorded. */
     | { readonly type: 'gaveUp' }
   );
 export type ClientEventOf<T extends ClientEvent['type']> = Extract<ClientEvent, { type: T }>;

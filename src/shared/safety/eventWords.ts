@@ -3,15 +3,15 @@ import { plural } from '../basics/format';
 import type { ClientEvent, ClientOperation } from './clientEvent';
 import type { EntryMarks, EventOrigin, RaftEvent } from './raftEvent';
 
-/** Longer texts are cut. */
+/** Maximum length of a key or value in an event's description. Longer text is shortened. */
 const MAX_CHARACTERS = 40;
 
-/** An event as a sentence without its end: "B votes for A in term 3". */
+/** Describes an event as a sentence without a final period: "B votes for A in term 3". */
 export function eventInWords(event: RaftEvent | ClientEvent): string {
   return 'node' in event ? `${event.node} ${raftWords(event)}` : `${event.client} ${clientWords(event)}`;
 }
 
-/** "n1.jsonl, line 5", or "lines 5–8" up to a second event. Empty for an event that is in no file. */
+/** Formats an event's location, such as "n1.jsonl, line 5", or a range up to `until`. Empty if it has no line. */
 export function originInWords({ file, line }: EventOrigin, until: EventOrigin | null = null): string {
   if (line === undefined) return '';
   const name = file === undefined ? '' : `${file}, `;
@@ -90,7 +90,7 @@ export function operationInWords(operation: ClientOperation): string {
   }
 }
 
-/** A long value loses its middle: values that were appended to differ at their ends. */
+/** Formats a value in quotes. A long value is shortened in the middle, because appended values differ at the end. */
 export function valueInWords(value: string | null): string {
   if (value === null) return 'no value';
   if (inRoom(value, MAX_CHARACTERS) === value) return JSON.stringify(value);

@@ -4,27 +4,29 @@ import type { TraceEvent } from './traceView';
 
 const MAX_ROWS = 12;
 
-/** An operation of a linearizability violation, as a bar from its call to its answer. */
+/** One operation in a linearizability violation, drawn as a bar from its call to its response. */
 export interface OperationRow {
   readonly client: string;
-  /** With its outcome: `get x → "1"`. */
+  /** The operation and its outcome as text, such as `get x → "1"`. */
   readonly words: string;
-  /** File and lines; empty if it stands for the history before, or comes from a running cluster. */
+  /** The operation's file and lines. Empty if it summarizes earlier history or comes from a running cluster. */
   readonly origin: string;
-  /** Columns from 0, both part of the bar. They give the order of events, not their times. */
+  /** The bar's first column, 0-based and inclusive like `to`. Columns show the order of events, not their times. */
   readonly from: number;
   readonly to: number;
-  /** Without an answer it may take effect at any later time, so its bar runs to the last column. */
+  /**
+   * True if the operation has no response. It may take effect at any later time, so its bar runs to the last column.
+   */
   readonly isOpen: boolean;
-  /** The `get` or `cas` that was answered last: no order explains its answer. */
+  /** True for the last answered `get` or `cas`, whose result no linearization explains. */
   readonly isOffending: boolean;
 }
 
 export interface OperationRows {
-  /** In the order of their calls. */
+  /** The operations in call order. */
   readonly rows: readonly OperationRow[];
   readonly columns: number;
-  /** How many earlier operations have no row. */
+  /** Number of earlier operations that are not shown. */
   readonly omitted: number;
 }
 
@@ -32,11 +34,11 @@ interface Operation {
   readonly call: ClientEventOf<'called'>;
   readonly calledAt: number;
   end: Exclude<ClientEvent, { type: 'called' }> | null;
-  /** Null without an answer or a refusal. */
+  /** Index of the event that answered or refused the operation, or null if there is none. */
   endedAt: number | null;
 }
 
-/** Lays out the evidence of a linearizability violation: its last operations, always with the offending one. */
+/** Lays out a linearizability violation as rows: the most recent operations, always including the offending one. */
 export function operationRowsOf(events: readonly TraceEvent[]): OperationRows {
   const all = operationsOf(events);
   const [offending] = all

@@ -1,16 +1,17 @@
 import type { LogIndex, Term } from '../basics/ids';
 
-/** Log entries in short: of each its term, and 32 bits that its command determines. */
+/** A compact form of log entries: each entry's term and a 32-bit digest of its command. */
 export interface EntryMarks {
   readonly terms: readonly Term[];
   readonly digests: readonly number[];
 }
 
-/** What a Raft server did, as far as the properties of the Raft paper's Figure 3 depend on it. */
+/** An action of a Raft server that is relevant to the safety properties in Figure 3 of the Raft paper. */
 export type RaftHappening =
   /**
-   * It runs with this log. `afterIndex`: entries up to there are in a snapshot, so they are those that were committed.
-   * Without a `log` it has what it wrote before, and nothing at its first start. `members`: all voters of the cluster.
+   * The server started with the given log. Entries up to `afterIndex` are in a snapshot and count as committed. Without
+   * `log`, the server keeps the log it wrote before, which is empty on its first start. `members` lists all voters of
+   * the cluster.
    */
   | {
       readonly type: 'started';
@@ -20,22 +21,25 @@ export type RaftHappening =
   | { readonly type: 'crashed' }
   | { readonly type: 'voted'; readonly term: Term; readonly candidate: string }
   | { readonly type: 'becameLeader'; readonly term: Term }
-  /** It leads no more. */
+  /** The server stopped being leader. */
   | { readonly type: 'steppedDown' }
-  /** These entries replace its log from `fromIndex` on. */
+  /** The server replaced its log from `fromIndex` onward with these entries. */
   | ({ readonly type: 'wrote'; readonly fromIndex: LogIndex } & EntryMarks)
-  /** It has applied its log up to `index`. `term` is its current one; without it, a bound is derived from the trace. */
+  /**
+   * The server applied its log up to `index`. `term` is its current term; if omitted, a bound is derived from the
+   * trace.
+   */
   | { readonly type: 'applied'; readonly index: LogIndex; readonly term?: Term }
-  /** A snapshot replaced its state, and its log, up to `index`. */
+  /** A snapshot replaced the server's state and its log up to `index`. */
   | { readonly type: 'installedSnapshot'; readonly index: LogIndex };
 
-/** Where an event comes from, for those who look it up. */
+/** The time and source location of a trace event, for use in reports. */
 export interface EventOrigin {
-  /** Monotonic ms. */
+  /** Time of the event on a monotonic clock, ms. */
   readonly atMs?: number;
-  /** The name of the file that it was read from. No two files of a trace have the same. */
+  /** Name of the file that the event was read from, unique within a trace. */
   readonly file?: string;
-  /** In that file, from 1. */
+  /** The event's 1-based line number in its file. */
   readonly line?: number;
 }
 

@@ -9,27 +9,30 @@ import {
   type Violation,
 } from './violation';
 
-/** What was checked, and what was found. */
+/** The result of a safety check: the number of events checked per property, and the violations found. */
 export interface SafetyReport {
-  /** How many events of its kind were checked for each property (`PROPERTIES` says which). Quorums: only with members. */
+  /**
+   * Number of events checked per property; `PROPERTIES` names the unit. Quorum properties appear only if members are
+   * known.
+   */
   readonly checked: Readonly<Record<StandardProperty, number> & Partial<Record<QuorumProperty, number>>>;
-  /** Clients' operations that overlap too much: whether they are linearizable takes too long to tell. */
+  /** Number of client operations whose linearizability is undecided, because too many overlap to search in time. */
   readonly undecided: number;
-  /** Properties that some events could neither confirm nor violate, because the trace lacks what would decide them. */
+  /** Properties that could not be fully checked, because the trace lacks events needed to decide them. */
   readonly incomplete: readonly SafetyProperty[];
-  /** Capped and append-only, in order of discovery. The first violation of each property is always listed. */
+  /** The violations in order of discovery. The list is append-only and capped, but always has each property's first. */
   readonly violations: readonly Violation[];
-  /** Distinct violations, listed or not. */
+  /** Number of distinct violations, including those beyond the cap of the `violations` list. */
   readonly violationCount: number;
-  /** How often each violated property was found violated, including repetitions of one violation. */
+  /** Number of times each property was found violated, including repeats of the same violation. */
   readonly occurrences: Readonly<Partial<Record<SafetyProperty, number>>>;
 }
 
-/** The same for a status line. */
+/** A safety report reduced to counts, for a status line. */
 export interface SafetyCounts extends Pick<SafetyReport, 'checked' | 'undecided'> {
-  /** Distinct violations, listed or not. */
+  /** Number of distinct violations, including those beyond the cap of the report's list. */
   readonly violations: number;
-  /** The length of the report's list. */
+  /** Number of violations listed in the full `SafetyReport`. */
   readonly listed: number;
 }
 
@@ -37,9 +40,9 @@ export function countsOf({ checked, undecided, violations, violationCount }: Saf
   return { checked, undecided, violations: violationCount, listed: violations.length };
 }
 
-/** The same as a run keeps it. */
+/** A safety report in the form stored with a run. */
 export interface RunSafety extends Pick<SafetyReport, 'checked' | 'undecided'> {
-  /** `trace`: the events that show it, as `raft-lab check` reads them. */
+  /** The violations found. Each `trace` holds the events that demonstrate one, in the format of `raft-lab check`. */
   readonly violations: readonly {
     readonly property: StandardProperty;
     readonly text: string;
@@ -47,13 +50,16 @@ export interface RunSafety extends Pick<SafetyReport, 'checked' | 'undecided'> {
   }[];
 }
 
-/** What verdicts follow from. */
+/** The parts of a safety report from which verdicts are derived. */
 interface Findings extends Pick<SafetyReport, 'checked' | 'undecided'> {
   readonly incomplete?: SafetyReport['incomplete'];
   readonly violations: readonly Pick<Violation, 'property'>[];
 }
 
-/** `unchecked`: nothing has happened that could have violated it, or the trace lacks the events that would decide it. */
+/**
+ * The verdict on one safety property. `tooLong`: linearizability is undecided. `unchecked`: no event could have
+ * violated the property, or the trace lacks the events needed to decide it.
+ */
 export type SafetyVerdict = 'holds' | 'violated' | 'tooLong' | 'unchecked';
 
 export function verdictOf(
@@ -78,7 +84,7 @@ export interface PropertyResult {
   readonly checked: number;
 }
 
-/** Each property's result, in the order in which they are told. */
+/** Returns each safety property's verdict and count, in display order. */
 export function resultsOf(report: Findings): readonly PropertyResult[] {
   return [...SAFETY_PROPERTIES, ...QUORUM_PROPERTIES].flatMap((property) => {
     const checked = report.checked[property];
@@ -86,14 +92,14 @@ export function resultsOf(report: Findings): readonly PropertyResult[] {
   });
 }
 
-/** Those that people count: the others follow from them. */
+/** The properties whose counts appear in summaries. The counts of the other properties would be redundant. */
 const TOLD = [
   'electionSafety',
   'stateMachineSafety',
   'linearizability',
 ] as const satisfies readonly SafetyProperty[];
 
-/** What was checked, in words: "12 elections, 3,040 entries that two applied and 80 answered commands". Null for nothing. */
+/** Summarizes what was checked, such as "12 elections and 80 completed commands". Null if nothing was checked. */
 export function checkedInWords(checked: SafetyReport['checked']): string | null {
   const parts = TOLD.filter((property) => checked[property] > 0).map((property) =>
     plural(checked[property], ...PROPERTIES[property].checked),
@@ -101,7 +107,7 @@ export function checkedInWords(checked: SafetyReport['checked']): string | null 
   return parts.length === 0 ? null : inSeries(parts);
 }
 
-/** What came of a run's checks, as a sentence without its end. */
+/** Summarizes the outcome of a run's safety checks, as a phrase without a final period. */
 export function runSafetyInWords({ checked, undecided, violations }: RunSafety): string {
   const held = checkedInWords(checked);
   if (held === null && violations.length === 0) return 'nothing to check';

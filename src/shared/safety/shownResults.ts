@@ -1,7 +1,7 @@
 import type { PropertyResult } from './safetyReport';
 import type { CheckedTrace } from './traceView';
 
-/** The rows of a trace's table. Raft's properties are left out for a Jepsen history, which cannot show them. */
+/** Returns the property results to display. For a Jepsen history, which has no Raft events, only linearizability. */
 export function shownResults({ results, isHistory }: CheckedTrace): readonly PropertyResult[] {
   return isHistory ? results.filter(({ property }) => property === 'linearizability') : results;
 }

@@ -3,9 +3,9 @@ import { MAX_TRACE_KEY, MAX_TRACE_NAME, MAX_TRACE_NODES, MAX_TRACE_VALUE } from 
 import type { ClientEvent } from './clientEvent';
 import type { EntryMarks, RaftEvent } from './raftEvent';
 
-/** The lines of a trace, as any Raft implementation can write them. docs/traces.md describes them. */
+/** The line format of a trace, which any Raft implementation can write. See docs/traces.md. */
 
-/** A number stands for its text, unless it is too large to be exact. */
+/** Extends a string schema to accept a number as its decimal text, unless the number is too large to be exact. */
 function orNumber(text: z.ZodString): z.ZodType<string> {
   return z.preprocess(
     (given) =>
@@ -60,7 +60,7 @@ const clientLineSchema = z.discriminatedUnion('type', [
 export const traceLineSchema = z.discriminatedUnion('type', [raftLineSchema, clientLineSchema]);
 export type TraceLine = z.infer<typeof traceLineSchema>;
 
-/** Events as the lines of a trace. Commands are named by what they had in common, as only that is known of them. */
+/** Serializes events as trace lines (JSON Lines). Commands are written as digests, because only those are recorded. */
 export function asTrace(events: readonly (RaftEvent | ClientEvent)[]): string {
   return events.map((event) => `${JSON.stringify(asLine(event))}\n`).join('');
 }

@@ -4,7 +4,7 @@ import type { ClientEvent } from './clientEvent';
 import type { RaftEvent } from './raftEvent';
 import type { PropertyResult, SafetyReport } from './safetyReport';
 
-/** So many events of a trace are drawn. */
+/** Maximum number of a trace's events that the UI draws. */
 export const MAX_DRAWN_EVENTS = 20_000;
 
 export type TraceEvent = RaftEvent | ClientEvent;
@@ -13,7 +13,7 @@ const traceFileSchema = z.strictObject({ fileName: z.string().max(300), text: z.
 export type TraceFile = z.infer<typeof traceFileSchema>;
 export const traceFilesSchema = z.array(traceFileSchema).min(1).max(MAX_WINDOW_TRACE_FILES).readonly();
 
-/** The window's limits apply to all files of a trace together. @throws LimitError */
+/** Checks the number and total size of a trace's files against the UI's limits. @throws LimitError */
 export function checkTraceSize(files: readonly { readonly name: string; readonly size: number }[]): void {
   if (files.length > MAX_WINDOW_TRACE_FILES) throw tooMany('The trace', MAX_WINDOW_TRACE_FILES, 'files');
   const size = files.reduce((sum, file) => sum + file.size, 0);
@@ -21,29 +21,33 @@ export function checkTraceSize(files: readonly { readonly name: string; readonly
 }
 
 export interface CheckedTrace {
-  /** The names that events have as their `file`. */
+  /** The names of the trace's files, as they appear in each event's `file`. */
   readonly files: readonly string[];
-  /** It is a Jepsen history, which has no events of nodes. */
+  /** Whether the input is a Jepsen history, which has only client events. */
   readonly isHistory: boolean;
   readonly events: number;
-  /** Their names, in the order in which they appear. */
+  /** The node names in order of first appearance. */
   readonly nodes: readonly string[];
   readonly clients: number;
   readonly report: SafetyReport;
-  /** The verdicts to show. Unlike `resultsOf(report)`, they allow for `error` and for a history without answers. */
+  /**
+   * The verdicts to display. Unlike `resultsOf(report)`, they account for `error` and for a history without responses.
+   */
   readonly results: readonly PropertyResult[];
   /** Sentences that qualify the verdicts. */
   readonly warnings: readonly string[];
-  /** A file ends in the middle of a record. */
+  /** Whether any file of the trace ends in the middle of a record. */
   readonly isCut: boolean;
-  /** The nodes whose later events may be lost to a cut or an error. */
+  /** The nodes whose later events may be missing because of a truncated file or a parse error. */
   readonly truncatedNodes: readonly string[];
-  /** The bad line of each file that has one, a line each. Only a trace with violations is reported despite it. */
+  /**
+   * The parse errors, one line per affected file, or null. A trace with errors is reported only if it has violations.
+   */
   readonly error: string | null;
 }
 
-/** A checked trace, to look at. */
+/** A checked trace together with the events to draw in the UI. */
 export interface TraceView extends CheckedTrace {
-  /** The first events. */
+  /** The trace's first events, at most `MAX_DRAWN_EVENTS`. */
   readonly drawn: readonly TraceEvent[];
 }

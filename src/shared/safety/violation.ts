@@ -2,7 +2,7 @@ import type { LogIndex, Term } from '../basics/ids';
 import type { ClientEvent } from './clientEvent';
 import type { RaftEvent } from './raftEvent';
 
-/** The properties of the Raft paper's Figure 3, the single vote of §5.2 that they rest on, and what clients see (§8). */
+/** The checked properties: those in Figure 3 of the Raft paper, one vote per term (§5.2) and linearizability (§8). */
 export const SAFETY_PROPERTIES = [
   'electionSafety',
   'leaderAppendOnly',
@@ -14,7 +14,7 @@ export const SAFETY_PROPERTIES = [
 ] as const;
 export type StandardProperty = (typeof SAFETY_PROPERTIES)[number];
 
-/** Checked only in a trace whose members are known. */
+/** Properties that can be checked only if the trace lists the cluster's members. */
 export const QUORUM_PROPERTIES = ['electionQuorum', 'commitQuorum'] as const;
 export type QuorumProperty = (typeof QUORUM_PROPERTIES)[number];
 
@@ -22,9 +22,9 @@ export type SafetyProperty = StandardProperty | QuorumProperty;
 
 interface PropertyWords {
   readonly name: string;
-  /** What it promises. */
+  /** A one-line statement of the property's guarantee. */
   readonly says: string;
-  /** What is counted as checked, singular and plural. */
+  /** Singular and plural nouns for the events counted when checking the property. */
   readonly checked: readonly [one: string, many: string];
 }
 
@@ -76,14 +76,14 @@ export const PROPERTIES: Readonly<Record<SafetyProperty, PropertyWords>> = {
   },
 };
 
-/** What went wrong, and the events that show it: checked alone, they show it again. */
+/** A safety violation with the events that demonstrate it. Checking those events alone reproduces the violation. */
 export interface Violation {
   readonly property: SafetyProperty;
-  /** A sentence. */
+  /** A sentence that describes the violation. */
   readonly text: string;
   readonly nodes: readonly string[];
   readonly term: Term | null;
   readonly index: LogIndex | null;
-  /** In order of time. */
+  /** The events that demonstrate the violation, in chronological order. */
   readonly events: readonly (RaftEvent | ClientEvent)[];
 }

@@ -3,13 +3,13 @@ import type { NodeId } from '../basics/ids';
 import { roleSchema } from '../cluster/facts';
 import { namedNodeSchema, nodeKeySchema, onNodes, type OnNodes } from './naming';
 
-/** What can be expected of a cluster. Names are the paper's (Figure 2). */
+/** Schemas for a scenario's assertions about a cluster. Field names follow Figure 2 of the Raft paper. */
 
 const keySchema = z.string().min(1).max(200);
 const termSchema = z.int().min(0);
 const indexSchema = z.int().min(0);
 
-/** An entry by its term alone, or with the value that its command sets. */
+/** A log entry in a scenario file: just its term, or its term with the key and value that its command sets. */
 export const writtenEntrySchema = z.union(
   [
     z
@@ -31,12 +31,12 @@ const nodeOrNobody = z.union([namedNodeSchema, nobody], {
   error: 'expected a node (a letter from A, or its number) or nobody',
 });
 
-/** `waiting`: the client has no answer yet. The others are those of `CommandOutcome`. */
+/** The status of a client's command: `waiting` until there is a response, then a status of `CommandOutcome`. */
 export const clientStatusSchema = z.enum(['waiting', 'committed', 'refused', 'unknown']);
 export type ClientStatus = z.infer<typeof clientStatusSchema>;
 
 const expectationShape = {
-  /** Who leads the highest term; null: nobody leads. */
+  /** The expected leader of the highest term. Null expects no leader, and `anybody` accepts any leader. */
   leader: z
     .union([nodeOrNobody, z.literal('anybody')], {
       error: 'expected a node (a letter from A, or its number), nobody or anybody',
@@ -46,7 +46,7 @@ const expectationShape = {
   term: onNodes(termSchema, 'a term', '2').optional(),
   votedFor: onNodes<NodeId | null>(nodeOrNobody, 'a node', 'B').optional(),
   commitIndex: onNodes(indexSchema, 'an index', '2').optional(),
-  /** Up to where a leader knows each follower's log to be like its own: `{ A: { B: 2 } }`. */
+  /** The expected matchIndex of each follower, by leader: `{ A: { B: 2 } }`. */
   matchIndex: z
     .record(nodeKeySchema, z.record(nodeKeySchema, indexSchema), {
       error: 'expected the match index of each follower by leader, such as { A: { B: 2 } }',
@@ -57,16 +57,16 @@ const expectationShape = {
       ),
     )
     .optional(),
-  /** All entries. */
+  /** The expected complete log of each node. */
   log: onNodes(writtenLogSchema, 'a list of entries such as [1, 1, 2]', '[1, 1, 2]').optional(),
-  /** By key; null: it has none. */
+  /** The expected state machine value of each key. Null expects the key to be absent. */
   value: z
     .record(keySchema, onNodes<string | null>(z.nullable(z.string()), 'a value', '5'))
     .transform((values) => Object.entries(values).map(([key, on]) => ({ key, on })))
     .optional(),
-  /** The nodes whose latest request for votes a majority has refused. */
+  /** The nodes whose latest vote request is expected to have been rejected by a majority. */
   loses: z.union([namedNodeSchema.transform((node) => [node]), z.array(namedNodeSchema).min(1)]).optional(),
-  /** What the client of the latest command has heard, or those of commands with names. */
+  /** The expected status of the latest command, or of commands by name. */
   client: z
     .union(
       [
@@ -85,7 +85,7 @@ const expectationShape = {
 export const expectationSchema = z.strictObject(expectationShape);
 export type Expectation = Readonly<z.infer<typeof expectationSchema>>;
 
-/** Waits, within a step, until this is so. */
+/** A scenario action that waits until the given expectation holds, before the step's next action. */
 export const awaitSchema = z.strictObject({ type: z.literal('await'), ...expectationShape });
 
 /** The nodes that an expectation names. */

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { MAX_NODES, nodeIdSchema, nodeLetter, type NodeId } from '../basics/ids';
 
-/** Nodes as scenario files name them: by the letter that people see, or by number. */
+/** Schemas for references to nodes in scenario files, by letter (A, B, …) or by number. */
 
 const LAST = nodeLetter(MAX_NODES);
 const WORDS = `a node is a letter from A to ${LAST}, or its number`;
@@ -13,29 +13,29 @@ const letterSchema = z
 
 export const namedNodeSchema = z.union([letterSchema, nodeIdSchema], { error: WORDS });
 
-/** Who leads at that time may be meant, too. */
+/** A node by letter or number, or `leader` for the node that is leader when the action runs. */
 export const namedTargetSchema = z.union([letterSchema, nodeIdSchema, z.literal('leader')], {
   error: `${WORDS}; or leader`,
 });
 
-/** What is so on single nodes, or on all that run. */
+/** A list of values, each for one node or for all running nodes. */
 export type OnNodes<T> = readonly {
-  /** Null: on each that runs. */
+  /** The node that the value applies to, or null for every running node. */
   readonly node: NodeId | null;
   readonly value: T;
 }[];
 
-/** The same as the key of a field. */
+/** A node's letter or number when used as an object key, as in `{ A: 2 }`. */
 export const nodeKeySchema = z.union([
   letterSchema,
   z.string().regex(/^\d+$/).transform(Number).pipe(nodeIdSchema),
 ]);
 
 /**
- * One value for all nodes that run, or those of single nodes: `2`, or `{ A: 2, B: 1 }`.
+ * Builds a schema that accepts one value for all running nodes (`2`) or a value per node (`{ A: 2, B: 1 }`).
  *
- * @param takes what a value is, in words
- * @param example one that can be written
+ * @param takes description of a valid value, for the error message
+ * @param example a valid value, for the error message
  */
 export function onNodes<T>(value: z.ZodType<T>, takes: string, example: string): z.ZodType<OnNodes<T>> {
   const forAll = value.transform((one): OnNodes<T> => [{ node: null, value: one }]);

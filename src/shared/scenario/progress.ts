@@ -1,24 +1,27 @@
 import type { ClientStatus } from './expectation';
 import type { Question } from './scenario';
 
-/** How far a scenario is, for people to read. */
+/** Types that describe a scenario's progress for display. */
 
 export interface Check {
-  /** "C's log is 1 1 2". */
+  /** The expectation as text, such as "C's log is 1 1 2". */
   readonly expected: string;
-  /** What was found instead, or at last; null where it is as expected. */
+  /** The most recently observed state as text, or null if it matches the expectation. */
   readonly found: string | null;
 }
 
 export interface StepProgress {
   readonly say: string;
   readonly predict?: Question;
-  /** What is done, in words, in order. */
+  /** Descriptions of the step's actions, in order. */
   readonly done: readonly string[];
-  /** `ahead` · `running`: it acts, or waits for what is expected · `held`: all was as expected · `failed`. */
+  /**
+   * The step's state: `ahead` (not started), `running` (acting or awaiting its expectations), `held` (passed) or
+   * `failed`.
+   */
   readonly state: 'ahead' | 'running' | 'held' | 'failed';
   readonly checks: readonly Check[];
-  /** An action that was impossible, in a sentence. */
+  /** A message explaining why one of the step's actions could not be performed, or null. */
   readonly problem: string | null;
 }
 
@@ -26,23 +29,23 @@ export interface ScenarioProgress {
   readonly name: string;
   readonly about: string;
   readonly steps: readonly StepProgress[];
-  /** What the steps' clients have sent, oldest first, and heard so far. */
+  /** The client commands that the steps have sent, oldest first, each with its current status. */
   readonly commands: readonly { readonly text: string; readonly status: ClientStatus }[];
-  /** Null while there are steps ahead. */
+  /** The scenario's overall result, or null until it has finished. */
   readonly verdict: 'held' | 'failed' | null;
 }
 
-/** The scenario that is open in the windows. */
+/** The state of the scenario that is open in the UI. */
 export interface OpenScenarioState extends ScenarioProgress {
-  /** Its id in the list; null for a file from elsewhere. */
+  /** The scenario's id in the scenario list, or null for a file opened from elsewhere. */
   readonly id: string | null;
-  /** While a new cluster starts and repeats earlier steps: how many. Else null. */
+  /** Number of earlier steps being replayed on a new cluster, or null if no replay is in progress. */
   readonly replaying: number | null;
-  /** The user controls the cluster, and no step runs. */
+  /** Whether the user has manual control of the cluster, in which case no step runs. */
   readonly takenOver: boolean;
-  /** The user has controlled this cluster, so later steps may fail. */
+  /** Whether the user has controlled this cluster manually at some point, so that later steps may fail. */
   readonly modified: boolean;
-  /** The user took over in the middle of a step, so the steps cannot go on with this cluster. */
+  /** Whether the user took control in the middle of a step, so that the scenario cannot continue on this cluster. */
   readonly interrupted: boolean;
 }
 

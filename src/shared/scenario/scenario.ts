@@ -22,25 +22,25 @@ import {
 } from './expectation';
 import { namedNodeSchema, namedTargetSchema, onNodes, type OnNodes } from './naming';
 
-/** A scenario: steps that are done to a cluster, why, and what is then expected of it. */
+/** A scenario is a sequence of steps, each with actions on a cluster, an explanation and expected outcomes. */
 
 const faultSchema = faultActionSchemaOf(namedTargetSchema, namedNodeSchema);
 
 const commandFields = {
-  /** The node that is asked; absent: who leads. */
+  /** The node to which the client sends the command. Defaults to the current leader. */
   through: namedTargetSchema.default('leader'),
-  /** To speak of it in `expect`. */
+  /** A name by which `expect` can refer to the command. */
   name: z.string().min(1).max(50).optional(),
 };
 const [setSchema, getSchema, deleteSchema] = operationSchema.options;
 
 const actionSchema = z.discriminatedUnion('type', [
   ...faultSchema.options,
-  /** The leader sends a heartbeat at once. */
+  /** Makes the leader send a heartbeat immediately. */
   z.strictObject({ type: z.literal('heartbeat'), node: namedTargetSchema }),
-  /** The nodes' election timers run down and expire at the same moment. */
+  /** Makes the election timers of the given nodes expire simultaneously. */
   z.strictObject({ type: z.literal('timeout'), nodes: z.array(namedNodeSchema).min(1).max(MAX_NODES) }),
-  /** From now on election timers expire by themselves. */
+  /** Releases the held election timers, so that they expire normally from now on. */
   z.strictObject({ type: z.literal('startTimers') }),
   z.strictObject({ ...setSchema.shape, ...commandFields }),
   z.strictObject({ ...getSchema.shape, ...commandFields }),
@@ -53,7 +53,7 @@ const questionSchema = z
   .strictObject({
     question: z.string().min(1).max(300),
     choices: z.array(z.string().min(1).max(200)).min(2).max(4),
-    /** The number of the correct choice, from 1. */
+    /** The 1-based number of the correct choice. */
     answer: z.int().min(1),
   })
   .refine(({ choices, answer }) => answer <= choices.length, {
@@ -63,36 +63,36 @@ const questionSchema = z
 export type Question = Readonly<z.infer<typeof questionSchema>>;
 
 const stepSchema = z.strictObject({
-  /** The window asks this before it runs the step. */
+  /** A quiz question that the UI asks before it runs the step. */
   predict: z.optional(questionSchema),
   do: z.array(actionSchema).max(50).default([]),
-  /** What happens, and why. */
+  /** Narration that explains what the step does and why. */
   say: z.string().min(1).max(400),
   expect: expectationSchema.default({}),
 });
 export type Step = Readonly<z.infer<typeof stepSchema>>;
 
-/** Elections come only when a step says so. */
+/** Default cluster settings for scenarios. Election timers are held, so only a step can start an election. */
 export const SCENARIO_SETTINGS: ClusterSettings = withTimersHeld({ ...DEFAULT_SETTINGS, heartbeatMs: 50 });
 
-/** Does nobody stand for election unless a step says so? */
+/** Returns true if the settings hold the election timers, so that only a step can start an election. */
 function electsWhenAsked({ electionTimeoutMinMs }: ClusterSettings): boolean {
   return electionTimeoutMinMs === MAX_TIMEOUT_MS;
 }
 
 const clusterSchema = safeExtend(clusterSettingsSchema, {
-  /** On all disks at the beginning; absent: the highest term in `logs`. */
+  /** The initial term stored on every node's disk. Defaults to the highest term in `logs`. */
   term: z.int().min(0).max(1_000_000).optional(),
-  /** On the nodes' disks at the beginning; nodes without one have an empty log. */
+  /** The initial log on each node's disk. Nodes that are not listed start with an empty log. */
   logs: onNodes(writtenLogSchema, 'a list of entries such as [1, 1, 2]', '[1, 1, 2]').default([]),
 });
 
 export const scenarioSchema = z
   .strictObject({
     name: z.string().min(1).max(100),
-    /** What it shows, in a line or two. */
+    /** A one- or two-line description of what the scenario demonstrates. */
     about: z.string().min(1).max(500),
-    /** The window starts it this many times slower; absent: at full speed. */
+    /** The slow-motion factor with which the UI starts the scenario. Defaults to full speed. */
     slowMotion: z.optional(z.literal(SLOW_MOTIONS)),
     cluster: clusterSchema,
     steps: z.array(stepSchema).min(1).max(100),
@@ -132,7 +132,10 @@ export const scenarioSchema = z
 export type Scenario = Readonly<z.infer<typeof scenarioSchema>>;
 type ScenarioCluster = Scenario['cluster'];
 
-/** Its cluster's settings. Without an election timeout in the file, the range is the one for timers that are started later. */
+/**
+ * Returns a scenario's cluster settings. If the file sets no election timeout, derives a range from the heartbeat and
+ * link delays, for use once the timers are started.
+ */
 export function settingsOf({ cluster }: Scenario): ClusterSettings {
   // Unlike the strict schema, this one drops `term` and `logs`.
   const settings = z.object(clusterSettingsSchema.shape).parse(cluster);
@@ -146,13 +149,13 @@ export function settingsOf({ cluster }: Scenario): ClusterSettings {
   return { ...settings, electionTimeoutMinMs: minMs, electionTimeoutMaxMs: 2 * minMs };
 }
 
-/** Are election timers held after this many steps? */
+/** Returns true if election timers are still held after `completed` steps. */
 export function timersHeldAfter({ cluster, steps }: Scenario, completed: number): boolean {
   const actions = steps.slice(0, completed).flatMap((step) => step.do);
   return electsWhenAsked(cluster) && !actions.some(({ type }) => type === 'startTimers');
 }
 
-/** What is on a node's disk at the beginning. */
+/** Returns the term and log on a node's disk at the start of a scenario. */
 export function diskOf(
   { logs, term }: ScenarioCluster,
   node: NodeId,
@@ -174,7 +177,10 @@ function nodesOf(action: ScenarioAction): NodeId[] {
   return nodesNamed(action);
 }
 
-/** Logs that no Raft cluster could have: nodes that find them would end, or disagree for ever. */
+/**
+ * Returns the first problem with a scenario's initial logs, or null. Logs that Raft could never produce would crash the
+ * nodes or leave them inconsistent forever.
+ */
 function mistakeInLogs(
   cluster: ScenarioCluster,
 ): { field: 'logs' | 'term' | 'durability'; words: string } | null {
@@ -209,7 +215,7 @@ function mistakeInLogs(
   return null;
 }
 
-/** The index of an entry that two logs share although they differ before or in it; null where there is none. */
+/** Returns the first 1-based index at which two logs violate Log Matching, or null if they satisfy it. */
 function firstMismatch(a: readonly WrittenEntry[], b: readonly WrittenEntry[]): number | null {
   let equal = true;
   for (const [i, entry] of a.entries()) {

@@ -1,23 +1,23 @@
 import { z } from 'zod';
 import { FILE_LIMITS } from '../basics/limits';
 
-/** A scenario that can be chosen. */
+/** An entry in the list of available scenarios. */
 export interface ScenarioInfo {
-  /** The name of its file, without its ending. */
+  /** The scenario's file name without its extension. */
   readonly id: string;
   readonly name: string;
   readonly about: string;
   readonly steps: number;
-  /** Its place in the course, from 1; null for other scenarios. */
+  /** The scenario's 1-based lesson number in the course, or null if it is not a lesson. */
   readonly lesson: number | null;
-  /** Is it in the folder for people's own files? */
+  /** Whether the scenario is in the user's own folder, as opposed to bundled with Raft Lab. */
   readonly own: boolean;
-  /** A line for each thing wrong in the file, with its line and column; null for one that can run. */
+  /** The file's validation errors, one per line with their positions. Null if the scenario can run. */
   readonly problem: string | null;
 }
 
 export interface ScenarioList {
-  /** Where people put their own. */
+  /** Path of the folder for the user's own scenario files. */
   readonly ownFolder: string;
   readonly scenarios: readonly ScenarioInfo[];
 }
@@ -25,7 +25,7 @@ export interface ScenarioList {
 export const scenarioIdSchema = z.string().min(1).max(200);
 export const stepCountSchema = z.int().min(0);
 
-/** One of the list, perhaps with its first steps completed, or the text of any file. */
+/** A scenario to open: a listed one by id, optionally with its first steps completed, or the text of any file. */
 export const scenarioChoiceSchema = z.union([
   z.strictObject({ id: scenarioIdSchema, completed: z.optional(stepCountSchema) }),
   z.strictObject({ fileName: z.string().min(1).max(200), text: z.string().max(FILE_LIMITS.scenario.bytes) }),
