@@ -95,7 +95,7 @@ describe('a deadline', () => {
     expect(fired[0]!.atMs).toBeLessThan(1123.4567 + 0.003);
   });
 
-  it('is met as well wherever it falls between the ticks of a coarse clock', () => {
+  it('is met equally well wherever it falls between the ticks of a coarse clock', () => {
     loop.tick = 15.625;
     const deadlines = Array.from({ length: 40 }, (_, i) => 1003 + i * 47.3);
     for (const dueMs of deadlines) clock.runAt(dueMs, record('a'));
@@ -132,14 +132,14 @@ describe('a deadline', () => {
     expect(loop.polls).toBeLessThan(100);
   });
 
-  it('leaves the processor to others until a millisecond before', () => {
+  it('leaves the CPU free until its last millisecond', () => {
     clock.timer(record('a')).set(1500);
     loop.run(2000);
     expect(loop.napsMs).toBeGreaterThan(0.5);
     expect(loop.watchedMs).toBeLessThan(1.05);
   });
 
-  it('rests until the end where it was put off by five milliseconds or more, and is not late by a fifth of one', () => {
+  it('that is approximate and at least 5 ms away is met within 0.2 ms without busy-waiting', () => {
     clock.runAbout(1500, record('a'));
     loop.run(2000);
     expect(loop.watchedMs).toBeLessThan(0.001);
@@ -147,13 +147,13 @@ describe('a deadline', () => {
     expect(fired[0]!.atMs).toBeLessThan(1500.2);
   });
 
-  it('is met as exactly as any where it was put off by less', () => {
+  it('that is approximate and less than 5 ms away is met exactly', () => {
     clock.runAbout(1004.9, record('a'));
     loop.run(1010);
     expect(fired[0]!.atMs - 1004.9).toBeLessThan(0.003);
   });
 
-  it('is met exactly, though something put off is due just before', () => {
+  it('is met exactly even if an approximate deadline is due just before it', () => {
     clock.runAbout(1499, record('put off'));
     clock.timer(record('a')).set(1500);
     loop.run(2000);
@@ -161,7 +161,7 @@ describe('a deadline', () => {
     expect(fired[1]!.atMs - 1500).toBeLessThan(0.003);
   });
 
-  it('lets a datagram wait for less than a fifth of a millisecond, however near it is', () => {
+  it('delays reading a datagram by less than 0.2 ms, however near it is', () => {
     clock.timer(record('a')).set(1500);
     const readAtMs: number[] = [];
     loop.run(1501, () => readAtMs.push(loop.now));
@@ -170,7 +170,7 @@ describe('a deadline', () => {
     expect(Math.max(...waits)).toBeLessThan(0.2);
   });
 
-  it('that has moved away is not polled for', () => {
+  it('that was postponed is not polled for', () => {
     const timer = clock.timer(record('a'));
     timer.set(1500);
     loop.run(1498.5);
@@ -240,7 +240,7 @@ describe('a timer', () => {
     expect(fired).toEqual([]);
   });
 
-  it('that keeps moving away, as heartbeats make an election timer do, costs no polls and hardly a sleep', () => {
+  it('that is repeatedly postponed, like an election timer, costs no polls and few sleeps', () => {
     const timer = clock.timer(record('a'));
     for (let ms = 1000; ms < 2000; ms += 10) {
       timer.set(ms + 150);
@@ -251,7 +251,7 @@ describe('a timer', () => {
     expect(loop.sleeps).toBeLessThan(10);
   });
 
-  it('that sets itself again at once still lets datagrams be read between', () => {
+  it('that immediately sets itself again still lets datagrams be read in between', () => {
     const timer = clock.timer(() => {
       fired.push({ name: 'again', atMs: loop.now });
       timer.set(0);
@@ -264,7 +264,7 @@ describe('a timer', () => {
   });
 });
 
-describe('a process that was stopped reads the datagrams that wait before it acts on a deadline', () => {
+describe('a stopped process', () => {
   /** A heartbeat comes while it is stopped, and moves the deadline when it is read. */
   function outcomeOf(prepare: () => void): string[] {
     reset();
@@ -282,17 +282,17 @@ describe('a process that was stopped reads the datagrams that wait before it act
     return fired.map(({ name }) => name);
   }
 
-  it('when it was stopped while it slept', () => {
+  it('reads queued datagrams before acting on a deadline if it was stopped while asleep', () => {
     expect(outcomeOf(() => (loop.sleepError = 400))).toEqual(['heartbeat']);
   });
 
-  it('at whatever moment before the deadline it was stopped', () => {
+  it('reads queued datagrams first, at whatever moment before the deadline it was stopped', () => {
     for (let stopAtMs = 1146; stopAtMs < 1150; stopAtMs += 0.0333) {
       expect(outcomeOf(() => (loop.stopAtMs = stopAtMs))).toEqual(['heartbeat']);
     }
   });
 
-  it('but it acts when it was stopped after the deadline', () => {
+  it('acts on the deadline first if it was stopped after the deadline', () => {
     expect(outcomeOf(() => (loop.stopAtMs = 1150.01))).toEqual(['election']);
   });
 });

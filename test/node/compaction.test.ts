@@ -31,7 +31,7 @@ function start(step?: (input: Input) => void) {
   return { core, saved, compactedTo, apply };
 }
 
-it('a log that has grown enough gives up what a durable snapshot covers, but for the newest quarter in memory', async () => {
+it('a large log drops the entries in a durable snapshot, but keeps the newest quarter in memory', async () => {
   const { core, saved, compactedTo, apply } = start();
   apply(7);
   expect(saved).toEqual([]);

@@ -41,7 +41,7 @@ describe('the control channel of a node forked by Electron', () => {
     return { parentPort, control: openControl(onMessage, nothing, self)! };
   };
 
-  it('takes what the lab posts, and posts what the node says', () => {
+  it('receives the lab’s messages and posts the node’s', () => {
     const heard: unknown[] = [];
     const { parentPort, control } = opened((message) => heard.push(message));
     parentPort.emit('message', { data: { type: 'campaign' }, ports: [] });
@@ -62,7 +62,7 @@ describe('the control channel of a node forked by Electron', () => {
 });
 
 describe('the control channel of a node forked by child_process', () => {
-  it('takes what the lab sends, and tells when the lab has gone', () => {
+  it('receives the lab’s messages and reports when the lab disconnects', () => {
     const self = new Forked();
     const heard: unknown[] = [];
     const closed = vi.fn();
@@ -74,7 +74,7 @@ describe('the control channel of a node forked by child_process', () => {
     expect(closed).toHaveBeenCalledOnce();
   });
 
-  it('sends, and is silent once the lab has gone', () => {
+  it('sends messages until the lab disconnects', () => {
     const self = new Forked();
     const control = openControl(nothing, nothing, self)!;
     control.send(ready);

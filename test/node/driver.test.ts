@@ -93,7 +93,7 @@ const append = (
 });
 const entry = { term: 1, command: put(1) };
 
-it('messages leave before observers are told, so that measuring delays no vote', () => {
+it('messages are sent before observers are notified, so that measuring delays no vote', () => {
   const order: string[] = [];
   const driver = new Driver({
     core: {
@@ -115,7 +115,7 @@ it('messages leave before observers are told, so that measuring delays no vote',
   expect(order).toEqual(['TimeoutNow sent at 1000', 'termAdvanced told']);
 });
 
-describe('what depends on a persist', () => {
+describe('a message that depends on a persist', () => {
   it('leaves when that persist is durable, not before (Figure 2)', () => {
     const driver = drive(coreOf([1, 2, 3]));
     driver.receive(append(1, [entry]));
@@ -135,7 +135,7 @@ describe('what depends on a persist', () => {
     expect(sentTypes()).toEqual(['AppendEntriesReply', 'AppendEntriesReply']);
   });
 
-  it('is said once of entries that become durable together', () => {
+  it('is sent once for entries that become durable together', () => {
     const driver = drive(coreOf([1, 2, 3]));
     for (const at of [0, 1, 2]) driver.receive(append(1, [entry], at, Math.min(at, 1)));
     driver.durable(2);
@@ -179,7 +179,7 @@ it('a message that may leave at once does not overtake one that waits', () => {
   expect(sent.map((envelope) => envelope.message.term)).toEqual([1, 2]);
 });
 
-describe('time', () => {
+describe('driver timing', () => {
   it('the clock is set to the core’s deadline, and reaching it is a tick', () => {
     const core = coreOf([1, 2, 3]);
     drive(core);
@@ -196,7 +196,7 @@ describe('time', () => {
     expect(clock.nextMs).toBe(core.deadlineMs);
   });
 
-  it('reports how long each persist took to become durable', () => {
+  it('the driver reports how long each persist took to become durable', () => {
     const driver = drive(coreOf([1, 2, 3]));
     driver.receive(append(1, [entry]));
     clock.now += 2;
@@ -251,7 +251,7 @@ describe('round trips', () => {
   });
 });
 
-describe('what the machine adds to an election', () => {
+describe('the delay that the machine adds to an election', () => {
   const request = { from: 2, to: 1, term: 1, lastLogIndex: 0, lastLogTerm: 0 } as const;
   const flags = { preVote: false, leadershipTransfer: false } as const;
 
@@ -362,7 +362,7 @@ describe('a client', () => {
     expect(answers()).toEqual([{ requestId: 5, outcome: { ok: false, reason: 'notLeader', leader: 2 } }]);
   });
 
-  it('that asks a follower is told who leads', () => {
+  it('that asks a follower is redirected to the leader', () => {
     const follower = drive(coreOf([1, 2, 3]));
     follower.request([{ requestId: 1, command: put(1) }]);
     follower.receive(append(1, []));
@@ -397,7 +397,7 @@ describe('a client', () => {
     expect(answers()).toMatchObject([{ outcome: { ok: false, reason: 'transferring' } }]);
   });
 
-  it('is refused when its bytes are too many, or no command', () => {
+  it('is refused if its request is too large or is not a command', () => {
     const leader = electedLeader([1]);
     const before = storage.appended.length;
     leader.request([{ requestId: 1, command: new Uint8Array(MAX_COMMAND_BYTES + 1) }]);
@@ -473,7 +473,7 @@ it('many committed entries are applied in slices, so that heartbeats are answere
   expect(slices).toBeGreaterThan(10);
 });
 
-describe('what the machine adds to an election', () => {
+describe('delays that the machine imposes on an election', () => {
   it('an overdue election timer that a message resets is reported, and one that is not due is not', () => {
     const core = coreOf([1, 2, 3]);
     const driver = drive(core);

@@ -7,13 +7,13 @@ function paceOf(proposals: number, gapMs: number): Pace {
   return pace;
 }
 
-it('many quick proposals are busy; few or slow ones are not', () => {
+it('the pace counts as busy after many quick proposals, but not after few or slow ones', () => {
   expect(paceOf(100, 1).isBusy(100)).toBe(true);
   expect(paceOf(10, 1).isBusy(10)).toBe(false);
   expect(paceOf(100, 10).isBusy(1000)).toBe(false);
 });
 
-it('a pause ends that, and one proposal after it does not bring it back', () => {
+it('a pause ends the busy state, and a single proposal after it does not restore it', () => {
   const pace = paceOf(100, 1);
   expect(pace.isBusy(200)).toBe(false);
   pace.proposed(1000);

@@ -54,7 +54,7 @@ function pair(delayMs: number) {
   return { clock, observer, nodes, pass };
 }
 
-it('a leader with CheckQuorum and its follower keep their roles, and no timer is late', () => {
+it('after a freeze, a CheckQuorum leader and its follower keep their roles, and no timer is late', () => {
   const { clock, observer, nodes, pass } = pair(5);
   clock.now += FROZEN_MS;
   for (const node of nodes) restartTimers(node, clock, { timing, graceMs: GRACE_MS });

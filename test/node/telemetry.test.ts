@@ -125,7 +125,7 @@ describe('telemetry', () => {
     expect(reports.map(({ facts }) => facts.length)).toEqual([1, 1]);
   });
 
-  it('has the status only when it has changed', () => {
+  it('includes the status only when it has changed', () => {
     telemetry.touch();
     vi.advanceTimersByTime(33);
     telemetry.fact(quiet, 1);
@@ -159,7 +159,7 @@ describe('telemetry', () => {
     expect(timers).toEqual([1, 0]);
   });
 
-  it('every reported status has the election deadline', () => {
+  it('includes the election deadline in every reported status', () => {
     telemetry = batcher({ deadlines: false });
     status = { ...STATUS, electionDeadlineMs: 300 };
     telemetry.stepped();
@@ -189,7 +189,7 @@ describe('telemetry', () => {
     { type: 'leaderRecognised', leader: 2, term: 1 },
     { type: 'timerFired', timer: 'election', deadlineMs: 1, lateMs: 0 },
     { type: 'voteCounted', voter: 2, term: 1, preVote: false, granted: true },
-  ])('of $type comes 2 ms later, and takes along what was waiting', (fact) => {
+  ])('reports $type after 2 ms, together with the pending facts', (fact) => {
     telemetry.fact(quiet, 1);
     telemetry.fact(fact, 2);
     vi.advanceTimersByTime(1);
@@ -239,7 +239,7 @@ describe('telemetry', () => {
     expect(reports[0]?.samples.persistMs).toHaveLength(200);
   });
 
-  it('tells what has become durable in the log, and what of it is applied', () => {
+  it('reports which log entries have become durable and which are applied', () => {
     settled();
     telemetry.wrote(persist([{ term: 1, command: null }, ...commands(1, 2)]), 5);
     telemetry.persisted(1);
@@ -256,7 +256,7 @@ describe('telemetry', () => {
     expect(reports).toHaveLength(1);
   });
 
-  it('goes on telling what is applied while a recovered log is applied in slices', () => {
+  it('keeps reporting the applied index while a recovered log is applied in slices', () => {
     telemetry.wrote(persist(commands(1, 2, 3)), 5);
     status = { ...STATUS, commitIndex: 3 };
     appliedIndex = 1;

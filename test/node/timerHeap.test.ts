@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { TimerHeap, type Due } from '../../src/node/timerHeap';
 
-it('the first is always due first; of two with the same time, the one placed first', () => {
+it('the timer heap yields the earliest deadline first, and breaks ties by insertion order', () => {
   const operation = fc.record({ item: fc.nat(15), dueMs: fc.option(fc.nat(20)) });
   fc.assert(
     fc.property(fc.array(operation, { maxLength: 120 }), (operations) => {

@@ -39,19 +39,19 @@ describe('the resolution of timers', () => {
     expect((await measureTimerResolution(waits(lasting(9, 6, 14, 1.2, 22, 5)))).tickMs).toBe(0);
   });
 
-  it.each([0, 7, 14.5])('is the tick, from %f ms after one', async (startMs) => {
+  it.each([0, 7, 14.5])('equals the tick when measured from %f ms after a tick', async (startMs) => {
     const measured = await measureTimerResolution(waits(atTick(15.625, 1), undefined, startMs));
     expect(measured).toEqual({ tickMs: 15.625, canNap: true });
   });
 
-  it('rules out naps that end at a tick, too', async () => {
+  it('rules out sub-millisecond sleeps if they also end at a tick', async () => {
     expect(await measureTimerResolution(waits(atTick(10, 1), atTick(10, 0.1)))).toEqual({
       tickMs: 10,
       canNap: false,
     });
   });
 
-  it('is the default of Windows there, even while another is in force', async () => {
+  it('is the default tick on Windows, even while another resolution is in effect', async () => {
     expect((await measureTimerResolution({ ...waits(lasting()), platform: 'win32' })).tickMs).toBe(15.625);
   });
 });

@@ -50,7 +50,7 @@ it('V8 does not optimise for a few commands', () => {
   expect(compiledAfter(90)).toBeNull();
 });
 
-it('V8 is told once', () => {
+it('V8 optimisation is enabled only once', () => {
   const allowCompiling = vi.fn();
   const housekeeping = new V8Housekeeping(
     () => 0,

@@ -45,12 +45,12 @@ beforeEach(async () => {
 });
 afterEach(() => folder.remove());
 
-describe("a node's program is loaded", () => {
-  it('from the code cache that was built', () => {
+describe('a node’s program', () => {
+  it('is loaded from the code cache that was built', () => {
     expect(loadedFrom(join(OUT, 'main'))).toBe('true');
   });
 
-  it('which has all of it: it stands for election without its source, so nothing is compiled in the middle of that', async () => {
+  it('wins an election from the code cache alone, so nothing is compiled during one', async () => {
     const main = await buildWith(await readFile(join(OUT, CODE_CACHE)));
     const program = join(main, 'raftNode.cjs');
     // V8 tells a source by its length alone, and asks for it when it has to compile.
@@ -66,11 +66,11 @@ describe("a node's program is loaded", () => {
     }
   });
 
-  it('and compiled where V8 refuses the cache', async () => {
+  it('is compiled from source if V8 rejects the cache', async () => {
     expect(loadedFrom(await buildWith(Buffer.from('the cache of another V8')))).toBe('false');
   });
 
-  it('and is the same node then', async () => {
+  it('still starts a node if V8 rejects the cache', async () => {
     const node = new NodeProcess(join(await buildWith(Buffer.from('the cache of another V8')), 'node.cjs'));
     try {
       expect(await node.start(configOf({ durability: 'memory' }))).toMatchObject({ type: 'listening' });
@@ -79,13 +79,13 @@ describe("a node's program is loaded", () => {
     }
   });
 
-  it('from a cache that the first node makes', async () => {
+  it('is loaded from a cache that the first node creates', async () => {
     const main = await buildWith(null);
     expect(loadedFrom(main)).toBe('null');
     expect(loadedFrom(main)).toBe('true');
   });
 
-  it('from a cache in the folder that its arguments name', async () => {
+  it('is loaded from a cache in the folder that its arguments name', async () => {
     const main = await buildWith(null);
     expect(loadedFrom(main, codeCacheArgument(folder.path))).toBe('null');
     expect(loadedFrom(main, codeCacheArgument(folder.path))).toBe('true');

@@ -107,7 +107,7 @@ describe('a cluster of real processes', () => {
     expect(events.some(({ text }) => text.includes('elected in term'))).toBe(true);
   });
 
-  it('a follower whose disk is wiped starts from nothing, and has all again from the next leader', async () => {
+  it('a follower whose disk is wiped starts empty, and gets the whole log from the next leader', async () => {
     const c = await start({ nodes: 3 });
     await put(c, 'key', 'value');
     const leader = await agreement(c);
@@ -205,7 +205,7 @@ describe('a cluster of real processes', () => {
     expect(events.some(({ text }) => / with 3 of 5 votes, .* after the partition$/.test(text))).toBe(true);
   });
 
-  it('a follower whose incoming links are cut stands for election; with both it cannot', async () => {
+  it('a follower cut off one way raises the cluster’s term; an isolated one cannot', async () => {
     const c = await start({ nodes: 3 });
     const leader = await agreement(c);
     const follower = c.servers.find((id) => id !== leader)!;
@@ -246,7 +246,7 @@ describe('a cluster of real processes', () => {
     expect(performance.now() - crashedMs).toBeGreaterThan(CALM.electionTimeoutMaxMs);
   });
 
-  it('hands leadership over to whom it is asked', async () => {
+  it('transfers leadership to the requested node', async () => {
     const c = await start({ nodes: 3 });
     const leader = await agreement(c);
     const to = c.servers.find((id) => id !== leader)!;

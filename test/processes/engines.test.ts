@@ -128,7 +128,7 @@ const CASES: readonly (readonly [ResolvedFault, SkipReason | 'done', string?])[]
   [{ type: 'add', node: 3 }, 'done', '2 leader of 23,'],
 ];
 
-it('the cases have every fault of a schedule, done and refused', () => {
+it('the test cases cover every scheduled fault, both applied and refused', () => {
   const typesOf = (isDone: boolean) =>
     new Set(CASES.filter(([, outcome]) => (outcome === 'done') === isDone).map(([{ type }]) => type));
   expect(typesOf(true)).toEqual(new Set(TYPES));

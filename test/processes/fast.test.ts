@@ -72,7 +72,7 @@ async function runFast(
   return { summary, trials, events, pids, clusters };
 }
 
-it('measure --fast stops at its precision, says how it crashed, and its CSV has the same count', async () => {
+it('measure --fast stops at its precision, reports its crash mode, and matches its CSV', async () => {
   const words = ['measure', '--fast', '--latency', '15', '--precision', '5%', '--json', '--out', 'runs'];
   const { code, out, err } = await finishIn(folder.path, ...words);
   expect(code, err).toBe(0);
@@ -112,7 +112,7 @@ it('measure --fast stops at its precision, says how it crashed, and its CSV has 
   expect(await readdir(result.runFolder)).not.toContain('nodes');
 });
 
-it('runs under a partition with clients, in one process per node', async () => {
+it('fast mode runs under a partition with clients, in one process per node', async () => {
   const cuts = [1, 2, 3, 4].flatMap((id) => [
     `{ from: 5, to: ${id}, cut: true }`,
     `{ from: ${id}, to: 5, cut: true }`,
@@ -129,7 +129,7 @@ it('runs under a partition with clients, in one process per node', async () => {
   }
 });
 
-it('follows a fault schedule: a paused majority elects nobody until it resumes', async () => {
+it('fast mode follows a fault schedule: a paused majority elects no leader until it resumes', async () => {
   const { trials } = await runFast(`trials: 8
 # The timeouts leave a busy lab a second to deliver the pause.
 cluster: { nodes: 3, latency: 10, electionTimeout: 1200-1600, heartbeatMs: 75 }
@@ -149,7 +149,7 @@ it('a crash at the very moment of the synchronised heartbeat follows the heartbe
   for (const { downtimeMs } of trials) expect(downtimeMs).toBeGreaterThan(150 + 4 * 15);
 });
 
-it('hands each of its clusters to a window that may follow it', async () => {
+it('fast mode offers each of its clusters to a window for display', async () => {
   const { clusters } = await runFast('trials: 2');
   expect(Math.max(...clusters.map((cluster) => cluster.snapshot().term))).toBeGreaterThan(1);
 });
@@ -301,7 +301,7 @@ it('a time limit ends a run that has not reached its precision', async () => {
   expect(summary.trials).toBeLessThan(20_000);
 });
 
-it('a range that is too narrow is named before the first trial', async () => {
+it('a range that is too narrow is reported before the first trial', async () => {
   const { events } = await runFast('trials: 3\ncluster: { electionTimeout: 150-155, latency: 0.5 }');
   expect(events[0]).toMatch(/^150–155 ms is too narrow for this machine/);
 });

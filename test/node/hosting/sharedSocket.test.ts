@@ -54,7 +54,7 @@ it('a batch stays within the size limit and loses nothing', () => {
   expect(received).toBe(4000);
 });
 
-it('bytes that are no batch reach no node', () => {
+it('bytes that are not a batch reach no node', () => {
   const received = [];
   shared.attach(7, (datagram) => received.push(datagram));
   for (const fill of [0, 1, 255])

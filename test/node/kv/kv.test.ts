@@ -14,7 +14,7 @@ const commands: fc.Arbitrary<Command> = fc.oneof(
 );
 
 describe('a command’s bytes', () => {
-  it('carry it there and back', () => {
+  it('round-trip through encoding and decoding', () => {
     fc.assert(
       fc.property(commands, (command) => {
         expect(decodeCommand(encodeCommand(command))).toEqual(command);
@@ -40,7 +40,7 @@ describe('a command’s bytes', () => {
     );
   });
 
-  it('throw for numbers out of range', () => {
+  it('cannot be encoded from numbers that are out of range', () => {
     expect(() => encodeCommand({ type: 'noop', clientId: 2 ** 48, sequence: 1 })).toThrow(RangeError);
     expect(() => encodeCommand({ type: 'get', clientId: 1, sequence: 1, key: 'k'.repeat(65_536) })).toThrow(
       RangeError,
@@ -56,7 +56,7 @@ describe('a result’s bytes', () => {
     { status: 'invalid' },
     { status: 'value', value: '' },
     { status: 'value', value: 'grüße' },
-  ])('carry $status there and back', (result) => {
+  ])('round-trip a result with status $status', (result) => {
     expect(decodeResult(encodeResult(result))).toEqual(result);
   });
 

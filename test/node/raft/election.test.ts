@@ -106,7 +106,7 @@ describe('§5.2 leader election', () => {
     expect(second.facts).toContainEqual(expect.objectContaining({ reason: 'alreadyVoted', candidate: 3 }));
   });
 
-  it('a candidate that a majority refused says so until there is a leader or another term', () => {
+  it('a candidate refused by a majority reports the loss until there is a leader or a new term', () => {
     const refused = () => {
       const core = newCore();
       core.step({ type: 'campaign' }, 1);
@@ -195,15 +195,18 @@ describe('§5.2 leader election', () => {
   it.each([
     { servers: [1, 2], refusals: [2] },
     { servers: [1, 2, 3, 4], refusals: [2, 3] },
-  ])('of $servers.length, a candidate has lost with $refusals.length refused', ({ servers, refusals }) => {
-    const core = newCore({ servers });
-    core.step({ type: 'campaign' }, 1);
-    for (const from of refusals) {
-      expect(core.role).toBe('candidate');
-      core.step(receive(voteReply({ from, voteGranted: false })), 5);
-    }
-    expect(core.role).toBe('follower');
-  });
+  ])(
+    'with $servers.length servers, a candidate loses after $refusals.length refusals',
+    ({ servers, refusals }) => {
+      const core = newCore({ servers });
+      core.step({ type: 'campaign' }, 1);
+      for (const from of refusals) {
+        expect(core.role).toBe('candidate');
+        core.step(receive(voteReply({ from, voteGranted: false })), 5);
+      }
+      expect(core.role).toBe('follower');
+    },
+  );
 
   it('a cluster of one elects itself and commits alone', () => {
     const core = newCore({ servers: [1] });

@@ -67,7 +67,7 @@ describe('PreVote (thesis §9.6)', () => {
     expect(candidate).toMatchObject({ role: 'candidate', currentTerm: 1 });
   });
 
-  it('refused with a higher term, it takes over that term', () => {
+  it('a server whose pre-vote is refused with a higher term adopts that term', () => {
     const core = newCore({}, {}, { preVote: true });
     core.step({ type: 'campaign' }, 1);
     core.step(receive(voteReply({ preVote: true, voteGranted: false, term: 8 })), 2);
@@ -91,7 +91,7 @@ describe('CheckQuorum (thesis §6.2, §4.2.3)', () => {
     );
   });
 
-  it('without CheckQuorum it leads on', () => {
+  it('without CheckQuorum, a leader that hears no majority keeps leading', () => {
     const core = newCore();
     elect(core, [2], 0);
     core.step({ type: 'tick' }, 100_000);
@@ -109,7 +109,7 @@ describe('CheckQuorum (thesis §6.2, §4.2.3)', () => {
     expect(core).toMatchObject({ currentTerm: 9, votedFor: 2 });
   });
 
-  it('nor does it answer a pre-vote; but it answers a request of its own term', () => {
+  it('a follower with a live leader ignores pre-votes, but answers a request of its own term', () => {
     const core = newCore({}, { currentTerm: 1 }, checking);
     core.step(receive(append({ from: 3 })), 0);
     expect(sentBy(core.step(receive(requestVote({ term: 2, preVote: true })), 1))).toEqual([]);
@@ -137,7 +137,7 @@ describe('CheckQuorum (thesis §6.2, §4.2.3)', () => {
     expect(follower).toMatchObject({ currentTerm: 3, votedFor: 2 });
   });
 
-  it('a leadership transfer is answered all the same', () => {
+  it('a vote request for a leadership transfer is answered despite a live leader', () => {
     const core = newCore({}, { currentTerm: 1 }, checking);
     core.step(receive(append({ from: 3 })), 0);
     core.step(receive(requestVote({ term: 2, leadershipTransfer: true })), 1);
@@ -155,7 +155,7 @@ describe('CheckQuorum (thesis §6.2, §4.2.3)', () => {
     expect(core.role).toBe('follower');
   });
 
-  it('when it is switched on, the leader’s time starts then', () => {
+  it('a leader’s quorum timeout starts when CheckQuorum is switched on', () => {
     const core = newCore();
     elect(core, [2], 0);
     core.step({ type: 'retune', timing: { ...TIMING, checkQuorum: true } }, 5000);
@@ -219,7 +219,7 @@ describe('leadership transfer (thesis §3.10)', () => {
     expect(candidate).toMatchObject({ role: 'candidate', currentTerm: 1 });
   });
 
-  it('the same request again does not extend its deadline; another target does', () => {
+  it('repeating a transfer request does not extend its deadline, but a new target does', () => {
     const core = leader();
     core.step({ type: 'transferLeadership', target: 3 }, 2);
     core.step({ type: 'transferLeadership', target: 3 }, 50);
@@ -249,7 +249,7 @@ describe('leadership transfer (thesis §3.10)', () => {
     expect(core.transferTarget).toBeNull();
   });
 
-  it('ends with the leadership', () => {
+  it('a transfer ends when the leader loses leadership', () => {
     const core = leader();
     core.step({ type: 'transferLeadership', target: 3 }, 2);
     core.step(receive(append({ term: 2, from: 3 })), 3);

@@ -32,7 +32,7 @@ function expectPromiseUntil(core: RaftCore, untilMs: number): void {
 }
 
 describe('thesis §6.4.1: a follower that is retuned', () => {
-  it.each(SHORTER)('to %s keeps the promise that it gave', (_name, timing) => {
+  it.each(SHORTER)('to %s honours the lease that it already promised', (_name, timing) => {
     const core = newCore({}, {}, LONG);
     hear(core, 0, LONG);
     retune(core, 1, timing);
@@ -41,7 +41,7 @@ describe('thesis §6.4.1: a follower that is retuned', () => {
     expectPromiseUntil(core, START_MS + 5000);
   });
 
-  it.each(SHORTER)('to %s before its leader promises what the leader counts on', (_name, timing) => {
+  it.each(SHORTER)('to %s before its leader still promises the leader’s lease', (_name, timing) => {
     const leader = newCore({ id: 2 }, {}, LONG);
     elect(leader, [3], 5000);
     const [heartbeat] = sent(leader.step({ type: 'heartbeat' }, START_MS), 'AppendEntries');
@@ -50,7 +50,7 @@ describe('thesis §6.4.1: a follower that is retuned', () => {
     expectPromiseUntil(core, START_MS + 5000);
   });
 
-  it('is released when its leader has shortened the lease', () => {
+  it('is released from the longer lease once its leader has shortened it', () => {
     const core = newCore({}, {}, LONG);
     hear(core, 0, { ...LONG, round: 1 });
     hear(core, 10, { ...SHORT, round: 2 });
@@ -68,13 +68,13 @@ describe('thesis §6.4.1: a follower that is retuned', () => {
 describe('thesis §6.4.1: a follower that restarts', () => {
   const restart = (core: RaftCore, timing: Partial<Timing>): RaftCore => newCore({}, core.logged, timing);
 
-  it('has written a longer lease before it answers, and only once', () => {
+  it('has persisted a longer lease before it answers, and only once', () => {
     const core = newCore({}, { currentTerm: 1, ...SHORT }, SHORT);
     expect(hear(core, 0, LONG)).toMatchObject({ sendNow: [], persist: { hardState: LONG } });
     expect(hear(core, 1, { ...LONG, round: 2 }).persist).toBeNull();
   });
 
-  it.each(SHORTER)('with %s still owes the longer one', (_name, timing) => {
+  it.each(SHORTER)('with %s still honours the longer lease', (_name, timing) => {
     const core = newCore({}, {}, LONG);
     hear(core, 0, { ...LONG, round: 2 });
     hear(core, 10, { ...SHORT, round: 1 });
@@ -92,7 +92,7 @@ describe('thesis §6.4.1: a follower that restarts', () => {
     expectPromiseUntil(restart(core, SHORT), 150);
   });
 
-  it('is released by a leader of a later term', () => {
+  it('is released from its lease by a leader of a later term', () => {
     const core = newCore({}, { currentTerm: 1, ...LONG }, SHORT);
     stepDurably(core, receive(append({ ...SHORT, term: 2 })), 10);
     expectPromiseUntil(core, 160);
@@ -109,7 +109,7 @@ describe('thesis §6.4.1: a follower that restarts', () => {
 it.each([
   [60, 120],
   [100, 100],
-])('§5.2: timeouts of %i to %i ms that a lease puts off are still random', (minMs, maxMs) => {
+])('§5.2: timeouts of %i to %i ms that a lease postpones are still random', (minMs, maxMs) => {
   const timing = { ...SHORT, electionTimeoutMinMs: minMs, electionTimeoutMaxMs: maxMs };
   const waits = [1, 2, 3, 4].map((seed) => {
     const core = newCore({ random: seededRandom(seed) }, {}, timing);

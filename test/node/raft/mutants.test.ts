@@ -4,6 +4,6 @@ import { expect, it } from 'vitest';
 import { ROOT } from '../../../scripts/lib/project.mjs';
 import { MUTANTS } from './mutants.mjs';
 
-it.each(MUTANTS)('the line in which a mutant $name is there, once', ({ file, from }) => {
+it.each(MUTANTS)('the source line for the mutant that $name occurs exactly once', ({ file, from }) => {
   expect(readFileSync(join(ROOT, 'src/node/raft', file), 'utf8').split(from)).toHaveLength(2);
 });

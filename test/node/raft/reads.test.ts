@@ -72,7 +72,7 @@ describe('thesis §6.4.1: with leases', () => {
     return core;
   }
 
-  it('a leader asks nobody for nine tenths of a lease from when it sent a heartbeat, and then a majority', () => {
+  it('a leader reads locally for 90% of a lease after a heartbeat, and then asks a majority', () => {
     const core = leaseHolder();
     expect(read(core, 434)).toMatchObject({ reads: CONFIRMED, sendNow: [] });
     const asked = read(core, 435);
@@ -94,7 +94,7 @@ describe('thesis §6.4.1: with leases', () => {
     expect(read(core, 230).reads).toBeUndefined();
   });
 
-  it('a leader that has told another to take over has none, even when it leads on', () => {
+  it('a leader that has started a transfer has no lease, even if it keeps leading', () => {
     const core = leaseHolder();
     core.step({ type: 'transferLeadership', target: 2 }, 360);
     core.step({ type: 'transferLeadership', target: 1 }, 361);
@@ -102,13 +102,13 @@ describe('thesis §6.4.1: with leases', () => {
     expect(read(core, 372).reads).toBeUndefined();
   });
 
-  it('another length ends the lease', () => {
+  it('changing the lease length ends the current lease', () => {
     const core = leaseHolder();
     core.step({ type: 'retune', timing: { ...TIMING, leaseMs: 20 } }, 360);
     expect(read(core, 361).reads).toBeUndefined();
   });
 
-  it('a follower votes when the lease is over, or for whom its leader has chosen', () => {
+  it('a follower votes only after the lease ends, or for its leader’s transfer target', () => {
     expect(votesAt(follower(), 349)).toBe(false);
     expect(votesAt(follower(), 350)).toBe(true);
     expect(votesAt(follower(), 201, true)).toBe(true);
@@ -120,7 +120,7 @@ describe('thesis §6.4.1: with leases', () => {
     expect(votesAt(restarted, 150)).toBe(true);
   });
 
-  it('a follower puts its own election off until the lease is over', () => {
+  it('a follower postpones its own election until the lease ends', () => {
     const core = follower();
     core.step({ type: 'campaign' }, 210);
     expect(core).toMatchObject({ role: 'follower', deadlineMs: 350 });

@@ -59,7 +59,7 @@ describe('datagrams that overtake each other', () => {
     pair = new Pair();
   });
 
-  it('one pair that changes places has only the late entry sent again', () => {
+  it('swapping one pair causes only the late entry to be resent', () => {
     pair.propose(1000);
     pair.deliver(1);
     pair.deliverAll();
@@ -67,7 +67,7 @@ describe('datagrams that overtake each other', () => {
     expect(pair.entriesSent).toBe(1001);
   });
 
-  it('a lost datagram has only its own entries sent again', () => {
+  it('losing a datagram causes only its own entries to be resent', () => {
     pair.propose(1000);
     pair.wire.splice(500, 1);
     pair.deliverAll();
@@ -84,12 +84,12 @@ describe('datagrams that overtake each other', () => {
   });
 });
 
-describe('a follower that gets entries before those that they follow on', () => {
+describe('a follower that receives entries out of order', () => {
   const early = append({ prevLogIndex: 2, prevLogTerm: 1, entries: [entry(1, 3)], leaderCommit: 2 });
   const reply = (core: RaftCore, message: AppendEntries) =>
     sent(core.step(receive(message), 1), 'AppendEntriesReply')[0];
 
-  it('refuses them, says what is missing, and takes them as soon as that is there', () => {
+  it('refuses them, reports the gap, and appends them once the gap is filled', () => {
     const core = newCore({}, { currentTerm: 1, entries: entries(1) });
     expect(reply(core, early)).toMatchObject({ success: false, index: 2, hintIndex: 1, hintTerm: 1 });
     expect(core.lastLogIndex).toBe(1);
@@ -106,7 +106,7 @@ describe('a follower that gets entries before those that they follow on', () => 
     expect(reply(core, later)).toMatchObject({ success: false, index: 2, hintIndex: 1 });
   });
 
-  it('forgets those of an earlier term: its leader may have led alone', () => {
+  it('discards early entries of an older term, which may exist only on their leader', () => {
     const core = newCore({}, { currentTerm: 1, entries: entries(1) });
     reply(core, early);
     reply(core, append({ from: 3, term: 2, prevLogIndex: 1, prevLogTerm: 1, entries: entries(2) }));

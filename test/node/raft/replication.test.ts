@@ -107,16 +107,19 @@ describe('§5.3 log replication: the leader', () => {
     { servers: 2, confirmations: 1 },
     { servers: 4, confirmations: 2 },
     { servers: 5, confirmations: 2 },
-  ])('of $servers servers, that takes $confirmations besides the leader', ({ servers, confirmations }) => {
-    const all = Array.from({ length: servers }, (_, i) => i + 1);
-    const core = newCore({ servers: all });
-    elect(core, all, 0);
-    for (const from of all.slice(1, 1 + confirmations)) {
-      expect(core.commitIndex).toBe(0);
-      core.step(receive(appendReply({ from, index: 1 })), 1);
-    }
-    expect(core.commitIndex).toBe(1);
-  });
+  ])(
+    'with $servers servers, a commit needs $confirmations confirmations besides the leader',
+    ({ servers, confirmations }) => {
+      const all = Array.from({ length: servers }, (_, i) => i + 1);
+      const core = newCore({ servers: all });
+      elect(core, all, 0);
+      for (const from of all.slice(1, 1 + confirmations)) {
+        expect(core.commitIndex).toBe(0);
+        core.step(receive(appendReply({ from, index: 1 })), 1);
+      }
+      expect(core.commitIndex).toBe(1);
+    },
+  );
 
   it('followers that have all entries learn at once what is committed', () => {
     const core = settledLeader();
@@ -127,7 +130,7 @@ describe('§5.3 log replication: the leader', () => {
     expect(sent(three, 'AppendEntries')).toMatchObject([{ to: 3, entries: [], leaderCommit: 2 }]);
   });
 
-  it('so do followers that confirmed the entry before it was committed', () => {
+  it('followers that confirmed an entry before its commit learn of the commit at once', () => {
     const core = newCore({ servers: [1, 2, 3, 4, 5] });
     elect(core, [2, 3], 0);
     expect(sent(core.step(receive(appendReply({ from: 2, index: 1 })), 1), 'AppendEntries')).toEqual([]);
@@ -266,7 +269,7 @@ describe('§5.3 log replication: the leader', () => {
     expect(sent(output, 'AppendEntries')).toMatchObject([{ to: 2, prevLogIndex: 2 }]);
   });
 
-  it('goes back to the gap before entries that came early, although it asked about later ones', () => {
+  it('goes back to the gap before out-of-order entries, although it probed later ones', () => {
     const core = newCore({}, { currentTerm: 1, entries: entries(1, 1, 1, 1, 1) });
     elect(core, [2], 0);
     const gap = appendReply({ term: 2, success: false, index: 3, hintIndex: 2, hintTerm: 1 });
@@ -318,7 +321,7 @@ it.each([
   { moreFollow: false, atOnce: [2] },
   { moreFollow: true, atOnce: [] },
 ])(
-  'a commit is told at once unless more entries follow ($moreFollow), and with the next heartbeat',
+  'a commit is announced at once unless more entries follow ($moreFollow), and by heartbeat',
   ({ moreFollow, atOnce }) => {
     const core = newCore({ servers: [1, 2] });
     elect(core, [2], 0);

@@ -86,7 +86,7 @@ describe('thesis §4.1: a leader changes one server at a time', () => {
     expect(core.whyNoChange(add(4))).toBeNull();
   });
 
-  it('only a leader can, and not before an entry of its own term is committed', () => {
+  it('only a leader can change servers, and only after committing an entry of its own term', () => {
     const core = newCore();
     expect(core.whyNoChange(add(4))).toBe('notLeader');
     elect(core, [2], 1);
@@ -139,7 +139,7 @@ describe('thesis §4.1: a leader changes one server at a time', () => {
 describe('thesis §4.1: the configuration is an entry of the log', () => {
   const three: Configuration = { voters: [1, 2, 3], learners: [] };
 
-  it('holds from the moment that a follower has it, and the one before holds again when it is replaced', () => {
+  it('applies as soon as a follower has it, and reverts if the entry is replaced', () => {
     const core = newCore();
     stepDurably(core, receive(append({ entries: [entry(1), configured(1, [1, 2, 3, 4])] })), 1);
     expect(core.configuration.voters).toEqual([1, 2, 3, 4]);
@@ -148,7 +148,7 @@ describe('thesis §4.1: the configuration is an entry of the log', () => {
     expect(core.configuration).toEqual(three);
   });
 
-  it('is there after a restart, from the log or from a snapshot', () => {
+  it('is restored after a restart, from the log or from a snapshot', () => {
     const log = { currentTerm: 1, entries: [entry(1), configured(1, [1, 2, 3, 4]), entry(1)] };
     expect(newCore({}, log).configuration.voters).toEqual([1, 2, 3, 4]);
     const snapshot = {
@@ -185,8 +185,8 @@ describe('thesis §4.1: the configuration is an entry of the log', () => {
   });
 });
 
-describe('thesis §4.2: who is removed', () => {
-  it('as leader counts only the others, then hands over to the one with the most of its log', () => {
+describe('thesis §4.2: a server that is removed', () => {
+  it('while leading counts only the others, then transfers to the most up-to-date follower', () => {
     const core = settledLeader();
     change(core, remove(1));
     stepDurably(core, { type: 'propose', command: Uint8Array.of(1) }, 2);
@@ -198,7 +198,7 @@ describe('thesis §4.2: who is removed', () => {
     expect(sent(committed, 'TimeoutNow')).toMatchObject([{ to: 3 }]);
   });
 
-  it('as leader steps down an election timeout later if nobody takes over', () => {
+  it('while leading steps down after an election timeout if no server takes over', () => {
     const core = settledLeader();
     change(core, remove(1));
     confirm(core, 2, 2);
@@ -210,7 +210,7 @@ describe('thesis §4.2: who is removed', () => {
     expect(core).toMatchObject({ role: 'follower', currentTerm: 1, electionDeadlineMs: null });
   });
 
-  it('stands for election as long as its removal is not committed, without a vote for itself', () => {
+  it('campaigns until its removal is committed, without counting its own vote', () => {
     const core = newCore({}, { currentTerm: 1, entries: [entry(1), configured(1, [2, 3])] });
     stepDurably(core, { type: 'campaign' }, 1);
     stepDurably(core, receive(voteReply({ term: 2 })), 2);
@@ -219,7 +219,7 @@ describe('thesis §4.2: who is removed', () => {
     expect(core.role).toBe('leader');
   });
 
-  it('hears that its removal is committed, and is quiet from then on', () => {
+  it('learns that its removal is committed, and stays silent from then on', () => {
     const core = settledLeader();
     change(core, remove(3));
     const committed = confirm(core, 2, 2);
@@ -236,7 +236,7 @@ describe('thesis §4.2: who is removed', () => {
     expect(removed).toMatchObject({ role: 'follower', currentTerm: 1 });
   });
 
-  it('disturbs nobody who hears the leader, or has heard of the removal, if it has not heard of it itself', () => {
+  it('without knowing it disrupts no server that hears the leader or knows of the removal', () => {
     const log = { currentTerm: 1, entries: [entry(1), configured(1, [1, 2])] };
     const asked = requestVote({ from: 3, term: 2, lastLogIndex: 1, lastLogTerm: 1 });
     const listening = newCore({}, log, { checkQuorum: true });
@@ -268,14 +268,14 @@ describe('thesis §4.2.1: a server that joins', () => {
     expect(core).toMatchObject({ role: 'candidate', currentTerm: 2 });
   });
 
-  it('does not stand for election after a restart because it was a voter before its removal', () => {
+  it('does not campaign after a restart just because it was a voter before its removal', () => {
     const log = [entry(1), configured(1, [2, 3]), configured(1, [2, 3], [1])];
     const core = newCore({}, { currentTerm: 1, entries: log });
     stepDurably(core, { type: 'tick' }, 1000);
     expect(core).toMatchObject({ role: 'follower', currentTerm: 1 });
   });
 
-  it('the only server of a cluster adds others', () => {
+  it('can be added by the only server of a cluster', () => {
     const cluster = new ChaosCluster({ servers: 1, spares: 2, seed: 1 });
     cluster.campaign(0);
     cluster.settle();
@@ -286,7 +286,7 @@ describe('thesis §4.2.1: a server that joins', () => {
     expect(cluster.core(3).configuration).toEqual({ voters: [1, 2, 3], learners: [] });
   });
 
-  it('hears nothing from the only voter in a term that a crash of it can undo', () => {
+  it('receives nothing from the only voter in a term that the voter’s crash could undo', () => {
     const cluster = new ChaosCluster({ servers: 1, spares: 1, seed: 1 });
     cluster.campaign(0);
     cluster.settle();

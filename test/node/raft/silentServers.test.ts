@@ -23,7 +23,7 @@ function remove(core: RaftCore, server: number, nowMs: number): readonly number[
 }
 
 describe('thesis §4.2.1: a learner that has the whole log', () => {
-  it('gets no vote while it is silent, and gets it when it answers again', () => {
+  it('is not promoted while it is silent, and is promoted when it answers again', () => {
     const core = leader([2, 3]);
     stepDurably(core, { type: 'changeServers', change: { type: 'add', server: 4 } }, 2);
     confirm(core, 4, 3);
@@ -35,7 +35,7 @@ describe('thesis §4.2.1: a learner that has the whole log', () => {
   });
 });
 
-describe('a removal while a voter is silent', () => {
+describe('while a voter is silent, a removal', () => {
   it.each([1, 2])('of server %i is refused until that voter answers again', (server) => {
     const core = leader([2, 3]);
     confirm(core, 2, 1000);
@@ -45,11 +45,11 @@ describe('a removal while a voter is silent', () => {
     expect(remove(core, server, 1001)).not.toContain(server);
   });
 
-  it('of the silent voter is made', () => {
+  it('of the silent voter is accepted', () => {
     expect(remove(leader([2]), 3, 2)).toEqual([1, 2]);
   });
 
-  it('of a learner is made even without a majority', () => {
+  it('of a learner is accepted even without a majority', () => {
     const core = leader([2]);
     stepDurably(core, { type: 'changeServers', change: { type: 'add', server: 4 } }, 2);
     confirm(core, 2, 3);
@@ -72,7 +72,7 @@ describe('a removal while a voter is silent', () => {
     expect(remove(core, 2, 1000)).toEqual([1, 2, 3]);
   });
 
-  it('is made when the voter is only waiting for the next heartbeat', () => {
+  it('is accepted if the voter is only waiting for the next heartbeat', () => {
     expect(remove(leader([2, 3], { heartbeatMs: 400 }), 2, 399)).toEqual([1, 3]);
   });
 });

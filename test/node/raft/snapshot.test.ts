@@ -41,7 +41,7 @@ describe('§7 log compaction: a follower', () => {
     expect(core).toMatchObject({ commitIndex: 5, lastLogIndex: 5, lastLogTerm: 2, compactedIndex: 5 });
   });
 
-  it('puts no parts of two snapshots together', () => {
+  it('does not mix the parts of two snapshots', () => {
     const core = newCore();
     stepDurably(core, receive(part(0, 5)), 1);
     const output = stepDurably(core, receive(part(5, 5, { lastIncludedIndex: 6 })), 2);

@@ -53,7 +53,7 @@ describe('§7: a leader that compacts while a follower recovers', () => {
     expect(core.compactedIndex).toBe(31);
   });
 
-  it('gives up on one that is down, and sends it the newest snapshot when it is back', () => {
+  it('gives up on a follower that is down, and sends it the newest snapshot when it is back', () => {
     const core = leader();
     exchangeHeartbeat(core, 1);
     commitAndCompact(core, 1000);
@@ -63,7 +63,7 @@ describe('§7: a leader that compacts while a follower recovers', () => {
     );
   });
 
-  it('keeps at most 256 MB for it', () => {
+  it('keeps at most 256 MB of entries for the follower', () => {
     const core = leader();
     exchangeHeartbeat(core, 1);
     const large = new Uint8Array(20 * 2 ** 20);

@@ -39,7 +39,7 @@ describe('§5.2 timers', () => {
     expect(core).toMatchObject({ electionFromMs: 30, currentTerm: 7 });
   });
 
-  it('an old leader’s AppendEntries does not reset it', () => {
+  it('an old leader’s AppendEntries does not reset the election timer', () => {
     const core = newCore({}, { currentTerm: 5 });
     core.step(receive(append({ term: 4 })), 10);
     expect(core.electionFromMs).toBe(0);
@@ -140,7 +140,7 @@ describe('§5.2 timers', () => {
   });
 });
 
-describe('a range of their own for candidates (Howard et al.)', () => {
+describe('a separate timeout range for candidates (Howard et al.)', () => {
   const candidateTimeout = { minMs: 10, maxMs: 20 };
 
   it('applies from the start of an election; followers keep theirs', () => {

@@ -26,7 +26,7 @@ it('the target stays open where the system replaces open files', async () => {
   expect(closeTarget).not.toHaveBeenCalled();
 });
 
-it('a file that stays busy is an error in the end, and any other error at once', async () => {
+it('a file that stays busy eventually fails, and any other error fails immediately', async () => {
   vi.mocked(rename).mockRejectedValue(failure('EPERM'));
   await expect(renameFile('a', 'b')).rejects.toThrow('EPERM');
   vi.mocked(rm).mockRejectedValue(failure('EROFS'));

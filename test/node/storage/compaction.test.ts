@@ -89,7 +89,7 @@ describe('a log that is compacted', () => {
     expect(start().restored).toEqual(restoredCompacted);
   });
 
-  it('goes on in its new file', async () => {
+  it('continues in its new file', async () => {
     await compact();
     const again = start();
     again.wal.append(write(1, 5, entry(3, 9)));
@@ -97,7 +97,7 @@ describe('a log that is compacted', () => {
     expect(start().restored?.entries).toEqual([entry(2, 3), entry(2, 4), entry(3, 9)]);
   });
 
-  it('takes no more space than what is left of it', async () => {
+  it('takes no more space than its remaining entries', async () => {
     const { wal, durable } = start();
     wal.append(write(1, 1, ...Array.from({ length: 5000 }, (_, i) => entry(1, i % 256))));
     await durable(1);
@@ -141,7 +141,7 @@ describe("a leader's snapshot", () => {
     });
   });
 
-  it('counts as soon as it is written, though the node is stopped before the log follows', async () => {
+  it('takes effect once written, even if the node stops before the log is updated', async () => {
     const { wal, durable } = start();
     wal.append(write(1, 1, entry(1, 1), entry(1, 2)));
     await durable(1);

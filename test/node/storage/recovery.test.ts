@@ -69,8 +69,8 @@ function refusalOf(bytes: Buffer): LabError {
   throw new Error('the log was accepted');
 }
 
-describe('a sound log', () => {
-  it('gives back what was persisted', () => {
+describe('an intact log', () => {
+  it('restores what was persisted', () => {
     fc.assert(
       fc.property(persistSequences, (persists) => {
         const bytes = file(persists);
@@ -84,7 +84,7 @@ describe('a sound log', () => {
     );
   });
 
-  it('of many megabytes is read in pieces, records across their borders included', () => {
+  it('of many megabytes is read in chunks, including records that span two chunks', () => {
     const entries = Array.from({ length: 200 }, (_, i) => ({
       term: i + 1,
       command: Buffer.alloc(20_000, i),
@@ -103,7 +103,7 @@ describe('a sound log', () => {
 });
 
 describe('a torn tail', () => {
-  it('at every length that a crash can leave, whole records are kept and the rest is cut off', () => {
+  it('of any length is cut off, and whole records are kept', () => {
     const bytes = file(DOZEN);
     const ends = endsOf(DOZEN);
     for (let length = 0; length <= bytes.length; length += 1) {
@@ -127,19 +127,22 @@ describe('a torn tail', () => {
     });
   });
 
-  it.each([0, 1, 4096])('is a whole header and zeros for a payload, with %i bytes of room beyond', (room) => {
-    const bytes = file(DOZEN);
-    const soundBytes = endsOf(DOZEN).at(-2)!;
-    const torn = zeroed(Buffer.concat([bytes, Buffer.alloc(room)]), soundBytes + RECORD_HEADER_BYTES);
-    expect(recoverFrom(torn)).toEqual({
-      state: loggedAfter(DOZEN.slice(0, -1)),
-      soundBytes,
-      tornBytes: torn.length - soundBytes,
-      records: DOZEN.length - 1,
-    });
-  });
+  it.each([0, 1, 4096])(
+    'can be a whole header and a zeroed payload, with %i bytes of room beyond',
+    (room) => {
+      const bytes = file(DOZEN);
+      const soundBytes = endsOf(DOZEN).at(-2)!;
+      const torn = zeroed(Buffer.concat([bytes, Buffer.alloc(room)]), soundBytes + RECORD_HEADER_BYTES);
+      expect(recoverFrom(torn)).toEqual({
+        state: loggedAfter(DOZEN.slice(0, -1)),
+        soundBytes,
+        tornBytes: torn.length - soundBytes,
+        records: DOZEN.length - 1,
+      });
+    },
+  );
 
-  it('is zeros from any sector on, be its border in a header or in a payload', () => {
+  it('can be zeros from any sector boundary on, in a header or in a payload', () => {
     const inHeaders = new Set<number>();
     for (let more = 0; more < SECTOR_BYTES; more += 1) {
       const persists = longRecords(more);
@@ -157,7 +160,7 @@ describe('a torn tail', () => {
     expect(inHeaders.size).toBe(RECORD_HEADER_BYTES);
   });
 
-  it('is a file header that was never written; zeros in its place under records are damage', () => {
+  it('can be an unwritten file header, but a zeroed header before records is damage', () => {
     for (const length of [1, 15, FILE_HEADER_BYTES]) {
       expect(recoverFrom(Buffer.alloc(length))).toMatchObject({ soundBytes: 0, tornBytes: length });
     }
@@ -191,7 +194,7 @@ describe('a damaged log', () => {
     }
   });
 
-  it('is refused when it is another file', () => {
+  it('is refused if it is not a log file', () => {
     expect(refusalOf(Buffer.from('trial,seed\n1,1\n')).message).toMatch(/not a write-ahead log/);
   });
 
@@ -210,7 +213,7 @@ describe('a damaged log', () => {
     }
   });
 
-  it('is refused when zeros stand in its middle: for a header, a payload or a record that others follow', () => {
+  it('is refused if a header, a payload or a record in its middle is zeroed', () => {
     const bytes = file(DOZEN);
     const ends = endsOf(DOZEN);
     for (const [i, start] of ends.slice(0, -2).entries()) {
@@ -221,7 +224,7 @@ describe('a damaged log', () => {
     }
   });
 
-  it('is refused when zeros do not begin as a write leaves them, or something stands behind them', () => {
+  it('is refused if its zeros do not begin as a torn write leaves them, or data follows them', () => {
     const persists = longRecords(100);
     const bytes = file(persists);
     const border = bytes.length - (bytes.length % SECTOR_BYTES);
@@ -262,7 +265,7 @@ describe('a damaged log', () => {
   });
 });
 
-it('a record whose log begins before index 1 does not check, though its CRCs do', () => {
+it('a record whose log begins before index 1 is invalid, even with correct CRCs', () => {
   const contentFrom = (fromIndex: number) => {
     const bytes = encodeRecord({ hardState: null, log: { fromIndex, entries: [] } }, 1);
     const header = decodeRecordHeader(bytes.subarray(0, RECORD_HEADER_BYTES))!;

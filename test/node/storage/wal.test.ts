@@ -66,7 +66,7 @@ describe('a write-ahead log', () => {
     expect(reopen().restored).toEqual(stateAfter(DOZEN));
   });
 
-  it('goes on where it was after each restart', async () => {
+  it('continues where it left off after each restart', async () => {
     await fc.assert(
       fc.asyncProperty(persistSequences, fc.nat(12), async (persists, cut) => {
         path = join(mkdtempSync(join(folder, 'run-')), 'node.wal');
@@ -80,7 +80,7 @@ describe('a write-ahead log', () => {
     );
   });
 
-  it('cuts a torn tail off, says how long it was, and goes on from there', async () => {
+  it('cuts off a torn tail, reports its length, and continues from there', async () => {
     await appendAll(DOZEN.slice(0, 3));
     truncateSync(path, statSync(path).size - 5);
     const { restored, tornBytes } = reopen();
@@ -105,13 +105,13 @@ describe('a write-ahead log', () => {
     expect(readFileSync(path)).toEqual(bytes);
   });
 
-  it('in a folder that is not there says what is needed', () => {
+  it('in a missing folder fails with a message on what is needed', () => {
     path = join(folder, 'nowhere', 'node.wal');
     expect(reopen).toThrow(/Its folder must exist, be writable and have space/);
   });
 });
 
-describe('what is made durable when a log is opened', () => {
+describe('opening a log', () => {
   /** Of each file or directory, in their order, its inode. */
   let synced: number[];
   const open = (durability: 'fsync' | 'os' = 'fsync') => {
@@ -132,18 +132,18 @@ describe('what is made durable when a log is opened', () => {
   const isPosix = process.platform !== 'win32';
   const fileAndDirectory = () => [statSync(path).ino, ...(isPosix ? [statSync(folder).ino] : [])];
 
-  it('the file, then the directory that has its name', () => {
+  it('syncs the file and then its directory', () => {
     open();
     expect(synced).toEqual(fileAndDirectory());
   });
 
-  it('both again at each start, as the process before may have been killed before it synced them', async () => {
+  it('syncs the file and directory at each start, as the last process may not have', async () => {
     await appendAll(DOZEN, 'os');
     open();
     expect(synced).toEqual(fileAndDirectory());
   });
 
-  it('the cut of a torn tail too', async () => {
+  it('syncs the truncation of a torn tail', async () => {
     await appendAll(DOZEN);
     truncateSync(path, statSync(path).size - 1);
     open();
@@ -151,7 +151,7 @@ describe('what is made durable when a log is opened', () => {
     expect(reopen().tornBytes).toBe(0);
   });
 
-  it('nothing with durability os', () => {
+  it('syncs nothing with durability os', () => {
     open('os');
     expect(synced).toEqual([]);
   });
@@ -213,7 +213,7 @@ describe('group commit', () => {
     errors = [];
   });
 
-  it('writes and syncs all that waits at once, and only then says that it is durable', () => {
+  it('writes and syncs all pending records together, and only then reports them durable', () => {
     const wal = open('fsync');
     for (const persist of DOZEN) wal.append(persist);
     expect(disk.calls).toEqual([`write ${sizeOf(0, 1)}`]);
@@ -236,7 +236,7 @@ describe('group commit', () => {
     expect(durable).toEqual([1, 2]);
   });
 
-  it('goes on with a write that was cut short', () => {
+  it('continues after a short write', () => {
     const wal = open('fsync');
     disk.shortBy = 9;
     wal.append(DOZEN[0]!);
@@ -248,7 +248,7 @@ describe('group commit', () => {
     expect(durable).toEqual([1]);
   });
 
-  it.each(['write', 'sync'])('a failed %s is the end: nothing is durable or written after it', (when) => {
+  it.each(['write', 'sync'])('stops after a failed %s: nothing is durable or written after it', (when) => {
     const wal = open('fsync');
     wal.append(DOZEN[0]!);
     if (when === 'sync') disk.finish();

@@ -26,7 +26,7 @@ describe('loss in bursts (Gilbert and Elliott)', () => {
     expect(fate.length / begins).toBeLessThan(440);
   });
 
-  it('is in a burst at first as often as at any time, each directed link for itself', () => {
+  it('starts in a burst with the long-run probability, independently per directed link', () => {
     const bursts = { meanGapMs: 300, meanLengthMs: 100, loss: 1 };
     const firstOf = (seed: number) => {
       const links = new BurstyLinks(seededRandom(seed));
@@ -38,7 +38,7 @@ describe('loss in bursts (Gilbert and Elliott)', () => {
     expect(Math.abs(shareOf(first.map(([there, back]) => there! && back!)) - 1 / 16)).toBeLessThan(0.015);
   });
 
-  it('starts afresh with other bursts', () => {
+  it('restarts when the burst settings change', () => {
     const lasting = { meanGapMs: 1e9, meanLengthMs: 1e9, loss: 1 };
     const anew: Record<string, (links: BurstyLinks, ms: number) => boolean> = {
       forgotten: (links, ms) => {

@@ -39,7 +39,7 @@ function signed(bytes: Buffer): Buffer {
 const untagged = (bytes: Buffer) => bytes.subarray(0, -TAG_BYTES);
 
 describe('a datagram', () => {
-  it('carries every message there and back', () => {
+  it('round-trips every message', () => {
     fc.assert(
       fc.property(envelopes, fc.nat(), (envelope, dueUs) => {
         const { from, to } = envelope.message;
@@ -73,7 +73,7 @@ describe('a datagram', () => {
     }
   });
 
-  it('is not made of a message or a number that is too large', () => {
+  it('cannot be encoded from a message or a number that is too large', () => {
     const command = new Uint8Array(MAX_APPEND_BYTES - ENTRY_OVERHEAD_BYTES + 1);
     const tooLarge = { ...heartbeat, leaseMs: 150, entries: [{ term: 1, command }] };
     expect(() => codecOf(1).encode({ message: tooLarge, stampUs: 0 })).toThrow(RangeError);
@@ -175,8 +175,8 @@ describe('a datagram is dropped', () => {
   });
 });
 
-describe('decoding never throws', () => {
-  it('whatever the bytes', () => {
+describe('decoding', () => {
+  it('never throws, whatever the bytes', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
         expect(decode(Buffer.from(bytes))).toBeTypeOf('string');
@@ -184,7 +184,7 @@ describe('decoding never throws', () => {
     );
   });
 
-  it('and takes each message in one form only: what it accepts encodes to the same bytes', () => {
+  it('accepts only one form of each message: what it accepts encodes to the same bytes', () => {
     const mutation = fc.record({ at: fc.nat(400), value: fc.nat(255), length: fc.option(fc.nat(400)) });
     fc.assert(
       fc.property(envelopes, fc.array(mutation, { minLength: 1, maxLength: 4 }), (envelope, mutations) => {

@@ -52,7 +52,7 @@ describe('one datagram on a link', () => {
 });
 
 describe('the links of a node', () => {
-  it('deliver at once until told otherwise', () => {
+  it('deliver immediately until rules are set', () => {
     expect(new LinkConditioner(neverDrawn).delaysTo(2, 0)).toEqual([0]);
   });
 
@@ -64,7 +64,7 @@ describe('the links of a node', () => {
     expect(links.delaysTo(3, 100)).toEqual([0]);
   });
 
-  it('take rules in the order of their times, not of their coming; at one time the last word counts', () => {
+  it('apply rules in order of their times, not of arrival; for equal times the last wins', () => {
     const links = new LinkConditioner(neverDrawn);
     const delayed = (ms: number) => [{ ...clear, to: 2, delay: { kind: 'fixed', ms } as const }];
     links.schedule(delayed(30), 300);
@@ -74,7 +74,7 @@ describe('the links of a node', () => {
     expect([100, 199, 200, 250, 300].map((at) => links.delaysTo(2, at)[0])).toEqual([19, 19, 20, 20, 30]);
   });
 
-  it('take rules that come in the order of their times, each at its own', () => {
+  it('apply rules that arrive in time order, each at its own time', () => {
     const links = new LinkConditioner(neverDrawn);
     for (const ms of [10, 20, 30]) {
       links.schedule([{ ...clear, to: 2, delay: { kind: 'fixed', ms } }], 10 * ms);
@@ -89,7 +89,7 @@ describe('the links of a node', () => {
     expect(links.delaysTo(2, 2)).toEqual([]);
   });
 
-  it('lose datagrams in bursts, which go on whatever else changes on the link', () => {
+  it('lose datagrams in bursts, which continue when other conditions of the link change', () => {
     const links = new LinkConditioner(seededRandom(3));
     const lossBursts = { meanGapMs: 300, meanLengthMs: 100, loss: 1 };
     const fates = Array.from({ length: 100_000 }, (_, ms) => {

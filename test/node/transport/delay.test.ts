@@ -28,7 +28,7 @@ describe('a drawn delay', () => {
       share: 0.02,
       spike: { kind: 'fixed', ms: 200 },
     },
-  ])('$kind: has the median that the distribution says', (distribution) => {
+  ])('$kind: has the distribution’s median', (distribution) => {
     expect(quantile(draws(distribution), 0.5) / medianOf(distribution)).toBeCloseTo(1, 1);
   });
 
@@ -64,7 +64,7 @@ describe('a drawn delay', () => {
     }
   });
 
-  it('spikes: is the usual delay but for their share', () => {
+  it('spikes: is the base delay except for the given fraction of spikes', () => {
     const usual = { kind: 'fixed', ms: 15 } as const;
     const values = draws({
       kind: 'spikes',
@@ -76,7 +76,7 @@ describe('a drawn delay', () => {
     expect(values.filter((v) => v === 15).length / N).toBeCloseTo(0.9, 2);
   });
 
-  it('is finite and not negative at the ends of what a generator gives', () => {
+  it('is finite and not negative for the random generator’s extreme values', () => {
     for (const random of [() => 0, () => 1 - 2 ** -53]) {
       for (const kind of ['normal', 'lognormal', 'exponential'] as const) {
         const ms = drawDelayMs({ kind, meanMs: 5, sdMs: 1, medianMs: 5, sigma: 1 }, random);

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { HmacSha256 } from '../../../src/node/transport/hmac';
 
-it('gives the same tags as Node’s own HMAC, message after message', () => {
+it('HmacSha256 gives the same tags as Node’s own HMAC, message after message', () => {
   fc.assert(
     fc.property(
       fc.uint8Array({ maxLength: 64 }),

@@ -89,7 +89,7 @@ describe('a message on its way out', () => {
     expect(new WireCodec(identity, 2).decode(datagram, 4001, ports)).toMatchObject({ dueUs: 1_015_000 });
   });
 
-  it('if it is a RequestVote, the time until it leaves is reported', () => {
+  it('has its time until sending reported if it is a RequestVote', () => {
     const head = { from: 1, to: 2, term: 3 } as const;
     const request = { lastLogIndex: 0, lastLogTerm: 0, preVote: false, leadershipTransfer: false };
     clock.now = 1002;
@@ -105,7 +105,7 @@ describe('a message on its way out', () => {
     expect(outbound).toMatchObject({ sent: 0, conditioned: 1 });
   });
 
-  it('when a vote is lost with it, that is reported', () => {
+  it('is reported as a lost vote if it is dropped and carries a vote or a vote request', () => {
     const head = { from: 1, to: 2, term: 3 } as const;
     const request = { ...head, lastLogIndex: 0, lastLogTerm: 0, leadershipTransfer: false } as const;
     const messages: Message[] = [
@@ -135,7 +135,7 @@ describe('a message on its way out', () => {
     expect(outbound.sent).toBe(2);
   });
 
-  it('is traced once in so many, with its link’s delay', () => {
+  it('is traced at the sampling rate, with its link’s delay', () => {
     outbound.traceEvery = 3;
     const sendMany = () => {
       for (let i = 0; i < 30; i += 1) send();
@@ -150,7 +150,7 @@ describe('a message on its way out', () => {
     expect(traces[0]).toEqual({ atMs: 1000, from: 1, to: 2, kind: 'voteGranted', term: 3, delayMs: 0 });
   });
 
-  it('is not traced when nobody asked', () => {
+  it('is not traced while tracing is off', () => {
     send();
     expect(traces).toEqual([]);
   });

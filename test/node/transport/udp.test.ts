@@ -111,8 +111,8 @@ function fakeDgram(socket: FakeSocket): { module: typeof dgram; receive: (from: 
   };
 }
 
-describe('with another dgram in its place', () => {
-  it('a socket binds to 127.0.0.1 and nothing else, and hears nobody else', async () => {
+describe('with a fake dgram module', () => {
+  it('a socket binds only to 127.0.0.1, and ignores datagrams from other addresses', async () => {
     const socket = new FakeSocket();
     const { module, receive } = fakeDgram(socket);
     let heard = 0;
