@@ -259,7 +259,7 @@ describe('stored runs', () => {
     expect(opened().text()).toMatch(/Election timeout ?150–200 ms ?150–300 ms/);
   });
 
-  it('are reported as damaged when a comparison cannot read them', async () => {
+  it('that are damaged are reported as such when they are compared', async () => {
     await twoRuns();
     const { runs } = opened().lab;
     runs[0] = { ...runs[0]!, damage: { words: 'trials.csv is cut off.', trialsLeft: 1, settings: 'whole' } };
