@@ -3,13 +3,13 @@ import type { Lookahead } from './lookahead';
 import { Moves } from './moves';
 import { best, StateSet, type Slot, type State } from './state';
 
-/** States that are expanded at one answer, per unit of width. */
+/** Number of states expanded per response, as a multiple of the search width. */
 const EXPANSIONS = 4;
 
 export interface Step {
-  /** In flight, in order of their answers. */
+  /** The operations in flight, ordered by response time. */
   readonly slots: readonly Slot[];
-  /** The one that is answered. */
+  /** The operation whose response is being processed. */
   readonly target: Slot;
   readonly lookahead: Lookahead;
   readonly effort: Effort;
@@ -17,9 +17,10 @@ export interface Step {
 }
 
 /**
- * The states in which the target has taken effect. Those that use the fewest unknown writes are explored first.
+ * Computes the states in which the target operation has taken effect, exploring first those that use the fewest writes
+ * of unknown outcome.
  *
- * @returns `isExact`: no alternative was dropped
+ * @returns the states, and `isExact`, which is true if no alternative was dropped
  */
 export function statesAfterAnswer(
   states: readonly State[],
@@ -29,7 +30,9 @@ export function statesAfterAnswer(
   const { bit } = target;
   const reached = new StateSet(budget, effort.slack === 0);
   const visited = new StateSet(budget, effort.slack === 0);
-  /** By cost. `postponed`: states that reach this cost by using an unknown write. */
+  /**
+   * States to expand, keyed by cost. `postponed` holds states that reach this cost by using a write of unknown outcome.
+   */
   const levels = new Map<number, { readonly open: State[]; readonly postponed: State[] }>();
   const levelOf = (cost: number): { readonly open: State[]; readonly postponed: State[] } => {
     const level = levels.get(cost) ?? { open: [], postponed: [] };

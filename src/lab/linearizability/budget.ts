@@ -1,4 +1,7 @@
-/** Work that a search may still do. It counts steps instead of time, so that a verdict is the same on every machine. */
+/**
+ * The work that a search may still do, counted in steps rather than time so that verdicts are the same on every
+ * machine.
+ */
 export class Budget {
   left: number;
 
@@ -20,9 +23,11 @@ export class Budget {
   }
 }
 
-/** How many alternatives a search keeps. One that drops any can still find an order, but cannot rule one out. */
+/**
+ * Limits on the alternatives that a search keeps. After dropping any, it can still find an order but not rule one out.
+ */
 export interface Effort {
-  /** States carried from one answer to the next. */
+  /** Maximum number of states carried from one response to the next. */
   readonly width: number;
   /** How many more writes of unknown outcome a state may use than the state that uses the fewest. */
   readonly slack: number;

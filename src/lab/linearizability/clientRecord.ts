@@ -2,10 +2,10 @@ import type { ClientEvent, ClientEventOf, ClientOperation } from '../../shared/s
 import type { EventOrigin } from '../../shared/safety/raftEvent';
 import { NONE, type Operation, type Value } from './operation';
 
-/** An operation with the origin of its two events. */
+/** A client operation with the time, file and line of its call and end events. */
 export interface ClientRecord extends Operation {
   readonly client: string;
-  /** Of the events, in the order in which they were taken. */
+  /** Position of the call event in the order in which events were received. */
   readonly callOrder: number;
   endOrder: number;
   readonly callMs: number | undefined;
@@ -64,7 +64,7 @@ export function callEventOf(record: ClientRecord, key: string): ClientEvent {
   return { type: 'called', client: record.client, operation: clientOperationOf(record, key), ...origin };
 }
 
-/** Of an operation that is answered or refused. */
+/** Rebuilds the end event of an answered or refused operation. */
 export function endEventOf({
   type,
   client,

@@ -5,7 +5,7 @@ import { NONE, type Value } from './operation';
 const CHUNK_BITS = 14;
 const CHUNK_ROWS = 1 << CHUNK_BITS;
 const IN_CHUNK = CHUNK_ROWS - 1;
-/** The integer columns. A line is 0 if there is none; `END` is a row's own number until its operation ends. */
+/** Offsets of the integer columns. `LINE` is 0 if unknown; `END` is the call's own row until the operation ends. */
 const [LINE, TYPE, END, COLUMNS] = [0, 1, 2, 3];
 const TYPES = ['get', 'put', 'delete', 'append', 'cas', 'answered', 'refused'] as const;
 
@@ -22,8 +22,8 @@ interface Chunk {
 }
 
 /**
- * A trace's client events in order of arrival, a row each. As objects, a million operations would make the heap grow
- * past a gigabyte.
+ * Stores a trace's client events in compact columns, one row per event in arrival order. As objects, a million
+ * operations would take more than a gigabyte of heap.
  */
 export class EventTable {
   readonly #chunks: Chunk[] = [];
@@ -33,16 +33,16 @@ export class EventTable {
     return this.#rows;
   }
 
-  /** @returns its row */
+  /** Appends a call event. @returns its row number */
   addCall(event: ClientEventOf<'called'>, author: Author): number {
     const { operation } = event;
     const row = this.#add(event, author, operation.type, writtenBy(operation));
-    // The next row holds its second value.
+    // A `cas` takes a second row for its expected value.
     if (operation.type === 'cas') this.#add(event, author, operation.type, operation.from);
     return row;
   }
 
-  /** @returns its row */
+  /** Appends the end event of the call in row `call`. @returns the new row's number */
   addEnd(call: number, event: ClientEventOf<'answered' | 'refused'>, author: Author): number {
     const row = this.#add(
       event,
@@ -58,7 +58,7 @@ export class EventTable {
     return TYPES[this.#number(row, TYPE)] === 'answered';
   }
 
-  /** NaN if the event has no time. */
+  /** Returns the time of the event in this row, or NaN if it has none. */
   msOf(row: number): number {
     return this.#chunkOf(row).times[row & IN_CHUNK] ?? NaN;
   }
@@ -67,7 +67,10 @@ export class EventTable {
     return this.#chunkOf(row).authors[row & IN_CHUNK] ?? { client: '', file: undefined };
   }
 
-  /** The operation called in this row. One with an answer is `pending`, as the answer has no position yet. */
+  /**
+   * Builds the operation called in this row. An answered operation is `pending` until its answer is added to a
+   * timeline.
+   */
   recordOf(call: number): ClientRecord {
     const type = TYPES[this.#number(call, TYPE)];
     if (type === undefined || type === 'answered' || type === 'refused')

@@ -9,20 +9,22 @@ import { isSource, matters, observes, overwrites, type Value } from './operation
 import { smallestProof } from './smallestProof';
 import type { Timeline } from './timeline';
 
-/** The client of a `put` that stands for all operations before the evidence. */
+/** Client name of the synthetic `put` that replaces all operations before a violation's evidence. */
 const EARLIER = 'earlier';
 const MAX_START_VALUES = 10;
 
 export interface Scene {
   readonly key: string;
   readonly timeline: Timeline<ClientRecord>;
-  /** Lists events by `atMs` instead of by arrival. */
+  /** Whether to order the evidence by `atMs` instead of by arrival. */
   readonly isByTime: boolean;
-  /** For shrinking. */
+  /** Search budget for minimising the evidence. */
   readonly budget: Budget;
 }
 
-/** A violation with the few operations that prove it, and the writes that explain the values they start from. */
+/**
+ * Builds a violation with a minimal set of operations that prove it, plus the writes that explain their initial values.
+ */
 export function violationOf(found: Excerpt<ClientRecord>, scene: Scene): Violation {
   const { key, timeline } = scene;
   const proof = smallestProof(found, scene.budget);
@@ -52,7 +54,10 @@ export function violationOf(found: Excerpt<ClientRecord>, scene: Scene): Violati
   return told(text, [...contextOf(proof, culprit, scene), ...proof.operations]);
 }
 
-/** Writes before the proof with which all of it but the culprit is linearizable. The proof does not depend on them. */
+/**
+ * Finds earlier writes that make the proof linearizable without the culprit. They are context, not needed for the
+ * proof.
+ */
 function contextOf(
   proof: Excerpt<ClientRecord>,
   culprit: ClientRecord,

@@ -4,10 +4,11 @@ import { Search } from './search';
 import { Timeline } from './timeline';
 
 /**
- * A part of a key's history, judged in the store's favor. If it is not linearizable, neither is the whole.
+ * A window of a key's history, checked leniently so that if it is not linearizable, neither is the whole history.
  *
- * Before `from`, unless that is 0, the key may have any value and operations in flight may already have taken effect.
- * Answers from `to` on are not known.
+ * At position `from`, unless that is 0, the key may have any value and operations in flight may already have taken
+ * effect.
+ * Responses at or after `to` are treated as unknown.
  */
 export interface Excerpt<O extends Operation = Operation> {
   readonly operations: readonly O[];
@@ -15,7 +16,7 @@ export interface Excerpt<O extends Operation = Operation> {
   readonly to: number;
 }
 
-/** Drops the operations that say nothing between these bounds. */
+/** Creates an excerpt, dropping the operations that are irrelevant between `from` and `to`. */
 export function excerptOf<O extends Operation>(
   operations: readonly O[],
   from: number,

@@ -3,10 +3,12 @@ import type { ClientRecord } from './clientRecord';
 import type { Excerpt } from './excerpt';
 import { isSource, leadsTo, type Value } from './operation';
 
-/** Of the beginning that two values share, these many characters are shown. */
+/** Number of characters shown of a long prefix that two values share. */
 const SHARED_SHOWN = 16;
 
-/** Why the culprit, a `get` or `cas` of a proof, cannot have seen its value. A sentence without its end. */
+/**
+ * Explains why the culprit, a `get` or `cas` in the proof, cannot have seen its value. The text has no final period.
+ */
 export function explanationOf(
   proof: Excerpt<ClientRecord>,
   culprit: ClientRecord,
@@ -23,7 +25,7 @@ export function explanationOf(
   return `${deedOf(culprit, key, words)} ${clause}, and no write in between explains it`;
 }
 
-/** Such as: c2 read "1" from "x". */
+/** Describes a `get` or `cas` for a violation message, such as: c2 read "1" from "x". */
 export function deedOf(operation: ClientRecord, key: string, words = valueInWords): string {
   const { type, seen, written } = operation;
   return type === 'get'
@@ -31,7 +33,10 @@ export function deedOf(operation: ClientRecord, key: string, words = valueInWord
     : `${nameOf(operation)} changed ${valueInWords(key)} from ${words(seen)} to ${valueInWords(written)}`;
 }
 
-/** An operation that comes after every write of the culprit's value and before the culprit, and leaves another value. */
+/**
+ * Finds an operation showing that the culprit's value was stale: it follows every write of that value, precedes the
+ * culprit, and leaves a different value.
+ */
 function overtakerOf(
   { operations, from }: Excerpt<ClientRecord>,
   culprit: ClientRecord,
@@ -52,7 +57,7 @@ function overtakerOf(
     );
 }
 
-/** A read of another value, where both are called after all writes are answered. */
+/** Finds a read that disagrees with the culprit, although both were called after all writes had completed. */
 function rivalOf(
   { operations, from }: Excerpt<ClientRecord>,
   culprit: ClientRecord,
@@ -75,7 +80,7 @@ function nameOf({ client }: ClientRecord): string {
   return /^\d/.test(client) ? `client ${client}` : client;
 }
 
-/** Words for two values that leave out a long common beginning, as appends make it. */
+/** Returns a formatter for two values that elides their long common prefix, which appends produce. */
 function contrasting(a: Value, b: Value): (value: Value) => string {
   if (a === null || b === null) return valueInWords;
   let shared = 0;

@@ -6,12 +6,12 @@ import { KeyCheck } from './keyCheck';
 import type { Timeline } from './timeline';
 
 const MAX_LISTED = 20;
-/** Search steps for shrinking the evidence of each violation but the first. */
+/** Search steps allowed for minimising the evidence of each violation after the first. */
 const EVIDENCE_BUDGET = 100_000;
 
-/** What the checks of all keys have found. */
+/** The combined results of the linearizability checks of all keys. */
 export class Findings {
-  /** The first ones, in the order in which they were found. */
+  /** The first violations found, in order of discovery, up to `MAX_LISTED`. */
   readonly violations: Violation[] = [];
   violationCount = 0;
   checked = 0;
@@ -19,13 +19,13 @@ export class Findings {
   readonly budget: Budget;
   readonly #firstEvidenceBudget: number;
 
-  /** @param steps of search for hard stretches, a few million per second */
+  /** @param steps search budget for hard parts of the history; a few million steps take one second */
   constructor(steps: number) {
     this.budget = new Budget(steps);
     this.#firstEvidenceBudget = Math.max(EVIDENCE_BUDGET, steps / 10);
   }
 
-  /** @param isByTime list evidence by `atMs` instead of by arrival */
+  /** Creates the check for one key. @param isByTime whether to order evidence by `atMs` instead of by arrival */
   newCheck(key: string, timeline: Timeline<ClientRecord>, isByTime = false): KeyCheck<ClientRecord> {
     return new KeyCheck(timeline, this.budget, {
       counted: (checked, undecided) => {

@@ -4,23 +4,26 @@ import { isSource, matters, observes, type Operation, type Value } from './opera
 import { Search } from './search';
 import type { Timeline } from './timeline';
 
-/** How far the search goes back for each of `GREATER_EFFORTS`, in steps. */
+/** Number of timeline steps that the search rewinds before retrying with each of `GREATER_EFFORTS`. */
 const RETRY_STEPS = [64, 512, 2048];
-/** Work that each searched step adds to the budget for failures, which keeps the total linear. */
+/**
+ * Budget for wider searches earned per timeline step checked. It keeps the total work linear in the history's length.
+ */
 const CREDIT_PER_STEP = 100;
 
 export interface KeyListener<O extends Operation> {
-  /** These many answered operations were checked, or were passed over without a verdict. */
+  /** Called with the numbers of answered operations newly checked, and newly skipped without a verdict. */
   counted(checked: number, undecided: number): void;
   violated(proof: Excerpt<O>): void;
 }
 
 /**
- * Checks one key incrementally.
+ * Checks one key's history for linearizability, incrementally.
  *
- * A narrow search finds an order for almost every correct history. Where it fails, either a wider one finds an order, or
+ * A narrow search finds an order for almost every correct history. Where it fails, either a wider search finds an
+ * order, or
  * an exact search of the surrounding excerpt proves that there is none. If the budget allows neither, the operations
- * there are undecided. After a failure the check resumes from any value.
+ * there are undecided. After a failure, the check resumes assuming that the key may have any value.
  */
 export class KeyCheck<O extends Operation> {
   readonly timeline: Timeline<O>;
@@ -31,7 +34,7 @@ export class KeyCheck<O extends Operation> {
   #hasSkipped = false;
   #isViolated = false;
 
-  /** @param budget for failures of the narrow search */
+  /** @param budget search steps available for when the narrow search fails */
   constructor(timeline: Timeline<O>, budget: Budget, listener: KeyListener<O>) {
     this.timeline = timeline;
     this.#search = new Search(timeline);
@@ -39,7 +42,7 @@ export class KeyCheck<O extends Operation> {
     this.#listener = listener;
   }
 
-  /** Searches as far as outcomes are known. */
+  /** Advances the search up to the first operation whose outcome is still pending. */
   run(): void {
     const { timeline } = this;
     timeline.resolve();
@@ -51,7 +54,7 @@ export class KeyCheck<O extends Operation> {
     if (!timeline.isFinal) timeline.trim(this.#search.position);
   }
 
-  /** Searches to the end. Operations that are still pending have an unknown outcome. */
+  /** Searches to the end of the history, treating pending operations as having an unknown outcome. */
   finish(): void {
     this.timeline.isFinal = true;
     this.run();
@@ -81,7 +84,11 @@ export class KeyCheck<O extends Operation> {
     if (found !== null) this.#violated(found);
   }
 
-  /** Tries both ways in turn, the cheap attempts first. @returns the proof of a violation; null if undecided */
+  /**
+   * Resolves a failed narrow search by alternately trying to prove a violation and to find an order, cheapest first.
+   *
+   * @returns the proof of a violation, 'ordered' if an order was found, or null if undecided
+   */
   #settle(
     position: number,
     excerpts: Iterator<Excerpt<O>, void>,
@@ -101,7 +108,10 @@ export class KeyCheck<O extends Operation> {
     return proof ?? (this.#searchAgain(position, budget) ? 'ordered' : null);
   }
 
-  /** An early choice between unknown writes can turn out wrong much later. */
+  /**
+   * Retries the search from the start, since an early choice between writes of unknown outcome can prove wrong much
+   * later.
+   */
   #searchAgain(position: number, budget: Budget): boolean {
     if (this.#hasSkipped || this.timeline.start > 0) return false;
     return GREATER_EFFORTS.some((effort) => {
@@ -112,7 +122,7 @@ export class KeyCheck<O extends Operation> {
     });
   }
 
-  /** Excerpts around a failure, each reaching four times as far back. */
+  /** Yields excerpts around a search failure, each reaching four times as far back as the previous. */
   *#excerpts(position: number, to: number, inFlight: ReadonlySet<Operation>): Generator<Excerpt<O>, void> {
     const { timeline } = this;
     const stillOpen = [...inFlight].flatMap(({ answeredAt }) => timeline.at(answeredAt) ?? []);
@@ -128,7 +138,7 @@ export class KeyCheck<O extends Operation> {
     }
   }
 
-  /** A value that nobody wrote is a violation even among operations that are undecided. */
+  /** Reports a read of a value that was never written, which is a violation even among undecided operations. */
   #findUnwrittenValue(): void {
     const { timeline } = this;
     if (!this.#hasSkipped || this.#isViolated || timeline.start > 0 || timeline.hasAppends) return;
@@ -150,7 +160,7 @@ export class KeyCheck<O extends Operation> {
   }
 }
 
-/** The first of the next `count` excerpts that is not linearizable. */
+/** Returns the first of the next `count` excerpts that is proved not linearizable, or null. */
 function refuted<O extends Operation>(
   excerpts: Iterator<Excerpt<O>, void>,
   count: number,

@@ -5,11 +5,11 @@ import type { KeyCheck } from './keyCheck';
 import { Sessions, type Session } from './sessions';
 import { Timeline } from './timeline';
 
-/** A running cluster must not wait long for a search. */
+/** Search budget in steps, kept small so that checking does not hold up a running cluster. */
 const BUDGET = 1_000_000;
 const LIMITS = { keptSteps: 8192, maxWaiting: 100_000 };
 
-/** Checks client events as they arrive, which is in order of time. */
+/** Checks a live cluster's client events for linearizability as they arrive, in time order. */
 export class LiveClients {
   readonly findings = new Findings(BUDGET);
   readonly #sessions = new Sessions<ClientRecord>();
@@ -28,7 +28,7 @@ export class LiveClients {
     }
     const session = this.#sessions.waiting(event);
     if (session !== undefined) this.#end(session, event);
-    // A load has a new client for each operation.
+    // Drop the session, because generated load uses a new client for each operation.
     this.#sessions.forget(event.client);
   }
 
@@ -51,7 +51,7 @@ export class LiveClients {
     const { operation, call } = waitsFor;
     const { findings } = this;
     if (call.outcome !== 'pending') {
-      // The search has gone on without it.
+      // The operation was overdue, so the search has already treated its outcome as unknown.
       if (event.type !== 'gaveUp') findings.undecided += 1;
       return;
     }

@@ -3,15 +3,19 @@ import { ANY, UNSEEN, type Held, type Slot, type State } from './state';
 import type { Timeline } from './timeline';
 import type { UnknownWrites, WriteKind } from './unknownWrites';
 
-/** Operations, other than appends, that are examined ahead of a position. */
+/** Maximum number of operations, excluding appends, that the lookahead examines. */
 const MAX_AHEAD = 2000;
 
-/** The operations that are called next, up to the horizon: the first answer that rules out seeing what is in flight. */
+/**
+ * The operations called after a position, up to the horizon: the first response after which no operation can observe
+ * the
+ * writes now in flight.
+ */
 export interface Ahead {
   readonly operations: readonly Operation[];
   /** All calls before this position were examined. */
   readonly end: number;
-  /** `pending`: the timeline does not reach the horizon yet. */
+  /** Whether the horizon was reached, is beyond the timeline so far (`pending`), or is past `MAX_AHEAD` (`tooFar`). */
   readonly horizon: 'reached' | 'pending' | 'tooFar';
 }
 
@@ -34,32 +38,32 @@ export function aheadOf(timeline: Timeline, position: number, slots: readonly Sl
     if (index - first === MAX_AHEAD) return { operations, end, horizon: 'tooFar' };
     if (!matters(operation)) continue;
     operations.push(operation);
-    // It takes effect after all writes in flight, and either replaces the value or reveals it.
+    // An operation called after all in-flight writes have completed either replaces their result or reveals it.
     if (operation.calledAt > lastWrite) horizon = Math.min(horizon, operation.answeredAt);
   }
 }
 
-/** Who can see a value. */
+/** The operations that could observe a given value. */
 export interface Interest {
-  /** Reads in flight that returned exactly this value. */
+  /** Bit mask of the reads in flight that returned exactly this value. */
   reads: bigint;
-  /** Other operations in flight: a `cas`, or one that sees what further writes make of the value. */
+  /** Bit mask of other observers in flight: a `cas`, or an operation that sees the value after further writes. */
   others: bigint;
-  /** One that is not called yet. */
+  /** Whether an operation that has not been called yet could observe the value. */
   isAhead: boolean;
 }
 
 /** An observed value that only the current value or a write in flight can explain. */
 interface Demand {
   readonly value: Value;
-  /** 0 if it is not called yet. */
+  /** Slot bit of the observing operation, or 0 if it has not been called yet. */
   readonly observer: bigint;
   readonly writers: bigint;
 }
 
 const NO_INTEREST: Readonly<Interest> = { reads: 0n, others: 0n, isAhead: false };
 
-/** What the coming reads say about the values that are worth writing, and about states that cannot go on. */
+/** Prunes the search using upcoming reads: determines which values are worth writing and which states are dead ends. */
 export class Lookahead {
   readonly #hasAppends: boolean;
   readonly #isComplete: boolean;
@@ -67,10 +71,10 @@ export class Lookahead {
   readonly #wanted = new Map<Value, Interest>();
   readonly #wantedPrefixes = new Map<Value, Interest>();
   readonly #demands: Demand[] = [];
-  /** Unknown `put`, `delete` and `cas` whose result somebody can see. */
+  /** The `put`, `delete` and `cas` operations of unknown outcome whose result some operation could observe. */
   readonly usefulKinds = new Set<WriteKind>();
 
-  /** @param isComplete may it assume that nothing after `ahead` sees what is in flight? */
+  /** @param isComplete whether to assume that no operation after `ahead` observes the writes in flight */
   constructor(
     slots: readonly Slot[],
     ahead: Ahead,
@@ -94,12 +98,12 @@ export class Lookahead {
     for (const operation of ahead.operations) observe(operation, 0n);
   }
 
-  /** A measure of the work that one state takes. */
+  /** Relative cost of processing one state, used to charge the search budget. */
   get size(): number {
     return this.#demands.length + this.usefulKinds.size;
   }
 
-  /** Can a write of unknown outcome be of use? */
+  /** Whether any write of unknown outcome could help explain an observed value. */
   get hasUnknownWrites(): boolean {
     return this.usefulKinds.size > 0 || (this.#hasAppends && this.#unknown.size > 0);
   }
@@ -124,13 +128,13 @@ export class Lookahead {
     return !this.#isComplete || this.interestIn(value).isAhead;
   }
 
-  /** @param remaining operations in flight that can still take effect */
+  /** Whether an operation in flight could observe `value`. @param remaining bit mask of those yet to take effect */
   isWantedNow(value: Value, remaining: bigint): boolean {
     const { reads, others } = this.interestIn(value);
     return (reads & remaining) !== 0n || (others & remaining) !== 0n;
   }
 
-  /** False if a coming read cannot be explained from this state. */
+  /** Whether every upcoming read can still be explained from this state. */
   isViable({ value, must, may }: State): boolean {
     if (value === ANY) return true;
     return this.#demands.every(
@@ -141,7 +145,7 @@ export class Lookahead {
     );
   }
 
-  /** Unknown appends that bring `value` closer to one that is seen. */
+  /** Returns the appends of unknown outcome that extend `value` towards an observed value. */
   usefulAppends(value: Held): ReadonlySet<WriteKind> {
     const kinds = new Set<WriteKind>();
     if (!this.#hasAppends || this.#unknown.size === 0 || typeof value === 'symbol') return kinds;

@@ -4,23 +4,24 @@ import { ANY, UNSEEN, type Held, type Slot, type State } from './state';
 import { usedOf, withOneMore, type WriteKind } from './unknownWrites';
 
 /**
- * The operations that can take effect next, just before the answer of `target`.
+ * Generates the search's successor states: the operations that can take effect just before the response of `target`.
  *
- * As in Lowe's just-in-time linearization, nothing takes effect sooner than it must. A move is left out only where
- * another one allows all the same continuations, so the search stays exact.
+ * As in Lowe's just-in-time linearization, no operation takes effect sooner than it must. A move is pruned only if
+ * another
+ * allows all the same continuations, so the search stays exact.
  */
 export class Moves {
   readonly #slots: readonly Slot[];
   readonly #target: Slot;
   readonly #lookahead: Lookahead;
-  /** Writes that can happen unseen just before a `put`. */
+  /** Bit mask of the writes that can take effect unobserved just before a `put`. */
   readonly #hideable: bigint = 0n;
   readonly #appends: bigint = 0n;
-  /** Those with an `after`. */
+  /** The operations in flight that must wait for another to take effect first (`Slot.after`). */
   readonly #blocked: Slot[] = [];
   readonly #twins = new Map<Operation, bigint>();
 
-  /** @param slots in order of their answers */
+  /** @param slots the operations in flight, ordered by response time */
   constructor(slots: readonly Slot[], target: Slot, lookahead: Lookahead) {
     this.#slots = slots;
     this.#target = target;
@@ -34,7 +35,7 @@ export class Moves {
     }
   }
 
-  /** The states after one operation in flight, the earliest answer first. */
+  /** Returns the states reached by applying one operation in flight, ordered by that operation's response time. */
   from(state: State): State[] {
     const next: State[] = [];
     const ready = (state.must | state.may) & ~this.#blockedIn(state.must);
@@ -45,7 +46,7 @@ export class Moves {
       if (value === undefined) continue;
       const isDue = (state.must & bit) !== 0n;
       const isTarget = slot === this.#target;
-      // A write that nobody sees can wait: it is hidden later, or takes effect at its own answer.
+      // An unobserved write can be deferred: it is later hidden by an overwrite, or takes effect at its own response.
       const isNeeded = isDue && (isTarget || operation.isFollowed || observes(operation));
       if (!isNeeded && !this.#isWorthWriting(value, state, bit, isTarget)) continue;
       const twins = isDue && !overwrites(operation) ? state.must : state.may;
@@ -54,14 +55,14 @@ export class Moves {
     return next;
   }
 
-  /** The states after one write of unknown outcome. */
+  /** Returns the states reached by applying one write of unknown outcome. */
   withUnknownWrite(state: State): State[] {
     const next: State[] = [];
     const use = (kind: WriteKind): void => {
       const { example } = kind;
       const value = valueAfter(example, state.value);
       if (value === undefined || usedOf(state.usage, kind) >= kind.called) return;
-      // Overwriting a value with itself still hides the writes in flight.
+      // Skip writes that leave the value unchanged, except overwrites, which still hide the writes in flight.
       if (value === state.value && !overwrites(example)) return;
       if (!this.#isWorthWriting(value, state, 0n, false) || (state.may & this.#twinsOf(example)) !== 0n)
         return;
@@ -73,10 +74,12 @@ export class Moves {
     return next;
   }
 
-  /** Replaces a value that nobody will see, so that states which differ only in it merge. */
+  /**
+   * Replaces a value that no operation will observe with `UNSEEN`, so that states differing only in that value merge.
+   */
   simplified(state: State): State {
     const { value, must, may } = state;
-    // Any value may already include the appends that are ready.
+    // The wildcard `ANY` may already include the appends that are ready, so they become optional.
     if (value === ANY)
       return { ...state, must: must & ~(this.#appends & this.#hideable & ~this.#blockedIn(must)) };
     if (value === UNSEEN || this.#lookahead.isWantedLater(value)) return state;
@@ -89,7 +92,10 @@ export class Moves {
     return (isLast || (may & this.#appends & ~bit) !== 0n) && this.#lookahead.isWantedLater(value);
   }
 
-  /** Writes in flight with the same effect and an earlier answer: it is never worse to use those first. */
+  /**
+   * Returns the mask of in-flight writes with the same effect and an earlier response. Using those first is never
+   * worse.
+   */
   #twinsOf(operation: Operation): bigint {
     let twins = this.#twins.get(operation);
     if (twins !== undefined) return twins;
@@ -114,7 +120,7 @@ export class Moves {
     return this.simplified({ value, must, may: may & ~bit, usage: before.usage, cost: before.cost });
   }
 
-  /** Just before a value is overwritten, each write whose readers are all ready can happen together with them. */
+  /** Just before an overwrite, applies each write whose readers are all ready, together with those readers. */
   #withHiddenReads({ must, may }: State, overwriter: bigint): Pick<State, 'must' | 'may'> {
     for (let isChanged = true; isChanged;) {
       isChanged = false;
@@ -132,7 +138,9 @@ export class Moves {
     return { must, may };
   }
 
-  /** A read changes nothing, so it takes effect as soon as it fits. */
+  /**
+   * Removes from `must` every ready read of `value`. Reads change nothing, so they take effect as early as possible.
+   */
   #withReads(value: Held, must: bigint): bigint {
     if (typeof value === 'symbol') return must;
     const { reads } = this.#lookahead.interestIn(value);
@@ -150,7 +158,7 @@ export class Moves {
   }
 }
 
-/** Undefined if the operation does not fit the value. */
+/** Returns the key's value after the operation, or undefined if the operation is inconsistent with `value`. */
 function valueAfter({ type, seen, written }: Operation, value: Held): Held | undefined {
   switch (type) {
     case 'put':

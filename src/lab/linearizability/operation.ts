@@ -6,44 +6,47 @@ export type Value = string | null;
 /** An operation of one client on one key. */
 export interface Operation {
   readonly type: ClientOperation['type'];
-  /** What a `get` read, or what a `cas` expected. */
+  /** The value that a `get` read or a `cas` expected. */
   seen: Value;
-  /** What a `put` or `cas` writes, or what an `append` adds. */
+  /** The value that a `put` or `cas` writes, or the text that an `append` adds. */
   readonly written: Value;
-  /** `unknown`: it may take effect at any time after its call, or never. */
+  /** The operation's result. If `unknown`, it may take effect at any time after its call, or never. */
   outcome: 'pending' | 'answered' | 'refused' | 'unknown';
-  /** Positions in the key's `Timeline`; Infinity until they are added, and for an answer that never comes. */
+  /** Positions of call and answer in the key's `Timeline`. Each is Infinity until added, or if there is no answer. */
   calledAt: number;
   answeredAt: number;
-  /** Operations that precede this one although their answers follow its call in the timeline, as timestamps tie. */
+  /**
+   * Operations that must precede this one although, because timestamps tie, the timeline has their answers after its
+   * call.
+   */
   after: readonly Operation[];
-  /** Is it in the `after` of another? */
+  /** Whether another operation lists this one in its `after`. */
   isFollowed: boolean;
 }
 
 export const NONE: readonly never[] = [];
 
-/** Does it depend on the key's value? */
+/** Whether the operation's result depends on the key's value. */
 export function observes({ type }: Operation): boolean {
   return type === 'get' || type === 'cas';
 }
 
-/** Does it replace the key's value, whatever that is? */
+/** Whether the operation replaces the key's value unconditionally. */
 export function overwrites({ type }: Operation): boolean {
   return type === 'put' || type === 'delete';
 }
 
-/** False for refused operations and for reads without an answer. */
+/** Whether the operation affects linearizability. False if it is refused, pending, or a read without an answer. */
 export function matters({ type, outcome }: Operation): boolean {
   return outcome === 'answered' || (outcome === 'unknown' && type !== 'get');
 }
 
-/** Can the key go from `value` to `seen` without being overwritten? */
+/** Whether the key can go from `value` to `seen` without being overwritten: they are equal, or differ by appends. */
 export function leadsTo(value: Value, seen: Value, hasAppends: boolean): boolean {
   return value === seen || (hasAppends && seen !== null && seen.startsWith(value ?? ''));
 }
 
-/** Judging by values and call order alone, can `observer` have seen the effect of `write`? */
+/** Whether `observer` could have seen the effect of `write`, judging only by values and call order. */
 export function isSource(write: Operation, observer: Operation, hasAppends: boolean): boolean {
   if (write.type === 'get' || write === observer || write.calledAt > observer.answeredAt) return false;
   if (write.type === 'append') return observer.seen?.includes(write.written ?? '') ?? false;

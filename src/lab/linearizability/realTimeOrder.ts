@@ -10,11 +10,12 @@ interface FileTimes {
 }
 
 /**
- * Decides which client events of a trace precede which.
+ * Determines the real-time order of a trace's client events.
  *
- * Events of one file keep the order of their lines; if the file's times run backwards, only those of one client do. All
- * others are ordered by `atMs`, and overlap where it is equal. An event without a time is taken to be as early as
- * possible for a call, and as late as possible for an answer.
+ * Events of one file keep their line order; if the file's times run backwards, only each client's events do. All other
+ * events are ordered by `atMs`, and are concurrent if it is equal. A call without a time is placed as early as
+ * possible,
+ * and an answer without a time as late as possible.
  */
 export class RealTimeOrder {
   readonly #table: EventTable;
@@ -26,7 +27,7 @@ export class RealTimeOrder {
     this.#table = table;
   }
 
-  /** Do the times of any file run backwards? */
+  /** Whether the timestamps of any file run backwards. */
   get runsBackwards(): boolean {
     return this.#runsBackwards;
   }
@@ -35,7 +36,7 @@ export class RealTimeOrder {
     return this.#files.size <= 1 && !this.#runsBackwards;
   }
 
-  /** Why the event's place in time cannot be told; null if it can. */
+  /** Returns why the event cannot be placed in time, or null if it can. */
   contradiction({ type, file, atMs }: ClientEvent): string | null {
     const times = this.#files.get(file);
     if (times === undefined || (type !== 'called' && type !== 'answered')) return null;
@@ -43,7 +44,7 @@ export class RealTimeOrder {
     return isUnplaced ? 'client events are not in time order, so each of them needs "atMs"' : null;
   }
 
-  /** Call for each call and answer. */
+  /** Tracks whether the event's file has missing or decreasing timestamps. Call for each call and answer event. */
   note({ file, atMs }: ClientEvent): void {
     let times = this.#files.get(file);
     if (times === undefined)
@@ -55,7 +56,7 @@ export class RealTimeOrder {
     }
   }
 
-  /** Sorts rows of calls and answers in place. Where events of several streams tie, the calls come first. */
+  /** Sorts rows of calls and answers by time, in place. If events from different sources tie, calls come first. */
   sort(rows: number[]): void {
     if (this.#isArrivalOrder) return;
     const times = (this.#times ??= this.#boundedTimes());
@@ -73,7 +74,10 @@ export class RealTimeOrder {
     }
   }
 
-  /** Keeps the order of a stream where `sort` has put a call before an answer that precedes it. */
+  /**
+   * Sets `called.after` to preserve a file's or client's own order where `sort` moved the call before an earlier
+   * answer.
+   */
   link(called: ClientRecord, inFlight: ReadonlyMap<number, ClientRecord>): void {
     if (this.#isArrivalOrder || inFlight.size > MAX_IN_FLIGHT || called.outcome === 'refused') return;
     const { callOrder } = called;
@@ -81,7 +85,7 @@ export class RealTimeOrder {
       ({ endOrder }) => endOrder < callOrder && this.#isSameStream(endOrder, callOrder),
     );
     if (earlier.length === 0) return;
-    // Those that precede another of them need no link of their own.
+    // An operation that precedes another in `earlier` is ordered transitively and needs no link.
     const lastCall = Math.max(
       ...earlier.map((record) => (this.#isSameStream(record.callOrder, callOrder) ? record.callOrder : 0)),
     );

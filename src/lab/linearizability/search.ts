@@ -6,9 +6,11 @@ import { ANY, type Slot, type State } from './state';
 import type { Timeline } from './timeline';
 import { NO_USAGE, spendCommon, UnknownWrites, withOneMore } from './unknownWrites';
 
-/** Operations in flight on one key. With more, nothing is searched until half of them are answered. */
+/** Maximum operations in flight on one key. Above it, the search skips ahead until at most half as many remain. */
 export const MAX_IN_FLIGHT = 1000;
-/** With more, the search waits for operations that are pending: knowing the coming reads saves most of its work. */
+/**
+ * With more operations in flight than this, the search waits for pending ones: knowing upcoming reads saves most work.
+ */
 const FEW_IN_FLIGHT = 4;
 const CHECKPOINT_STEPS = 64;
 const CHECKPOINTS = 32;
@@ -20,13 +22,13 @@ interface Checkpoint {
   readonly unknownWrites: number;
 }
 
-/** Walks a key's timeline and carries forward the states that explain it so far. */
+/** Walks a key's timeline, maintaining the set of states that are consistent with the history so far. */
 export class Search {
   readonly #timeline: Timeline;
   readonly #unknown = new UnknownWrites();
   readonly #checkpoints: Checkpoint[] = [];
   #position = 0;
-  /** In order of their answers. */
+  /** The operations in flight, ordered by response time. */
   #slots: readonly Slot[] = [];
   #states: readonly State[] = [{ value: null, must: 0n, may: 0n, usage: NO_USAGE, cost: 0 }];
   #droppedAt = -1;
@@ -35,7 +37,7 @@ export class Search {
     this.#timeline = timeline;
   }
 
-  /** The next step. */
+  /** Timeline position of the next step to process. */
   get position(): number {
     return this.#position;
   }
@@ -49,15 +51,15 @@ export class Search {
     return this.#slots.map(({ operation }) => operation);
   }
 
-  /** The end of the steps that can have made the search fail at its position. */
+  /** End position of the timeline steps that could have caused the search to fail at its current position. */
   get horizon(): number {
     return aheadOf(this.#timeline, this.#position, this.#slots).end;
   }
 
   /**
-   * Goes on to `end`, or to a step that needs more of the timeline.
+   * Advances the search to position `end`, or to a step that must wait for more of the timeline.
    *
-   * @returns false if no state is left, or too much is in flight. The search then stays before that step
+   * @returns false if no state is left or too many operations are in flight; the search then stays before that step
    */
   advance(end: number, effort: Effort, budget: Budget): boolean {
     for (; this.#position < end; this.#position += 1) {
@@ -84,7 +86,7 @@ export class Search {
     return true;
   }
 
-  /** Goes back to `position` or a little earlier, as far as there are checkpoints. */
+  /** Rewinds to the last checkpoint at or before `position`, or else to the oldest one still available. */
   rewind(position: number): void {
     const { start } = this.#timeline;
     const first = this.#checkpoints.findIndex((checkpoint) => checkpoint.position >= start);
@@ -103,8 +105,8 @@ export class Search {
   }
 
   /**
-   * Moves to `position` without searching, and further while too much is in flight. From there the key may have any
-   * value, and what is in flight may already have taken effect.
+   * Moves to `position` without searching, and further while too many operations are in flight. From there the key may
+   * have any value, and operations in flight may already have taken effect.
    */
   skipTo(position: number): void {
     const inFlight = new Set<Operation>();
@@ -144,7 +146,10 @@ export class Search {
     spendCommon(checkpoints[0]?.states.map(({ usage }) => usage) ?? []);
   }
 
-  /** The common case of an operation that overlaps no other, and fits every state. */
+  /**
+   * Fast path for an operation that overlaps no other. Applies it and returns true if it is consistent with every
+   * state.
+   */
   #passesAlone(operation: Operation): boolean {
     if (!overwrites(operation))
       return operation.type === 'get' && this.#states.every(({ value }) => value === operation.seen);
@@ -184,7 +189,7 @@ export class Search {
     if (target === undefined) return 'passed';
     if (this.#states.some(({ must, may }) => ((must | may) & target.bit) !== 0n)) {
       const ahead = aheadOf(this.#timeline, this.#position, slots);
-      // The order of appends can only be told from a later read.
+      // Only a later read reveals the order of concurrent appends.
       const needsHorizon =
         ahead.horizon !== 'reached' && slots.some(({ operation }) => operation.type === 'append');
       const isBusy = slots.length > FEW_IN_FLIGHT && this.#timeline.resolvedTo < this.#timeline.end;
@@ -214,7 +219,7 @@ export class Search {
     return 'passed';
   }
 
-  /** Frees the slot of an answered operation, and those of unknown writes that waited only for it. */
+  /** Frees the slot of an answered operation, and the slots of unknown-outcome writes that were waiting only for it. */
   #release({ bit }: Slot): void {
     const slots: Slot[] = [];
     for (const slot of this.#slots) {

@@ -1,10 +1,10 @@
 import type { ClientEvent, ClientOperation } from '../../shared/safety/clientEvent';
 
-/** A client in one file. It has one operation at a time. */
+/** One client within one trace file. A client has at most one operation in flight. */
 export interface Session<Call> {
   readonly client: string;
   readonly file: string | undefined;
-  /** The same client name in another file. */
+  /** The next session with the same client name, from another file. */
   readonly namesake: Session<Call> | undefined;
   lastMs: number;
   waitsFor: { readonly operation: ClientOperation; readonly call: Call } | null;
@@ -14,7 +14,7 @@ export interface Session<Call> {
 export class Sessions<Call> {
   readonly #byClient = new Map<string, Session<Call>>();
 
-  /** Why this event cannot follow on the others of its client; null if it can. */
+  /** Returns why this event is inconsistent with its client's earlier events, or null if it is consistent. */
   contradiction(event: ClientEvent): string | null {
     const { type, client, atMs } = event;
     const session = type === 'called' ? this.#own(event) : this.waiting(event);
@@ -27,7 +27,7 @@ export class Sessions<Call> {
     return null;
   }
 
-  /** Files may use the same name for different clients. */
+  /** Returns or creates the event's session. Sessions are per file, as files may use one name for different clients. */
   of(event: ClientEvent): Session<Call> {
     const { client, file, atMs } = event;
     let session = this.#own(event);
@@ -39,7 +39,7 @@ export class Sessions<Call> {
     return session;
   }
 
-  /** Whose operation this event ends. After a log rotation the call is in another file. */
+  /** Finds the session whose pending operation this event ends. After log rotation, the call may be in another file. */
   waiting(event: ClientEvent): Session<Call> | undefined {
     let session = this.#own(event);
     if (session !== undefined) return session.waitsFor === null ? undefined : session;

@@ -3,8 +3,9 @@ import { decide, excerptOf, type Excerpt } from './excerpt';
 import { isSource, observes, type Operation } from './operation';
 
 /**
- * Shrinks an excerpt that is not linearizable, for as long as the budget lasts: it ends as early as possible, starts as
- * late as possible, and loses the operations that the violation does not need.
+ * Minimises a non-linearizable excerpt while the budget lasts: makes it end as early and start as late as possible,
+ * then
+ * removes the operations that the violation does not need.
  */
 export function smallestProof<O extends Operation>(proof: Excerpt<O>, budget: Budget): Excerpt<O> {
   const isViolated = (excerpt: Excerpt<O>): boolean =>
@@ -28,13 +29,13 @@ export function smallestProof<O extends Operation>(proof: Excerpt<O>, budget: Bu
       if (rest.length < operations.length && isViolated({ operations: rest, from, to })) operations = rest;
       else at += size;
     }
-    // Removing a read can free the write that it saw.
+    // Repeat until nothing changes: removing a read can make the write that it saw removable.
     size = size > 1 ? Math.ceil(size / 2) : Number(operations.length < before);
   }
   return { operations, from, to };
 }
 
-/** The first that passes a test which all later ones pass too. */
+/** Returns the first candidate that passes, by binary search. All candidates after a passing one must pass too. */
 function firstOf(candidates: readonly number[], passes: (candidate: number) => boolean): number | undefined {
   let [low, high] = [0, candidates.length];
   while (low < high) {
@@ -45,7 +46,9 @@ function firstOf(candidates: readonly number[], passes: (candidate: number) => b
   return candidates[low];
 }
 
-/** A write cannot be seen by an operation that is called after a later write has replaced it. */
+/**
+ * Returns a test of whether an operation could have seen a write. It cannot if called after the write was overwritten.
+ */
 function visibilityIn(
   operations: readonly Operation[],
   to: number,
@@ -64,7 +67,10 @@ function visibilityIn(
     isSource(write, observer, hasAppends) && observer.calledAt < (replacedAt.get(write) ?? Infinity);
 }
 
-/** Keeps the writes that a remaining operation may have seen: without them it would be blamed for their absence. */
+/**
+ * Removes the unwanted operations, except writes that a remaining operation may have seen, as removing those would
+ * create a false violation.
+ */
 function without<O extends Operation>(
   operations: readonly O[],
   unwanted: readonly O[],

@@ -2,50 +2,51 @@ import type { Budget } from './budget';
 import type { Operation, Value } from './operation';
 import { usesNoMore, type Usage } from './unknownWrites';
 
-/** The value after a part of the history that was not searched: every read fits. */
+/** Wildcard for a key's value after a skipped part of the history. It matches every read. */
 export const ANY = Symbol('any value');
-/** Stands for all values that no operation will see. */
+/** Placeholder for any value that no operation will observe. */
 export const UNSEEN = Symbol('unseen value');
 export type Held = Value | typeof ANY | typeof UNSEEN;
 
-/** An operation in flight. Sets of them are bit masks. */
+/** An operation in flight, with the bit that represents it in bit masks. */
 export interface Slot {
   readonly operation: Operation;
   readonly bit: bigint;
-  /** Those in flight that must take effect first. */
+  /** Bit mask of the operations in flight that must take effect before this one. */
   readonly after: bigint;
 }
 
-/** One way in which the history so far can have happened. */
+/** A search state: the result of one possible linearization of the history so far. */
 export interface State {
   readonly value: Held;
-  /** Operations in flight that have yet to take effect. */
+  /** Bit mask of the operations in flight that have yet to take effect. */
   readonly must: bigint;
   /**
-   * Writes in flight that can still take effect. One that is not in `must` may instead count as having happened just
-   * before a `put`, where nobody saw it. So k concurrent writes need k states, not 2^k.
+   * Bit mask of the writes in flight that can still take effect. A write that is not also in `must` may instead count
+   * as
+   * having happened, unobserved, just before a `put`. This lets k concurrent writes use k states instead of 2^k.
    */
   readonly may: bigint;
   readonly usage: Usage;
-  /** The total of `usage`. */
+  /** Total number of writes of unknown outcome that this state has used. */
   readonly cost: number;
 }
 
-/** States of which none dominates another. */
+/** A set of search states that drops any state dominated by another. */
 export class StateSet {
   readonly #byValue = new Map<Held, State[]>();
   readonly #budget: Budget;
   readonly #isGreedy: boolean;
-  /** False once a state was dropped that might have led further. */
+  /** False once the set has dropped a state that might have led to a valid order. */
   isExact = true;
 
-  /** @param isGreedy compare only how many unknown writes states have used, not which */
+  /** @param isGreedy whether to compare only how many unknown-outcome writes states have used, not which */
   constructor(budget: Budget, isGreedy: boolean) {
     this.#budget = budget;
     this.#isGreedy = isGreedy;
   }
 
-  /** @returns false if the set already covers it */
+  /** Adds a state. @returns false if an existing state dominates it */
   add(state: State): boolean {
     const others = this.#byValue.get(state.value) ?? [];
     this.#budget.left -= others.length >>> 2;
@@ -62,7 +63,7 @@ export class StateSet {
     return all;
   }
 
-  /** Can `a` be continued in every way that `b` can? They have the same value. */
+  /** Whether state `a` allows every continuation that `b` does. Both must have the same value. */
   #dominates(a: State, b: State): boolean {
     if (a.cost > b.cost || (a.must & b.must) !== a.must || (a.may & b.may) !== b.may) return false;
     if (!this.#isGreedy) return usesNoMore(a.usage, b.usage);
@@ -71,7 +72,9 @@ export class StateSet {
   }
 }
 
-/** The `count` states that are most likely to go on: few unknown writes used, then little left to do. */
+/**
+ * Returns the `count` most promising states: fewest unknown-outcome writes used, then fewest operations outstanding.
+ */
 export function best(states: readonly State[], count: number): State[] {
   return states
     .map((state) => ({ state, left: state.must.toString(2).replaceAll('0', '').length }))

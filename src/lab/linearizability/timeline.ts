@@ -1,31 +1,31 @@
 import type { Operation } from './operation';
 
 export interface TimelineLimits {
-  /** Steps that stay behind the search, for proofs and their evidence. */
+  /** Number of already searched steps that are retained for building proofs and evidence. */
   readonly keptSteps: number;
-  /** Steps that may wait for a pending operation, or for a read that tells the order of appends. */
+  /** Maximum number of steps buffered while waiting for a pending operation, or for a read that orders appends. */
   readonly maxWaiting: number;
 }
 
-/** The calls and answers on one key in real-time order. Each has a position, from 0. */
+/** The calls and answers on one key in real-time order. Each is a step with a zero-based position. */
 export class Timeline<O extends Operation = Operation> {
-  /** An operation appears once for its call and once for its answer. */
+  /** The retained steps. An operation appears once for its call and once for its answer. */
   #steps: O[] = [];
-  /** In call order. Lookahead uses it to pass over long runs of appends. */
+  /** All retained operations except appends, in call order, so that the lookahead can skip long runs of appends. */
   #nonAppends: O[] = [];
   readonly #limits: TimelineLimits;
   #start = 0;
   #resolvedTo = 0;
   readonly #unknownWrites: O[] = [];
   hasAppends = false;
-  /** Set when no more steps follow. */
+  /** True once no more steps will be added. */
   isFinal = false;
 
   constructor(limits: TimelineLimits = { keptSteps: Infinity, maxWaiting: Infinity }) {
     this.#limits = limits;
   }
 
-  /** The first position that is kept. */
+  /** Position of the oldest step still retained. */
   get start(): number {
     return this.#start;
   }
@@ -39,7 +39,7 @@ export class Timeline<O extends Operation = Operation> {
     return this.#resolvedTo;
   }
 
-  /** All that were called before `resolvedTo`, also before `start`. */
+  /** All writes of unknown outcome called before `resolvedTo`, including those trimmed from the timeline. */
   get unknownWrites(): readonly O[] {
     return this.#unknownWrites;
   }
@@ -52,7 +52,7 @@ export class Timeline<O extends Operation = Operation> {
     return this.#steps[position - this.#start];
   }
 
-  /** Has so much happened since `position` that the search must go on without waiting? */
+  /** Whether so many steps have been added since `position` that the search must continue without waiting. */
   isOverdue(position: number): boolean {
     return this.end - position > this.#limits.maxWaiting;
   }
@@ -69,7 +69,7 @@ export class Timeline<O extends Operation = Operation> {
     this.#steps.push(operation);
   }
 
-  /** An operation that is pending at the end, or overdue, becomes `unknown`. */
+  /** Advances `resolvedTo`. A pending operation becomes `unknown` if it is overdue or the timeline is final. */
   resolve(): void {
     for (let next = this.at(this.#resolvedTo); next !== undefined; next = this.at(this.#resolvedTo)) {
       if (next.outcome === 'pending') {
@@ -101,7 +101,7 @@ export class Timeline<O extends Operation = Operation> {
     return this.#slice(from, to).filter(({ answeredAt }, i) => answeredAt === from + i);
   }
 
-  /** Drops steps that lie far behind the search. */
+  /** Drops the steps more than `keptSteps` before `searchedTo`, once enough have accumulated. */
   trim(searchedTo: number): void {
     const position = searchedTo - this.#limits.keptSteps;
     if (position - this.#start < this.#limits.keptSteps / 2) return;

@@ -8,17 +8,17 @@ import { Sessions } from './sessions';
 import { Timeline } from './timeline';
 
 const BUDGET = 60_000_000;
-/** Steps of one key that are searched together. As many are kept behind them. */
+/** Number of a key's timeline steps searched per batch, and the number of earlier steps retained. */
 const BATCH_STEPS = 50_000;
 const MAX_OPERATIONS = 10_000_000;
 
-/** Keeps the client events of a trace, puts them in order of time at its end, and checks them key by key. */
+/** Buffers a trace's client events, then sorts them by time and checks each key for linearizability. */
 export class TracedClients {
   readonly findings: Findings;
   readonly #sessions = new Sessions<number>();
   readonly #table = new EventTable();
   readonly #order = new RealTimeOrder(this.#table);
-  /** Calls and answers. */
+  /** Event table rows of each key's calls and answers. */
   readonly #rowsByKey = new Map<string, number[]>();
   #calls = 0;
 
@@ -66,7 +66,7 @@ export class TracedClients {
     this.#order.sort(rows);
     const timeline = new Timeline<ClientRecord>({ keptSteps: BATCH_STEPS, maxWaiting: Infinity });
     const check = this.findings.newCheck(key, timeline, this.#order.runsBackwards);
-    /** By the row of their answer. */
+    /** Operations in flight, keyed by the row of their answer. */
     const inFlight = new Map<number, ClientRecord>();
     for (const row of rows) {
       const answered = inFlight.get(row);

@@ -1,14 +1,16 @@
 import { NONE, type Operation, type Value } from './operation';
 
-/** Writes of unknown outcome with the same effect. They have no deadline, so they are interchangeable. */
+/** A group of writes of unknown outcome with the same effect. They are interchangeable, since none has a deadline. */
 export interface WriteKind {
   readonly example: Operation;
   called: number;
-  /** How many every remaining state has used. */
+  /** Number of these writes that every remaining search state has already used. */
   spent: number;
 }
 
-/** How many writes of each kind a state has used. A kind that is not listed counts as its `spent`. */
+/**
+ * The number of unknown-outcome writes of each kind that a state has used. An unlisted kind defaults to its `spent`.
+ */
 export type Usage = ReadonlyMap<WriteKind, number>;
 
 export const NO_USAGE: Usage = new Map();
@@ -29,15 +31,15 @@ export function usesNoMore(a: Usage, b: Usage): boolean {
   return true;
 }
 
-/** Moves what all of these have used into `spent`, which keeps their descendants' lists short. */
+/** Moves the counts common to all the usages into each kind's `spent`, which keeps later states' maps small. */
 export function spendCommon(usages: readonly Usage[]): void {
   for (const kind of usages[0]?.keys() ?? NONE)
     kind.spent = usages.reduce((least, usage) => Math.min(least, usedOf(usage, kind)), Infinity);
 }
 
-/** The writes that may still take effect, indexed by value: thousands of timeouts cost nothing until one is read. */
+/** Writes of unknown outcome, indexed by value so that thousands of timed-out writes cost nothing until one is read. */
 export class UnknownWrites {
-  /** `put`, `delete` and `cas`, by the value that they leave. */
+  /** The `put`, `delete` and `cas` operations, keyed by the value they leave. */
   readonly #byResult = new Map<Value, WriteKind[]>();
   readonly #appends = new Map<Value, WriteKind[]>();
   readonly #resultLengths = new Set<number>();
@@ -69,7 +71,9 @@ export class UnknownWrites {
     for (const kind of this.#added.splice(size)) kind.called -= 1;
   }
 
-  /** The `put`, `delete` and `cas` whose result leads to `seen`. */
+  /**
+   * Returns the unspent `put`, `delete` and `cas` operations whose result is `seen` or, with appends, a prefix of it.
+   */
   leadingTo(seen: Value, hasAppends: boolean): readonly WriteKind[] {
     if (this.size === 0) return NONE;
     if (!hasAppends || seen === null) return available(this.#byResult.get(seen));
@@ -77,7 +81,7 @@ export class UnknownWrites {
     return [null, ...prefixes].flatMap((prefix) => available(this.#byResult.get(prefix)));
   }
 
-  /** The appends whose text stands at `offset` in `seen`. */
+  /** Returns the unspent appends whose text occurs at `offset` in `seen`. */
   appendsAt(seen: string, offset: number): readonly WriteKind[] {
     return [...this.#appendLengths]
       .filter((length) => offset + length <= seen.length)

@@ -4,9 +4,9 @@ import { LiveClients } from '../linearizability/liveClients';
 import { TracedClients } from '../linearizability/tracedClients';
 
 export interface ClientHistoryOptions {
-  /** Events are put in order of time, and checked at the `end`. Otherwise they must arrive in that order. */
+  /** If true, events are sorted by time and checked at `end`. Otherwise they must arrive in time order. */
   readonly isTrace?: boolean;
-  /** Search steps for the hard stretches of a trace. */
+  /** Limit on linearizability search steps for the hard segments of a trace. */
   readonly budget?: number;
 }
 
@@ -18,27 +18,27 @@ export class ClientHistory {
     this.#clients = isTrace ? new TracedClients(budget) : new LiveClients();
   }
 
-  /** The first ones, in the order in which they were found. */
+  /** The first violations found, in order of discovery. The list is capped. */
   get violations(): readonly Violation[] {
     return this.#clients.findings.violations;
   }
 
-  /** All that were found, listed or not. */
+  /** Total number of violations found, including those omitted from the capped list. */
   get violationCount(): number {
     return this.#clients.findings.violationCount;
   }
 
-  /** Answered operations that were searched. After `end`, every other answered operation is `undecided`. */
+  /** Number of completed operations checked. After `end`, all other completed operations count as `undecided`. */
   get checked(): number {
     return this.#clients.findings.checked;
   }
 
-  /** Operations for which neither an order nor a violation was found. */
+  /** Number of operations for which the search found neither a valid order nor a violation. */
   get undecided(): number {
     return this.#clients.findings.undecided;
   }
 
-  /** Why this event cannot follow on the others; null when it can. */
+  /** Returns why this event is inconsistent with the earlier events, or null if it is consistent. */
   contradiction(event: ClientEvent): string | null {
     return this.#clients.contradiction(event);
   }
@@ -47,7 +47,7 @@ export class ClientHistory {
     this.#clients.take(event);
   }
 
-  /** Checks what is left. Call it when no more events come. */
+  /** Checks the remaining operations. Call after the last event. */
   end(): void {
     this.#clients.end();
   }

@@ -7,11 +7,11 @@ import { countsOf, type SafetyCounts, type SafetyReport } from '../../shared/saf
 import { happeningOf, termOf, usedVoteOf } from './raftFacts';
 import { SafetyChecker } from './safetyChecker';
 
-/** What a cluster tells of itself. */
+/** The event streams of a running cluster that the safety checker subscribes to. */
 export interface SafetyFeed {
   onFact(listener: (fact: StampedFact) => void): void;
   onLog(listener: (report: LogReport) => void): void;
-  /** Called when all that a node has reported together was told. */
+  /** Subscribes to the end of each node report, after all its facts and log writes have been delivered. */
   onChange(listener: (node: NodeId) => void): void;
   onClient(listener: (event: ClientEvent) => void): void;
 }
@@ -21,14 +21,14 @@ interface Reported {
   readonly happening: RaftHappening;
 }
 
-/** Checks a running cluster from its start on. */
+/** Checks the safety properties of a running cluster, using all events since it started. */
 export class ClusterSafety {
   readonly #checker = new SafetyChecker();
-  /** Each node's own, as far as it has told of it. */
+  /** The highest current term that each node has reported. */
   readonly #terms = new Map<NodeId, Term>();
-  /** Up to this term each node's votes are known to have been on its disk. */
+  /** Per node, the highest term up to which its votes are known to have been persisted. */
   readonly #votedUpTo = new Map<NodeId, Term>();
-  /** A node reports facts and writes apart from each other: they are put in order when both are there. */
+  /** Buffered events per node. Facts and log writes arrive separately, and are sorted by time once both are in. */
   readonly #reported = new Map<NodeId, Reported[]>();
 
   constructor(feed: SafetyFeed) {
@@ -84,7 +84,7 @@ export class ClusterSafety {
     if (started) this.#take(node);
     if (appliedIndex === 0) return;
     const applied = { type: 'applied', index: appliedIndex } as const;
-    // The snapshot that it starts with may be of a term that its last process never reported.
+    // Pass no term at start-up: the node's snapshot may be from a term that its previous process never reported.
     if (started) this.#checker.take({ ...applied, node: nodeLetter(node) });
     else this.#note(node, { atMs: Infinity, happening: applied });
   }
@@ -93,13 +93,13 @@ export class ClusterSafety {
     const reported = this.#reported.get(node);
     if (reported === undefined) return;
     this.#reported.delete(node);
-    // Sorting keeps the order of those with the same time: facts come before what they made a node write.
+    // The sort is stable, so at equal times facts stay before the writes they caused.
     reported.sort((a, b) => (a.atMs < b.atMs ? -1 : a.atMs > b.atMs ? 1 : 0));
     const name = nodeLetter(node);
-    // Its term may have risen since it applied, which makes the check weaker and never wrong.
+    // The node's term may have risen since it applied the entries. That weakens the check but causes no false alarm.
     const term = this.#terms.get(node) ?? 0;
     for (const { atMs, happening } of reported) {
-      // V8 is slow to add fields to a copy, so the copied fields come last.
+      // The spread comes last, because V8 is slow to add fields to a spread copy.
       if (happening.type === 'applied') this.#checker.take({ node: name, term, ...happening });
       else if (Number.isFinite(atMs)) this.#checker.take({ node: name, atMs, ...happening });
       else this.#checker.take({ node: name, ...happening });

@@ -7,7 +7,7 @@ interface Step {
   readonly commit: Commit;
 }
 
-/** How far the log was committed by the end of each term. Commits may be added in any order. */
+/** Tracks the highest index committed by the end of each term. Commits may be added in any order. */
 export class CommitFrontier {
   readonly #maxSteps: number;
   /** Ascending in both term and index. */
@@ -30,13 +30,13 @@ export class CommitFrontier {
     if (steps.length > this.#maxSteps) steps.shift();
   }
 
-  /** The furthest commit of any term before this one. */
+  /** Returns the commit with the highest index from any term before `term`, or undefined if there is none. */
   before(term: Term): Step | undefined {
     return this.#steps[countBelow(this.#steps, term) - 1];
   }
 }
 
-/** How many of these, which are in order of term, have a lower one. */
+/** Counts the items with a term below `term`, by binary search. The items must be sorted by term. */
 export function countBelow(sorted: readonly { readonly term: Term }[], term: Term): number {
   let [low, high] = [0, sorted.length];
   while (low < high) {

@@ -13,9 +13,9 @@ export interface Commit extends Told<RaftEventOf<'applied'>> {
 }
 
 export interface AppliedEntry {
-  /** The copy that `commit` applied. */
+  /** The copy of the entry held by the node whose `applied` event is `commit`. */
   entry: LogEntry;
-  /** The one with the lowest `latestTerm`. */
+  /** The commit of this entry with the lowest `latestTerm`. */
   commit: Commit;
   /** The lowest `earliestTerm` of all commits of this entry. */
   earliestTerm: Term;
@@ -54,14 +54,14 @@ export class CommittedLog {
     return term;
   }
 
-  /** In order of index. */
+  /** Yields all retained applied entries in index order. */
   *all(): Generator<AppliedEntry> {
     for (const first of this.#applied.values())
       for (let each: AppliedEntry | undefined = first; each !== undefined; each = each.next)
         if (each.entry.index > this.forgottenTo) yield each;
   }
 
-  /** @param isRepeat the node has applied this index before, as it does after a restart */
+  /** Records that a node applied an entry. @param isRepeat whether it applied this index before, as after a restart */
   apply(entry: LogEntry, commit: Commit, isRepeat: boolean): void {
     if (entry.index <= this.forgottenTo) return;
     const first = this.at(entry.index);
@@ -80,7 +80,7 @@ export class CommittedLog {
     if (other !== undefined) this.#report(other, entry, commit);
   }
 
-  /** Narrows the term in which an applied entry was committed. */
+  /** Tightens the bounds on the term in which an applied entry was committed. */
   date(entry: LogEntry, commit: Commit): void {
     const applied = this.#find(entry);
     if (applied === undefined) return;

@@ -4,7 +4,7 @@ import { evidence, type Told } from './evidence';
 import { forgetOldest, type ServerRecord } from './serverRecord';
 import type { ViolationList } from './violationList';
 
-/** Of a live cluster, the terms whose leader and whose votes are remembered. */
+/** Number of recent terms whose leader is remembered for a live cluster. `MAX_VOTES` does the same for votes. */
 const MAX_LEADERS = 10_000;
 const MAX_VOTES = 1000;
 
@@ -40,7 +40,7 @@ export class Elections {
     }
   }
 
-  /** "At most one leader can be elected in a given term." */
+  /** Checks Election Safety: "At most one leader can be elected in a given term." */
   elect(election: Told<RaftEventOf<'becameLeader'>>, servers: ReadonlyMap<string, ServerRecord>): void {
     const { term, node } = election.event;
     const other = this.#leaders.get(term);

@@ -10,7 +10,7 @@ export interface Told<E extends RaftEvent = RaftEvent> {
 
 export const NO_ENTRIES: EntryMarks = { terms: [], digests: [] };
 
-/** The event of `change`, reduced to these entries. */
+/** Rebuilds the event behind a log change, with only the given entries. */
 export function changeEvent(change: LogChange, fromIndex: LogIndex, marks: EntryMarks): Told {
   const { type, node, order, atMs, file, line } = change;
   const origin: EventOrigin = {
@@ -39,14 +39,15 @@ export function writesOf(first: LogEntry, second: LogEntry): Told[] {
   return [changeEvent(second.writtenBy, first.index, marks)];
 }
 
-/** A node that starts from a snapshot: it stands for entries that do not matter to a violation. */
+/** Creates a `started` event with a snapshot up to `afterIndex`, to replace entries irrelevant to a violation. */
 export function startAfter(node: string, afterIndex: LogIndex): RaftEvent {
   return { type: 'started', node, log: { afterIndex, ...NO_ENTRIES } };
 }
 
 /**
- * Events as a trace that can be checked alone.
- * @param fromIndex the first entry that matters
+ * Turns the events that show a violation into a minimal trace that can be checked on its own.
+ *
+ * @param fromIndex index of the first relevant entry; earlier entries are replaced by a snapshot
  */
 export function evidence(shownBy: readonly Told[], fromIndex: LogIndex = 1): RaftEvent[] {
   const events = shownBy.toSorted((a, b) => a.order - b.order).map(({ event }) => event);

@@ -2,7 +2,7 @@ import type { LogIndex } from '../../shared/basics/ids';
 
 const PAGE_SIZE = 1024;
 
-/** Values by log index. Snapshots leave gaps of any size, which take no memory. */
+/** A sparse table of values by log index. Gaps of any size, as left by snapshots, use no memory. */
 export class IndexTable<T> {
   readonly #pages = new Map<number, (T | undefined)[]>();
   #forgottenTo: LogIndex = 0;
@@ -22,7 +22,7 @@ export class IndexTable<T> {
     page[index % PAGE_SIZE] = value;
   }
 
-  /** In order of index. */
+  /** Yields the values in index order. */
   *values(): Generator<T> {
     for (const [, page] of [...this.#pages].sort(([a], [b]) => a - b))
       for (const value of page) if (value !== undefined) yield value;

@@ -17,9 +17,10 @@ interface Overwrite {
 }
 
 /**
- * "A leader never overwrites or deletes entries in its log; it only appends new entries."
+ * Checks Leader Append-Only: "A leader never overwrites or deletes entries in its log; it only appends new entries."
  *
- * In a trace without `steppedDown` events, a deposed leader's log may be truncated by its successor, or overwritten with
+ * In a trace without `steppedDown` events, a deposed leader's log may be truncated by its successor, or overwritten
+ * with
  * older entries. Such a write is a violation only if the node then acts in its old term, or if no later term exists.
  */
 export class LeaderAppendOnly {
@@ -33,7 +34,7 @@ export class LeaderAppendOnly {
     this.#isTrace = isTrace;
   }
 
-  /** Call before the server's log changes. */
+  /** Checks whether a write overwrites a leader's entries. Call before applying the write to the server's log. */
   write(server: ServerRecord, write: Write): void {
     const { leads: election, log } = server;
     if (election === null) return;
@@ -42,7 +43,7 @@ export class LeaderAppendOnly {
     this.checked += terms.length;
     const doubtful = this.#doubtful.get(election);
     if (doubtful !== undefined) {
-      // Only the leader creates entries of its term.
+      // Only a term's leader creates entries of that term, so a new one proves that the node was still leader.
       const last = terms.length - 1;
       const had = doubtful.before.at(fromIndex + last);
       if (terms[last] === term && (had?.term !== term || had.digest !== digests[last]))
@@ -62,13 +63,17 @@ export class LeaderAppendOnly {
     return terms.at(-1) === leads.event.term && fromIndex + terms.length - 1 > log.lastIndex;
   }
 
-  /** The server reports that `term` is its current term. */
+  /** Records that `term` is the server's current term. If it led that term, a suspected overwrite is reported. */
   inTerm({ leads }: ServerRecord, term: Term): void {
     const doubtful = leads?.event.term === term ? this.#doubtful.get(leads) : undefined;
     if (doubtful !== undefined) this.#report(doubtful);
   }
 
-  /** @param mayBeDeposed whether a leader of that term can have lost its leadership without an event */
+  /**
+   * Reports the remaining suspected overwrites at the end of a trace.
+   *
+   * @param mayBeDeposed whether a leader of the given term can have lost its leadership without an event
+   */
   end(mayBeDeposed: (term: Term) => boolean): void {
     for (const overwrite of this.#doubtful.values())
       if (!mayBeDeposed(overwrite.election.event.term)) this.#report(overwrite);
@@ -97,7 +102,7 @@ export class LeaderAppendOnly {
   }
 }
 
-/** The first entry that the write replaces with another or deletes; null if there is none. */
+/** Returns the index of the first entry that the write replaces with another or deletes, or null if there is none. */
 function firstChange({ log, mayEndAt }: ServerRecord, write: RaftEventOf<'wrote'>): LogIndex | null {
   const { fromIndex, terms, digests } = write;
   const lastIndex = mayEndAt !== null && fromIndex <= mayEndAt + 1 ? mayEndAt : log.lastIndex;

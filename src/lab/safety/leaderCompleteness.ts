@@ -7,7 +7,7 @@ import { isSameEntry, LogView, type LogChange, type LogEntry } from './nodeLog';
 import type { ServerRecord } from './serverRecord';
 import type { ViolationList } from './violationList';
 
-/** Of a live cluster, the elections and the terms with a commit that are remembered. */
+/** Number of recent elections remembered for a live cluster. `MAX_TERMS` does the same for terms with a commit. */
 const MAX_LEADERS = 1000;
 const MAX_TERMS = 10_000;
 
@@ -34,20 +34,20 @@ export function leadersByTerm(leaders: readonly Leader[]): ReadonlyMap<Term, rea
 interface Missing {
   readonly index: LogIndex;
   readonly commit: Commit;
-  /** Null if the committing node has it only in a snapshot. */
+  /** The committed entry, or null if the committing node has it only in a snapshot. */
   readonly entry: LogEntry | null;
 }
 
 /**
- * "If a log entry is committed in a given term, then that entry will be present in the logs of the leaders for all
- * higher-numbered terms."
+ * Checks Leader Completeness: "If a log entry is committed in a given term, then that entry will be present in the logs
+ * of the leaders for all higher-numbered terms."
  *
- * A live cluster's leaders are checked when they are elected, and again when a commit of an earlier term arrives. Those of
- * a trace are checked at its end, and before entries are forgotten.
+ * In a live cluster, a leader is checked when it is elected, and again when a commit of an earlier term arrives. In a
+ * trace, leaders are checked at the end, and before old entries are discarded.
  */
 export class LeaderCompleteness {
   checked = 0;
-  /** A leader lacks an entry, and the events do not say whether it was committed before the leader's term. */
+  /** True if a leader lacks an entry and the events do not show whether it was committed before the leader's term. */
   isIncomplete = false;
   readonly #violations: ViolationList;
   readonly #committed: CommittedLog;
@@ -65,7 +65,7 @@ export class LeaderCompleteness {
     this.#possible = new CommitFrontier(isTrace ? Infinity : MAX_TERMS);
   }
 
-  /** Each node's are in its own order. */
+  /** The recorded elections. Those of any one node are in chronological order. */
   get leaders(): readonly Leader[] {
     return this.#leaders;
   }
@@ -79,17 +79,17 @@ export class LeaderCompleteness {
     this.#check(leader, this.#rivals(leader.log, 1, Infinity));
   }
 
-  /** The leader turns out to have discarded its log after the snapshot that it installed before its election. */
+  /** Corrects a leader's recorded log after learning that it discarded the entries following an installed snapshot. */
   endLogAt({ order }: Told, snapshotIndex: LogIndex): void {
     const leader = this.#leaders.findLast((each) => each.order === order);
     if (leader?.log.afterIndex === snapshotIndex) leader.log = new LogView(snapshotIndex, null);
   }
 
-  /** Call when the entries from `fromIndex` to `toIndex` are in the committed log. */
+  /** Records a commit. Call after adding the entries from `fromIndex` to `toIndex` to the committed log. */
   commit(commit: Commit, fromIndex: LogIndex, toIndex: LogIndex): void {
     const { earliestTerm, latestTerm } = commit;
     if (earliestTerm < latestTerm) {
-      // The node may have the entry only in a snapshot, which does not tell its term.
+      // Look up the entry's term in the committed log: the node may have it only in a snapshot, which has no term.
       const earliest = Math.max(earliestTerm, this.#committed.lowestTermAt(toIndex));
       this.#possible.add(earliest, toIndex, commit);
     }
@@ -99,7 +99,7 @@ export class LeaderCompleteness {
       if (leader.event.term > latestTerm) this.#check(leader, this.#rivals(leader.log, fromIndex, toIndex));
   }
 
-  /** Of a node that is elected again, only the entries that changed since and those that differed are compared. */
+  /** Checks all recorded leaders. For a re-elected node, compares only the entries that changed or differed before. */
   checkAll(): void {
     const previous = new Map<
       string,
@@ -127,7 +127,7 @@ export class LeaderCompleteness {
     }
   }
 
-  /** The applied entries in whose place the log has another, in order of index. */
+  /** Returns the applied entries that conflict with the log's entry at the same index, in index order. */
   #rivals(log: LogView, fromIndex: LogIndex, toIndex: LogIndex): AppliedEntry[] {
     const rivals: AppliedEntry[] = [];
     const first = Math.max(fromIndex, this.#committed.forgottenTo + 1);
@@ -180,7 +180,7 @@ export class LeaderCompleteness {
 
 function eventsOf(leader: Leader, { index, commit, entry }: Missing): Told[] {
   const { order, event } = appliedUpTo(commit, index);
-  // The events from which a missing term was derived are not part of the evidence.
+  // Make a derived term explicit, because the events it was derived from are not part of the evidence.
   const term = event.term ?? Math.max(commit.latestTerm, 1);
   const applied = { order, event: term < leader.event.term ? { ...event, term } : event };
   const had = entry === null ? { order: order - 0.5, event: startAfter(event.node, index) } : writeOf(entry);

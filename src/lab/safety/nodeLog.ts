@@ -6,7 +6,7 @@ export interface LogChange {
   readonly type: 'started' | 'wrote';
   readonly node: string;
   readonly order: number;
-  /** Its node's current term was at least this. */
+  /** Lower bound on the node's current term at the time of the change. */
   readonly term: Term;
   readonly atMs: number | undefined;
   readonly file: string | undefined;
@@ -19,7 +19,7 @@ export interface LogEntry {
   readonly term: Term;
   readonly digest: number;
   readonly writtenBy: LogChange;
-  /** Null at the start of the log, after a snapshot, and where older entries are forgotten. */
+  /** The preceding entry. Null at the start of the log, after a snapshot, or if older entries were discarded. */
   previous: LogEntry | null;
 }
 
@@ -29,7 +29,7 @@ export function isSameEntry(a: LogEntry, b: LogEntry): boolean {
 
 /** A node's log at one moment. */
 export class LogView {
-  /** Entries up to here are in a snapshot, or forgotten. */
+  /** Entries up to and including this index are in a snapshot or were discarded to save memory. */
   readonly afterIndex: LogIndex;
   readonly lastIndex: LogIndex;
   readonly #last: LogEntry | null;
@@ -42,7 +42,7 @@ export class LogView {
     this.#cursor = last;
   }
 
-  /** Takes constant time when indexes are read in descending order. */
+  /** Returns the entry at `index`, or null. Takes constant time if indexes are read in descending order. */
   at(index: LogIndex): LogEntry | null {
     if (index <= this.afterIndex || index > this.lastIndex) return null;
     let entry = this.#cursor !== null && this.#cursor.index >= index ? this.#cursor : this.#last;
@@ -51,7 +51,7 @@ export class LogView {
     return entry?.index === index ? entry : null;
   }
 
-  /** A snapshot is assumed to contain the entry. */
+  /** Whether the log lacks this entry. Entries covered by a snapshot are assumed to be present. */
   lacks(entry: LogEntry): boolean {
     const own = this.at(entry.index);
     return own === null ? entry.index > this.lastIndex : !isSameEntry(own, entry);
@@ -63,7 +63,7 @@ export class NodeLog {
   #afterIndex: LogIndex = 0;
   #entries: LogEntry[] = [];
 
-  /** Entries up to here are in a snapshot, or forgotten. */
+  /** Entries up to and including this index are in a snapshot or were discarded to save memory. */
   get afterIndex(): LogIndex {
     return this.#afterIndex;
   }
@@ -81,8 +81,9 @@ export class NodeLog {
   }
 
   /**
-   * Replaces the log from `fromIndex` on. Leading entries that the log already has keep their copies.
-   * @returns the first index that changed, or the one after the end
+   * Replaces the log from `fromIndex` on. Leading entries that the log already has keep their existing objects.
+   *
+   * @returns the first index that changed, or the index after the last entry written if none did
    */
   replaceFrom(fromIndex: LogIndex, { terms, digests }: EntryMarks, writtenBy: LogChange): LogIndex {
     if (fromIndex <= this.#afterIndex || fromIndex > this.lastIndex + 1) {
@@ -104,14 +105,14 @@ export class NodeLog {
     return changedFrom;
   }
 
-  /** A snapshot replaces the entries up to `index`, which may be beyond the end. Later entries stay. */
+  /** Replaces the entries up to `index`, which may be beyond the end, with a snapshot. Later entries are kept. */
   compactTo(index: LogIndex): void {
     if (index <= this.#afterIndex) return;
     this.#entries = this.#entries.slice(index - this.#afterIndex);
     this.#afterIndex = index;
   }
 
-  /** Releases the entries up to `index`. */
+  /** Discards the entries up to `index` so that they can be garbage collected. */
   forgetTo(index: LogIndex): void {
     const next = this.at(index + 1);
     if (next !== null) next.previous = null;

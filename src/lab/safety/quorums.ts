@@ -13,7 +13,7 @@ type Election = Told<RaftEventOf<'becameLeader'>>;
 
 export interface QuorumFacts {
   readonly servers: ReadonlyMap<string, ServerRecord>;
-  /** Nodes whose later events are missing. */
+  /** Nodes whose trace is cut off, so that their later events are missing. */
   readonly truncated: ReadonlySet<string>;
   readonly elections: readonly Leader[];
   readonly applied: Iterable<AppliedEntry>;
@@ -24,18 +24,18 @@ export interface QuorumFacts {
 type Support = 'yes' | 'no' | 'unknown';
 
 /**
- * Checks that leaders had the votes of a majority of the members, and that a majority stored each applied entry. Both are
- * decided at the end of a trace. Only members that are known not to have done so count against the implementation.
+ * Checks, at the end of a trace, that each leader had the votes of a majority and that a majority stored each applied
+ * entry. Only members known not to have voted, or not to have stored the entry, count towards a violation.
  */
 export class Quorums {
   readonly checked: Record<QuorumProperty, number> = { electionQuorum: 0, commitQuorum: 0 };
-  /** Properties for which some majority depends on missing events. */
+  /** Properties that could not be fully checked, because some majority depends on missing events. */
   readonly incomplete = new Set<QuorumProperty>();
   readonly #violations: ViolationList;
   readonly #leaders = new Set<string>();
-  /** Includes second votes in a term, which violate One Vote and not this. */
+  /** All votes cast, as `voteKey` keys. A second vote in a term counts too: it violates One Vote, not the quorum. */
   readonly #votes = new Set<string>();
-  /** Empty until a list is given. */
+  /** The cluster's voters, sorted. Empty until the options or a `started` event list them. */
   #members: readonly string[];
 
   constructor(violations: ViolationList, members: readonly string[]) {
@@ -78,7 +78,7 @@ export class Quorums {
       this.#commit(applied, facts, electionsOf.get(applied.entry.term) ?? []);
   }
 
-  /** @param anyVote undefined if the trace does not record votes */
+  /** Checks that a leader had a majority. @param anyVote any vote in the trace, or undefined if it records none */
   #election(election: Election, { servers, truncated }: QuorumFacts, anyVote: Told | undefined): void {
     const { node, term } = election.event;
     const leader = servers.get(node);
@@ -109,7 +109,7 @@ export class Quorums {
     });
   }
 
-  /** @param creators the elections of the entry's term */
+  /** Checks that a majority stored an applied entry. @param creators the elections in the entry's term */
   #commit({ entry, commit }: AppliedEntry, facts: QuorumFacts, creators: readonly Election[]): void {
     const { index, term } = entry;
     const copies = facts.copiesOf(entry);
@@ -117,7 +117,7 @@ export class Quorums {
       // A leader may replicate an entry before it logs its own write, and crash in between.
       const isCreator = creators.some(({ event }) => event.node === member);
       const write = copies.get(member)?.writtenBy;
-      // A copy that was written in a later term than the commit says nothing about the commit.
+      // A copy written in a later term than the commit is no evidence for that commit.
       if (write !== undefined)
         return isCreator || write.type === 'started' || write.term <= commit.latestTerm ? 'yes' : 'unknown';
       const server = facts.servers.get(member);
@@ -142,7 +142,7 @@ export class Quorums {
     });
   }
 
-  /** The members that did not give their support, if they rule out a majority; otherwise null. */
+  /** Returns the members known to have withheld support if they rule out a majority, otherwise null. */
   #opposition(property: QuorumProperty, supportOf: (member: string) => Support): string[] | null {
     const support = this.#members.map(supportOf);
     const half = support.length / 2;
@@ -153,7 +153,9 @@ export class Quorums {
     return isRuledOut ? against : null;
   }
 
-  /** Members without any event would count as unknown when the evidence is checked alone. */
+  /**
+   * Creates `started` events for the evidence. Without any event, these members would count as unknown in a recheck.
+   */
   #starts(nodes: readonly string[]): RaftEvent[] {
     return nodes.map((node) => ({ type: 'started', node, members: this.#members }));
   }

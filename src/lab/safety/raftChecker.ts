@@ -15,22 +15,24 @@ import { ServerRecord } from './serverRecord';
 import { UndatedCommits } from './undatedCommits';
 import { ViolationList } from './violationList';
 
-/** The properties that compare old entries. */
+/** The safety properties whose checks need old log entries. */
 const OF_ENTRIES = ['leaderAppendOnly', 'logMatching', 'leaderCompleteness', 'stateMachineSafety'] as const;
 
 export interface RaftCheckerOptions extends RetentionOptions {
-  /** Verdicts are complete only after `end`. */
+  /** Whether the events come from a recorded trace. If so, verdicts are complete only after `end`. */
   readonly isTrace?: boolean;
   /** All voters of the cluster. Implies `isTrace`. */
   readonly members?: readonly string[] | undefined;
 }
 
 /**
- * Checks the five properties of the Raft paper's Figure 3, One Vote, and, given the members, quorums.
+ * Checks the five properties of the Raft paper's Figure 3, One Vote and, if the members are known, quorums.
  *
- * The events of one server must come in their order. How those of different servers interleave does not affect a verdict:
- * a server's state follows from its own events alone, and each property compares everything that any two servers ever
- * reported. For a live cluster that is limited to recent entries and terms, and to `applied` events with a `term`.
+ * Each server's events must arrive in order, but how servers interleave does not affect a verdict: a server's state
+ * follows
+ * from its own events alone, and each property compares everything that any two servers ever reported. For a live
+ * cluster,
+ * checks are limited to recent entries and terms, and to `applied` events with a `term`.
  */
 export class RaftChecker {
   readonly #isTrace: boolean;
@@ -45,7 +47,7 @@ export class RaftChecker {
   readonly #completeness: LeaderCompleteness;
   readonly #quorums: Quorums;
   readonly #truncated = new Set<string>();
-  /** Every term that a trace names. */
+  /** Every term that occurs in the trace. Empty for a live cluster. */
   readonly #terms = new Set<Term>();
   #hasStepDowns = false;
   #hasEnded = false;
@@ -60,12 +62,12 @@ export class RaftChecker {
     this.#quorums = new Quorums(this.#violations, members ?? []);
   }
 
-  /** Capped and append-only, in order of discovery. The first violation of each property is always listed. */
+  /** A capped, append-only list of violations in order of discovery. It always has the first of each property. */
   get violations(): readonly Violation[] {
     return this.#violations.listed;
   }
 
-  /** Distinct violations, listed or not. */
+  /** Number of distinct violations, including those omitted from the capped list. */
   get violationCount(): number {
     return this.#violations.count;
   }
@@ -96,7 +98,7 @@ export class RaftChecker {
     return [...incomplete];
   }
 
-  /** Why this event cannot follow the earlier ones; null when it can. */
+  /** Returns why this event is inconsistent with the earlier events, or null if it is consistent. */
   contradiction(event: RaftEvent): string | null {
     const lastIndex = this.#servers.get(event.node)?.log.lastIndex ?? 0;
     if (event.type === 'wrote' && event.fromIndex > lastIndex + 1)
@@ -146,7 +148,7 @@ export class RaftChecker {
         this.#apply(server, { order, event });
         return;
       case 'installedSnapshot':
-        // A snapshot of more than it has applied comes from another leader.
+        // A snapshot beyond the node's applied index must come from another leader, so the node no longer leads.
         if (event.index > server.highestApplied) server.leads = null;
         this.#compact(server, event.index);
         server.mayEndAt = event.index;
@@ -161,12 +163,12 @@ export class RaftChecker {
     for (const later of votes?.keys() ?? []) if (later > term) votes?.delete(later);
   }
 
-  /** The node's later events are missing. */
+  /** Marks a node's trace as cut off, so that its later events are treated as missing. */
   truncated(node: string): void {
     this.#truncated.add(node);
   }
 
-  /** Decides what depends on the whole trace. */
+  /** Runs the checks that need the whole trace. Does nothing for a live cluster. */
   end(): void {
     if (!this.#isTrace || this.#hasEnded) return;
     this.#hasEnded = true;
@@ -199,7 +201,7 @@ export class RaftChecker {
     if (known !== undefined) return known;
     const server = new ServerRecord(event.node);
     this.#servers.set(event.node, server);
-    // Entries of term 0 are there from the beginning.
+    // A snapshot or an entry above term 0 (the initial state) shows that the node may have voted before the trace.
     const log = event.type === 'started' ? event.log : undefined;
     if (log !== undefined && (log.afterIndex > 0 || log.terms.some((term) => term > 0)))
       server.unrecordedVotesTo = Infinity;
@@ -272,7 +274,7 @@ export class RaftChecker {
     const { term } = event;
     if (term !== undefined) {
       this.#noteCurrentTerm(server, term);
-      // Its term has gone back, which dates all of its entries anew.
+      // The node's term has decreased, so process all its applied entries again with the lower term.
       if (term < server.appliedTerm) server.appliedIndex = 0;
       server.appliedTerm = term;
     }

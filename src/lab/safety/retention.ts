@@ -1,11 +1,11 @@
 import type { LogIndex } from '../../shared/basics/ids';
 import type { ServerRecord } from './serverRecord';
 
-/** The committed entries that are kept for servers that are behind. */
+/** Default limit on the committed entries retained to check servers that lag behind. */
 const KEPT_ENTRIES = 100_000;
-/** Entries are forgotten this many at a time, and at least this many are kept. */
+/** Minimum number of old entries discarded at a time, and the number kept behind the slowest server. */
 const FORGOTTEN_AT_ONCE = 2048;
-/** Of a trace, nothing is forgotten until its nodes have written this many entries in all: some 600 MB. */
+/** When checking a trace, no entry is discarded until all nodes together have written this many (about 600 MB). */
 const WHOLE_TRACE_ENTRIES = 2_000_000;
 
 export interface RetentionOptions {
@@ -13,9 +13,11 @@ export interface RetentionOptions {
   readonly wholeTraceEntries?: number;
 }
 
-/** Decides which entries are forgotten to bound memory, and notices when that leaves something unchecked. */
+/**
+ * Decides which old entries the safety checker discards to bound memory, and detects when that leaves events unchecked.
+ */
 export class Retention {
-  /** An event concerned entries that were already forgotten. */
+  /** True if an event referred to entries that had already been discarded. */
   hasMissed = false;
   readonly #keptEntries: number;
   #writesLeft: number;
@@ -37,12 +39,15 @@ export class Retention {
     this.#writesLeft -= entries;
   }
 
-  /** An event must be compared with the entries from `index` on. */
+  /** Records that a check needs the entries from `index` on, setting `hasMissed` if any were discarded. */
   needs(index: LogIndex): void {
     this.hasMissed ||= index <= this.#forgottenTo;
   }
 
-  /** Up to where to forget now: what all servers have applied, and what is far behind the newest committed entry. */
+  /**
+   * Returns the index up to which to discard entries now, or null. Entries are discarded once all servers have applied
+   * them, or once they are far behind the newest committed entry.
+   */
   due(servers: Iterable<ServerRecord>): LogIndex | null {
     if (this.#writesLeft > 0) return null;
     let [lowest, highest] = [Infinity, 0];
@@ -51,7 +56,7 @@ export class Retention {
       highest = Math.max(highest, highestApplied);
     }
     const index = Math.max(lowest - FORGOTTEN_AT_ONCE, highest - this.#keptEntries);
-    // Each time, the entries that stay are moved.
+    // Discard only in large steps, because each step copies the remaining entries.
     if (index - this.#forgottenTo < Math.max(FORGOTTEN_AT_ONCE, (highest - index) / 8)) return null;
     this.#forgottenTo = index;
     return index;

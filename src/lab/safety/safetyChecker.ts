@@ -7,17 +7,17 @@ import { ClientHistory } from './clientHistory';
 import { RaftChecker } from './raftChecker';
 
 export interface SafetyOptions {
-  /** Events come from files, and verdicts are needed only after `end`. Otherwise they come from a running cluster. */
+  /** True if events come from files and verdicts are needed only after `end`; false for a running cluster. */
   readonly isTrace?: boolean;
-  /** All voters of the cluster. Quorums are then checked, at `end`. */
+  /** All voters of the cluster. If given, quorums are checked at `end`. */
   readonly members?: readonly string[] | undefined;
 }
 
-/** Checks all properties: those of Raft, and what clients see. */
+/** Checks Raft's safety properties and the linearizability of client operations. */
 export class SafetyChecker {
   readonly #raft: RaftChecker;
   readonly #clients: ClientHistory;
-  /** Those of Raft and of clients, in order of discovery. */
+  /** Raft and linearizability violations, in order of discovery. */
   readonly #violations: Violation[] = [];
   #listedOfRaft = 0;
   #listedOfClients = 0;
@@ -40,29 +40,31 @@ export class SafetyChecker {
     };
   }
 
-  /** Why this event cannot follow on the others; null when it can. */
+  /** Returns why this event is inconsistent with the earlier events, or null if it is consistent. */
   contradiction(event: RaftEvent | ClientEvent): string | null {
     return 'node' in event ? this.#raft.contradiction(event) : this.#clients.contradiction(event);
   }
 
-  /** Events of one server must come in their order, those of clients in order of time. */
+  /**
+   * Checks one event. Each server's events must arrive in order, and client events in time order unless from a trace.
+   */
   take(event: RaftEvent | ClientEvent): void {
     if ('node' in event) this.#raft.take(event);
     else this.#clients.take(event);
     this.#collect();
   }
 
-  /** The node's later events are missing, so votes and writes that it does not report are not blamed. Call before `end`. */
+  /** Marks a node's trace as cut off, so that its missing votes and writes cause no violation. Call before `end`. */
   truncated(node: string): void {
     this.#raft.truncated(node);
   }
 
-  /** A server's votes of later terms do not bind it: they may have been lost in a crash before they were sent. */
+  /** Discards a node's votes in terms after `term`, which a crash may have lost before they were persisted and sent. */
   forgetVotesAfter(node: string, term: Term): void {
     this.#raft.forgetVotesAfter(node, term);
   }
 
-  /** Call when no more events come: decides what depends on the whole trace, and what clients still wait for. */
+  /** Runs the checks that need the whole trace, and checks pending client operations. Call after the last event. */
   end(): void {
     this.#raft.end();
     this.#clients.end();

@@ -3,47 +3,47 @@ import type { RaftEventOf } from '../../shared/safety/raftEvent';
 import type { Told } from './evidence';
 import { NodeLog, type LogChange } from './nodeLog';
 
-/** What one server's own events say about it. Nothing here depends on another server, or on the reading order. */
+/** A server's state as derived from its own events. It does not depend on other servers or on how events interleave. */
 export class ServerRecord {
   readonly name: string;
   readonly log = new NodeLog();
-  /** Its first vote in each term. */
+  /** The server's first vote in each term. */
   readonly votes = new Map<Term, Told<RaftEventOf<'voted'>>>();
-  /** The highest term in its events and entries. Its current term is at least this. */
+  /** The highest term in the server's events and entries: a lower bound on its current term. */
   term: Term = 0;
-  /** Set while it leads. */
+  /** The server's `becameLeader` event while it is leader, otherwise null. */
   leads: Told<RaftEventOf<'becameLeader'>> | null = null;
   lastStart: Told<RaftEventOf<'started'>> | null = null;
   /** The last event that removed entries. */
   lastRemoval: LogChange | null = null;
-  /** The first index that changed since it last became leader. */
+  /** The lowest log index that changed since the server last became leader. */
   changedFrom: LogIndex = 1;
-  /** Its current log is applied up to here. */
+  /** Index up to which the server's current log has been applied. */
   appliedIndex: LogIndex = 0;
-  /** The term of its last `applied` event that had one. */
+  /** The term of the server's last `applied` event that had a term. */
   appliedTerm: Term = 0;
   highestApplied: LogIndex = 0;
   highestSnapshot: LogIndex = 0;
   /**
-   * It installed a snapshot up to here, and has not yet shown whether it kept the later entries (§7). Those stay in `log`
-   * until it does.
+   * Last index of an installed snapshot, while it is unknown whether the server kept the later entries (§7); otherwise
+   * null. Those entries stay in `log` until an event settles the question.
    */
   mayEndAt: LogIndex | null = null;
-  /** In terms up to this one it may have voted before its first event. */
+  /** The highest term in which the server may have voted before its first recorded event. */
   unrecordedVotesTo: Term = 0;
 
   constructor(name: string) {
     this.name = name;
   }
 
-  /** It is in this term or a later one, so it does not lead an earlier one. */
+  /** Records that the server is in `term` or later, which ends its leadership of any earlier term. */
   reach(term: Term): void {
     this.term = Math.max(this.term, term);
     if (this.leads !== null && this.leads.event.term < term) this.leads = null;
   }
 }
 
-/** Bounds a collection whose oldest key is first. */
+/** Deletes the oldest key of a Map or Set if its size exceeds `limit`. */
 export function forgetOldest<K>(keys: Map<K, unknown> | Set<K>, limit: number): void {
   if (keys.size <= limit) return;
   for (const key of keys.keys()) {

@@ -10,15 +10,15 @@ export interface UndatedCommit {
   readonly commit: Commit;
   readonly fromIndex: LogIndex;
   readonly toIndex: LogIndex;
-  /** The entry at `toIndex`; null if it is in a snapshot. */
+  /** The entry at `toIndex`, or null if it is in a snapshot. */
   readonly last: LogEntry | null;
-  /** The term that its node led, by its own account. */
+  /** The term in which the applying node last reported being leader, or null if it was not leading. */
   readonly ledTerm: Term | null;
 }
 
 export interface TraceSummary {
   readonly leaders: readonly Leader[];
-  /** Every term that an event or entry names; null if events are known to be missing. */
+  /** Every term that occurs in an event or entry, or null if events are known to be missing. */
   readonly terms: ReadonlySet<Term> | null;
   readonly hasStepDowns: boolean;
 }
@@ -32,7 +32,7 @@ export interface TraceSummary {
  * - the highest term of the trace whose leader can have committed the entry, because it is not known to lack it.
  */
 export class UndatedCommits {
-  /** Each node's, until it reports a term. */
+  /** Commits without a term, per node, held until that node next reports its term. */
   readonly #open = new Map<string, UndatedCommit[]>();
   readonly #bounded: { readonly commits: readonly UndatedCommit[]; readonly bound: Term }[] = [];
 
@@ -47,7 +47,7 @@ export class UndatedCommits {
     else open.push(undated);
   }
 
-  /** The server reports that `term` is its current term. */
+  /** Records that `term` is the server's current term, which is an upper bound for its earlier commits. */
   inTerm(server: ServerRecord, term: Term): void {
     const commits = this.#open.get(server.name);
     if (commits === undefined || term < server.term) return;
@@ -55,7 +55,7 @@ export class UndatedCommits {
     this.#bounded.push({ commits, bound: term });
   }
 
-  /** Each commit with its `latestTerm`. */
+  /** Yields each commit with the derived upper bound as its `latestTerm`. */
   *dated({ leaders, terms, hasStepDowns }: TraceSummary): Generator<UndatedCommit> {
     const groups = [
       ...this.#bounded,
@@ -67,7 +67,7 @@ export class UndatedCommits {
       .sort((a, b) => a - b)
       .map((term) => ({ term, elected: leadersOf.get(term) }));
     for (const { commits, bound } of groups) {
-      // `LogView` reads fastest backwards.
+      // Iterate in reverse, because `LogView` is fastest with descending indexes.
       for (const undated of commits.toReversed()) {
         const { commit, last, ledTerm } = undated;
         let latest = hasStepDowns && ledTerm !== null ? Math.min(bound, ledTerm) : bound;

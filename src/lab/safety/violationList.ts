@@ -1,36 +1,40 @@
 import type { SafetyProperty, Violation } from '../../shared/safety/violation';
 import { forgetOldest } from './serverRecord';
 
-/** One defect shows in many places. Beyond this many, only the first violation of each property is listed. */
+/**
+ * Cap on listed violations, as one defect can cause many. Beyond it, only each property's first violation is listed.
+ */
 const MAX_LISTED = 20;
-/** Violations that are remembered to recognize their repetitions. */
+/** Maximum number of violation keys remembered for deduplication. */
 const MAX_KNOWN = 100_000;
 
-/** The violations of Raft's properties. The list is capped, the counts are not. */
+/** Collects violations of Raft's safety properties. The list is capped, but the counts are not. */
 export class ViolationList {
   readonly #listed: Violation[] = [];
   readonly #known = new Set<string>();
   readonly #occurrences: Partial<Record<SafetyProperty, number>> = {};
   #count = 0;
 
-  /** Append-only, in order of discovery. */
+  /** The listed violations, in order of discovery. The array is append-only. */
   get listed(): readonly Violation[] {
     return this.#listed;
   }
 
-  /** Distinct violations, listed or not. */
+  /** Number of distinct violations, including those omitted from the capped list. */
   get count(): number {
     return this.#count;
   }
 
-  /** Includes repetitions. */
+  /** Number of violations per property, including repeats of the same violation. */
   get occurrences(): Partial<Record<SafetyProperty, number>> {
     return { ...this.#occurrences };
   }
 
   /**
-   * @param key the same for repetitions of a violation, such as further entries of a log that has diverged
-   * @param describe called only if the violation is listed
+   * Records a violation.
+   *
+   * @param key deduplication key, equal for repeats such as further entries of a diverged log
+   * @param describe builds the details; called only if the violation is listed
    */
   add(property: SafetyProperty, key: string, describe: () => Omit<Violation, 'property'>): void {
     const before = this.#occurrences[property] ?? 0;
