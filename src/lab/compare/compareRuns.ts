@@ -25,7 +25,7 @@ import { differenceInWords, haveLikeDowntimes } from './differenceInWords';
 
 const STEPS = 400;
 const NOT_COMPARED: Estimate = { value: null, low: null, high: null };
-/** Of the bootstrap: the same comparison says the same. */
+/** Fixed bootstrap seed, so that comparisons are reproducible. */
 const SEED = 1;
 
 interface Loaded {
@@ -34,8 +34,7 @@ interface Loaded {
 }
 
 /**
- * Runs beside each other, and each against the baseline. A capped trial is known to be longer than its cap, and counts
- * as longer than everything.
+ * Loads runs side by side and compares each with the baseline. Capped trials count as longer than all others.
  *
  * @throws LabError `no-such-run`, `bad-file`
  */
@@ -68,7 +67,7 @@ async function load(
   const reading =
     folders.length > 1 ? pooledDigest(folders) : digestOfRun(runFolderOf(runsFolder, run.runId));
   const digest = await reading.catch((error: unknown) => {
-    // Say which of the runs cannot be read.
+    // Make sure that the error message names the run that cannot be read.
     const [damage] = damageInWords([run]);
     if (damage === undefined || !(error instanceof LabError) || error.message.includes(run.runId))
       throw error;

@@ -3,7 +3,7 @@ import { count, duration, percent } from '../../shared/basics/format';
 import type { ComparedRun, Estimate, RunDifference } from '../../shared/results/runs/comparison';
 import { countedElections } from '../../shared/results/metrics';
 
-/** How a run differs from the baseline, one sentence for each thing compared. Its name is above them. */
+/** Describes how a run differs from the baseline, in one sentence per metric. The sentences omit the run's name. */
 export function differenceInWords(
   { medianMs, splitVoteRate, spuriousRatio, ks }: Omit<RunDifference, 'words' | 'ksWords'>,
   run: ComparedRun,
@@ -33,12 +33,12 @@ function distributionsInWords(ks: RunDifference['ks'], capped: number, n: string
   return `The downtime distributions ${verdict} (KS ${distance.toFixed(3)}, 5% limit ${limit.toFixed(3)}).`;
 }
 
-/** Do both have downtimes of the same meaning: of an outage that every trial has, or of one that none need have? */
+/** Whether two runs' downtimes are comparable: either both kinds of trial force an election, or neither does. */
 export function haveLikeDowntimes(a: Pick<ComparedRun, 'kind'>, b: Pick<ComparedRun, 'kind'>): boolean {
   return KIND_TRAITS[a.kind].elects === KIND_TRAITS[b.kind].elects;
 }
 
-/** Why two runs' downtimes are not compared, or null. */
+/** Returns a sentence explaining why two runs' downtimes are not compared, or null if they are. */
 function whyDowntimeIsNotCompared(run: ComparedRun, base: ComparedRun): string | null {
   if (!haveLikeDowntimes(run, base)) {
     const many = ({ kind }: ComparedRun) => KIND_WORDS[kind].trial[1];
@@ -70,7 +70,7 @@ function inWords(
   return `${subject} is ${unit(Math.abs(value))} ${value < 0 ? less : more} (95% CI ${between(unit(from), unit(to))}).`;
 }
 
-/** `9.9 to 17.4 percentage points`: a shared unit is written once. */
+/** Formats a range, writing a shared unit only once: `9.9 to 17.4 percentage points`. */
 function between(from: string, to: string): string {
   const unit = to.slice(to.indexOf(' '));
   return `${from.endsWith(unit) ? from.slice(0, -unit.length) : from} to ${to}`;
@@ -80,12 +80,12 @@ function signed(value: number, unit: (size: number) => string): string {
   return `${value < 0 ? '−' : '+'}${unit(Math.abs(value))}`;
 }
 
-/** A difference of two percentages is in percentage points. */
+/** Formats a difference between two proportions in percentage points. */
 function points(share: number): string {
   return `${percent(share).slice(0, -1)} percentage points`;
 }
 
-/** How often elections began without need, in one sentence; none where a run was not watched for them. */
+/** Compares two runs' spurious election rates in one sentence. Returns [] if either run did not count them. */
 function spuriousInWords(
   { value, low, high }: Estimate,
   { spurious: a }: Pick<ComparedRun, 'spurious'>,

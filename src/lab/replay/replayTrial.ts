@@ -8,10 +8,10 @@ import { kindOf } from '../../node/transport/outbound';
 import { simulateTrial, type Simulation } from '../simulation/simulateTrials';
 import type { Tracer } from '../simulation/trialSimulator';
 
-/** How much is shown before the disturbance, in heartbeat intervals, and after the recovery, ms. */
+/** Length of the timeline shown before the disturbance, in heartbeat intervals. */
 const HEARTBEATS_BEFORE = 1.5;
 const AFTER_MS = 20;
-/** The most messages of an observation that are shown, evenly chosen. */
+/** Maximum number of messages in a replayed trial's timeline. Beyond it, messages are sampled evenly. */
 const MOST_MESSAGES = 20_000;
 
 /**
@@ -87,7 +87,7 @@ class Collector implements Tracer {
     return Math.max(this.facts.at(-1)?.atMs ?? 0, this.disturbances.at(-1)?.atMs ?? 0);
   }
 
-  /** In order of sending. */
+  /** Returns the collected messages, ordered by send time. */
   messages(): TracedMessage[] {
     return this.#sent
       .map(({ message, sentMs, arrivesMs }) => {
@@ -97,7 +97,9 @@ class Collector implements Tracer {
       .sort((a, b) => a.sentMs - b.sentMs);
   }
 
-  /** When what arrives then is read: never by a dead server, by a paused one when it goes on. */
+  /**
+   * Returns when a node reads a message arriving at `arrivesMs`: on resuming if it is paused, or null if it never does.
+   */
   #readAt(node: NodeId, arrivesMs: number): number | null {
     if (arrivesMs === Infinity) return null;
     const own = this.disturbances.filter((disturbance) => disturbance.node === node);

@@ -21,11 +21,12 @@ export interface TraceFolders {
 }
 
 /**
- * All that happened in one trial of a run, or of a sweep's cell: a simulated one is played again, of real nodes it is
- * what was kept.
+ * Returns the trace of one trial of a run or sweep cell. A simulated trial is replayed; a real trial's trace is loaded
+ * from disk.
  *
- * @throws LabError `no-such-run` when there is no such run, or nothing of that trial was kept; `bad-argument` when a
- *   simulated run has no such trial; `unsupported` when that one, played again, is another
+ * @throws LabError `no-such-run` if the run or the stored trace does not exist; `bad-argument` if a simulated run has
+ * no
+ *   such trial; `unsupported` if the replay differs from the stored result
  */
 export async function traceTrial(folders: TraceFolders, request: TraceRequest): Promise<TrialTrace> {
   const { runsFolder, runId } = runOf(folders, request);
@@ -42,7 +43,7 @@ export async function traceTrial(folders: TraceFolders, request: TraceRequest): 
   return trace;
 }
 
-/** The trials on real nodes whose traces were kept. */
+/** Lists the numbers of the trials on real nodes that have a stored trace. */
 export async function tracedTrials(folders: TraceFolders, of: TrialsOf): Promise<number[]> {
   const { runsFolder, runId } = runOf(folders, of);
   return await listTraces(runsFolder, runId);
@@ -67,10 +68,10 @@ export async function splitVoteTrials(folders: TraceFolders, of: TrialsOf): Prom
   return found.slice(0, MAX_SPLIT_VOTES);
 }
 
-/** All fields but the run's id: a copied run has another. */
+/** The trial fields that a replay must reproduce: all except the run id, which changes when a run is copied. */
 const COMPARED_FIELDS = trialRecordSchema.omit({ runId: true }).keyof().options;
 
-/** Is it the trial of this row? Columns that are newer than the row are null, and do not count. */
+/** Whether a replayed trial matches its stored row. Null columns, such as those newer than the row, are ignored. */
 function isAsWritten(replayed: TrialRecord, written: TrialRecord): boolean {
   const again = asWritten(replayed);
   return COMPARED_FIELDS.every((field) => written[field] === null || written[field] === again[field]);

@@ -2,9 +2,9 @@ import type { Block, Fact, Table, Value } from '../../shared/blocks/blocks';
 import { figureSvg } from '../../shared/figures/figureSvg';
 import { html, trusted, type Content } from './markup';
 
-/** Draws blocks for an HTML report. The style numbers figures and tables. */
+/** Renders report blocks as HTML. Figures and tables are numbered by the style sheet. */
 
-/** The heading of a row may wrap from this many characters on. */
+/** Row headings longer than this many characters may wrap. */
 const LONG_HEADING = 26;
 
 /** @param isNested whether the block is inside a section */

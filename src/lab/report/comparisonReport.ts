@@ -9,13 +9,13 @@ import { GLOSSARY } from './glossary';
 import { shellLine } from './measureCommand';
 import { dayInWords, reportPage } from './reportPage';
 
-/** The report of several runs beside each other. */
+/** The data for a report that compares several runs. */
 export interface ComparisonReport {
   readonly comparison: Comparison;
   readonly trials: ComparisonRequest['trials'];
-  /** UTC, ISO 8601. */
+  /** Creation time of the report, in UTC as ISO 8601. */
   readonly madeAt: string;
-  /** Of Raft Lab. */
+  /** Version of Raft Lab that created the report. */
   readonly version: string;
 }
 
@@ -28,7 +28,7 @@ export async function readComparisonReport(
   return { comparison: await compareRuns(runsFolder, request), trials: request.trials, ...by };
 }
 
-/** The report as a file to hand to a person. @throws LabError as `readComparisonReport` */
+/** Exports the comparison report as an HTML file. @throws LabError `no-such-run`, `bad-file` */
 export async function exportComparison(
   runsFolder: string,
   request: ComparisonRequest,

@@ -1,6 +1,6 @@
 import { facts, section } from '../../shared/blocks/blocks';
 
-/** The words a reader needs, as in docs/measuring.md. */
+/** Terms and definitions for the report's glossary, matching docs/measuring.md. */
 const WORDS: readonly (readonly [word: string, meaning: string])[] = [
   [
     'trial',

@@ -7,7 +7,7 @@ import type { RunReport } from './runReport';
 
 const MOST_FIGURES = 3;
 
-/** The numbers that answer the run's question. */
+/** Builds the top of a run's report: its main metrics and a one-sentence summary. */
 export function headline(report: RunReport): Parts<Block> {
   const { summary, file } = report;
   const { experiment } = file;
@@ -20,7 +20,7 @@ export function headline(report: RunReport): Parts<Block> {
   return [facts(rows, true), lead(inASentence(report))];
 }
 
-/** Null for a metric without a prediction. */
+/** Formats a metric's predicted value, or returns null if it has no prediction. */
 function predictedInWords(id: MetricId, { theory, agreement }: RunReport): string | null {
   const predicted = agreement?.predicted;
   if (id === 'split') {

@@ -7,7 +7,7 @@ import type { ExperimentFile } from '../runs/runFiles';
 import { measureWords, shellLine } from './measureCommand';
 import type { RunReport } from './runReport';
 
-/** How to repeat a run, and the machine that it ran on. */
+/** Builds the report section that explains how to reproduce a run and describes the machine it ran on. */
 export function repeatSection(report: RunReport): Block | null {
   const { file, imported } = report;
   const { experiment } = file;
@@ -33,7 +33,7 @@ export function repeatSection(report: RunReport): Block | null {
   );
 }
 
-/** What one may expect of trials that are run again. */
+/** Returns the end of a sentence that states how closely a rerun will match this run. */
 function whatComes(report: RunReport): string {
   const { experiment, versions } = report.file;
   if (hasUnknownSettings(report.file)) {
@@ -47,7 +47,7 @@ function whatComes(report: RunReport): string {
     : ': the version of Raft Lab that simulated it gives the same trials';
 }
 
-/** Of simulations. Another version may simulate something better, and then differently. */
+/** Returns a clause promising identical simulated trials. It names the version, as others may simulate differently. */
 export function sameToTheByte({ raftLab }: ExperimentFile['versions']): string {
   return `: with Raft Lab ${raftLab}, the trials will be byte-for-byte identical`;
 }
@@ -73,7 +73,7 @@ function utc(iso: string): string {
   return `${iso.replace('T', ' ').replace(/(\.\d+)?Z$/, '')} UTC`;
 }
 
-/** Objects and lists that hold no others take one line, where they fit. */
+/** Collapses each innermost object or array of formatted JSON onto one line, if it fits in 72 characters. */
 export function withShortLines(json: string): string {
   return json.replaceAll(/[{[]\n[^{}[\]]*[}\]]/g, (inner) => {
     const line = inner.replaceAll(/\s*\n\s*/g, ' ');

@@ -1,18 +1,22 @@
 import { escaped } from '../../shared/figures/svg';
 
-/** Text that is HTML already. Everything else is escaped on its way into it. */
+/** A string that is already HTML. The `html` template tag inserts it verbatim and escapes all other strings. */
 export class Markup {
   constructor(readonly text: string) {}
 }
 
 export type Content = Markup | string | number | null | readonly Content[];
 
-/** HTML with all values escaped: people name runs. Null is left out. */
+/**
+ * Template tag that builds HTML, escaping interpolated values such as user-chosen run names. Null values are omitted.
+ */
 export function html(fixed: TemplateStringsArray, ...values: readonly Content[]): Markup {
   return new Markup(fixed.map((part, i) => part + (i < values.length ? written(values[i]) : '')).join(''));
 }
 
-/** What our own functions have made: a figure's SVG. */
+/**
+ * Marks a string as HTML that needs no escaping. Use only for markup that Raft Lab generated, such as a figure's SVG.
+ */
 export function trusted(text: string): Markup {
   return new Markup(text);
 }

@@ -7,10 +7,10 @@ import { experimentSchema, type Experiment } from '../../shared/experiment/exper
 import { precisionWord, DEFAULT_MIN_TRIALS } from '../../shared/experiment/precision';
 import { usualSettings } from '../../shared/systems/measured';
 
-/** The experiment without any flag. */
+/** The experiment that results when no flags are given. */
 const DEFAULTS = experimentSchema.parse({});
 
-/** Parts of `electionTimeout`. */
+/** Settings that need no flag of their own, because `electionTimeout` covers them. */
 const RESTATED: readonly SettingId[] = ['electionTimeoutMin', 'electionTimeoutMax', 'timeoutWidth'];
 /** The settings that `measure` has flags for, in the order of a command line. */
 const FLAGGED: readonly SettingId[] = [
@@ -20,10 +20,10 @@ const FLAGGED: readonly SettingId[] = [
   'crash',
   'trialCap',
 ];
-/** Written even where they have their defaults. */
+/** Settings whose flags are included even if they have their default values. */
 const ALWAYS: readonly SettingId[] = ['nodes', 'electionTimeout', 'heartbeat'];
 
-/** The words of `raft-lab measure …` that do the same again; null when only a file can say it. */
+/** Returns the `raft-lab measure …` arguments that reproduce an experiment, or null if flags cannot express it. */
 export function measureWords(experiment: Experiment): readonly string[] | null {
   const { kind, name, engine, system, cluster, environment, conditions } = experiment;
   const { trials, precision, concurrency, seed } = experiment;
@@ -47,7 +47,7 @@ export function measureWords(experiment: Experiment): readonly string[] | null {
     ...(precision === null ? [] : ['--precision', precisionWord(precision)]),
     ...['--seed', String(seed)],
     ...when(concurrency !== DEFAULTS.concurrency, '--concurrency', String(concurrency)),
-    // A word that begins like a flag must follow "=".
+    // A value that starts with "-" must be attached with "=", or it would be parsed as a flag.
     ...when(name !== DEFAULTS.name, ...(name.startsWith('-') ? [`--name=${name}`] : ['--name', name])),
   ];
 }
@@ -55,22 +55,22 @@ export function measureWords(experiment: Experiment): readonly string[] | null {
 function flagWords(id: SettingId, experiment: Experiment): string[] {
   const { system } = experiment;
   const usual = system === undefined ? DEFAULTS : { ...DEFAULTS, cluster: usualSettings(system) };
-  // Another system has one election timeout, and derives the range from it.
+  // Other systems take a single election timeout and derive the range from it.
   const { read } = SETTINGS[id === 'electionTimeout' && system !== undefined ? 'electionTimeoutMin' : id];
   const value = read(experiment);
-  // Fast mode flushes only when the durability is stated.
+  // Fast mode flushes writes only if the durability is given explicitly.
   const isNeeded = ALWAYS.includes(id) || (id === 'durability' && experiment.fast === true);
   if (!isNeeded && value === read(usual)) return [];
   if (value === 'off') return [`--no-${flagOf(id)}`];
   return value === 'on' ? [`--${flagOf(id)}`] : [`--${flagOf(id)}`, value];
 }
 
-/** Thousands of samples are no command line. */
+/** Whether a distribution is too long for a command line, such as a list of thousands of samples. */
 function isLong(delay: Distribution): boolean {
   return distributionLabel(delay) !== formatDistribution(delay);
 }
 
-/** Words as a POSIX shell would be given them. */
+/** Joins arguments into a command line, quoting them for a POSIX shell where needed. */
 export function shellLine(words: readonly string[]): string {
   return words
     .map((word) => (/^[\w.,:=/@%+-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`))

@@ -9,13 +9,15 @@ export interface Report extends Partial<Pick<Labelled, 'tags' | 'note'>> {
   /** The parts of the line above the title. */
   readonly kicker: readonly string[];
   readonly title: string;
-  /** Sentences beneath the title. */
+  /** Sentences shown below the title. Null entries are skipped. */
   readonly about?: readonly (string | null)[];
   readonly blocks: Parts<Block>;
   readonly footer: string;
 }
 
-/** The page loads nothing and runs nothing. Only our style is allowed, by its digest. */
+/**
+ * The report's Content Security Policy: no requests, no scripts, and only the inline style sheet, allowed by its hash.
+ */
 const POLICY = [
   "default-src 'none'",
   `style-src 'sha256-${createHash('sha256').update(REPORT_STYLE).digest('base64')}'`,
@@ -23,7 +25,7 @@ const POLICY = [
   "form-action 'none'",
 ].join('; ');
 
-/** A self-contained page, for a browser without a network or for paper. */
+/** Renders a report as a self-contained HTML page, suitable for offline viewing and printing. */
 export function reportPage({
   kicker,
   title,
@@ -57,7 +59,7 @@ export function reportPage({
     </html> `.text;
 }
 
-/** "21 November 2026", in UTC. */
+/** Formats an ISO timestamp as a UTC date, such as "21 November 2026". */
 export function dayInWords(iso: string): string {
   return new Intl.DateTimeFormat('en-GB', { dateStyle: 'long', timeZone: 'UTC' }).format(new Date(iso));
 }

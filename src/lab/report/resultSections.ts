@@ -14,7 +14,7 @@ import { hostingFor } from '../processes/hosting';
 import { experimentSetup } from '../trial/trialContext';
 import type { RunReport } from './runReport';
 
-/** The sections that only the report of a run has: figures, and how to read them. */
+/** Builds the "Downtime" section of a run's report: the distribution's figure and its explanation. */
 
 export function downtimeSection({ summary, downtime, agreement, file }: RunReport): Block | null {
   const { spread, bandHalfWidth, beyond } = downtime;
@@ -76,7 +76,9 @@ export function termsSection({ summary, termsUsed, moreTerms }: RunReport): Bloc
   );
 }
 
-/** What clean means for this run, and what the clean trials alone show. */
+/**
+ * Builds the "Timer accuracy" section: what makes a trial clean in this run, and the results of the clean trials alone.
+ */
 export function cleanTrialsSection({ file: { experiment }, summary, shownTrials }: RunReport): Block | null {
   const { trials, clean, cleanOnly } = summary;
   const { observes, elects } = KIND_TRAITS[experiment.kind];

@@ -21,7 +21,7 @@ import { dkwHalfWidth } from '../statistics/ecdf';
 import { ascending, quantileInterval } from '../../shared/basics/quantile';
 import { summarise } from '../trial/summary';
 
-/** All that the report of a run says, before it is put into words. */
+/** The data of a run's report, before rendering. */
 export interface RunReport extends Pick<RunInfo, 'name' | 'tags' | 'note' | 'imported' | 'damage'> {
   readonly file: ExperimentFile;
   readonly summary: RunSummary;
@@ -32,20 +32,20 @@ export interface RunReport extends Pick<RunInfo, 'name' | 'tags' | 'note' | 'imp
     readonly intervals: Readonly<Record<keyof DowntimeQuantiles, QuantileInterval | null>>;
     readonly bandHalfWidth: number;
   };
-  /** At most some hundred of them, evenly chosen. */
+  /** The cumulative split vote rate over the run, at up to `MOST_RATES` evenly spaced trials. */
   readonly rates: readonly Proportion[];
-  /** By how many terms; ascending, and none left out between. */
+  /** Share of trials per number of terms used, in ascending order without gaps. */
   readonly termsUsed: readonly { readonly terms: number; readonly share: Proportion }[];
-  /** Trials that used more terms than are listed. */
+  /** Number of trials that used more terms than `termsUsed` lists. */
   readonly moreTerms: number;
-  /** In their order; at most some hundred, evenly chosen. */
+  /** The trials to plot, in order: an even sample of up to `MOST_SHOWN_TRIALS`. */
   readonly shownTrials: readonly ShownTrial[];
   readonly theory: {
-    /** That one term splits its votes, 0 to 1; null where the formula does not hold. */
+    /** Probability that a term has a split vote, 0 to 1, or null if the formula does not apply. */
     readonly splitProbability: number | null;
     readonly assumptions: readonly string[];
   } | null;
-  /** Against simulated elections; null where there is nothing to compare. */
+  /** Comparison of the run with simulated elections, or null if the run is not comparable. */
   readonly agreement: RunAgreement | null;
 }
 
@@ -57,9 +57,9 @@ const MOST_SHOWN_TRIALS = 1500;
 const MOST_TERMS = 16;
 
 /**
- * Reads a run and computes what its report says.
+ * Reads a run and computes the data of its report.
  *
- * @throws LabError `no-such-run`, or `bad-file` when its files cannot be read
+ * @throws LabError `no-such-run`, or `bad-file` if its files cannot be read
  */
 export async function readRunReport(runsFolder: string, runId: string, predict: Predict): Promise<RunReport> {
   const { file } = await openRun(runsFolder, runId);
@@ -71,8 +71,8 @@ export async function readRunReport(runsFolder: string, runId: string, predict: 
 }
 
 /**
- * The formulas know leader crashes among the lab's own nodes, all alike; what the machine adds to the latency they take
- * from its measured round trip.
+ * Returns the theoretical split vote probability, or null unless the run has leader crashes among identical built-in
+ * nodes. The latency that the machine adds is taken from its measured round trip.
  */
 async function theoryOf(
   { kind, system, cluster, environment, conditions }: Experiment,
@@ -111,7 +111,7 @@ export function runReportOf(
     imported,
     damage,
     file,
-    // Old summaries have no intervals.
+    // Summaries from older versions have no confidence intervals, so fill them in.
     summary: { downtimeIntervals: { p50: intervals.p50, p99: intervals.p99 }, ...summarised },
     downtime: {
       ...spreadWithoutTail(sortedMs, trials.length),
@@ -126,7 +126,9 @@ export function runReportOf(
   };
 }
 
-/** A single outlier must not press all other bars together. */
+/**
+ * Builds the downtime histogram and CDF. The histogram omits the far tail, so that an outlier cannot squeeze its bars.
+ */
 function spreadWithoutTail(
   sortedMs: readonly number[],
   trials: number,
@@ -150,7 +152,7 @@ function intervalsOf(sortedMs: readonly number[], capped: number, seed: number) 
   } satisfies RunReport['downtime']['intervals'];
 }
 
-/** The rate as it stood after trials along the run, the last among them. */
+/** Returns the cumulative split vote rate at evenly spaced trials, including the last. */
 function ratesOf(trials: readonly TrialRecord[]): Proportion[] {
   const wanted = new Set(thinned(trials.length, MOST_RATES));
   const rates: Proportion[] = [];
@@ -185,7 +187,7 @@ function shownTrial(trial: TrialRecord | undefined, i: number): ShownTrial[] {
   return [{ place: i + 1, downtimeMs, split: splitTerms > 0, clean }];
 }
 
-/** `length` places or fewer of 0 … n − 1, evenly chosen, the last among them. */
+/** Returns up to `length` evenly spaced indexes from 0 … n − 1, including the last. */
 function thinned(n: number, length: number): number[] {
   if (n <= length) return Array.from({ length: n }, (_, i) => i);
   return Array.from({ length }, (_, i) => Math.round(((i + 1) * n) / length) - 1);

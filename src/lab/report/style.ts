@@ -1,6 +1,6 @@
 import { darkRules } from '../../shared/figures/look';
 
-/** The report's only style: no other file is needed, and no script. Light on paper, whatever the screen is. */
+/** The report's inline style sheet, which needs no other file or script. Printing always uses the light theme. */
 export const REPORT_STYLE = `
 :root {
   color-scheme: light;

@@ -27,7 +27,7 @@ export interface SweepReport extends Pick<SweepInfo, 'name' | 'tags' | 'note' | 
   readonly data: SweepData;
 }
 
-/** @throws LabError as `loadSweep` */
+/** @throws LabError with the same codes as `loadSweep` */
 export async function readSweepReport(sweepsFolder: string, sweepId: string): Promise<SweepReport> {
   const [{ name, tags, note, damage }, file, data] = await Promise.all([
     sweepInfo(sweepsFolder, sweepId),
@@ -37,10 +37,10 @@ export async function readSweepReport(sweepsFolder: string, sweepId: string): Pr
   return { name, tags, note, damage, file, data };
 }
 
-/** With more cells than this, their table is folded. */
+/** The report's table of cells is collapsed if the sweep has more cells than this. */
 const FEW_CELLS = 60;
 
-/** The report of a sweep: a figure of each main metric, the settings, and all cells. */
+/** Renders a sweep's HTML report: a figure per main metric, the settings, and a table of all cells. */
 export function sweepReportPage({ name, tags, note, damage, file, data }: SweepReport): string {
   const { sweep, cells, trialsDone, complete, cellsDone, machines = [] } = data;
   const arrangement = arrange(sweep.axes);
