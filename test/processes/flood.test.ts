@@ -91,7 +91,7 @@ function* damaged(): Generator<Buffer> {
   for (let length = HEADER_BYTES; length < body.length; length += 1) yield signed(body.subarray(0, length));
 }
 
-it('a flood of hostile datagrams leave a running node alive and its state unchanged', async () => {
+it('a flood of hostile datagrams leaves a running node alive and its state unchanged', async () => {
   const folder = await scratchFolder();
   const walPath = join(folder.path, 'node.wal');
   const node = new NodeProcess(NODE_ENTRY);

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { parsePlaces } from '../../src/shared/delays/placesText';
 import { play } from './play';
 
-it('leader-crash: who stands and who votes wait for disks that were made slow', async () => {
+it('leader-crash: candidates and voters wait for their slow disks', async () => {
   const persist = { kind: 'fixed', ms: 30 };
   const { trials } = await play({ environment: { persist } }, { electionTimeoutMaxMs: 600 });
   for (const trial of trials) {
@@ -11,7 +11,7 @@ it('leader-crash: who stands and who votes wait for disks that were made slow', 
   }
 });
 
-it('leader-crash: in several sites the named leader crashes, and votes take as long as between their sites', async () => {
+it('leader-crash: the chosen leader crashes, and votes take the round trip between sites', async () => {
   const places = parsePlaces('ny+ny+london@100');
   const range = { electionTimeoutMinMs: 300, electionTimeoutMaxMs: 1200 };
   for (const leader of [1, 3]) {
@@ -24,7 +24,7 @@ it('leader-crash: in several sites the named leader crashes, and votes take as l
   }
 });
 
-it('cold-start: all start from disk in the terms they had, and elect a leader', async () => {
+it('cold-start: all nodes start from disk in their saved terms and elect a leader', async () => {
   const { trials } = await play({ kind: 'cold-start' });
   for (const trial of trials) {
     expect(trial).toMatchObject({ kind: 'cold-start', oldLeader: null, alive: 3, outcome: 'recovered' });

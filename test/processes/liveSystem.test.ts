@@ -18,7 +18,7 @@ afterEach(async () => {
 });
 
 it.runIf(isInstalled(etcd))(
-  'a live cluster of etcd shows roles, terms and pids, and takes crashes, pauses and cuts',
+  'a live etcd cluster shows roles, terms and pids, and supports crashes, pauses and cut links',
   async () => {
     const settings = { ...usualSettings('etcd'), electionTimeoutMinMs: 500, heartbeatMs: 50 };
     started = await startScratchCluster(await systemSpawner('etcd'), settings);
@@ -62,7 +62,7 @@ it.runIf(isInstalled(etcd))(
   },
 );
 
-it.runIf(isInstalled(etcd))('a member whose port was taken meanwhile starts again with another', async () => {
+it.runIf(isInstalled(etcd))('a member whose port has been taken restarts on another port', async () => {
   const folder = await scratchFolder();
   onTestFinished(folder.remove);
   const program = join(folder.path, 'etcd');

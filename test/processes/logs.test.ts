@@ -35,7 +35,7 @@ function shown(what: string, node: NodeId, isWanted: (log: NodeLog) => boolean):
 const has = (log: NodeLog, index: number, { command }: Pick<EntryView, 'command'>): boolean =>
   JSON.stringify(log.entries[index - 1]?.command) === JSON.stringify(command);
 
-it('a command is in all logs, and the leader knows who has it', async () => {
+it('a committed command is in all logs, and the leader knows which nodes have it', async () => {
   const leads = await leader();
   const outcome = await ask(set('1'));
   expect(outcome).toMatchObject({ status: 'committed', index: 2, term: 1, answeredBy: leads, detours: [] });
@@ -57,7 +57,7 @@ it('a command is in all logs, and the leader knows who has it', async () => {
   expect(holders.every(({ sinceMs }) => sinceMs !== null)).toBe(true);
 });
 
-it('what a cut-off leader has taken is marked as soon as another entry is committed there, and then replaced', async () => {
+it('an isolated leader’s entry is marked once another is committed at its index, then replaced', async () => {
   const old = await leader();
   await perform(cluster, { type: 'isolate', node: old });
   // The client waits for its answer in vain, and sends the command to the next leader.
@@ -77,7 +77,7 @@ it('what a cut-off leader has taken is marked as soon as another entry is commit
   expect(healed.entries[1]).toMatchObject({ command: { type: 'leader' } });
 });
 
-it('a command whose leader died with a majority is unknown', async () => {
+it('a command’s outcome is unknown if its leader crashes along with a majority', async () => {
   const leads = await leader();
   const others = cluster.servers.filter((id) => id !== leads);
   await Promise.all(others.map((node) => perform(cluster, { type: 'crash', node })));

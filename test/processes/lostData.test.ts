@@ -83,7 +83,7 @@ describe.skipIf(process.platform === 'win32')('a lab that is stopped or killed',
     },
   );
 
-  it.each(['measure', 'sweep --vary latency=1,5'])('leaves no node data: %s', async (command) => {
+  it.each(['measure', 'sweep --vary latency=1,5'])('leaves no node data behind: %s', async (command) => {
     const lab = start(`${command} --nodes 3 --concurrency 1 --trials 1000`);
     await expect.poll(() => pathsWith('/cluster-1')).not.toEqual([]);
     lab.child.kill('SIGKILL');
@@ -91,7 +91,7 @@ describe.skipIf(process.platform === 'win32')('a lab that is stopped or killed',
     expect(await pathsWith('.csv')).not.toEqual([]);
   });
 
-  it('is cleaned up by the next command if its guard died too', async () => {
+  it('is cleaned up by the next command if its guard process died too', async () => {
     const pid = endedPid();
     const data = `sweeps/2026-01-01T00-00-00Z-old/nodes/raft-lab-${pid}-abcdef`;
     shell(`mkdir -p ${data}`);
@@ -101,21 +101,21 @@ describe.skipIf(process.platform === 'win32')('a lab that is stopped or killed',
   });
 });
 
-describe.runIf(existsSync('/dev/full'))('output that cannot be written', () => {
+describe.runIf(existsSync('/dev/full'))('an output write failure', () => {
   it.each(['--version', 'help', `${SIMULATE} --json`])('gives exit code 1: %s', (line) => {
     const { status, stderr } = shell(`lab ${line} >/dev/full`);
     expect(stderr).toContain('Cannot write to standard output (ENOSPC');
     expect(status).toBe(1);
   });
 
-  it('gives exit code 1 if only its beginning fits', () => {
+  it('gives exit code 1 if only part of the output was written', () => {
     expect(shell('ulimit -f 1; lab manual >manual')).toMatchObject({
       status: 1,
       stderr: expect.stringContaining('Cannot write to standard output (EFBIG') as string,
     });
   });
 
-  it('does not end a measurement whose reader has gone', async () => {
+  it('does not end a measurement when the pipe’s reader has closed', async () => {
     const lab = start(SIMULATE);
     lab.child.stdout?.destroy();
     lab.child.stderr?.destroy();
@@ -124,7 +124,7 @@ describe.runIf(existsSync('/dev/full'))('output that cannot be written', () => {
     expect(JSON.parse(await readFile(join(folder, summary!), 'utf8'))).toMatchObject({ trials: 200 });
   });
 
-  it('leaves the previous report, and nothing else', async () => {
+  it('leaves the previous report intact and no other files', async () => {
     await writeFile(join(folder, 'report.html'), 'previous');
     const { status, stderr } = shell(`lab ${SIMULATE}; ulimit -f 1; lab report runs/* --out report.html`);
     expect(stderr).toContain('Cannot write the report');

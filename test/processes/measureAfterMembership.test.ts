@@ -95,7 +95,7 @@ async function expectValidTrials(runsFolder: string, runId: string, experiment: 
   }
 }
 
-it('partition the leader, add a node and measure at once: the new node votes with the majority', async () => {
+it('a node added just before measuring, with the leader partitioned, votes with the majority', async () => {
   const lab = await startLab();
   await lab.act({ type: 'partitionLeader' });
   const [, { cluster, conditions }] = await Promise.all([
@@ -106,7 +106,7 @@ it('partition the leader, add a node and measure at once: the new node votes wit
   expect(participants(6, conditions)).toHaveLength(5);
 });
 
-it('a leader that is cut off does not undo what its successors did to the membership', async () => {
+it('an isolated leader does not undo its successors’ membership changes', async () => {
   const lab = await startLab();
   const { members, membership, events } = lab.cluster;
   await until('all know the leader', () => members.all.every(({ status }) => status.commitIndex > 0));
@@ -137,7 +137,7 @@ it.each(EXPERIMENT_KINDS)(
   },
 );
 
-it('without A, the other nodes keep their sites, timeouts and faults; A can come back', async () => {
+it('removing A keeps the other nodes’ sites, timeouts and faults, and A can rejoin', async () => {
   const places = parsePlaces('a+b+b+c+c+a@4');
   const range = { minMs: 400, maxMs: 500 };
   const lab = await startLab({ nodes: 6, places });
@@ -155,7 +155,7 @@ it('without A, the other nodes keep their sites, timeouts and faults; A can come
   expect(await lab.measure()).toMatchObject({ cluster: { nodes: 6, places }, conditions: { down: [3] } });
 });
 
-it('a learner that is too slow to catch up is left out, and has its links back afterwards', async () => {
+it('a learner too slow to catch up is left out of a run, and its links are restored afterwards', async () => {
   const lab = await startLab({ nodes: 4 });
   await lab.act({ type: 'remove', node: 2 });
   lab.cluster.disks.setOwnDelay(2, { kind: 'fixed', ms: 60_000 });
@@ -167,7 +167,7 @@ it('a learner that is too slow to catch up is left out, and has its links back a
   expect(lab.cluster.snapshot().links).toEqual([]);
 });
 
-it('a refusal names settings by their labels', async () => {
+it('a rejected measurement names settings by their labels', async () => {
   const lab = await startLab({ nodes: 3 });
   await expect(lab.measure({ kind: 'workload' })).rejects.toThrow(
     'This cannot be measured. Client load: a workload needs clients',

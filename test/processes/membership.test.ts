@@ -32,8 +32,8 @@ function expectSafe(c: Cluster): void {
   expect(c.safety.report.violations).toEqual([]);
 }
 
-describe('servers come and go while clients write', () => {
-  it('a new node learns first, then votes, and takes over when the others are gone', async () => {
+describe('during membership changes under client writes,', () => {
+  it('a new node joins as a learner, becomes a voter, and takes over when the others are gone', async () => {
     const c = await start();
     await put(c, 'x', '1');
     await perform(c, { type: 'add', node: null });
@@ -54,7 +54,7 @@ describe('servers come and go while clients write', () => {
     expectSafe(c);
   });
 
-  it('a leader that is removed hands over, and its process ends', async () => {
+  it('a removed leader transfers leadership, and its process exits', async () => {
     const c = await start();
     await put(c, 'x', '1');
     const leader = c.members.require(c.members.leader ?? 0);
@@ -74,7 +74,7 @@ describe('servers come and go while clients write', () => {
     expectSafe(c);
   });
 
-  it('a node that has crashed is replaced, comes back from its disk, and the cluster restarts as it is', async () => {
+  it('a crashed node is replaced and returns from its disk, and a restart keeps the membership', async () => {
     const c = await start();
     await put(c, 'x', '1');
     const gone = c.members.leader === 3 ? 2 : 3;
@@ -93,7 +93,7 @@ describe('servers come and go while clients write', () => {
   });
 });
 
-it('says why a node cannot be added or removed', async () => {
+it('a rejected membership change explains why the node cannot be added or removed', async () => {
   const c = await start({ clientLoadPerSecond: 0 });
   await expect(perform(c, { type: 'add', node: 2 })).rejects.toThrow('B is already in the cluster.');
   await expect(perform(c, { type: 'add', node: 9 })).rejects.toThrow('The next node is D');

@@ -46,14 +46,14 @@ async function read(node: NodeProcess, sequence = 1): Promise<unknown> {
 }
 
 describe('one real node', () => {
-  it('carries the small form of zod alone, as it is started for every crash', async () => {
+  it('bundles only the mini build of zod, because it is restarted after every crash', async () => {
     const program = join(NODE_ENTRY, '../raftNode.cjs');
     const modules = (await readFile(program, 'utf8')).match(/node_modules\/zod\/v4\/\w+/g);
     expect(modules).toContain('node_modules/zod/v4/mini');
     expect(modules).not.toContain('node_modules/zod/v4/classic');
   });
 
-  it('leads its cluster of one, and what it acknowledged survives SIGKILL', async () => {
+  it('leads a single-node cluster, and its acknowledged writes survive SIGKILL', async () => {
     const { node: first, port } = await soleLeader();
     expect(await first.request(1, put(1, 'kept'))).toMatchObject({ ok: true });
     // One, or more where a write takes longer than the election timeout.
@@ -69,7 +69,7 @@ describe('one real node', () => {
     expect(await read(second)).toEqual({ status: 'value', value: 'kept' });
   });
 
-  it('has reported all that is on its disk when it answers what is there, as a crash may follow', async () => {
+  it('reports all durable entries before it answers a log read, because a crash may follow', async () => {
     const { node } = await soleLeader({ reporting: { intervalMs: 10_000, deadlines: false } });
     await node.request(1, put(1, 'kept'));
     node.send({ type: 'readLog', requestId: 1, fromIndex: 1, count: 10 });
@@ -78,7 +78,7 @@ describe('one real node', () => {
     expect(node.reportedIndex).toBe(durableIndex);
   });
 
-  it('§8: does not execute again, after a restart, what it executed before', async () => {
+  it('does not re-execute a command after a restart (§8)', async () => {
     const { node: first, port } = await soleLeader();
     await first.request(1, put(1, 'first'));
     await first.request(
@@ -91,7 +91,7 @@ describe('one real node', () => {
     expect(await read(second)).toEqual({ status: 'value', value: 'later' });
   });
 
-  it('cuts the torn tail of its log and says so', async () => {
+  it('truncates the torn tail of its log and reports it', async () => {
     const { node: first } = await soleLeader();
     await first.request(1, put(1, 'kept'));
     await first.kill();
@@ -101,7 +101,7 @@ describe('one real node', () => {
     expect(await readFile(walPath)).toEqual(log);
   });
 
-  it('keeps nothing with durability memory', async () => {
+  it('persists nothing with durability memory', async () => {
     const { node } = await soleLeader({ durability: 'memory', walPath: null });
     await node.request(1, put(1, 'here'));
     expect(await read(node)).toEqual({ status: 'value', value: 'here' });
@@ -110,7 +110,7 @@ describe('one real node', () => {
     expect(await read(second)).toEqual({ status: 'missing' });
   });
 
-  it('takes new timing while it runs, at the time given', async () => {
+  it('applies new timing settings at the given time while running', async () => {
     const node = forkNode();
     const slow = { ...configOf({}).timing, electionTimeoutMinMs: 50_000, electionTimeoutMaxMs: 60_000 };
     const startMs = performance.now();
@@ -124,8 +124,8 @@ describe('one real node', () => {
   });
 });
 
-describe('a leader that is asked for a heartbeat at a time', () => {
-  it('tells how late it was', async () => {
+describe('a leader asked to send a heartbeat at a given time', () => {
+  it('reports how late the heartbeat was', async () => {
     const { node } = await soleLeader();
     const atMs = monotonicMs() + 5;
     node.send({ type: 'heartbeat', atMs });
@@ -139,7 +139,7 @@ describe('a leader that is asked for a heartbeat at a time', () => {
   });
 });
 
-describe('a node that cannot go on says why and ends', () => {
+describe('a node reports a fatal error and exits', () => {
   async function failure(node: NodeProcess) {
     const { code, message } = await node.next('failed');
     expect(await node.exited).toEqual({ code: 1, signal: null });
@@ -161,7 +161,7 @@ describe('a node that cannot go on says why and ends', () => {
     expect(message).toContain(walPath);
   });
 
-  it('when it is sent what it does not understand', async () => {
+  it('when it receives a message that it does not understand', async () => {
     const node = forkNode();
     await node.next('ready');
     node.child.send({ type: 'dance' });
@@ -170,19 +170,19 @@ describe('a node that cannot go on says why and ends', () => {
 });
 
 describe('a node', () => {
-  it('ends when its lab goes', async () => {
+  it('exits when its parent lab process is gone', async () => {
     const { node } = await soleLeader();
     node.child.disconnect();
     expect(await node.exited).toEqual({ code: 0, signal: null });
   });
 
-  it('ends when told to', async () => {
+  it('exits on request', async () => {
     const { node } = await soleLeader();
     node.send({ type: 'stop' });
     expect(await node.exited).toEqual({ code: 0, signal: null });
   });
 
-  it.runIf(CAN_SIGNAL)('does not mind what a terminal sends to the whole group', async () => {
+  it.runIf(CAN_SIGNAL)('ignores signals that a terminal sends to the whole process group', async () => {
     const { node } = await soleLeader();
     node.child.kill('SIGINT');
     node.child.kill('SIGQUIT');

@@ -26,16 +26,19 @@ function spyOnSetup() {
   return started;
 }
 
-it.runIf(isInstalled(ovsdb))('OVSDB’s control socket is reached in a folder of any length', async () => {
-  const started = spyOnSetup();
-  await startIn(join('a long name '.repeat(15), 'é'.repeat(100)));
-  await expect.poll(() => started.mock.calls).toHaveLength(3);
-  await Promise.all(started.mock.results.map(({ value }) => value as Promise<void>));
-  // The setup also resolves when its member has ended.
-  expect(started.mock.calls.map(([, ended]) => ended.aborted)).toEqual([false, false, false]);
-});
+it.runIf(isInstalled(ovsdb))(
+  'OVSDB’s control socket is reachable under a folder path of any length',
+  async () => {
+    const started = spyOnSetup();
+    await startIn(join('a long name '.repeat(15), 'é'.repeat(100)));
+    await expect.poll(() => started.mock.calls).toHaveLength(3);
+    await Promise.all(started.mock.results.map(({ value }) => value as Promise<void>));
+    // The setup also resolves when its member has ended.
+    expect(started.mock.calls.map(([, ended]) => ended.aborted)).toEqual([false, false, false]);
+  },
+);
 
-it.runIf(isInstalled(ovsdb))('a member whose setup fails ends, and says why', async () => {
+it.runIf(isInstalled(ovsdb))('a member whose setup fails exits and reports the reason', async () => {
   spyOnSetup().mockRejectedValue(new Error('its control socket cannot be used'));
   const cluster = await startIn('data');
   const told: string[] = [];

@@ -3,7 +3,7 @@ import { perform } from '../../src/lab/faults/actions';
 import { resultsOf } from '../../src/shared/safety/safetyReport';
 import { startCluster, until } from './support';
 
-it('a cluster under load whose leaders are killed keeps every promise, and each was held against something', async () => {
+it('a loaded cluster whose leaders are killed passes every safety check, none of them vacuously', async () => {
   const { cluster } = await startCluster({ nodes: 3, durability: 'os', clientLoadPerSecond: 500 });
   for (let crashes = 0; crashes < 3; crashes += 1) {
     const before = cluster.safety.report.checked;

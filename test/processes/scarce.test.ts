@@ -26,20 +26,23 @@ async function under(limit: string, what: string): Promise<{ said: string; left:
   return { said: stdout, left: await readdir(path) };
 }
 
-describe.skipIf(process.platform === 'win32')('where the system gives little', () => {
+describe.skipIf(process.platform === 'win32')('under tight resource limits,', () => {
   // In the shell's blocks of 512 or 1024 bytes.
   it.each([
     ['a run', 'run', 1],
     ['a sweep', 'sweep', 1],
     ['an imported run', 'import', 40],
-  ])('of %s that cannot be written down, nothing is left', async (_, what, largestFile) => {
+  ])('%s that cannot be saved leaves no files behind', async (_, what, largestFile) => {
     const { said, left } = await under(`-f ${largestFile}`, what);
     expect(said).toMatch(/^Cannot write to .*EFBIG.* with free disk space\.$/);
     expect(left).toEqual([]);
     expect(await under('-f 10000', what)).toMatchObject({ said: 'kept', left: [expect.any(String)] });
   });
 
-  it.each(['runs', 'sweeps'])('more %s are listed than files may be open', async (what) => {
-    expect((await under('-n 100', what)).said).toBe('listed 200');
-  });
+  it.each(['runs', 'sweeps'])(
+    'all %s are listed even if they outnumber the open file limit',
+    async (what) => {
+      expect((await under('-n 100', what)).said).toBe('listed 200');
+    },
+  );
 });

@@ -34,7 +34,7 @@ describe('each shipped scenario holds on real nodes', () => {
   });
 });
 
-describe('in slow motion', () => {
+describe('in slow motion, the scenario', () => {
   it.each(['figure-8.yaml', 'random-timeouts.yaml'])('%s holds', async (file) => {
     const { cluster, setSlowMotion } = await start(shipped(file));
     await setSlowMotion(10);
@@ -43,7 +43,7 @@ describe('in slow motion', () => {
   });
 });
 
-describe('a cluster that the user takes over', () => {
+describe('a scenario cluster that the user takes over', () => {
   const WAITS_FOR_A_LEADER =
     '{ name: x, about: x, cluster: { nodes: 3 }, steps: [{ say: x, do: [{ type: await, leader: anybody }, { type: crash, node: A }] }] }';
 

@@ -105,13 +105,13 @@ async function bytesOnOneMachine(sweep: Sweep): Promise<Record<string, string>> 
   return bytesOf(log.folder);
 }
 
-describe('a sweep that machines share', () => {
+describe('a sweep distributed across machines', () => {
   it.each([
     { stop: { trials: 300 } },
     { stop: { halfWidth: 0.05, minTrials: 100, maxTrials: 2000 } },
     // At 260 ms, a leader lasts in some trials.
     { axes: [{ parameter: 'heartbeat', values: '75,100,150,200,260,5000' }] },
-  ])('has the bytes of one machine’s, whoever came and left: %j', async (given) => {
+  ])('is byte-identical to a local sweep as workers join and leave: %j', async (given) => {
     const expected = await bytesOnOneMachine(sweepOf(given));
     const log = await SweepLog.create(folder, sweepOf(given), '1.2.3');
     const first = await startWorker('first');
@@ -125,7 +125,7 @@ describe('a sweep that machines share', () => {
     expect(await bytesOf(log.folder)).toEqual(expected);
   });
 
-  it('is stopped and resumed as any other, here or there', async () => {
+  it('can be stopped and resumed, locally or on workers', async () => {
     const expected = await bytesOnOneMachine(sweepOf());
     const worker = await startWorker('only');
     const stop = new AbortController();
@@ -150,7 +150,7 @@ describe('a sweep that machines share', () => {
     );
   });
 
-  it('says when its queue evicts keys or fills up, and loses nothing', async () => {
+  it('warns when its queue evicts keys or fills up, and loses no trials', async () => {
     const expected = await bytesOnOneMachine(sweepOf());
     const { redis: admin } = await connectQueue(parseQueueAddress(redis.address));
     const configure = (key: string, value: string) => admin.config('SET', key, value);
@@ -186,7 +186,7 @@ describe('a sweep that machines share', () => {
     expect(await bytesOf(log.folder)).toEqual(expected);
   });
 
-  it('loses nothing when its queue is lost with all that was in it', async () => {
+  it('loses no trials when its queue restarts empty', async () => {
     const expected = await bytesOnOneMachine(sweepOf());
     await startWorker('only');
     const log = await SweepLog.create(folder, sweepOf(), '1.2.3');
@@ -204,7 +204,7 @@ describe('a sweep that machines share', () => {
     expect(await bytesOf(log.folder)).toEqual(expected);
   });
 
-  it('tells who works on what, and whose version does not match', async () => {
+  it('reports each worker’s cells and any version mismatch', async () => {
     const [other] = await Promise.all([startWorker('old', '1.2.2'), startWorker('new')]);
     const log = await SweepLog.create(folder, sweepOf({ stop: { trials: 20_000 } }), '1.2.3');
     const stop = new AbortController();
@@ -222,7 +222,7 @@ describe('a sweep that machines share', () => {
     );
   });
 
-  it('takes no notice of what no worker would say', async () => {
+  it('ignores invalid worker responses', async () => {
     const expected = await bytesOnOneMachine(sweepOf());
     await startWorker('only');
     const log = await SweepLog.create(folder, sweepOf(), '1.2.3');
@@ -246,7 +246,7 @@ describe('a sweep that machines share', () => {
     expect(await bytesOf(log.folder)).toEqual(expected);
   });
 
-  it('gives up what fails on every machine, with the reason, and does the rest', async () => {
+  it('fails cells that fail on every machine, with the reason, and finishes the rest', async () => {
     const worker = await startWorker('only');
     const real = { base: { cluster: DEFAULT_SETTINGS, concurrency: 1 }, stop: { trials: 1 } };
     const axes = [{ parameter: 'latency', values: '1' }];

@@ -62,7 +62,7 @@ describe('the job queue', () => {
   });
 });
 
-describe('the operating system’s command', () => {
+describe('the system sleep blocker', () => {
   let folder: string;
   beforeEach(async () => {
     folder = await mkdtemp(join(tmpdir(), 'raft-lab-awake-'));
@@ -77,7 +77,7 @@ describe('the operating system’s command', () => {
     }
   }
 
-  it('is the next one if the first is refused, and ends on release', async () => {
+  it('falls back to the next command if the first fails, and ends it on release', async () => {
     const file = join(folder, 'pid');
     const hold = 'fs.writeFileSync(process.argv[1], `${process.pid}\\n`); setInterval(() => {}, 1000)';
     const allow = systemSleepBlocker([
@@ -92,7 +92,7 @@ describe('the operating system’s command', () => {
     await expect.poll(() => isRunning(pid)).toBe(false);
   });
 
-  it('may be missing', () => {
+  it('tolerates a missing command', () => {
     expect(systemSleepBlocker([[join(folder, 'missing')]])()).not.toThrow();
   });
 

@@ -18,7 +18,7 @@ afterEach(() => {
   vi.unstubAllEnvs();
 });
 
-it('a slow disk for etcd says what it needs on other platforms', async () => {
+it('a slow disk for etcd reports that it needs Linux on other platforms', async () => {
   expect(await findSyncGate('.wal', 'darwin')).toEqual({
     problem: expect.stringContaining('Linux') as string,
   });
@@ -37,7 +37,7 @@ describe.runIf(isInstalled(etcd) && process.platform === 'linux')('a slow disk f
     return { cluster, leader };
   }
 
-  it('deposes a running leader whose log sync hangs, and its process stays', async () => {
+  it('deposes a leader whose log sync hangs, while its process keeps running', async () => {
     const { cluster, leader } = await start();
     const { pid } = cluster.members.require(leader);
     await perform(cluster, { type: 'slowDisk', node: leader, delay: { kind: 'fixed', ms: 60_000 } });
@@ -59,7 +59,7 @@ describe.runIf(isInstalled(etcd) && process.platform === 'linux')('a slow disk f
     });
   }
 
-  it('in a fault schedule causes an election, whose cause the members do not tell', async () => {
+  it('in a fault schedule causes an election whose cause the members do not report', async () => {
     const { spurious } = await measure(`kind: steady, observeMs: 5000, cluster: { electionTimeout: 600 },
       conditions: { timeline: [{ atMs: 100, action: { type: slowDisk, node: leader, delay: 60000 } }] }`);
     expect(spurious?.elections).toBeGreaterThan(0);
@@ -73,7 +73,7 @@ describe.runIf(isInstalled(etcd) && process.platform === 'linux')('a slow disk f
     expect(summary.spurious?.elections).toBe(0);
   });
 
-  it('is refused before a run where python3 is missing, which other runs do not need', async () => {
+  it('is rejected before a run if python3 is missing, which other runs do not need', async () => {
     const { path } = await findProgram(etcd);
     vi.stubEnv('PATH', '/nonexistent');
     const membersOf = (text: string) => membersFor(parseExperiment(text, 'e.yaml'), OWN_NODES, path);

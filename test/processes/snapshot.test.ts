@@ -10,7 +10,7 @@ const VALUE = 'x'.repeat(7800);
 const COMMANDS = 3000;
 const AT_ONCE = 100;
 
-it('a follower that was away while the log was compacted gets a snapshot, and all restart from theirs', async () => {
+it('a follower that missed a log compaction gets a snapshot, and all nodes restart from snapshots', async () => {
   const { cluster, dataFolder } = await startCluster({ nodes: 3, durability: 'os' });
   const facts: StampedFact[] = [];
   cluster.events.onFact((fact) => facts.push(fact));

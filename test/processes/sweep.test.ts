@@ -55,7 +55,7 @@ async function killedAfter(trials: number, out: string, words: readonly string[]
 const REAL =
   '--nodes 3 --durability memory --concurrency 1 --vary election-timeout=50-100,60-120 --vary latency=0,1 --trials 5';
 
-it('of real processes, killed in the middle and resumed, has each trial once and lost none', async () => {
+it('a sweep on real processes that is killed and resumed has each trial exactly once', async () => {
   const { sweep, left } = await killedAfter(7, 'real', REAL.split(' '));
   expect(trialsIn(left)).toBeLessThan(20);
   const { code, out } = await finishIn(scratch.path, 'sweep', '--resume', sweep, '--json');
@@ -74,7 +74,7 @@ it('of real processes, killed in the middle and resumed, has each trial once and
 const SIMULATED =
   '--engine simulation --concurrency 1 --vary election-timeout=150-180,150-300 --vary latency=1,5,9 --trials 1500';
 
-it('in virtual time, killed in the middle and resumed, has the bytes of one that never stopped', async () => {
+it('a simulated sweep that is killed and resumed is byte-identical to an uninterrupted one', async () => {
   const uninterrupted = await finishIn(scratch.path, 'sweep', ...SIMULATED.split(' '), '--out', 'whole');
   expect(uninterrupted.err, 'piped output does not name the folder').toMatch(/^Saved to .*whole/m);
   expect(uninterrupted.code).toBe(0);

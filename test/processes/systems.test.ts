@@ -49,20 +49,17 @@ async function measure(system: MeasuredSystem, trials: number, keys: Partial<Clu
   });
 }
 
-it.runIf(isInstalled(nats))(
-  'NATS elects another leader of its metadata when that one is killed',
-  async () => {
-    const { runFolder } = await measure('nats', 1);
-    const [trial] = await loadTrials(folder.path, basename(runFolder!));
-    expect(trial?.outcome).toBe('recovered');
-    expect(trial!.newLeader).not.toBe(trial!.oldLeader);
-    expect(trial!.newTerm).toBeGreaterThan(trial!.oldTerm);
-  },
-);
+it.runIf(isInstalled(nats))('NATS elects a new metadata leader when the current one is killed', async () => {
+  const { runFolder } = await measure('nats', 1);
+  const [trial] = await loadTrials(folder.path, basename(runFolder!));
+  expect(trial?.outcome).toBe('recovered');
+  expect(trial!.newLeader).not.toBe(trial!.oldLeader);
+  expect(trial!.newTerm).toBeGreaterThan(trial!.oldTerm);
+});
 
 for (const { system, adapter, keys, leastMs } of MEASURED) {
   it.runIf(isInstalled(adapter))(
-    `${adapter.name} is measured as the lab’s own nodes are: killed leaders, every term with its candidates, clients’ downtime`,
+    `${adapter.name} is measured like built-in nodes: leader kills, terms, client downtime`,
     async () => {
       const summary = await measure(system, 3, keys);
       // Among the clients' commands are some that read, and hear what it holds.
@@ -90,7 +87,7 @@ for (const { system, adapter, keys, leastMs } of MEASURED) {
   );
 
   it.runIf(isInstalled(adapter))(
-    `${adapter.name} writes once, and reads anew, however often a command is sent`,
+    `${adapter.name} applies a retried write once, and re-executes a retried read`,
     async () => {
       const peerPort = await freePort();
       const setup = {
@@ -142,7 +139,7 @@ for (const { system, adapter, keys, leastMs } of MEASURED) {
   );
 }
 
-it('a program that is not there, or is another, is refused in a sentence that says how to get the right one', async () => {
+it('a missing or wrong executable is rejected with instructions for getting the right one', async () => {
   await expect(findProgram({ ...etcd, program: 'no-such-etcd' })).rejects.toThrow(
     /^no-such-etcd was not found on the PATH: install it .* or specify its path with --binary\.$/,
   );

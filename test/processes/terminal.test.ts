@@ -17,7 +17,7 @@ afterAll(async () => {
 const start = (...words: string[]) => startIn(folder.path, ...words);
 const finish = (...words: string[]) => finishIn(folder.path, ...words);
 
-describe('a wrong argument', () => {
+describe('an invalid argument', () => {
   it.each([
     [['measure', '--election-timeout', '300-150', '--json']],
     [['measure', '--nodes', '0']],
@@ -27,7 +27,7 @@ describe('a wrong argument', () => {
     [['run', 'missing.yaml']],
     [['fly']],
     [[]],
-  ])('%j gets one sentence, nothing on standard output, and exit code 2', async (words) => {
+  ])('such as %j gives a one-sentence error, no standard output and exit code 2', async (words) => {
     const { code, out, err } = await finish(...words);
     expect(out).toBe('');
     expect(err.trim()).not.toBe('');
@@ -35,14 +35,14 @@ describe('a wrong argument', () => {
     expect(code).toBe(2);
   });
 
-  it('a folder that cannot be written is one', async () => {
+  it('such as an unwritable output folder gives exit code 2', async () => {
     await writeFile(join(folder.path, 'a-file'), '');
     const { code, out, err } = await finish('measure', '--trials', '1', '--out', 'a-file/results');
     expect([code, out]).toEqual([2, '']);
     expect(err).toMatch(/^Results cannot be written to \S+a-file[\\/]results .*choose a writable folder/);
   });
 
-  it('names the line of an experiment file', async () => {
+  it('in an experiment file is reported with its line number', async () => {
     await writeFile(join(folder.path, 'wrong.yaml'), 'trials: 3\ncluster:\n  nodes: 99\n');
     const { code, err } = await finish('run', 'wrong.yaml');
     expect(code).toBe(2);
@@ -51,7 +51,7 @@ describe('a wrong argument', () => {
 });
 
 describe('measure', () => {
-  it('prints JSON and nothing else on standard output, and keeps the run', async () => {
+  it('prints only JSON on standard output, and saves the run', async () => {
     const { code, out, err } = await finish(
       ...'measure --nodes 3 --election-timeout 50-100 --trials 4 --concurrency 1 --durability memory'.split(
         ' ',
@@ -84,7 +84,7 @@ describe('measure', () => {
     expect(rows).toHaveLength(5);
   });
 
-  it('in virtual time leaves the same folder, on all processors, and repeats to the byte', async () => {
+  it('in virtual time writes byte-identical trials on one processor and on all', async () => {
     const words = 'measure --engine simulation --latency 15 --trials 3000 --out simulated --json'.split(' ');
     const trialsOf = async (...more: string[]) => {
       const { code, out } = await finish(...words, ...more);
@@ -99,7 +99,7 @@ describe('measure', () => {
     expect(await trialsOf('--concurrency', '1')).toBe(first);
   });
 
-  it('repeats the experiment of a file', async () => {
+  it('runs the experiment defined in a file', async () => {
     await writeFile(
       join(folder.path, 'short.yaml'),
       'name: short\ntrials: 2\nconcurrency: 1\ncluster:\n  nodes: 3\n  durability: memory\n' +
@@ -111,7 +111,7 @@ describe('measure', () => {
     expect(out).toMatch(/Saved to \S+-short/);
   });
 
-  it.runIf(CAN_SIGNAL)('stopped by Ctrl+C keeps what is done, and leaves no node', async () => {
+  it.runIf(CAN_SIGNAL)('keeps finished trials and leaves no node running after Ctrl+C', async () => {
     const lab = start(
       ...'measure --nodes 3 --election-timeout 50-100 --trials 5000 --concurrency 1 --out stopped --json'.split(
         ' ',
@@ -133,7 +133,7 @@ describe('measure', () => {
   });
 
   it.runIf(CAN_SIGNAL)(
-    'as a sweep that Ctrl+C stops quotes its folder in the command to resume',
+    'run as a sweep and stopped by Ctrl+C quotes its folder in the resume command',
     async () => {
       const flags = '--engine simulation --vary latency=1,2 --trials 1000000 --concurrency 1 --out';
       const lab = start('sweep', ...flags.split(' '), 'my sweeps');
@@ -147,7 +147,7 @@ describe('measure', () => {
   );
 });
 
-describe('clusters side by side whose clients keep each other waiting', () => {
+describe('when parallel clusters with clients compete for the machine,', () => {
   const clients =
     '--kind workload --nodes 1 --durability memory --load 30 --observe 100 --out results --json';
   const sideBySide =
@@ -156,7 +156,7 @@ describe('clusters side by side whose clients keep each other waiting', () => {
   it.each([
     ['measure', '--trials 2'],
     ['sweep', '--vary latency=0,1 --trials 5'],
-  ])('%s says so beside its result', async (command, more) => {
+  ])('%s prints a warning along with its result', async (command, more) => {
     const words = [command, ...clients.split(' '), ...more.split(' '), '--concurrency'];
     const { code, out, err } = await finish(...words, '2');
     expect(code).toBe(0);
@@ -168,7 +168,7 @@ describe('clusters side by side whose clients keep each other waiting', () => {
 
 describe('up', () => {
   it.runIf(CAN_SIGNAL)(
-    'tells its story; SIGQUIT kills the leader, which comes back; SIGINT ends all',
+    'prints events, kills and restarts the leader on SIGQUIT, and stops on SIGINT',
     async () => {
       const lab = start(
         ...'up --nodes 3 --election-timeout 500-1000 --heartbeat 75 --restart-after 200 --persist 2'.split(
@@ -189,7 +189,7 @@ describe('up', () => {
     },
   );
 
-  it('does what is piped in, one line after another, each once somebody leads', async () => {
+  it('runs piped commands in order, each once there is a leader', async () => {
     const typed = ['set x 5', 'kill', 'via B get x', 'get x', 'delete x', 'fly', 'logs', 'exit'];
     const lab = startWith(
       typed.join('\n'),
@@ -225,7 +225,7 @@ describe('serve', () => {
     expect(await lab.ended).toEqual({ code: 0, signal: null });
   });
 
-  it.runIf(CAN_SIGNAL)('says in one sentence that its port is taken', async () => {
+  it.runIf(CAN_SIGNAL)('reports in one sentence that its port is in use', async () => {
     const first = start('serve');
     await until('the address', () => /http:\/\/\S+/.test(first.out()));
     const { port } = new URL(/http:\/\/\S+/.exec(first.out())![0]);

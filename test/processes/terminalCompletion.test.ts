@@ -61,7 +61,7 @@ const SHELLS: Readonly<Record<string, (words: readonly string[]) => string[]>> =
   ],
 };
 
-describe.each(Object.entries(SHELLS))('at the Tab key %s proposes', (name, line) => {
+describe.each(Object.entries(SHELLS))('tab completion in %s proposes', (name, line) => {
   const [shell = ''] = name.split(' ');
   // The test's launcher is a POSIX shell script with POSIX paths.
   const isHere = process.platform !== 'win32' && run(shell, '--version').status === 0;

@@ -39,7 +39,7 @@ describe('a packed raft-lab', () => {
     expect(packages.filter((name) => !name.startsWith('.'))).toEqual(['raft-lab']);
   });
 
-  it('brings its man page and completions, and says what it was built from', async () => {
+  it('includes its man page and completions, and reports what it was built from', async () => {
     const share = join(folder.path, 'node_modules/raft-lab/out/share');
     const manual = await readFile(join(share, 'raft-lab.1'), 'utf8');
     expect(manual).toMatch(/^\.TH RAFT-LAB 1 /);
@@ -51,7 +51,7 @@ describe('a packed raft-lab', () => {
   });
 
   it.skipIf(process.platform === 'win32')(
-    'is on the PATH, and its page in man, when installed for all',
+    'is on the PATH and has a man page after a global install',
     async () => {
       const [file = ''] = (await readdir(folder.path)).filter((name) => name.endsWith('.tgz'));
       const prefix = join(folder.path, 'prefix');
@@ -77,7 +77,7 @@ describe('a packed raft-lab', () => {
     expect(JSON.parse(stdout)).toMatchObject({ trials: 5 });
   });
 
-  it('predicts in its threads', () => {
+  it('runs predictions in worker threads', () => {
     const { status, stdout } = installedLab('measure', '--engine', 'simulation', '--trials', '50', '--json');
     expect(status).toBe(0);
     expect(JSON.parse(stdout)).toMatchObject({ trials: 50 });

@@ -6,7 +6,7 @@ import { temporaryFolderOnDisk } from '../../src/service/folders';
 import { finishIn } from './terminal';
 
 describe.runIf(existsSync('/dev/shm') && (await isInMemory('/dev/shm')))('logs on a tmpfs', () => {
-  it('are warned of once, where fsync is asked for', async () => {
+  it('cause one warning if fsync is requested', async () => {
     const cwd = mkdtempSync('/dev/shm/raft-lab-test-');
     onTestFinished(() => {
       rmSync(cwd, { recursive: true });
@@ -19,7 +19,7 @@ describe.runIf(existsSync('/dev/shm') && (await isInMemory('/dev/shm')))('logs o
     expect(err).not.toContain('tmpfs');
   });
 
-  it('are avoided for the live cluster, unless TMPDIR asks for them or there is no other place', async () => {
+  it('are avoided for the live cluster, unless TMPDIR selects a tmpfs or there is no alternative', async () => {
     const disk = import.meta.dirname;
     expect(await temporaryFolderOnDisk({}, ['/dev/shm', disk])).toBe(disk);
     expect(await temporaryFolderOnDisk({}, [disk, '/dev/shm'])).toBe(disk);

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { realOrdeal } from '../torture/realOrdeal';
 import { spawner, scratchFolder } from './support';
 
-it('real nodes lose nothing that they acknowledged, whatever happens to processes and links', async () => {
+it('real nodes lose no acknowledged write under random process and link faults', async () => {
   const folder = await scratchFolder();
   try {
     const { problems, report } = await realOrdeal({

@@ -59,7 +59,7 @@ function expand(word: string): string[] {
     .map((name) => join(parent, name));
 }
 
-it('every command and its output are found on the page', () => {
+it('the tutorial parser finds every command and its output on the page', () => {
   expect(steps).toHaveLength(page.match(/^\$ /gm)?.length ?? 0);
   expect(steps.flatMap(({ shown }) => shown.map(labelOf))).toEqual(
     expect.arrayContaining(['elected in', 'Split-vote rate', 'Failed terms', 'predicted', 'Safety checks']),
@@ -81,7 +81,7 @@ it.each(steps)(
   },
 );
 
-it('the sweep finds the range that the page names', () => {
+it('the tutorial’s sweep finds the range that the page names', () => {
   const [sweep = ''] = expand('sweeps/*-election-timeout');
   const [header = [], ...cells] = readFileSync(join(folder.path, sweep, 'cells.csv'), 'utf8')
     .trim()
@@ -98,7 +98,7 @@ it('the sweep finds the range that the page names', () => {
   expect(page).toContain(`It recommends 150–${150 + preferred!.widthMs} ms`);
 });
 
-it('the exports that the page names exist', () => {
+it('the exports named in the tutorial exist', () => {
   expect(readdirSync(folder.path)).toEqual(expect.arrayContaining(['comparison.html', 'ranges.html']));
   expect(readdirSync(join(folder.path, ...expand('runs/*-wide')))).toContain('trials.csv');
 });

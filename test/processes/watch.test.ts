@@ -85,7 +85,7 @@ async function finish(watch: Started): Promise<string> {
 }
 
 describe.runIf(isInstalled(etcd))('watch on real etcd', () => {
-  it('uses client certificates, and the metrics once auth makes the gateway refuse them', async () => {
+  it('uses client certificates, and falls back to metrics once auth makes the gateway refuse them', async () => {
     const address = await tlsMember();
     const endpoints = `--endpoints ${address}`;
     expect(await endpointsSeen(`${endpoints} ${CLIENT_TLS} --cluster`)).toMatchObject([{ source: 'status' }]);
@@ -156,7 +156,7 @@ describe.runIf(isInstalled(etcd))('watch on real etcd', () => {
     expect(out).toMatch(/\/metrics, every 100 ms \(no terms/);
   });
 
-  it('does not take its own suspension for an outage or a pause of the cluster', async () => {
+  it('does not mistake its own suspension for an outage or a pause of the cluster', async () => {
     const members = await etcdMembers(folder, [{}]);
     await members[0]!.start();
     const watch = start(`watch --dial-timeout 60s --command-timeout 2s --endpoints ${members[0]!.address}`);
@@ -174,7 +174,7 @@ describe.runIf(isInstalled(etcd))('watch on real etcd', () => {
     expect(out).not.toMatch(/longest [3-9]\.\d+ s/);
   });
 
-  it('prints a command that does not keep the settings of a leader that keeps being deposed', async () => {
+  it('prints an advise command that changes the settings if the leader keeps being deposed', async () => {
     const members = await etcdMembers(folder, [{}, {}, {}]);
     await Promise.all(members.map((member) => member.start()));
     const watch = start(`watch ${PATIENT} --endpoints ${members.map(({ address }) => address).join()}`);

@@ -28,7 +28,7 @@ afterEach(async () => {
 });
 
 describe('with the behavior of Windows', () => {
-  it('a node finds out that its timers are coarse, whatever the platform is called', async () => {
+  it('a node detects coarse timers regardless of the platform name', async () => {
     vi.stubEnv('IMITATE', 'timeouts,naps');
     const node = fork(NODE_ENTRY, { execArgv: [], serialization: 'advanced' });
     const message = toLabSchema.parse((await once(node, 'message'))[0]);

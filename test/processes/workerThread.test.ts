@@ -21,7 +21,7 @@ afterEach(async () => {
 });
 
 describe('predictions in a thread', () => {
-  it('are the same as without', async () => {
+  it('equal those computed without a thread', async () => {
     thread = new WorkerThread<PredictCalls>(WORKER_ENTRY);
     const there = await thread.ask((calls) => calls.predict(request, null, UNHURRIED_MS));
     const here = computePrediction(request, null, UNHURRIED_MS);
@@ -30,7 +30,7 @@ describe('predictions in a thread', () => {
     expect(there.theory).toEqual(here.theory);
   });
 
-  it('leave the event loop free', async () => {
+  it('do not block the event loop', async () => {
     thread = new WorkerThread<PredictCalls>(WORKER_ENTRY);
     // The first question also starts the thread.
     await thread.ask((calls) => calls.predict(request, null));
@@ -46,7 +46,7 @@ describe('predictions in a thread', () => {
     await ended;
   });
 
-  it('fail when the thread ends, and go on in another', async () => {
+  it('fail when the thread exits, and later ones use a new thread', async () => {
     thread = new WorkerThread<PredictCalls>(WORKER_ENTRY);
     const interrupted = thread.ask((calls) =>
       calls.predict({ ...request, elections: 1_000_000 }, null, UNHURRIED_MS),
@@ -66,7 +66,7 @@ describe('predictions in a thread', () => {
 });
 
 describe('a thread that is being closed', () => {
-  it('keeps the process alive although its last call ends meanwhile', async () => {
+  it('keeps the process alive even if its last call finishes during the close', async () => {
     thread = new WorkerThread<PredictCalls>(WORKER_ENTRY);
     await thread.ask((calls) => calls.predict(request, null));
     const unref = vi.spyOn(Worker.prototype, 'unref');
@@ -81,7 +81,7 @@ describe('a thread that is being closed', () => {
     expect(unref).toHaveBeenCalledTimes(1);
   });
 
-  it('leaves a new call to a new thread, which the next close ends', async () => {
+  it('passes a new call to a new thread, which the next close terminates', async () => {
     thread = new WorkerThread<PredictCalls>(WORKER_ENTRY);
     await thread.ask((calls) => calls.predict(request, null));
     const closed = thread.close();
@@ -127,21 +127,21 @@ describe('simulation on several threads', () => {
     return JSON.stringify(all);
   }
 
-  it('gives the same trials in the same order on any number of them, byte for byte', async () => {
+  it('gives byte-identical trials in the same order for any number of threads', async () => {
     simulators = new SimulatorPool(WORKER_ENTRY);
     const expected = alone(simulation());
     expect(await onThreads(1, simulation())).toBe(expected);
     expect(await onThreads(3, simulation())).toBe(expected);
   });
 
-  it('does not mix two simulations at a time', async () => {
+  it('keeps two concurrent simulations separate', async () => {
     simulators = new SimulatorPool(WORKER_ENTRY);
     const both = [simulation(), simulation({ loss: 0.05 }, 6)];
     const results = await Promise.all(both.map((one) => onThreads(2, one)));
     expect(results).toEqual(both.map(alone));
   });
 
-  it('goes on with new threads after an abort has ended those at work', async () => {
+  it('continues on new threads after an abort terminates the busy ones', async () => {
     simulators = new SimulatorPool(WORKER_ENTRY);
     const stop = new AbortController();
     const { experiment } = simulation();
@@ -159,7 +159,7 @@ describe('simulation on several threads', () => {
     expect(await onThreads(2, simulation())).toBe(alone(simulation()));
   });
 
-  it('says in the same words as without threads why it cannot be done', async () => {
+  it('reports the same error message as a simulation without threads', async () => {
     const simulator = simulatorThread(WORKER_ENTRY);
     const { refused } = await simulator.simulatePacked(simulation({ heartbeatMs: 5000 }), 0, 1);
     expect(refused).toEqual({

@@ -11,7 +11,7 @@ beforeAll(async () => {
 });
 afterAll(() => folder.remove());
 
-it('a leader whose disk hangs keeps its followers by its heartbeats, and serves nobody who needs its disk', async () => {
+it('a leader with a hung disk keeps its followers through heartbeats, but cannot commit', async () => {
   const trials: TrialRecord[] = [];
   await runOnNewClusters({
     experiment: experimentSchema.parse({

@@ -6,7 +6,7 @@ import { LONG_OUTAGE_MS, play } from '../processes/play';
 const SOONEST_MS = (150 - 75) / 2;
 
 describe('on real processes', () => {
-  it('leader-crash: with unequal logs only those win whose log a majority takes for up to date', async () => {
+  it('leader-crash: with unequal logs, only a node as up to date as a majority wins', async () => {
     const environment = { extraEntries: [3, 3, 2, 1, 0] };
     const { summary, trials } = await play({ environment, trials: 6 }, { nodes: 5 });
     // A leader that is deposed at once has already repaired shorter logs, whose nodes can then win.
@@ -23,7 +23,7 @@ describe('on real processes', () => {
     expect(summary.failedTerms.noQuorum).toBe(0);
   });
 
-  it('leader-pause: another leads after the election timeout, and the stale leader comes back to follow it', async () => {
+  it('leader-pause: a new leader is elected after the timeout, and the stale leader follows it', async () => {
     const { trials } = await play({ kind: 'leader-pause', outageMs: LONG_OUTAGE_MS });
     for (const trial of trials) {
       expect(trial).toMatchObject({ kind: 'leader-pause', outcome: 'recovered', alive: 2 });
@@ -32,7 +32,7 @@ describe('on real processes', () => {
     }
   });
 
-  it('leader-removal: another leads without waiting for a timeout, and the old one votes again in the next trial', async () => {
+  it('leader-removal: a successor leads without a timeout, and the old leader votes in the next trial', async () => {
     const { trials } = await play({ kind: 'leader-removal', trials: 3 }, CALM);
     for (const trial of trials) {
       expect(trial).toMatchObject({ kind: 'leader-removal', outcome: 'recovered', alive: 2 });
@@ -42,7 +42,7 @@ describe('on real processes', () => {
     expect(Math.min(...trials.map(({ downtimeMs }) => downtimeMs!))).toBeLessThan(CALM.electionTimeoutMinMs);
   });
 
-  it('leader-partition: a leader that is cut off is replaced, and comes back to follow the new one', async () => {
+  it('leader-partition: an isolated leader is replaced, and follows the new leader on its return', async () => {
     const { trials } = await play({ kind: 'leader-partition', outageMs: LONG_OUTAGE_MS, trials: 4 });
     for (const trial of trials) {
       expect(trial).toMatchObject({ kind: 'leader-partition', outcome: 'recovered', alive: 2 });
@@ -53,7 +53,7 @@ describe('on real processes', () => {
     expect(trials.map(({ crashMs, scheduledCrashMs }) => crashMs - scheduledCrashMs)).toContain(0);
   });
 
-  it('leader-crash: client downtime is at least the downtime, where there are clients', async () => {
+  it('leader-crash: client downtime is at least the cluster’s downtime', async () => {
     const { trials } = await play({ kind: 'leader-crash' }, { ...CALM, clientLoadPerSecond: 100 });
     for (const trial of trials) {
       expect(trial.outcome).toBe('recovered');

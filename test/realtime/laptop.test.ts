@@ -16,7 +16,7 @@ async function folder(): Promise<string> {
 }
 
 describe.skipIf(process.platform === 'win32')('a machine that sleeps during a measurement', () => {
-  it('repeats the trial, says so, and records nothing of the sleep', async () => {
+  it('repeats the trial, reports it, and records no data from the sleep', async () => {
     const cwd = await folder();
     const words = [
       '--kind',

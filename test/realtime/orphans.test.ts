@@ -30,7 +30,7 @@ async function folder(): Promise<string> {
   return path;
 }
 
-it('within a second of the lab’s SIGKILL none of its nodes is left, a paused one neither', async () => {
+it('all nodes, including a paused one, exit within a second of the lab’s SIGKILL', async () => {
   const [labEntry, dataFolder] = [await bundle('test/realtime/tinyLab.ts', await folder()), await folder()];
   await expectGoneWithinASecond(async () => {
     const lab = fork(labEntry, [NODE_ENTRY, dataFolder], { stdio: ['ignore', 'pipe', 'inherit', 'ipc'] });

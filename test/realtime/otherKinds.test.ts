@@ -28,7 +28,7 @@ describe('rejoin, steady and workload on real processes', () => {
     expect(summary.rejoin?.leaderDeposed.successes).toBe(0);
   });
 
-  it('steady: a link cut one way makes spurious elections, of which the cause is known', async () => {
+  it('steady: a one-way link cut causes spurious elections whose cause is identified', async () => {
     const timeline = [
       { atMs: 50, action: { type: 'transfer', to: 1 } },
       { atMs: 1000, action: { type: 'cut', from: 1, to: 2, both: false } },
@@ -43,7 +43,7 @@ describe('rejoin, steady and workload on real processes', () => {
     expect(summary.spurious!.causes.asymmetricLink).toBe(trials[0]!.spuriousElections);
   });
 
-  it('steady: after a leader with CheckQuorum gave up, because nobody answered, it is known why', async () => {
+  it('steady: the cause is identified when CheckQuorum makes an unanswered leader step down', async () => {
     const timeline = [
       { atMs: 50, action: { type: 'transfer', to: 1 } },
       { atMs: 1000, action: { type: 'pause', node: 2 } },
@@ -81,7 +81,7 @@ describe('rejoin, steady and workload on real processes', () => {
     expect(summary.clients?.acknowledged).toBe(trial!.acknowledgedCommands);
   });
 
-  it('workload: a cluster that does not keep up works on, and exactly one line says so', async () => {
+  it('workload: an overloaded cluster keeps working, and exactly one warning is printed', async () => {
     // With these writes, the clients complete far fewer commands than are offered, on any machine.
     const environment = { persist: { kind: 'fixed', ms: 200 } };
     const { summary, events } = await play(

@@ -56,8 +56,8 @@ function setUp(open: () => Promise<Channel>) {
 }
 const settled = () => new Promise((resolve) => setImmediate(resolve));
 
-describe('the line to the lab', () => {
-  it('carries calls, their refusals in the lab’s words, and frames with their acknowledgement', async () => {
+describe('the connection to the lab', () => {
+  it('carries calls, the lab’s error messages, and frames with their acknowledgements', async () => {
     const lab = new FakeLab();
     const { channel, window } = line(lab);
     const { api, states, frames } = setUp(() => Promise.resolve(channel));
@@ -71,12 +71,12 @@ describe('the line to the lab', () => {
     expect(frames[0]?.cluster?.nodes).toHaveLength(5);
   });
 
-  it('refuses calls while there is no lab', async () => {
+  it('rejects calls while disconnected', async () => {
     const { api } = setUp(() => new Promise(() => undefined));
     await expect(api.hello()).rejects.toThrow('The lab is not connected.');
   });
 
-  it('says that the lab is gone, fails what was asked, and tries again, ever more patiently', async () => {
+  it('reports a disconnect, fails pending calls, and reconnects with increasing delays', async () => {
     const lines = [line(new FakeLab()), null, null, line(new FakeLab())];
     let tries = 0;
     const { api, states, waiting } = setUp(() => {
@@ -98,7 +98,7 @@ describe('the line to the lab', () => {
     expect((await api.hello()).version).toBe('0.1.0');
   });
 
-  it('waits five seconds at most', () => {
+  it('waits at most five seconds before reconnecting', () => {
     expect([1, 4, 20].map(retryDelayMs)).toEqual([400, 3200, 5000]);
   });
 });

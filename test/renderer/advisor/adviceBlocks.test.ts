@@ -4,7 +4,7 @@ import { adviceBlocks } from '../../../src/shared/blocks/adviceBlocks';
 import { DEFAULT_GOAL } from '../../../src/shared/predict/advice';
 import { fakeAdvice } from '../fakeAdvice';
 
-it('another goal is listed if its setting differs from the recommended one, even in the heartbeat alone', () => {
+it('an alternative goal is listed if its setting differs from the recommendation, even in heartbeat', () => {
   const { environment } = inputsOf(FIRST_ENVIRONMENT);
   const advice = fakeAdvice({ goal: DEFAULT_GOAL, environment, seed: 1 });
   const { recommended } = advice;

@@ -47,7 +47,7 @@ async function openAdvisor(): Promise<void> {
 const commands = ({ lab }: OpenWindow) => lab.calls.filter(({ name }) => !name.startsWith('predict'));
 
 describe('the advisor screen', () => {
-  it('has a recommendation at once, each goal beside its limit and its check in words', async () => {
+  it('shows a recommendation immediately, with each goal’s limit and verdict', async () => {
     await openAdvisor();
     expect(questions()).toHaveLength(1);
     expect(open.text()).toMatch(/Recommended ?election timeout ?200–400 ms ?heartbeat ?50 ms/);
@@ -73,7 +73,7 @@ describe('the advisor screen', () => {
     });
   });
 
-  it('waits for the end of a measurement, whose processors it would take, unless it is asked', async () => {
+  it('waits for a running measurement to end, unless the user asks for advice now', async () => {
     await open.press('m');
     await open.pass(300);
     await openAdvisor();
@@ -84,7 +84,7 @@ describe('the advisor screen', () => {
     expect(questions()).toHaveLength(1);
   });
 
-  it('asks anew a moment after the form has changed, with what it says then', async () => {
+  it('requests new advice shortly after the form changes, using the latest values', async () => {
     await openAdvisor();
     await type(open.field('Downtime, p99'), '250');
     await type(open.field('Split votes'), '5');
@@ -95,7 +95,7 @@ describe('the advisor screen', () => {
     expect(questions()[1]?.goal).toMatchObject({ p99DowntimeMs: 250, splitVotes: 0.05 });
   });
 
-  it('takes the environment of the live cluster with one click', async () => {
+  it('copies the live cluster’s environment with one click', async () => {
     await openAdvisor();
     await click(open.button('From the live cluster'));
     vi.advanceTimersByTime(400);
@@ -117,7 +117,7 @@ describe('the advisor screen', () => {
     expect(open.text()).toMatch(/Recommended/);
   });
 
-  it('says so when no setting meets all goals', async () => {
+  it('reports when no setting meets all goals', async () => {
     await openAdvisor();
     await type(open.field('Downtime, p99'), '20');
     vi.advanceTimersByTime(400);
@@ -141,7 +141,7 @@ describe('the advisor screen', () => {
     expect(open.button('Live').getAttribute('aria-current')).toBe('page');
   });
 
-  it('starts a cluster of the right size first where the live one has another, and measures 100 crashes', async () => {
+  it('starts a cluster of the right size if the live one differs, and measures 100 crashes', async () => {
     await openAdvisor();
     await type(open.field('Nodes'), '3');
     vi.advanceTimersByTime(400);
@@ -152,7 +152,7 @@ describe('the advisor screen', () => {
     expect(commands(open).at(-1)?.argument).toMatchObject({ trials: 100 });
   });
 
-  it('measures nothing while a node is down, which would stay so, and says why', async () => {
+  it('refuses to measure while a node is down, and explains why', async () => {
     await openAdvisor();
     open.lab.cluster!.crash(5);
     await open.pass(99);
@@ -177,7 +177,7 @@ describe('the advisor screen', () => {
     expect(commands(open).at(-1)?.argument).toMatchObject({ trials: 100, environment: { persist } });
   });
 
-  it('takes no other crashes for its check: neither with other writes nor with clients', () => {
+  it('does not use crashes with other write times or with clients for its check', () => {
     const { timing, request } = fakeAdvice({
       goal: { p99DowntimeMs: 500, spuriousPerDay: 1, splitVotes: 0.01, heartbeatsPerSecond: null },
       environment: environmentOf(FIRST_ENVIRONMENT),
@@ -201,7 +201,7 @@ describe('the advisor screen', () => {
     expect(checkedBy({ timing, request }, others)).toBeNull();
   });
 
-  it('holds what real crashes show against the goals, while they come in and afterwards', async () => {
+  it('compares real crashes with the goals, during and after the measurement', async () => {
     await openAdvisor();
     expect(open.text()).not.toContain('real crashes');
     await click(open.button('Measure 100 crashes'));
@@ -217,7 +217,7 @@ describe('the advisor screen', () => {
     expect(open.text()).not.toContain('real crashes');
   });
 
-  it('measures nothing, and stays, where the cluster refuses the recommendation', async () => {
+  it('neither measures nor navigates away if the cluster rejects the recommendation', async () => {
     await openAdvisor();
     vi.spyOn(open.lab, 'retune').mockRejectedValue(new Error('A link refuses.'));
     await click(open.button('Measure 100 crashes'));
@@ -226,7 +226,7 @@ describe('the advisor screen', () => {
     expect(open.button('Advisor').getAttribute('aria-current')).toBe('page');
   });
 
-  it('leaves the options of Measure as they are', async () => {
+  it('leaves the Measure options unchanged', async () => {
     await click(open.button('Live'));
     await click(open.button('Measurement options'));
     await choose('Until', 'number of trials');
@@ -255,7 +255,7 @@ describe('the advisor screen', () => {
 });
 
 describe('the environment form', () => {
-  it('halves round trips, and has medians and tails as operators know them', () => {
+  it('halves round trips, and describes delays by their median and p99', () => {
     const environment = environmentOf({
       ...FIRST_ENVIRONMENT,
       roundTripMs: 2,
@@ -287,7 +287,7 @@ describe('the environment form', () => {
     expect(unmeasuredTails(cluster({}))).toEqual([]);
   });
 
-  it('assumes the tails of what was seen too seldom, and says so', () => {
+  it('assumes a p99 for delays with too few samples, and reports the assumption', () => {
     const quiet = cluster({ persistP99Ms: null });
     expect(environmentOfCluster(quiet, FIRST_ENVIRONMENT)).toMatchObject({ persistMs: 0.6, persistP99Ms: 3 });
     expect(unmeasuredTails(quiet).join()).toMatch(
@@ -305,7 +305,7 @@ describe('the environment form', () => {
     ).toHaveLength(1);
   });
 
-  it('knows how slow one way can be from the delay that the settings add: both ways seldom are at once', () => {
+  it('derives the p99 round trip from the configured one-way delay, not the measured tail', () => {
     const latency = { kind: 'uniform', minMs: 10, maxMs: 20 } as const;
     const far = cluster({ roundTripMs: 30.2, roundTripP99Ms: 38.5 }, { latency });
     expect(environmentOfCluster(far, FIRST_ENVIRONMENT).roundTripP99Ms).toBe(39.8);

@@ -5,7 +5,7 @@ import { figureSvg } from '../../../src/shared/figures/figureSvg';
 import { requireWellFormed } from '../../markup';
 import { fakeAdvice } from '../fakeAdvice';
 
-describe('the map of advice', () => {
+describe('the advice heat map', () => {
   const goal = { p99DowntimeMs: 300, spuriousPerDay: 1, splitVotes: 0.05, heartbeatsPerSecond: null };
   const advice = fakeAdvice({
     goal,
@@ -18,7 +18,7 @@ describe('the map of advice', () => {
   const missed = (minMs: number, widthMs: number) =>
     rows.find((row) => row[0] === minMs && row[1] === widthMs)?.[Object.keys(columns).indexOf('missed_goal')];
 
-  it('has a row for every setting, with the goal that it misses most, and none where it meets all', () => {
+  it('has a data row per setting, naming the most missed goal or none if all are met', () => {
     expect(rows).toHaveLength(16);
     for (const row of rows) expect(row).toHaveLength(Object.keys(columns).length);
     expect(missed(100, 50)).toBeNull();

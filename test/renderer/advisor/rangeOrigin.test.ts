@@ -12,7 +12,7 @@ it.each<[Partial<ElectionRules>, string]>([
     { follower: { kind: 'timer', minMs: 2000, maxMs: 2000 }, heartbeatMs: 500, heartbeatsApart: true },
     'X waits 2000 ms for a silent leader, and its followers hear the leader at different moments, so the built-in nodes use 1750–2250 ms.',
   ],
-])('explains the range for %j', (rules, sentence) => {
+])('rangeOrigin explains the timeout range for %j', (rules, sentence) => {
   const { installed } = SYSTEMS.etcd;
   const elections = { ...installed.elections, ...rules };
   expect(rangeOrigin('X', { ...installed, elections, timing: nearestTiming(elections) })).toBe(sentence);

@@ -53,7 +53,7 @@ async function load(label: string, text: string): Promise<void> {
   await answered();
 }
 
-it('asks for the system first, and keeps its defaults', async () => {
+it('the advisor asks for the system first, and recommends keeping etcd’s defaults', async () => {
   expect(open.text()).toContain('Which system do you run?');
   expect(lastCall('advise')).toBeUndefined();
   await chooseEtcd();
@@ -63,7 +63,7 @@ it('asks for the system first, and keeps its defaults', async () => {
   expect(open.text()).not.toContain('Rollout');
 });
 
-it('lowers timeouts only while a goal is entered, even one that equals the default', async () => {
+it('the advisor lowers timeouts only if a goal is entered, even one that equals the default', async () => {
   await chooseEtcd();
   expect(open.field('Downtime, p99').value).toBe('');
   await enter('Downtime, p99', '500');
@@ -72,7 +72,7 @@ it('lowers timeouts only while a goal is entered, even one that equals the defau
   expect(open.text()).toContain('Keep the defaults');
 });
 
-it('raises them for observed elections, which apply to that system alone, and copies a step', async () => {
+it('the advisor raises timeouts for elections observed on that system, and a step can be copied', async () => {
   const writeText = vi.fn(() => Promise.resolve());
   vi.stubGlobal('navigator', { userAgent: navigator.userAgent, clipboard: { writeText } });
   await chooseEtcd();
@@ -85,7 +85,7 @@ it('raises them for observed elections, which apply to that system alone, and co
   expect(open.text()).toContain('Vault: Keep the defaults');
 });
 
-it('judges a pasted configuration, and shows no verdict for one that it cannot read', async () => {
+it('the advisor judges a pasted configuration, and gives no verdict on an unreadable one', async () => {
   await chooseEtcd();
   await paste('ETCD_HEARTBEAT_INTERVAL=250\nETCD_ELECTION_TIMEOUT=2500');
   expect(open.text()).toMatch(/Keep your settings.*Current ?election-timeout 2500 ms/);
@@ -94,7 +94,7 @@ it('judges a pasted configuration, and shows no verdict for one that it cannot r
   expect(open.text()).not.toContain('Keep');
 });
 
-it('takes the disk from a file, stores it, and labels it as measured until it is removed', async () => {
+it('the advisor loads disk delays from a file, stores them, and labels them measured until removed', async () => {
   await chooseEtcd();
   await load('Disk', `${'2\n'.repeat(500)}2500\n`);
   expect(open.text()).toMatch(/Raise the timeouts.*measured disk/);
@@ -107,7 +107,7 @@ it('takes the disk from a file, stores it, and labels it as measured until it is
   expect(open.text()).toMatch(/Keep the defaults.*entered disk/);
 });
 
-it('opens inputs stored without stated goals: only a goal that was changed is the user’s', () => {
+it('the advisor treats only changed goals as stated when stored inputs list no stated goals', () => {
   const stored = {
     goal: { ...DEFAULT_GOAL, splitVotes: 0.05 },
     form: { ...FIRST_ENVIRONMENT, stallMs: 70 },
@@ -123,7 +123,7 @@ it('opens inputs stored without stated goals: only a goal that was changed is th
   });
 });
 
-it('measures a setting on etcd itself, in the environment of the advice', async () => {
+it('the advisor measures a setting on real etcd, in the environment of the advice', async () => {
   await chooseEtcd();
   const places = parsePlaces('us-east+us-east+london')!;
   useAdvisorStore().form = { ...FIRST_ENVIRONMENT, places };
@@ -142,7 +142,7 @@ it('measures a setting on etcd itself, in the environment of the advice', async 
   expect(lastCall('measure')).toMatchObject({ trials: 100 });
 });
 
-it('measures it even when no frame has shown its members yet', async () => {
+it('the advisor measures on etcd even before any frame has shown its members', async () => {
   await chooseEtcd();
   await open.lab.stopCluster();
   await open.pass(66);
@@ -150,7 +150,7 @@ it('measures it even when no frame has shown its members yet', async () => {
   expect(lastCall('measure')).toMatchObject({ trials: 100 });
 });
 
-it('tries the range of a setting on the lab’s own nodes', async () => {
+it('the advisor tries a setting’s timeout range on the built-in nodes', async () => {
   await chooseEtcd();
   await click(open.button('Try it live'));
   expect(lastCall('retune')).toMatchObject({

@@ -21,7 +21,7 @@ it.each<[Layer, string[]]>([
   expect(pathsOf(layer)).toEqual(paths);
 });
 
-it('the last layer is in front, in the colours of the theme, and the others fade beside a highlighted one', () => {
+it('the last layer is drawn in front in theme colours, and highlighting one layer fades the others', () => {
   const line = (name: string, onRight = false): Layer => ({
     kind: 'line',
     name,
@@ -36,7 +36,7 @@ it('the last layer is in front, in the colours of the theme, and the others fade
   ]);
 });
 
-it('an axis has its ends and its scale, and fewer ticks in less room', () => {
+it('an axis keeps its bounds and scale, and has fewer ticks when space is tight', () => {
   const plot = { ...plotOf(), y: { ...axis, min: 1, logarithmic: true } };
   const { x, y } = optionsOf(plot, LIGHT, true).scales!;
   expect(y).toMatchObject({ type: 'logarithmic', min: 1, max: 100, title: { display: true, text: 'ms' } });

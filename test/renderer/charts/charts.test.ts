@@ -24,7 +24,7 @@ describe('the terms of many nodes', () => {
       return Number.isNaN(y) ? [] : [{ node, y }];
     });
 
-  it('are one line while they agree, and one more for who is alone with another', () => {
+  it('share one line while they agree, with an extra line for a node in a different term', () => {
     const same = () => series([[0, 4]]);
     const isolated = series([
       [0, 4],
@@ -41,7 +41,7 @@ describe('the terms of many nodes', () => {
     expect(at(lines, 0)).toEqual([{ node: null, y: 4 }]);
   });
 
-  it('are a line for each side of a partition, and none for a node that is down', () => {
+  it('have one line per side of a partition, and none for a node that is down', () => {
     const side = (term: number) => series([[0, term]]);
     const down = series([
       [0, 1],
@@ -57,7 +57,7 @@ describe('the terms of many nodes', () => {
 });
 
 describe('thinning a series for drawing', () => {
-  it('keeps the lowest and the highest of each slice, in their order', () => {
+  it('keeps the minimum and maximum of each slice, in order', () => {
     const points = minMaxBuckets(
       series([
         [0, 5],
@@ -77,7 +77,7 @@ describe('thinning a series for drawing', () => {
     ]);
   });
 
-  it('keeps gaps, and carries nothing out of one', () => {
+  it('keeps gaps, and carries no value across a gap', () => {
     const gap = series([
       [10, 3],
       [20, NaN],
@@ -95,7 +95,7 @@ describe('thinning a series for drawing', () => {
     expect(minMaxBuckets(gap, 30, 100, 2)[0]).toEqual({ x: -0.04, y: 5 });
   });
 
-  it('carries the value that held before to the edge', () => {
+  it('extends the previous value to the edge', () => {
     expect(minMaxBuckets(series([[10, 3]]), 50, 100, 4)).toEqual([{ x: -0.05, y: 3 }]);
   });
 
@@ -128,7 +128,7 @@ describe('marks on the time axis', () => {
     marker,
   });
 
-  it('are the events with a marker of the time shown, oldest first', () => {
+  it('are the marked events in the visible period, oldest first', () => {
     const marks = marksOf(
       [event(10, 'old'), event(50, null), event(60, 'crash A'), event(90, 'heal')],
       100,
@@ -140,7 +140,7 @@ describe('marks on the time axis', () => {
     ]);
   });
 
-  it('are named from the newest back, as long as names do not touch', () => {
+  it('are labelled from the newest backwards, as long as labels do not overlap', () => {
     const marks = [0, 30, 60, 65].map((x) => ({ x, label: String(x) }));
     const named = labelled(
       marks,
@@ -151,7 +151,7 @@ describe('marks on the time axis', () => {
     expect([...named].map((m) => m.x)).toEqual([65, 30, 0]);
   });
 
-  it('have no names in a crowd, which would hop with each new one, unless they stand alone', () => {
+  it('are unlabelled in a dense group, where labels would jump, but labelled when isolated', () => {
     const crowd = Array.from({ length: 20 }, (_, i) => 40 + 5 * i);
     const marks = [0, ...crowd, 200].map((x) => ({ x, label: String(x) }));
     const named = labelled(
@@ -164,14 +164,14 @@ describe('marks on the time axis', () => {
   });
 });
 
-describe('readings at the cursor', () => {
+describe('the readout at the cursor', () => {
   const nodes = new Map<number, NodeSeries>([
     [1, { term: series([[0, 2]]), commit: series([[0, 10]]) }],
     [2, { term: series([[0, 2]]), commit: series([[0, 7]]) }],
     [3, { term: series([[50, 3]]), commit: new Series(1) }],
   ]);
 
-  it('says who had which value', () => {
+  it('shows which nodes had which value', () => {
     expect(valuesAt(nodes, 'term', 10)).toBe('2 everywhere');
     expect(valuesAt(nodes, 'term', 60)).toBe('3: C · 2: A B');
     expect(valuesAt(nodes, 'commit', 60, 1)).toBe('10: A …');
@@ -182,7 +182,7 @@ describe('readings at the cursor', () => {
     expect([secondsAgo(0), secondsAgo(-23.44)]).toEqual(['now', '−23.4 s']);
   });
 
-  it('knows how far each node is behind the foremost', () => {
+  it('shows how far each node lags behind the most advanced one', () => {
     const lag = lagOf(nodes, 0, 100, 1);
     expect(lag.get(2)).toEqual([
       { x: -0.1, y: 3 },

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { moveWithin } from '../../../src/renderer/widgets/charts/mapKeys';
 import { fits, labelStep, mapLayout } from '../../../src/shared/figures/mapLayout';
 
-describe('keys on a map', () => {
+describe('on a heat map, the key', () => {
   const panels = [
     {
       value: 0,
@@ -31,7 +31,7 @@ describe('keys on a map', () => {
     ['Home', 7, 6],
     ['End', 2, 3],
     ['x', 2, null],
-  ])('%s leads from %d to %s', (key, from, to) => {
+  ])('%s moves from cell %d to %s', (key, from, to) => {
     expect(moveWithin(panels, from, key)).toBe(to);
   });
 });
@@ -39,7 +39,7 @@ describe('keys on a map', () => {
 describe('the layout of a map', () => {
   const spec = { width: 900, height: 560, panels: 1, rows: 8, columns: 9, rowLetters: 3 };
 
-  it('fills the room there is, and stays within it', () => {
+  it('fills the available space without exceeding it', () => {
     const layout = mapLayout(spec);
     expect(layout.width).toBeLessThanOrEqual(spec.width);
     expect(layout.height).toBeLessThanOrEqual(spec.height);
@@ -47,7 +47,7 @@ describe('the layout of a map', () => {
     expect(fits(layout, 5)).toBe(true);
   });
 
-  it('lays small maps side by side where that makes their cells largest', () => {
+  it('places panels side by side if that gives the largest cells', () => {
     const layout = mapLayout({ ...spec, panels: 4, rows: 3, columns: 3 });
     const across = new Set(layout.panels.map(({ x }) => x)).size;
     expect(across).toBe(2);
@@ -57,7 +57,7 @@ describe('the layout of a map', () => {
     expect(layout.height).toBeLessThanOrEqual(spec.height);
   });
 
-  it('leaves out numbers and labels that would touch', () => {
+  it('omits numbers and labels that would overlap', () => {
     const tiny = mapLayout({ ...spec, rows: 40, columns: 60 });
     expect(fits(tiny, 5)).toBe(false);
     expect(labelStep(tiny.cellWidth, 3)).toBeGreaterThan(1);

@@ -54,7 +54,7 @@ function drawn({ lines = [], cursor = null }: { lines?: TimeLine[]; cursor?: num
 }
 
 describe('the plot of the last minute', () => {
-  it('leaves room for its widest label, and names values and seconds', () => {
+  it('leaves room for its widest label, and labels values and seconds', () => {
     const { area, words } = drawn({});
     expect(area).toEqual({ left: 10, right: 160, top: 4, bottom: 104 });
     expect(words.map(({ text }) => text)).toEqual([
@@ -71,7 +71,7 @@ describe('the plot of the last minute', () => {
     expect(words.find(({ text }) => text === '−20 s')?.x).toBe(110 - 12.5);
   });
 
-  it('names fewer seconds where their words would touch', () => {
+  it('labels fewer seconds if the labels would overlap', () => {
     const seconds = (width: number) =>
       drawn({}, width).words.flatMap(({ text }) => (/^−|now/.test(text) ? [text] : []));
     expect(seconds(150)).toEqual(['now', '−50 s']);
@@ -90,7 +90,7 @@ describe('the plot of the last minute', () => {
     ]);
   });
 
-  it('ends a line where nothing is known, and begins it anew', () => {
+  it('breaks a line at unknown values and resumes it afterwards', () => {
     const points = [
       { x: -60, y: 0 },
       { x: -40, y: 0 },
@@ -104,7 +104,7 @@ describe('the plot of the last minute', () => {
     ]);
   });
 
-  it('fills what is under each part of a line', () => {
+  it('fills the area under each segment of a line', () => {
     const points = [
       { x: -60, y: 4 },
       { x: -30, y: 4 },
@@ -117,7 +117,7 @@ describe('the plot of the last minute', () => {
     ]);
   });
 
-  it('sets coinciding lines apart', () => {
+  it('offsets coinciding lines', () => {
     const points = [
       { x: -60, y: 2 },
       { x: 0, y: 2 },

@@ -42,8 +42,8 @@ const rows = (): string[] =>
     [...row.children].map((cell) => cell.textContent.trim()).join(' | '),
   );
 
-describe('the files', () => {
-  it('are asked for at D, with an address of their own', async () => {
+describe('the files to diagnose', () => {
+  it('are requested on a screen that opens with the D key and has its own URL', async () => {
     const { press, text } = await start();
     await press('d');
     expect(text()).toContain('Drop the members’ logs');
@@ -80,7 +80,7 @@ describe('the files', () => {
     });
   });
 
-  it('are not taken while a dialog is open', async () => {
+  it('are not accepted while a dialog is open', async () => {
     const { press } = await start();
     await press('?');
     drop({ 'm1.log': 'text' });
@@ -88,7 +88,7 @@ describe('the files', () => {
     expect(useDiagnosisStore().files).toEqual([]);
   });
 
-  it('say how many lines were read, or why they were not used', async () => {
+  it('show how many lines were read, or why they were not used', async () => {
     const otherFiles = [{ name: 'cat.png', usedAs: null, detail: 'It is binary.' }];
     await diagnosed({ ...CRASH, remedy: { ...CRASH.remedy, otherFiles } });
     drop({ 'cat.png': 'x' });
@@ -106,7 +106,7 @@ describe('the files', () => {
     expect(text()).toContain('Diagnose some logs first.');
   });
 
-  it('are not answered by a reading that was cancelled or replaced', async () => {
+  it('ignore the result of a read that was cancelled or superseded', async () => {
     const { lab, button, text } = await start();
     const waiting: ((diagnosis: Diagnosis) => void)[] = [];
     lab.diagnosis.answer = () => new Promise((resolve) => waiting.push(resolve));
@@ -128,8 +128,8 @@ describe('the files', () => {
   });
 });
 
-describe('the elections', () => {
-  it('mark lower bounds in the list and the histogram, and leave out what is not known', async () => {
+describe('the diagnosed elections', () => {
+  it('mark lower bounds in the list and the histogram, and omit unknown values', async () => {
     const { text } = await diagnosed(
       diagnosisOf(
         findingsOf([
@@ -146,14 +146,14 @@ describe('the elections', () => {
     expect(text()).toContain('1 election · 1 is a lower bound · 1 more of unknown length');
   });
 
-  it('claim no number of split votes for logs without terms', async () => {
+  it('show no split-vote count for logs without terms', async () => {
     await diagnosed(
       diagnosisOf(findingsOf([], { elections: [election('crash', { term: null, splitVotes: null })] })),
     );
     expect(rows()[0]).toMatch(/n\/a \| crash$/);
   });
 
-  it('name the candidates of an unknown cause, and show log lines as text', async () => {
+  it('list the possible causes if the cause is unknown, and show log lines as text', async () => {
     const evidence = [{ file: 'm2.log', line: 7, member: 'm2', atMs: null, text: '<img src=x> \u202elost' }];
     const unknown = election('unknown', {
       candidates: ['crash', 'partition'],
@@ -167,7 +167,7 @@ describe('the elections', () => {
     expect(document.querySelector('img')).toBeNull();
   });
 
-  it('come a page at a time, and can be filtered by cause', async () => {
+  it('are paginated, and can be filtered by cause', async () => {
     const many = Array.from({ length: 3000 }, (_, i) => election(i === 2000 ? 'transfer' : 'crash'));
     const { button, text } = await diagnosed(diagnosisOf(findingsOf(many)));
     expect(rows()).toHaveLength(25);
@@ -177,7 +177,7 @@ describe('the elections', () => {
     expect(rows()).toEqual([expect.stringMatching(/^2003 .* transfer$/)]);
   });
 
-  it('have a timeline with the members’ names, which claims nothing of a member without a log', async () => {
+  it('have a timeline with member names, which shows no state for a member without a log', async () => {
     const fact = { type: 'roleChanged', role: 'leader', term: 3, reason: 'electionWon' } as const;
     const timeline = {
       fromMs: -2000,
@@ -221,7 +221,7 @@ describe('the elections', () => {
     expect(spans).toEqual(['not in the logs', 'not in the logs', 'leader, term 3']);
   });
 
-  it('are saved as CSV at E', async () => {
+  it('are saved as CSV with the E key', async () => {
     const { press, text } = await diagnosed(STALLS);
     const made = vi.spyOn(URL, 'createObjectURL').mockReturnValue('blob:x');
     vi.spyOn(HTMLAnchorElement.prototype, 'click').mockReturnValue();
@@ -232,7 +232,7 @@ describe('the elections', () => {
 });
 
 describe('the remedy', () => {
-  it('opens in the Advisor with the same advice, which Undo takes back', async () => {
+  it('opens in the Advisor with the same advice, which Undo reverts', async () => {
     const { button } = await diagnosed(STALLS);
     const before = useAdvisorStore().inputs;
     await click(button('Open in Advisor'));
@@ -249,7 +249,7 @@ describe('the remedy', () => {
     expect(useAdvisorStore().inputs).toEqual(before);
   });
 
-  it('is replayed as a sweep, whose result goes with the diagnosis', async () => {
+  it('is replayed as a sweep, whose result is cleared when the diagnosis changes', async () => {
     const { button, lab, pass, text } = await diagnosed(STALLS);
     await click(button('Real etcd'));
     await click(button('Run replay'));
@@ -312,7 +312,7 @@ describe('a watch', () => {
     );
   });
 
-  it('shows elections and pauses as they come, and a summary at the end', async () => {
+  it('shows elections and pauses as they happen, and a summary at the end', async () => {
     const { lab, button, text } = await watchForm();
     lab.diagnosis.entries.push(entry('leads', 0, 2, null));
     await fill('[aria-label="Endpoints"]', '127.0.0.1:1');
@@ -333,7 +333,7 @@ describe('a watch', () => {
     expect(text()).toContain('The watch has ended.');
   });
 
-  it('says so when it breaks off', async () => {
+  it('reports when it ends unexpectedly', async () => {
     const { lab, button, text } = await watchForm();
     await fill('[aria-label="Endpoints"]', '127.0.0.1:1');
     await click(button('Start watching'));

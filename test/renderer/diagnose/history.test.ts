@@ -27,7 +27,7 @@ it.each([
   expect(at!.map(tick)).toEqual(labels);
 });
 
-it('draws each term in its winner’s line until the next is won', () => {
+it('the terms chart draws each term in its winner’s line until the next term is won', () => {
   const terms = wonTerms(historyOfLogs(findingsOf([election('crash', { leader: 'm3' })])));
   const lines = toValue(terms.chart).layers.filter((layer) => layer.kind === 'line');
   const drawn = lines.map(({ points }) => points.map(({ x, y }) => `${x}:${y}`).join(' '));
@@ -35,14 +35,14 @@ it('draws each term in its winner’s line until the next is won', () => {
   expect(terms.reading(-21)).toBe('2026-01-05 08:00:19  term 2, won by m2');
 });
 
-it('says why logs have no terms chart', () => {
+it('the terms chart explains why it is empty for some logs', () => {
   const without = (changed: object) =>
     wonTerms(historyOfLogs(findingsOf([], { elections: [election('crash', changed)] }))).empty;
   expect(without({ term: null })).toBe('These logs have no terms.');
   expect(without({ atMs: null })).toBe('These logs have no timestamps.');
 });
 
-it('gives the Advisor the measured stalls, in a form that can be stored', () => {
+it('a diagnosis passes its measured stalls to the Advisor in a storable form', () => {
   const diagnosis = diagnosisOf(findingsOf([stalled(1200), stalled(1500)], lasting(3 * HOUR_MS)));
   const before = { goal: DEFAULT_GOAL, form: FIRST_ENVIRONMENT, presentKeys: { consul: 'kept' } };
   const inputs = diagnosedInputs(diagnosis, before)!;

@@ -27,7 +27,7 @@ const draft = (axes: readonly (readonly ['latency' | 'timeoutWidth' | 'nodes', s
   draftOf({ base, axes: axes.map(([parameter, values]) => ({ parameter, values })) });
 
 describe('the form of a sweep', () => {
-  it('reads values as they are typed', () => {
+  it('parses values as they are typed', () => {
     expect(readAxis({ key: 0, parameter: 'latency', text: '0..10/5, 20' }).values).toEqual([
       '0',
       '5',
@@ -49,7 +49,7 @@ describe('the form of a sweep', () => {
     expect(reading.sweep?.axes).toHaveLength(2);
   });
 
-  it('is no sweep while an axis cannot be read, and marks that axis alone', () => {
+  it('yields no sweep while an axis is invalid, and marks only that axis', () => {
     const reading = readDraft(
       draft([
         ['latency', '0..30'],
@@ -60,7 +60,7 @@ describe('the form of a sweep', () => {
     expect(reading).toMatchObject({ cells: null, problem: null, sweep: null });
   });
 
-  it('says what is wrong with axes that can be read', () => {
+  it('reports problems with axes that parse correctly', () => {
     expect(readDraft(draft([])).problem).toBe('Add a parameter to vary.');
     expect(readDraft(draft([['latency', '0..3000/1']])).axes[0]?.problem).toContain('more than 2500');
     const twice = readDraft({
@@ -73,7 +73,7 @@ describe('the form of a sweep', () => {
     expect(twice.problem).toMatch(/set the same value/);
   });
 
-  it('adds a parameter that decides nothing yet', () => {
+  it('adds an axis for a parameter that no other axis controls', () => {
     const one = draft([['nodes', '3,5']]);
     expect(freeParameters(one)).not.toContain('nodes');
     expect(freeParameters(one, 0)).toContain('nodes');
@@ -83,7 +83,7 @@ describe('the form of a sweep', () => {
     expect(readDraft(two).sweep).not.toBeNull();
   });
 
-  it('offers what only a simulation can be given to a simulation alone', () => {
+  it('offers simulation-only settings only for a simulation', () => {
     const real = { ...draft([['nodes', '3,5']]), base: experimentSchema.parse({}) };
     expect(freeParameters(real)).toContain('load');
     expect(freeParameters(real)).toContain('persist');
@@ -92,7 +92,7 @@ describe('the form of a sweep', () => {
     expect(freeParameters(draft([['nodes', '3,5']]))).toContain('timerNoise');
   });
 
-  it('offers what belongs to the kind, and what belongs to any kind that is varied', () => {
+  it('offers the settings of the chosen kind and of every varied kind', () => {
     const steady = { ...draft([['nodes', '3,5']]), base: experimentSchema.parse({ kind: 'steady' }) };
     expect(freeParameters(steady)).toContain('observe');
     expect(freeParameters(steady)).not.toContain('outage');
@@ -103,7 +103,7 @@ describe('the form of a sweep', () => {
     );
   });
 
-  it.each(EXPERIMENT_KINDS)('of any kind is a sweep, made %s, on either engine', (kind) => {
+  it.each(EXPERIMENT_KINDS)('yields a valid sweep on either engine after its kind changes to %s', (kind) => {
     const odd = sweepSchema.parse({
       base: {
         engine: 'simulation',
@@ -125,7 +125,7 @@ describe('the form of a sweep', () => {
     }
   });
 
-  it('says until what is known, of split votes or of downtime, and keeps the other numbers', () => {
+  it('sets a precision for split votes or downtime, and keeps the trial limits', () => {
     const first = SWEEP_PRESETS[0]!.sweep;
     const stop = { downtime: 'p50', halfWidthMs: 3, minTrials: 50, maxTrials: 900 } as const;
     const draft = draftOf({ ...first, stop });
@@ -134,7 +134,7 @@ describe('the form of a sweep', () => {
     expect(readDraft(other).sweep?.stop).toEqual({ halfWidth: 0.01, minTrials: 50, maxTrials: 900 });
   });
 
-  it('takes over a sweep that exists and gives it back unchanged', () => {
+  it('loads an existing sweep and returns it unchanged', () => {
     for (const { sweep } of SWEEP_PRESETS) {
       const parsed = sweepSchema.parse(sweep);
       expect(readDraft(draftOf(parsed)).sweep).toEqual(parsed);
@@ -142,7 +142,7 @@ describe('the form of a sweep', () => {
   });
 });
 
-describe('presets', () => {
+describe('the preset', () => {
   it.each(SWEEP_PRESETS.map((preset) => [preset.question, preset] as const))(
     '“%s” is a sweep of moderate size',
     (_, { sweep }) => {
@@ -208,22 +208,22 @@ describe('a sweep as a file', () => {
   });
 });
 
-describe('the time a sweep may take', () => {
+describe('the estimated duration of a sweep', () => {
   const sweep = sweepSchema.parse({ base, axes: [{ parameter: 'latency', values: '1,2' }] });
 
-  it('grows with the square of the cluster', () => {
+  it('grows with the square of the cluster size', () => {
     const larger = sweepSchema.parse({ base, axes: [{ parameter: 'nodes', values: '10' }] });
     expect(estimateMs(larger, 1000, null)).toBeCloseTo((estimateMs(sweep, 1000, null) ?? 0) * 4, 6);
   });
 
-  it('is told as the longest where cells end when they are precise enough: how many trials that takes is not known', () => {
+  it('is an upper bound if cells stop at a precision, because the trial count is unknown', () => {
     const precise = sweepSchema.parse({ base: {}, axes: sweep.axes, stop: { halfWidth: 0.01 } });
     const counted = sweepSchema.parse({ base: {}, axes: sweep.axes });
     expect(estimateInWords(precise, 1000, null)).toBe('up to about 15 min');
     expect(estimateInWords(counted, 1000, null)).toBe('about 15 min');
   });
 
-  it('goes by the pace of the last sweep of the same engine', () => {
+  it('uses the speed of the last sweep on the same engine', () => {
     const last = {
       sweepId: 'x',
       sweep,

@@ -20,8 +20,8 @@ const progress = (changed: readonly SweepCell[]): SweepProgress => ({
   problem: null,
 });
 
-describe('a sweep under way', () => {
-  it('gathers cells as they get on, and leaves the others as they are', () => {
+describe('a sweep’s result state', () => {
+  it('updates cells as they progress, and leaves the others unchanged', () => {
     const first = reduceSweep(null, progress([cell(2, summary(1, 10))]));
     expect(first.cells.map((one) => one?.cell ?? null)).toEqual([null, null, 2, null, null, null]);
     const second = reduceSweep(first, progress([cell(0, summary(0, 10)), cell(2, summary(3, 20))]));
@@ -30,12 +30,12 @@ describe('a sweep under way', () => {
     expect(second.sweep).toBe(first.sweep);
   });
 
-  it('begins anew for another sweep', () => {
+  it('resets for another sweep', () => {
     const first = reduceSweep(null, progress([cell(2, summary(1, 10))]));
     expect(reduceSweep(first, { ...progress([]), sweepId: 'two' }).cells).toEqual(new Array(6).fill(null));
   });
 
-  it('from disk is done or can be gone on with', () => {
+  it('is either done or resumable when loaded from disk', () => {
     const data = { sweepId: 'one', startedAt: '', sweep, cellsDone: 1, trialsDone: 10 };
     const cells = [cell(0, summary(0, 10))];
     expect(sweepViewOf({ ...data, complete: false, cells }).state).toBe('stopped');

@@ -13,15 +13,15 @@ const cells = (): HTMLElement[] => [...document.querySelectorAll<HTMLElement>('[
 const labelled = (pattern: RegExp): HTMLElement =>
   cells().find((cell) => pattern.test(cell.getAttribute('aria-label') ?? ''))!;
 
-describe('experiments', () => {
-  it('offers questions, a form, and says what is kept when nothing is yet', async () => {
+describe('the Experiments screen', () => {
+  it('offers preset questions, a custom form and an empty list of sweeps', async () => {
     const { text } = await experiments();
     expect(text()).toContain('How wide must the range be?');
     expect(text()).toContain('Custom sweep');
     expect(text()).toContain('None yet.');
   });
 
-  it('says what clusters with clients side by side, from a file, do to each other, and takes one', async () => {
+  it('warns about a file’s parallel clusters with clients, and offers automatic concurrency', async () => {
     const { button, text } = await experiments();
     const file = new File(
       ['{ engine: processes, concurrency: 2, cluster: { clientLoadPerSecond: 200 } }'],
@@ -58,7 +58,7 @@ describe('experiments', () => {
     ).toBeDefined();
   });
 
-  it('reads out the cell that the keyboard is on, and Enter opens its trials', async () => {
+  it('describes the focused cell, and opens its trials on Enter', async () => {
     const { button, pass, text } = await experiments();
     await click(button('How wide must the range be?'));
     await pass(4000);
@@ -76,7 +76,7 @@ describe('experiments', () => {
     expect(cells()).toHaveLength(36);
   });
 
-  it('says which election timeouts the width of a cell stands for', async () => {
+  it('shows the election timeouts that a cell’s range width corresponds to', async () => {
     const { button, pass } = await experiments();
     await click(button('How wide must the range be?'));
     await pass(4000);
@@ -87,7 +87,7 @@ describe('experiments', () => {
     );
   });
 
-  it('says which cell failed: on the map and in its legend, beside it on Enter, and in the list', async () => {
+  it('shows a failed cell on the map, in the legend, in its details and in the list', async () => {
     const { button, pass, text, lab } = await experiments();
     lab.sweeps.untriable.add(3);
     await click(button('How wide must the range be?'));
@@ -105,7 +105,7 @@ describe('experiments', () => {
     expect(text()).toContain('complete, 1 failed');
   });
 
-  it('gives a cell’s settings to the live cluster, and they can be undone', async () => {
+  it('applies a cell’s settings to the live cluster, with undo', async () => {
     const { button, pass, press } = await experiments();
     await click(button('How wide must the range be?'));
     await pass(4000);
@@ -139,7 +139,7 @@ describe('experiments', () => {
       return open;
     }
 
-    it('others line up behind it, with the time they may take, and begin by themselves', async () => {
+    it('queues further sweeps with their estimated time, and starts them automatically', async () => {
       const { button, pass, text, lab } = await threeStarted();
       expect(queue()).toEqual([
         expect.stringMatching(/^1 ?Does a faster heartbeat help\? ?\d+ cells, [\d\s]+ trials ?about \d+ /),
@@ -154,7 +154,7 @@ describe('experiments', () => {
       expect(lab.sweeps.kept.map(({ cells: done }) => done.length)).not.toContain(0);
     });
 
-    it('the order of those that wait can be changed, and one taken out stays in the list', async () => {
+    it('lets queued sweeps be reordered, and keeps a dequeued sweep in the list', async () => {
       const { button, pass, text } = await threeStarted();
       await click(button('Run How much loss is tolerable? next'));
       await pass(33);
@@ -165,7 +165,7 @@ describe('experiments', () => {
       expect(text()).toContain('0 of 36 cells done');
     });
 
-    it('the one that is looked at stays open when the next begins, with all its cells', async () => {
+    it('keeps the viewed sweep open with all its cells when the next one starts', async () => {
       const { pass, text } = await threeStarted();
       await click(document.querySelector('[aria-label="Running sweep"] .name')!);
       await pass(3000);
@@ -174,7 +174,7 @@ describe('experiments', () => {
       expect(labelled(/no trials yet/)).toBeUndefined();
     });
 
-    it('an open one that waits says so, and can be told not to', async () => {
+    it('shows that an open sweep is queued, and can dequeue it', async () => {
       const { button, pass, text } = await threeStarted();
       await click(document.querySelector('[aria-label="Queued sweeps"] .name')!);
       expect(text()).toContain('queued');
@@ -187,7 +187,7 @@ describe('experiments', () => {
     });
   });
 
-  it('stops, lists what was done, reopens and resumes it', async () => {
+  it('stops a sweep, lists its progress, and reopens and resumes it', async () => {
     const { button, pass, text, lab } = await experiments();
     await click(button('How wide must the range be?'));
     await pass(330);
@@ -204,7 +204,7 @@ describe('experiments', () => {
     expect(text()).toContain('36 cells, 180 000 trials');
   });
 
-  it('deletes one, and takes that back', async () => {
+  it('deletes a sweep and undoes the deletion', async () => {
     const { button, pass, text, lab } = await experiments();
     await click(button('What do more servers cost?'));
     await pass(1500);
@@ -217,7 +217,7 @@ describe('experiments', () => {
     expect(document.querySelector('tbody .name')?.textContent).toContain('What do more servers cost?');
   });
 
-  it('renames one in its dialog, while it runs too, and the list shows and finds it so', async () => {
+  it('renames a sweep, even while it runs, and lists and finds it by the new name', async () => {
     const { button, pass, text } = await experiments();
     await click(button('What do more servers cost?'));
     await pass(99);
@@ -236,7 +236,7 @@ describe('experiments', () => {
     expect(text()).not.toContain('No sweeps match your search');
   });
 
-  it('draws one parameter as a line, whose values the keyboard reaches', async () => {
+  it('draws a one-parameter sweep as a line whose values are reachable by keyboard', async () => {
     const { button, pass } = await experiments();
     await click(button('What do more servers cost?'));
     await pass(1500);
@@ -248,8 +248,8 @@ describe('experiments', () => {
   });
 });
 
-describe('one’s own sweep', () => {
-  it('reads values while they are typed, marks what is wrong where it is, and then starts nothing', async () => {
+describe('the custom sweep form', () => {
+  it('validates values as they are typed, marks errors in place, and does not start with errors', async () => {
     const { button, field, text } = await experiments();
     await type(field('Values of Latency'), '0..20/5');
     expect(text()).toContain('5 values: 0 5 10 15 20');
@@ -277,7 +277,7 @@ describe('one’s own sweep', () => {
     });
   });
 
-  it('adds and leaves out parameters, and shows the file of just this sweep', async () => {
+  it('adds and removes parameters, and shows the matching sweep file', async () => {
     const { button, text } = await experiments();
     await click(button('Add a parameter'));
     expect(text()).toContain('4 values: 3 5 7 9');
@@ -292,7 +292,7 @@ describe('one’s own sweep', () => {
 });
 
 describe('sweeps on several machines', () => {
-  it('go to a queue once there is one, and say who works on what', async () => {
+  it('go to the queue once it is connected, and show each machine’s cells', async () => {
     const { button, field, pass, text, lab } = await experiments();
     await click(button('several machines'));
     expect(text()).toContain('Until you connect, sweeps run on this machine.');
@@ -314,7 +314,7 @@ describe('sweeps on several machines', () => {
     expect(shown).toMatch(/rack-2\s*0 trials\s*It has another version\./);
   });
 
-  it('are verified with a CA file, which is offered only with TLS', async () => {
+  it('verify the queue with a CA file, which is offered only with TLS', async () => {
     const { button, text, lab } = await experiments();
     const share = vi.spyOn(lab.sweeps, 'shareSweeps');
     const inputs = () => document.querySelectorAll<HTMLInputElement>('[aria-label="Run on"] input');
@@ -335,7 +335,7 @@ describe('sweeps on several machines', () => {
     expect(share).toHaveBeenLastCalledWith({ address: 'redis://127.0.0.1' });
   });
 
-  it('stay there while the lab cannot leave the queue, and the form says why', async () => {
+  it('stay on the queue if disconnecting fails, and the form shows the reason', async () => {
     const { button, text, lab } = await experiments();
     await click(button('several machines'));
     await click(button('Connect'));

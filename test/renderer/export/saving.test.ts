@@ -17,19 +17,19 @@ const chart: Chart = {
   }),
 };
 
-describe('a chart as a file', () => {
-  it('has a name that every system takes', async () => {
+describe('an exported chart file', () => {
+  it('has a name that is valid on every operating system', async () => {
     expect((await chartFile(chart, 'Ünsplit =votes 🗳', 'svg')).fileName).toBe('unsplit-votes.svg');
     expect((await chartFile(chart, '🗳', 'svg')).fileName).toBe('chart.svg');
   });
 
-  it('is its points, with units in the header and no formula in them', async () => {
+  it('contains the chart’s points, with units in the header and no spreadsheet formulas', async () => {
     const { content, rows } = await chartFile(chart, 'runs', 'csv');
     expect(rows).toBe(2);
     expect(await content.text()).toBe('run,downtime_ms\r\n\'=1+1,-1.5\r\n"a, ""b""",\r\n');
   });
 
-  it('is not made of nothing', async () => {
+  it('is not created for a chart without data', async () => {
     const empty = { ...chart, data: () => ({ columns: { x: String }, rows: [] }) };
     await expect(chartFile(empty, 'runs', 'csv')).rejects.toThrow('There is no data in this chart yet.');
   });
@@ -37,19 +37,19 @@ describe('a chart as a file', () => {
 
 const NOTHING = new Blob([]);
 
-describe('what is said of a saved file', () => {
+describe('the message after saving a file', () => {
   beforeEach(() => {
     setActivePinia(createPinia());
     vi.unstubAllGlobals();
   });
   const texts = (): string[] => useToastStore().toasts.map(({ kind, text }) => `${kind}: ${text}`);
 
-  it('in a browser: that it is among the downloads', () => {
+  it('in a browser points to the downloads', () => {
     useSaving().saveFile('trials.csv', NOTHING, 3);
     expect(texts()).toEqual(['done: trials.csv saved to your downloads — 3 rows']);
   });
 
-  it('in Electron: where it is, that it was called off, or why it could not be', () => {
+  it('in Electron gives the path, or reports a cancellation or the reason for a failure', () => {
     vi.stubGlobal('raftLab', {});
     const { saveFile, heard } = useSaving();
     saveFile('trials.csv', NOTHING, 3);
@@ -66,7 +66,7 @@ describe('what is said of a saved file', () => {
     ]);
   });
 
-  it('a picture that cannot be made: which, and why', async () => {
+  it('names a picture that could not be created, and the reason', async () => {
     await useSaving().saveChart(
       {
         ...chart,

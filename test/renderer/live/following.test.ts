@@ -63,7 +63,7 @@ it('the settings, the faults and the logs stay those of the live cluster', async
   expect(text()).toContain('The live cluster’s logs return after the measurement.');
 });
 
-it('neither the charts nor the history join two clusters', async () => {
+it('neither the charts nor the history mix data from two clusters', async () => {
   const { follow, pass, store, termsOfB } = await open();
   const liveTerm = store.running!.term;
   expect(store.history.hasElection).toBe(true);

@@ -15,14 +15,14 @@ const event = (sequence: number): LabEvent => ({
 });
 const frame = (part: Partial<LabFrame>): LabFrame => ({ ...new FakeLab().frame(), ...part });
 
-describe('what a window knows of its lab', () => {
-  it('keeps every event once, also when it is told again after a reconnect', () => {
+describe('the window’s lab state', () => {
+  it('keeps each event once, even if it is resent after a reconnect', () => {
     let view = reduceFrame(NOTHING_YET, frame({ events: [event(1), event(2)] }));
     view = reduceFrame(view, frame({ events: [event(2), event(3)] }));
     expect(view.events.map((e) => e.sequence)).toEqual([1, 2, 3]);
   });
 
-  it('has events in the order in which they happened, not in that in which they were told', () => {
+  it('orders events by when they happened, not by when they arrived', () => {
     const late = { ...event(3), atMs: 1.5 };
     let view = reduceFrame(NOTHING_YET, frame({ events: [event(1), event(2), late] }));
     view = reduceFrame(view, frame({ events: [late, event(4)] }));
@@ -36,12 +36,12 @@ describe('what a window knows of its lab', () => {
     expect(view.events[0]?.sequence).toBe(10);
   });
 
-  it('adds up the frames that were folded into others', () => {
+  it('sums the frames that were merged into others', () => {
     const one = reduceFrame(NOTHING_YET, frame({ coalesced: 2 }));
     expect(reduceFrame(one, frame({ coalesced: 3 })).coalesced).toBe(5);
   });
 
-  it('knows since when there is no leader', () => {
+  it('records when the cluster became leaderless', () => {
     const lab = new FakeLab();
     lab.advance(2000);
     const led = reduceFrame(NOTHING_YET, lab.frame());
@@ -56,7 +56,7 @@ describe('what a window knows of its lab', () => {
     expect(reduceFrame(later, lab.frame()).leaderlessSinceMs).toBeNull();
   });
 
-  it('keeps the identity of all that has not changed', () => {
+  it('preserves the identity of unchanged objects', () => {
     const lab = new FakeLab();
     lab.advance(2000);
     const one = reduceFrame(NOTHING_YET, lab.frame());
@@ -67,8 +67,8 @@ describe('what a window knows of its lab', () => {
   });
 });
 
-describe('sharing what is equal', () => {
-  it('gives back the known value when all is equal', () => {
+describe('structural sharing', () => {
+  it('returns the previous value if everything is equal', () => {
     const known = { a: [1, { b: null }], c: 'x' };
     expect(share(known, structuredClone(known))).toBe(known);
   });
@@ -86,12 +86,12 @@ describe('sharing what is equal', () => {
     [{ a: undefined }, {}],
     [null, {}],
     [[], {}],
-  ])('takes %j and %j for different', (known, next) => {
+  ])('treats %j and %j as different', (known, next) => {
     expect(share<unknown>(known, next)).toEqual(next);
     expect(share<unknown>(known, next)).not.toBe(known);
   });
 
-  it('renews counters five times a second, and at once what somebody must see', () => {
+  it('updates counters five times per second, and important changes immediately', () => {
     const lab = new FakeLab({ settings: { clientLoadPerSecond: 100 } });
     lab.advance(2000);
     const first = reduceFrame(NOTHING_YET, lab.frame());

@@ -19,8 +19,8 @@ const trace = (part: Partial<MessageTrace>): MessageTrace => ({
   ...part,
 });
 
-describe('messages on their way', () => {
-  it('starts each at its sender, a little behind the lab, and forgets it on arrival', () => {
+describe('the buffer of in-flight messages', () => {
+  it('starts each message at its sender, slightly behind lab time, and drops it on arrival', () => {
     const messages = new MessagesInFlight();
     messages.add([trace({ atMs: 1000 })], 1000);
     expect(messages.at(1000)).toEqual([]);
@@ -29,7 +29,7 @@ describe('messages on their way', () => {
     expect(messages.at(1000 + DRAW_BEHIND_MS + SHORTEST_TRAVEL_MS)).toEqual([]);
   });
 
-  it('keeps none that has arrived, though nobody draws them', () => {
+  it('drops arrived messages even if nothing draws them', () => {
     const messages = new MessagesInFlight();
     messages.add([trace({ atMs: 0 })], 0);
     expect(messages.copy().at(DRAW_BEHIND_MS)).toHaveLength(1);
@@ -37,7 +37,7 @@ describe('messages on their way', () => {
     expect(messages.at(DRAW_BEHIND_MS)).toEqual([]);
   });
 
-  it('takes as long as the link’s delay when that is long enough to see', () => {
+  it('animates a message for the link’s delay if that is long enough to see', () => {
     const messages = new MessagesInFlight();
     messages.add([trace({ delayMs: 1000 })], 0);
     expect(messages.at(DRAW_BEHIND_MS + 250)[0]?.progress).toBe(0.25);
@@ -50,7 +50,7 @@ describe('messages on their way', () => {
     expect(drawn).toMatchObject({ progress: 0.5, fade: 0.5 });
   });
 
-  it('draws one in so many when there are many, evenly over all links, and every vote', () => {
+  it('samples evenly over all links when there are many messages, but keeps every vote', () => {
     const messages = new MessagesInFlight();
     const second = (n: number, kind: MessageTrace['kind'], fromMs: number) =>
       Array.from({ length: n }, (_, i) =>
@@ -72,7 +72,7 @@ describe('messages on their way', () => {
   });
 });
 
-describe('samples of the running cluster', () => {
+describe('the sample history of the running cluster', () => {
   it('follows every node’s term and commit index', () => {
     const lab = new FakeLab({ settings: { clientLoadPerSecond: 100 } });
     const buffers = new LiveBuffers();
@@ -86,7 +86,7 @@ describe('samples of the running cluster', () => {
     expect(buffers.commitsPerSecond.lastValue).toBeCloseTo(100, -1.5);
   });
 
-  it('pauses a crashed node’s lines and does not take a restart for a fall to zero', () => {
+  it('interrupts a crashed node’s lines, and does not show a restart as a drop to zero', () => {
     const lab = new FakeLab({ settings: { clientLoadPerSecond: 100 } });
     const buffers = new LiveBuffers();
     lab.advance(2000);
@@ -103,7 +103,7 @@ describe('samples of the running cluster', () => {
     expect(before.lastValue).toBe(reached);
   });
 
-  it('shows an ended cluster until another begins, and joins nothing of it to the other', () => {
+  it('shows a stopped cluster until another starts, and does not join their lines', () => {
     const lab = new FakeLab({ settings: { clientLoadPerSecond: 100 } });
     const buffers = new LiveBuffers();
     lab.advance(2000);
@@ -120,7 +120,7 @@ describe('samples of the running cluster', () => {
     expect(buffers.commitsPerSecond.length).toBe(1);
   });
 
-  it('copied, stay as they are whatever becomes of the cluster', () => {
+  it('can be copied, and the copy is unaffected by later changes', () => {
     const lab = new FakeLab({ settings: { clientLoadPerSecond: 100 } });
     const buffers = new LiveBuffers();
     const pass = (): void => {
@@ -143,7 +143,7 @@ describe('samples of the running cluster', () => {
     expect(lines(buffers)).not.toEqual(before);
   });
 
-  it('forgets nodes that a smaller cluster does not have', () => {
+  it('drops nodes that a smaller cluster does not have', () => {
     const lab = new FakeLab();
     const buffers = new LiveBuffers();
     buffers.take(lab.frame(), 0);

@@ -43,7 +43,7 @@ async function crash(): Promise<{ readonly crashed: number; readonly next: numbe
 }
 
 describe('a paused view', () => {
-  it('goes back through what happened, each node as it was then, and on again to the newest', async () => {
+  it('steps back through past node states, and forward again to the newest', async () => {
     const { crashed, next } = await crash();
     lab.pauseView();
     expect(lab.cluster?.leader).toBe(next);
@@ -62,7 +62,7 @@ describe('a paused view', () => {
     expect(lab.cluster?.leader).toBe(next);
   });
 
-  it('plays the last election again, slowly, and then shows what it showed', async () => {
+  it('replays the last election in slow motion, then returns to the moment it showed', async () => {
     const { next } = await crash();
     lab.pauseView();
     const drawn = new Set<Drawing>();
@@ -89,7 +89,7 @@ describe('a paused view', () => {
     expect(lab.cluster?.leader).toBe(next);
   });
 
-  it('passes over heartbeats and entries to what elections are made of', async () => {
+  it('skips heartbeats and entries when stepping to election events', async () => {
     await crash();
     const told: (string | null)[] = [];
     moment.skip(-1);
@@ -103,7 +103,7 @@ describe('a paused view', () => {
     expect(told.filter((words) => / heartbeat | entries | log matches/.test(words ?? ''))).toEqual([]);
   });
 
-  it('knows that what is sent to a crashed node arrives nowhere', async () => {
+  it('shows that messages to a crashed node do not arrive', async () => {
     const { crashed, next } = await crash();
     lab.pauseView();
     const toCrashed = moment.walk?.messages.filter(({ from, to }) => from === next && to === crashed) ?? [];
@@ -111,7 +111,7 @@ describe('a paused view', () => {
     expect(toCrashed.at(0)?.arrivedMs).not.toBeNull();
   });
 
-  it('goes back a minute, and tells no event without its messages', async () => {
+  it('goes back one minute, and shows no event without its messages', async () => {
     await pass(70_000);
     lab.pauseView();
     const { fromMs, toMs, messages } = moment.walk!;
@@ -120,7 +120,7 @@ describe('a paused view', () => {
     expect(messages[0]!.sentMs).toBeLessThan(fromMs);
   });
 
-  it('loses nothing of what happens meanwhile', async () => {
+  it('loses no events that happen during the pause', async () => {
     const { crashed } = await crash();
     moment.move(-1);
     await fake.act({ type: 'restartAll' });
@@ -132,7 +132,7 @@ describe('a paused view', () => {
     expect(lab.buffers.clock.at(performance.now())).toBeCloseTo(fake.nowMs, -2);
   });
 
-  it('can be asked for at any moment of the last minute, and says why', async () => {
+  it('can be opened at any moment of the last minute, with a caption giving the reason', async () => {
     const { crashed } = await crash();
     moment.pauseAt(fake.nowMs - 1000, 'Two nodes lead term 4.');
     expect(moment.words).toBe('Two nodes lead term 4.');

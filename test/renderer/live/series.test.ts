@@ -14,7 +14,7 @@ describe('a series of samples', () => {
     expect(series.lastValue).toBe(5);
   });
 
-  it('ignores a sample from the past, and has nothing outside its ends', () => {
+  it('ignores an out-of-order sample, and has no value outside its range', () => {
     const series = new Series(4);
     series.push(10, 1);
     series.push(5, 2);
@@ -23,7 +23,7 @@ describe('a series of samples', () => {
     expect(series.value(1)).toBeNaN();
   });
 
-  it('knows which value held at a time', () => {
+  it('returns the value in effect at a given time', () => {
     const series = new Series(4);
     series.push(10, 1);
     series.push(20, 2);
@@ -42,14 +42,14 @@ describe('a series of samples', () => {
     expect(series.lastValue).toBe(2);
   });
 
-  it('forgets all when cleared', () => {
+  it('is empty after it is cleared', () => {
     const series = new Series(2);
     series.push(1, 1);
     series.clear();
     expect([series.length, series.lastValue]).toEqual([0, null]);
   });
 
-  it('finds by halving what a scan finds', () => {
+  it('gives the same result by binary search as by a linear scan', () => {
     fc.assert(
       fc.property(fc.array(fc.nat(50), { minLength: 1 }), fc.nat(60), (gaps, wanted) => {
         const series = new Series(20);

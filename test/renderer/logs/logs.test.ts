@@ -39,14 +39,14 @@ function logsOf(...nodes: readonly NodeLog[]): LogsView {
 }
 
 describe('a term', () => {
-  it('keeps its colour, however many come later or are found earlier', () => {
+  it('keeps its colour when earlier or later terms are added', () => {
     const colours = new TermColours();
     const first = [1, 2, 7, 8].map((term) => colours.of(term));
     for (let term = 1; term < 50; term++) colours.of(term);
     expect([1, 2, 7, 8].map((term) => colours.of(term))).toEqual(first);
   });
 
-  it('has another colour than the terms beside it, whatever the elections between them', () => {
+  it('differs in colour from its neighbours, however many elections lie between them', () => {
     for (const step of [1, 2, 6, 12, 30]) {
       const colours = new TermColours();
       const row = Array.from({ length: 20 }, (_, i) => colours.of(1 + i * step));
@@ -64,7 +64,7 @@ describe('a term', () => {
 describe('an entry', () => {
   const entries = [set('x', '1'), set('x', '2'), set('x', '3')];
 
-  it('is committed as far as its own node knows, and no further', () => {
+  it('is shown as committed only up to its own node’s commit index', () => {
     const behind = log(2, entries, { commitIndex: 1 });
     const logs = logsOf(log(1, entries), behind);
     expect([1, 2, 3].map((i) => cellAt(logs, behind, i))).toMatchObject([
@@ -74,7 +74,7 @@ describe('an entry', () => {
     ]);
   });
 
-  it('that will be replaced is told from one that waits', () => {
+  it('that will be replaced is distinguished from one that is pending', () => {
     const old = log(1, entries, { commitIndex: 1, replacedFrom: 3 });
     expect([2, 3].map((i) => cellAt(logsOf(old), old, i))).toMatchObject([
       { state: 'open' },
@@ -82,13 +82,13 @@ describe('an entry', () => {
     ]);
   });
 
-  it('beyond the end of a log is nothing; one that was not sent is not made up', () => {
+  it('is absent beyond the end of a log, and is not invented if it was not sent', () => {
     const long = log(1, entries, { lastIndex: 90 });
     expect(cellAt(logsOf(long), long, 91)).toBeNull();
     expect(cellAt(logsOf(long), long, 50)).toBe('unknown');
   });
 
-  it('is told in short', () => {
+  it('has a short description', () => {
     const commands = [
       { type: 'set', key: 'x', value: '5' },
       { type: 'get', key: 'x' },
@@ -97,18 +97,18 @@ describe('an entry', () => {
     expect(commands.map(shortCommand)).toEqual(['x←5', 'x?', '·']);
   });
 
-  it('of the steady load is told as such, whether it sets a key or not', () => {
+  it('from the steady load is labelled as such, whether or not it sets a key', () => {
     const ofLoad = [{ type: 'load' }, { type: 'set', key: 'load a', value: '45' }] as const;
     expect(ofLoad.map(shortCommand)).toEqual(['load', 'load']);
   });
 
-  it('with a value that is cut is known again', () => {
+  it('with a truncated value still matches its operation', () => {
     const whole = { type: 'set', key: 'x', value: 'a long value' } as const;
     expect(isOperation({ type: 'set', key: 'x', value: 'a lo…' }, whole)).toBe(true);
     expect(isOperation({ type: 'set', key: 'x', value: 'b lo…' }, whole)).toBe(false);
   });
 
-  it('says who has it on disk, who has another in its place, and since when', () => {
+  it('shows which nodes have it on disk, which have a conflicting entry, and since when', () => {
     const [mine, other] = [set('x', '5', 2), set('y', '8', 3)];
     const logs = logsOf(
       log(1, [mine]),
@@ -131,7 +131,7 @@ describe('an entry', () => {
 });
 
 describe('the entries in view', () => {
-  it('are the newest, until others are wanted', () => {
+  it('are the newest until others are requested', () => {
     expect(firstInView(null, 100_000, 20)).toBe(99_981);
     expect(firstInView(50, 100_000, 20)).toBe(50);
     expect(firstInView(200_000, 100_000, 20)).toBe(99_981);
@@ -145,13 +145,13 @@ describe('the entries in view', () => {
     expect(covers({ ...recorded, lastIndex: 101 }, 82, 20)).toBe(false);
   });
 
-  it('are whole logs in a scenario: Figure 7 in a small window, Figure 8 in large entries in a large one', () => {
+  it('are whole logs in a scenario: Figure 7 in a small window, Figure 8 enlarged in a large one', () => {
     expect(layoutOf(366, 224, 7, 12)).toMatchObject({ columns: 12, rowPx: 32, scale: 1 });
     expect(layoutOf(640, 430, 5, 3)).toMatchObject({ columns: 5, rowPx: 86, scale: 2.5 });
     expect(layoutOf(366, 224, 7, 100).columnPx).toBeGreaterThanOrEqual(42);
   });
 
-  it('are asked for with some beside them, never more than the lab gives', () => {
+  it('are requested with a margin, within the lab’s limit', () => {
     expect(rangeFor(null, 20, 5)).toEqual({ fromIndex: null, count: 40 });
     expect(rangeFor(100, 20, 5)).toEqual({ fromIndex: 80, count: 60 });
     expect(rangeFor(5, 20, 5)).toEqual({ fromIndex: 1, count: 44 });
@@ -160,7 +160,7 @@ describe('the entries in view', () => {
   });
 });
 
-describe('what became of a command', () => {
+describe('the description of a command’s outcome', () => {
   const command = { operation: { type: 'get', key: 'x' }, through: null } as const;
   const committed: CommandOutcome = {
     status: 'committed',
@@ -174,7 +174,7 @@ describe('what became of a command', () => {
     tookMs: 31,
   };
 
-  it('is told with all its parts', () => {
+  it('includes all its parts', () => {
     const written = { operation: { type: 'set', key: 'x', value: '5' }, through: null } as const;
     expect(outcomeInWords(written, committed, 5)).toEqual({
       word: 'committed',
@@ -182,12 +182,12 @@ describe('what became of a command', () => {
     });
   });
 
-  it('says what was read', () => {
+  it('shows the value that was read', () => {
     expect(outcomeInWords(command, committed, 5).rest).toContain('x has no value');
     expect(outcomeInWords(command, { ...committed, value: '5' }, 5).rest).toContain('x is 5');
   });
 
-  it('does not hide that a node took it and never confirmed it', () => {
+  it('mentions a node that accepted the command but never confirmed it', () => {
     const detours = [{ node: 2, why: 'gone' }] as const;
     const words = outcomeInWords(
       command,
@@ -230,7 +230,7 @@ describe('logs that are reconstructed for a past moment', () => {
     expect(known([1, 2, 2, 2, 2, 2, 2])).toEqual([6, 5, 1, 1]);
   });
 
-  it('do not have the entries that a later leader put in their place', () => {
+  it('omit the entries that a later leader wrote at the same indices', () => {
     expect(known([1, 2, 2, 2, 3, 3, 3])).toEqual([4, 4, 1, 1]);
   });
 });

@@ -45,8 +45,8 @@ async function pressThere(key: string): Promise<void> {
   await settle();
 }
 
-describe('L', () => {
-  it('shows the logs in place of the charts, and the charts again', async () => {
+describe('the L key', () => {
+  it('toggles between the logs and the charts', async () => {
     const { press, text } = await openLogs();
     expect(location.hash).toBe('#/live/logs');
     expect(document.querySelector('section[aria-label="Logs"]')).not.toBeNull();
@@ -57,7 +57,7 @@ describe('L', () => {
     expect(lastCall('watchLogs')).toBeNull();
   });
 
-  it('is remembered by the next window', async () => {
+  it('sets a choice that the next window remembers', async () => {
     const { window } = await openLogs();
     window.unmount();
     history.replaceState(null, '', '/');
@@ -66,8 +66,8 @@ describe('L', () => {
   });
 });
 
-describe('a row', () => {
-  it('says in words what the entries say in colours', async () => {
+describe('a log row', () => {
+  it('describes in text what its entries show in colour', async () => {
     const open = await openLogs();
     await set(open, 'x', '5');
     await eventually(() => {
@@ -78,7 +78,7 @@ describe('a row', () => {
     });
   });
 
-  it('has people’s values before those of the steady load', async () => {
+  it('lists the user’s values before those of the steady load', async () => {
     const open = await openLogs();
     await set(open, 'x', '5');
     await set(open, 'load a', '45');
@@ -89,22 +89,22 @@ describe('a row', () => {
   });
 });
 
-describe('the client', () => {
-  it('says as which entry a command was committed, and who had it', async () => {
+describe('the client panel', () => {
+  it('shows the index at which a command was committed, and which nodes had it', async () => {
     const open = await openLogs();
     await set(open, 'x', '5');
     expect(lastCall('command')).toEqual({ operation: { type: 'set', key: 'x', value: '5' }, through: null });
     expect(answer()).toMatch(/^committed as entry 2 · [A-E] answered in .+ms · [3-5] of 5 had it on disk$/);
   });
 
-  it('says why a command was refused', async () => {
+  it('shows why a command was refused', async () => {
     const open = await openLogs();
     open.lab.cluster!.act({ type: 'crashLeader' });
     await set(open, 'x', '5');
     expect(answer()).toBe('refused Nobody leads.');
   });
 
-  it('stops at the entry of its command, however many come after it', async () => {
+  it('keeps its command’s entry in view, however many entries follow', async () => {
     const open = await openLogs(20);
     const logs = useLogsStore();
     logs.columns = 10;
@@ -115,7 +115,7 @@ describe('the client', () => {
     expect(logs.inView(entry)).toBe(true);
   });
 
-  it('says nothing of the next cluster that was so in the last one', async () => {
+  it('clears the previous cluster’s results when a new cluster starts', async () => {
     const open = await openLogs();
     await set(open, 'x', '5');
     const { settings } = open.lab.cluster!;
@@ -127,7 +127,7 @@ describe('the client', () => {
     expect(open.button('Earlier commands').hasAttribute('disabled')).toBe(true);
   });
 
-  it('asks the leader where a command of before went through a node that is gone', async () => {
+  it('falls back to the leader if the previously chosen node is gone', async () => {
     const open = await openLogs();
     const { draft } = useClientStore();
     draft.through = 5;
@@ -149,8 +149,8 @@ describe('the client', () => {
   });
 });
 
-describe('the entries', () => {
-  it('are reached by keys, told, and opened', async () => {
+describe('log entries', () => {
+  it('can be selected, described and opened by keyboard', async () => {
     const open = await openLogs();
     await set(open, 'x', '5');
     await pressThere('End');
@@ -165,7 +165,7 @@ describe('the entries', () => {
     });
   });
 
-  it('of a log that ended long ago are found from where it is missing', async () => {
+  it('of a log that lags far behind are reached from the place where they are missing', async () => {
     const open = await openLogs();
     const old = open.lab.cluster!.leader!.id;
     open.lab.cluster!.act({ type: 'partitionLeader' });
@@ -181,7 +181,7 @@ describe('the entries', () => {
     expect(document.querySelector('[role="dialog"]')).toBeNull();
   });
 
-  it('of a number are found by it', async () => {
+  it('can be found by index', async () => {
     const open = await openLogs();
     for (let i = 0; i < 60; i++)
       void open.lab.command({ operation: { type: 'get', key: 'x' }, through: null });
@@ -198,7 +198,7 @@ describe('the entries', () => {
 });
 
 describe('without entries', () => {
-  it('the window says what it waits for', async () => {
+  it('the window shows what it is waiting for', async () => {
     const { lab, pass, text } = await openLogs();
     await lab.stopCluster();
     await pass(66);
@@ -231,7 +231,7 @@ describe('a past moment under load', () => {
     expect(useLogsStore().logs?.reconstructed).toBeUndefined();
   });
 
-  it('has its own logs although they were closed then, not the last ones seen', async () => {
+  it('shows its own logs, not the last ones seen, even if the log panel was closed then', async () => {
     const open = await openLogs(50);
     await open.press('l');
     await open.pass(5000);
@@ -259,7 +259,7 @@ describe('a past moment under load', () => {
     expectNewestAt(lastIndex);
   });
 
-  it('takes no entries from a cluster that has replaced it', async () => {
+  it('takes no entries from a cluster that was started later', async () => {
     const open = await start({ settings: { clientLoadPerSecond: 50 } });
     await open.pass(3000);
     await open.press(' ');

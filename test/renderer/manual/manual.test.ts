@@ -17,7 +17,7 @@ async function openManual(open: OpenWindow): Promise<void> {
   await settle();
 }
 
-it.each(SCREEN_NAMES)('the screen %s opens its own page', async (screen) => {
+it.each(SCREEN_NAMES)('the screen %s opens its own manual page', async (screen) => {
   const open = await start();
   const { name, partOf } = SCREENS[screen];
   if (partOf !== undefined) await click(open.button(SCREENS[partOf].name));
@@ -27,7 +27,7 @@ it.each(SCREEN_NAMES)('the screen %s opens its own page', async (screen) => {
   expect(title()).toBe(PAGES.get(MANUAL_PAGES[screen])?.title);
 });
 
-it('follows a link, goes back, and keeps its keys from the cluster', async () => {
+it('the manual follows a link, goes back, and does not pass key presses to the cluster', async () => {
   const open = await start();
   await open.pass(1000);
   await openManual(open);
@@ -40,14 +40,14 @@ it('follows a link, goes back, and keeps its keys from the cluster', async () =>
   expect(open.lab.calls.filter(({ name }) => name === 'act')).toEqual([]);
 });
 
-it('lists every page', () => {
+it('the manual’s contents list every page', () => {
   expect(GROUPS.flatMap(({ pages }) => pages.map(({ name }) => name)).sort()).toEqual(
     [...PAGES.keys()].sort(),
   );
 });
 
 describe.each([...PAGES.values()])('the page $name', (page) => {
-  it('has its pictures, leads only to sections that exist, and shows no markup', () => {
+  it('has its images, links only to existing sections, and shows no raw markup', () => {
     const shown = mount(ManualPage, { props: { page } });
     const broken = shown
       .findAll('a[data-place]')
@@ -76,7 +76,7 @@ it.each([
   expect(placeOf(href, from)).toBe(place);
 });
 
-it('finds sections by all words of a query, in any case', () => {
+it('the manual’s search finds sections that contain all query words, ignoring case', () => {
   expect(search('STARTTIMERS heartbeat').map(({ place }) => place.split('#')[0])).toContain('scenarios');
   expect(search('startTimers zzzz')).toEqual([]);
 });

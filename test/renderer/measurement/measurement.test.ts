@@ -29,8 +29,8 @@ async function progressOf(trials: number, seed = 1): Promise<{ lab: FakeLab; tol
 const fold = (from: Measurements, told: readonly MeasurementProgress[]): Measurements =>
   told.reduce(reduceMeasurements, from);
 
-describe('a measurement as it comes in', () => {
-  it('gathers every trial once and the rate after each of them', async () => {
+describe('the state of a running measurement', () => {
+  it('collects each trial once, with the cumulative rate after it', async () => {
     const { told } = await progressOf(12);
     const { current } = fold(NO_MEASUREMENTS, [...told.slice(0, 5), told[4]!, ...told.slice(5)]);
     expect(current?.trials.map((t) => t.trial)).toEqual(Array.from({ length: 12 }, (_, i) => i + 1));
@@ -41,7 +41,7 @@ describe('a measurement as it comes in', () => {
     expect(isRunning(current)).toBe(false);
   });
 
-  it('lays the run before under the next one, if it has trials', async () => {
+  it('keeps the previous run for comparison, if that run has trials', async () => {
     const { told: first } = await progressOf(3);
     const { told: second } = await progressOf(2);
     const renamed = second.map((p) => ({ ...p, runId: 'second' }));
@@ -53,7 +53,7 @@ describe('a measurement as it comes in', () => {
     expect(fourth.before?.runId).toBe('second');
   });
 
-  it('stays the same while a finished run is told again and again', async () => {
+  it('is unchanged when a finished run is reported repeatedly', async () => {
     const { told } = await progressOf(2);
     const done = fold(NO_MEASUREMENTS, told);
     expect(reduceMeasurements(done, { ...told.at(-1)!, newTrials: [] })).toBe(done);
@@ -71,7 +71,7 @@ describe('a measurement as it comes in', () => {
     expect(measurementOf({ ...run, experiment: { ...precise, precision: null } })?.total).toBe(4);
   });
 
-  it('sorts downtimes and leaves out the capped', () => {
+  it('sorts downtimes and omits capped trials', () => {
     const trial = (downtimeMs: number | null) => ({ downtimeMs }) as never;
     expect(downtimes([trial(30), trial(null), trial(4)])).toEqual([4, 30]);
   });
@@ -90,11 +90,11 @@ describe('a histogram', () => {
     });
   });
 
-  it('gives one value a bin of its own', () => {
+  it('puts a single value in one bin', () => {
     expect(histogram([170], 10)?.counts).toEqual([1]);
   });
 
-  it('counts every value once, within the bins there may be', () => {
+  it('counts every value once, within the maximum number of bins', () => {
     fc.assert(
       fc.property(
         fc.array(fc.double({ min: 0, max: 60_000, noNaN: true }), { minLength: 1 }),
@@ -115,13 +115,13 @@ describe('a histogram', () => {
     [1.2, 2],
     [26, 50],
     [700, 1000],
-  ])('steps from %d to the round %d', (wanted, step) => {
+  ])('rounds the step %d to %d', (wanted, step) => {
     expect(niceStep(wanted)).toBeCloseTo(step, 9);
   });
 });
 
 describe('the empirical distribution', () => {
-  it('steps up by one value at a time to the share that is not censored', () => {
+  it('rises by one value at a time, up to the uncensored fraction', () => {
     expect(ecdf([1, 2, 4], 100, 4)).toEqual([
       { x: 1, y: 0.25 },
       { x: 2, y: 0.5 },

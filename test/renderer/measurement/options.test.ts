@@ -14,8 +14,8 @@ import { DEFAULT_SETTINGS } from '../../../src/shared/cluster/settings';
 
 const LOADED = { ...DEFAULT_SETTINGS, clientLoadPerSecond: 100 };
 
-describe('what is measured', () => {
-  it.each(EXPERIMENT_KINDS)('of %s is asked for with what that kind has, and nothing else', (kind) => {
+describe('a measurement request', () => {
+  it.each(EXPERIMENT_KINDS)('for %s has only the options of that kind', (kind) => {
     const request = measurementRequestSchema.parse(
       requestOf(asMeasured({ ...DEFAULT_OPTIONS, kind, crash: 'pause' }, undefined)),
     );
@@ -23,7 +23,7 @@ describe('what is measured', () => {
     expect(request.crash).toBe(kind === 'leader-crash' ? 'pause' : 'kill');
   });
 
-  it('is 100 kills on the live cluster where fast mode is off or impossible', () => {
+  it('is 100 kills on the live cluster if fast mode is off or unavailable', () => {
     const kills = { kind: 'leader-crash', trials: 100, crash: 'kill' };
     expect(requestOf(asMeasured(DEFAULT_OPTIONS, 'etcd'))).toEqual(kills);
     expect(requestOf(asMeasured({ ...DEFAULT_OPTIONS, fast: false }, undefined))).toEqual(kills);
@@ -36,7 +36,7 @@ describe('what is measured', () => {
     expect(restoredOptions({ ...stored, fast: false, seed: 1 })).toMatchObject({ fast: false, seed: 1 });
   });
 
-  it('is fast leader crashes with a random seed, until ± 1 point or for 30 s, unless said otherwise', () => {
+  it('defaults to fast leader crashes with a random seed, until ± 1 point or for 30 s', () => {
     expect(requestOf(asMeasured(DEFAULT_OPTIONS, undefined))).toEqual({
       kind: 'leader-crash',
       crash: 'kill',
@@ -55,18 +55,18 @@ describe('what is measured', () => {
     ['split', { halfWidth: 0.02, minTrials: 100 }],
     ['p50', { downtime: 'p50', halfWidthMs: 5, minTrials: 100 }],
     ['p99', { downtime: 'p99', halfWidthMs: 5, minTrials: 100 }],
-  ] as const)('goes on until %s is known well enough, and for so many trials at most', (until, precision) => {
+  ] as const)('runs until %s reaches its precision, up to a maximum number of trials', (until, precision) => {
     const request = requestOf({ ...DEFAULT_OPTIONS, until, mostTrials: 700 });
     expect(measurementRequestSchema.parse(request)).toMatchObject({ trials: 700, precision });
   });
 
-  it('without an election ends after so many trials, whatever was chosen for another kind', () => {
+  it('without elections ends after a fixed number of trials, whatever another kind had set', () => {
     const request = requestOf({ ...DEFAULT_OPTIONS, kind: 'steady', until: 'split' });
     expect(request).toMatchObject({ kind: 'steady', trials: 100 });
     expect(request).not.toHaveProperty('precision');
   });
 
-  it('is told in words', () => {
+  it('has a text description', () => {
     expect(taskInWords({ ...DEFAULT_OPTIONS, until: 'trials', trials: 1 })).toBe('1 leader crash');
     expect(taskInWords(asMeasured({ ...DEFAULT_OPTIONS, kind: 'cold-start' }, undefined))).toBe(
       '100 cold starts',
@@ -75,7 +75,7 @@ describe('what is measured', () => {
     expect(taskInWords({ ...DEFAULT_OPTIONS, until: 'p99' })).toBe('leader crashes to ± 5 ms');
   });
 
-  it('says beforehand what the cluster lacks', () => {
+  it('reports in advance what the cluster lacks', () => {
     expect(unfit({ kind: 'workload' }, DEFAULT_SETTINGS)).toMatch(/needs clients/);
     expect(unfit({ kind: 'workload' }, LOADED)).toBeNull();
     expect(unfit({ kind: 'leader-crash' }, { ...LOADED, nodes: 2 })).toMatch(/fewer than three/);

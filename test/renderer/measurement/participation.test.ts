@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { participationOf } from '../../../src/renderer/widgets/measurement/participation';
 import { DEFAULT_CONDITIONS } from '../../../src/shared/experiment/conditions';
 
-describe('who takes part, beside Measure', () => {
-  it('is told where not all do, with how many are left to vote after a crash', () => {
+describe('the participation note beside Measure', () => {
+  it('appears if some nodes do not take part, with the number of voters left after a crash', () => {
     expect(participationOf('leader-crash', DEFAULT_CONDITIONS, 5)).toBeNull();
     expect(participationOf('leader-crash', { ...DEFAULT_CONDITIONS, down: [4] }, 5)).toEqual({
       inShort: '4 of 5 take part',

@@ -44,7 +44,7 @@ describe('the Reference screen', () => {
     expect(button('CSV').getAttribute('aria-disabled')).toBe('false');
   });
 
-  it('a stop ends it after the line under way, and says how far it came', async () => {
+  it('stops after the current line, and shows how far it got', async () => {
     const { button, text } = await openReference();
     await click(button('Reproduce'));
     await click(button('Stop'));
@@ -52,7 +52,7 @@ describe('the Reference screen', () => {
     expect(askedFor('reproduceFigure16')).toHaveLength(1);
   });
 
-  it('the wide-area means have as many elections as were published', async () => {
+  it('simulates the wide-area means with as many elections as were published', async () => {
     const { button, text } = await openReference();
     await click(button('Wide area'));
     await click(button('Reproduce'));
@@ -61,7 +61,7 @@ describe('the Reference screen', () => {
     expect(text()).toContain('two failed632');
   });
 
-  it('does not simulate during a measurement, and says why', async () => {
+  it('does not simulate during a measurement, and explains why', async () => {
     const { pass, press, button } = await openReference();
     await pass(1500);
     await press('m');
@@ -73,7 +73,7 @@ describe('the Reference screen', () => {
     expect(askedFor('reproduceFigure16')).toEqual([]);
   });
 
-  it('measures the nine randomised lines on real nodes, and says how far it is and what was contaminated', async () => {
+  it('measures the nine randomised lines on real nodes, showing progress and contaminated trials', async () => {
     const { button, text } = await openReference();
     await click(button('Real nodes'));
     await click(button('Reproduce'));
@@ -86,7 +86,7 @@ describe('the Reference screen', () => {
     expect(askedFor('reproduceFigure16')).toEqual([]);
   });
 
-  it('real nodes are at work from the click on, until the first answer too', async () => {
+  it('shows real nodes as running from the click on, before the first response', async () => {
     const { button, lab } = await openReference();
     await click(button('Real nodes'));
     vi.spyOn(lab, 'figure16Measurement').mockReturnValue(new Promise(() => undefined));
@@ -96,7 +96,7 @@ describe('the Reference screen', () => {
     expect(() => button('Reproduce')).toThrow();
   });
 
-  it('real nodes have the machine for themselves: Live says what for, and leads there', async () => {
+  it('reserves the machine for real nodes, and Live shows the reason and links back', async () => {
     const { button, text, lab, pass } = await openReference();
     await click(button('Real nodes'));
     await click(button('Reproduce'));
@@ -109,7 +109,7 @@ describe('the Reference screen', () => {
     expect(button('Stop')).toBeDefined();
   });
 
-  it('asks nothing of a lab that is gone: that it is gone is said already', async () => {
+  it('sends no requests to a disconnected lab, whose absence is already shown', async () => {
     const { button, lab } = await openReference();
     await click(button('Live'));
     lab.lose();
@@ -119,7 +119,7 @@ describe('the Reference screen', () => {
     expect(asked).not.toHaveBeenCalled();
   });
 
-  it('real nodes end at once when they are stopped, and what is done is shown', async () => {
+  it('stops real nodes immediately, and shows the finished results', async () => {
     const { button, text } = await openReference();
     await click(button('Real nodes'));
     await click(button('Reproduce'));
@@ -130,7 +130,7 @@ describe('the Reference screen', () => {
     expect(text()).toMatch(/[2-4] of 9 lines/);
   });
 
-  it('real nodes go on while the lab is lost, and are asked for again when it is back', async () => {
+  it('keeps real nodes running during a disconnect, and fetches their state on reconnect', async () => {
     const { button, text, lab } = await openReference();
     await click(button('Real nodes'));
     await click(button('Reproduce'));
@@ -144,7 +144,7 @@ describe('the Reference screen', () => {
     await expect.poll(text).toMatch(/Reproduced: every judged|Not reproduced: \d/);
   });
 
-  it('can be stopped again where the stop did not get through', async () => {
+  it('can be stopped again if the first stop request failed', async () => {
     const { button, text, lab } = await openReference();
     await click(button('Real nodes'));
     await click(button('Reproduce'));
@@ -154,7 +154,7 @@ describe('the Reference screen', () => {
     expect(button('Stop')).toHaveProperty('disabled', false);
   });
 
-  it('a row chosen by keyboard or click stays highlighted', async () => {
+  it('keeps a row highlighted after it is chosen by keyboard or click', async () => {
     const { button } = await openReference();
     await click(button('150–155 ms'));
     expect(button('150–155 ms').getAttribute('aria-pressed')).toBe('true');
@@ -162,7 +162,7 @@ describe('the Reference screen', () => {
   });
 });
 
-describe('the verdict on a line', () => {
+describe('the reproduction verdict', () => {
   const comparison = (change: Partial<Figure16Comparison>): Figure16Comparison =>
     ({
       line: FIGURE_16_LINES[2]!,
@@ -172,7 +172,7 @@ describe('the verdict on a line', () => {
       ...change,
     }) as Figure16Comparison;
 
-  it('says what is outside, and what was allowed', () => {
+  it('on a line names the values outside the tolerance, and the tolerance', () => {
     expect(figure16Verdict(comparison({ medianDifference: -0.071 })).text).toBe('median −7.1%, ±5% allowed');
     expect(figure16Verdict(comparison({ medianDifference: 0.06, distance: 0.11 })).text).toBe(
       'median +6.0%, ±5% allowed; gap 0.11, 0.08 allowed',
@@ -184,7 +184,7 @@ describe('the verdict on a line', () => {
     );
   });
 
-  it('on all is none until all are done', () => {
+  it('on all lines is withheld until every line is done', () => {
     const good = { tone: 'good', text: '' } as const;
     expect(overall([good, null], 1000)).toEqual({ tone: 'soft', text: '1 of 2 lines' });
     expect(overall([good, { tone: 'soft', text: '' }], 1000).tone).toBe('good');
@@ -194,7 +194,7 @@ describe('the verdict on a line', () => {
   });
 });
 
-it('no two lines of the figure look alike, whatever the eye sees of colour', () => {
+it('no two lines of Figure 16 look alike, even without colour', () => {
   const looks = FIGURE_16_LINES.map((line, i) => figure16Layers(line, i)[1]!).map(
     (dots) => ({ ...dots, name: '', points: [] }) as { shape?: string },
   );

@@ -15,7 +15,7 @@ const link = (from: number, to: number, conditions: LinkSnapshot['conditions']):
 describe('a link with conditions of its own', () => {
   const cluster = { settings, links: [link(2, 1, { delay: fast, duplicate: 0.05 })] };
 
-  it('shows them, and the cluster’s for the rest', () => {
+  it('shows its own conditions, and the cluster’s for the rest', () => {
     expect(linkValues(cluster, 2, 1)).toEqual({ lossPercent: 7, delay: fast, duplicatePercent: 5 });
     expect(linkValues(cluster, 1, 2)).toEqual({
       lossPercent: 7,
@@ -24,7 +24,7 @@ describe('a link with conditions of its own', () => {
     });
   });
 
-  it('opens with the direction that has them, and with both where they are alike', () => {
+  it('opens on the direction that has the conditions, or on both if they are equal', () => {
     expect(directionOf(cluster, 1, 2)).toBe('back');
     expect(directionOf(cluster, 2, 1)).toBe('forth');
     expect(directionOf(cluster, 1, 3)).toBe('both');
@@ -32,7 +32,7 @@ describe('a link with conditions of its own', () => {
     expect(directionOf(alike, 1, 2)).toBe('both');
   });
 
-  it('keeps as its own only what differs from the cluster’s', () => {
+  it('stores only the conditions that differ from the cluster’s', () => {
     expect(
       ownCondition(cluster, { from: 2, to: 1 }, { lossPercent: 7, delay: fast, duplicatePercent: 0 }),
     ).toEqual({

@@ -71,7 +71,7 @@ describe.each(BOXES)('the ring in %d × %d', (width, height) => {
     }
   });
 
-  it('moves for an inspector only where there is no room beside five nodes', () => {
+  it('moves aside for an inspector only if there is no room beside five nodes', () => {
     const corner: Corner = { side: 'left', width: 180, height: 240 };
     const whole = ringLayout(serverIds(5), width, height);
     expect(ringBeside(whole, null)).toEqual(whole);
@@ -79,7 +79,7 @@ describe.each(BOXES)('the ring in %d × %d', (width, height) => {
     expect(moved).toBe(width < 700);
   });
 
-  it('has words beside five nodes and fewer', () => {
+  it('shows text labels for up to five nodes', () => {
     for (const n of [1, 2, 3, 4, 5]) expect(ringLayout(serverIds(n), width, height).words).toBe(true);
   });
 });
@@ -87,20 +87,20 @@ describe.each(BOXES)('the ring in %d × %d', (width, height) => {
 describe('the inspector of a node', () => {
   const places = (n: number) => ringLayout(serverIds(n), 864, 420).places;
 
-  it('stands in the lower corner across from the node that it tells of', () => {
+  it('is placed in the lower corner opposite its node', () => {
     const sides = Object.fromEntries(places(5).map(({ id, side }) => [id, side]));
     for (const [id, side] of Object.entries(sides))
       expect(inspectorPlace(places(5), Number(id))).toBe(side === 'left' ? 'right' : 'left');
     expect(new Set(Object.values(sides)).size).toBe(2);
   });
 
-  it('stands in the middle of a ring whose corners are taken, and takes none', () => {
+  it('is placed in the middle of the ring if the corners are occupied', () => {
     expect(inspectorPlace(places(11), 3)).not.toBe('middle');
     expect(inspectorPlace(places(12), 3)).toBe('middle');
     expect(inspectorCorner('middle', 0)).toBeNull();
   });
 
-  it('is higher by a row for each setting that is the node’s own', () => {
+  it('grows by one row for each setting that the node overrides', () => {
     const height = (own: Parameters<typeof ownRows>[0]) => inspectorCorner('left', ownRows(own))!.height;
     const usual = height({ ownRange: null, ownPersist: null });
     const ownRange = { minMs: 150, maxMs: 300 };
@@ -110,14 +110,14 @@ describe('the inspector of a node', () => {
   });
 });
 
-describe('what is cut', () => {
+describe('the display of cut links', () => {
   it('isolates a node only when all its links are cut both ways', () => {
     expect(isolatedNodes(nodes(3), cutAll([2], [1, 3]))).toEqual(new Set([2]));
     expect(isolatedNodes(nodes(3), [...cutAll([2], [1]), cut(2, 3)])).toEqual(new Set());
     expect(isolatedNodes(nodes(1), [])).toEqual(new Set());
   });
 
-  it('parts nodes that reach each other only through nobody', () => {
+  it('separates nodes into groups only if no path connects them', () => {
     expect(groupsOf(nodes(5), cutAll([1, 3], [2, 4, 5]))).toEqual([
       [1, 3],
       [2, 4, 5],
@@ -125,7 +125,7 @@ describe('what is cut', () => {
     expect(groupsOf(nodes(3), cutAll([1], [3]))).toEqual([[1, 2, 3]]);
   });
 
-  it('tells each direction of a link apart', () => {
+  it('distinguishes the two directions of a link', () => {
     const links = drawnLinks(nodes(4), [
       cut(1, 2),
       cut(3, 1),
@@ -143,7 +143,7 @@ describe('what is cut', () => {
     expect(links.find((l) => l.a === 1 && l.b === 4)?.conditions).toBe('loss 10%');
   });
 
-  it('is labelled on the link, but not for an isolated node nor when there are too many', () => {
+  it('labels the link, except for an isolated node or when too many links are cut', () => {
     const layout = ringLayout(serverIds(5), 864, 420);
     const labels = (links: LinkSnapshot[]) =>
       linkLines(layout, links, isolatedNodes(nodes(5), links)).flatMap((line) => line.label ?? []);
@@ -153,13 +153,13 @@ describe('what is cut', () => {
     expect(labels(cutAll([1, 2], [3, 4, 5]))).toEqual([]);
   });
 
-  it('has a line with ends even where discs lie on each other, in a box with no room for them', () => {
+  it('draws a line with valid ends even if nodes overlap in a box that is too small', () => {
     const layout = ringLayout(serverIds(5), 200, 20);
     for (const { x1, y1, x2, y2 } of linkLines(layout, [], new Set()))
       expect([x1, y1, x2, y2].every(Number.isFinite)).toBe(true);
   });
 
-  it('is summed up in one line', () => {
+  it('has a one-line summary', () => {
     const summary = (links: LinkSnapshot[]) =>
       cutSummary(groupsOf(nodes(4), links), drawnLinks(nodes(4), links));
     expect(summary([])).toBeNull();
@@ -169,20 +169,20 @@ describe('what is cut', () => {
   });
 });
 
-describe('how a node is drawn', () => {
+describe('the drawing of a node', () => {
   const lab = new FakeLab();
   lab.advance(2000);
   const cluster: ClusterSnapshot = lab.frame().cluster!;
   const leader = cluster.nodes.find((node) => node.id === cluster.leader)!;
   const follower = cluster.nodes.find((node) => node.role === 'follower')!;
 
-  it('shows the process’s state before the role', () => {
+  it('gives the process state priority over the role', () => {
     expect(nodeState({ ...leader, process: 'paused' }, leader.id)).toBe('paused');
     expect(nodeState({ ...leader, process: 'crashed' }, leader.id)).toBe('crashed');
     expect(nodeState(leader, leader.id)).toBe('leader');
   });
 
-  it('tells a leader of the past from the leader', () => {
+  it('distinguishes a stale leader from the current leader', () => {
     expect(nodeState(leader, follower.id)).toBe('oldLeader');
     expect(nodeState(leader, null)).toBe('leader');
   });
@@ -211,7 +211,7 @@ describe('how a node is drawn', () => {
     });
   });
 
-  it('says of a learner how much of the log it has, and counts it towards no majority', () => {
+  it('shows how much of the log a learner has, and excludes it from majorities', () => {
     const learner = { ...follower, isLearner: true, commitIndex: 0, lastLogIndex: 64 } as const;
     const before = { ...leader, commitIndex: 100 };
     const learning = { ...cluster, nodes: [before, { ...follower, commitIndex: 90 }, learner] };
@@ -230,7 +230,7 @@ describe('how a node is drawn', () => {
     expect(timeoutLeft({ ...timed, process: 'crashed' }, 1000)).toBeNull();
   });
 
-  it('is described in words', () => {
+  it('has a text description', () => {
     expect(describeNode(leader, cluster, false)).toMatch(
       /^Node [A-E], leader, term 1, commit index \d+, process \d+$/,
     );
@@ -239,7 +239,7 @@ describe('how a node is drawn', () => {
     );
   });
 
-  it('gives votes, entries and heartbeats shapes of their own', () => {
+  it('uses distinct shapes for votes, entries and heartbeats', () => {
     const kinds = ['heartbeat', 'append', 'appendOk', 'requestVote', 'voteGranted', 'voteRefused'] as const;
     expect(new Set(kinds.map(shapeOf)).size).toBe(kinds.length);
   });
@@ -254,7 +254,7 @@ describe('the menu of a node', () => {
   const titles = (id: number, why: string | null = null) =>
     nodeMenu(snapshot(), id, why).map((item) => `${item.title}${item.blocked === null ? '' : ' ✕'}`);
 
-  it('offers a follower everything', () => {
+  it('offers every action for a follower', () => {
     expect(titles(follower)).toEqual([
       'Crash',
       'Pause',
@@ -268,7 +268,7 @@ describe('the menu of a node', () => {
     ]);
   });
 
-  it('says how slow a disk is made, and a screen reader hears of it', async () => {
+  it('shows a slow disk’s delay, which is also announced to screen readers', async () => {
     const delay = { kind: 'uniform', minMs: 5, maxMs: 20 } as const;
     await lab.act({ type: 'slowDisk', node: follower, delay });
     const slow = nodeMenu(snapshot(), follower, null).find((item) => item.title === 'Slow disk…');
@@ -278,7 +278,7 @@ describe('the menu of a node', () => {
     await lab.act({ type: 'slowDisk', node: follower, delay: null });
   });
 
-  it('tells a disk as slow as many samples by their number', async () => {
+  it('describes an empirical disk delay by its sample count and median', async () => {
     const samplesMs = Array.from({ length: 100 }, (_, i) => i);
     await lab.act({ type: 'slowDisk', node: follower, delay: { kind: 'empirical', samplesMs } });
     const slow = nodeMenu(snapshot(), follower, null).find((item) => item.title === 'Slow disk…');
@@ -290,7 +290,7 @@ describe('the menu of a node', () => {
     await lab.act({ type: 'slowDisk', node: follower, delay: null });
   });
 
-  it('has no disk to wipe where nothing is kept on one', () => {
+  it('offers no disk wipe if nothing is stored on disk', () => {
     const memory = snapshot();
     const settings = { ...memory.settings, durability: 'memory' as const };
     const wipe = nodeMenu({ ...memory, settings }, follower, null).find(
@@ -299,19 +299,19 @@ describe('the menu of a node', () => {
     expect(wipe?.blocked).toBe('Nothing is kept on disk.');
   });
 
-  it('does not let the leader campaign, nor be handed what it has', () => {
+  it('disables campaigning and leadership transfer for the leader', () => {
     expect(titles(leader)).toContain('Campaign now ✕');
     expect(titles(leader)).toContain('Transfer leadership here ✕');
   });
 
-  it('says why a platform cannot pause the members of another system, and offers it for built-in nodes', () => {
+  it('explains why a platform cannot pause another system’s members, but can pause built-in nodes', () => {
     const blockedOf = (cluster: ClusterSnapshot) =>
       nodeMenu(cluster, follower, 'Windows has no SIGSTOP.').find(({ title }) => title === 'Pause')?.blocked;
     expect(blockedOf({ ...snapshot(), system: 'etcd' })).toBe('Windows has no SIGSTOP.');
     expect(blockedOf(snapshot())).toBeNull();
   });
 
-  it('turns each fault into its remedy', async () => {
+  it('replaces each active fault’s action with the action that undoes it', async () => {
     await lab.act({ type: 'crash', node: follower });
     expect(titles(follower)[0]).toBe('Restart');
     await lab.act({ type: 'restart', node: follower });
@@ -325,7 +325,7 @@ describe('the menu of a node', () => {
     expect(nodeLinksMenu(snapshot(), follower).every((item) => item.title.startsWith('Cut'))).toBe(true);
   });
 
-  it('cuts and mends a link by menu and by dragging, both ways or one', async () => {
+  it('cuts and restores a link by menu and by dragging, in one or both directions', async () => {
     expect(linkMenu(snapshot(), 1, 2).map((item) => item.title)).toEqual([
       'Cut both ways',
       'Cut A → B only',
