@@ -61,10 +61,7 @@ function figureRow({ name, label, value, goal, basis }: AdviceFigure): [Cell, Ce
   ];
 }
 
-/**
- * Shows the p99 downtime and split-vote rate of simulated or real crashes, with a verdict for each goal that has a
- * limit.
- */
+/** Shows the p99 downtime and split-vote rate of a set of crashes, with a verdict for each goal that has a limit. */
 export function checkedFacts(
   { p99DowntimeMs, splitVotes }: Pick<Verification, 'p99DowntimeMs' | 'splitVotes'>,
   verdicts: Partial<Record<GoalName, GoalVerdict>>,

@@ -88,11 +88,7 @@ export function publishedThesisWanTable(): Table {
   return numbers(THESIS_WAN_HEAD, rows, 'Published time to elect a leader. Reproduce adds ours.');
 }
 
-/**
- * Builds a table of the thesis's mean WAN election times beside the simulated means.
- *
- * @param all results in the order of `THESIS_WAN_SETTINGS`; null or missing until simulated
- */
+/** Tabulates published and simulated WAN means. `all` parallels `THESIS_WAN_SETTINGS`, with null until simulated. */
 export function thesisWanTable(all: readonly (ThesisWanComparison | null)[]): Table {
   const rows = THESIS_WAN_SETTINGS.map(({ publishedMeanMs }, i) => {
     const ours = all[i] ?? null;

@@ -32,10 +32,7 @@ const WISHES: readonly (readonly [MetricId, KneeCriterion, string])[] = [
   ],
 ];
 
-/**
- * Returns true if a sweep should show election counts and no knee. With a fault schedule, the hourly rate would only
- * reflect how the faults are spaced.
- */
+/** Returns true if a sweep shows election counts and no knee, because a fault schedule dictates the hourly rate. */
 export function countsElections(sweep: Sweep): boolean {
   return sweep.base.conditions.timeline.length > 0 && headlinesOf(sweep).some(({ id }) => id === 'spurious');
 }
@@ -77,10 +74,7 @@ export function cellsTable({ sweep, cells }: SweepData): Block {
   );
 }
 
-/**
- * Builds one table per metric, with the first axis as rows and the last as columns. The set of tables is repeated for
- * each combination of the other axes' values.
- */
+/** Builds a table per metric (first axis as rows, last as columns) for each combination of the other axes. */
 export function gridTables({ sweep, cells }: SweepData, rows: SweepAxis, across: SweepAxis): Block[] {
   const between = sweep.axes.slice(1, -1);
   const shown = [

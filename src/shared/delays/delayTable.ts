@@ -119,10 +119,7 @@ function chosen(columns: readonly Column[], rows: readonly TableRow[], wanted?: 
   );
 }
 
-/**
- * Returns true if a column holds mostly numbers in the range of delays and is not a counter. A few bad cells are
- * tolerated, so that they do not cause another column to be chosen.
- */
+/** Returns true if a column is mostly plausible delays and not a counter. Tolerates a few bad cells. */
 function canBeDelays(rows: readonly TableRow[], at: number): boolean {
   const values = rows.map(({ cells }) => cells[at] ?? '').filter((cell) => !NO_VALUE.test(cell));
   const numbers = values.filter(isNumeric).map((value) => delayIn(value, 1));

@@ -105,10 +105,7 @@ export function typicalDelays(count: number, d: Distribution): readonly number[]
   return Array.from({ length: count }, (_, i) => delayQuantile((i + 0.5) / count, d));
 }
 
-/**
- * Returns the standard normal tail 1 − Φ(z), with a relative error of about 1e-9. Uses a power series below z = 3 and
- * Laplace's continued fraction above.
- */
+/** Returns the normal tail 1 − Φ(z) to about 1e-9 relative error (series below z = 3, else Laplace's fraction). */
 export function normalTail(z: number): number {
   if (z < 0) return 1 - normalTail(-z);
   const density = Math.exp((-z * z) / 2) / Math.sqrt(2 * Math.PI);

@@ -90,10 +90,7 @@ export function isNone(d: Distribution): boolean {
   return d.kind === 'fixed' && d.ms === 0;
 }
 
-/**
- * Returns the number of measurements in an empirical or histogram distribution. Null for other kinds, including
- * `spikes`.
- */
+/** Returns the number of measurements in an empirical or histogram distribution, or null for any other kind. */
 export function sampleCount(d: Distribution): number | null {
   if (d.kind === 'histogram') return histogramCount(d.buckets);
   return d.kind === 'empirical' ? d.samplesMs.length : null;

@@ -12,9 +12,7 @@ const MIN_PROBES = 8;
 /** Minimum uptime to estimate from the last GC time. Go collects at least every two minutes, which bounds the error. */
 const MIN_GC_UPTIME_MS = 600_000;
 
-/**
- * Returns the leader changes since an etcd member started, excluding the first leader, which etcd counts as a change.
- */
+/** Returns the leader changes since an etcd member started, excluding the first leader, which etcd counts. */
 export function leaderChangesIn(metrics: Metrics): number | null {
   const seen = metricValue(metrics, LEADER_CHANGES);
   return seen === null ? null : Math.max(0, seen - 1);

@@ -16,10 +16,7 @@ const MAX_MERGED_BUCKETS = 1000;
 
 const tailCountCache = new WeakMap<Buckets, Float64Array>();
 
-/**
- * Returns an array whose entry i counts the values in bucket i and above. Cached, because simulations sample millions
- * of times.
- */
+/** Returns the number of values in bucket i and above, for each i. Cached: simulations draw millions of times. */
 function tailCounts(buckets: Buckets): Float64Array {
   const cached = tailCountCache.get(buckets);
   if (cached !== undefined) return cached;

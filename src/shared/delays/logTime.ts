@@ -94,9 +94,7 @@ function timeOf(fields: Readonly<Partial<Record<string, string>>>): number {
   return minuteMs + Math.round(Number(second.replace(',', '.')) * 1000);
 }
 
-/**
- * Corrects timestamps without a year that span New Year: dates before a gap of over six months move to the next year.
- */
+/** Corrects yearless timestamps that span New Year: dates before a gap of over six months move to the next year. */
 function acrossNewYear(times: (number | null)[]): (number | null)[] {
   const sorted = times.filter((ms) => ms !== null).sort((a, b) => a - b);
   const startMs = sorted.find((ms, at) => ms - (sorted[at - 1] ?? ms) > YEAR_MS / 2) ?? -Infinity;

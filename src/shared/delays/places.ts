@@ -79,7 +79,6 @@ function ownValue<T>(record: Readonly<Record<string, T>> | undefined, name: stri
   return record !== undefined && Object.hasOwn(record, name) ? record[name] : undefined;
 }
 
-/** Returns the name of a node's site. */
 export function siteOf({ sites }: Pick<Places, 'sites'>, node: NodeId): string {
   return sites[(node - 1) % sites.length] ?? '';
 }

@@ -59,7 +59,6 @@ export function labelValues(metrics: Metrics, name: string, label: string): stri
   return (metrics.get(name) ?? []).flatMap(({ labels, value }) => (value === 0 ? [] : (labels[label] ?? [])));
 }
 
-/** Merges the metrics of several processes by concatenating their samples. */
 export function mergeMetrics(pages: readonly Metrics[]): Metrics {
   const merged = new Map<string, readonly MetricSample[]>();
   for (const [name, samples] of pages.flatMap((page) => [...page]))

@@ -17,9 +17,7 @@ export interface StallMessage {
   readonly isLocalized?: true;
 }
 
-/**
- * Builds a pattern that captures a field's value in JSON, escaped JSON, zap's console format, logfmt or PD's brackets.
- */
+/** Builds a pattern for a field's value in JSON, escaped JSON, zap's console format, logfmt or PD's brackets. */
 const field = (name: string): string => String.raw`\b${name}[\\"]*[:=] ?[\\"]*([^\s\\",\]}]+)`;
 const anyOf = (...patterns: string[]): RegExp => new RegExp(patterns.join('|'));
 

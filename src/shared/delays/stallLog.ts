@@ -14,10 +14,7 @@ const NEARBY_REPORTS = 12;
 const NEARBY_LINES = 3;
 /** Minimum ratio between two reported lengths of the same stall. Different messages measure a stall differently. */
 const SAME_LENGTH = 0.8;
-/**
- * Captures the server name in a log line: the prefix from `kubectl logs --prefix` or `docker compose logs`, or the
- * syslog host.
- */
+/** Captures the server name from a `kubectl logs --prefix`, `docker compose logs` or syslog line prefix. */
 const SERVER = /^\[pod\/([^/\]]+)|^([\w.-]+) +\| |\d:\d\d\S{0,30} (\S+) [\w.-]+\[\d+\]: /;
 
 export interface Stall extends StallLine {
@@ -84,7 +81,6 @@ function notAllDelays({ message, index }: StallLine, role: 'latency' | 'write'):
   );
 }
 
-/** Removes duplicate reports of the same stall. */
 export function distinctStalls<Report extends Stall>(reports: readonly Report[]): Report[] {
   return reports.filter((report, at) => {
     const nearby = reports.slice(Math.max(0, at - NEARBY_REPORTS), at + NEARBY_REPORTS + 1);
@@ -103,9 +99,7 @@ function covers(other: Stall, report: Stall): boolean {
   return isSimultaneous && (other.ms > report.ms || (other.ms === report.ms && other.index < report.index));
 }
 
-/**
- * Returns the log's time span and a note on the stall rate. The span is summed over servers to give a per-server rate.
- */
+/** Returns a note on the stall rate, and the log's time span summed over servers to give a per-server rate. */
 function rateOf(
   stalls: readonly Stall[],
   times: readonly (number | null)[],

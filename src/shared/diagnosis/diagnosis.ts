@@ -35,10 +35,7 @@ export interface RatedSetting {
 }
 
 export interface CurrentSetting extends RatedSetting {
-  /**
-   * The source of the current timeouts: the user (`given`), the logs, a configuration file, or the defaults
-   * (`assumed`).
-   */
+  /** The source of the current timeouts. `given` means entered by the user; `assumed` means the system's defaults. */
   readonly source: 'given' | 'logs' | 'file' | 'assumed';
 }
 

@@ -25,7 +25,6 @@ const COLUMNS: Readonly<Record<string, (election: Election, isPrevented: boolean
 
 export const CSV_HEADER = Object.keys(COLUMNS).join(',');
 
-/** Formats a diagnosis as CSV with one row per election. */
 export function electionsCsv({ elections, remedy: { change } }: Diagnosis): string {
   const prevented = new Set(change?.prevented);
   const rows = elections.map((election, place) =>

@@ -52,10 +52,7 @@ export interface FailedTerm {
   readonly isSplitVote: boolean;
 }
 
-/**
- * The events around one election. Node ids are 1-based indices into `Findings.members`, and times are relative to the
- * election's `atMs`.
- */
+/** The events around an election. Nodes are 1-based indices into `Findings.members`; times are relative to `atMs`. */
 export interface ElectionTimeline {
   readonly fromMs: number;
   readonly toMs: number;
@@ -76,9 +73,7 @@ export type Harm = 'elections' | 'service' | 'none';
 export interface Complaint {
   /** The group's most frequent message, with addresses, IDs and numbers replaced by `*`. */
   readonly pattern: string;
-  /**
-   * The known cause of the message, or null if no rule matches it. `remedy` is null for a symptom or harmless message.
-   */
+  /** The message's known cause, or null if no rule matches. `remedy` is null for a symptom or harmless message. */
   readonly cause: {
     readonly id: string;
     readonly what: string;
@@ -121,10 +116,7 @@ export interface Election {
   readonly leader: string;
   readonly atMs: number | null;
   readonly previousLeader: string | null;
-  /**
-   * The time without a leader before this election. Null at startup, or if the logs do not show when the leader was
-   * lost.
-   */
+  /** The time without a leader before the election. Null at startup, or if the time of the loss is unknown. */
   readonly leaderless: {
     readonly ms: number;
     /** True if the real duration may be longer: the logs miss the moment of the loss, or have only whole seconds. */
@@ -146,15 +138,10 @@ export interface Election {
   readonly candidates: readonly Cause[];
   /** A sentence naming the log or metric that would identify the cause. Set if `cause` is `unknown`. */
   readonly wouldDecide: string | null;
-  /**
-   * Details of how the previous leader was lost. Null if `cause` is sufficient or the logs show only the loss itself.
-   */
+  /** Details of how the previous leader was lost. Null if `cause` suffices or the logs show only the loss. */
   readonly account: Account | null;
   readonly evidence: readonly QuotedLine[];
-  /**
-   * Data for the election's timeline diagram. Null without timestamps, and for all but the last `MAX_TIMELINES`
-   * elections.
-   */
+  /** Data for the timeline diagram. Null without timestamps, and for all but the last `MAX_TIMELINES` elections. */
   readonly timeline: ElectionTimeline | null;
 }
 
@@ -218,9 +205,7 @@ export interface Findings {
     readonly timeoutAtMostMs?: number;
     readonly evidence: readonly QuotedLine[];
   };
-  /**
-   * Set if the logs are from the etcd embedded in TiKV's Placement Driver (PD), which has its own options and defaults.
-   */
+  /** Set if the logs are from the etcd inside TiKV's Placement Driver, which has its own options and defaults. */
   readonly isPd?: true;
   /** Set if the logs have no lines about roles or votes, and so cannot show elections. */
   readonly lacksRaftLines?: true;

@@ -34,9 +34,7 @@ export function incidentsOf({ elections }: Pick<Findings, 'elections'>): readonl
   return elections.filter(({ cause }) => cause !== 'startup');
 }
 
-/**
- * Summarizes the findings: "9 elections in 3 h; 8 followed an fsync of 1.2–3.4 s on the leader; 1 followed a crash".
- */
+/** Summarizes the findings, such as "9 elections in 3 h; 8 followed a leader stall; 1 followed a crash". */
 export function headlineOf(findings: Findings): string {
   const { span, elections, unresolved, cutOff } = findings;
   const incidents = incidentsOf(findings);
@@ -87,9 +85,7 @@ export function lastingComplaint(findings: Findings): Complaint | undefined {
   return complaints.find(({ role, cause }) => role === 'lasts' && !(isSaid && cause?.id === 'refused'));
 }
 
-/**
- * Returns a headline clause about the persistent logged problem or, if the logs have no Raft lines, about a past fault.
- */
+/** Returns a headline clause on the persistent logged problem or, if the logs lack Raft lines, on a past fault. */
 function complaintInHeadline(findings: Findings): string[] {
   const { complaints, unresolved, lacksRaftLines } = findings;
   const complaint =
@@ -118,10 +114,7 @@ function shortened(pattern: string): string {
   return pattern.length > MAX_PATTERN ? `${pattern.slice(0, MAX_PATTERN)}…` : pattern;
 }
 
-/**
- * Formats a group of log messages: "A cluster ID mismatch · 1,058 lines (m1: 1,000, m2: 58), since 2026-12-20
- * 14:03:07".
- */
+/** Formats a group of log messages: "A cluster ID mismatch · 58 lines (m1: 50, m2: 8), since 2026-12-20 14:03:07". */
 export function complaintInWords({ count: lines, members, cause, pattern, span, role }: Complaint): string {
   const each = members.map((member) =>
     members.length > 1 ? `${member.name}: ${count(member.count)}` : member.name,
@@ -142,10 +135,7 @@ export function accountShown({ cause, account }: Election): Account | null {
 
 const MOST_GROUPS_NAMED = 3;
 
-/**
- * Returns clauses about unreachable members and other Raft groups. No clause begins with a name, so each can be
- * capitalized.
- */
+/** Returns clauses on unreachable members and other Raft groups. None starts with a name, whose case must stay. */
 function otherTroubleInWords({ unreachable, unresolved, otherGroups }: Findings): string[] {
   const names = unreachable.map(({ member }) => member);
   const total = otherGroups.reduce((sum, { elections }) => sum + elections, 0);
@@ -197,10 +187,7 @@ export function lacksLogs({ members, clusterSize }: Findings): boolean {
   return present.filter(({ hasLog }) => hasLog).length < (clusterSize ?? Math.max(2, present.length));
 }
 
-/**
- * Groups non-startup elections by cause or account, with slow disks and handovers in groups of their own. The largest
- * group comes first, and unexplained elections come last.
- */
+/** Groups non-startup elections by cause, with slow disks and handovers apart. Largest first, unexplained last. */
 export function incidentGroups(findings: Pick<Findings, 'elections'>): Election[][] {
   const groups = new Map<string, Election[]>();
   const incidents = incidentsOf(findings);
@@ -280,9 +267,7 @@ export function leaderlessInWords({ leaderless }: Election): string | null {
   return `${leaderless.isLowerBound ? 'at least ' : ''}${lengthInWords(leaderless.ms)}`;
 }
 
-/**
- * Formats an election's failed terms, such as "2 failed terms, 1 split vote". Null if none failed or terms are unknown.
- */
+/** Formats failed terms, such as "2 failed terms, 1 split vote". Null if none failed or terms are unknown. */
 export function failedTermsInWords({ failedTermCount, splitVotes }: Election): string | null {
   if (failedTermCount === 0 || splitVotes === null) return null;
   return `${plural(failedTermCount, 'failed term')}, ${splitVotes === 0 ? 'no split votes' : plural(splitVotes, 'split vote')}`;
@@ -334,9 +319,7 @@ export function periodInWords(ms: number): string {
   return ms < 1000 ? 'less than 1 s' : timeLeft(ms).replace(' 00 min', '');
 }
 
-/**
- * Formats a timestamp as "2026-12-20 14:03:07.120", in UTC. Times from logs without a zone appear as they were logged.
- */
+/** Formats a time as "2026-12-20 14:03:07.120" in UTC. Times from logs without a zone appear as logged. */
 export function timeInWords(atMs: number): string {
   return new Date(atMs).toISOString().replace('T', ' ').replace('Z', '');
 }

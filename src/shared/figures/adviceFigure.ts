@@ -79,10 +79,7 @@ export function outlookInWords(point: AdvicePoint): string[] {
   ];
 }
 
-/**
- * Returns the goal that a setting misses by the largest factor, `time` if its timeout is merely too short for a vote,
- * or null if the setting is feasible.
- */
+/** Returns the goal missed by the largest factor, `time` if there is only no time for a vote, or null if feasible. */
 function missOf(goal: AdviceGoal, { feasible, outlook }: AdvicePoint): GoalName | 'time' | null {
   if (feasible) return null;
   let [worst, excess]: [GoalName | 'time', number] = ['time', 1];

@@ -26,10 +26,7 @@ export function tableOf(chart: Chart): ChartTable {
   };
 }
 
-/**
- * Builds a table with one column per named layer, sampled at each bar's end or at round x values. Each dot gets its own
- * row.
- */
+/** Builds a table with a column per named layer, sampled at bar ends or round x values, and a row per dot. */
 function sampled({ x, y, right = y, layers }: Chart): ChartTable {
   const named = layers.filter(({ name, points }) => name !== undefined && points.length > 0);
   const columns = named.filter(({ kind }) => kind !== 'dots');

@@ -54,7 +54,6 @@ export function curve(steps: readonly Step[], { min, max }: Axis, look: Look): L
   return { ...look, kind: 'line', points, stepped: steps.length <= FEW_STEPS };
 }
 
-/** The confidence band of a curve. */
 export function bandAround(line: Layer & LineLayer, halfWidth: number): Layer {
   const points = line.points.map(({ x, y }) => ({
     x,

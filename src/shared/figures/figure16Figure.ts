@@ -28,11 +28,7 @@ export const FIGURE_16_PANELS = [
 const MARKED = ['p5', 'p10', 'p25', 'p50', 'p75', 'p90', 'p95', 'p99'] as const;
 const SHAPES = ['dot', 'square', 'triangle', 'diamond', 'plus', 'star'] as const;
 
-/**
- * Builds the layers for one timeout range of Figure 16: the reproduced CDF, and the published quantiles as dots.
- *
- * @param index the line's index in `FIGURE_16_LINES`
- */
+/** Builds a Figure 16 line's reproduced CDF and its published quantiles. @param index index in `FIGURE_16_LINES` */
 export function figure16Layers(line: Figure16Line, index: number, ours: readonly Step[] = []): Layer[] {
   const look = { name: lineName(line), ...seriesLook(index) };
   const shape = SHAPES[index % SHAPES.length] ?? 'dot';
@@ -42,11 +38,7 @@ export function figure16Layers(line: Figure16Line, index: number, ours: readonly
   ];
 }
 
-/**
- * Builds one panel of the Raft paper's Figure 16.
- *
- * @param ours reproduced results in the order of `FIGURE_16_LINES`; null for a line that is not reproduced yet
- */
+/** Builds a panel of the paper's Figure 16. `ours` parallels `FIGURE_16_LINES`, with null until reproduced. */
 export function figure16Figure(
   { title, about, has, axis }: (typeof FIGURE_16_PANELS)[number],
   ours: readonly (ReproducedLine | null)[],

@@ -102,10 +102,7 @@ function sweepMap(figure: SweepFigure, axes: readonly AxisLook[]): Omit<MapPlot,
   };
 }
 
-/**
- * Builds the line chart of a one-axis sweep. Cell i is drawn at `x.at[i]`: its value, or evenly spaced if the values
- * are not ascending numbers.
- */
+/** Builds a one-axis sweep's line chart. Cells lie at their values, or evenly spaced if those do not ascend. */
 function sweepLine({ cells, metric, knee }: SweepFigure, axis: AxisLook): Omit<Plot, 'description'> {
   const numbers = axis.values.map((value) => Number(value.replace(/%$/, '')));
   const isPlain = numbers.every(

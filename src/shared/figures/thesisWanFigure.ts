@@ -6,10 +6,7 @@ import { rowsFigure } from './rowsFigure';
 /** Labels indexed by the number of failed servers. */
 export const FAILED = ['none failed', 'one failed', 'two failed'] as const;
 
-/**
- * Builds a chart of the thesis's mean WAN election times and their tolerance, beside the simulated means. An entry of
- * `ours` is null until it has been simulated.
- */
+/** Charts the thesis's mean WAN election times beside simulated ones. Entries of `ours` are null until simulated. */
 export function thesisWanFigure(ours: readonly (ThesisWanComparison | null)[]): Chart {
   const rows = THESIS_WAN_SETTINGS.map(({ failed, publishedMeanMs }, i) => {
     const { mean = null, low = null, high = null } = ours[i]?.simulated ?? {};

@@ -18,9 +18,7 @@ const DISTORTING = { absolute: 0.01, relative: 0.5 };
 /** Added delay above which a busy machine or slow disk is suspected, ms. An idle machine with a fast disk adds less. */
 const BUSY_FROM_MS = 2;
 
-/**
- * Returns the theoretical split-vote rate (0 to 1) with `addedMs` of extra latency, assuming identical links and nodes.
- */
+/** Returns the theoretical split-vote rate (0 to 1) with `addedMs` extra latency, for identical links and nodes. */
 export function rateWithDelay(
   { kind, cluster, conditions, environment }: Experiment,
   addedMs: number,

@@ -228,9 +228,7 @@ export interface Recommendation {
   readonly current: AdvicePoint;
   /** The recommended setting. Equals `current` if that is as good; the closest trade-off if the goals cannot be met. */
   readonly recommended: AdvicePoint;
-  /**
-   * The setting needed to meet the split-vote limit, if it costs too much downtime to be recommended. Otherwise null.
-   */
+  /** The setting that meets the split-vote limit, if it costs too much downtime to be recommended. Otherwise null. */
   readonly forSplitLimit: AdvicePoint | null;
   /** A sentence stating the recommended range with its benefits and costs. */
   readonly trade: string;

@@ -84,10 +84,7 @@ export function clusterQuestion(
   };
 }
 
-/**
- * Resolves each advisor input: the entered value, else the value implied by a file, else the assumed one. The returned
- * evidence records each input's source.
- */
+/** Resolves each advisor input and records its source: entered by the user, else read from a file, else assumed. */
 export function resolveInputs(
   given: AdviceInputs,
   assumed: Assumed,

@@ -102,10 +102,7 @@ export interface RunAgreement {
   readonly machine: MachineDelays;
   readonly predicted: {
     readonly elections: number;
-    /**
-     * Predicted fraction of elections with a split vote: simulated if the simulation saw any, otherwise from the
-     * formula.
-     */
+    /** Predicted split-vote rate, 0 to 1: simulated if the simulation saw a split vote, else from the formula. */
     readonly splitVoteRate: number | null;
     readonly downtimeMs: DowntimeQuantiles;
     /** Up to 1000 evenly spaced quantiles of the simulated downtimes, in ascending order. */

@@ -47,9 +47,7 @@ export interface ExpectedSpurious {
 }
 
 export interface Prediction {
-  /**
-   * Results of the formulas in docs/prediction.md. A value is null if its formula does not apply; see `assumptions`.
-   */
+  /** Results of the formulas in docs/prediction.md. A value is null if its formula does not apply. */
   readonly theory: {
     readonly splitProbability: number | null;
     readonly meanDowntimeMs: number | null;

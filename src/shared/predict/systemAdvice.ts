@@ -3,10 +3,7 @@ import type { SystemId } from '../systems';
 import type { RaftSystem, SystemSetting } from '../systems/system';
 import type { AdviceBase, AdvicePoint, Verification } from './advice';
 
-/**
- * The action advised for a system. `adjust` means keeping the election timeout and changing another option, such as
- * PreVote.
- */
+/** The action advised for a system. `adjust` keeps the election timeout and changes an option such as PreVote. */
 export type Verdict =
   | 'keep'
   | 'raise'

@@ -13,10 +13,7 @@ export function unpredicted(conditions: Conditions, nodes: number): readonly str
   return nonDefaultConditions({ ...conditionsOfParticipants(nodes, conditions), leader: undefined }, nodes);
 }
 
-/**
- * Explains why a leader-crash run on real nodes is not compared with a prediction. Returns null if it is compared, and
- * for all other experiments.
- */
+/** Explains why a leader-crash run on real nodes is not compared with a prediction. Null for all other runs. */
 export function whyNotCompared({ engine, kind, cluster, conditions }: Experiment): string | null {
   if (engine !== 'processes' || kind !== 'leader-crash') return null;
   const leftOut = unpredicted(conditions, cluster.nodes);

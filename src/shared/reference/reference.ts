@@ -13,9 +13,7 @@ export interface Figure16Tolerance {
   readonly distance: number;
 }
 
-/**
- * Minimum trials per line for a comparison. The empirical CDF is then within 0.043 at 95% confidence (DKW inequality).
- */
+/** Minimum trials per line for a comparison. The empirical CDF is then within 0.043 at 95% confidence (DKW). */
 export const FIGURE_16_ENOUGH_TRIALS = 1000;
 
 /** Returns a line's tolerance, or null for the line with a fixed timeout, whose downtime depends only on chance. */
@@ -47,10 +45,7 @@ export interface Figure16Comparison extends Figure16Differences {
   readonly clean: { readonly trials: number; readonly differences: Figure16Differences | null } | null;
 }
 
-/**
- * The lines of Figure 16 with randomized timeouts. With a fixed timeout a trial takes about a minute, so real nodes run
- * that line only on request.
- */
+/** Figure 16's randomized lines. Real nodes run the fixed-timeout line only on request: a trial takes a minute. */
 export const FIGURE_16_RANDOMISED: readonly Figure16Line[] = FIGURE_16_LINES.filter(isRandomised);
 
 /** Progress of a reproduction of Figure 16. */
@@ -75,9 +70,7 @@ export interface ThesisWanSetting {
   readonly publishedMeanMs: number;
 }
 
-/**
- * Mean election times on a wide-area network, from Ongaro, Consensus: Bridging Theory and Practice (2014), chapter 9.
- */
+/** Mean WAN election times from Ongaro, Consensus: Bridging Theory and Practice (2014), chapter 9. */
 export const THESIS_WAN_SETTINGS: readonly ThesisWanSetting[] = [
   { failed: 0, publishedMeanMs: 430 },
   { failed: 1, publishedMeanMs: 469 },

@@ -8,9 +8,7 @@ export type ClientOperation =
   /** Compare-and-set, where null means no value. The outcome is `answered` on success and `refused` on a mismatch. */
   | { readonly type: 'cas'; readonly key: string; readonly from: string | null; readonly to: string | null };
 
-/**
- * A client's call or its outcome. A client has one pending operation at a time: a new call abandons the previous one.
- */
+/** A client's call or its outcome. A client has one pending operation: a new call abandons the previous one. */
 export type ClientEvent = EventOrigin & { readonly client: string } & (
     | { readonly type: 'called'; readonly operation: ClientOperation }
     /** The operation succeeded. `value` is the result of a `get` (null for a missing key), and undefined otherwise. */

@@ -14,9 +14,7 @@ export interface OperationRow {
   /** The bar's first column, 0-based and inclusive like `to`. Columns show the order of events, not their times. */
   readonly from: number;
   readonly to: number;
-  /**
-   * True if the operation has no response. It may take effect at any later time, so its bar runs to the last column.
-   */
+  /** True if the operation has no response. It may take effect at any later time, so its bar has no end. */
   readonly isOpen: boolean;
   /** True for the last answered `get` or `cas`, whose result no linearization explains. */
   readonly isOffending: boolean;

@@ -21,14 +21,10 @@ export type RaftHappening =
   | { readonly type: 'crashed' }
   | { readonly type: 'voted'; readonly term: Term; readonly candidate: string }
   | { readonly type: 'becameLeader'; readonly term: Term }
-  /** The server stopped being leader. */
   | { readonly type: 'steppedDown' }
   /** The server replaced its log from `fromIndex` onward with these entries. */
   | ({ readonly type: 'wrote'; readonly fromIndex: LogIndex } & EntryMarks)
-  /**
-   * The server applied its log up to `index`. `term` is its current term; if omitted, a bound is derived from the
-   * trace.
-   */
+  /** The server applied its log up to `index`. `term` is its current term; if omitted, the checker derives a bound. */
   | { readonly type: 'applied'; readonly index: LogIndex; readonly term?: Term }
   /** A snapshot replaced the server's state and its log up to `index`. */
   | { readonly type: 'installedSnapshot'; readonly index: LogIndex };

@@ -11,10 +11,7 @@ import {
 
 /** The result of a safety check: the number of events checked per property, and the violations found. */
 export interface SafetyReport {
-  /**
-   * Number of events checked per property; `PROPERTIES` names the unit. Quorum properties appear only if members are
-   * known.
-   */
+  /** Events checked per property; `PROPERTIES` names the unit. Quorum properties appear only with known members. */
   readonly checked: Readonly<Record<StandardProperty, number> & Partial<Record<QuorumProperty, number>>>;
   /** Number of client operations whose linearizability is undecided, because too many overlap to search in time. */
   readonly undecided: number;

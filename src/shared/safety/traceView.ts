@@ -30,9 +30,7 @@ export interface CheckedTrace {
   readonly nodes: readonly string[];
   readonly clients: number;
   readonly report: SafetyReport;
-  /**
-   * The verdicts to display. Unlike `resultsOf(report)`, they account for `error` and for a history without responses.
-   */
+  /** The verdicts to display. Unlike `resultsOf(report)`, they account for `error` and for missing responses. */
   readonly results: readonly PropertyResult[];
   /** Sentences that qualify the verdicts. */
   readonly warnings: readonly string[];
@@ -40,9 +38,7 @@ export interface CheckedTrace {
   readonly isCut: boolean;
   /** The nodes whose later events may be missing because of a truncated file or a parse error. */
   readonly truncatedNodes: readonly string[];
-  /**
-   * The parse errors, one line per affected file, or null. A trace with errors is reported only if it has violations.
-   */
+  /** Parse errors, one line per affected file, or null. A trace with errors is reported only if it has violations. */
   readonly error: string | null;
 }
 

@@ -15,10 +15,7 @@ export interface StepProgress {
   readonly predict?: Question;
   /** Descriptions of the step's actions, in order. */
   readonly done: readonly string[];
-  /**
-   * The step's state: `ahead` (not started), `running` (acting or awaiting its expectations), `held` (passed) or
-   * `failed`.
-   */
+  /** The step's state: `ahead` (not started), `running`, `held` (all expectations met) or `failed`. */
   readonly state: 'ahead' | 'running' | 'held' | 'failed';
   readonly checks: readonly Check[];
   /** A message explaining why one of the step's actions could not be performed, or null. */

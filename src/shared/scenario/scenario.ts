@@ -132,10 +132,7 @@ export const scenarioSchema = z
 export type Scenario = Readonly<z.infer<typeof scenarioSchema>>;
 type ScenarioCluster = Scenario['cluster'];
 
-/**
- * Returns a scenario's cluster settings. If the file sets no election timeout, derives a range from the heartbeat and
- * link delays, for use once the timers are started.
- */
+/** Returns a scenario's cluster settings. Without a timeout in the file, derives a range for `startTimers`. */
 export function settingsOf({ cluster }: Scenario): ClusterSettings {
   // Unlike the strict schema, this one drops `term` and `logs`.
   const settings = z.object(clusterSettingsSchema.shape).parse(cluster);
@@ -177,10 +174,7 @@ function nodesOf(action: ScenarioAction): NodeId[] {
   return nodesNamed(action);
 }
 
-/**
- * Returns the first problem with a scenario's initial logs, or null. Logs that Raft could never produce would crash the
- * nodes or leave them inconsistent forever.
- */
+/** Returns a problem with the initial logs, or null. Impossible logs would crash nodes or never converge. */
 function mistakeInLogs(
   cluster: ScenarioCluster,
 ): { field: 'logs' | 'term' | 'durability'; words: string } | null {

@@ -14,9 +14,7 @@ export interface Arrangement {
 
 type AxisValues = Parameters<typeof cellAt>[0][number];
 
-/**
- * Returns the default layout: the longest axis is horizontal, the next longest vertical, and the rest keep their order.
- */
+/** Returns the default layout: longest axis horizontal, next longest vertical, and the rest in their order. */
 export function arrange(axes: readonly AxisValues[]): Arrangement {
   const byLength = axes.map((axis, i) => ({ i, length: axis.values.length }));
   byLength.sort((a, b) => b.length - a.length || b.i - a.i);

@@ -101,9 +101,7 @@ export function cellOf(
   return { illegal: `The cell with ${where} is invalid: ${why}` };
 }
 
-/**
- * Formats a cell's validation issue, naming the setting and its unit. Conflicts between settings keep their message.
- */
+/** Formats a cell's validation issue with the setting's name and unit. Conflicts keep their own message. */
 function whyNot(issue: z.core.$ZodIssue): string {
   const words = issueInWords({ ...issue, path: [] });
   const place = issue.path.join('.');

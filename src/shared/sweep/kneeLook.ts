@@ -26,10 +26,7 @@ export interface KneeLook {
 const DASHED = '; dashed where more trials could change the result';
 const NOTHING: KneeLook = { cells: new Map(), name: '', sentence: '' };
 
-/**
- * Chooses the cells to outline on a heat map: the recommended timeout ranges if the sweep varies the range and no
- * threshold applies, otherwise the knees of the metric.
- */
+/** Chooses the heat map cells to outline: recommended ranges if available and no threshold applies, else knees. */
 export function kneeLook(
   sweep: Sweep,
   cells: readonly (SweepCell | null)[],
@@ -93,10 +90,7 @@ function outlined(axes: readonly SweepAxis[], along: number): string {
   return others.length === 0 ? 'Outlined' : `Outlined for each ${others.join(' and ')}`;
 }
 
-/**
- * Picks the axis along which to find knees: the first of rows, columns and panels that is a tunable setting rather than
- * a property of the environment. Falls back to rows, then columns.
- */
+/** Picks the axis for finding knees: the first of rows, columns and panels that varies a tunable setting. */
 export function kneeAxis(axes: readonly SweepAxis[], { rows, columns, panels }: Arrangement): number {
   const chosen = (axis: number | null): axis is number => {
     const parameter = axis === null ? undefined : axes[axis]?.parameter;

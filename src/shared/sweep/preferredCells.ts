@@ -28,9 +28,7 @@ interface Tried extends RangeResult, Omit<PreferredCell, 'isCertain' | 'isWidest
   readonly highMs: number;
 }
 
-/**
- * Returns the index of the axis that varies the timeout range. Null if there is none, or no p99 downtime to compare.
- */
+/** Returns the index of the axis that varies the timeout range, or null if there is none or no p99 downtime. */
 export function rangeAxis(sweep: Sweep): number | null {
   const along = sweep.axes.findIndex(
     ({ parameter, values }) => RANGE_AXES.includes(parameter) && values.length > 1,
@@ -100,10 +98,7 @@ function tried({ cell, summary }: SweepCell, { cluster, environment }: Experimen
   };
 }
 
-/**
- * Caches each sweep's cell experiments. A running sweep is re-evaluated on every update, and validating the experiments
- * would take most of that time.
- */
+/** Caches each sweep's cell experiments, whose validation would dominate every update of a running sweep. */
 const experiments = new WeakMap<Sweep, readonly (Experiment | null)[]>();
 
 function experimentOf(sweep: Sweep, cell: number): Experiment | null {

@@ -4,7 +4,6 @@ import { LabError } from '../basics/errors';
 export interface QueueAddress {
   readonly host: string;
   readonly port: number;
-  /** Whether the connection uses TLS. */
   readonly tls: boolean;
   readonly username: string | null;
   readonly password: string | null;

@@ -102,7 +102,6 @@ export function onOff(about: string, absent = false): Flag<boolean> {
   return { placeholder: null, about, absent, read: (texts) => texts.at(-1) === 'true' };
 }
 
-/** Defines a flag that accepts any text. */
 export function text(placeholder: string, about: string): Flag<string | undefined> {
   return flag(placeholder, about, (given) => given);
 }

@@ -4,7 +4,6 @@ import { comparisonRequestSchema, type ComparisonRequest } from '../../shared/re
 import { onOff, text, describeDefault, type Flags, type Values } from '../commandLine/flag';
 import { checked } from './checked';
 
-/** The flags of commands that compare runs. */
 export const COMPARISON_FLAGS = {
   baseline: describeDefault('the first run', text('<run>', 'Run to compare the others with')),
   clean: onOff('Exclude contaminated trials'),

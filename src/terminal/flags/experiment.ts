@@ -68,11 +68,7 @@ const timeoutOrKey: SettingFlag = {
   },
 };
 
-/**
- * Moves a single-number `--election-timeout` to `electionTimeoutMin` when `--system` is given.
- *
- * @throws LabError `bad-argument` for a single number without `--system`: built-in nodes need a range
- */
+/** Routes a single-number timeout to the system's own option. @throws LabError `bad-argument` without `--system` */
 function withTimeout<Given extends Partial<Values<typeof CELL_FLAGS>>>(flags: Given): Given {
   const { system, electionTimeout } = flags;
   if (electionTimeout === undefined || durationMs(electionTimeout) === null) return flags;
@@ -197,10 +193,7 @@ export function clusterOf(
   throw refusal(issues, given);
 }
 
-/**
- * Replaces field names in a validation message with flag names: `outageMs` becomes `--outage`, and `engine: simulation`
- * becomes `--engine simulation`.
- */
+/** Replaces field names in a validation message with flag names, such as `outageMs` with `--outage`. */
 export function withFlagNames(message: string): string {
   const flagOfField = (field: string): string => {
     const id = SETTING_IDS.find(

@@ -8,10 +8,7 @@ import {
 } from '../../shared/experiment/precision';
 import { flag, type Flag } from '../commandLine/flag';
 
-/**
- * Defines a flag for a target CI half-width: `0.01` or `1%` for the split-vote rate, `p50:5` for a downtime quantile in
- * ms.
- */
+/** Defines a flag for a target CI half-width: `1%` for the split-vote rate, `p50:5` for a downtime quantile in ms. */
 export function precision(about: string): Flag<Precision | undefined> {
   return flag('<p>', about, (text, name) => {
     const { downtime, halfWidth = '' } = /^(?:(?<downtime>p\d+):)?(?<halfWidth>.+)$/.exec(text)?.groups ?? {};

@@ -88,12 +88,7 @@ export function withFlags(sweep: Sweep, flags: Partial<SweepValues>): Sweep {
   return checked({ ...sweep, name, base, stop, heartbeat: keepsShare ? 'proportional' : 'fixed' });
 }
 
-/**
- * Checks that the flags leave a resumed sweep unchanged.
- *
- * @param flags only the flags given on the command line
- * @throws LabError `bad-argument` for a flag that would change the sweep
- */
+/** @param flags only those typed by the user @throws LabError `bad-argument` if a flag would change the sweep */
 export function requireUnchanged(sweep: Sweep, flags: Partial<SweepValues>): void {
   for (const [key, value] of Object.entries(flags)) {
     const isSame =

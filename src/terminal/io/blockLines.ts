@@ -24,11 +24,7 @@ const STYLES: Readonly<Record<Tone, (text: string) => string>> = {
 };
 const SIGNS: Partial<Record<Tone, string>> = { good: '✓ ', bad: '✕ ' };
 
-/**
- * Renders report blocks as terminal text, beginning with an empty line.
- *
- * @param columns width at which paragraphs wrap; defaults to the terminal's width
- */
+/** Renders blocks as text with a leading empty line. @param columns wrap width; defaults to the terminal's */
 export function blocksAsText(
   parts: Parts<Block>,
   columns = process.stdout.isTTY ? process.stdout.columns : Infinity,
@@ -104,10 +100,7 @@ function factLine({ name, value: { text, tone, verdict, detail } }: Fact): strin
     .trimEnd();
 }
 
-/**
- * Renders a table with each cell's detail below its value. A table wider than `width` becomes one name-value list per
- * row.
- */
+/** Renders a table with details below their values. A table that is too wide becomes a name-value list per row. */
 function tableLines({ caption, head, rows, isNumeric }: Table, width: number): string[] {
   const soft = (text = ''): Value => ({ text, tone: 'soft' });
   const grid = [

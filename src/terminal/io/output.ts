@@ -12,10 +12,7 @@ export interface CliContext {
   readonly scenariosFolder: string;
 }
 
-/**
- * Matches an ANSI style sequence (bold, dim, underline, text colour), or a control or bidi character other than newline
- * and tab.
- */
+/** Matches an ANSI style sequence, or a control or bidi character other than newline and tab. */
 const STYLE_OR_CONTROL = /(\p{Cc})\[(?:1|2|4|22|24|3[1-69]|9[0-6])m|(?![\n\t])[\p{Cc}\p{Bidi_Control}]/gu;
 
 /**

@@ -45,11 +45,7 @@ export function editionId({ version, fingerprint }: Edition): string {
   return `${version}-${fingerprint}`;
 }
 
-/**
- * Returns a message explaining why two editions are incompatible, or null if they match.
- *
- * @param who names the other machine in the message, such as `the worker on rack-3`
- */
+/** Explains why two editions are incompatible, or returns null. @param who such as `the worker on rack-3` */
 export function mismatch(own: Edition, other: Edition, who: string): string | null {
   if (own.version !== other.version) {
     return `${who} has Raft Lab ${other.version}, but this machine has ${own.version}: install the same version on both.`;

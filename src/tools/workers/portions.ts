@@ -77,10 +77,7 @@ class SimulatedPortions implements Portions {
 
 /** Minimum number of trial batches (visits) per job. With fewer, some of a worker's clusters would be idle. */
 const FEWEST_VISITS = 8;
-/**
- * Minimum number of trial batches per job with `--fast`. Such a job takes seconds to start its host processes and tune
- * its number of clusters, so it must run much longer than that.
- */
+/** Minimum trial batches per `--fast` job, to amortize the seconds spent starting hosts and tuning concurrency. */
 const FEWEST_FAST_VISITS = 400;
 
 /**

@@ -6,10 +6,7 @@ import { editionId, type Edition } from './edition';
 /** Prefix of all Redis keys, including BullMQ's. */
 export const PREFIX = 'raft-lab';
 
-/**
- * Returns the name of an engine's queue. Queues are separate because a worker runs many simulations concurrently, but
- * only one measurement on real nodes.
- */
+/** Returns an engine's queue name. Each engine has its own queue: simulations run in parallel, measurements alone. */
 export function queueName(engine: Engine, edition: Edition): string {
   return `${engine}-${editionId(edition)}`;
 }

@@ -5,9 +5,7 @@ import { PREFIX } from './queueKeys';
 import { repeat } from './repeat';
 
 const CHECK_MS = 1000;
-/**
- * Consecutive checks without an OOM error before Redis counts as having room. Near its limit, only some writes fail.
- */
+/** Consecutive checks without an OOM error before Redis counts as free. Near its limit, only some writes fail. */
 const CLEAN_CHECKS = 5;
 
 export const QUEUE_IS_FULL = 'The queue is full (Redis has reached maxmemory)';

@@ -30,7 +30,7 @@ import { SWEEP_KEPT_S } from './wantedSweeps';
 import { WORKER_KEPT_S } from './worker';
 
 export interface ShareSweepOptions {
-  /** The queue connection, which is closed when the sweep ends. */
+  /** The queue connection, closed when the sweep ends. */
   readonly queue: SweepQueue;
   /** Raft Lab's version. */
   readonly version: string;
@@ -269,10 +269,7 @@ class SharedOutSweep {
     for (const id of ids.filter((_, i) => states[i] === 'failed')) await this.#tryAgain(id);
   }
 
-  /**
-   * Retries a failed job, or gives up after enough attempts. A failure may be specific to one machine, so other
-   * machines get to try first.
-   */
+  /** Retries a failed job until enough machines have tried it, because a failure may be specific to one machine. */
   async #tryAgain(id: string): Promise<void> {
     const job = await this.#queue.getJob(id);
     if (job === undefined) return;
@@ -286,10 +283,7 @@ class SharedOutSweep {
     await job.retry();
   }
 
-  /**
-   * Handles a job that keeps failing: splits it into one job per part to isolate the faulty cell, or marks the cell as
-   * failed if only one part is left.
-   */
+  /** Splits a job that keeps failing into single parts to isolate the faulty cell. Fails a lone part's cell. */
   async #giveUp(id: string, reason: string): Promise<void> {
     await this.#queue.remove(id);
     this.#failures.forget(id);

@@ -45,7 +45,6 @@ const MOST_TOLD = 64;
 export interface WorkerOptions {
   /** The queue connection, which is closed when the worker stops. */
   readonly queue: SweepQueue;
-  /** This machine's name. */
   readonly name: string;
   /** Raft Lab's version. */
   readonly version: string;
