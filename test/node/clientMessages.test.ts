@@ -4,7 +4,7 @@ import type { Answer } from '../../src/shared/cluster/control/toLab';
 
 const bytes = (...values: number[]) => Buffer.from(values);
 
-it('brings commands to a node as they were sent, in their order', () => {
+it('packed requests are unpacked unchanged and in order', () => {
   const requests = [
     { requestId: -1, command: bytes(1, 2, 3) },
     { requestId: 2 ** 47 - 1, command: bytes() },
@@ -14,7 +14,7 @@ it('brings commands to a node as they were sent, in their order', () => {
   expect(unpackRequests(packRequests([]))).toEqual([]);
 });
 
-it('brings back what became of each', () => {
+it('packed answers are unpacked with their outcomes unchanged', () => {
   const answers: Answer[] = [
     { requestId: 1, outcome: { ok: true, index: 2 ** 40, term: 7, result: bytes(0, 9) } },
     { requestId: -5, outcome: { ok: false, reason: 'notLeader', leader: null } },
@@ -23,7 +23,7 @@ it('brings back what became of each', () => {
   expect(unpackAnswers(packAnswers(answers))).toEqual(answers);
 });
 
-it('refuses what ends too early, and outcomes that it does not know', () => {
+it('unpacking rejects truncated data and unknown outcomes', () => {
   const whole = packRequests([{ requestId: 1, command: bytes(1, 2, 3) }]);
   expect(unpackRequests(whole.subarray(0, -1))).toBeNull();
   expect(unpackAnswers(bytes(0, 0, 0, 0, 0, 1, 99, 0))).toBeNull();

@@ -19,8 +19,8 @@ const of = (trials: number, splits: number): TrialCounts => ({ trials, splits, i
 const numbers = (trials: readonly FinishedTrial[]): number[] => trials.map(({ trial }) => trial.trial);
 const upTo = (n: number): number[] => Array.from({ length: n }, (_, i) => i);
 
-describe('a cell', () => {
-  it('hands out what it wants, and no more', () => {
+describe('a sweep cell', () => {
+  it('assigns no more trials than it needs', () => {
     const log = new CellLog({ trials: 120 });
     expect([log.handOut(50), log.handOut(50), log.handOut(50)]).toEqual([
       { from: 0, to: 50 },
@@ -30,7 +30,7 @@ describe('a cell', () => {
     expect(log.wants).toBe(false);
   });
 
-  it('counts trials in the order of their numbers, in whatever order they come back', () => {
+  it('counts trials in number order, whatever order they finish in', () => {
     const log = new CellLog({ trials: 30 });
     expect(log.take(20, finished(20, 30))).toEqual([]);
     expect(numbers(log.take(0, finished(0, 10)))).toEqual(upTo(10));
@@ -38,7 +38,7 @@ describe('a cell', () => {
     expect(log.state).toBe('done');
   });
 
-  it('ends with the same trial however it was handed out', () => {
+  it('ends with the same trial however its trials were batched', () => {
     const stop: SweepStop = { halfWidth: 0.05, minTrials: 10, maxTrials: 5000 };
     const ends = [1, 7, 500].map((batch) => {
       const log = new CellLog(stop);
@@ -52,40 +52,40 @@ describe('a cell', () => {
     expect(isEnough(stop, of(end - 1, splits(end - 1)))).toBe(false);
   });
 
-  it('goes on where its recorded trials end', () => {
+  it('resumes after its last recorded trial', () => {
     const log = new CellLog({ trials: 30 });
     log.recover(finished(0, 12).map(({ trial }) => trial));
     expect(log.handOut(100)).toEqual({ from: 12, to: 30 });
     expect(numbers(log.take(12, finished(12, 30)))).toEqual(upTo(30).slice(12));
   });
 
-  it('given up, wants nothing more', () => {
+  it('needs no more trials once it has failed', () => {
     const log = new CellLog({ trials: 30 });
     log.problem = 'No leader lasts.';
     expect([log.wants, log.state]).toEqual([false, 'failed']);
   });
 });
 
-describe('precision', () => {
+describe('a precision target', () => {
   const stop: SweepStop = { halfWidth: 0.01, minTrials: 100, maxTrials: 20_000 };
 
-  it('takes as many trials as docs/measuring.md says', () => {
+  it('takes the number of trials stated in docs/measuring.md', () => {
     expect(isEnough(stop, of(1851, 93))).toBe(true);
     expect(isEnough(stop, of(1700, 85))).toBe(false);
   });
 
-  it('never fewer than the fewest, never more than the most', () => {
+  it('respects the minimum and maximum number of trials', () => {
     expect(isEnough({ ...stop, halfWidth: 0.5 }, of(99, 0))).toBe(false);
     expect(isEnough(stop, of(20_000, 10_000))).toBe(true);
   });
 
-  it('expects none to be done soon because none has split yet', () => {
+  it('is not expected to be reached early just because no vote has split yet', () => {
     expect(expectedTrials(stop, of(0, 0))).toBeGreaterThan(9000);
     expect(expectedTrials(stop, of(1000, 50))).toBeGreaterThan(1800);
     expect(expectedTrials(stop, of(1000, 50))).toBeLessThan(2000);
   });
 
-  describe('of downtime', () => {
+  describe('for downtime', () => {
     const halfAsWide: SweepStop = { downtime: 'p50', halfWidthMs: 5, minTrials: 10, maxTrials: 5000 };
     /** Downtimes from 200 to 300 ms, each as likely. */
     const even = (from: number, to: number): FinishedTrial[] =>
@@ -113,7 +113,7 @@ describe('precision', () => {
       expect(widthAfter(one!.trials - 1)).toBeGreaterThan(5);
     });
 
-    it('goes on while a bound is not known, as of p99 in a few hundred trials, to the most there may be', () => {
+    it('runs to the maximum while a bound is unknown, as for p99 in a few hundred trials', () => {
       const p99: SweepStop = { ...halfAsWide, downtime: 'p99', maxTrials: 300 };
       const log = new CellLog(p99);
       for (let from = 0; !log.done; from += 50) log.take(from, even(from, from + 50));

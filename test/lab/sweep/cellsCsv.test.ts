@@ -36,7 +36,7 @@ it('the split-vote rates of trials that need no election are empty fields, not 0
   expect(of(1, 'trials')).toBe('1');
 });
 
-it('has the columns of every sweep where they have always been, those of its axes after the settings', () => {
+it('cells.csv keeps a stable column order, with axis columns after the settings', () => {
   const header = formatCells(
     [
       { parameter: 'kind', values: ['leader-crash'] },
@@ -49,7 +49,7 @@ it('has the columns of every sweep where they have always been, those of its axe
   );
 });
 
-it('ends with the system and the other settings; an axis keeps its value as it was written', () => {
+it('cells.csv ends with the system and other settings, and keeps axis values as written', () => {
   const experiment = experimentSchema.parse({
     system: 'etcd',
     cluster: { ...usualSettings('etcd'), reads: 0.5 },

@@ -96,7 +96,7 @@ describe('a sweep of real processes', () => {
     expect(delays).toContainEqual({ kind: 'empirical', samplesMs: [1, 2, 9] });
   });
 
-  it('keeps the timeline of every trial where it is asked to, and else none', async () => {
+  it('keeps a timeline of every trial if asked to, and none otherwise', async () => {
     const log = await run(sweepOf(), undefined, true);
     const folders = { runs: folder, sweeps: folder };
     for (const [cell, trial] of [0, 1].flatMap((cell) => [0, 4, 5, 6].map((trial) => [cell, trial]))) {
@@ -138,7 +138,7 @@ describe('a sweep of real processes', () => {
     expect(nodes.forked.every(({ gone }) => gone)).toBe(true);
   });
 
-  it('stopped, keeps what is done, and leaves no process', async () => {
+  it('keeps finished trials and leaves no process behind when stopped', async () => {
     const stop = new AbortController();
     let signals = 0;
     const push = nodes.signals.push.bind(nodes.signals);
@@ -154,7 +154,7 @@ describe('a sweep of real processes', () => {
     expect(resumed.progress).toMatchObject({ trialsDone: 3, trialsTotal: 14 });
   });
 
-  it('gives up a cell in which no leader comes, and goes on with the others', async () => {
+  it('marks a cell that elects no leader as failed, and continues with the others', async () => {
     const elect = nodes.elect.bind(nodes);
     // With the first cell's latency nobody is ever elected.
     nodes.elect = (id) => {

@@ -59,7 +59,7 @@ async function bytesOf(sweep: string): Promise<Record<string, string>> {
 }
 
 describe('a simulated sweep', () => {
-  it('leaves a run for each cell that opens as any other', async () => {
+  it('stores each cell as an ordinary run', async () => {
     const log = await SweepLog.create(folder, sweepOf(), '1.2.3');
     await runSweep(log, { spawner: NO_NODES, signal: NEVER });
     expect(log.progress).toMatchObject({
@@ -77,7 +77,7 @@ describe('a simulated sweep', () => {
     expect(run.experiment.cluster).toMatchObject({ electionTimeoutMaxMs: 300, latency: { ms: 5 } });
   });
 
-  it('stopped anywhere and resumed, ends with the same bytes', async () => {
+  it('produces identical files when stopped at any point and resumed', async () => {
     const whole = await SweepLog.create(folder, sweepOf(), '1.2.3');
     await runSweep(whole, { spawner: NO_NODES, signal: NEVER });
     const expected = await bytesOf(whole.folder);
@@ -96,7 +96,7 @@ describe('a simulated sweep', () => {
     expect(await bytesOf(first.folder)).toEqual(expected);
   });
 
-  it('goes on after a crash that tore its files, with the same bytes', async () => {
+  it('produces identical files when resumed after a crash with partial writes', async () => {
     const whole = await SweepLog.create(folder, sweepOf(), '1.2.3');
     await runSweep(whole, { spawner: NO_NODES, signal: NEVER });
     const expected = await bytesOf(whole.folder);
@@ -116,7 +116,7 @@ describe('a simulated sweep', () => {
     expect(await bytesOf(whole.folder)).toEqual(expected);
   });
 
-  it('is listed when it has lost trials or its sweep.json, with what is left', async () => {
+  it('is still listed after losing trials or its sweep.json', async () => {
     const log = await SweepLog.create(folder, sweepOf(), '1.2.3');
     await runSweep(log, { spawner: NO_NODES, signal: NEVER });
     const [whole] = await listSweeps(folder);
@@ -138,7 +138,7 @@ describe('a simulated sweep', () => {
     expect(await listSweeps(folder)).toEqual([]);
   });
 
-  it('gives a cell the same trials in whatever grid it is', async () => {
+  it('gives a cell the same trials in any grid', async () => {
     const turned = sweepOf({
       axes: [
         { parameter: 'latency', values: '5' },
@@ -157,7 +157,7 @@ describe('a simulated sweep', () => {
     expect(grid.cell(3).summary.downtimeMs.p50).not.toBe(grid.cell(4).summary.downtimeMs.p50);
   });
 
-  it('is listed, loaded and exported as it stands on disk', async () => {
+  it('is listed, loaded and exported as stored on disk', async () => {
     const log = await SweepLog.create(folder, sweepOf({ name: 'First map' }), '1.2.3');
     await runSweep(log, { spawner: NO_NODES, signal: NEVER });
     await mkdir(join(folder, 'something-else'));
@@ -202,7 +202,7 @@ describe('a simulated sweep', () => {
     await expect(loadSweep(folder, '../elsewhere')).rejects.toThrow(/There is no sweep/);
   });
 
-  it('is renamed and annotated, while it runs too, and its report is called so', async () => {
+  it('can be renamed and annotated, even while running, and its report uses the new name', async () => {
     const log = await SweepLog.create(folder, sweepOf({ stop: { trials: 5 } }), '1.2.3');
     const { sweepId } = log;
     expect(await relabelSweep(folder, { sweepId, name: 'Wide area', tags: ['wan'] })).toMatchObject({
@@ -225,7 +225,7 @@ describe('a simulated sweep', () => {
     );
   });
 
-  it('is deleted, is in no list then, and comes back whole', async () => {
+  it('disappears from the list when deleted, and is restored intact', async () => {
     const log = await SweepLog.create(folder, sweepOf({ stop: { trials: 5 } }), '1.2.3');
     await runSweep(log, { spawner: NO_NODES, signal: NEVER });
     const undoToken = await deleteSweep(folder, log.sweepId);
@@ -237,7 +237,7 @@ describe('a simulated sweep', () => {
     await expect(restoreSweep(folder, '../x~1')).rejects.toThrow(/not in the trash/);
   });
 
-  it('goes on past a cell in which no leader lasts, and says which', async () => {
+  it('continues past a cell in which no leader lasts, and reports that cell', async () => {
     const sweep = sweepOf({
       axes: [{ parameter: 'heartbeat', values: '75,5000' }],
       stop: { trials: 10 },
@@ -253,7 +253,7 @@ describe('a simulated sweep', () => {
     expect(await listSweeps(folder)).toMatchObject([{ complete: true, cellsDone: 2, cellsFailed: 1 }]);
   });
 
-  it('keeps the trials of a cell before the first that there cannot be', async () => {
+  it('keeps a cell’s trials up to the first that cannot be simulated', async () => {
     const sweep = sweepOf({ axes: [{ parameter: 'heartbeat', values: '260' }], stop: { trials: 100 } });
     const log = await SweepLog.create(folder, sweep, '1.2.3');
     await runSweep(log, { spawner: NO_NODES, signal: NEVER });
@@ -266,7 +266,7 @@ describe('a simulated sweep', () => {
     expect(trials).toHaveLength(summary.trials);
   });
 
-  it('that can no longer be written down has failed, and says why', async () => {
+  it('fails with a reason if its files can no longer be written', async () => {
     const log = await SweepLog.create(folder, sweepOf(), '1.2.3');
     await rm(log.folder, { recursive: true });
     await writeFile(log.folder, 'in the way');
@@ -276,7 +276,7 @@ describe('a simulated sweep', () => {
     expect(log.progress.remainingMs).toBeNull();
   });
 
-  it('with a cell that no engine can run is refused before it begins, by name', async () => {
+  it('is refused before it starts if a cell cannot be run, naming that cell', async () => {
     const sweep = sweepOf({ axes: [{ parameter: 'nodes', values: '5,2' }] });
     await expect(SweepLog.create(folder, sweep, '1.2.3')).rejects.toThrow(
       /The cell with Nodes 2 is invalid: .*3 nodes/,
@@ -287,7 +287,7 @@ describe('a simulated sweep', () => {
   it.each([
     { halfWidth: 0.05, minTrials: 30, maxTrials: 400 },
     { downtime: 'p50', halfWidthMs: 8, minTrials: 30, maxTrials: 400 },
-  ])('stopped by precision, has the same cells on any number of threads: %j', async (stop) => {
+  ])('with a precision target has the same cells on any number of threads: %j', async (stop) => {
     const bytes = [1, 3].map(async (concurrency) => {
       const base = { engine: 'simulation', seed: 3, concurrency };
       const log = await SweepLog.create(folder, sweepOf({ base, stop }), '1.2.3');

@@ -8,19 +8,19 @@ function rounds(turns: Turns, cells: number, count: number): number[][] {
 }
 
 describe('the turns of cells', () => {
-  it('come once in every round, in an order of their own each time', () => {
+  it('come once per round, in a new order each round', () => {
     const orders = rounds(new Turns([all(40)], 7), 40, 3);
     for (const order of orders) expect(order.toSorted((a, b) => a - b)).toEqual(all(40));
     expect(new Set(orders.map(String)).size).toBe(3);
     expect(orders[0]).not.toEqual(all(40));
   });
 
-  it('are the same for the same seed, and others for another', () => {
+  it('are the same for the same seed, and differ for another', () => {
     expect(rounds(new Turns([all(9)], 7), 9, 2)).toEqual(rounds(new Turns([all(9)], 7), 9, 2));
     expect(rounds(new Turns([all(9)], 7), 9, 2)).not.toEqual(rounds(new Turns([all(9)], 8), 9, 2));
   });
 
-  it('pass over cells that want no more, and end when none does', () => {
+  it('skip cells that need no more trials, and end when none does', () => {
     const left = [2, 0, 3];
     const turns = new Turns([all(3)], 1);
     const had: number[] = [];

@@ -21,8 +21,8 @@ function factsOf(...messages: readonly string[]): readonly Fact[] {
   return messages.flatMap((message) => read(line(message))?.facts ?? []);
 }
 
-describe('etcd’s log', () => {
-  it('tells of an election that a member starts, loses to its own first vote, and wins a term later', () => {
+describe('the etcd log reader', () => {
+  it('reports an election that a member starts, fails to win, and wins a term later', () => {
     const facts = factsOf(
       `${A} is starting a new election at term 3`,
       `${A} became candidate at term 4`,
@@ -45,7 +45,7 @@ describe('etcd’s log', () => {
     ]);
   });
 
-  it('tells why a follower gives no vote: its lease on the dead leader, or a longer log', () => {
+  it('reports why a follower refuses its vote: a lease on the dead leader, or a longer log', () => {
     const facts = factsOf(
       `${B} [logterm: 3, index: 10, vote: 0] ignored MsgVote from ${A} [logterm: 3, index: 10] at term 3: lease is not expired (remaining ticks: 1)`,
       `${B} [logterm: 3, index: 11, vote: 0] rejected MsgVote from ${A} [logterm: 3, index: 10] at term 4`,
@@ -59,7 +59,7 @@ describe('etcd’s log', () => {
     ]);
   });
 
-  it('tells when a follower hears of its new leader, and when it knows of none', () => {
+  it('reports when a follower learns of its new leader, and when it has none', () => {
     expect(
       factsOf(`${B} became follower at term 5`, `raft.node: ${B} elected leader ${A} at term 5`),
     ).toEqual([
@@ -73,7 +73,7 @@ describe('etcd’s log', () => {
     expect(lost).toMatchObject({ facts: [], leaderLost: true });
   });
 
-  it('tells that a leader gave up because it heard no majority', () => {
+  it('reports that a leader stepped down after losing its quorum', () => {
     const facts = factsOf(
       `${A} became leader at term 5`,
       `${A} stepped down to follower since quorum is not active`,
@@ -82,7 +82,7 @@ describe('etcd’s log', () => {
     expect(facts.at(-1)).toEqual({ type: 'roleChanged', role: 'follower', term: 5, reason: 'quorumLost' });
   });
 
-  it('has the line’s own time, in ms since 1970', () => {
+  it('returns the line’s timestamp in ms since 1970', () => {
     const report = etcdLogReader(MEMBERS)(line(`${A} became candidate at term 4`));
     expect(report?.wallMs).toBe(Date.UTC(2026, 11, 19, 4, 47, 20, 108));
   });
@@ -94,7 +94,7 @@ describe('etcd’s log', () => {
     '{"msg":"a became leader at term 5"}',
     '[1] became',
     '{"ts":"x","msg":"a became leader at term 5"}',
-  ])('ignores a line that is not of this form: %j', (text) => {
+  ])('ignores a line in another format: %j', (text) => {
     expect(etcdLogReader(MEMBERS)(text)).toBeNull();
   });
 });

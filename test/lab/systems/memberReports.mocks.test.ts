@@ -36,7 +36,7 @@ function member(link: Partial<LinkRule> = {}) {
   return { network, logs };
 }
 
-it('a member that has just started follows its leader only when it has had time to catch up, and a heartbeat since', () => {
+it('a newly started member follows its leader only after a catch-up time and one more heartbeat', () => {
   const { logs } = member();
   logs(0, { type: 'leaderRecognised', leader: 1, term: 4 });
   expect(logs(HEARTBEAT_MS + 500).status?.leader).toBeNull();
@@ -44,7 +44,7 @@ it('a member that has just started follows its leader only when it has had time 
 });
 
 it.each<Partial<LinkRule>>([{}, { loss: 0.9 }, { delay: { kind: 'uniform', minMs: 10, maxMs: 90 } }])(
-  'a vote is due when its link lets it go, so that only the rest counts as the machine’s: %j',
+  'a vote is due after its link’s delay, so only the rest counts as machine delay: %j',
   (link) => {
     const { network, logs } = member(link);
     const stands: Fact = { type: 'roleChanged', role: 'candidate', term: 4, reason: 'electionTimeout' };

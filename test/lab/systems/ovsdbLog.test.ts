@@ -7,7 +7,7 @@ const factsIn = (id: number, lines: readonly string[]) => {
   return lines.flatMap((line) => read(`${at}|${line}`)?.facts ?? []);
 };
 
-it('an election in OVSDB’s log is told as the lab’s own nodes tell it', () => {
+it('an election in OVSDB’s log yields the same facts as one among built-in nodes', () => {
   expect(
     factsIn(2, [
       'server c001 is leader for term 1',
@@ -45,7 +45,7 @@ it('a voter follows the higher term, ignores requests too soon after a heartbeat
   ]);
 });
 
-it('servers are told by their ids, and other words mean nothing', () => {
+it('the OVSDB log reader maps server ids to nodes and ignores unrelated lines', () => {
   expect([1, 25].map((id) => nodeOf(serverId(id)))).toEqual([1, 25]);
   expect(nodeOf('0000')).toBeNull();
   expect(ovsdbLogReader(1)('index 5 committed to 2 servers, applying')).toBeNull();

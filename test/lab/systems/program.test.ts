@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { etcd } from '../../../src/lab/systems/etcd';
 import { candidatePaths, findProgram } from '../../../src/lab/systems/program';
 
-it('looks for .exe files on Windows', () => {
+it('the program search looks for .exe files on Windows', () => {
   expect(candidatePaths('etcd', undefined, 'win32', 'C:\\bin;;"C:\\Program Files\\etcd"')).toEqual([
     'C:\\bin\\etcd.exe',
     'C:\\Program Files\\etcd\\etcd.exe',
@@ -12,12 +12,12 @@ it('looks for .exe files on Windows', () => {
   expect(candidatePaths('etcd', 'C:\\ETCD.EXE', 'win32', '')).toEqual(['C:\\ETCD.EXE']);
 });
 
-it('looks in Homebrew’s folders after the PATH that Finder gives', () => {
+it('the program search tries Homebrew’s folders after the PATH that Finder provides', () => {
   const paths = candidatePaths('etcd', undefined, 'darwin', '/usr/bin:/bin');
   expect(paths.slice(0, 2)).toEqual(['/usr/bin/etcd', '/bin/etcd']);
   expect(paths).toEqual(expect.arrayContaining(['/opt/homebrew/bin/etcd', '/usr/local/bin/etcd']));
 });
 
-it('does not take a folder for a program', async () => {
+it('findProgram does not mistake a folder for a program', async () => {
   await expect(findProgram(etcd, tmpdir())).rejects.toThrow('There is no program');
 });

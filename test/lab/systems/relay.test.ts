@@ -61,7 +61,7 @@ it('bytes on a cut link wait until it is mended, and arrive in order', async () 
   expect(await readUntil(callee, '.')).toBe('abc.');
 });
 
-it('a caller that names itself late, and in two parts, is on its link from then on', async () => {
+it('a caller that identifies itself late, and in two parts, uses its link from then on', async () => {
   const links = new Links(seededRandom(1));
   const { caller, callee } = await connected(links, 'probe.fro');
   expect(await readUntil(callee, 'fro')).toBe('probe.fro');
@@ -91,7 +91,7 @@ it.each([
   expect(await readUntil(anonymous.callee, '.')).toBe('probe.');
 });
 
-it('a link’s delay holds for its own direction alone', async () => {
+it('a link’s delay applies in one direction only', async () => {
   const links = new Links(seededRandom(1));
   links.schedule(1, [{ ...OPEN, to: 2, delay: { kind: 'fixed', ms: 150 } }]);
   const fromMs = monotonicMs();
@@ -103,7 +103,7 @@ it('a link’s delay holds for its own direction alone', async () => {
   expect(await readUntil(caller, '.')).toBe('back.');
 });
 
-it('a lost segment is late by a retransmission, and all is lost for as long as loss is 100%', () => {
+it('a lost segment is delayed by a retransmission, and nothing arrives while loss is 100%', () => {
   const links = new Links(seededRandom(1));
   links.schedule(1, [{ ...OPEN, to: 2, loss: 0.5 }]);
   const held = Array.from({ length: 200 }, () => links.holdMs(1, 2));
@@ -113,7 +113,7 @@ it('a lost segment is late by a retransmission, and all is lost for as long as l
   expect(links.holdMs(2, 1)).toBe(0);
 });
 
-it('what a burst loses comes with a retransmission', () => {
+it('data lost in a burst arrives with a retransmission', () => {
   const links = new Links(seededRandom(1));
   links.schedule(1, [{ ...OPEN, to: 2, lossBursts: { meanGapMs: 1, meanLengthMs: 60_000, loss: 1 } }]);
   expect([links.holdMs(1, 2), links.holdMs(2, 1)]).toEqual([200, 0]);

@@ -13,7 +13,7 @@ const answers: Fact = {
 };
 const counts: Fact = { type: 'voteCounted', voter: 2, term: 4, preVote: false, granted: true };
 
-it('a request for a vote is under way from the candidacy to the answer, the vote from there until it is counted', () => {
+it('a vote request is timed from candidacy to answer, and the vote from answer to count', () => {
   const votes = new VoteDelays();
   expect(votes.observe(1, stands, 100, [1, 2, 3])).toEqual([]);
   expect(votes.observe(2, answers, 112, [1, 2, 3])).toEqual([
@@ -22,7 +22,7 @@ it('a request for a vote is under way from the candidacy to the answer, the vote
   expect(votes.observe(1, counts, 125, [1, 2, 3])).toEqual([{ from: 2, to: 1, sentMs: 112, arrivedMs: 125 }]);
 });
 
-it('the log of the one who answers may be read first', () => {
+it('a vote is timed even if the voter’s log is read before the candidate’s', () => {
   const votes = new VoteDelays();
   expect(votes.observe(2, answers, 112, [1, 2, 3])).toEqual([]);
   expect(votes.observe(1, stands, 100, [1, 2, 3])).toEqual([{ from: 1, to: 2, sentMs: 100, arrivedMs: 112 }]);

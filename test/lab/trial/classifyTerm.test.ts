@@ -64,7 +64,7 @@ describe('split: live voters that could have formed a majority gave their votes 
     expect(classOf([...facts, ...giveUp(108, 2, 3)])).toBe('split');
   });
 
-  it('holds where one of the candidates could not have won for its log, as the other could', () => {
+  it('holds if only one of the candidates had a log too old to win', () => {
     expect(
       classOf([
         ...stands(100, 2, 2),
@@ -79,7 +79,7 @@ describe('split: live voters that could have formed a majority gave their votes 
 });
 
 describe('preempted: a higher term ended it while a candidate could still have won', () => {
-  it('holds while requests are under way', () => {
+  it('holds while requests are in flight', () => {
     expect(classOf([...stands(100, 2, 2), ...giveUp(105, 2)])).toBe('preempted');
   });
 
@@ -94,7 +94,7 @@ describe('preempted: a higher term ended it while a candidate could still have w
     ).toBe('preempted');
   });
 
-  it('holds for voters that the request found in a later term', () => {
+  it('holds if the request reached voters that were already in a later term', () => {
     expect(
       classOf([
         ...stands(100, 2, 2),
@@ -106,7 +106,7 @@ describe('preempted: a higher term ended it while a candidate could still have w
     ).toBe('preempted');
   });
 
-  it('and for those it found there however late: it was no loss', () => {
+  it('holds if every voter refuses because it is in a later term, which is not a loss', () => {
     expect(
       classOf([
         ...stands(100, 2, 2),
@@ -116,7 +116,7 @@ describe('preempted: a higher term ended it while a candidate could still have w
     ).toBe('preempted');
   });
 
-  it('holds where the candidate died: nothing of its votes was lost, and its term is not left undecided', () => {
+  it('holds if the candidate died, as none of its votes was lost', () => {
     const told = [
       ...stands(100, 2, 2),
       ...votes(104, 3, 2, 2),
@@ -141,14 +141,14 @@ describe('preempted: a higher term ended it while a candidate could still have w
     }
   });
 
-  it('holds where the candidate died before it could tell that it stood', () => {
+  it('holds if the candidate died before it could report its candidacy', () => {
     const ledger = new TermLedger();
     ledger.crashed(2, 103);
     for (const voter of [3, 4, 5]) ledger.observe(answered(106, voter, 2, 2));
     expect(classifyFailedTerm(ledger.terms[0]!, ledger, FOUR_OF_FIVE)).toBe('preempted');
   });
 
-  it('is not ended by a death before its candidate stood', () => {
+  it('does not treat a crash before the candidacy began as its end', () => {
     const ledger = new TermLedger();
     ledger.crashed(2, 50);
     ledger.observe(answered(106, 3, 2, 2));
@@ -158,7 +158,7 @@ describe('preempted: a higher term ended it while a candidate could still have w
     expect(ledger.terms[0]!.candidacies[0]!.endedMs).toBe(300);
   });
 
-  it('counts the vote of a server that died since', () => {
+  it('counts the vote of a server that has since died', () => {
     const facts = [
       ...stands(100, 2, 2),
       ...votes(105, 3, 2, 2),
@@ -168,7 +168,7 @@ describe('preempted: a higher term ended it while a candidate could still have w
     expect(classOf(facts, { ...FOUR_OF_FIVE, live: [2, 4] })).toBe('preempted');
   });
 
-  it('holds when the missing voter stood itself only after the candidate had given up', () => {
+  it('holds if the missing voter campaigned only after the candidate had given up', () => {
     const facts = [...stands(100, 2, 2), ...giveUp(105, 2), ...stands(106, 3, 2), ...giveUp(300, 3)];
     expect(classOf(facts, { ...FOUR_OF_FIVE, servers: 3, live: [2, 3] })).toBe('preempted');
   });
@@ -185,7 +185,7 @@ describe('preempted: a higher term ended it while a candidate could still have w
     ).toBe('preempted');
   });
 
-  it('does not hold once the vote that was missing had gone to somebody else', () => {
+  it('does not hold once the missing vote has gone to another candidate', () => {
     expect(
       classOf([
         ...stands(100, 2, 2),
@@ -197,14 +197,14 @@ describe('preempted: a higher term ended it while a candidate could still have w
     ).toBe('split');
   });
 
-  it('nor when it goes there in the very moment in which the candidate gives up', () => {
+  it('does not hold if that vote goes to a rival at the moment the candidate gives up', () => {
     const pair = { ...FOUR_OF_FIVE, servers: 3, live: [2, 3] };
     expect(classOf([...stands(100, 2, 2), ...giveUp(105, 2), ...stands(105, 3, 2)], pair)).toBe('split');
     const given = [...stands(100, 2, 2), ...stands(100, 4, 2), answered(105, 3, 4, 2), ...giveUp(105, 2, 4)];
     expect(classOf(given, { ...FOUR_OF_FIVE, live: [2, 3, 4], connected: (a) => a === 2 })).toBe('split');
   });
 
-  it('holds when that vote was given only after the candidate had given up', () => {
+  it('holds if the missing vote went to a rival only after the candidate had given up', () => {
     expect(
       classOf([
         ...stands(100, 2, 2),
@@ -217,7 +217,7 @@ describe('preempted: a higher term ended it while a candidate could still have w
     ).toBe('preempted');
   });
 
-  it('is what remains of a term of which nothing was lost, however long its messages took', () => {
+  it('is the default for a term without message loss, however slow its messages were', () => {
     expect(classOf([...stands(100, 2, 2), answered(380, 3, 2, 2, 'staleTerm'), ...giveUp(300, 2)])).toBe(
       'preempted',
     );
@@ -225,7 +225,7 @@ describe('preempted: a higher term ended it while a candidate could still have w
 });
 
 describe("refused: a candidate lost because enough voters' logs were more up to date", () => {
-  it('holds when the voters that would have it are too few', () => {
+  it('holds if too few voters would accept the candidate’s log', () => {
     expect(
       classOf([
         ...stands(100, 5, 2),
@@ -237,7 +237,7 @@ describe("refused: a candidate lost because enough voters' logs were more up to 
     ).toBe('refused');
   });
 
-  it('does not hold for a refusal that it could have borne', () => {
+  it('does not hold if the candidate could have won despite the refusal', () => {
     expect(
       classOf([
         ...stands(100, 3, 2),
@@ -276,7 +276,7 @@ describe("refused: a candidate lost because enough voters' logs were more up to 
 });
 
 describe('noQuorum: too few voters were reachable', () => {
-  it('holds when the dead leave no majority', () => {
+  it('holds if crashed servers leave no majority', () => {
     expect(
       classOf([...stands(100, 2, 2), ...votes(105, 3, 2, 2), ...giveUp(300, 2)], {
         ...FOUR_OF_FIVE,
@@ -295,7 +295,7 @@ describe('noQuorum: too few voters were reachable', () => {
     ).toBe('noQuorum');
   });
 
-  it('holds when voters do not listen because they take their leader for alive (CheckQuorum)', () => {
+  it('holds if voters ignore requests because they believe their leader is alive (CheckQuorum)', () => {
     expect(
       classOf([
         ...stands(100, 2, 2),
@@ -328,7 +328,7 @@ describe('lost: votes or requests were lost, and without the loss it would have 
     ).toBe('lost');
   });
 
-  it('does not hold for what was lost only when the candidate had given up', () => {
+  it('does not hold for messages lost after the candidate had given up', () => {
     expect(
       classOf([
         ...stands(100, 2, 2),
@@ -347,7 +347,7 @@ describe('lost: votes or requests were lost, and without the loss it would have 
     ).toBe('noQuorum');
   });
 
-  it('does not hold when it would have been lost all the same', () => {
+  it('does not hold if the election would have failed without the loss too', () => {
     // 5 never heard of 2, but has voted for 3.
     expect(
       classOf([
@@ -361,7 +361,7 @@ describe('lost: votes or requests were lost, and without the loss it would have 
     ).toBe('split');
   });
 
-  it('gives way to preempted where what was under way would have been enough', () => {
+  it('yields to preempted if the messages in flight would have been enough', () => {
     expect(
       classOf([
         ...stands(100, 2, 2),
@@ -374,8 +374,8 @@ describe('lost: votes or requests were lost, and without the loss it would have 
   });
 });
 
-describe('what is not a vote', () => {
-  it('a pre-vote is none: it splits nothing and makes no candidate', () => {
+describe('vote counting', () => {
+  it('ignores pre-votes, which split no term and make no candidate', () => {
     const ledger = new TermLedger();
     for (const fact of [
       became(100, 2, 'preCandidate', 1),
@@ -388,7 +388,7 @@ describe('what is not a vote', () => {
     expect(ledger.terms).toEqual([]);
   });
 
-  it('a refusal is none where the same request, come again, was granted', () => {
+  it('ignores a refusal if a repeat of the same request was granted', () => {
     const facts = [
       ...stands(100, 2, 2),
       answered(103, 3, 2, 2, 'leaderAlive'),
@@ -399,7 +399,7 @@ describe('what is not a vote', () => {
     expect(classOf(facts, { ...FOUR_OF_FIVE, servers: 3, live: [2, 3] })).toBe('preempted');
   });
 
-  it('a vote that came twice counts once', () => {
+  it('counts a duplicated vote once', () => {
     const twice = [answered(105, 3, 2, 2), answered(106, 3, 2, 2)];
     expect(
       classOf([...stands(100, 2, 2), ...twice, ...giveUp(300, 2)], { ...FOUR_OF_FIVE, live: [2, 3] }),
@@ -407,12 +407,12 @@ describe('what is not a vote', () => {
   });
 });
 
-describe('a term that is not over has no class', () => {
-  it('when a candidate that could win still stands at the end of observation', () => {
+describe('a term that is not over', () => {
+  it('has no class if a candidate can still win when observation ends', () => {
     expect(classOf(stands(100, 2, 2), { ...FOUR_OF_FIVE, untilMs: 105 })).toBeNull();
   });
 
-  it('unless it cannot be won any more', () => {
+  it('has a class if it can no longer be won', () => {
     expect(
       classOf([...stands(100, 2, 2), ...votes(103, 3, 2, 2)], {
         ...FOUR_OF_FIVE,
@@ -422,14 +422,14 @@ describe('a term that is not over has no class', () => {
     ).toBe('noQuorum');
   });
 
-  it('but one whose candidate gives up in the last moment, for the heartbeat that ends the trial, has', () => {
+  it('has a class if its candidate gives up on the heartbeat that ends the trial', () => {
     expect(classOf([...stands(100, 2, 2), ...giveUp(105, 2)], { ...FOUR_OF_FIVE, untilMs: 105 })).toBe(
       'preempted',
     );
   });
 });
 
-it('does not depend on the order in which facts of different nodes arrive', () => {
+it('a term’s class does not depend on the order in which different nodes’ facts arrive', () => {
   const facts = [
     ...stands(100, 2, 2),
     ...stands(101, 3, 2),

@@ -4,7 +4,7 @@ import { clientColumns, clientDowntimeMs, longestGapMs } from '../../../src/lab/
 const at = (...times: number[]) => times.map((atMs) => ({ atMs, latencyMs: 1 }));
 
 describe('client downtime', () => {
-  it('is the longest gap between acknowledgements around the disturbance, from the last one before it on', () => {
+  it('is the longest gap between acknowledgements, starting at the last before the disturbance', () => {
     expect(clientDowntimeMs(at(80, 90, 290, 300), 110, 280)).toBe(200);
     // In the very moment of the disturbance is before it.
     expect(clientDowntimeMs(at(80, 110, 290, 300), 110, 280)).toBe(180);
@@ -12,7 +12,7 @@ describe('client downtime', () => {
     expect(clientDowntimeMs(at(100, 120, 300, 310), 110, 290)).toBe(180);
   });
 
-  it('begins with the disturbance where nobody was served before, as of a cold start', () => {
+  it('starts at the disturbance if no client was served before, as in a cold start', () => {
     expect(clientDowntimeMs(at(290, 300), 110, 280)).toBe(180);
   });
 
@@ -23,7 +23,7 @@ describe('client downtime', () => {
   });
 });
 
-describe('the longest gap of a span', () => {
+describe('the longest gap in a time span', () => {
   it('is not ended by a read for the safety checks, which a leader answers without its disk', () => {
     const served = [100, 400].map((atMs) => ({ atMs, latencyMs: 1 }));
     expect(longestGapMs([...served, { atMs: 700, latencyMs: 1, forChecks: true }], 0, 1000)).toBe(600);
@@ -41,8 +41,8 @@ describe('the longest gap of a span', () => {
   });
 });
 
-describe('what clients got', () => {
-  it('is counted from the acknowledgements of the span alone', () => {
+describe('client throughput and latency', () => {
+  it('are computed only from the acknowledgements within the span', () => {
     const acknowledged = [90, 100, 110, 120, 200].map((atMs, i) => ({ atMs, latencyMs: i }));
     expect(clientColumns(acknowledged, 100, 200)).toEqual({
       clientDowntimeMs: 80,
@@ -53,7 +53,7 @@ describe('what clients got', () => {
     });
   });
 
-  it('has no latency where nothing was acknowledged', () => {
+  it('omit the latency if nothing was acknowledged', () => {
     expect(clientColumns([], 0, 50)).toEqual({
       clientDowntimeMs: 50,
       acknowledgedCommands: 0,

@@ -7,12 +7,12 @@ import { trialRecordSchema } from '../../../src/shared/results/trialColumns';
 const sorted = (latenciesMs: readonly number[]) => Float64Array.from(latenciesMs).sort();
 
 describe('the latencies of many trials', () => {
-  it('are counted by milliseconds, ascending, in a text that reads itself', () => {
+  it('are stored as a readable, ascending list of counts per latency', () => {
     expect(commitMsCounts(sorted([10, 10.000001, 10.21, 300, 9.999]))).toBe('3x10 1x10.2 1x300');
     expect(commitMsCounts(sorted([]))).toBeNull();
   });
 
-  it('have the quantiles of all together, to about 1%', () => {
+  it('give pooled quantiles accurate to about 1%', () => {
     const latency = fc.double({ min: 0, max: 3_600_000, noNaN: true });
     const trials = fc.array(fc.array(latency, { minLength: 1 }), { minLength: 1, maxLength: 5 });
     fc.assert(

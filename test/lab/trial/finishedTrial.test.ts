@@ -50,7 +50,7 @@ const SIMPLE = [
 ];
 
 describe('a trial that recovers', () => {
-  it("is stamped on the run's own axis, and its downtime runs from the scheduled crash", () => {
+  it('uses the run’s time axis, and measures downtime from the scheduled crash', () => {
     expect(finish(SIMPLE).trial).toMatchObject({
       runId: 'a-run',
       trial: 12,
@@ -84,7 +84,7 @@ describe('a trial that recovers', () => {
     expect(finishTrial(PLAN, watch, 9000, {}).trial).toMatchObject(NOT_MEASURED);
   });
 
-  it('that began before it was disturbed took no time', () => {
+  it('has zero downtime if the recovery is dated before the disturbance', () => {
     const watch = new TrialObserver();
     for (const fact of leads(4000, 1, 3, [2, 3, 4, 5])) watch.observe(fact);
     watch.disturbed(CRASH);
@@ -93,11 +93,11 @@ describe('a trial that recovers', () => {
     expect(finishTrial(PLAN, watch, 9000).trial.downtimeMs).toBe(0);
   });
 
-  it('is none without a disturbance', () => {
+  it('cannot be finished without a disturbance', () => {
     expect(() => finishTrial(PLAN, new TrialObserver(), 9000)).toThrow('without a disturbance');
   });
 
-  it('is a row of the contract', () => {
+  it('matches the trial record schema', () => {
     expect(trialRecordSchema.parse(finish(SIMPLE).trial)).toEqual(finish(SIMPLE).trial);
   });
 
@@ -139,7 +139,7 @@ describe('a trial that recovers', () => {
     expect(terms[0]).toMatchObject({ candidates: [2, 3], leader: null, startedMs: 4100 });
   });
 
-  it('does not take the old leader for the new one', () => {
+  it('does not mistake the old leader for the new one', () => {
     const before = leads(4000, 1, 3, [2, 3, 4, 5]);
     expect(finish([...before, ...SIMPLE]).trial).toMatchObject({ newLeader: 2, newTerm: 4 });
     expect(finish(before).trial.outcome).toBe('capped');
@@ -150,7 +150,7 @@ describe('a trial that recovers', () => {
     expect(finish([...SIMPLE, ...later])).toEqual(finish(SIMPLE));
   });
 
-  it('ignores an election timeout from before the crash, even when it is told of afterwards', () => {
+  it('ignores an election timeout from before the crash, even if it is reported afterwards', () => {
     expect(finish([timedOut(4999, 3, 5), ...SIMPLE]).trial).toMatchObject({ detectedMs: 4100, clean: true });
   });
 });
@@ -221,13 +221,13 @@ describe('contamination', () => {
     expect(trial).toMatchObject({ maxTimerLateMs: 2, clean: false });
   });
 
-  it('does not care for timers that did not matter: the old leader’s, and those after recovery', () => {
+  it('ignores irrelevant timers: the old leader’s, and those after recovery', () => {
     expect(finish([timedOut(5050, 1, 9), ...SIMPLE, timedOut(5400, 3, 9)]).trial.clean).toBe(true);
   });
 });
 
-describe('a trial that was observed', () => {
-  it('has the time without a leader for its downtime, and who leads at its end', () => {
+describe('an observation trial', () => {
+  it('reports the time without a leader as downtime, and the leader at its end', () => {
     const watch = new TrialObserver();
     watch.disturbed(CRASH);
     for (const fact of SIMPLE) watch.observe(fact);
@@ -256,14 +256,14 @@ describe('a trial that was observed', () => {
   });
 });
 
-describe('terms of a trial', () => {
-  it('are those that were not over before its disturbance', () => {
+describe('the terms of a trial', () => {
+  it('exclude those that ended before its disturbance', () => {
     const before = [...stands(4000, 5, 4), became(4500, 5, 'follower', 4)];
     const { terms } = finish([...before, ...stands(5100, 2, 5), ...leads(5110, 2, 5, [3, 4, 5])]);
     expect(terms.map(({ term }) => term)).toEqual([5]);
   });
 
-  it('are judged by who was connected when they began', () => {
+  it('are classified by which servers were connected when they began', () => {
     const watch = new TrialObserver();
     watch.disturbed(CRASH);
     for (const fact of [...stands(5100, 2, 4), ...stands(5300, 3, 5), ...leads(5310, 3, 5, [2, 4, 5])]) {
@@ -292,7 +292,7 @@ describe('terms of a trial', () => {
   });
 });
 
-describe('waits that no fact shows', () => {
+describe('delays that nodes do not report as facts', () => {
   const trialWith = (...waits: NodeWait[]) => {
     const observer = new TrialObserver();
     observer.disturbed(CRASH);
@@ -301,19 +301,19 @@ describe('waits that no fact shows', () => {
     return finishTrial(PLAN, observer, 20_000).trial;
   };
 
-  it('a timer that was due but cancelled contaminates the trial', () => {
+  it('contaminate the trial if a timer was due but cancelled', () => {
     const cancelled = { node: 3, kind: 'cancelledTimer', fromMs: 5100.5, forMs: 0.5 } as const;
     expect(trialWith(cancelled)).toMatchObject({ clean: false, maxTimerLateMs: 0.5 });
     expect(trialWith({ ...cancelled, fromMs: 4000 }).clean).toBe(true);
   });
 
-  it('a write contaminates the trial when it takes more than a twentieth of the range', () => {
+  it('contaminate the trial if a write takes more than a twentieth of the range', () => {
     const write = { node: 3, kind: 'write', fromMs: 5101 } as const;
     expect(trialWith({ ...write, forMs: 7 }).clean).toBe(true);
     expect(trialWith({ ...write, forMs: 8 }).clean).toBe(false);
   });
 
-  it('the added delay is the first candidate’s lateness plus its write', () => {
+  it('give an added delay of the first candidate’s lateness plus its write', () => {
     const { addedDelayMs } = trialWith(
       { node: 3, kind: 'write', fromMs: 5101, forMs: 5 },
       { node: 2, kind: 'write', fromMs: 5100, forMs: 0.7 },

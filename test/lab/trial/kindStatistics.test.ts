@@ -5,14 +5,14 @@ import type { TrialRecord } from '../../../src/shared/results/trialRecord';
 import { trialWith } from './trials';
 
 describe('the summary of', () => {
-  it('leader crashes has nothing but what they measure', () => {
+  it('leader crashes has only the metrics that they measure', () => {
     const summary = summarise([trialWith()], null);
     expect(summary).not.toHaveProperty('spurious');
     expect(summary).not.toHaveProperty('rejoin');
     expect(summary).not.toHaveProperty('clients');
   });
 
-  it('observed trials counts spurious elections an hour, with their causes', () => {
+  it('observed trials counts spurious elections per hour, with their causes', () => {
     const observed = { kind: 'steady', outcome: 'observed', observedMs: 1_800_000 } as const;
     const summary = summarise(
       [
@@ -32,13 +32,13 @@ describe('the summary of', () => {
     expect(runSummarySchema.parse(summary)).toEqual(summary);
   });
 
-  it('half an hour without any bounds them by twice as many an hour: 3.69 in all (Garwood)', () => {
+  it('half an hour without spurious elections bounds their rate at 2 × 3.69 per hour (Garwood)', () => {
     const { spurious } = summarise([trialWith({ observedMs: 1_800_000, spuriousElections: 0 })], null);
     expect(spurious?.perHour).toMatchObject({ value: 0, low: 0 });
     expect(spurious?.perHour?.high).toBeCloseTo(2 * 3.689, 2);
   });
 
-  it('rejoins says how often the term was inflated and the leader deposed', () => {
+  it('rejoins reports how often the term was inflated and the leader deposed', () => {
     const rejoined = { kind: 'rejoin-after-partition', leaderDeposed: true } as const;
     const { rejoin } = summarise(
       [
@@ -65,7 +65,7 @@ describe('the summary of', () => {
     expect(clients).toMatchObject({ acknowledged: null, commandsPerSecond: null });
   });
 
-  it('observed trials without clients says nothing of clients', () => {
+  it('observed trials without clients has no client metrics', () => {
     expect(summarise([trialWith({ observedMs: 10_000 })], null)).not.toHaveProperty('clients');
   });
 
@@ -101,7 +101,7 @@ describe('the summary of', () => {
     expect(clients).toMatchObject({ commitP50Ms: 4, commitP99Ms: null });
   });
 
-  it('a workload does not know them where a trial was recorded without', () => {
+  it('a workload has no latency quantiles if a trial was recorded without latency counts', () => {
     const served = { observedMs: 10_000, acknowledgedCommands: 500, commitMsCounts: '500x4' };
     const earlier = { ...served, commitMsCounts: null, commitP50Ms: 4, commitP99Ms: 5 };
     const { clients } = summarise([trialWith(served), trialWith(earlier)], null);

@@ -18,7 +18,7 @@ describe('Stable: one leader, and every live follower has accepted a heartbeat o
     expect(trackerOf(leads(20, 1, 1, [2])).stability([1, 2, 3])).toBeNull();
   });
 
-  it('holds from the moment at which the last follower has', () => {
+  it('holds from the moment the last follower hears from the leader', () => {
     expect(trackerOf(leads(20, 1, 1, [2, 3])).stability([1, 2, 3])).toEqual({
       leader: 1,
       term: 1,
@@ -27,7 +27,7 @@ describe('Stable: one leader, and every live follower has accepted a heartbeat o
     });
   });
 
-  it('asks nothing of nodes that are not live', () => {
+  it('ignores nodes that are not live', () => {
     const tracker = trackerOf([...leads(20, 1, 1, [2, 3, 4, 5]), ...leads(300, 2, 2, [3, 4, 5])]);
     expect(tracker.stability([2, 3, 4, 5])?.leader).toBe(2);
     expect(tracker.stability([1, 2, 3, 4, 5])).toBeNull();
@@ -58,7 +58,7 @@ describe('Stable: one leader, and every live follower has accepted a heartbeat o
     expect(tracker.stability([1, 2, 3])).toBeNull();
   });
 
-  it('asks the followers anew when the same leader is elected again', () => {
+  it('requires new heartbeats when the same leader is elected again', () => {
     const tracker = trackerOf([...leads(20, 1, 1, [2, 3]), ...leads(400, 1, 2, [2])]);
     tracker.observe({ atMs: 401, node: 3, fact: { type: 'termAdvanced', term: 2 } });
     expect(tracker.stability([1, 2, 3])).toBeNull();
@@ -66,7 +66,7 @@ describe('Stable: one leader, and every live follower has accepted a heartbeat o
     expect(tracker.stability([1, 2, 3])).toMatchObject({ term: 2, sinceMs: 402 });
   });
 
-  it('is not touched by what says nothing of roles', () => {
+  it('is unaffected by facts unrelated to roles', () => {
     const tracker = trackerOf([...leads(20, 1, 1, [2, 3]), timedOut(400, 3)]);
     expect(tracker.stability([1, 2, 3])).toMatchObject({ leader: 1, sinceMs: 22 });
   });
@@ -77,7 +77,7 @@ describe('Stable: one leader, and every live follower has accepted a heartbeat o
     expect(trackerOf(late).stability([1, 2, 3])).toEqual(trackerOf(facts).stability([1, 2, 3]));
   });
 
-  it('forgets what a crashed node had said', () => {
+  it('forgets what a crashed node had reported', () => {
     const tracker = trackerOf(leads(20, 1, 1, [2, 3]));
     tracker.forget(3);
     expect(tracker.stability([1, 2, 3])).toBeNull();
@@ -87,12 +87,12 @@ describe('Stable: one leader, and every live follower has accepted a heartbeat o
 });
 
 describe('the highest term', () => {
-  it('is 0 before anybody tells of one, and whoever tells of it', () => {
+  it('is 0 at first, then the highest that any node reports', () => {
     expect(trackerOf([]).term).toBe(0);
     expect(trackerOf([...stands(10, 2, 5), ...stands(10, 3, 4)]).term).toBe(5);
   });
 
-  it('does not count what a node told that has crashed', () => {
+  it('excludes terms reported by a node that has crashed', () => {
     const tracker = trackerOf([...stands(10, 2, 5), ...stands(10, 3, 4)]);
     tracker.forget(2);
     expect(tracker.term).toBe(4);
@@ -101,7 +101,7 @@ describe('the highest term', () => {
   });
 });
 
-it('a leader that is elected again is followed by those alone that have heard from it since', () => {
+it('a re-elected leader is followed only by servers that have heard from it since', () => {
   const tracker = trackerOf([...leads(20, 1, 1, [2, 3]), became(400, 1, 'leader', 2)]);
   for (const node of [2, 3]) tracker.observe({ atMs: 399, node, fact: { type: 'termAdvanced', term: 2 } });
   expect(tracker.followedBy([1, 2, 3], [1, 2, 3])).toBeNull();

@@ -104,8 +104,8 @@ const run: Arbitrary<FinishedTrial[]> = fc
     })),
   );
 
-describe('trials on their way between threads', () => {
-  it('arrive as they were, to the last bit', () => {
+describe('trials packed for transfer between threads', () => {
+  it('are unpacked bit for bit', () => {
     fc.assert(
       fc.property(run, (finished) => {
         expect(unpackTrials(structuredClone(packTrials(finished)))).toStrictEqual(finished);
@@ -113,7 +113,7 @@ describe('trials on their way between threads', () => {
     );
   });
 
-  it.each(EXPERIMENT_KINDS)('arrive as they were, columns in their order: %s', (kind) => {
+  it.each(EXPERIMENT_KINDS)('are unpacked unchanged, with columns in order: %s', (kind) => {
     const experiment = experimentSchema.parse({
       kind,
       engine: 'simulation',
@@ -125,12 +125,12 @@ describe('trials on their way between threads', () => {
     expect(JSON.stringify(arrived)).toBe(JSON.stringify(finished));
   });
 
-  it('of which there are none are none', () => {
+  it('can be an empty batch', () => {
     expect(unpackTrials(packTrials([]))).toEqual([]);
   });
 });
 
-it('a packer that is not filled gives the trials it has, whatever the order of their fields', () => {
+it('a partly filled packer returns the trials it has, whatever the order of their fields', () => {
   const experiment = experimentSchema.parse({ engine: 'simulation', cluster: DEFAULT_SETTINGS, trials: 3 });
   const finished = [...simulateTrials({ experiment })];
   const packer = new TrialPacker(10);

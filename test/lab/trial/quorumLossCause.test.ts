@@ -24,25 +24,25 @@ const ofFive = (decisive: Exchange) => {
   return causeOf(gone, decisive, HEARD, gone);
 };
 
-describe('why a leader with CheckQuorum gave up', () => {
-  it('answers were lost', () => {
+describe('the cause of a CheckQuorum step-down', () => {
+  it('is loss if replies were lost', () => {
     const answers = [...exchange(100).answers, lost(160), lost(210), lost(260)];
     expect(ofFive(exchange(100, { answers }))).toBe('lostDatagrams');
   });
 
-  it('its heartbeats were lost, so that nobody answered', () => {
+  it('is loss if the leader’s heartbeats were lost, so that no follower replied', () => {
     const requests = [arriving(0), arriving(50), arriving(100), lost(150), lost(200), lost(250)];
     expect(ofFive(exchange(100, { requests }))).toBe('lostDatagrams');
   });
 
-  it('what was lost before the last answer is no reason', () => {
+  it('is not a loss that happened before the last reply', () => {
     const requests = [lost(0), ...[50, 100, 150, 200, 250].map((atMs) => arriving(atMs))];
     const late = [160, 210, 260].map((atMs) => arriving(atMs, 200));
     const answers = [lost(10), arriving(60), arriving(110), ...late];
     expect(ofFive(exchange(100, { requests, answers }))).toBe('lateHeartbeat');
   });
 
-  it('answers were under way for too long, or the heartbeats that asked for them', () => {
+  it('is lateness if replies or their heartbeats were in flight for too long', () => {
     const late = [160, 210, 260].map((atMs) => arriving(atMs, 200));
     expect(ofFive(exchange(100, { answers: [...exchange(100).answers, ...late] }))).toBe('lateHeartbeat');
     const requests = [0, 50, 100].map((atMs) => arriving(atMs));
@@ -50,32 +50,32 @@ describe('why a leader with CheckQuorum gave up', () => {
     expect(ofFive(exchange(100, { requests: [...requests, ...slow] }))).toBe('lateHeartbeat');
   });
 
-  it('the leader stood still: between two heartbeats, or until it woke up, sent one and found no answer', () => {
+  it('is a stall if the leader stalled between two heartbeats, or just before its last', () => {
     const asked = (...times: number[]) => exchange(100, { requests: times.map((atMs) => arriving(atMs)) });
     expect(ofFive(asked(0, 50, 100, 280))).toBe('stall');
     expect(ofFive(asked(0, 50, 100, 300))).toBe('stall');
     expect(ofFive(asked(0, 50, 100))).toBe('stall');
   });
 
-  it('the follower stood still: heartbeats came, and it did not answer in time', () => {
+  it('is a stall if heartbeats arrived and the follower did not reply in time', () => {
     expect(ofFive(exchange(100))).toBe('stall');
     const answers = [...exchange(100).answers, arriving(295)];
     expect(ofFive(exchange(100, { answers }))).toBe('stall');
   });
 
-  it('one of the two was paused since the last answer', () => {
+  it('is a pause if leader or follower was paused since the last reply', () => {
     const pausedSince = (atMs: number) => atMs <= 120;
     expect(ofFive(exchange(100, { pausedSince }))).toBe('paused');
     expect(ofFive(exchange(150, { pausedSince }))).toBe('stall');
   });
 
-  it('a link was cut, one way or both', () => {
+  it('reflects a link that was cut in one or both directions', () => {
     expect(ofFive(exchange(100, { cutFrom: true }))).toBe('asymmetricLink');
     expect(ofFive(exchange(100, { cutTo: true }))).toBe('asymmetricLink');
     expect(ofFive(exchange(100, { cutTo: true, cutFrom: true }))).toBe('lostDatagrams');
   });
 
-  it('of several silent followers the one decides whose answer would have been enough', () => {
+  it('comes from the silent follower whose reply would have completed the quorum', () => {
     const paused = exchange(50, { pausedSince: () => true });
     const cut = exchange(100, { cutFrom: true });
     // Of three, the one heard last; of five, the second.
@@ -84,7 +84,7 @@ describe('why a leader with CheckQuorum gave up', () => {
     expect(causeOf(paused, cut, exchange(0), exchange(0))).toBe('paused');
   });
 
-  it('one that was never heard of comes last, and of four the second decides', () => {
+  it('ranks a follower that never replied last, and uses the second of four followers', () => {
     const never = exchange(-1, { pausedSince: (atMs) => atMs === -Infinity });
     const cut = exchange(100, { cutFrom: true });
     expect(causeOf(never, cut, never, HEARD)).toBe('asymmetricLink');
@@ -93,7 +93,7 @@ describe('why a leader with CheckQuorum gave up', () => {
     expect(causeOf(HEARD, cut, exchange(0))).toBe('asymmetricLink');
   });
 
-  it('a follower was never heard of, since the first that was sent was lost', () => {
+  it('is loss if a follower never replied because the first heartbeat was lost', () => {
     const late = [60, 110, 160, 210, 260].map((atMs) => arriving(atMs, 300));
     const requests = [lost(0), ...[50, 100, 150, 200, 250].map((atMs) => arriving(atMs))];
     const never = exchange(-1, { requests, answers: late });
@@ -104,14 +104,14 @@ describe('why a leader with CheckQuorum gave up', () => {
     expect(causeOf(noneLost, noneLost, HEARD, noneLost)).toBe('lateHeartbeat');
   });
 
-  it('what it sends when it gives up is no reason', () => {
+  it('ignores messages that the leader sends as it steps down', () => {
     const late = [160, 210, 260].map((atMs) => arriving(atMs, 200));
     const answers = [...exchange(100).answers, ...late];
     const requests = [...exchange(100).requests, lost(300)];
     expect(ofFive(exchange(100, { requests, answers }))).toBe('lateHeartbeat');
   });
 
-  it('somebody stood still for more than half an interval beyond what was due, and not for just that', () => {
+  it('is a stall only if a message is more than half an interval overdue', () => {
     const answers = (...times: number[]) => [
       ...exchange(100).answers,
       ...times.map((atMs) => arriving(atMs, 200)),
@@ -128,7 +128,7 @@ describe('why a leader with CheckQuorum gave up', () => {
     expect(ofFive(exchange(100, { answers: answers(160, 236, 260) }))).toBe('stall');
   });
 
-  it('alone it gives up for nobody', () => {
+  it('is null for a leader without followers', () => {
     expect(causeOf()).toBeNull();
   });
 });

@@ -6,7 +6,7 @@ import { answered, became, stands, timedOut } from './clusterScript';
 const REJOINING = { isolated: 5, leader: 1, term: 3, backMs: 1000 };
 
 describe('a rejoin', () => {
-  it('begins in the moment of the return', () => {
+  it('begins at the moment the server returns', () => {
     const facts = [became(1000, 5, 'candidate', 9), became(1000, 1, 'follower', 9)];
     expect(rejoinColumns(facts, REJOINING)).toEqual({ termInflation: 0, leaderDeposed: true });
   });
@@ -16,24 +16,24 @@ describe('a rejoin', () => {
     expect(rejoinColumns(facts, REJOINING).termInflation).toBe(3);
   });
 
-  it('with PreVote does not: a server that only asks keeps its term', () => {
+  it('does not inflate the term with PreVote, since a pre-candidate keeps its term', () => {
     expect(rejoinColumns([became(200, 5, 'preCandidate', 3)], REJOINING)).toEqual({
       termInflation: 0,
       leaderDeposed: false,
     });
   });
 
-  it('counts up to the return alone: terms that it brings about later are the consequence', () => {
+  it('counts term inflation only up to the return', () => {
     const facts = [...stands(200, 5, 4), ...stands(1100, 5, 5)];
     expect(rejoinColumns(facts, REJOINING).termInflation).toBe(1);
   });
 
-  it('inflates it, too, where the isolated server learns of a later term from others that are', () => {
+  it('also inflates the term if the isolated server learns a later one from another', () => {
     const learns = { atMs: 500, node: 5, fact: { type: 'termAdvanced', term: 6 } } as const;
     expect(rejoinColumns([learns], REJOINING).termInflation).toBe(3);
   });
 
-  it('is told by roles and terms alone', () => {
+  it('is measured only from role and term changes', () => {
     const others = [timedOut(300, 5), answered(400, 5, 4, 9, 'leaderAlive', true), timedOut(1100, 1)];
     expect(rejoinColumns(others, REJOINING)).toEqual({ termInflation: 0, leaderDeposed: false });
   });

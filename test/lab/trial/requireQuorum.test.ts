@@ -17,7 +17,7 @@ describe('an experiment that needs a leader', () => {
     ['leader-crash', { loss: 0.99 }],
     ['cold-start', { loss: 1 }],
     ['steady', { loss: 1, nodes: 1 }],
-  ])('is taken as a %s with %o', (kind, cluster) => {
+  ])('is accepted as a %s with %o', (kind, cluster) => {
     expect(() => {
       requireLeader(experiment(kind, cluster));
     }).not.toThrow();

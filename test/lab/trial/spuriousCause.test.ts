@@ -23,39 +23,39 @@ function causeOf(unheard: readonly SentMessage[], odd: Partial<MissedHeartbeat> 
 
 const LATE = [150, 200, 250].map((atMs) => arriving(atMs, 101));
 
-describe('why a server did not hear its leader in time', () => {
-  it('heartbeats were under way for too long; what was lost before the last one heard is no reason', () => {
+describe('the cause of a missed heartbeat', () => {
+  it('is lateness if heartbeats were slow, ignoring losses before the last one received', () => {
     expect(causeOf(LATE)).toBe('lateHeartbeat');
   });
 
-  it('one was lost since', () => {
+  it('is loss if a heartbeat was lost after the last one received', () => {
     expect(causeOf([lost(150), ...LATE.slice(1)])).toBe('lostDatagrams');
     expect(causeOf([...LATE.slice(0, 2), lost(250)])).toBe('lostDatagrams');
   });
 
-  it('the leader stood still: its next heartbeat is due by more than a quarter of a ms', () => {
+  it('is a stall if the leader’s next heartbeat is more than 0.25 ms overdue', () => {
     expect(causeOf([])).toBe('stall');
     const lastSentAt = (atMs: number) => causeOf([...LATE.slice(0, 1), arriving(atMs, 101)]);
     expect(lastSentAt(199.7)).toBe('stall');
     expect(lastSentAt(199.75)).toBe('lateHeartbeat');
   });
 
-  it('the leader has never sent anything', () => {
+  it('is a stall if the leader never sent anything', () => {
     expect(causeOf([], { sent: [] })).toBe('stall');
   });
 
-  it('one of the two was paused since the last that was heard arrived', () => {
+  it('is a pause if either server was paused since the last heartbeat arrived', () => {
     expect(causeOf(LATE, { pausedSince: (atMs) => atMs <= 110 })).toBe('paused');
     expect(causeOf(LATE, { pausedSince: (atMs) => atMs < 110 })).toBe('lateHeartbeat');
     expect(causeOf([], { sent: [], pausedSince: (atMs) => atMs === -Infinity })).toBe('paused');
   });
 
-  it('one that arrives at the very moment was heard', () => {
+  it('treats a heartbeat that arrives exactly at the timeout as received', () => {
     const pausedSince = (atMs: number) => atMs < 250;
     expect(causeOf([arriving(240)], { pausedSince })).toBe('lateHeartbeat');
   });
 
-  it('the link was cut: one way is an asymmetric link, both ways is loss; the way back alone is no reason', () => {
+  it('is an asymmetric link if only the link from the leader is cut, and loss if both are', () => {
     const cutBoth = { cutFromLeader: true, cutToLeader: true };
     expect(causeOf([lost(150)], { cutFromLeader: true })).toBe('asymmetricLink');
     expect(causeOf(LATE, cutBoth)).toBe('lostDatagrams');

@@ -59,7 +59,7 @@ describe('a spurious election: a term above the leader’s that begins while it 
     expect(watch.end(10_000)).toMatchObject({ spuriousElections: 1, causes: { lateHeartbeat: 1, stall: 0 } });
   });
 
-  it('is counted without one where that cannot be told', () => {
+  it('is counted without a cause if that cannot be determined', () => {
     cause = null;
     see(stands(2000, 2, 2));
     expect(watch.end(10_000)).toMatchObject({ spuriousElections: 1, causes: { lateHeartbeat: 0 } });
@@ -72,26 +72,26 @@ describe('a spurious election: a term above the leader’s that begins while it 
     expect(counted()).toBe(2);
   });
 
-  it('is none before the observation begins, nor when somebody asked for it', () => {
+  it('is not counted before the observation begins, or if it was requested', () => {
     see([...stands(900, 2, 2), ...leads(910, 1, 3, FOLLOWERS)]);
     expect(counted()).toBe(0);
     see([because(2000, 2, 'campaignRequested', 9)]);
     expect(counted()).toBe(0);
   });
 
-  it('is one with PreVote as without: by who stands, from the first moment on, not by who only asks', () => {
+  it('is counted with PreVote only once a real candidacy begins', () => {
     see([became(1000, 2, 'preCandidate', 2)]);
     expect(counted()).toBe(0);
     see([because(1000, 2, 'preVoteWon', 2)]);
     expect(counted()).toBe(1);
   });
 
-  it('is none in the leader’s own term', () => {
+  it('is not counted in the leader’s own term', () => {
     see(stands(2000, 2, 1));
     expect(counted()).toBe(0);
   });
 
-  it('is none when the leader is dead, or reaches too few', () => {
+  it('is not counted if the leader is dead or reaches too few servers', () => {
     dead.add(1);
     see(stands(2000, 2, 2));
     expect(counted()).toBe(0);
@@ -104,7 +104,7 @@ describe('a spurious election: a term above the leader’s that begins while it 
     expect(counted()).toBe(1);
   });
 
-  it('is one after a leader that gave up for want of answers, too (CheckQuorum): why these were missing', () => {
+  it('is counted after a CheckQuorum step-down, with the cause of the missing replies', () => {
     see([because(2000, 1, 'quorumLost'), ...stands(2200, 2, 2), ...stands(2500, 3, 3)]);
     expect(watch.end(10_000)).toMatchObject({
       spuriousElections: 1,
@@ -112,7 +112,7 @@ describe('a spurious election: a term above the leader’s that begins while it 
     });
   });
 
-  it('after a leader that gave up is one even if others die meanwhile, and explains no later one', () => {
+  it('is counted after a step-down even if others die, and its cause is not reused later', () => {
     see([because(2000, 1, 'quorumLost')]);
     watch.crashed(5, 2100);
     see([...stands(2200, 2, 2), ...replaces(2250, 2, 2), ...stands(4000, 4, 3)]);
@@ -128,7 +128,7 @@ describe('a spurious election: a term above the leader’s that begins while it 
     expect(counted()).toBe(2);
   });
 
-  it('after a leader that gave up has no cause where that cannot be told', () => {
+  it('has no cause after a step-down whose cause cannot be determined', () => {
     causeOfGivingUp = null;
     see([because(2000, 1, 'quorumLost'), ...stands(2200, 2, 2)]);
     const { spuriousElections, causes } = watch.end(10_000);
@@ -136,7 +136,7 @@ describe('a spurious election: a term above the leader’s that begins while it 
     expect(Object.values(causes).every((count) => count === 0)).toBe(true);
   });
 
-  it('but not where that leader was cut off, or has died', () => {
+  it('is not counted after a step-down if that leader was cut off or has died', () => {
     see([because(2000, 1, 'quorumLost')]);
     cutOff.add(1);
     see(stands(2200, 2, 2));
@@ -157,7 +157,7 @@ describe('time without a leader', () => {
     expect(watch.end(10_000)).toMatchObject({ observedMs: 9000, leaderlessMs: 151 });
   });
 
-  it('ends when a majority has heard from the leader, and begins again when one of it learns of a later term', () => {
+  it('ends when a majority has heard the leader, and restarts when one learns of a later term', () => {
     see([became(2000, 3, 'leader', 2), became(2001, 1, 'follower', 2), became(2001, 2, 'follower', 2)]);
     see([recognised(2010, 1, 3, 2), recognised(2020, 2, 3, 2)]);
     expect(watch.end(3000).leaderlessMs).toBe(20);
@@ -165,7 +165,7 @@ describe('time without a leader', () => {
     expect(watch.end(4005).leaderlessMs).toBe(25);
   });
 
-  it('is all the time where nobody has ever led', () => {
+  it('is the whole observation if there was never a leader', () => {
     const alone = new SteadyObserver(SERVERS, {
       voters: () => SERVERS,
       lives: () => true,
@@ -177,14 +177,14 @@ describe('time without a leader', () => {
     expect(alone.end(1500)).toMatchObject({ observedMs: 500, leaderlessMs: 500 });
   });
 
-  it('that began before the observation counts from its beginning', () => {
+  it('counts only from the start of the observation', () => {
     see(stands(900, 2, 2));
     see(stands(910, 3, 2));
     see(stands(920, 4, 2));
     expect(watch.end(1250).leaderlessMs).toBe(250);
   });
 
-  it('begins when too many are gone', () => {
+  it('begins when too many servers are down', () => {
     watch.crashed(4, 3000);
     watch.crashed(5, 3000);
     expect(watch.followed).toEqual({ leader: 1, term: 1 });

@@ -4,8 +4,8 @@ import { CAPPED, trialWith } from './trials';
 
 const hundred = Array.from({ length: 101 }, (_, i) => trialWith({ trial: i, downtimeMs: 100 + i }));
 
-describe('summary of a run', () => {
-  it('knows nothing before the first trial, and says so', () => {
+describe('the summary of a run', () => {
+  it('reports all values as unknown before the first trial', () => {
     const { splitVoteRate, downtimeMs, termsUsed } = summarise([], null);
     expect(splitVoteRate).toEqual({ value: null, low: 0, high: 1, successes: 0, n: 0 });
     expect(Object.values(downtimeMs)).toEqual([null, null, null, null, null, null, null]);
@@ -40,7 +40,7 @@ describe('summary of a run', () => {
     expect(termsUsed).toEqual({ mean: 2.25, max: 4 });
   });
 
-  it('has no split-vote rate of trials that need no election, whatever terms they had', () => {
+  it('has no split-vote rate for trials that need no election, whatever terms they had', () => {
     const steady = [1, 0].map((splitTerms) =>
       trialWith({ kind: 'steady', splitTerms, firstTermSplit: true }),
     );
@@ -53,7 +53,7 @@ describe('summary of a run', () => {
     expect(builder.digest(null).rates).toEqual([]);
   });
 
-  it('adds up failed terms of each class on its own', () => {
+  it('adds up the failed terms of each class separately', () => {
     const { failedTerms } = summarise(
       [trialWith({ refusedTerms: 2, noQuorumTerms: 3 }), trialWith({ refusedTerms: 1, lostTerms: 5 })],
       null,
@@ -61,7 +61,7 @@ describe('summary of a run', () => {
     expect(failedTerms).toEqual({ split: 0, preempted: 0, refused: 3, noQuorum: 3, lost: 5 });
   });
 
-  it('knows of no terms used where no trial recovered, and of none where none was needed', () => {
+  it('reports terms used as null if no trial recovered, and as 0 if no election was needed', () => {
     expect(summarise([trialWith(CAPPED)], null).termsUsed).toEqual({ mean: null, max: null });
     expect(summarise([trialWith({ termsUsed: 0 })], null).termsUsed).toEqual({ mean: 0, max: 0 });
   });
@@ -90,7 +90,7 @@ describe('summary of a run', () => {
     expect(trials).toHaveLength(3);
   });
 
-  it('takes a capped trial as censored: quantiles below it stand, those above and the mean are unknown', () => {
+  it('treats a capped trial as censored: higher quantiles and the mean are unknown', () => {
     const { downtimeMs, capped, trials } = summarise(
       [...hundred.slice(0, 96), ...Array.from({ length: 5 }, () => trialWith(CAPPED))],
       null,
@@ -109,7 +109,7 @@ describe('summary of a run', () => {
     expect(summarise(hundred.slice(0, n + 1), null).downtimeMs[name]).not.toBeNull();
   });
 
-  it('reports all trials and the clean ones on their own', () => {
+  it('reports all trials and the clean trials separately', () => {
     const summary = summarise(
       [trialWith({ downtimeMs: 100 }), trialWith({ downtimeMs: 300, clean: false, splitTerms: 1 })],
       '/runs/x',
@@ -120,7 +120,7 @@ describe('summary of a run', () => {
     expect(summary.cleanOnly.splitVoteRate.successes).toBe(0);
   });
 
-  it('can be asked at any time, and a summary once given does not change', () => {
+  it('can be taken at any time, and does not change afterwards', () => {
     const builder = new SummaryBuilder();
     builder.add(trialWith({ splitTerms: 1 }));
     const early = builder.summary(null);

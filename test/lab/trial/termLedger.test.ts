@@ -9,8 +9,8 @@ function ledgerOf(...facts: StampedFact[]): TermLedger {
   return ledger;
 }
 
-describe('the books of terms', () => {
-  it('have the lowest term first, in whatever order they were heard of', () => {
+describe('the term ledger', () => {
+  it('lists terms in ascending order, whatever order they were reported in', () => {
     const { terms } = ledgerOf(...stands(400, 2, 5), ...stands(100, 3, 2), ...stands(300, 3, 4));
     expect(terms.map(({ term, candidacies }) => [term, candidacies[0]?.candidate])).toEqual([
       [2, 3],
@@ -19,12 +19,12 @@ describe('the books of terms', () => {
     ]);
   });
 
-  it('know neither begin nor end of a candidacy of which only requests were heard', () => {
+  it('has no start or end for a candidacy known only from its requests', () => {
     const [entry] = ledgerOf(answered(105, 3, 2, 2)).terms;
     expect(entry!.candidacies[0]).toMatchObject({ candidate: 2, startedMs: Infinity, endedMs: Infinity });
   });
 
-  it('have a voter’s first answer, whatever it answers when the same request comes again', () => {
+  it('keeps a voter’s first answer when the same request is repeated', () => {
     const granted = ledgerOf(answered(105, 3, 2, 2), answered(109, 3, 2, 2));
     expect(granted.terms[0]!.candidacies[0]!.answers).toEqual([{ voter: 3, reason: 'granted', atMs: 105 }]);
     const refused = ledgerOf(answered(105, 3, 2, 2, 'leaderAlive'), answered(109, 3, 2, 2, 'alreadyVoted'));
@@ -35,7 +35,7 @@ describe('the books of terms', () => {
 describe('a candidacy ends', () => {
   const endsOf = ({ terms }: TermLedger) => terms[0]!.candidacies.map(({ endedMs }) => endedMs);
 
-  it('once: what its server does after it had given up does not move the end', () => {
+  it('only once, whatever its server does after giving up', () => {
     const ledger = ledgerOf(...stands(100, 2, 2), became(108, 2, 'follower', 2), ...stands(400, 2, 3));
     expect(endsOf(ledger)).toEqual([108]);
     ledger.crashed(2, 500);
@@ -48,7 +48,7 @@ describe('a candidacy ends', () => {
     expect(endsOf(ledger)).toEqual([Infinity, 107]);
   });
 
-  it('with that death, too, where it is told of only when the server stands again', () => {
+  it('with its server’s death even if the candidacy is reported only after a restart', () => {
     for (const begunMs of [100, 107]) {
       const ledger = new TermLedger();
       ledger.crashed(2, 107);
@@ -58,7 +58,7 @@ describe('a candidacy ends', () => {
   });
 });
 
-it('what a voter said of a log it said of one candidate and of no other', () => {
+it('a voter’s refusal for an outdated log applies only to the candidate it refused', () => {
   const ledger = ledgerOf(answered(105, 3, 2, 2, 'logBehind'), ...votes(105, 2, 3, 2));
   const said = [2, 3].map((candidate) => [2, 3].map((voter) => ledger.refusedAsBehind(candidate, voter)));
   expect(said).toEqual([

@@ -39,26 +39,26 @@ describe('the terms of a trial', () => {
     expect(numbers([...stands(5050, 5, 3), became(5060, 5, 'follower', 3), ...WON])).toEqual([4]);
   });
 
-  it('were not over when it was disturbed: for none of their candidates', () => {
+  it('include those with a candidate still campaigning at the disturbance', () => {
     const before = (endedMs: number) => [...stands(4900, 5, 4), became(endedMs, 5, 'follower', 4)];
     expect(numbers(before(5000))).toEqual([]);
     expect(numbers(before(5001))).toEqual([4]);
     expect(numbers([...before(4950), ...stands(4990, 4, 4), became(5300, 4, 'follower', 4)])).toEqual([4]);
   });
 
-  it('began before it was over, even if they are known to have failed', () => {
+  it('exclude those that began after it ended, even if they are known to have failed', () => {
     expect(numbers([...WON, ...hopeless(5500, 3, 5)], 5106)).toEqual([4]);
     expect(numbers([...WON, ...hopeless(5500, 3, 5)], 5600)).toEqual([4, 5]);
   });
 
-  it('are won by who leads before it was over', () => {
+  it('count as won only if the leader was elected before the trial ended', () => {
     expect(termsOf(WON, 5102)).toEqual([]);
     expect(termsOf(WON, 5103)).toMatchObject([{ outcome: 'won', leader: 2, endedMs: 4103 }]);
   });
 });
 
 describe('a term', () => {
-  it('that failed lasted until its last candidate gave up', () => {
+  it('that failed lasts until its last candidate gives up', () => {
     const facts = [
       ...[...stands(5101, 3, 4), ...stands(5100, 2, 4)],
       ...[...votes(5103, 5, 3, 4), ...votes(5103, 4, 2, 4)],
@@ -72,17 +72,17 @@ describe('a term', () => {
     });
   });
 
-  it('that was won lasted until then, whatever its other candidates did', () => {
+  it('that was won ends with the win, whatever its other candidates do', () => {
     expect(termsOf([...stands(5099, 5, 4), ...WON])[0]).toMatchObject({ startedMs: 4099, endedMs: 4103 });
   });
 
-  it('ends with the trial where its candidate takes the heartbeat that ends the trial, and has no end after it', () => {
+  it('ends with the trial if its candidate accepts the final heartbeat, and never later', () => {
     const facts = [...stands(5100, 5, 4), became(5120, 5, 'follower', 5)];
     expect(termsOf(facts, 5120)).toMatchObject([{ outcome: 'preempted', endedMs: 4120 }]);
     expect(termsOf(hopeless(5100, 5, 4), 5120)).toMatchObject([{ outcome: 'noQuorum', endedMs: null }]);
   });
 
-  it('began with the first answer where its candidate never told that it stood', () => {
+  it('begins with the first answer if its candidate never reported the candidacy', () => {
     const facts = [3, 4, 5].map((voter) => answered(5100 + voter, voter, 2, 4, 'leaderAlive'));
     expect(termsOf(facts)[0]).toMatchObject({ startedMs: 4103 });
     expect(termsOf([...stands(5100, 2, 4), became(5101, 2, 'follower', 5)])[0]).toMatchObject({
@@ -90,7 +90,7 @@ describe('a term', () => {
     });
   });
 
-  it('has the votes that were given, by voter; a refusal is none', () => {
+  it('lists the granted votes by voter, without refusals', () => {
     const refused = answered(5103, 4, 2, 4, 'logBehind');
     expect(termsOf([...stands(5099, 5, 4), refused, ...WON])[0]!.votes).toEqual([
       { voter: 2, candidate: 2 },

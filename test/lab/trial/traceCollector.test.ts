@@ -20,7 +20,7 @@ const message = (atMs: number, delayMs: number | null): MessageTrace => ({
 });
 
 describe('the trace of a trial on real nodes', () => {
-  it('is on the record’s axis, and has what came late', () => {
+  it('uses the record’s time axis, and includes events that were reported late', () => {
     const cluster = tracedCluster();
     const collector = new TraceCollector(cluster);
     cluster.events.trace(message(ORIGIN_MS + 1165, 15));
@@ -75,7 +75,7 @@ describe('the trace of a trial on real nodes', () => {
     expect(collector.end()).toBeNull();
   });
 
-  it('of a capped trial lasts to the last that was heard', () => {
+  it('lasts until the last event if the trial is capped', () => {
     const cluster = tracedCluster();
     const collector = new TraceCollector(cluster);
     collector.next({ ...trialRecord(0), recoveredMs: null, outcome: 'capped' }, ORIGIN_MS);

@@ -24,8 +24,8 @@ function watchOf(facts: readonly StampedFact[]): TrialObserver {
   return watch;
 }
 
-describe('an old leader that is back', () => {
-  it('and leads on in its old term is no recovery of the kind that elects', () => {
+describe('an old leader that returns', () => {
+  it('and still leads its old term counts as a recovery only if explicitly accepted', () => {
     const watch = watchOf(leads(4000, 1, 3, [2, 3, 4, 5]));
     watch.disturbed(CUT);
     watch.setLive([1, 2, 3, 4, 5]);
@@ -37,7 +37,7 @@ describe('an old leader that is back', () => {
     expect(watch.recovery).toEqual({ leader: 1, term: 3, sinceMs: 6000, electedMs: null });
   });
 
-  it('has timers that matter again', () => {
+  it('has its timers counted again', () => {
     const watch = watchOf([]);
     watch.disturbed(CUT);
     watch.observe(timedOut(5200, 1, 3));
@@ -48,14 +48,14 @@ describe('an old leader that is back', () => {
   });
 });
 
-it('a heartbeat after the disturbance is not its last one before it, although told of earlier', () => {
+it('a heartbeat after the disturbance is not taken as the last before it, even if reported early', () => {
   const watch = watchOf([heartbeat(4950, 0.1), heartbeat(5001, 7)]);
   watch.disturbed(CUT);
   expect(watch.maxTimerLateMs(9000)).toBe(0.1);
 });
 
-describe('what fires', () => {
-  it('in the very moment of the disturbance, or of the end, counts', () => {
+describe('timer lateness', () => {
+  it('includes timers that fire exactly at the disturbance or at the end', () => {
     const watch = watchOf([heartbeat(5000, 0.3)]);
     watch.disturbed(CUT);
     expect(watch.maxTimerLateMs(6000)).toBe(0.3);
@@ -66,7 +66,7 @@ describe('what fires', () => {
     expect(watch.detectedMs(6000)).toBe(5000);
   });
 
-  it('and is neither an election timeout nor a heartbeat does not', () => {
+  it('ignores timers other than election timeouts and heartbeats', () => {
     const watch = watchOf([heartbeat(4950, 0.1)]);
     const fact = { type: 'timerFired', timer: 'checkQuorum', deadlineMs: 4960, lateMs: 9 } as const;
     watch.observe({ atMs: 4969, node: 1, fact });
@@ -74,7 +74,7 @@ describe('what fires', () => {
     expect(watch.maxTimerLateMs(9000)).toBe(0.1);
   });
 
-  it('is nothing yet, where nothing was disturbed or nobody has timed out', () => {
+  it('is 0 before a disturbance or a timeout', () => {
     const watch = watchOf([timedOut(4000, 2, 3)]);
     expect([watch.maxTimerLateMs(9000), watch.detectedMs(9000)]).toEqual([0, null]);
     watch.disturbed(CUT);
@@ -85,13 +85,13 @@ describe('what fires', () => {
 describe('recovery', () => {
   const ELECTED = leads(5103, 2, 4, [3, 4]);
 
-  it('is found when all was told before the disturbance was', () => {
+  it('is found even if all its facts were reported before the disturbance was', () => {
     const watch = watchOf(leads(5103, 2, 4, [3, 4, 5]));
     watch.disturbed(CUT);
     expect(watch.recovery).toMatchObject({ leader: 2, sinceMs: 5106 });
   });
 
-  it('waits no longer for a server that is out of touch', () => {
+  it('stops waiting for a server that is no longer live', () => {
     const watch = watchOf(ELECTED);
     watch.disturbed(CUT);
     expect(watch.recovery).toBeNull();
@@ -106,7 +106,7 @@ describe('recovery', () => {
     expect(watch.recovery).toMatchObject({ sinceMs: 5110 });
   });
 
-  it('is none behind a leader that has died, nor does what it stood for go on', () => {
+  it('does not happen under a leader that has died, and a crash ends a candidacy', () => {
     const watch = watchOf([...stands(5100, 2, 4), ...ELECTED, ...stands(5104, 3, 5)]);
     watch.disturbed(CUT);
     watch.crashed(2, 5106);

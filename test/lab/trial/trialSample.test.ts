@@ -9,12 +9,12 @@ function sampled(n: number): readonly { trial: number; downtimeMs: number | null
   return sample.points;
 }
 
-describe('the trials of a run that can be looked at', () => {
-  it('are all of a short run', () => {
+describe('the sample of a run’s trials', () => {
+  it('contains all trials of a short run', () => {
     expect(sampled(5000).map(({ trial }) => trial)).toEqual(Array.from({ length: 5000 }, (_, i) => i));
   });
 
-  it('are some of a long one, each once, with the slowest and those that never recovered', () => {
+  it('of a long run has no duplicates, and includes the slowest and unrecovered trials', () => {
     const trials = sampled(100_001);
     expect(trials.length).toBeLessThanOrEqual(5200);
     expect(new Set(trials.map(({ trial }) => trial)).size).toBe(trials.length);

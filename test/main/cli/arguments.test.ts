@@ -5,7 +5,7 @@ import { DEFAULT_SETTINGS } from '../../../src/shared/cluster/settings';
 import { clusterIn, experimentIn, raftLab } from './raftLab';
 
 describe('flags describe a cluster and an experiment', () => {
-  it('by its defaults where nothing is said', () => {
+  it('with defaults for omitted flags', () => {
     expect(clusterIn('')).toEqual(DEFAULT_SETTINGS);
     expect(experimentIn('')).toEqual({
       kind: 'leader-crash',
@@ -30,12 +30,12 @@ describe('flags describe a cluster and an experiment', () => {
     expect(experimentIn('--engine simulation').seed).toBe(1);
   });
 
-  it('in fast mode, or refuse it with the reason', () => {
+  it('in fast mode, or are refused with the reason', () => {
     expect(experimentIn('--fast').fast).toBe(true);
     expect(() => experimentIn('--fast --kind steady')).toThrow(/^--fast: supports only leader-crash/);
   });
 
-  it('of another kind, with what belongs to it', () => {
+  it('of another kind, with that kind’s settings', () => {
     const line = '--engine simulation --kind leader-pause --outage 250 --candidate-timeout 30-60 --load 20';
     expect(experimentIn(line)).toMatchObject({
       kind: 'leader-pause',
@@ -48,7 +48,7 @@ describe('flags describe a cluster and an experiment', () => {
     expect(experimentIn('--kind steady --observe 5000').observeMs).toBe(5000);
   });
 
-  it('in full', () => {
+  it('with every setting given', () => {
     const line =
       '--nodes 7 --election-timeout 12.5-24 --heartbeat 5 --latency uniform:30:40 --loss 0.01 --pre-vote ' +
       '--check-quorum --load 20 --durability memory --crash pause --trials 12 --concurrency 2 --seed 7 --trial-cap 500';
@@ -76,7 +76,7 @@ describe('flags describe a cluster and an experiment', () => {
     });
   });
 
-  it('in virtual time, with the delays that real nodes bring along', () => {
+  it('in virtual time, with simulated disk and timer delays', () => {
     const line = '--engine simulation --persist uniform:0:7.4 --timer-noise 0.06';
     expect(experimentIn(line)).toMatchObject({
       engine: 'simulation',
@@ -92,7 +92,7 @@ describe('flags describe a cluster and an experiment', () => {
     expect(clusterIn('--election-timeout 12-24').heartbeatMs).toBe(6);
   });
 
-  it('the same with an equals sign, and a range without width', () => {
+  it('in the --flag=value form too, and with a zero-width range', () => {
     expect(clusterIn('--nodes=3 --election-timeout=150-150')).toMatchObject({
       nodes: 3,
       electionTimeoutMinMs: 150,
@@ -111,7 +111,7 @@ describe('flags describe a cluster and an experiment', () => {
     expect(clusterIn(line)).toMatchObject(cluster);
   });
 
-  it('is refused by the flag that does not fit the others', () => {
+  it('or are refused, naming the flag that conflicts with the others', () => {
     expect(() => clusterIn('--nodes 2 --places a+b+c@1')).toThrow(
       /^--places: there are more sites than nodes/,
     );
@@ -208,14 +208,14 @@ describe('a wrong argument gets one sentence with what is allowed', () => {
   });
 });
 
-describe('an empty word after a flag', () => {
+describe('an empty value after a flag', () => {
   it.each([
     ['latency', '"" is not a delay'],
     ['loss', 'got ""'],
     ['seed', 'got ""'],
     ['election-timeout', 'got ""'],
     ['engine', 'processes or simulation; got ""'],
-  ])('is no 0: --%s', (flag, sentence) => {
+  ])('is not parsed as 0: --%s', (flag, sentence) => {
     expect(() => experimentIn(`--${flag}`, '')).toThrow(sentence);
   });
 });

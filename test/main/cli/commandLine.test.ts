@@ -44,7 +44,7 @@ const experiments = fc
   })
   .map((given) => experimentSchema.parse(given));
 
-it('the command line in a report asks for the same experiment again', () => {
+it('the command line in a report reproduces the same experiment', () => {
   fc.assert(
     fc.property(experiments, (experiment) => {
       const [, ...words] = measureWords(experiment)!;
@@ -59,13 +59,13 @@ it.each([
   '--system ovsdb --election-timeout 2000',
   '--system nats',
   '--clients 8 --reads 50% --lease-reads',
-])('so does that of real processes: %s', (line) => {
+])('the command line of a run on real processes reproduces the same experiment: %s', (line) => {
   const experiment = experimentIn(line);
   const [, ...words] = measureWords(experiment)!;
   expect(experimentIn('', ...words)).toEqual(experiment);
 });
 
-it('what no flag can say has no command line', () => {
+it('an experiment that flags cannot express has no command line', () => {
   expect(measureWords(experimentSchema.parse({ kind: 'steady' }))).toBeNull();
   expect(measureWords(experimentSchema.parse({ conditions: { crashOffset: 0.5 } }))).toBeNull();
   for (const environment of [

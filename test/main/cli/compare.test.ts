@@ -8,7 +8,7 @@ import { trialWith } from '../../lab/trial/trials';
 import { raftLab } from './raftLab';
 import { formatTrials } from '../../lab/runs/recordsCsv';
 
-it('says which run each sentence is about, even of runs that have the same name', async () => {
+it('compare names the run that each sentence is about, even if runs share a name', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'raft-lab-compare-'));
   try {
     const runIds: string[] = [];
@@ -40,7 +40,7 @@ it.each([
     change: (rows: string[]) => [...rows, ...rows.slice(-2)],
     words: 'trials.csv has 42 trials, but 40 were recorded.',
   },
-])('says that a run is damaged, as text, as JSON and in the report: $words', async ({ change, words }) => {
+])('compare reports a damaged run as text, as JSON and in the report: $words', async ({ change, words }) => {
   const folder = await mkdtemp(join(tmpdir(), 'raft-lab-compare-'));
   try {
     const text =
@@ -63,7 +63,7 @@ it.each([
   }
 });
 
-it('without two runs says what it takes, in its own words', async () => {
+it('compare explains that it needs at least two runs', async () => {
   for (const line of ['compare', 'compare one']) {
     expect((await raftLab(line)).err).toBe('A comparison needs at least two runs, by folder or id.\n');
   }

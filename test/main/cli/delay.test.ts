@@ -22,7 +22,7 @@ describe('a delay on the command line', () => {
     expect(clusterIn('').latency).toEqual({ kind: 'fixed', ms: 0 });
   });
 
-  it('has samples with spikes, or very small ones, without taking them for a file', () => {
+  it('accepts samples with spikes, or very small ones, without mistaking them for a file', () => {
     expect(latencyIn('empirical:1/2+1%:200')).toEqual({
       kind: 'spikes',
       usual: { kind: 'empirical', samplesMs: [1, 2] },
@@ -38,7 +38,7 @@ describe('a delay on the command line', () => {
     expect(latencyIn(`empirical:${path}`)).toEqual({ kind: 'empirical', samplesMs: [0.2, 0.4] });
   });
 
-  it('tells a command that does not use the loss of ping how to pass it', async () => {
+  it('from a ping file with loss suggests --loss if the command does not use that loss', async () => {
     const { code, err } = await raftLab(
       'predict --trials 0 --latency',
       `empirical:${FILES}/ping-with-loss.txt`,
@@ -69,7 +69,7 @@ describe('a delay on the command line', () => {
     expect((await raftLab('advise --for etcd --places', path)).out).toMatch(/c \(C\) +21 ms/);
   });
 
-  it('says which file is missing or wrong, and where', async () => {
+  it('reports which file is missing or invalid, and where', async () => {
     const path = join(folder, 'bad.csv');
     await writeFile(path, '0.4\nquick\n');
     expect(() => latencyIn(`empirical:${path}`)).toThrow(`${path}: Line 2 has "quick"`);

@@ -34,7 +34,7 @@ describe.each(Object.entries(READ))('help %s', (command, read) => {
         ? '--seed 1'
         : '';
 
-  it('states the defaults that are in force: to give one changes nothing', async () => {
+  it('states the actual defaults, so that passing one changes nothing', async () => {
     const ours = ['--trials', '--seed', '--json', ...wordsOf(own)];
     const isRead = (flag: string) => !ours.includes(flag) && !(command === 'up' && flag === '--persist');
     const defaults = defaultsIn(await helpOf(command)).filter(([flag]) => isRead(flag));
@@ -46,7 +46,7 @@ describe.each(Object.entries(READ))('help %s', (command, read) => {
   });
 });
 
-it.each(Object.keys(COMMANDS))('help %s has only examples that are taken', async (name) => {
+it.each(Object.keys(COMMANDS))('help %s has only examples that are accepted', async (name) => {
   const { examples, flags, takes } = await COMMANDS[name]!.load();
   expect(examples).not.toEqual([]);
   for (const example of examples) {
@@ -56,7 +56,7 @@ it.each(Object.keys(COMMANDS))('help %s has only examples that are taken', async
   }
 });
 
-it('help tells all commands, the environment and what an exit code means', async () => {
+it('help lists all commands, the environment variables and the exit codes', async () => {
   const { code, out } = await raftLab('help');
   expect(code).toBe(0);
   for (const name of Object.keys(COMMANDS)) expect(out).toMatch(new RegExp(`^ {2}${name} +\\S`, 'm'));
@@ -126,7 +126,7 @@ it.each([
   expect(err).not.toMatch(/\b[a-z]+[A-Z]|engine: /);
 });
 
-it('help for what is no command says what there is', async () => {
+it('help for an unknown command suggests a similar one', async () => {
   expect(await raftLab('help mesure')).toMatchObject({
     code: 2,
     err: expect.stringMatching(/^Unknown command "mesure"\. Did you mean measure\?/) as string,

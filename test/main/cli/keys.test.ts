@@ -31,7 +31,7 @@ class FakeTerminal extends EventEmitter {
 const UNDER_NPM = { npm_lifecycle_event: 'lab' };
 
 describe('keys under npm', () => {
-  it('become the signals that the terminal would send, and the terminal is given back', () => {
+  it('become the signals that the terminal would send, and the terminal is restored', () => {
     const kill = vi.spyOn(process, 'kill').mockReturnValue(true);
     const terminal = new FakeTerminal(true);
     const giveBack = takeKeysFromNpm(terminal as unknown as ReadStream, UNDER_NPM);
@@ -74,7 +74,7 @@ describe('Ctrl+C', () => {
     vi.useRealTimers();
   });
 
-  it('ends well once, even when npm passes it on a second time', () => {
+  it('shuts down cleanly once, even when npm forwards the signal a second time', () => {
     process.emit('SIGINT');
     vi.advanceTimersByTime(20);
     process.emit('SIGINT');
@@ -82,7 +82,7 @@ describe('Ctrl+C', () => {
     expect(exit).not.toHaveBeenCalled();
   });
 
-  it('asked again ends at once', () => {
+  it('exits immediately when pressed again', () => {
     process.emit('SIGINT');
     vi.advanceTimersByTime(2000);
     process.emit('SIGINT');

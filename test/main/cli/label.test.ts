@@ -41,7 +41,7 @@ describe('raft-lab label', () => {
     });
   });
 
-  it('does the same for a sweep, named by its id, and the list finds it by that', async () => {
+  it('labels a sweep by its id, and the list finds it by its labels', async () => {
     const { sweepId } = await SweepLog.create(join(folder, 'sweeps'), SWEEP, '1.2.3');
     await raftLab(`label ${sweepId} --name Wide --tags wan --pin`);
     expect(await sweepInfo(join(folder, 'sweeps'), sweepId)).toMatchObject({ name: 'Wide', pinned: true });
@@ -52,7 +52,7 @@ describe('raft-lab label', () => {
     expect((await raftLab('sweeps wan')).out).toBe('');
   });
 
-  it('keeps names and tags as they were typed: 1.10 and 007 are no numbers', async () => {
+  it('keeps names and tags as typed: 1.10 and 007 are not parsed as numbers', async () => {
     const { sweepId } = await SweepLog.create(join(folder, 'sweeps'), SWEEP, '1.2.3');
     await raftLab(`label ${sweepId} --name 1.10 --tags 007`);
     expect(await sweepInfo(join(folder, 'sweeps'), sweepId)).toMatchObject({ name: '1.10', tags: ['007'] });
@@ -63,7 +63,7 @@ describe('raft-lab label', () => {
     [['--pin', '--unpin'], /--pin and --unpin cannot be used together/],
     [['--name', ' '], /a name must not be empty/],
     [['--tags', 'x'.repeat(25)], /a tag must have at most 24/],
-  ])('says what is wrong with %j, and changes nothing', async (flags, words) => {
+  ])('reports what is wrong with %j, and changes nothing', async (flags, words) => {
     const { folder: sweep } = await SweepLog.create(join(folder, 'sweeps'), SWEEP, '1.2.3');
     expect((await raftLab('label', sweep, ...flags)).err).toMatch(words);
     expect((await sweepInfo(join(folder, 'sweeps'), basename(sweep))).name).toBe('sweep');

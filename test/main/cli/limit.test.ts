@@ -17,11 +17,11 @@ describe('a limit on a run', () => {
     ['downtime max > 1000', false],
     ['split votes > 10%', false],
     ['split-votes >= 0', true],
-  ])('%s: is it broken? %s', (text, failed) => {
+  ])('written as %s gives failed = %s', (text, failed) => {
     expect(parseLimit(text).check(summary)).toMatchObject({ failed });
   });
 
-  it('is broken as well where its number is not known: a check that cannot tell must not pass', () => {
+  it('also fails if its metric is unknown, since an undecidable check must not pass', () => {
     const check = parseLimit('clients p99 > 2000').check(summary);
     expect(check).toEqual({
       failed: true,
@@ -67,7 +67,7 @@ describe('a limit on a run', () => {
     'split votes p99 > 3',
     'downtime p99 > soon',
     'latency p99 > 3',
-  ])('of another form is refused with what it looks like: %j', (text) => {
+  ])('in an invalid form is refused with the expected format: %j', (text) => {
     expect(() => parseLimit(text)).toThrow('Use a threshold such as "downtime p99 > 2000"');
   });
 });

@@ -93,7 +93,7 @@ it.each([
   await expectRefusal(command, reason);
 });
 
-it('reads a file of exactly its limit, in the terminal and in the window', async () => {
+it('a file exactly at its size limit is read, in the terminal and in the window', async () => {
   const text = '#'.repeat(FILE_LIMITS.scenario.bytes);
   await writeFile(path, text);
   expect(readTextFile(path, 'scenario')).toBe(text);
@@ -101,12 +101,12 @@ it('reads a file of exactly its limit, in the terminal and in the window', async
   await expect(textOfFile(new Blob([text, '#']), 'scenario')).rejects.toThrow('larger than 500 kB');
 });
 
-it('reads aliases, merges and nulls in a configuration', async () => {
+it('a YAML configuration may use aliases, merges and nulls', async () => {
   await writeFile(path, 'a: &a {election-timeout: 2345}\nb: {<<: *a}\nc: [null]\n');
   expect((await raftLab('advise --for etcd --present', path)).out).toContain('2345');
 });
 
-it('takes stored JSON past a limit for damaged', async () => {
+it('stored JSON that is nested too deeply is treated as damaged', async () => {
   await writeFile(path, '['.repeat(101) + ']'.repeat(101));
   expect(await readJson(path, z.array(z.unknown()))).toBe('damaged');
   await writeFile(path, '['.repeat(100) + ']'.repeat(100));
@@ -115,7 +115,7 @@ it('takes stored JSON past a limit for damaged', async () => {
   expect(await readJson(path, z.array(z.unknown()))).toBe('damaged');
 });
 
-it.runIf(existsSync('/dev/zero'))('lists a run whose files are devices', async () => {
+it.runIf(existsSync('/dev/zero'))('a run whose files are devices is still listed', async () => {
   const run = join(folder, 'runs', 'run');
   await cp('test/fixtures/inputs/runs/ok', run, { recursive: true });
   for (const name of await readdir(run)) {
@@ -127,7 +127,7 @@ it.runIf(existsSync('/dev/zero'))('lists a run whose files are devices', async (
   expect(out).toMatch(/damaged/i);
 });
 
-it('names TMPDIR when the temporary folder is missing', async () => {
+it('the error for a missing temporary folder names TMPDIR', async () => {
   await expect(makeDataFolder(join(folder, 'missing'))).rejects.toMatchObject({
     code: 'bad-argument',
     message: expect.stringContaining('set TMPDIR') as unknown,
@@ -142,7 +142,7 @@ describe('terminal output', () => {
     expect(printable(text, false)).toBe(`\\u001b[1m${rest}`);
   });
 
-  it('keeps the value of JSON', () => {
+  it('preserves the value of JSON output', () => {
     const name = '\x1b\x7f\u009b[1m\u202e';
     expect(JSON.parse(printable(JSON.stringify({ name }), true))).toEqual({ name });
   });

@@ -26,7 +26,7 @@ function log(id: number, entries: readonly EntryView[], more: Partial<NodeLog> =
   };
 }
 
-it('logs are printed below each other, with marks for what is open, doomed or gone', () => {
+it('logs are printed one per row, marking uncommitted, conflicting and compacted entries', () => {
   const gone: EntryView = { term: 2, command: { type: 'snapshot' } };
   const noop: EntryView = { term: 3, command: { type: 'leader' } };
   const nodes = [
@@ -45,6 +45,6 @@ it('logs are printed below each other, with marks for what is open, doomed or go
   ]);
 });
 
-it('as many entries as fit stand beside each other, one at least', () => {
+it('a row shows as many log entries as fit, and at least one', () => {
   expect([20, 80, 200].map(entriesAbreast)).toEqual([1, 4, 13]);
 });

@@ -30,13 +30,13 @@ describe('a run that ends before its precision', () => {
     ['0.01%', /needs more than 1\s000\s000 trials/],
     ['p50:1', /precision of ± 1 ms was not reached: after 300 trials, downtime p50 is known to ± [\d.]+ ms/],
     ['p99:50', /the interval of downtime p99 is still unbounded\. Allow more trials\./],
-  ])('says what it reached instead of %s, and exits with 0', async (precision, words) => {
+  ])('reports what it reached instead of %s, and exits with 0', async (precision, words) => {
     const { code, out } = await measure(`--trials 300 --precision ${precision}`);
     expect(out.replaceAll('\n', ' ')).toMatch(words);
     expect(code).toBe(0);
   });
 
-  it('says so on standard error beside JSON, also for a file', async () => {
+  it('warns on standard error when the output is JSON, also for an experiment file', async () => {
     const { out, err } = await runFile('trials: 200\nprecision: { halfWidth: 0.001 }', '--json');
     expect(JSON.parse(out).trials).toBe(200);
     expect(err).toContain('The precision of ± 0.1% was not reached');
@@ -84,7 +84,7 @@ describe('--target', () => {
     expect(JSON.parse((await measure(line, '7')).out)).toMatchObject({ trials, splitVoteRate });
   });
 
-  it('goes on until a precision is reached as well', async () => {
+  it('continues until a requested precision is reached as well', async () => {
     const { splitVoteRate, target } = JSON.parse((await measure('--target 20% --precision 1% --json')).out);
     expect(target.verdict).toBe('met');
     expect(splitVoteRate.high - splitVoteRate.low).toBeLessThanOrEqual(0.02);

@@ -125,7 +125,7 @@ const words = fc
   );
 
 describe('odd input', () => {
-  it('in flags is taken, or refused in words', () => {
+  it('in flags is accepted, or refused with a message', () => {
     fc.assert(
       fc.property(words, odd, (given, values) => {
         doesOrSays(() => experimentIn('', ...given), ['bad-argument', 'bad-file']);
@@ -140,7 +140,7 @@ describe('odd input', () => {
     'name: x\nbase: { engine: simulation }\naxes:\n  - { parameter: latency, values: [1, 5] }\nstop: { trials: 9 }\n',
   );
 
-  it('in a file of an experiment or a sweep is taken, or refused with its place', () => {
+  it('in an experiment or sweep file is accepted, or refused with its location', () => {
     fc.assert(
       fc.property(
         fc.constantFrom(...EXAMPLES),
@@ -153,7 +153,7 @@ describe('odd input', () => {
     );
   });
 
-  it('in a CSV of delays is taken, or refused with its line', () => {
+  it('in a CSV of delays is accepted, or refused with its line', () => {
     const lines = fc.array(fc.oneof(fc.constantFrom('1', '2.5', '3;x'), odd), { maxLength: 6 });
     fc.assert(
       fc.property(lines, fc.constantFrom('\n', '\r\n', '\r'), (cells, lineBreak) => {
@@ -171,7 +171,7 @@ describe('odd input', () => {
       await rm(folder, { recursive: true });
     });
 
-    it('is taken, or refused with its line, and then nothing is written', async () => {
+    it('is accepted, or refused with its line and nothing written', async () => {
       const text = RECORDS_HEADER + formatTrials([0, 1, 2].map((trial) => trialRecord(trial)));
       const change = fc.tuple(fc.nat(), fc.nat(6), odd);
       await fc.assert(

@@ -19,7 +19,7 @@ const TRIALS = Array.from({ length: 10 }, (_, i) => ({
 }));
 const SUMMARY = summarise(TRIALS, '/runs/one');
 
-describe('a name that someone else gave', () => {
+describe('an untrusted name', () => {
   it('reaches the terminal without its escape sequences', () => {
     const line = headLine(
       { name: '\u001b[31mred\u001b]0;x\u0007', tags: ['\u001b[2J'], pinned: false, note: '' },
@@ -31,7 +31,7 @@ describe('a name that someone else gave', () => {
 });
 
 describe('the summary', () => {
-  it('of trials that need no election has no split-vote rate for machines either', () => {
+  it('as JSON also has no split-vote rate for trials that need no election', () => {
     const steady = TRIALS.map((trial) => ({ ...trial, kind: 'steady' as const }));
     expect(summaryAsJson(summarise(steady, null))).toMatchObject({
       trials: 10,
@@ -40,7 +40,7 @@ describe('the summary', () => {
     });
   });
 
-  it('for machines has just these keys', () => {
+  it('as JSON has exactly the expected keys', () => {
     const json = summaryAsJson(SUMMARY);
     expect(json).toEqual({
       trials: 10,
@@ -63,7 +63,7 @@ describe('the summary', () => {
     });
   });
 
-  it('has what clients offered beside what the cluster did', () => {
+  it('shows the offered load next to the achieved throughput', () => {
     const cluster = { ...EXPERIMENT.cluster, clientLoadPerSecond: 5000 };
     const clients = {
       downtimeMs: SUMMARY.downtimeMs,
@@ -81,7 +81,7 @@ describe('the summary', () => {
     );
   });
 
-  it('lists what only rejoins measure, by the names that sweeps give it', () => {
+  it('lists the rejoin metrics under the names that sweeps use', () => {
     const rejoins = summarise([{ ...trialRecord(0), termInflation: 3, leaderDeposed: true }], null);
     const text = stripVTControlCharacters(
       summaryAsText(rejoins, experimentSchema.parse({ kind: 'rejoin-after-partition' })),
@@ -91,7 +91,7 @@ describe('the summary', () => {
     expect(text).not.toContain('commands per second');
   });
 
-  it('tells how many attempts at trials started over, where any did', () => {
+  it('reports how many attempts at trials were restarted, if any', () => {
     const of = (startedOver: number | null) =>
       summarise([{ ...trialRecord(0), startedOver }, trialRecord(1)], null);
     expect(stripVTControlCharacters(summaryAsText(of(3), EXPERIMENT))).toContain(
@@ -104,7 +104,7 @@ describe('the summary', () => {
     }
   });
 
-  it('for people never shows a rate without its interval and count', () => {
+  it('as text never shows a rate without its interval and count', () => {
     const text = stripVTControlCharacters(summaryAsText(SUMMARY, EXPERIMENT));
     expect(text).toMatch(/Split-vote rate +10\.0% +95% CI 1\.8–40\.4% · 1 of 10/);
     expect(text).toMatch(/First-term split rate +0% +95% CI 0–27\.8% · 0 of 10/);
@@ -119,7 +119,7 @@ describe('the summary', () => {
     expect(text).toMatch(/ 1 node · .* · load 50\/s · /);
   });
 
-  it('has no split-vote rate of trials that need no election, and says why', () => {
+  it('has no split-vote rate for trials that need no election, and explains why', () => {
     for (const kind of ['steady', 'workload', 'rejoin-after-partition'] as const) {
       const cluster = { ...EXPERIMENT.cluster, clientLoadPerSecond: 50 };
       const text = stripVTControlCharacters(
@@ -130,7 +130,7 @@ describe('the summary', () => {
     }
   });
 
-  it('says n/a for what is not known, never 0', () => {
+  it('shows n/a for unknown values, never 0', () => {
     const text = stripVTControlCharacters(summaryAsText(summarise([], null), EXPERIMENT));
     expect(text).toMatch(/Split-vote rate +n\/a/);
     expect(text).toMatch(/all 0 +n\/a/);
@@ -143,7 +143,7 @@ describe('the summary beside the prediction', () => {
     computePrediction({ ...request, elections: 2000 }, running, Infinity);
   const run = { experiment: EXPERIMENT, trials: TRIALS, summary: SUMMARY };
 
-  it('has the predicted numbers under the measured ones, and the verdicts in words', async () => {
+  it('shows the predicted numbers under the measured ones, with the verdicts', async () => {
     const agreement = await agreementOfRun(run, withoutHurry);
     const text = stripVTControlCharacters(summaryAsText(SUMMARY, EXPERIMENT, agreement));
     expect(text).toMatch(/Split-vote rate +10\.0% +95% .* · 1 of 10 · predicted (0|<?0\.0+\d*)%\n/);
@@ -163,7 +163,7 @@ describe('the summary beside the prediction', () => {
     expect([slower, faster, { ...faster, all: faster.clean }].map(warns)).toEqual([false, true, false]);
   });
 
-  it('for machines has verdicts, distances and differences', async () => {
+  it('as JSON has verdicts, distances and differences', async () => {
     const json = agreementAsJson((await agreementOfRun(run, withoutHurry))!);
     expect(json).toMatchObject({
       machine: { roundTripMs: null, persistMs: null },
@@ -198,7 +198,7 @@ describe('progress', () => {
     expect(lines[3]).toBe('40/100 · 4.0 trials/s · 15 s left · split votes 10.0% (1.8–40.4%)\n');
   });
 
-  it('in a pipe goes on when an estimated total rises after it was reached', () => {
+  it('in a pipe continues when an estimated total rises after it was reached', () => {
     const lines: string[] = [];
     const display = new ProgressDisplay({ write: (text) => lines.push(text) });
     for (const [done, total] of [

@@ -58,7 +58,7 @@ describe('predict', () => {
     expect(out).toMatch(/Recommended {2}350–\d{4} ms/);
   });
 
-  it('is theory with its assumptions, and simulated elections with their intervals', async () => {
+  it('prints theory with its assumptions, and simulated elections with their intervals', async () => {
     const out = await asText('--latency 15 --trials 5000 --persist 0');
     expect(out).toMatch(/Split votes per term +5\.2%\n/);
     expect(out).toMatch(/Downtime, ms +mean 213\.3 · at least 135\.0\n/);
@@ -68,7 +68,7 @@ describe('predict', () => {
     expect(out).toMatch(/Downtime, ms +min +p50 +p90 +p95 +p99 +max +mean\n( +\d+\.\d){7}\n/);
   });
 
-  it('for machines has both side by side, and the simulation agrees with the theory', async () => {
+  it('prints both as JSON, and the simulation agrees with the theory', async () => {
     const { theory, simulated } = await asJson('--latency 15 --trials 5000 --persist 0');
     expect(theory.assumptions).toContain('equal logs');
     expect(simulated!.trials).toBe(5000);
@@ -76,7 +76,7 @@ describe('predict', () => {
     expect(simulated!.firstTermSplitRate.high).toBeGreaterThan(theory.splitProbability!);
   });
 
-  it('has what the timeouts cost while no leader crashes, with what that rests on', async () => {
+  it('reports the cost of the timeouts while no leader crashes, with its assumptions', async () => {
     const out = await asText('--election-timeout 50-100 --trials 0');
     expect(out).toMatch(/Without a crash\n +Spurious elections +8\.\d per day \(stalls assumed\)\n/);
     expect(out).toMatch(
@@ -87,17 +87,17 @@ describe('predict', () => {
     expect(spurious.perDay).toBeGreaterThan(1);
   });
 
-  it('is theory alone when no elections are asked for', async () => {
+  it('prints only theory when no elections are requested', async () => {
     expect((await asJson('--trials 0')).simulated).toBeNull();
   });
 
-  it('predicts nothing where nobody could win, and says why, as measuring does', async () => {
+  it('predicts nothing if no candidate can win, and gives the same reason as measure', async () => {
     for (const nodes of ['1', '2']) {
       expect((await raftLab(`predict --nodes ${nodes} --trials 20`)).err).toMatch(/needs at least 3 nodes/);
     }
   });
 
-  it('of equal timeouts: all elections split, without latency too, and it says what would break the tie', async () => {
+  it('reports that equal timeouts always split, even without latency, and suggests a remedy', async () => {
     for (const latency of ['0', '1']) {
       const out = await asText(`--election-timeout 150-150 --latency ${latency} --trials 20`);
       expect(out).toMatch(/Split votes per term +100%\n/);
@@ -107,20 +107,20 @@ describe('predict', () => {
     }
   });
 
-  it('without latency says that no message takes any time, and what it takes on loopback', async () => {
+  it('notes that messages are instant without latency, and gives the loopback delay', async () => {
     expect(await asText('--trials 20')).toContain(
       'messages take no time in a simulation; on loopback they take about 0.05 ms (--latency 0.05)',
     );
     expect(await asText('--trials 20 --latency 1')).not.toContain('on loopback');
   });
 
-  it('says what is not known, and what was given up, where next to nobody wins', async () => {
+  it('reports unknown values and capped elections if almost no election is won', async () => {
     const out = await asText('--election-timeout 150-150 --latency 10 --trials 20');
     expect(out).toMatch(/mean n\/a · at least 115\.0/);
     expect(out).toContain('20 elections reached the time cap');
   });
 
-  it('says why nothing is simulated where no leader lasts', async () => {
+  it('explains why nothing is simulated if no leader lasts', async () => {
     const out = await asText('--heartbeat 5000 --trials 20');
     expect(out).toContain('No leader lasts until the scheduled crash');
     expect(out).not.toContain('Simulated');

@@ -28,7 +28,7 @@ async function recorded(name: string): Promise<string> {
 }
 
 describe('raft-lab report', () => {
-  it('of several runs holds them against the baseline, named as they are', async () => {
+  it('compares several runs with the baseline, using their names', async () => {
     const runs = [await recorded('narrow'), await recorded('wide')];
     const out = join(folder, 'page.html');
     const { code } = await raftLab('report', ...runs, '--baseline', runs[1]!, '--out', out);
@@ -36,7 +36,7 @@ describe('raft-lab report', () => {
     expect((await readFile(out, 'utf8')).replaceAll(/\s+/g, ' ')).toContain('compared with wide');
   });
 
-  it('of one run takes no baseline, of none nothing', async () => {
+  it('refuses a baseline for a single run, and refuses to run without any', async () => {
     const run = await recorded('alone');
     for (const flags of [['--baseline', run], ['--clean']]) {
       const { err } = await raftLab('report', run, ...flags);

@@ -8,11 +8,11 @@ const FOLDER = new URL('../../../experiments/', import.meta.url);
 const files = readdirSync(FOLDER);
 
 describe('the example experiments', () => {
-  it('are one of each kind, at least', () => {
+  it('include at least one of each kind', () => {
     for (const kind of EXPERIMENT_KINDS) expect(files).toContain(`${kind}.yaml`);
   });
 
-  it.each(files)('%s can be read, and is called what it is', (file) => {
+  it.each(files)('%s can be parsed, and its name matches its file name', (file) => {
     const experiment = parseExperiment(readFileSync(new URL(file, FOLDER), 'utf8'), file);
     expect(`${experiment.name}.yaml`).toBe(file);
   });
@@ -30,7 +30,7 @@ describe('the JSON Schema of experiment files', () => {
     expect(schema.properties['cluster']).not.toHaveProperty('required');
   });
 
-  it('takes times, shares and ranges as text, as files have them', () => {
+  it('accepts times, shares and ranges as text, as written in files', () => {
     const { cluster, conditions } = schema.properties;
     expect(cluster?.properties).toMatchObject({
       electionTimeout: { type: 'string' },
@@ -41,13 +41,13 @@ describe('the JSON Schema of experiment files', () => {
     expect(JSON.stringify(schema.properties['trialCapMs'])).toContain('{"type":"string"}');
   });
 
-  it('takes places as text, and without round trips that are known', () => {
+  it('accepts places as text, and does not require their round trips', () => {
     const places = JSON.stringify(schema.properties['cluster']?.properties?.['places']);
     expect(places).toContain('"required":["sites"]');
     expect(places).toContain('{"type":"string"}');
   });
 
-  it('takes delays in their short forms', () => {
+  it('accepts delays in their short forms', () => {
     const latency = schema.properties['cluster']?.properties?.['latency'] as { anyOf: object[] };
     expect(latency.anyOf.slice(0, 2)).toMatchObject([{ type: 'number' }, { type: 'string' }]);
     expect(latency.anyOf).toHaveLength(10);

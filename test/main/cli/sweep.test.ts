@@ -7,7 +7,7 @@ import { sweepIn } from './raftLab';
 const SIMULATED = '--engine simulation';
 
 describe('the flags of a sweep', () => {
-  it('are an axis for each --vary, by its name in the terminal or in files', () => {
+  it('define one axis per --vary, by its command-line name or its name in files', () => {
     const { name, axes, stop, heartbeat } = sweepIn(
       `${SIMULATED} --vary election-timeout=150-155,150-200..150-300/100 --vary latency=1..21/10`,
     );
@@ -23,7 +23,7 @@ describe('the flags of a sweep', () => {
     expect(sweepIn('--vary preVote=off,on').stop).toEqual({ trials: 100 });
   });
 
-  it('say when a cell ends, and what the heartbeat is in all of them', () => {
+  it('set when a cell ends, and how the heartbeat is chosen for all cells', () => {
     expect(sweepIn(`${SIMULATED} --vary loss=0,5% --precision p99:20`).stop).toEqual({
       downtime: 'p99',
       halfWidthMs: 20,

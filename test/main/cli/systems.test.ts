@@ -9,7 +9,7 @@ it('the steps of a change to OVSDB are for a shell on the leader, not for every 
   expect(out).toContain('One command on the leader updates all servers.');
 });
 
-it('predicts by a system’s own key and rules: etcd loses terms without any delay', async () => {
+it('predict uses a system’s own keys and rules: etcd loses terms without any delay', async () => {
   const { out } = await raftLab('predict --system etcd --election-timeout 500 --heartbeat 50 --trials 5000');
   expect(out).toContain(
     'election-timeout 500 ms, heartbeat-interval 50 ms, no pre-vote, with etcd’s election behaviour',
@@ -23,7 +23,7 @@ it.each([
   ['measure --system etcd --election-timeout 500-700', 'It would be 500-900, not 500-700.'],
   ['measure --system ovsdb --pre-vote', '--pre-vote: OVSDB has no setting for PreVote.'],
   ['measure --system ovsdb --latency 50', 'use a load of at most 8 per second, not 10.'],
-])('refuses at once: %s', async (line, why) => {
+])('a setting that the chosen system does not support is refused immediately: %s', async (line, why) => {
   const { code, err } = await raftLab(line);
   expect(err).toContain(why);
   expect(code).toBe(2);

@@ -7,7 +7,7 @@ const operationOf = (line: string) => {
   return typed?.type === 'client' ? typed.command.operation : typed;
 };
 
-describe('what is typed while a cluster runs', () => {
+describe('a command typed while a cluster runs', () => {
   it('sets, gets and deletes keys; a value is the rest of the line', () => {
     expect(operationOf('set x 5')).toEqual({ type: 'set', key: 'x', value: '5' });
     expect(operationOf('  SET  "two words"  hello  world ')).toEqual({
@@ -55,7 +55,7 @@ describe('what is typed while a cluster runs', () => {
     ['via B logs', /NODE must be followed by set, get or delete/],
     ['logs 0', /expects an entry/],
     ['exit now', /Unexpected now after exit/],
-  ])('%s is told what is wrong', (line, message) => {
+  ])('%s gets a message explaining what is wrong', (line, message) => {
     expect(() => read(line)).toThrow(message);
   });
 });

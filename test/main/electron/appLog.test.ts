@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { AppLog } from '../../../src/main/electron/appLog';
 
-it('sets a log of more than 1 MiB aside, and appends to a smaller one', async () => {
+it('the app log is rotated above 1 MiB, and appended to otherwise', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'raft-lab-log-'));
   onTestFinished(() => rm(folder, { recursive: true }));
   const path = join(folder, 'app.log');

@@ -48,8 +48,8 @@ function ask(frame: { origin: string; parent: unknown } | null, id = 1): StandIn
   return port;
 }
 
-describe('a line to the lab', () => {
-  it('is for the main frame of our own page', async () => {
+describe('a connection to the lab', () => {
+  it('is granted to the main frame of the app’s own page', async () => {
     const lab = new FakeLab();
     void setupConnections(lab, APP_ORIGIN);
     const port = ask({ origin: APP_ORIGIN, parent: null });
@@ -75,7 +75,7 @@ describe('a line to the lab', () => {
     expect(lab.windows.size).toBe(0);
   });
 
-  it('is for the development server’s page alone when there is one', () => {
+  it('is granted only to the development server’s page, if there is one', () => {
     void setupConnections(new FakeLab(), 'http://localhost:5173');
     expect(ask({ origin: 'http://localhost:5174', parent: null })).toBeNull();
     expect(ask({ origin: 'http://localhost:5173', parent: null })).not.toBeNull();
@@ -100,19 +100,22 @@ describe('a line to the lab', () => {
 });
 
 describe('a file that a window saves', () => {
-  it.each(['completed', 'cancelled', 'interrupted'] as const)('is told of when it is %s', (state) => {
-    setupDownloads();
-    const item = Object.assign(new EventEmitter(), {
-      getFilename: () => 'trials.csv',
-      getSavePath: () => '/tmp/trials.csv',
-    });
-    const contents = { send: vi.fn(), isDestroyed: () => false };
-    electron.session.defaultSession.emit('will-download', {}, item, contents);
-    expect(contents.send).not.toHaveBeenCalled();
-    item.emit('done', {}, state);
-    const saved = { fileName: 'trials.csv', path: '/tmp/trials.csv', state };
-    expect(contents.send).toHaveBeenCalledExactlyOnceWith(ipcChannel.saved, saved);
-  });
+  it.each(['completed', 'cancelled', 'interrupted'] as const)(
+    'is reported to the window when it is %s',
+    (state) => {
+      setupDownloads();
+      const item = Object.assign(new EventEmitter(), {
+        getFilename: () => 'trials.csv',
+        getSavePath: () => '/tmp/trials.csv',
+      });
+      const contents = { send: vi.fn(), isDestroyed: () => false };
+      electron.session.defaultSession.emit('will-download', {}, item, contents);
+      expect(contents.send).not.toHaveBeenCalled();
+      item.emit('done', {}, state);
+      const saved = { fileName: 'trials.csv', path: '/tmp/trials.csv', state };
+      expect(contents.send).toHaveBeenCalledExactlyOnceWith(ipcChannel.saved, saved);
+    },
+  );
 });
 
 describe('app://', () => {
@@ -192,7 +195,7 @@ describe('lockdown', () => {
     'file:///etc/passwd',
     'javascript:alert(1)',
     'not an address',
-  ])('%s is not to be opened', (url) => {
+  ])('does not open %s', (url) => {
     expect(isAllowedOutside(url)).toBe(false);
   });
 
@@ -269,7 +272,7 @@ describe('the window', () => {
     expect(log.write.mock.calls).toEqual([['window: boom (a.js:2)']]);
   });
 
-  it('gets what the menu asks, and keeps its own keys', () => {
+  it('receives menu actions, and handles its own keyboard shortcuts', () => {
     setupMenu();
     const [menu] = electron.Menu.buildFromTemplate.mock.calls[0] as [Electron.MenuItemConstructorOptions[]];
     const items = menu.flatMap(({ submenu }) => (Array.isArray(submenu) ? submenu : []));
@@ -324,8 +327,8 @@ describe('an error after the launch', () => {
   });
 });
 
-describe('the end', () => {
-  it('comes when the lab has ended, and only once', async () => {
+describe('quitting the app', () => {
+  it('waits for the lab to shut down, and shuts it down only once', async () => {
     const ends: (() => void)[] = [];
     setupLifecycle(() => new Promise((resolve) => ends.push(resolve)));
     const first = { preventDefault: vi.fn() };
@@ -360,7 +363,7 @@ describe('nodes as utility processes', () => {
     await expect.poll(() => log.write.mock.calls.slice(1)).toEqual([['raft-lab node A: last words']]);
   });
 
-  it('do not take the app with them at a fatal error of V8', () => {
+  it('do not crash the app on a fatal V8 error', () => {
     fork().child.emit('error', 'FatalError', 'Heap::Allocate', '{"environmentVariables":{}}');
     expect(log.write.mock.calls).toEqual([['raft-lab node A: FatalError at Heap::Allocate']]);
   });
@@ -372,7 +375,7 @@ describe('nodes as utility processes', () => {
     expect(node.pid).toBe(4242);
   });
 
-  it('keep their pid when they end, so that what was noted under it can be forgotten', () => {
+  it('keep their pid after exit, so that records under it can be cleaned up', () => {
     const { node, child } = fork();
     child.spawn(4242);
     const pids: number[] = [];
@@ -381,7 +384,7 @@ describe('nodes as utility processes', () => {
     expect(pids).toEqual([4242]);
   });
 
-  it('are sent to while they live, and their messages and end are told', async () => {
+  it('receive messages while alive, and report their own messages and exit', async () => {
     const { node, child } = fork();
     const heard: unknown[] = [];
     node.onMessage((message) => heard.push(message));
@@ -399,7 +402,7 @@ describe('nodes as utility processes', () => {
     expect(child.postMessage).toHaveBeenCalledTimes(1);
   });
 
-  it('are killed as soon as they have a pid, when that was asked for before', () => {
+  it('are killed as soon as they have a pid, if a kill was requested earlier', () => {
     const kill = vi.spyOn(process, 'kill').mockReturnValue(true);
     const { node, child } = fork();
     node.kill('SIGKILL');

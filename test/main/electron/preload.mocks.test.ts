@@ -18,12 +18,12 @@ afterEach(() => {
   vi.clearAllMocks();
 });
 
-it('gives the page four functions and nothing of Electron', () => {
+it('the preload script exposes four functions and no Electron API', () => {
   expect([...exposed.keys()]).toEqual(['raftLab']);
   expect(Object.keys(bridge)).toEqual(['connect', 'onMenuAction', 'onSaved', 'pathOf']);
 });
 
-it('asks for a line to the lab and passes its port to our own page only', () => {
+it('connect requests a connection to the lab and passes its port only to the app’s page', () => {
   bridge.connect();
   expect(ipcRenderer.send).toHaveBeenCalledWith(ipcChannel.connect);
   const port = {};
@@ -31,7 +31,7 @@ it('asks for a line to the lab and passes its port to our own page only', () => 
   expect(postMessage).toHaveBeenCalledWith(PORT_MESSAGE, 'app://lab', [port]);
 });
 
-it('tells known menu actions until it is told to stop', () => {
+it('onMenuAction delivers known menu actions until unsubscribed', () => {
   const heard: string[] = [];
   const stop = bridge.onMenuAction((action) => heard.push(action));
   ipcRenderer.emit(ipcChannel.menuAction, {}, 'heal');
@@ -41,7 +41,7 @@ it('tells known menu actions until it is told to stop', () => {
   expect(heard).toEqual(['heal']);
 });
 
-it('tells what became of saved files until it is told to stop', () => {
+it('onSaved delivers the outcome of saved files until unsubscribed', () => {
   const heard: unknown[] = [];
   const stop = bridge.onSaved((file) => heard.push(file));
   const file = { fileName: 'trials.csv', path: '/tmp/trials.csv', state: 'completed' };

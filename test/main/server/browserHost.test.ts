@@ -73,8 +73,8 @@ function* brokenOff(): Generator<string> {
   throw new Error('the disk is gone');
 }
 
-describe('who may come in', () => {
-  it('exchanges the token of the address for a cookie that scripts cannot read, and other sites only to open the page', async () => {
+describe('the server’s access control', () => {
+  it('exchanges the URL’s token for an HttpOnly, SameSite=Lax cookie', async () => {
     const answer = await ask(`/?token=${token()}`);
     expect(answer.status).toBe(303);
     expect(answer.headers.location).toBe('/');
@@ -109,12 +109,12 @@ describe('who may come in', () => {
     expect((await ask('/', { cookie: good, host: `localhost:${host.port}` })).status).toBe(200);
   });
 
-  it('listens on loopback alone', () => {
+  it('listens only on loopback', () => {
     expect(new URL(host.url).hostname).toBe('127.0.0.1');
   });
 });
 
-describe('what is served', () => {
+describe('the HTTP server', () => {
   it.each([
     '/../secret.txt',
     '/..%2fsecret.txt',
@@ -125,13 +125,13 @@ describe('what is served', () => {
     '/assets',
     '/assets/',
     '/index.html%00',
-  ])('nothing for %s', async (path) => {
+  ])('serves nothing for %s', async (path) => {
     const answer = await ask(path, { cookie: await cookie() });
     expect(answer.status).toBe(404);
     expect(answer.body).not.toContain('not for the web');
   });
 
-  it('files with their type, a strict policy and no sniffing', async () => {
+  it('serves files with their type, a strict policy and no sniffing', async () => {
     const { headers, body } = await ask('/assets/index.js', { cookie: await cookie() });
     expect(body).toBe('export {};');
     expect(headers['content-type']).toBe('text/javascript; charset=utf-8');
@@ -141,7 +141,7 @@ describe('what is served', () => {
     expect(policy).not.toContain('unsafe');
   });
 
-  it('an offered file once, under its name, and only with the token', async () => {
+  it('serves an offered file once, under its name, and only with the token', async () => {
     const { path } = lab.files.offer(textFile('größe.csv', 'text/csv', 'a,b\r\n1,2\r\n'));
     expect((await ask(path)).status).toBe(403);
     const good = { cookie: await cookie() };
@@ -158,20 +158,20 @@ describe('what is served', () => {
     expect((await ask('/files/', good)).status).toBe(404);
   });
 
-  it('an offered file breaks off when it cannot be read to its end', async () => {
+  it('aborts the download of an offered file that cannot be read to its end', async () => {
     const open = () => Readable.from(brokenOff());
     const { path } = lab.files.offer({ fileName: 'a', mimeType: 'text/plain', rows: null, open });
     await expect(ask(path, { cookie: await cookie() })).rejects.toThrow();
   });
 
-  it('only GET and HEAD', async () => {
+  it('accepts only GET and HEAD', async () => {
     const good = await cookie();
     expect((await ask('/', { cookie: good }, 'POST')).status).toBe(405);
     const head = await ask('/', { cookie: good }, 'HEAD');
     expect([head.status, head.body]).toEqual([200, '']);
   });
 
-  it('an address that is no address is refused without harm', async () => {
+  it('refuses a malformed URL and keeps running', async () => {
     const socket = connect(host.port, '127.0.0.1');
     socket.write(`GET http://[ HTTP/1.1\r\nHost: 127.0.0.1:${host.port}\r\nConnection: close\r\n\r\n`);
     const reply = (await socket.setEncoding('utf8').toArray()).join('');
@@ -195,7 +195,7 @@ describe('the WebSocket', () => {
     expect(lab.windows.size).toBe(0);
   });
 
-  it('serves the lab: calls, parsed arguments, errors in words, frames with acknowledgement', async () => {
+  it('serves the lab: calls, parsed arguments, error messages and acknowledged frames', async () => {
     const socket = await openSocket({ cookie: await cookie(), origin: own() });
     const frames: LabFrame[] = [];
     const rpc = createBirpc<LabApi, WindowApi>(
@@ -235,7 +235,7 @@ describe('the WebSocket', () => {
     await once(socket, 'close');
   });
 
-  it('drops what is no message and goes on', async () => {
+  it('drops malformed messages and continues', async () => {
     const socket = await openSocket({ cookie: await cookie(), origin: own() });
     for (const garbage of ['', '{', 'null', '[]', '7', '{"t":"q"}', '{"t":"s"}', '{"t":"q","m":"hello"}']) {
       socket.send(garbage);
@@ -255,7 +255,7 @@ describe('the WebSocket', () => {
     expect((await ask('/', { cookie: await cookie() })).status).toBe(200);
   });
 
-  it('tells the lab when a window has gone', async () => {
+  it('notifies the lab when a window has closed', async () => {
     const socket = await openSocket({ cookie: await cookie(), origin: own() });
     expect(lab.windows.size).toBe(1);
     const gone = once(lab.events, 'gone');
@@ -265,7 +265,7 @@ describe('the WebSocket', () => {
   });
 });
 
-it('says in one sentence that a port is taken', async () => {
+it('the server reports in one sentence that its port is in use', async () => {
   const other = createServer().listen(0, '127.0.0.1');
   await once(other, 'listening');
   const { port } = other.address() as AddressInfo;

@@ -7,7 +7,7 @@ function from(host: string, url: string): GuardedRequest {
 }
 
 describe('the gate', () => {
-  it('of port 80 knows itself by its name alone: browsers leave out the port that http has anyway', () => {
+  it('on port 80 accepts a host without a port, since browsers omit the default', () => {
     const gate = new Gate(80);
     const address = `/?token=${gate.token}`;
     expect(gate.admits(from('127.0.0.1', address))).toBe('exchange');
@@ -16,7 +16,7 @@ describe('the gate', () => {
     expect(gate.admits(from('evil.example', address))).toBe('refuse');
   });
 
-  it('of another port is not that of a page on port 80', () => {
+  it('on another port refuses a host without a port', () => {
     const gate = new Gate(8080);
     expect(gate.admits(from('127.0.0.1:8080', `/?token=${gate.token}`))).toBe('exchange');
     expect(gate.admits(from('127.0.0.1', `/?token=${gate.token}`))).toBe('refuse');
