@@ -21,7 +21,7 @@ export interface RunningCluster {
   readonly environment?: Pick<Environment, 'persist' | 'lossBursts' | 'extraEntries'>;
   /** Number of servers that take no part in elections, excluding the crashed leader. Defaults to 0. */
   readonly absent?: number;
-  /** Which nodes are down and which leads; this matters if links differ. If undefined, any nodes may be chosen. */
+  /** The nodes that are down and the leader, which matter if links differ. If undefined, any nodes may be chosen. */
   readonly conditions?: Pick<Conditions, 'down' | 'leader'>;
   /** Short descriptions of the cluster's conditions that the prediction ignores. */
   readonly leftOut?: readonly string[];

@@ -12,7 +12,7 @@ export const OLD_TERM = 1;
 const COMMITTED_INDEX = 1;
 const ENTRY: Entry = { term: OLD_TERM, command: null };
 
-/** What all trials of an experiment that begin with the same leader have in common. */
+/** The initial state shared by all trials of an experiment that begin with the same leader. */
 export interface InitialState {
   /** The followers, excluding nodes that are down. */
   readonly followers: readonly NodeId[];
