@@ -1,7 +1,6 @@
 import { availableParallelism } from 'node:os';
 import vue from '@vitejs/plugin-vue';
 import { defineConfig } from 'vitest/config';
-import { constantImports } from './scripts/lib/constantImports.mjs';
 import { hasDesktop } from './scripts/lib/desktop.mjs';
 import { findElectron } from './scripts/lib/electron.mjs';
 import { mutate } from './scripts/lib/mutate.mjs';
@@ -44,7 +43,7 @@ const mutant = process.env['RAFT_MUTANT'];
 const modules = process.env['RAFT_LAB_TEST_MODULES'];
 
 /** The projects that run in Node have the same plugins, because only then do they share compiled modules. */
-const plugins = [constantImports(), mutant !== undefined && mutate(mutant)];
+const plugins = [mutant !== undefined && mutate(mutant)];
 
 /** Tests that put other modules in the place of the product's (`vi.mock`). */
 const WITH_MOCKS = 'test/**/*.mocks.test.ts';

@@ -6,11 +6,11 @@ import { sum, tallyLines } from './lib/tally.mjs';
 /** Each check uses one processor, so they run in parallel. Their priority is low, because other work may have time limits. */
 const CHECKS = {
   lint: ['scripts/lint.mjs'],
-  types: ['scripts/typecheck.mjs', '--project', 'tsconfig.source.json'],
+  types: ['node_modules/vue-tsc/bin/vue-tsc.js'],
   format: ['node_modules/oxfmt/bin/oxfmt', '--check'],
 };
 
-// The type check and Oxlint's typed rules run in Go. A larger heap makes Go collect garbage less often.
+// Oxlint's typed rules run in Go. A larger heap makes Go collect garbage less often.
 process.env['GOGC'] ??= '400';
 
 await main(async () => {

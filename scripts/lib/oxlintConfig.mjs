@@ -14,7 +14,7 @@ export function oxlintConfig(blocks) {
   );
   return {
     plugins: ['typescript', 'import'],
-    // constantImports.mjs relies on this rule.
+    // ESLint has this rule only in a plugin.
     rules: { 'import/no-mutable-exports': 'error' },
     categories: { correctness: 'off' },
     options: { typeAware: true },

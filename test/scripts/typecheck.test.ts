@@ -20,7 +20,7 @@ it('the type check fails for errors in TypeScript, JavaScript and templates', as
   await symlink(join(ROOT, 'node_modules'), join(folder, 'node_modules'), 'junction');
 
   let report = '';
-  const code = await run(process.execPath, ['scripts/typecheck.mjs', '--project', folder], {
+  const code = await run(process.execPath, ['node_modules/vue-tsc/bin/vue-tsc.js', '--project', folder], {
     onOutput: (text) => (report += text),
   });
   expect(report.match(/[\w.]+\(\d+,\d+\): error TS\d+/g)?.sort(), report).toEqual([

@@ -50,7 +50,7 @@ const rows = computed(() =>
       None yet. Click a question above, or define a custom sweep. Every sweep is saved here with all its
       trials.
     </p>
-    <table class="item-table" v-else>
+    <table v-else class="item-table">
       <thead>
         <tr>
           <th scope="col">sweep</th>

@@ -1,10 +1,10 @@
 // @module-tag slow
-import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { ESLint } from 'eslint';
 import { expect, it, onTestFinished } from 'vitest';
-import rules from '../../eslint.config.js';
-import { lintVueScripts } from '../../scripts/lib/lintVueScripts.mjs';
+import { ROOT } from '../../scripts/lib/project.mjs';
 
 it('rules that need types apply to both scripts of a component, and report its lines', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'raft-lab-project-'));
@@ -24,24 +24,23 @@ it('rules that need types apply to both scripts of a component, and report its l
       'if (count) count.value = 1;',
       '</script>',
     ],
-    'src/Generic.vue': [
-      '<script setup lang="ts" generic="Row, Key extends string">',
-      "import {} from 'vue';",
-      'const { row, name } = defineProps<{ row: Row; name: Key }>();',
-      'const pair = [row, name.trim()];',
-      '</script>',
-    ],
   };
   await mkdir(join(folder, 'src'));
   for (const [path, lines] of Object.entries(files)) await writeFile(join(folder, path), lines.join('\n'));
 
-  const { code, report } = await lintVueScripts(folder, rules);
-  const found = [...report.matchAll(/^src.(\S+:\d+):.*\((\S+)\)\]$/gm)].map(
-    ([, at, rule]) => `${at} ${rule}`,
-  );
-  expect(found.sort()).toEqual([
-    'Faulty.vue:4:1 no-floating-promises',
-    'Faulty.vue:9:5 no-unnecessary-condition',
+  await symlink(join(ROOT, 'node_modules'), join(folder, 'node_modules'), 'junction');
+
+  const eslint = new ESLint({
+    cwd: folder,
+    overrideConfigFile: join(ROOT, 'eslint.config.js'),
+    overrideConfig: { languageOptions: { parserOptions: { tsconfigRootDir: folder } } },
+  });
+  const found = (await eslint.lintFiles('**/*.vue'))
+    .flatMap(({ messages }) => messages)
+    .filter(({ ruleId }) => !ruleId?.startsWith('vue/'))
+    .map(({ line, ruleId }) => `${line} ${ruleId}`);
+  expect(found).toEqual([
+    '4 @typescript-eslint/no-floating-promises',
+    '9 @typescript-eslint/no-unnecessary-condition',
   ]);
-  expect(code).toBe(1);
 });
