@@ -7,7 +7,6 @@ import { countsOf, type SafetyCounts, type SafetyReport } from '../../shared/saf
 import { happeningOf, termOf, usedVoteOf } from './raftFacts';
 import { SafetyChecker } from './safetyChecker';
 
-/** The event streams of a running cluster that the safety checker subscribes to. */
 export interface SafetyFeed {
   onFact(listener: (fact: StampedFact) => void): void;
   onLog(listener: (report: LogReport) => void): void;
@@ -21,7 +20,6 @@ interface Reported {
   readonly happening: RaftHappening;
 }
 
-/** Checks the safety properties of a running cluster, using all events since it started. */
 export class ClusterSafety {
   readonly #checker = new SafetyChecker();
   /** The highest current term that each node has reported. */

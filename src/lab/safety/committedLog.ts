@@ -15,9 +15,7 @@ export interface Commit extends Told<RaftEventOf<'applied'>> {
 export interface AppliedEntry {
   /** The copy of the entry held by the node whose `applied` event is `commit`. */
   entry: LogEntry;
-  /** The commit of this entry with the lowest `latestTerm`. */
   commit: Commit;
-  /** The lowest `earliestTerm` of all commits of this entry. */
   earliestTerm: Term;
   isAppliedByTwo: boolean;
   /** Another entry that was applied at the same index, in violation of State Machine Safety. */
@@ -54,7 +52,6 @@ export class CommittedLog {
     return term;
   }
 
-  /** Yields all retained applied entries in index order. */
   *all(): Generator<AppliedEntry> {
     for (const first of this.#applied.values())
       for (let each: AppliedEntry | undefined = first; each !== undefined; each = each.next)

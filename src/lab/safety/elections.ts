@@ -8,7 +8,6 @@ import type { ViolationList } from './violationList';
 const MAX_LEADERS = 10_000;
 const MAX_VOTES = 1000;
 
-/** Checks One Vote and Election Safety. */
 export class Elections {
   readonly checked = { oneVote: 0, electionSafety: 0 };
   readonly #violations: ViolationList;

@@ -25,12 +25,10 @@ export function changeEvent(change: LogChange, fromIndex: LogIndex, marks: Entry
   return { order, event };
 }
 
-/** The event that wrote an entry, reduced to that entry. */
 export function writeOf({ writtenBy, index, term, digest }: LogEntry): Told {
   return changeEvent(writtenBy, index, { terms: [term], digests: [digest] });
 }
 
-/** The events that wrote two consecutive entries of a log. */
 export function writesOf(first: LogEntry, second: LogEntry): Told[] {
   // A `started` event replaces the whole log, so it contains both.
   if (first.writtenBy !== second.writtenBy && second.writtenBy.type === 'wrote')

@@ -27,7 +27,6 @@ export function isSameEntry(a: LogEntry, b: LogEntry): boolean {
   return a.term === b.term && a.digest === b.digest;
 }
 
-/** A node's log at one moment. */
 export class LogView {
   /** Entries up to and including this index are in a snapshot or were discarded to save memory. */
   readonly afterIndex: LogIndex;

@@ -153,9 +153,7 @@ export class Quorums {
     return isRuledOut ? against : null;
   }
 
-  /**
-   * Creates `started` events for the evidence. Without any event, these members would count as unknown in a recheck.
-   */
+  /** Creates `started` events for the evidence. With no event, these members would count as unknown in a recheck. */
   #starts(nodes: readonly string[]): RaftEvent[] {
     return nodes.map((node) => ({ type: 'started', node, members: this.#members }));
   }

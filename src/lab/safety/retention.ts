@@ -13,9 +13,7 @@ export interface RetentionOptions {
   readonly wholeTraceEntries?: number;
 }
 
-/**
- * Decides which old entries the safety checker discards to bound memory, and detects when that leaves events unchecked.
- */
+/** Decides which old entries the checker discards to bound memory, and detects when events go unchecked. */
 export class Retention {
   /** True if an event referred to entries that had already been discarded. */
   hasMissed = false;

@@ -13,7 +13,6 @@ export interface SafetyOptions {
   readonly members?: readonly string[] | undefined;
 }
 
-/** Checks Raft's safety properties and the linearizability of client operations. */
 export class SafetyChecker {
   readonly #raft: RaftChecker;
   readonly #clients: ClientHistory;

@@ -1,9 +1,7 @@
 import type { SafetyProperty, Violation } from '../../shared/safety/violation';
 import { forgetOldest } from './serverRecord';
 
-/**
- * Cap on listed violations, as one defect can cause many. Beyond it, only each property's first violation is listed.
- */
+/** Cap on listed violations, as one defect can cause many. Beyond it, only each property's first is listed. */
 const MAX_LISTED = 20;
 /** Maximum number of violation keys remembered for deduplication. */
 const MAX_KNOWN = 100_000;

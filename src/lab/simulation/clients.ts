@@ -18,7 +18,6 @@ interface ClientHost {
 interface Command {
   /** Time at which the command was due. Its latency is measured from this time. */
   readonly dueMs: number;
-  /** The command's index in the leader's log. */
   index: number;
 }
 

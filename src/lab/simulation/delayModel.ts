@@ -21,7 +21,6 @@ export interface DelayModel {
   /** Draws the time from a message's arrival until the server handles it, ms. */
   reactionMs(): number;
   persistDelayMs(node: NodeId): number;
-  /** How late a timer fires, ms. */
   timerLateMs(): number;
 }
 
@@ -40,7 +39,6 @@ export function drawSumMs(delay: SummedDelay, random: Random): number {
  */
 const SHORTEST_DELAY_MS = 1e-6;
 
-/** The delays of an experiment's network, disks and timers. */
 export class SimulatedDelays implements DelayModel {
   /** Returns the default delay of a link, used unless the link's conditions override it. */
   readonly latency: (from: NodeId, to: NodeId) => SummedDelay;

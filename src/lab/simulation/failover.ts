@@ -68,7 +68,6 @@ export class Failovers {
   #leader: NodeId;
   readonly #fixedLeader: NodeId | undefined;
   readonly #queue = new EventQueue<Message>();
-  /** The votes cast in the current failover. */
   #ballots: { readonly term: number; readonly candidate: Server }[] = [];
 
   constructor(rules: ElectionRules, environment: FailoverEnvironment, seed: number) {

@@ -14,7 +14,6 @@ export interface FailoverEnvironment {
   readonly latency: Distribution;
   /** Sites of the servers; each failover starts with the previous one's winner. Without sites, links are equal. */
   readonly places?: Places | null | undefined;
-  /** Duration of one durable write. */
   readonly persist: Distribution;
   /** Delay until a server notices an expired timer, unless a message wakes it first. Defaults to none. */
   readonly reaction?: Distribution;
@@ -48,7 +47,6 @@ interface Train {
 /** Maximum number of in-flight messages simulated per stream of heartbeats or commands. */
 const MOST_UNDER_WAY = 20;
 
-/** How long messages, writes and timers take in failovers. Each call draws a new value. */
 export class FailoverDelays {
   readonly #environment: FailoverEnvironment;
   readonly #random: Random;
@@ -136,7 +134,6 @@ export class FailoverDelays {
     return timerNoise === undefined ? 0 : drawDelayMs(timerNoise, this.#random);
   }
 
-  /** Draws the delay until a server notices an expired timer. */
   reactionMs(): number {
     const { reaction } = this.#environment;
     return reaction === undefined ? 0 : drawDelayMs(reaction, this.#random);

@@ -74,7 +74,6 @@ export class SimulatedFaults {
     }
   }
 
-  /** Whether the node is a member of the cluster, that is, has not been removed. */
   has(node: NodeId): boolean {
     return this.#faults.servers.includes(node);
   }

@@ -4,8 +4,6 @@ import type { Experiment } from '../../shared/experiment/experiment';
 import type { AppendEntries, Entry, RestoredState } from '../../node/raft/types';
 import type { SummedDelay } from './delayModel';
 
-/** The term of the stable cluster with which every simulated trial begins. */
-
 export const OLD_TERM = 1;
 
 /** The index of the one entry that all servers have committed. */
@@ -14,7 +12,6 @@ const ENTRY: Entry = { term: OLD_TERM, command: null };
 
 /** The initial state shared by all trials of an experiment that begin with the same leader. */
 export interface InitialState {
-  /** The followers, excluding nodes that are down. */
   readonly followers: readonly NodeId[];
   /** Initial disk contents, in order of server id. */
   readonly disks: readonly RestoredState[];

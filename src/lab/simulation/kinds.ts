@@ -8,7 +8,6 @@ import { MAX_ATTEMPTS, type TrialSimulator } from './trialSimulator';
 
 /** Simulated trials of every kind, with a Raft core per server. lab/processes/kinds runs them on real nodes. */
 
-/** Simulates a trial in which all servers start simultaneously, except those configured as down. */
 export function coldStart(simulator: TrialSimulator, trial: number): FinishedTrial {
   const attempt = new TrialAttempt(simulator);
   const live = attempt.start();
@@ -40,10 +39,7 @@ export const rejoinAfterPartition = trialsOf({ node: 'follower', begin: 'isolate
 const leaderKilled = trialsOf({ node: 'leader', begin: 'crash', end: null });
 const leaderFrozen = trialsOf({ node: 'leader', begin: 'pause', end: null });
 
-/**
- * Simulates a leader crash with a Raft core per server. Killing and pausing the leader differ only if a fault schedule
- * follows.
- */
+/** Killing and pausing the leader differ only if a fault schedule follows. */
 export function leaderCrashWithCores(simulator: TrialSimulator, trial: number): FinishedTrial {
   const { crash, conditions } = simulator.experiment;
   return (crash === 'pause' && conditions.timeline.length > 0 ? leaderFrozen : leaderKilled)(

@@ -72,7 +72,6 @@ interface Timeline {
   readonly crashMs: number;
   /** Time at which the last command before the crash is due. */
   readonly commandMs: number;
-  /** Interval between client commands. */
   readonly intervalMs: number;
 }
 

@@ -10,7 +10,6 @@ import { simulateInParallel, type InParallelOptions } from './parallelThreads';
 export interface RunSimulationOptions extends Pick<InParallelOptions, 'signal' | 'simulators'> {
   readonly experiment: Experiment;
   readonly runsFolder: string;
-  /** Raft Lab's version, stored with the run. */
   readonly version: string;
   readonly onProgress: (progress: MeasurementProgress) => void;
   readonly until?: EarlyEnd | undefined;
@@ -52,7 +51,6 @@ export async function runSimulation(options: RunSimulationOptions): Promise<RunS
   }
 }
 
-/** Returns the number of simulation threads. `auto` means one per processor, up to `MAX_THREADS`. */
 export function threadsFor(concurrency: Experiment['concurrency']): number {
   return concurrency === 'auto' ? Math.min(MAX_THREADS, availableParallelism()) : concurrency;
 }

@@ -2,7 +2,6 @@ import type { Environment } from '../../shared/experiment/environment';
 import type { NodeId } from '../../shared/basics/ids';
 import type { Random } from '../../node/random';
 
-/** A simulated server's own clock. */
 export interface ServerClock {
   /** Clock speed: local milliseconds per true millisecond. */
   readonly rate: number;

@@ -1,6 +1,5 @@
 import type { NodeId } from '../../shared/basics/ids';
 
-/** Tracks when each server's timer fires, and which fires next. */
 export class Timers {
   /** Firing times, indexed by node id. A missing entry or Infinity means never. */
   readonly #fireMs: number[] = [];

@@ -95,7 +95,6 @@ export class TrialAttempt {
     return stability?.leader === wanted ? stability : null;
   }
 
-  /** Advances virtual time to `atMs`. */
   advanceTo(atMs: number): void {
     const { cluster } = this.simulator;
     const arrival = { reached: false };
@@ -105,7 +104,6 @@ export class TrialAttempt {
     while (!arrival.reached) cluster.advance();
   }
 
-  /** Advances virtual time until `isOver` returns true or the next event is after `capMs`. */
   advanceUntil(isOver: () => boolean, capMs: number): void {
     const { cluster } = this.simulator;
     while (!isOver() && cluster.nextEventMs <= capMs) cluster.advance();

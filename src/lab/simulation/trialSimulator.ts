@@ -15,7 +15,6 @@ import { initialState, type InitialState } from './initialState';
 import { drawClocks, TRUE_CLOCK, type ServerClock } from './serverClock';
 import { VirtualCluster, type ClusterObserver } from './virtualCluster';
 
-/** An experiment to run in virtual time. */
 export interface Simulation {
   readonly experiment: Experiment;
   /** Run id written into the trial records. Undefined if the records are not stored. */
@@ -47,7 +46,6 @@ export class TrialSimulator {
   /** The trial's only random number generator. One suffices, as the order of draws is deterministic in virtual time. */
   random: Random = seededRandom(0);
   observer = new TrialObserver();
-  /** The leader at the start of the trial. */
   leader: NodeId;
   /** An additional observer for the current attempt. Reset by `clear`. */
   attemptObserver: ClusterObserver | null = null;
@@ -147,7 +145,6 @@ export class TrialSimulator {
     this.#delays.setPersist(id, delay);
   }
 
-  /** The longest election timeout of all servers, ms. */
   get longestTimeoutMs(): number {
     return this.#timings.reduce(
       (longest, { electionTimeoutMaxMs, candidateTimeout }) =>
@@ -182,7 +179,6 @@ export class TrialSimulator {
     this.cluster.start(this.core(id, this.cluster.nowMs, restored, servers), this.clock(id), restored);
   }
 
-  /** The stable cluster with which the current trial begins. */
   get initial(): InitialState {
     const { experiment, leader } = this;
     return (this.#initialStates[leader] ??= initialState(experiment, leader, this.#delays.latency));

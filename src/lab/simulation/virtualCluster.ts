@@ -177,7 +177,6 @@ export class VirtualCluster {
     this.#faults = faults;
   }
 
-  /** Schedules an action at virtual time `atMs`. */
   plan(atMs: number, action: () => void): void {
     this.#queue.push(atMs, { type: 'planned', action });
   }

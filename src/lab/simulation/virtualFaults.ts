@@ -17,7 +17,6 @@ const EMPTY_DISK: RestoredState = { currentTerm: 0, votedFor: null, entries: [] 
 /** The owner of a virtual cluster's processes: a simulated trial or a scenario. */
 export interface VirtualHost {
   readonly cluster: VirtualCluster;
-  /** The cluster's initial members. */
   readonly servers: readonly NodeId[];
   readonly durability: Durability;
   /**
@@ -29,7 +28,6 @@ export interface VirtualHost {
   start(node: NodeId, disk: RestoredState | undefined, servers: readonly NodeId[]): void;
   /** Sets the delay of a node's durable writes. @param delay null restores the initial delay */
   setPersist(node: NodeId, delay: Distribution | null): void;
-  /** Called when a node's process has ended. */
   ended(node: NodeId): void;
   /** Called when the membership has changed, some time after the fault that requested the change. */
   membershipChanged?(): void;

@@ -79,9 +79,7 @@ function compareRates(measured: Proportion, prediction: PredictedTrials): RateCo
   return { verdict, measured, predicted, difference: { value, low, high, tolerance } };
 }
 
-/**
- * Widens a Wilson interval, which is otherwise too narrow for a few split votes and gives false alarms in short runs.
- */
+/** Widens a Wilson interval, which is too narrow for a few split votes and gives false alarms in short runs. */
 function withContinuityCorrection(rate: Proportion): Proportion {
   const { successes, n } = rate;
   return {

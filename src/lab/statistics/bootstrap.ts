@@ -7,7 +7,6 @@ const RESAMPLES = 1000;
 /** Sample size from which the mean is practically normal, so that bootstrap resampling is skipped. */
 const MANY_SAMPLES = 10_000;
 
-/** A mean with its 95% confidence interval, in the samples' unit. */
 export interface MeanInterval {
   readonly mean: number;
   readonly low: number;

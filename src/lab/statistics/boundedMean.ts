@@ -1,9 +1,7 @@
 /** Cap on each value in the winsorised mean: this quantile of all values, rounded up to whole ms, plus the margin. */
 const BOUND = { quantile: 0.9, marginMs: 4 };
 
-/**
- * A winsorised mean of delays. A consistently slow disk counts in full, but a few stalls cannot dominate the result.
- */
+/** A winsorised mean of delays: a consistently slow disk counts in full, but a few stalls cannot dominate it. */
 export class BoundedMean {
   /** Count and sum of the values, keyed by value rounded up to whole ms. */
   readonly #buckets = new Map<number, { count: number; sumMs: number }>();

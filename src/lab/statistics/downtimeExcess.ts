@@ -38,7 +38,6 @@ export function countOf({ downtimesMs, capped }: Downtimes): number {
   return downtimesMs.length + capped;
 }
 
-/** The tolerated difference from a predicted downtime, ms. */
 export function toleranceAt(predictedMs: number): number {
   const { share, leastMs } = TOLERANCE.downtime;
   return Math.max(leastMs, share * predictedMs);
@@ -113,10 +112,7 @@ function tailExcess(measured: Downtimes, predicted: Downtimes): Excess | null {
   );
 }
 
-/**
- * Reports a difference if the confidence interval of measured − predicted (`lowMs` to `highMs`) is beyond the
- * tolerance.
- */
+/** Reports a difference if the confidence interval of measured − predicted is beyond the tolerance. */
 function quantileExcess(
   at: 'p50' | 'p99',
   predictedMs: number | null,
@@ -145,9 +141,7 @@ function shareExcess(measured: Downtimes, predicted: Downtimes, shareTolerance: 
   };
 }
 
-/**
- * Returns the largest gap F_ahead(t) − F_behind(t + tolerance) between two empirical CDFs, and the time t of that gap.
- */
+/** Returns the largest gap F_ahead(t) − F_behind(t + tolerance) between two empirical CDFs, and its time t. */
 function greatestLead(
   ahead: Downtimes,
   behind: Downtimes,

@@ -1,4 +1,3 @@
-/** Two-sample Kolmogorov–Smirnov comparison. */
 export interface KolmogorovSmirnov {
   /** The greatest distance between the two empirical distribution functions, 0 to 1. */
   readonly distance: number;

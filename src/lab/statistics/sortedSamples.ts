@@ -53,7 +53,6 @@ export class SortedSamples {
     return undefined;
   }
 
-  /** All samples, ascending. */
   toArray(): Float64Array {
     const all = new Float64Array(this.#size);
     let filled = 0;
