@@ -1,10 +1,7 @@
 /** A field value for RFC 4180 CSV, which spreadsheets and pandas read directly. Null is an empty field. */
 export type CsvValue = string | number | boolean | null;
 
-/**
- * Leading characters that make a spreadsheet treat a field as a formula, with their full-width forms (OWASP, CSV
- * injection).
- */
+/** Leading characters, including full-width forms, that start a spreadsheet formula (OWASP, CSV injection). */
 const FORMULA_START = '=+-@\t\r＝＋－＠';
 const NEEDS_QUOTES = /[",\r\n]/;
 

@@ -24,7 +24,6 @@ export class LabError extends Error {
   }
 }
 
-/** Returns the message of any thrown value. */
 export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }

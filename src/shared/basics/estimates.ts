@@ -1,5 +1,3 @@
-/** Types for sample estimates with 95% confidence intervals. */
-
 /** A proportion with its 95% Wilson interval; `value` is null when n = 0. All between 0 and 1. */
 export interface Proportion {
   readonly value: number | null;

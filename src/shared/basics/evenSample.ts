@@ -5,7 +5,6 @@
 export class EvenSample {
   #offered = 0;
 
-  /** Total number of items offered to the sample so far. */
   get offered(): number {
     return this.#offered;
   }

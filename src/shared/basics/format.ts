@@ -1,6 +1,5 @@
 import type { Proportion, QuantileInterval } from './estimates';
 
-/** Placeholder text for an unknown number. */
 export const UNKNOWN = 'n/a';
 
 /** Formats a rounded count, grouping thousands with a thin space from five digits on: 2037, 18 204. */
@@ -117,9 +116,7 @@ export function perDay(value: number): string {
   return `${Number((value * DAYS_OF_A_YEAR).toPrecision(2))} per year`;
 }
 
-/**
- * Formats a predicted daily rate. Below one per year it shows "none predicted", as no input covers such rare stalls.
- */
+/** Shows a rate below one per year as "none predicted", because no input covers such rare stalls. */
 export function predictedPerDay(value: number): string {
   return value * DAYS_OF_A_YEAR < 1 ? 'none predicted' : perDay(value);
 }

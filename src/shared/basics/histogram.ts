@@ -44,7 +44,6 @@ export function histogram(values: ArrayLike<number>, mostBins: number): Histogra
   return { start, width, counts };
 }
 
-/** One step of an empirical distribution function. */
 export interface Step {
   readonly x: number;
   /** Fraction of values at or below `x`, 0 to 1. */

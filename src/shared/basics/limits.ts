@@ -2,9 +2,7 @@ import { LabError } from './errors';
 
 /** Size limits for all input. docs/inputs.md lists them. */
 
-/**
- * Size limits for files that are read whole. Traces and run CSV files are streamed, so only their lines are limited.
- */
+/** Size limits for files read whole. Traces and run CSV files are streamed, so only their lines are limited. */
 export const FILE_LIMITS = {
   experiment: { bytes: 4_000_000, of: 'an experiment or sweep file' },
   scenario: { bytes: 500_000, of: 'a scenario' },
@@ -40,13 +38,10 @@ export const MAX_METRIC_VALUES = 1_000_000;
 export const MAX_FIO_REPORTS = 10_000;
 /** Maximum number of variables that the timeouts in a configuration may refer to. */
 export const MAX_VARIABLES = 100;
-/**
- * Maximum length of a CSV line, in characters. It is large because one row of a trials CSV holds the whole experiment.
- */
+/** Maximum CSV line length, in characters. It is large because one trials CSV row holds the whole experiment. */
 export const MAX_CSV_LINE = 8_000_000;
 /** Maximum length of a trace line, or of one operation in a Jepsen history. */
 export const MAX_TRACE_LINE = 4_000_000;
-/** Maximum length of a node or client name in a trace. */
 export const MAX_TRACE_NAME = 100;
 export const MAX_TRACE_KEY = 1000;
 export const MAX_TRACE_VALUE = 100_000;
@@ -60,7 +55,6 @@ export const MAX_LOG_EVENTS = 300_000;
 /** Maximum number of files, hosts, pods and containers with relevant log lines in a diagnosis. */
 export const MAX_LOG_STREAMS = 2000;
 export const MAX_COMMAND_BYTES = 1_000_000;
-/** Maximum number of log files in one diagnosis. */
 export const MAX_LOG_FILES = 10_000;
 
 /** Thrown when input exceeds a limit. Code that tries several formats must not treat it as a syntax error. */

@@ -1,7 +1,6 @@
 /** Control characters, which a terminal may obey, and characters that are invisible or reverse the text's direction. */
 const UNPRINTABLE = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]+/gu;
 
-/** Matches ANSI colour codes, as found in output copied from a terminal. */
 export const COLOR_CODE = /(?![\t\n\r])\p{Cc}\[[\d;]*[mK]/gu;
 
 /**

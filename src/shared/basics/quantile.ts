@@ -6,7 +6,6 @@ export interface Ascending {
   at(rank: number): number | undefined;
 }
 
-/** Views a sorted array as `Ascending`. */
 export function ascending(sorted: ArrayLike<number>): Ascending {
   return { size: sorted.length, at: (rank) => sorted[rank] };
 }
@@ -42,9 +41,7 @@ export function innerQuantile(samples: Ascending, p: number, censored = 0): numb
   return isInnerQuantile(samples.size + censored, p) ? quantile(samples, p, censored) : null;
 }
 
-/**
- * A quantile's confidence interval as 1-based ranks. A bound is null if even the extreme sample does not provide it.
- */
+/** A quantile's confidence interval as 1-based ranks. A bound is null if even the extreme sample gives none. */
 export interface RankInterval {
   readonly low: number | null;
   readonly high: number | null;

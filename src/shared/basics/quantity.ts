@@ -4,7 +4,6 @@ import { isAmbiguous } from './numberFormat';
 
 export const MS_PER_DAY = 86_400_000;
 
-/** Milliseconds per time unit. */
 const UNITS_MS: Readonly<Record<string, number>> = {
   ns: 1e-6,
   us: 1e-3,

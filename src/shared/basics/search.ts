@@ -1,7 +1,4 @@
-/**
- * Returns the items whose texts contain every word of the query, ignoring case, dashes and spaces. An empty query
- * matches every item.
- */
+/** Matches every word of the query, ignoring case, dashes and spaces. An empty query matches every item. */
 export function withAllWords<T>(
   items: readonly T[],
   query: string,

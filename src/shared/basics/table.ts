@@ -79,7 +79,6 @@ export function rowsOf(text: string, delimiter = delimiterOf(text)): TableRow[] 
   return rows;
 }
 
-/** Returns the cells unchanged, or throws a LimitError if there are too many columns. */
 export function withinColumns<Cells extends readonly unknown[]>(cells: Cells): Cells {
   if (cells.length > MAX_TABLE_COLUMNS) throw tooMany('The file', MAX_TABLE_COLUMNS, 'columns');
   return cells;

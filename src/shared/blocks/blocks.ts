@@ -51,7 +51,6 @@ export interface Value {
   readonly detail?: string;
   /** A label stating whether the value meets its goal, such as "met" or "missed". */
   readonly verdict?: Value;
-  /** Tooltip text. */
   readonly tip?: string;
   /** On the name of a fact, marks that fact as a sub-item of the preceding one. */
   readonly isMinor?: boolean;
@@ -103,7 +102,6 @@ export function table(head: readonly Cell[], given: Rows, caption = ''): Table {
   return { kind: 'table', caption, head: head.map(valueOf), rows, isNumeric: false };
 }
 
-/** Builds a table of right-aligned numbers. */
 export function numbers(head: readonly Cell[], rows: Rows, caption = ''): Table {
   return { ...table(head, rows, caption), isNumeric: true };
 }

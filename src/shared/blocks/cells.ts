@@ -4,8 +4,6 @@ import type { Metric, Reading } from '../results/metrics';
 import { readingParts } from '../results/metricWords';
 import type { Value } from './blocks';
 
-/** Formatters that turn numbers into table cells, shared by all outputs. */
-
 export const NOT_KNOWN: Value = { text: UNKNOWN, tone: 'soft' };
 
 /** Formats a rate with its 95% confidence interval and counts. @param more extra details to append */

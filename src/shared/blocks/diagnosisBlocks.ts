@@ -82,7 +82,6 @@ export function electionSection(election: Election, hasEvidence: boolean): Block
   );
 }
 
-/** Builds the blocks for the advised settings change and for the further actions on each cause. */
 export function remedyBlocks({ headline, current, change, actions }: Remedy): Block[] {
   return blocksOf(
     current &&

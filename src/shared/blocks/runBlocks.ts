@@ -41,7 +41,6 @@ export interface RunResult {
 
 const TONES: Readonly<Record<Verdict, Tone>> = { agrees: 'good', differs: 'warn', 'too-few': 'soft' };
 
-/** Builds the report blocks for a run's results, with the prediction for comparison if there is one. */
 export function runBlocks(run: RunResult): Block[] {
   const { experiment, summary, agreement } = run;
   const { trials, clean, capped, safety } = summary;

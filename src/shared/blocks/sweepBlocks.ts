@@ -162,7 +162,6 @@ export function failureBlocks({ sweep, cells }: SweepData): Block[] {
   );
 }
 
-/** Formats the axis value at index `place` with its label and unit, such as "Latency 5 ms". */
 function inWords(axis: SweepAxis, place: number): string {
   const { label, unit } = axisLook(axis);
   return `${label} ${withUnit(axis.values[place] ?? '', unit)}`;

@@ -3,7 +3,6 @@ import { nodeIdSchema, type LogIndex, type NodeId, type Term } from '../basics/i
 
 const key = z.string().min(1).max(200);
 
-/** A user's operation on the replicated key–value store. */
 export const operationSchema = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('set'), key, value: z.string().max(2000) }),
   z.strictObject({ type: z.literal('get'), key }),
@@ -21,14 +20,10 @@ export type ClientCommand = z.infer<typeof clientCommandSchema>;
 /** A node that received a client command but did not execute it. */
 export interface Detour {
   readonly node: NodeId;
-  /**
-   * `redirected` if the node referred the client to its leader; `gone` if it crashed or lost leadership before
-   * replying.
-   */
+  /** `redirected`: the node named its leader. `gone`: it crashed or lost leadership before replying. */
   readonly why: 'redirected' | 'gone';
 }
 
-/** The result of a client command, with its duration and the nodes tried on the way. */
 export type CommandOutcome = { readonly detours: readonly Detour[]; readonly tookMs: number } & (
   | {
       /** The command succeeded. A `get` appends no entry: it read the state committed up to `index`. */

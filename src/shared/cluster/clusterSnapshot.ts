@@ -32,10 +32,7 @@ export interface LinkSnapshot {
 }
 
 export interface ClusterSnapshot {
-  /**
-   * Settings that would start an equivalent cluster: `nodes` counts the voters, and `places` lists their sites in id
-   * order.
-   */
+  /** Settings for an equivalent cluster: `nodes` counts the voters, and `places` lists their sites in id order. */
   readonly settings: ClusterSettings;
   /** The sites by node id. Set only if removals have made this differ from `settings.places`. */
   readonly placesById?: ClusterSettings['places'];

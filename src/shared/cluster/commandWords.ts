@@ -57,7 +57,6 @@ export function isOperation(command: Command, operation: Operation): boolean {
   return command.type !== 'set' || operation.type !== 'set' || isCutOf(command.value, operation.value);
 }
 
-/** Whether `shown` equals `value`, or is `value` truncated with an ellipsis. */
 function isCutOf(shown: string, value: string): boolean {
   return shown === value || (shown.endsWith('…') && value.startsWith(shown.slice(0, -1)));
 }

@@ -4,7 +4,6 @@ import { nodeIdSchema } from '../basics/ids';
 export const roleSchema = z.enum(['follower', 'preCandidate', 'candidate', 'leader']);
 export type Role = z.infer<typeof roleSchema>;
 
-/** The reason for a node's role change. */
 const roleReasonSchema = z.enum([
   'electionTimeout',
   'campaignRequested',
@@ -19,7 +18,6 @@ const roleReasonSchema = z.enum([
 ]);
 export type RoleReason = z.infer<typeof roleReasonSchema>;
 
-/** Why a vote was given or refused. */
 const voteReasonSchema = z.enum(['granted', 'staleTerm', 'alreadyVoted', 'logBehind', 'leaderAlive']);
 export type VoteReason = z.infer<typeof voteReasonSchema>;
 

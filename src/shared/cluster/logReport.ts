@@ -1,9 +1,7 @@
 import { z } from 'zod';
 import type { NodeId } from '../basics/ids';
 
-/**
- * An unvalidated number array: typed arrays cost more to send than short lists, and long lists are slow to validate.
- */
+/** Unvalidated, as long lists are slow to validate. Typed arrays cost more to send than short lists. */
 const numbers = z.custom<readonly number[]>(Array.isArray);
 
 /** One durable log write by a node. Its entries replace the log from `fromIndex` on. */
@@ -11,7 +9,6 @@ export const logWriteSchema = z.object({
   fromIndex: z.int().min(1),
   /** True if a snapshot has replaced all entries before `fromIndex`. */
   afterSnapshot: z.boolean(),
-  /** The term of each entry. */
   terms: numbers,
   /** CRC-32 of each entry's command; 0 for a new leader's no-op. */
   digests: numbers,

@@ -2,7 +2,6 @@ import { z } from 'zod';
 import { nodeIdSchema, type LogIndex, type NodeId, type Term } from '../basics/ids';
 import { MAX_SHOWN_ENTRIES } from './control/toNode';
 
-/** The part of the logs that a window shows. */
 export const logRangeSchema = z.strictObject({
   /** Index of the first entry to show, or null to follow the newest entries. */
   fromIndex: z.int().min(1).nullable(),
@@ -59,7 +58,6 @@ export interface NodeLog {
   readonly followers: readonly FollowerProgress[] | null;
   /** The keys that changed last, newest first, at most 8, with their applied values. */
   readonly values: readonly { readonly key: string; readonly value: string }[];
-  /** Number of keys in the node's key–value store. */
   readonly keys: number;
 }
 

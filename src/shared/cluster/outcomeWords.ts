@@ -4,7 +4,6 @@ import { plainLine } from '../basics/plainLine';
 import type { ClientCommand, CommandOutcome, Detour } from './clientCommand';
 
 export interface OutcomeWords {
-  /** The outcome as a single headline word. */
   readonly word: 'committed' | 'read' | 'refused' | 'unknown';
   readonly rest: string;
 }

@@ -3,9 +3,7 @@ import { slowestLink } from '../delays/places';
 import { majorityOf } from '../basics/ids';
 import type { ClusterSettings } from './settings';
 
-/** A one-line note or warning about the consequences of valid settings. */
 export interface Remark {
-  /** `warning` marks harmful settings; `note` is informational. */
   readonly level: 'warning' | 'note';
   readonly text: string;
 }
@@ -81,9 +79,7 @@ export function remarksOn(s: ClusterSettings, roundTripMs: number | null = null)
 /** Timer lateness, as a fraction of the minimum election timeout, at which healthy leaders get deposed. */
 const TOO_LATE = 0.2;
 
-/**
- * Returns a warning if timers are so late that the machine cannot keep up. Null otherwise, or if lateness is unknown.
- */
+/** Warns if timers are so late that the machine cannot keep up. Returns null otherwise or for unknown lateness. */
 export function latenessRemark(s: ClusterSettings, timerLateP99Ms: number | null): Remark | null {
   if (timerLateP99Ms === null || timerLateP99Ms < TOO_LATE * s.electionTimeoutMinMs) return null;
   const load = s.clientLoadPerSecond > 0 ? ' or less load' : '';

@@ -4,12 +4,10 @@ import { hasNodeForEachSite, MORE_SITES_THAN_NODES, placesSchema } from '../dela
 import { MAX_NODES } from '../basics/ids';
 import { isOpenOrClosed, loadShape, NOT_BOTH_LOADS } from './load';
 
-/** The longest election timeout or heartbeat that is allowed, in ms. */
 export const MAX_TIMEOUT_MS = 60_000;
 
 const timeoutMs = z.number().check(z.minimum(1), z.maximum(MAX_TIMEOUT_MS));
 
-/** A range of election timeouts, ms. */
 export const timeoutRangeSchema = z.strictObject({ minMs: timeoutMs, maxMs: timeoutMs }).check(
   z.refine(({ minMs, maxMs }) => minMs <= maxMs, {
     error: 'the minimum must not exceed the maximum, e.g. minMs: 150, maxMs: 300',
@@ -23,7 +21,6 @@ const timingShape = {
   /** Each reset of the election timer draws uniformly from [min, max] (§5.2). */
   electionTimeoutMinMs: timeoutMs,
   electionTimeoutMaxMs: timeoutMs,
-  /** The leader's heartbeat interval. */
   heartbeatMs: z.number().check(z.minimum(0.5), z.maximum(MAX_TIMEOUT_MS)),
   /** Whether a node checks that it could win an election before it starts one (thesis §9.6). */
   preVote: z.boolean(),
@@ -44,9 +41,7 @@ const rangeInOrder = z.refine<{ electionTimeoutMinMs: number; electionTimeoutMax
 export const timingSchema = z
   .strictObject({
     ...timingShape,
-    /**
-     * Election timeout range for candidates, if it differs from the followers' (Howard et al., "Raft Refloated", 2015).
-     */
+    /** Candidates' election timeout range, if not the followers' (Howard et al., "Raft Refloated", 2015). */
     candidateTimeout: z.optional(timeoutRangeSchema),
     /** How long after a heartbeat the leader may serve reads locally. Undefined disables lease reads. */
     leaseMs: z.optional(timeoutMs),
@@ -78,7 +73,6 @@ export const clusterSettingsSchema = z
     z.refine(hasNodeForEachSite, MORE_SITES_THAN_NODES),
     z.refine(isOpenOrClosed, NOT_BOTH_LOADS),
   );
-/** A whole cluster's settings: everything needed to start it. */
 export type ClusterSettings = z.infer<typeof clusterSettingsSchema>;
 
 /** Settings changes for a running cluster. The timeout range's min ≤ max check happens after merging. */

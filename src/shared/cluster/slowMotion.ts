@@ -4,7 +4,6 @@ import type { ClusterSettings } from './settings';
 export const SLOW_MOTIONS = [10, 30] as const;
 export type SlowMotion = (typeof SLOW_MOTIONS)[number];
 
-/** Error message for an attempt to measure in slow motion. */
 export const NOT_IN_SLOW_MOTION = 'Measuring is not possible in slow motion: return to full speed first.';
 
 /** A message is too fast to see if its delay is below both this fraction of the election timeout and `SEEN_MS`. */

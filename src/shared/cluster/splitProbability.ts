@@ -6,7 +6,6 @@ export interface SplitModel {
   readonly alive: number;
   /** Time from a server's election timeout until the others receive its vote request. */
   readonly latencyMs: number;
-  /** Width of the election timeout range. */
   readonly widthMs: number;
 }
 

@@ -21,7 +21,6 @@ export const APP_ORIGIN = `${APP_SCHEME}://${APP_HOST}`;
 /** `data` of the message event that carries the MessagePort into the page. */
 export const PORT_MESSAGE = 'raft-lab:port';
 
-/** Names of the IPC channels between Electron's main process and the preload script. */
 export const ipcChannel = {
   connect: 'raft-lab:connect',
   port: PORT_MESSAGE,
@@ -56,7 +55,6 @@ export interface Bridge {
   onMenuAction(listener: (action: MenuAction) => void): () => void;
   /** Calls the listener with a `SavedFile` after each download. Returns a function that unsubscribes. */
   onSaved(listener: (file: unknown) => void): () => void;
-  /** The path of a file that the user has picked. */
   pathOf(file: File): string;
 }
 

@@ -29,7 +29,6 @@ export const COUNTED_ACTION_MS = 1;
 /** Gap between a host's `alive` messages that counts as a stall, ms. Load alone never delays a timer this much. */
 export const STALLED_FROM_MS = 400;
 
-/** The command-line argument that runs the node program as a host for many clusters' nodes. */
 export const HOST_ARGUMENT = '--host';
 
 /** Schedule for crashing a hosted leader. The host times it from receipt, so a delay in the lab cannot make it late. */
@@ -63,5 +62,4 @@ export type FromHost =
   | { readonly type: 'ended'; readonly instance: number; readonly dropped: Dropped | null };
 
 export const areOrders = (data: unknown): data is readonly ToHost[] => Array.isArray(data);
-/** Whether IPC data is a batch of host reports, rather than a message from the process itself, such as `ready`. */
 export const areReports = (data: unknown): data is readonly FromHost[] => Array.isArray(data);

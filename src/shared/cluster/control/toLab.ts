@@ -7,7 +7,6 @@ import { portSchema } from './toNode';
 
 /** The messages from a node process to the lab. Times are monotonic ms. */
 
-/** The cluster membership according to a node's log. */
 export const membershipSchema = z.object({
   voters: z.array(nodeIdSchema),
   /** Nodes that receive log entries but cannot vote yet. */
@@ -35,7 +34,6 @@ export const nodeStatusSchema = z.object({
 });
 export type NodeStatus = z.infer<typeof nodeStatusSchema>;
 
-/** Reasons for dropping a datagram on arrival. */
 export const dropReasonSchema = z.enum([
   'short',
   'long',
@@ -97,11 +95,9 @@ export const telemetrySchema = z.object({
   status: nodeStatusSchema.optional(),
   facts: z.array(z.object({ atMs: z.number(), fact: factSchema })),
   traces: z.array(messageTraceSchema),
-  /** Changes to the node's log. Omitted if there are none. */
   log: logNewsSchema.optional(),
   /** Delays that the machine imposed on elections. Omitted if there were none. */
   waits: z.array(waitSchema).optional(),
-  /** Timing samples collected since the last batch. */
   samples: z.object({
     /** Times from sending AppendEntries to receiving the reply, measured by the leader. */
     roundTripMs: z.array(z.number()),
@@ -128,14 +124,11 @@ export type Telemetry = z.infer<typeof telemetrySchema>;
 
 export type Counters = Omit<NonNullable<Telemetry['counters']>, 'rssBytes'>;
 
-/** The result of a client command, as reported by a node. */
 export type Outcome =
   | { readonly ok: true; readonly index: LogIndex; readonly term: Term; readonly result: Uint8Array }
   | {
       readonly ok: false;
-      /**
-       * Why the command failed. `lost` means that leadership was lost before commit, so it may or may not be applied.
-       */
+      /** `lost` means that leadership was lost before commit, so the command may or may not be applied. */
       readonly reason: 'notLeader' | 'transferring' | 'lost' | 'tooLarge' | 'badCommand';
       readonly leader: NodeId | null;
     };
@@ -145,7 +138,6 @@ export interface Answer {
   readonly outcome: Outcome;
 }
 
-/** A node's answer to `readLog`. */
 const logAnswerSchema = z.object({
   type: z.literal('log'),
   requestId: z.int(),

@@ -32,7 +32,6 @@ export const linkRuleSchema = z.object({
 });
 export type LinkRule = z.infer<typeof linkRuleSchema>;
 
-/** Controls how often a node sends telemetry to the lab, and which changes trigger it. */
 export const reportingSchema = z.object({
   /** How long a report may wait to collect more data, ms. */
   intervalMs: z.number().check(z.minimum(1), z.maximum(10_000)),
@@ -109,29 +108,21 @@ export const toNodeSchema = z.discriminatedUnion('type', [
   }),
   z.object({ type: z.literal('trace'), every: z.int().check(z.minimum(0)) }),
   z.object({ type: z.literal('reportEvery'), intervalMs: reportingSchema.shape.intervalMs }),
-  /**
-   * A packed batch of `ClientRequest`s (node/clientMessages.ts). Each is answered once, unless the node exits first.
-   */
+  /** Packed `ClientRequest`s (node/clientMessages.ts). Each is answered once, unless the node exits first. */
   z.object({ type: z.literal('requests'), requests: z.instanceof(Uint8Array) }),
   readLogSchema,
   /** Asks for a report now, even if nothing has changed. */
   z.object({ type: z.literal('report') }),
   /** Replaces the applied entries with a snapshot, unless the snapshot would be larger. */
   z.object({ type: z.literal('compact') }),
-  /**
-   * Sets idle mode, which saves power by reporting rarely and optionally delaying heartbeats. Election timers stay
-   * exact.
-   */
+  /** Idle mode saves power by reporting rarely and optionally delaying heartbeats. Election timers stay exact. */
   z.object({ type: z.literal('idle'), isIdle: z.boolean(), mayDelayHeartbeats: z.boolean() }),
   /**
    * Stops all timers until `thaw`. Unlike a pause, this is not a fault: all nodes freeze together and still answer the
    * lab.
    */
   z.object({ type: z.literal('freeze') }),
-  /**
-   * Restarts the timers. Election timers are extended by `graceMs` so that the leader's first heartbeat arrives in
-   * time.
-   */
+  /** Restarts the timers, adding `graceMs` to election timers so that the leader's first heartbeat is in time. */
   z.object({ type: z.literal('thaw'), timing: timingSchema, graceMs: z.number() }),
   /** Suspends the node until `resume`. Datagrams and other messages are queued meanwhile. */
   z.object({ type: z.literal('pause') }),
