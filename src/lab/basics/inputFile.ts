@@ -5,8 +5,6 @@ import { decodeText } from '../../shared/basics/decodeText';
 import { LabError, messageOf } from '../../shared/basics/errors';
 import { checkSize, type FileKind } from '../../shared/basics/limits';
 
-/** Size of the chunks in which input files are read. */
-
 const PIECE_BYTES = 1 << 16;
 
 /**
@@ -79,7 +77,6 @@ const REASONS: Readonly<Record<string, (path: string) => string>> = {
   EACCES: (path) => `${path} cannot be read: permission denied.`,
 };
 
-/** Converts a read failure into a `bad-file` LabError with a message for the user. */
 export function unreadable(path: string, error: unknown): LabError {
   if (error instanceof LabError) return error;
   const inWords = REASONS[systemCodeOf(error)]?.(path) ?? `${path} cannot be read: ${messageOf(error)}.`;

@@ -27,9 +27,7 @@ const QUERY_TIMEOUT_MS = 10_000;
 
 let own: ProcessIdentity | undefined;
 
-/**
- * Returns this process's identity, cached after the first call. @throws the system's error, such as too many open files
- */
+/** Returns this process's identity, cached. @throws the system's error, such as too many open files */
 export async function ownIdentity(): Promise<ProcessIdentity> {
   if (own !== undefined) return own;
   const { pid } = process;

@@ -5,7 +5,6 @@ const RETRANSMISSION_MS = 200;
 /** Maximum number of consecutive losses simulated for one TCP segment. */
 const MOST_LOSSES = 8;
 
-/** Returns the extra delay of a TCP segment that is lost `losses` times, ms. */
 export function retransmissionsMs(losses: number): number {
   return RETRANSMISSION_MS * (2 ** losses - 1);
 }

@@ -7,12 +7,7 @@ export async function sleepUntil(atMs: number): Promise<void> {
   }
 }
 
-/**
- * Waits until all promises have settled.
- *
- * @returns their results, in order
- * @throws the first error in that order
- */
+/** Waits for all promises to settle and returns their results in order. @throws the first error in that order */
 export async function allEnded<T>(work: Iterable<Promise<T>>): Promise<T[]> {
   const ends = await Promise.allSettled(work);
   return ends.map((end) => {

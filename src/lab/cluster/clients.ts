@@ -10,7 +10,6 @@ import { encodeCommand, type ClientStamp, type Command } from '../../node/kv/com
 /** After this long without an answer, a client resends its command if another node is now the leader, ms. */
 const NEW_LEADER_TIMEOUT_MS = 100;
 
-/** The cluster operations that clients use. */
 export interface ClientPort {
   leader(): NodeId | null;
   /** Sends requests to a node. Returns false if the node is not running, in which case none will be answered. */
@@ -20,7 +19,6 @@ export interface ClientPort {
 
 type Unnumbered<C> = C extends Command ? Omit<C, keyof ClientStamp> : never;
 
-/** A command for a client to execute. */
 export interface Job {
   readonly content: Unnumbered<Command>;
   /** When the command was issued. Its latency counts from here, including any wait for a free client or a leader. */
@@ -30,7 +28,6 @@ export interface Job {
   readonly follower?: JobFollower;
 }
 
-/** Callbacks that track the progress of one client command. */
 export interface JobFollower {
   /** Called when the command is first sent. */
   started?(): void;
@@ -43,7 +40,6 @@ export type JobEnd =
   | ({ readonly type: 'applied'; readonly node: NodeId } & Omit<Extract<Outcome, { ok: true }>, 'ok'>)
   | { readonly type: 'refused' | 'unknown'; readonly because: 'tooLarge' | 'timeout' | 'stopped' };
 
-/** A client with a command in flight. */
 interface BusyClient {
   readonly job: Job;
   readonly clientId: number;
@@ -165,7 +161,6 @@ export class Clients {
     this.#send(lost, leader);
   }
 
-  /** Abandons all commands in flight. */
   stop(): void {
     for (const client of [...this.#busy.values()]) this.#giveUp(client, 'stopped');
   }

@@ -54,7 +54,6 @@ export interface ClusterOptions {
   readonly dataFolder: string;
   /** Minimum duration of a durable write, to simulate a slow disk. Defaults to no added delay. */
   readonly persist?: Distribution;
-  /** Seed of all random numbers in the nodes. */
   readonly seed: number;
   /** How often nodes report. Defaults to the UI's frame rate. */
   readonly reporting?: Reporting;
@@ -219,7 +218,6 @@ export class Cluster {
     if (this.#stopped) throw new LabError('not-running', 'The cluster has been stopped: start a new one.');
   }
 
-  /** Returns the cluster's current state for the UI. */
   snapshot(): ClusterSnapshot {
     return {
       settings: this.settings,
@@ -292,7 +290,6 @@ export class Cluster {
     }
   }
 
-  /** Sets the nodes' reporting interval. The interval also applies to nodes that restart later. */
   reportEvery(intervalMs: number): void {
     this.#nodeConfigs.reportEveryMs = intervalMs;
     for (const id of this.servers) this.members.send(id, { type: 'reportEvery', intervalMs });
@@ -435,7 +432,6 @@ export class Cluster {
     this.joinNode(node.id);
   }
 
-  /** Erases a crashed node's disk. */
   wipeDisk(id: NodeId): void {
     this.disks.wipe(id);
     this.#nodeConfigs.forgetDisk(id);

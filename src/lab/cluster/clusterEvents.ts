@@ -23,7 +23,6 @@ export interface NodeWait extends Wait {
   readonly node: NodeId | null;
 }
 
-/** The subscribers to one kind of event. */
 class Listeners<T> {
   readonly #all = new Set<(event: T) => void>();
 
@@ -94,12 +93,10 @@ export class ClusterEvents {
     return this.#clients.add(listener);
   }
 
-  /** Subscribes to all answers to clients, including refusals. */
   onAnswer(listener: (answer: Answer) => void): () => void {
     return this.#answers.add(listener);
   }
 
-  /** Subscribes to acknowledgements of client commands. */
   onAcknowledged(listener: (acknowledged: Acknowledgement) => void): () => void {
     return this.#acknowledged.add(listener);
   }

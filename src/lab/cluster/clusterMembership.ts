@@ -1,6 +1,5 @@
 import { majorityOf, nodeLetter, type NodeId, type Term } from '../../shared/basics/ids';
 
-/** A membership change, described for the cluster's event log. */
 export interface MembershipEvent {
   readonly node: NodeId;
   readonly text: string;
@@ -23,7 +22,6 @@ export class ClusterMembership {
   readonly #pending = new Map<NodeId, MembershipChange>();
   #revision = 0;
 
-  /** @param voters the cluster's initial voters */
   constructor(voters: readonly NodeId[]) {
     this.#voters = voters;
   }
@@ -33,7 +31,6 @@ export class ClusterMembership {
     return this.#voters;
   }
 
-  /** Membership changes that have begun but not completed, by node. */
   get pending(): ReadonlyMap<NodeId, MembershipChange> {
     return this.#pending;
   }

@@ -50,15 +50,11 @@ export class DiskLog {
     return this.#toldMs;
   }
 
-  /**
-   * Returns the term of the entry at `index`, or 0 if there is none or it was compacted before the lab learned its
-   * term.
-   */
+  /** Returns the entry's term, or 0 if there is no entry or it was compacted before the lab learned its term. */
   termAt(index: LogIndex): Term {
     return index > this.#lastIndex ? 0 : (runAt(this.#terms, index)?.term ?? 0);
   }
 
-  /** True if the entry at `index` is the no-op with which a leader began its term. */
   isNoOp(index: LogIndex): boolean {
     const run = index > this.#lastIndex ? undefined : runAt(this.#terms, index);
     return run?.fromIndex === index && run.hasNoOp;
@@ -110,7 +106,6 @@ export class DiskLog {
   }
 }
 
-/** Returns the run that contains `index`, by binary search. */
 function runAt<R extends Run>(runs: readonly R[], index: LogIndex): R | undefined {
   let [low, high] = [0, runs.length];
   while (low < high) {
@@ -150,7 +145,6 @@ export function agree(one: Term, other: Term): boolean {
   return one === other || one === 0 || other === 0;
 }
 
-/** The lab's record of the on-disk logs of all nodes in a cluster. */
 export class DiskLogs {
   readonly #logs = new Map<NodeId, DiskLog>();
 

@@ -9,7 +9,6 @@ import { allPaths } from '../../node/storage/paths';
 import type { Change } from './settingsChange';
 import type { Tuning } from './tuning';
 
-/** The nodes' disks: the paths of their logs and their simulated write delays. */
 export class Disks {
   readonly #folder: string;
   readonly #tuning: Pick<Tuning, 'slowdown'>;
@@ -61,7 +60,6 @@ export class Disks {
     return { text: `${who}'s disk is slow: a durable write takes ${words}`, marker: `slow disk ${who}` };
   }
 
-  /** Returns the path of a node's write-ahead log. */
   logPath(id: NodeId): string {
     return logPathIn(this.#folder, id);
   }
@@ -83,7 +81,6 @@ export class Disks {
   }
 }
 
-/** Returns the path of a node's write-ahead log in its cluster's folder. */
 export function logPathIn(folder: string, id: NodeId): string {
   return join(folder, `node-${nodeLetter(id)}.wal`);
 }

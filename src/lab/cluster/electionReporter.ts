@@ -6,11 +6,9 @@ import { duration, inSeries } from '../../shared/basics/format';
 /** An event that has not been given a sequence number yet. */
 export type NewEvent = Omit<LabEvent, 'sequence'>;
 
-/** The votes and outcome of a term that had a candidate. */
 interface Election {
   /** The voters that granted each candidate a vote, including the candidate itself and votes that never arrived. */
   readonly votes: Map<NodeId, Set<NodeId>>;
-  /** How many votes each candidate has counted. */
   readonly counted: Map<NodeId, number>;
   /** Candidates whose logs were behind a voter's. */
   readonly behind: Set<NodeId>;
@@ -37,7 +35,6 @@ interface LeaderLoss {
 
 /** Delay before a superseded term is reported as leaderless, as different nodes' reports can lag by this much, ms. */
 const RESULT_AFTER_MS = 150;
-/** Number of past terms whose elections are remembered. */
 const TERMS_KEPT = 50;
 
 /**

@@ -27,7 +27,6 @@ export class KeyedLoad {
     this.#tell = tell;
   }
 
-  /** Returns the load's next command. */
   next(issuedMs: number): Job {
     this.#count += 1;
     if (this.#count < ONE_IN || issuedMs - this.#keyedMs < EVERY_MS)

@@ -52,7 +52,6 @@ export function linksAfter(faults: LinkFaults, fault: LinkFault, servers: readon
   }
 }
 
-/** Returns the directed links that a cut or mend affects: one direction or both. */
 export function linksOf({ from, to, both }: Extract<LinkFault, { both: boolean }>): [NodeId, NodeId][] {
   const there: [NodeId, NodeId] = [from, to];
   return both ? [there, [to, from]] : [there];
@@ -77,7 +76,6 @@ export function isSeparated(faults: LinkFaults, node: NodeId, servers: readonly 
   );
 }
 
-/** A link's own conditions, if it has any. */
 export function conditionsOf(faults: LinkFaults, from: NodeId, to: NodeId): LinkConditions | undefined {
   return faults.conditions.get(key(from, to));
 }
@@ -181,10 +179,7 @@ export function withLinks(faults: LinkFaults, links: Conditions['links']): LinkF
   }, faults);
 }
 
-/**
- * Returns the rules that a node's transport applies to its outgoing links.
- * @param all the default conditions, for links without their own
- */
+/** Returns the rules for a node's outgoing links. @param all the conditions of links without their own */
 export function rulesOf(
   faults: LinkFaults,
   node: NodeId,

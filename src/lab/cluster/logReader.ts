@@ -16,9 +16,7 @@ export interface LogReaderPort extends ComposerPort {
   ask(node: NodeId, request: ReadLog): void;
 }
 
-/** A subscription to a range of the nodes' logs, active until `end` is called. */
 export interface LogWatch {
-  /** Changes the range of log entries to watch. */
   show(range: LogRange): void;
   /** Returns the logs if they have changed since the last call; otherwise null. */
   take(): LogsView | null;
@@ -106,7 +104,6 @@ class Watch implements LogWatch {
   readonly #onEnd: () => void;
   readonly #composer: LogsComposer;
   readonly #timer: NodeJS.Timeout;
-  /** Nodes with a pending log request. */
   readonly #open = new Set<NodeId>();
   #range: LogRange;
   #view: LogsView | null = null;
@@ -145,7 +142,6 @@ class Watch implements LogWatch {
     this.#onEnd();
   }
 
-  /** Requests the log of each running node that has no request pending. */
   #askAll(): void {
     for (const { id, process } of this.#port.nodes) {
       if (process === 'running' && !this.#open.has(id)) void this.#ask(id);

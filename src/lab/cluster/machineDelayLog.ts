@@ -17,17 +17,13 @@ export interface DelaySamples {
 const SLICES = 12;
 /** Number of quantiles that summarise a delay distribution. Simulations sample from these quantiles. */
 const SPREAD = 100;
-/** Minimum number of vote samples needed to report vote delays. */
 const FEWEST_VOTES = 20;
 /** Minimum number of recent write samples. With fewer, older samples are used too. */
 const FEWEST_WRITES = 20;
 /** Minimum number of samples for a 99th percentile. With fewer, it would just be the maximum. */
 const FEWEST_FOR_P99 = 100;
 
-/**
- * Extracts the delay samples from a node's report.
- * @param resumedMs when the node last resumed from a pause; votes due before then are excluded
- */
+/** @param resumedMs when the node last resumed from a pause; votes due before then are excluded */
 export function delaySamplesOf({ atMs, samples }: Telemetry, resumedMs: number): DelaySamples {
   const { roundTripMs, persistMs, requestMs, votes } = samples;
   const voteDelayMs = votes
@@ -75,7 +71,6 @@ export class MachineDelayLog {
     this.#lastingPersistMs.clear();
   }
 
-  /** True if there are enough vote samples to report vote delays. */
   knowsVotes(nowMs: number): boolean {
     return this.#voteDelayMs.count(nowMs) >= FEWEST_VOTES;
   }

@@ -9,7 +9,6 @@ export class Members {
   readonly #all: NodeHandle[] = [];
   readonly #create: (id: NodeId) => NodeHandle;
 
-  /** @param count the initial number of nodes */
   constructor(count: number, create: (id: NodeId) => NodeHandle) {
     this.#create = create;
     for (const id of serverIds(count)) this.#all.push(create(id));
@@ -43,7 +42,6 @@ export class Members {
     return found?.id ?? null;
   }
 
-  /** The highest term that a node has reported. */
   get term(): number {
     return this.all.reduce((highest, node) => Math.max(highest, node.status.currentTerm), 0);
   }

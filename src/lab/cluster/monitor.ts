@@ -8,16 +8,11 @@ import { SlidingHistogram } from './slidingHistogram';
 import { StallLog, type HeartbeatTiming } from './stallLog';
 
 const MINUTE_MS = 60_000;
-/** Length of the sliding window for commit latency. */
 const LATENCY_SPAN_MS = 5_000;
 /** Length of the sliding window for delays measured in elections. It is long because elections are rare. */
 const ELECTIONS_SPAN_MS = 60 * MINUTE_MS;
-/**
- * Warm-up period after a cluster starts. Starting processes loads the CPU and disk, so early samples are
- * unrepresentative.
- */
+/** Warm-up period. Starting processes loads the CPU and disk, so a cluster's first samples are atypical. */
 const STARTING_MS = 3_000;
-/** Length of the sliding window for commits per second. */
 const COMMITS_SPAN_MS = 2_000;
 /** Granularity of the reported time over which stalls were observed; see `MeasuredDelays.stallsObservedMs`. */
 const STALLS_STEP_MS = 5_000;

@@ -12,7 +12,6 @@ import type { Tuning } from './tuning';
 /** Delay between sending a change and its taking effect, long enough for every node to receive it, ms. */
 export const LEAD_MS = 8;
 
-/** Holds a cluster's link faults and sends the resulting link rules to its nodes. */
 export class Network {
   readonly #servers: () => readonly NodeId[];
   readonly #tuning: Pick<Tuning, 'settings' | 'placesById' | 'slowdown'>;
@@ -40,7 +39,6 @@ export class Network {
     return [...linkDelays(this.#tuning.settings), ...own].map((delay) => this.#slowed(delay));
   }
 
-  /** The rules for a node's outgoing links. */
   rules(node: NodeId): LinkRule[] {
     const all = { ...settingsById(this.#tuning), lossBursts: this.#lossBursts };
     return rulesOf(this.#faults, node, this.#servers(), all).map((rule) => ({

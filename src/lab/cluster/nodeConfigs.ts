@@ -24,7 +24,6 @@ interface ConfiguredCluster {
 }
 
 export interface NodeConfigOptions {
-  /** Seed of all random numbers in the nodes. */
   readonly seed: number;
   readonly reporting: Reporting;
 }
@@ -32,7 +31,6 @@ export interface NodeConfigOptions {
 /** The last cluster ID issued. IDs are consecutive, hence unique, because a shared process routes datagrams by them. */
 let lastClusterId = randomBytes(4).readUInt32BE();
 
-/** Builds the start-up configuration of each node in a cluster. */
 export class NodeConfigs {
   /** Overrides the reporting interval of `NodeConfigOptions.reporting`, ms. Null if there is no override. */
   reportEveryMs: number | null = null;
@@ -48,7 +46,6 @@ export class NodeConfigs {
     this.#options = options;
   }
 
-  /** The configuration for a node's next process. */
   config({ id, starts, port }: NodeHandle): NodeConfig {
     const { tuning, disks, network, traceEvery } = this.#cluster;
     const { durability } = this.#cluster.settings;
@@ -70,7 +67,6 @@ export class NodeConfigs {
     };
   }
 
-  /** Call when the node's disk is erased. */
   forgetDisk(id: NodeId): void {
     this.#voters.delete(id);
   }

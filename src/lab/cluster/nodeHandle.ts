@@ -12,13 +12,11 @@ import type { Dropped, DropPlan } from '../../shared/cluster/control/hosted';
 /** A summary of the state that a node recovered from disk at start-up. */
 export type Recovered = Extract<ToLab, { type: 'listening' }>['recovered'];
 
-/** Receives what nodes report. */
 export interface NodeListener {
   telemetry(node: NodeHandle, message: Telemetry): void;
   /** Called with the entries that a node has written and applied. */
   logged(report: LogReport): void;
   answered(node: NodeHandle, answers: readonly Answer[], atMs?: number): void;
-  /** Called with a node's answer to a `readLog` request. */
   logRead(answer: LogAnswer): void;
   /** Called when a node's process exits without being killed by the lab. */
   died(node: NodeHandle, why: string): void;
@@ -53,7 +51,6 @@ export class NodeHandle {
   #port: number | null = null;
   #status = INITIAL_STATUS;
   #rssBytes: number | null = null;
-  /** Number of times the node has been started. */
   #starts = 0;
   #resumedMs = -Infinity;
 
@@ -67,7 +64,6 @@ export class NodeHandle {
     return this.#process;
   }
 
-  /** True if the node has been removed from the cluster. A removed node has no process. */
   get isRemoved(): boolean {
     return this.#isRemoved;
   }
@@ -177,9 +173,7 @@ export class NodeHandle {
     this.#current?.send(message);
   }
 
-  /**
-   * Kills the node with SIGKILL. The signal is sent synchronously; the promise resolves when the process has exited.
-   */
+  /** Sends SIGKILL to the node synchronously. Resolves when the process has exited. */
   async kill(): Promise<void> {
     this.#crashed();
     await this.#current?.kill();
@@ -222,9 +216,7 @@ export class NodeHandle {
     );
   }
 
-  /**
-   * Handles a node's report. If the process has since been killed, its events are forwarded but its status is ignored.
-   */
+  /** Handles a report. If the process has since been killed, its events are forwarded but its status is ignored. */
   #telemetry(life: NodeProcess, message: Telemetry): void {
     if (life === this.#current && this.#process !== 'crashed') {
       this.reportedMs = message.atMs;

@@ -15,7 +15,6 @@ import type { Dropped, DropPlan } from '../../shared/cluster/control/hosted';
 
 type Listening = Extract<ToLab, { type: 'listening' }>;
 
-/** Receives what a node reports. */
 export interface NodeProcessListener {
   telemetry(message: Telemetry): void;
   answered(answers: readonly Answer[], atMs?: number): void;
@@ -37,7 +36,6 @@ export class NodeProcess {
   #onListening: ((message: Listening) => void) | null = null;
   readonly #onExit: (() => void)[] = [];
 
-  /** Resolves when the process has ended. */
   readonly exited: Promise<void>;
   /** Resolves when the process is ready to receive its configuration, or has exited. */
   readonly ready: Promise<void>;

@@ -34,7 +34,6 @@ interface ReportingCluster {
   readonly workload: Workload;
 }
 
-/** Routes the nodes' reports to the parts of their cluster. */
 export class NodeReports implements NodeListener {
   /** Delay samples reported before this time are discarded, as they may span a suspension or freeze, monotonic ms. */
   delaysFromMs = -Infinity;

@@ -2,10 +2,7 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { LabError } from '../../shared/basics/errors';
 import type { MeasuredSystem } from '../../shared/cluster/wantedCluster';
 
-/**
- * Returns why external systems' nodes cannot be paused on this platform, or null if they can. Built-in nodes always
- * can.
- */
+/** Returns why external systems' nodes cannot be paused here, or null if they can. Built-in nodes always can. */
 export function pauseUnavailable(platform: NodeJS.Platform = process.platform): string | null {
   return platform === 'win32' ? 'Only built-in nodes can be paused on Windows, which has no SIGSTOP.' : null;
 }

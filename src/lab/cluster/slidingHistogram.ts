@@ -14,10 +14,7 @@ export class SlidingHistogram {
   readonly #sliceMs: number;
   readonly #slices: { slice: number; n: number; counts: Uint32Array }[];
 
-  /**
-   * @param spanMs length of the sliding window
-   * @param slices number of time slices in the window; values expire one slice at a time
-   */
+  /** @param slices number of time slices in the sliding window; values expire one slice at a time */
   constructor(spanMs: number, slices: number) {
     this.#sliceMs = spanMs / slices;
     this.#slices = Array.from({ length: slices }, () => ({
@@ -48,7 +45,6 @@ export class SlidingHistogram {
     }
   }
 
-  /** Returns the number of values in the sliding window. */
   count(nowMs: number): number {
     return this.#live(nowMs).reduce((sum, kept) => sum + kept.n, 0);
   }

@@ -21,9 +21,7 @@ export function slowedRange({ minMs, maxMs }: TimeoutRange, times: number): Time
   return { minMs: slowed(minMs), maxMs: slowed(maxMs) };
 }
 
-/**
- * Limits the wanted slowdown factor so that the longest timeout stays within the allowed maximum. Returns at least 1.
- */
+/** Limits the slowdown so that the longest timeout stays within the allowed maximum. Returns at least 1. */
 export function possibleSlowdown(wanted: number, longestTimeoutMs: number): number {
   return Math.max(1, Math.min(wanted, Math.floor(MAX_TIMEOUT_MS / longestTimeoutMs)));
 }

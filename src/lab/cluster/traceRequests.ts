@@ -1,4 +1,3 @@
-/** A request to trace messages. */
 export interface TraceRequest {
   /** Changes the requested sampling to one in `every` messages; 0 requests no tracing. */
   change(every: number): void;
@@ -17,7 +16,6 @@ export class TraceRequests {
   readonly #requests = new Set<Request>();
   #every = 0;
 
-  /** @param onChange called whenever the effective sampling interval changes */
   constructor(onChange: (every: number) => void) {
     this.#onChange = onChange;
   }

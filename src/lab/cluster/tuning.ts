@@ -92,9 +92,7 @@ export class Tuning {
     return this.#timersHeld ? withTimersHeld(timing) : timing;
   }
 
-  /**
-   * True if election timers are effectively off: nodes use the longest allowed timeout instead of the configured one.
-   */
+  /** True if election timers are effectively off because nodes use the longest allowed timeout. */
   get timersHeld(): boolean {
     return this.#timersHeld;
   }

@@ -48,7 +48,6 @@ export class Workload {
   readonly #clients: Clients;
   readonly #load: KeyedLoad;
   readonly #random: Random;
-  /** Commands waiting for a free client or a leader, oldest first. */
   readonly #waiting: Job[] = [];
   /** The current leader and when the clients first learned of it, or null if there is no leader. */
   #served: { readonly leader: NodeId; readonly sinceMs: number } | null = null;
@@ -99,7 +98,6 @@ export class Workload {
     this.#attend();
   }
 
-  /** Returns a unique client name for a user's command. */
   newClient(): string {
     this.#people += 1;
     return `client ${this.#people}`;
@@ -142,7 +140,6 @@ export class Workload {
     this.#attend();
   }
 
-  /** Stops sending commands until `thaw` is called. */
   freeze(): void {
     this.#isFrozen = true;
     this.#cancelTurn?.();
@@ -165,7 +162,6 @@ export class Workload {
     this.#waiting.length = 0;
   }
 
-  /** Schedules the timer that issues and retries commands, unless there is nothing to do. */
   #attend(): void {
     const isIdle = this.#clients.areIdle && this.#waiting.length === 0 && !this.#asked.clients;
     if (this.#isFrozen || (this.#dueMs === Infinity && isIdle)) return;
@@ -202,7 +198,6 @@ export class Workload {
     this.#attend();
   }
 
-  /** Queues the open-loop commands that have become due. */
   #issueOpen(nowMs: number): void {
     while (this.#dueMs <= nowMs) {
       if (this.#waiting.length < MAX_WAITING) this.#waiting.push(this.#load.next(this.#dueMs));
@@ -217,7 +212,6 @@ export class Workload {
     else this.#dueMs += betweenMs(clientLoadPerSecond, arrivals === 'poisson' ? this.#random : null);
   }
 
-  /** Queues a command for each idle client of a closed-loop load. */
   #issueClosed(): void {
     const free = (this.#asked.clients ?? 0) - this.#clients.busy - this.#waiting.length;
     if (free <= 0) return;

@@ -80,7 +80,6 @@ function signed(value: number, unit: (size: number) => string): string {
   return `${value < 0 ? '−' : '+'}${unit(Math.abs(value))}`;
 }
 
-/** Formats a difference between two proportions in percentage points. */
 function points(share: number): string {
   return `${percent(share).slice(0, -1)} percentage points`;
 }

@@ -111,7 +111,6 @@ export async function perform(cluster: Cluster, action: Action): Promise<void> {
   }
 }
 
-/** Returns a view of the cluster's current state for checking whether a fault is possible. */
 export function ruledCluster({ servers, members, membership, network }: Cluster): RuledCluster {
   return {
     servers,

@@ -38,7 +38,6 @@ export async function heal(cluster: Cluster): Promise<void> {
   });
 }
 
-/** Returns all links to an earlier state. */
 export async function putBackLinks(cluster: Cluster, faults: LinkFaults): Promise<void> {
   await changeLinks(cluster, faults, {
     node: null,

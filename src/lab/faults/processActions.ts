@@ -93,7 +93,6 @@ export async function wipe(cluster: Cluster, id: NodeId): Promise<void> {
   await restart(cluster, id);
 }
 
-/** Crashes several nodes at the same moment. Resolves when their processes have ended. */
 export async function crashTogether(cluster: Cluster, ids: readonly NodeId[]): Promise<void> {
   const atMs = monotonicMs();
   const gone = ids.map((id) => cluster.members.require(id).kill());
@@ -111,9 +110,7 @@ export async function crashTogether(cluster: Cluster, ids: readonly NodeId[]): P
 
 /** Restarted nodes that have read their logs and are waiting for a signal to start simultaneously. */
 export interface RecoveredNodes {
-  /** The highest term that any of the recovered nodes read from disk. */
   readonly term: number;
-  /** Starts all the recovered nodes simultaneously and reports the event. */
   start(): void;
   /** Starts any recovered nodes that are still waiting. Always call it for cleanup, in case `start` was not called. */
   release(): void;

@@ -10,7 +10,6 @@ export type ResolvedFault =
 
 /** The nodes that the symbolic targets of a fault schedule refer to. A field is null if there is no such node. */
 export interface Leaders {
-  /** The current leader, or null if there is none. */
   readonly leader: NodeId | null;
   /** The leader at the start of the trial, or null if there was none. */
   readonly oldLeader: NodeId | null;

@@ -10,8 +10,6 @@ import type { Cluster } from '../cluster/cluster';
 import { LEAD_MS } from '../cluster/network';
 import type { Change } from '../cluster/settingsChange';
 
-/** Runtime changes to a cluster that the cluster settings do not cover. */
-
 /** Overrides one node's election timeout range, or clears the override if null. Resolves once it has taken effect. */
 export async function setOwnRange(cluster: Cluster, id: NodeId, range: TimeoutRange | null): Promise<void> {
   await sendTiming(cluster, [id], id, cluster.tuning.setOwnRange(id, range));

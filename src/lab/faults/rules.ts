@@ -12,7 +12,6 @@ import { NOBODY_LEADS } from '../cluster/sendCommand';
 
 /** Decides whether a fault is possible. Real nodes, simulated trials and scenarios all follow these rules. */
 
-/** The state of a real or simulated cluster that determines whether a fault is possible. */
 export interface RuledCluster {
   /** Ids of the cluster's servers in ascending order, excluding removed servers. */
   readonly servers: readonly NodeId[];
@@ -125,7 +124,6 @@ export function whyImpossible(action: RuledAction, cluster: RuledCluster): Verdi
   }
 }
 
-/** @throws ImpossibleFault if the action is impossible in the cluster's current state */
 export function requirePossible(action: RuledAction, cluster: RuledCluster): void {
   const impossible = whyImpossible(action, cluster);
   if (impossible !== null) throw impossible;
