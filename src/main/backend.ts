@@ -78,7 +78,6 @@ export interface LabOptions {
   readonly programs?: ProgramStorage;
 }
 
-/** Creates the lab backend that runs nodes as real processes and stores runs on disk. */
 export function labBackend({
   host,
   spawner: forking,

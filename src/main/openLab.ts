@@ -4,7 +4,6 @@ import { labBackend, type LabOptions } from './backend';
 import { TOOLS } from './toolList';
 
 export interface HostOptions extends LabOptions {
-  /** Folder of the bundled scenarios. */
   readonly scenariosFolder: string;
 }
 

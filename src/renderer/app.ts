@@ -11,7 +11,6 @@ import type { Connect } from './state/cluster/connection';
 import { useLabStore } from './state/cluster/labStore';
 import { reportVisibility } from './state/cluster/visibility';
 
-/** Creates the UI's Vue app and connects it to the lab server through `connect`. */
 export function createLabWindow(connect: Connect): VueApp {
   const pinia = createPinia();
   const app = createApp(App);

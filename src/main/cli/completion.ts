@@ -5,7 +5,6 @@ import { print } from '../../terminal/io/output';
 import type { Command } from '../../terminal/commandLine/command';
 import { findFlag, typedName } from '../../terminal/commandLine/words';
 
-/** A shell completion candidate and its description. */
 type Candidate = readonly [word: string, about: string];
 
 /**
@@ -35,7 +34,6 @@ end
 complete -c raft-lab -f -a '(__raft_lab)'`,
 };
 
-/** Text printed by `raft-lab help completion`. */
 export const COMPLETION_HELP = `Enables tab completion of commands and flags.
 
 Add this to your shell's startup file:

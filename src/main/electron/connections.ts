@@ -23,7 +23,6 @@ export function setupConnections(lab: HostedLab, origin: string): Promise<void> 
   return connected;
 }
 
-/** Whether the IPC message came from a main frame that shows the app's own origin. */
 function isOurWindow({ senderFrame }: IpcMainEvent, origin: string): boolean {
   return senderFrame !== null && senderFrame.parent === null && senderFrame.origin === origin;
 }

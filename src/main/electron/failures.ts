@@ -18,7 +18,6 @@ export function onUnhandledFailure(listener: (error: unknown) => void): void {
   });
 }
 
-/** Logs failures of the desktop app and shows them in a dialog. */
 export class FailureReporter {
   #phase: 'launching' | 'running' | 'exiting' = 'launching';
   /** Suppresses error dialogs on quit: a logout kills the renderer and the nodes, and a dialog would block it. */

@@ -5,11 +5,7 @@ import { AppLog } from './appLog';
 import { FailureReporter, onUnhandledFailure } from './failures';
 import { setupLifecycle } from './lifecycle';
 
-/**
- * Starts the desktop app. Never rejects: failures are logged and shown.
- *
- * @param out path of the build output folder
- */
+/** Starts the desktop app from the build output folder `out`. Never rejects: failures are logged and shown. */
 export async function launch(out: string): Promise<void> {
   const userData = app.getPath('userData');
   const log = new AppLog(join(userData, 'raft-lab.log'));

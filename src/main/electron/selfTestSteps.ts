@@ -113,7 +113,6 @@ async function measureAndExport(client: LabClient, { webContents }: BrowserWindo
   return { maxTimerLateMs };
 }
 
-/** A connection to the lab that keeps the latest state from its frames. */
 class LabClient {
   readonly api: LabApi;
   cluster: ClusterSnapshot | null = null;

@@ -1,7 +1,6 @@
 import { createHash, randomBytes, timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 
-/** The parts of an HTTP request that access control examines. */
 export type GuardedRequest = Pick<IncomingMessage, 'url' | 'headers'>;
 
 const HTTP_PORT = 80;

@@ -3,10 +3,8 @@ import { useToastStore } from '../state/view/toastStore';
 
 /** A user action, shared by buttons, menus, keyboard shortcuts and the command palette. */
 export interface LabAction {
-  /** The action's key in the record that `useActions` returns. */
   readonly id: string;
   readonly title: string;
-  /** Description of the action's effect, shown to the user. */
   readonly about: string;
   readonly group: 'Faults' | 'Measure' | 'View';
   /** Keyboard shortcuts: single keys, or prefixed with `mod+` for ⌘ or Ctrl. The first one is displayed. */

@@ -4,7 +4,6 @@ import { useScenarioStore } from '../state/scenario/scenarioStore';
 import { useViewStore } from '../state/view/viewStore';
 import type { LabAction } from './action';
 
-/** Returns the actions of the log panel, which shows the running cluster's Raft logs. */
 export function logActions() {
   const view = useViewStore();
   const logs = useLogsStore();

@@ -25,7 +25,6 @@ import { useCurveStore } from '../state/subject/curveStore';
 import { useSubjectStore } from '../state/subject/subjectStore';
 import type { LabAction } from './action';
 
-/** Returns the actions for measurements, sweeps, exports and timelines. */
 export function measurementActions() {
   const view = useViewStore();
   const measurement = useMeasurementStore();

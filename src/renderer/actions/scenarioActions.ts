@@ -4,7 +4,6 @@ import { useScenarioStore } from '../state/scenario/scenarioStore';
 import { useViewStore } from '../state/view/viewStore';
 import type { LabAction } from './action';
 
-/** Returns the actions that step through the open lesson or scenario. */
 export function scenarioActions() {
   const view = useViewStore();
   const scenarios = useScenarioStore();

@@ -5,7 +5,6 @@ export type KeyMeaning =
   | { readonly kind: 'selectNode'; readonly node: number }
   | { readonly kind: 'letGo' };
 
-/** The properties of a keyboard event that determine which shortcut it triggers. */
 export interface KeyPress {
   readonly key: string;
   readonly mod: boolean;
@@ -30,7 +29,6 @@ export function meaningOf(press: KeyPress, actions: readonly LabAction[]): KeyMe
   return key === 'escape' ? { kind: 'letGo' } : null;
 }
 
-/** Converts a DOM keyboard event to a `KeyPress`. */
 export function pressOf(event: KeyboardEvent): KeyPress {
   const target = event.target instanceof Element ? event.target : null;
   const isText = target?.closest(

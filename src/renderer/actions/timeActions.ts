@@ -18,7 +18,6 @@ import { useTimelineStore } from '../state/timeline/timelineStore';
 import type { LabAction } from './action';
 import { useSplitVoteStore } from './splitVoteStore';
 
-/** Returns the actions for slow motion, pausing the view, and stepping through or replaying history. */
 export function timeActions() {
   const lab = useLabStore();
   const moment = useMomentStore();

@@ -14,7 +14,6 @@ export type ActionId =
   | keyof ReturnType<typeof logActions>
   | keyof ReturnType<typeof viewActions>;
 
-/** Returns all user actions by ID, for buttons, menus, keyboard shortcuts and the command palette. */
 export function useActions(): Readonly<Record<ActionId, LabAction>> {
   return {
     ...faultActions(),

@@ -8,7 +8,6 @@ export interface Drawing {
 }
 
 export interface LoopReadings {
-  /** Frames in the last second. */
   readonly fps: number;
   /** 95th percentile of the time spent drawing in a frame, ms, over the last few seconds; null at first. */
   readonly drawP95Ms: number | null;

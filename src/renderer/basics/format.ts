@@ -7,7 +7,6 @@ export function timeOfDay(wallMs: number): string {
   return `${two(date.getHours())}:${two(date.getMinutes())}:${two(date.getSeconds())}.${String(date.getMilliseconds()).padStart(3, '0')}`;
 }
 
-/** Formats a number as an English ordinal: "2nd", "3rd", "14th". */
 export function ordinal(n: number): string {
   const teens = n % 100 >= 11 && n % 100 <= 13;
   const ending = teens ? 'th' : (['th', 'st', 'nd', 'rd'][n % 10] ?? 'th');
@@ -37,7 +36,6 @@ export function shortNames(names: readonly string[]): string[] {
     .map((name) => (name.length > LONGEST_NAME ? `…${name.slice(1 - LONGEST_NAME)}` : name));
 }
 
-/** Formats an election timeout range: "150–300 ms". */
 export function rangeInWords(range: {
   readonly electionTimeoutMinMs: number;
   readonly electionTimeoutMaxMs: number;

@@ -16,7 +16,6 @@ import { matching } from './matching';
 import { useViewStore } from '../state/view/viewStore';
 import DialogFrame from '../widgets/ui/DialogFrame.vue';
 
-/** Command palette: finds any action by name and runs it. */
 const view = useViewStore();
 const actions = Object.values(useActions()).filter((action) => action.id !== 'commandPalette');
 const wanted = ref('');

@@ -2,7 +2,6 @@
 import { timeOfDay, UNKNOWN } from '../basics/format';
 import { useLabStore } from '../state/cluster/labStore';
 
-/** Shows an event's timestamp as the wall-clock time of day. */
 const props = defineProps<{ atMs: number }>();
 
 const wall = useLabStore().buffers.clock.wallTime(props.atMs);

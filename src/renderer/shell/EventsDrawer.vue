@@ -10,7 +10,6 @@ import EventTime from './EventTime.vue';
 import { useViewStore } from '../state/view/viewStore';
 import UiButton from '../widgets/ui/UiButton.vue';
 
-/** Drawer with the most recent lab events, oldest first. */
 const lab = useLabStore();
 const view = useViewStore();
 const list = useTemplateRef<HTMLOListElement>('list');

@@ -5,7 +5,6 @@ import UiDialog from '../widgets/ui/UiDialog.vue';
 import { PLACE_KEYS } from './placeKeys';
 import { useViewStore } from '../state/view/viewStore';
 
-/** Dialog that lists all keyboard shortcuts. */
 const view = useViewStore();
 const actions = Object.values(useActions()).filter((action) => action.keys.length > 0);
 const GROUPS = ['Faults', 'Measure', 'View'] as const satisfies readonly LabAction['group'][];

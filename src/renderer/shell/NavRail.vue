@@ -7,7 +7,6 @@ import UiMenu from '../widgets/ui/UiMenu.vue';
 import { SCREENS } from './screens';
 import { SCREEN_NAMES, THEMES, useViewStore } from '../state/view/viewStore';
 
-/** Navigation rail with a button per screen and a menu for help and the theme. */
 const view = useViewStore();
 const actions = useActions();
 

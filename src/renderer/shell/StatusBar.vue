@@ -11,7 +11,6 @@ import { useViewStore } from '../state/view/viewStore';
 import PopoverButton from '../widgets/ui/PopoverButton.vue';
 import WindowDetails from './WindowDetails.vue';
 
-/** Status bar: the latest event, the safety checks, and a popover with timer lateness and window details. */
 const lab = useLabStore();
 const measurement = useMeasurementStore();
 const view = useViewStore();

@@ -14,7 +14,6 @@ import FaultsMenu from './FaultsMenu.vue';
 import LeaderChip from './LeaderChip.vue';
 import { SCREENS } from './screens';
 
-/** Top bar: the live cluster's status and main actions or, on other screens, the screen's name and Export. */
 const lab = useLabStore();
 const view = useViewStore();
 const measurement = useMeasurementStore();

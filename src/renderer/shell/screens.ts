@@ -10,7 +10,6 @@ import RunsView from '../screens/runs/RunsView.vue';
 import type { Screen } from '../state/view/viewStore';
 
 export interface ScreenEntry {
-  /** Short name of the screen, shown in the navigation rail or the top bar. */
   readonly name: string;
   readonly icon: Component;
   readonly view: Component;

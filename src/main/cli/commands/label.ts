@@ -40,11 +40,7 @@ export const label = command({
   },
 });
 
-/**
- * Converts the flags of `label` to a label change.
- *
- * @throws LabError `bad-argument` if the flags are invalid, conflict, or change nothing
- */
+/** @throws LabError `bad-argument` if the flags are invalid, conflict, or change nothing */
 function changeOf({ name, tags, note, pin, unpin }: Values<typeof FLAGS>): LabelChange {
   if (pin && unpin) throw new LabError('bad-argument', '--pin and --unpin cannot be used together.');
   const change = checked(labelChangeSchema, {

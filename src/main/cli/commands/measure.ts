@@ -28,7 +28,6 @@ import { EXIT_FAILED, note, print, type CliContext } from '../../../terminal/io/
 import { ProgressDisplay } from '../../../terminal/io/progress';
 import { hasClients, mostPerSecond } from '../../../shared/cluster/load';
 
-/** Flags shared by the commands that measure one experiment: binary, pass criteria and output. */
 export const RESULT_FLAGS = { binary, target, failIf, out: out(), json };
 
 export const measure = command({

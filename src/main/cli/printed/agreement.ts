@@ -5,7 +5,6 @@ import {
   type RunAgreement,
 } from '../../../shared/predict/agreement';
 
-/** Returns the value of the `agreement` key in a run's JSON summary. */
 export function agreementAsJson(agreement: RunAgreement): object {
   const { all, clean, machine, predicted } = agreement;
   const { elections, splitVoteRate, downtimeMs } = predicted;

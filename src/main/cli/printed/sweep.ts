@@ -96,7 +96,6 @@ function lineOf(sweep: Sweep, cell: SweepCell): string {
   return [`${where}  trials ${summary.trials}`, ...counted, ...readings].join('  ');
 }
 
-/** Formats a sweep's results as tables for a terminal that is `columns` wide. */
 export function sweepAsMap(data: SweepData, folder: string, columns: number): string {
   const { sweep, cells, trialsDone, machines = [] } = data;
   const [rows, ...others] = sweep.axes;

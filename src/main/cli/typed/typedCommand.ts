@@ -3,7 +3,6 @@ import { LabError } from '../../../shared/basics/errors';
 import { MAX_NODES, nodeLetter, serverIds, type NodeId } from '../../../shared/basics/ids';
 import { didYouMean } from '../../../terminal/commandLine/nearest';
 
-/** A parsed command that the user typed while a cluster is running. */
 export type TypedCommand =
   | { readonly type: 'client'; readonly command: ClientCommand }
   | { readonly type: 'logs'; readonly fromIndex: number | null }

@@ -8,7 +8,6 @@ import BlockValue from '../../widgets/blocks/BlockValue.vue';
 import LiveButtons from './LiveButtons.vue';
 import LiveCheck from './LiveCheck.vue';
 
-/** The recommended setting, its result for each goal, and the reasons. */
 defineProps<{ advice: Advice }>();
 const advisor = useAdvisorStore();
 

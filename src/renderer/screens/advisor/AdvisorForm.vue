@@ -7,7 +7,6 @@ import EnvironmentFields from './EnvironmentFields.vue';
 import GoalFields from './GoalFields.vue';
 import SystemFields from './SystemFields.vue';
 
-/** Form for the advisor's goals and environment. Every change requests new advice. */
 const advisor = useAdvisorStore();
 </script>
 

@@ -5,7 +5,6 @@ import { DEFAULT_TIMEOUTS, type Timeouts } from '../../../shared/predict/advice'
 import type { EnvironmentForm } from '../../state/advisor/environment';
 import NumberField from '../../widgets/ui/NumberField.vue';
 
-/** Form fields for the current timeouts of the user's own Raft implementation. */
 const form = defineModel<EnvironmentForm>({ required: true });
 const current = computed(() => form.value.current ?? DEFAULT_TIMEOUTS);
 

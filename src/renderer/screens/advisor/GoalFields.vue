@@ -3,7 +3,6 @@ import { computed } from 'vue';
 import type { AdviceGoal, FailoverGoal } from '../../../shared/predict/advice';
 import NumberField from '../../widgets/ui/NumberField.vue';
 
-/** Form fields for the goals that the recommended timeouts must meet. */
 const goal = defineModel<AdviceGoal>({ required: true });
 const stated = defineModel<FailoverGoal[]>('stated', { required: true });
 

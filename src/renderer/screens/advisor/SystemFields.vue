@@ -7,7 +7,6 @@ import { SYSTEM_CHOICES, useAdvisorStore } from '../../state/advisor/advisorStor
 import NumberField from '../../widgets/ui/NumberField.vue';
 import SelectField from '../../widgets/ui/SelectField.vue';
 
-/** Form fields for the user's Raft system, its current configuration and its observed election rate. */
 const advisor = useAdvisorStore();
 const id = useId();
 const system = computed(() => advisor.request.system);

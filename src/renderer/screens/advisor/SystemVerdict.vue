@@ -17,7 +17,6 @@ import LiveButtons from './LiveButtons.vue';
 import LiveCheck from './LiveCheck.vue';
 import MeasureMembers from './MeasureMembers.vue';
 
-/** The verdict for one system, then the evidence and the rollout. */
 const props = defineProps<{ advice: SystemAdvice }>();
 const advisor = useAdvisorStore();
 

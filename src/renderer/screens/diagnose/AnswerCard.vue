@@ -7,7 +7,6 @@ import type { Diagnosis } from '../../../shared/diagnosis/diagnosis';
 import { coverageInWords, headlineOf, systemInWords, timeInWords } from '../../../shared/diagnosis/words';
 import BlockList from '../../widgets/blocks/BlockList.vue';
 
-/** Summary card of a log diagnosis: the headline, the period covered, and caveats. */
 const props = defineProps<{ diagnosis: Diagnosis }>();
 
 const basis = computed(() => {

@@ -10,7 +10,6 @@ import { chosenFiles } from '../../state/diagnosis/logFiles';
 import PasteDialog from './PasteDialog.vue';
 import UiButton from '../../widgets/ui/UiButton.vue';
 
-/** List of the files being diagnosed, with how each was used, and buttons to add more. */
 const store = useDiagnosisStore();
 const filePicker = useTemplateRef<HTMLInputElement>('filePicker');
 const folderPicker = useTemplateRef<HTMLInputElement>('folderPicker');

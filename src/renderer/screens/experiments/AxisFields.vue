@@ -8,7 +8,6 @@ import UiButton from '../../widgets/ui/UiButton.vue';
 import UiTip from '../../widgets/ui/UiTip.vue';
 import type { AxisDraft, AxisReading } from '../../state/experiments/draft';
 
-/** Fields for one sweep axis: the parameter, and its list or range of values, parsed as the user types. */
 const props = defineProps<{
   axis: AxisDraft;
   reading: AxisReading;

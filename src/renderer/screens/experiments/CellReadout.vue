@@ -13,7 +13,6 @@ import { settingsOf, type AxisLook } from '../../../shared/sweep/readings';
 import { useSweepStore } from '../../state/experiments/sweepStore';
 import type { SweepView } from '../../state/experiments/sweepView';
 
-/** Panel with the results of the hovered or selected sweep cell. */
 const props = defineProps<{
   view: SweepView;
   axes: readonly AxisLook[];

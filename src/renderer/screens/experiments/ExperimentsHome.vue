@@ -6,7 +6,6 @@ import SweepList from './SweepList.vue';
 import SweepQueue from './SweepQueue.vue';
 import { useSweepStore } from '../../state/experiments/sweepStore';
 
-/** Start page of the Experiments screen: preset sweeps, the custom sweep form and saved sweeps. */
 const sweeps = useSweepStore();
 </script>
 

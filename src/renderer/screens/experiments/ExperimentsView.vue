@@ -6,7 +6,6 @@ import SweepCellView from './SweepCellView.vue';
 import SweepResult from './SweepResult.vue';
 import { useSweepStore } from '../../state/experiments/sweepStore';
 
-/** Experiments screen: shows the start page, an open sweep, or one cell of that sweep. */
 const sweeps = useSweepStore();
 
 const lab = useLabStore();

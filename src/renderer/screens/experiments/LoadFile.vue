@@ -7,7 +7,6 @@ import { useToastStore } from '../../state/view/toastStore';
 import UiButton from '../../widgets/ui/UiButton.vue';
 import { useDraftStore } from '../../state/experiments/draftStore';
 
-/** Button that loads a sweep file or an experiment file into the sweep form. */
 const form = useDraftStore();
 const toasts = useToastStore();
 const input = useTemplateRef<HTMLInputElement>('input');

@@ -10,7 +10,6 @@ import type { Metric, MetricId } from '../../../shared/results/metrics';
 import type { AxisLook } from '../../../shared/sweep/readings';
 import { THRESHOLDS, thresholdUnit, type Thresholds } from '../../../shared/sweep/thresholds';
 
-/** Controls of a sweep's heatmap: the metric shown, the axis arrangement and the acceptable-rate threshold. */
 const props = defineProps<{
   axes: readonly AxisLook[];
   metrics: readonly Metric[];

@@ -26,7 +26,6 @@ import SweepProgressBar from './SweepProgressBar.vue';
 import { useSweepStore } from '../../state/experiments/sweepStore';
 import type { SweepView } from '../../state/experiments/sweepView';
 
-/** Header of the open sweep: name, progress and action buttons. */
 const props = defineProps<{ view: SweepView; chart: Chart<Figure> }>();
 
 const sweeps = useSweepStore();

@@ -6,7 +6,6 @@ import SweepProgressBar from './SweepProgressBar.vue';
 import { useSweepStore } from '../../state/experiments/sweepStore';
 import type { SweepView } from '../../state/experiments/sweepView';
 
-/** Card with the name, progress and Stop button of a sweep that is running in the background. */
 defineProps<{ view: SweepView }>();
 const sweeps = useSweepStore();
 const actions = useActions();

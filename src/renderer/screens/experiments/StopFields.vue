@@ -8,7 +8,6 @@ import SelectField from '../../widgets/ui/SelectField.vue';
 import SegmentedField from '../../widgets/ui/SegmentedField.vue';
 import type { StopDraft } from '../../state/experiments/draft';
 
-/** Fields for a sweep's stopping rule: a fixed number of trials per cell, or a target precision. */
 const props = defineProps<{
   stop: StopDraft;
   /** Reason why a target precision cannot be chosen, or null if it can. */

@@ -31,7 +31,6 @@ import {
   withFlushes,
 } from '../../../shared/experiment/chargedWrites';
 
-/** Form that edits and starts a custom sweep. */
 const form = useDraftStore();
 const sweeps = useSweepStore();
 const lab = useLabStore();

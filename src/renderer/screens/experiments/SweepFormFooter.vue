@@ -11,7 +11,6 @@ import LoadFile from './LoadFile.vue';
 import SweepFileDialog from './SweepFileDialog.vue';
 import { useSweepStore } from '../../state/experiments/sweepStore';
 
-/** Footer of the sweep form: size, estimated duration, file buttons and the submit button. */
 const form = useDraftStore();
 const sweeps = useSweepStore();
 defineProps<{

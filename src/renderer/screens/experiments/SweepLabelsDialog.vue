@@ -4,7 +4,6 @@ import LabelFields from '../../widgets/labels/LabelFields.vue';
 import UiDialog from '../../widgets/ui/UiDialog.vue';
 import { useSweepStore } from '../../state/experiments/sweepStore';
 
-/** Shows and edits a sweep's name, tags and note. */
 defineProps<{ info: SweepInfo }>();
 const open = defineModel<boolean>('open', { required: true });
 const sweeps = useSweepStore();

@@ -157,7 +157,6 @@ tbody th,
   width: 40%;
 }
 
-/* Hide the engine column in a narrow list. */
 @container sweeps (width < 640px) {
   .engine {
     display: none;

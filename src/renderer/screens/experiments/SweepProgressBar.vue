@@ -4,7 +4,6 @@ import { count, timeLeft } from '../../basics/format';
 import ProgressLine from '../../widgets/ui/ProgressLine.vue';
 import type { SweepView } from '../../state/experiments/sweepView';
 
-/** Progress bar of a sweep, with trials done, trials per second and time remaining. */
 const props = defineProps<{ view: SweepView }>();
 
 const share = computed(() => {

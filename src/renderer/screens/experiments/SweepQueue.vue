@@ -8,7 +8,6 @@ import { estimateInWords, trialsLeft } from './estimate';
 import SweepName from './SweepName.vue';
 import { useSweepStore } from '../../state/experiments/sweepStore';
 
-/** List of the queued sweeps, in the order they will run. */
 const sweeps = useSweepStore();
 const measuring = useMeasurementStore();
 

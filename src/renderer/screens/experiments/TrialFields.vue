@@ -9,7 +9,6 @@ import SelectField from '../../widgets/ui/SelectField.vue';
 import ParameterFields from './ParameterFields.vue';
 import { supportedKinds } from '../../state/experiments/systemSupport';
 
-/** Fields for a sweep's trial type and trial conditions (Raft paper §9.3). */
 const props = defineProps<{ base: Experiment; free: ReadonlySet<SettingId> }>();
 const emit = defineEmits<{ kind: [kind: ExperimentKind]; change: [experiment: Experiment] }>();
 

@@ -2,7 +2,6 @@
 import type { ClientStatus } from '../../../shared/scenario/expectation';
 import type { ScenarioProgress } from '../../../shared/scenario/progress';
 
-/** Shows the status of a scenario's latest client commands, as seen by the clients. */
 defineProps<{ commands: ScenarioProgress['commands'] }>();
 
 const SHOWN = 3;

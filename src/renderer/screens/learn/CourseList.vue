@@ -9,7 +9,6 @@ import { useToastStore } from '../../state/view/toastStore';
 import { useViewStore } from '../../state/view/viewStore';
 import ScenarioCard from './ScenarioCard.vue';
 
-/** Lists the lessons of the course, followed by all other scenarios. */
 const course = useCourseStore();
 const scenarios = useScenarioStore();
 const view = useViewStore();

@@ -7,7 +7,6 @@ import LogsCard from '../../widgets/logs/LogsCard.vue';
 import ClusterRing from '../../widgets/ring/ClusterRing.vue';
 import LessonPanel from './LessonPanel.vue';
 
-/** Layout of an open scenario: the cluster, the step panel and a full-height row for each node's log. */
 defineProps<{ scenario: OpenScenarioState }>();
 const lab = useLabStore();
 

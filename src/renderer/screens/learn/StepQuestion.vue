@@ -2,7 +2,6 @@
 import { onMounted, useId, useTemplateRef } from 'vue';
 import type { Question } from '../../../shared/scenario/scenario';
 
-/** Asks for a prediction before a step runs. */
 const props = defineProps<{ question: Question }>();
 /** `answer` carries the 1-based number of the choice, or null if the question was skipped. */
 const emit = defineEmits<{ answer: [choice: number | null] }>();

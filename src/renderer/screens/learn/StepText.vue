@@ -8,7 +8,6 @@ const props = defineProps<{
   step: StepProgress;
   /** 1-based number of the answer that the user chose, or null if none was chosen. */
   guess: number | null;
-  /** Whether the user has changed the scenario's cluster. */
   modified: boolean;
 }>();
 

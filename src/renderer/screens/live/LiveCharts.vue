@@ -13,7 +13,6 @@ import DowntimeChart from '../../widgets/charts/DowntimeChart.vue';
 import { useLiveTerms } from '../../widgets/charts/liveTerms';
 import TermsChart from '../../widgets/charts/TermsChart.vue';
 
-/** Charts of the Live screen: terms and commits of the running cluster, and downtime of the displayed run. */
 const lab = useLabStore();
 const measurement = useMeasurementStore();
 const pins = usePinStore();

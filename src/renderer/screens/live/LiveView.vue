@@ -20,7 +20,6 @@ import PanelResizer from './PanelResizer.vue';
 import ScenarioNotice from './ScenarioNotice.vue';
 import SubjectLine from './SubjectLine.vue';
 
-/** Live screen: result summary, settings, timeout ranges, tuning curve, cluster ring, and charts or logs. */
 const lab = useLabStore();
 const view = useViewStore();
 const measurement = useMeasurementStore();

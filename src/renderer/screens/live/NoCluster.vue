@@ -9,10 +9,7 @@ import { useViewStore } from '../../state/view/viewStore';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 import { useLabStore } from '../../state/cluster/labStore';
 
-/**
- * Placeholder for the cluster ring while no cluster is running. Shows a spinner, the measurement that occupies the
- * machine, or a start button.
- */
+/** Placeholder for the cluster ring: a spinner, the measurement that occupies the machine, or a start button. */
 const lab = useLabStore();
 const tuning = useTuningStore();
 

@@ -11,7 +11,6 @@ import ChartCard from '../../widgets/charts/ChartCard.vue';
 import PlotCanvas from '../../widgets/charts/PlotCanvas.vue';
 import { SvgView } from '../../widgets/charts/svgView';
 
-/** The Raft paper's Figure 16 beside our results: two panels and a table, which highlight the same line. */
 const reference = useReferenceStore();
 const SHOWN = ['p10', 'p50', 'p90', 'p99'] as const;
 const NAMES = FIGURE_16_LINES.map(lineName);

@@ -11,7 +11,6 @@ import BlockList from '../../widgets/blocks/BlockList.vue';
 import ChartCard from '../../widgets/charts/ChartCard.vue';
 import RangeTable from '../../widgets/tuning/RangeTable.vue';
 
-/** Comparison of several runs: a table, charts, a written summary and the settings that differ. */
 const { baseline, trials, comparison, problem, rows } = storeToRefs(useComparisonStore());
 
 const WHICH = [

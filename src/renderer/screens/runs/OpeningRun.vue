@@ -2,7 +2,6 @@
 import type { RunInfo } from '../../../shared/results/runs/run';
 import { plural } from '../../basics/format';
 
-/** Progress card shown while a run's trials are read for the first time. */
 defineProps<{
   info: RunInfo;
   /** Fraction of the run that has been read, 0 to 1. */

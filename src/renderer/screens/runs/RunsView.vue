@@ -14,7 +14,6 @@ import RunsTable from './RunsTable.vue';
 import TagsMenu from './TagsMenu.vue';
 import { useRunsStore } from '../../state/runs/runsStore';
 
-/** Runs screen: searches, sorts, labels and deletes saved runs, and opens one run or compares several. */
 const lab = useLabStore();
 const store = useRunsStore();
 const measurement = useMeasurementStore();

@@ -48,7 +48,6 @@ export const SYSTEM_CHOICES: readonly { readonly value: SystemChoice; readonly n
   { value: 'own', name: 'My own implementation' },
 ];
 
-/** Store for the Advisor screen: its form, the latest advice, and actions that try the advice on the live cluster. */
 export const useAdvisorStore = defineStore('advisor', () => {
   const lab = useLabStore();
   const tuning = useTuningStore();
@@ -116,7 +115,6 @@ export const useAdvisorStore = defineStore('advisor', () => {
     };
   });
   const busy = computed(() => pending.value !== null);
-  /** Whether the displayed advice was computed for inputs other than the form's current ones. */
   const stale = computed(() => advice.value !== null && !same(advice.value.request, request.value));
 
   async function ask(): Promise<void> {

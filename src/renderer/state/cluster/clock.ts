@@ -37,7 +37,6 @@ export class LabClock {
     if (atMs !== null && this.#held === null) this.#held = () => atMs;
   }
 
-  /** Fixes the clock at the given lab time. */
   hold(atMs: number): void {
     this.#held = () => atMs;
   }

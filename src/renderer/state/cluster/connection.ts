@@ -24,7 +24,6 @@ export interface ConnectionListener {
 /** Connects to the lab and reconnects when needed. The returned API's calls reject while disconnected. */
 export type Connect = (listener: ConnectionListener) => LabApi;
 
-/** A bidirectional channel for text messages. */
 export interface Channel {
   post(text: string): void;
   onMessage(listener: (text: unknown) => void): void;
@@ -40,7 +39,6 @@ export function retryDelayMs(attempt: number): number {
   return Math.min(LONGEST_RETRY_MS, FIRST_RETRY_MS * 2 ** (attempt - 1));
 }
 
-/** Connects the window to its lab: over a MessagePort in Electron, otherwise over a WebSocket. */
 export const connectToLab: Connect = (listener) =>
   connectOver(() => {
     const bridge = window.raftLab;

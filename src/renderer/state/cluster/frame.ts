@@ -4,7 +4,6 @@ import type { LogsView } from '../../../shared/cluster/logView';
 import type { LabEvent } from '../../../shared/cluster/labEvent';
 import { share } from '../../basics/share';
 
-/** Maximum number of recent events that the window keeps for its event drawer. */
 export const EVENTS_KEPT = 500;
 
 /** Refresh interval for figures that change in nearly every frame, so that they stay readable, ms. */

@@ -34,9 +34,7 @@ export class History {
   /** Lab time before which messages were dropped because of the size limit, ms. */
   #knownFromMs = -Infinity;
 
-  /**
-   * Records a frame, or clears the history if no cluster is running. @param view the view that results from the frame
-   */
+  /** Records a frame and the view that results from it, or clears the history if no cluster is running. */
   add(frame: LabFrame, view: LabView): void {
     if (frame.cluster === null) {
       this.forget();
@@ -65,7 +63,6 @@ export class History {
     this.#candidacyMs = -Infinity;
   }
 
-  /** Whether an election started within the recorded history. */
   get hasElection(): boolean {
     return this.#candidacyMs >= this.#fromMs;
   }
