@@ -23,7 +23,6 @@ interface Shown {
   readonly buffers: LiveSamples;
 }
 
-/** Store for the window's view of the lab: connection, cluster and events, and the calls that change them. */
 export const useLabStore = defineStore('lab', () => {
   const toasts = useToastStore();
   const viewStore = useViewStore();
@@ -33,7 +32,6 @@ export const useLabStore = defineStore('lab', () => {
   const held = shallowRef<Shown | null>(null);
   /** The view at the moment of pausing, or null if the view is not paused. */
   let paused: Shown | null = null;
-  /** The scenario that the running cluster belongs to, or null. */
   const scenario = shallowRef<OpenScenarioState | null>(null);
   const restarting = ref(false);
   const newestBuffers = markRaw(new LiveBuffers());
@@ -43,11 +41,9 @@ export const useLabStore = defineStore('lab', () => {
    * Whether views keep their logs. False while logs are not watched, so that stale logs are not recorded as current.
    */
   let keepsLogs = false;
-  /** Whether the cluster shown in the paused view has since stopped. */
   const pausedClusterEnded = ref(false);
   let api: LabApi | null = null;
 
-  /** The displayed view: the newest one, or the held one while paused. */
   const view = computed(() => held.value?.view ?? newest.value);
   const buffers = computed((): LiveSamples => held.value?.buffers ?? newestBuffers);
   const cluster = computed(() => view.value.cluster);

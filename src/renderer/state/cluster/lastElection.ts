@@ -2,7 +2,6 @@ import type { StampedFact } from '../../../shared/cluster/facts';
 import { usualWayMs } from './steps';
 import type { TracedMessage } from '../../../shared/results/trace';
 
-/** An interval of the recorded history, and its replay speed. */
 export interface Clip {
   readonly fromMs: number;
   readonly toMs: number;

@@ -4,7 +4,6 @@ import { LabClock } from './clock';
 import { MessagesInFlight, type MessagesToDraw } from './messagesInFlight';
 import { Series } from './series';
 
-/** Time span of the live charts, ms. */
 export const SHOWN_MS = 60_000;
 /** Capacity of each live series: two minutes at 30 frames per second, twice the span that the charts show. */
 const SAMPLES = 3600;

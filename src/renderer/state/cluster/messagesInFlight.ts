@@ -27,15 +27,12 @@ export interface DrawnMessage {
   readonly progress: number;
   /** Fade-out progress of a lost message, from 0 to 1. Always 0 while travelling and for delivered messages. */
   readonly fade: number;
-  /** True for the message that the user has selected. */
   readonly chosen?: boolean;
 }
 
-/** Source of the messages that are drawn on the ring of nodes. */
 export interface MessagesToDraw {
   /** Sampling interval: one in this many common messages (heartbeats, appends) is drawn. */
   readonly every: number;
-  /** Returns the messages in flight at lab time `nowMs`. */
   at(nowMs: number): DrawnMessage[];
 }
 

@@ -54,7 +54,6 @@ function clusterOf(
   };
 }
 
-/** A node's election state. */
 type Standing = Pick<
   NodeSnapshot,
   'role' | 'currentTerm' | 'votedFor' | 'leader' | 'votesGranted' | 'lostElection'

@@ -22,7 +22,6 @@ interface Walk extends Past {
   readonly steps: readonly Step[];
 }
 
-/** Store for the past moment that a paused view shows: stepping through history and replaying the last election. */
 export const useMomentStore = defineStore('moment', () => {
   const lab = useLabStore();
   const walk = shallowRef<Walk | null>(null);
@@ -75,7 +74,6 @@ export const useMomentStore = defineStore('moment', () => {
     move(by, isNotable);
   }
 
-  /** Shows the last step at or before lab time `ms`. */
   function goTo(ms: number): void {
     halt();
     const at = walk.value === null ? -1 : indexAt(walk.value.steps, ms);

@@ -37,7 +37,6 @@ export class Series {
     else this.#start = (this.#start + 1) % this.capacity;
   }
 
-  /** Returns an independent copy of the series. */
   copy(): Series {
     const copy = new Series(this.capacity);
     copy.#times.set(this.#times);

@@ -25,7 +25,6 @@ export function setupOf(experiment: Experiment): Setup {
   return { settings: cluster, system, own: ownAmong(conditions) };
 }
 
-/** Returns a leader-crash experiment with this setup, without validating it. */
 export function experimentOf({ settings, system, own }: Setup): Experiment {
   return { ...DEFAULT_EXPERIMENT, cluster: settings, system, conditions: { ...DEFAULT_CONDITIONS, ...own } };
 }

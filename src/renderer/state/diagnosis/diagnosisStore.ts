@@ -17,7 +17,6 @@ export type Reading =
   | { readonly state: 'failed'; readonly problem: string }
   | { readonly state: 'done'; readonly diagnosis: Diagnosis };
 
-/** Store for the files on the Diagnose screen and the lab's diagnosis of them. */
 export const useDiagnosisStore = defineStore('diagnosis', () => {
   const lab = useLabStore();
   const toasts = useToastStore();

@@ -21,7 +21,6 @@ import { usualSettings } from '../../../shared/systems/measured';
 import { exampleFor, supportedKinds, supports } from './systemSupport';
 import { withFast } from '../../../shared/experiment/chargedWrites';
 
-/** One axis of a sweep as entered in the form. */
 export interface AxisDraft {
   /** Identifier of the axis, unique within the form and stable across edits. */
   readonly key: number;
@@ -115,7 +114,6 @@ export function readAxis({ parameter, text }: AxisDraft): AxisReading {
 
 /** Result of validating the sweep form: the parsed axes, the sweep's size, and the sweep or an error message. */
 export interface DraftReading {
-  /** Parse result of each axis, in the order of the form. */
   readonly axes: readonly AxisReading[];
   /** Number of cells, or null if there is no axis or an axis is invalid. */
   readonly cells: number | null;

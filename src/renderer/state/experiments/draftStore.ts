@@ -20,7 +20,6 @@ import {
 import { SWEEP_PRESETS } from './sweepPresets';
 import { exampleFor } from './systemSupport';
 
-/** Store for the sweep form that the user is editing. */
 export const useDraftStore = defineStore('sweepDraft', () => {
   const lab = useLabStore();
   const first = SWEEP_PRESETS[0];

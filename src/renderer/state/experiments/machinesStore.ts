@@ -4,7 +4,6 @@ import { messageOf } from '../../../shared/basics/errors';
 import type { QueueChoice } from '../../../shared/contract/calls';
 import { useLabStore } from '../cluster/labStore';
 
-/** Store for where sweeps run: on this machine, or on the workers of a queue. */
 export const useMachinesStore = defineStore('machines', () => {
   const lab = useLabStore();
   /** Address of the selected queue without its password, or null if sweeps run on this machine. */

@@ -3,11 +3,9 @@ import { DEFAULT_SETTINGS, type ClusterSettings } from '../../../shared/cluster/
 import type { SweepInput } from '../../../shared/sweep/sweep';
 import type { MetricId } from '../../../shared/results/metrics';
 
-/** A predefined sweep and the question that it answers. */
 export interface SweepPreset {
   readonly id: string;
   readonly question: string;
-  /** Description of what the sweep varies and what to look for in the result. */
   readonly about: string;
   /** The metric that the sweep's result map shows initially. */
   readonly metric: MetricId;

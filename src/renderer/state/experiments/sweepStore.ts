@@ -18,7 +18,6 @@ import type { MetricId } from '../../../shared/results/metrics';
 import { headlinesOf } from '../../../shared/sweep/readings';
 import { reduceSweep, sweepViewOf, type SweepView } from './sweepView';
 
-/** Store for sweeps: the running one, the queue, the saved list, and the sweep and cell that are open. */
 export const useSweepStore = defineStore('sweep', () => {
   const lab = useLabStore();
   const measurement = useMeasurementStore();
@@ -187,7 +186,6 @@ export const useSweepStore = defineStore('sweep', () => {
     });
   }
 
-  /** Reads the open sweep from disk again. */
   async function readOpen(sweepId: string): Promise<void> {
     await lab.attempt(async (api) => {
       const view = sweepViewOf(await api.loadSweep(sweepId));

@@ -4,7 +4,6 @@ import { gridSize } from '../../../shared/sweep/grid';
 import type { Sweep } from '../../../shared/sweep/sweep';
 import { share } from '../../basics/share';
 
-/** A sweep as the window shows it, running or from disk. */
 export interface SweepView {
   readonly sweepId: string;
   readonly sweep: Sweep;

@@ -1,6 +1,5 @@
 import type { FileOffer } from '../../../shared/results/export';
 
-/** Saves a blob as a browser download. */
 export function save(fileName: string, content: Blob): void {
   const url = URL.createObjectURL(content);
   const link = document.createElement('a');

@@ -6,7 +6,6 @@ import { download, save } from './download';
 import { useToastStore } from '../view/toastStore';
 import { chartFile, csvBlob, type ChartFormat, type CsvTable } from './chartFile';
 
-/** Returns functions that save files and show a toast with each outcome. */
 export function useSaving() {
   const toasts = useToastStore();
 

@@ -18,7 +18,6 @@ export type OperationType = ClientCommand['operation']['type'];
 /** Number of sent commands that are kept, with their outcomes. */
 const REMEMBERED = 50;
 
-/** Values of the client command form. */
 interface Draft {
   type: OperationType;
   key: string;
@@ -32,7 +31,6 @@ export interface SentCommand {
   /** Window-local serial number of the cluster to which the command was sent. */
   readonly cluster: number;
   readonly command: ClientCommand;
-  /** Number of nodes in the cluster when the command was sent. */
   readonly nodes: number;
   /** Last index of the longest log when the command was sent. The command's entry has a higher index. */
   readonly after: LogIndex;
@@ -40,7 +38,6 @@ export interface SentCommand {
   readonly outcome: CommandOutcome | string | null;
 }
 
-/** Store for the window's key-value client: the command form, and the sent commands with their outcomes. */
 export const useClientStore = defineStore('client', () => {
   const lab = useLabStore();
   const logs = useLogsStore();

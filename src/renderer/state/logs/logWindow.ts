@@ -21,13 +21,11 @@ export function rangeFor(wanted: LogIndex | null, columns: number, nodes: number
   return { fromIndex, count: Math.min(MOST_ENTRIES, wanted - fromIndex + columns + aside) };
 }
 
-/** Position of an entry in one node's log. */
 export interface EntryPlace {
   readonly node: NodeId;
   readonly index: LogIndex;
 }
 
-/** The window's knowledge of one index in a node's log. */
 export type Cell =
   | {
       readonly entry: EntryView;

@@ -6,10 +6,8 @@ import { useMomentStore } from '../cluster/momentStore';
 import { firstInView, type EntryPlace } from './logWindow';
 import { covers, lastIndexOf, reconstructLogs, type ShownLogs } from './pastLogs';
 
-/** Input fields of the log panel that an action can focus. */
 export type FocusedField = 'client' | 'goTo';
 
-/** Store for the log panel's scroll position and selected entry. */
 export const useLogsStore = defineStore('logs', () => {
   const lab = useLabStore();
   const moment = useMomentStore();
@@ -17,7 +15,6 @@ export const useLogsStore = defineStore('logs', () => {
   const wanted = ref<LogIndex | null>(null);
   const columns = ref(0);
   const selected = shallowRef<EntryPlace | null>(null);
-  /** Whether the selected entry's detail card is open. */
   const opened = ref(false);
   /** Input field to focus as soon as it is mounted, or null. */
   const focused = ref<FocusedField | null>(null);
@@ -82,7 +79,6 @@ export const useLogsStore = defineStore('logs', () => {
     wanted.value = null;
   }
 
-  /** Stops following the newest entries and holds the current scroll position. */
   function stay(): void {
     wanted.value = first();
   }

@@ -39,7 +39,6 @@ export interface Measurements {
 
 export const NO_MEASUREMENTS: Measurements = { current: null, before: null };
 
-/** Returns the adjective for a run's results: "simulated" for the simulation engine, otherwise "measured". */
 export function madeWord(run: Pick<Measurement, 'experiment'> | null): 'measured' | 'simulated' {
   return run?.experiment.engine === 'simulation' ? 'simulated' : 'measured';
 }

@@ -13,7 +13,6 @@ import { useToastStore } from '../view/toastStore';
 import { restoredOptions, taskOf, unfit, DEFAULT_OPTIONS, type MeasurementOptions } from './options';
 import { isRunning, NO_MEASUREMENTS, reduceMeasurements, type Measurements } from './measurement';
 
-/** Store for measuring the live cluster: the options, the current measurement and the previous one. */
 export const useMeasurementStore = defineStore('measurement', () => {
   const lab = useLabStore();
   const scenarios = useScenarioStore();

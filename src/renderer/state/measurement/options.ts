@@ -131,7 +131,6 @@ export function methodOf(
   return flush && cluster.durability === 'fsync' ? 'fast, flushed' : 'fast, no flush';
 }
 
-/** Returns the measurement options that define an experiment's trials: kind, crash mode and durations. */
 export function taskOf({ kind, crash, outageMs, observeMs }: Experiment): Partial<MeasurementOptions> {
   return {
     kind,
@@ -141,7 +140,6 @@ export function taskOf({ kind, crash, outageMs, observeMs }: Experiment): Partia
   };
 }
 
-/** Whether the options have the experiment's kind, crash mode and durations. */
 export function isTask(experiment: Experiment, options: MeasurementOptions): boolean {
   return same({ ...options, ...taskOf(experiment) }, options);
 }

@@ -9,7 +9,6 @@ import {
 import { useLabStore } from '../cluster/labStore';
 import { useToastStore } from '../view/toastStore';
 
-/** Interval for polling the progress of the Figure 16 measurement, ms. */
 const POLL_MS = 400;
 const RANDOMISED = FIGURE_16_RANDOMISED.map((line) => FIGURE_16_LINES.indexOf(line));
 

@@ -29,7 +29,6 @@ const DEFAULT_MEASURED_TRIALS = 100;
 /** Default number of simulated trials, the same as in the published experiments. */
 const DEFAULT_TRIALS = { 'figure-16': 1000, 'thesis-wan': 10_000 } as const;
 
-/** Store for reproducing published experiments: the open experiment, its results, and the work in progress. */
 export const useReferenceStore = defineStore('reference', () => {
   const lab = useLabStore();
   const replacement = useReplacementStore();
@@ -81,7 +80,6 @@ export const useReferenceStore = defineStore('reference', () => {
     return null;
   });
 
-  /** Reproduces the open published experiment, one line at a time. */
   async function reproduce(): Promise<void> {
     if (blocked.value !== null || running.value !== null) return;
     const name = open.value;

@@ -10,7 +10,6 @@ import type { RangeRow } from '../subject/rangeRows';
 import { useResultsStore } from '../subject/resultsStore';
 import { useRunsStore } from './runsStore';
 
-/** Store for the comparison that is open on the Runs screen. */
 export const useComparisonStore = defineStore('comparison', () => {
   const lab = useLabStore();
   const runs = useRunsStore();

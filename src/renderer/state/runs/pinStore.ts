@@ -12,7 +12,6 @@ export interface PinnedRun extends Pick<RunData, 'runId' | 'name' | 'experiment'
 /** Maximum number of pinned runs drawn, since a small chart cannot distinguish more. The newest are chosen. */
 const MOST_DRAWN = 3;
 
-/** Store for the pinned runs and their downtime distributions. */
 export const usePinStore = defineStore('pins', () => {
   const lab = useLabStore();
   const pinned = shallowRef<readonly PinnedRun[]>([]);

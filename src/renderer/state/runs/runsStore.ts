@@ -18,7 +18,6 @@ const ASK_MS = 250;
 /** URL path segment that precedes the IDs of compared runs. */
 const COMPARED = 'compare';
 
-/** Store for saved runs: listing, searching, opening, comparing, labelling, deleting and importing. */
 export const useRunsStore = defineStore('runs', () => {
   const lab = useLabStore();
   const pins = usePinStore();

@@ -32,7 +32,6 @@ export const useSafetyStore = defineStore('safety', () => {
     if ((safety?.listed ?? 0) > before) void stopAtNewest(before);
   });
 
-  /** Fetches the live cluster's current safety report. */
   async function renew(): Promise<void> {
     ofCluster.value = await lab
       .lab()
@@ -81,7 +80,6 @@ export const useSafetyStore = defineStore('safety', () => {
     problem.value = null;
   }
 
-  /** Saves the events that demonstrate a violation as a trace file. */
   function save({ property, events }: Violation): void {
     const content = new Blob([asTrace(events)], { type: 'application/jsonl' });
     saveFile(`${property}.jsonl`, content, null);

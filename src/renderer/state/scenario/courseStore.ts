@@ -12,7 +12,6 @@ export type LessonProgress = Lessons[string];
 
 const NOT_STARTED: LessonProgress = { completed: 0, finished: false };
 
-/** Store for the list of lessons and other scenarios, and the user's progress in each. */
 export const useCourseStore = defineStore('course', () => {
   const lab = useLabStore();
   const list = shallowRef<ScenarioList | null>(null);
@@ -27,7 +26,6 @@ export const useCourseStore = defineStore('course', () => {
       .filter(({ lesson }) => lesson !== null)
       .toSorted((a, b) => (a.lesson ?? 0) - (b.lesson ?? 0)),
   );
-  /** The open scenario if it is a lesson, else null. */
   const current = computed(() => lessons.value.find(({ id }) => id === lab.scenario?.id) ?? null);
   const following = computed(() =>
     current.value === null ? null : (lessons.value[lessons.value.indexOf(current.value) + 1] ?? null),

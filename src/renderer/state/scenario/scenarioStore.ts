@@ -22,7 +22,6 @@ const BLOCKED: Readonly<Partial<Record<Stage, string>>> = {
   asking: 'Choose an answer first, or skip the question.',
 };
 
-/** Store for the open scenario: its steps, its questions, and whether the script or the user controls the cluster. */
 export const useScenarioStore = defineStore('scenario', () => {
   const lab = useLabStore();
   const replacement = useReplacementStore();
@@ -127,7 +126,6 @@ export const useScenarioStore = defineStore('scenario', () => {
     opening.value = false;
   }
 
-  /** Resumes a paused view, so that the user sees what happens next. */
   function showPresent(): void {
     if (lab.viewPaused) lab.pauseView();
   }

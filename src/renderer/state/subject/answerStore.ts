@@ -18,7 +18,6 @@ import { useSubjectStore } from './subjectStore';
 /** Split-vote rate and downtime of the Live screen's settings: measured if there are trials, else predicted. */
 export interface Answer {
   readonly source: 'measured' | 'measuring' | 'predicted';
-  /** The split-vote rate, formatted for display. */
   readonly rate: string;
   /** Split-vote proportion with its confidence interval. `n` is 0 for a prediction from the formula alone. */
   readonly splitVotes: Proportion;

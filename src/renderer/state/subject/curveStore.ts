@@ -20,7 +20,6 @@ import { useRangesStore } from './rangesStore';
 import { useRecommendationStore } from './recommendationStore';
 import { useLabAnswer } from './useLabAnswer';
 
-/** The setting that the tuning curve varies. */
 export interface CurveAxis {
   readonly label: string;
   /** False for a system that derives its range from one timeout. */
@@ -36,7 +35,6 @@ const MEASURED_AT = [0.2, 0.4, 0.6, 0.85, 1];
 /** Trials per point of the tuning curve. 400 trials without a split vote show that the rate is below 1%. */
 const TRIALS = { fast: 400, other: 100 };
 
-/** Store for the tuning curve: the predicted lines, the measured points, and the sweep that measures more. */
 export const useCurveStore = defineStore('curve', () => {
   const lab = useLabStore();
   const tuning = useTuningStore();

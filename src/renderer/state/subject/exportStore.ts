@@ -54,7 +54,6 @@ const OF_SWEEP: readonly (Described & { readonly kind: SweepExportKind })[] = [
   { kind: 'sweep', title: 'Sweep file', format: 'JSON', about: 'repeats this sweep' },
 ];
 
-/** Store for the exports that are available for the content on screen. */
 export const useExportStore = defineStore('export', () => {
   const lab = useLabStore();
   const view = useViewStore();
@@ -172,7 +171,6 @@ export const useExportStore = defineStore('export', () => {
       ofSubject.value[0] ??
       (subject.result === null ? manual.value : null),
   );
-  /** Display name of the run, sweep or other subject that the exports cover. */
   const name = computed(() =>
     subject.onScreen.type === 'none' ? subject.settingsName : subject.onScreen.name,
   );

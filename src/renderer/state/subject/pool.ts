@@ -55,13 +55,11 @@ export function poolsOf(
   });
 }
 
-/** How and where a result was measured, in a few words. */
 export function wayOf({ experiment, elsewhere, systemVersion }: Result): string {
   const where = elsewhere && `on ${elsewhere}`;
   return [methodOf(experiment), ...beyondSetup(experiment), systemVersion, where].filter(Boolean).join(', ');
 }
 
-/** Whether the trials of two results belong in one pool. */
 export const isAlike = (a: Result, b: Result): boolean => groupOf(a) === groupOf(b);
 
 function groupOf(result: Result): string {

@@ -4,7 +4,6 @@ import { likelySplitShare } from '../../../shared/predict/agreement';
 import { count, duration, percent } from '../../basics/format';
 import { downtimeAt, isNarrow, type Estimate } from './estimate';
 
-/** The prediction that the table and the charts show. */
 export interface Predicted {
   /** Predicted split-vote rate, 0 to 1; null if unknown. */
   readonly splitShare: number | null;

@@ -15,7 +15,6 @@ import { NOTHING_PREDICTED, predictedBy, type Predicted } from './predicted';
 import { Predictor } from './predictor';
 import { useSubjectStore } from './subjectStore';
 
-/** Store for the predictions of the Live screen's settings, both without and with the current faults. */
 export const usePredictionStore = defineStore('prediction', () => {
   const lab = useLabStore();
   const view = useViewStore();

@@ -5,7 +5,6 @@ type Figures = Pick<RunSummary, 'trials' | 'clean' | 'capped' | 'splitVoteRate' 
   readonly downtimeMs: Pick<RunSummary['downtimeMs'], 'p50' | 'p99'>;
 };
 
-/** A row in the table of timeout ranges, on the Live screen or in a comparison. */
 export interface RangeRow {
   readonly id: string;
   readonly label: string;

@@ -7,7 +7,6 @@ import { SYSTEMS } from '../../../shared/systems';
 import { configuredTimeoutMs } from '../../../shared/systems/elections';
 import { asSystemHasThem, systemSetting } from '../../../shared/systems/measured';
 
-/** A timeout recommendation, expressed as settings for the live cluster. */
 export interface LiveRecommendation {
   readonly settings: ClusterSettings;
   /** Predicted downtime, split votes and spurious elections with `settings`. */

@@ -13,7 +13,6 @@ import type { RangeRow } from './rangeRows';
 
 type Row = Readonly<Record<string, CsvValue>>;
 
-/** Builds the CSV table of timeout ranges, with one row per measured range. */
 export function rangesTable(rows: readonly RangeRow[], bestId: string | undefined): CsvTable {
   return tableOf(
     rows.flatMap(({ id, label, detail, isCurrent, isRecommended, measured }) => {

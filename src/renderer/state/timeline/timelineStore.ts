@@ -10,7 +10,6 @@ import { useLabStore } from '../cluster/labStore';
 import type { Measurement } from '../measurement/measurement';
 import { plural } from '../../basics/format';
 
-/** A list of one run's trials whose timelines the user can page through. */
 export interface TrialChoice {
   readonly of: TrialsOf;
   readonly runName: string;
@@ -22,7 +21,6 @@ export interface TrialChoice {
   readonly isSampled?: boolean | undefined;
 }
 
-/** Store for the open trial timeline and the list of trials to page through. */
 export const useTimelineStore = defineStore('timeline', () => {
   const lab = useLabStore();
   const choice = shallowRef<TrialChoice | null>(null);
@@ -89,7 +87,6 @@ export const useTimelineStore = defineStore('timeline', () => {
   return { choice, position, trial, trace, problem, open, leaf, close };
 });
 
-/** All trials of a run, the slowest first. */
 export function slowestTrials(run: Measurement, of: TrialsOf = { runId: run.runId }): TrialChoice {
   const trials = slowestFirst(traced(run));
   return {
