@@ -59,7 +59,6 @@ import {
 import { programChoiceSchema, typedPathSchema, type ProgramStatus } from './programs';
 import { watchRequestSchema, type WatchProgress } from './watching';
 
-/** Information about the lab that a window requests when it connects. */
 export interface Hello {
   readonly version: string;
   readonly host: 'electron' | 'browser';
@@ -71,7 +70,6 @@ export interface Hello {
   readonly runsFolder: string;
 }
 
-/** An RPC from a window to the lab: the schema of its arguments and the type of its result. */
 interface Call<Given, Answer> {
   readonly given: z.ZodType<Given>;
   /** Phantom field that only carries the result type. Never set at run time. */
@@ -94,14 +92,12 @@ function call(schema?: z.core.$ZodType): Asking<[]> | Asking<[unknown]> {
 /** A zero-based trial number. */
 const trialSchema = z.int().min(0);
 
-/** Identifies one trial of a run or of a sweep cell. */
 const traceRequestSchema = z.union([
   z.strictObject({ runId: runIdSchema, trial: trialSchema }),
   z.strictObject({ ...sweepCellRequestSchema.shape, trial: trialSchema }),
 ]);
 export type TraceRequest = z.infer<typeof traceRequestSchema>;
 
-/** Identifies a set of trials: a run, or a sweep cell. */
 const trialsOfSchema = z.union([z.strictObject({ runId: runIdSchema }), sweepCellRequestSchema]);
 export type TrialsOf = Readonly<z.infer<typeof trialsOfSchema>>;
 const poolSchema = z.array(trialsOfSchema).min(1).readonly();
@@ -131,7 +127,6 @@ export const CALLS = {
   /** Saves a preset and returns all presets. Fails if the name is taken. */
   savePreset: call(savedPresetSchema).answers<readonly SavedPreset[]>(),
   deletePreset: call(presetNameSchema).answers<readonly SavedPreset[]>(),
-  /** Checks the executable of each third-party system and returns its status. */
   programs: call().answers<readonly ProgramStatus[]>(),
   /** Checks and stores a system's executable for new clusters and sweeps. Fails without storing if it is unusable. */
   chooseProgram: call(programChoiceSchema).answers<ProgramStatus>(),
@@ -185,9 +180,7 @@ export const CALLS = {
   /** Recommends a timeout range for built-in nodes with these settings. Fails if loss exceeds 50%. */
   recommend: call(recommendRequestSchema).answers<Recommendation>(),
   predictCurve: call(curveRequestSchema).answers<CurveLines>(),
-  /**
-   * Runs the advisor in a worker thread, which takes a few seconds. A newer request cancels an older one, which fails.
-   */
+  /** Runs the advisor in a worker thread, for a few seconds. A newer request cancels an older one, which fails. */
   advise: call(adviceRequestSchema).answers<MappedAdvice | SystemAdvice>(),
   /** Returns only the timeout range that `advise` recommends for built-in nodes: faster, but without the evidence. */
   adviseRange: call(adviceRequestSchema).answers<Recommendation>(),
@@ -200,7 +193,6 @@ export const CALLS = {
   sendChunk: call(chunkSchema).answers<ReadingStep<Diagnosis>>(),
   /** Cancels this window's diagnosis and discards its result. A pending call fails. */
   closeDiagnosis: call(),
-  /** Offers the report of this window's diagnosis for download. */
   exportDiagnosis: call().answers<FileOffer>(),
   /** Starts watching an etcd cluster, replacing this window's previous watch. Fails if no member can be read. */
   startWatch: call(watchRequestSchema),
@@ -215,10 +207,7 @@ export const CALLS = {
   loadPool: call(poolSchema).answers<PooledTrials>(),
   /** Returns the loading progress of a run's trials, 0 to 1, or null if the run is not being loaded. */
   readSoFar: call(runIdSchema).answers<number | null>(),
-  /**
-   * Compares a finished run with the prediction for its settings. Returns null if the run has no trials or was itself
-   * simulated.
-   */
+  /** Compares a finished run with its prediction. Returns null if the run has no trials or was itself simulated. */
   agreement: call(runIdSchema).answers<RunAgreement | null>(),
   /** Returns the message-level timeline of one trial of a run or sweep cell. */
   traceTrial: call(traceRequestSchema).answers<TrialTrace>(),
@@ -226,7 +215,6 @@ export const CALLS = {
   tracedTrials: call(trialsOfSchema).answers<readonly number[]>(),
   /** Returns the numbers of the first trials that have both a split vote and a timeline. */
   splitVoteTrials: call(trialsOfSchema).answers<readonly number[]>(),
-  /** Names, tags, annotates or pins a run. */
   relabelRun: call(relabelSchema).answers<RunInfo>(),
   /** Moves a run to the trash, from which it can be restored for a week. */
   deleteRun: call(runIdSchema).answers<Undo>(),
@@ -236,10 +224,8 @@ export const CALLS = {
   /** Checks a trace that any Raft implementation has written (docs/traces.md). */
   checkTrace: call(traceFilesSchema).answers<TraceView>(),
   compareRuns: call(comparisonRequestSchema).answers<Comparison>(),
-  /** Offers one of a run's exports for download. */
   exportRun: call(exportRequestSchema).answers<FileOffer>(),
   exportPool: call(z.strictObject({ parts: poolSchema, kind: poolExportKindSchema })).answers<FileOffer>(),
-  /** Offers a report that compares several runs for download. */
   exportComparison: call(comparisonRequestSchema).answers<FileOffer>(),
 
   /**
@@ -251,7 +237,6 @@ export const CALLS = {
   stopSweep: call(),
   /** Queues a stopped or interrupted sweep to be resumed. */
   resumeSweep: call(sweepIdSchema),
-  /** Moves a queued sweep to the front of the queue. */
   queueSweepFirst: call(sweepIdSchema),
   /** Removes a sweep from the queue. It stays in the list of sweeps and can be resumed. */
   unqueueSweep: call(sweepIdSchema),
@@ -265,7 +250,6 @@ export const CALLS = {
   /** Lists the sweeps, newest first. */
   listSweeps: call().answers<readonly SweepInfo[]>(),
   loadSweep: call(sweepIdSchema).answers<SweepData>(),
-  /** Loads one sweep cell's trials as a run. */
   loadSweepCell: call(sweepCellRequestSchema).answers<RunData>(),
   /** Offers a sweep cell's trials for download, in the export formats of a run. */
   exportSweepCell: call(sweepCellRequestSchema.extend({ kind: exportKindSchema })).answers<FileOffer>(),
@@ -280,9 +264,7 @@ export const CALLS = {
   reproduceFigure16: call(figure16RequestSchema).answers<ReproducedLine>(),
   /** Simulates one setting of the wide-area experiment in Ongaro's thesis. Nothing is saved. */
   reproduceThesisWan: call(thesisWanRequestSchema).answers<ThesisWanComparison>(),
-  /**
-   * Starts measuring lines of the Raft paper's Figure 16 on real nodes, which takes minutes. Each is saved as a run.
-   */
+  /** Starts measuring lines of the paper's Figure 16 on real nodes, which takes minutes. Each is saved as a run. */
   measureFigure16: call(measureFigure16RequestSchema),
   /** Returns the progress of the Figure 16 measurement, or null if none has been started. */
   figure16Measurement: call().answers<Figure16Measurement | null>(),
@@ -294,12 +276,10 @@ export type CallName = keyof typeof CALLS;
 export type Given = { [Name in CallName]: (typeof CALLS)[Name] extends Call<infer T, unknown> ? T : never };
 type Answers = { [Name in CallName]: (typeof CALLS)[Name] extends Call<unknown, infer T> ? T : never };
 
-/** The lab's RPC interface, as called by a window. */
 export type LabApi = { [Name in CallName]: (...given: Given[Name]) => Promise<Answers[Name]> };
 
 const isCall = (name: string): name is CallName => Object.hasOwn(CALLS, name);
 
-/** Creates a `LabApi` that forwards every call to `ask`. */
 export function labThrough(
   ask: <Name extends CallName>(name: Name, given: Given[Name]) => Promise<Answers[Name]>,
 ): LabApi {

@@ -26,7 +26,6 @@ export interface LabFrame {
   readonly nowMs: number;
   /** The lab's wall-clock time at `nowMs`, in Unix ms. */
   readonly wallMs: number;
-  /** The live cluster, or null if none is running. */
   readonly cluster: ClusterSnapshot | null;
   /** The cluster to draw instead of the live one. `messages`, `facts` and `traceEvery` then describe this cluster. */
   readonly followed?: FollowedCluster;

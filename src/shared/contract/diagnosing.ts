@@ -7,7 +7,6 @@ import { FILE_LIMITS, MAX_LOG_FILES } from '../basics/limits';
 export const CHUNK_BYTES = 1 << 20;
 
 export const diagnosisRequestSchema = z.strictObject({
-  /** The names of the files to diagnose. */
   files: z.array(z.string().min(1).max(4096)).min(1).max(MAX_LOG_FILES),
   /** The current configuration text and the number of voters, which override the logs. See `DiagnoseSettings`. */
   present: z.string().max(FILE_LIMITS.configuration.bytes).optional(),

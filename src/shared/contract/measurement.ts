@@ -29,10 +29,7 @@ export const measurementRequestSchema = z
     precision: precisionSchema.optional(),
     ...earlyEndSchema.shape,
     crash: crashModeSchema,
-    /**
-     * Whether to measure on many new clusters with the live cluster's settings while it keeps running. Defaults to
-     * false.
-     */
+    /** Whether to measure on many new clusters with the settings of the live one, which runs on. Defaults to false. */
     fast: z.boolean().optional(),
     /** Whether a fast run flushes writes to disk instead of using an artificial write time. Defaults to false. */
     flush: z.boolean().optional(),
@@ -49,7 +46,6 @@ export const measurementRequestSchema = z
     path: ['timeLimitMs'],
     error: 'applies only to a fast measurement',
   });
-/** A request to run an experiment on the live cluster with its current settings. */
 export type MeasurementRequest = z.infer<typeof measurementRequestSchema>;
 
 /**
@@ -70,6 +66,5 @@ export interface MeasurementProgress {
   readonly summary: RunSummary;
   /** Trials finished since the last frame. */
   readonly newTrials: readonly TrialRecord[];
-  /** The error message if the measurement failed, otherwise null. */
   readonly problem: string | null;
 }

@@ -106,7 +106,6 @@ const lessonsSchema = z.record(
 );
 type Lessons = z.infer<typeof lessonsSchema>;
 
-/** The sections of the preferences that a window writes. */
 export const windowPreferencesSchema = z
   .object({
     theme: z.enum(['system', 'light', 'dark']),
@@ -115,7 +114,6 @@ export const windowPreferencesSchema = z
     measurement: measurementSchema,
     /** The target split-vote rate, or null for none. The file stores null by omitting the key. */
     target: targetSchema.nullable(),
-    /** The form of the trials CSV that Export saves for a run. */
     trialsCsv: trialsCsvSchema,
     /** Id of the run that the Live screen shows if several have the same settings. Null selects the newest. */
     selectedRun: z.string().nullable(),
@@ -126,9 +124,7 @@ export const windowPreferencesSchema = z
   .partial();
 export type WindowPreferences = z.infer<typeof windowPreferencesSchema>;
 
-/**
- * A preferences update. Each section replaces the stored one, but `lessons` is applied as a diff from `lessonsBefore`.
- */
+/** Each section replaces the stored one, but `lessons` is applied as a diff from `lessonsBefore`. */
 export const rememberedSchema = windowPreferencesSchema.extend({ lessonsBefore: lessonsSchema.optional() });
 export type Remembered = z.infer<typeof rememberedSchema>;
 

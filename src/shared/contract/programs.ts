@@ -2,7 +2,6 @@ import { z } from 'zod';
 import { LabError } from '../basics/errors';
 import { measuredSystemSchema, type MeasuredSystem } from '../cluster/wantedCluster';
 
-/** A path as a user types or pastes it. */
 export const typedPathSchema = z.string().trim().min(1).max(4096);
 
 export const programChoiceSchema = z.strictObject({

@@ -3,7 +3,6 @@ import { typedPathSchema } from './programs';
 
 /** The connection flags of `raft-lab watch`. The window's requests never use ETCDCTL_* variables. */
 export const watchRequestSchema = z.strictObject({
-  /** Comma-separated etcd endpoints. */
   endpoints: z
     .string()
     .max(10_000)
@@ -29,11 +28,9 @@ export interface WatchEntry {
   readonly text: string;
 }
 
-/** An advisor command line whose arguments hold the measurements from a watch. */
 export interface AdviseCommand {
   /** The command line. Only numbers from the servers go into it, so it needs no quoting in any shell. */
   readonly command: string;
-  /** Notes on the command's assumptions and missing inputs. */
   readonly notes: readonly string[];
 }
 
@@ -51,7 +48,6 @@ export interface WatchProgress {
   readonly entries: readonly WatchEntry[];
   /** The watched endpoints. URLs have their credentials removed. */
   readonly endpoints: readonly { readonly url: string; readonly isResponding: boolean }[];
-  /** The watch's most recent status messages. */
   readonly notes: readonly string[];
   /** The final summary, or null until the watch has ended. */
   readonly summary: WatchSummary | null;

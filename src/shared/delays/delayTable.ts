@@ -16,7 +16,6 @@ import { asOneColumn, isOneColumn, oneOrTwo, refuseCutNumbers, wholePairIn } fro
 import { isSummaryRow, refuseUnlabeledSummary } from './summaryRows';
 import { timeHeaderOf, type TimeHeader } from './timeColumn';
 
-/** Matches cells that mark a missing value, such as the delay of a lost message. */
 const NO_VALUE = /^(?:|-|\*|na|n\/a|nan|null|none|timeout|lost)$/i;
 
 /** Matches a cell in a table's row of units, such as `ms` or `[s]`. An empty cell or `-` means no unit. */
@@ -31,7 +30,6 @@ export interface DelayColumn {
   readonly isBare: boolean;
   /** Line numbers of the summary rows (totals, averages) that were skipped. */
   readonly summaryLines: readonly number[];
-  /** Number of rows without a value, such as rows for lost messages. */
   readonly missing: number;
 }
 

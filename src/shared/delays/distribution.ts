@@ -85,7 +85,6 @@ export type Distribution = z.infer<typeof distributionSchema>;
 
 export const NO_DELAY: Distribution = { kind: 'fixed', ms: 0 };
 
-/** Returns true if the delay is fixed at 0. */
 export function isNone(d: Distribution): boolean {
   return d.kind === 'fixed' && d.ms === 0;
 }

@@ -3,7 +3,6 @@ import { LabError } from '../basics/errors';
 import { isRecord } from '../basics/isRecord';
 import { parsedJson } from './jsonRows';
 
-/** One latency distribution reported for a fio job. */
 export interface FioLatency {
   readonly minMs: number | null;
   readonly maxMs: number | null;

@@ -47,7 +47,6 @@ export function timeIn(text: string): LogTime | null {
   return null;
 }
 
-/** Replaces each timestamp in the text with a space. */
 export function withoutTimestamps(text: string): string {
   return text.replace(ANY_FORMAT, ' ');
 }

@@ -6,7 +6,6 @@ export type DelayRole = 'latency' | 'write' | 'stall';
 
 /** Information in a measurement file besides its delays. A field is undefined if the file does not provide it. */
 export interface DelayFacts {
-  /** Number of measured values. */
   readonly count?: number;
   /** Number of the stalls that were slow disk syncs. Set only for stall logs. */
   readonly syncs?: number;
@@ -18,7 +17,6 @@ export interface DelayFacts {
   readonly leaderChanges?: number;
 }
 
-/** The result of parsing a delay file in any supported format. */
 export interface Measured {
   readonly delay: Distribution;
   readonly facts: DelayFacts;
@@ -29,7 +27,6 @@ export interface Measured {
   readonly notes: readonly string[];
 }
 
-/** Builds the distribution, count and notes of a `Measured` from a list of samples. */
 export function listed(valuesMs: readonly number[]): Pick<Measured, 'delay' | 'facts' | 'notes'> {
   const capped = valuesMs.filter((ms) => ms > LONGEST_DELAY_MS).length;
   return {

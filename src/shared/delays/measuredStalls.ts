@@ -3,7 +3,6 @@ import { z } from 'zod';
 /** Minimum lateness of a heartbeat timer that counts as a stall, ms. */
 export const STALL_FROM_MS = 2;
 
-/** Leader stalls, measured as the lateness of heartbeat timers. */
 export const measuredStallsSchema = z.object({
   /** Total time during which heartbeats were timed, including the punctual ones. */
   observedMs: z.number().positive(),

@@ -1,4 +1,3 @@
-/** The numbers of pings sent and lost, and whether they come from ping's own summary. */
 export interface PingLoss {
   readonly sent: number;
   readonly lost: number;
@@ -63,7 +62,6 @@ function countedIn(run: readonly PingLine[]): PingLoss | null {
   return lost === 0 ? null : { sent: lost + answered, lost, isFromSummary: false };
 }
 
-/** The sequence numbers seen for one host. */
 interface Series {
   first: number;
   last: number;

@@ -83,7 +83,6 @@ export function siteOf({ sites }: Pick<Places, 'sites'>, node: NodeId): string {
   return sites[(node - 1) % sites.length] ?? '';
 }
 
-/** The settings that determine the delays of a cluster's links. */
 export interface LinkedServers {
   readonly nodes: number;
   /** One-way delay of links within a site, or of every link if `places` is not set. */
@@ -178,7 +177,6 @@ export function slowestLink(servers: LinkedServers): Distribution {
   return delays.at(-1) ?? delays[0];
 }
 
-/** Returns true if all links have the same median delay. */
 export function hasEqualLinks(servers: LinkedServers): boolean {
   return medianOf(linkDelays(servers)[0]) === medianOf(slowestLink(servers));
 }

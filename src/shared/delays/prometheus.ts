@@ -19,7 +19,6 @@ export interface MetricSample {
   readonly atMs: number | null;
 }
 
-/** Samples by metric name. */
 export type Metrics = ReadonlyMap<string, readonly MetricSample[]>;
 
 /** Returns true if the text has a Prometheus line such as `# TYPE …` or `name{label="…"} 5`. */

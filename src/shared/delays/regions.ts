@@ -25,13 +25,11 @@ const ROUND_TRIPS_MS: readonly (readonly [site: string, region: string, toThoseA
   ];
 
 export interface Region {
-  /** The site name used in flags and files, such as `us-east`. */
   readonly site: string;
   /** Azure's name for the region, such as "East US". */
   readonly region: string;
 }
 
-/** The sites that have built-in round-trip times. */
 export const REGIONS: readonly Region[] = ROUND_TRIPS_MS.map(([site, region]) => ({ site, region }));
 
 /** Returns the built-in round trip between two regions in ms, or null if unknown. `US East` matches `us-east`. */

@@ -3,7 +3,6 @@ import { plainLine } from '../basics/plainLine';
 import { numberFormatOf, withDecimalPoint } from '../basics/numberFormat';
 import { durationMs, plainNumber } from '../basics/quantity';
 
-/** A kind of log message that reports how long a server stalled. */
 export interface StallMessage {
   /** Singular noun for the event, such as "slow sync". Its plural is formed by appending "s". */
   readonly name: string;

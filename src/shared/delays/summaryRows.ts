@@ -19,7 +19,6 @@ export function isSummaryLabel(cell: string): boolean {
   return LABEL.test(cell);
 }
 
-/** Returns true if the row is labeled as a total, an average or another statistic of the other rows. */
 export function isSummaryRow({ cells }: TableRow): boolean {
   // Do not skip a lone label as a summary: its value may be in the next row and would then be read as a delay.
   if (cells.length === 1 && !/\d/.test(cells[0] ?? '')) return false;

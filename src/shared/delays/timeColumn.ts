@@ -1,4 +1,3 @@
-/** The properties of a table column that can be inferred from its header. */
 export interface TimeHeader {
   /** How strongly the header indicates a duration, from 0 (not at all) to 3 (a duration word and a unit). */
   readonly rank: number;

@@ -8,7 +8,6 @@ export interface Diagnosis extends Findings {
 }
 
 export interface Remedy {
-  /** The recommended action, in one or two sentences. */
   readonly headline: string;
   /** The cluster's current setting. Null if it could not be determined, in which case `notes` explains why. */
   readonly current: CurrentSetting | null;
@@ -18,7 +17,6 @@ export interface Remedy {
   readonly actions: readonly RemedyAction[];
   /** The advisor's full result. Null if the advisor was not needed or failed; a failure is reported in `notes`. */
   readonly advice: SystemAdvice | null;
-  /** The input files that are not logs, and how each was used. */
   readonly otherFiles: readonly OtherFileUse[];
   /** Sentences on the assumptions, conflicts and limits of the diagnosis. */
   readonly notes: readonly string[];
@@ -46,7 +44,6 @@ export interface SettingChange extends RatedSetting {
   readonly place: string;
   /** The configuration text of each rollout step. Each step is applied to all servers before the next. */
   readonly steps: readonly string[];
-  /** Instructions for applying a rollout step without an outage. */
   readonly rollout: string;
 }
 
@@ -63,7 +60,6 @@ export interface OtherFileUse {
   readonly name: string;
   /** The purpose for which the file was used, or null if it was not used. */
   readonly usedAs: 'configuration' | 'disk' | 'network' | null;
-  /** A description of how the file was read, or of why it was not used. */
   readonly detail: string;
 }
 

@@ -109,7 +109,6 @@ export interface Account {
   readonly pauseMs: number | null;
 }
 
-/** An election that produced a leader, reconstructed from logs. */
 export interface Election {
   /** The term that was won, or null if the logs do not record terms. */
   readonly term: number | null;
@@ -132,7 +131,6 @@ export interface Election {
   readonly member: string | null;
   /** The stall that caused the election. Null if there was none or its length is unknown. */
   readonly stall: LoggedStall | null;
-  /** One or two sentences that explain why the election happened. */
   readonly explanation: string;
   /** The possible causes consistent with the logs. Empty unless `cause` is `unknown`. */
   readonly candidates: readonly Cause[];
@@ -155,7 +153,6 @@ export interface LoggedMember {
   readonly isRemoved?: true;
 }
 
-/** A member that its peers still could not reach when their logs ended. */
 export interface UnreachableMember {
   /** The member's name, followed by its address if a log line gives one. */
   readonly member: string;
@@ -213,12 +210,9 @@ export interface Findings {
   readonly elections: readonly Election[];
   /** Details of a final leader loss for which the logs show no successor. Null if there is none. */
   readonly unresolved: {
-    /** A clause that summarizes the leader loss. */
     readonly summary: string;
     readonly explanation: string;
-    /** The possible causes that are consistent with the logs. */
     readonly candidates: readonly Cause[];
-    /** Advice on what to do or check next. */
     readonly wouldDecide: string;
     /** Details of how the leader was lost. Null if the logs show only the loss itself. */
     readonly account: Account | null;

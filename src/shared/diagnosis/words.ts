@@ -4,8 +4,6 @@ import { SYSTEMS } from '../systems';
 import type { CurrentSetting, OtherFileUse, RatedSetting, RemedyAction } from './diagnosis';
 import { CAUSES, type Account, type Cause, type Complaint, type Election, type Findings } from './findings';
 
-/** Diagnosis text shared by the terminal, the HTML report and the UI. */
-
 export const CAUSE_LABELS: Readonly<Record<Cause, string>> = {
   startup: 'startup',
   crash: 'crash',
@@ -239,7 +237,6 @@ export function causeInWords({ cause, stall, candidates, account }: Election): s
 
 export const ELECTION_COLUMNS = ['Term', 'Time', 'Winner', 'Without a leader', 'Split votes', 'Cause'];
 
-/** Formats an election as a table row that matches `ELECTION_COLUMNS`. */
 export function electionInWords(election: Election): string[] {
   const { term, atMs, leader, splitVotes } = election;
   const row = [
@@ -253,7 +250,6 @@ export function electionInWords(election: Election): string[] {
   return row.map((value) => plainLine(String(value ?? UNKNOWN)));
 }
 
-/** Formats an election's possible causes, such as "leader stall or partition". */
 export function candidatesInWords({ candidates }: Pick<Election, 'candidates'>): string {
   return inSeries(
     candidates.map((cause) => CAUSE_LABELS[cause]),
@@ -287,7 +283,6 @@ export function ratingInWords({ survivesPauseMs, crashDowntimeMs: { p50, p99 } }
   return `always survives a stall of ${lengthInWords(survivesPauseMs)}${crash}`;
 }
 
-/** Formats the heading of a remedy action, such as "Leader stall, 8 elections". */
 export function actionTitle({ cause, what, elections }: RemedyAction): string {
   return `${capitalised(what ?? (cause === 'unknown' ? 'unknown cause' : CAUSE_LABELS[cause]))}, ${plural(elections, 'election')}`;
 }
@@ -324,12 +319,10 @@ export function timeInWords(atMs: number): string {
   return new Date(atMs).toISOString().replace('T', ' ').replace('Z', '');
 }
 
-/** Formats the system's name and version, such as "etcd 3.4.23". */
 export function systemInWords({ system, version }: Findings): string {
   return version === null ? SYSTEMS[system].name : `${SYSTEMS[system].name} ${version}`;
 }
 
-/** Formats how much of the input was parsed, such as "Read 1,180 of 1,204 lines in 3 files". */
 export function coverageInWords({ files }: Findings): string {
   const understood = files.reduce((sum, file) => sum + file.understood, 0);
   const lines = files.reduce((sum, file) => sum + file.lines, 0);

@@ -1,7 +1,6 @@
 import type { Action } from '../cluster/action';
 import type { OwnConditions } from './ownConditions';
 
-/** Returns the actions that apply these per-node and per-link conditions to a new cluster. */
 export function actionsFor({ nodeTimeouts, slowDisks, links, down }: OwnConditions): Action[] {
   const cuts = links.filter(({ cut }) => cut);
   return [
