@@ -22,9 +22,7 @@ export interface ElectionModel extends TimeoutRange {
   /** Cluster size, including crashed servers. */
   readonly servers: number;
   readonly latencyMs: number;
-  /**
-   * Time from a message's arrival until the server handles it. Timers wait meanwhile, so this delay splits no votes.
-   */
+  /** Time from a message's arrival until it is handled. Timers wait meanwhile, so this delay splits no votes. */
   readonly reactionMs: number;
   readonly heartbeatMs: number;
   readonly preVote: boolean;

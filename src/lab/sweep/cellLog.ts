@@ -16,7 +16,6 @@ export interface Batch {
   readonly to: number;
 }
 
-/** The results of one batch of trials. */
 interface Portion {
   readonly finished: readonly FinishedTrial[];
   /** Reason why the cell cannot run further trials, or null if it can. */

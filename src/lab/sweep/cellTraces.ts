@@ -7,7 +7,6 @@ import type { SweepLog } from './sweepLog';
 const MOST_BYTES = 256 * 2 ** 20;
 const MOST_BYTES_A_CELL = 64 * 2 ** 20;
 
-/** Stores the traces of a sweep's trials in their cells' folders. */
 export class CellTraces {
   readonly #log: SweepLog;
   readonly #mostBytes: number;
@@ -19,11 +18,7 @@ export class CellTraces {
     this.#mostBytes = Math.min(MOST_BYTES_A_CELL, MOST_BYTES / log.size);
   }
 
-  /**
-   * Starts tracing a cluster while it runs a cell's trials. Returns null if these trials are not traced.
-   *
-   * @throws LabError `io`
-   */
+  /** Traces a cluster while it runs a cell's trials. Returns null if they are not traced. @throws LabError `io` */
   async follow(cluster: Cluster, cell: number): Promise<Tracing | null> {
     let opened = this.#recorders.get(cell);
     if (opened === undefined) {

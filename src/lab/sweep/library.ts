@@ -43,9 +43,7 @@ import { upgradedRows } from '../runs/upgradeTrials';
 
 const CSV = 'text/csv;charset=utf-8';
 
-/**
- * Lists the sweeps in the folder, newest first. Skips other subfolders, and returns [] if the folder does not exist.
- */
+/** Lists the folder's sweeps, newest first. Skips other subfolders, and returns [] if the folder is missing. */
 export async function listSweeps(sweepsFolder: string): Promise<SweepInfo[]> {
   const names = await readdir(sweepsFolder).catch((error: unknown) => {
     if (isSystemError(error, 'ENOENT')) return [];
@@ -68,11 +66,7 @@ async function infoOrNull(sweepsFolder: string, name: string): Promise<SweepInfo
   }
 }
 
-/**
- * Reads one sweep's entry for the library's list.
- *
- * @throws LabError `no-such-run`
- */
+/** Reads one sweep's entry for the library's list. @throws LabError `no-such-run` */
 export async function sweepInfo(sweepsFolder: string, sweepId: string): Promise<SweepInfo> {
   const state = await stateOfSweep(sweepsFolder, sweepId).catch((error: unknown) => {
     if (error instanceof LabError) return sweepWithoutFile(sweepsFolder, sweepId);
@@ -110,11 +104,7 @@ async function stateOfSweep(
   };
 }
 
-/**
- * Updates a sweep's name, tags, note and pin.
- *
- * @throws LabError `no-such-run`, `io`
- */
+/** Updates a sweep's name, tags, note and pin. @throws LabError `no-such-run`, `io` */
 export async function relabelSweep(
   sweepsFolder: string,
   { sweepId, ...labels }: RelabelSweep,
@@ -124,11 +114,7 @@ export async function relabelSweep(
   return sweepInfo(sweepsFolder, sweepId);
 }
 
-/**
- * Loads a sweep with the state and summary of each cell.
- *
- * @throws LabError `no-such-run`, or `bad-file` if its files cannot be read
- */
+/** Loads a sweep with each cell's state and summary. @throws LabError `no-such-run`, `bad-file` if unreadable */
 export async function loadSweep(sweepsFolder: string, sweepId: string): Promise<SweepData> {
   const file = await readSweepFile(sweepsFolder, sweepId);
   const folder = sweepFolderOf(sweepsFolder, sweepId);
@@ -174,11 +160,7 @@ async function summaryOf(cellsFolder: string, runId: string): Promise<RunSummary
   }
 }
 
-/**
- * Loads one cell's trials as a run.
- *
- * @throws LabError `no-such-run`, also for a cell that has no trials yet
- */
+/** Loads one cell's trials as a run. @throws LabError `no-such-run`, also for a cell that has no trials yet */
 export async function loadSweepCell(
   sweepsFolder: string,
   { sweepId, cell }: SweepCellRequest,
@@ -186,7 +168,6 @@ export async function loadSweepCell(
   return loadRun(join(sweepFolderOf(sweepsFolder, sweepId), CELLS_FOLDER), cellRunId(cell));
 }
 
-/** Renders a sweep's HTML report. */
 export type MakeSweepReport = (sweepsFolder: string, sweepId: string) => Promise<string>;
 
 /**

@@ -13,7 +13,6 @@ export interface MeasureSweepOptions extends Pick<PlacementOptions, 'onCluster'>
   readonly spawner: Spawner;
   /** Aborting this signal stops the sweep and keeps the finished trials. */
   readonly signal: AbortSignal;
-  /** Called when a problem occurs during the sweep. */
   readonly onEvent?: (event: RunEvent) => void;
   /** Whether to store traces, up to a size limit, so that trials can be opened as timelines. Defaults to false. */
   readonly keepTraces?: boolean;
@@ -63,9 +62,7 @@ export async function measureSweep(log: SweepLog, options: MeasureSweepOptions):
   }
 }
 
-/**
- * Creates the order in which cells take turns, grouping cells that can share a cluster so that they run consecutively.
- */
+/** Creates the order of the cells' turns, in which cells that can share a cluster run consecutively. */
 export function turnsOfClusters({ experiments, sweep }: Pick<SweepLog, 'experiments' | 'sweep'>): Turns {
   const groups = new Map<string, number[]>();
   for (const [cell, experiment] of experiments.entries()) {

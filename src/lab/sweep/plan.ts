@@ -7,7 +7,6 @@ import { SETTINGS } from '../../shared/settings/settings';
 import { whyNotSetAt } from '../../shared/systems/support';
 import { requireBearableLoad, requireQuorum } from '../trial/requireQuorum';
 
-/** One cell of a sweep before its first trial. */
 export interface PlannedCell {
   /** Zero-based index of the cell in the sweep's grid. */
   readonly cell: number;

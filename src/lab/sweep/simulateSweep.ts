@@ -4,10 +4,7 @@ import { unpackTrials } from '../trial/packedTrials';
 import type { SweepLog } from './sweepLog';
 import { Turns } from './turns';
 
-/**
- * Size of a cell's first batch of trials, small so that all cells show results early. Later batches double for
- * efficiency.
- */
+/** Size of a cell's first batch, small so that all cells show results early. Later ones double for efficiency. */
 const FIRST_BATCH = 50;
 const LARGEST_BATCH = 500;
 

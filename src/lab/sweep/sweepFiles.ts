@@ -56,11 +56,7 @@ const sweepStandSchema = z.object({
 });
 export type SweepStand = z.infer<typeof sweepStandSchema>;
 
-/**
- * Returns a sweep's folder. The id must be a plain folder name, which prevents path traversal.
- *
- * @throws LabError `no-such-run` if the id is not a plain folder name
- */
+/** @throws LabError `no-such-run` if the id is not a plain folder name, which prevents path traversal */
 export function sweepFolderOf(sweepsFolder: string, sweepId: string): string {
   if (/^[A-Za-z0-9][A-Za-z0-9._-]*$/.test(sweepId)) return join(sweepsFolder, sweepId);
   throw noSuchSweep(sweepsFolder, sweepId);

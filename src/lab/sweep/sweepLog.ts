@@ -178,7 +178,6 @@ export class SweepLog {
 
   readonly wants = (cell: number): boolean => this.#require(cell).log.wants;
 
-  /** Whether the cell has enough trials or has failed. */
   isOver(cell: number): boolean {
     return this.#require(cell).log.isOver;
   }
@@ -292,7 +291,6 @@ export class SweepLog {
     return { cell, values, state, problem, summary };
   }
 
-  /** The sweep's current data, in the form that `loadSweep` returns. */
   get data(): SweepData {
     const { sweepId, sweep } = this;
     const cells = this.#cells.map(({ cell }) => this.cell(cell));

@@ -28,13 +28,11 @@ export interface Visit {
 
 /** Supplies batches of trials to measure and receives their results, for a local sweep or part of a remote one. */
 export interface VisitPlan {
-  /** Seed from which the seeds of all clusters are derived. */
   readonly seed: number;
   /** Monotonic time that corresponds to 0 in the trial records, ms. */
   readonly originMs: number;
   /** Returns the next batch of trials, or null if none is left. */
   next(): Visit | null;
-  /** Whether the cell is finished, so that its remaining trials can be skipped. */
   isOver(cell: number): boolean;
   /** Records a finished trial. A rejection ends the whole measurement. */
   record(cell: number, finished: FinishedTrial): Promise<void>;

@@ -43,7 +43,6 @@ export interface MemberSetup {
   readonly addresses: ReadonlyMap<NodeId, number>;
 }
 
-/** The election events parsed from one log line. */
 export interface LogReport {
   /** The log line's timestamp, in ms since the Unix epoch, rounded down. */
   readonly wallMs: number;

@@ -25,11 +25,7 @@ interface MemberState {
   readonly nodeOf: NodeLookup;
 }
 
-/**
- * Creates a parser that turns one etcd process's log lines into node events.
- *
- * @param members node ids by the hexadecimal member ids used in the log
- */
+/** Creates a parser for one etcd process's log. @param members node ids by the log's hexadecimal member ids */
 export function etcdLogReader(members: ReadonlyMap<string, NodeId>): LogReader {
   const read = etcdMessageReader((id) => members.get(id) ?? null);
   return (text) => {

@@ -2,7 +2,6 @@ import { monotonicMs } from '../../shared/basics/time';
 import { timerResolution } from '../../node/timerResolution';
 
 const INTERVAL_MS = 5;
-/** Retention time for timer lateness samples, ms. */
 const KEPT_MS = 120_000;
 /** Normal lateness of Node's timers on an idle machine, ms. */
 const USUAL_MS = 1.5;

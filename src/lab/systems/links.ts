@@ -84,7 +84,6 @@ export class Links {
     return carried.length === 0 ? null : Math.max(...carried.map(({ heldMs }) => heldMs));
   }
 
-  /** The median delay of the slowest link, one way, ms. */
   get slowestMs(): number {
     return Math.max(0, ...Array.from(this.#rules.values(), ({ delay }) => medianOf(delay)));
   }

@@ -6,7 +6,6 @@ import { Links } from './links';
 import { Relay } from './relay';
 import { VoteDelays } from './voteDelays';
 
-/** The information that a TCP relay needs about its member's current process. */
 export interface RelayedMember {
   readonly peerPort: number | null;
   callerOf(sent: string): NodeId | null;
@@ -22,7 +21,6 @@ export class MemberNetwork {
   readonly #termsLed = new Map<NodeId, number>();
   readonly #closed: () => void;
 
-  /** @param closed called when the last member has left the network */
   constructor(seed: number, closed: () => void) {
     this.links = new Links(seededRandom(seed));
     this.#closed = closed;

@@ -2,7 +2,6 @@ import { createHash } from 'node:crypto';
 
 /** Writes clustered OVSDB files: a header with the initial cluster configuration, then one record per log entry. */
 
-/** Name of the OVSDB database that the workload's clients write to. */
 export const DATABASE = 'raft_lab';
 export const TABLE = 'pairs';
 const TEXT = { type: 'string' };

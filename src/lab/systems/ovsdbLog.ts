@@ -5,7 +5,6 @@ import type { LogReader, MessageReader, NodeLookup } from './adapter';
 /** Added to a node id to form the first four hex digits of its OVSDB server id, the part that appears in logs. */
 const CALLED = 0xc000;
 
-/** The id of a node in OVSDB's files and messages. */
 export function serverId(id: NodeId): string {
   return `${(CALLED + id).toString(16)}0000-0000-4000-8000-000000000000`;
 }

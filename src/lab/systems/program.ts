@@ -6,7 +6,6 @@ import { LabError, messageOf } from '../../shared/basics/errors';
 import { plainLine } from '../../shared/basics/plainLine';
 import type { SystemAdapter } from './adapter';
 
-/** The path and version of an external system's executable. */
 export interface Program {
   readonly path: string;
   readonly version: string;

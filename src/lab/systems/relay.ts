@@ -4,7 +4,6 @@ import { DelayedPipe } from './delayedPipe';
 import type { Links } from './links';
 
 export interface RelayOptions {
-  /** The member to which this relay forwards connections. */
   readonly member: NodeId;
   readonly links: Links;
   /** Returns the port on which the member's process currently listens, or null if it has no process. */

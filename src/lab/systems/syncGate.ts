@@ -63,7 +63,6 @@ export class SyncGate {
     this.setDelay(delay);
   }
 
-  /** Sets the delay for fsync calls that begin from now on. */
   setDelay(delay: Distribution): void {
     this.#delay = delay;
     this.#channel?.write(isNone(delay) ? 'open 0\n' : 'ask 0\n');

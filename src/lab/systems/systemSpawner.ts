@@ -79,7 +79,6 @@ export async function systemSpawner(
   };
 }
 
-/** The spawner for the nodes under test and, for an external system, its version. */
 export interface Members {
   readonly spawner: Spawner;
   /** The external system's name and version, such as "etcd 3.4.23". Undefined for built-in nodes. */

@@ -16,7 +16,6 @@ export interface Electorate {
 
 /** The outcome of one candidate's request for one voter's vote. */
 type VoteFate =
-  /** The candidate received and counted the vote. */
   | 'counted'
   /** The request or vote was still in flight when the candidacy ended, or the voter was already in a later term. */
   | 'underWay'

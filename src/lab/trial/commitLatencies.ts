@@ -24,7 +24,6 @@ function roundedMs(ms: number): number {
   return Number((Math.round(ms / step) * step).toPrecision(6));
 }
 
-/** The commit latencies of several trials together. */
 export class CommitLatencies implements Ascending {
   readonly #counts = new Map<number, number>();
   #size = 0;

@@ -51,7 +51,6 @@ export class FaultHistory {
   }
 }
 
-/** Captures the current state of a cluster's processes, links and membership. */
 export function faultStateOf(cluster: RuledCluster): Omit<FaultState, 'fromMs'> {
   const { servers, processOf, links } = cluster;
   const { voters, pending } = cluster.membership;

@@ -92,7 +92,6 @@ interface TrialEnd {
   readonly electedMs: number | null;
   readonly recoveredMs: number | null;
   readonly downtimeMs: number | null;
-  /** The leader at the end of the trial, or null if there is none. */
   readonly leader: NodeId | null;
   readonly term: number | null;
 }

@@ -1,7 +1,6 @@
 import type { Role, StampedFact } from '../../shared/cluster/facts';
 import { majorityOf, type NodeId } from '../../shared/basics/ids';
 
-/** A leader and its term. */
 export interface Leadership {
   readonly leader: NodeId;
   readonly term: number;
@@ -19,7 +18,6 @@ export interface Stability extends Leadership {
 interface NodeView {
   role: Role;
   term: number;
-  /** Time at which the node entered its current role, ms. */
   roleSinceMs: number;
   /** The leader whose heartbeat the node last accepted, or 0 if none. */
   leader: NodeId;
@@ -53,7 +51,6 @@ export class LeadershipTracker {
     }
   }
 
-  /** Discards the tracked state of a crashed node. */
   forget(node: NodeId): void {
     this.#views[node] = undefined;
   }

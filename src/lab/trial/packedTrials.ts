@@ -26,7 +26,6 @@ export interface PackedTrials {
 
 const TERM_OUTCOMES: readonly TermRecord['outcome'][] = ['won', ...failedTermClassSchema.options];
 
-/** The columns whose values can differ between the trials of a run. */
 const OWN_COLUMNS = TRIAL_COLUMNS.filter(({ sameInARun }) => !sameInARun);
 const NUMBERS = OWN_COLUMNS.filter(({ holds }) => holds !== 'text');
 const NUMBER_FIELDS: readonly string[] = NUMBERS.map(({ field }) => field);

@@ -82,7 +82,6 @@ export interface MissedHeartbeat {
   readonly heartbeatMs: number;
   /** Returns true if the follower or its leader was paused at any time since `atMs`. */
   readonly pausedSince: (atMs: number) => boolean;
-  /** Whether the link from the leader to the follower is cut. */
   readonly cutFromLeader: boolean;
   readonly cutToLeader: boolean;
 }
@@ -90,7 +89,6 @@ export interface MissedHeartbeat {
 /** Heartbeat lateness above which the leader is considered to have stalled, ms. */
 const HARMLESS_LATENESS_MS = 0.25;
 
-/** Determines why a follower received no heartbeat before its election timeout. */
 export function causeOfMissedHeartbeat(missed: MissedHeartbeat): SpuriousCause {
   const { sent, stoodMs, heartbeatMs, pausedSince, cutFromLeader, cutToLeader } = missed;
   const heard = sent.findLast(({ arrivesMs }) => arrivesMs <= stoodMs);
@@ -110,7 +108,6 @@ export interface Exchange {
   readonly answers: readonly SentMessage[];
   /** Returns true if the leader or the follower was paused at any time since `atMs`. */
   readonly pausedSince: (atMs: number) => boolean;
-  /** Whether the link from the leader to the follower is cut. */
   readonly cutTo: boolean;
   readonly cutFrom: boolean;
 }

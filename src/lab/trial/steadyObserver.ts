@@ -16,7 +16,6 @@ export interface ObservedCluster {
   readonly causeOfQuorumLoss: (leader: NodeId, atMs: number) => SpuriousCause | null;
 }
 
-/** The result of observing an undisturbed cluster. */
 export interface SteadyObservation {
   readonly observedMs: number;
   /** Time in which no majority followed one leader, ms. */
@@ -91,7 +90,6 @@ export class SteadyObserver {
     }
   }
 
-  /** Records that a node's process ended at `atMs`. */
   crashed(node: NodeId, atMs: number): void {
     this.#tracker.forget(node);
     if (this.#quorumLoss?.leader === node) this.#quorumLoss = null;

@@ -25,7 +25,6 @@ export interface RunDigest {
   readonly trials: readonly TrialPoint[];
 }
 
-/** Running statistics of trials. */
 class TrialTally {
   readonly #downtimesMs = new SortedSamples();
   readonly #failedTerms: Record<FailedTermClass, number> = {
@@ -165,7 +164,6 @@ export class SummaryBuilder {
   }
 }
 
-/** The summary of a run whose trials are all known. */
 export function summarise(trials: Iterable<TrialRecord>, runFolder: string | null): RunSummary {
   const builder = new SummaryBuilder();
   for (const trial of trials) builder.add(trial);

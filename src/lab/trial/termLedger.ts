@@ -1,7 +1,6 @@
 import type { FactOf, StampedFact, VoteReason } from '../../shared/cluster/facts';
 import type { NodeId } from '../../shared/basics/ids';
 
-/** A voter's answer to one candidate. */
 export interface VoteAnswer {
   readonly voter: NodeId;
   readonly reason: VoteReason;
