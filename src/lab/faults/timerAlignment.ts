@@ -16,7 +16,6 @@ const HELD_DELAY_MS = { least: 15, most: 60 };
  */
 const HELD_LONGER_MS = 25;
 
-/** The settings on which a forced split vote depends. */
 type Timeouts = Pick<ClusterSettings, 'electionTimeoutMinMs' | 'preVote'>;
 
 /** The schedule of a forced split vote. Times are monotonic ms. */

@@ -9,7 +9,6 @@ const EXPANSIONS = 4;
 export interface Step {
   /** The operations in flight, ordered by response time. */
   readonly slots: readonly Slot[];
-  /** The operation whose response is being processed. */
   readonly target: Slot;
   readonly lookahead: Lookahead;
   readonly effort: Effort;

@@ -1,7 +1,4 @@
-/**
- * The work that a search may still do, counted in steps rather than time so that verdicts are the same on every
- * machine.
- */
+/** The work a search may still do, counted in steps, not time, so that verdicts are the same on every machine. */
 export class Budget {
   left: number;
 

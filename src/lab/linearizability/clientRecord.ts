@@ -2,7 +2,6 @@ import type { ClientEvent, ClientEventOf, ClientOperation } from '../../shared/s
 import type { EventOrigin } from '../../shared/safety/raftEvent';
 import { NONE, type Operation, type Value } from './operation';
 
-/** A client operation with the time, file and line of its call and end events. */
 export interface ClientRecord extends Operation {
   readonly client: string;
   /** Position of the call event in the order in which events were received. */
@@ -64,7 +63,6 @@ export function callEventOf(record: ClientRecord, key: string): ClientEvent {
   return { type: 'called', client: record.client, operation: clientOperationOf(record, key), ...origin };
 }
 
-/** Rebuilds the end event of an answered or refused operation. */
 export function endEventOf({
   type,
   client,

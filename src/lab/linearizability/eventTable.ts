@@ -67,10 +67,7 @@ export class EventTable {
     return this.#chunkOf(row).authors[row & IN_CHUNK] ?? { client: '', file: undefined };
   }
 
-  /**
-   * Builds the operation called in this row. An answered operation is `pending` until its answer is added to a
-   * timeline.
-   */
+  /** Builds the operation called in this row. An answered one is `pending` until its answer joins a timeline. */
   recordOf(call: number): ClientRecord {
     const type = TYPES[this.#number(call, TYPE)];
     if (type === undefined || type === 'answered' || type === 'refused')

@@ -18,7 +18,6 @@ export interface Scene {
   readonly timeline: Timeline<ClientRecord>;
   /** Whether to order the evidence by `atMs` instead of by arrival. */
   readonly isByTime: boolean;
-  /** Search budget for minimising the evidence. */
   readonly budget: Budget;
 }
 

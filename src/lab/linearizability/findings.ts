@@ -9,9 +9,7 @@ const MAX_LISTED = 20;
 /** Search steps allowed for minimising the evidence of each violation after the first. */
 const EVIDENCE_BUDGET = 100_000;
 
-/** The combined results of the linearizability checks of all keys. */
 export class Findings {
-  /** The first violations found, in order of discovery, up to `MAX_LISTED`. */
   readonly violations: Violation[] = [];
   violationCount = 0;
   checked = 0;

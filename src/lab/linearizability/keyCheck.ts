@@ -6,9 +6,7 @@ import type { Timeline } from './timeline';
 
 /** Number of timeline steps that the search rewinds before retrying with each of `GREATER_EFFORTS`. */
 const RETRY_STEPS = [64, 512, 2048];
-/**
- * Budget for wider searches earned per timeline step checked. It keeps the total work linear in the history's length.
- */
+/** Budget for wider searches earned per timeline step. It keeps the total work linear in the history's length. */
 const CREDIT_PER_STEP = 100;
 
 export interface KeyListener<O extends Operation> {
@@ -34,7 +32,6 @@ export class KeyCheck<O extends Operation> {
   #hasSkipped = false;
   #isViolated = false;
 
-  /** @param budget search steps available for when the narrow search fails */
   constructor(timeline: Timeline<O>, budget: Budget, listener: KeyListener<O>) {
     this.timeline = timeline;
     this.#search = new Search(timeline);
@@ -108,10 +105,7 @@ export class KeyCheck<O extends Operation> {
     return proof ?? (this.#searchAgain(position, budget) ? 'ordered' : null);
   }
 
-  /**
-   * Retries the search from the start, since an early choice between writes of unknown outcome can prove wrong much
-   * later.
-   */
+  /** Retries from the start, as an early choice between writes of unknown outcome can prove wrong much later. */
   #searchAgain(position: number, budget: Budget): boolean {
     if (this.#hasSkipped || this.timeline.start > 0) return false;
     return GREATER_EFFORTS.some((effort) => {

@@ -9,7 +9,6 @@ import { Timeline } from './timeline';
 const BUDGET = 1_000_000;
 const LIMITS = { keptSteps: 8192, maxWaiting: 100_000 };
 
-/** Checks a live cluster's client events for linearizability as they arrive, in time order. */
 export class LiveClients {
   readonly findings = new Findings(BUDGET);
   readonly #sessions = new Sessions<ClientRecord>();

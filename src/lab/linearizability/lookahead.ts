@@ -43,7 +43,6 @@ export function aheadOf(timeline: Timeline, position: number, slots: readonly Sl
   }
 }
 
-/** The operations that could observe a given value. */
 export interface Interest {
   /** Bit mask of the reads in flight that returned exactly this value. */
   reads: bigint;
@@ -103,7 +102,6 @@ export class Lookahead {
     return this.#demands.length + this.usefulKinds.size;
   }
 
-  /** Whether any write of unknown outcome could help explain an observed value. */
   get hasUnknownWrites(): boolean {
     return this.usefulKinds.size > 0 || (this.#hasAppends && this.#unknown.size > 0);
   }

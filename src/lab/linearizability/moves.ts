@@ -74,9 +74,7 @@ export class Moves {
     return next;
   }
 
-  /**
-   * Replaces a value that no operation will observe with `UNSEEN`, so that states differing only in that value merge.
-   */
+  /** Replaces a value that no operation will observe with `UNSEEN`, so that states differing only in it merge. */
   simplified(state: State): State {
     const { value, must, may } = state;
     // The wildcard `ANY` may already include the appends that are ready, so they become optional.
@@ -138,9 +136,7 @@ export class Moves {
     return { must, may };
   }
 
-  /**
-   * Removes from `must` every ready read of `value`. Reads change nothing, so they take effect as early as possible.
-   */
+  /** Removes from `must` every ready read of `value`. Reads change nothing, so they apply as early as possible. */
   #withReads(value: Held, must: bigint): bigint {
     if (typeof value === 'symbol') return must;
     const { reads } = this.#lookahead.interestIn(value);

@@ -3,7 +3,6 @@ import type { ClientOperation } from '../../shared/safety/clientEvent';
 /** The value of a key; null if it has none. */
 export type Value = string | null;
 
-/** An operation of one client on one key. */
 export interface Operation {
   readonly type: ClientOperation['type'];
   /** The value that a `get` read or a `cas` expected. */
@@ -31,7 +30,6 @@ export function observes({ type }: Operation): boolean {
   return type === 'get' || type === 'cas';
 }
 
-/** Whether the operation replaces the key's value unconditionally. */
 export function overwrites({ type }: Operation): boolean {
   return type === 'put' || type === 'delete';
 }

@@ -27,7 +27,6 @@ export class RealTimeOrder {
     this.#table = table;
   }
 
-  /** Whether the timestamps of any file run backwards. */
   get runsBackwards(): boolean {
     return this.#runsBackwards;
   }

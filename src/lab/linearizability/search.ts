@@ -37,7 +37,6 @@ export class Search {
     this.#timeline = timeline;
   }
 
-  /** Timeline position of the next step to process. */
   get position(): number {
     return this.#position;
   }
@@ -146,10 +145,7 @@ export class Search {
     spendCommon(checkpoints[0]?.states.map(({ usage }) => usage) ?? []);
   }
 
-  /**
-   * Fast path for an operation that overlaps no other. Applies it and returns true if it is consistent with every
-   * state.
-   */
+  /** Fast path for an operation that overlaps no other. Applies it and returns true if it fits every state. */
   #passesAlone(operation: Operation): boolean {
     if (!overwrites(operation))
       return operation.type === 'get' && this.#states.every(({ value }) => value === operation.seen);

@@ -18,14 +18,12 @@ export class Timeline<O extends Operation = Operation> {
   #resolvedTo = 0;
   readonly #unknownWrites: O[] = [];
   hasAppends = false;
-  /** True once no more steps will be added. */
   isFinal = false;
 
   constructor(limits: TimelineLimits = { keptSteps: Infinity, maxWaiting: Infinity }) {
     this.#limits = limits;
   }
 
-  /** Position of the oldest step still retained. */
   get start(): number {
     return this.#start;
   }

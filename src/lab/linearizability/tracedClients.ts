@@ -18,7 +18,6 @@ export class TracedClients {
   readonly #sessions = new Sessions<number>();
   readonly #table = new EventTable();
   readonly #order = new RealTimeOrder(this.#table);
-  /** Event table rows of each key's calls and answers. */
   readonly #rowsByKey = new Map<string, number[]>();
   #calls = 0;
 

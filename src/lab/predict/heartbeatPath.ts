@@ -108,11 +108,7 @@ export function silenceIn(path: Path, rules: ElectionRules, arrivalMs: number, w
   return { after, without };
 }
 
-/**
- * Returns the total probability that no heartbeat arrives in the window.
- *
- * @param earlyShare probability that the reference heartbeat's delay ends before the window
- */
+/** @param earlyShare probability that the reference heartbeat's delay ends before the window */
 export const silentAt = ({ after, without }: Silence, earlyShare: number): number =>
   Math.min(1, without + earlyShare * after);
 

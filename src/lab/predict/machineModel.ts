@@ -12,7 +12,6 @@ import { unpredicted } from '../../shared/predict/unpredicted';
 import { LOOPBACK_ONE_WAY_MS } from '../../shared/cluster/remarks';
 import { assumedWrite } from '../../shared/experiment/chargedWrites';
 
-/** A running or previously measured cluster whose machine delays a prediction uses. */
 export interface RunningCluster {
   readonly settings: ClusterSettings;
   /** Delays measured with these settings. */

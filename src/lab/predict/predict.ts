@@ -7,7 +7,6 @@ import { computePrediction } from './computePrediction';
 import { recommendRange, type RangeQuestion } from './recommendRange';
 import { builtWorkerEntry, WorkerThread } from '../threads/workerThread';
 
-/** The prediction calls that worker.ts serves. */
 export interface PredictCalls {
   predict: typeof computePrediction;
   recommend: typeof recommendRange;

@@ -14,7 +14,6 @@ const DISTRUST = 0.04;
 const MOST_CELLS = 200;
 const HALVINGS = 24;
 
-/** A subinterval of [0, 1], with the integrand's values at both ends. */
 interface Cell {
   readonly from: number;
   readonly to: number;

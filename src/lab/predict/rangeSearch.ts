@@ -65,9 +65,7 @@ export class RangeSearch {
     return { ...timeouts, outlook, feasible };
   }
 
-  /**
-   * Returns this range with the longest heartbeat interval that keeps a leader stable, or else the shortest allowed.
-   */
+  /** Returns this range with the longest heartbeat interval that keeps a leader stable, or the shortest allowed. */
   withHeartbeat(minMs: number, widthMs: number): Timeouts {
     const all = this.#paces(minMs).map((pace) => withWidth(pace, widthMs));
     return (

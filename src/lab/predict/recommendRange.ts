@@ -24,9 +24,7 @@ const MOST_SAMPLES = 600;
 
 let remembered: { readonly key: string; readonly model: RangeModel } | null = null;
 
-/**
- * Returns the model for an environment. The last is cached, as most requests only try another range in the same one.
- */
+/** Caches the last environment's model, as most requests only try another range in the same environment. */
 export function rangeModel(environment: RangeEnvironment): RangeModel {
   const key = JSON.stringify(environment);
   if (remembered?.key !== key || remembered.model.samples > MOST_SAMPLES)

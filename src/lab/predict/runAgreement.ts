@@ -19,7 +19,6 @@ export function comparedPart({ nodes, alive, downtimeMs, splitTerms, clean }: Co
   return { nodes, alive, downtimeMs, splitTerms, clean };
 }
 
-/** The part of a run that a comparison needs. */
 export interface ComparableRun {
   readonly experiment: Experiment;
   readonly trials: readonly ComparedTrial[];
@@ -37,7 +36,6 @@ const ELECTIONS = { least: 10_000, most: 100_000 };
 /** Time budget for the simulation, ms. Large clusters therefore get fewer elections. */
 const BUDGET_MS = 4000;
 const SEED = 1;
-/** Maximum number of simulated downtimes returned for charts. */
 const MOST_DOWNTIMES = 1000;
 
 const UNKNOWN_MACHINE: MachineDelays = { roundTripMs: null, persistMs: null };

@@ -26,9 +26,7 @@ export interface SpuriousEnvironment extends Pick<
 > {
   /** Rate and duration of each server's log syncs. If undefined, syncs take no time. */
   readonly syncs?: Stalls | undefined;
-  /**
-   * Constant delay added to `latency` for every message. It makes no heartbeat late, but lengthens a pre-vote round.
-   */
+  /** Delay added to `latency` for every message. It makes no heartbeat late, but lengthens a pre-vote round. */
   readonly constantMs?: number;
 }
 
@@ -237,14 +235,12 @@ export class SpuriousRates {
   }
 }
 
-/** The probability of exactly `k` successes in `n` trials, each with probability `p`. */
 function binomial(k: number, n: number, p: number): number {
   let ways = 1;
   for (let i = 0; i < k; i++) ways = (ways * (n - i)) / (i + 1);
   return ways * p ** k * (1 - p) ** (n - k);
 }
 
-/** The probability of `k` or more successes in `n` trials, each with probability `p`. */
 function atLeast(k: number, n: number, p: number): number {
   let total = 0;
   for (let i = k; i <= n; i++) total += binomial(i, n, p);

@@ -10,7 +10,6 @@ import { meanOfFalling } from './quadrature';
 export const NEW_TERMS_PER_DAY = 1;
 
 export interface Stalls {
-  /** Stalls per day on each server. */
   readonly perDay: number;
   readonly duration: Distribution;
 }

@@ -30,7 +30,6 @@ export const setPlainAlarm: SetAlarm = (atMs, action) => {
  * them only for rare events. All clusters share one clock, so that no alarm delays another.
  */
 export class AlarmClock {
-  /** Pending alarms, earliest first. */
   readonly #alarms: Alarm[] = [];
   #cancelSleep: (() => void) | null = null;
 

@@ -27,7 +27,6 @@ import {
 } from '../faults/retuneActions';
 import { faultStateOf, liveServers, type FaultState } from '../trial/faultHistory';
 
-/** The timeout, disk and packet loss overrides that an experiment applies to a cluster. */
 interface Adjustments {
   readonly ownRanges: readonly (readonly [NodeId, TimeoutRange | null])[];
   readonly candidateRange: TimeoutRange | null;
@@ -36,7 +35,6 @@ interface Adjustments {
   readonly lossBursts: LossBursts | null;
 }
 
-/** Applies an experiment's conditions and environment to a cluster, and reverts them afterwards. */
 export class ClusterConditions {
   /** Nodes that take part in trials: running, not listed as `down`, and connected to a majority. */
   readonly participants: readonly NodeId[];
@@ -103,7 +101,6 @@ export class ClusterConditions {
     });
   }
 
-  /** Resets the links to the state in which each trial begins. */
   async resetLinks(): Promise<void> {
     await this.#setLinks(this.#links);
   }

@@ -18,7 +18,6 @@ export function startingClusters(
   return Math.max(1, Math.min(MOST_CLUSTERS, Math.floor(cores * CLUSTERS_PER_CORE * share)));
 }
 
-/** Decides how many clusters run in parallel. */
 export interface Governor {
   readonly clusters: number;
   /** Records a finished trial. Returns a notice for the user, or null. */

@@ -17,7 +17,6 @@ const QUICK_START = { clusters: 24, mostNodes: 5, leastAbsorbedMs: 10, leastHear
 const FIRST_LOAD_PER_SECOND = 200;
 /** Maximum number of parallel clusters. Each cluster uses a file descriptor in every host process. */
 const MOST_CLUSTERS = 256;
-/** Minimum number of trials between adjustments of the cluster count. */
 const FEWEST_TRIALS = 10;
 /** Cap on one trial's added delay when averaging, ms, so that a single long stall does not dominate the mean. */
 const MOST_EXCESS_MS = 4;

@@ -26,7 +26,6 @@ interface FaultTime {
 /** Maximum time that a node's scheduled faults wait for its process to start, ms. */
 const START_PATIENCE_MS = 60_000;
 
-/** Injects the faults of a trial's fault schedule at their scheduled times. */
 export class FaultScheduler {
   /** Descriptions of the faults that could not be injected, for the `skipped_faults` CSV column. */
   readonly skipped: string[] = [];
@@ -83,7 +82,6 @@ export class FaultScheduler {
     return Math.max(0, ...due.map(({ dueMs, beganMs }) => (beganMs ?? monotonicMs()) - dueMs));
   };
 
-  /** Cancels all pending faults. */
   stop(): void {
     // Pass a reason: the default AbortError would capture a stack trace in every trial.
     this.#stop.abort('stopped');

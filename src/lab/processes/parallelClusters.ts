@@ -15,7 +15,6 @@ export interface ParallelClustersOptions extends PlacementOptions {
   readonly setAlarm?: SetAlarm;
 }
 
-/** A worker that runs a share of the trials, on one cluster at a time. */
 export interface ClusterWorker {
   /** The worker's 0-based index. */
   readonly number: number;
@@ -23,7 +22,6 @@ export interface ClusterWorker {
   readonly setAlarm: SetAlarm;
   /** Starts a cluster. @param generation sequence number among this worker's clusters, used as the folder name */
   start(settings: ClusterSettings, seed: number, generation?: number): Promise<Cluster>;
-  /** Reports a finished trial, whose delays are used to adjust the number of parallel clusters. */
   observe(trial: TrialRecord, experiment: Experiment): void;
   /** Returns true if this worker must exit, because there are too many clusters or it is due for replacement. */
   shouldEnd(): boolean;

@@ -3,7 +3,6 @@ import { perform } from '../../faults/actions';
 import type { FinishedTrial } from '../../trial/finishedTrial';
 import type { TrialAttempt } from '../trialAttempt';
 
-/** Runs a trial that removes the leader from the cluster, and waits until the others follow a new leader. */
 export async function leaderRemoval(attempt: TrialAttempt): Promise<FinishedTrial> {
   const { cluster, experiment, leadership } = attempt;
   const schedule = attempt.schedule();
