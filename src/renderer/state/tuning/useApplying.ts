@@ -11,7 +11,6 @@ import { DEFAULT_OPTIONS, taskOf, type MeasurementOptions } from '../measurement
 import { useToastStore } from '../view/toastStore';
 import { useTuningStore } from './tuningStore';
 
-/** Returns functions that apply settings from a run, sweep cell, preset or advice to the live cluster. */
 export function useApplying() {
   const lab = useLabStore();
   const tuning = useTuningStore();

@@ -18,7 +18,6 @@ const DONE_STAYS_MS = 4000;
 const PROBLEM_STAYS_MS = 9000;
 const MOST_AT_ONCE = 3;
 
-/** Store for toasts: brief notifications of completed actions and errors. */
 export const useToastStore = defineStore('toasts', () => {
   const toasts = shallowRef<readonly Toast[]>([]);
   let next = 1;

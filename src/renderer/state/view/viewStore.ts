@@ -13,7 +13,6 @@ export const SCREEN_NAMES = [
 ] as const;
 export type Screen = (typeof SCREEN_NAMES)[number];
 
-/** Each screen's page in docs/. */
 export const MANUAL_PAGES: Readonly<Record<Screen, string>> = {
   live: 'live',
   learn: 'learn',
@@ -31,14 +30,12 @@ export type Theme = (typeof THEMES)[number];
 export const COMMIT_MODE_NAMES = ['index', 'rate', 'lag', 'latency'] as const;
 export type CommitMode = (typeof COMMIT_MODE_NAMES)[number];
 
-/** Content of the panel below the cluster on the Live screen. */
 export type LowerRow = 'charts' | 'logs';
 
 const THEME_KEY = 'raft-lab.theme';
 const LOWER_ROW_KEY = 'raft-lab.lower-row';
 const MORE_SETTINGS_KEY = 'raft-lab.more-settings';
 
-/** Store for the window's UI state: screen, selection, open dialogs, theme and layout. */
 export const useViewStore = defineStore('view', () => {
   const screen = ref<Screen>('live');
   const selectedNode = ref<NodeId | null>(null);

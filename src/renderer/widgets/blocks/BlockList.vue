@@ -5,7 +5,6 @@ import CopyableText from '../ui/CopyableText.vue';
 import BlockTable from './BlockTable.vue';
 import BlockValue from './BlockValue.vue';
 
-/** Renders report blocks (text, lists, facts, tables, code and sections) as HTML. */
 const props = defineProps<{
   blocks: Parts<Block>;
   /** Whether to use the narrow layout, with details below their values and tables transposed. */

@@ -8,7 +8,6 @@ const props = defineProps<{
   table: Table;
   /** Swaps rows and columns, for a narrow card. */
   transposed?: boolean;
-  /** Index of the row to highlight. */
   highlighted?: number | null;
 }>();
 const emit = defineEmits<{ point: [row: number | null] }>();

@@ -16,7 +16,6 @@ const props = defineProps<{
   title?: string;
   /** One-sentence description of the chart, for screen readers. */
   label?: string;
-  /** Message shown over the plot when there is no data. */
   empty?: string;
   /** Position of the no-data message, chosen so that it does not cover the plotted lines. */
   emptyAt?: 'top' | 'middle' | 'bottom' | 'corner';

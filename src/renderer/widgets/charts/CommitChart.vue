@@ -13,7 +13,6 @@ import { LAST_MINUTE, marksOf, timeData, timeFigure, valuesAt } from './timeFigu
 import { timeCursor } from './timePlot';
 import TimePlot from './TimePlot.vue';
 
-/** Live chart of client commands: commit index, commit rate, commit lag or commit latency. */
 const lab = useLabStore();
 const view = useViewStore();
 /** Reason why commit indexes cannot be shown, or null if they can. */

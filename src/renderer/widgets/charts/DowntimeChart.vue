@@ -19,7 +19,6 @@ import { trialsAt } from '../../state/measurement/downtime';
 import PlotCanvas from './PlotCanvas.vue';
 import PlotKey from './PlotKey.vue';
 
-/** Histogram and cumulative distribution of the downtime in a run's trials. */
 const props = defineProps<{
   current: Measurement | null;
   before: Measurement | null;
@@ -90,7 +89,6 @@ const reading = computed(() => {
   return `≤ ${duration(at)}: ${known.join(', ')}`;
 });
 
-/** Opens the timelines of the trials in the histogram bar at `atMs`. */
 function openTrials(atMs: number): void {
   const { current } = props;
   const { bins } = spread.value;

@@ -9,7 +9,6 @@ import type { ElectionHistory } from '../../state/diagnosis/electionHistory';
 import ChartCard from './ChartCard.vue';
 import PlotCanvas from './PlotCanvas.vue';
 
-/** Chart of the election durations found in logs or while watching a cluster. */
 const props = defineProps<{ title: string; history: ElectionHistory; empty: string }>();
 
 const BINS = 20;

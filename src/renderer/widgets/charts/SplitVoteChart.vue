@@ -6,7 +6,6 @@ import { madeWord, type Measurement } from '../../state/measurement/measurement'
 import ChartCard from './ChartCard.vue';
 import PlotCanvas from './PlotCanvas.vue';
 
-/** Chart of the measured split-vote rate against the number of trials, with the predicted rate. */
 const props = defineProps<{
   current: Measurement | null;
   before: Measurement | null;

@@ -6,7 +6,6 @@ import { timeCursor } from './timePlot';
 import TimePlot from './TimePlot.vue';
 import type { TermsSource } from './wonTerms';
 
-/** Step chart of Raft terms over time. */
 const props = defineProps<{ source: TermsSource }>();
 const reading = computed(() => (timeCursor.value === null ? null : props.source.reading(timeCursor.value)));
 </script>

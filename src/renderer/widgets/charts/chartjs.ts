@@ -17,8 +17,6 @@ import { LINE_PX, OPACITY, type Layer, type Plot } from '../../../shared/figures
 import type { Point } from '../../../shared/figures/svg';
 import { paint, type Colours } from '../ui/colours';
 
-/** Registers the Chart.js components needed to draw a `Plot`. */
-
 Chart.register(Filler, LinearScale, LineController, LineElement, LogarithmicScale, PointElement);
 
 export { Chart };

@@ -78,7 +78,6 @@ export function secondsAgo(x: number): string {
   return x === 0 ? 'now' : `−${Number(Math.abs(x).toFixed(1))} s`;
 }
 
-/** Converts time-series lines to table rows. Gaps in a line become null values. */
 export function timeData(column: string, lines: readonly TimeLine[]): ChartData {
   return {
     columns: { line: String, relative_time_s: secondsAgo, [column]: String },

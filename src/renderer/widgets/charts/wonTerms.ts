@@ -7,7 +7,6 @@ import type { ElectionHistory } from '../../state/diagnosis/electionHistory';
 import { clockAxis } from './period';
 import { timeFigure, type TimeLine, type ValueAxis } from './timeFigure';
 
-/** Data and text for the chart of Raft terms over time. */
 export interface TermsSource {
   /** The chart, or a function that returns its current state if it scrolls with time. */
   readonly chart: Chart | (() => Chart);

@@ -13,7 +13,6 @@ import ActionItem from '../ui/ActionItem.vue';
 import ProgressLine from '../ui/ProgressLine.vue';
 import { curveFigure } from './curveFigure';
 
-/** Chart of the predicted and measured split-vote rate and p99 downtime against the election timeout range. */
 const curve = useCurveStore();
 const subject = useSubjectStore();
 const measurement = useMeasurementStore();

@@ -29,7 +29,6 @@ const P99_HEADROOM = 1.5;
 /** An axis whose ends differ by more than this factor is logarithmic. */
 const LOGARITHMIC_FROM = 8;
 
-/** Builds the chart of predicted and measured split-vote rate and p99 downtime against the timeout range. */
 export function curveFigure(curve: Curve): Chart<Plot & { readonly beneath: Plot }> {
   const { axis, lines, points, about } = curve;
   return {

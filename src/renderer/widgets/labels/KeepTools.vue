@@ -3,7 +3,6 @@ import { Pin, Trash2 } from '@lucide/vue';
 import UiButton from '../ui/UiButton.vue';
 import UiTip from '../ui/UiTip.vue';
 
-/** Pin and delete buttons for a row in the list of runs or sweeps. */
 defineProps<{ name: string; pinned: boolean; undeletable?: boolean }>();
 const emit = defineEmits<{ pin: [on: boolean]; delete: [] }>();
 

@@ -127,7 +127,6 @@ label {
   align-items: baseline;
 }
 
-/* Text areas grow with their content, up to a maximum height. */
 textarea {
   width: 100%;
   max-height: 132px;

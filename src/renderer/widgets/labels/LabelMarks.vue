@@ -54,7 +54,6 @@ const MOST_SHOWN = 2;
   display: none;
 }
 
-/* In a narrow window, show the number of tags instead of the tags. */
 @media (max-width: 1120px) {
   .one {
     display: none;

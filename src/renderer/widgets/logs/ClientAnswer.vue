@@ -7,7 +7,6 @@ import { useLogsStore } from '../../state/logs/logsStore';
 import { outcomeInWords } from '../../../shared/cluster/outcomeWords';
 import UiButton from '../ui/UiButton.vue';
 
-/** Shows the outcome of a client command: a status word followed by details. */
 const props = defineProps<{ sent: SentCommand }>();
 const logs = useLogsStore();
 

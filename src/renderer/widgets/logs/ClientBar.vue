@@ -11,7 +11,6 @@ import { useClientStore, type OperationType } from '../../state/logs/clientStore
 import { commandInWords } from '../../../shared/cluster/commandWords';
 import { useFocus } from './useFocus';
 
-/** Form that sends a command to the cluster and shows its outcome and the command history. */
 const lab = useLabStore();
 const client = useClientStore();
 const id = useId();

@@ -4,7 +4,6 @@ import { colourToken } from '../ui/colours';
 import { UNKNOWN } from '../../basics/format';
 import type { LogRow } from './logRows';
 
-/** Table with a row per node that labels the node's log and lists its applied values. */
 defineProps<{ rows: readonly LogRow[] }>();
 </script>
 

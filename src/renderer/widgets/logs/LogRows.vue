@@ -18,7 +18,6 @@ import type { EntryPlace } from '../../state/logs/logWindow';
 import { TermColours } from './termColours';
 import { useEntriesHands } from './useEntriesHands';
 
-/** Shows all nodes' logs as rows: the node's label, its entries on a canvas, and its applied values. */
 const props = defineProps<{ whole: boolean }>();
 const lab = useLabStore();
 const store = useLogsStore();

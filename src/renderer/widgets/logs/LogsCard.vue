@@ -6,7 +6,6 @@ import LogRows from './LogRows.vue';
 import LogsFoot from './LogsFoot.vue';
 import { useLogWatch } from './useLogWatch';
 
-/** Card with the logs of all nodes and a client form for sending commands. */
 defineProps<{
   /** Sizes the entries so that whole logs are in view, as far as possible. */
   whole?: boolean;

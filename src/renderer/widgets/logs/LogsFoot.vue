@@ -7,7 +7,6 @@ import UiButton from '../ui/UiButton.vue';
 import { useLogsStore } from '../../state/logs/logsStore';
 import { useFocus } from './useFocus';
 
-/** Footer of the logs card: the legend, the visible range of entries and navigation controls. */
 const props = defineProps<{ whole: boolean }>();
 const lab = useLabStore();
 const store = useLogsStore();
@@ -31,7 +30,6 @@ const SIGNS = [
   { sign: 'mine', name: 'yours', about: 'sent from this window' },
 ] as const;
 
-/** Whether to show the navigation controls, which are not needed while the whole logs fit in view. */
 const scrolls = computed(() => !props.whole || (store.logs?.lastIndex ?? 0) > store.columns);
 
 const where = ref('');

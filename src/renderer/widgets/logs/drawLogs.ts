@@ -9,7 +9,6 @@ import type { TermColours } from './termColours';
 
 export interface LogsPicture {
   readonly logs: LogsView;
-  /** Log index of the entry in the first visible column. */
   readonly first: LogIndex;
   /** Nodes whose process is not running. Their logs show the last known state and are drawn faded. */
   readonly still: ReadonlySet<NodeId>;
@@ -43,7 +42,6 @@ export function drawNumbers(
       context.fillText(count(index), (index - first + 0.5) * columnPx - GAP_PX.x / 2, heightPx / 2);
 }
 
-/** Draws the logs of all nodes, one row per node. */
 export function drawLogs(
   context: CanvasRenderingContext2D,
   layout: LogsLayout,

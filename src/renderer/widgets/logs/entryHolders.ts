@@ -3,7 +3,6 @@ import type { EntryHolders, EntryView, LogsView } from '../../../shared/cluster/
 import { shortCommand } from '../../../shared/cluster/commandWords';
 import { cellAt, type EntryPlace } from '../../state/logs/logWindow';
 
-/** The state of one log entry on one node. */
 export interface Holder {
   readonly node: NodeId;
   /**

@@ -11,7 +11,6 @@ import { plainLine } from '../../../shared/basics/plainLine';
 /** Maximum displayed length of a key or value, in characters. */
 const VALUE_LENGTH = 10;
 
-/** The text shown beside the entries of one node's log. */
 export interface LogRow {
   readonly id: NodeId;
   readonly state: NodeState;

@@ -18,7 +18,6 @@ const ROW_PX = { usual: 28, least: 15, most: 48, mostFitted: 90 };
 const MOST_SCALE = 2.5;
 /** Minimum column count when fitting whole logs into view, so that the first few entries keep their size. */
 const LEAST_COLUMNS = 5;
-/** Gap between adjacent log entries (x) and between rows (y). */
 export const GAP_PX = { x: 3, y: 4 };
 
 /**

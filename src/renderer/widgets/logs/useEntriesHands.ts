@@ -7,7 +7,6 @@ const CLICK_PX = 4;
 
 type Element<E extends HTMLElement> = Readonly<ShallowRef<E | null>>;
 
-/** Returns the pointer, wheel and keyboard handlers that scroll, select and open log entries. */
 export function useEntriesHands(
   entries: Element<HTMLElement>,
   scroller: Element<HTMLElement>,

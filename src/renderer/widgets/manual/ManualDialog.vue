@@ -9,7 +9,6 @@ import ManualPage from './ManualPage.vue';
 import { GROUPS, PAGES } from './pages';
 import { search } from './search';
 
-/** Dialog that shows the user manual over the current screen. */
 const props = defineProps<{ start: string }>();
 const emit = defineEmits<{ close: [] }>();
 const reader = useTemplateRef<HTMLElement>('reader');

@@ -7,7 +7,6 @@ import contents from '../../../../docs/contents.json';
 export interface Section {
   readonly anchor: string;
   readonly title: string;
-  /** Markdown tokens of the section, starting with its heading. */
   readonly tokens: readonly MarkedToken[];
 }
 

@@ -4,7 +4,6 @@ import type { Experiment } from '../../../shared/experiment/experiment';
 import { useApplying } from '../../state/tuning/useApplying';
 import UiButton from '../ui/UiButton.vue';
 
-/** Button that applies the settings of a run or sweep cell to the live cluster. */
 const props = defineProps<{
   experiment: Experiment;
   /** Phrase that names the origin of the settings in messages, e.g. "this run". */

@@ -20,7 +20,6 @@ import { slowestTrials, useTimelineStore } from '../../state/timeline/timelineSt
 import { useSweepStore } from '../../state/experiments/sweepStore';
 import { useRunsStore } from '../../state/runs/runsStore';
 
-/** Detail view of a saved run: its labels, settings and results. */
 const props = defineProps<{
   info: RunInfo;
   run: Measurement;

@@ -3,7 +3,6 @@ import { nodeLetter, serverIds, type NodeId } from '../../../shared/basics/ids';
 import type { OwnConditions } from '../../../shared/experiment/ownConditions';
 import { participants } from '../../../shared/experiment/participants';
 
-/** Short and full descriptions of how many nodes take part in a measurement. */
 export interface Participation {
   readonly inShort: string;
   readonly inFull: string;

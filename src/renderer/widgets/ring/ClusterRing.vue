@@ -32,7 +32,6 @@ import TimeBar from './TimeBar.vue';
 import { useLinkDrag } from './useLinkDrag';
 import { useRingMenu } from './useRingMenu';
 
-/** Draws the cluster as a ring, showing roles, election timers, messages in flight and faults. */
 const props = defineProps<{ cluster: ClusterSnapshot }>();
 
 const lab = useLabStore();

@@ -4,7 +4,6 @@ import { drawLoop } from '../../basics/drawLoop';
 import { useLabStore } from '../../state/cluster/labStore';
 import { tallyOf } from './nodeLook';
 
-/** Counter in the middle of the ring that shows how long the cluster has been without a leader. */
 const lab = useLabStore();
 const time = useTemplateRef<HTMLElement>('time');
 const slowdown = computed(() => lab.cluster?.slowdown ?? 1);

@@ -16,7 +16,6 @@ import {
 } from './linkOwn';
 import OwnConditionsDialog from './OwnConditionsDialog.vue';
 
-/** Dialog that overrides the cluster-wide loss, latency and duplication for one link. */
 const props = defineProps<{ link: { readonly from: NodeId; readonly to: NodeId } | null }>();
 const emit = defineEmits<{ close: [] }>();
 

@@ -11,7 +11,6 @@ import type { InspectorPlace } from './inspectorPlace';
 import { hasLostElection, learnt, nodeState, percent, stateName, votesOf } from './nodeLook';
 import UiButton from '../ui/UiButton.vue';
 
-/** Panel with the details of the selected node. */
 const props = defineProps<{
   cluster: ClusterSnapshot;
   node: NodeId;

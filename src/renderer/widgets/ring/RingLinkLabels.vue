@@ -2,7 +2,6 @@
 import { computed } from 'vue';
 import type { LinkLine } from './linkLines';
 
-/** Labels that describe link faults, drawn at the midpoint of each link, above the messages. */
 const props = defineProps<{ lines: readonly LinkLine[] }>();
 
 const LETTER_PX = 6.2;

@@ -11,7 +11,6 @@ import type { MenuChoice, MenuSubject } from './ringMenu';
 import SlowDiskDialog from './SlowDiskDialog.vue';
 import WipeDiskDialog from './WipeDiskDialog.vue';
 
-/** Hosts the context menu of the clicked node or link, and the dialogs that its items open. */
 defineProps<{ cluster: ClusterSnapshot; subject: MenuSubject | null; blocked: string | null }>();
 const emit = defineEmits<{ close: [] }>();
 

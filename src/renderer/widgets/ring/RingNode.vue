@@ -21,7 +21,6 @@ const props = defineProps<{
   state: NodeState;
   lostElection: boolean;
   isolated: boolean;
-  /** Whether the node has a slow-disk fault. */
   slowDisk: boolean;
   selected: boolean;
   target: boolean;

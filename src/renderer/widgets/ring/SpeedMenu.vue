@@ -8,7 +8,6 @@ import ActionItem from '../ui/ActionItem.vue';
 import MenuChoices from '../ui/MenuChoices.vue';
 import UiMenu from '../ui/UiMenu.vue';
 
-/** Menu for slow motion, election replay and the message legend. */
 const lab = useLabStore();
 const actions = useActions();
 

@@ -7,7 +7,6 @@ import { useLabStore } from '../../state/cluster/labStore';
 import { useMomentStore } from '../../state/cluster/momentStore';
 import ActionButton from '../ui/ActionButton.vue';
 
-/** Controls that pause the view and step through the last minute of cluster history. */
 const lab = useLabStore();
 const moment = useMomentStore();
 const actions = useActions();

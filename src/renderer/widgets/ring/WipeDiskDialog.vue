@@ -4,7 +4,6 @@ import { nodeLetter, type NodeId } from '../../../shared/basics/ids';
 import { useLabStore } from '../../state/cluster/labStore';
 import UiDialog from '../ui/UiDialog.vue';
 
-/** Confirmation dialog for wiping a node's disk, which cannot be undone. */
 const props = defineProps<{ node: NodeId | null }>();
 const emit = defineEmits<{ close: [] }>();
 

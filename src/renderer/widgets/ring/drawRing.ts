@@ -146,7 +146,6 @@ function drawMessage(
   context.stroke();
 }
 
-/** Scale factor for drawing the selected message. */
 const CHOSEN = 1.35;
 
 function path(context: CanvasRenderingContext2D, shape: MessageShape, x: number, y: number, r: number): void {

@@ -163,7 +163,6 @@ interface Box {
   readonly bottom: number;
 }
 
-/** Returns the bounding box of a node's labels. */
 export function wordsBox(place: Place, radius: number): Box {
   const near = radius + WORDS_GAP_PX;
   const y = place.y - (place.top ? TOP_WORDS_UP_PX : 0);

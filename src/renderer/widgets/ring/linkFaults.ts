@@ -2,7 +2,6 @@ import type { LinkSnapshot, NodeSnapshot } from '../../../shared/cluster/cluster
 import type { NodeId } from '../../../shared/basics/ids';
 import { conditionsInWords } from '../../../shared/cluster/linkConditions';
 
-/** `from → to` as a key for sets and maps. */
 export function linkKey(from: NodeId, to: NodeId): string {
   return `${from}>${to}`;
 }
@@ -61,7 +60,6 @@ export interface DrawnLink {
   readonly conditions: string | null;
 }
 
-/** Every pair of nodes with the state of its link. */
 export function drawnLinks(
   nodes: readonly Pick<NodeSnapshot, 'id'>[],
   links: readonly LinkSnapshot[],

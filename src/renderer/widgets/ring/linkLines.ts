@@ -15,7 +15,6 @@ export interface LinkLine extends DrawnLink {
 
 /** Maximum number of link labels. More would cover the ring, so only the summary of cuts is shown then. */
 const MOST_LABELS = 4;
-/** Gap between a node's timer arc and the end of a link line. */
 const GAP_PX = 4;
 
 export function linkLines(

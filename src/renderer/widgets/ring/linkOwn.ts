@@ -5,7 +5,6 @@ import { linkDelay } from '../../../shared/delays/places';
 import type { NodeId } from '../../../shared/basics/ids';
 import { linkKey } from './linkFaults';
 
-/** Form values of the link conditions dialog. */
 export interface LinkValues {
   readonly lossPercent: number;
   readonly delay: Distribution;

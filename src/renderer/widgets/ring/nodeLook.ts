@@ -79,7 +79,6 @@ export function learnt(node: NodeSnapshot, nodes: readonly NodeSnapshot[]): numb
   return Math.min(1, node.lastLogIndex / longest);
 }
 
-/** Describes a node in one sentence, for screen readers. */
 export function describeNode(node: NodeSnapshot, cluster: ClusterSnapshot, isolated: boolean): string {
   const state = nodeState(node, cluster.leader);
   const votes = votesOf(node, cluster);

@@ -4,7 +4,6 @@ import { majorityOf, nodeLetter, type NodeId } from '../../../shared/basics/ids'
 export const SIDES = [0, 1, 2] as const;
 export type Side = (typeof SIDES)[number];
 
-/** Maps each node to its side of a partition. */
 export type Sides = ReadonlyMap<NodeId, Side>;
 
 /** Assigns each group of connected nodes to a side, in order. Groups beyond the third join the third side. */

@@ -189,7 +189,6 @@ export function nodeLinksMenu(cluster: ClusterSnapshot, node: NodeId): readonly 
     });
 }
 
-/** Returns the context menu items for the link between two nodes. */
 export function linkMenu(cluster: ClusterSnapshot, a: NodeId, b: NodeId): readonly MenuItem[] {
   const cut = cutKeys(cluster.links);
   const oneWay = (from: NodeId, to: NodeId, apart: boolean): MenuItem => {

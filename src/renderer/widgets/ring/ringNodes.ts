@@ -9,7 +9,6 @@ export interface DrawnNode extends Place {
   readonly state: NodeState;
   readonly lostElection: boolean;
   readonly isolated: boolean;
-  /** Whether the node has a slow-disk fault. */
   readonly slowDisk: boolean;
   readonly term: number;
   readonly commitIndex: number;

@@ -7,18 +7,13 @@ import { plural } from '../../basics/format';
 import { useSize } from '../ui/useSize';
 import { lanesOf, placeInWords } from './eventLanes';
 
-/**
- * Diagram of trace events with one column per event, so that events microseconds apart remain distinct. The arrow keys
- * move between events.
- */
+/** Trace diagram with one column per event, so that close events stay distinct. Arrow keys move between events. */
 const props = defineProps<{
   events: readonly TraceEvent[];
   /** Names of all nodes, in a fixed order, so that a node has the same colour in every diagram. */
   nodes: readonly string[];
-  /** Events to highlight as evidence of a violation. */
   marked?: ReadonlySet<TraceEvent>;
 }>();
-/** Index of the selected event, which the caption describes. */
 const chosen = defineModel<number>('chosen', { required: true });
 
 const LEFT_PX = 74;

@@ -18,7 +18,6 @@ import ViolationCard from './ViolationCard.vue';
 import DialogFrame from '../ui/DialogFrame.vue';
 import DialogHeader from '../ui/DialogHeader.vue';
 
-/** Dialog with the safety check results for the running cluster or for a trace loaded from files. */
 const safety = useSafetyStore();
 const picker = useTemplateRef<HTMLInputElement>('picker');
 const chosen = ref(0);

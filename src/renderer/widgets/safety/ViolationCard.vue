@@ -7,7 +7,6 @@ import EventDiagram from './EventDiagram.vue';
 import OperationDiagram from './OperationDiagram.vue';
 import { useSafetyStore } from '../../state/safety/safetyStore';
 
-/** Card with one safety violation and a diagram of the events that demonstrate it. */
 const props = defineProps<{
   violation: Violation;
   /** Names of all nodes, in the order that determines their colours. */

@@ -12,7 +12,6 @@ import type { Timeline } from './timeline';
 import { useEvents } from './useEvents';
 import { panned, zoomed, type Viewport } from './viewport';
 
-/** Dialog that shows one timeline from a list and steps through its events. */
 const props = defineProps<{
   of: 'trial' | 'election';
   title: string;

@@ -16,7 +16,6 @@ import type { Viewport } from './viewport';
 /** A space–time diagram: time runs to the right, each node has its lane, messages cross between them. */
 const props = defineProps<{
   trace: Timeline;
-  /** The selected event, which is highlighted, or null if none is selected. */
   event: TimelineEvent | null;
   /** Disables panning and zooming, so that the wheel scrolls the page. */
   still?: boolean;
@@ -97,7 +96,6 @@ const arrows = computed(() =>
     return { message, lost, x1, y1, x2, y2, look: lookOf(message.kind) };
   }),
 );
-/** The selected event's x position and its node or message, or null if no event is selected. */
 const chosen = computed(() => {
   const { event } = props;
   if (event === null) return null;

@@ -5,7 +5,6 @@ import { count, duration, plural } from '../../basics/format';
 import { useTimelineStore } from '../../state/timeline/timelineStore';
 import TimelineDialog from './TimelineDialog.vue';
 
-/** Dialog with the timelines of the selected trials. */
 const timeline = useTimelineStore();
 
 const story = computed(() => {

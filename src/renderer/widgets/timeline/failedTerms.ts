@@ -11,7 +11,6 @@ export interface FailedTerm {
   readonly term: number;
   readonly fromMs: number;
   readonly toMs: number;
-  /** Explanation of why no candidate won the term. */
   readonly words: string;
 }
 

@@ -20,7 +20,6 @@ export interface Span {
   readonly cutOff: boolean;
 }
 
-/** A point event on a node's lane in a timeline: an election timeout or a disturbance. */
 export interface Mark {
   readonly node: NodeId;
   readonly atMs: number;

@@ -1,6 +1,5 @@
 import { multiplesOf, niceStep } from '../../../shared/basics/histogram';
 
-/** The part of the time axis that is shown, ms. */
 export interface Viewport {
   readonly fromMs: number;
   readonly toMs: number;

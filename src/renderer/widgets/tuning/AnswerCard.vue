@@ -19,7 +19,6 @@ import { answerWarnings, machineInWords } from './answerWords';
 import PredictionTable from './PredictionTable.vue';
 import RecommendedRange from './RecommendedRange.vue';
 
-/** Result card with the current timeout range's split-vote rate and downtime, and the recommended range. */
 const tuning = useTuningStore();
 const measurement = useMeasurementStore();
 const subject = useSubjectStore();

@@ -10,7 +10,6 @@ import { useTuningStore } from '../../state/tuning/tuningStore';
 import BlockList from '../blocks/BlockList.vue';
 import { occasion, predictionRows, spuriousRow } from './predictionRows';
 
-/** Table of the predicted and the measured results for the current settings. */
 const tuning = useTuningStore();
 const subject = useSubjectStore();
 const prediction = usePredictionStore();

@@ -18,7 +18,6 @@ import { retuneBetween } from '../../state/cluster/draft';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 import { hasClients, loadInWords } from '../../../shared/cluster/load';
 
-/** Menu of the user's saved presets and the built-in presets, each built-in one with a short rationale. */
 defineProps<{ disabled: boolean }>();
 
 const GROUPS = [

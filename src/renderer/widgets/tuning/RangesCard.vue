@@ -6,7 +6,6 @@ import { useSubjectStore } from '../../state/subject/subjectStore';
 import ActionButton from '../ui/ActionButton.vue';
 import RangeTable from './RangeTable.vue';
 
-/** Card that compares the measured timeout ranges and marks the best one. */
 const ranges = useRangesStore();
 const subject = useSubjectStore();
 const answers = useAnswerStore();
