@@ -39,7 +39,6 @@ export const conditionsSchema = z.strictObject({
   candidateTimeout: z.nullable(timeoutRangeSchema).default(null),
   /** The node that leads at the start of each trial. Defaults to whichever node was elected. */
   leader: z.optional(nodeIdSchema),
-  /** Per-node overrides of the election timeout range. */
   nodeTimeouts: z
     .array(z.strictObject({ node: nodeIdSchema, range: timeoutRangeSchema }))
     .refine((own) => areDistinct(own.map(({ node }) => node)), { error: 'at most one range per node' })
@@ -58,7 +57,6 @@ export const conditionsSchema = z.strictObject({
     .default([]),
   /** Servers that are down when a trial begins. */
   down: z.array(nodeIdSchema).refine(areDistinct, { error: 'each node may appear only once' }).default([]),
-  /** The fault schedule: faults applied at fixed times in each trial. */
   timeline: faultScheduleSchema.default([]),
 });
 export type Conditions = z.infer<typeof conditionsSchema>;

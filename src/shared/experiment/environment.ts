@@ -20,7 +20,6 @@ export const environmentSchema = z.strictObject({
    * sent (§5.1). On real nodes a write takes at least this long.
    */
   persist: z._default(distributionSchema, NO_DELAY),
-  /** How late a timer fires. */
   timerNoise: z._default(distributionSchema, NO_DELAY),
   /** Timer granularity in ms: timers fire only at multiples of it. 0 means exact. Coarse ticks cause split votes. */
   timerQuantumMs: z.number().min(0).max(1000).default(0),

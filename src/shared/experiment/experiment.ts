@@ -20,7 +20,6 @@ import { hasClients } from '../cluster/load';
 
 export const MAX_TRIALS = 1_000_000;
 export const MAX_SEED = 0xffff_ffff;
-/** The seed of all random numbers in an experiment. */
 export const seedSchema = z.int().min(0).max(MAX_SEED);
 
 export const crashModeSchema = z.enum(['kill', 'pause']);

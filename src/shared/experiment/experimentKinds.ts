@@ -26,15 +26,12 @@ export const EXPERIMENT_KINDS = [
 export const experimentKindSchema = z.enum(EXPERIMENT_KINDS);
 export type ExperimentKind = z.infer<typeof experimentKindSchema>;
 
-/** Properties of an experiment kind that determine which settings and metrics apply. */
 export interface KindTraits {
   /** True if a node is cut off or paused for `outageMs`. */
   readonly outage: boolean;
   /** True if a trial observes the cluster for `observeMs`, instead of until recovery. */
   readonly observes: boolean;
-  /**
-   * True if the disturbance is timed within the heartbeat interval, so a synchronised heartbeat and an offset apply.
-   */
+  /** True if the disturbance is timed in the heartbeat interval, so a synchronised heartbeat and an offset apply. */
   readonly struck: boolean;
   /** True if every trial needs an election, so that the kind has a split-vote rate. */
   readonly elects: boolean;
@@ -53,9 +50,7 @@ export const KIND_TRAITS: Readonly<Record<ExperimentKind, KindTraits>> = {
 
 export interface KindWords {
   readonly title: string;
-  /** One-line description of what a trial does and what is measured. */
   readonly about: string;
-  /** The singular and plural name of a trial of this kind. */
   readonly trial: readonly [one: string, many: string];
 }
 
@@ -106,7 +101,6 @@ export const KIND_WORDS: Readonly<Record<ExperimentKind, KindWords>> = {
   },
 };
 
-/** Formats a trial count for a kind: "1 leader crash", "1000 leader crashes". */
 export function trialsInWords(kind: ExperimentKind, trials: number): string {
   const [one, many] = KIND_WORDS[kind].trial;
   return plural(trials, one, many);

@@ -2,7 +2,6 @@ import { nodeLetter, type NodeId } from '../basics/ids';
 import { votersOf, type ClusterSnapshot } from '../cluster/clusterSnapshot';
 import type { Conditions } from './conditions';
 
-/** The per-node and per-link part of an experiment's conditions. */
 export type OwnConditions = Pick<Conditions, 'nodeTimeouts' | 'slowDisks' | 'links' | 'down'>;
 
 /** Converts the live cluster's current conditions to an experiment's: voters only, renumbered from 1 without gaps. */
@@ -51,7 +50,6 @@ function renumbered(own: OwnConditions, numberOf: (id: NodeId) => NodeId | undef
   };
 }
 
-/** Extracts the per-node and per-link conditions from an experiment's conditions. */
 export function ownAmong({ nodeTimeouts, slowDisks, links, down }: Conditions): OwnConditions {
   return { nodeTimeouts, slowDisks, links, down };
 }

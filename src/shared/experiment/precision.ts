@@ -3,15 +3,10 @@ import { MAX_TIMEOUT_MS } from '../cluster/settings';
 import type { DowntimeIntervals } from '../basics/estimates';
 import { percent } from '../basics/format';
 
-/** A run can end as soon as a metric is precise enough. */
-
-/** The downtime quantiles whose precision can end a run. */
 export const PRECISE_QUANTILES = ['p50', 'p99'] as const satisfies readonly (keyof DowntimeIntervals)[];
 
-/** The metric whose precision ends a run: the split-vote rate, or a downtime quantile. */
 export type PrecisionOf = 'split' | (typeof PRECISE_QUANTILES)[number];
 
-/** Default maximum number of trials for a run that stops at a precision. */
 export const DEFAULT_MAX_TRIALS = 20_000;
 
 /** Default minimum number of trials for a run that stops at a precision: a few trials can look precise by luck. */
@@ -33,7 +28,6 @@ export const precisionSchema = z.union([
 ]);
 export type Precision = z.infer<typeof precisionSchema>;
 
-/** A run ends after a number of trials, or as soon as it is precise enough. */
 export type StopRule = { readonly trials: number } | (Precision & { readonly maxTrials: number });
 
 /** Formats a precision's half-width: "± 1.0%", "± 5 ms". */

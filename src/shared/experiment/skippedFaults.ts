@@ -20,7 +20,6 @@ const REASONS = {
 } as const;
 export type SkipReason = keyof typeof REASONS;
 
-/** A scheduled fault that was skipped for one reason, with the number of trials affected. */
 export interface SkippedFault {
   readonly type: string;
   readonly atMs: number;
@@ -71,7 +70,6 @@ export function skippedInSweep(cells: readonly { readonly summary: Trials }[]): 
   return skippedFaultsInWords({ trials, skippedFaults: tally.skipped });
 }
 
-/** Returns one sentence per skipped fault, with its reason and the number of trials affected. */
 export function skippedFaultsInWords(summary: Trials): string[] {
   return (summary.skippedFaults ?? []).map(({ type, atMs, reason, trials }) => {
     const why = Object.entries(REASONS).find(([known]) => known === reason)?.[1] ?? reason;

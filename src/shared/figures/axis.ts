@@ -1,6 +1,5 @@
 import { multiplesOf, niceStep } from '../basics/histogram';
 
-/** One axis of a plot. The scale is linear unless `logarithmic` is set. */
 export interface Axis {
   /** The axis title: the quantity and its unit. */
   readonly label: string;
@@ -11,13 +10,11 @@ export interface Axis {
   readonly words?: (value: number) => string;
   /** Approximate number of ticks. Defaults to 5. */
   readonly ticks?: number;
-  /** Whether ticks are placed only at integers. */
   readonly whole?: boolean;
   /** Whether the scale is logarithmic, which requires `min` and `max` to be positive. */
   readonly logarithmic?: boolean;
   /** Whether the axis has grid lines on screen. The left axis always has them. */
   readonly hasGrid?: boolean;
-  /** Fixed tick positions. */
   readonly at?: readonly number[];
 }
 
@@ -43,7 +40,6 @@ function powersOfTen(min: number, max: number): number[] {
   return Array.from({ length: Math.max(0, last - first + 1) }, (_, i) => 10 ** (first + i));
 }
 
-/** Returns a function that maps axis values to pixel positions between `fromPx` and `toPx`. */
 export function scaleOf(
   { min, max, logarithmic = false }: Axis,
   fromPx: number,

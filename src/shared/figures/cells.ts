@@ -4,7 +4,6 @@ import { text } from './text';
 
 type Hatch = 'upright' | 'level' | 'slanted' | 'dotted';
 
-/** The appearance of one heat map cell. */
 export interface CellLook {
   /** The colour of the hatching if there is one, otherwise of the cell. */
   readonly colour: ColourName;

@@ -3,8 +3,6 @@ import { niceStep, type Step } from '../basics/histogram';
 import type { Axis } from './axis';
 import type { Layer, LineLayer } from './plot';
 
-/** Axes and layers for plotting cumulative distribution functions (CDFs). */
-
 /** A CDF with at most this many points is drawn as a step function. */
 const FEW_STEPS = 60;
 /** Values above this quantile of a sample do not widen the axis. */

@@ -31,7 +31,6 @@ const MANUAL_REACH = 3;
 /** Index of the first series style for pinned runs, chosen to avoid the colours of the first few nodes. */
 const FIRST_PINNED_LOOK = 4;
 
-/** Builds a chart with a histogram of downtimes and their CDF, alongside the CDFs of other runs. */
 export function downtimeFigure(figure: DowntimeFigure): Chart {
   const { name, spread, predictedMs = [], bandHalfWidth, before = [], pinned = [], includedMs = [] } = figure;
   const { time, counted } = figure.words ?? { time: 'downtime', counted: 'trial' };

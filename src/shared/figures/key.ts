@@ -4,7 +4,6 @@ import type { Layer, Plot } from './plot';
 import { shifted, type SvgElement } from './svg';
 import { CHARACTER_PX, text } from './text';
 
-/** An entry of a legend. */
 export interface KeyEntry {
   readonly name: string;
   /** The entry's sample graphic, drawn within the size `SWATCH`. */
@@ -25,7 +24,6 @@ export function keyOf({ layers }: Plot): KeyEntry[] {
   }));
 }
 
-/** Renders a legend swatch by overlaying a small sample of each layer. */
 export function swatchOf(layers: readonly Layer[]): SvgElement[] {
   const { width, height } = SWATCH;
   const scales = { x: (x: number) => x * width, y: (y: number) => (1 - y) * height };
@@ -54,7 +52,6 @@ function sampleOf(layer: Layer): Layer {
   }
 }
 
-/** Renders a legend, wrapping its entries into as many rows as `widthPx` requires. */
 export function keySvg(
   key: readonly KeyEntry[],
   widthPx: number,

@@ -1,4 +1,3 @@
-/** A colour's light-theme and dark-theme values, both as `#rrggbb`. */
 export type ColourPair = readonly [light: string, dark: string];
 
 /** The name of a colour on the heat map scale, numbered from the low end. */

@@ -85,7 +85,6 @@ function cellSize(room: number, cells: number, largest: number): number {
   return Math.max(LEAST_CELL_PX, Math.min(largest, Math.floor((room + GAP_PX) / cells) - GAP_PX));
 }
 
-/** Returns true if a label of `letters` characters fits in a cell. */
 export function fits({ cellWidth, cellHeight }: MapLayout, letters: number): boolean {
   return cellHeight >= 15 && cellWidth >= letters * LETTER_PX + 4;
 }

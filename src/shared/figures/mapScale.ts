@@ -17,7 +17,6 @@ export interface Scale {
 const WIDE = 10;
 /** One event per year as a daily rate: the bottom of the colour scale for daily rates. */
 const ONE_A_YEAR = 0.003;
-/** Approximate number of ticks on the colour bar. */
 const TICKS = 4;
 
 /** Returns a colour scale that covers the values, or a scale from 0 to 1 if there are none. */

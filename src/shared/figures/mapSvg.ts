@@ -107,7 +107,6 @@ function decoration(children: readonly SvgElement[]): SvgElement {
   return element('g', { 'aria-hidden': 'true', 'pointer-events': 'none' }, children);
 }
 
-/** Renders a heat map's legend: the colour bar, if any, with the other entries beside it. */
 function legendSvg({ scale, key }: MapPlot, width: number): Omit<Drawing, 'width'> {
   const entries = key.map((cell) => ({
     name: cell.name,

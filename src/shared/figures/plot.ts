@@ -52,7 +52,6 @@ export type Layer = {
   /** The layer's label in the legend. Layers with the same name share an entry. */
   readonly name?: string;
   readonly colour: ColourName;
-  /** Whether the layer uses the right y axis. */
   readonly onRight?: boolean;
   /** Whether to draw a step function, in which each value holds until the next point. */
   readonly stepped?: boolean;
@@ -103,14 +102,12 @@ export interface MapPanel {
 
 export type Figure = Plot | MapPlot;
 
-/** A chart's underlying data, used for CSV export and the data table. */
 export interface ChartData {
   /** The CSV column names, each with the function that formats its numbers on screen. */
   readonly columns: Readonly<Record<string, (value: number) => string>>;
   readonly rows: readonly (readonly CsvValue[])[];
 }
 
-/** A figure with the title, subtitle and data needed to export it. */
 export type Chart<Drawn extends Figure = Plot> = Drawn & {
   readonly title: string;
   /** The subtitle shown in an exported image. */

@@ -8,7 +8,6 @@ export interface SplitRateFigure {
   readonly name: string;
   /** The cumulative split-vote rate at increasing numbers of trials. */
   readonly rates: readonly Proportion[];
-  /** The number of trials at which the x axis ends. */
   readonly trials: number;
   /** The predicted split-vote rate from 0 to 1, or null if there is no prediction. */
   readonly predicted: number | null;

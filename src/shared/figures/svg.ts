@@ -28,7 +28,6 @@ export function svgText(node: SvgElement | string): string {
   return content === '' ? `<${name}${written}/>` : `<${name}${written}>${content}</${name}>`;
 }
 
-/** Escapes text for XML and HTML. */
 export function escaped(characters: string): string {
   return (
     characters

@@ -13,7 +13,6 @@ import { inkOnMap, mapColour } from './mapColours';
 import { placeOf, scaleOf, ticksOf } from './mapScale';
 import type { Chart, ChartData, Figure, Layer, MapAxis, MapPlot, Plot } from './plot';
 
-/** The input for a chart that shows one metric across all cells of a sweep. */
 export interface SweepFigure {
   readonly name: string;
   readonly sweep: Pick<Sweep, 'axes'>;

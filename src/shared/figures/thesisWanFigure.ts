@@ -3,7 +3,6 @@ import { THESIS_WAN_SETTINGS, THESIS_WAN_TOLERANCE, type ThesisWanComparison } f
 import type { Chart } from './plot';
 import { rowsFigure } from './rowsFigure';
 
-/** Labels indexed by the number of failed servers. */
 export const FAILED = ['none failed', 'one failed', 'two failed'] as const;
 
 /** Charts the thesis's mean WAN election times beside simulated ones. Entries of `ours` are null until simulated. */

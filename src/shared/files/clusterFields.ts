@@ -10,9 +10,7 @@ import { loadShape } from '../cluster/load';
 /** The cluster field names that a file may use. `electionTimeout` is shorthand for both ends of the range. */
 const CLUSTER_FIELDS = ['electionTimeout', 'places', ...Object.keys({ ...loadShape, ...DEFAULT_SETTINGS })];
 
-/**
- * Returns a hint such as `; write heartbeatMs` if unknown fields resemble cluster settings, otherwise an empty string.
- */
+/** Returns a hint such as `; write heartbeatMs` if unknown fields resemble cluster settings, otherwise ''. */
 export function clusterFieldsMeant({ keys, path }: z.core.$ZodIssueUnrecognizedKeys): string {
   const bare = (name: string): string => name.toLowerCase().replaceAll(/[^a-z]|ms$/g, '');
   const meant = keys

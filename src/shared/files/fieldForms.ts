@@ -7,7 +7,6 @@ import { parsePlaces, placesGiven, PLACES_HELP } from '../delays/placesText';
 /** A text shorthand that experiment files accept for the fields whose names `fits` matches. */
 interface FieldForm {
   readonly fits: (name: string) => boolean;
-  /** Parses the text, or returns null if it is invalid. */
   readonly read: (text: string) => unknown;
   /** Description of the valid values for error messages, such as "true or false". */
   readonly takes: string;
@@ -89,7 +88,6 @@ export function takenInstead(name: string, given: unknown): string | null {
   return isRefused ? form.takes : null;
 }
 
-/** Whether a field with this name accepts a text shorthand. */
 export function mayBeText(name: string): boolean {
   return formOf(name) !== undefined;
 }

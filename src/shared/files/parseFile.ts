@@ -14,7 +14,6 @@ export interface Ignored {
 /** Callback for a warning, which begins with the file's name, line and column. */
 export type Warn = (warning: string) => void;
 
-/** Defines how one kind of YAML or JSON file is parsed and validated. */
 export interface FileForm<T> {
   readonly schema: z.ZodType<T>;
   /** Hint for an empty file, shown after "NAME is empty: ". */

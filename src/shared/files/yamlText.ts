@@ -3,7 +3,6 @@ import type { z } from 'zod';
 import { yamlDocuments } from '../basics/yamlDocuments';
 import { LabError } from '../basics/errors';
 
-/** A parsed YAML or JSON text, with source positions for error messages. */
 export interface YamlText {
   readonly document: Document.Parsed;
   readonly given: unknown;
@@ -12,7 +11,6 @@ export interface YamlText {
 }
 
 export interface YamlReading {
-  /** The file name, which precedes the line and column in errors. */
   readonly name: string;
   /** Hint for an empty file, shown after "NAME is empty: ". */
   readonly empty: string;

@@ -39,7 +39,6 @@ export const MAX_WRITES_PER_SECOND = 1_000_000;
 export const MAX_STALLS_PER_DAY = 1_000_000;
 export const MAX_LOSS = 0.5;
 
-/** The network, disk and stall conditions under which the cluster will run. */
 export const adviceEnvironmentSchema = z
   .strictObject({
     nodes: z.int().min(3).max(MAX_NODES),
@@ -47,7 +46,6 @@ export const adviceEnvironmentSchema = z
     latency: distributionSchema,
     /** The site of each node. If undefined or null, all links have the same latency. */
     places: z.optional(z.nullable(placesSchema)),
-    /** Duration of one durable write. */
     persist: distributionSchema,
     /** Log syncs per second on each server. Defaults to `ASSUMED_WRITES_PER_SECOND`. */
     writesPerSecond: z.number().min(0).max(MAX_WRITES_PER_SECOND).optional(),
@@ -123,7 +121,6 @@ export function goalsInForce({
   };
 }
 
-/** Expected elections per day against a healthy leader, in total and by cause. */
 export interface SpuriousRate {
   readonly perDay: number;
   /** Spurious elections per day caused by lost or late heartbeats. */
@@ -136,7 +133,6 @@ export interface SpuriousRate {
   readonly unexplained?: number;
 }
 
-/** The predicted behaviour of one timeout setting. */
 export interface Outlook {
   readonly p50DowntimeMs: number | null;
   readonly p99DowntimeMs: number | null;
@@ -148,14 +144,11 @@ export interface Outlook {
   readonly heartbeatsPerSecond: number;
 }
 
-/** A timeout setting with its predicted behaviour. */
 export interface AdvicePoint extends Timeouts {
   readonly outlook: Outlook;
-  /** Whether the setting meets all goals. */
   readonly feasible: boolean;
 }
 
-/** Converts timeouts to a node `Timing`, taking PreVote and CheckQuorum from the environment. */
 export function timingAt(
   { minMs, maxMs, heartbeatMs }: Timeouts,
   { preVote, checkQuorum }: Pick<AdviceEnvironment, 'preVote' | 'checkQuorum'>,
@@ -177,7 +170,6 @@ export interface AdviceMap {
 /** Whether a simulated result meets a goal. `unclear` means that the limit lies within the confidence interval. */
 export type GoalVerdict = 'holds' | 'fails' | 'unclear';
 
-/** The results of checking a setting by simulating many leader crashes. */
 export interface Verification {
   readonly elections: number;
   readonly p50DowntimeMs: number | null;
@@ -211,12 +203,10 @@ export interface LeaderOutlook {
   readonly splitVotes: number;
 }
 
-/** The fields shared by advice for generic Raft and advice for a specific system. */
 export interface AdviceBase {
   readonly request: AdviceRequest;
   /** The binding goal: the one that constrains the recommendation most. */
   readonly binds: GoalName;
-  /** Sentences that explain the recommendation. */
   readonly why: readonly string[];
   /** The predicted performance for each site as leader, best first. Empty if all links have the same delay. */
   readonly leaders: readonly LeaderOutlook[];
@@ -265,7 +255,6 @@ export function meets(goal: AdviceGoal, name: GoalName, outlook: Outlook): boole
   return limit === null || (value !== null && value <= limit);
 }
 
-/** Returns the outlook's predicted value for the named goal, in the goal's unit. */
 export function valueOf(outlook: Outlook, name: GoalName): number | null {
   return name === 'spuriousPerDay' ? outlook.spurious.perDay : outlook[name];
 }

@@ -13,7 +13,6 @@ import {
 import { basisOf, FAILOVER_INPUTS, INPUT_NAMES, STABILITY_INPUTS, type Observation } from './evidence';
 import type { JudgedSetting, SystemAdvice } from './systemAdvice';
 
-/** One predicted metric of a setting, formatted for the terminal and the UI. */
 export interface AdviceFigure {
   readonly name: GoalName | 'pause';
   readonly label: string;
@@ -32,7 +31,6 @@ const LABELS: Readonly<Record<GoalName, string>> = {
 };
 const FROM_SETTINGS = 'from the settings';
 
-/** Formats a timeout range, such as "250–450 ms". */
 export function rangeInWords({ minMs, maxMs }: Pick<Timeouts, 'minMs' | 'maxMs'>): string {
   return `${minMs}–${maxMs} ms`;
 }
@@ -55,7 +53,6 @@ export function goalInWords(name: GoalName, goal: AdviceGoal): string {
   }
 }
 
-/** Formats a predicted value in the unit of the named goal. */
 export function inUnit(name: GoalName, value: number | null): string {
   if (value === null) return UNKNOWN;
   switch (name) {

@@ -3,8 +3,6 @@ import type { Prediction } from './prediction';
 import type { DowntimeQuantiles } from '../results/runStatistics';
 import type { Proportion } from '../basics/estimates';
 
-/** Comparison of a measured run with the prediction for its settings and machine. */
-
 /**
  * Returns the predicted split-vote rate, 0 to 1, or null if unknown. Uses the simulated rate if the simulation saw a
  * split vote, and otherwise the formula, because a few thousand elections cannot resolve very low rates.
@@ -51,9 +49,7 @@ export interface QuantileComparison {
  */
 export type Verdict = 'agrees' | 'differs' | 'too-few';
 
-/** A comparison of the downtimes and split votes of a set of trials with a prediction. */
 export interface Agreement {
-  /** Whether the measured downtimes agree with the prediction. */
   readonly verdict: Verdict;
   /** Whether the cluster is slower or faster than the model; null unless downtimes differ. */
   readonly direction: 'slower' | 'faster' | null;
@@ -76,7 +72,6 @@ export interface Agreement {
   readonly splitVoteRate: RateComparison;
   /** The downtime verdict as text: "agrees: p50 −2.1 ms (95% CI −4.6 to +0.4, tolerance ±11 ms)". */
   readonly downtimeInWords: string;
-  /** The split-vote verdict, formatted for display. */
   readonly splitVotesInWords: string;
 }
 

@@ -18,11 +18,9 @@ const observationSchema = z.strictObject({
 });
 export type Observation = z.infer<typeof observationSchema>;
 
-/** The provenance of the advisor's inputs. */
 export const evidenceSchema = z.strictObject({
   /** The source of each input. An input that is not listed counts as assumed. */
   sources: z.partialRecord(z.enum(INPUT_NAMES), z.enum(SOURCES)),
-  /** Number of log syncs that were measured. */
   syncs: z.number().positive().optional(),
   /** Set if most of the measured stalls were slow disk syncs. */
   stallsAreSyncs: z.literal(true).optional(),
@@ -34,7 +32,6 @@ export function sourceOf(evidence: Evidence | undefined, input: InputName): Sour
   return evidence?.sources[input] ?? 'assumed';
 }
 
-/** The advisor inputs on which downtime and split votes depend. */
 export const FAILOVER_INPUTS: readonly InputName[] = ['latency', 'loss', 'persist'];
 /** The advisor inputs on which spurious elections depend, in systems where a slow disk does not stall the leader. */
 export const STABILITY_INPUTS: readonly InputName[] = ['latency', 'loss', 'stalls', 'stallRate'];

@@ -63,7 +63,6 @@ export interface Prediction {
     readonly summary: RunSummary;
     /** Sorted downtimes, excluding capped trials, which `summary.capped` counts. */
     readonly downtimesMs: readonly number[];
-    /** How long the simulation took, ms. */
     readonly tookMs: number;
   } | null;
 }

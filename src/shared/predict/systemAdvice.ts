@@ -15,7 +15,6 @@ export type Verdict =
   | 'find-cause'
   | 'relax-goals';
 
-/** A system's setting with its predicted behaviour under that system's election rules. */
 export interface JudgedSetting {
   readonly setting: SystemSetting;
   readonly point: AdvicePoint;
@@ -34,7 +33,6 @@ export interface SystemAdvice extends AdviceBase {
   /** The name and documentation of the system, or of the distribution that embeds it, such as k3s for etcd. */
   readonly description: Pick<RaftSystem, 'name' | 'place' | 'rollout' | 'notes' | 'validation'>;
   readonly verdict: Verdict;
-  /** The verdict as a one-sentence summary for the user. */
   readonly headline: string;
   /** Warnings about gaps in the evidence, and about risks that no goal covers. */
   readonly warnings: readonly string[];

@@ -32,7 +32,6 @@ export interface Figure16Differences {
   readonly distance: number;
 }
 
-/** A comparison of reproduced downtimes with one published line of Figure 16. */
 export interface Figure16Comparison extends Figure16Differences {
   readonly line: Figure16Line;
   readonly engine: Engine;
@@ -48,9 +47,7 @@ export interface Figure16Comparison extends Figure16Differences {
 /** Figure 16's randomized lines. Real nodes run the fixed-timeout line only on request: a trial takes a minute. */
 export const FIGURE_16_RANDOMISED: readonly Figure16Line[] = FIGURE_16_LINES.filter(isRandomised);
 
-/** Progress of a reproduction of Figure 16. */
 export interface Figure16Progress {
-  /** The line that is being measured now. */
   readonly line: Figure16Line;
   /** Number of lines finished so far, out of `lines`. */
   readonly finished: number;
@@ -142,7 +139,6 @@ function isRandomised(line: Figure16Line | undefined): boolean {
   return line !== undefined && line.minMs < line.maxMs;
 }
 
-/** The state of the current or most recent reproduction of Figure 16 on real nodes. */
 export interface Figure16Measurement {
   readonly state: 'running' | 'done' | 'stopped' | 'failed';
   readonly request: MeasureFigure16Request;

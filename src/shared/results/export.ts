@@ -5,7 +5,6 @@ import { runIdSchema } from './runs/run';
 export const trialsCsvSchema = z.enum(['trials', 'compact']);
 export type TrialsCsv = z.infer<typeof trialsCsvSchema>;
 
-/** Export kinds that can combine the trials of several runs. */
 export const poolExportKindSchema = z.enum([...trialsCsvSchema.options, 'summary']);
 export type PoolExportKind = z.infer<typeof poolExportKindSchema>;
 

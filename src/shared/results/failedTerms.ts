@@ -1,6 +1,5 @@
 import type { FailedTermClass } from './trialRecord';
 
-/** Display name and explanation of each reason why a term with a candidate elected no leader. */
 export const FAILED_TERM_IN_WORDS: Readonly<
   Record<FailedTermClass, { readonly name: string; readonly meaning: string }>
 > = {

@@ -1,8 +1,6 @@
 import { z } from 'zod';
 import { plainLine } from '../basics/plainLine';
 
-/** User-editable labels of a stored run or sweep: name, tags, note and pin. */
-
 /** User-supplied text, sanitised to one printable line. */
 const plainText = z.string().transform(plainLine);
 
@@ -21,7 +19,6 @@ export const labelsSchema = z.strictObject({
     .max(12, 'at most 12 tags are allowed')
     .transform((tags) => [...new Set(tags)]),
   note: z.string().max(2000, 'a note must have at most 2000 characters'),
-  /** Whether the run or sweep is pinned to the top of the list. */
   pinned: z.boolean(),
 });
 
@@ -29,7 +26,6 @@ export const labelsSchema = z.strictObject({
 export const labelChangeSchema = labelsSchema.partial();
 export type LabelChange = z.infer<typeof labelChangeSchema>;
 
-/** A run or a sweep with its labels. */
 export interface Labelled {
   readonly name: string;
   readonly tags: readonly string[];
@@ -37,7 +33,6 @@ export interface Labelled {
   readonly pinned: boolean;
 }
 
-/** Returns the search keywords in the labels of a run or sweep. */
 export function labelWords({ name, tags, note, pinned }: Labelled): string[] {
   return [name, ...tags, note, ...(pinned ? ['pinned'] : [])];
 }

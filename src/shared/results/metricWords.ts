@@ -12,8 +12,6 @@ import {
 import type { Metric, Reading } from './metrics';
 import type { RunSummary } from './runStatistics';
 
-/** Formats metric values for display. */
-
 type Unit = Pick<Metric, 'unit'>;
 
 /** Formats a metric's value for an axis tick or legend: "5%", "200 ms", "3". */
@@ -109,7 +107,6 @@ function boundWords(metric: Unit, bound: number): string {
   return unitIsClear ? shortWords(metric, bound) : numberWords(metric, bound);
 }
 
-/** Formats a metric's value in a run summary, with its confidence interval. */
 export function summaryWords(metric: Metric, summary: RunSummary): string {
   return readingWords(metric, metric.read(summary));
 }

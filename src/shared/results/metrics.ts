@@ -11,19 +11,16 @@ import { hasClients, loadInWords } from '../cluster/load';
  * a new metric needs only an entry here.
  */
 
-/** A metric's measured value with its confidence interval. */
 export interface Reading {
   readonly value: number;
   /** Bounds of the 95% confidence interval. A bound is null if it is unknown. */
   readonly low: number | null;
   readonly high: number | null;
-  /** The underlying counts, if the metric is a proportion. */
   readonly proportion?: Proportion;
   /** For calculated spurious elections, how long stalls were measured, ms. Undefined if stalls are only assumed. */
   readonly stallsObservedMs?: number;
 }
 
-/** The properties of an experiment that determine which metrics apply. */
 interface Subject {
   readonly kind: ExperimentKind;
   readonly clients: boolean;
@@ -40,7 +37,6 @@ interface Definition {
   readonly columns: readonly [value: string, low?: string, high?: string];
   /** Whether lower or higher values are better. Null if neither is always better. */
   readonly better: 'less' | 'more' | null;
-  /** Whether the metric applies to such an experiment. */
   readonly isOf: (subject: Subject) => boolean;
   /** Extracts the metric from a run summary. Returns null if it is unknown. */
   readonly read: (summary: RunSummary) => Reading | null;
@@ -314,7 +310,6 @@ export function furtherMetricsOf(experiment: Experiment): readonly Metric[] {
   return metricsOfRun(experiment).filter(({ id }) => !IN_EVERY_SUMMARY.has(id));
 }
 
-/** The metrics that matter most for each kind, in order. */
 const HEADLINES: Readonly<Record<ExperimentKind, readonly [MetricId, ...MetricId[]]>> = {
   'leader-crash': ['split', 'p50', 'p99', 'calculatedSpurious'],
   'cold-start': ['split', 'p50', 'p99'],
