@@ -6,7 +6,6 @@ import type { TracedDisturbance, TrialTrace } from '../../shared/results/trace';
 import type { Cluster } from '../cluster/cluster';
 import type { ClusterEvents } from '../cluster/clusterEvents';
 
-/** The subset of `Cluster` that trace collection needs. */
 export interface TracedCluster extends Pick<Cluster, 'traceEvery'> {
   readonly events: Pick<ClusterEvents, 'onFact' | 'onTrace' | 'onEvent'>;
 }

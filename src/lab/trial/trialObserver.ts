@@ -8,7 +8,6 @@ import { LeadershipTracker, type Leadership, type Stability } from './leadership
 export interface Disturbance {
   /** Scheduled time of the disturbance, chosen independently of earlier trials. */
   readonly scheduledMs: number;
-  /** Actual time of the disturbance. */
   readonly happenedMs: number;
   /** The part of the disturbance's lateness that can affect the result, ms. Defaults to all of its lateness. */
   readonly harmfulLateMs?: number;

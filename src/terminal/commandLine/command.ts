@@ -3,7 +3,6 @@ import type { CliContext } from '../io/output';
 import type { Flags, Values } from './flag';
 import { readWords } from './words';
 
-/** The positional arguments of a command: their usage text and parser. */
 export interface Operands<Value> {
   /** Usage text shown in help, such as `<file>`, `[file]` or `[...runs]`. Empty if the command takes no operands. */
   readonly usage: string;
@@ -18,7 +17,6 @@ export const nothing: Operands<null> = {
   read: (words) => (words.length === 0 ? null : undefined),
 };
 
-/** Declares exactly one required operand. */
 export function one(name: string, choices?: readonly string[]): Operands<string> {
   return {
     usage: `<${name}>`,
@@ -69,7 +67,6 @@ export interface ListedCommand {
   readonly load: () => Promise<Command>;
 }
 
-/** Builds a command that parses its flags and operands and passes them to `definition.run`. */
 export function command<Of extends Flags, Given>(definition: Definition<Of, Given>): Command {
   const { takes, flags, examples, run } = definition;
   return {

@@ -44,7 +44,6 @@ export interface Flag<Value> {
 /** A command's flags by camelCase key, in help order. The key `electionTimeout` defines `--election-timeout`. */
 export type Flags = Readonly<Record<string, Flag<unknown>>>;
 
-/** The parsed values of a command's flags, by key. */
 export type Values<Of extends Flags> = {
   readonly [Name in keyof Of]: Of[Name] extends Flag<infer Value> ? Value : never;
 };

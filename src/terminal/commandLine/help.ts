@@ -44,7 +44,6 @@ export function helpOfAll(commands: readonly Row[], columns: number): string {
   ].join('\n\n');
 }
 
-/** Renders the help of one command, as printed by `raft-lab help <command>`. */
 export function helpOf(name: string, about: string, command: Command, columns: number): string {
   const sections = flagSections(command, [['--help', 'Show this help']]);
   const width = termWidth(sections.flatMap(([, rows]) => rows));

@@ -43,7 +43,6 @@ export function readWords<Of extends Flags>(
 }
 
 interface FoundFlag {
-  /** The flag's camelCase key in the command's `Flags`. */
   readonly key: string;
   /** The flag as typed, with its dashes. */
   readonly name: string;

@@ -16,7 +16,6 @@ export interface Limit {
   readonly text: string;
   /** Minimum number of trials needed to estimate the statistic that the threshold tests. */
   readonly fewestTrials: number;
-  /** Whether the threshold applies to client downtime. */
   readonly ofClients: boolean;
   /** Checks a run against the threshold. @param target the run's `--target`, so the advice does not repeat it */
   check(summary: RunSummary, target?: number): LimitCheck;

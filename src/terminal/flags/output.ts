@@ -5,8 +5,6 @@ import { resolve } from 'node:path';
 import { defaultRunsFolder } from '../../service/folders';
 import { onOff, text, describeDefault, type Flag } from '../commandLine/flag';
 
-/** Flags shared by many commands, mostly for the output format and the location of runs. */
-
 /** Help text for the default runs folder. Must match `defaultRunsFolder`. */
 const RUNS_FOLDER = 'RAFT_LAB_RUNS, else runs';
 

@@ -17,7 +17,6 @@ export type SettingTexts = Partial<Readonly<Record<SettingId, string | undefined
 const DEFAULTS = experimentSchema.parse({});
 const HALF = '50%';
 
-/** Builds the flags for the settings that `isWanted` selects. Settings that define no flag are skipped. */
 export function settingFlags(
   isWanted: (setting: Setting) => boolean,
 ): Readonly<Record<SettingId, SettingFlag>> {
@@ -43,7 +42,6 @@ function settingFlag(id: SettingId, placeholder: string): SettingFlag {
   return describeDefault(usualOf(id), flag(placeholder, meaningOf(id), read, options ?? undefined));
 }
 
-/** Builds the switch for an on/off setting. */
 function settingSwitch(id: SettingId): SettingFlag {
   return {
     placeholder: null,

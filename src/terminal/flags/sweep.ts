@@ -34,10 +34,7 @@ export const SWEEP_FLAGS = {
 
 type SweepValues = Values<typeof SWEEP_FLAGS>;
 
-/**
- * Builds a sweep from the flags: one axis per `--vary`, and the settings shared by all cells.
- * @throws LabError `bad-argument`
- */
+/** Builds a sweep from the flags, with one axis per `--vary`. @throws LabError `bad-argument` */
 export function sweepOf(flags: SweepValues): Sweep {
   const { vary, name, heartbeat } = flags;
   const axes = axesOf(vary).map(({ parameter, values }) => ({

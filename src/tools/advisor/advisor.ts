@@ -10,7 +10,6 @@ import type { VerifyBudget } from './verify';
 /** Budget for verifying a recommendation in the UI. Verification ends early so that the user does not wait long. */
 const WHILE_SOMEBODY_WAITS: VerifyBudget = { elections: 10_000, budgetMs: 400 };
 
-/** The advisor's calls into the worker thread (worker.ts). */
 export interface AdviseCalls {
   advise: typeof advise;
 }

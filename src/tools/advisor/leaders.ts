@@ -79,7 +79,6 @@ function summaryOf(experiment: Experiment): RunSummary {
   return builder.summary(null);
 }
 
-/** Compares in ascending order, with null last. */
 function compared(a: number | null, b: number | null): number {
   return a === b ? 0 : a === null ? 1 : b === null ? -1 : a - b;
 }

@@ -8,7 +8,6 @@ const GUIDELINE_MS = 10;
 /** p99 sync latency above which a disk counts as slow. Healthy clusters exceed etcd's 10 ms up to threefold. */
 const SLOW_P99_MS = 50;
 
-/** Returns a warning if the entered or measured sync latency is slow, or null otherwise. */
 export function slowDiskWarning({ evidence, environment }: AdviceRequest): string | null {
   const p99Ms = p99Of(environment.persist);
   const isSlow = p99Ms > SLOW_P99_MS || medianOf(environment.persist) > GUIDELINE_MS;

@@ -161,7 +161,6 @@ function limitOf({ system, present, judge }: Finding): string {
   return `The shortest timeout ${which} gives a p99 downtime of ${duration(p99DowntimeMs)}${splits}.`;
 }
 
-/** Returns sentences that explain why the current setting should change. */
 function problemsOf(finding: Finding): readonly string[] {
   const { present, isAssumed, judge } = finding;
   const { goal, request } = judge;

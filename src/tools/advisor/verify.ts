@@ -15,7 +15,6 @@ import { ascending, quantile, quantileInterval } from '../../shared/basics/quant
 import { crashExperiment } from './crashes';
 
 export interface VerifyBudget {
-  /** Maximum number of leader crashes to simulate. */
   readonly elections: number;
   /** Wall-clock limit, ms. Applies only after the minimum number of crashes has been simulated. */
   readonly budgetMs: number;

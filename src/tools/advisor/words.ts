@@ -43,7 +43,6 @@ export function systemAssumptions(
   ];
 }
 
-/** Lists the assumptions behind the predictions for a recommended timeout range. */
 export function assumptionsOf(request: AdviceRequest): readonly string[] {
   const { preVote, checkQuorum } = request.environment;
   return [

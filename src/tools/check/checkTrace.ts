@@ -11,7 +11,6 @@ import { BadLine } from './traceParser';
 import { TraceReader, type TraceSource } from './traceReader';
 
 export interface TraceOptions {
-  /** All voters of the cluster. */
   readonly members?: readonly string[] | undefined;
   /** Called with each event before it is checked. */
   readonly onEvent?: (event: TraceEvent) => void;

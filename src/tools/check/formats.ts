@@ -6,7 +6,6 @@ import type { ParserOutput, TraceParser } from './traceParser';
 
 export type TraceFormat = 'jsonl' | 'jepsenEdn' | 'jepsenJson' | 'jepsenText';
 
-/** Detects the format from the beginning of a file. */
 export function formatOf(head: string): TraceFormat {
   const code = head.replaceAll(/^[ \t]*;.*/gm, '').trimStart();
   if (code === '') return head.includes(';') ? 'jepsenEdn' : 'jsonl';

@@ -28,9 +28,7 @@ export class Participants {
     return this.#nodesByFile.has(file);
   }
 
-  /**
-   * Returns the nodes that may have lost events when `files` were truncated: their nodes, and members with no events.
-   */
+  /** Returns the nodes of the truncated `files` and the members with no events: all may have lost events. */
   nodesCutOffIn(files: readonly string[]): readonly string[] {
     if (files.length === 0) return [];
     const silent = [...this.#members].filter((member) => !this.nodes.has(member));

@@ -8,7 +8,6 @@ export interface TraceParser {
 }
 
 export interface ParserOutput {
-  /** The file's display name. */
   readonly file: string;
   event(event: TraceEvent): void;
   /** Reports a warning, given as a complete sentence. */

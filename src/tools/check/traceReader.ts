@@ -38,11 +38,7 @@ export class TraceReader {
     this.#next += 1;
   }
 
-  /**
-   * Reads until an event is buffered or the file ends.
-   *
-   * @throws LabError `bad-file` if the file cannot be read
-   */
+  /** Reads until an event is buffered or the file ends. @throws LabError `bad-file` if it cannot be read */
   async fill(): Promise<void> {
     this.#events = [];
     this.#next = 0;

@@ -3,7 +3,6 @@ import type { TraceFile, TraceView } from '../../shared/safety/traceView';
 import { builtWorkerEntry, WorkerThread } from '../../lab/threads/workerThread';
 import { viewTrace } from './viewTrace';
 
-/** The trace viewer's calls into the worker thread (worker.ts). */
 export interface TraceCalls {
   viewTrace: typeof viewOrRefusal;
 }

@@ -14,7 +14,6 @@ import type { Advice } from '../../../shared/predict/advice';
 import type { SystemAdvice } from '../../../shared/predict/systemAdvice';
 import { blocksAsText } from '../../../terminal/io/blockLines';
 
-/** Formats the recommended timeout range for a custom Raft implementation as terminal text. */
 export function adviceAsText(advice: Advice): string {
   return blocksAsText([
     recommendationLead(advice),

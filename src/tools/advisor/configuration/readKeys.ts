@@ -20,7 +20,6 @@ export function readConfiguration(id: SystemId, pasted: string): Configuration |
   }
 }
 
-/** Parses a pasted configuration and returns only its election setting, or the problem found. */
 export function readKeys(id: SystemId, pasted: string): SystemSetting | Problem {
   const read = readConfiguration(id, pasted);
   return 'problem' in read ? read : read.setting;

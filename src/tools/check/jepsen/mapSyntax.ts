@@ -8,7 +8,6 @@ import type { OperationFields } from './operation';
 /** Object key that wraps a long integer's digits so that JSON parsing does not round them. */
 const INTEGER = '#integer';
 
-/** Creates a parser that extracts the operation records of a Jepsen history.edn. */
 export function ednSyntax(onRecord: OnRecord): TraceParser {
   return new MapSplitter((text, line) => {
     // Parse the map without its braces, because edn-data silently drops a key that has no value.
@@ -26,7 +25,6 @@ export function ednSyntax(onRecord: OnRecord): TraceParser {
   });
 }
 
-/** Creates a parser that extracts the operation records of a Jepsen history in JSON. */
 export function jsonSyntax(onRecord: OnRecord): TraceParser {
   return new MapSplitter((text, line) => {
     const record = withExactIntegers(

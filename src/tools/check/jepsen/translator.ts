@@ -30,11 +30,7 @@ export class Translator {
     this.#output = output;
   }
 
-  /**
-   * Translates one operation record and emits its client event.
-   *
-   * @throws BadLine if the record is invalid or inconsistent with earlier records
-   */
+  /** Emits the record's client event. @throws BadLine if it is invalid or inconsistent with earlier records */
   take(record: Operation): void {
     const client = this.#clients.of(record.process, record.line);
     if (client === '') throw new BadLine(record.line, 'the operation has no :process');

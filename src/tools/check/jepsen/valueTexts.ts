@@ -17,11 +17,7 @@ export class ValueTexts {
     this.#maxLength = maxLength;
   }
 
-  /**
-   * Returns the string that represents `value`.
-   *
-   * @throws BadLine if that string exceeds the length limit
-   */
+  /** @throws BadLine if the resulting string exceeds the length limit */
   of(value: unknown, line: number): string {
     const text = this.#textOf(value, line);
     if (text.length <= this.#maxLength) return text;

@@ -29,10 +29,7 @@ export async function findLogs(paths: readonly string[], outputs: readonly strin
   const files = new Map<string, { path: string; bytes: number | null }>();
   const skipped: string[] = [];
 
-  /**
-   * Collects the files at or below `path` and returns their number. `folders` identifies its ancestors, to detect
-   * loops.
-   */
+  /** Collects and counts the files at or below `path`. `folders` identifies its ancestors, to detect loops. */
   async function visit(path: string, folders: readonly string[]): Promise<number> {
     const found = await statOf(path);
     const identity = identityOf(found);

@@ -20,7 +20,6 @@ export class Aliases {
     return this.#groups.get(alias);
   }
 
-  /** Returns the alias's group, creating one if the alias is new. */
   of(alias: string): AliasGroup {
     const group = this.#groups.get(alias) ?? { aliases: [alias], name: null };
     this.#groups.set(alias, group);

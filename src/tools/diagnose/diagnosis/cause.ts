@@ -28,9 +28,7 @@ export function verdictOn(episode: Episode): Verdict {
   return afterOmission(episode, exit) ?? withStall(widened(verdict, episode, exit), episode);
 }
 
-/**
- * Returns an `unknown` verdict if the logs omit several terms between the last known leader and the winner, else null.
- */
+/** Returns `unknown` if the logs omit several terms between the last known leader and the winner, else null. */
 function afterOmission(episode: Episode, exit: Exit | null): Verdict | null {
   const { won, previous, firstTimeout, atMs } = episode;
   const skipped = (won.term ?? 0) - (previous?.term ?? Infinity) - 1;

@@ -4,8 +4,6 @@ import { STATED_CAUSES } from '../logs/statedCauses';
 import { howToGetPreVote, offersPreVote } from '../systemTraits';
 import type { Cluster } from './episode';
 
-/** Returns advice for members with slow fsyncs. */
-
 export function diskRemedy(members: string, syncsMs: readonly number[]): string {
   return `Fix the disk of ${members}: writes wait for an fsync of ${rangeInWords(syncsMs)} at any timeout. Put the Raft log on a faster or dedicated disk, and look for backups and other heavy I/O.`;
 }
@@ -18,11 +16,7 @@ export function crashRemedy(members: string): string {
   return `Find out why ${members} ended: check the end of the log, the service manager's log, the kernel log for the OOM killer (journalctl -k), and failed liveness probes.`;
 }
 
-/**
- * Returns advice for peers that refused connections.
- *
- * @param isOver whether a later election shows that the cluster recovered
- */
+/** Advises on peers that refused connections. @param isOver whether a later election shows a recovery */
 export function downRemedy(system: LoggedSystem, peers: string, isOver: boolean): string {
   const refused = STATED_CAUSES.find(({ id }) => id === 'refused');
   return (
@@ -31,7 +25,6 @@ export function downRemedy(system: LoggedSystem, peers: string, isOver: boolean)
   );
 }
 
-/** Returns advice for a member that lost contact and returned with a higher term. */
 export function awayRemedy(cluster: Cluster, member: string, atMs: number): string {
   return `Find out from the log of ${member} why it lost contact: a restart, a stall or the network.${preVoteCheck(cluster, atMs)}`;
 }

@@ -84,9 +84,7 @@ function aheadOf(own: readonly Sighting[], others: readonly Sighting[]): number 
   return best?.mayBeDelay === true ? 0 : (best?.ms ?? null);
 }
 
-/**
- * Returns how far the clock of `mine` is ahead, in ms, or null if one member may just have learned of the leader late.
- */
+/** Returns how far the clock of `mine` is ahead, ms, or null if a member may have learned of the leader late. */
 function differenceOf(mine: Sighting, theirs: Sighting): number | null {
   const ms = mine.event.atMs - theirs.event.atMs;
   const isSameTerm = mine.term !== null && theirs.term !== null;

@@ -53,7 +53,6 @@ export class Complaints {
   readonly #system: LoggedSystem;
   readonly #groups = new Map<string, Group>();
   readonly #names = new Map<string, string>();
-  /** End time of each member's log, by member name. */
   readonly #endsMs = new Map<string, number>();
 
   constructor(

@@ -96,7 +96,6 @@ export class Episode {
     return majorityOf(this.voters ?? Math.max(3, this.cluster.members.length));
   }
 
-  /** The members other than the old leader. */
   get followers(): Member[] {
     return this.cluster.members.filter((member) => member !== this.oldLeader);
   }

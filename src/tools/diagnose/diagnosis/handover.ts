@@ -1,7 +1,6 @@
 import type { Episode } from './episode';
 import { is, isTimeout, type LogEvent } from './member';
 
-/** Finds the event in the winner's log that shows a leadership transfer to it, if any. */
 export function handoverIn(episode: Episode): LogEvent | undefined {
   const { leader } = episode.won;
   const events = episode.campaign(leader);
