@@ -47,7 +47,6 @@ export interface LabBackend<C extends LiveCluster> extends ClusterBackend<C> {
   readonly files: FileOffers;
 }
 
-/** Calls about the lab itself and its live cluster. */
 type LiveCalls = Pick<
   LabApi,
   | 'hello'

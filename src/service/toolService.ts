@@ -7,7 +7,6 @@ import type { JobQueue } from './jobs/jobQueue';
 import type { FileOffers } from './windows/fileOffers';
 import type { Windows } from './windows/windows';
 
-/** The parts of `LabService` that a tool may use. */
 export interface ServiceParts<C extends LiveCluster> {
   readonly live: ClusterHost<C>;
   readonly jobs: JobQueue;
@@ -15,7 +14,6 @@ export interface ServiceParts<C extends LiveCluster> {
   readonly files: FileOffers;
 }
 
-/** The API calls and hooks that a tool adds to `LabService`. */
 export interface ToolService {
   /** API calls that the tool provides, shared by all windows. */
   readonly calls?: Partial<LabApi>;

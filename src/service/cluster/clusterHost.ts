@@ -41,7 +41,6 @@ export class ClusterHost<C extends LiveCluster> {
     this.measured = new MeasuredClusters(windows);
   }
 
-  /** The live cluster, or null if none is running. */
   get cluster(): C | null {
     return this.current?.cluster ?? null;
   }
@@ -69,7 +68,6 @@ export class ClusterHost<C extends LiveCluster> {
     }
   }
 
-  /** Whether a change to the live cluster is still pending. */
   get changing(): boolean {
     return this.changes.size > 0;
   }

@@ -8,7 +8,6 @@ import type { LabEvent } from '../../shared/cluster/labEvent';
 import type { Fact, StampedFact } from '../../shared/cluster/facts';
 import type { MessageTrace } from '../../shared/cluster/control/toLab';
 
-/** The parts of a running cluster that the lab service uses. */
 export interface LiveCluster extends Pick<
   Cluster,
   'settings' | 'system' | 'machine' | 'snapshot' | 'retune' | 'traces' | 'traceEvery'

@@ -6,7 +6,6 @@ import { onShownFact, type LiveCluster } from './liveCluster';
 export type MeasuredCluster = Pick<LiveCluster, 'snapshot' | 'traces' | 'events'> &
   Pick<Cluster, 'isStopped' | 'reportEvery'>;
 
-/** Called with each cluster that a fast measurement or sweep has started. */
 export type OnCluster = (cluster: MeasuredCluster) => void;
 
 /** Status report interval of the cluster that windows follow, short enough to draw its election timers, ms. */

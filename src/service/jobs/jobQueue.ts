@@ -151,7 +151,6 @@ export class JobQueue {
     await this.leaveMachine();
   }
 
-  /** Starts the next queued job if none is running. Returns whether a job was started. */
   private startNext(): boolean {
     const [next, ...others] = this.waiting;
     if (next === undefined || this.current !== null) return false;

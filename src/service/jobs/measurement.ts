@@ -5,7 +5,6 @@ import type { Experiment } from '../../shared/experiment/experiment';
 import type { RunSummary } from '../../shared/results/runStatistics';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 
-/** Tracks the progress, trials and outcome of one measurement of the live cluster. */
 export class Measurement {
   progress: Omit<MeasurementProgress, 'newTrials'>;
   /** All trials so far, for windows that open later. */

@@ -42,7 +42,6 @@ export interface MeasureTask<C> {
   readonly onCluster: OnCluster;
 }
 
-/** A run whose folder has been created, and the function that measures its trials. */
 export interface OpenedRun<C> {
   readonly runId: string;
   readonly measure: (task: MeasureTask<C>) => Promise<RunSummary>;

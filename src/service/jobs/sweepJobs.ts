@@ -6,7 +6,6 @@ import type { Sweep } from '../../shared/sweep/sweep';
 import type { OnCluster } from '../cluster/measuredClusters';
 import type { Job, JobQueue } from './jobQueue';
 
-/** The parts of a sweep's log that are needed to show the running sweep in windows. */
 export type SweepView = Pick<
   SweepLog,
   'sweepId' | 'sweep' | 'progress' | 'data' | 'cell' | 'onChange' | 'close'
@@ -24,7 +23,6 @@ export interface OpenedSweep {
   run(signal: AbortSignal, say: (text: string) => void, onCluster: OnCluster): Promise<void>;
 }
 
-/** Creates, opens, loads and deletes sweeps on disk. */
 export interface SweepStorage {
   create(sweep: Sweep): Promise<OpenedSweep>;
   open(sweepId: string): Promise<OpenedSweep>;

@@ -13,7 +13,6 @@ interface SweepHooks {
   readonly say: (text: string) => void;
 }
 
-/** Runs the remaining trials of a sweep. */
 export type RunSweep = (log: SweepLog, hooks: SweepHooks) => Promise<void>;
 
 /** Connects to the queue that distributes sweeps to workers. @throws LabError if the queue is unreachable */

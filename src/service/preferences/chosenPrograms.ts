@@ -21,7 +21,6 @@ export async function requireProgram(system: MeasuredSystem, chosen: string | un
   }
 }
 
-/** The programs of other systems that the user has chosen in the window. */
 export class ChosenPrograms {
   readonly calls: Pick<LabApi, 'programs' | 'chooseProgram'> = {
     programs: () => this.list(),

@@ -22,7 +22,6 @@ const MAX_EVENTS = 500;
 const MAX_TRIALS = 2000;
 const MAX_CELLS = 250;
 
-/** The part of a frame that is the same for all windows. */
 export interface FrameSource {
   readonly nowMs: number;
   readonly wallMs: number;

@@ -15,7 +15,6 @@ export interface Channel {
   onClose(listener: () => void): void;
 }
 
-/** A lab that windows can connect to. */
 export interface HostedLab {
   /** Exported files that are waiting for a window to download them. */
   readonly files: FileOffers;
@@ -24,7 +23,6 @@ export interface HostedLab {
 }
 
 export interface Connection {
-  /** The lab API as this window calls it. */
   readonly api: LabApi;
   readonly close: () => void;
 }

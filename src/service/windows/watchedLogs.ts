@@ -14,11 +14,7 @@ export class WatchedLogs {
     else this.current?.watch.show(range);
   }
 
-  /**
-   * Returns the watched logs if they have changed since the last call, else null.
-   *
-   * @param reader the live cluster's log reader, or null if no cluster is running
-   */
+  /** Returns the watched logs if changed since the last call, else null. `reader` is null if no cluster runs. */
   take(reader: Pick<LogReader, 'watch'> | null): LogsView | null {
     if (this.current?.reader !== reader) this.end();
     if (this.range === null || reader === null) return null;

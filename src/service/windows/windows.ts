@@ -20,7 +20,6 @@ export interface UnderWay {
   readonly cells: readonly number[];
 }
 
-/** Handle for one connected window: its log subscription, visibility and disconnection. */
 export interface OpenWindow {
   watchLogs(range: LogRange | null): void;
   setVisible(isVisible: boolean): void;

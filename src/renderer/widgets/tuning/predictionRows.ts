@@ -6,7 +6,6 @@ import { participants } from '../../../shared/experiment/participants';
 import { duration, interval, percent, predictedPerDay, timeLeft, UNKNOWN } from '../../basics/format';
 import { predictedRate, type Predicted } from '../../state/subject/predicted';
 
-/** A row of the table that compares predicted and measured values. */
 export interface PredictionRow {
   readonly name: string;
   readonly about: string;
@@ -16,7 +15,6 @@ export interface PredictionRow {
 
 /** Table row for the predicted rate of spurious elections, which occur without a leader crash. */
 export interface SpuriousRow extends Pick<PredictionRow, 'name' | 'about' | 'predicted'> {
-  /** Tooltip text that states the basis of the prediction. */
   readonly source: string;
   /** Short note on whether the stalls behind the prediction were measured or only assumed. */
   readonly stalls: string;
@@ -41,7 +39,6 @@ export function spuriousRow(spurious: ExpectedSpurious | null): SpuriousRow {
   };
 }
 
-/** Builds the rows that compare the predicted and measured split-vote rate and downtime. */
 export function predictionRows(predicted: Predicted, measured: RunSummary | null): readonly PredictionRow[] {
   return [
     {

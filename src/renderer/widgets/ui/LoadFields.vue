@@ -4,10 +4,8 @@ import NumberField from './NumberField.vue';
 import { settingField, settingNumberField } from './settingField';
 import SwitchRow from './SwitchRow.vue';
 
-/** Form fields for the client load options other than the request rate. */
 defineProps<{
   load: Load;
-  /** Ids of the settings whose fields are hidden. */
   without?: ReadonlySet<string>;
   disabled?: boolean;
 }>();

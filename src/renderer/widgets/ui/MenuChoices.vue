@@ -2,7 +2,6 @@
 import { Check } from '@lucide/vue';
 import { DropdownMenuRadioGroup, DropdownMenuRadioItem } from 'reka-ui';
 
-/** A section of a menu with options, of which one is ticked. */
 defineProps<{
   label: string;
   options: readonly { readonly value: T; readonly name: string; readonly blocked?: string | null }[];

@@ -11,7 +11,6 @@ const props = defineProps<{
   max: number;
   step: number;
   tip: string;
-  /** Whether only whole numbers are accepted. */
   whole?: boolean;
   /** If set, the field may be left empty and shows this text as its placeholder, e.g. "no limit". */
   optional?: string | undefined;

@@ -6,7 +6,6 @@ import { placesInWords } from '../../../shared/delays/placesText';
 import PlacesDialog from './PlacesDialog.vue';
 import UiButton from './UiButton.vue';
 
-/** Button that opens the dialog for assigning nodes to sites. */
 defineProps<{ nodes: number; disabled?: boolean }>();
 const model = defineModel<Places | null>({ required: true });
 const open = ref(false);

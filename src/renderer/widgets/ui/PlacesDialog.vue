@@ -9,7 +9,6 @@ import { knownRoundTripMs, REGIONS } from '../../../shared/delays/regions';
 import DistributionField from './DistributionField.vue';
 import UiDialog from './UiDialog.vue';
 
-/** Dialog for editing the site of each node and the round-trip times between sites. */
 const props = defineProps<{ nodes: number }>();
 const model = defineModel<Places | null>({ required: true });
 const open = defineModel<boolean>('open', { required: true });

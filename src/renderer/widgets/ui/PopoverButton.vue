@@ -3,7 +3,6 @@ import { PopoverContent, PopoverPortal, PopoverRoot, PopoverTrigger } from 'reka
 import type { Component } from 'vue';
 import UiTip from './UiTip.vue';
 
-/** Icon button that opens a popover with the slot's content. */
 defineProps<{
   label: string;
   icon: Component;

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { ProgressIndicator, ProgressRoot } from 'reka-ui';
 
-/** Progress bar with a line of status text above it. */
 defineProps<{
   /** Name of the operation in progress, for screen readers. */
   label: string;

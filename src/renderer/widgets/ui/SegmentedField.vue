@@ -1,7 +1,6 @@
 <script setup lang="ts" generic="T extends string">
 import { ToggleGroupItem, ToggleGroupRoot } from 'reka-ui';
 
-/** Segmented control for choosing one of a few options. */
 defineProps<{
   label: string;
   options: readonly { readonly value: T; readonly name: string; readonly blocked?: string | null }[];

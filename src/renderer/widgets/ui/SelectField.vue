@@ -3,7 +3,6 @@ import { ChevronDown } from '@lucide/vue';
 import { useId } from 'vue';
 import UiTip from './UiTip.vue';
 
-/** Labelled native `<select>` for choosing one of many options. */
 const props = defineProps<{
   label: string;
   options: readonly { readonly value: T; readonly name: string }[];

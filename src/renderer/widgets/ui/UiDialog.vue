@@ -3,7 +3,6 @@ import { DialogContent } from 'reka-ui';
 import DialogFrame from './DialogFrame.vue';
 import DialogHeader from './DialogHeader.vue';
 
-/** Dialog with a title and a description. Escape, the Close button or a click outside closes it. */
 defineProps<{ title: string; about: string; wide?: boolean }>();
 const open = defineModel<boolean>('open', { required: true });
 

@@ -5,7 +5,6 @@ import { useViewStore } from '../../state/view/viewStore';
 
 /** Number of distinct node colours. From the ninth node on, colours repeat with a different dash pattern. */
 export const NODE_COLOURS = 8;
-/** Number of distinct term colours in the log view. */
 export const TERM_COLOURS = 6;
 
 /** The theme's colours, resolved to `rgb(…)` strings for drawing on a canvas. */
@@ -22,7 +21,6 @@ export interface Colours {
   readonly warn: string;
   readonly bad: string;
   readonly nodes: readonly string[];
-  /** Background colours of log entries, assigned by term. */
   readonly terms: readonly string[];
   readonly font: string;
   readonly mono: string;
@@ -36,7 +34,6 @@ export function paint({ isDark }: Colours, name: ColourName, opacity = 1): strin
   return `${ink(name, isDark)}${alpha}`;
 }
 
-/** Returns the CSS `var(…)` expression for a node's colour. */
 export function colourToken(id: NodeId): string {
   return `var(--node-${((id - 1) % NODE_COLOURS) + 1})`;
 }
@@ -45,7 +42,6 @@ export function colourOf(colours: Colours, id: NodeId): string {
   return colours.nodes[(id - 1) % NODE_COLOURS] ?? colours.text;
 }
 
-/** Resolves the CSS colour variables of the current theme. */
 function readColours(): Colours {
   const probe = document.createElement('span');
   probe.hidden = true;
