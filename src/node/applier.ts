@@ -20,7 +20,6 @@ export interface ApplierParts {
 /** Time limit for one slice of applying entries, ms. Between slices a node with a long backlog reads its datagrams. */
 const APPLY_SLICE_MS = 5;
 
-/** Applies committed entries in log order and answers the clients that wait for them. */
 export class Applier {
   appliedIndex: LogIndex;
   private committedIndex: LogIndex = 0;
@@ -30,7 +29,6 @@ export class Applier {
   private readonly waiting = new Map<LogIndex, number>();
   readonly reader: Reader;
 
-  /** @param appliedIndex the last index already applied to the store */
   constructor(
     private readonly parts: ApplierParts,
     appliedIndex: LogIndex = 0,
@@ -39,7 +37,6 @@ export class Applier {
     this.reader = new Reader(parts);
   }
 
-  /** Registers a client request to be answered once the entry at `index` is applied. */
   expect(index: LogIndex, requestId: number): void {
     this.waiting.set(index, requestId);
   }
@@ -61,7 +58,6 @@ export class Applier {
     if (!this.isResting) this.applySlice();
   }
 
-  /** Replaces the store's content with the leader's snapshot. */
   install({ index, data }: Snapshot): void {
     this.parts.store.restore(data);
     this.appliedIndex = index;

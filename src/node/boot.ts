@@ -33,9 +33,7 @@ function compile(cachedData?: Buffer): Script {
   return new Script(text, { filename: PROGRAM, cachedData });
 }
 
-/**
- * Compiles the program eagerly and writes the code cache. By default V8 compiles lazily and caches only compiled code.
- */
+/** Compiles eagerly and writes the code cache. By default V8 compiles lazily and caches only compiled code. */
 function compileWithCache(): Script {
   v8.setFlagsFromString('--no-lazy');
   const script = compile();

@@ -63,7 +63,6 @@ export class ByteWriter {
 export class ByteReader {
   private valid = true;
 
-  /** Reads `buffer` from `offset` up to `end`. */
   constructor(
     private readonly buffer: Buffer,
     private offset = 0,

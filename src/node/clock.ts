@@ -2,7 +2,6 @@ import { monotonicMs, watchUntil } from '../shared/basics/time';
 import { TimerHeap, type Due } from './timerHeap';
 import { NAP_MS, rest, timerResolution } from './timerResolution';
 
-/** A one-shot timer whose deadline can be moved. */
 export interface Timer {
   /**
    * Sets or moves the deadline (monotonic ms; Infinity clears it). The action runs once, at that time or soon after.
@@ -22,9 +21,7 @@ export interface Clock {
   runAbout(dueMs: number, action: () => void): void;
 }
 
-/** A clock whose timers can be suspended while the node is paused. */
 export interface HoldableClock extends Clock {
-  /** Suspends all timer actions until `release` is called. */
   hold(): void;
   release(): void;
   /** Lateness of the running timer action that `nowMs` hides, ms. Only set for nodes that share a process. */

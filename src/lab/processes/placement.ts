@@ -24,12 +24,10 @@ const HOSTED_TRIALS = 50;
 /** The least time between the starts of two hosted clusters, per node, ms. */
 const START_GAP_MS = 5;
 
-/** A notice or warning for the user, emitted while trials run. */
 export type RunEvent = Pick<LabEvent, 'kind' | 'text'>;
 
 export interface PlacementOptions {
   readonly spawner: Spawner;
-  /** Aborting this signal stops all clusters' trials. */
   readonly signal: AbortSignal;
   /** Parent folder of the clusters' log folders. */
   readonly dataFolder: string;
@@ -37,7 +35,6 @@ export interface PlacementOptions {
   readonly experiments: readonly Experiment[];
   /** Upper bound on the number of parallel clusters, given the amount of work available. */
   readonly maxClusters: number;
-  /** Called with problems such as retried trials, dead nodes and abandoned clusters. */
   readonly onEvent?: (event: RunEvent) => void;
   /** Called with each newly started cluster whose nodes run in shared host processes. */
   readonly onCluster?: (cluster: Cluster) => void;

@@ -3,7 +3,6 @@ import type { MachineDelays } from '../../shared/delays/machineDelays';
 import type { Cluster } from '../cluster/cluster';
 import { MachineDelayLog, type DelaySamples } from '../cluster/machineDelayLog';
 
-/** Collects the delay samples that one cluster's nodes report, trial by trial. */
 export interface ClusterDelays {
   /** Assigns all delay samples since the previous call to the trial that has just ended. */
   trialEnded(clean: boolean): void;

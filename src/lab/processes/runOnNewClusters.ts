@@ -23,7 +23,6 @@ export interface FillRunOptions extends Pick<PlacementOptions, 'onCluster'> {
   /** Aborting this signal ends the run and keeps the finished trials. */
   readonly signal: AbortSignal;
   readonly onProgress: (progress: MeasurementProgress) => void;
-  /** Called with problems such as retried trials, dead nodes and abandoned clusters. */
   readonly onEvent?: (event: RunEvent) => void;
   /** Recorder for the trial traces of a sample of the clusters. If omitted, no traces are recorded. */
   readonly traces?: TraceRecorder;
@@ -32,7 +31,6 @@ export interface FillRunOptions extends Pick<PlacementOptions, 'onCluster'> {
 
 export interface RunOnNewClustersOptions extends FillRunOptions {
   readonly runsFolder: string;
-  /** Raft Lab's version, which is stored with the run. */
   readonly version: string;
   /** Name and version of the external system measured, such as "etcd 3.4.23". Omitted for built-in nodes. */
   readonly systemVersion?: string;

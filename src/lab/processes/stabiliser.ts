@@ -17,16 +17,12 @@ const PATIENCE_MS = 1_000;
 /** Attempts to force an election before restarting all nodes, and again before giving up on the cluster. */
 const ROUNDS = 5;
 
-/** Makes a cluster stable, so that a trial can begin. */
 export class Stabiliser {
   readonly #cluster: Cluster;
   readonly #nodes: readonly NodeId[];
   readonly #leader: NodeId | null;
 
-  /**
-   * @param nodes the nodes that take part in the trials
-   * @param leader the node that must lead, or null to accept any elected leader
-   */
+  /** @param leader the node that must lead, or null to accept any elected leader */
   constructor(cluster: Cluster, nodes: readonly NodeId[], leader: NodeId | null = null) {
     this.#cluster = cluster;
     this.#nodes = nodes;

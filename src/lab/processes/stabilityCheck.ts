@@ -12,7 +12,6 @@ export class StabilityCheck {
   /** The leader that all nodes follow, with the time and its last log index when that began. Null if there is none. */
   #followed: (Leadership & { readonly logIndex: number; readonly sinceMs: number }) | null = null;
 
-  /** @param nodes the nodes that take part in the trials */
   constructor(cluster: Cluster, nodes: readonly NodeId[]) {
     this.#cluster = cluster;
     this.#nodes = nodes;

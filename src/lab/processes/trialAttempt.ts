@@ -31,7 +31,6 @@ export class SpoiledTrial extends Error {}
 
 export interface TrialAttemptOptions {
   readonly cluster: Cluster;
-  /** The nodes that take part in the trial. */
   readonly nodes: readonly NodeId[];
   /** Non-voting nodes, which are excluded from the run. */
   readonly learners: readonly NodeId[];
@@ -50,7 +49,6 @@ export interface TrialAttemptOptions {
 export class TrialAttempt {
   readonly cluster: Cluster;
   readonly nodes: readonly NodeId[];
-  /** The leader and term at the start of the attempt. */
   readonly leadership: Leadership;
   readonly experiment: Experiment;
   readonly trial: number;

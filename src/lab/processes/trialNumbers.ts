@@ -1,9 +1,7 @@
-/** Assigns trial numbers to a run's clusters until the run has enough trials. */
 export class TrialNumbers {
   readonly #underWay = new Set<Promise<void>>();
   #next = 0;
 
-  /** @param isEnough returns true if the trials finished so far are enough to end the run */
   constructor(
     private readonly most: number,
     private readonly isEnough: () => boolean,

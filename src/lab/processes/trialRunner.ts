@@ -48,7 +48,6 @@ export interface TrialRunnerOptions {
   readonly runId: string;
   /** The run's start, monotonic ms. */
   readonly originMs: number;
-  /** Timer used to schedule each trial's disturbance. */
   readonly setAlarm: SetAlarm;
 }
 

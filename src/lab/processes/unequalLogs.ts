@@ -29,7 +29,6 @@ export function extraEntriesOf(
   return new Map(order.map((node, i) => [node, wanted[i] ?? 0]));
 }
 
-/** A number of log entries to replicate to one set of followers. */
 export interface Batch {
   readonly entries: number;
   readonly to: ReadonlySet<NodeId>;

@@ -56,11 +56,7 @@ export function untilFound<T>(
   });
 }
 
-/**
- * Runs `action` at `atMs` (monotonic ms) and resolves with its result.
- *
- * @throws the signal's reason if it aborts first
- */
+/** Runs `action` at `atMs` (monotonic ms). @throws the signal's reason if it aborts first */
 export function runAt<T>(setAlarm: SetAlarm, atMs: number, action: () => T, signal: AbortSignal): Promise<T> {
   return new Promise((resolve, reject) => {
     const cancel = setAlarm(atMs, () => {

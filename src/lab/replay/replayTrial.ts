@@ -97,9 +97,7 @@ class Collector implements Tracer {
       .sort((a, b) => a.sentMs - b.sentMs);
   }
 
-  /**
-   * Returns when a node reads a message arriving at `arrivesMs`: on resuming if it is paused, or null if it never does.
-   */
+  /** Returns when a node reads a message arriving at `arrivesMs`: on resuming if it is paused, or null if never. */
   #readAt(node: NodeId, arrivesMs: number): number | null {
     if (arrivesMs === Infinity) return null;
     const own = this.disturbances.filter((disturbance) => disturbance.node === node);

@@ -43,7 +43,6 @@ export async function traceTrial(folders: TraceFolders, request: TraceRequest): 
   return trace;
 }
 
-/** Lists the numbers of the trials on real nodes that have a stored trace. */
 export async function tracedTrials(folders: TraceFolders, of: TrialsOf): Promise<number[]> {
   const { runsFolder, runId } = runOf(folders, of);
   return await listTraces(runsFolder, runId);

@@ -7,7 +7,6 @@ import { html, trusted, type Content } from './markup';
 /** Row headings longer than this many characters may wrap. */
 const LONG_HEADING = 26;
 
-/** @param isNested whether the block is inside a section */
 export function blockMarkup(block: Block, isNested = false): Content {
   switch (block.kind) {
     case 'lead':

@@ -9,13 +9,11 @@ import { GLOSSARY } from './glossary';
 import { shellLine } from './measureCommand';
 import { dayInWords, reportPage } from './reportPage';
 
-/** The data for a report that compares several runs. */
 export interface ComparisonReport {
   readonly comparison: Comparison;
   readonly trials: ComparisonRequest['trials'];
   /** Creation time of the report, in UTC as ISO 8601. */
   readonly madeAt: string;
-  /** Version of Raft Lab that created the report. */
   readonly version: string;
 }
 

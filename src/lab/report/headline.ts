@@ -7,7 +7,6 @@ import type { RunReport } from './runReport';
 
 const MOST_FIGURES = 3;
 
-/** Builds the top of a run's report: its main metrics and a one-sentence summary. */
 export function headline(report: RunReport): Parts<Block> {
   const { summary, file } = report;
   const { experiment } = file;

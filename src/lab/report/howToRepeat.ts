@@ -7,7 +7,6 @@ import type { ExperimentFile } from '../runs/runFiles';
 import { measureWords, shellLine } from './measureCommand';
 import type { RunReport } from './runReport';
 
-/** Builds the report section that explains how to reproduce a run and describes the machine it ran on. */
 export function repeatSection(report: RunReport): Block | null {
   const { file, imported } = report;
   const { experiment } = file;

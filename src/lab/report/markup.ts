@@ -7,16 +7,12 @@ export class Markup {
 
 export type Content = Markup | string | number | null | readonly Content[];
 
-/**
- * Template tag that builds HTML, escaping interpolated values such as user-chosen run names. Null values are omitted.
- */
+/** Builds HTML, escaping interpolated values such as user-chosen run names. Null values are omitted. */
 export function html(fixed: TemplateStringsArray, ...values: readonly Content[]): Markup {
   return new Markup(fixed.map((part, i) => part + (i < values.length ? written(values[i]) : '')).join(''));
 }
 
-/**
- * Marks a string as HTML that needs no escaping. Use only for markup that Raft Lab generated, such as a figure's SVG.
- */
+/** Exempts a string from HTML escaping. Use only for markup that Raft Lab generated, such as a figure's SVG. */
 export function trusted(text: string): Markup {
   return new Markup(text);
 }

@@ -7,7 +7,6 @@ import { experimentSchema, type Experiment } from '../../shared/experiment/exper
 import { precisionWord, DEFAULT_MIN_TRIALS } from '../../shared/experiment/precision';
 import { usualSettings } from '../../shared/systems/measured';
 
-/** The experiment that results when no flags are given. */
 const DEFAULTS = experimentSchema.parse({});
 
 /** Settings that need no flag of their own, because `electionTimeout` covers them. */

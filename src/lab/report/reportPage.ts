@@ -15,9 +15,7 @@ export interface Report extends Partial<Pick<Labelled, 'tags' | 'note'>> {
   readonly footer: string;
 }
 
-/**
- * The report's Content Security Policy: no requests, no scripts, and only the inline style sheet, allowed by its hash.
- */
+/** Content Security Policy: no requests, no scripts, and only the inline style sheet, allowed by its hash. */
 const POLICY = [
   "default-src 'none'",
   `style-src 'sha256-${createHash('sha256').update(REPORT_STYLE).digest('base64')}'`,

@@ -14,8 +14,6 @@ import { hostingFor } from '../processes/hosting';
 import { experimentSetup } from '../trial/trialContext';
 import type { RunReport } from './runReport';
 
-/** Builds the "Downtime" section of a run's report: the distribution's figure and its explanation. */
-
 export function downtimeSection({ summary, downtime, agreement, file }: RunReport): Block | null {
   const { spread, bandHalfWidth, beyond } = downtime;
   const name = file.experiment.engine === 'simulation' ? 'simulated' : 'measured';
@@ -76,9 +74,7 @@ export function termsSection({ summary, termsUsed, moreTerms }: RunReport): Bloc
   );
 }
 
-/**
- * Builds the "Timer accuracy" section: what makes a trial clean in this run, and the results of the clean trials alone.
- */
+/** Builds the "Timer accuracy" section: what makes a trial clean in this run, and the clean trials' results. */
 export function cleanTrialsSection({ file: { experiment }, summary, shownTrials }: RunReport): Block | null {
   const { trials, clean, cleanOnly } = summary;
   const { observes, elects } = KIND_TRAITS[experiment.kind];

@@ -11,7 +11,6 @@ import { cleanTrialsSection, downtimeSection, splitVotesSection, termsSection } 
 import type { RunReport } from './runReport';
 import { settingsSection } from './settingsSection';
 
-/** Renders a run's HTML report: the results shown in the terminal and the app, plus figures and settings. */
 export function runReportPage(report: RunReport): string {
   const { name, tags, note, damage, imported, file, summary, agreement, downtime } = report;
   const { experiment } = file;

@@ -21,7 +21,6 @@ import { dkwHalfWidth } from '../statistics/ecdf';
 import { ascending, quantileInterval } from '../../shared/basics/quantile';
 import { summarise } from '../trial/summary';
 
-/** The data of a run's report, before rendering. */
 export interface RunReport extends Pick<RunInfo, 'name' | 'tags' | 'note' | 'imported' | 'damage'> {
   readonly file: ExperimentFile;
   readonly summary: RunSummary;
@@ -56,11 +55,7 @@ const MOST_RATES = 400;
 const MOST_SHOWN_TRIALS = 1500;
 const MOST_TERMS = 16;
 
-/**
- * Reads a run and computes the data of its report.
- *
- * @throws LabError `no-such-run`, or `bad-file` if its files cannot be read
- */
+/** @throws LabError `no-such-run`, or `bad-file` if the run's files cannot be read */
 export async function readRunReport(runsFolder: string, runId: string, predict: Predict): Promise<RunReport> {
   const { file } = await openRun(runsFolder, runId);
   const run = await loadWholeRun(runsFolder, runId);
@@ -126,9 +121,7 @@ export function runReportOf(
   };
 }
 
-/**
- * Builds the downtime histogram and CDF. The histogram omits the far tail, so that an outlier cannot squeeze its bars.
- */
+/** Builds the downtime histogram and CDF. The histogram omits the far tail, so outliers cannot squeeze it. */
 function spreadWithoutTail(
   sortedMs: readonly number[],
   trials: number,

@@ -7,7 +7,6 @@ import { SYSTEMS } from '../../shared/systems';
 import { describeSettings, unknownSettingsInWords } from '../../shared/settings/describe';
 import type { RunReport } from './runReport';
 
-/** Builds the report's "Settings" section: each setting with its value, unit and description. */
 export function settingsSection(report: RunReport): Block | null {
   const { experiment, unknownSettings } = report.file;
   const rows = [

@@ -21,7 +21,6 @@ import { GLOSSARY } from './glossary';
 import { sameToTheByte, withShortLines } from './howToRepeat';
 import { dayInWords, reportPage } from './reportPage';
 
-/** A sweep on disk: its labels, its settings and the results of its cells. */
 export interface SweepReport extends Pick<SweepInfo, 'name' | 'tags' | 'note' | 'damage'> {
   readonly file: SweepFile;
   readonly data: SweepData;
@@ -37,10 +36,8 @@ export async function readSweepReport(sweepsFolder: string, sweepId: string): Pr
   return { name, tags, note, damage, file, data };
 }
 
-/** The report's table of cells is collapsed if the sweep has more cells than this. */
 const FEW_CELLS = 60;
 
-/** Renders a sweep's HTML report: a figure per main metric, the settings, and a table of all cells. */
 export function sweepReportPage({ name, tags, note, damage, file, data }: SweepReport): string {
   const { sweep, cells, trialsDone, complete, cellsDone, machines = [] } = data;
   const arrangement = arrange(sweep.axes);

@@ -15,7 +15,6 @@ export class CsvBuffer {
   #bytes: Buffer;
   #length = 0;
 
-  /** @param capacity initial buffer size in bytes; the buffer grows as needed */
   constructor(capacity: number) {
     this.#bytes = Buffer.allocUnsafe(capacity);
   }

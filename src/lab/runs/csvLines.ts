@@ -20,7 +20,6 @@ export function fieldsOf({ text, from, end }: Line): string[] {
   return withinColumns(text.slice(from, end).split(',', MAX_TABLE_COLUMNS + 1));
 }
 
-/** Returns true if every field of the CSV line is blank. */
 export function isEmpty({ text, from, end }: Line): boolean {
   let at = from;
   while (at < end && ', \t'.includes(text.charAt(at))) at += 1;
@@ -31,7 +30,6 @@ export function isFieldEnd({ text, end }: Line, at: number): boolean {
   return at === end || (at < end && text[at] === ',');
 }
 
-/** Normalises a header's column names by trimming and lower-casing them. */
 export function columnNames(header: readonly string[]): string[] {
   return header.map((name) => name.trim().toLowerCase());
 }
@@ -105,7 +103,6 @@ function foundIn(cell: unknown): string {
     : `, but the cell has ${plainLine(JSON.stringify(cell)).slice(0, 60)}`;
 }
 
-/** Rounds a time in ms to the microsecond, the precision of the CSV files. */
 export function toMicroseconds(ms: number): number {
   return Math.round(ms * 1000) / 1000;
 }

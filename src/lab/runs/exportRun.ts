@@ -19,7 +19,6 @@ const CSV = 'text/csv;charset=utf-8';
 const JSON_TYPE = 'application/json';
 const LINE_FEED = 0x0a;
 
-/** Renders the HTML report of a run. */
 export type MakeReport = (runsFolder: string, runId: string) => Promise<string>;
 
 /**

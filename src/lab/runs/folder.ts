@@ -4,7 +4,6 @@ import { removePath } from '../../node/storage/busyFiles';
 import { LabError, messageOf } from '../../shared/basics/errors';
 import { slug } from '../../shared/basics/slug';
 
-/** The files of one run's folder. */
 export const RUN_FILES = {
   experiment: 'experiment.json',
   trials: 'trials.csv',
@@ -16,7 +15,6 @@ export const RUN_FILES = {
 
 const LONGEST_SLUG = 48;
 
-/** The part of a run's folder name that comes from its experiment's name. */
 export function slugOf(name: string): string {
   return slug(name, LONGEST_SLUG, 'run');
 }
@@ -43,12 +41,10 @@ export function noSuchRun(runsFolder: string, runId: string): LabError {
   );
 }
 
-/** Creates the error for a run whose trials.csv is missing. */
 export function withoutTrials(folder: string): LabError {
   return new LabError('bad-file', `trials.csv of run ${basename(folder)} is missing.`);
 }
 
-/** A newly created folder for a run or sweep. */
 export interface NewRunFolder {
   readonly runId: string;
   readonly folder: string;

@@ -31,7 +31,6 @@ import { upgradeTrialsFile } from './upgradeTrials';
 /** Import chunk size in characters: a few hundred rows, so that a large file is never processed in one piece. */
 const PIECE = 1 << 16;
 
-/** A CSV file to import: its name and its text in chunks. */
 interface Source {
   readonly fileName: string;
   readonly pieces: AsyncIterable<string> | Iterable<string>;
@@ -218,7 +217,6 @@ async function* textOf(path: string): AsyncGenerator<string> {
   }
 }
 
-/** Derives a run's name from a file name by removing the folder and the extension. */
 function nameOf(fileName: string): string {
   const bare = fileName.replace(/^.*[\\/]/, '').replace(/(-trials)?\.csv$/i, '');
   return nameSchema.catch('imported').parse(bare.slice(0, 80));

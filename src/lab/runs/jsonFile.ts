@@ -3,7 +3,6 @@ import { LabError } from '../../shared/basics/errors';
 import { parseLimitedJson } from '../../shared/basics/json';
 import { readStoredText, systemCodeOf } from '../basics/inputFile';
 
-/** Formats a value as indented JSON with a trailing newline. */
 export function formatJson(value: unknown): string {
   return `${JSON.stringify(value, null, 2)}\n`;
 }

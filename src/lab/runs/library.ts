@@ -62,11 +62,7 @@ export async function loadRun(
   };
 }
 
-/**
- * Loads every trial of a run.
- *
- * @throws LabError `no-such-run`, or `bad-file` if trials.csv cannot be read
- */
+/** @throws LabError `no-such-run`, or `bad-file` if trials.csv cannot be read */
 export async function loadTrials(runsFolder: string, runId: string): Promise<TrialRecord[]> {
   const { folder } = await openRun(runsFolder, runId);
   const trials: TrialRecord[] = [];
@@ -74,7 +70,6 @@ export async function loadTrials(runsFolder: string, runId: string): Promise<Tri
   return trials;
 }
 
-/** A run's display data together with the full record of every trial. */
 export type WholeRun = Omit<RunData, 'trials'> & { readonly trials: readonly TrialRecord[] };
 
 /** @throws LabError `no-such-run`, or `bad-file` if the run's trials or settings are lost */
@@ -82,21 +77,13 @@ export async function loadWholeRun(runsFolder: string, runId: string): Promise<W
   return { ...(await loadRun(runsFolder, runId)), trials: await loadTrials(runsFolder, runId) };
 }
 
-/**
- * Returns a run's entry for the run list. Damaged files are reported in the entry's `damage` field.
- *
- * @throws LabError `no-such-run`
- */
+/** Returns a run's list entry, which reports damaged files in `damage`. @throws LabError `no-such-run` */
 export async function runInfo(runsFolder: string, runId: string): Promise<RunInfo> {
   const run = await openRun(runsFolder, runId);
   return infoOf(run, await stateOfRun(run));
 }
 
-/**
- * Updates a run's labels: its name, tags, note and pinned flag.
- *
- * @throws LabError `no-such-run`, `io`
- */
+/** Updates a run's name, tags, note and pinned flag. @throws LabError `no-such-run`, `io` */
 export async function relabelRun(runsFolder: string, { runId, ...labels }: Relabel): Promise<RunInfo> {
   const { folder } = await openRun(runsFolder, runId);
   await writeAbout(folder, labels);

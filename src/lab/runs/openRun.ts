@@ -12,7 +12,6 @@ import { readAbout } from './about';
 import { SETTINGS_NOT_IN_RECORDS } from './settingColumns';
 import { TrialReader } from './trialsCsv';
 
-/** A run on disk: its location and its experiment. */
 export interface OpenRun {
   readonly runId: string;
   readonly folder: string;
@@ -103,7 +102,6 @@ function lostExperiment(runId: string): RecoveredExperiment {
   };
 }
 
-/** Extracts the name from a run id, which consists of the start time and the name. */
 function nameIn(runId: string): string {
   return runId.replace(/^.*?Z-/, '').slice(0, 80);
 }

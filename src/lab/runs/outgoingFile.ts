@@ -10,7 +10,6 @@ export interface OutgoingFile {
   open(): AsyncIterable<string | Uint8Array>;
 }
 
-/** A file whose content is in memory. */
 export function textFile(fileName: string, mimeType: string, text: string): OutgoingFile {
   return { fileName, mimeType, rows: null, open: () => Readable.from([text]) };
 }

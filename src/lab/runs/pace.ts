@@ -17,14 +17,12 @@ export class Pace {
   #latest: Mark;
   #isSteady = false;
 
-  /** @param trials number of trials finished at time `atMs` */
   constructor(atMs: number, trials = 0) {
     this.#startMs = atMs;
     this.#latest = { atMs, trials };
     this.#marks = [this.#latest];
   }
 
-  /** Records that a total of `trials` trials had finished at time `atMs`. */
   mark(atMs: number, trials: number): void {
     const previous = this.#latest;
     if (previous.atMs - (this.#marks.at(-1)?.atMs ?? 0) >= MARK_INTERVAL_MS) this.#marks.push(previous);

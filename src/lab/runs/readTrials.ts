@@ -42,7 +42,6 @@ export async function findTrial(folder: string, trial: number): Promise<TrialRec
   return null;
 }
 
-/** Streams the complete lines of a trials.csv in blocks of a few hundred. */
 export async function* readLines(
   path: string,
   onRead: (bytes: number) => void = () => undefined,

@@ -16,9 +16,7 @@ import { writeWhole } from './wholeFile';
 import { rowSettings } from './settingColumns';
 import { TrialWriter } from './trialWriter';
 
-/** Software versions to store with a run. */
 export interface RecordedBy {
-  /** Raft Lab's version. */
   readonly version: string;
   /** Name and version of the external system measured, such as "etcd 3.4.23". Undefined for built-in nodes. */
   readonly system?: string | undefined;
@@ -121,7 +119,6 @@ export class RunRecorder {
     }
   }
 
-  /** Closes the run's files and deletes its folder. */
   async discard(): Promise<void> {
     await this.#closeFiles().catch(() => undefined);
     await removeRunFolder(this.folder);

@@ -39,10 +39,7 @@ export const experimentFileSchema = z.object({
 });
 export type ExperimentFile = z.infer<typeof experimentFileSchema>;
 
-/**
- * @param version Raft Lab's version
- * @param system name and version of the external system measured, if any
- */
+/** @param system name and version of the external system measured, if any */
 export function experimentFileOf(
   runId: string,
   startedAt: Date,

@@ -11,7 +11,6 @@ import type { FinishedTrial } from '../trial/finishedTrial';
 import { expectedTrials, isEnough, stopRuleOf } from '../../shared/results/stopRule';
 import { SummaryBuilder } from '../trial/summary';
 
-/** The subset of `RunRecorder` that `RunLog` uses. */
 export type Recorder = Pick<RunRecorder, 'runId' | 'folder' | 'append' | 'finish' | 'discard'>;
 
 /** Collects a run's finished trials: writes them to disk, adds them to the summary and reports progress. */

@@ -77,7 +77,6 @@ export class TraceRecorder {
     }
   }
 
-  /** Whether the trace file is still below its size limit. */
   get hasRoom(): boolean {
     return this.#bytes < this.#mostBytes;
   }
@@ -138,11 +137,7 @@ export async function cutTraces(folder: string, trials: number): Promise<void> {
   await writeWhole(path, kept);
 }
 
-/**
- * Loads the saved trace of a trial that ran on real nodes.
- *
- * @throws LabError `no-such-run` if the trial has no saved trace, `bad-file` if the file is damaged
- */
+/** @throws LabError `no-such-run` if the trial has no saved trace, `bad-file` if the file is damaged */
 export async function loadTrace(runsFolder: string, runId: string, trial: number): Promise<TrialTrace> {
   const path = join(runFolderOf(runsFolder, runId), TRACES_FILE);
   const start = `{"trial":${trial},`;
@@ -153,7 +148,6 @@ export async function loadTrace(runsFolder: string, runId: string, trial: number
   );
 }
 
-/** The numbers of the trials that have a trace. */
 export async function listTraces(runsFolder: string, runId: string): Promise<number[]> {
   const trials: number[] = [];
   for await (const line of linesOf(join(runFolderOf(runsFolder, runId), TRACES_FILE))) {

@@ -7,7 +7,6 @@ import { cannotWrite, isSystemError, isThere } from './folder';
 import { openRun } from './openRun';
 import { isBeingWritten, lockResult, type ResultKind } from './resultLock';
 
-/** Name of the trash folder inside the runs folder or the sweeps folder. */
 export const TRASH = '.trash';
 /** How long a deleted run or sweep can be restored from the trash, ms. */
 const KEPT_MS = 7 * 24 * 3_600_000;
@@ -24,11 +23,7 @@ export async function deleteRun(runsFolder: string, runId: string, nowMs = Date.
   return moveToTrash(runsFolder, runId, 'run', nowMs);
 }
 
-/**
- * Restores a deleted run from the trash.
- *
- * @throws LabError `no-such-run` if the run is no longer in the trash, `io`
- */
+/** @throws LabError `no-such-run` if the run is no longer in the trash, `io` */
 export async function restoreRun(runsFolder: string, undoToken: string): Promise<void> {
   await takeFromTrash(runsFolder, undoToken, 'run');
 }

@@ -11,7 +11,6 @@ import { trashTokenOf, TRASH } from './trash';
 export interface UnfinishedRun extends NewRunFolder {
   /** Moves the finished run into the runs folder. @throws LabError `io` */
   finish(): Promise<void>;
-  /** Deletes the unfinished run's folder. */
   discard(): Promise<void>;
 }
 
