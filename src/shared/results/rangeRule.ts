@@ -12,9 +12,7 @@ import { slowestLink, type LinkedServers } from '../delays/places';
 export const SAME_P99 = 1.05;
 /** A p99 downtime beyond this multiple of the lowest is clearly worse. */
 export const WORSE_P99 = 1.1;
-/**
- * The current range is kept if its p99 is within this multiple of the lowest. The gap to `WORSE_P99` allows for error.
- */
+/** The current range stays if its p99 is within this factor of the lowest. The gap to `WORSE_P99` is for error. */
 export const KEPT_P99 = 1.07;
 /** Split-vote rate below which a further reduction does not justify changing the timeout range. */
 export const NEGLIGIBLE_SPLITS = 0.001;

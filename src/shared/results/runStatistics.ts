@@ -3,8 +3,6 @@ import { plural } from '../basics/format';
 import { SAFETY_PROPERTIES } from '../safety/violation';
 import { failedTermClassSchema, SPURIOUS_CAUSES } from './trialRecord';
 
-/** Statistics of a run's trials. */
-
 const unit = z.number().min(0).max(1);
 export const proportionSchema = z.object({
   value: unit.nullable(),
@@ -26,7 +24,6 @@ const statisticsShape = {
   downtimeMs: quantilesSchema,
   termsUsed: z.object({ mean: z.number().nullable(), max: z.int().nullable() }),
   failedTerms: z.record(failedTermClassSchema, z.int()),
-  /** Number of trials that hit the time cap. */
   capped: z.int(),
   /** Spurious-election statistics. Present only for experiment kinds that observe the cluster for a fixed time. */
   spurious: z

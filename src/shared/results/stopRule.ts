@@ -4,16 +4,13 @@ import { trialsForHalfWidth, wilson } from '../basics/proportion';
 import type { RunSummary } from './runStatistics';
 import type { DowntimeIntervals, QuantileInterval } from '../basics/estimates';
 
-/** The running statistics that a stop rule uses to decide whether there are enough trials. */
 export interface TrialCounts {
   readonly trials: number;
-  /** Number of trials with a split vote. */
   readonly splits: number;
   /** Returns the 95% confidence interval of a downtime quantile, ms, or null if it was not recorded. */
   readonly interval: (quantile: keyof DowntimeIntervals) => QuantileInterval | null;
 }
 
-/** Returns the rule that decides when an experiment has enough trials. */
 export function stopRuleOf({ trials, precision }: Pick<Experiment, 'trials' | 'precision'>): StopRule {
   return precision === null ? { trials } : { ...precision, maxTrials: trials };
 }
@@ -37,7 +34,6 @@ export function isEnough(stop: StopRule, counted: TrialCounts): boolean {
   return halfWidthOf(stop, counted) <= wantedHalfWidth(stop);
 }
 
-/** Estimates a run's final number of trials from those completed so far. */
 export function expectedTrials(stop: StopRule, counted: TrialCounts): number {
   if ('trials' in stop) return stop.trials;
   const { trials } = counted;
@@ -53,10 +49,7 @@ export function trialsForPrecision(precision: Precision, counted: TrialCounts): 
   return Math.ceil(Math.max(1, trials) * (halfWidthOf(precision, counted) / precision.halfWidthMs) ** 2);
 }
 
-/**
- * Returns the current confidence interval's half-width for a precision's metric (fraction or ms), or Infinity if
- * unbounded.
- */
+/** Returns the confidence interval's current half-width (fraction or ms), or Infinity if it is unbounded. */
 export function halfWidthOf(precision: Precision, { splits, trials, interval }: TrialCounts): number {
   const bounds = 'halfWidth' in precision ? wilson(splits, trials) : interval(precision.downtime);
   const { low = null, high = null } = bounds ?? {};

@@ -15,7 +15,6 @@ export interface TracedMessage {
   readonly arrivedMs: number | null;
 }
 
-/** A fault or repair that the experiment applied to the cluster. */
 export interface TracedDisturbance {
   readonly atMs: number;
   /** The affected node, or null if the disturbance is not specific to one node. */
@@ -30,7 +29,6 @@ export interface TrialTrace {
   readonly runId: string;
   readonly record: TrialRecord;
   readonly nodes: number;
-  /** Start and end of the time span that the trace covers. */
   readonly fromMs: number;
   readonly toMs: number;
   /** The leader and its term at the start of the trace, or null if there was no leader. */

@@ -101,9 +101,7 @@ export const trialRecordSchema = z.object({
   engine: engineSchema.default('processes'),
   kind: experimentKindSchema.default('leader-crash'),
   ...measuredByKind,
-  /**
-   * Number of earlier attempts at this trial that were abandoned, such as after an early election or a node's death.
-   */
+  /** Number of abandoned attempts at this trial, such as after an early election or a node's death. */
   startedOver: countIfMeasured,
   /** The machine that ran the trial, if it used real processes in a sweep shared by several machines. */
   host: z.string().nullable().default(null),
@@ -126,14 +124,11 @@ export type TrialValue = Row[TrialField];
 /** Name of the last column of trials.csv. It is derived from other columns, so parsers ignore it. */
 export const SPLIT_VOTE_COLUMN = 'split_vote';
 
-/**
- * Returns 1 if a trial had a split vote and 0 if not, so that the mean is the rate. Null for a kind without elections.
- */
+/** Returns 1 for a split vote and 0 otherwise, so that the mean is the rate. Null for a kind without elections. */
 export function splitVoteOf({ kind, splitTerms }: Pick<Row, 'kind' | 'splitTerms'>): number | null {
   return KIND_TRAITS[kind].elects ? Math.sign(splitTerms) : null;
 }
 
-/** Null values for all the trial fields that only some experiment kinds measure. */
 export const NOT_MEASURED = z.object(measuredByKind).parse({});
 
 /** Fields that have the same value in every trial of a run: its id and settings. */
@@ -155,7 +150,6 @@ export const SAME_IN_A_RUN = [
 
 export interface TrialColumn {
   readonly field: TrialField;
-  /** The column's name in the CSV header. */
   readonly name: string;
   /** The type of the column's non-empty values. `word` is an enumeration. */
   readonly holds: 'number' | 'boolean' | 'text' | 'word';

@@ -7,7 +7,6 @@ import type { trialRecordSchema } from './trialColumns';
 export type TrialRecord = z.infer<typeof trialRecordSchema>;
 
 export const failedTermClassSchema = z.enum(['split', 'preempted', 'refused', 'noQuorum', 'lost']);
-/** Why a term that had a candidate got no leader. */
 export type FailedTermClass = z.infer<typeof failedTermClassSchema>;
 
 export const SPURIOUS_CAUSES = [
@@ -24,7 +23,6 @@ export const SPURIOUS_CAUSES = [
  */
 export type SpuriousCause = (typeof SPURIOUS_CAUSES)[number];
 
-/** One trial as a point in a chart. */
 export type TrialPoint = Pick<TrialRecord, 'trial' | 'downtimeMs'>;
 
 /** Display names of the causes of spurious elections. `unknown` means that no cause could be established. */
@@ -37,7 +35,6 @@ export const SPURIOUS_CAUSE_IN_WORDS: Readonly<Record<SpuriousCause | 'unknown',
   unknown: 'unknown',
 };
 
-/** The trial record field that counts each cause of spurious elections. */
 export const SPURIOUS_COLUMN = {
   lateHeartbeat: 'spuriousLateHeartbeat',
   lostDatagrams: 'spuriousLostDatagrams',

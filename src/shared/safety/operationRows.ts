@@ -24,7 +24,6 @@ export interface OperationRows {
   /** The operations in call order. */
   readonly rows: readonly OperationRow[];
   readonly columns: number;
-  /** Number of earlier operations that are not shown. */
   readonly omitted: number;
 }
 

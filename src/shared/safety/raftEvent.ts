@@ -29,7 +29,6 @@ export type RaftHappening =
   /** A snapshot replaced the server's state and its log up to `index`. */
   | { readonly type: 'installedSnapshot'; readonly index: LogIndex };
 
-/** The time and source location of a trace event, for use in reports. */
 export interface EventOrigin {
   /** Time of the event on a monotonic clock, ms. */
   readonly atMs?: number;

@@ -9,7 +9,6 @@ import {
   type Violation,
 } from './violation';
 
-/** The result of a safety check: the number of events checked per property, and the violations found. */
 export interface SafetyReport {
   /** Events checked per property; `PROPERTIES` names the unit. Quorum properties appear only with known members. */
   readonly checked: Readonly<Record<StandardProperty, number> & Partial<Record<QuorumProperty, number>>>;
@@ -25,7 +24,6 @@ export interface SafetyReport {
   readonly occurrences: Readonly<Partial<Record<SafetyProperty, number>>>;
 }
 
-/** A safety report reduced to counts, for a status line. */
 export interface SafetyCounts extends Pick<SafetyReport, 'checked' | 'undecided'> {
   /** Number of distinct violations, including those beyond the cap of the report's list. */
   readonly violations: number;
@@ -37,7 +35,6 @@ export function countsOf({ checked, undecided, violations, violationCount }: Saf
   return { checked, undecided, violations: violationCount, listed: violations.length };
 }
 
-/** A safety report in the form stored with a run. */
 export interface RunSafety extends Pick<SafetyReport, 'checked' | 'undecided'> {
   /** The violations found. Each `trace` holds the events that demonstrate one, in the format of `raft-lab check`. */
   readonly violations: readonly {
@@ -47,7 +44,6 @@ export interface RunSafety extends Pick<SafetyReport, 'checked' | 'undecided'> {
   }[];
 }
 
-/** The parts of a safety report from which verdicts are derived. */
 interface Findings extends Pick<SafetyReport, 'checked' | 'undecided'> {
   readonly incomplete?: SafetyReport['incomplete'];
   readonly violations: readonly Pick<Violation, 'property'>[];

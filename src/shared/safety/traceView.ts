@@ -4,7 +4,6 @@ import type { ClientEvent } from './clientEvent';
 import type { RaftEvent } from './raftEvent';
 import type { PropertyResult, SafetyReport } from './safetyReport';
 
-/** Maximum number of a trace's events that the UI draws. */
 export const MAX_DRAWN_EVENTS = 20_000;
 
 export type TraceEvent = RaftEvent | ClientEvent;
@@ -42,7 +41,6 @@ export interface CheckedTrace {
   readonly error: string | null;
 }
 
-/** A checked trace together with the events to draw in the UI. */
 export interface TraceView extends CheckedTrace {
   /** The trace's first events, at most `MAX_DRAWN_EVENTS`. */
   readonly drawn: readonly TraceEvent[];

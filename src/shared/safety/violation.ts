@@ -22,7 +22,6 @@ export type SafetyProperty = StandardProperty | QuorumProperty;
 
 interface PropertyWords {
   readonly name: string;
-  /** A one-line statement of the property's guarantee. */
   readonly says: string;
   /** Singular and plural nouns for the events counted when checking the property. */
   readonly checked: readonly [one: string, many: string];
@@ -79,7 +78,6 @@ export const PROPERTIES: Readonly<Record<SafetyProperty, PropertyWords>> = {
 /** A safety violation with the events that demonstrate it. Checking those events alone reproduces the violation. */
 export interface Violation {
   readonly property: SafetyProperty;
-  /** A sentence that describes the violation. */
   readonly text: string;
   readonly nodes: readonly string[];
   readonly term: Term | null;

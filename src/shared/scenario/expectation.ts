@@ -88,7 +88,6 @@ export type Expectation = Readonly<z.infer<typeof expectationSchema>>;
 /** A scenario action that waits until the given expectation holds, before the step's next action. */
 export const awaitSchema = z.strictObject({ type: z.literal('await'), ...expectationShape });
 
-/** The nodes that an expectation names. */
 export function nodesExpected(expectation: Expectation): NodeId[] {
   const { leader, role, term, votedFor, commitIndex, matchIndex, log, value, loses } = expectation;
   const on = (all: OnNodes<unknown> | undefined): (NodeId | null)[] => (all ?? []).map(({ node }) => node);

@@ -18,7 +18,6 @@ export const namedTargetSchema = z.union([letterSchema, nodeIdSchema, z.literal(
   error: `${WORDS}; or leader`,
 });
 
-/** A list of values, each for one node or for all running nodes. */
 export type OnNodes<T> = readonly {
   /** The node that the value applies to, or null for every running node. */
   readonly node: NodeId | null;

@@ -1,8 +1,6 @@
 import type { ClientStatus } from './expectation';
 import type { Question } from './scenario';
 
-/** Types that describe a scenario's progress for display. */
-
 export interface Check {
   /** The expectation as text, such as "C's log is 1 1 2". */
   readonly expected: string;
@@ -32,7 +30,6 @@ export interface ScenarioProgress {
   readonly verdict: 'held' | 'failed' | null;
 }
 
-/** The state of the scenario that is open in the UI. */
 export interface OpenScenarioState extends ScenarioProgress {
   /** The scenario's id in the scenario list, or null for a file opened from elsewhere. */
   readonly id: string | null;

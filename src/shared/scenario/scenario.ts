@@ -36,7 +36,6 @@ const [setSchema, getSchema, deleteSchema] = operationSchema.options;
 
 const actionSchema = z.discriminatedUnion('type', [
   ...faultSchema.options,
-  /** Makes the leader send a heartbeat immediately. */
   z.strictObject({ type: z.literal('heartbeat'), node: namedTargetSchema }),
   /** Makes the election timers of the given nodes expire simultaneously. */
   z.strictObject({ type: z.literal('timeout'), nodes: z.array(namedNodeSchema).min(1).max(MAX_NODES) }),
@@ -66,7 +65,6 @@ const stepSchema = z.strictObject({
   /** A quiz question that the UI asks before it runs the step. */
   predict: z.optional(questionSchema),
   do: z.array(actionSchema).max(50).default([]),
-  /** Narration that explains what the step does and why. */
   say: z.string().min(1).max(400),
   expect: expectationSchema.default({}),
 });
@@ -75,7 +73,6 @@ export type Step = Readonly<z.infer<typeof stepSchema>>;
 /** Default cluster settings for scenarios. Election timers are held, so only a step can start an election. */
 export const SCENARIO_SETTINGS: ClusterSettings = withTimersHeld({ ...DEFAULT_SETTINGS, heartbeatMs: 50 });
 
-/** Returns true if the settings hold the election timers, so that only a step can start an election. */
 function electsWhenAsked({ electionTimeoutMinMs }: ClusterSettings): boolean {
   return electionTimeoutMinMs === MAX_TIMEOUT_MS;
 }
@@ -146,13 +143,11 @@ export function settingsOf({ cluster }: Scenario): ClusterSettings {
   return { ...settings, electionTimeoutMinMs: minMs, electionTimeoutMaxMs: 2 * minMs };
 }
 
-/** Returns true if election timers are still held after `completed` steps. */
 export function timersHeldAfter({ cluster, steps }: Scenario, completed: number): boolean {
   const actions = steps.slice(0, completed).flatMap((step) => step.do);
   return electsWhenAsked(cluster) && !actions.some(({ type }) => type === 'startTimers');
 }
 
-/** Returns the term and log on a node's disk at the start of a scenario. */
 export function diskOf(
   { logs, term }: ScenarioCluster,
   node: NodeId,

@@ -1,7 +1,6 @@
 import { z } from 'zod';
 import { FILE_LIMITS } from '../basics/limits';
 
-/** An entry in the list of available scenarios. */
 export interface ScenarioInfo {
   /** The scenario's file name without its extension. */
   readonly id: string;
@@ -17,7 +16,6 @@ export interface ScenarioInfo {
 }
 
 export interface ScenarioList {
-  /** Path of the folder for the user's own scenario files. */
   readonly ownFolder: string;
   readonly scenarios: readonly ScenarioInfo[];
 }

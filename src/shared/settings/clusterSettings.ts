@@ -31,8 +31,6 @@ import {
   type Load,
 } from '../cluster/load';
 
-/** Definitions of the settings under `cluster` in an experiment file. */
-
 const inCluster = (experiment: Experiment, change: Partial<ClusterSettings>): Experiment => ({
   ...experiment,
   cluster: { ...experiment.cluster, ...change },

@@ -9,8 +9,6 @@ import { SYSTEMS } from '../systems';
 import { SETTING_IDS, SETTINGS } from './settings';
 import { plainLine } from '../basics/plainLine';
 
-/** Describes an experiment's settings as text. */
-
 const DEFAULTS = experimentSchema.parse({});
 
 const inFile = { listed: 'unlessDefault', belongsTo: () => true, decides: [] } as const;

@@ -5,8 +5,6 @@ import { MAX_TRIAL_MS } from '../experiment/faultSchedule';
 import { setting, type ExperimentFrame } from './setting';
 import { DELAYS, inPercent, numbers, orWord, SHARES, timeIn, times, type ValueForm } from './valueForms';
 
-/** Definitions of the machine and network settings under `environment` in an experiment file. */
-
 const inEnvironment = (experiment: Experiment, change: Partial<Environment>): Experiment => ({
   ...experiment,
   environment: { ...experiment.environment, ...change },

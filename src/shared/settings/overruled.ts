@@ -5,9 +5,7 @@ import { SETTINGS, type SettingId } from './settings';
 export interface OverruledSetting {
   readonly id: SettingId;
   readonly why: string;
-  /** The value that the user specified. */
   readonly given: string;
-  /** The value that the system actually runs with. */
   readonly taken: string;
 }
 

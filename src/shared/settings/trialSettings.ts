@@ -21,8 +21,6 @@ import {
   type ValueForm,
 } from './valueForms';
 
-/** Definitions of the settings for a trial's kind, disturbance and conditions. */
-
 const inConditions = (experiment: Experiment, change: Partial<Conditions>): Experiment => ({
   ...experiment,
   conditions: { ...experiment.conditions, ...change },

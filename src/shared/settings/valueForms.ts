@@ -5,9 +5,7 @@ import { medianOf } from '../delays/delayTail';
 import { delayInWords } from '../delays/delayWords';
 import { formatDistribution, parseDistribution, type Distribution } from '../delays/distribution';
 
-/** Defines how values of one type are parsed, formatted and sorted. */
 export interface ValueForm<T> {
-  /** The unit of the values, or null if they have none. */
   readonly unit: string | null;
   /** Description of the valid values for help and error messages, such as "on or off". */
   readonly allowed: string;

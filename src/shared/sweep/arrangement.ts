@@ -2,7 +2,6 @@ import { cellAt } from './grid';
 
 /** The layout of a sweep's axes in a heat map. Each axis is given by its index in the sweep's list of axes. */
 export interface Arrangement {
-  /** Index of the horizontal axis. */
   readonly columns: number;
   /** Index of the vertical axis. Null for a sweep with one axis, which is drawn as a line chart. */
   readonly rows: number | null;
@@ -57,7 +56,6 @@ export function axisIn({ columns, rows, panels, held }: Arrangement, place: Plac
         : (held?.axis ?? null);
 }
 
-/** One heat map of a sweep, with its cells by row and column. */
 export interface Panel {
   /** Index of this panel's value on the panel axis. Null if the sweep has no panel axis. */
   readonly value: number | null;

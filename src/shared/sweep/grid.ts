@@ -10,7 +10,6 @@ import { mostPerSecond } from '../cluster/load';
 
 /** The cells of a sweep are numbered from 0, with the last axis varying fastest. */
 
-/** The fields of a sweep that determine its cells. */
 interface Grid {
   readonly base: Experiment;
   readonly axes: readonly SweepAxis[];
@@ -47,7 +46,6 @@ export function valuesOf(axes: Axes, cell: number): string[] {
   return placesOf(axes, cell).map((place, axis) => axes[axis]?.values[place] ?? '');
 }
 
-/** The kinds of experiment among a sweep's cells. */
 export function kindsOf({ base, axes }: Pick<Grid, 'base' | 'axes'>): readonly ExperimentKind[] {
   const varied = axes.find(({ parameter }) => parameter === 'kind')?.values;
   return varied === undefined ? [base.kind] : EXPERIMENT_KINDS.filter((kind) => varied.includes(kind));

@@ -17,7 +17,6 @@ import { thresholdUnit, thresholdWords, type Thresholds } from './thresholds';
 export interface KneeLook {
   /** The outlined cells by number. False marks a cell that more trials could change, which is drawn dashed. */
   readonly cells: ReadonlyMap<number, boolean>;
-  /** The outline's label in the legend. */
   readonly name: string;
   /** The caption that explains the outlines. Empty if there is nothing to explain. */
   readonly sentence: string;

@@ -7,7 +7,6 @@ import type { Sweep } from './sweep';
 import type { SweepCell } from './sweepData';
 import { DEFAULT_THRESHOLDS } from './thresholds';
 
-/** The sweep parameters that vary the width of the election timeout range. */
 const RANGE_AXES: readonly SettingId[] = ['electionTimeout', 'timeoutWidth', 'electionTimeoutMax'];
 
 /** The recommended cell among sweep cells that differ only in their election timeout range. */

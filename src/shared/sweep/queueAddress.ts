@@ -1,13 +1,11 @@
 import { LabError } from '../basics/errors';
 
-/** The address and credentials of the Redis server that distributes sweeps to workers. */
 export interface QueueAddress {
   readonly host: string;
   readonly port: number;
   readonly tls: boolean;
   readonly username: string | null;
   readonly password: string | null;
-  /** Redis database number. */
   readonly database: number;
 }
 

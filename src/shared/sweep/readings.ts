@@ -19,15 +19,12 @@ export function headlinesOf(sweep: Pick<Sweep, 'base' | 'axes'>): readonly Metri
   return headlinesOfKind(kind, metricsOf(sweep));
 }
 
-/** The label of a cell that failed before its first trial. */
 const FAILED = 'fail';
 
-/** Returns true if the cell failed before finishing any trial. */
 export function failedUntried({ state, summary }: SweepCell): boolean {
   return state === 'failed' && summary.trials === 0;
 }
 
-/** A sweep axis formatted for display. */
 export interface AxisLook {
   readonly label: string;
   /** The unit of the axis values. Null if they include their unit or have none. */
@@ -35,13 +32,10 @@ export interface AxisLook {
   readonly values: readonly string[];
 }
 
-/** The value and labels displayed in one heat map cell. */
 export interface CellReading {
-  /** The metric's value, or null if it is unknown. */
   readonly value: number | null;
   /** Whether the cell failed before its first trial, and so will never have a value. */
   readonly failed: boolean;
-  /** The short label drawn inside the cell. */
   readonly short: string;
   /** A full description of the cell's settings and value, for screen readers. */
   readonly words: string;

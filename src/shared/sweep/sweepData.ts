@@ -5,12 +5,9 @@ import type { Origin } from '../results/runs/run';
 import type { SweepMachine } from './machines';
 import type { Sweep } from './sweep';
 
-/** Sweep data sent to the UI, and the argument schemas of the sweep API calls. */
-
 /** The state of a sweep cell. `failed` means that it cannot run trials (see `problem`); other cells continue. */
 export type SweepCellState = 'waiting' | 'running' | 'done' | 'failed';
 
-/** One cell of a sweep's grid, with a summary of its trials so far. */
 export interface SweepCell {
   /** The cell's 0-based number in the grid; see `placesOf` and `cellAt`. */
   readonly cell: number;
@@ -18,11 +15,9 @@ export interface SweepCell {
   readonly values: readonly string[];
   readonly state: SweepCellState;
   readonly summary: RunSummary;
-  /** The reason the cell failed, or null if it has not. */
   readonly problem: string | null;
 }
 
-/** A sweep's definition and progress. */
 interface SweepExtent {
   readonly sweepId: string;
   /** Start time in UTC, ISO 8601. */
@@ -51,7 +46,6 @@ export interface SweepData extends SweepExtent {
   readonly machines?: readonly SweepMachine[];
 }
 
-/** Progress of the current or most recent sweep. */
 export interface SweepProgress {
   readonly sweepId: string;
   readonly state: 'running' | 'done' | 'stopped' | 'failed';
@@ -70,7 +64,6 @@ export interface SweepProgress {
   readonly machines?: readonly SweepMachine[];
   /** Cells with new trials since the previous progress update. A window's first update lists all cells with trials. */
   readonly changed: readonly SweepCell[];
-  /** The reason the sweep failed, or null if it has not. */
   readonly problem: string | null;
 }
 

@@ -1,6 +1,5 @@
 import type { Metric } from '../results/metrics';
 
-/** The highest acceptable value for each kind of rate. */
 export interface Thresholds {
   /** The threshold for a fraction of trials. Null until the user chooses one. */
   readonly share: number | null;

@@ -5,7 +5,6 @@ import type { Timing } from '../cluster/settings';
  * Used by both the failover simulation and the estimate of spurious elections. Times are in ms.
  */
 export interface ElectionRules {
-  /** The leader's heartbeat interval. */
   readonly heartbeatMs: number;
   /** True if each follower's heartbeats have their own phase, instead of reaching all followers simultaneously. */
   readonly heartbeatsApart?: boolean;
@@ -99,7 +98,6 @@ export function waitEndsMs(wait: Wait, fromMs: number, phase: number, random: ()
 /** Tolerance that keeps floating-point error from placing a time exactly on a tick just before that tick. */
 const ROUNDING = 1e-9;
 
-/** Returns the election rules of the built-in nodes for a timing. */
 export function labElections(timing: Timing): ElectionRules {
   const {
     electionTimeoutMinMs: minMs,

@@ -4,7 +4,6 @@ import { defineSystem } from './system';
 
 const embedded = etcdDefinition(K3S);
 
-/** The etcd embedded in k3s and RKE2. */
 export const k3s = defineSystem({
   ...embedded,
   id: 'k3s',

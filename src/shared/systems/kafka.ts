@@ -2,9 +2,7 @@ import { exactly } from './elections';
 import { defineSystem, notValidated } from './system';
 import { modelledSince, versionIn } from './version';
 
-/**
- * How long the leader holds an idle fetch before replying. Not configurable (KafkaRaftClient.java, MAX_FETCH_WAIT_MS).
- */
+/** How long the leader holds an idle fetch. Not configurable (KafkaRaftClient.java, MAX_FETCH_WAIT_MS). */
 const FETCH_WAIT_MS = 500;
 /** A fetch timeout shorter than two idle fetches would depose healthy leaders (KIP-1236). */
 const SHORTEST_FETCH_TIMEOUT_MS = 2 * FETCH_WAIT_MS;

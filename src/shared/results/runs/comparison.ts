@@ -6,8 +6,6 @@ import type { Proportion } from '../../basics/estimates';
 import type { Step } from '../../basics/histogram';
 import type { DifferingSetting } from './differingSettings';
 
-/** Maximum number of runs in one comparison. */
-
 export const MOST_COMPARED = 12;
 export const comparisonRequestSchema = z
   .strictObject({
@@ -15,14 +13,10 @@ export const comparisonRequestSchema = z
       .array(runIdSchema)
       .min(2, 'a comparison needs at least two runs')
       .max(MOST_COMPARED, `at most ${MOST_COMPARED} runs can be compared at once`),
-    /** The run that the others are compared with. */
     baseline: runIdSchema,
     /** The trials to compare. `clean` excludes trials with a late timer, write, message or fault. */
     trials: z.enum(['all', 'clean']),
-    /**
-     * Groups of runs with equal settings. Each group's trials are pooled under its first run, which must be in
-     * `runIds`.
-     */
+    /** Groups of runs with equal settings. Each is pooled under its first run, which must be in `runIds`. */
     pooled: z.array(z.array(runIdSchema).max(MOST_COMPARED)).max(MOST_COMPARED).optional(),
   })
   .refine(({ runIds }) => new Set(runIds).size === runIds.length, { error: 'each run may appear only once' })
@@ -67,7 +61,6 @@ export interface ComparedRun {
   readonly bandHalfWidth: number;
 }
 
-/** Returns one warning sentence per run with damaged files. */
 export function damageInWords(runs: readonly Pick<ComparedRun, 'runId' | 'damage'>[]): string[] {
   return runs.flatMap(({ runId, damage }) =>
     damage === null ? [] : [`Run ${runId} is damaged: ${damage.words}`],
@@ -77,9 +70,7 @@ export function damageInWords(runs: readonly Pick<ComparedRun, 'runId' | 'damage
 /** A run compared with the baseline, as differences (run − baseline) or ratios (run ÷ baseline). */
 export interface RunDifference {
   readonly runId: string;
-  /**
-   * Difference in median downtime, ms, with a bootstrap interval. All null if the runs' downtimes are not comparable.
-   */
+  /** Difference in median downtime, ms, with a bootstrap interval. All null if the downtimes are not comparable. */
   readonly medianMs: Estimate;
   /** Difference of the split-vote rates, −1 to 1, with Newcombe's interval. */
   readonly splitVoteRate: Estimate;
@@ -87,7 +78,6 @@ export interface RunDifference {
   readonly spuriousRatio: Estimate;
   /** Kolmogorov–Smirnov test of the two downtime distributions. Null without trials, or if they are not comparable. */
   readonly ks: { readonly distance: number; readonly limit: number } | null;
-  /** The differences from the baseline as sentences for display. */
   readonly words: readonly string[];
   /** The sentence in `words` that reports the Kolmogorov–Smirnov test, or null if there is none. */
   readonly ksWords: string | null;

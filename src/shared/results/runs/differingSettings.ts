@@ -13,12 +13,10 @@ interface Value {
   readonly words: string;
 }
 
-/** Placeholder value for a setting that does not apply to a run. */
 const ABSENT: Value = { exact: 'none', words: 'none' };
 
 type Run = Pick<RunInfo, 'experiment' | 'unknownSettings'>;
 
-/** Returns the known settings in which runs differ, with formatted values. */
 export function differingSettings(runs: readonly Run[]): DifferingSetting[] {
   const all = runs.map(valuesByLabel);
   return [...new Set(all.flatMap((settings) => [...settings.keys()]))].flatMap((label) => {

@@ -8,23 +8,16 @@ import type { TrialPoint } from '../trialRecord';
 
 export const runIdSchema = z.string().min(1).max(200);
 
-/** Describes a run whose files are partly lost or corrupt. */
 export interface Damage {
   /** Message for the user, such as `trials.csv is cut off: 22 of 300 trials are left.` */
   readonly words: string;
   readonly trialsLeft: number;
-  /**
-   * State of the run's settings: intact, `rebuilt` from the trials as far as possible, or `lost` (a placeholder is
-   * shown).
-   */
+  /** `rebuilt` settings come from the trials as far as possible. A placeholder is shown for `lost` settings. */
   readonly settings: 'whole' | 'rebuilt' | 'lost';
 }
 
-/** The machine and system version that recorded a run or sweep. */
 export interface Origin {
-  /**
-   * The processor model, core count and platform. Host names are not stored, so machines of one model look the same.
-   */
+  /** Processor model, core count and platform. Host names are not stored, so machines of one model look the same. */
   readonly machine: string;
   /** The measured system and version, such as "etcd 3.4.23". Undefined for the built-in nodes. */
   readonly system?: string | undefined;
@@ -45,7 +38,6 @@ export interface RunInfo extends Labelled {
   readonly origin?: Origin | undefined;
   /** The source file and original run id of an imported run. Null for a run recorded by this lab. */
   readonly imported: { readonly fileName: string; readonly runId: string } | null;
-  /** Damage to the run's files, or null if they are intact. */
   readonly damage: Damage | null;
 }
 
@@ -70,6 +62,5 @@ export type PooledTrials = Pick<RunData, 'summary' | 'spread'>;
 export const relabelSchema = z.strictObject({ runId: runIdSchema, ...labelChangeSchema.shape });
 export type Relabel = z.infer<typeof relabelSchema>;
 
-/** Request to import a trials CSV as a run. */
 export const importSchema = z.strictObject({ fileName: z.string().max(300), text: z.string() });
 export type ImportRequest = z.infer<typeof importSchema>;

@@ -55,9 +55,7 @@ function clusterDetails({ system, cluster }: Experiment): string[] {
   ];
 }
 
-/**
- * Returns a run for `--json` output. Generated titles keep the older word "delay" for latency, as scripts may match it.
- */
+/** Generated titles in `--json` output keep the older word "delay" for latency, as scripts may match it. */
 export function runForJson<Run extends { readonly name: string; readonly experiment: Experiment }>(
   run: Run,
 ): Run {
