@@ -24,11 +24,7 @@ import { electionsFigure } from './electionsFigure';
 const MOST_ROWS = 1000;
 const MOST_EXPLAINED = 100;
 
-/**
- * Renders a diagnosis as a self-contained HTML page for a postmortem.
- *
- * @param version Raft Lab's version, shown in the footer
- */
+/** Renders a self-contained HTML page for a postmortem. @param version Raft Lab's version, for the footer */
 export function diagnosisReportPage(diagnosis: Diagnosis, version: string): string {
   const { span, remedy, elections, notes } = diagnosis;
   const plot = span && electionsFigure(elections, span);

@@ -1,6 +1,5 @@
 import type { LoggedSystem } from '../../shared/diagnosis/findings';
 
-/** The behavior and logging traits of a system that the diagnosis depends on. */
 interface SystemTraits {
   /** Whether the system runs etcd, so that etcd's metrics can be read and stalls can be replayed on real etcd. */
   readonly runsEtcd: boolean;
@@ -61,7 +60,6 @@ export function howToGetPreVote(system: LoggedSystem): string {
   return `enable it${TRAITS[system].preVoteBy === 'flag' ? ' with --pre-vote=true' : ', or upgrade to a version that has it'}`;
 }
 
-/** Whether a version or a setting of the system has PreVote. */
 export function offersPreVote(system: LoggedSystem): boolean {
   return TRAITS[system].preVoteBy === 'flag' || TRAITS[system].preVoteBy === 'upgrade';
 }

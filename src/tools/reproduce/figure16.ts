@@ -69,7 +69,6 @@ export function figure16Experiment(
 /** Quantiles compared with the published ones. Minimum and maximum are omitted: they depend on the number of trials. */
 const INNER_QUANTILES = ['p5', 'p10', 'p25', 'p50', 'p75', 'p90', 'p95', 'p99'] as const;
 
-/** The downtimes measured for one line of Figure 16, ms. */
 export interface LineDowntimes {
   /** Downtimes of all trials that recovered. Must not be empty. */
   readonly all: SortedSamples;

@@ -8,7 +8,6 @@ const CLUSTERS_PER_CORE = [
   { fromMs: 1_000, clusters: 3 },
   { fromMs: 300, clusters: 1.5 },
 ];
-/** The maximum concurrency that an experiment accepts. */
 const MOST_CLUSTERS = 16;
 /** Election timeout, ms, below which starting a process on the same machine triggers an election. */
 const STARTLED_MS = 25;

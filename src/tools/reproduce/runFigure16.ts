@@ -28,14 +28,11 @@ export interface ReproduceFigure16Options extends ReproduceOptions {
   readonly engine: Engine;
   /** Number of real clusters, or simulation threads, to run in parallel. `auto` chooses it per line. */
   readonly concurrency?: Experiment['concurrency'];
-  /** Starts the processes of real nodes. */
   readonly spawner: Spawner;
   /** Parent folder in which each line's run is stored. */
   readonly folder: string;
-  /** Raft Lab's version, recorded with each run. */
   readonly version: string;
   readonly onProgress: (progress: Figure16Progress) => void;
-  /** Called with the result of each completed line. */
   readonly onLine?: (line: ReproducedLine) => void;
   /** Called with the reason when a line of the figure is abandoned; the other lines are still measured. */
   readonly onProblem?: (problem: string) => void;
@@ -120,7 +117,6 @@ async function run(
 /** Maximum number of points in the downtime CDF that is sent to a chart. */
 const STEPS = 400;
 
-/** Accumulates the downtimes of one Figure 16 line as trials finish. */
 class LineSamples {
   readonly downtimes: LineDowntimes;
   contaminated = 0;

@@ -12,7 +12,6 @@ export interface Member {
   /** True if the member's name comes from the logs rather than from a file name, ID or address. */
   isNamed: boolean;
   log: MemberLog | null;
-  /** True if a log reports that the member was removed from the cluster. */
   isRemoved?: boolean;
 }
 
@@ -21,7 +20,6 @@ export interface Span {
   readonly toMs: number;
 }
 
-/** A period whose lines may be missing from a log. */
 export interface Gap extends Span {
   /** The file names on either side of the gap, if their numbers show that a rotated file is missing. */
   readonly missingBetween?: readonly string[];
@@ -58,13 +56,11 @@ export function isTimeout({ sign }: LogEvent): boolean {
   return sign.type === 'fact' && sign.fact.type === 'timerFired';
 }
 
-/** Returns the Raft term that an event refers to, or null if it has none. */
 export function termOf({ sign }: LogEvent): number | null {
   if (sign.type === 'fact') return 'term' in sign.fact ? sign.fact.term : null;
   return 'term' in sign ? (sign.term ?? null) : null;
 }
 
-/** Returns the member that an event names as the current leader, or null. */
 export function leaderIn(event: LogEvent): Member | null {
   const { sign, member, peer } = event;
   if (sign.type === 'won') return member;
@@ -117,7 +113,6 @@ export function timeOf({ member, atMs }: LogEvent): number | null {
   return member.log?.span === null ? null : atMs;
 }
 
-/** Converts events to quoted log lines, deduplicated and in time order. */
 export function quoted(events: readonly (LogEvent | undefined)[]): QuotedLine[] {
   const byLine = new Map(events.filter((event) => event !== undefined).map((event) => [event.line, event]));
   return [...byLine.values()]

@@ -4,7 +4,6 @@ import { distinctStalls } from '../../../shared/delays/stallLog';
 import type { LoggedStall } from '../../../shared/diagnosis/findings';
 import { leaderIn, timeOf, type LogEvent, type Member } from './member';
 
-/** A stall that a member has logged. */
 export interface ReportedStall {
   readonly event: LogEvent;
   /** Time when the stall ended. */

@@ -8,7 +8,6 @@ import { unknown, type Verdict } from './verdict';
  */
 const RECENT_MS = 60_000;
 
-/** Returns the verdict for an election among members that have just started, otherwise null. */
 export function startupVerdict(episode: Episode): Verdict | null {
   const { cluster, won, oldLeader } = episode;
   const logged = cluster.members.filter((member) => episode.hasLogOf(member) || won.sightings.has(member));

@@ -20,7 +20,6 @@ import {
 const LEASE_SLACK_MS = 100;
 const KEYS = ['electionTimeoutMs', 'heartbeatMs', 'preVote', 'multiplier'] as const;
 
-/** Election timing that follows from a system's settings. */
 export interface Waits {
   /** Minimum time from the last heartbeat until a follower times out. */
   readonly shortestMs: number;
@@ -74,9 +73,7 @@ export class TimingHistory {
     };
   }
 
-  /**
-   * Returns the settings at time `ms`. Unless the logs show a change, settings stated later apply to earlier times too.
-   */
+  /** Returns the settings at `ms`. Unless the logs show a change, settings stated later apply to earlier times. */
   at(ms: number): LoggedTiming {
     const statements = this.#statements;
     return this.#changedAtMs === null

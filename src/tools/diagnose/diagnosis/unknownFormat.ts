@@ -38,7 +38,6 @@ const POINTERS: readonly (readonly [Pick<RegExp, 'test'>, string])[] = [
   ],
 ];
 
-/** Builds the error for input that contains no log of a supported system. */
 export function unknownFormat(files: readonly LogFile[]): LabError {
   const [first] = files;
   const lines = files.reduce((sum, file) => sum + file.lines, 0);

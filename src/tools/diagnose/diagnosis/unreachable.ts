@@ -4,9 +4,7 @@ import { is, isTimeout, leaderIn, quoted, termOf, type EventOf, type LogEvent, t
 
 type Report = EventOf<'peerLost'>;
 
-/**
- * Grace period after a member's start in which connection failures are ignored, since its peers may be starting too.
- */
+/** Time after a member's start in which connection failures are ignored, since its peers may be starting too. */
 const STARTING_MS = 30_000;
 const ADDRESS = /dial tcp (?:\S+->)?(\S+:\d+)/;
 

@@ -1,7 +1,6 @@
 import type { Cause, LoggedStall } from '../../../shared/diagnosis/findings';
 import type { LogEvent, Member } from './member';
 
-/** The diagnosed cause of an election, with its explanation and evidence. */
 export interface Verdict {
   readonly cause: Cause;
   readonly member: Member | null;

@@ -8,7 +8,6 @@ export interface Part extends StreamLines {
   /** The writing member's ID, name or address; if the log has none, the stream's name prefixed with NUL. */
   readonly writer: string;
   readonly isAnonymous: boolean;
-  /** True if the stream also contains lines of other members. */
   readonly isShared: boolean;
   /** True if several members' lines were interleaved, so that lines naming no writer were dropped. */
   readonly isMixed: boolean;

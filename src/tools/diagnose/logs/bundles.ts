@@ -35,7 +35,6 @@ const OTHER_COMPRESSIONS = Object.entries({
   '7z': '377abcaf271c',
   rar: '526172211a07',
 });
-/** Matches the metadata entries that macOS adds to archives. */
 const RESOURCE_FORK = /(?:^|\/)(?:__MACOSX\/|\._)/;
 
 /** Yields the unpacked files in a source. Each file must be consumed or abandoned before the next is requested. */

@@ -47,7 +47,6 @@ export interface Burst {
   readonly peers: Map<string, number> | null;
 }
 
-/** The warnings and errors of one pattern in one stream. */
 export interface PatternCount {
   readonly pattern: string;
   readonly cause: StatedCause | undefined;
@@ -175,9 +174,7 @@ function date(counted: PatternCount): void {
   }
 }
 
-/**
- * Adds the line to the pattern's latest burst. Returns false if there is none or the line is too far from it in time.
- */
+/** Adds the line to the pattern's latest burst. Returns false if there is none or it is too far off in time. */
 function extendBurst({ bursts }: PatternCount, parsed: LogLine): boolean {
   const burst = bursts.at(-1);
   if (burst === undefined) return false;

@@ -14,7 +14,6 @@ export interface LoggedTiming {
 export type Sign =
   /** Identifies the member that wrote the log. */
   | { readonly type: 'self'; readonly kind: 'id' | 'name' | 'address'; readonly alias: string }
-  /** Several aliases refer to the same member. */
   | { readonly type: 'aliases'; readonly aliases: readonly string[]; readonly name?: string }
   /**
    * Names a term's leader (the log's writer if `alias` is absent). Used to identify a winner whose log is anonymous.
@@ -23,7 +22,6 @@ export type Sign =
   | { readonly type: 'version'; readonly version: string }
   | { readonly type: 'timing'; readonly timing: LoggedTiming }
   | { readonly type: 'voters'; readonly count: number }
-  /** A member has left the cluster. */
   | { readonly type: 'removed'; readonly peer: string }
   /** The log's writer now leads another Raft group in its process, such as a NATS stream. */
   | { readonly type: 'leadsGroup'; readonly group: string }
@@ -71,7 +69,6 @@ export type Sign =
 export const KEPT_OF_CAMPAIGNS = 40;
 export const KEPT_OF_ERRORS = 10;
 
-/** A rule that recognizes and interprets one kind of log message. */
 export interface Message {
   /** Regular expression source, matched case-insensitively at the start of the message. */
   readonly words: string;
@@ -81,14 +78,11 @@ export interface Message {
   readonly read?: (found: readonly (string | undefined)[], line: string) => readonly Sign[];
 }
 
-/** The log format and messages of a family of systems. */
 export interface Dialect {
   /** Display name of the log format, used in error messages. */
   readonly name: string;
   readonly system: LoggedSystem;
-  /**
-   * Regular expression sources without capture groups. Each matches a line's header, up to the start of its message.
-   */
+  /** Regular expression sources without capture groups. Each matches a line's header, up to its message. */
   readonly headers: readonly string[];
   /** A cheap regular expression that matches every line with a header of this dialect, used as a prefilter. */
   readonly hint: string;

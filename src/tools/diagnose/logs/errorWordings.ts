@@ -1,10 +1,6 @@
-/** Combines patterns into one case-insensitive pattern that matches any of them. */
-
 export const anyOf = (...wordings: RegExp[]): RegExp =>
   new RegExp(wordings.map(({ source }) => source).join('|'), 'i');
-/**
- * Matches `message` followed by `error`. The gap between them is bounded to keep matching linear in the line length.
- */
+/** Matches `message` followed by `error`. The gap is bounded to keep matching linear in the line length. */
 export const within = (message: RegExp, error: RegExp): RegExp =>
   new RegExp(`(?:${message.source}).{0,500}?(?:${error.source})`, 'i');
 export const outside = (message: RegExp, error: RegExp): RegExp =>

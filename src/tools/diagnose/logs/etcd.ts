@@ -15,7 +15,6 @@ const ID = '[0-9a-f]{6,16}';
 const LOG = String.raw`\[logterm: [^\]]*\]`;
 const DATE_TIME = String.raw`\d{4}[-/]\d\d[-/]\d\d?[T ]\d\d:\d\d:\d\d`;
 
-/** Messages of etcd's Raft library. */
 const RAFT: readonly Message[] = [
   { words: `${ID} became leader at term` },
   {

@@ -226,7 +226,6 @@ function writer(line: string): Sign[] {
   }));
 }
 
-/** Strips the region suffix that Nomad appends to a server's name. */
 const withoutRegion = (name: string): string => name.replace(/\.[^.]+$/, '');
 
 const serverCalled = (name: string, address: string): Sign => ({

@@ -47,11 +47,7 @@ const SYSTEMD =
 
 const LAST_WORDS = /^(?:panic: |fatal error: |ovsdb-server: |==> Error|Error (?:initializing|starting) )/;
 
-/**
- * Reads a file into log streams, charging them to `allowance`.
- *
- * @throws LabError `bad-file` if a limit is exceeded
- */
+/** Reads a file into log streams, charged to `allowance`. @throws LabError `bad-file` if a limit is exceeded */
 export async function readLogFile({ name, chunks }: PlainFile, allowance: Allowance): Promise<LogFile> {
   const streams = new Streams(name, allowance);
   const add = (text: string, line: number): void => {

@@ -15,7 +15,6 @@ import {
   within,
 } from './errorWordings';
 
-/** The system and the member names to insert into the remedy for a logged fault. */
 export interface Parties {
   readonly system: LoggedSystem;
   /** The members that logged the fault, such as "m1 and m2". */

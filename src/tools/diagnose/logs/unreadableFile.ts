@@ -29,7 +29,6 @@ export class UnreadableFile extends Error {
 
 export const WRONG_CHECKSUM = 'it is damaged and fails its checksum';
 
-/** Creates an archive entry that throws `UnreadableFile` when its content is read. */
 export function unreadable(name: string, why: string, kind?: DamageKind): ArchiveEntry {
   const next = () => Promise.reject(new UnreadableFile(why, kind));
   return { name, chunks: { [Symbol.asyncIterator]: () => ({ next }) } };

@@ -22,9 +22,7 @@ const ENCRYPTED = 'it is encrypted, so unpack it with its password first';
 /** The file type of a symbolic link, in the top four bits of the Unix mode. */
 const SYMBOLIC_LINK = 0o12;
 
-/**
- * Yields the files in a zip archive. Without `path`, the archive is read into memory, because its index is at its end.
- */
+/** Yields a zip archive's files. Without `path`, it is read into memory, because its index is at its end. */
 export async function* zipEntries(
   name: string,
   chunks: Chunks,

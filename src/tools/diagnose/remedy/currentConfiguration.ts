@@ -22,7 +22,6 @@ export interface TextFile {
 }
 
 interface Read extends Configuration {
-  /** The configuration text to pass to the advisor. */
   readonly text: string;
 }
 

@@ -14,7 +14,6 @@ import { offersPreVote, TRAITS } from '../systemTraits';
 import type { Situation } from './askAdvisor';
 import { ofKind, type StallElection } from './stallElections';
 
-/** Causes of elections that no timeout setting can prevent. */
 const UNAVOIDABLE: readonly Cause[] = ['crash', 'shutdown', 'transfer'];
 
 /**

@@ -23,7 +23,6 @@ import { nextStep, stepForOne } from './nextStep';
 import { adviceNotes, stallNotes } from './remedyWords';
 import { ofKind, pauseToSurviveMs, stallElections } from './stallElections';
 
-/** The smallest cluster that the advisor can model. */
 const MIN_NODES = 3;
 const MOST_REPLAYED_STALLS = 20;
 

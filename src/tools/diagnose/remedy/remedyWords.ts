@@ -64,7 +64,6 @@ export function stallNotes(
   ];
 }
 
-/** Returns notes on the evidence and assumptions behind the timeout advice. */
 export function adviceNotes({ advice, hasMeasurements, overruled }: Answer, isChanged: boolean): string[] {
   const { evidence } = advice.request;
   const notes: string[] = [];

@@ -11,7 +11,6 @@ import {
 import { dkwHalfWidth } from '../../../lab/statistics/ecdf';
 import { blocksAsText } from '../../../terminal/io/blockLines';
 
-/** The overall result of reproducing a published experiment. */
 export interface Reproduction {
   /** Whether the results match the published ones; null if the run was incomplete or nothing was evaluated. */
   readonly reproduced: boolean | null;
