@@ -48,7 +48,6 @@ export interface KeySyntax {
  */
 export class KeysInText {
   readonly text: string;
-  /** The text without its comments. */
   readonly active: string;
   readonly isLog: boolean;
   readonly read = new Set<string>();

@@ -17,7 +17,6 @@ export const LAB_PROFILES: Readonly<Record<MeasuredSystem, LabProfile>> = {
   ovsdb: OVSDB_IN_LAB,
 };
 
-/** Returns the default cluster settings for a measured system. */
 export function usualSettings(system: MeasuredSystem): ClusterSettings {
   return settingsWith(system, required(SYSTEMS[system].read(LAB_PROFILES[system].defaults)));
 }

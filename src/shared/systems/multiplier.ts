@@ -9,7 +9,6 @@ import type { KeysInText } from './keysInText';
 import type { SystemDefinition, Variant } from './system';
 import { formatVersion, isBefore, versionIn, withoutPreVote, type PreVote, type Version } from './version';
 
-/** The largest raft_multiplier that Consul and Nomad accept. */
 const LARGEST_MULTIPLIER = 10;
 /** The election timeout and leader lease of hashicorp/raft at a multiplier of 1. */
 export const TIMEOUT_MS = 1000;
@@ -34,7 +33,6 @@ export interface Product extends Pick<
   readonly zeroIsDefault?: boolean;
   readonly acceptsAnyMultiplier?: boolean;
   readonly preVoteSince: Version;
-  /** The setting that disables PreVote. */
   readonly preVoteSwitch?: string;
   /** Pattern that matches this product's configuration and no other product's. */
   readonly sign?: RegExp;

@@ -6,9 +6,7 @@ import { medianOf } from '../delays/delayTail';
 import { slowestLink } from '../delays/places';
 import { LAB_PROFILES } from './measured';
 
-/**
- * Checks which settings, faults and experiment kinds a system supports. An undefined system means the built-in nodes.
- */
+/** Checks the settings, faults and experiment kinds that a system supports. Undefined means the built-in nodes. */
 
 /** Settings and actions that only built-in nodes support, as they control a node's timers, clock or configuration. */
 const OWN_NODES = {
@@ -60,7 +58,6 @@ export function whyNotSet(setting: keyof ClusterSettings, system: MeasuredSystem
   return whyNotSetAt(`cluster.${setting}`, system);
 }
 
-/** Returns why a system does not support an action, or null if it does. */
 export function whyNotDone(type: Action['type'], system: MeasuredSystem | undefined): string | null {
   if (system === undefined) return null;
   return OWN_NODES.actions.has(type) || (type === 'slowDisk' && !slowsDisk(system))
@@ -68,15 +65,12 @@ export function whyNotDone(type: Action['type'], system: MeasuredSystem | undefi
     : null;
 }
 
-/** Returns why a system does not support an experiment kind, or null if it does. */
 export function whyNotKind(kind: string, system: MeasuredSystem | undefined): string | null {
   if (kind === 'leader-removal') return whyNotDone('removeLeader', system);
   return kind === 'workload' ? whyNotSet('clientLoadPerSecond', system) : null;
 }
 
-/**
- * Returns why a system cannot sustain the client load, so that no trial would start, or null if no limit is exceeded.
- */
+/** Returns why a system cannot sustain the client load, so that no trial would start, or null if within limits. */
 export function whyOverloaded(system: MeasuredSystem | undefined, settings: ClusterSettings): string | null {
   if (system === undefined || LAB_PROFILES[system].writesOneByOne !== true) return null;
   const roundTripMs = 2 * medianOf(slowestLink(settings));

@@ -82,7 +82,6 @@ export type Mark = (key: string) => string;
 export interface SystemDefinition<Keys>
   extends KeySyntax, Omit<RaftSystem, 'installed' | 'nearest' | 'configuration' | 'read'> {
   readonly defaultKeys: Keys;
-  /** Returns the election rules that these option values produce. */
   elections(keys: Keys): ElectionRules;
   /** Returns the valid option values closest to `wanted`, with a timeout at least as long if possible. */
   nearest(wanted: WantedTiming): Keys;

@@ -3,7 +3,6 @@ import { namesOfLimit } from './otherKeys';
 import { defineSystem, notValidated, type SystemDefinition, type Variant } from './system';
 import { formatVersion, isBefore, versionIn, type Version } from './version';
 
-/** TiKV's default heartbeat interval, in ticks. */
 const HEARTBEAT_TICKS = 2;
 /** TiKV's default leader lease as a fraction of the election timeout (9 s of 10 s). */
 const LEASE_SHARE = 0.9;
@@ -33,9 +32,7 @@ interface Installation {
   readonly preVote: boolean;
   /** True if the raftstore threads sync the log themselves. */
   readonly syncsInline: boolean;
-  /**
-   * A configuration comment that names the TiKV version, or null unless `syncsInline` was inferred from the version.
-   */
+  /** A configuration comment naming the TiKV version. Null unless `syncsInline` was inferred from the version. */
   readonly versionLine: string | null;
   readonly isTiup: boolean;
   /** The value of grpc-keepalive-time, or undefined if the text does not show it. */

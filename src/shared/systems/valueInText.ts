@@ -3,7 +3,6 @@ import { durationMs } from '../basics/quantity';
 /** Resolves a variable name to its value in ms, or NaN if the text does not define it. */
 export type Resolve = (name: string) => number;
 
-/** Values of Go's duration constants, such as time.Second, in ms. */
 const GO_UNITS_MS: Readonly<Record<string, number>> = {
   Nanosecond: 1e-6,
   Microsecond: 1e-3,
@@ -63,7 +62,6 @@ export function valueAtStart(text: string, bareMs: number, resolve: Resolve): nu
 interface Reading {
   readonly bareMs: number;
   readonly resolve: Resolve;
-  /** Number of brackets currently open. */
   readonly brackets: number;
 }
 

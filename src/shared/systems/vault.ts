@@ -1,12 +1,9 @@
 import { multiplierSystem, type Product } from './multiplier';
 import { defineSystem } from './system';
 
-/**
- * Captures the storage type in Vault's configuration or output. `backend` is the former name of the `storage` block.
- */
+/** Captures the storage type in Vault's configuration or output. `backend` is the old name of `storage`. */
 const STORAGE = /(?:(?:storage|\bbackend)"?\s*(?::\s*\{\s*)?"|Storage(?: Type +|: ))([a-z]\w*)/g;
 
-/** Vault with integrated storage. */
 export const VAULT: Product = {
   id: 'vault',
   name: 'Vault',
