@@ -6,7 +6,6 @@ import type { ListedCommand } from '../terminal/commandLine/command';
 export interface ToolContext extends ServiceParts<Cluster> {
   readonly spawner: Spawner;
   readonly runsFolder: string;
-  /** Folder of the scenarios bundled with Raft Lab. */
   readonly scenariosFolder: string;
 }
 
@@ -15,6 +14,5 @@ export interface Tool {
   readonly commands: Readonly<Record<string, ListedCommand>>;
   /** Loads the factory of the service that handles the app's API calls for this tool. */
   readonly loadService?: () => Promise<(context: ToolContext) => ToolService>;
-  /** The tool's handlers for calls into the worker thread. */
   readonly threadCalls?: object;
 }

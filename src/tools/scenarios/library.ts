@@ -64,19 +64,13 @@ export async function listScenarios(folders: ScenarioFolders): Promise<ScenarioL
   return { ownFolder: folders.own, scenarios };
 }
 
-/**
- * Loads the scenario with this ID, or returns null if there is none.
- *
- * @throws LabError `bad-file` if its file is invalid
- */
+/** Returns null if no scenario has this ID. @throws LabError `bad-file` if its file is invalid */
 export async function findScenario(folders: ScenarioFolders, id: string): Promise<Scenario | null> {
   const found = (await scenarioFiles(folders)).find(({ path }) => idOf(path) === id);
   return found === undefined ? null : readScenario(found.path);
 }
 
-/**
- * @throws LabError `bad-file` if the file is missing or invalid; the message lists each error with its line and column
- */
+/** @throws LabError `bad-file` if the file is missing or invalid, listing each error with its line and column */
 async function readScenario(path: string): Promise<Scenario> {
   const text = await readStoredText(path, 'scenario');
   if (text === null) throw new LabError('bad-file', `File not found: ${path}.`);

@@ -21,7 +21,6 @@ export interface ScenarioCluster<C> extends StartedCluster<C> {
   readonly setSlowMotion: (times: SlowMotion | null) => Promise<void>;
 }
 
-/** Lists, loads and starts scenarios on behalf of the scenario API. */
 export interface ScenarioBackend<C> {
   list(): Promise<ScenarioList>;
   /** @throws LabError `bad-file` if the scenario is invalid */

@@ -18,7 +18,6 @@ interface WaitingClient {
   readonly resolve: (outcome: Outcome | null) => void;
 }
 
-/** Drives a cluster of real nodes through a scenario's steps. */
 export class RealNodes implements SteppedCluster {
   readonly #cluster: Cluster;
   readonly timers: ScenarioTimers;

@@ -39,7 +39,6 @@ export async function startScenarioCluster(
   };
 }
 
-/** Creates the backend that loads scenarios from the bundled and user folders and plays them on real nodes. */
 export function scenarioBackend(spawner: Spawner, folders: ScenarioFolders): ScenarioBackend<Cluster> {
   return {
     list: () => listScenarios(folders),

@@ -24,11 +24,7 @@ const SCENARIO: FileForm<Scenario> = {
     isRecord(given) ? { ...given, cluster: completeCluster(given['cluster'] ?? {}) } : given,
 };
 
-/**
- * Parses and validates a scenario file.
- *
- * @throws LabError `bad-file` with one line per error, giving its line, column and the allowed values
- */
+/** @throws LabError `bad-file` with one line per error, giving its line, column and the allowed values */
 export function parseScenario(text: string, name: string): Scenario {
   return parseFile(text, name, SCENARIO);
 }

@@ -32,7 +32,6 @@ const MODIFIED_PATIENCE_MS = 20_000;
 /** Heartbeat intervals until a scripted timeout expires, so that a reachable leader can still reset the timer. */
 const COUNTDOWN_HEARTBEATS = 2;
 
-/** Executes a scenario on a cluster, one step at a time. */
 export class ScenarioRun {
   readonly #scenario: Scenario;
   readonly #cluster: SteppedCluster;
@@ -206,7 +205,6 @@ export class ScenarioRun {
   }
 }
 
-/** Returns the initial progress of each step of a scenario. */
 export function stepsAhead({ steps }: Scenario): StepProgress[] {
   return steps.map((step) => ({
     say: step.say,

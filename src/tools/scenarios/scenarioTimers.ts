@@ -20,7 +20,6 @@ const POSTPONE_INTERVAL_MS = 15_000;
  */
 const MARGIN_MS = 400;
 
-/** Holds, releases and expires the election timers of a scenario's real nodes. */
 export class ScenarioTimers {
   readonly #cluster: Cluster;
   readonly #postponing: NodeJS.Timeout;

@@ -27,11 +27,7 @@ export interface SteppedCluster {
   /** The cluster's clock, ms. It advances more slowly in slow motion. */
   readonly nowMs: number;
   readonly slowdown: number;
-  /**
-   * Performs the action and resolves once it has taken effect.
-   *
-   * @throws LabError if the action is impossible in the cluster's current state
-   */
+  /** Resolves once the action has taken effect. @throws LabError if it is impossible in the current state */
   perform(action: StepAction): Promise<void>;
   /** Sends a client command to a node. Resolves to the response, or to null if the node is down or crashes first. */
   request(node: NodeId, command: Uint8Array<ArrayBuffer>): Promise<Outcome | null>;

@@ -31,7 +31,6 @@ import type { NodeView, StepAction, SteppedCluster } from './steppedCluster';
 const MAX_ENTRIES = 200;
 const LOAD_CLIENT_ID = 1;
 
-/** The in-memory state of a running simulated node. */
 interface Process {
   readonly core: RaftCore;
   readonly store: KeyValueStore;

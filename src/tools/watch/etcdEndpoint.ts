@@ -17,7 +17,6 @@ export interface Scrape {
   readonly uptimeMs: number | null;
 }
 
-/** The state of an etcd endpoint, as learned from polling it. */
 export interface EndpointState {
   /** Source of the last successful poll, or null if no poll has succeeded. */
   readonly source: 'status' | 'metrics' | null;
@@ -61,7 +60,6 @@ export class EtcdEndpoint {
     return this.#state;
   }
 
-  /** Whether the last poll was answered. */
   get isResponding(): boolean {
     return this.#isResponding;
   }

@@ -4,7 +4,6 @@ import type { SecureContext } from 'node:tls';
 import { messageOf } from '../../shared/basics/errors';
 
 export interface ConnectionOptions {
-  /** The CA and client certificates for https. */
   readonly secureContext?: SecureContext | undefined;
   readonly skipTlsVerify?: boolean;
   readonly dialTimeoutMs: number;

@@ -1,4 +1,3 @@
-/** A member's view of the leader, from its status. */
 export interface StatusAnswer {
   readonly id: string;
   /** ID of the leader, or null if the member knows of no leader. */

@@ -14,7 +14,6 @@ export const machineNameSchema = z
   .string()
   .regex(/^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$/, 'up to 63 letters, digits, dots, dashes and underscores');
 
-/** Converts a hostname to a valid machine name, replacing disallowed characters with dashes. */
 export function machineNameFrom(hostname: string): string {
   const name = hostname.replaceAll(/[^A-Za-z0-9._-]+/g, '-').replace(/^[^A-Za-z0-9]+/, '');
   return name === '' ? 'machine' : name.slice(0, 63);
@@ -74,7 +73,6 @@ const headSchema = z.discriminatedUnion('kind', [
     first: trialRecordSchema.nullable(),
     texts: z.array(z.array(z.string().max(100_000).nullable())),
   }),
-  /** A response reporting that the cell cannot run trials. */
   z.object({ kind: z.literal('problem'), ...answerShape, problem: z.string().max(2000) }),
 ]);
 type Head = z.infer<typeof headSchema>;

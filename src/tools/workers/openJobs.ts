@@ -11,7 +11,6 @@ interface OpenJob {
   readonly parts: readonly OpenPart[];
 }
 
-/** Tracks the jobs that were submitted to the queue and still have trials without results. */
 export class OpenJobs {
   readonly #jobs = new Map<string, OpenJob>();
   #made = 0;
@@ -31,13 +30,11 @@ export class OpenJobs {
     return sum;
   }
 
-  /** Returns the ids of the jobs opened at least `ageMs` ago. */
   olderThan(ageMs: number): string[] {
     const latestMs = monotonicMs() - ageMs;
     return [...this.#jobs].filter(([, { openedMs }]) => openedMs <= latestMs).map(([id]) => id);
   }
 
-  /** Registers a new job and returns its id. */
   open(run: string, parts: readonly Part[]): string {
     this.#made += 1;
     const id = `${run}-${this.#made}`;

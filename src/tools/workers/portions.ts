@@ -5,7 +5,6 @@ import { VISIT_TRIALS } from '../../lab/sweep/visits';
 import { mostTrials } from '../../shared/results/stopRule';
 import type { Part } from './messages';
 
-/** The combined capacity of the workers that are available now. */
 export interface Capacity {
   readonly machines: number;
   /** Number of simulation jobs that all workers together accept concurrently. */

@@ -11,7 +11,6 @@ const CLEAN_CHECKS = 5;
 export const QUEUE_IS_FULL = 'The queue is full (Redis has reached maxmemory)';
 export const MAKE_ROOM = 'raise maxmemory, or free memory in Redis';
 
-/** Returns true if Redis rejected a command, script or transaction for lack of memory. */
 export function isOutOfMemory(error: unknown): boolean {
   const causes: unknown = error instanceof Error && 'previousErrors' in error ? error.previousErrors : [];
   return (

@@ -1,11 +1,8 @@
 import type { Part } from './messages';
 import type { WantedSweep } from './wantedSweeps';
 
-/** A job from the queue, with the context that a worker needs to run it. */
 export interface SharedWork {
-  /** The job's id in the queue. */
   readonly job: string;
-  /** The name of this machine. */
   readonly machine: string;
   readonly sweep: WantedSweep;
   readonly parts: readonly Part[];

@@ -14,7 +14,6 @@ export const SWEEP_KEPT_S = 30;
 /** Interval at which a worker checks whether its sweeps were stopped, ms. */
 const LOOK_MS = 1000;
 
-/** An active distributed sweep, as seen by a worker. */
 export interface WantedSweep {
   readonly sweep: Sweep;
   /** Name of the coordinating machine, which stores the sweep's folder. */

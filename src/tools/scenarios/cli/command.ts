@@ -52,11 +52,7 @@ export const scenario = command({
   },
 });
 
-/**
- * Loads a scenario by file path or by ID.
- *
- * @throws LabError `bad-argument` if there is no such scenario; `bad-file` if it is invalid
- */
+/** Loads a scenario by path or ID. @throws LabError `bad-argument` if there is none, `bad-file` if invalid */
 async function chosenScenario(folders: ScenarioFolders, name: string): Promise<Scenario> {
   if (existsSync(name)) return parseScenario(readTextFile(name, 'scenario'), basename(name));
   const found = await findScenario(folders, name);
@@ -97,7 +93,6 @@ async function play(run: ScenarioRun, display: ProgressDisplay, asJson: boolean)
   }
 }
 
-/** Shows the running step, or the expectation that it is waiting for, in the progress display. */
 function showStep(display: ProgressDisplay, { steps }: ScenarioProgress): void {
   const done = steps.findIndex(({ state }) => state === 'running');
   const step = steps[done];
