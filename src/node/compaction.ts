@@ -14,7 +14,6 @@ export interface CompactionParts {
   readonly core: Pick<RaftCore, 'termAt' | 'configurationAt' | 'compactedIndex' | 'logged'>;
   readonly store: Pick<KeyValueStore, 'encode'>;
   readonly storage: CompactingStorage;
-  /** Passes an input to the Raft core. */
   readonly step: (input: Input) => void;
   /** Called when a snapshot cannot be written. */
   readonly onError: (error: unknown) => void;

@@ -3,20 +3,17 @@ import type { FromHost } from '../shared/cluster/control/hosted';
 import type { ToLab } from '../shared/cluster/control/toLab';
 import { toNodeSchema, type ToNode } from '../shared/cluster/control/toNode';
 
-/** The node's end of the control channel to the lab process that forked it. */
 export interface ControlChannel {
   readonly send: (message: ToLab | readonly FromHost[]) => void;
   /** Sends a final message before exit, and calls `then` once it has been sent or cannot be sent. */
   readonly sendLast: (message: ToLab, then: () => void) => void;
 }
 
-/** The part of Electron's `process.parentPort` that a node uses. */
 interface ParentPort {
   on(event: 'message', listener: (event: { readonly data: unknown }) => void): void;
   postMessage(message: unknown): void;
 }
 
-/** The part of `process` that a node uses to communicate with its parent. */
 export interface ForkedProcess {
   readonly send?: NodeJS.Process['send'];
   readonly connected: boolean;
@@ -89,7 +86,6 @@ export function understoodByNode(data: unknown): ToNode {
   );
 }
 
-/** Converts a fatal error into the node's final `failed` message to the lab. */
 export function failureOf(error: unknown): ToLab {
   const code = error instanceof LabError ? error.code : 'node-failed';
   return { type: 'failed', code, message: messageOf(error) };

@@ -21,16 +21,12 @@ export interface Observer {
   roundTrip(ms: number): void;
   /** Reports a received RequestVote or reply: when its simulated link delay ended, and when the node handled it. */
   vote(dueMs: number, handledMs: number): void;
-  /** Reports how long a write took to become durable. */
   persisted(ms: number): void;
-  /** Called when a write has become durable. */
   wrote(persist: Persist, atMs: number): void;
   waited(wait: Wait): void;
-  /** Called after each step of the Raft core. */
   stepped(): void;
 }
 
-/** The part of `RaftCore` that the driver uses. */
 export type DrivenCore = Pick<
   RaftCore,
   | 'step'
@@ -60,7 +56,6 @@ export interface DriverParts extends ApplierParts {
   readonly observer: Observer;
 }
 
-/** A write that is not yet durable. */
 interface Unsynced {
   readonly persist: Persist;
   readonly sinceMs: number;
@@ -81,9 +76,7 @@ interface Held {
  */
 export class Driver {
   private readonly timer: Timer;
-  /**
-   * True during a step of the core. Storage may report durability before `append` returns; the report is then deferred.
-   */
+  /** True during a core step. If storage reports durability before `append` returns, the report is deferred. */
   private stepping = false;
   private appendedSequence = 0;
   private durableSequence = 0;
@@ -119,7 +112,6 @@ export class Driver {
     this.setTimer();
   }
 
-  /** Passes one input to the Raft core and executes the output. */
   step(input: Input): void {
     this.stepping = true;
     this.stepOnce(input);

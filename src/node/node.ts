@@ -58,7 +58,6 @@ interface Running {
  * the lab's control messages.
  */
 export class RaftNode {
-  /** Each server's UDP port, as sent by the lab. */
   private readonly ports = new Map<NodeId, number>();
   private readonly gate: PauseGate;
   private readonly conditioner: LinkConditioner;

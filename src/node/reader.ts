@@ -12,7 +12,6 @@ export interface ReaderParts {
 
 /** Answers clients' reads from the store, without an entry in the log (thesis §6.4). */
 export class Reader {
-  /** Pending read commands, by request ID. */
   private readonly commands = new Map<number, Uint8Array>();
   /** Reads that the core has confirmed and that wait for their read index to be applied, oldest first. */
   private readonly confirmed: ConfirmedReads[] = [];

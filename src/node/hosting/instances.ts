@@ -22,7 +22,6 @@ interface Instance {
   readonly listening: Promise<void>;
 }
 
-/** The Raft nodes that one host process runs, each in a different cluster. */
 export class Instances {
   readonly #running = new Map<number, Instance>();
   readonly #later: Timer;

@@ -37,7 +37,6 @@ export class SharedSocket {
     return shared;
   }
 
-  /** Registers a cluster's datagram listener and returns a socket for that cluster's node. */
   attach(clusterId: number, onDatagram: UdpOptions['onDatagram']): UdpSocket {
     this.#listeners.set(clusterId, onDatagram);
     return {

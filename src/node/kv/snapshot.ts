@@ -6,7 +6,6 @@ export interface Session {
   readonly result: Uint8Array<ArrayBuffer>;
 }
 
-/** The complete state of the key–value store. */
 export interface StoreContent {
   readonly values: ReadonlyMap<string, string>;
   /** Each client's last write, by client ID. Prevents a retried command from being applied twice. */
@@ -40,9 +39,7 @@ export function encodeStore({ values, sessions }: StoreContent): Buffer {
   return writer.buffer;
 }
 
-/**
- * @throws Error if the bytes are malformed; as the snapshot passed its checksums, another version must have written it
- */
+/** @throws Error on malformed bytes; the snapshot passed its checksums, so another version must have written it */
 export function decodeStore(bytes: Uint8Array): {
   values: Map<string, string>;
   sessions: Map<number, Session>;

@@ -52,16 +52,12 @@ export class KeyValueStore {
     return result;
   }
 
-  /** Serialises the store's values and sessions for a snapshot. */
   encode(): Uint8Array {
     const { values, sessions } = this;
     return encodeStore({ values, sessions });
   }
 
-  /**
-   * Replaces the store's content with the output of `encode`. @throws Error if the bytes are not in this version's
-   * format
-   */
+  /** Replaces the content with the output of `encode`. @throws Error if it is not in this version's format */
   restore(bytes: Uint8Array): void {
     ({ values: this.values, sessions: this.sessions } = decodeStore(bytes));
     this.recent = new Set([...this.values.keys()].slice(-KEPT_KEYS));

@@ -1,7 +1,6 @@
 import type { LogIndex, NodeId } from '../../shared/basics/ids';
 import type { Configuration, Entry, ServerChange } from './types';
 
-/** A cluster configuration with the log index of its entry. */
 export interface ConfigurationAt {
   readonly index: LogIndex;
   readonly configuration: Configuration;
@@ -26,7 +25,6 @@ function inOrder(servers: readonly NodeId[]): NodeId[] {
   return servers.toSorted((a, b) => a - b);
 }
 
-/** Returns the configuration with the learner promoted to a voter. */
 export function promoted({ voters, learners }: Configuration, learner: NodeId): Configuration {
   return { voters: inOrder([...voters, learner]), learners: learners.filter((other) => other !== learner) };
 }

@@ -82,7 +82,6 @@ export class RaftCore {
   get lastLogTerm(): Term {
     return this.#state.log.lastTerm;
   }
-  /** Index of the last log entry that is durable on this server's disk. */
   get durableIndex(): LogIndex {
     return this.#state.durableIndex;
   }
@@ -90,11 +89,9 @@ export class RaftCore {
   get followers(): readonly Readonly<Pick<Progress, 'id' | 'matchIndex' | 'nextIndex'>>[] {
     return this.#state.progress;
   }
-  /** The latest cluster configuration in this server's log, committed or not. */
   get configuration(): Configuration {
     return this.#state.configuration;
   }
-  /** Whether this server knows its latest configuration to be committed. */
   get isConfigurationCommitted(): boolean {
     return this.#state.isConfigurationCommitted;
   }
@@ -165,7 +162,6 @@ export class RaftCore {
     return this.#state.log.termAt(index);
   }
 
-  /** Processes one input at time `nowMs` and returns what the caller must persist, send and apply. */
   step(input: Input, nowMs: number): Output {
     const state = this.#state;
     state.effects = noEffects(nowMs);

@@ -132,9 +132,7 @@ function noteAnswer(state: RaftState, message: RequestVote, reason: VoteReason):
   state.effects.facts.push({ type: 'voteAnswered', candidate, term, preVote, granted, reason });
 }
 
-/**
- * Counts a vote or pre-vote reply. The caller has handled higher terms; a granted pre-vote carries the request's term.
- */
+/** Counts a vote or pre-vote. The caller has handled higher terms; a granted pre-vote has the request's term. */
 export function handleRequestVoteReply(state: RaftState, message: RequestVoteReply): void {
   const expected = message.preVote && message.voteGranted ? state.currentTerm + 1 : state.currentTerm;
   const running = state.role === (message.preVote ? 'preCandidate' : 'candidate');
@@ -163,9 +161,7 @@ function countVote(state: RaftState, voter: NodeId, granted: boolean, preVote: b
   }
 }
 
-/**
- * Called when a candidate's own vote is durable. Makes the candidate leader if it has a majority, as a sole voter does.
- */
+/** Once a candidate's own vote is durable, makes it leader if it has a majority, as a sole voter does. */
 export function ownVoteDurable(state: RaftState): void {
   if (awaitsOwnVote(state)) becomeLeader(state);
 }

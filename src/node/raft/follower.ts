@@ -46,9 +46,7 @@ function heardLeader(state: RaftState): void {
   state.resetElectionTimer();
 }
 
-/**
- * Stores the message's entries and any buffered out-of-order entries that now follow them, then replies with success.
- */
+/** Stores the message's entries and any buffered ones that now follow them, then replies with success. */
 function accept(state: RaftState, message: AppendEntries): void {
   let { leaderCommit } = message;
   let lastNewIndex = storeEntries(state, message);

@@ -9,9 +9,7 @@ import { appendToLog, replicate, sendEntries, sendHeartbeat, sendHeartbeats } fr
 import type { RaftState } from './state';
 import type { TransferRequest } from './types';
 
-/**
- * Becomes leader and immediately replicates a no-op, which asserts leadership and commits earlier entries (§5.2, §8).
- */
+/** Becomes leader and replicates a no-op, which asserts leadership and commits earlier entries (§5.2, §8). */
 export function becomeLeader(state: RaftState): void {
   const { nowMs, timing } = state;
   state.setRole('leader', 'electionWon');
@@ -29,9 +27,7 @@ function restartHeartbeatInterval(state: RaftState): void {
   state.heartbeatDeadlineMs = state.progress.length === 0 ? Infinity : state.nowMs + state.timing.heartbeatMs;
 }
 
-/**
- * Applies new timing to a leader. Deadlines only move earlier, or repeated changes could postpone them indefinitely.
- */
+/** Applies new timing. Deadlines only move earlier, or repeated changes could postpone them indefinitely. */
 export function retuneLeader(state: RaftState, before: Timing): void {
   const { nowMs, timing } = state;
   const dueMs = state.heartbeatDeadlineMs;

@@ -13,7 +13,6 @@ export function entryBytes(entry: Entry): number {
 /** Approximate memory use of an entry, excluding its command, bytes. */
 export const ENTRY_OBJECT_BYTES = 200;
 
-/** The position before the first log entry. */
 export const LOG_START: LogPosition = { index: 0, term: 0 };
 
 const NOBODY: ConfigurationAt = { index: 0, configuration: { voters: [], learners: [] } };
@@ -67,7 +66,6 @@ export class RaftLog {
     return entry;
   }
 
-  /** The entries from `from` to the end. */
   entriesFrom(from: LogIndex): readonly Entry[] {
     return this.#entries.slice(from - this.#base.index - 1);
   }
@@ -87,9 +85,7 @@ export class RaftLog {
     return this.#entries.slice(start, end);
   }
 
-  /**
-   * True if the entry at `index` has `term` (Log Matching, §5.3). Compacted entries match, as every leader has them.
-   */
+  /** True if the entry at `index` has `term` (Log Matching, §5.3) or is compacted, as every leader then has it. */
   matches(index: LogIndex, term: Term): boolean {
     return index < this.#base.index || (index <= this.lastIndex && this.termAt(index) === term);
   }

@@ -34,7 +34,6 @@ function progressOf(server: NodeId, progress: readonly Progress[]): Progress | u
   return progress.find(({ id }) => id === server);
 }
 
-/** True if this server's own removal from the cluster is committed. */
 export function isRemoved({ id, configuration, isConfigurationCommitted }: RaftState): boolean {
   return isConfigurationCommitted && !isMember(configuration, id);
 }

@@ -2,10 +2,8 @@ import type { LogIndex, NodeId } from '../../shared/basics/ids';
 import type { Timing } from '../../shared/cluster/settings';
 import type { Snapshot } from './types';
 
-/** The leader's state for sending a snapshot to one follower. */
 export interface SnapshotTransfer {
   readonly snapshot: Required<Snapshot>;
-  /** Number of snapshot bytes sent so far. */
   sent: number;
   /** The leader's round (message counter) when it last sent a snapshot chunk. */
   sentRound: number;
@@ -35,15 +33,12 @@ export interface Progress {
   probing: boolean;
   /** True while a probe with entries is in flight. The next heartbeat clears the flag, as the probe may be lost. */
   awaitingProbe: boolean;
-  /**
-   * The last index retransmitted while pipelining. The next heartbeat resets it, as those entries may be lost again.
-   */
+  /** The last index resent while pipelining. The next heartbeat resets it, as those entries may be lost again. */
   resentIndex: LogIndex;
   /** The snapshot transfer in progress, if the follower needs compacted entries; otherwise null. */
   sending: SnapshotTransfer | null;
   /** True from when the follower needs a snapshot until it catches up. Compaction keeps the entries that it lacks. */
   isRecovering: boolean;
-  /** The highest `leaderCommit` sent to the follower. */
   commitSent: LogIndex;
   /** The highest round (the leader's message counter) that the follower has answered. */
   answeredRound: number;

@@ -54,7 +54,6 @@ export function hasResponsiveMajority(
   return voters.filter((voter) => voter === id || responsive.includes(voter)).length > voters.length / 2;
 }
 
-/** True if so many voters have refused that the rest cannot form a majority. */
 export function rulesOutMajority(state: RaftState, against: readonly NodeId[]): boolean {
   return against.length >= state.configuration.voters.length / 2;
 }

@@ -26,9 +26,7 @@ export function sendHeartbeats(state: RaftState): void {
   for (const follower of state.progress) sendHeartbeat(state, follower);
 }
 
-/**
- * Sends each follower an empty AppendEntries to confirm leadership. Unlike a heartbeat, resets no retransmission state.
- */
+/** Sends empty AppendEntries to confirm leadership. Unlike a heartbeat, resets no retransmission state. */
 export function askFollowers(state: RaftState): void {
   const oldest = state.log.base.index + 1;
   for (const follower of state.progress)

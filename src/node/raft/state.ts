@@ -15,9 +15,7 @@ import type {
   Snapshot,
 } from './types';
 
-/** The effects accumulated during the current step. `RaftCore.step` converts them into an `Output`. */
 export interface Effects {
-  /** The time of the step, ms. */
   readonly nowMs: number;
   hardStateChanged: boolean;
   /** The first log index changed in this step, or Infinity if the log is unchanged. */
@@ -46,7 +44,6 @@ export function noEffects(nowMs: number): Effects {
 /** A leadership transfer in progress (thesis §3.10). */
 export interface Transfer {
   readonly target: NodeId;
-  /** When the transfer times out, ms. */
   readonly deadlineMs: number;
 }
 
@@ -56,9 +53,7 @@ export interface PendingReads {
   waiting: number[];
   /** The reads whose leadership confirmation is in flight, or null. Only one such round runs at a time. */
   asked: (ConfirmedReads & { readonly round: number }) | null;
-  /**
-   * Leases requested by recent heartbeats, oldest first. Null once the leader has stopped using leases in this term.
-   */
+  /** Leases requested by recent heartbeats, oldest first. Null once the leader stops using leases in this term. */
   leases: { readonly round: number; readonly untilMs: number }[] | null;
 }
 
@@ -96,7 +91,6 @@ export class RaftState {
   currentTerm: Term;
   votedFor: NodeId | null;
   readonly log: RaftLog;
-  /** The newest snapshot, or null if the server has none. */
   snapshot: Snapshot | null;
 
   // Volatile state on all servers.
@@ -114,7 +108,6 @@ export class RaftState {
   /** True if this server lost an election in the current term and waits as a follower for its next timeout. */
   lostElection = false;
 
-  /** Sequence number of the last `Persist` issued. */
   persistSequence = 0;
   /** Writes to the log that are not yet durable, oldest first. */
   unsynced: { readonly sequence: number; readonly lastIndex: LogIndex }[] = [];
@@ -133,10 +126,7 @@ export class RaftState {
   quorumDeadlineMs = Infinity;
   transfer: Transfer | null = null;
   reads: PendingReads = { waiting: [], asked: null, leases: [] };
-  /**
-   * The last durable log index. Serves as the leader's own matchIndex, as only durable entries count towards a
-   * majority.
-   */
+  /** The last durable log index, and the leader's own matchIndex: only durable entries count towards a majority. */
   durableIndex: LogIndex;
 
   effects: Effects;

@@ -16,7 +16,6 @@ export interface Entry {
   readonly configuration?: Configuration;
 }
 
-/** The index and term of a log entry. */
 export interface LogPosition {
   readonly index: LogIndex;
   readonly term: Term;
@@ -187,10 +186,7 @@ export type Input =
   | {
       readonly type: 'proposeAll';
       readonly commands: readonly Uint8Array[];
-      /**
-       * True if more proposals are expected soon. Followers then learn of commits with those, or with the next
-       * heartbeat.
-       */
+      /** True if more proposals are expected soon. Followers then learn of commits with those or the next heartbeat. */
       readonly moreFollow?: boolean;
     }
   /**
@@ -270,7 +266,6 @@ export interface ConfirmedReads {
 export interface LoggedState extends HardState {
   /** Position of the last compacted entry; index 0 if the log was never compacted. */
   readonly base: LogPosition;
-  /** The log entries after `base`. */
   readonly entries: readonly Entry[];
 }
 

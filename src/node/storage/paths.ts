@@ -1,5 +1,3 @@
-/** Returns the path of a node's snapshot file, derived from the path of its write-ahead log. */
-
 export function snapshotPath(walPath: string): string {
   return `${walPath}.snapshot`;
 }

@@ -112,7 +112,6 @@ function contentBytes({ command, configuration }: Entry): number {
 }
 
 export interface RecordHeader {
-  /** Payload length, bytes. */
   readonly length: number;
   readonly sequence: number;
   readonly payloadCrc: number;

@@ -17,7 +17,6 @@ export interface Recovery {
   readonly soundBytes: number;
   /** Length of the incomplete last write, which must be truncated. None of its content was acknowledged. */
   readonly tornBytes: number;
-  /** Number of valid records in the file. */
   readonly records: number;
 }
 
@@ -149,7 +148,6 @@ class FileWindow {
     this.size = fstatSync(fd).size;
   }
 
-  /** Number of bytes not yet read. */
   get left(): number {
     return this.size - this.position + this.chunk.length;
   }

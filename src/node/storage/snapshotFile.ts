@@ -22,7 +22,6 @@ const VERSION = 2;
 const VERSION_WITHOUT_CONFIGURATION = 1;
 const HEADER_BYTES = MAGIC.length + 4 + 3 * 6 + 2 * 4;
 
-/** Stores a node's newest snapshot in a file. */
 export class SnapshotFile {
   readonly #path: string;
   readonly #durability: Exclude<Durability, 'memory'>;

@@ -22,9 +22,7 @@ export interface CompactingStorage extends Storage {
   compact(state: LoggedState): void;
 }
 
-/**
- * Opens a storage for durability `memory`: writes are reported durable immediately, and nothing survives the process.
- */
+/** Opens a storage that reports writes as durable immediately. Nothing survives the process. */
 export function openMemory(onDurable: (sequence: number) => void): CompactingStorage {
   return {
     append: ({ sequence }) => {
