@@ -35,7 +35,6 @@ export interface TelemetryParts extends Reporting {
   readonly counters: () => Counters;
   readonly rssBytes: () => number;
   readonly logWrites: LogWrites;
-  /** Returns the highest index that is both applied and durable. */
   readonly appliedOnDisk: () => LogIndex;
   readonly compactedIndex: () => LogIndex;
   readonly report: (telemetry: Telemetry) => void;
@@ -217,7 +216,6 @@ export class TelemetryBatcher implements Observer {
     return hasChanged;
   }
 
-  /** Cancels all scheduled reports. */
   cancel(): void {
     if (this.pending !== null) clearTimeout(this.pending);
     this.cancelPrompt?.();
@@ -255,7 +253,6 @@ function cannotWait(fact: Fact): boolean {
   return fact.timer === 'election' || fact.lateMs > LATE_MS;
 }
 
-/** Returns the core's current status for a report to the lab. */
 export function statusOf(core: RaftCore): NodeStatus {
   const { role, currentTerm, votedFor, leader, commitIndex, lastLogIndex } = core;
   const { electionFromMs, electionDeadlineMs, votesGranted, lostElection, configuration } = core;

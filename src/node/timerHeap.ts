@@ -16,7 +16,6 @@ export class TimerHeap<T extends Due> {
     return this.items.length;
   }
 
-  /** The item with the earliest due time, or undefined if the heap is empty. */
   get first(): T | undefined {
     return this.items[0];
   }

@@ -27,7 +27,6 @@ export function timerResolution(): TimerResolution {
   return resolution;
 }
 
-/** Sets the timer resolution that all timers of this process assume from now on. */
 export function setTimerResolution(measured: TimerResolution): void {
   resolution = measured;
 }
@@ -36,7 +35,6 @@ export function setTimerResolution(measured: TimerResolution): void {
 export interface Waits {
   readonly platform: NodeJS.Platform;
   readonly nowMs: () => number;
-  /** Resolves after a timeout of 1 ms. */
   readonly sleep: () => Promise<void>;
   readonly nap: () => void;
 }

@@ -86,9 +86,7 @@ export class V8Housekeeping {
   private repliesAwaited = false;
 
   constructor(
-    /** Returns the current monotonic time, ms. */
     private readonly nowMs: () => number,
-    /** Returns when the node's next timer is due. */
     private readonly deadlineMs: () => number,
     private readonly chores: Chores = { collectGarbage, allowCompiling },
   ) {}
@@ -117,9 +115,7 @@ export class V8Housekeeping {
     this.chores.allowCompiling();
   }
 
-  /**
-   * Delays a leader's garbage collection until the heartbeat replies have arrived, as their round trips are measured.
-   */
+  /** Delays a leader's garbage collection until heartbeat replies arrive, as their round trips are measured. */
   private awaitReplies(): void {
     if (this.repliesAwaited) return;
     this.repliesAwaited = true;

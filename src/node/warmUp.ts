@@ -73,7 +73,6 @@ class MemoryNetwork {
     runAbout: nothing,
   };
 
-  /** Delivers queued datagrams, and those that they cause, until the queue is empty. */
   deliverAll(): void {
     for (let next = this.datagrams.shift(); next !== undefined; next = this.datagrams.shift()) next();
   }

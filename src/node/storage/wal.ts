@@ -31,7 +31,6 @@ export interface WalIo {
     done: (error: Error | null, written: number) => void,
   ) => void;
   readonly sync: (fd: number, done: (error: Error | null) => void) => void;
-  /** Synchronously flushes a file or directory to disk. */
   readonly syncNow: (fd: number) => void;
   /** True if O_DSYNC makes writes durable without `sync`, which saves one round trip to the thread pool per write. */
   readonly hasDsync?: boolean;
@@ -129,7 +128,6 @@ export function openWal(options: WalOptions): RecoveredWal {
   }
 }
 
-/** The content of a file that will replace the write-ahead log. */
 interface NewFile {
   readonly log: Buffer[];
   /** A snapshot that must be durable before the new log is written, or null. */

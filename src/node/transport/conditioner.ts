@@ -4,9 +4,7 @@ import type { Random } from '../random';
 import { BurstyLinks } from './burstyLinks';
 import { drawDelayMs } from './delay';
 
-/**
- * The delay of each delivered copy of a datagram, ms. Empty if the datagram is lost; two values if it is duplicated.
- */
+/** The delay of each delivered copy of a datagram, ms: none if it is lost, two if it is duplicated. */
 export type Delays = readonly number[];
 
 /** The settings of a link rule that apply to each datagram independently. */
@@ -46,9 +44,7 @@ export class LinkConditioner {
     this.scheduled.splice(later < 0 ? this.scheduled.length : later, 0, { applyAtMs, rules });
   }
 
-  /**
-   * Returns the delay of each delivered copy of a datagram sent to `to` at `nowMs`. A link without a rule has no delay.
-   */
+  /** Returns the delay of each delivered copy of a datagram. A link without a rule has no delay. */
   delaysTo(to: NodeId, nowMs: number): Delays {
     if (this.scheduled.length > 0) this.applyUpTo(nowMs);
     const rule = this.rules.get(to);

@@ -37,7 +37,6 @@ export class Inbound {
     return this.arrived;
   }
 
-  /** Number of dropped datagrams, by reason. */
   get dropped(): Readonly<Record<DropReason, number>> {
     return this.drops;
   }

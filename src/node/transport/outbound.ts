@@ -35,10 +35,7 @@ export class Outbound {
 
   constructor(private readonly parts: OutboundParts) {}
 
-  /**
-   * @param sentMs when the link's simulated delay starts, monotonic ms. That delay overlaps the time to encode and
-   * send.
-   */
+  /** @param sentMs start of the link's simulated delay, monotonic ms; the delay overlaps encoding and sending */
   send(envelope: Envelope, sentMs: number): void {
     const { codec, conditioner, ports, socket, nowMs, onRequest, onVoteLost } = this.parts;
     const { message } = envelope;
@@ -81,7 +78,6 @@ export function voteLostWith(message: Message): FactOf<'voteLost'> | null {
   return null;
 }
 
-/** Returns the kind under which a message appears in traces. */
 export function kindOf(message: Message): MessageKind {
   switch (message.type) {
     case 'RequestVote':

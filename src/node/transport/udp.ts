@@ -24,7 +24,6 @@ export interface UdpOptions {
   readonly port: number;
   /** Called for each datagram from 127.0.0.1; others are ignored. The listener may keep the buffer. */
   readonly onDatagram: (datagram: Buffer, sourcePort: number) => void;
-  /** A replacement for the `node:dgram` module. */
   readonly dgram?: typeof dgram;
 }
 

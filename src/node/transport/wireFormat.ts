@@ -34,9 +34,7 @@ const PORTABLE_DATAGRAM_BYTES = 8192;
  */
 export const MAX_DATAGRAM_BYTES = process.platform === 'linux' ? 60 * 1024 : PORTABLE_DATAGRAM_BYTES;
 
-/**
- * Size of an AppendEntries' fixed fields: prevLogIndex, prevLogTerm, leaderCommit, round, timestamp and entry count.
- */
+/** Size of the AppendEntries fields prevLogIndex, prevLogTerm, leaderCommit, round, timestamp and entry count. */
 const APPEND_FIXED_BYTES = 5 * 6 + 2;
 const LEASE_BYTES = 1 + 8;
 const EMPTY_APPEND_BYTES = HEADER_BYTES + APPEND_FIXED_BYTES + LEASE_BYTES + TAG_BYTES;
