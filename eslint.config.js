@@ -118,6 +118,11 @@ export const folders = {
 const refused = (from, others, message, up = '(\\.\\./)+') =>
   others.map((other) => ({ regex: `^${up}${other}(/|$)`, message: `${from} ${message}` }));
 
+const PICOCOLORS = {
+  name: 'picocolors',
+  message: 'Use terminal/io/colours.ts, which leaves redirected output plain.',
+};
+
 const arrows = Object.entries(parts).flatMap(([part, allowed]) => {
   const outside = refused(
     `src/${part}`,
@@ -127,7 +132,7 @@ const arrows = Object.entries(parts).flatMap(([part, allowed]) => {
   /** @type {(files: string[], patterns: object[]) => import('eslint').Linter.Config} */
   const rule = (files, patterns) => ({
     files,
-    rules: { 'no-restricted-imports': ['error', { patterns }] },
+    rules: { 'no-restricted-imports': ['error', { patterns, paths: [PICOCOLORS] }] },
   });
   return [
     rule([`src/${part}/**/*.{ts,vue}`], outside),
@@ -184,6 +189,9 @@ export default tseslint.config(
   },
   { files: ['test/**/*.ts'], rules: Object.fromEntries(annotationRules.map((name) => [name, 'off'])) },
   ...arrows,
-  { files: ['src/main/toolList.ts'], rules: { 'no-restricted-imports': 'off' } },
+  {
+    files: ['src/main/toolList.ts', 'src/terminal/io/colours.ts'],
+    rules: { 'no-restricted-imports': 'off' },
+  },
   prettier,
 );

@@ -18,7 +18,8 @@ export function startIn(folder: string, ...words: string[]): Started {
 
 /** @param input what is piped to it; null: nothing is */
 export function startWith(input: string | null, folder: string, ...words: string[]): Started {
-  const env = { ...process.env, NO_COLOR: '1' };
+  // Piped output must be plain even where CI is set.
+  const env = { ...process.env, CI: 'true', NO_COLOR: '', FORCE_COLOR: '' };
   const child = spawn(process.execPath, [CLI, ...words], {
     cwd: folder,
     env,

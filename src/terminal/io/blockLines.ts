@@ -1,4 +1,3 @@
-import colors from 'picocolors';
 import {
   blocksOf,
   type Block,
@@ -8,6 +7,7 @@ import {
   type Tone,
   type Value,
 } from '../../shared/blocks/blocks';
+import { colors } from './colours';
 
 /** Renders report blocks as terminal text. */
 

@@ -1,5 +1,5 @@
-import colors from 'picocolors';
 import type { NodeId } from '../../shared/basics/ids';
+import { colors } from './colours';
 
 type Paint = (text: string) => string;
 

@@ -1,4 +1,4 @@
-import colors from 'picocolors';
+import { colors, stderrColors } from './colours';
 
 export const EXIT_FAILED = 1;
 
@@ -34,5 +34,5 @@ export function print(text: string): void {
 
 /** Prints a diagnostic message to standard error. */
 export function note(text: string): void {
-  process.stderr.write(`${printable(text)}\n`);
+  process.stderr.write(`${printable(text, stderrColors.isColorSupported)}\n`);
 }

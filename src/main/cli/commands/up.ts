@@ -1,5 +1,4 @@
 import { once } from 'node:events';
-import colors from 'picocolors';
 import { perform } from '../../../lab/faults/actions';
 import type { Cluster } from '../../../lab/cluster/cluster';
 import { childSpawner } from '../../../lab/spawn/childSpawner';
@@ -21,6 +20,7 @@ import { note, print } from '../../../terminal/io/output';
 import { untilInterrupted } from '../../../terminal/io/interrupt';
 import { inNodeColour } from '../../../terminal/io/nodeColours';
 import { ClusterCommands } from '../typed/clusterCommands';
+import { colors, stderrColors } from '../../../terminal/io/colours';
 
 const MARKS: Readonly<Record<LabEvent['kind'], string>> = {
   fault: colors.red('✕'),
@@ -64,7 +64,7 @@ async function upUntilInterrupted(
   { restartAfter: restartAfterMs, persist, seed }: Wishes,
   nodeEntry: string,
 ): Promise<number> {
-  for (const { level, text } of remarksOn(settings)) if (level === 'warning') note(colors.yellow(text));
+  for (const { level, text } of remarksOn(settings)) if (level === 'warning') note(stderrColors.yellow(text));
 
   const startedMs = monotonicMs();
   const {
@@ -75,7 +75,7 @@ async function upUntilInterrupted(
     seed,
     persist,
   });
-  if (warning !== undefined) note(colors.yellow(warning));
+  if (warning !== undefined) note(stderrColors.yellow(warning));
   printNodes(cluster);
   const commands = new ClusterCommands(cluster);
   cluster.events.onEvent((event) => {
@@ -134,5 +134,5 @@ function restartCrashed(cluster: Cluster, afterMs: number): () => void {
 }
 
 function sayProblem(error: unknown): void {
-  note(colors.yellow(messageOf(error)));
+  note(stderrColors.yellow(messageOf(error)));
 }

@@ -1,4 +1,3 @@
-import colors from 'picocolors';
 import { interval, percent, UNKNOWN } from '../../../shared/basics/format';
 import { plainLine } from '../../../shared/basics/plainLine';
 import type { RunInfo } from '../../../shared/results/runs/run';
@@ -10,6 +9,7 @@ import { settingsLine } from './measure';
 import { decimal } from '../../../shared/blocks/cells';
 import type { Labelled } from '../../../shared/results/labels';
 import { unknownSettingsInWords } from '../../../shared/settings/describe';
+import { colors } from '../../../terminal/io/colours';
 
 /** Formats the name of a run or sweep, followed by its status marks and tags. */
 export function headLine({ name, pinned, tags }: Labelled, marks: readonly string[]): string {

@@ -1,9 +1,9 @@
-import colors from 'picocolors';
 import { nodeLetter, type NodeId } from '../../../shared/basics/ids';
 import type { ProcessState } from '../../../shared/cluster/clusterSnapshot';
 import { shortCommand } from '../../../shared/cluster/commandWords';
 import type { EntryView, LogsView, NodeLog } from '../../../shared/cluster/logView';
 import { inNodeColour } from '../../../terminal/io/nodeColours';
+import { colors } from '../../../terminal/io/colours';
 
 /** Width of one printed log entry in characters: command, term, status mark and trailing space. */
 const CELL_WIDTH = 14;

@@ -1,4 +1,3 @@
-import colors from 'picocolors';
 import type { Cluster } from '../../../lab/cluster/cluster';
 import { sendCommand } from '../../../lab/cluster/sendCommand';
 import { perform } from '../../../lab/faults/actions';
@@ -11,6 +10,7 @@ import { outcomeInWords } from '../../../shared/cluster/outcomeWords';
 import { entriesAbreast, printedLogs } from '../printed/logs';
 import { openInputLine, type InputLine } from './inputLine';
 import { readTyped, TYPED_FORMS, TYPED_NAMES, type TypedCommand } from './typedCommand';
+import { colors } from '../../../terminal/io/colours';
 
 const FORM_WIDTH = 16;
 const DEFAULT_COLUMNS = 100;

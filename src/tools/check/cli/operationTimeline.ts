@@ -1,9 +1,9 @@
-import colors from 'picocolors';
 import { inRoom } from '../../../shared/basics/characters';
 import { plural } from '../../../shared/basics/format';
 import { plainLine } from '../../../shared/basics/plainLine';
 import { operationRowsOf, type OperationRow } from '../../../shared/safety/operationRows';
 import type { TraceEvent } from '../../../shared/safety/traceView';
+import { colors } from '../../../terminal/io/colours';
 
 const MAX_CLIENT_WIDTH = 20;
 /** Timelines with at most this many columns draw each column two characters wide. */

@@ -1,4 +1,3 @@
-import colors from 'picocolors';
 import { plural } from '../../../shared/basics/format';
 import { plainLine } from '../../../shared/basics/plainLine';
 import { text } from '../../../shared/blocks/blocks';
@@ -10,6 +9,7 @@ import type { CheckedTrace, TraceEvent } from '../../../shared/safety/traceView'
 import { PROPERTIES, type Violation } from '../../../shared/safety/violation';
 import { operationTimeline } from './operationTimeline';
 import { blocksAsText } from '../../../terminal/io/blockLines';
+import { colors } from '../../../terminal/io/colours';
 
 /** Maximum number of events printed per violation. `--json` lists all of them. */
 const MAX_EVENTS = 12;

@@ -1,8 +1,8 @@
-import colors from 'picocolors';
 import { plainLine } from '../../../shared/basics/plainLine';
 import { completedSteps, type ScenarioProgress, type StepProgress } from '../../../shared/scenario/progress';
 import type { Scenario } from '../../../shared/scenario/scenario';
 import type { ScenarioInfo, ScenarioList } from '../../../shared/scenario/scenarioInfo';
+import { colors } from '../../../terminal/io/colours';
 
 const INDENT = '     ';
 

@@ -1,9 +1,9 @@
-import colors from 'picocolors';
 import type { TimedEvent, Watched } from '../watchEtcd';
 import { entryOfEvent, watchedRows } from '../watchWords';
 import type { AdviseCommand } from '../../../shared/contract/watching';
 import { watchedBlocks } from '../../../shared/blocks/diagnosisBlocks';
 import { blocksAsText } from '../../../terminal/io/blockLines';
+import { colors } from '../../../terminal/io/colours';
 
 export function watchEventInWords(event: TimedEvent): string {
   const { text } = entryOfEvent(event);
