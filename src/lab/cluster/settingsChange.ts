@@ -1,7 +1,12 @@
 import { isDeepStrictEqual } from 'node:util';
 import { percentTick } from '../../shared/basics/format';
-import { isSameLoad, loadInFull } from '../../shared/cluster/load';
-import type { ClusterSettings, TimeoutRange } from '../../shared/cluster/settings';
+import { isSameLoad, loadInFull, loadShape } from '../../shared/cluster/load';
+import {
+  TUNABLE,
+  type ClusterSettings,
+  type TimeoutRange,
+  type TunableKey,
+} from '../../shared/cluster/settings';
 import { delayInWords } from '../../shared/delays/delayWords';
 import { placesInWords } from '../../shared/delays/placesText';
 
@@ -11,48 +16,43 @@ export interface Change {
   readonly marker: string;
 }
 
-/** A setting that can be changed on a running cluster. */
+/** A setting of a running cluster as users know it, which can span several keys. */
 interface Tunable {
   readonly name: string;
-  readonly isSame: (a: ClusterSettings, b: ClusterSettings) => boolean;
   /** Formats the setting's value. The text is rounded or summarised, so different values can look the same. */
   readonly inWords: (settings: ClusterSettings) => string;
 }
 
-const TUNABLES: readonly Tunable[] = [
-  tunable('election timeout', timeoutRangeOf, rangeInWords),
-  tunable(
-    'heartbeat',
-    ({ heartbeatMs }) => heartbeatMs,
-    (ms) => `${ms} ms`,
-  ),
-  tunable('latency', ({ latency }) => latency, delayInWords),
-  tunable(
-    'places',
-    ({ places }) => places ?? null,
-    (places) => (places ? placesInWords(places) : 'one site'),
-  ),
-  tunable('loss', ({ loss }) => loss, percentTick),
-  tunable('PreVote', ({ preVote }) => preVote, onOff),
-  tunable('CheckQuorum', ({ checkQuorum }) => checkQuorum, onOff),
-  { name: 'client load', isSame: isSameLoad, inWords: loadInFull },
-];
+const TIMEOUT: Tunable = { name: 'election timeout', inWords: timeoutInWords };
+const LOAD: Tunable = { name: 'client load', inWords: loadInFull };
 
-function tunable<T>(
-  name: string,
-  valueOf: (settings: ClusterSettings) => T,
-  inWords: (value: T) => string,
-): Tunable {
-  return {
-    name,
-    isSame: (a, b) => isDeepStrictEqual(valueOf(a), valueOf(b)),
-    inWords: (settings) => inWords(valueOf(settings)),
-  };
-}
+/** The description of each tunable key. The type makes a key without an entry a compile error. */
+const TUNABLES: Readonly<Record<TunableKey, Tunable>> = {
+  electionTimeoutMinMs: TIMEOUT,
+  electionTimeoutMaxMs: TIMEOUT,
+  heartbeatMs: { name: 'heartbeat', inWords: ({ heartbeatMs }) => `${heartbeatMs} ms` },
+  latency: { name: 'latency', inWords: ({ latency }) => delayInWords(latency) },
+  places: { name: 'places', inWords: ({ places }) => (places ? placesInWords(places) : 'one site') },
+  loss: { name: 'loss', inWords: ({ loss }) => percentTick(loss) },
+  preVote: { name: 'PreVote', inWords: ({ preVote }) => onOff(preVote) },
+  checkQuorum: { name: 'CheckQuorum', inWords: ({ checkQuorum }) => onOff(checkQuorum) },
+  clientLoadPerSecond: LOAD,
+  arrivals: LOAD,
+  clients: LOAD,
+  valueBytes: LOAD,
+  reads: LOAD,
+  leaseReads: LOAD,
+  keySkew: LOAD,
+};
 
 /** Describes the differences between two sets of cluster settings. Returns null if no tunable setting differs. */
 export function changeBetween(before: ClusterSettings, after: ClusterSettings): Change | null {
-  const changed = TUNABLES.filter(({ isSame }) => !isSame(before, after));
+  const differs = (key: TunableKey): boolean =>
+    key in loadShape
+      ? !isSameLoad(before, after)
+      : !isDeepStrictEqual(before[key] ?? null, after[key] ?? null);
+  const differing = new Set(TUNABLE.filter(differs).map((key) => TUNABLES[key]));
+  const changed = [...new Set(Object.values(TUNABLES))].filter((tunable) => differing.has(tunable));
   const [first, ...more] = changed;
   if (first === undefined) return null;
   const clauses = changed.map(({ name, inWords }) => {
@@ -73,11 +73,7 @@ export function rangeInWords({ minMs, maxMs }: TimeoutRange): string {
 }
 
 export function timeoutInWords(settings: ClusterSettings): string {
-  return rangeInWords(timeoutRangeOf(settings));
-}
-
-function timeoutRangeOf({ electionTimeoutMinMs, electionTimeoutMaxMs }: ClusterSettings): TimeoutRange {
-  return { minMs: electionTimeoutMinMs, maxMs: electionTimeoutMaxMs };
+  return rangeInWords({ minMs: settings.electionTimeoutMinMs, maxMs: settings.electionTimeoutMaxMs });
 }
 
 function onOff(on: boolean): string {

@@ -64,7 +64,7 @@ export function usesKeys({ valueBytes, reads, keySkew }: Load): boolean {
 }
 
 /** Extracts the load fields from a cluster's settings, with null for those that are unset. */
-export function loadOf(settings: Load): Load {
+export function loadOf(settings: Load): Required<Load> {
   const { clientLoadPerSecond, arrivals, clients, valueBytes, reads, leaseReads, keySkew } = settings;
   return {
     clientLoadPerSecond,

@@ -80,10 +80,11 @@ export const retuneSchema = z.partial(
   z.strictObject({ ...clusterShape, nodes: z.never(), durability: z.never() }),
 );
 export type Retune = z.infer<typeof retuneSchema>;
+export type TunableKey = Exclude<keyof Retune, 'nodes' | 'durability'>;
 
 /** Names of the settings that can change on a running cluster without a restart. */
 export const TUNABLE = Object.keys(clusterShape).filter(
-  (key): key is keyof Retune => key !== 'nodes' && key !== 'durability',
+  (key): key is TunableKey => key !== 'nodes' && key !== 'durability',
 );
 
 /** The command line's default cluster: five servers, the paper's timeout range, and no added latency. */
