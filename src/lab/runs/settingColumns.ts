@@ -1,7 +1,8 @@
 import { csvRows, type CsvValue } from '../../shared/basics/csv';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { nonDefaults } from '../../shared/settings/describe';
-import { SETTING_IDS, SETTINGS, type SettingId } from '../../shared/settings/settings';
+import { COLUMN_ORDER } from '../../shared/settings/setting';
+import { SETTINGS } from '../../shared/settings/settings';
 import type { ExperimentFile } from './runFiles';
 
 /** The columns of trials.csv that hold run settings rather than fields of a trial record. */
@@ -21,23 +22,29 @@ export interface SettingColumn {
   readonly of: (experiment: Experiment) => CsvValue;
 }
 
-/** CSV columns for cluster settings. Durability comes first, to keep the column order of released versions. */
-const CLUSTER_COLUMNS = [...new Set<SettingId>(['durability', ...SETTING_IDS])].flatMap((id) => {
-  const { rowColumn, path } = SETTINGS[id];
-  return rowColumn === undefined ? [] : [{ ...rowColumn, path }];
-});
+const ORDERED_COLUMNS = COLUMN_ORDER.flatMap((name) =>
+  Object.values(SETTINGS).flatMap(({ rowColumn, path }) =>
+    rowColumn?.name === name ? [{ ...rowColumn, path }] : [],
+  ),
+);
+const APPENDED_FROM = COLUMN_ORDER.indexOf('key_skew') + 1;
 
-/** Columns that hold one setting each. */
-export const VALUE_COLUMNS: readonly SettingColumn[] = [
+/** Setting columns added after format 4. They end each row, so that the released columns keep their positions. */
+export const APPENDED_COLUMNS: readonly SettingColumn[] = ORDERED_COLUMNS.slice(APPENDED_FROM);
+
+const INNER_COLUMNS: readonly SettingColumn[] = [
   { name: 'system', path: 'system', of: ({ system }) => system ?? OWN_SYSTEM },
-  ...CLUSTER_COLUMNS,
+  ...ORDERED_COLUMNS.slice(0, APPENDED_FROM),
   { name: 'outage_ms', path: 'outageMs', of: ({ outageMs }) => outageMs },
   { name: 'trial_cap_ms', path: 'trialCapMs', of: ({ trialCapMs }) => trialCapMs },
 ];
 
-/** Columns that trials.csv and cells.csv fill in every row. */
+/** Columns that hold one setting each. */
+export const VALUE_COLUMNS = [...INNER_COLUMNS, ...APPENDED_COLUMNS];
+
+/** The setting columns of format 4 that trials.csv and cells.csv fill in every row. */
 export const REPEATED_COLUMNS: readonly SettingColumn[] = [
-  ...VALUE_COLUMNS,
+  ...INNER_COLUMNS,
   { name: 'conditions', path: 'conditions', of: conditionsLabel },
 ];
 
@@ -65,22 +72,23 @@ export interface RowSettings {
   /** Setting fields of the first CSV row. Only this row holds the experiment's JSON, which can be tens of kilobytes. */
   readonly first: string;
   readonly later: string;
+  /** The fields of `APPENDED_COLUMNS`, which end every row. */
+  readonly end: string;
 }
 
-export const WITHOUT_SETTINGS: RowSettings = { first: '', later: '' };
+export const WITHOUT_SETTINGS: RowSettings = { first: '', later: '', end: '' };
 
 export type RunSettings = Pick<ExperimentFile, 'experiment' | 'versions' | 'unknownSettings'>;
 
 /** Encodes a run's setting columns for trials.csv. Unknown settings become empty fields. */
 export function rowSettings({ experiment, versions, unknownSettings = [] }: RunSettings): RowSettings {
-  const values = REPEATED_COLUMNS.map(({ path, of }) =>
-    unknownSettings.includes(path) ? null : of(experiment),
-  );
-  const fields = (json: string | null): string =>
-    `,${csvRows([[...values, versions.system ?? null, json]]).trimEnd()}`;
+  const valueOf = ({ path, of }: SettingColumn) => (unknownSettings.includes(path) ? null : of(experiment));
+  const fields = (values: CsvValue[]) => (values.length === 0 ? '' : csvRows([[null, ...values]]).trimEnd());
+  const inner = [...REPEATED_COLUMNS.map(valueOf), versions.system ?? null];
   return {
-    first: fields(unknownSettings.length === 0 ? asAsciiJson(experiment) : null),
-    later: fields(null),
+    first: fields([...inner, unknownSettings.length === 0 ? asAsciiJson(experiment) : null]),
+    later: fields([...inner, null]),
+    end: fields(APPENDED_COLUMNS.map(valueOf)),
   };
 }
 

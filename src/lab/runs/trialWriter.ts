@@ -19,10 +19,12 @@ interface SharedFields {
  */
 export class TrialWriter {
   readonly #laterSettings: Buffer;
+  readonly #rowEnd: Buffer;
   #settings: Buffer;
   #shared: SharedFields | null = null;
 
-  constructor({ first, later }: RowSettings) {
+  constructor({ first, later, end }: RowSettings) {
+    this.#rowEnd = Buffer.from(`${end}\r\n`);
     this.#settings = Buffer.from(first);
     this.#laterSettings = Buffer.from(later);
   }
@@ -44,7 +46,7 @@ export class TrialWriter {
       csv.raw(this.#settings);
       csv.timeField(trial.addedDelayMs);
       csv.numberField(splitVoteOf(trial));
-      csv.ascii('\r\n');
+      csv.raw(this.#rowEnd);
       this.#settings = this.#laterSettings;
     }
     return csv.content;

@@ -21,7 +21,7 @@ import {
   toMicroseconds,
   type Line,
 } from './csvLines';
-import { SETTING_COLUMN_NAMES } from './settingColumns';
+import { APPENDED_COLUMNS, SETTING_COLUMN_NAMES } from './settingColumns';
 
 /**
  * trials.csv follows RFC 4180, with one header line, units in the column names, empty fields for values that do not
@@ -51,9 +51,11 @@ const RECORD_COLUMN_NAMES = TRIAL_COLUMNS.map(({ name }) => name);
 
 /** Index of the first setting column in trials.csv. Newer trial columns follow the settings, so no column moves. */
 export const SETTINGS_FROM_COLUMN = RECORD_COLUMN_NAMES.indexOf(columnOf('addedDelayMs'));
+const APPENDED_NAMES = APPENDED_COLUMNS.map(({ name }) => name);
 export const TRIALS_COLUMN_NAMES = [
   ...RECORD_COLUMN_NAMES.toSpliced(SETTINGS_FROM_COLUMN, 0, ...SETTING_COLUMN_NAMES),
   SPLIT_VOTE_COLUMN,
+  ...APPENDED_NAMES,
 ];
 
 export const TRIALS_HEADER = csvRows([TRIALS_COLUMN_NAMES]);
@@ -170,7 +172,7 @@ export class TrialReader {
   }
 
   #takeSetting(name: string, text: string): void {
-    if (text === '' || !SETTING_COLUMN_NAMES.includes(name)) return;
+    if (text === '' || !(SETTING_COLUMN_NAMES.includes(name) || APPENDED_NAMES.includes(name))) return;
     const above = this.#settings.get(name);
     if (above === undefined) this.#settings.set(name, { text, line: this.#line });
     else if (plainValue(above.text) !== plainValue(text)) {

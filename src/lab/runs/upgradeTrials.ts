@@ -1,4 +1,4 @@
-import { splitVoteOf, TRIAL_COLUMNS } from '../../shared/results/trialColumns';
+import { SPLIT_VOTE_COLUMN, splitVoteOf, TRIAL_COLUMNS } from '../../shared/results/trialColumns';
 import { endOfLineAt } from './csvLines';
 import { readLines } from './readTrials';
 import { rowSettings, SETTING_COLUMN_NAMES, type RowSettings, type RunSettings } from './settingColumns';
@@ -51,31 +51,28 @@ function upgradeFrom(header: string, settings: RowSettings): Upgrade {
 
 /** Returns the CSV fields to append to an old-format row before `split_vote`, or null if rows must be re-encoded. */
 function missingFields(names: readonly string[], settings: RowSettings): RowSettings | null {
-  if (
-    names.length >= TRIALS_COLUMN_NAMES.length ||
-    names.some((name, at) => name !== TRIALS_COLUMN_NAMES[at])
-  )
-    return null;
+  const splitVoteAt = TRIALS_COLUMN_NAMES.indexOf(SPLIT_VOTE_COLUMN);
+  if (names.length > splitVoteAt || names.some((name, at) => name !== TRIALS_COLUMN_NAMES[at])) return null;
   if (names.length >= SETTINGS_FROM_COLUMN + SETTING_COLUMN_NAMES.length) {
-    const padding = ','.repeat(TRIALS_COLUMN_NAMES.length - 1 - names.length);
-    return { first: padding, later: padding };
+    const padding = ','.repeat(splitVoteAt - names.length);
+    return { ...settings, first: padding, later: padding };
   }
   const missing = TRIAL_COLUMNS.slice(names.length, SETTINGS_FROM_COLUMN);
   if (names.length > SETTINGS_FROM_COLUMN || !missing.every(({ mayBeEmpty }) => mayBeEmpty)) return null;
   const before = ','.repeat(missing.length);
   const after = ','.repeat(TRIAL_COLUMNS.length - SETTINGS_FROM_COLUMN);
-  return { first: before + settings.first + after, later: before + settings.later + after };
+  return { ...settings, first: before + settings.first + after, later: before + settings.later + after };
 }
 
 /** Appends fields to each row, and leaves the existing fields as they are, byte for byte. */
-function appending(reader: TrialReader, { first, later }: RowSettings): Upgrade {
+function appending(reader: TrialReader, { first, later, end }: RowSettings): Upgrade {
   let fields = first;
   return (rows) => {
     let text = '';
     for (const row of rows.split(/\r?\n/).slice(0, -1)) {
       const [trial] = reader.read(`${row}\n`);
       if (trial === undefined) continue;
-      text += `${row}${fields},${splitVoteOf(trial) ?? ''}\r\n`;
+      text += `${row}${fields},${splitVoteOf(trial) ?? ''}${end}\r\n`;
       fields = later;
     }
     return text;

@@ -80,8 +80,8 @@ export class CellFolder {
     await this.#cut('trials', text.slice(0, text.lastIndexOf('\n') + 1), TRIALS_HEADER);
     if (!text.startsWith(TRIALS_HEADER)) await upgradeTrialsFile(this.#of('trials'), this.#file);
     if (trials.length > 0) {
-      const { later } = rowSettings(this.#file);
-      this.#writer = new TrialWriter({ first: later, later });
+      const settings = rowSettings(this.#file);
+      this.#writer = new TrialWriter({ ...settings, first: settings.later });
     }
     const terms = (await this.#text('terms')) ?? '';
     await this.#cut('terms', termsBefore(trials.length, terms), TERMS_HEADER);

@@ -1,12 +1,12 @@
 import { columnOf, csvRows, type CsvValue } from '../../shared/basics/csv';
 import { crashOf, type Experiment } from '../../shared/experiment/experiment';
 import type { RunSummary } from '../../shared/results/runStatistics';
-import { SETTING_IDS, SETTINGS, type SettingId } from '../../shared/settings/settings';
+import { distributionLabel } from '../../shared/delays/distribution';
 import type { SweepCell } from '../../shared/sweep/sweepData';
 import type { SweepAxis } from '../../shared/sweep/axis';
 import { METRICS, metricOf, type Metric, type MetricId } from '../../shared/results/metrics';
 import { formatPlaces } from '../../shared/delays/placesText';
-import { REPEATED_COLUMNS } from '../runs/settingColumns';
+import { APPENDED_COLUMNS, REPEATED_COLUMNS, type SettingColumn } from '../runs/settingColumns';
 
 /** The data of one cell that its row in cells.csv is built from. */
 export type CellRow = Pick<SweepCell, 'cell' | 'values' | 'state' | 'summary'> & {
@@ -28,17 +28,19 @@ export function formatCells(axes: readonly SweepAxis[], cells: readonly CellRow[
 
 function rowOf(axes: readonly SweepAxis[], cell: CellRow): ReadonlyMap<string, CsvValue> {
   const row = new Map([...cellColumns(axes, cell), ...resultColumns(cell.summary)]);
-  for (const [column, value] of remainingSettings(cell.experiment))
-    if (!row.has(column)) row.set(column, value);
-  return row.set('added_delay_ms', cell.summary.addedDelayMs ?? null);
+  for (const [column, value] of trailingColumns(cell)) if (!row.has(column)) row.set(column, value);
+  return row;
 }
 
-function remainingSettings(experiment: Experiment): Columns {
-  const { cluster } = experiment;
+function trailingColumns({ experiment, summary }: CellRow): Columns {
+  const { places } = experiment.cluster;
+  const valueOf = ({ name, of }: SettingColumn) => [name, of(experiment)] as const;
   return [
-    ...REPEATED_COLUMNS.map(({ name, of }) => [name, of(experiment)] as const),
-    ['places', cluster.places ? formatPlaces(cluster.places) : null],
+    ...REPEATED_COLUMNS.map(valueOf),
+    ['places', places ? formatPlaces(places) : null],
     ['crash_mode', crashOf(experiment)],
+    ['added_delay_ms', summary.addedDelayMs ?? null],
+    ...APPENDED_COLUMNS.map(valueOf),
   ];
 }
 
@@ -47,30 +49,33 @@ function inCsv(value: CsvValue): CsvValue {
   return typeof value === 'number' ? Number(value.toPrecision(12)) : value;
 }
 
+/** The leading columns of cells.csv. Their list is final, because the results follow them. */
 function cellColumns(
   axes: readonly SweepAxis[],
   { cell, runId, state, values, experiment }: CellRow,
 ): Columns {
+  const { cluster } = experiment;
   return [
     ['cell', cell],
     ['run_id', runId],
     ['state', state],
-    ...settingColumns(['kind'], experiment),
+    ['kind', experiment.kind],
     ['engine', experiment.engine],
     ['seed', experiment.seed],
-    ...settingColumns(BEFORE_AXES, experiment),
+    ['nodes', cluster.nodes],
+    ['election_timeout_min_ms', cluster.electionTimeoutMinMs],
+    ['election_timeout_max_ms', cluster.electionTimeoutMaxMs],
+    ['heartbeat_ms', cluster.heartbeatMs],
+    ['latency', distributionLabel(cluster.latency)],
+    ['loss', cluster.loss],
+    ['pre_vote', cluster.preVote],
+    ['check_quorum', cluster.checkQuorum],
+    ['outage_ms', experiment.outageMs],
+    ['observe_ms', experiment.observeMs],
     // Axes come after the settings, so that an axis overrides the setting column of the same name.
     ...axes.map(({ parameter }, axis) => [columnOf(parameter), values[axis] ?? null] as const),
-    ...settingColumns(['load'], experiment),
+    ['client_load_per_second', cluster.clientLoadPerSecond],
   ];
-}
-
-const BEFORE_AXES = SETTING_IDS.filter((id) => id !== 'load');
-
-function settingColumns(ids: readonly SettingId[], experiment: Experiment): Columns {
-  return ids
-    .flatMap((id) => Object.entries(SETTINGS[id].columns(experiment)))
-    .map(([field, value]) => [columnOf(field), value]);
 }
 
 function resultColumns(summary: RunSummary): Columns {

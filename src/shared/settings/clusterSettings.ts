@@ -1,6 +1,6 @@
 import { MAX_NODES } from '../basics/ids';
 import { durabilitySchema, MAX_TIMEOUT_MS, type ClusterSettings } from '../cluster/settings';
-import { distributionLabel, NO_DELAY } from '../delays/distribution';
+import { NO_DELAY } from '../delays/distribution';
 import { slowestLink, type Places } from '../delays/places';
 import { formatPlaces, parsePlaces, placesInShort, placesInWords, PLACES_HELP } from '../delays/placesText';
 import { medianOf } from '../delays/delayTail';
@@ -93,7 +93,6 @@ export const CLUSTER_SETTINGS = {
     example: '3..9/2',
     ...numberOf('servers', { unit: '', min: 1, max: MAX_NODES, step: 1, whole: true }),
     of: ({ cluster }) => cluster.nodes,
-    columns: ({ cluster: { nodes } }) => ({ nodes }),
     apply: (nodes, experiment) => inCluster(experiment, { nodes }),
   }),
   electionTimeout: setting('electionTimeout', {
@@ -106,10 +105,6 @@ export const CLUSTER_SETTINGS = {
     ...TIMEOUT_RANGES,
     decides: ['timeoutMin', 'timeoutMax'],
     of: ({ cluster }) => ({ minMs: cluster.electionTimeoutMinMs, maxMs: cluster.electionTimeoutMaxMs }),
-    columns: ({ cluster: { electionTimeoutMinMs, electionTimeoutMaxMs } }) => ({
-      electionTimeoutMinMs,
-      electionTimeoutMaxMs,
-    }),
     apply: ({ minMs, maxMs }, experiment) =>
       inCluster(experiment, { electionTimeoutMinMs: minMs, electionTimeoutMaxMs: maxMs }),
   }),
@@ -168,7 +163,6 @@ export const CLUSTER_SETTINGS = {
     example: '20%..80%/20',
     ...HEARTBEATS,
     of: ({ cluster }) => ({ ms: cluster.heartbeatMs }),
-    columns: ({ cluster: { heartbeatMs } }) => ({ heartbeatMs }),
     apply: (value, experiment) =>
       inCluster(experiment, {
         heartbeatMs:
@@ -187,7 +181,6 @@ export const CLUSTER_SETTINGS = {
     example: '0..30/5',
     ...DELAYS,
     of: ({ cluster }) => cluster.latency,
-    columns: ({ cluster }) => ({ latency: distributionLabel(cluster.latency) }),
     apply: (latency, experiment) => inCluster(experiment, { latency }),
   }),
   places: setting('places', {
@@ -212,7 +205,6 @@ export const CLUSTER_SETTINGS = {
     example: '0%..20%/5',
     ...SHARES,
     of: ({ cluster }) => cluster.loss,
-    columns: ({ cluster: { loss } }) => ({ loss }),
     apply: (loss, experiment) => inCluster(experiment, { loss }),
   }),
   preVote: setting('preVote', {
@@ -224,7 +216,6 @@ export const CLUSTER_SETTINGS = {
     example: 'off,on',
     ...ON_OFF,
     of: ({ cluster }) => cluster.preVote,
-    columns: ({ cluster: { preVote } }) => ({ preVote }),
     apply: (preVote, experiment) => inCluster(experiment, { preVote }),
   }),
   checkQuorum: setting('checkQuorum', {
@@ -237,7 +228,6 @@ export const CLUSTER_SETTINGS = {
     example: 'off,on',
     ...ON_OFF,
     of: ({ cluster }) => cluster.checkQuorum,
-    columns: ({ cluster: { checkQuorum } }) => ({ checkQuorum }),
     apply: (checkQuorum, experiment) => inCluster(experiment, { checkQuorum }),
   }),
   load: setting('load', {
@@ -251,7 +241,6 @@ export const CLUSTER_SETTINGS = {
     example: '10,100,1000',
     ...numberOf('commands per second', { unit: '/s', min: 0, max: MAX_CLIENT_LOAD, step: 50 }),
     of: ({ cluster }) => cluster.clientLoadPerSecond,
-    columns: ({ cluster: { clientLoadPerSecond } }) => ({ clientLoadPerSecond }),
     apply: (clientLoadPerSecond, experiment) => inLoad(experiment, openLoad(clientLoadPerSecond)),
   }),
   arrivals: setting('arrivals', {

@@ -49,6 +49,18 @@ export const SETTING_IDS = [
 ] as const;
 export type SettingId = (typeof SETTING_IDS)[number];
 
+/** The CSV columns of settings, in the order in which they were added. Append new names, so that no column moves. */
+export const COLUMN_ORDER = [
+  'durability',
+  'client_load_per_second',
+  'arrivals',
+  'clients',
+  'value_bytes',
+  'reads',
+  'lease_reads',
+  'key_skew',
+] as const;
+
 /** A quantity that a setting determines. Two axes of a sweep must not determine the same quantity. */
 type Decides = 'timeoutMin' | 'timeoutMax' | SettingId;
 
@@ -132,10 +144,6 @@ export interface Setting extends Description {
   readonly order: (text: string) => number;
   /** Formats a value for a chart axis, without the unit: `150–300`. */
   readonly shown: (text: string) => string;
-  /**
-   * Returns the setting's fixed cells.csv columns by field name. A setting with none gets one when a sweep varies it.
-   */
-  readonly columns: (experiment: Experiment) => Readonly<Record<string, CsvValue>>;
   /** Returns a copy of the experiment with the value applied. The result is not validated as a whole. */
   readonly apply: (text: string, experiment: Experiment) => Experiment;
 }
@@ -148,9 +156,9 @@ interface Definition<T>
   extends
     ValueForm<T>,
     Pick<Setting, 'label' | 'about' | 'path' | 'example' | 'flag' | 'field'>,
-    Partial<Pick<Setting, Optional | 'decides' | 'given' | 'columns'>> {
+    Partial<Pick<Setting, Optional | 'decides' | 'given'>> {
   /** Name of the setting's CSV column (`Setting.rowColumn`). Allowed only if the value needs no formatting. */
-  readonly column?: T extends CsvValue ? string : never;
+  readonly column?: T extends CsvValue ? (typeof COLUMN_ORDER)[number] : never;
   readonly of: (experiment: Experiment) => T;
   readonly apply: (value: T, experiment: Experiment) => Experiment;
 }
@@ -185,7 +193,6 @@ export function setting<T>(id: SettingId, definition: Definition<T>): Setting {
     example: definition.example,
     decides: definition.decides ?? [id],
     given: definition.given ?? false,
-    columns: definition.columns ?? (() => ({})),
     options: definition.options ?? null,
     isDefault: (experiment) => read(experiment) === read(DEFAULTS),
     valueInWords: (experiment) => inWords(of(experiment)),

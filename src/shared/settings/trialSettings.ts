@@ -70,7 +70,6 @@ export const TRIAL_SETTINGS = {
     ...choices(EXPERIMENT_KINDS),
     inWords: (kind) => KIND_WORDS[kind].title.toLowerCase(),
     of: ({ kind }) => kind,
-    columns: ({ kind }) => ({ kind }),
     // Reset the outage and observation times if the new kind does not use them.
     apply: (kind, experiment) => ({
       ...experiment,
@@ -139,7 +138,6 @@ export const TRIAL_SETTINGS = {
     ...times(1, MAX_TRIAL_MS),
     belongsTo: ({ kind }) => KIND_TRAITS[kind].outage,
     of: ({ outageMs }) => outageMs ?? DEFAULT_OUTAGE_MS,
-    columns: ({ outageMs }) => ({ outageMs }),
     apply: (outageMs, experiment) => ({ ...experiment, outageMs }),
   }),
   observe: setting('observe', {
@@ -153,7 +151,6 @@ export const TRIAL_SETTINGS = {
     ...times(100, MAX_TRIAL_MS),
     belongsTo: ({ kind }) => KIND_TRAITS[kind].observes,
     of: ({ observeMs }) => observeMs ?? DEFAULT_OBSERVE_MS,
-    columns: ({ observeMs }) => ({ observeMs }),
     apply: (observeMs, experiment) => ({ ...experiment, observeMs }),
   }),
   trialCap: setting('trialCap', {

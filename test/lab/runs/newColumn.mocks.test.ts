@@ -1,0 +1,49 @@
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { rowSettings } from '../../../src/lab/runs/settingColumns';
+import { TRIALS_COLUMN_NAMES, TRIALS_HEADER } from '../../../src/lab/runs/trialsCsv';
+import { TrialWriter } from '../../../src/lab/runs/trialWriter';
+import { upgradedTrials } from '../../../src/lab/runs/upgradeTrials';
+import { formatCells } from '../../../src/lab/sweep/cellsCsv';
+import { summarise } from '../../../src/lab/trial/summary';
+import { experimentSchema } from '../../../src/shared/experiment/experiment';
+import { trialWith } from '../trial/trials';
+
+// A setting that comes early in the table of settings gets a new column.
+vi.mock('../../../src/shared/settings/setting', async (original) => {
+  const real = await original<typeof import('../../../src/shared/settings/setting')>();
+  return {
+    ...real,
+    COLUMN_ORDER: [...real.COLUMN_ORDER, 'servers'],
+    setting: (id, definition) =>
+      real.setting(id, id === 'nodes' ? { ...definition, column: 'servers' } : definition),
+  };
+});
+
+const experiment = experimentSchema.parse({});
+const run = { experiment, versions: { raftLab: '1', node: '20' } };
+const trials = [trialWith({ trial: 0 }), trialWith({ trial: 1 })];
+const csv = TRIALS_HEADER + String(new TrialWriter(rowSettings(run)).encode(trials));
+
+it('a new setting’s column comes last in trials.csv', () => {
+  expect(csv).toMatch(/^[^\n]*,experiment,added_delay_ms,split_vote,servers\r\n([^\n]*,0,5\r\n){2}$/);
+  expect(TRIALS_COLUMN_NAMES.filter((name) => name === 'servers')).toHaveLength(1);
+});
+
+it('a new setting’s column comes last in cells.csv', () => {
+  const summary = summarise(trials, null);
+  const cells = formatCells([], [{ cell: 0, runId: 'a', state: 'done', values: [], experiment, summary }]);
+  expect(cells).toMatch(/^[^\n]*,crash_mode,added_delay_ms,servers\r\n[^\n]*,5\r\n$/);
+});
+
+it.each([1, 2, 3])('a stored trials.csv without its last %i columns gets them on export', async (count) => {
+  const folder = await mkdtemp(join(tmpdir(), 'raft-lab-columns-'));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  const path = join(folder, 'trials.csv');
+  await writeFile(path, csv.replaceAll(new RegExp(`(,\\w*){${count}}\r\n`, 'g'), '\r\n'));
+  let upgraded = '';
+  for await (const piece of upgradedTrials(path, run)) upgraded += String(piece);
+  expect(upgraded).toBe(csv);
+});
