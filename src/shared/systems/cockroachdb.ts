@@ -74,6 +74,7 @@ export const cockroachdb = defineSystem<CockroachKeys>({
   text: ({ supportMs, heartbeatMs, tickMs, jitterTicks }) =>
     [
       `COCKROACH_STORE_LIVENESS_SUPPORT_DURATION=${supportMs}ms`,
+      `COCKROACH_RAFT_FORTIFICATION_GRACE_PERIOD=${supportMs}ms`,
       `COCKROACH_STORE_LIVENESS_HEARTBEAT_INTERVAL=${heartbeatMs}ms`,
       `COCKROACH_RAFT_TICK_INTERVAL=${tickMs}ms`,
       `COCKROACH_RAFT_ELECTION_TIMEOUT_JITTER_TICKS=${jitterTicks}`,
@@ -91,6 +92,7 @@ export const cockroachdb = defineSystem<CockroachKeys>({
   notes: [
     'This applies to 25.2 and later, which have leader leases. Earlier versions used Raft’s own election timeout, and clients also waited for a 6 s lease.',
     'These variables are meant for CockroachDB’s developers: test before relying on them, and use the same values on every node.',
+    'The fortification grace period is the minimum validity of a new leader’s lease. It is set to the support duration, as CockroachDB’s guide advises.',
     `A lease stops serving requests --max-offset (default ${MAX_OFFSET.defaultMs} ms) before its support ends. A recommended support is therefore at least ${SHORTEST_SUPPORT_MS} ms, and outlasts that offset by ${FEWEST_USABLE_HEARTBEATS} heartbeats.`,
   ],
 });

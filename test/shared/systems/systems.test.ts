@@ -90,6 +90,7 @@ describe('generated configurations', () => {
     expect(text('hashicorp-raft')).toContain('config.HeartbeatTimeout = 200 * time.Millisecond');
     expect(text('tikv')).toContain('raft-base-tick-interval = "25ms"');
     expect(text('cockroachdb')).toContain('COCKROACH_STORE_LIVENESS_SUPPORT_DURATION=1000ms');
+    expect(text('cockroachdb')).toContain('COCKROACH_RAFT_FORTIFICATION_GRACE_PERIOD=1000ms');
     expect(text('kafka')).toContain('controller.quorum.fetch.timeout.ms=1000');
     expect(text('nats')).toMatch(/no option/);
     expect(text('ovsdb')).toBe('ovs-appctl cluster/change-election-timer DATABASE 200');

@@ -50,6 +50,7 @@ const LIMITS = {
   },
   cockroachdb: (at, other) => ({
     'a support of 1 s': at('SUPPORT_DURATION') >= 1000,
+    'a grace period as long as the support': at('GRACE_PERIOD') === at('SUPPORT_DURATION'),
     'a usable lease after one missed heartbeat':
       at('SUPPORT_DURATION') - other('max-offset', 500) >= 2 * at('HEARTBEAT_INTERVAL'),
     'no zero': at('HEARTBEAT_INTERVAL') * at('TICK_INTERVAL') * at('JITTER_TICKS') > 0,
