@@ -17,7 +17,7 @@ const electronOnly =
 const packagingOnly = hasPackaging() ? [] : ['test/e2e/packaged.test.ts'];
 
 /** What shares sweeps by a real Redis. */
-const redisOnly = hasRedis() ? [] : ['test/processes/sharedSweep.test.ts'];
+const redisOnly = hasRedis() ? [] : ['test/processes/{sharedSweep,lostQueue}.test.ts'];
 
 /**
  * Time limits only end what hangs, because a busy machine may take long over any test. The limit of a wait is shorter

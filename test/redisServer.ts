@@ -7,6 +7,8 @@ export interface RedisServer {
   readonly address: string;
   /** Ends it with all that it had. */
   stop(): Promise<void>;
+  /** Suspends the server, so that its connections stay open without an answer. */
+  freeze(): void;
 }
 
 /** A redis-server of its own on this machine, which keeps nothing on disk. @param port absent: a free one */
@@ -31,6 +33,7 @@ export async function startRedis(port?: number, ...options: readonly string[]): 
   return {
     port: own,
     address: `redis://127.0.0.1:${own}`,
+    freeze: () => void server.kill('SIGSTOP'),
     stop: async () => {
       server.kill('SIGKILL');
       await ended;

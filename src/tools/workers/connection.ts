@@ -3,6 +3,7 @@ import { Redis, type RedisOptions } from 'ioredis';
 import { LabError, messageOf } from '../../shared/basics/errors';
 import { queueInWords, type QueueAddress } from '../../shared/sweep/queueAddress';
 import { readCaFile } from '../../lab/basics/caFile';
+import { QueueConnection } from './queueConnection';
 import { isFull, MAKE_ROOM, QUEUE_IS_FULL } from './queueMemory';
 
 const CONNECT_MS = 10_000;
@@ -33,14 +34,12 @@ export async function connectQueue(address: QueueAddress, caFile?: string): Prom
   }
   const options = optionsOf(address, caFile === undefined ? undefined : readCaFile(caFile));
   await requireRedis(address, options);
-  const redis = new Redis({
+  const redis = new QueueConnection({
     ...options,
     maxRetriesPerRequest: null,
     socketTimeout: SILENT_MS,
     retryStrategy: (attempt) => Math.min(attempt * 100, LONGEST_PAUSE_MS),
   });
-  // The client reconnects by itself, but an 'error' event without a listener would crash the process.
-  redis.on('error', () => undefined);
   return { address, redis };
 }
 
@@ -48,9 +47,8 @@ export async function connectQueue(address: QueueAddress, caFile?: string): Prom
  * Reports through `say` when the connection to the queue is lost and when it is restored.
  *
  * @param signal aborted on a deliberate disconnect, which is not reported
- * @returns a function that returns true while the connection is down
  */
-export function sayWhenAway(redis: Redis, signal: AbortSignal, say: (text: string) => void): () => boolean {
+export function sayWhenAway(redis: Redis, signal: AbortSignal, say: (text: string) => void): void {
   let isAway = false;
   redis.on('close', () => {
     if (!isAway && !signal.aborted) say('The queue cannot be reached: retrying.');
@@ -60,7 +58,6 @@ export function sayWhenAway(redis: Redis, signal: AbortSignal, say: (text: strin
     if (isAway) say('The queue is reachable again.');
     isAway = false;
   });
-  return () => isAway;
 }
 
 function optionsOf(

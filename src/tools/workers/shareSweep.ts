@@ -24,6 +24,7 @@ import { machinesOf } from './machinesOf';
 import { OpenJobs } from './openJobs';
 import { portionsOf, type Capacity, type Portions } from './portions';
 import { answersKey, NoticeBoard, PREFIX, queueName } from './queueKeys';
+import { disconnectIfSilent } from './queueConnection';
 import { isOutOfMemory, watchMemory } from './queueMemory';
 import { repeat } from './repeat';
 import { SWEEP_KEPT_S } from './wantedSweeps';
@@ -109,7 +110,7 @@ class SharedOutSweep {
     log.machines = [];
     this.#redis = redis;
     this.#reader = redis.duplicate();
-    this.#reader.on('error', () => undefined);
+
     this.#options = options;
     sayWhenAway(this.#reader, AbortSignal.any([options.signal, this.#over.signal]), (text) =>
       options.say?.(text),
@@ -133,6 +134,7 @@ class SharedOutSweep {
     const { signal } = this.#options;
     const stop = (): void => {
       this.#reader.disconnect();
+      void disconnectIfSilent(this.#redis);
     };
     signal.addEventListener('abort', stop);
     const stopLooking = repeat(LOOK_MS, () => this.#look());
@@ -154,6 +156,7 @@ class SharedOutSweep {
   async close(): Promise<void> {
     this.#over.abort();
     this.#reader.disconnect();
+    await disconnectIfSilent(this.#redis);
     if (this.#redis.status === 'ready') {
       await this.#sweeps.remove(this.#run);
       // Workers drop the jobs that a full queue refuses to remove.

@@ -15,6 +15,7 @@ import { MachineUse } from './machineUse';
 import { measureJob } from './measureJob';
 import { jobSchema, sharedSweepHeadSchema, type WorkerState } from './messages';
 import { ANSWERS_KEPT_S, answersKey, NoticeBoard, PREFIX, queueName } from './queueKeys';
+import { disconnectIfSilent } from './queueConnection';
 import { isOutOfMemory, watchMemory } from './queueMemory';
 import { repeat } from './repeat';
 import type { SharedWork } from './sharedWork';
@@ -71,11 +72,12 @@ export async function runWorker(options: WorkerOptions): Promise<void> {
   const { address, redis } = options.queue;
   const worker = new SweepWorker(options);
   say(`Waiting for sweeps at ${queueInWords(address)}, as ${name}.`);
-  const isAway = sayWhenAway(redis, signal, say);
+  sayWhenAway(redis, signal, say);
+  await aborted(signal);
+  await disconnectIfSilent(redis);
   try {
-    await aborted(signal);
+    await worker.close(redis.status === 'ready');
   } finally {
-    await worker.close(!isAway());
     redis.disconnect();
   }
 }

@@ -40,6 +40,7 @@ export const worker = command({
     if (!machine.success) {
       throw new LabError('bad-argument', `--name must be ${machine.error.issues[0]?.message ?? ''}.`);
     }
+    const connection = await connectQueue(address, cacert);
     const stop = new AbortController();
     const takeOff = onInterrupt(() => {
       stop.abort();
@@ -47,7 +48,7 @@ export const worker = command({
     const dataFolder = await makeDataFolder();
     try {
       await runWorker({
-        queue: await connectQueue(address, cacert),
+        queue: connection,
         name: machine.data,
         version: VERSION,
         threads,

@@ -1,0 +1,41 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { startRedis } from '../redisServer';
+import { startIn } from './terminal';
+
+it.for([
+  ['gone', 'idle'],
+  ['gone', 'busy'],
+  ['frozen', 'busy'],
+])(
+  'a signal stops a worker and its sweep cleanly if Redis is %s and the worker %s',
+  async ([fault, state], { skip }) => {
+    skip(process.platform === 'win32', 'needs POSIX signals');
+    const folder = await mkdtemp(join(tmpdir(), 'raft-lab-lost-queue-'));
+    const redis = await startRedis();
+    const worker = startIn(folder, 'worker', redis.address, '--threads', '1');
+    const long = ['--engine', 'simulation', '--vary', 'latency=1,2', '--trials', '1000000'];
+    const sweep = state === 'busy' ? startIn(folder, 'sweep', ...long, '--on', redis.address) : null;
+    onTestFinished(async () => {
+      for (const command of [worker, sweep]) command?.child.kill('SIGKILL');
+      await Promise.all([redis.stop(), worker.ended, sweep?.ended]);
+      await rm(folder, { recursive: true });
+    });
+    await expect.poll(worker.out).toContain(sweep === null ? 'Waiting for sweeps' : 'Working on');
+
+    if (fault === 'frozen') redis.freeze();
+    else {
+      await redis.stop();
+      await expect.poll(worker.out).toContain('cannot be reached');
+    }
+    for (const command of [worker, sweep]) command?.child.kill('SIGTERM');
+
+    // A command that misses the shutdown deadline has no exit code.
+    expect({ ...(await worker.ended), err: worker.err() }).toEqual({ code: 0, signal: null, err: '' });
+    if (sweep === null) return;
+    expect(await sweep.ended).toEqual({ code: 130, signal: null });
+    expect(sweep.err()).toMatch(/trials were saved\. To resume: .*\n$/);
+  },
+);
