@@ -14,9 +14,12 @@ if (words[0] === '--version' || words[0] === '-v') {
   process.stdout.write(`raft-lab/${VERSION} ${machine}${from}\n`);
 } else {
   const { runCli } = await import('./cli/main');
-  process.exitCode = await runCli(words, {
-    nodeEntry: join(OUT, 'main/node.cjs'),
-    rendererFolder: join(OUT, 'renderer'),
-    scenariosFolder: join(OUT, '../scenarios'),
-  });
+  const { runAsProcess } = await import('../terminal/io/interrupt');
+  await runAsProcess(() =>
+    runCli(words, {
+      nodeEntry: join(OUT, 'main/node.cjs'),
+      rendererFolder: join(OUT, 'renderer'),
+      scenariosFolder: join(OUT, '../scenarios'),
+    }),
+  );
 }

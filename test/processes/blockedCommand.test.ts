@@ -1,0 +1,25 @@
+import { execFileSync } from 'node:child_process';
+import { mkdtemp, open, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { startIn } from './terminal';
+
+it.skipIf(process.platform === 'win32')('a signal ends a command whose input blocks forever', async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'raft-lab-blocked-'));
+  const pipe = join(folder, 'trials.csv');
+  execFileSync('mkfifo', [pipe]);
+  const command = startIn(folder, 'import', pipe);
+  // Opening a named pipe waits for its reader.
+  const writer = await open(pipe, 'w');
+  onTestFinished(async () => {
+    await writer.close();
+    await rm(folder, { recursive: true });
+  });
+  command.child.kill('SIGTERM');
+  const { code, signal } = await command.ended;
+  // A signal that arrives before the first read allows a clean stop.
+  expect(`${code ?? signal}: ${command.err()}`).toMatch(
+    /^(SIGTERM: Gave up waiting for a clean stop after 8 s|130: Stopped: nothing was imported)\.\n$/,
+  );
+});
