@@ -66,7 +66,9 @@ function takenBy(issue: z.core.$ZodIssue): string | null {
   if (issue.code === 'invalid_type') return TYPES[issue.expected] ?? null;
   if (issue.code === 'invalid_value') return oneOf(issue.values.map(String));
   if (issue.code !== 'invalid_union') return null;
-  const each = issue.errors.map(([first]) => (first?.path.length === 0 ? takenBy(first) : null));
+  const each = issue.errors.map(([first]: readonly z.core.$ZodIssue[]) =>
+    first?.path.length === 0 ? takenBy(first) : null,
+  );
   return each.length === 0 || each.includes(null) ? null : [...new Set(each)].join(' or ');
 }
 

@@ -124,7 +124,7 @@ function elections(watched: Watched): Part {
     (inWatch.count > members && inWatch.count / inWatch.ms > sinceStartup.count / sinceStartup.ms);
   const { count, ms, when } = usesWatch ? inWatch : sinceStartup;
   const seconds = Math.max(1, Math.round(ms / 1000));
-  const notes = [];
+  const notes: string[] = [];
   if (count > 0) {
     notes.push(
       `--elections-per-day assumes that the ${plural(count, 'leader change')} ${when} had no planned cause. Lower it for restarts and move-leader.`,
