@@ -27,7 +27,7 @@ describe('the checker', () => {
                                 |- get=1 -| |- get=2 -|`,
     ],
     [
-      'and may never happen',
+      'a write without an answer may never happen',
       `
       |- put 1 -|
                   |-- put 2 --
