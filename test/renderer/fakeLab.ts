@@ -54,7 +54,7 @@ import { fakeAdvice, fakeRecommendation } from './fakeAdvice';
 import { FakeCluster } from './fakeCluster';
 import { FakeDiagnosis } from './fakeDiagnosis';
 import { FakeScenarios } from './fakeScenarios';
-import { FakeSweeps } from './fakeSweeps';
+import { FakeSweeps, HERE } from './fakeSweeps';
 import { threeServers } from './timeline/trace';
 import { withChargedWrites } from '../../src/shared/experiment/chargedWrites';
 
@@ -219,6 +219,7 @@ export class FakeLab implements LabApi {
       version: '0.1.0',
       host: 'browser',
       platform: 'linux',
+      machine: HERE.machine,
       pauseUnavailable: null,
       runsFolder: '/home/ada/raft-lab/runs',
     });
@@ -462,6 +463,7 @@ export class FakeLab implements LabApi {
               startedAt: '2026-11-21T12:00:00.000Z',
               experiment: m.experiment,
               summary: null,
+              origin: HERE,
               tags: [],
               note: '',
               pinned: false,
@@ -483,7 +485,7 @@ export class FakeLab implements LabApi {
           note,
           pinned,
           imported,
-          origin,
+          origin: origin ?? HERE,
           damage: null,
         })),
     ]);
@@ -535,7 +537,7 @@ export class FakeLab implements LabApi {
         runId,
         runIds: request.pooled?.find(([first]) => first === runId) ?? [runId],
         name,
-        label: comparedLabels(infos)[i],
+        label: comparedLabels(infos)[i]!,
         clean: summary.clean,
         kind: experiment.kind,
         damage,

@@ -26,6 +26,9 @@ interface Kept {
   readonly labels: Labelled;
 }
 
+/** The origin of results that the fake lab measured on its own machine. */
+export const HERE = { machine: 'a test machine' };
+
 /** One cell takes this long, ms. */
 const CELL_MS = 33;
 
@@ -258,5 +261,6 @@ function infoOf(of: Kept): SweepInfo {
     cellsFailed: of.cells.filter(({ state }) => state === 'failed').length,
     damage: null,
     trialsDone: trials,
+    origin: HERE,
   };
 }

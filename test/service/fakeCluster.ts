@@ -132,6 +132,7 @@ export class FakeBackend implements LabBackend<FakeCluster> {
     version: '0',
     host: 'browser',
     platform: 'linux',
+    machine: 'a test machine',
     pauseUnavailable: null,
     runsFolder: '/runs',
   } as const;
@@ -272,13 +273,14 @@ export class FakeBackend implements LabBackend<FakeCluster> {
     ({ jobs }: ServiceParts<FakeCluster>) => new Figure16Job(jobs, this.measureFigure16, () => undefined),
   ];
   preferences = memoryStorage();
-  readonly programs = { read: () => Promise.resolve({}), write: () => Promise.resolve() };
+  readonly programs = { read: () => Promise.resolve({}), update: () => Promise.resolve() };
   readonly files = new FileOffers();
   readonly features: LabFeatures = {
     shareSweeps: () => Promise.resolve(null),
     sweepQueueAddress: () => Promise.resolve(null),
     listRuns: () => Promise.resolve([]),
     loadRun: () => Promise.reject(new Error('no run')),
+    loadPool: () => Promise.reject(new Error('no run')),
     readSoFar: () => Promise.resolve(null),
     relabelRun: () => Promise.reject(new Error('not here')),
     deleteRun: () => Promise.reject(new Error('not here')),
@@ -287,10 +289,13 @@ export class FakeBackend implements LabBackend<FakeCluster> {
     compareRuns: () => Promise.reject(new Error('not here')),
     exportComparison: () => Promise.reject(new Error('no run')),
     exportRun: () => Promise.reject(new Error('no run')),
+    exportPool: () => Promise.reject(new Error('no run')),
     splitVoteTrials: () => Promise.resolve([]),
     tracedTrials: () => Promise.resolve([]),
     traceTrial: () => Promise.reject(new Error('no run')),
     agreement: () => Promise.resolve(null),
+    recommend: () => Promise.reject(new Error('not here')),
+    predictCurve: () => Promise.reject(new Error('not here')),
     relabelSweep: () => Promise.reject(new Error('not here')),
     listSweeps: () => Promise.resolve([]),
     restoreSweep: () => Promise.reject(new Error('no sweep')),

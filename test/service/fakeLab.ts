@@ -31,6 +31,7 @@ export class FakeLab implements HostedLab, LabApi {
       version: '0',
       host: 'browser',
       platform: 'linux',
+      machine: 'a test machine',
       pauseUnavailable: null,
       runsFolder: '/runs',
     });
@@ -136,6 +137,18 @@ export class FakeLab implements HostedLab, LabApi {
     return Promise.reject(new Error('not here'));
   }
 
+  async recommend(): Promise<never> {
+    return Promise.reject(new Error('not here'));
+  }
+
+  async predictCurve(): Promise<never> {
+    return Promise.reject(new Error('not here'));
+  }
+
+  async adviseRange(): Promise<never> {
+    return Promise.reject(new Error('not here'));
+  }
+
   async advise(): Promise<never> {
     return Promise.reject(new Error('not here'));
   }
@@ -150,6 +163,14 @@ export class FakeLab implements HostedLab, LabApi {
 
   async loadRun(runId: string): Promise<RunData> {
     return Promise.reject(new LabError('no-such-run', `There is no run ${runId}.`));
+  }
+
+  async loadPool(): Promise<never> {
+    return Promise.reject(new Error('not here'));
+  }
+
+  async exportPool(): Promise<never> {
+    return Promise.reject(new Error('not here'));
   }
 
   async readSoFar(): Promise<null> {
