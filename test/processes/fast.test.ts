@@ -102,7 +102,7 @@ it('measure --fast stops at its precision, reports its crash mode, and matches i
   const addedMs = rows.map((row) => Number(row['added_delay_ms']));
   const mean = new BoundedMean();
   for (const ms of addedMs) mean.add(ms);
-  expect(result.addedDelay.meanMs).toBeCloseTo(mean.meanMs, 1);
+  expect(result.addedDelay.meanMs).toBeCloseTo(mean.meanMs!, 1);
   expect(rows[0]).toMatchObject({ durability: 'os', conditions: 'durable write 1 ms' });
   // A request and a vote take 15 ms each, and each follows a write of 1 ms.
   const direct = rows.filter((row) => row['terms_used'] === '1' && row['clean'] === 'true');
@@ -192,9 +192,9 @@ it.runIf(CAN_SIGNAL).each([30_000, 2500])(
     );
     expect(events).toContainEqual(expect.stringMatching(/hosts node [A-C] stalled for/));
     expect(summary).toMatchObject({ trials: 60, capped: 0 });
-    expect(Math.max(...summary.machine.voteDelaySpreadMs)).toBeLessThan(500);
+    expect(Math.max(...summary.machine!.voteDelaySpreadMs!)).toBeLessThan(500);
     expect(summary.startedOver).toBeGreaterThan(0);
-    expect(Math.max(...trials.map(({ downtimeMs }) => downtimeMs))).toBeLessThan(2500);
+    expect(Math.max(...trials.map(({ downtimeMs }) => downtimeMs!))).toBeLessThan(2500);
   },
 );
 
@@ -233,7 +233,7 @@ it('a fault that a stalled lab makes late contaminates its trial', async () => {
     () => void setImmediate(block),
   );
   expect(trials).toMatchObject([{ clean: false }]);
-  expect(trials[0].maxTimerLateMs).toBeGreaterThan(200);
+  expect(trials[0]!.maxTimerLateMs).toBeGreaterThan(200);
 });
 
 it('a slow flush changes nothing by default, and is named as the cause with --durability fsync', async () => {

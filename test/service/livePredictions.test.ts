@@ -11,12 +11,12 @@ const onDisk = (persistMs) =>
   );
 
 it('the window predicts the same on every machine, and reports the machine’s delay separately', () => {
-  const [fast, slow] = [1, 8].map(onDisk);
-  expect(slow.simulated.summary).toEqual(fast.simulated.summary);
+  const [fast, slow] = [onDisk(1), onDisk(8)];
+  expect(slow.simulated!.summary).toEqual(fast.simulated!.summary);
   expect([fast.addedDelayMs, slow.addedDelayMs]).toEqual([0, 7]);
 });
 
 it('the window predicts with the write time that fast mode charges', () => {
   const charged = computePrediction({ ...request, persist: { kind: 'fixed', ms: 1 } }, null, Infinity);
-  expect(onDisk(20).simulated.summary).toEqual(charged.simulated.summary);
+  expect(onDisk(20).simulated!.summary).toEqual(charged.simulated!.summary);
 });

@@ -6,8 +6,8 @@ function write(fromIndex: number, terms: readonly number[], more: Partial<LogWri
   return {
     fromIndex,
     afterSnapshot: false,
-    terms: Float64Array.from(terms),
-    digests: new Uint32Array(terms.length),
+    terms,
+    digests: terms.map(() => 0),
     durableMs: 1000 + fromIndex,
     ...more,
   };

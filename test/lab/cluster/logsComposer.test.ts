@@ -47,8 +47,8 @@ function logged(
   const write = {
     fromIndex: 1,
     afterSnapshot: false,
-    terms: Float64Array.from(terms),
-    digests: Uint32Array.from(terms, (_, i) => (i + 1 === noOp ? 0 : 7)),
+    terms,
+    digests: terms.map((_, i) => (i + 1 === noOp ? 0 : 7)),
     durableMs: 1,
   };
   disks.take({ node, started: false, writes: [write], appliedIndex, compactedIndex });

@@ -84,7 +84,7 @@ describe('the elections that are calculated from stalls of 50 ms every 2 s', () 
     let dueMs = 0;
     for (let stall = 0; stall < STALLS; stall++) {
       const fromMs = 2000 * stall + 1000 + 500 * random();
-      const facts = [];
+      const facts: ReturnType<typeof heartbeat>[] = [];
       for (; dueMs < fromMs; dueMs += heartbeatMs) facts.push(heartbeat(dueMs));
       const lateMs = Math.max(0, fromMs + STALL_MS - dueMs);
       log.observe([...facts, heartbeat(dueMs, lateMs)], { ...TIMING, heartbeatMs });

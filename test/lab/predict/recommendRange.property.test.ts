@@ -30,12 +30,12 @@ const CLUSTERS = [
   [8, 100, 0, true],
   [9, 30, 0, false],
   [9, 15, 0.02, true],
-];
+] as const;
 
-it.each(CLUSTERS.map((cluster, i) => [...cluster, 100 + i]))(
+it.each(CLUSTERS.map((cluster, i) => [...cluster, 100 + i] as const))(
   'no sweep beats the range for %i nodes at %i ms with a loss of %f and PreVote %s',
   (nodes, ms, loss, preVote, seed) => {
-    const settings = { ...DEFAULT_SETTINGS, nodes, latency: { kind: 'fixed', ms }, loss, preVote };
+    const settings = { ...DEFAULT_SETTINGS, nodes, latency: { kind: 'fixed', ms } as const, loss, preVote };
     const question = clusterQuestion(settings, null);
     const { minMs, maxMs, heartbeatMs, feasible } = recommendRange(question).recommended;
     const crash = (factor) => {

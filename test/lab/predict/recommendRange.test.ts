@@ -1,16 +1,23 @@
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { recommendRange } from '../../../src/lab/predict/recommendRange';
-import { DEFAULT_SETTINGS, MAX_TIMEOUT_MS } from '../../../src/shared/cluster/settings';
-import { DEFAULT_GOAL } from '../../../src/shared/predict/advice';
+import { DEFAULT_SETTINGS, MAX_TIMEOUT_MS, type ClusterSettings } from '../../../src/shared/cluster/settings';
+import { DEFAULT_GOAL, FAILOVER_GOALS, type AdviceGoal } from '../../../src/shared/predict/advice';
 import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
 
-function ask({ latencyMs = 15, ...settings } = {}, goal = {}) {
+function ask(
+  { latencyMs = 15, ...settings }: Partial<ClusterSettings> & { latencyMs?: number } = {},
+  goal: Partial<AdviceGoal> = {},
+) {
   const question = clusterQuestion(
     { ...DEFAULT_SETTINGS, latency: { kind: 'fixed', ms: latencyMs }, ...settings },
     null,
   );
-  return recommendRange({ ...question, goal: { ...DEFAULT_GOAL, ...goal }, statedGoals: Object.keys(goal) });
+  return recommendRange({
+    ...question,
+    goal: { ...DEFAULT_GOAL, ...goal },
+    statedGoals: FAILOVER_GOALS.filter((name) => name in goal),
+  });
 }
 const range = (electionTimeoutMinMs, electionTimeoutMaxMs) => ({
   electionTimeoutMinMs,
@@ -68,7 +75,7 @@ describe('three nodes at 15 ms', () => {
 
   it('are told the price of 1% split votes, and pay it only if a downtime goal allows', () => {
     const { recommended, forSplitLimit } = ask({ nodes: 3 }, { splitVotes: 0.01 });
-    expect([recommended.maxMs, recommended.feasible, forSplitLimit.feasible]).toEqual([450, false, true]);
+    expect([recommended.maxMs, recommended.feasible, forSplitLimit!.feasible]).toEqual([450, false, true]);
     expect(ask({ nodes: 3 }, { splitVotes: 0.01, p99DowntimeMs: 9000 }).recommended).toEqual(forSplitLimit);
   });
 });

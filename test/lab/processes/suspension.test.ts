@@ -92,7 +92,7 @@ describe('a stall too short to count as a suspension', () => {
     });
     await passing(live.run({ trials: 2, ...wanted }));
     expect(live.trials.map(({ clean }) => clean)).toEqual([false, true]);
-    expect(live.trials[0].maxTimerLateMs).toBeCloseTo(1000, -1);
+    expect(live.trials[0]!.maxTimerLateMs).toBeCloseTo(1000, -1);
   });
 
   it('contaminates the trial in which it delays the clients', async () => {

@@ -222,14 +222,16 @@ describe('run comparisons', () => {
     const one = await bring(csvOf(rows(100, { downtimeMs: 100 })), 'one.csv');
     const two = await bring(csvOf(rows(300, { downtimeMs: 200 })), 'two.csv');
     const other = await bring(csvOf(rows(50, { downtimeMs: 400 })), 'other.csv');
-    const request = { runIds: [one, other], baseline: one, trials: 'all', pooled: [[one, two]] };
+    const request = { runIds: [one, other], baseline: one, trials: 'all' as const, pooled: [[one, two]] };
     const compared = await compareRuns(runsFolder, request);
     const apart = await compareRuns(runsFolder, { ...request, pooled: [] });
     expect(compared.runs).toMatchObject([
       { runIds: [one, two], trials: 400 },
       { runIds: [other], trials: 50 },
     ]);
-    expect(compared.runs[0].downtimeMs.p50.value).toBeGreaterThan(apart.runs[0].downtimeMs.p50.value + 100);
+    expect(compared.runs[0]!.downtimeMs.p50.value).toBeGreaterThan(
+      apart.runs[0]!.downtimeMs.p50.value! + 100,
+    );
     const withKs = differenceBlocks(compared).filter((block) => JSON.stringify(block).includes('(KS '));
     expect(withKs).toMatchObject([{ isFolded: true }]);
     expect((await runInfo(runsFolder, one)).origin).toBeUndefined();

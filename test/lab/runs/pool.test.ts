@@ -25,21 +25,25 @@ async function stored(seed, trials, until?) {
   return { ...(await openRun(folder, recorder.runId)), runsFolder: folder, summary };
 }
 
-const rowsOf = async (file) => parse(await text(file.open()), { columns: true });
+const rowsOf = async (file) => parse<Record<string, string>>(await text(file.open()), { columns: true });
+const noReport = () => Promise.reject(new Error('A CSV needs no report.'));
 
 it.each([
   ['trials', 68],
   ['compact', 12],
-])('the %s CSV of several runs has the trials that their pooled rate counts', async (kind, columns) => {
-  const runs = [await stored(1, 50), await stored(2, 20)];
-  const { splitVoteRate } = (await poolTrials(runs)).summary;
-  const file = await exportTogether(runs, kind, 'both');
-  const rows = await rowsOf(file);
-  expect([file.rows, rows.length, splitVoteRate.n]).toEqual([70, 70, 70]);
-  expect(Object.keys(rows[0])).toHaveLength(columns);
-  expect(splitVoteRate.successes).toBeGreaterThan(10);
-  expect(rows.reduce((sum, row) => sum + Number(row.split_vote), 0)).toBe(splitVoteRate.successes);
-});
+] as const)(
+  'the %s CSV of several runs has the trials that their pooled rate counts',
+  async (kind, columns) => {
+    const runs = [await stored(1, 50), await stored(2, 20)];
+    const { splitVoteRate } = (await poolTrials(runs)).summary;
+    const file = await exportTogether(runs, kind, 'both');
+    const rows = await rowsOf(file);
+    expect([file.rows, rows.length, splitVoteRate.n]).toEqual([70, 70, 70]);
+    expect(Object.keys(rows[0]!)).toHaveLength(columns);
+    expect(splitVoteRate.successes).toBeGreaterThan(10);
+    expect(rows.reduce((sum, row) => sum + Number(row['split_vote']), 0)).toBe(splitVoteRate.successes);
+  },
+);
 
 it.each([1, 2])(
   'a file without its last %i columns gains split_vote when it is exported',
@@ -49,7 +53,7 @@ it.each([1, 2])(
     const whole = await readFile(path, 'utf8');
     await writeFile(path, whole.replaceAll(new RegExp(`(,[^,\r\n]*){${missing}}\r\n`, 'g'), '\r\n'));
     expect(await readFile(path, 'utf8')).not.toContain('split_vote');
-    expect(await text((await exportRun(runsFolder, { runId, kind: 'trials' }, null)).open())).toBe(whole);
+    expect(await text((await exportRun(runsFolder, { runId, kind: 'trials' }, noReport)).open())).toBe(whole);
   },
 );
 

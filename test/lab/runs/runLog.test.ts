@@ -44,7 +44,7 @@ describe('a run with a target', () => {
     while (!log.isEnough) await log.add([finished(false)]);
     expect(progress.at(-1)).toMatchObject({ done: trials, total: trials });
     expect(progress.slice(0, -1).filter(({ done, total }) => total <= done)).toEqual([]);
-    expect(progress.at(-2).total).toBeLessThan(2 * trials);
+    expect(progress.at(-2)!.total).toBeLessThan(2 * trials);
   });
 
   it('continues when an in-flight trial makes the verdict undecided again', async () => {

@@ -36,7 +36,9 @@ const elections = (id: keyof typeof SYSTEMS, text = ''): ElectionRules => {
 };
 
 describe('the failover model with the built-in node’s rules', () => {
-  it.each([
+  it.each<
+    [string, boolean, Partial<FailoverEnvironment> & { candidateTimeout?: { minMs: number; maxMs: number } }]
+  >([
     ['with late timers', false, { timerNoise: { kind: 'exponential', meanMs: 30 } }],
     ['with a range for candidates', false, { nodes: 3, candidateTimeout: { minMs: 40, maxMs: 90 } }],
     ['bare', false, {}],
@@ -55,9 +57,9 @@ describe('the failover model with the built-in node’s rules', () => {
     const stalls = { perDay: 0, duration: LAN.persist };
     const run = { trials: 3000, seed: 3 };
     const experiment = crashExperiment(timing, { ...environment, ...timing, stalls }, run);
-    const { timerNoise = experiment.environment.timerNoise, candidateTimeout = null } = more;
+    const { timerNoise = experiment.environment.timerNoise, candidateTimeout } = more;
     experiment.environment = { ...experiment.environment, timerNoise };
-    experiment.conditions = { ...experiment.conditions, candidateTimeout };
+    experiment.conditions = { ...experiment.conditions, candidateTimeout: candidateTimeout ?? null };
     const core = Array.from(simulateTrials({ experiment }), ({ trial }) => trial);
     const { downtimesMs, lost, split } = crash(labElections({ ...timing, candidateTimeout }), environment);
     const ofCore = core.map(({ downtimeMs }) => downtimeMs ?? Infinity).sort((a, b) => a - b);

@@ -13,7 +13,7 @@ it.each([
   const mean = new BoundedMean();
   for (const ms of delaysMs) mean.add(ms);
   expect(mean.meanMs).toBeCloseTo(meanMs, 9);
-  expect(narrowRangesWarning([{ experiment, summary: { addedDelayMs: mean.meanMs } }]) !== null).toBe(
+  expect(narrowRangesWarning([{ experiment, summary: { addedDelayMs: mean.meanMs! } }]) !== null).toBe(
     isNarrow,
   );
 });

@@ -7,10 +7,11 @@ import { COMMANDS } from '../../../src/main/cli/commands';
 import { LabError } from '../../../src/shared/basics/errors';
 import { systemIdSchema } from '../../../src/shared/systems';
 import { typedName } from '../../../src/terminal/commandLine/words';
+import type { Sweep } from '../../../src/shared/sweep/sweep';
 import { raftLab } from './raftLab';
 
 /** What a command hands to the code that does its slow work, which is not run. */
-const handed = vi.hoisted(() => ({ work: null as unknown, isCaught: true }));
+const handed = vi.hoisted(() => ({ work: null as unknown[] | null, isCaught: true }));
 const catching = vi.hoisted(() => (real) => (...given) => {
   if (!handed.isCaught) return real(...given);
   handed.work = given;
@@ -47,7 +48,7 @@ beforeAll(async () => {
     'base: { engine: simulation, concurrency: 1, cluster: { nodes: 3 } }\naxes: [{ parameter: loss, values: [0, 0.01] }]\nstop: { trials: 4 }\n',
   );
   await reallyRun('sweep', FILE, '--out', SWEEPS);
-  resumed = join(SWEEPS, readdirSync(SWEEPS)[0]);
+  resumed = join(SWEEPS, readdirSync(SWEEPS)[0]!);
 });
 afterAll(() => {
   vi.unstubAllEnvs();
@@ -135,9 +136,9 @@ describe.each([
   ['advise', () => ['--for', 'etcd']],
 ])('mode %# of %s', (command, mode) => {
   it('lets every flag have an effect, or refuses it', async () => {
-    const { flags } = await COMMANDS[command].load();
+    const { flags } = await COMMANDS[command]!.load();
     const usual = await outcomeOf([command, ...mode()]);
-    const ignored = [];
+    const ignored: string[] = [];
     for (const key of Object.keys(flags)) {
       expect(VALUES).toHaveProperty(key);
       if (AFTERWARDS.includes(key)) continue;
@@ -149,7 +150,7 @@ describe.each([
       const words = [command, ...mode().map((word) => (key === 'seed' && word === '0' ? '50' : word))];
       const without = key === 'seed' ? await outcomeOf(words) : usual;
       expect(without).not.toBe('refused');
-      const outcomes = [];
+      const outcomes: string[] = [];
       for (const form of forms) outcomes.push(await outcomeOf([...words, ...form]));
       if (outcomes.every((outcome) => outcome === without)) ignored.push(name);
     }
@@ -160,7 +161,7 @@ describe.each([
 describe('flags beside a sweep file', () => {
   const sweepOf = async (line: string, file = FILE) => {
     await outcomeOf(['sweep', file, ...line.split(' ')]);
-    return handed.work[0];
+    return handed.work![0] as Sweep;
   };
 
   it('override it, and leave the rest as the file has it', async () => {

@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import type { SpuriousRate } from '../../../src/shared/predict/advice';
+import type { SpuriousRate, Recommendation } from '../../../src/shared/predict/advice';
 import { raftLab } from './raftLab';
 
 interface Predicted {
   readonly spurious: SpuriousRate;
+  readonly recommendation: Recommendation | null;
   readonly theory: { readonly splitProbability: number | null; readonly assumptions: readonly string[] };
   readonly simulated: {
     readonly trials: number;
@@ -49,7 +50,7 @@ describe('predict', () => {
 
   it('gives one rate of spurious elections for the current range', async () => {
     const { spurious, recommendation } = await asJson('--latency 40 --loss 5% --pre-vote --trials 100');
-    expect(spurious.perDay).toBe(recommendation.current.outlook.spurious.perDay);
+    expect(spurious.perDay).toBe(recommendation!.current.outlook.spurious.perDay);
   });
 
   it('stops simulating a range that elects no leader, and recommends one that does', async () => {

@@ -68,12 +68,20 @@ it('a sweep over ranges marks the recommended one in its table, its lines and it
   const empty = summarise([], null);
   const cells = [460, 455, 729].map((p99, cell) => ({
     cell,
-    values: [sweep.axes[0].values[cell]],
-    state: 'done',
+    values: [sweep.axes[0]!.values[cell]!],
+    state: 'done' as const,
     problem: null,
     summary: { ...empty, trials: 1000, downtimeMs: { ...empty.downtimeMs, p99 } },
   }));
-  const data = { sweepId: 'id', sweep, cells, trialsDone: 3000 };
+  const data = {
+    sweepId: 'id',
+    startedAt: '2026-11-20T08:00:00.000Z',
+    sweep,
+    complete: true,
+    cells,
+    cellsDone: 3,
+    trialsDone: 3000,
+  };
   const table = stripVTControlCharacters(sweepAsMap(data, 'folder', 200));
   expect(table).toMatch(
     /Recommended range.*\n *150–500 ms with .* p99 downtime of 455 ms \(more trials could/,

@@ -26,16 +26,16 @@ const datagramOf = (clusterId, dueMs = 1015) =>
   );
 
 it('the datagrams of a turn travel together, and each reaches its own cluster while that is attached', async () => {
-  const received = [];
+  const received: unknown[] = [];
   const [a, b, c] = [7, 8, 9].map((id) => shared.attach(id, (...what) => received.push([id, ...what])));
-  a.send(datagramOf(7), 2);
-  b.send(datagramOf(8), 2);
-  c.send(datagramOf(9), 2);
-  a.send(datagramOf(7), 3);
-  await b.close();
+  a!.send(datagramOf(7), 2);
+  b!.send(datagramOf(8), 2);
+  c!.send(datagramOf(9), 2);
+  a!.send(datagramOf(7), 3);
+  await b!.close();
   await new Promise(setImmediate);
   expect(sent.map(([, port]) => port)).toEqual([2, 3]);
-  arrive(sent[0][0], 5);
+  arrive(sent[0]![0], 5);
   expect(received).toEqual([7, 9].map((id) => [id, datagramOf(id), 5]));
 });
 
@@ -55,7 +55,7 @@ it('a batch stays within the size limit and loses nothing', () => {
 });
 
 it('bytes that are not a batch reach no node', () => {
-  const received = [];
+  const received: unknown[] = [];
   shared.attach(7, (datagram) => received.push(datagram));
   for (const fill of [0, 1, 255])
     for (const length of [0, 1, 2, 5, 300]) arrive(Buffer.alloc(length, fill), 1);

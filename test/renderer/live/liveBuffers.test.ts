@@ -1,12 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import type { MessageTrace } from '../../../src/shared/cluster/control/toLab';
-import { COMMIT_MODES, commitLines, type CommitMode } from '../../../src/renderer/widgets/charts/commitLines';
+import { COMMIT_MODES, commitLines } from '../../../src/renderer/widgets/charts/commitLines';
 import { LiveBuffers, SHOWN_MS, type LiveSamples } from '../../../src/renderer/state/cluster/liveBuffers';
 import {
   DRAW_BEHIND_MS,
   MessagesInFlight,
   SHORTEST_TRAVEL_MS,
 } from '../../../src/renderer/state/cluster/messagesInFlight';
+import type { CommitMode } from '../../../src/renderer/state/view/viewStore';
 import { FakeLab } from '../fakeLab';
 
 const trace = (part: Partial<MessageTrace>): MessageTrace => ({

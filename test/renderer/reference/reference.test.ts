@@ -195,10 +195,12 @@ describe('the reproduction verdict', () => {
 });
 
 it('no two lines of Figure 16 look alike, even without colour', () => {
-  const looks = FIGURE_16_LINES.map((line, i) => figure16Layers(line, i)[1]!).map(
-    (dots) => ({ ...dots, name: '', points: [] }) as { shape?: string },
-  );
+  const looks = FIGURE_16_LINES.map((line, i) => figure16Layers(line, i)[1]!).map((dots) => ({
+    ...dots,
+    name: '',
+    points: [],
+  }));
   for (const panel of [looks.slice(0, 6), looks.slice(5)])
-    expect(new Set(panel.map(({ shape }) => shape)).size).toBe(panel.length);
+    expect(new Set(panel.map((look) => ('shape' in look ? look.shape : undefined))).size).toBe(panel.length);
   expect(new Set(looks.map((look) => JSON.stringify(look))).size).toBe(10);
 });

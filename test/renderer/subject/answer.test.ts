@@ -9,6 +9,7 @@ import { memoryStorage } from '../../service/memoryStorage';
 import { storedRun } from './storedRun';
 import { click, oneWindow, type } from '../support';
 import { withFlushes } from '../../../src/shared/experiment/chargedWrites';
+import type { PredictRequest } from '../../../src/shared/predict/prediction';
 
 const { start, lastCall } = oneWindow();
 const card = () =>
@@ -17,7 +18,7 @@ const card = () =>
 const recommend = ({ settings, target }) =>
   Promise.resolve().then(() => recommendRange(clusterQuestion(settings, target)));
 
-async function live(settings = {}, runs = [], options = {}) {
+async function live(settings = {}, runs: ReturnType<typeof storedRun>[] = [], options = {}) {
   const open = await start({ settings: { ...FIRST_SETTINGS, ...settings }, runs, recommend, ...options });
   await open.pass(1500);
   return open;
@@ -69,7 +70,7 @@ it('a target widens the range, can be cleared, and is measured until decided', a
   expect(lastCall('measure')).toMatchObject({ fast: true, target: { rate: 0.01, splits: 0, trials: 0 } });
 });
 
-async function withTarget(target, settings, runs = []) {
+async function withTarget(target, settings, runs: ReturnType<typeof storedRun>[] = []) {
   const storage = memoryStorage();
   await storage.update(
     () => ({ target }),
@@ -120,16 +121,17 @@ it('Live says why no range is recommended', async () => {
 });
 
 it('a late answer for earlier settings is not shown, and the key waits for the right one', async () => {
-  const waiting = [];
-  const slow = (request) => new Promise((resolve) => waiting.push(resolve)).then(() => recommend(request));
+  const waiting: (() => void)[] = [];
+  const slow = (request) =>
+    new Promise<void>((resolve) => waiting.push(resolve)).then(() => recommend(request));
   const { field, press, pass } = await live({}, [], { recommend: slow });
   await type(field('Target'), '1');
-  waiting.shift()();
+  waiting.shift()!();
   await pass(100);
   await press('u');
   expect(card()).toContain('Looking for the best range');
   expect(lastCall('measure')).toBeUndefined();
-  waiting.shift()();
+  waiting.shift()!();
   await pass(100);
   expect(card()).toContain('Use 150–700 ms and measure');
 });
@@ -144,7 +146,7 @@ it.each([
     /etcd: Raise the timeouts \(election-timeout 1000 ms/,
     1000,
   ],
-])('Live follows the advisor for %s with %o', async (system, changed, expected, timeoutMs) => {
+] as const)('Live follows the advisor for %s with %o', async (system, changed, expected, timeoutMs) => {
   const { lab, press, pass } = await live();
   await lab.startCluster({ ...usualSettings(system), ...changed, system });
   await pass(1500);
@@ -188,7 +190,7 @@ it.each([
   expect(degraded()).toMatch(
     RegExp(`^If the leader also fails while [A-E] is ${state}.*% split votes.*predicted`),
   );
-  expect(lastCall('predict').faults).not.toEqual(NO_FAULTS);
+  expect((lastCall('predict') as PredictRequest).faults).not.toEqual(NO_FAULTS);
   expect(primaries()).toEqual([main]);
   await press('e');
   expect(lastCall('exportRun')).toEqual({ runId: 'run-300', kind: 'trials' });

@@ -38,7 +38,8 @@ const table = () =>
   [...document.querySelectorAll('table.ranges tbody tr')].map((row) =>
     [...row.children].map((cell) => textOf(cell)).join(' | '),
   );
-const lastCsv = async () => parse(await saved.at(-1).text(), { columns: true, bom: true });
+const lastCsv = async () =>
+  parse<Record<string, string>>(await saved.at(-1).text(), { columns: true, bom: true });
 const three = () => [
   storedRun(300, 58, 1000),
   storedRun(500, 12, 1000, 455),
@@ -80,7 +81,7 @@ describe('the table on Live', () => {
     ]);
     await click(button('More export options'));
     await click(button('All trials CSV'));
-    expect(lastCall('exportPool').parts).toEqual(
+    expect((lastCall('exportPool') as { parts: unknown }).parts).toEqual(
       ['run-300', 'run-500', 'run-700'].map((runId) => ({ runId })),
     );
   });
@@ -93,7 +94,7 @@ describe('the table on Live', () => {
     await pass(1000);
     await click(button('200–900 ms'));
     await pass(500);
-    expect(lab.cluster.settings).toMatchObject({ electionTimeoutMaxMs: 900, heartbeatMs: 40 });
+    expect(lab.cluster!.settings).toMatchObject({ electionTimeoutMaxMs: 900, heartbeatMs: 40 });
     expect(lastCall('startCluster')).toBeUndefined();
   });
 
@@ -146,7 +147,7 @@ describe('a comparison under Runs', () => {
       '300–700 ms',
     ]);
     await press('e');
-    expect((await lastCsv()).map((row) => row.pooled_runs)).toEqual([
+    expect((await lastCsv()).map((row) => row['pooled_runs'])).toEqual([
       'run-300 run-300-2',
       'run-500',
       'run-700',

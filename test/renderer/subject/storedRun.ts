@@ -1,5 +1,5 @@
 import { wilson } from '../../../src/shared/basics/proportion';
-import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
+import { FIRST_SETTINGS, type ClusterSettings } from '../../../src/shared/cluster/settings';
 import { withChargedWrites } from '../../../src/shared/experiment/chargedWrites';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { titleOfRun } from '../../../src/shared/results/runs/title';
@@ -7,7 +7,13 @@ import { NO_SPREAD } from '../../../src/shared/results/spread';
 import { summaryOf } from '../fakeLab';
 
 /** A fast run of the first settings. `seed` also makes its id; `settings` changes the cluster. */
-export function storedRun(electionTimeoutMaxMs, splits, trials, p99Ms = 460, { seed = 1, ...settings } = {}) {
+export function storedRun(
+  electionTimeoutMaxMs,
+  splits,
+  trials,
+  p99Ms = 460,
+  { seed = 1, ...settings }: Partial<ClusterSettings> & { seed?: number } = {},
+) {
   const cluster = { ...FIRST_SETTINGS, electionTimeoutMaxMs, ...settings };
   const experiment = withChargedWrites(experimentSchema.parse({ cluster, trials, fast: true, seed }));
   const empty = summaryOf([]);

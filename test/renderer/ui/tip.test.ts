@@ -23,7 +23,7 @@ async function buttons(given = {}) {
   });
   await settle();
   const [first, second] = document.querySelectorAll('button');
-  return { props, first, second };
+  return { props, first: first!, second };
 }
 
 async function send(target, ...types) {
@@ -58,7 +58,7 @@ it('a tooltip stays closed if the pointer leaves early, and opens when it return
 it.each(['blur', 'click', 'pointerdown'])('a tooltip describes a focused element until %s', async (type) => {
   const { first } = await buttons();
   await send(first, 'focus');
-  expect(document.getElementById(first.getAttribute('aria-describedby'))?.textContent).toContain('First');
+  expect(document.getElementById(first.getAttribute('aria-describedby')!)?.textContent).toContain('First');
   await send(first, type);
   expect(await shownAfter(0)).toEqual([]);
   expect(first.hasAttribute('aria-describedby')).toBe(false);

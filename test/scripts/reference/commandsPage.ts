@@ -15,7 +15,7 @@ export async function commandsPage(samples: ReadonlyMap<string, string>): Promis
     parts.push(`## ${name}`, `${literal(about)}.`, fenced('sh', usageOf(name, command)));
     for (const [title, rows] of flagSections(command)) parts.push(table([title, 'Meaning'], rowsOf(rows)));
     parts.push('Examples:', fenced('sh', command.examples.map((line) => `raft-lab ${line}`).join('\n')));
-    if (samples.has(name)) parts.push('With `--json`:', fenced('json', samples.get(name)));
+    if (samples.has(name)) parts.push('With `--json`:', fenced('json', samples.get(name)!));
   }
   return page([
     ...parts,

@@ -39,7 +39,7 @@ export async function jsonSamples(folder: string): Promise<Map<string, string>> 
     const { out, err } = await raftLab(line, ...more, '--json');
     if (out === '') throw new Error(`${line}: ${err}`);
     const printed = JSON.parse(out);
-    samples.set(line.split(' ')[0], compact(shortened(printed, folder)));
+    samples.set(line.split(' ')[0]!, compact(shortened(printed, folder)));
     return printed;
   };
   const file = (name: string, text: string) => {
@@ -66,8 +66,8 @@ export async function jsonSamples(folder: string): Promise<Map<string, string>> 
       .filter((name) => name.endsWith('.log'))
       .map((name) => join(incident, name)),
   );
-  const [, trace] = /```jsonl\n(.*?)```/s.exec(readFileSync('docs/traces.md', 'utf8'));
-  await sample('check', file('trace.jsonl', trace));
+  const [, trace] = /```jsonl\n(.*?)```/s.exec(readFileSync('docs/traces.md', 'utf8'))!;
+  await sample('check', file('trace.jsonl', trace!));
   await sample('scenario scenarios/election.yaml --engine simulation');
   await sample('reproduce fig16 --lines 150-300 --trials 100 --concurrency 1');
   return samples;

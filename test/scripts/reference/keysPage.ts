@@ -9,7 +9,7 @@ import { code, literal, page, table } from './markdown';
 const DELAY = '[delay](experiment-files.md#delays)';
 /** Defaults that the schema leaves to the reader of the file. */
 const DEFAULTS = {
-  seed: literal(EXPERIMENT_FLAGS.seed.defaultInWords),
+  seed: literal(EXPERIMENT_FLAGS.seed.defaultInWords!),
   'cluster.heartbeatMs': 'half the minimum timeout',
   name: 'the kind, or `sweep`',
   outageMs: 'depends on the kind',
@@ -73,13 +73,13 @@ function typeOf(schema): string {
 function meaningOf(path: string): string {
   const setting = SETTING_IDS.map((id) => SETTINGS[id]).findLast((one) => one.path === path);
   const flag = Object.hasOwn(EXPERIMENT_FLAGS, path) ? `${EXPERIMENT_FLAGS[path].about}.` : '';
-  return MEANINGS[path] ?? MEANINGS[path.split('.').at(-1)] ?? literal(setting?.about ?? flag);
+  return MEANINGS[path] ?? MEANINGS[path.split('.').at(-1)!] ?? literal(setting?.about ?? flag);
 }
 
 /** One row per key; the keys of a mapping follow it with their path. */
 function rowsOf(schema, defaults, prefix = '') {
   const properties = Object.assign({}, ...choicesOf(schema).map((one) => one.properties));
-  return Object.entries(properties).flatMap(([key, child]) => {
+  return Object.entries<{ default?: unknown }>(properties).flatMap(([key, child]) => {
     const path = prefix + key;
     const value = defaults?.[key] ?? child.default;
     const isMapping = path !== 'base' && choicesOf(child).some((one) => one.properties);

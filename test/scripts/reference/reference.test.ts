@@ -20,7 +20,7 @@ it('docs/commands.md is up to date (npm run reference writes it)', async () => {
     rmSync(folder, { recursive: true, force: true });
   });
   const samples = await jsonSamples(folder);
-  const withoutSample = [];
+  const withoutSample: string[] = [];
   for (const [name, { load }] of Object.entries(COMMANDS))
     if ('json' in (await load()).flags && !samples.has(name)) withoutSample.push(name);
   // watch needs a running etcd, so its sample is in docs/watch.md.

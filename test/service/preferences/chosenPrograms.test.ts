@@ -91,6 +91,12 @@ describe.skipIf(process.platform === 'win32')('a chosen program', () => {
     const recorded = await readFile(join(folder, 'sweeps', opened.log.sweepId, 'sweep.json'), 'utf8');
     expect(recorded).toContain('etcd 9.9.9');
     await rm(path);
-    await expect(opened.run(new AbortController().signal, () => undefined)).rejects.toThrow(path);
+    await expect(
+      opened.run(
+        new AbortController().signal,
+        () => undefined,
+        () => undefined,
+      ),
+    ).rejects.toThrow(path);
   });
 });

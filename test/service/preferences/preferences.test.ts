@@ -72,8 +72,8 @@ it('two labs saving at the same time lose no preset and leave no lock', async ()
   await symlink(folder, link, 'junction');
   const labs = [open(), new StoredPreferences(settingsFile(link), (message) => alerts.push(message))];
   const names = Array.from({ length: 20 }, (_, at) => `preset ${at}`);
-  await Promise.all(names.map((name, at) => labs[at % 2].calls.savePreset(preset(name))));
-  expect((await open().read()).presets.map(({ name }) => name).sort()).toEqual(names.toSorted());
+  await Promise.all(names.map((name, at) => labs[at % 2]!.calls.savePreset(preset(name))));
+  expect((await open().read()).presets!.map(({ name }) => name).sort()).toEqual(names.toSorted());
   expect((await readdir(folder)).sort()).toEqual(['link', 'settings.json']);
 });
 

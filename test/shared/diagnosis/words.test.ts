@@ -36,6 +36,7 @@ it.each([
         explanation: '',
         candidates: [],
         wouldDecide: '',
+        account: null,
         evidence: [],
       },
     }),

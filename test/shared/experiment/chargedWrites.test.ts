@@ -21,7 +21,7 @@ it.each([
   'fast mode has the same disk from the flags %j, a file, its stored form and a report',
   (flags, text, disk) => {
     const experiment = experimentOf({ fast: true, ...flags });
-    const words = measureWords(experiment);
+    const words = measureWords(experiment)!;
     const reported = Object.fromEntries(
       ['durability', 'persist'].map((key) => [key, words.find((_, at) => words[at - 1] === `--${key}`)]),
     );
@@ -42,7 +42,7 @@ it('SIGKILL mode flushes', () => {
 const sweepFile = (base) =>
   `axes: [{ parameter: latency, values: "5,10" }]\nstop: { trials: 10 }\nbase: ${base}`;
 
-it.each([
+it.each<[string, Parameters<typeof withFlags>[1], string]>([
   ['{}', { fast: true }, 'os 1'],
   ['{ fast: true }', { fast: false }, 'fsync 0'],
   ['{ fast: true }', { durability: 'fsync' }, 'fsync 0'],
@@ -53,7 +53,7 @@ it.each([
 });
 
 it('a sweep that varies the durability gets no assumed write time', () => {
-  expect(diskOf(sweepOf({ fast: true, vary: ['durability=fsync,os'] }).base)).toBe('fsync 0');
+  expect(diskOf(sweepOf({ fast: true, vary: ['durability=fsync,os'] } as never).base)).toBe('fsync 0');
 });
 
 it('a stored sweep that flushed resumes with flushes, also with --fast', () => {

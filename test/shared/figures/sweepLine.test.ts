@@ -12,7 +12,7 @@ describe('a sweep over one parameter', () => {
     sweepSchema.parse({ base, axes: [{ parameter, values }] });
   const nodes = over('nodes', '3,5,9');
   const cells = [cell(0, summary(20, 100), nodes), cell(1, summary(5, 100), nodes), null];
-  const knee = { cells: new Map(), sentence: '' };
+  const knee = { cells: new Map(), name: '', sentence: '' };
   const plotOf = (sweep: typeof nodes, of: readonly (SweepCell | null)[]) =>
     sweepFigure({
       name: '',

@@ -60,7 +60,7 @@ describe('experiment files', () => {
 it('the part of the rate attributed to added delay never exceeds the measured rate', () => {
   const narrow = parseExperiment('cluster: { electionTimeout: 150-155, latency: 0.5 }', 'narrow.yaml');
   const partOf = (splits: number) =>
-    addedDelayOf(narrow, { addedDelayMs: 1.92, trials: 400, splitVoteRate: wilson(splits, 400) })
+    addedDelayOf(narrow, { addedDelayMs: 1.92, trials: 400, splitVoteRate: wilson(splits, 400) })!
       .splitVoteRate;
   expect(partOf(43)).toBeNull();
   expect(partOf(280)).toBeCloseTo(0.61, 1);

@@ -4,6 +4,7 @@ import { DEFAULT_SETTINGS } from '../../../src/shared/cluster/settings';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { bestMeasured } from '../../../src/shared/results/measuredRanges';
 import { comparedLabels } from '../../../src/shared/results/runs/comparedLabels';
+import { empty } from '../sweep/grid';
 
 /** The interval of the p99 is ±6% at 1,000 trials. */
 function range(minMs, maxMs, rate, p99, { trials = 1000, isRecommended = false } = {}) {
@@ -11,11 +12,16 @@ function range(minMs, maxMs, rate, p99, { trials = 1000, isRecommended = false }
   return {
     id: `${minMs}-${maxMs}`,
     isRecommended,
-    experiment: { cluster: { electionTimeoutMinMs: minMs, electionTimeoutMaxMs: maxMs } },
+    experiment: {
+      cluster: { ...DEFAULT_SETTINGS, electionTimeoutMinMs: minMs, electionTimeoutMaxMs: maxMs },
+    },
     summary: {
       splitVoteRate: wilson(rate * trials, trials),
-      downtimeMs: { p99 },
-      downtimeIntervals: { p99: { low: p99 * (1 - half), high: p99 * (1 + half) } },
+      downtimeMs: { ...empty.downtimeMs, p99 },
+      downtimeIntervals: {
+        p50: { low: null, high: null },
+        p99: { low: p99 * (1 - half), high: p99 * (1 + half) },
+      },
     },
   };
 }
@@ -38,12 +44,14 @@ it.each([
   ],
   ['clearly better figures than the recommended one', [recommended, range(50, 300, 0.012, 300)], '50-300'],
 ])('the best range is the one with %s', (_, ranges, id) => {
-  expect(bestMeasured(ranges, 150).best.id).toBe(id);
+  expect(bestMeasured(ranges, 150)!.best!.id).toBe(id);
 });
 
 it('a best range with a shorter minimum than the current one states the trade-off', () => {
-  expect(bestMeasured([recommended, range(50, 300, 0.012, 300)], 150).why).toMatch(/tolerates longer pauses/);
-  expect(bestMeasured([usual, recommended], 150).why).toBe('150–300 ms splits more votes.');
+  expect(bestMeasured([recommended, range(50, 300, 0.012, 300)], 150)!.why).toMatch(
+    /tolerates longer pauses/,
+  );
+  expect(bestMeasured([usual, recommended], 150)!.why).toBe('150–300 ms splits more votes.');
 });
 
 it('a range that the recommendation would not keep is not called best', () => {
@@ -55,11 +63,11 @@ it('a range that the recommendation would not keep is not called best', () => {
 });
 
 it('a verdict says that it does not cover the recommended range', () => {
-  expect(bestMeasured([usual, range(150, 600, 0.007, 480)], 150).why).toMatch(/★ is not compared yet\.$/);
+  expect(bestMeasured([usual, range(150, 600, 0.007, 480)], 150)!.why).toMatch(/★ is not compared yet\.$/);
 });
 
 it('no range is best without a clear difference, or without two that have a p99', () => {
-  expect(bestMeasured([recommended, range(150, 450, 0.015, 450)], 150).best).toBeNull();
+  expect(bestMeasured([recommended, range(150, 450, 0.015, 450)], 150)!.best).toBeNull();
   expect(bestMeasured([recommended, range(150, 300, 0.05, null)], 150)).toBeNull();
 });
 

@@ -27,7 +27,7 @@ function outcomes(target: number, trueRate: number, mostTrials: number = TRIALS_
     high += 1;
     for (let splits = high; splits > low; splits -= 1)
       undecided[splits] = (1 - trueRate) * at(splits) + trueRate * at(splits - 1);
-    undecided[low] *= 1 - trueRate;
+    undecided[low]! *= 1 - trueRate;
     for (; verdictOn({ successes: low, n }, target) === 'met'; low += 1) {
       result.met += at(low);
       if (wilson(low, n).high >= target) result.contradictions += 1;
@@ -86,8 +86,8 @@ it.each(TARGETS)(
         'undecided',
         'missed',
       ]);
-      expect(all[verdicts.lastIndexOf('met')].high).toBeLessThan(target);
-      expect(all[verdicts.indexOf('missed')].low).toBeGreaterThan(target);
+      expect(all[verdicts.lastIndexOf('met')]!.high).toBeLessThan(target);
+      expect(all[verdicts.indexOf('missed')]!.low).toBeGreaterThan(target);
     }
   },
 );

@@ -36,7 +36,7 @@ describe('the knee outlined on a heatmap', () => {
     expect(look.sentence).toMatch(/^Outlined for each latency: the smallest timeout range width/);
   });
 
-  it.each(['split', 'p50', 'p99'])(
+  it.each(['split', 'p50', 'p99'] as const)(
     'is the recommended range in a sweep over ranges, also on the map of %s',
     (id) => {
       const cells = [900, 0, 400, 0, 415, 0].map((p99, i) => cell(i, summary(50, 1000, p99 || null)));

@@ -6,7 +6,7 @@ import { base, cell, summary } from './grid';
 /** @param p99sMs by range, such as `150-300` */
 function preferred(
   p99sMs,
-  { errorMs = 5, perDay = (_range) => 0, latencyMs = 15, kind = 'leader-crash' } = {},
+  { errorMs = 5, perDay = (_range): number => 0, latencyMs = 15, kind = 'leader-crash' } = {},
 ) {
   const sweep = sweepSchema.parse({
     base: {
@@ -17,7 +17,10 @@ function preferred(
     axes: [{ parameter: 'electionTimeout', values: Object.keys(p99sMs) }],
   });
   const cells = Object.entries<number>(p99sMs).map(([range, p99], i) => {
-    const downtimeIntervals = { p99: { low: p99 - errorMs, high: p99 + errorMs } };
+    const downtimeIntervals = {
+      p50: { low: null, high: null },
+      p99: { low: p99 - errorMs, high: p99 + errorMs },
+    };
     return cell(
       i,
       { ...summary(10, 1000, p99), downtimeIntervals, calculatedSpuriousPerDay: perDay(range) },

@@ -67,7 +67,7 @@ describe('the reading of a sweep cell', () => {
           cells,
           arrangement: arrange(wide.axes),
           metric: split,
-          knee: { cells: new Map(), sentence: '' },
+          knee: { cells: new Map(), name: '', sentence: '' },
         }),
       );
     const crosses = (svg: string) => svg.split('l6 6m0 -6l-6 6').length - 1;
@@ -82,7 +82,7 @@ describe('the reading of a sweep cell', () => {
       name: '',
       sweep,
       arrangement: arrange(sweep.axes),
-      knee: { cells: new Map([[0, true]]), sentence: '' },
+      knee: { cells: new Map([[0, true]]), name: '', sentence: '' },
     };
     const cells = [cell(0, summary(12, 100)), cell(1, empty), null];
     const rates = sweepFigure({ ...figure, cells, metric: split }).data();

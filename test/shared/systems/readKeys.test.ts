@@ -354,6 +354,6 @@ it.each([
   ['etcd', 'ETCD_HEARTBEAT_INTERVAL=100\nETCD_ELECTION_TIMEOUT=5OOO', 'ETCD_ELECTION_TIMEOUT'],
   ['consul', 'performance {\n  raft_multiplier == 3\n}', 'raft_multiplier'],
   ['kafka', 'controller.quorum.fetch.timeout.ms==5000', 'controller.quorum.fetch.timeout.ms'],
-])('an unreadable setting of %s is named, not taken for unset: %j', (system, text, key) => {
+] as const)('an unreadable setting of %s is named, not taken for unset: %j', (system, text, key) => {
   expect(readKeys(system, text)).toEqual({ problem: expect.stringContaining(`${key} has no numeric value`) });
 });

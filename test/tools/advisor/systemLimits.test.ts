@@ -7,6 +7,7 @@ import { changePlan } from '../../../src/tools/advisor/changePlan';
 import { readConfiguration } from '../../../src/tools/advisor/configuration/readKeys';
 import { systemAdvice } from '../../../src/tools/advisor/systemAdvice';
 import { SystemJudge } from '../../../src/tools/advisor/systemJudge';
+import type { Configuration, Problem } from '../../../src/shared/systems/system';
 import { delay, requestFor, type Given } from './requests';
 
 /** A whole number, as all these systems want; otherwise NaN, which breaks every limit. */
@@ -93,7 +94,7 @@ function brokenByRollout(id, present, from, steps) {
 const between = (min, max) =>
   fc.noBias(fc.integer({ min: 0, max: 1000 })).map((step) => min * (max / min) ** (step / 1000));
 const wholeBetween = (min, max) => between(min, max).map(Math.round);
-const optional = (arbitrary) => fc.option(arbitrary, { nil: undefined, freq: 2 });
+const optional = <T>(arbitrary: fc.Arbitrary<T>) => fc.option(arbitrary, { nil: undefined, freq: 2 });
 const lineOr = (arbitrary, line) => optional(arbitrary).map((ms) => (ms === undefined ? '' : line(ms)));
 
 /** Options that are not advised, but move the limits. */
@@ -126,7 +127,7 @@ describe.each(systemIdSchema.options.filter((id) => id !== 'nats'))('the limits 
       presentTexts(id),
       fc.array(timings, { minLength: 30 }),
       (present, wanted) => {
-        const { system } = readConfiguration(id, present);
+        const { system } = readConfiguration(id, present) as Configuration;
         expect(wanted.flatMap((one) => brokenBy(id, present, system.nearest(one)))).toEqual([]);
       },
     );
@@ -136,10 +137,10 @@ describe.each(systemIdSchema.options.filter((id) => id !== 'nats'))('the limits 
   it('hold for every step towards any candidate', () => {
     const shapes = fc.constantFrom(DEFAULT_SHAPE, ...OTHER_SHAPES);
     const property = fc.property(presentTexts(id), shapes, fc.noBias(fc.nat()), (present, shape, pick) => {
-      const { system, setting } = readConfiguration(id, present);
+      const { system, setting } = readConfiguration(id, present) as Configuration;
       const candidates = candidatesFor(system, setting, shape);
       const judge = new SystemJudge(requestFor(id), setting);
-      const steps = changePlan(system, setting, candidates[pick % candidates.length], judge);
+      const steps = changePlan(system, setting, candidates[pick % candidates.length]!, judge);
       expect(brokenByRollout(id, present, setting, steps)).toEqual([]);
     });
     fc.assert(property, { seed: 1, numRuns: 15, endOnFailure: true });
@@ -187,13 +188,22 @@ describe('the advice for TiKV', () => {
   });
 
   it('rejects a long tick only if the configuration sets a keepalive that is too short', () => {
-    expect(readConfiguration('tikv', SLOW_TICK + keepalive('10s')).problem).toContain('grpc-keepalive-time');
-    expect(readConfiguration('tikv', SLOW_TICK).origin.join()).toContain('at least 10400 ms');
-    expect(readConfiguration('tikv', SLOW_TICK + keepalive('11s')).origin.join()).not.toContain('at least');
+    expect((readConfiguration('tikv', SLOW_TICK + keepalive('10s')) as Problem).problem).toContain(
+      'grpc-keepalive-time',
+    );
+    expect((readConfiguration('tikv', SLOW_TICK) as Configuration).origin.join()).toContain(
+      'at least 10400 ms',
+    );
+    expect(
+      (readConfiguration('tikv', SLOW_TICK + keepalive('11s')) as Configuration).origin.join(),
+    ).not.toContain('at least');
   });
 
   it('ignores the keepalive of TiDB’s client, which is in seconds', () => {
-    const { setting } = readConfiguration('tikv', `${SLOW_TICK}\n[tikv-client]\ngrpc-keepalive-time = 10`);
+    const { setting } = readConfiguration(
+      'tikv',
+      `${SLOW_TICK}\n[tikv-client]\ngrpc-keepalive-time = 10`,
+    ) as Configuration;
     expect(setting.elections.heartbeatMs).toBe(5200);
   });
 });
@@ -215,16 +225,16 @@ describe('the advice for CockroachDB', () => {
 
   it('keeps ticks and heartbeats in proportion to the shortest support duration', () => {
     const { cockroachdb } = SYSTEMS;
-    expect(candidatesFor(cockroachdb, cockroachdb.installed, DEFAULT_SHAPE)[0].inShort).toBe(
+    expect(candidatesFor(cockroachdb, cockroachdb.installed, DEFAULT_SHAPE)[0]!.inShort).toBe(
       'store support 1000 ms, heartbeat 250 ms, 4 jitter ticks of 172 ms',
     );
   });
 
   it('rejects a short support duration only if the configured --max-offset is too long', () => {
     const read = (flag: string) => readConfiguration('cockroachdb', SHORT_SUPPORT + flag);
-    expect(read(offset('400ms')).problem).toContain('--max-offset');
-    expect(read(offset('$OFFSET')).origin.join()).toContain('below 400 ms');
-    expect(read(offset('100ms')).origin.join()).not.toContain('below');
+    expect((read(offset('400ms')) as Problem).problem).toContain('--max-offset');
+    expect((read(offset('$OFFSET')) as Configuration).origin.join()).toContain('below 400 ms');
+    expect((read(offset('100ms')) as Configuration).origin.join()).not.toContain('below');
   });
 });
 
@@ -234,6 +244,6 @@ it.each([
     'cockroachdb',
     'COCKROACH_STORE_LIVENESS_SUPPORT_DURATION=900ms COCKROACH_STORE_LIVENESS_HEARTBEAT_INTERVAL=450ms cockroach start --max-offset=100ms',
   ],
-])('a stable %s that relies on another option keeps its settings', (id, present) => {
+] as const)('a stable %s that relies on another option keeps its settings', (id, present) => {
   expect(systemAdvice(requestFor(id, { present, observed: { perDay: 0 } })).verdict).toBe('keep');
 });

@@ -10,10 +10,10 @@ const FOLDER = thirdPartyPath('histories');
 it.skipIf(FOLDER === null)(
   'histories of Porcupine and Knossos get their published verdicts (RAFT_LAB_TEST_DATA)',
   async () => {
-    const verdicts = Object.entries(JSON.parse(readFileSync(join(FOLDER, 'verdicts.json'), 'utf8')));
+    const verdicts = Object.entries(JSON.parse(readFileSync(join(FOLDER!, 'verdicts.json'), 'utf8')));
     expect(verdicts).not.toEqual([]);
     for (const [file, isLinearizable] of verdicts) {
-      const { code, out, err } = await raftLab('check', join(FOLDER, file));
+      const { code, out, err } = await raftLab('check', join(FOLDER!, file));
       const verdict = /Linearizability +(holds|violated)/.exec(out)?.[1];
       expect.soft([code, verdict], `${file} ${err}`).toEqual(isLinearizable ? [0, 'holds'] : [1, 'violated']);
     }

@@ -21,7 +21,7 @@ const NO_HOST =
 const TIMEOUT = 'nomad.raft: heartbeat timeout reached, starting election: last-leader-addr=';
 
 describe('the pattern of a message', () => {
-  const parts = (line) => [parseLine(line).text, parseLine(line).messageStart];
+  const parts = (line) => [parseLine(line)!.text, parseLine(line)!.messageStart] as const;
   const json = (fields) =>
     `{"level":"warn","ts":"${at(0)}","caller":"rafthttp/x.go:1","msg":"probe failed",${fields}}`;
   const text = (message) => `2024-11-12 02:10:03.200000 W | rafthttp: ${message}`;
@@ -61,7 +61,7 @@ describe('the pattern of a message', () => {
 
 it('a tally stays bounded, and keeps a rare stated cause and the count of a frequent message', () => {
   const tally = new ComplaintTally();
-  const add = (seconds, message) => tally.add(parseLine(nomad(seconds, 'WARN', message).trim()), 1);
+  const add = (seconds, message) => tally.add(parseLine(nomad(seconds, 'WARN', message).trim())!, 1);
   add(0, NO_HOST);
   for (let place = 0; place < 20_000; place += 1) {
     add(100 * place, `nomad: word ${String(place).replaceAll(/\d/g, (digit) => 'abcdefghij'[digit])}`);
@@ -71,8 +71,8 @@ it('a tally stays bounded, and keeps a rare stated cause and the count of a freq
   const { patterns } = tally;
   expect(patterns.length).toBeLessThanOrEqual(200);
   expect(patterns.filter(({ cause }) => cause?.id === 'name-resolution')).toHaveLength(1);
-  const same = patterns.find(({ pattern }) => pattern === 'the same');
-  expect([same.count, same.bursts.length, same.bursts[0].fromMs]).toEqual([20_000, 200, Date.parse(at(0))]);
+  const same = patterns.find(({ pattern }) => pattern === 'the same')!;
+  expect([same.count, same.bursts.length, same.bursts[0]!.fromMs]).toEqual([20_000, 200, Date.parse(at(0))]);
 });
 
 describe('for a real cluster whose logs state its fault', () => {
@@ -84,10 +84,10 @@ describe('for a real cluster whose logs state its fault', () => {
       const diagnosis = await diagnosed(
         Object.fromEntries(['m1.log', 'm2.log', 'm3.log'].map((file) => [file, read(file)])),
       );
-      const { cause } = diagnosis.complaints[0];
+      const cause = diagnosis.complaints[0]!.cause!;
       expect(family(cause.id)).toBe(family(JSON.parse(read('truth.json')).cause));
       expect(headlineOf(diagnosis)).toContain(cause.what);
-      expect(diagnosis.remedy.headline.slice(0, 20)).toBe(cause.remedy.slice(0, 20));
+      expect(diagnosis.remedy.headline.slice(0, 20)).toBe(cause.remedy!.slice(0, 20));
       expect(diagnosis.remedy.change).toBeNull();
     },
   );
@@ -125,16 +125,16 @@ describe('a cause stated in the logs', () => {
       (place) =>
         nomad(30 * place, 'ERROR', NO_HOST) + (place > 390 ? nomad(30 * place, 'WARN', TIMEOUT) : ''),
     );
-    expect((await findingsOf({ log })).unresolved.account.statedCause).toBe('name-resolution');
+    expect((await findingsOf({ log })).unresolved!.account!.statedCause).toBe('name-resolution');
   });
 
   it('does not displace a logged fsync, and is still named', async () => {
     const { logs } = incident('etcd-17');
-    const last = logs.m2.trimEnd().split('\n').at(-1);
+    const last = logs['m2']!.trimEnd().split('\n').at(-1)!;
     const drift = last
       .replace(/"msg".*/, '"msg":"prober found high clock drift","remote-peer-id":"a1b2c3d4e5f60718"}\n')
       .replace('"info"', '"warn"');
-    const diagnosis = await diagnosed(asFiles({ ...logs, m2: `${logs.m2}${drift.repeat(5)}` }));
+    const diagnosis = await diagnosed(asFiles({ ...logs, m2: `${logs['m2']}${drift.repeat(5)}` }));
     expect(diagnosis.remedy.headline).toMatch(/would not have happened/);
     expect(diagnosis.complaints).toMatchObject([
       { cause: { id: 'clock' }, members: [{ name: 'm2', count: 5 }] },
@@ -175,7 +175,7 @@ it('the same timeout is advised for a stall whether or not the logs show the nex
   const winner =
     '2024-11-12 02:10:10.300000 I | raft: raft.node: a1b2c3d4e5f60718 elected leader b2c3d4e5f6071829 at term 45\n';
   const [open, ended] = [await diagnosed({ paste }), await diagnosed({ paste: paste + winner })];
-  expect(open.remedy.change.steps).toEqual(ended.remedy.change.steps);
+  expect(open.remedy.change!.steps).toEqual(ended.remedy.change!.steps);
 });
 
 it.each([
@@ -194,7 +194,7 @@ it.each([
   ["[WRN] JetStream cluster stream '$G > parcels' has NO quorum, stalled.", 'stalled-group'],
 ])('the single line %j gets its remedy', async (line, id) => {
   const { complaints, remedy } = await diagnosed({ log: line });
-  expect([complaints[0].cause.id, remedy.headline]).toEqual([id, complaints[0].cause.remedy]);
+  expect([complaints[0]!.cause!.id, remedy.headline]).toEqual([id, complaints[0]!.cause!.remedy]);
 });
 
 it('a winner hours and many terms later is not explained by the earlier loss', async () => {

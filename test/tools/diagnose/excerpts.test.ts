@@ -17,7 +17,7 @@ function timedLines([member, text]) {
 
 /** Some members' logs, each for a period of its own. */
 function excerpt(logs, random) {
-  const periods = [];
+  const periods: string[] = [];
   const files = {};
   for (const { member, lines, seconds } of logs) {
     if (random() < 0.25) continue;
@@ -39,10 +39,10 @@ it.each([...ALL_INCIDENTS, ...HARD_INCIDENTS].map((one) => [one.name, one]))(
   async (name, { logs, cause, truth }) => {
     const whole = (await findingsOf(asFiles(logs))).elections.map((election, place) => ({
       ...election,
-      cause: truth.elections?.[place].cause ?? (election.cause === 'startup' ? 'startup' : cause),
+      cause: truth.elections?.[place]!.cause ?? (election.cause === 'startup' ? 'startup' : cause),
     }));
     const timed = Object.entries(logs).map(timedLines);
-    const wrong = [];
+    const wrong: string[] = [];
     for (let seed = 0; seed < EXCERPTS; seed += 1) {
       const { files, name: periods } = excerpt(timed, seededRandom(seed, 0));
       const findings = await findingsOf(files).catch((error: unknown) => {
@@ -52,7 +52,7 @@ it.each([...ALL_INCIDENTS, ...HARD_INCIDENTS].map((one) => [one.name, one]))(
       for (const election of findings?.elections ?? []) {
         const same = whole.filter(({ term, atMs }) =>
           term === null || election.term === null
-            ? atMs <= Number(election.atMs) + 1500
+            ? atMs! <= Number(election.atMs) + 1500
             : term === election.term,
         );
         const truths = [same.at(-1)?.cause, ...(MAJORITY_RESTARTS.includes(name) ? ['startup'] : [])];
@@ -85,14 +85,14 @@ it.each(ALL_INCIDENTS.filter(({ cause }) => cause in NAMES).map((one) => [one.na
     const seconds = [...new Set(timed.flatMap((log) => log.seconds))].sort((a, b) => a - b);
     const stride = Math.ceil(seconds.length / STEPS);
     const endings = seconds.filter((_second, at) => (seconds.length - 1 - at) % stride === 0);
-    const lost = [];
+    const lost: string[] = [];
     for (const members of [timed, ...timed.map((log) => [log])]) {
-      let earlier = null;
+      let earlier: string | null = null;
       for (const end of endings) {
         const files = members
           .map(({ member, lines, seconds: own }) => [
             `${member}.log`,
-            lines.filter((_line, at) => own[at] <= end).join('\n'),
+            lines.filter((_line, at) => own[at]! <= end).join('\n'),
           ])
           .filter(([, text]) => text !== '');
         const headline = await findingsOf(Object.fromEntries(files)).then(headlineOf, (error: unknown) => {

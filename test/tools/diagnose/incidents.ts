@@ -16,7 +16,13 @@ export interface Incident {
   readonly truth: {
     readonly system: string;
     readonly leaders?: readonly { readonly term: number; readonly member: string }[];
-    readonly elections?: readonly { readonly term: number; readonly leader: string; readonly cause: Cause }[];
+    readonly elections?: readonly {
+      readonly term: number;
+      readonly leader: string;
+      readonly cause: Cause;
+      readonly mayBeUnknown?: boolean;
+      readonly leaderlessMs?: readonly [number, number];
+    }[];
     readonly electionsAfterStartup?: number;
     readonly target?: { readonly member: string } | null;
     readonly leaderBefore?: string;

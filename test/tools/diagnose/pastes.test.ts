@@ -8,10 +8,10 @@ import { describe, expect, it } from 'vitest';
 import { headlineOf } from '../../../src/shared/diagnosis/words';
 import { captionIn } from '../../../src/tools/diagnose/logs/captions';
 import { diagnose } from '../../../src/tools/diagnose/remedy/diagnose';
-import { asFiles, findingsOf, incident, inShort, linesOf } from './incidents';
+import { asFiles, findingsOf, incident, inShort, linesOf, type Logs } from './incidents';
 
 const paste = (name) => readFileSync(join(import.meta.dirname, '../../fixtures/pastes', name));
-const diagnosisOf = (files, given = {}) =>
+const diagnosisOf = (files: Logs, given = {}) =>
   diagnose(
     Object.entries(files).map(([name, content]) => ({ name, chunks: Readable.from([Buffer.from(content)]) })),
     given,
@@ -43,21 +43,21 @@ it('a loss of quorum has a length and names the missing members, with and withou
       findingsOf(asFiles(incident(name).logs)),
     ),
   );
-  expect(ended.elections.at(-1).explanation).toMatch(
+  expect(ended!.elections.at(-1)!.explanation).toMatch(
     /no quorum for at least (59|60)[.\d]* s, while m1 and m2 were down/,
   );
-  expect(headlineOf(open)).toMatch(/no quorum for at least [\d.]+ s: m1 and m3 refused connections/);
+  expect(headlineOf(open!)).toMatch(/no quorum for at least [\d.]+ s: m1 and m3 refused connections/);
 });
 
 describe('the assumed settings', () => {
   it('use the heartbeat interval that the log shows', async () => {
     const { remedy } = await diagnosisOf({ log: paste('etcd-heartbeat-500.log') });
-    expect(remedy.current.setting.inShort).toMatch(/^election-timeout 5000 ms, heartbeat-interval 500 ms/);
+    expect(remedy.current!.setting.inShort).toMatch(/^election-timeout 5000 ms, heartbeat-interval 500 ms/);
   });
 
   it('have a timeout as long as the members actually waited', async () => {
     const { remedy } = await diagnosisOf(asFiles(incident('etcd-no-banner-5000').logs));
-    expect(remedy.current.survivesPauseMs).toBeGreaterThanOrEqual(4000);
+    expect(remedy.current!.survivesPauseMs).toBeGreaterThanOrEqual(4000);
   });
 
   it('discard a logged timeout once the heartbeat interval has changed', async () => {
@@ -78,7 +78,7 @@ describe('the assumed settings', () => {
 describe('reading packaged logs:', () => {
   const files = asFiles(incident('etcd-17').logs);
   const EXPECTED = ['2:m1 startup', '3:m3 leader-stall'];
-  function tarOf(entries) {
+  function tarOf(entries: Logs) {
     const archive = pack();
     for (const [name, content] of Object.entries(entries)) archive.entry({ name: `logs/${name}` }, content);
     archive.finalize();
@@ -94,7 +94,7 @@ describe('reading packaged logs:', () => {
     ['a tar', async () => ({ 'b.tar': await tarOf(files) })],
     [
       'a tar.gz of compressed logs',
-      async () => ({ 'b.tgz': gzipSync(await tarOf({ ...files, 'm1.log': gzipSync(files['m1.log']) })) }),
+      async () => ({ 'b.tgz': gzipSync(await tarOf({ ...files, 'm1.log': gzipSync(files['m1.log']!) })) }),
     ],
     [
       'a tar with a report of its own first',

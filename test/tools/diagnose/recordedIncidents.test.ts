@@ -4,17 +4,17 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { raftLab } from '../../main/cli/raftLab';
-import { asFiles, HARD_INCIDENTS, INCIDENTS, linesOf } from './incidents';
+import { asFiles, HARD_INCIDENTS, INCIDENTS, linesOf, type Incident, type Logs } from './incidents';
 
 /** The output of `docker compose logs`, saved on Windows. */
-function asComposeLog(logs) {
+function asComposeLog(logs: Incident['logs']) {
   const lines = Object.entries(logs).flatMap(([member, text]) =>
     linesOf(text).map((line) => `${member}  | ${line}\r\n`),
   );
   return { 'all.txt': lines.join('') };
 }
 
-async function diagnose(files) {
+async function diagnose(files: Logs) {
   const folder = await mkdtemp(join(tmpdir(), 'raft-lab-incident-'));
   onTestFinished(() => rm(folder, { recursive: true }));
   for (const [name, text] of Object.entries(files)) await writeFile(join(folder, name), text);
@@ -42,7 +42,7 @@ describe.each([
     const { elections, clusterSize } = await diagnose(filesOf(logs));
     expect(leadersOf(elections)).toEqual(truth.leaders);
     expect([null, Object.keys(logs).length]).toContain(clusterSize);
-    for (const [place, { term, cause, mayBeUnknown, leaderlessMs }] of truth.elections.entries()) {
+    for (const [place, { term, cause, mayBeUnknown, leaderlessMs }] of truth.elections!.entries()) {
       const found = elections[place];
       const causes = mayBeUnknown && found.cause === 'unknown' ? found.candidates : [found.cause];
       expect(causes, `term ${term}`).toContain(cause);

@@ -6,14 +6,21 @@ import { parseScenario } from '../../../src/tools/scenarios/scenarioFile';
 import { ScenarioRun } from '../../../src/tools/scenarios/scenarioRun';
 import type { NodeView } from '../../../src/tools/scenarios/steppedCluster';
 import { VirtualNodes } from '../../../src/tools/scenarios/virtualNodes';
+import type { Scenario } from '../../../src/shared/scenario/scenario';
 
 const FOLDER = join(import.meta.dirname, '../../../scenarios');
 const { scenarios } = await listScenarios({ shipped: FOLDER, own: FOLDER });
 const lessons = scenarios.filter(({ lesson }) => lesson !== null);
 
+type PlayedStep = Scenario['steps'][number] & {
+  name: string;
+  before: readonly NodeView[];
+  after: readonly NodeView[];
+};
+
 /** Every step of every lesson, with the nodes before and after it. */
 async function playLessons() {
-  const played = [];
+  const played: PlayedStep[] = [];
   for (const { id } of lessons) {
     const scenario = parseScenario(readFileSync(join(FOLDER, `${id}.yaml`), 'utf8'), id);
     const nodes = new VirtualNodes(scenario);
