@@ -52,7 +52,7 @@ export class Workload {
   /** The current leader and when the clients first learned of it, or null if there is no leader. */
   #served: { readonly leader: NodeId; readonly sinceMs: number } | null = null;
   #people = 0;
-  #asked = NO_LOAD;
+  #asked: Load = NO_LOAD;
   #loadSinceMs = 0;
   /** When the next command of an open-loop load is due, or Infinity if none is scheduled. */
   #dueMs = Infinity;
