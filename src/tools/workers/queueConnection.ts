@@ -10,7 +10,7 @@ const LAST_ANSWER_MS = 2000;
 export class QueueConnection extends Redis {
   readonly #duplicates: Pick<Redis, 'disconnect'>[] = [];
 
-  constructor(options: RedisOptions) {
+  constructor(options: Omit<RedisOptions, 'replyMapping'>) {
     super({ ...options, disconnectTimeout: 0 });
     // Without a listener, ioredis prints a stack trace for every failed attempt to reconnect.
     this.on('error', () => undefined);
