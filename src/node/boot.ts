@@ -6,9 +6,9 @@ import { codeCacheFolderIn } from '../shared/cluster/control/codeCacheFolder';
 import { HOST_ARGUMENT } from '../shared/cluster/control/hosted';
 
 /**
- * Entry point of a forked node. Loads the node's program with V8's code cache, so that nothing is compiled at startup
- * or during an election: 80 ms of CPU time from fork to ready, instead of 95. The first node that finds no cache for
- * its V8 version creates one. If the cache cannot be written, V8 compiles as usual.
+ * This file is the entry point of a forked node. It loads the node's program with V8's code cache, to avoid compiling
+ * at startup or in an election: 80 ms of CPU time from fork to ready, instead of 95. The first node that finds no cache
+ * for its V8 version creates one. If the cache cannot be written, V8 compiles as usual.
  */
 
 const PROGRAM = join(__dirname, 'raftNode.cjs');

@@ -3,8 +3,8 @@ import type { ClientRequest } from '../shared/cluster/control/toNode';
 import { asBuffer, ByteReader, ByteWriter } from './bytes';
 
 /**
- * Binary format of client requests to a node and of the node's answers. A whole batch is packed into one buffer, which
- * costs a tenth as much as one object per message.
+ * This file defines the binary format of client requests to a node and of the node's answers. A whole batch is packed
+ * into one buffer, which costs a tenth as much as one object per message.
  *
  *     request: id i48 · length u32 · command
  *     answer:  id i48 · code u8 · 0: index u48 · term u48 · length u32 · result; others: leader u8 (0: unknown)

@@ -108,8 +108,8 @@ export function thrifty(slackMs: number): Approach {
 
 /**
  * A clock that meets deadlines to a few microseconds. It sleeps until 2 ms plus one system tick before a deadline,
- * polls with short sleeps, and busy-waits for the last millisecond. An election timer that each heartbeat resets causes
- * no polls or timeouts.
+ * polls with short sleeps, and busy-waits for the last millisecond. Postponing a deadline, as each heartbeat does,
+ * starts no new poll or timeout.
  *
  * Datagrams that arrive before a deadline are handled before its action runs. A process that was stopped therefore
  * reads the heartbeats in its socket before it decides that its leader has failed.

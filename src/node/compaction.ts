@@ -40,7 +40,7 @@ export class Compaction {
     if (this.bytes >= (this.parts.logBytes ?? LOG_BYTES) && !this.isSaving) this.save(index);
   }
 
-  /** Compacts now, unless the last snapshot is larger than the entries that were applied since. */
+  /** Compacts now, unless the last snapshot is still being saved or is larger than the entries applied since. */
   shorten(appliedIndex: LogIndex): void {
     if (this.bytes > this.snapshotBytes && !this.isSaving) this.save(appliedIndex);
   }

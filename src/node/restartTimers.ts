@@ -9,8 +9,8 @@ interface FrozenNode {
 }
 
 /**
- * Restarts the timers that expired while a node was frozen, so that the freeze does not cause an election. Must be
- * called before the clock is released.
+ * Restarts a frozen node's timers, so that the freeze does not cause an election. Must be called before the clock is
+ * released.
  */
 export function restartTimers(
   { core, driver }: FrozenNode,

@@ -173,7 +173,7 @@ export class TelemetryBatcher implements Observer {
     this.cancelPrompt = setFineTimeout(this.flush, PROMPT_MS);
   }
 
-  /** Sends a report now, if there is anything new or the lab has requested one. */
+  /** Sends a report now. A node with its own process skips a report that has nothing new, unless requested. */
   readonly flush = (isRequested = false): void => {
     this.cancel();
     const status = this.parts.status();

@@ -59,7 +59,7 @@ function isCollector(value: unknown): value is CollectYoung {
   return typeof value === 'function';
 }
 
-/** Minimum interval between forced collections, short enough that the young generation never fills up, ms. */
+/** Minimum interval between forced collections, ms. Without client load, the young generation takes longer to fill. */
 const COLLECT_EVERY_MS = 150;
 /** No collection is forced when a deadline is nearer than this, ms. */
 const CALM_MS = 10;

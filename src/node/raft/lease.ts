@@ -3,7 +3,7 @@ import type { AppendEntries, InstallSnapshot } from './types';
 
 /**
  * Leader leases (thesis §6.4.1). After a message from its leader, a follower promises not to help elect another for
- * `leaseMs`. Once a majority has answered a heartbeat, the leader can serve reads locally for that long.
+ * `leaseMs`. Once a majority has answered a heartbeat, the leader can serve reads locally for most of that time.
  *
  * Servers are reconfigured at different times, so a follower uses the lease length in the leader's message, and
  * persists it before replying.

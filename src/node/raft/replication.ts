@@ -7,7 +7,7 @@ import { beginSnapshot, resendLostParts } from './snapshot';
 import type { RaftState } from './state';
 import type { AppendEntriesReply, Entry } from './types';
 
-/** Maximum number of unacknowledged entries per follower. Limits the backlog of a slow or paused follower. */
+/** Number of unacknowledged entries at which sending to a follower pauses. Limits a slow follower's backlog. */
 const MAX_ENTRIES_IN_FLIGHT = 1024;
 
 /** Appends an entry to the leader's own log (§5.3). The leader's copy counts towards a majority once it is durable. */

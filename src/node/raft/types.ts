@@ -86,7 +86,7 @@ export interface AppendEntries {
   readonly prevLogTerm: Term;
   readonly entries: readonly Entry[];
   readonly leaderCommit: LogIndex;
-  /** Sequence number of this message among all that the leader sends, from 1. The reply echoes it. */
+  /** Sequence number among the leader's AppendEntries and InstallSnapshot messages, from 1. The reply echoes it. */
   readonly round: number;
   /** How long a follower that replies promises not to help elect another leader, ms. Omitted if leases are off. */
   readonly leaseMs?: number;

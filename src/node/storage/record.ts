@@ -6,7 +6,7 @@ import { CONFIGURATION_BYTES } from '../raft/configuration';
 import type { Entry, LogPosition, Persist } from '../raft/types';
 
 /**
- * The write-ahead log's layout: a file header, then one record per `Persist`, big-endian.
+ * This file defines the write-ahead log's layout: a file header, then one record per `Persist`, big-endian.
  *
  *     file header:    magic "RaftLab\0" · version u32 · header CRC-32 u32
  *     record header:  length u32 · sequence u48 · payload CRC-32 u32 · header CRC-32 u32
@@ -16,8 +16,8 @@ import type { Entry, LogPosition, Persist } from '../raft/types';
  *                     end u8 (255)
  *
  * Two properties let `recover` distinguish a torn write from corruption. The header has its own CRC, so the length is
- * verified before the payload is read. No record ends in a zero, so trailing zeros mean an incomplete write. The
- * sequence numbers records from 1, to detect missing, duplicated or reordered ones.
+ * verified before the payload is read. No record ends in a zero, so trailing zeros mean an incomplete write. Records
+ * are numbered from 1 in `sequence`, to detect missing, duplicated or reordered ones.
  *
  * An entry without a command has a length of 2^32−1 and no bytes, or of 2^32−2 and a configuration.
  *

@@ -93,7 +93,7 @@ function readRecord(
   throw corrupt(path, offset, "a record's content does not match its checksum");
 }
 
-/** True if the file has only zeros from the last sector boundary in `bytes`, or from its start if there is none. */
+/** True if the file has only zeros from the last sector boundary in `bytes`, or else from the start of `bytes`. */
 function endsInZeros(bytes: Buffer, offset: number, file: FileWindow): boolean {
   const end = offset + bytes.length;
   const border = Math.floor((end - 1) / SECTOR_BYTES) * SECTOR_BYTES;

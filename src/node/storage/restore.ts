@@ -19,7 +19,7 @@ export function restartLog(state: LoggedState, { index, term }: Snapshot): Logge
   return { ...state, ...newTerm, base: { index, term }, entries: [] };
 }
 
-/** @param snapshot a snapshot that the log continues (see `reachesSnapshot`), or null if the log is not compacted */
+/** @param snapshot a snapshot that the log continues (see `reachesSnapshot`), or null if the node has none */
 export function restore({ base, ...state }: LoggedState, snapshot: Snapshot | null): RestoredState {
   return { ...state, ...(snapshot !== null && { compacted: { base, snapshot } }) };
 }

@@ -10,7 +10,7 @@ import { snapshotPath } from './paths';
 import { replaceFile } from './replaceFile';
 
 /**
- * Layout of the snapshot file, which is stored next to the write-ahead log, big-endian:
+ * This file reads and writes a node's snapshot, which is stored next to the write-ahead log. Layout, big-endian:
  *
  *     magic "RaftSnap" · version u32 · index u48 · term u48 · length u48 · body CRC-32 u32 · header CRC-32 u32
  *     [configuration 8 bytes] · data

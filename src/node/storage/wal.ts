@@ -80,7 +80,7 @@ function blocking(call: () => number, done: (error: Error | null, result: number
 export interface WalOptions {
   readonly path: string;
   readonly durability: Exclude<Durability, 'memory'>;
-  /** Called with the highest durable sequence number whenever it increases. */
+  /** Called after each completed write, with the highest durable sequence number. */
   readonly onDurable: (sequence: number) => void;
   /** Called at most once, when a write fails. No later write becomes durable, so the node must exit. */
   readonly onError: (error: LabError) => void;

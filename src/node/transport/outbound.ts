@@ -16,10 +16,10 @@ export interface OutboundParts {
   readonly ports: ReadonlyMap<NodeId, number>;
   readonly socket: UdpSocket;
   readonly nowMs: () => number;
-  /** Called for each RequestVote with the time from the start of its link delay until it is passed to the socket. */
+  /** Called for each RequestVote sent, with the time from the start of its link delay until the socket gets it. */
   readonly onRequest: (tookMs: number) => void;
   readonly onTrace: (trace: MessageTrace) => void;
-  /** Called when a simulated link drops a RequestVote or a granted vote. */
+  /** Called when a simulated link drops a RequestVote or a granted vote, but not for pre-votes. */
   readonly onVoteLost: (fact: FactOf<'voteLost'>, atMs: number) => void;
 }
 

@@ -7,8 +7,8 @@ import { ENTRY_OVERHEAD_BYTES, entryBytes } from '../raft/log';
 import type { AppendEntries, Entry, InstallSnapshot, Message, MessageType } from '../raft/types';
 
 /**
- * The layout of a datagram: a header, the message's fields (big-endian, in the order of `raft/types.ts`), and the
- * authentication tag that `codec.ts` computes.
+ * This file defines the layout of a datagram: a header, the message's fields (big-endian, in the order of `writeBody`),
+ * and the authentication tag that `codec.ts` computes.
  *
  *     magic u16 · version u8 · type u8 · cluster u32 · from u8 · to u8 · due u48 · term u48 · fields… · tag 16 bytes
  *
@@ -49,8 +49,8 @@ export const MAX_COMMAND_BYTES = PORTABLE_DATAGRAM_BYTES - EMPTY_APPEND_BYTES - 
 export const MAX_SNAPSHOT_BYTES = 2 ** 30;
 
 /**
- * A message with a timestamp for measuring round trips. An AppendEntries carries its sender's clock in µs and the reply
- * echoes it, like TCP timestamps (RFC 7323). `stampUs` is 0 if unset, as for all other message types.
+ * A message with a timestamp for measuring round trips. A heartbeat carries its sender's clock in µs and the reply
+ * echoes it, like TCP timestamps (RFC 7323). `stampUs` is 0 if unset, as for all other messages.
  */
 export interface Envelope {
   readonly message: Message;
