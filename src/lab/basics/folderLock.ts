@@ -31,7 +31,7 @@ export function isHeld({ owner }: FolderLock): boolean {
   return owner !== 'ended';
 }
 
-/** Lists all locks in a folder, including stale ones. @throws the file system's error */
+/** Lists a folder's locks of one kind, including stale ones. @throws the file system's error */
 export async function locksIn(folder: string, purpose: Purpose = 'lock'): Promise<FolderLock[]> {
   const locks: FolderLock[] = [];
   for (const name of await readdir(folder)) {

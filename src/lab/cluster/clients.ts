@@ -23,7 +23,7 @@ export interface Job {
   readonly content: Unnumbered<Command>;
   /** When the command was issued. Its latency counts from here, including any wait for a free client or a leader. */
   readonly issuedMs: number;
-  /** True for a read issued only for the consistency checks, which client metrics exclude. */
+  /** True for a read issued only for the consistency checks, which a trial's client metrics exclude. */
   readonly forChecks?: boolean;
   readonly follower?: JobFollower;
 }
@@ -47,7 +47,7 @@ interface BusyClient {
   /** The node to which the command was last sent, or null while the command waits to be resent. */
   node: NodeId | null;
   sentMs: number;
-  /** True if a node received the command and never refused it, so it may have been appended. */
+  /** True once a node has failed to complete the command without refusing it, so it may have been appended. */
   mayBeInLog: boolean;
 }
 

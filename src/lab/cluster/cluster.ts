@@ -337,7 +337,7 @@ export class Cluster {
     return recovered;
   }
 
-  /** True if the node can exchange messages with a majority of the voters, counting itself. */
+  /** True if the node is a voter and can exchange messages with a majority of the voters, counting itself. */
   reachesMajority(node: NodeId): boolean {
     const { faults } = this.network;
     const canCommunicate = (a: NodeId, b: NodeId): boolean =>
@@ -422,8 +422,8 @@ export class Cluster {
   }
 
   /**
-   * Starts a node that is not a member yet. It participates once the leader has added it. @throws LabError
-   * `node-failed`
+   * Starts a node that is not a member yet. It participates once the leader has added it.
+   * @throws LabError `node-failed`
    */
   async startNewcomer(node: NodeHandle): Promise<void> {
     await node.listen(() => this.#nodeConfigs.config(node));

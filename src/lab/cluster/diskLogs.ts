@@ -2,7 +2,7 @@ import type { LogIndex, NodeId, Term } from '../../shared/basics/ids';
 import { monotonicMs } from '../../shared/basics/time';
 import type { LogReport, LogWrite } from '../../shared/cluster/logReport';
 
-/** Minimum number of write times kept per node: a few minutes' worth on a busy cluster. */
+/** Number of a node's most recent writes whose times are kept. Older ones are dropped in batches. */
 const KEPT_WRITES = 20_000;
 
 /** A run of consecutive log entries that share a property, from `fromIndex` up to the start of the next run. */

@@ -40,7 +40,7 @@ export class Idleness {
     this.#unwatched = null;
   }
 
-  /** Prevents idling, so that timers stay exact and reports prompt. @returns a function that allows idling again */
+  /** Keeps the cluster from idling, which would delay timers and reports. Returns a function that undoes this. */
   prevent(): () => void {
     const claim = {};
     this.#claims.add(claim);

@@ -4,7 +4,7 @@ import type { ClientEvent, ClientOperation } from '../../shared/safety/clientEve
 import { decodeResult } from '../../node/kv/result';
 import type { Job, JobEnd } from './clients';
 
-/** One load command in this many is a checked operation: a read or write recorded for the consistency checks. */
+/** At most one load command in this many is a checked operation: one recorded for the consistency checks. */
 const ONE_IN = 10;
 /** Minimum interval between the load's operations that are recorded for the consistency checks, ms. */
 const EVERY_MS = 20;

@@ -179,7 +179,7 @@ export function withLinks(faults: LinkFaults, links: Conditions['links']): LinkF
   }, faults);
 }
 
-/** Returns the rules for a node's outgoing links. @param all the conditions of links without their own */
+/** Returns the rules for a node's outgoing links. @param all cluster-wide conditions, which a link's own override */
 export function rulesOf(
   faults: LinkFaults,
   node: NodeId,

@@ -54,10 +54,7 @@ export class LogReader {
     return composer.compose(range);
   }
 
-  /**
-   * Returns the nodes that have the entry at `index` on disk, according to their last reports (about 30 ms old at
-   * most).
-   */
+  /** Returns the nodes that have the entry at `index` in their log on disk, according to their last reports. */
   holders(index: LogIndex): EntryHolders {
     const { nodes, disks } = this.#port;
     return {

@@ -8,7 +8,7 @@ export interface DelaySamples {
   readonly atMs: number;
   readonly roundTripMs: readonly number[];
   readonly persistMs: readonly number[];
-  /** Times from the Raft core emitting a RequestVote until it was passed to the socket. */
+  /** Times to pass a RequestVote to the socket, from its creation or the end of the write that it waited for. */
   readonly requestMs: readonly number[];
   /** Times from the end of a link's simulated delay until a RequestVote or its reply was handled. */
   readonly voteDelayMs: readonly number[];

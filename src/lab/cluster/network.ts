@@ -77,7 +77,7 @@ export class Network {
 
   /**
    * Sends every node its current link rules, after a change of settings or to undo `impose`.
-   * @param applyAtMs when the rules take effect; at least `LEAD_MS` in the future
+   * @param applyAtMs when the rules take effect; by default `LEAD_MS` from now
    * @returns `applyAtMs`, monotonic ms
    */
   refresh(applyAtMs = monotonicMs() + LEAD_MS): number {

@@ -10,7 +10,7 @@ interface Request {
   readonly givesWay: boolean;
 }
 
-/** Combines independent tracing requests from windows and measurements. Nodes trace at the highest requested rate. */
+/** Combines tracing requests from windows and measurements. The highest rate of the highest priority applies. */
 export class TraceRequests {
   readonly #onChange: (every: number) => void;
   readonly #requests = new Set<Request>();

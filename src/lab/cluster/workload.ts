@@ -90,8 +90,8 @@ export class Workload {
     this.#loadSinceMs = monotonicMs();
     this.#dueMs = this.#loadSinceMs;
     this.#planNext();
-    // Randomise the phase: a trial ends with a command, so clusters in step would all restart their nodes
-    // simultaneously.
+    // Randomise when the first command is due. A trial ends with a command, so clusters whose commands coincide would
+    // all restart their nodes simultaneously.
     if (this.isHosted && this.#dueMs < Infinity)
       this.#dueMs -= this.#random() * (this.#dueMs - this.#loadSinceMs);
     this.#toldHeldBack = false;
@@ -148,7 +148,7 @@ export class Workload {
 
   thaw(): void {
     this.#isFrozen = false;
-    // Reset the load's start time, so that commands queued during the freeze are not reported as overload.
+    // Reset the load's start time, so that commands that waited through the freeze are not reported as overload.
     this.#loadSinceMs = monotonicMs();
     this.#attend();
   }

@@ -12,8 +12,8 @@ import {
 } from '../cluster/linkFaults';
 
 /**
- * Cuts all links of a node. The change takes effect on all nodes simultaneously: at `atMs`, which must be at least
- * `LEAD_MS` in the future, or by default as soon as possible.
+ * Cuts all links of a node. The change takes effect on all nodes simultaneously: at `atMs`, which must leave time for
+ * the message to reach them, or by default after `LEAD_MS`.
  */
 
 export async function isolate(cluster: Cluster, node: NodeId, atMs?: number): Promise<void> {

@@ -32,7 +32,7 @@ export async function addNode(cluster: Cluster, id: NodeId): Promise<void> {
   });
 }
 
-/** Removes a node, even a crashed one, from the cluster and stops its process. A leader transfers leadership first. */
+/** Removes a node, even a crashed one, and stops its process. A leader is given time to hand over before it stops. */
 export async function removeNode(cluster: Cluster, id: NodeId): Promise<void> {
   const node = cluster.members.require(id);
   report(cluster, id, `${titleOf(cluster, id)} is being removed from the cluster`, 'remove');

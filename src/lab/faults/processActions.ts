@@ -9,8 +9,8 @@ import { asClause, inSeries } from '../../shared/basics/format';
 import type { Dropped, DropPlan } from '../../shared/cluster/control/hosted';
 
 /**
- * Process faults. Each fault takes effect before its function returns, and the promise resolves when the fault is
- * complete. rules.ts decides when a fault is possible.
+ * This file injects process faults. A kill or pause is issued before its function returns; promises resolve when the
+ * fault is complete. rules.ts decides when a fault is possible.
  */
 
 /** Crashes a node with SIGKILL, or by dropping its instance if it shares a host process. Resolves when it has ended. */

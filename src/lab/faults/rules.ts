@@ -10,7 +10,7 @@ import { hasOwnCut, isCut, isSeparated, linksOf, type LinkFaults } from '../clus
 import { noSuchNode } from '../cluster/members';
 import { NOBODY_LEADS } from '../cluster/sendCommand';
 
-/** Decides whether a fault is possible. Real nodes, simulated trials and scenarios all follow these rules. */
+/** This file decides whether a fault is possible, for real nodes, simulated trials and scenarios alike. */
 
 export interface RuledCluster {
   /** Ids of the cluster's servers in ascending order, excluding removed servers. */

@@ -26,7 +26,7 @@ export interface Alignment {
   readonly quietFromMs: number;
   /** Time at which all followers' election timers fire. */
   readonly deadlineMs: number;
-  /** Minimum network delay of a vote request, ms. */
+  /** Network delay of a vote request, ms. Links with a longer median delay keep their own. */
   readonly delayMs: number;
   readonly releaseMs: number;
 }
@@ -58,7 +58,7 @@ function heldDelayMs({ electionTimeoutMinMs }: Timeouts): number {
   return Math.min(most, Math.max(least, HELD_SHARE * electionTimeoutMinMs));
 }
 
-/** Returns a node's link rules for a forced split vote: leader links cut, others delayed by at least `delayMs`. */
+/** Returns a node's link rules for a forced split vote: leader links cut, faster links slowed to `delayMs`. */
 export function heldRules(
   node: NodeId,
   rules: readonly LinkRule[],

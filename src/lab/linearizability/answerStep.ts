@@ -3,7 +3,7 @@ import type { Lookahead } from './lookahead';
 import { Moves } from './moves';
 import { best, StateSet, type Slot, type State } from './state';
 
-/** Number of states expanded per response, as a multiple of the search width. */
+/** Approximate limit on the states expanded per response, as a multiple of the search width. */
 const EXPANSIONS = 4;
 
 export interface Step {

@@ -7,8 +7,7 @@ import { Timeline } from './timeline';
  * A window of a key's history, checked leniently so that if it is not linearizable, neither is the whole history.
  *
  * At position `from`, unless that is 0, the key may have any value and operations in flight may already have taken
- * effect.
- * Responses at or after `to` are treated as unknown.
+ * effect. Responses at or after `to` are treated as unknown.
  */
 export interface Excerpt<O extends Operation = Operation> {
   readonly operations: readonly O[];

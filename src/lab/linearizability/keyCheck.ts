@@ -19,9 +19,8 @@ export interface KeyListener<O extends Operation> {
  * Checks one key's history for linearizability, incrementally.
  *
  * A narrow search finds an order for almost every correct history. Where it fails, either a wider search finds an
- * order, or
- * an exact search of the surrounding excerpt proves that there is none. If the budget allows neither, the operations
- * there are undecided. After a failure, the check resumes assuming that the key may have any value.
+ * order, or an exact search of the surrounding excerpt proves that there is none. If the budget allows neither, the
+ * operations there are undecided. After a failure, the check resumes assuming that the key may have any value.
  */
 export class KeyCheck<O extends Operation> {
   readonly timeline: Timeline<O>;

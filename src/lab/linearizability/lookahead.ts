@@ -8,8 +8,7 @@ const MAX_AHEAD = 2000;
 
 /**
  * The operations called after a position, up to the horizon: the first response after which no operation can observe
- * the
- * writes now in flight.
+ * the writes now in flight.
  */
 export interface Ahead {
   readonly operations: readonly Operation[];

@@ -7,14 +7,13 @@ import { usedOf, withOneMore, type WriteKind } from './unknownWrites';
  * Generates the search's successor states: the operations that can take effect just before the response of `target`.
  *
  * As in Lowe's just-in-time linearization, no operation takes effect sooner than it must. A move is pruned only if
- * another
- * allows all the same continuations, so the search stays exact.
+ * another allows all the same continuations, so the search stays exact.
  */
 export class Moves {
   readonly #slots: readonly Slot[];
   readonly #target: Slot;
   readonly #lookahead: Lookahead;
-  /** Bit mask of the writes that can take effect unobserved just before a `put`. */
+  /** Bit mask of the writes that can take effect unobserved just before a `put` or `delete`. */
   readonly #hideable: bigint = 0n;
   readonly #appends: bigint = 0n;
   /** The operations in flight that must wait for another to take effect first (`Slot.after`). */

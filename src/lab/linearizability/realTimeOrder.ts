@@ -14,8 +14,7 @@ interface FileTimes {
  *
  * Events of one file keep their line order; if the file's times run backwards, only each client's events do. All other
  * events are ordered by `atMs`, and are concurrent if it is equal. A call without a time is placed as early as
- * possible,
- * and an answer without a time as late as possible.
+ * possible, and an answer without a time as late as possible.
  */
 export class RealTimeOrder {
   readonly #table: EventTable;

@@ -145,7 +145,7 @@ export class Search {
     spendCommon(checkpoints[0]?.states.map(({ usage }) => usage) ?? []);
   }
 
-  /** Fast path for an operation that overlaps no other. Applies it and returns true if it fits every state. */
+  /** Fast path for a lone `put`, `delete` or `get`. Applies it and returns true if it fits every state. */
   #passesAlone(operation: Operation): boolean {
     if (!overwrites(operation))
       return operation.type === 'get' && this.#states.every(({ value }) => value === operation.seen);

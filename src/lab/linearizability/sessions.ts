@@ -10,7 +10,7 @@ export interface Session<Call> {
   waitsFor: { readonly operation: ClientOperation; readonly call: Call } | null;
 }
 
-/** Pairs answers with calls. */
+/** Tracks each client's pending key-value operation, to pair a response with its call. */
 export class Sessions<Call> {
   readonly #byClient = new Map<string, Session<Call>>();
 

@@ -4,8 +4,7 @@ import { isSource, observes, type Operation } from './operation';
 
 /**
  * Minimises a non-linearizable excerpt while the budget lasts: makes it end as early and start as late as possible,
- * then
- * removes the operations that the violation does not need.
+ * then removes the operations that the violation does not need.
  */
 export function smallestProof<O extends Operation>(proof: Excerpt<O>, budget: Budget): Excerpt<O> {
   const isViolated = (excerpt: Excerpt<O>): boolean =>

@@ -23,8 +23,8 @@ export interface State {
   readonly must: bigint;
   /**
    * Bit mask of the writes in flight that can still take effect. A write that is not also in `must` may instead count
-   * as
-   * having happened, unobserved, just before a `put`. This lets k concurrent writes use k states instead of 2^k.
+   * as having happened, unobserved, just before an overwrite. This lets k concurrent writes use k states instead of
+   * 2^k.
    */
   readonly may: bigint;
   readonly usage: Usage;
@@ -63,7 +63,7 @@ export class StateSet {
     return all;
   }
 
-  /** Whether state `a` allows every continuation that `b` does. Both must have the same value. */
+  /** Whether state `a` allows every continuation of `b`, approximately if greedy. Both must have the same value. */
   #dominates(a: State, b: State): boolean {
     if (a.cost > b.cost || (a.must & b.must) !== a.must || (a.may & b.may) !== b.may) return false;
     if (!this.#isGreedy) return usesNoMore(a.usage, b.usage);

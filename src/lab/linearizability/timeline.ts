@@ -1,7 +1,7 @@
 import type { Operation } from './operation';
 
 export interface TimelineLimits {
-  /** Number of already searched steps that are retained for building proofs and evidence. */
+  /** Number of already searched steps (calls and answers) that are retained for building proofs and evidence. */
   readonly keptSteps: number;
   /** Maximum number of steps buffered while waiting for a pending operation, or for a read that orders appends. */
   readonly maxWaiting: number;

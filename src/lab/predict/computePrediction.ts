@@ -43,9 +43,8 @@ const MOST_CAPPED = 500;
 
 /**
  * Predicts the outcome of leader crashes with these settings: formulas, simulated elections and spurious elections.
- * Simulates as many elections as `budgetMs` allows. If that is too few it overruns the budget, and eventually returns
- * no
- * simulated result. The budget affects only the number of elections, and results of different seeds can be pooled.
+ * Simulates as many elections as `budgetMs` allows. If that is too few, it overruns the budget and eventually returns
+ * no simulated result. The budget affects only the number of elections. Results of different seeds can be pooled.
  *
  * @param running the cluster whose machine delays are used, or null for an ideal machine
  */

@@ -64,10 +64,9 @@ export type MachineModel = Pick<Environment, 'ownLatency' | 'reaction' | 'persis
  * Converts a machine's measured delays into simulation parameters.
  *
  * Only the time until a request or vote is sent counts as latency that splits votes: a node that is slow to read
- * messages
- * is equally slow to notice its own deadline, and reads first. If too few votes were timed, half a heartbeat's round
- * trip
- * minus the configured latency is used instead. Like a request's delay, it adds latency only beyond the link's delay.
+ * messages is equally slow to notice its own deadline, and reads first. If too few votes were timed, half a heartbeat's
+ * round trip minus the configured latency is used instead. Like a request's delay, it adds latency only beyond the
+ * link's delay.
  *
  * @param settings the settings to predict
  * @param running the measured cluster, or null for an ideal machine
@@ -173,8 +172,8 @@ function beyond(ms: number, spreadMs: readonly number[]): Distribution {
 }
 
 /**
- * Returns the duration of a durable write on the machine's disk. The whole distribution is used, because the slowest
- * writes dominate when the timeout range is narrow. Older runs record only a median.
+ * Returns the duration of a durable write: the environment's if set, otherwise as measured. The whole distribution is
+ * used, because the slowest writes dominate when the timeout range is narrow. Older runs record only a median.
  */
 function persistOf({ durability }: ClusterSettings, running: RunningCluster | null): Distribution {
   const added = running?.environment?.persist ?? NO_DELAY;

@@ -13,9 +13,7 @@ import { rangeModel, recommendRange } from './recommendRange';
 
 /** Split vote rate at which a tuning curve starts. The curve starts at the current range if that is narrower. */
 const MOST_SPLITS = 0.5;
-/**
- * A tuning curve extends to this multiple of the recommended width, or of a system's timeout, to show the cost of more.
- */
+/** A tuning curve extends to at least this multiple of the recommended width, or of another system's timeout. */
 const BEYOND = 2;
 const MOST_SAMPLES = 24;
 

@@ -7,8 +7,7 @@ export const NEGLIGIBLE = 1e-30;
 const TOLERANCE = 0.01;
 /**
  * Fraction of a cell's worst-case error that is added to its error estimate per factor of e by which the function
- * falls.
- * It guards against steps, which can make two estimates agree by chance, especially in a steep cell.
+ * falls. This guards against steps, which can make two estimates agree by chance, especially in a steep cell.
  */
 const DISTRUST = 0.04;
 const MOST_CELLS = 200;

@@ -69,7 +69,7 @@ export class RangeModel {
     return this.#samples.size;
   }
 
-  /** Returns the range widths to try, ascending. Each gives a round maximum and is at most 25% above the previous. */
+  /** Returns the range widths to try, ascending in roughly geometric steps. Each gives a round maximum timeout. */
   widths({ minMs }: Pace): readonly number[] {
     const steps = roundBetween(Math.max(1, this.#contentionMs, minMs / 100) / 4, MAX_TIMEOUT_MS, [1, 2, 5]);
     return steps.flatMap((stepMs, i) => {
@@ -83,8 +83,7 @@ export class RangeModel {
 
   /**
    * Returns the results from which the preferred range is chosen: the widths with the lowest p99, and any wider ones
-   * that
-   * may be as good.
+   * that may be as good.
    */
   contenders(pace: Pace, size: number): readonly RangeResult[] {
     const earlier = STAGES.filter((stage) => stage < size || stage === ROUGH);

@@ -77,8 +77,7 @@ export class RangeSearch {
 
   /**
    * Returns the heartbeat intervals to try with this minimum timeout: the current one (scaled down for a lower
-   * minimum),
-   * then shorter ones that the goal allows.
+   * minimum), then shorter ones that the goal allows.
    */
   #paces(minMs: number): Pace[] {
     const { current, goal, model } = this;
@@ -105,8 +104,7 @@ export class RangeSearch {
 
   /**
    * Returns the choice for the first pace that keeps a leader stable, or null. Spurious elections depend on the width,
-   * and
-   * the width on the pace, so the two are iterated in turn. Rough samples come first, because most paces are discarded.
+   * and the width on the pace, so the two are iterated in turn. Rough samples come first, as most paces are discarded.
    */
   #firstStable(paces: readonly Pace[], size: number): Choice | null {
     let stage = ROUGH;

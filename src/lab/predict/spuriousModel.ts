@@ -15,7 +15,7 @@ const ERROR_PER_ARRIVAL = 0.005;
 interface PreVoteRound {
   /** Probability that enough pre-votes for a majority survive message loss. */
   readonly chance: number;
-  /** Duration of the pre-vote round, for each arrival time of the last heartbeat. */
+  /** Duration of the pre-vote round for each heartbeat delay in the one-way `Path.arrivals`, in the same order. */
   readonly lengthsMs: readonly number[];
 }
 const NO_ROUND: PreVoteRound = { chance: 1, lengthsMs: [] };
@@ -33,10 +33,8 @@ export interface SpuriousEnvironment extends Pick<
 /**
  * Calculates the rate of elections against a healthy leader, which may be a few per year: too rare to simulate. Delays
  * and losses are independent between messages, so the expected number of silences longer than a timeout is a product
- * over
- * the heartbeats that would have ended them. See docs/advisor.md for the derivation. The simulation agrees where the
- * rate
- * is high enough to count.
+ * over the heartbeats that would have ended them. See docs/advisor.md for the derivation. The simulation agrees where
+ * the rate is high enough to count.
  */
 export class SpuriousModel {
   readonly #environment: SpuriousEnvironment;
@@ -98,10 +96,8 @@ export class SpuriousModel {
 
   /**
    * Computes the success probability and durations of a pre-vote round. To avoid a third integral, each heartbeat
-   * arrival
-   * is paired with the round at half its normal score. For normal delays this adds about as much variance as an
-   * independent
-   * round.
+   * arrival is paired with the round at half its normal score. For normal delays this adds about as much variance as an
+   * independent round.
    */
   #timePreVotes(): PreVoteRound {
     const { loss, longerThan, arrivals } = this.#answers.datagram();
@@ -122,8 +118,8 @@ export class SpuriousModel {
 
   /**
    * Returns the probability that a candidate wins its pre-vote: that a majority, itself included, has not heard the
-   * leader
-   * for the whole lease. An upper estimate: it assumes the request comes at the worst point of the heartbeat interval.
+   * leader for the whole lease. An upper estimate: it assumes the request comes at the worst point of the heartbeat
+   * interval.
    */
   #winsPreVote(rules: ElectionRules): number {
     const { refuses, follower } = rules;
@@ -143,8 +139,7 @@ export class SpuriousModel {
 
   /**
    * Returns how often per day a leader steps down for lack of replies: one follower's last reply expires while just
-   * enough
-   * other followers are already silent.
+   * enough other followers are already silent.
    */
   #quorumLossesPerDay(rules: ElectionRules): number {
     const { heartbeatMs, stepsDown } = rules;
@@ -174,8 +169,7 @@ export class SpuriousModel {
 
   /**
    * Adds to `perDay` the elections caused by new leaders failing their first quorum check. No replies are in flight
-   * when a
-   * term starts, so a built-in leader often fails that check if a round trip takes nearly the minimum timeout.
+   * when a term starts, so a built-in leader often fails that check if a round trip takes nearly the minimum timeout.
    */
   #withFailedStarts({ heartbeatMs, stepsDown, retransmits }: ElectionRules, perDay: number): number {
     if (stepsDown === null || retransmits) return perDay;

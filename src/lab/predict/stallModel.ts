@@ -26,14 +26,12 @@ export function survivesPauseMs(rules: ElectionRules): number {
  * Returns the elections per day that each source of stalls causes.
  *
  * A stalled leader sends no heartbeats, so the silence lasts for the stall plus the time since the previous heartbeat.
- * The
- * first follower to time out campaigns, and the others, equally without heartbeats, vote for it. A stalled follower
- * finds
- * its own timeout expired, which also counts unless PreVote blocks it or it counts ticks, which stop during a stall.
+ * The first follower to time out campaigns, and the others, equally without heartbeats, vote for it. A stalled follower
+ * finds its own timeout expired, which also counts unless PreVote blocks it or it counts ticks, which stop during a
+ * stall.
  *
  * Followers that keep their timeouts redraw them only in a new term. Terms with long timeouts last longer, so each draw
- * is
- * weighted by the expected length of its term.
+ * is weighted by the expected length of its term.
  *
  * @param otherTermsPerDay rate of new terms from other causes; Infinity gives the rate just after a draw
  */
@@ -59,8 +57,7 @@ export function electionsPerDay(
 
 /**
  * Returns the elections per day that measured stalls cause among built-in nodes. Only the leader's stalls count: after
- * a
- * stall, a follower reads the heartbeats in its socket before it checks its timer.
+ * a stall, a follower reads the heartbeats in its socket before it checks its timer.
  *
  * The stalls may have been measured at another heartbeat interval. A heartbeat that was L late at interval I implies
  * moments with L, L − I, L − 2I, … of the stall remaining, each representing a time I. With interval H and timeout T, a

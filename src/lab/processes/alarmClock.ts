@@ -26,7 +26,7 @@ export const setPlainAlarm: SetAlarm = (atMs, action) => {
 };
 
 /**
- * Alarms that are accurate to a few microseconds. The process busy-waits for the last 2.5 ms before each alarm, so use
+ * Alarms that are accurate to a few microseconds. The process busy-waits for the last few ms before each alarm, so use
  * them only for rare events. All clusters share one clock, so that no alarm delays another.
  */
 export class AlarmClock {

@@ -123,7 +123,7 @@ export class FaultScheduler {
     if (!this.#stop.signal.aborted && fault.type === 'restart') this.#onChange(monotonicMs());
   }
 
-  /** Resolves a null `slowDisk` delay to the delay that the node had at the start of the trial. */
+  /** Resolves a null `slowDisk` delay to the node's delay in the experiment's conditions, if it has one. */
   #withOwnDisk(fault: ResolvedFault): ResolvedFault {
     if (fault.type !== 'slowDisk' || fault.delay !== null) return fault;
     const own = this.#conditions.slowDisks.find(({ node }) => node === fault.node);

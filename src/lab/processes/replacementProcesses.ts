@@ -10,8 +10,8 @@ const HEARD_MS = 3;
 const RECENT_FORKS = 8;
 
 /**
- * Pre-forks the process that will restart a crashed node. Forking is CPU-heavy, so it is timed for when no election
- * timer can fire: within the minimum election timeout after the last heartbeat before the crash.
+ * Pre-forks the process that will restart a crashed node. Forking is CPU-heavy, so it is timed to end before an
+ * election timer can fire: within the minimum election timeout of the last heartbeat before the crash.
  */
 export class ReplacementProcesses {
   readonly #cluster: Cluster;

@@ -24,7 +24,7 @@ export interface FillRunOptions extends Pick<PlacementOptions, 'onCluster'> {
   readonly signal: AbortSignal;
   readonly onProgress: (progress: MeasurementProgress) => void;
   readonly onEvent?: (event: RunEvent) => void;
-  /** Recorder for the trial traces of a sample of the clusters. If omitted, no traces are recorded. */
+  /** Recorder for trial traces; a fast run traces only some clusters. If omitted, no traces are recorded. */
   readonly traces?: TraceRecorder;
   readonly until?: EarlyEnd | undefined;
 }

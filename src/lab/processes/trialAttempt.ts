@@ -244,8 +244,8 @@ export class TrialAttempt {
   }
 
   /**
-   * Waits until `find` returns non-null or the trial's time cap is reached. At the cap, asks every running node to
-   * report, so that a stalled process is not mistaken for an outage.
+   * Waits until `find` returns non-null or the trial's time cap is reached. At the cap, asks the running built-in nodes
+   * to report, so that a stalled process is not mistaken for an outage.
    */
   async untilCap(find: () => object | null, capMs: number): Promise<void> {
     const { members, system } = this.cluster;

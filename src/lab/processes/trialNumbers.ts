@@ -12,10 +12,9 @@ export class TrialNumbers {
   }
 
   /**
-   * Runs the next trial, or resolves to false if no more are needed.
-   *
-   * Before returning false, waits for the trials in flight. Split votes take longer and so are over-represented among
-   * those trials, whose results can make the run less precise than it seemed.
+   * Runs the next trial, or resolves to false if no more are needed. Before ending early, waits for the trials in
+   * flight. Split votes take longer and so are over-represented among those trials, whose results can make the run less
+   * precise than it seemed.
    */
   async withNext(run: (trial: number) => Promise<void>): Promise<boolean> {
     while (!this.areWanted) {

@@ -31,7 +31,7 @@ const KINDS: Readonly<Record<ExperimentKind, (attempt: TrialAttempt) => Promise<
   workload: observation,
 };
 
-/** Number of retries of one trial after which the run fails. Retries caused by a system suspension do not count. */
+/** Number of discarded attempts at one trial after which the run fails, not counting system suspensions. */
 const MAX_SPOILED = 25;
 
 /** Applied entries after which a node compacts its log between trials, so that restarts do not slow down. */
@@ -80,11 +80,10 @@ export class TrialRunner {
   }
 
   /**
-   * Stabilises the cluster and runs one trial. The trial is retried, with a notice, if an election began before the
-   * disturbance, a node died, or Raft Lab was suspended.
-   *
-   * @throws the signal's reason if it aborts; the current trial is then discarded
-   * @throws LabError if the cluster does not stabilise or the trial is retried too often
+   * Stabilises the cluster and runs one trial. The trial is retried, with a notice, if it is invalidated, for example
+   * by an election before the disturbance, a node's death or a suspension of Raft Lab. @throws the signal's reason if
+   * it aborts; the current trial is then discarded @throws LabError if the cluster does not stabilise or the trial is
+   * retried too often
    */
   async run(trial: number, signal: AbortSignal): Promise<FinishedTrial> {
     const { cluster } = this.#options;

@@ -15,7 +15,7 @@ const AFTER_MS = 20;
 const MOST_MESSAGES = 20_000;
 
 /**
- * Repeats one trial of a simulated run exactly, and returns all its events.
+ * Repeats one trial of a simulated run exactly, and returns its events from just before the disturbance.
  *
  * @throws LabError `bad-argument` when the experiment has no such trial
  */

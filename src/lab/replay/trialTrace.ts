@@ -25,8 +25,7 @@ export interface TraceFolders {
  * from disk.
  *
  * @throws LabError `no-such-run` if the run or the stored trace does not exist; `bad-argument` if a simulated run has
- * no
- *   such trial; `unsupported` if the replay differs from the stored result
+ * no such trial; `unsupported` if the replay differs from the stored result
  */
 export async function traceTrial(folders: TraceFolders, request: TraceRequest): Promise<TrialTrace> {
   const { runsFolder, runId } = runOf(folders, request);

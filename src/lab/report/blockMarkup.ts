@@ -2,7 +2,7 @@ import type { Block, Fact, Table, Value } from '../../shared/blocks/blocks';
 import { figureSvg } from '../../shared/figures/figureSvg';
 import { html, trusted, type Content } from './markup';
 
-/** Renders report blocks as HTML. Figures and tables are numbered by the style sheet. */
+/** This file renders report blocks as HTML. Figures and tables are numbered by the style sheet. */
 
 /** Row headings longer than this many characters may wrap. */
 const LONG_HEADING = 26;
@@ -94,7 +94,7 @@ function valueMarkup({ text, tone, verdict, detail }: Value): Content {
   ];
 }
 
-/** Keeps a number on one line with its unit. */
+/** Keeps a number on one line with its unit, `ms` or `s`. */
 function prose(text: string): string {
   return text.replaceAll(/(?<=\d) (?=m?s\b)/g, '\u00a0');
 }

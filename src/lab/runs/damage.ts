@@ -12,7 +12,7 @@ import { isBeingWritten } from './resultLock';
 import { readSummary, type StoredSummary } from './summaryFile';
 
 export interface RunState {
-  /** Summary of the surviving trials, or summary.json if all trials are lost. Null before the first trial. */
+  /** Summary of the surviving trials, or summary.json if all trials are lost. Null if there is neither. */
   readonly summary: RunSummary | null;
   readonly damage: Damage | null;
 }
@@ -72,7 +72,7 @@ async function hasAllTrials(folder: string, { summary, trialsBytes }: StoredSumm
   return bytes === trialsBytes || summary.trials === (await rowsIn(path, bytes).catch(() => null));
 }
 
-/** In-memory cache of row counts by path, for older runs whose summary.json lacks the size of trials.csv. */
+/** Row counts by path, for runs whose summary.json lacks the size of trials.csv or records another size. */
 const counted = new Map<string, { readonly bytes: number; readonly rows: number }>();
 
 /** Counts the complete rows of a trials CSV, excluding the header. Its fields never contain line breaks. */

@@ -18,7 +18,7 @@ export interface OpenRun {
   readonly file: ExperimentFile;
   /**
    * Source of the run's settings: `whole` if read from experiment.json, `rebuilt` if recovered from trials.csv because
-   * that file is missing or damaged, or `lost` if defaults had to be used.
+   * experiment.json is missing or damaged, or `lost` if defaults had to be used.
    */
   readonly settings: 'whole' | 'rebuilt' | 'lost';
 }

@@ -1,6 +1,6 @@
 import { Readable } from 'node:stream';
 
-/** A file to export. Its content is generated or read only when `open` is called. */
+/** A file to export. Large content is streamed by `open` rather than held in memory. */
 export interface OutgoingFile {
   readonly fileName: string;
   readonly mimeType: string;

@@ -23,9 +23,9 @@ export interface RecordedBy {
 }
 
 /**
- * Writes a run to disk while it is in progress. Each trial is written as it finishes, so a crash of Raft Lab loses at
- * most the current trial. Trials that finish during a write are batched. The run is locked until `finish`, `close` or
- * `discard`.
+ * Writes a run to disk while it is in progress. Each trial is written as it finishes, so a crash of Raft Lab loses only
+ * running or buffered trials. Trials that finish during a write are batched. The run is locked until `finish`, `close`
+ * or `discard`.
  */
 export class RunRecorder {
   readonly runId: string;

@@ -53,8 +53,8 @@ export class RunLog {
   }
 
   /**
-   * Whether the run has enough trials to end. A run with both a split-vote target and a precision must satisfy both.
-   * Trials still in flight can make the result false again.
+   * Whether the run can end. Short of its trial or time limit, a run with a split-vote target and a precision must
+   * satisfy both. Trials still in flight can make the result false again.
    */
   get isEnough(): boolean {
     const { counted } = this.#builder;

@@ -5,7 +5,7 @@ import { COLUMN_ORDER } from '../../shared/settings/setting';
 import { SETTINGS } from '../../shared/settings/settings';
 import type { ExperimentFile } from './runFiles';
 
-/** The columns of trials.csv that hold run settings rather than fields of a trial record. */
+/** This file defines the columns of trials.csv that hold run settings rather than fields of a trial record. */
 
 /** Value of the `system` column for built-in nodes. */
 const OWN_SYSTEM = 'raft-lab';
@@ -29,7 +29,7 @@ const ORDERED_COLUMNS = COLUMN_ORDER.flatMap((name) =>
 );
 const APPENDED_FROM = COLUMN_ORDER.indexOf('key_skew') + 1;
 
-/** Setting columns added after format 4. They end each row, so that the released columns keep their positions. */
+/** Setting columns added after `key_skew`, if any. They end each row, so that older columns keep their positions. */
 export const APPENDED_COLUMNS: readonly SettingColumn[] = ORDERED_COLUMNS.slice(APPENDED_FROM);
 
 const INNER_COLUMNS: readonly SettingColumn[] = [
@@ -42,7 +42,7 @@ const INNER_COLUMNS: readonly SettingColumn[] = [
 /** Columns that hold one setting each. */
 export const VALUE_COLUMNS = [...INNER_COLUMNS, ...APPENDED_COLUMNS];
 
-/** The setting columns of format 4 that trials.csv and cells.csv fill in every row. */
+/** Setting columns that trials.csv and cells.csv repeat in every row, other than `APPENDED_COLUMNS`. */
 export const REPEATED_COLUMNS: readonly SettingColumn[] = [
   ...INNER_COLUMNS,
   { name: 'conditions', path: 'conditions', of: conditionsLabel },

@@ -2,7 +2,7 @@ import { csvRows, csvText } from '../../shared/basics/csv';
 import type { TermRecord } from '../../shared/results/trialRecord';
 import { CsvBuffer } from './csvBuffer';
 
-/** Columns of terms.csv, which has one row per term of each trial. The file is for users; Raft Lab never parses it. */
+/** Columns of terms.csv, which has one row per election term of a trial. No statistics are computed from it. */
 
 const TERM_COLUMNS = [
   'run_id',

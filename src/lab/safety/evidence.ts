@@ -30,7 +30,7 @@ export function writeOf({ writtenBy, index, term, digest }: LogEntry): Told {
 }
 
 export function writesOf(first: LogEntry, second: LogEntry): Told[] {
-  // A `started` event replaces the whole log, so it contains both.
+  // A `started` event replaces the whole log, so one event must contain both entries.
   if (first.writtenBy !== second.writtenBy && second.writtenBy.type === 'wrote')
     return [writeOf(first), writeOf(second)];
   const marks = { terms: [first.term, second.term], digests: [first.digest, second.digest] };

@@ -20,8 +20,8 @@ interface Overwrite {
  * Checks Leader Append-Only: "A leader never overwrites or deletes entries in its log; it only appends new entries."
  *
  * In a trace without `steppedDown` events, a deposed leader's log may be truncated by its successor, or overwritten
- * with
- * older entries. Such a write is a violation only if the node then acts in its old term, or if no later term exists.
+ * with older entries. Such a write is a violation only if the node then acts in its old term, or if no later term
+ * exists.
  */
 export class LeaderAppendOnly {
   checked = 0;

@@ -47,7 +47,7 @@ interface Missing {
  */
 export class LeaderCompleteness {
   checked = 0;
-  /** True if a leader lacks an entry and the events do not show whether it was committed before the leader's term. */
+  /** True if a leader lacks an entry and the trace does not show whether it was committed before the leader's term. */
   isIncomplete = false;
   readonly #violations: ViolationList;
   readonly #committed: CommittedLog;

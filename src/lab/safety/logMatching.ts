@@ -14,8 +14,7 @@ interface Copy {
  * entries up through the given index."
  *
  * Every copy that a node ever had is compared with those of the other nodes, so it does not matter which was
- * overwritten
- * first. Comparing the command and the term of the previous entry covers the whole prefix, by induction.
+ * overwritten first. Comparing the command and the term of the previous entry covers the whole prefix, by induction.
  */
 export class LogMatching {
   checked = 0;

@@ -23,8 +23,7 @@ export function termOf(fact: Fact): Term {
 
 /**
  * Returns the vote that this fact proves to be durable, or null. A node reports its vote before persisting it, but
- * sends
- * or relies on it only afterwards.
+ * sends or relies on it only afterwards.
  */
 export function usedVoteOf(fact: Fact, node: NodeId): { readonly voter: NodeId; readonly term: Term } | null {
   if (fact.type === 'roleChanged' && fact.role === 'leader') return { voter: node, term: fact.term };

@@ -7,7 +7,7 @@ import { FailoverDelays, type FailoverEnvironment, type FailoverMessage } from '
 export interface Failover {
   /** Time from the leader's crash until all others have heard the new leader, ms. Infinity if the cap was hit. */
   readonly downtimeMs: number;
-  /** Terms that had candidates and no leader. */
+  /** Number of terms that had candidates but no leader that all servers followed. */
   readonly lostTerms: number;
   /** Whether the votes of a term were so divided that no candidate could have won, even without lost messages. */
   readonly hasSplit: boolean;

@@ -12,7 +12,7 @@ export interface FailoverEnvironment {
   readonly nodes: number;
   /** One-way message delay. If `places` is set, it applies only within a site. */
   readonly latency: Distribution;
-  /** Sites of the servers; each failover starts with the previous one's winner. Without sites, links are equal. */
+  /** Sites of the servers. Without sites, all links have the same delay distribution. */
   readonly places?: Places | null | undefined;
   readonly persist: Distribution;
   /** Delay until a server notices an expired timer, unless a message wakes it first. Defaults to none. */

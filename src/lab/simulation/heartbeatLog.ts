@@ -4,7 +4,7 @@ import { isCut } from '../cluster/linkFaults';
 import type { HeartbeatTraffic, SentMessage } from '../trial/spuriousCause';
 import type { TrialSimulator } from './trialSimulator';
 
-/** Minimum number of recent messages kept per link: more than are sent in one election timeout. */
+/** Minimum number of recent messages kept per link, to find the cause of a missed heartbeat. */
 const KEPT = 64;
 
 /** Records simulated leaders' heartbeats and their replies. Keeps only enough history for queries about the present. */

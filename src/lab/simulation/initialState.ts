@@ -74,9 +74,8 @@ export function heartbeat(from: NodeId, to: NodeId): AppendEntries {
 
 /**
  * Returns how many heartbeats to simulate after the first so that the crash happens in steady state: the number that
- * can be in flight simultaneously, plus the number that can be lost in a row before a follower times out. At least 1 if
- * a
- * timeout can expire before the next heartbeat, so that the cluster has survived one interval.
+ * can be in flight at once, plus the number that can be lost in a row before a follower times out. The result is at
+ * least 1 if a timeout can expire before the next heartbeat, so that the cluster has survived one interval.
  */
 function heartbeatsUntilSteady(
   { cluster, environment }: Experiment,

@@ -6,7 +6,7 @@ import { OLD_TERM } from './initialState';
 import { TrialAttempt } from './trialAttempt';
 import { MAX_ATTEMPTS, type TrialSimulator } from './trialSimulator';
 
-/** Simulated trials of every kind, with a Raft core per server. lab/processes/kinds runs them on real nodes. */
+/** This file simulates each kind of trial with a Raft core per server. lab/processes/kinds runs them on real nodes. */
 
 export function coldStart(simulator: TrialSimulator, trial: number): FinishedTrial {
   const attempt = new TrialAttempt(simulator);
@@ -49,8 +49,7 @@ export function leaderCrashWithCores(simulator: TrialSimulator, trial: number): 
 }
 
 /**
- * Returns a function that simulates one trial, retrying if the leader does not last until the disturbance. That
- * function
+ * Returns a function that simulates one trial, retrying if the leader does not last until the disturbance. The function
  * throws LabError if no leader lasts or the disturbance is impossible.
  */
 function trialsOf(disturbance: Disturbance): (simulator: TrialSimulator, trial: number) => FinishedTrial {

@@ -19,9 +19,9 @@ export function leaderCrash(simulator: TrialSimulator, trial: number): FinishedT
 }
 
 /**
- * Returns the sample from which each simulated trial's initial leader is drawn. If all links and disks are equal, this
- * is just the first participating server. Otherwise some servers win more elections, so the sample is the winners of
- * consecutive simulated crashes, as on real nodes, where a trial's leader is the winner of an earlier one.
+ * Returns the sample from which each simulated trial's initial leader is drawn. With a named leader, a cold start, or
+ * equal links and disks, the sample is a single server. Otherwise some servers win more elections, so the sample is the
+ * winners of consecutive simulated crashes, as on real nodes, where a trial's leader won an earlier trial.
  *
  * @throws LabError `bad-argument` if no leader lasts until its crash
  */

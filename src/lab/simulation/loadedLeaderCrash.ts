@@ -12,8 +12,8 @@ import { leadersOf } from './leaders';
 import { TrialSimulator } from './trialSimulator';
 
 /**
- * Simulates leader crashes under client load without replicating the commands. If every entry reaches every follower,
- * the logs are equal when the election begins, and the load only decides when each follower's timer was last reset.
+ * This file simulates leader crashes under client load without replicating the commands. If every entry reaches every
+ * follower, the logs are equal at the election, and the load only decides when each follower's timer was last reset.
  *
  * Downtimes and terms are distributed as in `simulateTrials`, but the same seed gives different trials. Use this module
  * for predictions, not for stored runs.
@@ -25,8 +25,7 @@ const JITTER_SAMPLES = 100;
 
 /**
  * Whether client load only resets election timers, so that `loadedLeaderCrashes` is valid. Checks only the settings
- * that
- * a prediction can vary; other conditions must be the defaults.
+ * that a prediction can vary; other conditions must be the defaults.
  */
 export function loadOnlyResetsTimers({ cluster, environment }: Experiment): boolean {
   const { clientLoadPerSecond, heartbeatMs, electionTimeoutMinMs, electionTimeoutMaxMs, loss } = cluster;

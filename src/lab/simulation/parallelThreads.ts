@@ -17,7 +17,7 @@ export interface InParallelOptions {
 
 /** Maximum number of trials per batch. A full batch takes a few tens of milliseconds. */
 const MOST_AT_ONCE = 500;
-/** Minimum number of batches per thread, so that no thread idles long while another finishes. */
+/** Batches per thread that a short run is split into, so that no thread idles long while another finishes. */
 const PARTS_PER_THREAD = 8;
 /** Batches in flight per thread: enough that a thread never idles, and few enough to keep memory use low. */
 const LANES_PER_THREAD = 2;
@@ -58,8 +58,8 @@ export async function simulateInParallel(simulation: Simulation, options: InPara
 }
 
 /**
- * Calls `work` repeatedly for each of several threads until it resolves to false. Each thread always has a second call
- * queued.
+ * Calls `work` repeatedly for each of several threads until it resolves to false. Two calls run concurrently per
+ * thread, so that the thread does not idle.
  *
  * @throws errors from `work`, unless the signal has been aborted
  */

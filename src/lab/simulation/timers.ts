@@ -35,7 +35,7 @@ export class Timers {
     return this.#nextMs;
   }
 
-  /** The server whose timer fires next (the lowest id on a tie), or 0 if no timer is set. */
+  /** The server whose timer fires next, or 0 if no timer is set. */
   get next(): NodeId {
     if (this.#next === 0) this.#findNext();
     return this.#next;

@@ -23,7 +23,7 @@ export interface ForkedProcess<Message = ToNode> {
 
 export type HostProcess = ForkedProcess<readonly ToHost[]>;
 
-/** Forks node processes. A node exits when its IPC channel closes, so it never outlives Raft Lab. */
+/** Forks node processes. A built-in node exits when its IPC channel closes, so that it does not outlive Raft Lab. */
 export interface Spawner {
   /** The external system whose members this spawner starts. Undefined for built-in nodes. */
   readonly system?: MeasuredSystem;

@@ -15,8 +15,7 @@ export interface MeanInterval {
 
 /**
  * Returns the mean with its 95% percentile bootstrap interval (Efron 1979), from 1,000 resamples. With 10,000 samples
- * or
- * more it uses the normal interval, to which the bootstrap converges. Deterministic for the same samples and seed.
+ * or more it uses the normal interval, to which the bootstrap converges. Deterministic for the same samples and seed.
  *
  * @returns null with fewer than two samples
  */

@@ -34,8 +34,7 @@ const RESAMPLES = 2000;
 /**
  * Returns the difference of two medians, a − b, with its 95% percentile bootstrap interval. Each resample's median is
  * drawn directly, as the k-th smallest of n uniform numbers follows Beta(k, n − k + 1), so the cost does not depend on
- * the
- * sample size. Deterministic for the same samples and seed.
+ * the sample size. Deterministic for the same samples and seed.
  */
 export function medianDifference(a: CensoredSamples, b: CensoredSamples, seed: number): Difference {
   const medians = [medianOf(a), medianOf(b)] as const;

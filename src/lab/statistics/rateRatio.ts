@@ -19,10 +19,9 @@ const EXACT_UP_TO = 100;
 const NOTHING: Ratio = { value: null, low: null, high: null };
 
 /**
- * Returns the ratio of two Poisson rates, a ÷ b, with its exact conditional 95% interval (Przyborowski and Wilenski
- * 1940). Given the total, a's count is binomial, and the Clopper–Pearson bounds of its share give the bounds of the
- * ratio
- * (2.5% in each tail, conservative). If b has no events, the ratio and its upper bound are null.
+ * Returns the ratio of two Poisson rates, a ÷ b, with its conditional 95% interval (Przyborowski and Wilenski 1940),
+ * exact up to `EXACT_UP_TO`. Given the total, a's count is binomial, and the Clopper–Pearson bounds of its share bound
+ * the ratio (2.5% in each tail, conservative). If b has no events, the ratio and its upper bound are null.
  */
 export function rateRatio(a: Counted, b: Counted): Ratio {
   if (a.exposure <= 0 || b.exposure <= 0 || a.events + b.events === 0) return NOTHING;

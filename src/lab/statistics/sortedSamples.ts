@@ -10,9 +10,8 @@ interface Chunk {
 
 /**
  * A sorted collection of numbers, stored in ordered chunks that are each sorted only when read or split. Adding a
- * number
- * moves no others, and the k-th smallest is found by walking the chunks, so a long run's quantiles can be read every
- * frame.
+ * number rarely moves others, and the k-th smallest is found by walking the chunks, so a long run's quantiles can be
+ * read every frame.
  */
 export class SortedSamples {
   readonly #chunks: Chunk[] = [];

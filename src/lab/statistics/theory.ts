@@ -6,8 +6,8 @@ import { splitProbability } from '../../shared/cluster/splitProbability';
 import { hasClients } from '../../shared/cluster/load';
 
 /**
- * Closed formulas for leader election after a crash (docs/prediction.md; Ongaro's thesis, chapter 9). They hold
- * under `theoryAssumptions`; beyond them the simulation is the reference.
+ * This file holds closed formulas for leader election after a crash (docs/prediction.md; Ongaro's thesis, chapter 9).
+ * They apply under `theoryAssumptions`; beyond those, the simulation is the reference.
  */
 
 /** Election timeouts, drawn by each of `alive` servers uniformly from [minMs, minMs + widthMs]. */
@@ -41,8 +41,7 @@ export function firstTimeoutMeanMs({ alive, minMs, widthMs }: TimeoutRange): num
  * heartbeat's delay, the first timeout, the request, the vote and the new leader's heartbeat, plus any split terms.
  *
  * @returns null if the formula does not apply: no majority, a split probability above 30%, or a heartbeat interval of
- * at
- * least the minimum timeout
+ * at least the minimum timeout
  */
 export function meanDowntimeMs(model: ElectionModel): number | null {
   const split = splitProbability(model);

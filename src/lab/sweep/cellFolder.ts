@@ -62,8 +62,7 @@ export class CellFolder {
 
   /**
    * Reads the stored trials after a stop or crash, and prepares the files for appending: truncates partial writes and
-   * adds
-   * the columns missing from files of earlier versions.
+   * adds the columns missing from files of earlier versions.
    *
    * @param onRepair called with a message if duplicate trials were moved to a backup
    * @throws LabError `bad-file` if the trials are not numbered from 0 without gaps

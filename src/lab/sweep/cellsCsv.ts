@@ -49,7 +49,7 @@ function inCsv(value: CsvValue): CsvValue {
   return typeof value === 'number' ? Number(value.toPrecision(12)) : value;
 }
 
-/** The leading columns of cells.csv. Their list is final, because the results follow them. */
+/** Returns the leading columns of cells.csv. Add none here, as that would shift the result columns after them. */
 function cellColumns(
   axes: readonly SweepAxis[],
   { cell, runId, state, values, experiment }: CellRow,

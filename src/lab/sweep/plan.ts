@@ -54,8 +54,7 @@ export function planNewSweep(sweep: Sweep): PlannedCell[] {
 
 /**
  * Derives a cell's unsigned 32-bit seed from the sweep's seed and the cell's own axis values. It does not depend on
- * other
- * values or on axis order, so a cell's trials stay the same when the grid grows.
+ * other values or on axis order, so a cell's trials stay the same when the grid grows.
  */
 function cellSeed({ base, axes }: Sweep, cell: number): number {
   const values = valuesOf(axes, cell);

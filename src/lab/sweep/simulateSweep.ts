@@ -12,8 +12,7 @@ export type SimulateSweepOptions = Pick<InParallelOptions, 'signal' | 'simulator
 
 /**
  * Simulates a sweep's remaining trials on multiple threads. A cell in which no leader lasts until its crash is marked
- * as
- * failed, and the other cells continue.
+ * as failed, and the other cells continue.
  *
  * @throws any error that ends the sweep, but not on abort
  */

@@ -156,8 +156,8 @@ export class Member implements ForkedProcess, RelayedMember {
   }
 
   /**
-   * Starts the process after a random fraction of a tick. A process counts ticks from its start, so a member that
-   * always restarted just after an election would tick in phase with the new leader, unlike in production.
+   * Starts the process after a random fraction of a tick (heartbeat interval). Ticks count from the start, so a member
+   * that always restarted just after an election would tick in phase with the new leader, unlike in production.
    */
   #startSoon(): void {
     if (this.#config === null) return;

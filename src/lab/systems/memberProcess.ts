@@ -17,7 +17,7 @@ export interface MemberProcessOptions {
     readonly delay: Distribution;
     readonly random: Random;
   } | null;
-  /** Ensures that a process does not outlive Raft Lab. Returns a function that cancels the guard. */
+  /** Ensures that a process does not outlive Raft Lab, except on Windows. Returns a cancel function. */
   readonly guard: (pid: number) => () => void;
   /** Called with the events of each relevant log line. @param atMs the line's timestamp, monotonic ms */
   readonly onReport: (report: LogReport, atMs: number) => void;

@@ -70,7 +70,7 @@ function operationsFor(command: Command): readonly object[] {
   }
 }
 
-/** Disables ovsdb-server's Raft log rate limit. Retries until the control socket responds or the process ends. */
+/** Disables the Raft log rate limit of ovsdb-server. Retries for about 30 s, or until the process ends. */
 export function disableRateLimit(controlSocket: string, ended: AbortSignal): Promise<void> {
   return withShortSocketPath(controlSocket, async (path) => {
     for (let tries = 1; !ended.aborted; tries += 1) {

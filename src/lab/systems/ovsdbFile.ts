@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 
-/** Writes clustered OVSDB files: a header with the initial cluster configuration, then one record per log entry. */
+/** This file writes clustered OVSDB files: a header with the initial configuration, then one record per log entry. */
 
 export const DATABASE = 'raft_lab';
 export const TABLE = 'pairs';

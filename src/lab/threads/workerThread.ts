@@ -40,7 +40,7 @@ export class WorkerThread<Calls extends object> {
     await this.#terminated;
   }
 
-  /** Makes a call on the worker thread, which serves calls in turn. @throws the callee's error, as a plain Error */
+  /** Makes a call on the worker thread, which all calls share. @throws the callee's error, as a plain Error */
   async ask<T>(question: (calls: BirpcReturn<Calls>) => Promise<T>): Promise<T> {
     const running = (this.#running ??= this.#start());
     running.openCalls += 1;

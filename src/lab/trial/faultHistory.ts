@@ -7,7 +7,7 @@ import type { RuledCluster } from '../faults/rules';
 export interface FaultState {
   /** Time at which this fault state began, in ms on the same clock as node events. */
   readonly fromMs: number;
-  /** Servers that have a process, paused ones included. */
+  /** Servers that are running or paused. */
   readonly up: ReadonlySet<NodeId>;
   readonly paused: ReadonlySet<NodeId>;
   /** The voting members, among which majorities are counted. */

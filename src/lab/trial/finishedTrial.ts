@@ -9,7 +9,7 @@ import type { Disturbance, TrialObserver } from './trialObserver';
 
 export interface FinishedTrial {
   readonly trial: TrialRecord;
-  /** Every term of the trial that had a candidate, the lowest first. */
+  /** The trial's terms that had a candidate and a known outcome, the lowest first. */
   readonly terms: readonly TermRecord[];
 }
 

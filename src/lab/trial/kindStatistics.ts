@@ -12,7 +12,7 @@ import { SortedSamples } from '../statistics/sortedSamples';
 import { CommitLatencies } from './commitLatencies';
 import { downtimeQuantiles } from './downtimeQuantiles';
 
-/** Running statistics for metrics that only some experiment kinds measure. Runs without those metrics omit them. */
+/** This file tallies the metrics that only some experiment kinds measure. Runs without those metrics omit them. */
 
 const HOUR_MS = 3_600_000;
 

@@ -1,4 +1,4 @@
-/** A growable sequence of numbers that is written and read one number at a time. */
+/** This file writes and reads a growable sequence of numbers, one number at a time. */
 
 const FIRST_CAPACITY = 1024;
 

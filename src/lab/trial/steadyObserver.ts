@@ -30,10 +30,9 @@ interface QuorumLoss extends Leadership {
 
 /**
  * Counts spurious elections (docs/measuring.md) and leaderless time in an undisturbed cluster. Requires all node events
- * since the cluster started, in chronological order.
- *
- * At most one election is counted per leader, because further terms are a consequence of the first. A leader that
- * stepped down under CheckQuorum still counts as the leader until another is elected.
+ * since a known cluster state, in chronological order. At most one election is counted per leader, because further
+ * terms are a consequence of the first. A leader that stepped down under CheckQuorum still counts as the leader until
+ * another is elected.
  */
 export class SteadyObserver {
   readonly #servers: readonly NodeId[];

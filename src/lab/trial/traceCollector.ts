@@ -22,9 +22,9 @@ interface Pending {
 
 /**
  * Collects each trial's trace on real nodes: node events, messages and faults. Nodes report in batches, sometimes after
- * the trial ends, so a trace is complete only when the next trial ends. A killed node's unreported events, at most its
- * last 33 ms, are lost. Message arrival times include only the link delay: the machine's own delay, a few hundredths of
- * a millisecond, is not measured per message.
+ * the trial ends, so a trace is complete only when the next trial ends. A killed node's events since its last report
+ * are lost. Message arrival times include only the link delay: the machine's own delay, a few hundredths of a
+ * millisecond, is not measured per message.
  */
 export class TraceCollector {
   #facts: StampedFact[] = [];

@@ -15,7 +15,7 @@ export interface TrialContext {
   readonly setup: ExperimentSetup;
   /** The run's start time, on the same clock as node events. Times in trial records are relative to it. */
   readonly originMs: number;
-  /** The trial's fault history. Undefined if the only fault is the leader's crash. */
+  /** The trial's fault history. May be omitted if the only fault is the leader's crash. */
   readonly faults?: FaultHistory;
   /** Descriptions of the scheduled faults that were skipped, for the `skipped_faults` CSV column. */
   readonly skipped?: readonly string[];
