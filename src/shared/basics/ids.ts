@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
 
-/** Largest cluster that the lab runs as real processes. */
+/** Maximum number of nodes in a cluster, real or simulated. */
 export const MAX_NODES = 25;
 
 /** A server's number in its cluster, counted from 1 as in the paper. */

@@ -1,6 +1,6 @@
 import { LabError } from './errors';
 
-/** Size limits for all input. docs/inputs.md lists them. */
+/** This file defines size limits for input. docs/inputs.md lists them. */
 
 /** Size limits for files read whole. Traces and run CSV files are streamed, so only their lines are limited. */
 export const FILE_LIMITS = {

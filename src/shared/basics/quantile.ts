@@ -29,7 +29,7 @@ export function quantile(samples: Ascending, p: number, censored = 0): number | 
 
 /**
  * Whether n samples are enough for the p-quantile, meaning that at least one is expected beyond it on each side. With
- * fewer than 100 samples, the 99th percentile would just be the maximum.
+ * fewer than 100 samples, the 99th percentile would depend on the maximum.
  */
 export function isInnerQuantile(n: number, p: number): boolean {
   // Allow for floating-point error: 10 × (1 − 0.9) is slightly below 1.

@@ -1,6 +1,6 @@
 import { isAmbiguous } from './numberFormat';
 
-/** Parsers for numbers with units, shared by flags, files, the window and pasted configuration. */
+/** This file parses numbers with units, for flags, files, the window and pasted configuration. */
 
 export const MS_PER_DAY = 86_400_000;
 

@@ -1,4 +1,4 @@
-/** Matches every word of the query, ignoring case, dashes and spaces. An empty query matches every item. */
+/** Returns the items that contain every word of the query, ignoring case, dashes, underscores and spaces. */
 export function withAllWords<T>(
   items: readonly T[],
   query: string,

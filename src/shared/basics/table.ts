@@ -1,7 +1,7 @@
 import { hasMoreThan, MAX_TABLE_CELLS, MAX_TABLE_COLUMNS, tooMany } from './limits';
 import { LabError } from './errors';
 
-/** Parses delimited text tables: comma, semicolon, tab or bar separators, with optional quotes. */
+/** This file parses delimited text tables: comma, semicolon, tab or bar separators, with optional quotes. */
 
 export interface TableRow {
   /** The row's 1-based line number. */

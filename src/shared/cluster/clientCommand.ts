@@ -38,7 +38,7 @@ export type CommandOutcome = { readonly detours: readonly Detour[]; readonly too
       /** True if `delete` found no such key. */
       readonly missing: boolean;
     }
-  /** The command was definitely not applied, e.g. for lack of a leader or its size. `why` is a full sentence. */
+  /** The command was definitely not applied, e.g. because it was too large. `why` is a full sentence. */
   | { readonly status: 'refused'; readonly why: string }
   /** The command may or may not be in the log. `why` is a full sentence. */
   | { readonly status: 'unknown'; readonly why: string }

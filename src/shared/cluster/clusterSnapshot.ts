@@ -49,7 +49,7 @@ export interface ClusterSnapshot {
   readonly commitsPerSecond: number;
   /** Commit latency of the client load over the last few seconds, or null if no command was acknowledged. */
   readonly commitLatencyMs: { readonly p50: number; readonly p99: number } | null;
-  /** The p99 lateness of timers over the last minute, or null before any timer has fired. */
+  /** The p99 lateness of timers over the last minute, or null if none fired in that time. */
   readonly timerLateP99Ms: number | null;
   readonly measured: MeasuredDelays;
 }

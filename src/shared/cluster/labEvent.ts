@@ -13,7 +13,7 @@ export interface LabEvent {
   readonly text: string;
   /** Short label for a marker on the charts ("crash B"); null for none. */
   readonly marker: string | null;
-  /** The action type, for a fault that stops, starts, isolates or reconnects nodes. Used to draw timelines. */
+  /** The action type, if nodes were stopped, started, isolated, reconnected, added or removed. Used in timelines. */
   readonly action?: Action['type'];
   /** Set if the window must also show the event as a notification. */
   readonly alert?: true;

@@ -87,7 +87,7 @@ function partsOf(load: Load): unknown[] {
   return Object.values(loadOf(load)).map((part) => (part && part !== 'even' ? part : null));
 }
 
-/** Returns an open-loop load of no-op commands at the same rate, which affects followers' timers in the same way. */
+/** Returns an open-loop no-op load at the same rate, up to `MAX_CLIENT_LOAD`, to reset followers' timers as often. */
 export function plainLoad(load: Load): Load {
   return loadOf({ clientLoadPerSecond: Math.min(MAX_CLIENT_LOAD, mostPerSecond(load)) });
 }

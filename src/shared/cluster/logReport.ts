@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { NodeId } from '../basics/ids';
 
-/** Unvalidated, as long lists are slow to validate. Typed arrays cost more to send than short lists. */
+/** A list of numbers, not validated because that is slow. Typed arrays cost more to send than short lists. */
 const numbers = z.custom<readonly number[]>(Array.isArray);
 
 /** One durable log write by a node. Its entries replace the log from `fromIndex` on. */

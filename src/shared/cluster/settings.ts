@@ -18,7 +18,7 @@ export type TimeoutRange = z.infer<typeof timeoutRangeSchema>;
 
 /** A node's election and heartbeat settings, all of which can change while it runs. */
 const timingShape = {
-  /** Each reset of the election timer draws uniformly from [min, max] (§5.2). */
+  /** The range from which election timeouts are drawn uniformly (§5.2). `candidateTimeout` may override it. */
   electionTimeoutMinMs: timeoutMs,
   electionTimeoutMaxMs: timeoutMs,
   heartbeatMs: z.number().check(z.minimum(0.5), z.maximum(MAX_TIMEOUT_MS)),
@@ -43,7 +43,7 @@ export const timingSchema = z
     ...timingShape,
     /** Candidates' election timeout range, if not the followers' (Howard et al., "Raft Refloated", 2015). */
     candidateTimeout: z.optional(timeoutRangeSchema),
-    /** How long after a heartbeat the leader may serve reads locally. Undefined disables lease reads. */
+    /** Length of the read lease that each heartbeat gives the leader. Undefined disables lease reads. */
     leaseMs: z.optional(timeoutMs),
   })
   .check(rangeInOrder);

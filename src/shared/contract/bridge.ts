@@ -1,14 +1,12 @@
 import { isRecord } from '../basics/isRecord';
 
 /**
- * The transport between a window and the lab. Both variants carry birpc (`LabApi` to the lab, `WindowApi` to the
- * window), with each message as one JSON text from `encodeMessage`, parsed by `decodeMessage`.
- *
- * Browser: a WebSocket to `SOCKET_PATH` on the page's own origin, authorised by the page's cookie.
- *
- * Electron: `window.raftLab` is defined. Listen for the `message` event whose `source` is this window and whose `data`
- * is `PORT_MESSAGE`; its `ports[0]` is the channel. Then call `window.raftLab.connect()`. A second call closes the
- * first channel and delivers a new one.
+ * This file defines the transport between a window and the lab. Both variants carry birpc (`LabApi` to the lab,
+ * `WindowApi` to the window) as one JSON text per message (`encodeMessage`, `decodeMessage`). In a browser it is a
+ * WebSocket to `SOCKET_PATH` on the page's own origin, authorised by the page's cookie. In Electron, `window.raftLab`
+ * is defined. Listen for the `message` event whose `source` is this window and whose `data` is `PORT_MESSAGE`; its
+ * `ports[0]` is the channel. Then call `window.raftLab.connect()`. A second call closes the first channel and delivers
+ * a new one.
  */
 
 export const SOCKET_PATH = '/ws';
@@ -28,7 +26,7 @@ export const ipcChannel = {
   saved: 'raft-lab:saved',
 } as const;
 
-/** Actions that the application menu sends to the window, which also binds them to keyboard shortcuts. */
+/** Actions that the application menu sends to the window, which also binds most of them to keyboard shortcuts. */
 export const menuActions = [
   'pauseView',
   'crashLeader',

@@ -145,9 +145,7 @@ export const CALLS = {
   command: call(clientCommandSchema).answers<CommandOutcome>(),
   /** Subscribes this window's frames to a range of the nodes' logs. Null unsubscribes. */
   watchLogs: call(z.nullable(logRangeSchema)),
-  /**
-   * Sets the window's visibility (initially true). If all are hidden, frames slow down and an unmeasured cluster idles.
-   */
+  /** Sets window visibility (initially true). With all hidden, frames slow and the cluster idles unless measured. */
   setVisible: call(z.boolean()),
   /** Returns the nodes that have the entry at an index on disk, and since when. */
   entryHolders: call(z.int().min(1)).answers<EntryHolders>(),
@@ -207,7 +205,7 @@ export const CALLS = {
   loadPool: call(poolSchema).answers<PooledTrials>(),
   /** Returns the loading progress of a run's trials, 0 to 1, or null if the run is not being loaded. */
   readSoFar: call(runIdSchema).answers<number | null>(),
-  /** Compares a finished run with its prediction. Returns null if the run has no trials or was itself simulated. */
+  /** Compares a finished run with its prediction. Null if it is not comparable, such as a simulated or empty run. */
   agreement: call(runIdSchema).answers<RunAgreement | null>(),
   /** Returns the message-level timeline of one trial of a run or sweep cell. */
   traceTrial: call(traceRequestSchema).answers<TrialTrace>(),

@@ -10,7 +10,7 @@ import type { MeasurementProgress } from './measurement';
 
 export type { Hello, LabApi } from './calls';
 
-/** Messages from the lab to its windows, in both Electron and the browser. calls.ts defines the opposite direction. */
+/** This file defines messages from the lab to its windows. calls.ts defines the opposite direction. */
 
 /** The cluster that the window displays during a fast measurement or sweep, which runs many clusters. */
 export interface FollowedCluster {

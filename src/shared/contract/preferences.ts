@@ -19,7 +19,7 @@ import { scenarioIdSchema, stepCountSchema } from '../scenario/scenarioInfo';
 import { systemIdSchema } from '../systems';
 import { SETTING_IDS } from '../settings/settings';
 
-/** Preferences that persist across restarts. Forms are stored as the user left them, so their fields may conflict. */
+/** This file defines the stored preferences. Forms are stored as the user left them, so their fields may conflict. */
 
 const amount = z.number().min(0);
 const trials = z.int().min(1).max(MAX_TRIALS);

@@ -34,7 +34,7 @@ export interface LogTime {
   readonly isWholeSecond: boolean;
 }
 
-/** Finds a timestamp in the text, preferring formats that include a year. Returns null if there is none. */
+/** Finds a timestamp in the text, trying `FORMATS` in order. Returns null if there is none. */
 export function timeIn(text: string): LogTime | null {
   for (const format of FORMATS) {
     const fields = format.exec(text)?.groups;

@@ -9,7 +9,7 @@ export interface DelayFacts {
   readonly count?: number;
   /** Number of the stalls that were slow disk syncs. Set only for stall logs. */
   readonly syncs?: number;
-  /** The period over which a running cluster produced the values. Undefined for benchmarks such as fio and ping. */
+  /** The period in which a running cluster produced the values, summed over servers. Undefined for benchmarks. */
   readonly spanMs?: number;
   /** Probability that a message is lost, one way. */
   readonly loss?: number;

@@ -4,7 +4,7 @@ import { hasTimestamp } from './logTime';
 import { timeHeaderOf } from './timeColumn';
 
 const LINES_EXAMINED = 500;
-/** Number of message-like lines that mark a file as a log. Fewer could be a table's title. */
+/** Number of message-like lines that is enough to mark a file as a log. Fewer could be a table's title. */
 const MIN_LOG_LINES = 3;
 const MESSAGE_FIELD = /"(?:msg|@?message|log)\\?": ?\\?"|\bmsg=/i;
 const LEVEL = /\b(?:TRACE|DEBUG|DBG|INFO?|NOTICE|WARN(?:ING)?|WRN|ERR(?:OR)?|FATAL)\b|\blevel=|\w\[\d+\]:/;

@@ -6,7 +6,7 @@ import { distributionSchema, formatDistribution, type Distribution } from './dis
 import { REGIONS } from './regions';
 import { scaledDelay } from './scaledDelay';
 
-/** Multi-site clusters: each link's delay is derived from a table of round-trip times between sites. */
+/** This file derives each link's delay in a multi-site cluster from a table of round-trip times between sites. */
 
 /** A site name. It may not contain the separators used in the text form of `places`. */
 const siteSchema = z.string().check(

@@ -14,7 +14,7 @@ import {
 } from './places';
 import { knownRoundTripMs } from './regions';
 
-/** Parsing and formatting of site assignments (`places`) in flags and files. */
+/** This file parses and formats site assignments (`places`) in flags and files. */
 
 export const PLACES_HELP =
   'the site of each node, such as us-east+us-east+london, plus any round trips that are not built in, in ms: a+a+b@a:b=70, or a+b+c@1 for all';

@@ -3,7 +3,7 @@ import { isFormattedNumber } from '../basics/numberFormat';
 import type { TableRow } from '../basics/table';
 import { isSummaryRow } from './summaryRows';
 
-/** Detection of numbers such as `0,41` and `2,500` that were split because commas also separate the columns. */
+/** This file detects numbers such as `0,41` and `2,500` that were split because commas also separate the columns. */
 
 const filled = ({ cells }: TableRow): readonly string[] =>
   cells.slice(0, cells.findLastIndex((cell) => cell !== '') + 1);

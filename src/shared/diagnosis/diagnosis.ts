@@ -9,18 +9,18 @@ export interface Diagnosis extends Findings {
 
 export interface Remedy {
   readonly headline: string;
-  /** The cluster's current setting. Null if it could not be determined, in which case `notes` explains why. */
+  /** The cluster's current setting. Null for a single-member cluster, or if the advisor failed (see `notes`). */
   readonly current: CurrentSetting | null;
-  /** The recommended settings change, or null if no other setting would have helped. */
+  /** The recommended settings change, or null if none is advised. */
   readonly change: SettingChange | null;
-  /** Recommended actions besides the settings change, grouped by election cause, most frequent first. */
+  /** Recommended actions besides the settings change, by election cause, in the order of `incidentGroups`. */
   readonly actions: readonly RemedyAction[];
   /** The advisor's full result. Null if the advisor was not needed or failed; a failure is reported in `notes`. */
   readonly advice: SystemAdvice | null;
   readonly otherFiles: readonly OtherFileUse[];
   /** Sentences on the assumptions, conflicts and limits of the diagnosis. */
   readonly notes: readonly string[];
-  /** The parameters for replaying the logged stalls. Null if no change is advised or no stall has a known length. */
+  /** The parameters for replaying the logged stalls. Null if no change is advised or no stall can be replayed. */
   readonly replay: Replay | null;
 }
 

@@ -2,7 +2,7 @@ import type { StampedFact } from '../cluster/facts';
 import type { TracedDisturbance } from '../results/trace';
 import type { SystemId } from '../systems';
 
-/** Types for the elections found in a cluster's logs. Times are Unix ms. All text comes from untrusted files. */
+/** This file defines the findings from a cluster's logs. Times are Unix ms. Text may come from untrusted files. */
 
 export const CAUSES = [
   'startup',
@@ -105,7 +105,7 @@ export interface Account {
   readonly nextStep: string;
   /** The `id` of the cause that a log states explicitly, or null if no log states one. */
   readonly statedCause: string | null;
-  /** Length of the stall or loss of contact that the election timeout had to outlast. Null if no timeout could help. */
+  /** Length of the stall or loss of contact that the timeout had to outlast. Null if unknown or no timeout helps. */
   readonly pauseMs: number | null;
 }
 
@@ -115,7 +115,7 @@ export interface Election {
   readonly leader: string;
   readonly atMs: number | null;
   readonly previousLeader: string | null;
-  /** The time without a leader before the election. Null at startup, or if the time of the loss is unknown. */
+  /** The time without a leader before the election. Null at startup, or if the logs do not allow an estimate. */
   readonly leaderless: {
     readonly ms: number;
     /** True if the real duration may be longer: the logs miss the moment of the loss, or have only whole seconds. */
@@ -195,7 +195,7 @@ export interface Findings {
     readonly multiplier?: number;
     /** Time of the last change of settings in the logs, Unix ms. Earlier elections happened under other settings. */
     readonly changedAtMs?: number;
-    /** The shortest observed wait before an election timeout fired. Set if the logs do not state the timeout. */
+    /** The shortest observed wait before an election timeout fired. Set only if the logs do not state the timeout. */
     readonly shortestWaitMs?: number;
     /** Lower bound on the election timeout, inferred from logs that do not state it. */
     readonly timeoutAtLeastMs?: number;
@@ -206,7 +206,7 @@ export interface Findings {
   readonly isPd?: true;
   /** Set if the logs have no lines about roles or votes, and so cannot show elections. */
   readonly lacksRaftLines?: true;
-  /** The elections found in the logs, in term order. */
+  /** The elections found in the logs, oldest first. */
   readonly elections: readonly Election[];
   /** Details of a final leader loss for which the logs show no successor. Null if there is none. */
   readonly unresolved: {

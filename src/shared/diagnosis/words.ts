@@ -126,14 +126,14 @@ export function complaintInWords({ count: lines, members, cause, pattern, span, 
   return `${cause === null ? `No rule for “${shortened(pattern)}”` : capitalised(cause.what)} · ${plural(lines, 'line')} (${each.join(', ')})${since}`;
 }
 
-/** Returns the account to show instead of an election's cause: if a log states the cause, or the cause is unknown. */
+/** Returns an election's account if a log states the cause or the cause is unknown, otherwise null. */
 export function accountShown({ cause, account }: Election): Account | null {
   return cause === 'unknown' || account?.statedCause ? account : null;
 }
 
 const MOST_GROUPS_NAMED = 3;
 
-/** Returns clauses on unreachable members and other Raft groups. None starts with a name, whose case must stay. */
+/** Returns clauses on unreachable members and other Raft groups. None starts with a name, so capitalizing is safe. */
 function otherTroubleInWords({ unreachable, unresolved, otherGroups }: Findings): string[] {
   const names = unreachable.map(({ member }) => member);
   const total = otherGroups.reduce((sum, { elections }) => sum + elections, 0);

@@ -2,12 +2,12 @@ import { isNone, NO_DELAY, type Distribution } from '../delays/distribution';
 import type { Experiment } from './experiment';
 
 /**
- * In fast mode a crash loses no page cache, so flushing only adds noise from the disk that all clusters share. Flags,
- * files and the window therefore replace the flush with an artificial write time ("charged writes"), unless the user
- * sets a durability. The stored experiment records what actually ran.
+ * This file handles "charged writes". In fast mode a crash loses no page cache, so flushing only adds noise from the
+ * disk that all clusters share. Flags, files and the window therefore replace the flush with an artificial write time,
+ * unless the user sets a durability. The stored experiment records what actually ran.
  */
 
-/** Default duration of a durable write. Without it, a recommendation on loopback would accept any timeout range. */
+/** Assumed duration of a disk flush. Without it, a recommendation on loopback would accept any timeout range. */
 export const ASSUMED_WRITE = { kind: 'fixed', ms: 1 } as const satisfies Distribution;
 
 /** Returns the write time that predictions use in place of a flush, or undefined if the nodes do not flush. */

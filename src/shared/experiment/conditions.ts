@@ -6,8 +6,8 @@ import { timeoutRangeSchema } from '../cluster/settings';
 import { faultScheduleSchema } from './faultSchedule';
 
 /**
- * Conditions that apply in every trial, besides the cluster's settings: options from the Raft paper's §9.3, per-node
- * and per-link settings, and the fault schedule. Per-node disks and per-link settings need real nodes.
+ * This file defines the conditions that apply in every trial, besides the cluster's settings: options from the Raft
+ * paper's §9.3, per-node and per-link settings, and the fault schedule.
  */
 
 /** Position of the disturbance within the heartbeat interval: a fraction, or `uniform` for a random one. */

@@ -16,7 +16,7 @@ import { MAX_TRIAL_MS, nodesNamed } from './faultSchedule';
 import { SIMULATION_SEED } from './seed';
 import { hasClients } from '../cluster/load';
 
-/** Defines an experiment: a cluster, the disturbance to apply, and the number of trials (docs/measuring.md). */
+/** This file defines an experiment: a cluster, its disturbance and the number of trials (docs/measuring.md). */
 
 export const MAX_TRIALS = 1_000_000;
 export const MAX_SEED = 0xffff_ffff;

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { nodeIdSchema, type NodeId } from '../basics/ids';
 import { distributionSchema } from '../delays/distribution';
 
-/** The fault schedule: faults at given times after the disturbance of each trial. */
+/** This file defines the fault schedule: faults at given times after the disturbance of each trial. */
 
 /** Upper limit on any duration in a trial, ms (one hour). */
 export const MAX_TRIAL_MS = 3_600_000;
@@ -35,7 +35,7 @@ export function faultActionSchemaOf(node: z.ZodType<FaultTarget>, member: z.core
     z.strictObject({ type: z.literal('partition'), groups: z.array(z.array(member)) }),
     z.strictObject({ type: z.literal('cut'), from: node, to: node, both: z.boolean().default(true) }),
     z.strictObject({ type: z.literal('mend'), from: node, to: node, both: z.boolean().default(true) }),
-    /** Ends every cut, isolation and partition. */
+    /** Ends every cut, isolation and partition, and returns every link to the cluster's settings. */
     z.strictObject({ type: z.literal('heal') }),
     z.strictObject({ type: z.literal('campaign'), node }),
     z.strictObject({ type: z.literal('transfer'), to: node }),

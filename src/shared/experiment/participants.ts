@@ -38,7 +38,7 @@ export function nonParticipants(
   return serverIds(nodes).filter((id) => !taking.includes(id));
 }
 
-/** Returns why the cluster cannot elect the leader that a trial needs, or null if it can. */
+/** Returns a message if total packet loss prevents electing the leader that a trial starts with, otherwise null. */
 export function whyNoLeader(
   kind: ExperimentKind,
   { nodes, loss }: Pick<ClusterSettings, 'nodes' | 'loss'>,

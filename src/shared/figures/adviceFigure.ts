@@ -79,7 +79,7 @@ export function outlookInWords(point: AdvicePoint): string[] {
   ];
 }
 
-/** Returns the goal missed by the largest factor, `time` if there is only no time for a vote, or null if feasible. */
+/** Returns the goal missed by the largest factor, `time` if only the time for a vote is lacking, null if feasible. */
 function missOf(goal: AdviceGoal, { feasible, outlook }: AdvicePoint): GoalName | 'time' | null {
   if (feasible) return null;
   let [worst, excess]: [GoalName | 'time', number] = ['time', 1];

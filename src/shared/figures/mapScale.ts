@@ -15,7 +15,7 @@ export interface Scale {
 }
 
 const WIDE = 10;
-/** One event per year as a daily rate: the bottom of the colour scale for daily rates. */
+/** About one event per year, as a daily rate: the bottom of the colour scale for daily rates. */
 const ONE_A_YEAR = 0.003;
 const TICKS = 4;
 

@@ -42,7 +42,7 @@ export function wholeCluster(
   };
 }
 
-/** Completes a file's cluster fields with a system's defaults. A single `electionTimeout` value sets its own option. */
+/** Completes a file's cluster fields with a system's defaults. `electionTimeout` may be one value or a range. */
 export function systemCluster(
   system: MeasuredSystem,
   { electionTimeout, ...given }: Record<string, unknown>,

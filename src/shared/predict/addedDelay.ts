@@ -10,7 +10,7 @@ import type { RunSummary } from '../results/runStatistics';
 import { unpredicted } from './unpredicted';
 import { ASSUMED_WRITE } from '../experiment/chargedWrites';
 
-/** A machine's delay between an election timeout and the vote request acts as extra latency and causes split votes. */
+/** This file estimates the split votes caused by a machine's delay between an election timeout and the vote request. */
 
 /** A delay distorts a split-vote rate if it adds at least one percentage point and at least half of the ideal rate. */
 const DISTORTING = { absolute: 0.01, relative: 0.5 };
@@ -35,7 +35,7 @@ export function rateWithDelay(
 
 export interface AddedDelay {
   readonly meanMs: number;
-  /** The part of the split-vote rate caused by the added delay, 0 to 1. Null if the formula does not apply. */
+  /** The part of the split-vote rate caused by the added delay, 0 to 1. Null if it cannot be estimated reliably. */
   readonly splitVoteRate: number | null;
   /** Whether the timeout range is so narrow that the result reflects the machine's delay more than the range. */
   readonly tooNarrow: boolean;
@@ -62,7 +62,7 @@ export function addedDelayOf(
     rateWithDelay(experiment, leastMs) - idealRate >=
     Math.max(DISTORTING.absolute, DISTORTING.relative * idealRate);
   const addedRate = rateWithDelay(experiment, meanMs) - idealRate;
-  // Discard an estimate above the measured rate: a few long stalls raise the mean delay more than they raise the rate.
+  // Discard an estimate above the measured rate's interval: a few long stalls raise the mean delay more than the rate.
   const isCovered = unpredicted(conditions, cluster.nodes).length === 0 && addedRate <= (measured?.high ?? 1);
   return {
     meanMs,

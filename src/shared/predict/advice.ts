@@ -208,7 +208,7 @@ export interface AdviceBase {
   /** The binding goal: the one that constrains the recommendation most. */
   readonly binds: GoalName;
   readonly why: readonly string[];
-  /** The predicted performance for each site as leader, best first. Empty if all links have the same delay. */
+  /** The predicted performance for each site as leader, best first. Empty if the environment has no `places`. */
   readonly leaders: readonly LeaderOutlook[];
   readonly assumptions: readonly string[];
 }

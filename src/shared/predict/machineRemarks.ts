@@ -6,7 +6,7 @@ import { addedDelayInWords, addedDelayOf, narrowRangesWarning, type DelayedExper
 import { delayInWords } from '../delays/delayWords';
 import { isNone } from '../delays/distribution';
 
-/** Remarks on a result from real nodes: how the nodes were hosted, and how the machine affected the result. */
+/** This file builds remarks on a result from real nodes: how they were hosted, and how the machine affected it. */
 
 const FAST =
   'Fast mode: many clusters shared one process per node, and a crash dropped the leader’s instance instead of killing its process.';

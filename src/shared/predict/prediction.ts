@@ -38,7 +38,7 @@ export const recommendRequestSchema = z.strictObject({
 
 /** The rate of elections against a healthy leader. It is calculated, because most settings cause too few to count. */
 export interface ExpectedSpurious {
-  /** The spurious election rate, or null if there is too little information to calculate it. */
+  /** The spurious election rate, or null if it cannot be calculated, in which case `basis` gives the reason. */
   readonly rate: SpuriousRate | null;
   /** Sentences that explain each component of the rate, or why there is no rate. */
   readonly basis: readonly string[];
@@ -58,7 +58,7 @@ export interface Prediction {
   readonly spurious: ExpectedSpurious;
   /** The delay that this machine adds to a vote request. Present only if the other predicted values exclude it. */
   readonly addedDelayMs?: number;
-  /** Results of running the Raft core in virtual time. Null if no simulation was requested or available. */
+  /** Results of simulating elections in virtual time. Null if no simulation was requested or available. */
   readonly simulated: {
     readonly summary: RunSummary;
     /** Sorted downtimes, excluding capped trials, which `summary.capped` counts. */

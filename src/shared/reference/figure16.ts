@@ -1,7 +1,7 @@
 /**
- * Downtimes that the authors of Raft measured, ms: Ongaro & Ousterhout, In Search of an Understandable Consensus
- * Algorithm (extended version), §9.3, Figure 16. Quantiles of the published trials; those of the upper chart's lines are
- * in the public repository heidi-ann/ocaml-raft-data (raw/usableFormat.csv, MIT licence, copyright 2014 Heidi Howard).
+ * This file lists quantiles of the downtimes (ms) published in Ongaro & Ousterhout, In Search of an Understandable
+ * Consensus Algorithm (extended version), §9.3, Figure 16. The upper chart's data is in the public repository
+ * heidi-ann/ocaml-raft-data (raw/usableFormat.csv, MIT licence, copyright 2014 Heidi Howard).
  */
 
 /** The fraction of trials that lies below each named quantile. */

@@ -3,7 +3,7 @@ import { seedSchema, type Engine } from '../experiment/experiment';
 import { FIGURE_16_LINES, type DowntimeStatistics, type Figure16Line } from './figure16';
 import type { Step } from '../basics/histogram';
 
-/** Types for comparing Raft Lab's results with published experiments. Terms follow docs/references.md. */
+/** This file defines types for comparing results with published experiments. Terms follow docs/references.md. */
 
 /** The largest deviations from a published line of Figure 16 that still count as a reproduction. */
 export interface Figure16Tolerance {
@@ -13,7 +13,7 @@ export interface Figure16Tolerance {
   readonly distance: number;
 }
 
-/** Minimum trials per line for a comparison. The empirical CDF is then within 0.043 at 95% confidence (DKW). */
+/** Minimum trials to compare a line of Figure 16. The empirical CDF is then within 0.043 at 95% confidence (DKW). */
 export const FIGURE_16_ENOUGH_TRIALS = 1000;
 
 /** Returns a line's tolerance, or null for the line with a fixed timeout, whose downtime depends only on chance. */
@@ -49,15 +49,15 @@ export const FIGURE_16_RANDOMISED: readonly Figure16Line[] = FIGURE_16_LINES.fil
 
 export interface Figure16Progress {
   readonly line: Figure16Line;
-  /** Number of lines finished so far, out of `lines`. */
+  /** Number of Figure 16's lines (timeout ranges) reproduced so far, out of `lines`. */
   readonly finished: number;
   readonly lines: number;
-  /** Number of trials finished for the current line, out of `total`. */
+  /** Number of trials finished for the current line of Figure 16, out of `total`. */
   readonly done: number;
   readonly total: number;
   /** Number of the current line's finished trials that are contaminated, for example by a late timer. */
   readonly contaminated: number;
-  /** Estimated time until all lines are finished. Null until it can be estimated. */
+  /** Estimated time until the whole reproduction is finished. Null until it can be estimated. */
   readonly remainingMs: number | null;
 }
 
@@ -119,7 +119,7 @@ export interface ReproducedLine {
   readonly steps: readonly Step[];
 }
 
-/** Maximum trials per line of Figure 16 on real nodes, where each line takes minutes. */
+/** Maximum trials per line of Figure 16 on real nodes in the UI. Each line takes minutes. */
 export const MOST_MEASURED_TRIALS = 1000;
 
 export const measureFigure16RequestSchema = z.strictObject({
@@ -144,7 +144,7 @@ export interface Figure16Measurement {
   readonly request: MeasureFigure16Request;
   /** The latest progress report, or null before the first one. */
   readonly progress: Figure16Progress | null;
-  /** The lines finished so far. If the reproduction was stopped, the last line has fewer trials. */
+  /** The lines of Figure 16 reproduced so far. If the reproduction was stopped, the last may have fewer trials. */
   readonly lines: readonly ReproducedLine[];
   /** The reason the reproduction failed, or the reason a line was most recently abandoned. Null if neither happened. */
   readonly problem: string | null;

@@ -1,7 +1,7 @@
 import { STATISTICS } from './figure16';
 import type { Figure16Comparison, ThesisWanComparison } from './reference';
 
-/** CSV export of comparisons with published results, with one row per published value and its reproduction. */
+/** This file exports comparisons with published results as CSV, one row per published value and its reproduction. */
 
 const FIGURE_16_COLUMNS = [
   'engine',

@@ -11,7 +11,7 @@ export interface MeasuredRange {
 }
 
 export interface RangesVerdict {
-  /** The best timeout range, or null if no range is clearly better than another. */
+  /** The best timeout range, or null if no range is clearly best. */
   readonly best: { readonly id: string; readonly name: string } | null;
   /** Sentences that explain how the other ranges compare with the best. */
   readonly why: string;

@@ -7,8 +7,8 @@ import { SPURIOUS_CAUSE_IN_WORDS, SPURIOUS_CAUSES } from './trialRecord';
 import { hasClients, loadInWords } from '../cluster/load';
 
 /**
- * The metrics computed from trials. The terminal, the window, reports, sweep maps and cells.csv all read this table, so
- * a new metric needs only an entry here.
+ * This file defines the metrics of runs and sweep cells. The terminal, the window, reports, sweep maps and cells.csv
+ * all read its table, so a new metric needs only an entry there.
  */
 
 export interface Reading {

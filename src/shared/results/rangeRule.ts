@@ -3,16 +3,16 @@ import type { Distribution } from '../delays/distribution';
 import { slowestLink, type LinkedServers } from '../delays/places';
 
 /**
- * The rule for choosing the best timeout range (docs/advisor.md), shared by recommendations and sweeps. Split votes
- * matter only through downtime, and a wider range detects a crash later, so p99 downtime has a shallow minimum over the
- * width.
+ * This file holds the rule for choosing the best timeout range (docs/advisor.md), shared by recommendations and sweeps.
+ * Split votes matter only through downtime, and a wider range detects a crash later, so p99 downtime has a shallow
+ * minimum over the width.
  */
 
 /** A p99 downtime up to this multiple of the lowest counts as equal to the lowest. */
 export const SAME_P99 = 1.05;
 /** A p99 downtime beyond this multiple of the lowest is clearly worse. */
 export const WORSE_P99 = 1.1;
-/** The current range stays if its p99 is within this factor of the lowest. The gap to `WORSE_P99` is for error. */
+/** The current range may stay if its p99 is within this multiple of the lowest: `WORSE_P99` less an error margin. */
 export const KEPT_P99 = 1.07;
 /** Split-vote rate below which a further reduction does not justify changing the timeout range. */
 export const NEGLIGIBLE_SPLITS = 0.001;

@@ -3,7 +3,7 @@ import type { TrialRecord } from './trialRecord';
 import type { StampedFact } from '../cluster/facts';
 import type { NodeId } from '../basics/ids';
 
-/** Types for a trial's timeline of messages and events. All times use the same axis as the trial's record. */
+/** This file defines a trial's timeline of messages and events. Times use the same axis as the trial's record. */
 
 export interface TracedMessage {
   readonly kind: MessageKind;

@@ -6,9 +6,9 @@ import { experimentKindSchema, KIND_TRAITS } from '../experiment/experimentKinds
 import { SKIPPED_FAULTS_COLUMN } from '../experiment/skippedFaults';
 
 /**
- * The trials.csv columns that come from a trial's record; `lab/runs/settingColumns.ts` defines the rest. A new column
- * needs a default for older runs, a value in `lab/trial/finishedTrial.ts` and a position in `lab/runs/trialWriter.ts`.
- * docs/files.md describes each column.
+ * This file defines the trials.csv columns that come from a trial's record; `lab/runs/settingColumns.ts` defines the
+ * rest. A new column needs a default for older runs, a value in `lab/trial/finishedTrial.ts` and a position in
+ * `lab/runs/trialWriter.ts`. docs/files.md describes each column.
  */
 
 const ms = z.number();
@@ -79,7 +79,7 @@ export const trialRecordSchema = z.object({
   detectedMs: ms.nullable(),
   electedMs: ms.nullable(),
   recoveredMs: ms.nullable(),
-  /** `recoveredMs` − `scheduledCrashMs`. Null if the trial was capped (censored). */
+  /** `recoveredMs` − `scheduledCrashMs`, or the total time without a leader in an observation. Null if capped. */
   downtimeMs: ms.nullable(),
   /** The leader before the disturbance. Null for a cold start. */
   oldLeader: z.nullable(nodeIdSchema),
@@ -121,7 +121,7 @@ type Row = z.infer<typeof trialRecordSchema>;
 export type TrialField = keyof Row;
 export type TrialValue = Row[TrialField];
 
-/** Name of the last column of trials.csv. It is derived from other columns, so parsers ignore it. */
+/** Name of the split-vote column of trials.csv. It is derived from other columns, so parsers ignore it. */
 export const SPLIT_VOTE_COLUMN = 'split_vote';
 
 /** Returns 1 for a split vote and 0 otherwise, so that the mean is the rate. Null for a kind without elections. */

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { trialRecordSchema } from './trialColumns';
 
-/** Types for the records of an experiment. docs/measuring.md defines the terms. */
+/** This file defines the records of an experiment. docs/measuring.md explains the terminology. */
 
 /** One row of trials.csv. */
 export type TrialRecord = z.infer<typeof trialRecordSchema>;

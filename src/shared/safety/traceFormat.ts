@@ -3,7 +3,7 @@ import { MAX_TRACE_KEY, MAX_TRACE_NAME, MAX_TRACE_NODES, MAX_TRACE_VALUE } from 
 import type { ClientEvent } from './clientEvent';
 import type { EntryMarks, RaftEvent } from './raftEvent';
 
-/** The line format of a trace, which any Raft implementation can write. See docs/traces.md. */
+/** This file defines the line format of a trace, which any Raft implementation can write. See docs/traces.md. */
 
 /** Extends a string schema to accept a number as its decimal text, unless the number is too large to be exact. */
 function orNumber(text: z.ZodString): z.ZodType<string> {

@@ -3,7 +3,7 @@ import type { NodeId } from '../basics/ids';
 import { roleSchema } from '../cluster/facts';
 import { namedNodeSchema, nodeKeySchema, onNodes, type OnNodes } from './naming';
 
-/** Schemas for a scenario's assertions about a cluster. Field names follow Figure 2 of the Raft paper. */
+/** This file defines a scenario's assertions about a cluster. Field names follow Figure 2 of the Raft paper. */
 
 const keySchema = z.string().min(1).max(200);
 const termSchema = z.int().min(0);

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { MAX_NODES, nodeIdSchema, nodeLetter, type NodeId } from '../basics/ids';
 
-/** Schemas for references to nodes in scenario files, by letter (A, B, …) or by number. */
+/** This file defines how scenario files refer to nodes: by letter (A, B, …) or by number. */
 
 const LAST = nodeLetter(MAX_NODES);
 const WORDS = `a node is a letter from A to ${LAST}, or its number`;

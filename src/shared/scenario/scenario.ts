@@ -22,7 +22,7 @@ import {
 } from './expectation';
 import { namedNodeSchema, namedTargetSchema, onNodes, type OnNodes } from './naming';
 
-/** A scenario is a sequence of steps, each with actions on a cluster, an explanation and expected outcomes. */
+/** This file defines a scenario: a sequence of steps, each with actions, an explanation and expected outcomes. */
 
 const faultSchema = faultActionSchemaOf(namedTargetSchema, namedNodeSchema);
 

@@ -89,7 +89,7 @@ export interface NumberField {
 export interface Description {
   /** Display name for form fields and chart axes. */
   readonly label: string;
-  /** One-sentence explanation of the setting. */
+  /** Short explanation of the setting. */
   readonly about: string;
   /** The setting's path in an experiment file, such as `cluster.nodes`. */
   readonly path: string;
@@ -114,7 +114,7 @@ export interface Description {
 /** A setting whose value can be written as a short string in a flag, a form field or a sweep axis. */
 export interface Setting extends Description {
   readonly id: SettingId;
-  /** The command-line flag. Undefined if only files and sweeps can set the setting. */
+  /** The command-line flag. Undefined if the setting has no flag of its own. */
   readonly flag?: FlagForm;
   /** The numeric form field. Undefined if forms have none for the setting. */
   readonly field?: NumberField;

@@ -14,7 +14,7 @@ import { sweepSchema, type Sweep } from './sweep';
 import { parseFile, type FileForm, type Ignored, type Warn } from '../files/parseFile';
 import { withChargedWrites } from '../experiment/chargedWrites';
 
-/** Parsers for experiment and sweep files in YAML or JSON. Errors begin with the file's name, line and column. */
+/** This file parses experiment and sweep files in YAML or JSON. Errors give the file's name, line and column. */
 
 const EMPTY = 'write the settings that differ from the defaults, or {} for none.';
 

@@ -8,7 +8,7 @@ import { SETTING_IDS, SETTINGS } from '../settings/settings';
 import { withUnit } from '../settings/valueForms';
 import { mostPerSecond } from '../cluster/load';
 
-/** The cells of a sweep are numbered from 0, with the last axis varying fastest. */
+/** This file maps a sweep's axes to its cells, which are numbered from 0 with the last axis varying fastest. */
 
 interface Grid {
   readonly base: Experiment;

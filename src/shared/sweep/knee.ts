@@ -55,9 +55,9 @@ export const FEW_CALCULATED_SPURIOUS: KneeCriterion = {
 /**
  * Finds the knee along one axis for every combination of the other axes' values, in cell order.
  *
- * With `rateAtMost`, the knee is the smallest value such that the rate is within the threshold there and at all greater
- * values; a low rate that rises again later is treated as noise. With `least`, the knee is the smallest value that
- * minimizes the metric. Cells without trials or without the metric never qualify.
+ * With `rateAtMost`, the knee is the smallest value such that the rate is known and within the threshold there and at
+ * all greater values, so a cell without a rate also rules out all smaller values. With `least`, the knee is the
+ * smallest value that minimizes the metric, and cells without the metric are skipped.
  *
  * @param cells all cells of the grid, indexed by cell number
  * @param along 0-based index of the axis to search

@@ -89,7 +89,7 @@ function outlined(axes: readonly SweepAxis[], along: number): string {
   return others.length === 0 ? 'Outlined' : `Outlined for each ${others.join(' and ')}`;
 }
 
-/** Picks the axis for finding knees: the first of rows, columns and panels that varies a tunable setting. */
+/** Picks the axis for finding knees, preferring the first of rows, columns and panels that varies a tunable setting. */
 export function kneeAxis(axes: readonly SweepAxis[], { rows, columns, panels }: Arrangement): number {
   const chosen = (axis: number | null): axis is number => {
     const parameter = axis === null ? undefined : axes[axis]?.parameter;
@@ -99,8 +99,8 @@ export function kneeAxis(axes: readonly SweepAxis[], { rows, columns, panels }: 
 }
 
 /**
- * Returns the knee criterion for a metric, or null unless lower is better. Minimizing downtime alone would always pick
- * the shortest timeouts, so cells with too many spurious elections are excluded.
+ * Returns the knee criterion for a metric. Null if lower is not better, or the metric's threshold is unset. Minimizing
+ * downtime alone would pick the shortest timeouts, so cells with too many spurious elections are excluded.
  */
 function criterionOf(metric: Metric, thresholds: Thresholds): KneeCriterion | null {
   if (metric.better !== 'less') return null;

@@ -26,7 +26,7 @@ export const sweepMachineSchema = z.object({
 });
 export type SweepMachine = z.infer<typeof sweepMachineSchema>;
 
-/** Returns a sentence per machine whose downtimes differ, or one that all agree. Empty if none were compared. */
+/** Returns a sentence per machine whose downtimes differ, or one that all agree. Empty with under two compared. */
 export function machinesInWords(machines: readonly SweepMachine[]): string[] {
   const compared = machines.flatMap((machine) =>
     machine.compared === null ? [] : [{ ...machine, ...machine.compared }],

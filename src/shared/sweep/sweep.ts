@@ -12,7 +12,7 @@ import { SETTINGS } from '../settings/settings';
 import { cellOf, gridSize, kindsOf } from './grid';
 import { MAX_CELLS } from './values';
 
-/** A sweep is a grid of experiments: each combination of the axes' values is a cell with its own trials. */
+/** This file defines a sweep: a grid of experiments, with one cell for each combination of the axes' values. */
 
 export const MAX_AXES = 4;
 

@@ -62,7 +62,7 @@ export interface SweepProgress {
   readonly remainingMs: number | null;
   /** The worker machines. Present only for a distributed sweep. */
   readonly machines?: readonly SweepMachine[];
-  /** Cells with new trials since the previous progress update. A window's first update lists all cells with trials. */
+  /** Cells that changed since the previous progress update. A window's first update lists all cells with trials. */
   readonly changed: readonly SweepCell[];
   readonly problem: string | null;
 }

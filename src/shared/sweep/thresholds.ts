@@ -33,7 +33,7 @@ export const THRESHOLDS: Readonly<Record<keyof Thresholds, readonly Threshold[]>
   ],
 };
 
-/** The unit of a metric that has a threshold; null for metrics that should be as small as possible. */
+/** Returns the unit of a metric's threshold. Null unless the metric is a rate or fraction where lower is better. */
 export function thresholdUnit({ unit, better }: Metric): keyof Thresholds | null {
   return better === 'less' && (unit === 'share' || unit === 'perHour' || unit === 'perDay') ? unit : null;
 }

@@ -95,7 +95,7 @@ export function waitEndsMs(wait: Wait, fromMs: number, phase: number, random: ()
   return (Math.floor(fromMs / tickMs - phase + ROUNDING) + phase + ticks) * tickMs;
 }
 
-/** Tolerance that keeps floating-point error from placing a time exactly on a tick just before that tick. */
+/** Tolerance for floating-point error, so that a time exactly on a tick does not count as before that tick. */
 const ROUNDING = 1e-9;
 
 export function labElections(timing: Timing): ElectionRules {

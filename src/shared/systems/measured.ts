@@ -9,7 +9,7 @@ import { NATS_IN_LAB } from './nats';
 import { OVSDB_IN_LAB } from './ovsdb';
 import type { Problem, SystemSetting } from './system';
 
-/** Translates between the lab's settings and the configuration of the systems that it can run. */
+/** The profile of each third-party system that the lab can run. */
 
 export const LAB_PROFILES: Readonly<Record<MeasuredSystem, LabProfile>> = {
   etcd: ETCD_IN_LAB,

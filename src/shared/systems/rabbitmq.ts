@@ -5,7 +5,7 @@ import { defineSystem, notValidated } from './system';
 const LONG_SPREAD_MS = 1000;
 /** Interval between the failure detector's heartbeats, ms (aten_emitter.erl). */
 const BEAT_MS = 100;
-/** Minimum poll interval, so that each poll sees at least one or two heartbeats. */
+/** Minimum poll interval: two heartbeat intervals, so that each poll sees a heartbeat. */
 const SHORTEST_POLL_MS = 2 * BEAT_MS;
 const KEY = 'raft.adaptive_failure_detector.poll_interval';
 

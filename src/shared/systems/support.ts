@@ -6,7 +6,7 @@ import { medianOf } from '../delays/delayTail';
 import { slowestLink } from '../delays/places';
 import { LAB_PROFILES } from './measured';
 
-/** Checks the settings, faults and experiment kinds that a system supports. Undefined means the built-in nodes. */
+/** This file checks what each measured system supports. An undefined `system` means the built-in nodes. */
 
 /** Settings and actions that only built-in nodes support, as they control a node's timers, clock or configuration. */
 const OWN_NODES = {

@@ -8,7 +8,7 @@ import { hasOtherKeyOf, isOtherObject } from './otherKeys';
 export interface RaftSystem {
   readonly id: string;
   readonly name: string;
-  /** One sentence on how the system detects a failed leader. */
+  /** Short description of how the system detects a failed leader. */
   readonly about: string;
   /** Sources of the system's options, defaults and rules, with file paths in their repositories. */
   readonly sources: readonly string[];
@@ -20,9 +20,9 @@ export interface RaftSystem {
   readonly notes: readonly string[];
   /** Constraints on the options, as a phrase that completes "<system> needs …". Null if there are no options. */
   readonly needs: string | null;
-  /** A sentence or two on whether the model was compared with the real system. */
+  /** Short statement of whether the model was compared with the real system. */
   readonly validation: string;
-  /** One sentence on how a slow disk affects the system's leader. */
+  /** Short description of how a slow disk affects the system's leader. */
   readonly slowDisk: string;
   /** The largest factor by which one change may raise the election timeout. Undefined if there is no limit. */
   readonly maxGrowth?: number;

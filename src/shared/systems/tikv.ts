@@ -119,7 +119,7 @@ const definitionOf = ({
       heartbeatTicks: HEARTBEAT_TICKS,
       electionTicks,
       minTicks,
-      // No extra tick is needed: even a single tick count gives waits that vary by one tick.
+      // The bound is exclusive, but the width needs no extra tick: the timing of the first tick adds one.
       maxTicks: minTicks + Math.max(1, Math.round(widthMs / tickMs) - addedTicks),
       leaseMs: Math.floor(Math.min(longestLeaseMs, readLeaseMs)),
     };

@@ -1,6 +1,6 @@
 /**
- * Patterns for stripping comments from configuration text: `#`, `//`, C-style blocks, and lines that begin with `;`,
- * `!` or `%`. Quoted strings match first, so their contents are kept, as are the slashes of a URL.
+ * This file strips comments from configuration text: `#`, `//`, C-style blocks, and lines that begin with `;`, `!` or
+ * `%`. Quoted strings match first, so their contents are kept, as are the slashes of a URL.
  */
 const QUOTED = String.raw`(?<!\\)(?:"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*')`;
 const BLOCK_START = String.raw`(?<![\w.*-])/\*`;

@@ -2,9 +2,9 @@ import type { ToLab } from './toLab';
 import type { ToNode } from './toNode';
 
 /**
- * The control channel between the lab and a host: a process that runs one node of each of many clusters. Every start of
- * a node creates a numbered instance. Messages are batched in arrays, because the cost per send dominates. Both ends
- * are the same build, so messages are not validated.
+ * This file defines the control channel between the lab and a host: a process that runs one node of each of many
+ * clusters. Every start of a node creates a numbered instance. Messages are batched in arrays, because the cost per
+ * send dominates. Both ends are the same build, so messages are not validated.
  */
 
 /** Timing tolerances of a host process, which runs nodes of many clusters. */
@@ -21,8 +21,8 @@ export interface Hosting {
 }
 
 /**
- * Approximate maximum time for one step and its flush in a standalone node with a fast disk, ms. A hosted node that
- * takes longer is assumed to be waiting for other nodes.
+ * Approximate maximum time that a standalone node with a fast disk needs to handle one event and flush, ms. A hosted
+ * node that takes longer is assumed to be waiting for other nodes.
  */
 export const COUNTED_ACTION_MS = 1;
 

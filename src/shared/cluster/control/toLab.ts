@@ -5,7 +5,7 @@ import { logNewsSchema } from '../logReport';
 import { entryViewSchema, followerProgressSchema } from '../logView';
 import { portSchema } from './toNode';
 
-/** The messages from a node process to the lab. Times are monotonic ms. */
+/** This file defines the messages from a node process to the lab. Times are monotonic ms. */
 
 export const membershipSchema = z.object({
   voters: z.array(nodeIdSchema),
@@ -22,7 +22,7 @@ export const nodeStatusSchema = z.object({
   leader: z.nullable(nodeIdSchema),
   commitIndex: z.int(),
   lastLogIndex: z.int(),
-  /** The times of the election timer's last reset and of its deadline. Null for a leader or learner. */
+  /** The times of the election timer's last reset and deadline. Null for a leader or a node that may not campaign. */
   electionFromMs: z.number().nullable(),
   electionDeadlineMs: z.number().nullable(),
   /** The nodes that have granted this candidate a vote or pre-vote, including itself. */
@@ -104,7 +104,7 @@ export const telemetrySchema = z.object({
     persistMs: z.array(z.number()),
     /** Times from the core's decision to campaign, or the end of its write, until the vote request reached the OS. */
     requestMs: z.array(z.number()),
-    /** For each vote request and reply received: when the link delivered it, and when the node handled it. */
+    /** Samples of received vote requests and replies: when the link delivered each, and when the node handled it. */
     votes: z.array(z.object({ dueMs: z.number(), handledMs: z.number() })),
   }),
   /** Datagram totals since the node started, and its memory use. Omitted by hosted nodes. */

@@ -5,8 +5,8 @@ import { lossBurstsSchema } from '../lossBursts';
 import { durabilitySchema, timingSchema } from '../settings';
 
 /**
- * The control channel from the lab to one node process (IPC, structured clone). Raft traffic between nodes uses UDP
- * instead. Times are monotonic ms (`monotonicMs`), shared by all processes on a machine.
+ * This file defines the control channel from the lab to one node process (IPC, structured clone). Raft traffic between
+ * nodes uses UDP instead. Times are monotonic ms (`monotonicMs`), shared by all processes on a machine.
  */
 
 /** Maximum number of log entries that one request can read for display. */

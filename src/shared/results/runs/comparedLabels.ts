@@ -11,7 +11,7 @@ const MOST_PARTS = 3;
 export function comparedLabels(
   runs: readonly Pick<RunInfo, 'name' | 'experiment' | 'unknownSettings'>[],
 ): string[] {
-  // Omit a heartbeat interval that all runs share: titles include it whenever it is not half the minimum timeout.
+  // Omit a heartbeat interval that all runs share: titles include it whenever it is not the usual one.
   const hasOneHeartbeat = new Set(runs.map(({ experiment }) => experiment.cluster.heartbeatMs)).size === 1;
   const all = runs.map(({ experiment }) =>
     [...titleParts(experiment), ...(experiment.engine === 'simulation' ? ['simulated'] : [])].filter(
