@@ -71,7 +71,7 @@ export async function makeDataFolder(chosen?: string): Promise<string> {
   }
 }
 
-/** Returns the temporary folder, or /var/tmp if the default is in memory (common on Linux) and TMPDIR is not set. */
+/** Returns the temporary folder, or a usable /var/tmp if TMPDIR is unset and the default is in memory (Linux). */
 export async function temporaryFolderOnDisk(
   env: NodeJS.ProcessEnv = process.env,
   [usual, other] = [tmpdir(), '/var/tmp'],

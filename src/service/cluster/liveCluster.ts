@@ -32,7 +32,7 @@ export interface ClusterWatcher {
   readonly fact: (fact: StampedFact) => void;
 }
 
-/** Fact types that are sent to windows. The other types occur with every heartbeat or command. */
+/** Fact types that are sent to windows. Others are not displayed, and some occur with every heartbeat or command. */
 const SHOWN_FACTS: ReadonlySet<Fact['type']> = new Set<Fact['type']>([
   'roleChanged',
   'termAdvanced',

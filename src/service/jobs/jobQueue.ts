@@ -76,7 +76,9 @@ export class JobQueue {
     if (this.current !== null) throw busy(this.current.kind, wish);
   }
 
-  /** @throws LabError `busy` if a job uses the live cluster or the machine; `wish` names the refused action */
+  /**
+   * @throws LabError `busy` if a job uses, or may soon use, the live cluster or the machine; `wish` names the action
+   */
   requireCluster(wish: string): void {
     if (this.current !== null && this.isMeasuring) throw busy(this.current.kind, wish);
   }

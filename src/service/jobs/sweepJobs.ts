@@ -38,7 +38,7 @@ export interface SweepListener {
   /** Called when a fast-mode sweep on this machine starts or ends. */
   readonly onFastMode: (isRunning: boolean) => void;
   readonly onCluster: OnCluster;
-  /** Called with a message for the user when a sweep fails, cannot start from the queue, or has a worker problem. */
+  /** Called with a message for the user, such as a sweep's failure, a repair of its files or the status of workers. */
   readonly onProblem: (problem: string) => void;
 }
 

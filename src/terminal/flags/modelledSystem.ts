@@ -10,7 +10,7 @@ import { note } from '../io/output';
 import { CLUSTER_FLAGS } from './cluster';
 import { clusterOf } from './experiment';
 
-/** Cluster flags for a system that Raft Lab models but cannot run, such as Vault. */
+/** This file reads the cluster flags for a system that Raft Lab models but cannot run, such as Vault. */
 
 const NETWORK_FLAGS = ['nodes', 'latency', 'places', 'loss'];
 const TIMING_FLAGS = ['electionTimeout', 'heartbeat'];

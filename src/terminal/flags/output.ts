@@ -26,7 +26,7 @@ export function runsFolderOf(flags: { readonly runs: string | undefined }): stri
   return resolve(flags.runs ?? defaultRunsFolder());
 }
 
-/** `--fail-if`: thresholds that make the command exit with code 1 when exceeded, for use in CI. */
+/** `--fail-if`: thresholds for use in CI. The command exits with code 1 if one is exceeded or its value is unknown. */
 export const failIf: Flag<readonly Limit[]> = {
   placeholder: '<limit>',
   about:

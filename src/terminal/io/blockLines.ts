@@ -9,7 +9,7 @@ import {
 } from '../../shared/blocks/blocks';
 import { colors } from './colours';
 
-/** Renders report blocks as terminal text. */
+/** This file renders report blocks as terminal text. */
 
 const NAME_WIDTH = 23;
 const VALUE_WIDTH = 8;

@@ -46,7 +46,9 @@ export function isUnproven(setting: SystemSetting, { observed, goal }: SystemJud
   return timeoutOf(setting) < SHORTEST_USUAL_TIMEOUT_MS && (observed?.most ?? Infinity) > goal.spuriousPerDay;
 }
 
-/** Returns the shortest stable candidate's timeout times `HEADROOM`, or Infinity if no candidate is stable. */
+/**
+ * Returns `HEADROOM` times the shortest safely stable timeout near or above `floorMs`, or Infinity if there is none.
+ */
 function stableWithHeadroomMs(
   candidates: readonly SystemSetting[],
   floorMs: number,

@@ -8,9 +8,9 @@ import { SummaryBuilder } from '../../lab/trial/summary';
 import type { RunSummary } from '../../shared/results/runStatistics';
 import { crashExperiment } from './crashes';
 
-/** Workload for measuring commit latency, light enough that no write queues behind another. */
+/** Workload for measuring commit latency, kept light so that writes rarely queue behind each other. */
 const WRITES = { clientLoadPerSecond: 5, observeMs: 60_000 };
-/** Sites whose commit latency is within this factor of the best count as equal, and are ranked by downtime. */
+/** Sites with a commit latency within this factor (or `AS_QUICK_MS`) of the best tie, and are ranked by downtime. */
 const AS_QUICK = 1.1;
 const AS_QUICK_MS = 1;
 

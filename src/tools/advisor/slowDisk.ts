@@ -5,7 +5,7 @@ import { sourceOf } from '../../shared/predict/evidence';
 
 /** etcd's FAQ asks for a p99 of `wal_fsync_duration_seconds` below 10 ms. The same limit is used for every system. */
 const GUIDELINE_MS = 10;
-/** p99 sync latency above which a disk counts as slow. Healthy clusters exceed etcd's 10 ms up to threefold. */
+/** p99 sync latency above which a disk counts as slow. Set well above etcd's 10 ms, which healthy clusters exceed. */
 const SLOW_P99_MS = 50;
 
 export function slowDiskWarning({ evidence, environment }: AdviceRequest): string | null {

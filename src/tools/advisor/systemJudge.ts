@@ -76,7 +76,9 @@ export class SystemJudge {
     return withObservation(modeled, this.observed, patience);
   }
 
-  /** Spurious elections per day with freshly drawn timeouts, before elections select ones that outlast the stalls. */
+  /**
+   * Spurious elections per day with freshly drawn timeouts, before followers settle on ones that outlast the stalls.
+   */
   initialPerDay(rules: ElectionRules): number {
     return this.spurious(rules, Infinity).perDay;
   }

@@ -19,7 +19,7 @@ const LOOKS: Readonly<Record<Cause, Pick<DotLook, 'shape' | 'colour'>>> = {
   unknown: { shape: 'dot', colour: 'ink' },
 };
 
-/** Units for the time axis. The first one of which the span is at most 180 is used; days if there is none. */
+/** Units for the time axis. The first unit in which the span is at most 180 is used, otherwise days. */
 const UNITS = [
   { name: 'seconds', ms: 1000 },
   { name: 'minutes', ms: 60_000 },

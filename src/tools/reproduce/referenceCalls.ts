@@ -5,10 +5,10 @@ import { THESIS_WAN_SETTINGS } from '../../shared/reference/reference';
 import { reproduceFigure16Line } from './runFigure16';
 import { reproduceThesisWanSetting } from './thesisWan';
 
-/** A signal that never aborts: simulating a single line takes only about a second. */
+/** A signal that never aborts: simulating a single line of Figure 16 takes only about a second. */
 const { signal } = new AbortController();
 
-/** API handlers with which the app reproduces published experiments, one line or setting per call. */
+/** API handlers with which the app reproduces one line of Figure 16, or one setting of the thesis, per call. */
 export const REFERENCES: Pick<LabApi, 'reproduceFigure16' | 'reproduceThesisWan'> = {
   async reproduceFigure16({ line, trials, seed }) {
     const wanted = FIGURE_16_LINES[line];

@@ -8,7 +8,7 @@ import { requirePossible } from '../../lab/faults/rules';
 import { ScenarioTimers } from './scenarioTimers';
 import type { NodeView, StepAction, SteppedCluster } from './steppedCluster';
 
-/** Number of log entries read per node; more than a scenario's log can hold. */
+/** Maximum number of log entries read per node; more than a scenario file can list for one log. */
 const MAX_ENTRIES = 200;
 
 interface WaitingClient {

@@ -25,9 +25,7 @@ const PATIENCE_TIMEOUTS = 10;
 const HEARTBEATS_THAT_IT_LASTS = 2;
 /** Upper limit on the time for which an expectation must hold, ms. */
 const LASTING_MS = 500;
-/**
- * Real-time limit, ms, on a step's wait in slow motion once the user has modified the cluster and it may never pass.
- */
+/** Real-time limit, ms, on a step's wait in slow motion after a user action, since the step may then never pass. */
 const MODIFIED_PATIENCE_MS = 20_000;
 /** Heartbeat intervals until a scripted timeout expires, so that a reachable leader can still reset the timer. */
 const COUNTDOWN_HEARTBEATS = 2;

@@ -17,7 +17,7 @@ export interface NodeView {
   readonly id: NodeId;
   readonly process: ProcessState;
   readonly status: NodeStatus;
-  /** The node's whole log, from index 1. */
+  /** The node's log from index 1, up to a fixed number of entries. */
   readonly log: NodeLog;
 }
 

@@ -27,7 +27,7 @@ import { VirtualFaults } from '../../lab/simulation/virtualFaults';
 import { startingState } from './startingLogs';
 import type { NodeView, StepAction, SteppedCluster } from './steppedCluster';
 
-/** Number of log entries read per node; more than a scenario's log can hold. */
+/** Maximum number of log entries read per node; more than a scenario file can list for one log. */
 const MAX_ENTRIES = 200;
 const LOAD_CLIENT_ID = 1;
 

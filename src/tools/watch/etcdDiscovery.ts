@@ -17,7 +17,7 @@ export interface EtcdCluster {
   readonly voters: number | null;
 }
 
-/** @throws LabError `bad-argument` if no member responds, or the members are of different clusters */
+/** @throws LabError `bad-argument` if no member responds, the clusters differ, or `--cluster` finds no client URLs */
 export async function findCluster(target: EtcdTarget, onNote: (note: string) => void): Promise<EtcdCluster> {
   const given = await reach(target.urls, target.options);
   const list = await memberList(given);

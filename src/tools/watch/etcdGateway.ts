@@ -18,7 +18,7 @@ export interface ListedMember {
 export class Refusal extends Error {}
 
 const MAX_ERROR_LENGTH = 200;
-/** Longer than a poll's timeout, because an etcd login hashes the password and waits for a commit. */
+/** Longer than the default poll timeout, because an etcd login hashes the password and waits for a commit. */
 const LOGIN_TIMEOUT_MS = 5000;
 /** Matches the etcd errors that logging in again resolves (api/v3rpc/rpctypes/error.go). */
 const NEEDS_TOKEN = /user name is empty|invalid auth token|revision of auth store is old/;

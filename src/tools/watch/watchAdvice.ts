@@ -102,9 +102,9 @@ function stalls(watched: Watched): Part {
 }
 
 /**
- * Builds the election-rate flags of the `advise` command. Uses the count since startup, which covers more time, unless
- * the watch saw a higher rate and more elections than a rolling restart causes: a long quiet uptime would hide recent
- * trouble.
+ * Builds the election-rate flags of the `advise` command. Prefers the count since startup if it covers more time,
+ * unless the watch saw a higher rate and more elections than a rolling restart causes: a long quiet uptime would hide
+ * recent trouble.
  */
 function elections(watched: Watched): Part {
   const { members, leaderChanges } = watched.environment;

@@ -11,7 +11,7 @@ import { environmentIn, syncsOf, type EtcdEnvironment } from './etcdEnvironment'
 import { classifyPauses, PauseProbe, type MemberPause, type Pause } from './etcdPauses';
 import { LeadershipWatch, type WatchEvent } from './leadershipWatch';
 
-/** A leadership event with its ISO timestamp. `leader` is `host:port`, or the member ID if it is not watched. */
+/** A leadership event with its ISO timestamp. `leader` is `host:port` if watched, else an ID or `UNKNOWN_LEADER`. */
 export type TimedEvent = WatchEvent & { readonly at: string };
 
 export type WatchedEndpoint = { readonly endpoint: string } & EndpointState;

@@ -26,7 +26,7 @@ export interface SweepQueue {
  *
  * @param caFile PEM certificates to trust instead of the default ones
  * @throws LabError `io` if the server is unreachable, rejects the password, is not Redis or is out of memory;
- * `bad-file` or `bad-argument` for an unusable CA file
+ * `unsupported` if it is too old; `bad-file` or `bad-argument` for an unusable CA file
  */
 export async function connectQueue(address: QueueAddress, caFile?: string): Promise<SweepQueue> {
   if (caFile !== undefined && !address.tls) {

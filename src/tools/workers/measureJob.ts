@@ -19,7 +19,7 @@ export interface MeasureJobOptions {
   readonly dataFolder: string;
   /** Timer that schedules each trial's disturbance. Defaults to the timer of the cluster's placement. */
   readonly setAlarm?: SetAlarm;
-  /** Callback for warnings: restarted trials, nodes that died, and logs on a tmpfs. */
+  /** Callback for notices and warnings, such as restarted trials, nodes that died, and logs on a tmpfs. */
   readonly onEvent: (event: { readonly text: string }) => void;
   /** The job's progress as saved by an earlier attempt, not yet validated. */
   readonly progress: unknown;

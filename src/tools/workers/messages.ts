@@ -7,7 +7,7 @@ import { sweepSchema } from '../../shared/sweep/sweep';
 import { unpackForeignTrials, type PackedTrials } from '../../lab/trial/packedTrials';
 import type { FinishedTrial } from '../../lab/trial/finishedTrial';
 
-/** Schemas and encoding of the messages sent through the queue. Everything read from the queue is validated here. */
+/** This file defines the schemas and encoding of the messages sent through the queue. */
 
 /** A worker machine's name, which also appears in trials.csv. */
 export const machineNameSchema = z

@@ -74,9 +74,9 @@ class SimulatedPortions implements Portions {
   }
 }
 
-/** Minimum number of trial batches (visits) per job. With fewer, some of a worker's clusters would be idle. */
+/** Target number of trial batches (visits) per job. With fewer, some of a worker's clusters would be idle. */
 const FEWEST_VISITS = 8;
-/** Minimum trial batches per `--fast` job, to amortize the seconds spent starting hosts and tuning concurrency. */
+/** Target trial batches per `--fast` job, to amortize the seconds spent starting hosts and tuning concurrency. */
 const FEWEST_FAST_VISITS = 400;
 
 /**

@@ -286,7 +286,7 @@ class SharedOutSweep {
     await job.retry();
   }
 
-  /** Splits a job that keeps failing into single parts to isolate the faulty cell. Fails a lone part's cell. */
+  /** Splits a failing job into one job per part to isolate the faulty cell. If it has one part, fails that cell. */
   async #giveUp(id: string, reason: string): Promise<void> {
     await this.#queue.remove(id);
     this.#failures.forget(id);

@@ -108,7 +108,7 @@ async function runAndPrint(log: SweepLog, asJson: boolean, run: RunSweep): Promi
     });
     display.end();
     print(report(log, asJson));
-    // Piped output is one line per cell and nothing else.
+    // Piped output leaves out the folder, so it is reported on stderr.
     if (!asJson && !process.stdout.isTTY) note(`Saved to ${log.folder}`);
     for (const sentence of [...skippedInSweep(log.data.cells), ...remarksOnSweep(log.data)]) note(sentence);
     noteMissedPrecision(log.data);

@@ -50,7 +50,7 @@ function withoutPlaceholders({ experiment, unknownSettings = [] }: RunInfo): Run
   };
 }
 
-/** Formats a run's trial count: `300 trials`, or `22 of 300 trials` if the run was stopped early. */
+/** Formats a run's trial count: `300 trials`, or `22 of 300 trials` if a fixed-length run stopped early. */
 function trialsInRun({ summary, experiment, damage }: RunInfo): string {
   if (summary === null) return `${UNKNOWN} trials`;
   const { trials: requested, precision } = experiment;

@@ -69,7 +69,7 @@ export function sweepAsJson(
   return JSON.stringify(machines === undefined ? whole : { ...whole, machines }, null, 2);
 }
 
-/** Formats a sweep as one plain line per cell, for piped output. */
+/** Formats a sweep for piped output: one plain line per cell, then a comparison of its machines, if any. */
 export function sweepAsLines({ sweep, cells, machines = [] }: SweepData): string {
   const marks = new Map(
     preferredCells(sweep, cells).map((preferred) => [

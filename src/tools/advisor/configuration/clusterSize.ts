@@ -3,7 +3,7 @@ import { withoutComments } from '../../../shared/systems/withoutComments';
 const EXPECTED = /bootstrap[-_]expect["']?\s*[=: ]\s*["']?(\d+)/i;
 const LISTED = /(?:initial[-_]cluster|controller[._]quorum[._]voters)["']?\s*[=: ]\s*["']?([^\s"']+)/i;
 
-/** Returns the number of voters stated in a configuration, or null if it states none. */
+/** Returns the number of voters stated in a configuration, or null if it gives no reliable number. */
 export function clusterSizeIn(configuration: string): number | null {
   const text = withoutComments(configuration);
   const expected = Number(EXPECTED.exec(text)?.[1] ?? 0);

@@ -11,7 +11,7 @@ import { operationTimeline } from './operationTimeline';
 import { blocksAsText } from '../../../terminal/io/blockLines';
 import { colors } from '../../../terminal/io/colours';
 
-/** Maximum number of events printed per violation. `--json` lists all of them. */
+/** Maximum number of events printed per violation, except in operation timelines. `--json` lists all of them. */
 const MAX_EVENTS = 12;
 
 /** Formats a checked trace for the terminal: verdicts per property, warnings, then violations with their events. */

@@ -10,12 +10,10 @@ import { isWithoutLeaderSince } from './outage';
 import type { Verdict } from './verdict';
 
 export const AFTER_START = 'the start of a member';
-/** Causes that the first member of a cluster to start reports harmlessly until its peers are running. */
+/** IDs of the stated causes that a starting member logs harmlessly until its peers are running. */
 const ABSENT_PEER = ['name-resolution', 'no-route'];
 
-/**
- * Explains a leader loss, preferring a cause stated in the logs. A stated cause has no pause for a timeout to outlast.
- */
+/** Explains a leader loss, preferring a cause stated in the logs, for which `pauseMs` is null. */
 export function accountOf(loss: Loss | null, stated: Stated | null): Account | null {
   if (stated !== null) {
     const { cause, members, remedy } = stated;
@@ -45,8 +43,8 @@ export function periodBefore(episode: Episode, lostAtMs = Infinity): Period {
 }
 
 /**
- * Explains an election whose cause is unknown or only inferred. The leader loss is analyzed as if the logs ended before
- * the win, so that a longer log never yields a less helpful answer.
+ * Adds an explanation to a crash, partition, inferred stall or unknown cause. The leader loss is analyzed as if the
+ * logs ended before the win, so that a longer log never yields a less helpful answer.
  */
 export function accountBefore(episode: Episode, verdict: Verdict, complaints: Complaints): Account | null {
   const { cause, member, stall, lostAtMs, candidates = [] } = verdict;

@@ -197,7 +197,7 @@ export class Complaints {
 
   #add(counted: PatternCount, member: string, file: string, msOf: (ms: number) => number): void {
     const { cause, pattern, example, bursts, isModelled } = counted;
-    // A line that a log rule already handles is skipped, unless it reports a failed call with an unknown error.
+    // Skip a line that a log rule already handles, unless it has a remedy or is a failed call with an unknown error.
     const isAccountedFor =
       isModelled && (cause === undefined ? !FAILED_CALL.test(pattern) : cause.remedy === undefined);
     if (isAccountedFor || cause?.id === 'routine') return;

@@ -25,7 +25,7 @@ import { cutOffIn, unreachableIn } from './unreachable';
 import { unresolvedIn } from './unresolved';
 import { wonTermsOf, type WonTerm } from './wonTerms';
 
-/** Shortest stall that is listed. Shorter ones flood the logs of busy clusters and are thinned during reading. */
+/** Shorter stalls are listed only if they caused an election. They flood busy logs and are thinned during reading. */
 const MIN_LISTED_STALL_MS = 500;
 
 /** IDs of the stated causes that make the logs of one cluster look like those of several. */

@@ -234,7 +234,7 @@ function stayedWithLeader(episode: Episode, candidate: Member): LogEvent | undef
     .find((refusals) => refusals.length > 1)?.[1];
 }
 
-/** Returns the verdict if the followers' logs show that one was cut off while the others kept the leader, else null. */
+/** Returns the verdict if a cut-off follower forced an election that the old leader won again, otherwise null. */
 export function isolationVerdict(episode: Episode): Verdict | null {
   const { oldLeader, followers } = episode;
   if (

@@ -13,7 +13,7 @@ interface Logged {
   readonly settings: Omit<Findings['settings'], 'evidence'>;
 }
 
-/** Returns a configuration comment with the system's version, from which the parsers infer PreVote; "" if unneeded. */
+/** Returns a configuration comment naming the version, from which parsers infer PreVote; "" if unknown or unneeded. */
 export function versionComment({ system, version, isPd }: Findings): string {
   if (isPd === true) return '# pd-server';
   const release = /^v?(\d{1,2}\.\d+)/.exec(version ?? '')?.[1];

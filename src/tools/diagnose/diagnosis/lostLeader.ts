@@ -38,7 +38,7 @@ export interface Loss {
 
 /** Increase in the term number that counts as repeated elections. */
 const CHURN_TERMS = 3;
-/** Shortest stall that can depose a leader under any system's default timeout. */
+/** Shortest stall that is blamed for a leader loss: slightly less than the shortest default election timeout. */
 const LEAST_STALL_MS = 800;
 /** Assumed ratio of a real loss of contact to the logged one: a leader stops reporting it when it steps down. */
 const ASSUMED_GAP_FACTOR = 2;
@@ -291,8 +291,8 @@ function jumpIn({ sign, line }: LogEvent): number {
 const isJump = (event: LogEvent): boolean => jumpIn(event) >= CHURN_TERMS;
 
 /**
- * Describes repeated elections ("terms rose by 13 in 2 min, from 410 to 423"), or returns null if there were few. Term
- * jumps caused by other members' messages do not count, because they span an unknown time.
+ * Describes repeated elections ("terms rose by 13 in 2 min, from 410 to 423"), or returns null if there were few. Large
+ * term jumps caused by other members' messages are no evidence of repetition, because they span an unknown time.
  */
 function churnIn(troubles: readonly Trouble[]): string | null {
   const termed = troubles

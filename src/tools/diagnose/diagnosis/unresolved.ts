@@ -90,8 +90,8 @@ function troubleOf(member: Member, last: WonTerm | undefined, isPartial: boolean
     last === undefined
       ? since.find(showsLeading)
       : since.find((event) => member === last.leader && endsTerm(event, null));
-  // hashicorp/raft does not name the leader that ends a candidacy, so in partial logs a return to follower ends the
-  // loss.
+  // hashicorp/raft does not name the leader that ends a candidacy, so if all logs are complete, a return to follower
+  // ends the loss.
   const ended = isPartial
     ? -1
     : since.findLastIndex(({ line }) => /entering follower state/i.test(line.text));

@@ -25,7 +25,7 @@ export interface Parties {
   readonly all: string;
 }
 
-/** A fault that a log reports explicitly and that no timeout change can fix. */
+/** A fault that a log reports explicitly and that no timeout change can fix, or a harmless symptom. */
 export interface StatedCause {
   readonly id: string;
   /** Noun phrase that completes "m1 reports …" and "the election followed …". */

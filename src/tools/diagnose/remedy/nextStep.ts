@@ -17,7 +17,7 @@ import { ofKind, type StallElection } from './stallElections';
 const UNAVOIDABLE: readonly Cause[] = ['crash', 'shutdown', 'transfer'];
 
 /**
- * Returns the single most important action: the remedy for a cause stated in the logs, else a change of settings, else
+ * Returns the single most important action, such as the remedy for a cause stated in the logs, a change of settings, or
  * the step for the latest or most frequent leader loss. A request for more logs is the last resort.
  */
 export function nextStep(

@@ -39,7 +39,7 @@ const FLAGS = {
   json,
 };
 
-/** Rejects operands without quoting them, unlike the default error, because a stray word may be a password. */
+/** Rejects operands without echoing them, unlike the default error, because a stray word may be a password. */
 const onlyFlags: Operands<null> = {
   usage: '',
   read(words) {
