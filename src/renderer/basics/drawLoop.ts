@@ -9,7 +9,7 @@ export interface Drawing {
 
 export interface LoopReadings {
   readonly fps: number;
-  /** 95th percentile of the time spent drawing in a frame, ms, over the last few seconds; null at first. */
+  /** 95th percentile of the time spent drawing in a frame, ms, over recent frames; null at first. */
   readonly drawP95Ms: number | null;
 }
 
@@ -25,7 +25,7 @@ const MOST_FPS = 1000;
  * first, until the time budget is spent (but at least one).
  */
 export class DrawLoop {
-  /** Pause between frames, ms. Above 0 while a measurement needs the CPU. */
+  /** Pause between frames, ms. Above 0 while a fast measurement or sweep needs the CPU. */
   restMs = 0;
   /** Registered drawings, each with the time of its last draw. */
   readonly #drawings = new Map<Drawing, number>();

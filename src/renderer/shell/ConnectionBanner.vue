@@ -2,7 +2,7 @@
 import { CloudOff } from '@lucide/vue';
 import { useLabStore } from '../state/cluster/labStore';
 
-/** Banner shown while the connection to the lab server is lost, with advice after repeated reconnect failures. */
+/** This component reports a lost connection to the lab server, with advice after repeated reconnect failures. */
 const lab = useLabStore();
 </script>
 

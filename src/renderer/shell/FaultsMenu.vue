@@ -4,7 +4,7 @@ import { useActions } from '../actions/useActions';
 import ActionItem from '../widgets/ui/ActionItem.vue';
 import UiMenu from '../widgets/ui/UiMenu.vue';
 
-/** Menu of the fault actions that apply to the whole cluster. */
+/** This component is the menu of fault actions that need no selected node or link. */
 const faults = Object.values(useActions()).filter((action) => action.group === 'Faults');
 </script>
 

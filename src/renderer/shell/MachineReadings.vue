@@ -9,7 +9,7 @@ import { useLabStore } from '../state/cluster/labStore';
 import { useSubjectStore } from '../state/subject/subjectStore';
 import UiTip from '../widgets/ui/UiTip.vue';
 
-/** Shows how much this machine distorts measurements: timer lateness, added delay and contaminated trials. */
+/** This component shows how this machine distorts measurements: timer lateness, added delay, contaminated trials. */
 const lab = useLabStore();
 const subject = useSubjectStore();
 

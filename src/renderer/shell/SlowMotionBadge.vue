@@ -6,7 +6,7 @@ import { duration } from '../basics/format';
 import UiTip from '../widgets/ui/UiTip.vue';
 import { useLabStore } from '../state/cluster/labStore';
 
-/** Badge with the cluster's slow-motion factor. Hidden at full speed. */
+/** This component shows the cluster's slow-motion factor, and nothing at full speed. */
 const lab = useLabStore();
 const slowdown = computed(() => lab.running?.slowdown ?? 1);
 const about = computed(() => {

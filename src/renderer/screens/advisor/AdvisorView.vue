@@ -9,7 +9,7 @@ import SystemChooser from './SystemChooser.vue';
 import SystemVerdict from './SystemVerdict.vue';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 
-/** Advisor screen: judges a known system's configuration, or recommends timeouts for a custom implementation. */
+/** This screen judges a known system's configuration, or recommends timeouts for a custom implementation. */
 const advisor = useAdvisorStore();
 const measure = useMeasurementStore();
 onMounted(() => {

@@ -21,7 +21,7 @@ import {
 } from '../../state/advisor/environment';
 import MeasurementFiles from './MeasurementFiles.vue';
 
-/** Form fields for the deployment environment, filled from a preset, from the live cluster or by hand. */
+/** This component edits the deployment environment, filled from a preset, from the live cluster or by hand. */
 const form = defineModel<EnvironmentForm>({ required: true });
 defineProps<{ hasSystem: boolean }>();
 const lab = useLabStore();
@@ -45,7 +45,7 @@ const places = field('places');
 const used = computed(() => inputsOf(form.value).environment);
 const files = computed(() => form.value.files ?? {});
 
-/** Returns a model that reads the effective value, possibly from a file, and marks writes as user-entered. */
+/** Returns a field model that reads the effective value, possibly from a file, and marks edits as user-entered. */
 function input(key: keyof EnvironmentForm, name: InputName, get: () => number) {
   return computed({
     get,

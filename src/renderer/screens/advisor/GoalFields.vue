@@ -6,7 +6,7 @@ import NumberField from '../../widgets/ui/NumberField.vue';
 const goal = defineModel<AdviceGoal>({ required: true });
 const stated = defineModel<FailoverGoal[]>('stated', { required: true });
 
-/** A failover goal applies only once the user has entered it. */
+/** Returns the props of an optional goal's field. A failover goal applies only once the user has entered it. */
 function optional(name: FailoverGoal) {
   return {
     optional: 'no limit',

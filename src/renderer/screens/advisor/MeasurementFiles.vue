@@ -7,7 +7,7 @@ import { readDelayFile, type DelayRole } from '../../../shared/delays/delayFile'
 import { checkMeasuredLoss } from '../../../shared/predict/adviceInputs';
 import { withFile, type EnvironmentForm } from '../../state/advisor/environment';
 
-/** File pickers for measured delays. A file replaces the matching form fields and preserves the distribution's tail. */
+/** This component loads measured delays. A file replaces the matching fields and keeps the distribution's tail. */
 const form = defineModel<EnvironmentForm>({ required: true });
 const problem = ref('');
 

@@ -4,7 +4,7 @@ import { MAX_NODES } from '../../../shared/basics/ids';
 import { useDiagnosisStore } from '../../state/diagnosis/diagnosisStore';
 import NumberField from '../../widgets/ui/NumberField.vue';
 
-/** Optional fields for the cluster's configuration and node count, which override the values in the logs. */
+/** This component has optional fields for the configuration and node count, which override those in the logs. */
 const store = useDiagnosisStore();
 const id = useId();
 </script>

@@ -11,7 +11,7 @@ import LogsResult from './LogsResult.vue';
 import WatchForm from './WatchForm.vue';
 import WatchResult from './WatchResult.vue';
 
-/** Diagnose screen: explains a real cluster's elections from its logs or by watching the cluster. */
+/** This screen explains a real cluster's elections from its logs or by watching the cluster. */
 const store = useDiagnosisStore();
 const SOURCES = [
   { value: 'logs', name: 'Logs' },

@@ -5,7 +5,7 @@ import { useWatchStore } from '../../state/diagnosis/watchStore';
 import PathField from '../../widgets/ui/PathField.vue';
 import SwitchRow from '../../widgets/ui/SwitchRow.vue';
 
-/** Connection form for the cluster to watch. Labels include the CLI flags because error messages refer to them. */
+/** This form connects to the cluster to watch. Labels include the CLI flags because error messages refer to them. */
 const store = useWatchStore();
 const { form } = store;
 const password = ref('');

@@ -57,7 +57,7 @@ const blocks = computed(() => {
   ];
 });
 
-/** Returns the cell's election timeout range if the sweep varies its width, since a width cannot be configured. */
+/** Returns the cell's election timeout range if the sweep varies its width, since users configure a range. */
 function rangeOf(cell: number): readonly (readonly [string, string])[] {
   const { sweep } = props.view;
   if (!sweep.axes.some(({ parameter }) => parameter === 'timeoutWidth')) return [];

@@ -10,7 +10,7 @@ import { SWEEP_PRESETS } from '../../state/experiments/sweepPresets';
 import { useSweepStore } from '../../state/experiments/sweepStore';
 import { useViewStore } from '../../state/view/viewStore';
 
-/** Cards for the preset sweeps, each titled with the question it answers. Clicking a card runs its sweep. */
+/** This component shows a card per preset sweep, titled with the question it answers. A click runs the sweep. */
 const sweeps = useSweepStore();
 const view = useViewStore();
 const form = useDraftStore();

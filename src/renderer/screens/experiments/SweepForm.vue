@@ -57,7 +57,7 @@ const imprecise = computed(() =>
     ? null
     : 'A target precision requires a trial type with elections.',
 );
-/** Warning that parallel clusters under load compete for CPU, or null. Only a loaded file can set `concurrency`. */
+/** Warning that parallel clusters under load compete for CPU, or null. Only a loaded file can fix their number. */
 const crowded = computed(() => {
   const { base } = form.draft;
   const load = form.reading.sweep === null ? mostPerSecond(base.cluster) : mostClientLoad(form.reading.sweep);

@@ -8,7 +8,7 @@ import KeepTools from '../../widgets/labels/KeepTools.vue';
 import LabelMarks from '../../widgets/labels/LabelMarks.vue';
 import { useSweepStore } from '../../state/experiments/sweepStore';
 
-/** Table of the saved sweeps: pinned ones first, then newest first. */
+/** This component lists the saved sweeps: pinned ones first, then newest first. */
 const sweeps = useSweepStore();
 
 function stateOf(info: SweepInfo): string {

@@ -15,7 +15,7 @@ import MapView from '../../widgets/charts/MapView.vue';
 import { useSweepStore } from '../../state/experiments/sweepStore';
 import type { SweepView } from '../../state/experiments/sweepView';
 
-/** A sweep's result so far: one metric of all cells as a map, and all metrics of one cell beside it. */
+/** A sweep's result so far: one metric of all cells as a heatmap or line, and all metrics of one cell beside it. */
 const props = defineProps<{ view: SweepView }>();
 
 const sweeps = useSweepStore();

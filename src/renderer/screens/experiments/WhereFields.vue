@@ -5,7 +5,7 @@ import PathField from '../../widgets/ui/PathField.vue';
 import SegmentedField from '../../widgets/ui/SegmentedField.vue';
 import { useMachinesStore } from '../../state/experiments/machinesStore';
 
-/** Fields that choose whether sweeps run on this machine or on several machines through a Redis queue. */
+/** This component chooses whether sweeps run on this machine or on several machines through a Redis queue. */
 const machines = useMachinesStore();
 const lab = useLabStore();
 const id = useId();

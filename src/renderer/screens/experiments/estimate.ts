@@ -11,8 +11,8 @@ import type { SweepView } from '../../state/experiments/sweepView';
 const TYPICAL_TRIAL_MS = { processes: 900, fast: 12, simulation: 0.06 } as const;
 
 /**
- * Estimates the duration of `trials` trials, ms, or returns null if unknown. Uses the rate of the `last` sweep if it
- * had the same engine, otherwise a typical rate. Scales with the n² messages of an election among n servers.
+ * Estimates the duration of `trials` trials, ms, or returns null if unknown. Uses the rate of the `last` sweep, scaled
+ * by messages per election, if that sweep had the same engine and mode; otherwise a typical rate.
  */
 export function estimateMs(sweep: Sweep, trials: number, last: SweepView | null): number | null {
   const { engine, fast = false, outageMs, observeMs, cluster } = sweep.base;
@@ -30,14 +30,14 @@ export function estimateMs(sweep: Sweep, trials: number, last: SweepView | null)
   return Number.isFinite(ms) ? ms : null;
 }
 
-/** Formats the estimated duration of a sweep, or returns '' if unknown. An upper bound with a precision target. */
+/** Formats a sweep's estimated duration (an upper bound if it has a precision target), or returns '' if unknown. */
 export function estimateInWords(sweep: Sweep, trials: number, last: SweepView | null): string {
   const ms = estimateMs(sweep, trials, last);
   if (ms === null) return '';
   return `${'trials' in sweep.stop ? 'about' : 'up to about'} ${timeLeft(ms)}`;
 }
 
-/** Returns the number of trials left in a sweep that is not running. An upper bound with a precision target. */
+/** Returns the number of trials left in a sweep that is not running: an upper bound if it has a precision target. */
 export function trialsLeft({ sweep, trialsDone }: Pick<SweepInfo, 'sweep' | 'trialsDone'>): number {
   const { axes, stop } = sweep;
   const ofCell = 'trials' in stop ? stop.trials : stop.maxTrials;

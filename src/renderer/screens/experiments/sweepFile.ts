@@ -8,7 +8,7 @@ import { same } from '../../basics/same';
 
 const LONGEST_NAME = 80;
 
-/** Serialises a sweep as YAML, with delays in their short text form and default base settings omitted. */
+/** Serialises a sweep as YAML, with delays in their short text form and most default base settings omitted. */
 export async function sweepFile(sweep: SweepInput): Promise<string> {
   // Load `yaml` lazily: only the sweep file dialog needs it.
   const { stringify } = await import('yaml');

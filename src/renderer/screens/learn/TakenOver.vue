@@ -4,7 +4,7 @@ import { useLabStore } from '../../state/cluster/labStore';
 import { useScenarioStore } from '../../state/scenario/scenarioStore';
 import SwitchRow from '../../widgets/ui/SwitchRow.vue';
 
-/** Instructions and the election timer switch, shown while the user controls a scenario's cluster. */
+/** This component shows instructions and the election timer switch while the user controls a scenario's cluster. */
 const lab = useLabStore();
 const scenarios = useScenarioStore();
 

@@ -2,7 +2,7 @@
 import { useActions } from '../../actions/useActions';
 import { useViewStore } from '../../state/view/viewStore';
 
-/** Button that switches between charts and logs. Its label is vertical, so that it takes no height from either. */
+/** This component switches between charts and logs. Its label is vertical, so it takes no height from either. */
 const view = useViewStore();
 const { toggleLogs } = useActions();
 </script>

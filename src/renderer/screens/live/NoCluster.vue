@@ -9,7 +9,7 @@ import { useViewStore } from '../../state/view/viewStore';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 import { useLabStore } from '../../state/cluster/labStore';
 
-/** Placeholder for the cluster ring: a spinner, the measurement that occupies the machine, or a start button. */
+/** This component stands in for the ring with a spinner, the job that occupies the machine, or a start button. */
 const lab = useLabStore();
 const tuning = useTuningStore();
 

@@ -8,7 +8,7 @@ import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { isAlike, type Pool } from '../../state/subject/pool';
 import { useSubjectStore } from '../../state/subject/subjectStore';
 
-/** Status line that names the run or settings that the result summary, the charts and Export refer to. */
+/** This component names the run or settings that the result summary, the charts and Export refer to. */
 const lab = useLabStore();
 const subject = useSubjectStore();
 const measurement = useMeasurementStore();

@@ -25,7 +25,7 @@ import { useReferenceStore, type ReferenceName } from '../../state/reference/ref
 import { useViewStore } from '../../state/view/viewStore';
 import { overall, progressInWords } from './words';
 
-/** Screen that reproduces published experiments, simulated or on real nodes, and compares the results. */
+/** This screen reproduces published experiments, simulated or on real nodes, and compares the results. */
 const reference = useReferenceStore();
 const view = useViewStore();
 const measured = useMeasuredStore();
@@ -73,7 +73,7 @@ const action = computed(() => (reference.trialsALine === null ? 'Reproduce' : 'R
 const progress = computed(() =>
   measured.running && measured.measurement?.progress ? progressInWords(measured.measurement.progress) : null,
 );
-/** Message shown while the other published experiment is running and blocks this one; otherwise null. */
+/** Message that names the running published experiment, for the other one's tooltip. Null if neither is running. */
 const elsewhere = computed(() => {
   const other = WHICH.find(({ value }) => value === reference.running);
   return other === undefined

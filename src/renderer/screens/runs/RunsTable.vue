@@ -13,7 +13,7 @@ import UiTip from '../../widgets/ui/UiTip.vue';
 import { useRunsStore } from '../../state/runs/runsStore';
 import type { SortKey } from '../../state/runs/sorting';
 
-/** Table of the runs that match the search, pinned ones first. Clicking a row opens its run. */
+/** This component lists the runs that match the search, pinned ones first. Clicking a row opens its run. */
 const emit = defineEmits<{ open: [run: RunInfo] }>();
 const store = useRunsStore();
 const measurement = useMeasurementStore();

@@ -6,7 +6,7 @@ import { count, plural } from '../../basics/format';
 import { useRunsStore } from '../../state/runs/runsStore';
 import UiMenu from '../../widgets/ui/UiMenu.vue';
 
-/** Menu of all run tags. Ticking a tag adds it to the search query. */
+/** This component is a menu of all run tags. Ticking a tag adds it to the search query. */
 const store = useRunsStore();
 
 const words = computed(() => store.query.split(/\s+/).filter((word) => word !== ''));

@@ -176,8 +176,8 @@ function roundTripsOf({
   const p99Ms = measured.roundTripP99Ms ?? 2 * p99Of(latency) + ASSUMED_TAIL.roundTrip * ownMs;
   return {
     roundTripMs: rounded(roundTripMs),
-    // At least twice the configured one-way p99: the value is halved later, and both directions are rarely slow
-    // together.
+    // At least twice the configured one-way p99, because `inputsOf` halves this value to get the one-way p99, and both
+    // directions are rarely slow together.
     roundTripP99Ms: rounded(Math.max(p99Ms, 2 * p99Of(latency))),
   };
 }

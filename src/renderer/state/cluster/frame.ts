@@ -19,7 +19,7 @@ export interface LabView {
   readonly followed?: number | undefined;
   /** Lab time at which the throttled figures in `cluster` were last refreshed, ms. */
   readonly figuresAtMs: number;
-  /** The range of the nodes' logs that the window requested, or null if it has requested none. */
+  /** The window's requested range of the nodes' logs; null if none is requested or available. */
   readonly logs: LogsView | null;
   /** Recent lab events, oldest first. */
   readonly events: readonly LabEvent[];

@@ -222,12 +222,12 @@ export function withFrame(draft: SweepDraft, frame: Partial<ExperimentFrame>): S
   return { ...draft, base, axes, stop };
 }
 
-/** Cap on trials per cell when the form switches to another Raft system, whose trials take seconds each. */
+/** Cap on a fixed trial count per cell when the form switches to another Raft system, whose trials take seconds. */
 const MOST_SYSTEM_TRIALS = 30;
 
 /**
- * Switches the form to another system (undefined for the built-in nodes). Size and network are kept; timing, load and
- * conditions are reset to the system's defaults; axes that it rejects get example values or are removed.
+ * Switches the form to another system (undefined for the built-in nodes). Size, network and down nodes are kept;
+ * timing, load and other conditions get the system's defaults; rejected axes get example values or are removed.
  */
 export function withSystem(draft: SweepDraft, system: MeasuredSystem | undefined): SweepDraft {
   if (system === draft.base.system) return draft;

@@ -162,7 +162,7 @@ export const useSweepStore = defineStore('sweep', () => {
 
   const unqueue = (sweepId: string): Promise<boolean> => lab.attempt((api) => api.unqueueSweep(sweepId));
 
-  /** The sweep that Resume continues: the open one if unfinished, else the most recent one if unfinished, else null. */
+  /** The sweep that Resume continues: the open or else the latest one, if stopped or failed and not queued; or null. */
   const unfinished = computed(
     () =>
       [open.value, latest.value].find(

@@ -32,7 +32,7 @@ export interface SentCommand {
   readonly cluster: number;
   readonly command: ClientCommand;
   readonly nodes: number;
-  /** Last index of the longest log when the command was sent. The command's entry has a higher index. */
+  /** Last index of the longest log when the command was sent. The command's entry is assumed to come after it. */
   readonly after: LogIndex;
   /** The command's outcome; null while pending, or an error message if the call to the lab failed. */
   readonly outcome: CommandOutcome | string | null;

@@ -17,14 +17,14 @@ import { useMeasuredStore } from './measuredStore';
 
 export type ReferenceName = 'figure-16' | 'thesis-wan';
 
-/** Results for the lines of a published experiment, in order; null for lines not yet reproduced. */
+/** Results per plotted line (one per setting) of a published experiment, in order; null if not yet reproduced. */
 type Lines<T> = readonly (T | null)[];
 
 const NO_LINES: Lines<never> = FIGURE_16_LINES.map(() => null);
 /** Order in which to simulate Figure 16's lines. The fixed timeout is last: its elections take hundreds of terms. */
 const QUICKEST_FIRST = [...FIGURE_16_LINES.keys()].sort((a, b) => Number(isStill(a)) - Number(isStill(b)));
 const NO_SETTINGS: Lines<never> = THESIS_WAN_SETTINGS.map(() => null);
-/** Default crashes per line on real nodes: enough to show the curve's shape, as a line takes minutes. */
+/** Default real crashes per line of Figure 16: enough to show the curve's shape, as a line takes minutes. */
 const DEFAULT_MEASURED_TRIALS = 100;
 /** Default number of simulated trials, the same as in the published experiments. */
 const DEFAULT_TRIALS = { 'figure-16': 1000, 'thesis-wan': 10_000 } as const;
@@ -63,7 +63,7 @@ export const useReferenceStore = defineStore('reference', () => {
   );
   const stoppingSimulation = ref(false);
   const stopping = computed(() => (simulating.value === null ? measured.stopping : stoppingSimulation.value));
-  /** Trials per line in the displayed or pending results, or null if there are none. */
+  /** Trials per plotted line in the displayed or pending results, or null if there are none. */
   const trialsALine = computed(() =>
     real.value ? (measured.measurement?.request.trials ?? null) : simulated.value[open.value],
   );
@@ -109,7 +109,7 @@ export const useReferenceStore = defineStore('reference', () => {
     simulating.value = null;
   }
 
-  /** Simulates the lines in turn, stopping on an error, on the user's request, or when a measurement needs the CPU. */
+  /** Simulates each plotted line in turn, stopping on an error, on request, or when a measurement needs the CPU. */
   async function eachLine(
     lines: Iterable<number>,
     simulate: (api: LabApi, line: number) => Promise<void>,
@@ -120,7 +120,7 @@ export const useReferenceStore = defineStore('reference', () => {
     }
   }
 
-  /** Stops a simulation after its current line, or a measurement of real nodes immediately. */
+  /** Stops a simulation after its current plotted line, or a measurement of real nodes immediately. */
   function stop(): void {
     if (simulating.value === null) void measured.stop();
     else stoppingSimulation.value = true;

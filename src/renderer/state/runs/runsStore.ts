@@ -26,7 +26,7 @@ export const useRunsStore = defineStore('runs', () => {
   const problem = shallowRef<string | null>(null);
   const query = ref('');
   const order = ref<SortOrder>({ by: 'started', descending: true });
-  /** Run ids, in the order in which they were chosen; the first is the baseline. */
+  /** IDs of the runs chosen for comparison, in the order of choice; the first is the baseline. */
   const chosen = ref<readonly string[]>([]);
 
   /** The run that is loading slowly and the fraction loaded so far (0 to 1), or null. */

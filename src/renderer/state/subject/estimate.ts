@@ -15,7 +15,7 @@ export interface Estimate extends Omit<Prediction, 'simulated'> {
 /** Number of simulated elections below which a prediction is preliminary and its p99 unreliable. */
 export const MIN_ELECTIONS = 2000;
 
-/** Half-width of the 95% confidence interval at or below which a rate is printed with one decimal. */
+/** Half-width of a rate's 95% confidence interval at or below which the rate is printed without "≈". */
 const NARROW = 0.005;
 
 export function isNarrow({ low, high }: Proportion): boolean {

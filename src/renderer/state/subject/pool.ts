@@ -5,8 +5,8 @@ import { methodOf, taskOf } from '../measurement/options';
 import type { Result } from './result';
 
 /**
- * All finished results with the same settings, method and machine, as one sample. `summary` covers exactly the trials of
- * `parts`; the other fields are those of the first part.
+ * Results with the same settings, method and machine, as one sample. `summary` covers exactly the trials of `parts`;
+ * the other `Result` fields are those of the first part.
  */
 export interface Pool extends Result {
   /**

@@ -82,9 +82,7 @@ export const useRangesStore = defineStore('ranges', () => {
   });
   const isRunning = (pool: Pool | null): boolean => measurement.running && pool?.id === results.latest?.id;
 
-  /**
-   * The best measured range among the finished, fault-free rows of the most common method; null with fewer than two.
-   */
+  /** The best range among the finished, fault-free rows of the most common method; null if too few are comparable. */
   const verdict = computed(() => {
     const finished = pools.value.filter((pool) => !isDegraded(pool) && !isRunning(pool));
     const [alike = []] = finished

@@ -113,9 +113,7 @@ export const useSubjectStore = defineStore('subject', () => {
   });
   const fromDisk = computed(() => (loaded.value?.id === result.value?.id ? loaded.value : null));
 
-  /**
-   * The run shown on the Live screen, with the statistics of its whole pool; null if there is none or it is loading.
-   */
+  /** The run shown on the Live screen, with the statistics of its whole pool; null if none is loaded. */
   const run = computed((): Measurement | null => {
     const first = isLatest.value ? measurement.current : (fromDisk.value?.run ?? null);
     const { summary, spread = null } = result.value ?? {};

@@ -15,7 +15,7 @@ const props = defineProps<{
   highlighted?: string | null;
 }>();
 const emit = defineEmits<{
-  /** The x value under the pointer, and the name of the nearest layer. Both are null when the pointer leaves. */
+  /** The x value under the pointer, and the name of a nearby layer, if any. Both are null when the pointer leaves. */
   point: [x: number | null, name: string | null];
   choose: [x: number];
 }>();

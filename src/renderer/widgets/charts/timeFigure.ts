@@ -38,7 +38,7 @@ export function timeFigure(
   };
 }
 
-/** Returns chart marks for the events of the last `shownMs` that have a marker, oldest first. */
+/** Returns chart marks for the last `MOST_MARKS` events within `shownMs` that have a marker, oldest first. */
 export function marksOf(events: readonly LabEvent[], nowMs: number, shownMs = SHOWN_MS): readonly Mark[] {
   const marks: Mark[] = [];
   for (let i = events.length - 1; i >= 0 && marks.length < MOST_MARKS; i--) {
@@ -50,7 +50,7 @@ export function marksOf(events: readonly LabEvent[], nowMs: number, shownMs = SH
   return marks.reverse();
 }
 
-/** Formats the nodes' values at `timeMs`, highest first, e.g. "42: A B C · 41: D". Empty before the first sample. */
+/** Formats the `most` highest node values at `timeMs`, e.g. "42: A B C · 41: D". Empty before the first sample. */
 export function valuesAt(
   nodes: ReadonlyMap<NodeId, NodeSeries>,
   which: keyof NodeSeries,

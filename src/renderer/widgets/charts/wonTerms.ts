@@ -23,7 +23,7 @@ export interface TermsSource {
 export const TERM_AXIS: ValueAxis = { label: 'term', tick: count, whole: true, leastSpan: 1 };
 
 const SHORTEST_MS = 2000;
-/** Length above which the legend is hidden to leave room for the plot. Hovering still names a term's winner. */
+/** Total length of member names above which the legend is hidden to save room. Hovering still names the winner. */
 const MAX_LEGEND_CHARACTERS = 150;
 
 /** Builds the terms chart of an election history: each won term, in its leader's colour, until the next is won. */

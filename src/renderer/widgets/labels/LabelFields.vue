@@ -19,7 +19,7 @@ const fields = [
   { text: tags, saved: () => props.labels.tags.join(', ') },
   { text: note, saved: () => props.labels.note },
 ];
-// Saving one field must not replace the text being typed in the next.
+// Watch each field separately, so that saving one does not replace the text being typed in the next.
 for (const { text, saved } of fields) watch(saved, (value) => (text.value = value), { immediate: true });
 
 function read(): void {

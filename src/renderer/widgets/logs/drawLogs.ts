@@ -18,7 +18,7 @@ export interface LogsPicture {
   /** Returns whether an entry was submitted from this UI's client form. */
   readonly isMine: (index: LogIndex, entry: EntryView) => boolean;
   readonly selected: EntryPlace | null;
-  /** Whether to label entries without a key-value command as client load. */
+  /** Whether to label `load` entries, which hold no key-value command, as client load. */
   readonly namesLoad: boolean;
 }
 

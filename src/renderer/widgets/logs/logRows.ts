@@ -16,8 +16,8 @@ export interface LogRow {
   readonly state: NodeState;
   readonly word: string;
   /**
-   * The node's most recently changed values ("x=5"), sorted by key, then a count of the rest. Null if unknown, such as
-   * after a crash.
+   * The node's most recently changed values ("x=5"), user keys first, then a count of the rest. Null if unknown, such
+   * as after a crash.
    */
   readonly values: readonly string[] | null;
   /** Description of the node's log, used for screen readers and as a tooltip. */

@@ -8,7 +8,7 @@ import MenuItem from '../ui/MenuItem.vue';
 import UiMenu from '../ui/UiMenu.vue';
 import { useExportStore } from '../../state/subject/exportStore';
 
-/** Split button that exports the displayed result: one click saves the main file, and the menu lists all files. */
+/** This component exports the displayed result: one click saves the main file, and the menu lists all files. */
 const exports = useExportStore();
 const actions = useActions();
 const ICONS = { CSV: FileSpreadsheet, JSON: FileJson, HTML: FileText };

@@ -31,7 +31,7 @@ import {
 import { participationOf } from './participation';
 import FlushSwitch from './FlushSwitch.vue';
 
-/** The Measure button with its options popover, replaced by a progress bar during a measurement. */
+/** This component is the Measure button with its options, replaced by a progress bar during a measurement. */
 const measurement = useMeasurementStore();
 const tuning = useTuningStore();
 const lab = useLabStore();

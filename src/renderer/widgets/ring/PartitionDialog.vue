@@ -19,7 +19,7 @@ import {
   type Sides,
 } from './partition';
 
-/** Dialog that partitions the cluster. Nodes are moved among three sides by dragging or with the arrow keys. */
+/** This dialog partitions the cluster. Nodes are moved among three sides by dragging or with the arrow keys. */
 const lab = useLabStore();
 const view = useViewStore();
 

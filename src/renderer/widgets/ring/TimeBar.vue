@@ -24,7 +24,7 @@ function slide(event: Event): void {
     moment.goTo(moment.walk.toMs + Number(event.target.value));
 }
 
-/** Makes the slider's arrow keys step to the previous or next message. */
+/** Makes the slider's arrow keys step to the previous or next message or node state change. */
 function step(event: KeyboardEvent): void {
   const by = { ArrowLeft: -1, ArrowDown: -1, ArrowRight: 1, ArrowUp: 1 } as const;
   const wanted = Object.entries(by).find(([key]) => key === event.key)?.[1];

@@ -49,7 +49,7 @@ export function stateName(state: NodeState): string {
   return state === 'preCandidate' ? 'pre-candidate' : stateWord(state);
 }
 
-/** Whether a running node was rejected by a majority as a candidate and has not yet seen a new term or a leader. */
+/** Whether a running node was refused too many votes to win and has not yet seen a new term or a leader. */
 export function hasLostElection(node: NodeSnapshot): boolean {
   return node.process === 'running' && node.lostElection;
 }

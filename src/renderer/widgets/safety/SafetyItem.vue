@@ -6,7 +6,7 @@ import { count, plural } from '../../basics/format';
 import UiTip from '../ui/UiTip.vue';
 import { useSafetyStore } from '../../state/safety/safetyStore';
 
-/** Status bar button that shows the number of safety checks made, or the number of violations if there are any. */
+/** This component shows the number of main safety checks made, or the number of violations if there are any. */
 const safety = useSafetyStore();
 
 const SHOWN = ['electionSafety', 'stateMachineSafety', 'linearizability'] as const satisfies SafetyProperty[];

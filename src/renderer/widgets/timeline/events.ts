@@ -4,7 +4,7 @@ import { capitalised } from '../../basics/format';
 import { STATE_NAMES } from './spanWords';
 import { namesOf, type Timeline } from './timeline';
 
-/** An event that the user can step to in a timeline: a vote, a role change or a disturbance. */
+/** An event that the user can step to in a timeline, such as a vote, a role change or a disturbance. */
 export type TimelineEvent = Step | { readonly atMs: number; readonly disturbance: TracedDisturbance };
 
 /** Returns a timeline's notable events and disturbances, in time order. */

@@ -14,7 +14,7 @@ export interface FailedTerm {
   readonly words: string;
 }
 
-/** Returns the terms of a timeline that had a candidate but no leader, in ascending order. */
+/** Returns a timeline's failed terms in ascending order. For logs, only those that the diagnosis lists as failed. */
 export function failedTermsOf(trace: Timeline): readonly FailedTerm[] {
   const candidacies = candidaciesOf(trace.facts);
   const led = new Set(

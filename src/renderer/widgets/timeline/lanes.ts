@@ -4,7 +4,7 @@ import type { TracedDisturbance } from '../../../shared/results/trace';
 import type { LoggedTrace, Timeline } from './timeline';
 
 /**
- * A node's role in a timeline. `refused`: a majority denied the node's vote request, and it has not yet seen a new
+ * A node's role in a timeline. `refused`: the node was refused too many votes to win, and has not yet seen a new
  * election or leader. `unknown`: the logs do not show the role.
  */
 type Standing = Role | 'refused' | 'unknown';

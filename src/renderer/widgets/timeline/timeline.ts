@@ -3,7 +3,7 @@ import { plainLine } from '../../../shared/basics/plainLine';
 import type { Election, LoggedMember } from '../../../shared/diagnosis/findings';
 import type { TrialTrace } from '../../../shared/results/trace';
 
-/** Timeline of an election reconstructed from logs. It has no messages, and no events from members without a log. */
+/** Timeline of an election reconstructed from the members' logs. Unlike a trial's timeline, it has no messages. */
 export interface LoggedTrace extends Omit<TrialTrace, 'runId' | 'record'> {
   readonly election: Election;
   readonly members: readonly LoggedMember[];

@@ -24,7 +24,7 @@ import SettingsRemark from './SettingsRemark.vue';
 import TimeoutRange from './TimeoutRange.vue';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 
-/** Form for the live cluster's settings. Size, durability and system need a restart; the rest apply immediately. */
+/** This form sets up the live cluster. Size, durability and system need a restart; the rest apply immediately. */
 const tuning = useTuningStore();
 const measurement = useMeasurementStore();
 const lab = useLabStore();

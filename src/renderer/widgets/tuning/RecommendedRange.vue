@@ -13,7 +13,7 @@ import UiTip from '../ui/UiTip.vue';
 import { confirmationInWords } from './answerWords';
 import DegradedAnswer from './DegradedAnswer.vue';
 
-/** Shows the recommended timeout range with its trade-off, the next action, and whether the target rate is met. */
+/** This component shows the recommended range, its trade-off, the next action and whether the target rate is met. */
 const measurement = useMeasurementStore();
 const recommendation = useRecommendationStore();
 const tuning = useTuningStore();

@@ -7,7 +7,7 @@ import { useLabStore } from '../../state/cluster/labStore';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 
-/** Notice below the settings: a required restart, a lock during measurement, or warnings (most severe first). */
+/** This component reports a required restart, a lock during measurement, or warnings (most severe first). */
 const tuning = useTuningStore();
 const measurement = useMeasurementStore();
 const lab = useLabStore();

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { DialogOverlay, DialogPortal, DialogRoot } from 'reka-ui';
 
-/** A modal layer over the window. The slot takes a `DialogContent`. */
+/** This component is a modal layer over the window. The slot takes a `DialogContent`. */
 const open = defineModel<boolean>('open', { required: true });
 </script>
 

@@ -57,7 +57,7 @@ const read = computed<Distribution | string>(() => {
     return messageOf(error);
   }
 });
-/** Short form of a long delay text, shown until the field is focused. Empty if the text fits. */
+/** Short form of a long delay text, shown until the field is focused. Empty if the text fits or is invalid. */
 const summary = computed(() =>
   text.value.length > FITTING_LENGTH && typeof read.value !== 'string' ? delayInShort(read.value) : '',
 );

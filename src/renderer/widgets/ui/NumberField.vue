@@ -20,7 +20,7 @@ const props = defineProps<{
   hideLabel?: boolean;
 }>();
 const model = defineModel<number>({ required: true });
-/** `enter` fires for every entered value, even one equal to the model, and with null when the field is cleared. */
+/** `enter` fires for every valid edit, even if the value equals the model, and with null if the field is cleared. */
 const emit = defineEmits<{ enter: [value: number | null] }>();
 
 const text = ref('');

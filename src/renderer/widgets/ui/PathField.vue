@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useTemplateRef } from 'vue';
 
-/** The path of a file on the lab's machine. Only Electron can browse for one: a browser does not reveal paths. */
+/** Field for the path of a file on the lab's machine. Only Electron can browse: a browser does not reveal paths. */
 defineProps<{ label: string; placeholder: string; wrong?: boolean }>();
 const emit = defineEmits<{ submit: [] }>();
 const path = defineModel<string>({ required: true });

@@ -3,7 +3,7 @@ import { ink, type ColourName } from '../../../shared/figures/look';
 import type { NodeId } from '../../../shared/basics/ids';
 import { useViewStore } from '../../state/view/viewStore';
 
-/** Number of distinct node colours. From the ninth node on, colours repeat with a different dash pattern. */
+/** Number of distinct node colours. Colours repeat from the ninth node on, in charts with another dash pattern. */
 export const NODE_COLOURS = 8;
 export const TERM_COLOURS = 6;
 
