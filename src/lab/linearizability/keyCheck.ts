@@ -81,7 +81,7 @@ export class KeyCheck<O extends Operation> {
   }
 
   /**
-   * Resolves a failed narrow search by alternately trying to prove a violation and to find an order, cheapest first.
+   * Decides linearizability where the quick search failed, by seeking a violation and a valid order in turn.
    *
    * @returns the proof of a violation, 'ordered' if an order was found, or null if undecided
    */

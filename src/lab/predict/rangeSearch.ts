@@ -76,8 +76,8 @@ export class RangeSearch {
   }
 
   /**
-   * Returns the heartbeat intervals to try with this minimum timeout: the current one (scaled down for a lower
-   * minimum), then shorter ones that the goal allows.
+   * Returns the heartbeat intervals to try with this minimum timeout: the allowed one nearest to the current
+   * interval (scaled down for a lower minimum), then shorter ones.
    */
   #paces(minMs: number): Pace[] {
     const { current, goal, model } = this;

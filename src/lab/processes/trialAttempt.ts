@@ -274,7 +274,7 @@ export class TrialAttempt {
     return { faults: this.faultHistory, skipped, faultLateMs, ...this.#options.context };
   }
 
-  /** Builds the records of a trial that recovered or reached its time cap. @throws SpoiledTrial if a host stalled */
+  /** Builds the records of a trial that recovered or reached its time cap. @throws SpoiledTrial to ask for a retry */
   finish(columns: KindColumns = {}): FinishedTrial {
     // Retry after a host stall: it hits one trial in every cluster, enough to dominate the run's p99.
     const hasStalled = this.#hasSilentNode || this.cluster.stalledUntilMs > this.#beganMs;

@@ -3,8 +3,8 @@
  * Node cannot make these system calls, Go programs bypass LD_PRELOAD, and strace injects only one fixed delay.
  *
  * Arguments: the suffix of the log files, then the program. Without arguments, the script checks kernel support and
- * prints the interpreter's path. On descriptor 3 it writes the id of each intercepted sync and reads `ID DELAY_MS`.
- * `open 0` lets syncs pass undelayed until `ask 0`. The script exits when that descriptor closes.
+ * prints the interpreter's path. On descriptor 3 it writes the id of each sync of a log file and reads `ID DELAY_MS`.
+ * `open 0` lets syncs pass undelayed until `ask 0`. The delaying process exits when that descriptor closes.
  */
 export const SYNC_GATE_SCRIPT = String.raw`
 import ctypes, fcntl, os, select, signal, struct, sys, time

@@ -89,7 +89,7 @@ export function isRule(cell: string): boolean {
   return /^(?::?[-=+]{2,}:?)?$/.test(cell);
 }
 
-/** Whether a cell is a spreadsheet formula error, in any language: `#DIV/0!`, `#NAME?`, `#N/A`, `Err:502`. */
+/** Whether a cell is a spreadsheet formula error, in common languages: `#DIV/0!`, `#NAME?`, `#N/A`, `Err:502`. */
 export function isSpreadsheetError(cell: string): boolean {
   return /^(?:#[¡¿]?[\p{Lu}/0_.]+[!?]|#(?:N\/[ABD]|NV|Н\/Д)|Err:\d{3})$/u.test(cell);
 }

@@ -29,7 +29,7 @@ export class ScenarioTimers {
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster;
-    // Postpone held timers periodically: the longest timeout is a minute, and a user may spend longer on a step.
+    // A scenario suspends election timers by setting the longest timeout, one minute, so keep restarting them.
     this.#postponing = setInterval(() => {
       if (cluster.tuning.timersHeld && monotonicMs() > this.#expiringUntilMs)
         this.#restart(cluster.servers, monotonicMs() + NEVER_MS);

@@ -25,7 +25,7 @@ function entryOf({ term, set }: WrittenEntry, index: number): Entry {
 }
 
 /**
- * Writes each node's initial term and log to disk. Must be called before the nodes start.
+ * Writes each node's initial term and log to disk, unless durability is `memory`. Call before the nodes start.
  *
  * @throws LabError `io` if a log cannot be written
  */

@@ -62,7 +62,7 @@ const verdict = computed(() => {
   const lines =
     reference.open === 'figure-16'
       ? reference.figure16
-          // On real nodes, skip the figure's lines that were not requested, so that they do not count as missing.
+          // On real nodes, the verdict covers only the timeout ranges of Figure 16 that the user chose to measure.
           .filter((_, i) => !reference.real || measured.measurement?.request.lines.includes(i) === true)
           .map((line) => (line === null ? null : figure16Verdict(line.comparison)))
       : reference.thesisWan.map((setting) => (setting === null ? null : thesisWanVerdict(setting)));

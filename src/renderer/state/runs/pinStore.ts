@@ -17,7 +17,7 @@ export const usePinStore = defineStore('pins', () => {
   const pinned = shallowRef<readonly PinnedRun[]>([]);
   let newestTurn = 0;
 
-  /** Loads the curves of the pinned runs among `runs`, skipping any that cannot be read. */
+  /** Loads the curves of up to `MOST_DRAWN` pinned runs, skipping any that cannot be read. */
   async function follow(runs: readonly RunInfo[]): Promise<void> {
     const turn = ++newestTurn;
     const wanted = runs.filter((run) => run.pinned).slice(0, MOST_DRAWN);

@@ -35,7 +35,7 @@ export class EntryPen {
     readonly layout: LogsLayout,
     private readonly terms: TermColours,
     private readonly colours: Colours,
-    /** Whether to label `load` entries. False in a scenario without client load, where they are its initial entries. */
+    /** Whether to label filler entries as client load. False where they only stand for a scenario's initial logs. */
     private readonly namesLoad: boolean,
   ) {
     this.#hatch = hatching(context, colours);

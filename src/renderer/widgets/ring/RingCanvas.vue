@@ -15,7 +15,7 @@ const props = defineProps<{ layout: RingLayout }>();
 
 /** Redraw interval with reduced motion, ms. Only the timer arcs are animated, not the messages. */
 const CALM_INTERVAL_MS = 250;
-/** Redraw interval for large clusters, ms. Skips every other frame: frames cost more, and the nodes need the CPU. */
+/** Redraw interval for large clusters, ms. Their frames cost more, and the nodes need the CPU. */
 const CROWDED_INTERVAL_MS = 30;
 
 const lab = useLabStore();

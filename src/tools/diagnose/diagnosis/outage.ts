@@ -40,7 +40,7 @@ export function outageBefore(episode: Episode): Outage | null {
   return null;
 }
 
-/** Whether consecutive terms or continuous timeouts rule out another leader between `ms` and the win. */
+/** Whether no leader existed from `ms` until this election: no term was skipped, or members kept timing out. */
 export function isWithoutLeaderSince(episode: Episode, ms: number | undefined): ms is number {
   const { won, previous, cluster, atMs, waits } = episode;
   if (ms === undefined || ms > atMs) return false;

@@ -80,7 +80,7 @@ function electionSeenIn(
 ): WonTerm | undefined {
   const [current, next] = [terms[after], terms[after + 1]];
   const distanceTo = ({ first }: WonTerm): number => Math.abs(first.event.atMs - event.atMs);
-  // An unnamed winner may be the same member that the followers know under another alias.
+  // A member whose own log does not give its name may be the leader that the other logs name.
   const mayBeLeader = (won: WonTerm): boolean =>
     won.leader === leader || (leader.log === null && isOwnWin(won.first) && !won.leader.isNamed);
   const same = [current, next]
