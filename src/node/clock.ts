@@ -5,7 +5,7 @@ import { NAP_MS, rest, timerResolution } from './timerResolution';
 export interface Timer {
   /**
    * Sets or moves the deadline (monotonic ms; Infinity clears it). The action runs once, at that time or soon after.
-   * @param mayBeLate if true, the clock does not poll for this deadline, so it is only as accurate as `setTimeout`
+   * @param mayBeLate if true, the clock need not poll for this deadline, so it may be only as accurate as `setTimeout`
    */
   set(dueMs: number, mayBeLate?: boolean): void;
   clear(): void;
@@ -99,7 +99,8 @@ const EXACT: Approach = { pollMs: POLL_WINDOW_MS, napMs: NAP_MS, watchMs: WATCH_
 
 /**
  * Returns a low-CPU waiting strategy for a process with thousands of deadlines per second, where waking costs more than
- * the work. The clock never spins, and with slack no datagram wakes it shortly before a deadline.
+ * the work. The clock does not busy-wait. With slack, it blocks just before a deadline, so that datagrams cannot wake
+ * it.
  */
 export function thrifty(slackMs: number): Approach {
   const pollMs = RELAXED_WINDOW_MS + slackMs;

@@ -45,7 +45,7 @@ setInterval(() => {
   if (process.ppid !== parent) process.exit(0);
 }, PARENT_CHECK_MS).unref();
 
-// Warm up before reporting ready, so that a pre-forked process has compiled all code that an election runs.
+// Warm up before reporting ready, so that a pre-forked process has compiled most of the code that an election runs.
 const clock = new PreciseClock();
 warmUpElection();
 getReady().catch(fail);

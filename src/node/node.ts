@@ -120,7 +120,9 @@ export class RaftNode {
     });
   }
 
-  /** Binds the configured port, or any free port if that one is taken or still held by the node's killed process. */
+  /**
+   * Attaches to the shared socket, if any. Otherwise binds the configured port, or any free port if that one is taken.
+   */
   private bind(): Promise<UdpSocket> {
     const onDatagram = this.gate.datagrams(this.inbound.receive);
     if (this.host.shared) return Promise.resolve(this.host.shared.attach(this.config.clusterId, onDatagram));

@@ -6,8 +6,8 @@ const MAX_DATAGRAM_BYTES = 4 << 20;
 const DATAGRAM_OVERHEAD_BYTES = 768;
 
 /**
- * Pauses a node without a signal, which Windows lacks. Every input passes through the gate. While it is closed no timer
- * fires and inputs wait in order, as they would in the kernel for a stopped process.
+ * Pauses a node without a signal, which Windows lacks. While the gate is closed, the node's clock is held, and
+ * datagrams, control messages and completed log writes wait in order, as they would for a stopped process.
  */
 export class PauseGate {
   /** Inputs queued during a pause, or null if the node is not paused. */

@@ -8,8 +8,8 @@ export type Random = () => number;
  * A seeded generator. Each `stream` of a seed is independent of the others, so that more draws for one purpose do not
  * shift those for another.
  *
- * @param seed any integer
- * @param stream any integer, 0 when there is only one
+ * @param seed an integer, of which the low 32 bits are used
+ * @param stream a 32-bit integer, 0 when there is only one
  */
 export function seededRandom(seed: number, stream = 0): Random {
   const generator = xoroshiro128plus(mix(mix(seed) ^ stream));

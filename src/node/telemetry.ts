@@ -13,7 +13,7 @@ import type { Persist } from './raft/types';
 const PROMPT: ReadonlySet<Fact['type']> = new Set(['roleChanged', 'leaderRecognised', 'voteCounted']);
 /** Delay between the last urgent event and its report, ms. A report costs as much as a vote and must not delay one. */
 const PROMPT_MS = 2;
-/** A timer later than this may contaminate a trial, so it is reported promptly, ms. */
+/** A timer later than this may distort a trial's measurement, so it is reported promptly, ms. */
 const LATE_MS = 0.1;
 /**
  * Maximum delay before a node in a shared process reports a change of leader or log, ms. The first commit under a new
@@ -241,8 +241,8 @@ export class TelemetryBatcher implements Observer {
 }
 
 /**
- * True for a late heartbeat timer. It is reported immediately, as the leader may be killed at any moment; the heartbeat
- * has already been sent, so the report delays nothing.
+ * True for a late heartbeat timer. A node with its own process reports it immediately, as the leader may be killed at
+ * any moment; the heartbeat has already been sent, so the report does not delay it.
  */
 function isLateHeartbeat(fact: Fact): boolean {
   return fact.type === 'timerFired' && fact.timer === 'heartbeat' && fact.lateMs > LATE_MS;

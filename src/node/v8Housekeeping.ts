@@ -4,8 +4,8 @@ import { Pace } from './pace';
 import type { Message } from './raft/types';
 
 /*
- * V8 may compile or collect garbage at any time, even just before an election timeout. This module defers both until no
- * deadline is near.
+ * V8 may compile or collect garbage at any time, even just before an election timeout. This module disables the JIT
+ * compilers until there is client load, and collects garbage ahead of need while no deadline is near.
  */
 
 /** Sets V8 flags that avoid background compilation and long garbage collections. Call at process start. */

@@ -12,7 +12,7 @@ import { Inbound } from './transport/inbound';
 import { Outbound } from './transport/outbound';
 import { MAX_APPEND_BYTES } from './transport/wireFormat';
 
-/** Number of warm-up commands, enough to compile all election code. The warm-up takes about 6 ms of CPU time. */
+/** Number of warm-up commands, enough to compile the replication code. The warm-up takes about 6 ms of CPU time. */
 const COMMANDS = 4;
 const SERVERS = [1, 2];
 
@@ -33,7 +33,7 @@ const SILENT: Observer = {
 
 /**
  * Runs an in-memory election between two servers and commits a few commands, so that V8 compiles that code now.
- * Otherwise compilation would add about 4 ms to the first real election. Only the socket, disk and clock are fakes.
+ * Otherwise compilation would add about 4 ms to the first real election. Socket, disk, clock and observer are fakes.
  *
  * @returns the leader's commit index, which counts its no-op and the commands
  */

@@ -2,8 +2,8 @@ import { COUNTED_ACTION_MS } from '../../shared/cluster/control/hosted';
 import type { Clock, HoldableClock, Timer } from '../clock';
 
 /**
- * Fraction of a step's real duration that the clock counts for a node that does not flush. Nonzero, so that an event
- * and the write that it causes get different timestamps.
+ * Fraction of an action's real duration that the clock counts for a node that does not call fsync. Nonzero, so that an
+ * event and the write that it causes get different timestamps.
  */
 const UNCOUNTED_SHARE = 0.01;
 

@@ -6,7 +6,7 @@ const DESCRIPTORS = 300;
 /** Niceness of V8's helper threads. Moderate, because garbage collection waits for them, so they must not starve. */
 const HELPER_NICENESS = 4;
 
-/** Removes two causes of late timers in a host process on Linux. If either step fails, fewer clusters can run. */
+/** Removes two causes of late timers in a host process on Linux. A failure only limits how many clusters can run. */
 export function prepareProcess(): void {
   if (process.platform !== 'linux') return;
   for (const step of [growDescriptorTable, lowerHelperThreads]) {

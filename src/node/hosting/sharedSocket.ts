@@ -13,7 +13,8 @@ interface Batch {
 
 /**
  * The UDP socket shared by all nodes in a host process. Datagrams sent to the same host in one turn of the event loop
- * are packed into one, each prefixed with its length (u16). The receiving node authenticates its own part.
+ * are packed together unless urgent, each prefixed with its length (u16). The receiving node authenticates its own
+ * part.
  */
 export class SharedSocket {
   /** Datagram listeners, by cluster ID. */

@@ -12,7 +12,7 @@ import { unreachable } from '../../shared/basics/errors';
 export type Command =
   | (ClientStamp & { readonly type: 'put'; readonly key: string; readonly value: string })
   | (ClientStamp & { readonly type: 'get' | 'delete'; readonly key: string })
-  /** A command that changes nothing, used to measure commit latency. */
+  /** A command that changes no key, used to measure commit latency. */
   | (ClientStamp & { readonly type: 'noop' });
 
 export interface ClientStamp {

@@ -13,7 +13,7 @@ const SHOWN_KEYS = 8;
 const KEPT_KEYS = 64;
 
 /**
- * The replicated state machine: a key–value store that applies each client command once, even if it appears in the log
+ * The replicated state machine: a key–value store that applies each client write once, even if it appears in the log
  * repeatedly (§8). The same commands in the same order give the same state and results on every server.
  *
  * Client sessions never expire, so memory grows by about 100 bytes per client.

@@ -69,7 +69,7 @@ function requestVotes(state: RaftState, preVote: boolean, leadershipTransfer: bo
 
 /** RequestVote RPC, receiver implementation (Figure 2). Also applies the higher-term rule (§5.1). */
 export function handleRequestVote(state: RaftState, message: RequestVote): void {
-  // Only a voter can be a transfer's target: a server unaware of its removal still obeys a late TimeoutNow.
+  // Honour the transfer flag only from a voter: a server unaware of its removal still obeys a late TimeoutNow.
   const isSuccessor = message.leadershipTransfer && state.configuration.voters.includes(message.from);
   if (!isSuccessor && keepsLeader(state, message)) {
     noteAnswer(state, message, 'leaderAlive');

@@ -27,7 +27,7 @@ function restartHeartbeatInterval(state: RaftState): void {
   state.heartbeatDeadlineMs = state.progress.length === 0 ? Infinity : state.nowMs + state.timing.heartbeatMs;
 }
 
-/** Applies new timing. Deadlines only move earlier, or repeated changes could postpone them indefinitely. */
+/** Applies new timing. Running deadlines only move earlier, or repeated changes could postpone them indefinitely. */
 export function retuneLeader(state: RaftState, before: Timing): void {
   const { nowMs, timing } = state;
   const dueMs = state.heartbeatDeadlineMs;

@@ -29,7 +29,7 @@ export function confirmReads(state: RaftState): void {
   askForReads(state);
 }
 
-/** Starts a round of messages to confirm leadership for the waiting reads, if there are any. */
+/** Starts a round of messages to confirm leadership for waiting reads, once an entry of this term is committed. */
 function askForReads(state: RaftState): void {
   const { reads, commitIndex: readIndex } = state;
   if (reads.waiting.length === 0 || !knowsCommitted(state)) return;

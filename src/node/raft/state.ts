@@ -18,7 +18,7 @@ import type {
 export interface Effects {
   readonly nowMs: number;
   hardStateChanged: boolean;
-  /** The first log index changed in this step, or Infinity if the log is unchanged. */
+  /** The lowest log index at which an entry was written in this step, or Infinity if none was. */
   logChangedFrom: LogIndex;
   /** The leader's snapshot that replaced the log in this step, or null. */
   installed: Snapshot | null;
@@ -236,8 +236,8 @@ export class RaftState {
   }
 
   /**
-   * Becomes a follower. Only a former leader restarts its election timer. On other servers the timer keeps running, as
-   * only the leader's AppendEntries or granting a vote resets it (Figure 2, Rules for Followers).
+   * Becomes a follower. Only a former leader restarts its election timer. On other servers the timer keeps running
+   * until they hear from a leader, grant a vote or time out (Figure 2, Rules for Followers).
    */
   becomeFollower(reason: RoleReason, leader: NodeId | null): void {
     const wasLeader = this.role === 'leader';

@@ -208,7 +208,7 @@ export type Input =
   | { readonly type: 'changeServers'; readonly change: ServerChange }
   /** Replaces the timing settings. The election deadline is redrawn if the timeout range has changed. */
   | { readonly type: 'retune'; readonly timing: Timing }
-  /** Overrides the current election deadline. The next timer reset draws a random timeout as usual. */
+  /** Overrides the election deadline until the next timer reset, which draws a random one. Ignored by a leader. */
   | {
       readonly type: 'setElectionDeadline';
       readonly deadlineMs: number;

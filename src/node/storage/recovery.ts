@@ -161,7 +161,7 @@ class FileWindow {
     return bytes;
   }
 
-  /** Consumes the rest of the file and returns whether it contains only zeros. */
+  /** Returns whether the rest of the file contains only zeros. Consumes the bytes that it checks. */
   restIsZero(): boolean {
     while (this.left > 0) if (!isZero(this.read(CHUNK_BYTES))) return false;
     return true;

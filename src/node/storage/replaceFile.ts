@@ -47,7 +47,7 @@ export async function replaceFile(
 
 /** Flushes a directory to disk. Otherwise a power cut could undo a rename in it. */
 async function syncDirectory(path: string): Promise<void> {
-  if (process.platform === 'win32') return; // Windows cannot open a directory.
+  if (process.platform === 'win32') return; // Windows cannot sync a directory.
   const fd = await openFile(path, 'r');
   try {
     await syncFile(fd);

@@ -49,7 +49,7 @@ export class SnapshotFile {
     return snapshot;
   }
 
-  /** Resolves when this snapshot, or a newer one, is durable. */
+  /** Resolves when this snapshot, or a newer one, is written and, with durability `fsync`, synced to disk. */
   save(snapshot: Snapshot): Promise<void> {
     this.#last = this.#last.then(async () => {
       if (snapshot.index <= this.#savedIndex) return;

@@ -306,7 +306,7 @@ function openFile(path: string, flag: number): number {
 
 /** Flushes a directory to disk. Otherwise a power cut could remove a new file from it. */
 function syncDirectory(path: string, io: WalIo): void {
-  if (process.platform === 'win32') return; // Windows cannot open a directory.
+  if (process.platform === 'win32') return; // Windows cannot sync a directory.
   const fd = openSync(path, 'r');
   try {
     io.syncNow(fd);
