@@ -50,7 +50,7 @@ export async function readStoredText(path: string, kind: FileKind = 'stored'): P
 }
 
 /**
- * Returns the size of a stored file. Call this before reading it: reading a pipe or device in its place would never
+ * Returns the size of a stored file. Call this before reading it: reading a pipe or device in its place might never
  * end.
  *
  * @throws LabError `bad-file` if the path is not a regular file; the system's error if it does not exist

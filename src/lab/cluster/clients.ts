@@ -23,7 +23,7 @@ export interface Job {
   readonly content: Unnumbered<Command>;
   /** When the command was issued. Its latency counts from here, including any wait for a free client or a leader. */
   readonly issuedMs: number;
-  /** True for a read issued only for the consistency checks, which a trial's client metrics exclude. */
+  /** True for a read issued only for the consistency checks. Such a read does not end a trial's client downtime. */
   readonly forChecks?: boolean;
   readonly follower?: JobFollower;
 }
@@ -53,7 +53,7 @@ interface BusyClient {
 
 /**
  * Clients of the key–value store. They send commands to the leader, follow redirects, and retry possibly lost commands
- * with the same sequence number. A live leader answers every command, so commands pending there are not resent.
+ * with the same sequence number. Commands pending at the current leader are not resent.
  */
 export class Clients {
   readonly #port: ClientPort;

@@ -43,14 +43,15 @@ import { seededRandom } from '../../node/random';
 /** Default reporting: nodes report at the UI's frame rate, including their election deadlines. */
 const WINDOW_REPORTING: Reporting = { intervalMs: 33, deadlines: true };
 /**
- * Time after a suspension, in addition to one round trip, by which interrupted messages and writes are reported, ms.
+ * Time that nodes get, beyond one round trip, to report messages and writes that were interrupted while the lab was
+ * suspended or the cluster frozen, ms.
  */
 const RESUMED_WITHIN_MS = 250;
 
 export interface ClusterOptions {
   readonly settings: ClusterSettings;
   readonly spawner: Spawner;
-  /** Folder for the nodes' logs, created if missing. Nodes recover from any logs already in it. */
+  /** Folder for the nodes' logs, created unless durability is `memory`. Nodes recover from any logs already in it. */
   readonly dataFolder: string;
   /** Minimum duration of a durable write, to simulate a slow disk. Defaults to no added delay. */
   readonly persist?: Distribution;
@@ -398,8 +399,8 @@ export class Cluster {
     const oldPort = node.port;
     const listen = (): Promise<Recovered> => node.listen(() => this.#nodeConfigs.config(node));
     const recovered = await listen().catch((error: unknown) => {
-      // Retry once in a shared process: when a host dies, some of its many nodes are always starting. The retry gets a
-      // new host.
+      // Retry once in a shared process: when a host dies, some of its many nodes are likely to be starting. The retry
+      // gets a new host.
       if (this.hosting === undefined || this.#stopped) throw error;
       return listen();
     });
@@ -437,7 +438,7 @@ export class Cluster {
     this.#nodeConfigs.forgetDisk(id);
   }
 
-  /** Ends all processes. Resolves when they have ended. */
+  /** Stops the clients and kills the nodes. Resolves when the nodes have ended. */
   async stop(): Promise<void> {
     this.#stopped = true;
     this.suspension.stop();

@@ -122,7 +122,7 @@ function cutFrom(runs: Run[], index: LogIndex): void {
 
 /**
  * Returns the first index at which two logs differ, or null if they agree. Binary search works because logs that differ
- * at one index differ at all later ones (§5.3). Compacted entries count as equal, as they were committed.
+ * at one index differ at all later ones (§5.3). Compacted entries of unknown term count as equal: they were committed.
  *
  * @param lastIndex the last index to compare; both logs must reach it
  */

@@ -65,7 +65,8 @@ export class Disks {
   }
 
   /**
-   * Deletes all files of a node, which must not be running. Synchronous, so that nothing can start the node meanwhile.
+   * Deletes a node's log and snapshot. The node must not be running. Synchronous, so that nothing can start it
+   * meanwhile.
    * @throws LabError `io`
    */
   wipe(id: NodeId): void {

@@ -126,7 +126,7 @@ export class ElectionReporter {
     const who = nodeLetter(node);
     switch (fact.role) {
       case 'candidate':
-        // A node campaigns twice in the same term only if all disks were lost and terms restarted.
+        // A second campaign in the same term means that the node lost its state, so start the term's record afresh.
         if (this.#elections.get(fact.term)?.votes.get(node)?.has(node)) this.#elections.delete(fact.term);
         this.#voteGiven(fact.term, node, node);
         this.#supersede(fact.term, atMs);

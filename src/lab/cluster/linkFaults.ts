@@ -11,7 +11,7 @@ import type { ClusterSettings } from '../../shared/cluster/settings';
 /** Key of a directed link, e.g. "1>2". */
 type LinkKey = `${NodeId}>${NodeId}`;
 
-/** All link faults of a network. Immutable: each change returns a new value. */
+/** A network's cuts, isolations, partition and per-link conditions. Immutable: each change returns a new value. */
 export interface LinkFaults {
   readonly cut: ReadonlySet<LinkKey>;
   readonly isolated: ReadonlySet<NodeId>;
@@ -102,8 +102,8 @@ export function isolateNode(faults: LinkFaults, node: NodeId): LinkFaults {
 }
 
 /**
- * Undoes `isolateNode`. If the node was not isolated, or would still reach no other node, mends its links regardless of
- * what cut them.
+ * Undoes `isolateNode`. If the node was not isolated, or would still reach no other node, mends its links to the peers
+ * that `nodesToJoin` returns, regardless of what cut them.
  */
 export function rejoinNode(faults: LinkFaults, node: NodeId, servers: readonly NodeId[]): LinkFaults {
   const others = nodesToJoin(faults, node, servers);
@@ -179,7 +179,7 @@ export function withLinks(faults: LinkFaults, links: Conditions['links']): LinkF
   }, faults);
 }
 
-/** Returns the rules for a node's outgoing links. @param all cluster-wide conditions, which a link's own override */
+/** Returns the rules for a node's outgoing links. @param all cluster-wide defaults for the links' conditions */
 export function rulesOf(
   faults: LinkFaults,
   node: NodeId,

@@ -9,7 +9,7 @@ import { linkSnapshots, NO_FAULTS, rulesOf, type LinkFaults } from './linkFaults
 import { slowedLink } from './slowMotion';
 import type { Tuning } from './tuning';
 
-/** Delay between sending a change and its taking effect, long enough for every node to receive it, ms. */
+/** Delay between sending a change and its taking effect, normally long enough for every node to receive it, ms. */
 export const LEAD_MS = 8;
 
 export class Network {
@@ -33,7 +33,7 @@ export class Network {
     return this.#faults;
   }
 
-  /** All link delay distributions in effect, cluster-wide and per link, scaled for slow motion. */
+  /** The configured link delay distributions, cluster-wide and per link, scaled for slow motion. */
   get delays(): readonly Distribution[] {
     const own = [...this.#faults.conditions.values()].flatMap(({ delay }) => delay ?? []);
     return [...linkDelays(this.#tuning.settings), ...own].map((delay) => this.#slowed(delay));

@@ -120,7 +120,7 @@ export class NodeHandle {
   }
 
   /**
-   * Starts the node and resolves once it has bound its port. The node runs Raft only after `join`.
+   * Starts the node and resolves once it has bound its port. The node runs Raft once it has its peers' ports (`join`).
    * @throws LabError `node-failed`
    */
   async listen(config: () => NodeConfig): Promise<Recovered> {

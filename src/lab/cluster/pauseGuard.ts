@@ -52,7 +52,7 @@ const FOLDER_GUARD =
   'read -r line; for again in 1 0; do rm -rf -- "$1"; [ -z "$2" ] || rmdir -- "$2"; sleep $again; done';
 
 /**
- * Starts a guard process that deletes the folder when the lab exits for any reason. Does nothing on Windows.
+ * Starts a guard process that deletes the folder when the lab exits, even if it is killed. Does nothing on Windows.
  *
  * @param parent a folder to delete as well, if it is then empty
  * @returns a function that cancels the deletion

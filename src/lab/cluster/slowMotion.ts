@@ -26,9 +26,7 @@ export function possibleSlowdown(wanted: number, longestTimeoutMs: number): numb
   return Math.max(1, Math.min(wanted, Math.floor(MAX_TIMEOUT_MS / longestTimeoutMs)));
 }
 
-/**
- * Scales a link's delay for slow motion, first raising it to a minimum so that messages are visible in the animation.
- */
+/** Scales a link's delay for slow motion. A delay with a median too short to see is first replaced by a fixed one. */
 export function slowedLink(delay: Distribution, settings: ClusterSettings, times: number): Distribution {
   if (times === 1) return delay;
   const leastMs = leastSlowLinkMs(settings);

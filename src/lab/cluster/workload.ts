@@ -20,7 +20,7 @@ const MAX_WAIT_MS = 2_000;
 const TURN_MS = 4;
 /** Retry interval for clusters in shared processes, ms. It can be long, as those call `followLeader` on each report. */
 const HOSTED_TURN_MS = 100;
-/** A command sent at least this late is reported as a stall of the lab, ms. Garbage collection pauses are shorter. */
+/** A command issued at least this late counts as a stall of the lab, ms. Garbage collection is usually shorter. */
 const LATE_COMMAND_MS = 100;
 /** How long a user's manual command is retried, ms. */
 const PERSONAL_TIMEOUT_MS = 10_000;
@@ -40,8 +40,9 @@ export interface WorkloadPort extends ClientPort {
  * Generates a cluster's client traffic: a continuous load, and users' manual commands.
  *
  * An open-loop load schedules commands in advance and measures latency from their due time, so leaderless periods and
- * late clients count in full (no coordinated omission). Commands are dropped only if the cluster cannot keep up, to
- * bound the queue. In a closed-loop load, each client sends its next command when the previous one is answered.
+ * late clients count in full (no coordinated omission). Commands are dropped on overload, to bound the queue, and
+ * skipped during a suspension or freeze. In a closed-loop load, each client sends its next command when the previous
+ * one is answered.
  */
 export class Workload {
   readonly #port: WorkloadPort;

@@ -49,7 +49,7 @@ function reportCrash(
   });
 }
 
-/** Restarts a crashed node with its existing log and port. Resolves when the node has rejoined the cluster. */
+/** Restarts a crashed node from its log, on its old port if possible. Resolves once it is told to start Raft. */
 export async function restart(cluster: Cluster, id: NodeId): Promise<void> {
   const who = nodeLetter(id);
   const { currentTerm, lastLogIndex, tornBytes } = await cluster.startNode(id);

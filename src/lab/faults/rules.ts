@@ -235,7 +235,7 @@ function whyStillChanging(node: NodeId, { membership }: RuledCluster): Verdict {
   );
 }
 
-/** Rejects a membership change that no majority of `voters` could confirm, since a logged change cannot be undone. */
+/** Rejects a membership change that no majority of `voters` could confirm: a logged change cannot be withdrawn. */
 function whyNoMajority(what: string, voters: readonly NodeId[], cluster: RuledCluster): Verdict {
   const { leader, links, processOf, membership } = cluster;
   if (leader === null) return noLeader();

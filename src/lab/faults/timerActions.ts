@@ -23,7 +23,7 @@ function slowestRoundTripMs({ network }: Cluster): number {
   return 2 * Math.max(...network.delays.map(medianOf));
 }
 
-/** Forces a split vote (timerAlignment.ts explains how). */
+/** Forces a split vote: cuts the leader off, delays vote requests and fires the followers' election timers together. */
 export async function alignTimers(cluster: Cluster): Promise<void> {
   const followers = runningFollowers(cluster);
   const { leader } = cluster.members;

@@ -50,8 +50,8 @@ export function alignment(nowMs: number, settings: Timeouts, roundTripMs: number
 }
 
 /**
- * Returns the message delay for a forced split vote. The delay is long enough for every process to be scheduled and
- * time out before the first vote request arrives, and short enough that no node times out twice.
+ * Returns the message delay for a forced split vote. The delay aims to be long enough for every process to be scheduled
+ * and time out before the first vote request arrives, and short enough that no node times out twice.
  */
 function heldDelayMs({ electionTimeoutMinMs }: Timeouts): number {
   const { least, most } = HELD_DELAY_MS;

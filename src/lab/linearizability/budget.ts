@@ -10,7 +10,7 @@ export class Budget {
     return this.left <= 0;
   }
 
-  /** Runs `work` with at most `steps` of this budget. */
+  /** Runs `work` with a separate budget of up to `steps`, and deducts what it used from this budget. */
   lend<T>(steps: number, work: (budget: Budget) => T): T {
     const granted = Math.min(steps, this.left);
     const part = new Budget(granted);

@@ -67,7 +67,10 @@ export class EventTable {
     return this.#chunkOf(row).authors[row & IN_CHUNK] ?? { client: '', file: undefined };
   }
 
-  /** Builds the operation called in this row. An answered one is `pending` until its answer joins a timeline. */
+  /**
+   * Builds the operation called in this row. An answered one stays `pending` until the caller adds its answer to a
+   * `Timeline`.
+   */
   recordOf(call: number): ClientRecord {
     const type = TYPES[this.#number(call, TYPE)];
     if (type === undefined || type === 'answered' || type === 'refused')

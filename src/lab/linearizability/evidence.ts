@@ -22,7 +22,8 @@ export interface Scene {
 }
 
 /**
- * Builds a violation with a minimal set of operations that prove it, plus the writes that explain their initial values.
+ * Builds a violation from the operations that prove it, reduced as far as the budget allows, plus the writes that
+ * explain their initial values.
  */
 export function violationOf(found: Excerpt<ClientRecord>, scene: Scene): Violation {
   const { key, timeline } = scene;
@@ -54,8 +55,8 @@ export function violationOf(found: Excerpt<ClientRecord>, scene: Scene): Violati
 }
 
 /**
- * Finds earlier writes that make the proof linearizable without the culprit. They are context, not needed for the
- * proof.
+ * Finds earlier writes that make the proof linearizable without `culprit`, the operation that saw an impossible value.
+ * These writes help the reader, but are not needed for the proof.
  */
 function contextOf(
   proof: Excerpt<ClientRecord>,

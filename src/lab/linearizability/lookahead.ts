@@ -7,12 +7,12 @@ import type { UnknownWrites, WriteKind } from './unknownWrites';
 const MAX_AHEAD = 2000;
 
 /**
- * The operations called after a position, up to the horizon: the first response after which no operation can observe
- * the writes now in flight.
+ * The operations other than appends that are called after a position, up to the horizon: the first response after which
+ * no operation can observe the writes now in flight.
  */
 export interface Ahead {
   readonly operations: readonly Operation[];
-  /** All calls before this position were examined. */
+  /** All calls before this position, except appends, were examined. */
   readonly end: number;
   /** Whether the horizon was reached, is beyond the timeline so far (`pending`), or is past `MAX_AHEAD` (`tooFar`). */
   readonly horizon: 'reached' | 'pending' | 'tooFar';
@@ -37,7 +37,8 @@ export function aheadOf(timeline: Timeline, position: number, slots: readonly Sl
     if (index - first === MAX_AHEAD) return { operations, end, horizon: 'tooFar' };
     if (!matters(operation)) continue;
     operations.push(operation);
-    // An operation called after all in-flight writes have completed either replaces their result or reveals it.
+    // An operation called after the last response to a write now in flight either overwrites or reads the value those
+    // writes left, so the lookahead can stop at its response. Writes of unknown outcome do not count.
     if (operation.calledAt > lastWrite) horizon = Math.min(horizon, operation.answeredAt);
   }
 }
@@ -131,7 +132,7 @@ export class Lookahead {
     return (reads & remaining) !== 0n || (others & remaining) !== 0n;
   }
 
-  /** Whether every upcoming read can still be explained from this state. */
+  /** Returns false if an upcoming read can no longer be explained from this state. True does not guarantee an order. */
   isViable({ value, must, may }: State): boolean {
     if (value === ANY) return true;
     return this.#demands.every(

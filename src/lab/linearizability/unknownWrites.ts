@@ -37,7 +37,7 @@ export function spendCommon(usages: readonly Usage[]): void {
     kind.spent = usages.reduce((least, usage) => Math.min(least, usedOf(usage, kind)), Infinity);
 }
 
-/** Writes of unknown outcome, indexed by value so that thousands of timed-out writes cost nothing until one is read. */
+/** Writes of unknown outcome, indexed by value so that thousands of timed-out writes barely slow the search. */
 export class UnknownWrites {
   /** The `put`, `delete` and `cas` operations, keyed by the value they leave. */
   readonly #byResult = new Map<Value, WriteKind[]>();

@@ -102,7 +102,8 @@ export function expectedSpuriousOf(
 
 /**
  * Predicts the spurious elections per day for an experiment's settings, excluding a real machine's delays. Returns null
- * if the rate cannot be calculated, as when servers or links differ or are down, or loss is bursty.
+ * if the rate cannot be calculated, as with per-node timeouts, per-link conditions, nodes that are down, or bursty
+ * loss.
  */
 export function expectedSpuriousPerDay({
   system,
@@ -126,8 +127,8 @@ export function expectedSpuriousPerDay({
 }
 
 /**
- * Computes the spurious election rate, or null if every message is lost. Only variation in delay matters, since a
- * constant delay makes no heartbeat late. If links differ, the worst one is used.
+ * Computes the spurious election rate, or null if every message is lost. The links' delays and the machine's `added`
+ * delay are modelled separately, and the highest rate is used.
  */
 function spuriousRate(
   settings: ClusterSettings,

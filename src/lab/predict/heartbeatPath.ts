@@ -86,9 +86,9 @@ export function silenceAfter(path: Path, rules: ElectionRules, arrivalMs: number
 
 /** Probabilities that no heartbeat arrives in a time window, split by what happens to the heartbeat sent at time 0. */
 export interface Silence {
-  /** Probability of a silent window if the reference heartbeat arrives just before it. */
+  /** Probability of a silent window if the heartbeat sent at time 0 arrives just before it. */
   readonly after: number;
-  /** Probability of a silent window with the reference heartbeat lost or arriving after the window. */
+  /** Probability of a silent window with the heartbeat sent at time 0 lost or arriving after the window. */
   readonly without: number;
 }
 
@@ -108,7 +108,7 @@ export function silenceIn(path: Path, rules: ElectionRules, arrivalMs: number, w
   return { after, without };
 }
 
-/** @param earlyShare probability that the reference heartbeat's delay ends before the window */
+/** @param earlyShare probability that the heartbeat sent at time 0, unless lost, arrives before the silent window */
 export const silentAt = ({ after, without }: Silence, earlyShare: number): number =>
   Math.min(1, without + earlyShare * after);
 

@@ -13,7 +13,10 @@ import { rangeModel, recommendRange } from './recommendRange';
 
 /** Split vote rate at which a tuning curve starts. The curve starts at the current range if that is narrower. */
 const MOST_SPLITS = 0.5;
-/** A tuning curve extends to at least this multiple of the recommended width, or of another system's timeout. */
+/**
+ * A tuning curve aims to reach this multiple of the recommended timeout range's width (maximum − minimum), or of
+ * another system's election timeout. The last sample may fall short, as only round values are sampled.
+ */
 const BEYOND = 2;
 const MOST_SAMPLES = 24;
 

@@ -106,7 +106,8 @@ export class RangeModel {
     }
     addWider();
     const [lowest] = results.toSorted((a, b) => a.p99Ms - b.p99Ms);
-    // If split votes are rare, the only costly error is too wide a range, so add the lowest p99 without `CAUTION`.
+    // If split votes are rare, the only costly error is too wide a range. So the width with the lowest p99 is added
+    // again without the `CAUTION` margin, which makes the comparison stricter for wider ranges.
     if (lowest !== undefined && (preferredRange(results)?.splitVotes ?? 1) < FLAT_FROM_SPLITS)
       add(lowest.widthMs, 0);
     addWider();

@@ -7,7 +7,7 @@ import type { FailoverEnvironment } from '../simulation/failoverDelays';
 
 /** Fixed seed, so that a recommendation depends only on its inputs. */
 const SEED = 1;
-/** Events in a typical five-node failover. Sample sizes count in this unit, so that all samples take a similar time. */
+/** Events in a typical five-node failover. Sample sizes count in this unit, so that costly failovers get fewer runs. */
 const USUAL_EVENTS = 12;
 /** Minimum crashes per sample. With fewer, the confidence interval of the p99 has no upper bound. */
 const FEWEST_CRASHES = 400;

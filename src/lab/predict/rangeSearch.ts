@@ -29,7 +29,7 @@ export interface Choice {
   readonly preferred: AdvicePoint;
   /** The range needed to meet the limit on split votes, if it was rejected as too costly; otherwise null. */
   readonly forSplitLimit: AdvicePoint | null;
-  /** The lowest p99 downtime of any width at this minimum and heartbeat. */
+  /** The lowest p99 downtime among the range widths compared at this minimum timeout and heartbeat interval. */
   readonly lowestP99Ms: number;
 }
 
@@ -103,8 +103,9 @@ export class RangeSearch {
   }
 
   /**
-   * Returns the choice for the first pace that keeps a leader stable, or null. Spurious elections depend on the width,
-   * and the width on the pace, so the two are iterated in turn. Rough samples come first, as most paces are discarded.
+   * Returns the choice for the first pace (minimum timeout and heartbeat interval) that keeps a leader stable, or null.
+   * Spurious elections depend on the range's width, and the width on the pace, so the two are iterated in turn. Small
+   * samples come first, as most paces are discarded.
    */
   #firstStable(paces: readonly Pace[], size: number): Choice | null {
     let stage = ROUGH;
@@ -121,7 +122,7 @@ export class RangeSearch {
     return null;
   }
 
-  /** Lowers the minimum timeout to the largest value that meets all goals, or else returns the closest choice. */
+  /** Lowers the minimum timeout to the largest round value that meets all goals, or else returns the closest choice. */
   #lowered(usual: Choice): Choice {
     const { model, goal } = this;
     const shortfall = ({ point }: Choice): number =>
@@ -165,8 +166,8 @@ export class RangeSearch {
   }
 
   /**
-   * Returns the narrowest width of at least `fromMs` that meets the split vote limit, with a margin if possible, or
-   * `fromMs` if none does.
+   * Returns the narrowest candidate width of at least `fromMs` that meets the split vote limit, with a margin if
+   * possible, or `fromMs` if none does. Widths that cannot meet the downtime goal are skipped.
    */
   #widthForSplitLimit(pace: Pace, fromMs: number, size: number): number {
     const { model, goal } = this;

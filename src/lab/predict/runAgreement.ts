@@ -41,11 +41,10 @@ const MOST_DOWNTIMES = 1000;
 const UNKNOWN_MACHINE: MachineDelays = { roundTripMs: null, persistMs: null };
 
 /**
- * Compares a run on real nodes with simulated elections that use the same core, settings and number of servers, and the
- * delays measured on the run's machine.
- *
+ * Compares a run on real nodes with simulated elections that use the same election rules, settings and number of
+ * servers, and the delays measured on the run's machine.
  * @returns null if there is nothing to compare: no trials, a simulated run, a kind other than leader crash, conditions
- *   that predictions do not model (`whyNotCompared`), or settings that cannot be simulated
+ * that predictions do not model (`whyNotCompared`), or settings that cannot be simulated
  */
 export async function agreementOfRun(run: ComparableRun, predict: Predict): Promise<RunAgreement | null> {
   const { experiment, trials } = run;
@@ -109,7 +108,10 @@ function isComparable(experiment: Experiment): boolean {
   return engine === 'processes' && kind === 'leader-crash' && whyNotCompared(experiment) === null;
 }
 
-/** Returns how many servers took no part, excluding the leader. The number is the same in all trials of a run. */
+/**
+ * Returns how many servers took no part in the first trial, excluding the leader. The other trials are assumed to
+ * match.
+ */
 export function absentFrom(trials: readonly ComparedTrial[]): number {
   const [first] = trials;
   return first === undefined ? 0 : first.nodes - 1 - first.alive;

@@ -15,7 +15,10 @@ const ERROR_PER_ARRIVAL = 0.005;
 interface PreVoteRound {
   /** Probability that enough pre-votes for a majority survive message loss. */
   readonly chance: number;
-  /** Duration of the pre-vote round for each heartbeat delay in the one-way `Path.arrivals`, in the same order. */
+  /**
+   * Time that a candidate needs to collect a majority of pre-votes, ms. There is one value per sampled delay of the
+   * last heartbeat (`Path.arrivals`), in the same order.
+   */
   readonly lengthsMs: readonly number[];
 }
 const NO_ROUND: PreVoteRound = { chance: 1, lengthsMs: [] };

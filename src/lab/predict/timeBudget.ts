@@ -1,4 +1,4 @@
-/** Minimum number of simulated elections for a result. In a tiny sample, all may be split votes by chance. */
+/** Simulated elections needed for a result, unless fewer were requested. A tiny sample may be all split votes. */
 const FEWEST_ELECTIONS = 100;
 /** Multiple of the time budget that a simulation may use to reach `FEWEST_ELECTIONS` on a busy machine. */
 const MOST_BUDGETS = 5;

@@ -27,7 +27,7 @@ export const setPlainAlarm: SetAlarm = (atMs, action) => {
 
 /**
  * Alarms that are accurate to a few microseconds. The process busy-waits for the last few ms before each alarm, so use
- * them only for rare events. All clusters share one clock, so that no alarm delays another.
+ * them only for rare events. Parallel clusters share one clock, so that one busy-wait does not overrun another alarm.
  */
 export class AlarmClock {
   readonly #alarms: Alarm[] = [];

@@ -40,7 +40,7 @@ export class ClusterConditions {
   readonly participants: readonly NodeId[];
   /** The voting members at the start of the run. */
   readonly voters: readonly NodeId[];
-  /** Non-voting members at the start of the run. They are isolated until the run ends, so that none is promoted. */
+  /** Non-voting members at the start of the run. They are isolated before each trial, to keep them from promotion. */
   readonly learners: readonly NodeId[];
   readonly #cluster: Cluster;
   readonly #experiment: Experiment;
@@ -54,8 +54,8 @@ export class ClusterConditions {
   constructor(cluster: Cluster, experiment: Experiment) {
     const { servers, network, tuning, disks } = cluster;
     const { links, down } = experiment.conditions;
-    // Treat all hosted nodes as up: users cannot crash them, so one that is down lost its host process, and the first
-    // trial restarts it.
+    // Treat nodes in shared host processes as up: users cannot crash them, so one that is down lost its host, and the
+    // first trial restarts it.
     const faultState = {
       ...faultStateOf(ruledCluster(cluster)),
       ...(cluster.hosting && { up: new Set(servers) }),

@@ -28,7 +28,7 @@ const LATENESS_QUANTILE = 0.9;
  * loop restarts nodes in bursts, and timer lateness gives no warning until many trials are late together.
  */
 const LAB_BUSY = { holds: 0.62, falls: 0.8 };
-/** Consecutive rounds of low event loop utilisation required before adding clusters, as it varies by a third. */
+/** Number of recent adjustment rounds whose peak event loop utilisation limits growth, as it varies by a third. */
 const BUSY_ROUNDS = 3;
 /** The user is warned once that the run is slow if the cluster count stays below this for several rounds. */
 const SLOW_CLUSTERS = 4;
@@ -36,7 +36,7 @@ const SLOW_AFTER = 3;
 
 /** Allowed increase in the split-vote rate from sharing the machine: 8% of the rate, clamped to `least`..`most`. */
 const RATE_ALLOWANCE = { relative: 0.08, least: 0.0002, most: 0.005 };
-/** Allowed added delay per message, as a fraction of the minimum timeout. An election's four messages add 2%. */
+/** Allowed added delay per message, as a fraction of the minimum election timeout: 2% over an election's 4 messages. */
 const TIMEOUT_SHARE = 0.005;
 /** Lower bound on the allowed added delay, ms. No process wakes up more precisely than this. */
 const LEAST_ALLOWANCE_MS = 0.1;
@@ -58,7 +58,7 @@ export function allowanceMs(experiment: Experiment): number {
 export class DelayGovernor implements Governor {
   readonly #mostClusters: number;
   #clusters: number;
-  /** Per trial of the current round, the fractions of the allowed delay and allowed timer lateness that it used. */
+  /** Per trial since the cluster count was last adjusted, the fractions of allowed delay and timer lateness used. */
   #round: { readonly delay: number; readonly lateness: number }[] = [];
   readonly #allowancesMs = new WeakMap<Experiment, number>();
   #busyShares: number[] = [];

@@ -143,9 +143,8 @@ export class FaultScheduler {
 }
 
 /**
- * Computes when to start each scheduled fault. Link changes start `LEAD_MS` early, but never before an earlier fault
- * whose order matters: a link change, a membership change or, if they target `leader` or `sameLeader`, any fault.
- *
+ * Computes when to start each scheduled fault. A link change starts `LEAD_MS` early, but never before an earlier link
+ * or membership change. A link change that targets `leader` or `sameLeader` never starts before any earlier fault.
  * @returns the faults in order, each with its start time in ms after the disturbance
  */
 function withStartTimes(schedule: FaultSchedule): (readonly [Scheduled, number])[] {

@@ -11,7 +11,7 @@ import { warningBeforeTrials } from './narrowRanges';
 import { placementOf, type PlacementOptions } from './placement';
 
 export interface ParallelClustersOptions extends PlacementOptions {
-  /** Timer used to schedule disturbances. By default, all clusters share one. */
+  /** Timer used to schedule disturbances. Defaults to one shared `AlarmClock`, or `setPlainAlarm` in a fast run. */
   readonly setAlarm?: SetAlarm;
 }
 

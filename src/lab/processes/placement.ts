@@ -14,9 +14,9 @@ import { ConcurrencyGovernor, startingClusters, type Governor } from './concurre
 import { DelayGovernor } from './delayGovernor';
 import { hostingFor } from './hosting';
 
-/** Node reporting during trials: frequent, since a trial ends on a report, and without the UI's timer deadlines. */
+/** Node report settings for trials: frequent, as a trial ends on a report, and without the UI's timer deadlines. */
 const TRIAL_REPORTING: Reporting = { intervalMs: 4, deadlines: false };
-/** Reporting for nodes in shared host processes: infrequent by default, as reports are much of a trial's cost. */
+/** Report settings for nodes in shared host processes: infrequent, as reports are much of a trial's cost. */
 const HOSTED_REPORTING: Reporting = { intervalMs: 1000, deadlines: false };
 /** Number of trials after which a hosted cluster is replaced, to bound the memory used for tracking it. */
 const HOSTED_TRIALS = 50;

@@ -292,7 +292,7 @@ export class TrialAttempt {
     return clientDowntimeMs(this.acknowledged, disturbance.scheduledMs, recovery?.sinceMs ?? null);
   }
 
-  /** Returns true if a node began an election before `beforeMs`. Ignores isolated nodes, which always campaign. */
+  /** Returns true if a participating node began an election before `beforeMs`, unless it was allowed to campaign. */
   #electionBegan(beforeMs: number): boolean {
     return this.facts.some(({ fact, node, atMs }) => {
       if (atMs >= beforeMs || node === this.#mayElect || !this.nodes.includes(node)) return false;

@@ -51,7 +51,7 @@ export interface TrialRunnerOptions {
   readonly setAlarm: SetAlarm;
 }
 
-/** Runs an experiment's trials on one cluster, one after another, and leaves the cluster as it was. */
+/** Runs an experiment's trials on one cluster, one after another. `restore` undoes their faults afterwards. */
 export class TrialRunner {
   readonly #options: TrialRunnerOptions;
   readonly #setup: ExperimentSetup;
@@ -81,9 +81,9 @@ export class TrialRunner {
 
   /**
    * Stabilises the cluster and runs one trial. The trial is retried, with a notice, if it is invalidated, for example
-   * by an election before the disturbance, a node's death or a suspension of Raft Lab. @throws the signal's reason if
-   * it aborts; the current trial is then discarded @throws LabError if the cluster does not stabilise or the trial is
-   * retried too often
+   * by an election before the disturbance, a node's death or a suspension of Raft Lab.
+   * @throws the signal's reason if it aborts; the current trial is then discarded
+   * @throws LabError if the cluster does not stabilise or the trial is retried too often
    */
   async run(trial: number, signal: AbortSignal): Promise<FinishedTrial> {
     const { cluster } = this.#options;
@@ -111,7 +111,7 @@ export class TrialRunner {
     );
   }
 
-  /** Reverts all changes that the trials made to the cluster. The cluster may not be stable yet on return. */
+  /** Undoes the faults and setting overrides of the trials. The cluster may not be stable yet on return. */
   async restore(): Promise<void> {
     await this.#conditions.resetDisks();
     await this.#undoRemovals(new AbortController().signal);

@@ -47,8 +47,7 @@ export function batchesOf(extra: ExtraEntries, leader: NodeId): Batch[] {
 /**
  * Gives the nodes logs of different lengths, using only events that can happen to any leader. The leader accepts
  * commands while some of its links are cut. It receives no responses, so it neither repairs the logs nor commits
- * entries, but its heartbeats reach all followers. Does nothing if the experiment has no extra entries.
- *
+ * entries, but it keeps sending heartbeats to all followers. Does nothing if the experiment has no extra entries.
  * @returns an idempotent function that restores the links, which must be called however the trial ends
  * @throws SpoiledTrial if the logs do not reach the intended lengths
  */
@@ -98,7 +97,7 @@ export async function makeLogsUnequal(attempt: TrialAttempt): Promise<() => void
   }
 }
 
-/** Sends all entry batches to the leader without waiting. It handles them in order and misses no heartbeat. */
+/** Sends the entry batches to the leader back to back, so that the link cuts for each batch last only a moment. */
 function sendBatches({ cluster, leadership: { leader } }: TrialAttempt, batches: readonly Batch[]): void {
   const rules = cluster.network.rules(leader);
   const command = encodeCommand({ type: 'noop', clientId: CLIENT_ID, sequence: 1 });

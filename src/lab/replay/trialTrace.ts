@@ -50,7 +50,7 @@ export async function tracedTrials(folders: TraceFolders, of: TrialsOf): Promise
 /** Reading stops at this many split votes, because a simulated run may have a million trials. */
 const MAX_SPLIT_VOTES = 100;
 
-/** The first trials that have both a split vote and a timeline. Every simulated trial has a timeline. */
+/** The first trials that have both a split vote and a timeline. Simulated trials count as having one, by replay. */
 export async function splitVoteTrials(folders: TraceFolders, of: TrialsOf): Promise<number[]> {
   const { runsFolder, runId } = runOf(folders, of);
   const { folder, file } = await openRun(runsFolder, runId);

@@ -9,7 +9,7 @@ const INT32_DIGITS = 10;
 
 /**
  * Builds CSV as UTF-8 bytes. Long simulated runs write millions of numbers, and making a string of each costs several
- * times as much. Methods whose names end in `Field` write a comma before their value, and nothing for null.
+ * times as much. Methods whose names end in `Field` write a comma and then their value, which is empty for null.
  */
 export class CsvBuffer {
   #bytes: Buffer;

@@ -75,7 +75,7 @@ async function hasAllTrials(folder: string, { summary, trialsBytes }: StoredSumm
 /** Row counts by path, for runs whose summary.json lacks the size of trials.csv or records another size. */
 const counted = new Map<string, { readonly bytes: number; readonly rows: number }>();
 
-/** Counts the complete rows of a trials CSV, excluding the header. Its fields never contain line breaks. */
+/** Counts the complete rows of a trials CSV, excluding the header. Assumes that no field contains a line break. */
 async function rowsIn(path: string, bytes: number): Promise<number> {
   const before = counted.get(path);
   if (before?.bytes === bytes) return before.rows;

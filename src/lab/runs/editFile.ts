@@ -5,7 +5,7 @@ import { removePath } from '../../node/storage/busyFiles';
 import { lockFolder, unlock } from '../basics/folderLock';
 import { cannotWrite } from './folder';
 
-/** Wait before breaking an edit lock, ms. Edits take milliseconds, so its owner is suspended or unreachable. */
+/** Wait before breaking an edit lock, ms. Edits are brief, so a lock held this long is taken to be abandoned. */
 const ABANDONED_MS = 10_000;
 const MAX_RETRY_MS = 20;
 
@@ -13,8 +13,8 @@ const MAX_RETRY_MS = 20;
 const lastEdits = new Map<string, Promise<unknown>>();
 
 /**
- * Runs `edit`, which reads and rewrites a file, while no other edit of that file runs in any process.
- *
+ * Runs `edit`, which reads and rewrites a file, under a lock that excludes other edits of that file, also by other
+ * processes. A lock still held after `ABANDONED_MS` of waiting is broken.
  * @throws LabError `io`, or the error of `edit`
  */
 export async function editFile<T>(path: string, edit: () => Promise<T>): Promise<T> {

@@ -6,7 +6,7 @@ import { endOfLineAt } from './csvLines';
 /** Number of leading characters examined to detect a CSV file's dialect. */
 const HEAD = 20_000;
 const NOTHING = /^(?:na|nan|null|none|#n\/a|<na>)$/i;
-/** Matches "true" in the languages in which spreadsheets write booleans. */
+/** Matches "true" as spreadsheets write it in English and several other European languages. */
 const TRUE = /^(?:true|wahr|vrai|verdadero|vero|verdadeiro|waar|prawda|sant|истина)$/i;
 const FALSE = /^(?:false|falsch|faux|falso|onwaar|fałsz|falskt|ложь)$/i;
 const OTHERS_WORDS = /(?<=^|[,;\t"])(?:TRUE|FALSE|True|False|NA|NaN|nan|NULL|None)(?=[,;\t"\r\n]|$)/m;
@@ -14,8 +14,7 @@ const PADDED_HEADER = /^\s*\w+ *, /;
 
 /**
  * Returns a converter from a CSV saved by a spreadsheet, pandas or R to Raft Lab's format: comma delimiters, decimal
- * points, `true` and `false`, and empty fields for missing values. Returns null if no conversion is needed.
- *
+ * points, `true` and `false`, and empty fields for missing values. Returns null if `head` shows no need to convert.
  * @param head the beginning of the file
  * @returns a function that converts any number of whole lines and preserves the line count
  */
@@ -32,7 +31,7 @@ export function foreignCsv(head: string): ((lines: string) => string) | null {
     .split(/\r\n|\n|\r/)
     .map(cellsOf);
   const [header = [], row = []] = rows;
-  // Integers look the same in every locale, so only cells with a period or comma determine the number format.
+  // Plain digits reveal nothing about the locale, so only cells with a period or comma determine the number format.
   const plain = numberFormatOf(
     rows.flat().filter((cell) => /[.,]/.test(cell)),
     { delimiter },

@@ -48,8 +48,7 @@ export function importRun(runsFolder: string, request: ImportRequest, by: Record
 }
 
 /**
- * Imports a trials CSV of any size from disk as a new run, and returns the run's id.
- *
+ * Streams a trials CSV from disk into a new run, and returns the run's id.
  * @param signal aborts the import and discards the partial run
  */
 export function importFile(

@@ -50,7 +50,7 @@ export async function loadRun(
   const { summary: counted, downtimesMs, rates, trials } = await digestOfRun(run.folder, onRead);
   const state = await stateOfRun(run);
   if (run.settings === 'lost') throw new LabError('bad-file', `${runId}: ${state.damage?.words ?? ''}`);
-  // The machine's measured delays are stored only in summary.json, not in the trials.
+  // The `machine` delays cannot be computed from the trials, so take them from summary.json.
   const machine = state.summary?.machine;
   const summary = machine === undefined ? counted : { ...counted, machine };
   return {

@@ -8,9 +8,8 @@ import { writeWhole } from './wholeFile';
 const DESCRIPTOR = /^\/(dev|proc\/\d+)\/fd\//;
 
 /**
- * Writes to a path that the user chose. A regular file is replaced atomically, and keeps its permissions and the
- * symbolic links to it. Pipes, devices and files in a read-only folder cannot be replaced, and are written in place.
- *
+ * Writes to a path that the user chose. A regular file is replaced atomically, keeping its symlinks and, within the
+ * umask, its permissions. Pipes, devices and files in a read-only folder cannot be replaced, and are written in place.
  * @throws LabError `io`, with the system error as its cause
  */
 export async function writeOutput(path: string, text: string): Promise<void> {

@@ -7,7 +7,7 @@ const MAX_WINDOW_MS = 20_000;
 const MARK_INTERVAL_MS = 100;
 /** Warm-up time of new processes, ms. During warm-up, plateaus can be mistaken for a steady trial rate. */
 const MIN_RAMP_MS = 8000;
-/** A rate that grows by less than this factor between the halves of the window is steady. */
+/** The trial rate is steady if it grows by less than this factor between the halves of the averaging window. */
 const STEADY_GROWTH = 1.15;
 
 /** Estimates the trial rate over the latest half of the elapsed time, at most 20 s, so a slow start soon drops out. */

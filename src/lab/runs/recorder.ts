@@ -57,8 +57,7 @@ export class RunRecorder {
   }
 
   /**
-   * Creates the run's folder with experiment.json and the CSV headers. Leaves nothing behind on failure.
-   *
+   * Creates the run's folder with experiment.json and the CSV headers. Removes that folder on failure.
    * @throws LabError `io` if the folder is not writable
    */
   static async create(runsFolder: string, experiment: Experiment, by: RecordedBy): Promise<RunRecorder> {

@@ -58,7 +58,7 @@ function asCountedToday(summary: RunSummary, kind: ExperimentKind): RunSummary {
   return { ...pooled, ...NO_SPLIT_RATES, cleanOnly: { ...pooled.cleanOnly, ...NO_SPLIT_RATES } };
 }
 
-/** Clears the commit latencies of old summaries (no `startedOver`), which were medians of per-trial quantiles. */
+/** Clears the commit latencies of old summaries (those without `startedOver`): they were medians of trial quantiles. */
 function withPooledLatency(summary: RunSummary): RunSummary {
   if (summary.startedOver !== undefined || summary.clients === undefined) return summary;
   const forget = (clients: ClientStatistics): ClientStatistics => ({

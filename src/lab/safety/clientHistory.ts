@@ -28,7 +28,7 @@ export class ClientHistory {
     return this.#clients.findings.violationCount;
   }
 
-  /** Number of completed operations checked. After `end`, all other completed operations count as `undecided`. */
+  /** Number of answered operations checked. After `end`, the other answered operations count as `undecided`. */
   get checked(): number {
     return this.#clients.findings.checked;
   }

@@ -7,7 +7,9 @@ interface Step {
   readonly commit: Commit;
 }
 
-/** Tracks the highest index committed by the end of each term. Commits may be added in any order. */
+/**
+ * Tracks the highest index committed by the end of each term, for up to `maxSteps` terms. Commits may come unordered.
+ */
 export class CommitFrontier {
   readonly #maxSteps: number;
   /** Ascending in both term and index. */

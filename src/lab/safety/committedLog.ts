@@ -23,8 +23,9 @@ export interface AppliedEntry {
 }
 
 /**
- * Every entry that a node has applied. Checks State Machine Safety: "if a server has applied a log entry at a given index
- * to its state machine, no other server will ever apply a different log entry for the same index."
+ * The entries that nodes have applied, except discarded old ones. Checks State Machine Safety: "if a server has applied
+ * a log entry at a given index to its state machine, no other server will ever apply a different log entry for the same
+ * index."
  */
 export class CommittedLog {
   checked = 0;

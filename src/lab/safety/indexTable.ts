@@ -2,7 +2,7 @@ import type { LogIndex } from '../../shared/basics/ids';
 
 const PAGE_SIZE = 1024;
 
-/** A sparse table of values by log index. Gaps of any size, as left by snapshots, use no memory. */
+/** A sparse table of values by log index, allocated in pages, so that large gaps left by snapshots use no memory. */
 export class IndexTable<T> {
   readonly #pages = new Map<number, (T | undefined)[]>();
   #forgottenTo: LogIndex = 0;

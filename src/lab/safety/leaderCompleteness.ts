@@ -34,7 +34,7 @@ export function leadersByTerm(leaders: readonly Leader[]): ReadonlyMap<Term, rea
 interface Missing {
   readonly index: LogIndex;
   readonly commit: Commit;
-  /** The committed entry, or null if the committing node has it only in a snapshot. */
+  /** The committed entry, or null if the committing node has it only in a snapshot or the checker has discarded it. */
   readonly entry: LogEntry | null;
 }
 

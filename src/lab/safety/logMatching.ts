@@ -11,10 +11,9 @@ interface Copy {
 
 /**
  * Checks Log Matching: "If two logs contain an entry with the same index and term, then the logs are identical in all
- * entries up through the given index."
- *
- * Every copy that a node ever had is compared with those of the other nodes, so it does not matter which was
- * overwritten first. Comparing the command and the term of the previous entry covers the whole prefix, by induction.
+ * entries up through the given index." Overwritten copies are compared too, until old entries are discarded, so it does
+ * not matter which was overwritten first. Comparing the command and the term of the previous entry covers the whole
+ * prefix, by induction.
  */
 export class LogMatching {
   checked = 0;

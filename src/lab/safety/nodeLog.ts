@@ -57,7 +57,7 @@ export class LogView {
   }
 }
 
-/** A node's current log. It depends on that node's events only. */
+/** A node's current log, rebuilt from that node's events. Old entries may be discarded to save memory. */
 export class NodeLog {
   #afterIndex: LogIndex = 0;
   #entries: LogEntry[] = [];

@@ -26,11 +26,10 @@ export interface RaftCheckerOptions extends RetentionOptions {
 }
 
 /**
- * Checks the five properties of the Raft paper's Figure 3, One Vote and, if the members are known, quorums.
- *
- * Each server's events must arrive in order, but how servers interleave does not affect a verdict: a server's state
- * follows from its own events alone, and each property compares everything that any two servers ever reported. For a
- * live cluster, checks are limited to recent entries and terms, and to `applied` events with a `term`.
+ * Checks the five properties of the Raft paper's Figure 3, One Vote and, if the members are known, quorums. Each
+ * server's events must arrive in order, but servers may interleave freely: a server's state follows from its own
+ * events, and each property compares what any two servers reported. A very long trace is checked only against recent
+ * entries. For a live cluster, checks are limited to recent entries and terms, and to `applied` events with a `term`.
  */
 export class RaftChecker {
   readonly #isTrace: boolean;

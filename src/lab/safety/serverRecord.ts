@@ -3,7 +3,7 @@ import type { RaftEventOf } from '../../shared/safety/raftEvent';
 import type { Told } from './evidence';
 import { NodeLog, type LogChange } from './nodeLog';
 
-/** A server's state as derived from its own events. It does not depend on other servers or on how events interleave. */
+/** A server's state in the safety checker, derived from that server's own events. */
 export class ServerRecord {
   readonly name: string;
   readonly log = new NodeLog();

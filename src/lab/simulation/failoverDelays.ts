@@ -10,7 +10,7 @@ import { drawRetransmissionsMs, retransmissionsMs } from '../basics/retransmissi
 /** The cluster, network, disks and timers of a simulated failover, independent of the system's election rules. */
 export interface FailoverEnvironment {
   readonly nodes: number;
-  /** One-way message delay. If `places` is set, it applies only within a site. */
+  /** One-way message delay. With `places`, it applies within a site, unless that site has its own round trip. */
   readonly latency: Distribution;
   /** Sites of the servers. Without sites, all links have the same delay distribution. */
   readonly places?: Places | null | undefined;

@@ -56,9 +56,9 @@ function advanceToCrash(simulator: TrialSimulator, live: readonly NodeId[]): num
 }
 
 /**
- * Starts each follower with a heartbeat from the old leader, then sends the warm-up heartbeats and, at a random time
- * after the last, the synchronised heartbeat. If no warm-up is needed, the first heartbeat is the synchronised one.
- *
+ * Starts each follower with a heartbeat from the old leader, then sends the warm-up heartbeats that bring it to a
+ * steady state. With `synchronisedHeartbeat`, an extra broadcast follows at a random time after the last, so that all
+ * timers start together. Without warm-up, the first heartbeat serves that purpose.
  * @returns the time of the leader's crash; its last heartbeat was sent at a multiple of the interval
  */
 function sendHeartbeats(simulator: TrialSimulator, live: readonly NodeId[]): number {

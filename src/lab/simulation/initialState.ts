@@ -15,7 +15,7 @@ export interface InitialState {
   readonly followers: readonly NodeId[];
   /** Initial disk contents, in order of server id. */
   readonly disks: readonly RestoredState[];
-  /** Number of warm-up heartbeats (`heartbeatsUntilSteady`), without and with the followers' reaction time. */
+  /** Heartbeats simulated to reach a steady state, calculated without and with the followers' reaction time. */
   readonly warmUpHeartbeats: { readonly linksOnly: number; readonly withReaction: number };
 }
 

@@ -28,7 +28,7 @@ interface Disturbance {
   /** The target node. A follower is isolated beforehand, and its return counts as the disturbance. */
   readonly node: 'leader' | 'follower';
   readonly begin: 'crash' | 'remove' | 'pause' | 'isolate';
-  /** The action that ends the outage after `outageMs`, or null if the node never returns. */
+  /** The action that ends the outage after `outageMs`, or null if only a fault schedule can bring the node back. */
   readonly end: 'resume' | 'rejoin' | null;
 }
 
@@ -144,8 +144,8 @@ function untilRecovered(attempt: TrialAttempt, trial: number, disturbedMs: numbe
 }
 
 /**
- * Runs until the node has returned, any election caused by its return has begun, and all servers follow one leader.
- *
+ * Runs until the node has returned, any election caused by its return has begun, and the cluster is stable under one
+ * leader, or else until the time cap.
  * @returns the trial's time cap
  */
 function untilReturned(

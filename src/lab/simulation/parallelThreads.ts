@@ -19,7 +19,7 @@ export interface InParallelOptions {
 const MOST_AT_ONCE = 500;
 /** Batches per thread that a short run is split into, so that no thread idles long while another finishes. */
 const PARTS_PER_THREAD = 8;
-/** Batches in flight per thread: enough that a thread never idles, and few enough to keep memory use low. */
+/** Batches in flight per thread: enough that a thread rarely idles, and few enough to keep memory use low. */
 const LANES_PER_THREAD = 2;
 
 /**

@@ -66,8 +66,7 @@ function* trialsOf(simulator: TrialSimulator, from: number, to: number): Generat
 
 /**
  * Simulates a single trial, with the same result as in a full run.
- *
- * @param tracer receives every event, including those of abandoned attempts
+ * @param tracer receives the facts, messages and faults, including those of abandoned attempts
  */
 export function simulateTrial(simulation: Simulation, trial: number, tracer?: Tracer): FinishedTrial {
   return simulate(simulatorOf(simulation, tracer), trial);

@@ -28,7 +28,7 @@ const MAX_APPEND_BYTES = 1200;
 /** Maximum attempts per trial. An attempt is abandoned if its leader does not last until the disturbance. */
 export const MAX_ATTEMPTS = 1000;
 
-/** Receives every event of a simulated trial, including those of abandoned attempts. */
+/** Receives the facts, messages and faults of a simulated trial, including those of abandoned attempts. */
 export interface Tracer extends ClusterObserver {
   /** Called after a fault has taken effect. */
   fault(fault: TracedDisturbance): void;

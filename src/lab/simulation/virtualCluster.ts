@@ -31,7 +31,10 @@ export interface ClusterObserver {
 interface Persisted {
   readonly type: 'persisted';
   readonly node: Node;
-  /** Sequence number of the completed write, or null if the messages only waited for an earlier event's write. */
+  /**
+   * Sequence number of the completed disk write. Null if the step that produced `messages` wrote nothing itself, so
+   * that they waited for an earlier write.
+   */
   readonly sequence: number | null;
   readonly messages: readonly Message[];
 }

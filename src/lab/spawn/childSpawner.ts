@@ -6,9 +6,8 @@ import type { ForkedProcess, Spawner } from './spawner';
 const HOST_FLAGS = ['--v8-pool-size=1', '--single-threaded-gc'];
 
 /**
- * Forks nodes with Node's child_process, from the built node entry (`out/main/node.cjs`).
- *
- * Each node has its own session, so that Ctrl+C and Ctrl+\ in a terminal reach only Raft Lab. Nodes inherit stderr.
+ * Forks nodes with Node's child_process, from the built node entry (`out/main/node.cjs`). Nodes inherit stderr. Except
+ * on Windows, each node has its own session, so that Ctrl+C and Ctrl+\ in a terminal reach only Raft Lab.
  */
 export function childSpawner(nodeEntry: string): Spawner {
   return {

@@ -38,7 +38,7 @@ export class NodeHosts implements Spawner {
     return (this.#hosts.get(node) ?? this.#start(node)).add();
   }
 
-  /** Kills all host processes, or releases them for reuse if the spawner supports that. */
+  /** Kills the host processes, except that empty ones are released for reuse if the spawner supports that. */
   async close(): Promise<void> {
     const hosts = [...this.#hosts.values()];
     this.#hosts.clear();

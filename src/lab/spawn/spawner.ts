@@ -13,7 +13,7 @@ export interface ForkedProcess<Message = ToNode> {
   onMessage(listener: (message: unknown) => void): void;
   /** Registers a listener that is called once, when the process exits. */
   onExit(listener: (code: number | null, signal: string | null) => void): void;
-  /** Sends a signal. Does nothing when the process has ended. */
+  /** Sends a signal; any signal ends a node in a shared host process. Does nothing when the process has ended. */
   kill(signal: NodeJS.Signals): void;
   /** Crashes a node that runs in a shared host process. Resolves to null if the node ended for another reason. */
   drop?(plan: DropPlan): Promise<Dropped | null>;

@@ -24,8 +24,8 @@ interface Portion {
 
 /**
  * Tracks one sweep cell's finished and remaining trials. Trials are counted in number order until the stop rule is met,
- * however they were batched and whenever they finish. A cell therefore has the same result on any number of threads and
- * after any interruption.
+ * however they were batched and whenever they finish. A simulated cell therefore has the same result on any number of
+ * threads and after any interruption.
  */
 export class CellLog {
   readonly #stop: SweepStop;

@@ -11,7 +11,7 @@ import { CELLS_FOLDER, noSuchSweep, SWEEP_FILES, sweepFolderOf } from './sweepFi
 /** A sweep's entry in the library, without the user's tags, note and pin. */
 type SweepState = Omit<SweepInfo, 'tags' | 'note' | 'pinned'>;
 
-/** Returns the total size of all cells' trials.csv files. If a complete sweep's total changes, it has lost trials. */
+/** Returns the total size of all cells' trials.csv files. If a complete sweep's total changes, trials may be lost. */
 export async function bytesOfTrials(folder: string): Promise<number> {
   const cells = join(folder, CELLS_FOLDER);
   const names = await readdir(cells).catch(() => []);

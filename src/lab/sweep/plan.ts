@@ -36,8 +36,7 @@ export function planCells(sweep: Sweep): PlannedCell[] {
 }
 
 /**
- * Like `planCells`, with additional checks for a new sweep. Stored sweeps skip them so that they can always be opened.
- *
+ * Like `planCells`, with additional checks for a new sweep. Stored sweeps skip them so that they can still be opened.
  * @throws LabError as `planCells` does, and `bad-argument` for an axis or load that the measured system does not
  * support
  */

@@ -94,8 +94,7 @@ export class SweepLog {
   }
 
   /**
-   * Creates a new sweep's folder and initial files. Leaves nothing behind on failure.
-   *
+   * Creates a new sweep's folder and initial files. Removes that folder again on failure.
    * @param version Raft Lab's version
    * @param system name and version of the measured system; undefined for the built-in nodes
    * @throws LabError `bad-argument` naming a cell that cannot be run, or `io`

@@ -99,7 +99,7 @@ class Share {
         tracing?.add(finished.trial);
         this.#member.observe(finished.trial, experiment);
         const stalls = cluster.takeStalls();
-        // Ignore the stalls of hosted nodes: they are caused by the other nodes in the same process.
+        // Ignore the stalls of nodes that share a process, because the other nodes in that process cause them.
         if (stalls !== undefined && cluster.hosting === undefined) plan.stalls?.add(stalls);
         await plan.record(cell, finished);
       }

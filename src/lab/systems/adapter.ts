@@ -22,7 +22,7 @@ export interface SystemAdapter {
   /** Creates a parser for the log of one member process. */
   readonly logReader: (member: MemberSetup) => LogReader;
   /**
-   * Executes a client command through a member, at most once even if it is retried. Resolves when it is committed.
+   * Executes a client command through a member. Resolves when it is committed. A retried put or delete applies once.
    * @throws if the command fails or the signal aborts
    */
   readonly request: (member: MemberSetup, command: Command, signal: AbortSignal) => Promise<Result>;

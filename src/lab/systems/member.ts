@@ -225,7 +225,7 @@ export class Member implements ForkedProcess, RelayedMember {
     return this.#portRetries <= PORT_RETRIES;
   }
 
-  /** Applies new timing by restarting the process, because external systems read it only at startup. */
+  /** Restarts the process with new timing in its launch settings, because it cannot be retuned while it runs. */
   #retune(timing: Timing): void {
     const config = this.#config;
     if (config === null || isSame(config.timing, timing)) return;

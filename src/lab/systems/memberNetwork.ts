@@ -27,7 +27,7 @@ export class MemberNetwork {
   }
 
   /**
-   * Registers a member and opens its relay. The relay outlives the member's process and is reused after a restart.
+   * Registers a member and opens its relay. The relay is reused after a restart, unless all members left meanwhile.
    * @param port the member's previous relay port, or 0 for any free port
    * @returns the relay's port
    */

@@ -41,7 +41,7 @@ export class MemberProcess {
     let lastWords = '';
     const [path, ...before] = disk ? [...disk.gate, program.path] : ([program.path] as const);
     const child = spawn(path, [...before, ...words], {
-      // Detach so that Ctrl+C reaches only Raft Lab. Inherited environment variables could configure the server.
+      // Detach so that Ctrl+C reaches only Raft Lab. Pass a minimal environment: variables could configure the server.
       detached: process.platform !== 'win32',
       env: { PATH: process.env['PATH'], HOME: setup.folder, TZ: 'UTC' },
       windowsHide: true,

@@ -19,9 +19,9 @@ export interface MemberReportsOptions {
 
 /** Time allowed for a member to connect to all its peers after it first finds a leader, ms. */
 const CONNECTS_MS = 400;
-/** Round trips allowed for a restarted member to catch up. NATS does not campaign until a heartbeat confirms that. */
+/** Round trips allowed for a restarted member to catch up. A NATS server does not campaign until it has caught up. */
 const CATCH_UP_ROUND_TRIPS = 4;
-/** Interval between a member's periodic status reports, ms. Stability is rechecked only when a report arrives. */
+/** Interval between a member's periodic status reports, ms. Each report triggers a check of cluster stability. */
 const REPORT_MS = 20;
 const DROPPED = Object.fromEntries(dropReasonSchema.options.map((reason) => [reason, 0])) as Readonly<
   Record<(typeof dropReasonSchema.options)[number], number>

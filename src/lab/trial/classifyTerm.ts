@@ -109,7 +109,7 @@ function fateOf(
 
   const answer = candidacy.answers.find((given) => given.voter === voter);
   if (answer?.reason === 'granted') return missing;
-  // A refusal for an outdated log counts from any term, because logs do not change between failed terms.
+  // A refusal for an outdated log counts from any term of the trial, assuming that the logs have not changed since.
   if (ledger.refusedAsBehind(candidate, voter)) return 'behind';
   if (answer?.reason === 'alreadyVoted' || votedForAnother(voter, candidate, entry, endedMs))
     return 'elsewhere';

@@ -30,9 +30,9 @@ interface QuorumLoss extends Leadership {
 
 /**
  * Counts spurious elections (docs/measuring.md) and leaderless time in an undisturbed cluster. Requires all node events
- * since a known cluster state, in chronological order. At most one election is counted per leader, because further
- * terms are a consequence of the first. A leader that stepped down under CheckQuorum still counts as the leader until
- * another is elected.
+ * since a known cluster state, in chronological order. At most one election is counted per leader's term, because
+ * further terms are a consequence of the first. When counting elections, a leader that stepped down under CheckQuorum
+ * remains the leader until it crashes or a new one is elected.
  */
 export class SteadyObserver {
   readonly #servers: readonly NodeId[];

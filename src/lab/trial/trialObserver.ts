@@ -121,8 +121,8 @@ export class TrialObserver {
   }
 
   /**
-   * Returns the maximum lateness of any timer that affects the trial, ms. Covers live nodes' election timers (fired, or
-   * cancelled while overdue), the old leader's last heartbeat, and the harmful lateness of the disturbance itself.
+   * Returns the maximum timer lateness in the trial, ms. Covers live nodes' election timers (fired, or cancelled while
+   * overdue), the old leader's last heartbeat, and the harmful lateness of the disturbance itself.
    */
   maxTimerLateMs(untilMs: number): number {
     if (this.#disturbance === null) return 0;

@@ -7,8 +7,8 @@ import type { TrialAttempt } from '../trialAttempt';
 const REST_MS = 20;
 
 /**
- * Runs a cold-start trial: kills all servers and restarts them simultaneously from their disks. Downtime is measured
- * from when they are connected to each other, since spawning processes and reading logs is not part of an election.
+ * Runs a cold-start trial: kills the participating nodes and restarts them together from their disks. Downtime is
+ * measured from when they are connected, since spawning processes and reading logs is not part of an election.
  */
 export async function coldStart(attempt: TrialAttempt): Promise<FinishedTrial> {
   const { cluster, nodes, experiment } = attempt;

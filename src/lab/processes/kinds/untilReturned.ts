@@ -15,9 +15,8 @@ export interface Return {
 }
 
 /**
- * Finishes a trial in which a node was temporarily paused or isolated. Waits until any election caused by the node's
- * return has begun, and until all nodes follow one leader.
- *
+ * Finishes a trial in which a node was temporarily paused or isolated. Waits, up to the trial's time cap, long enough
+ * for the node's return to trigger an election, and then until all live nodes follow one leader.
  * @param columns called at the end to compute the result columns specific to the trial's kind
  */
 export async function untilReturned(
