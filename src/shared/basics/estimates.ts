@@ -1,4 +1,4 @@
-/** A proportion with its 95% Wilson interval; `value` is null when n = 0. All between 0 and 1. */
+/** A proportion with its 95% Wilson interval, as fractions from 0 to 1. `value` is null when n = 0. */
 export interface Proportion {
   readonly value: number | null;
   readonly low: number;

@@ -2,7 +2,7 @@ import { LabError } from './errors';
 
 /** This file defines size limits for input. docs/inputs.md lists them. */
 
-/** Size limits for files read whole. Traces and run CSV files are streamed, so only their lines are limited. */
+/** Size limits for files read whole. Streamed traces and run CSV files have limits on line length instead. */
 export const FILE_LIMITS = {
   experiment: { bytes: 4_000_000, of: 'an experiment or sweep file' },
   scenario: { bytes: 500_000, of: 'a scenario' },

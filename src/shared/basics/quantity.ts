@@ -1,6 +1,6 @@
 import { isAmbiguous } from './numberFormat';
 
-/** This file parses numbers with units, for flags, files, the window and pasted configuration. */
+/** This file parses plain numbers, durations, ranges of durations and percentages from text. */
 
 export const MS_PER_DAY = 86_400_000;
 

@@ -13,10 +13,9 @@ const MOST_ROUNDS = 65_536;
 let rounds = 64;
 
 /**
- * Busy-waits until `atMs` (monotonic ms), accurate to under a microsecond, and returns the current time.
- *
- * It spins on a counter between clock reads, because each read allocates. Tens of thousands of reads would trigger a
- * garbage collection just before the deadline (measured: a 1 ms pause in every fourth 2 ms wait).
+ * Busy-waits until `atMs` (monotonic ms) and returns the current time. Unless the thread is interrupted, it is accurate
+ * to under a microsecond. It spins on a counter between clock reads, because each read allocates. Tens of thousands of
+ * reads would trigger a garbage collection just before the deadline (measured: a 1 ms pause in every fourth 2 ms wait).
  */
 export function watchUntil(atMs: number): number {
   let nowMs = monotonicMs();

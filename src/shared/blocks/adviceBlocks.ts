@@ -89,7 +89,7 @@ export function recommendationFacts({ recommended }: Advice): Block | null {
   );
 }
 
-/** Returns true if no setting meets the goals, so that the recommendation is only the closest one. */
+/** Returns true if the recommendation misses a goal and no costlier range is offered to meet the split-vote limit. */
 export function isNearest({ recommended, forSplitLimit }: Recommendation): boolean {
   return !recommended.feasible && forSplitLimit === null;
 }

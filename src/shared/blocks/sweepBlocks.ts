@@ -14,7 +14,7 @@ import type { Sweep } from '../sweep/sweep';
 import type { SweepData } from '../sweep/sweepData';
 import { blocksOf, numbers, section, text, type Block, type Cell } from './blocks';
 
-/** The timeout axes along which to search for a knee, in order of preference. */
+/** The axes to search for the smallest timeout that keeps spurious elections rare, in order of preference. */
 const TIMEOUT_AXES: readonly SettingId[] = [
   'electionTimeout',
   'timeoutWidth',
@@ -22,7 +22,7 @@ const TIMEOUT_AXES: readonly SettingId[] = [
   'electionTimeoutMin',
 ];
 
-/** The spurious election metrics to find knees for, each with its criterion and section title. */
+/** The spurious election metrics to find a smallest safe timeout for, each with its criterion and section title. */
 const WISHES: readonly (readonly [MetricId, KneeCriterion, string])[] = [
   ['spurious', FEW_SPURIOUS_ELECTIONS, 'Spurious elections stay at one per hour or fewer'],
   [
@@ -32,7 +32,7 @@ const WISHES: readonly (readonly [MetricId, KneeCriterion, string])[] = [
   ],
 ];
 
-/** Returns true if a sweep shows election counts and no knee, because a fault schedule dictates the hourly rate. */
+/** Returns true if a sweep reports election counts, because its fault schedule dictates the hourly election rate. */
 export function countsElections(sweep: Sweep): boolean {
   return sweep.base.conditions.timeline.length > 0 && headlinesOf(sweep).some(({ id }) => id === 'spurious');
 }

@@ -26,7 +26,7 @@ export const actionSchema = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('pause'), node: nodeIdSchema }),
   z.strictObject({ type: z.literal('resume'), node: nodeIdSchema }),
   z.strictObject({ type: z.literal('isolate'), node: nodeIdSchema }),
-  /** Undoes `isolate`. For a node that is not isolated, restores all its links. */
+  /** Undoes `isolate`. For a node that is not isolated, mends its cut links to other nodes that are not isolated. */
   z.strictObject({ type: z.literal('rejoin'), node: nodeIdSchema }),
   z.strictObject({ type: z.literal('partitionLeader') }),
   /** Partitions the cluster so that only nodes in the same group communicate. Unlisted nodes form another group. */

@@ -34,7 +34,7 @@ export interface LinkSnapshot {
 export interface ClusterSnapshot {
   /** Settings for an equivalent cluster: `nodes` counts the voters, and `places` lists their sites in id order. */
   readonly settings: ClusterSettings;
-  /** The sites by node id. Set only if removals have made this differ from `settings.places`. */
+  /** The sites by node id, which can differ from `settings.places` after a removal. Defaults to `settings.places`. */
   readonly placesById?: ClusterSettings['places'];
   /** The third-party system that the cluster runs. Undefined for the built-in nodes. */
   readonly system?: MeasuredSystem | undefined;
@@ -49,7 +49,7 @@ export interface ClusterSnapshot {
   readonly commitsPerSecond: number;
   /** Commit latency of the client load over the last few seconds, or null if no command was acknowledged. */
   readonly commitLatencyMs: { readonly p50: number; readonly p99: number } | null;
-  /** The p99 lateness of timers over the last minute, or null if none fired in that time. */
+  /** The p99 lateness of timers over the last minute, excluding start-up and pauses. Null without samples. */
   readonly timerLateP99Ms: number | null;
   readonly measured: MeasuredDelays;
 }

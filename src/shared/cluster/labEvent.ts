@@ -6,7 +6,7 @@ export type LabEventKind = 'fault' | 'election' | 'retune' | 'measure' | 'warnin
 /** A human-readable event-log entry, shown in both the window and the terminal. */
 export interface LabEvent {
   readonly sequence: number;
-  /** Time of the event in monotonic ms, the time axis of all charts. */
+  /** Time of the event in monotonic ms, the time axis of the live charts. */
   readonly atMs: number;
   readonly kind: LabEventKind;
   readonly node: NodeId | null;

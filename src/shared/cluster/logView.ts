@@ -14,8 +14,8 @@ export const entryViewSchema = z.object({
   term: z.int(),
   /**
    * The entry's command, with long keys and values truncated. `load`: a no-op from the background load. `leader`: a new
-   * leader's no-op (§8). `servers`: a membership change. `snapshot`: compacted into a snapshot. `unknown`: the node
-   * crashed before the entry was read, and no other node has it.
+   * leader's no-op (§8). `servers`: a membership change. `snapshot`: compacted into a snapshot. `unknown`: no node has
+   * reported the command, as when its only holder crashed before it was read.
    */
   command: z.discriminatedUnion('type', [
     z.object({ type: z.literal('set'), key: z.string(), value: z.string() }),

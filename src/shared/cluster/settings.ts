@@ -56,9 +56,9 @@ export type Durability = z.infer<typeof durabilitySchema>;
 const clusterShape = {
   ...timingShape,
   nodes: z.int().check(z.minimum(1), z.maximum(MAX_NODES)),
-  /** One-way delay added to every datagram. If `places` is set, it applies only to links within a site. */
+  /** One-way delay added to datagrams, unless a link overrides it. With `places`, it applies only within a site. */
   latency: distributionSchema,
-  /** The site of each node. If omitted or null, all links have the same latency. */
+  /** The site of each node. If omitted or null, `latency` applies between all nodes. */
   places: z.optional(z.nullable(placesSchema)),
   /** Probability that each datagram is lost, independently, 0 to 1. */
   loss: z.number().check(z.minimum(0), z.maximum(1)),

@@ -137,7 +137,7 @@ export const CALLS = {
   /** Changes the running cluster without a restart. */
   retune: call(retuneSchema),
   act: call(actionSchema),
-  /** Returns the elections that user actions have caused since the lab started, oldest first. */
+  /** Returns the most recent elections that user actions have caused, oldest first. */
   manualElections: call().answers<readonly ManualElection[]>(),
   /** Returns the live cluster's safety checks and violations, or null if no cluster is running. */
   safetyReport: call().answers<SafetyReport | null>(),
@@ -145,7 +145,10 @@ export const CALLS = {
   command: call(clientCommandSchema).answers<CommandOutcome>(),
   /** Subscribes this window's frames to a range of the nodes' logs. Null unsubscribes. */
   watchLogs: call(z.nullable(logRangeSchema)),
-  /** Sets window visibility (initially true). With all hidden, frames slow and the cluster idles unless measured. */
+  /**
+   * Reports whether this window is visible (initially true). While all windows are hidden, frames are sent less often
+   * and the cluster idles, unless it is being measured.
+   */
   setVisible: call(z.boolean()),
   /** Returns the nodes that have the entry at an index on disk, and since when. */
   entryHolders: call(z.int().min(1)).answers<EntryHolders>(),
@@ -163,7 +166,8 @@ export const CALLS = {
   /** Reloads the open scenario's file, and replays the given number of steps at full speed on a new cluster. */
   replayScenario: call(stepCountSchema),
   /**
-   * Gives the user control of the scenario's cluster, as any fault or command does. Pass whether election timers run.
+   * Gives the user control of the scenario's cluster, as a manual fault or command does. The argument sets whether
+   * election timers run.
    */
   takeOverScenario: call(z.boolean()),
   /** Returns control to the scenario, which continues with the cluster in its current state. */

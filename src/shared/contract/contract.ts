@@ -33,7 +33,7 @@ export interface LabFrame {
   readonly safety: SafetyCounts | null;
   readonly events: readonly LabEvent[];
   readonly messages: readonly MessageTrace[];
-  /** Role, term and vote events, enough to reconstruct each node's state at any time. Ordered per node. */
+  /** Role, term and vote events since the last frame, ordered per node. The oldest are dropped if too many pile up. */
   readonly facts: readonly StampedFact[];
   /** The log range that this window subscribed to with `watchLogs`. Null unless it has changed. */
   readonly logs: LogsView | null;

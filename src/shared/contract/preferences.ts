@@ -124,7 +124,10 @@ export const windowPreferencesSchema = z
   .partial();
 export type WindowPreferences = z.infer<typeof windowPreferencesSchema>;
 
-/** Each section replaces the stored one, but `lessons` is applied as a diff from `lessonsBefore`. */
+/**
+ * Preference sections to store. Each replaces the stored section, except that `lessons` stores only its changes from
+ * `lessonsBefore`.
+ */
 export const rememberedSchema = windowPreferencesSchema.extend({ lessonsBefore: lessonsSchema.optional() });
 export type Remembered = z.infer<typeof rememberedSchema>;
 

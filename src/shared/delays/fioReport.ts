@@ -29,7 +29,7 @@ const AGGREGATE = 'All clients';
 const PER_MS: Readonly<Record<string, number>> = { nsec: 1e6, usec: 1e3, msec: 1 };
 const MULTIPLES: Readonly<Record<string, number>> = { k: 1e3, m: 1e6, g: 1e9 };
 
-/** Parses the jobs in fio's normal, json or json+ output. Null for any other text. @throws LabError `bad-file` */
+/** Parses the jobs in fio's normal, json or json+ output. Null if the text is not fio's. @throws LabError `bad-file` */
 export function fioJobsIn(text: string): FioJob[] | null {
   if (!SIGN.test(text)) return null;
   const jobs = text.includes('"jobname"') ? jobsInJson(text) : jobsInText(text);

@@ -1,7 +1,7 @@
 export interface PingLoss {
   readonly sent: number;
   readonly lost: number;
-  /** True if all counts come from summary lines; false if any were inferred from sequence numbers or timeouts. */
+  /** True if ping reported the counts itself; false if any were inferred from sequence numbers or timeouts. */
   readonly isFromSummary: boolean;
 }
 
@@ -10,7 +10,7 @@ export interface PingLine {
   readonly isAnswer: boolean;
 }
 
-/** Captures the packets sent and received in a ping summary. Matches any wording, because ping is localized. */
+/** Captures the packets sent and received in a ping summary. Relies on commas, not words, because ping is localized. */
 const UNIX_SUMMARY = /(?:^|\s)(\d+) [^\d,]+, (\d+) [^\d,]+,.{0,200}\d ?%/;
 const WINDOWS_SUMMARY = /= (\d+)[,，][^=]+= (\d+)[,，][^=]+= \d+/;
 const FPING_SUMMARY = /xmt\/rcv\/%(?:loss|return) = (\d+)\/(\d+)/;

@@ -85,7 +85,7 @@ export function siteOf({ sites }: Pick<Places, 'sites'>, node: NodeId): string {
 
 export interface LinkedServers {
   readonly nodes: number;
-  /** One-way delay of links within a site, or of every link if `places` is not set. */
+  /** One-way delay of the links for which `places` gives no round trip, or of every link if `places` is not set. */
   readonly latency: Distribution;
   readonly places?: Places | null | undefined;
 }

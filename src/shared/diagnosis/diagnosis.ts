@@ -26,7 +26,7 @@ export interface Remedy {
 
 export interface RatedSetting {
   readonly setting: SystemSetting;
-  /** The longest pause of the leader that never causes an election. */
+  /** The longest pause of the leader that causes no election, provided that no heartbeat is lost or late. */
   readonly survivesPauseMs: number;
   /** Predicted time without a leader after a leader crash. */
   readonly crashDowntimeMs: { readonly p50: number | null; readonly p99: number | null };

@@ -156,7 +156,7 @@ export interface LoggedMember {
 export interface UnreachableMember {
   /** The member's name, followed by its address if a log line gives one. */
   readonly member: string;
-  /** Whether connections were refused, meaning that the host was up but nothing was listening. */
+  /** Whether connections were refused, which usually means that the host was up but nothing was listening. */
   readonly isRefused: boolean;
   readonly evidence: readonly QuotedLine[];
 }

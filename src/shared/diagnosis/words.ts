@@ -126,7 +126,7 @@ export function complaintInWords({ count: lines, members, cause, pattern, span, 
   return `${cause === null ? `No rule for “${shortened(pattern)}”` : capitalised(cause.what)} · ${plural(lines, 'line')} (${each.join(', ')})${since}`;
 }
 
-/** Returns an election's account if a log states the cause or the cause is unknown, otherwise null. */
+/** Returns the explanation of the preceding leader loss if a log states its cause or none is known, else null. */
 export function accountShown({ cause, account }: Election): Account | null {
   return cause === 'unknown' || account?.statedCause ? account : null;
 }

@@ -7,7 +7,9 @@ import type { Experiment } from './experiment';
  * unless the user sets a durability. The stored experiment records what actually ran.
  */
 
-/** Assumed duration of a disk flush. Without it, a recommendation on loopback would accept any timeout range. */
+/**
+ * Assumed duration of a disk flush. With no write time or latency, even the narrowest timeout range would look safe.
+ */
 export const ASSUMED_WRITE = { kind: 'fixed', ms: 1 } as const satisfies Distribution;
 
 /** Returns the write time that predictions use in place of a flush, or undefined if the nodes do not flush. */

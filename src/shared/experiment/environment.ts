@@ -21,7 +21,9 @@ export const environmentSchema = z.strictObject({
    */
   persist: z._default(distributionSchema, NO_DELAY),
   timerNoise: z._default(distributionSchema, NO_DELAY),
-  /** Timer granularity in ms: timers fire only at multiples of it. 0 means exact. Coarse ticks cause split votes. */
+  /**
+   * Interval between timer ticks, ms: a timer waits for the next tick. 0 means exact. Coarse ticks cause split votes.
+   */
   timerQuantumMs: z.number().min(0).max(1000).default(0),
   /**
    * Whether timer ticks coincide on all servers (`shared`) or not (`own`). A number means shared ticks that start this

@@ -64,7 +64,7 @@ const experimentFields = z.strictObject({
   observeMs: z.number().min(100).max(MAX_TRIAL_MS).nullable().default(null),
   /** Number of trials, or the maximum if `precision` is set. Defaults to 100, or 20 000 with `precision`. */
   trials: z.int().min(1).max(MAX_TRIALS).optional(),
-  /** The precision at which the run stops early. If null, all `trials` run. */
+  /** The precision at which the run stops early. If null, precision does not end the run. */
   precision: precisionSchema.nullable().default(null),
   /**
    * Number of clusters to run in parallel; `auto` uses as many as the machine can run without late timers. In a
@@ -73,7 +73,7 @@ const experimentFields = z.strictObject({
   concurrency: concurrencySchema.default('auto'),
   /** The random seed. If the user gives none, flags, files and the window use `defaultSeed` instead of this default. */
   seed: seedSchema.default(SIMULATION_SEED),
-  /** A trial ends after this time even if the cluster has not recovered. */
+  /** Time limit for the cluster to recover, ms. Kinds that observe the cluster run for `observeMs` instead. */
   trialCapMs: z.number().min(100).max(MAX_TRIAL_MS).default(DEFAULT_TRIAL_CAP_MS),
 });
 type Fields = z.infer<typeof experimentFields>;

@@ -33,7 +33,7 @@ export interface KindTraits {
   readonly observes: boolean;
   /** True if the disturbance is timed in the heartbeat interval, so a synchronised heartbeat and an offset apply. */
   readonly struck: boolean;
-  /** True if every trial needs an election, so that the kind has a split-vote rate. */
+  /** True if the kind is meant to cause an election in each trial, so that it has a split-vote rate. */
   readonly elects: boolean;
 }
 

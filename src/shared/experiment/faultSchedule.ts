@@ -4,7 +4,7 @@ import { distributionSchema } from '../delays/distribution';
 
 /** This file defines the fault schedule: faults at given times after the disturbance of each trial. */
 
-/** Upper limit on any duration in a trial, ms (one hour). */
+/** Upper limit on a trial's time cap, outage, observation and fault times, ms (one hour). */
 export const MAX_TRIAL_MS = 3_600_000;
 
 /**
@@ -29,7 +29,7 @@ export function faultActionSchemaOf(node: z.ZodType<FaultTarget>, member: z.core
     z.strictObject({ type: z.literal('pause'), node }),
     z.strictObject({ type: z.literal('resume'), node }),
     z.strictObject({ type: z.literal('isolate'), node }),
-    /** Undoes `isolate`. For a node that is not isolated, restores all its links. */
+    /** Undoes `isolate`. For a node that is not isolated, mends its cut links to other nodes that are not isolated. */
     z.strictObject({ type: z.literal('rejoin'), node }),
     /** Partitions the cluster so that only nodes in the same group communicate. Unlisted nodes form another group. */
     z.strictObject({ type: z.literal('partition'), groups: z.array(z.array(member)) }),

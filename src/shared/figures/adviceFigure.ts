@@ -79,7 +79,10 @@ export function outlookInWords(point: AdvicePoint): string[] {
   ];
 }
 
-/** Returns the goal missed by the largest factor, `time` if only the time for a vote is lacking, null if feasible. */
+/**
+ * Returns the goal that a setting misses by the largest factor, or null if the setting is feasible. Returns `time` if
+ * it meets the goals but its minimum timeout is shorter than a vote's round trip.
+ */
 function missOf(goal: AdviceGoal, { feasible, outlook }: AdvicePoint): GoalName | 'time' | null {
   if (feasible) return null;
   let [worst, excess]: [GoalName | 'time', number] = ['time', 1];

@@ -12,7 +12,7 @@ export interface CellLook {
   readonly text?: string;
   /** The colour of the cell's text, cross and frame. */
   readonly ink?: ColourName;
-  /** Whether to draw a cross if the text does not fit. Marks a cell that will never have a value. */
+  /** Whether to draw a cross if the text does not fit. Marks a cell that failed without a value. */
   readonly crossed?: boolean;
   /** The cell's outline: solid for `sure`, dashed for `unsure`. */
   readonly frame?: 'sure' | 'unsure';

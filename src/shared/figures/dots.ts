@@ -1,7 +1,7 @@
 import { ink, type ColourName } from './look';
 import { element, type Point, type SvgElement } from './svg';
 
-/** Marker shapes, used so that series never differ by colour alone. */
+/** Marker shapes, which help to tell series apart without relying on colour. */
 export type DotShape = 'dot' | 'triangle' | 'cross' | 'square' | 'diamond' | 'plus' | 'star';
 
 export interface DotLook {

@@ -3,8 +3,8 @@ import { roundTop } from './axis';
 import { multiplesOf, niceStep } from '../basics/histogram';
 
 /**
- * The transform of a heat map's colour scale. Rates use `root` (square root), so that 0.5% and 2% look different beside
- * 60%. Times use `log` if they span a factor of ten, and calculated daily rates always use `log`.
+ * The transform of a heat map's colour scale. Fractions, counts and hourly rates use `root` (square root), so that 0.5%
+ * and 2% look different beside 60%. Daily rates use `log`, as do other values that span a factor of ten.
  */
 export type ScaleKind = 'root' | 'linear' | 'log';
 
@@ -19,7 +19,7 @@ const WIDE = 10;
 const ONE_A_YEAR = 0.003;
 const TICKS = 4;
 
-/** Returns a colour scale that covers the values, or a scale from 0 to 1 if there are none. */
+/** Returns a colour scale for the values, or a scale from 0 to 1 if there are none. */
 export function scaleOf(values: readonly number[], unit: Metric['unit']): Scale {
   if (values.length === 0) return { kind: 'linear', min: 0, max: 1 };
   const low = values.reduce((a, b) => Math.min(a, b));

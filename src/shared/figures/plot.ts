@@ -5,7 +5,7 @@ import type { DotLook } from './dots';
 import type { ColourName } from './look';
 import type { Point } from './svg';
 
-/** A declarative chart definition, from which the UI canvas, SVG, legend, data table and CSV are all derived. */
+/** A declarative chart definition, from which the UI canvas, the SVG and the legend are drawn. */
 export interface Plot {
   /** A one-sentence description of the chart for screen readers. */
   readonly description: string;

@@ -139,7 +139,7 @@ export interface Outlook {
   /** Fraction of leader crashes that lead to a split vote. */
   readonly splitVotes: number;
   readonly spurious: SpuriousRate;
-  /** The longest pause of the leader that never causes an election. */
+  /** The longest pause of the leader that causes no election, provided that no heartbeat is lost or late. */
   readonly survivesPauseMs: number;
   readonly heartbeatsPerSecond: number;
 }

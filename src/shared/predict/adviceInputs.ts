@@ -57,8 +57,7 @@ export const ASSUMED_CONDITIONS: Assumed = {
 };
 
 /**
- * Builds an advice request from a cluster's settings. Client load is ignored, because it affects all ranges equally.
- *
+ * Builds an advice request from a cluster's settings. Client load is ignored: it is assumed to affect all ranges alike.
  * @param target the highest acceptable split-vote rate; null for no limit
  */
 export function clusterQuestion(

@@ -21,7 +21,7 @@ export function likelySplitShare(simulated: Proportion | undefined, theory: numb
 
 /**
  * Differences up to these sizes count as agreement. The model is known to be off by about 2 ms of downtime and a few
- * tenths of a point of split votes, which any run of some thousand trials would otherwise report.
+ * tenths of a point of split votes, which a run of some thousand trials could otherwise report.
  */
 export const TOLERANCE = {
   /** Downtime tolerance: a fraction of the predicted downtime, but at least `leastMs`. */

@@ -39,7 +39,7 @@ export interface SystemAdvice extends AdviceBase {
   readonly present: JudgedSetting;
   /** Text stating which current values were read from the configuration and which are defaults. */
   readonly origin: readonly string[];
-  /** The recommended setting. If none meets the goals, the closest one whose timeout is not below the current one. */
+  /** The recommended setting. If none meets the goals, the current one or a longer timeout within the downtime goal. */
   readonly advised: JudgedSetting;
   /** The rollout steps to the advised setting. Empty if the current setting is kept or no setting meets the goals. */
   readonly change: readonly ChangeStep[];

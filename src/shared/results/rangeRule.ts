@@ -16,7 +16,7 @@ export const WORSE_P99 = 1.1;
 export const KEPT_P99 = 1.07;
 /** Split-vote rate below which a further reduction does not justify changing the timeout range. */
 export const NEGLIGIBLE_SPLITS = 0.001;
-/** A new range justifies a change if its split-vote rate is at most this fraction of the current rate. */
+/** A range has clearly fewer split votes if its rate is at most this fraction of the current range's rate. */
 export const FEWER_SPLITS = 2 / 3;
 
 /**
@@ -49,7 +49,7 @@ export function preferredRange<Range extends RangeResult>(ranges: readonly Range
 
 /**
  * Returns a pessimistic vote round trip on the slowest link, ms: two messages and two durable writes, one of each at
- * its p99. The minimum election timeout must be at least this long.
+ * its p99. A shorter minimum election timeout counts as unstable.
  */
 export function voteRoundTripMs(servers: LinkedServers, persist: Distribution): number {
   const link = slowestLink(servers);

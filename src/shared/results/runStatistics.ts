@@ -49,7 +49,7 @@ const statisticsShape = {
       /** Number of acknowledged commands. Null if only client downtime was measured. */
       acknowledged: z.int().nullable(),
       commandsPerSecond: z.number().nullable(),
-      /** Commit latency over the commands of all trials, accurate to about 1%. Null if any trial lacks latencies. */
+      /** Commit latency over all trials, accurate to about 1%. Null with too few commands, or missing latencies. */
       commitP50Ms: ms,
       commitP99Ms: ms,
     })

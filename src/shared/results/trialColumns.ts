@@ -12,7 +12,7 @@ import { SKIPPED_FAULTS_COLUMN } from '../experiment/skippedFaults';
  */
 
 const ms = z.number();
-/** A count that only some experiment kinds measure. Null for other kinds, and in runs older than the column. */
+/** A count that is null if the experiment kind does not measure it, and in runs older than the column. */
 const countIfMeasured = z.int().nullable().default(null);
 const msIfMeasured = ms.nullable().default(null);
 

@@ -92,7 +92,7 @@ const TOLD = [
   'linearizability',
 ] as const satisfies readonly SafetyProperty[];
 
-/** Summarizes what was checked, such as "12 elections and 80 completed commands". Null if nothing was checked. */
+/** Summarizes the main counts of checks, such as "12 elections and 80 completed commands". Null if those are all 0. */
 export function checkedInWords(checked: SafetyReport['checked']): string | null {
   const parts = TOLD.filter((property) => checked[property] > 0).map((property) =>
     plural(checked[property], ...PROPERTIES[property].checked),

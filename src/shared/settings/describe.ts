@@ -14,7 +14,7 @@ const DEFAULTS = experimentSchema.parse({});
 const inFile = { listed: 'unlessDefault', belongsTo: () => true, decides: [] } as const;
 const always = { ...inFile, listed: 'always', speaksForItself: false } as const;
 
-/** Descriptions of the experiment fields that are not in `SETTINGS`, and that a sweep cannot vary. */
+/** Descriptions of further experiment fields to display. They are not in `SETTINGS`, so a sweep cannot vary them. */
 const OTHERS: readonly Description[] = [
   {
     ...inFile,

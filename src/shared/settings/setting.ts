@@ -96,8 +96,8 @@ export interface Description {
   /** The quantities that the setting determines. Empty if a sweep cannot vary the setting. */
   readonly decides: readonly Decides[];
   /**
-   * When descriptions of an experiment list the setting. `inFull`: in full descriptions, and in short ones if it is not
-   * the default. `unlessDefault`: only if it is not the default. `never`: another setting covers it.
+   * When `describeSettings` lists the setting. `inFull`: in full lists, and in short ones if it is not the default.
+   * `unlessDefault`: in short and full lists if it is not the default. `never`: another setting covers it.
    */
   readonly listed: 'always' | 'inFull' | 'unlessDefault' | 'never';
   /** Whether the formatted value is clear without a label, as in "B→C cut". */
@@ -116,9 +116,9 @@ export interface Setting extends Description {
   readonly id: SettingId;
   /** The command-line flag. Undefined if the setting has no flag of its own. */
   readonly flag?: FlagForm;
-  /** The numeric form field. Undefined if forms have none for the setting. */
+  /** Limits and step of the setting's numeric form field. Undefined if there is none, or the form defines its own. */
   readonly field?: NumberField;
-  /** The setting's column in trials.csv and cells.csv. Undefined if it has none, or the trial record holds it. */
+  /** The setting's column in trials.csv and cells.csv. Undefined if it has none, or it is defined elsewhere. */
   readonly rowColumn?: { readonly name: string; readonly of: (experiment: Experiment) => CsvValue };
   /** The unit of the values, or null if they have none. */
   readonly unit: string | null;

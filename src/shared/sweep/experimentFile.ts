@@ -44,9 +44,8 @@ const SWEEP: FileForm<Sweep> = {
 
 /**
  * Parses an experiment file in YAML or JSON.
- *
  * @param trials number of trials to use if the file states none
- * @throws LabError `bad-file` with one line per problem, giving its line, its column and the allowed values
+ * @throws LabError `bad-file` that lists the first problems, each with its line and column
  */
 export function parseExperiment(text: string, name: string, warn?: Warn, trials?: number): Experiment {
   let written: unknown;

@@ -51,7 +51,7 @@ export function kindsOf({ base, axes }: Pick<Grid, 'base' | 'axes'>): readonly E
   return varied === undefined ? [base.kind] : EXPERIMENT_KINDS.filter((kind) => varied.includes(kind));
 }
 
-/** Returns the highest client load of any cell, in commands per second. Infinity for a closed-loop load. */
+/** Returns the highest client load of any cell, in commands/s. Infinity if it is closed-loop or `clients` varies. */
 export function mostClientLoad({ base, axes }: Pick<Grid, 'base' | 'axes'>): number {
   if (axes.some(({ parameter }) => parameter === 'clients')) return Infinity;
   const varied = axes.find(({ parameter }) => parameter === 'load')?.values;

@@ -89,7 +89,7 @@ function outlined(axes: readonly SweepAxis[], along: number): string {
   return others.length === 0 ? 'Outlined' : `Outlined for each ${others.join(' and ')}`;
 }
 
-/** Picks the axis for finding knees, preferring the first of rows, columns and panels that varies a tunable setting. */
+/** Picks the axis to search for the best value: the first of rows, columns and panels with a tunable setting. */
 export function kneeAxis(axes: readonly SweepAxis[], { rows, columns, panels }: Arrangement): number {
   const chosen = (axis: number | null): axis is number => {
     const parameter = axis === null ? undefined : axes[axis]?.parameter;

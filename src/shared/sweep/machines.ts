@@ -26,7 +26,10 @@ export const sweepMachineSchema = z.object({
 });
 export type SweepMachine = z.infer<typeof sweepMachineSchema>;
 
-/** Returns a sentence per machine whose downtimes differ, or one that all agree. Empty with under two compared. */
+/**
+ * Describes each machine whose downtimes differ from the others', or states that the machines agree. Returns no
+ * sentences if fewer than two machines were compared.
+ */
 export function machinesInWords(machines: readonly SweepMachine[]): string[] {
   const compared = machines.flatMap((machine) =>
     machine.compared === null ? [] : [{ ...machine, ...machine.compared }],

@@ -27,7 +27,7 @@ interface Tried extends RangeResult, Omit<PreferredCell, 'isCertain' | 'isWidest
   readonly highMs: number;
 }
 
-/** Returns the index of the axis that varies the timeout range, or null if there is none or no p99 downtime. */
+/** Returns the index of the axis that varies the timeout range. Null if none does or p99 downtime is not measured. */
 export function rangeAxis(sweep: Sweep): number | null {
   const along = sweep.axes.findIndex(
     ({ parameter, values }) => RANGE_AXES.includes(parameter) && values.length > 1,
@@ -52,8 +52,8 @@ export function preferredCells(sweep: Sweep, cells: readonly (SweepCell | null)[
 }
 
 /**
- * Picks the recommended cell among those along the range axis. A lower minimum timeout always fails over sooner, so
- * minimums below the base's are excluded if the base's was tried.
+ * Picks the recommended cell among cells that differ in their timeout range. Lower minimum timeouts tend to win on
+ * failover time, so those below the sweep's base minimum (`baseMinMs`) are excluded if that minimum was tried.
  */
 function preferredAmong(line: readonly Tried[], baseMinMs: number): PreferredCell | null {
   const minimums = [...new Set(line.map(({ minMs }) => minMs))];

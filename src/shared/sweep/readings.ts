@@ -34,7 +34,7 @@ export interface AxisLook {
 
 export interface CellReading {
   readonly value: number | null;
-  /** Whether the cell failed before its first trial, and so will never have a value. */
+  /** Whether the cell failed before its first trial, and so has no value. */
   readonly failed: boolean;
   readonly short: string;
   /** A full description of the cell's settings and value, for screen readers. */

@@ -37,7 +37,7 @@ export const sweepSchema = z
   .strictObject({
     /** The sweep's display name, also used in its folder name. */
     name: z.string().trim().min(1).max(80).default('sweep'),
-    /** The settings shared by all cells, including the seed. The base's name and number of trials are ignored. */
+    /** The settings from which each cell is derived, including its seed. The name and number of trials are ignored. */
     base: experimentSchema,
     axes: z
       .array(sweepAxisSchema)

@@ -12,10 +12,9 @@ const NUMBER = /\d+(?:\.\d+)?/g;
 const RANGE = /^(.+?)\.\.(.+?)\s*([/x])\s*(\d+(?:\.\d+)?)\s*(%|[a-zµμ]*)$/;
 
 /**
- * Expands a comma-separated list of values and ranges. The ends of a range can be any text that contains numbers, and
+ * Expands a comma-separated list of values and ranges. The two ends of a range may differ only in their numbers, and
  * the numbers that differ advance together: `0..30/5`, `10%..50%/10`, `150-200..150-300/25`,
  * `uniform:1:2..uniform:4:5/1`, `1..64x2`. The end is included if a step lands on it.
- *
  * @param isValue returns true for a single value that looks like a range, such as the election timeout `150..300`
  * @throws LabError `bad-argument` with the allowed syntax
  */

@@ -52,7 +52,7 @@ export class KeysInText {
   readonly isLog: boolean;
   readonly read = new Set<string>();
   readonly defaulted = new Set<string>();
-  /** The first error found in a requested key, or null if there is none. */
+  /** The first error found in the text, such as an unreadable value of a requested key, or null if there is none. */
   problem: string | null = null;
   readonly #sections: readonly string[];
   readonly #syntax: KeySyntax;

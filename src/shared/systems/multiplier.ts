@@ -34,7 +34,7 @@ export interface Product extends Pick<
   readonly acceptsAnyMultiplier?: boolean;
   readonly preVoteSince: Version;
   readonly preVoteSwitch?: string;
-  /** Pattern that matches this product's configuration and no other product's. */
+  /** Pattern for text that tells this product's configuration from that of similar products. */
   readonly sign?: RegExp;
 }
 

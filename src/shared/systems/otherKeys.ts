@@ -107,7 +107,7 @@ export function hasOtherKeyOf(systemId: string, text: string): boolean {
   return new RegExp(`(?<![\\w.-])-{0,2}(?:${names})(?:${isSet}|${isVariable})|${path}`).test(text);
 }
 
-/** Returns name patterns for an option that only constrains the timing. They match only a value with a unit. */
+/** Returns name patterns for an option that limits the valid timeouts. They match only if its value has a unit. */
 export function namesOfLimit(key: string): readonly string[] {
   return [String.raw`${key}(?=\W{1,20}\d[\d.]*[a-z])`];
 }

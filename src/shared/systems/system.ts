@@ -89,8 +89,8 @@ export interface SystemDefinition<Keys>
   /** Reads the option values. Returns null if the system would reject them. */
   parse(numberAt: NumberAt): Keys | null;
   /**
-   * Returns a sentence on what these values require of an option missing from the text, or null if its default
-   * suffices.
+   * Returns a sentence if these values work only with a non-default value of another option that the text does not
+   * show, otherwise null.
    */
   reliesOn?(keys: Keys): string | null;
   inShort(keys: Keys, mark: Mark): string;

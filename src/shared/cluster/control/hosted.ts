@@ -26,7 +26,7 @@ export interface Hosting {
  */
 export const COUNTED_ACTION_MS = 1;
 
-/** Gap between a host's `alive` messages that counts as a stall, ms. Load alone never delays a timer this much. */
+/** Gap between a host process's `alive` messages that counts as a stall rather than as ordinary load, ms. */
 export const STALLED_FROM_MS = 400;
 
 export const HOST_ARGUMENT = '--host';

@@ -176,7 +176,7 @@ export const toLabSchema = z.discriminatedUnion('type', [
   logAnswerSchema,
   /** A packed batch of `Answer`s (node/clientMessages.ts). A hosted node adds `atMs`, because batching delays them. */
   z.object({ type: z.literal('answers'), answers: z.instanceof(Uint8Array), atMs: z.number().optional() }),
-  /** The node cannot continue, and exits after this message. */
+  /** The node cannot continue and stops after this message. A shared host process keeps running. */
   z.object({ type: z.literal('failed'), code: z.string(), message: z.string() }),
 ]);
 export type ToLab = z.infer<typeof toLabSchema>;

@@ -12,7 +12,7 @@ export interface Damage {
   /** Message for the user, such as `trials.csv is cut off: 22 of 300 trials are left.` */
   readonly words: string;
   readonly trialsLeft: number;
-  /** `rebuilt` settings come from the trials as far as possible. A placeholder is shown for `lost` settings. */
+  /** Whether the run's settings are intact (`whole`), inferred from its trials (`rebuilt`) or placeholders (`lost`). */
   readonly settings: 'whole' | 'rebuilt' | 'lost';
 }
 
