@@ -91,7 +91,7 @@ export function labBackend({
   const reading = new Map<string, number>();
   const sweepsFolder = sweepsFolderFor(runsFolder);
   const machines = new SweepMachines(openQueue);
-  /** Resolves when all predictions requested so far have ended. Measurements of real nodes wait for it. */
+  /** Resolves when the predictions passed to `tracked` so far have ended. Measurements of real nodes wait for it. */
   let predicting: Promise<unknown> = Promise.resolve();
   const tracked = <T>(prediction: Promise<T>): Promise<T> => {
     predicting = Promise.allSettled([predicting, prediction]).then(() => undefined);

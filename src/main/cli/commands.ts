@@ -60,7 +60,7 @@ const CORE: Readonly<Record<string, ListedCommand>> = {
   },
 };
 
-/** All CLI commands by name, in the order in which `help` lists them. */
+/** The commands of the core and the tools by name, in the order in which `help` lists them. */
 export const COMMANDS: Readonly<Record<string, ListedCommand>> = Object.fromEntries(
   [CORE, ...TOOLS.map((tool) => tool.commands)].flatMap((commands) => Object.entries(commands)),
 );

@@ -18,8 +18,8 @@ const CONTENT_TYPES: Readonly<Record<string, string>> = {
 };
 
 /**
- * Lists the built renderer's files by URL path, with `/` for index.html. Only paths in this list are served, which
- * rules out path traversal.
+ * Lists the built renderer's files by URL path, with `/` for index.html. The servers look up a requested path in this
+ * list instead of on disk, which rules out path traversal.
  */
 export async function listStaticFiles(folder: string): Promise<ReadonlyMap<string, StaticFile>> {
   const entries = await readdir(folder, { recursive: true, withFileTypes: true });

@@ -85,7 +85,11 @@ export function withFlags(sweep: Sweep, flags: Partial<SweepValues>): Sweep {
   return checked({ ...sweep, name, base, stop, heartbeat: keepsShare ? 'proportional' : 'fixed' });
 }
 
-/** @param flags only those typed by the user @throws LabError `bad-argument` if a flag would change the sweep */
+/**
+ * Checks that the flags given when resuming a sweep match the settings it began with.
+ * @param flags only the flags given on the command line
+ * @throws LabError `bad-argument` if a flag would change the sweep
+ */
 export function requireUnchanged(sweep: Sweep, flags: Partial<SweepValues>): void {
   for (const [key, value] of Object.entries(flags)) {
     const isSame =

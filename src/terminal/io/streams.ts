@@ -5,7 +5,7 @@ const READER_GONE = ['EPIPE', 'ECONNRESET', 'EOF'];
 
 /**
  * Keeps a command running when its output cannot be written, so that its results still reach the disk. A failed write
- * to standard output is reported on standard error and turns exit code 0 into 1.
+ * to standard output, except to a closed pipe, is reported on standard error and turns exit code 0 into 1.
  */
 export function setupStreams(): void {
   const { stdout, stderr } = process;

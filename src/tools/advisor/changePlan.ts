@@ -93,7 +93,8 @@ function waysBetween(
     heartbeatMs: Math.min(a.heartbeatMs, b.heartbeatMs),
     readLeaseMs: Math.min(a.readLeaseMs ?? Infinity, b.readLeaseMs ?? Infinity),
   };
-  // With shorter ticks, the same wait needs a smaller timeout value. Keep the configured value so it changes only once.
+  // A tick-based system with a shorter heartbeat interval needs a smaller configured timeout for the same wait. Keep
+  // the larger configured timeout, so that it changes only once.
   const missingMs = Math.max(timeoutOf(from), timeoutOf(to)) - timeoutOf(system.nearest(patient));
   const between = system.nearest({ ...patient, timeoutMs: patient.timeoutMs + Math.max(0, missingMs) });
   const even = Array.from({ length: MOST_STEPS - 1 }, (_, i) => {

@@ -10,7 +10,7 @@ import { crashExperiment } from './crashes';
 
 /** Workload for measuring commit latency, kept light so that writes rarely queue behind each other. */
 const WRITES = { clientLoadPerSecond: 5, observeMs: 60_000 };
-/** Sites with a commit latency within this factor (or `AS_QUICK_MS`) of the best tie, and are ranked by downtime. */
+/** Sites are ranked by downtime if their commit latency is within this factor (or `AS_QUICK_MS`) of the best. */
 const AS_QUICK = 1.1;
 const AS_QUICK_MS = 1;
 

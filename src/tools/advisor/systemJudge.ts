@@ -27,7 +27,7 @@ const FEWEST_CRASHES = 4000;
 const MOST_CRASHES = 20_000;
 const SPLITS_EXPECTED = 4;
 const SLOWEST_SHARE = 0.01;
-/** Simulation stops after this many capped failovers, because neither the p99 nor the verdict can then change. */
+/** Simulation stops once this many failovers reach the time limit: the p99 is then known to be beyond that limit. */
 const MOST_GIVEN_UP = 200;
 /** Minimum number of crashes that miss a goal before a setting is rejected early, to rule out an unlucky start. */
 const FEWEST_MISSES = 10;

@@ -18,8 +18,7 @@ export interface TraceOptions {
 
 /**
  * Checks a trace of any Raft implementation, or a Jepsen history. Each file is read up to its first bad line.
- *
- * @throws LabError `bad-file` if there is nothing to check, or for a bad line unless other events prove a violation
+ * @throws LabError `bad-file` if there is nothing to check or a line is invalid; see `conclude` for the exceptions
  */
 export async function checkTrace(
   sources: readonly TraceSource[],

@@ -18,8 +18,8 @@ interface Reading {
 
 /**
  * Builds the final verdicts and warnings of a trace, allowing for parts that could not be read.
- *
- * @throws LabError `bad-file` if nothing can be checked, or if a read error leaves no proven violation
+ * @throws LabError `bad-file` if nothing can be checked, for a `WrongModel` error, or for another invalid line if no
+ * violation is proven. A truncated last line causes only a warning.
  */
 export function conclude(reading: Reading): CheckedTrace {
   const { readers, participants, coverage, truncatedNodes } = reading;

@@ -9,7 +9,7 @@ export interface TraceSource {
   readonly bytes: AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
 }
 
-/** Reads one file of a trace in any format, a chunk at a time. */
+/** Reads one file of a trace in any supported format, a chunk at a time. */
 export class TraceReader {
   readonly name: string;
   readonly warnings: string[] = [];

@@ -13,8 +13,8 @@ import type { SortedSamples } from '../../lab/statistics/sortedSamples';
 
 /**
  * The hardware behind the Raft paper's Figure 16, estimated by fitting all ten lines together: 0.4 ms one-way latency,
- * writes uniform in 0–7.4 ms (as from disk rotation), and timers up to 0.06 ms late. The 150–150 ms line depends only
- * on timer noise, because nothing else differs between servers.
+ * writes uniform in 0–7.4 ms (as from disk rotation), and timers up to 0.06 ms late. The 150–150 ms line is sensitive
+ * to timer noise, because its servers all have the same timeout.
  */
 const FIGURE_16_ENVIRONMENT: Environment = {
   ...IDEAL,

@@ -19,13 +19,19 @@ import type { SteppedCluster } from './steppedCluster';
 
 /** Time for which a step waits for its expectation to hold, in ms of cluster time. */
 const PATIENCE_MS = 10_000;
-/** With election timers running, a step waits at least this many maximum election timeouts for its expectation. */
+/**
+ * Minimum wait for a step's expectation, in maximum election timeouts, if the scenario runs election timers.
+ * `MODIFIED_PATIENCE_MS` may shorten the wait.
+ */
 const PATIENCE_TIMEOUTS = 10;
 /** Number of heartbeat intervals for which an expectation must hold, so that a transient state does not pass. */
 const HEARTBEATS_THAT_IT_LASTS = 2;
 /** Upper limit on the time for which an expectation must hold, ms. */
 const LASTING_MS = 500;
-/** Real-time limit, ms, on a step's wait in slow motion after a user action, since the step may then never pass. */
+/**
+ * Real-time limit, ms, on a step's wait in slow motion after a user action, since the step may then never pass. The
+ * wait is not cut below its length at full speed.
+ */
 const MODIFIED_PATIENCE_MS = 20_000;
 /** Heartbeat intervals until a scripted timeout expires, so that a reachable leader can still reset the timer. */
 const COUNTDOWN_HEARTBEATS = 2;

@@ -7,7 +7,7 @@ import { QueueConnection } from './queueConnection';
 import { isFull, MAKE_ROOM, QUEUE_IS_FULL } from './queueMemory';
 
 const CONNECT_MS = 10_000;
-/** Socket timeout, ms. Commands are sent every second, so a connection silent for this long is dead. */
+/** Socket timeout, ms. A working connection gets a reply every few seconds, so one this silent counts as dead. */
 const SILENT_MS = 20_000;
 /** Maximum delay between reconnection attempts, ms. The delay grows by 100 ms per attempt. */
 const LONGEST_PAUSE_MS = 2000;

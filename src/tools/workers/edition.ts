@@ -7,8 +7,8 @@ import { TrialWriter } from '../../lab/runs/trialWriter';
 import { simulateTrials } from '../../lab/simulation/simulateTrials';
 
 /**
- * Identifies a Raft Lab build. Machines can share a sweep only if their editions match, which means that they simulate
- * byte-identical trials.
+ * Identifies a Raft Lab build. Machines can share a sweep only if their editions match: they have the same version and
+ * simulate a sample of trials identically.
  */
 export interface Edition {
   readonly version: string;

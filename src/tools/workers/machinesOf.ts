@@ -2,8 +2,7 @@ import type { SweepMachine } from '../../shared/sweep/machines';
 import type { WorkerState } from './messages';
 
 /**
- * Lists the machines that are working on a sweep or have contributed trials to it.
- *
+ * Lists a distributed sweep's machines: the connected workers, then those that contributed trials and left.
  * @param run id of the current execution of the sweep
  * @param problems for each worker, the reason it cannot work on the sweep, or null
  * @param done number of finished trials by machine name

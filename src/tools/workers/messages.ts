@@ -30,7 +30,7 @@ export const sharedSweepSchema = z.object({
 });
 export type SharedSweep = z.infer<typeof sharedSweepSchema>;
 
-/** The fields of a sweep announcement that every edition can parse, enough to detect a version mismatch. */
+/** The fields of a sweep announcement needed to detect an incompatible build, even if the rest cannot be parsed. */
 export const sharedSweepHeadSchema = z.object({ ...editionShape, host: machineNameSchema });
 
 const trialNumber = z.int().min(0).max(MAX_TRIALS);

@@ -48,8 +48,7 @@ export class OpenJobs {
   /**
    * Records that a cell's trials `from` (inclusive) to `to` (exclusive) have results. `to` is `Infinity` if the cell
    * can run no further trials.
-   *
-   * @returns false if the results are duplicates or were never requested
+   * @returns false if no open job expects these trials next, as with duplicate results
    */
   answered(cell: number, from: number, to: number): boolean {
     for (const [id, { parts }] of this.#jobs) {

@@ -80,8 +80,8 @@ const FEWEST_VISITS = 8;
 const FEWEST_FAST_VISITS = 400;
 
 /**
- * Splits a sweep on real nodes into jobs that each hold trials of every cell. A slow machine then affects all cells
- * equally, and is not mistaken for an effect of the settings.
+ * Splits a sweep on real nodes into jobs that each hold trials of every cell that still needs some. A slow machine then
+ * affects the cells alike, and is not mistaken for an effect of the settings.
  */
 class MeasuredPortions implements Portions {
   readonly #log: SweepLog;

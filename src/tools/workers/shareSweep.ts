@@ -49,7 +49,7 @@ const OLD_JOB_MS = 3000;
 const MOST_OPEN_TRIALS = 500_000;
 /** Timeout of each blocking read (BLPOP) for worker results, s. */
 const WAIT_S = 2;
-/** Maximum length of BullMQ's event stream, which Raft Lab never reads. */
+/** Approximate limit on the length of BullMQ's event stream, which Raft Lab never reads. */
 const EVENTS_KEPT = 100;
 
 /**

@@ -85,7 +85,7 @@ export const predict = command({
     if (id === undefined) {
       for (const { level, text } of remarksOn(settings)) if (level === 'warning') note(text);
     }
-    // The CLI sets no time budget: all requested elections are simulated, however long that takes.
+    // The CLI sets no time budget, so a slow simulation is not cut short.
     const prediction =
       id === undefined || modelled === null
         ? computePrediction(request, null, Infinity)

@@ -139,7 +139,7 @@ function noteMissedPrecision({ sweep: { stop }, cells }: SweepData): void {
   );
 }
 
-/** Reports any failed cells and returns the sweep's exit code, which is non-zero only if every cell failed. */
+/** Reports any failed cells of a complete sweep and returns its exit code: non-zero only if every cell failed. */
 function exitCodeOf({ data: { cells } }: SweepLog): number {
   const failed = cells.filter(({ state }) => state === 'failed');
   const [first] = failed;

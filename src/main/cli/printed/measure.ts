@@ -23,9 +23,9 @@ import { blocksAsText } from '../../../terminal/io/blockLines';
 import { distributionLabel } from '../../../shared/delays/distribution';
 
 /**
- * Returns a run summary as the object that `--json` prints, with a fixed set and order of keys. `spurious`, `rejoin`
- * and `clients` appear if measured, `startedOver` and `skippedFaults` if there are any, and `safety` for real nodes.
- * Passing the experiment adds `addedDelay` if measured, and `fast`, `crash`, `durability` and `persist` in fast mode.
+ * Returns a run summary as the object that `--json` prints, with its keys in a fixed order. Optional results, such as
+ * `spurious`, `rejoin`, `clients` and `safety`, appear if the summary has them. Passing the experiment adds
+ * `addedDelay` if measured, and `fast`, `crash`, `durability` and `persist` in fast mode.
  */
 export function summaryAsJson(summary: RunSummary, experiment: Experiment | null = null): object {
   const addedDelay = experiment && addedDelayOf(experiment, summary);

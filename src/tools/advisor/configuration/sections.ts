@@ -10,10 +10,9 @@ const NAME = 'This text';
 const MAX_PATH_LENGTH = 200;
 
 /**
- * Splits a configuration into sections of `path.to.key = value` lines for `KeysInText`. JSON, TOML and YAML are parsed;
- * other text is returned unchanged. Each group of settings becomes a section, and so does each embedded configuration,
- * such as a file in a ConfigMap or a command with flags.
- *
+ * Splits a configuration into sections of `path.to.key = value` lines for `KeysInText`. Tables, JSON, TOML and YAML are
+ * parsed; other text is returned unchanged. Each group of settings becomes a section, and so does each embedded
+ * configuration, such as a file in a ConfigMap or a command with flags.
  * @throws LimitError if the text exceeds a parsing limit, such as the nesting depth
  */
 export function sectionsIn(text: string, depth = 0): readonly string[] {

@@ -55,8 +55,7 @@ export function isPair(value: unknown): value is readonly [unknown, unknown] {
 }
 
 /**
- * Serializes a value as canonical EDN: two values yield the same text exactly if they are equal.
- *
+ * Serializes a value as EDN for comparison, with sets and maps sorted. Decimals parsed from EDN keep their spelling.
  * @throws BadLine if the value is nested too deeply
  */
 export function printEdn(value: unknown, line: number, depth = 0): string {

@@ -1,6 +1,6 @@
 const ATOM = String.raw`(?:nil|0|-?[1-9]\d{0,14})`;
 const PAIR = String.raw`\[${ATOM} (?:${ATOM}|\[${ATOM} ${ATOM}\])\]`;
-/** Pattern for keywords of at most 12 characters. V8 copies such substrings; longer ones retain their whole chunk. */
+/** Pattern for keywords of at most 12 characters, which V8 copies. A longer substring keeps its input in memory. */
 const KEYWORD = ':[a-z-]{1,11}';
 const STRING = String.raw`"[ !#-[\]-~]*"`;
 const PLAIN_VALUE = new RegExp(`(${KEYWORD}|${ATOM}|${STRING}|${PAIR})(?:,? |$)`, 'y');

@@ -16,7 +16,7 @@ export const ELECTIONS_SHOWN = 20;
 const FILES_SHOWN = 10;
 
 interface Layout {
-  /** Whether to print every election and file instead of truncating the lists. */
+  /** Whether to print the lists of elections and files in full instead of truncating them. */
   readonly all: boolean;
   readonly columns: number;
   readonly offersReplay: boolean;

@@ -10,7 +10,7 @@ import { isWithoutLeaderSince } from './outage';
 import type { Verdict } from './verdict';
 
 export const AFTER_START = 'the start of a member';
-/** IDs of the stated causes that a starting member logs harmlessly until its peers are running. */
+/** IDs in `STATED_CAUSES` of the faults that a starting member logs harmlessly until its peers are running. */
 const ABSENT_PEER = ['name-resolution', 'no-route'];
 
 /** Explains a leader loss, preferring a cause stated in the logs, for which `pauseMs` is null. */
@@ -43,8 +43,8 @@ export function periodBefore(episode: Episode, lostAtMs = Infinity): Period {
 }
 
 /**
- * Adds an explanation to a crash, partition, inferred stall or unknown cause. The leader loss is analyzed as if the
- * logs ended before the win, so that a longer log never yields a less helpful answer.
+ * Returns a further explanation for a crash, partition, inferred stall or unknown cause, or null. The lines before the
+ * win are analyzed like an unresolved leader loss, so that a logged win does not hide what they show.
  */
 export function accountBefore(episode: Episode, verdict: Verdict, complaints: Complaints): Account | null {
   const { cause, member, stall, lostAtMs, candidates = [] } = verdict;

@@ -17,7 +17,10 @@ export interface ClockOffset {
   readonly aheadMs: number;
 }
 
-/** Shifts each log's timestamps to the first log's clock, using elections that both recorded. Returns the offsets. */
+/**
+ * Aligns the logs to the first log's clock by elections that they share. Returns the offsets that it corrected: those
+ * above `AGREEMENT_MS`.
+ */
 export function alignClocks(sightings: ReadonlyMap<Member, readonly Sighting[]>): ClockOffset[] {
   const waiting = [...sightings].filter(([{ log }]) => log !== null && log.span !== null);
   const [first] = waiting.splice(0, 1);
@@ -26,7 +29,8 @@ export function alignClocks(sightings: ReadonlyMap<Member, readonly Sighting[]>)
   let aligned = first[1];
   const offsets: ClockOffset[] = [];
   for (;;) {
-    // Use late sightings, which only bound the offset, once no remaining log can be aligned exactly.
+    // A member that learned of a leader late only bounds the clock offset, so use such lines only when no remaining log
+    // can be aligned by promptly logged elections.
     const exact = waiting.map(([, own]) => aheadOf(own.filter(isPrompt), aligned.filter(isPrompt)));
     const estimates = exact.some((ms) => ms !== null)
       ? exact
@@ -51,7 +55,10 @@ function isPrompt(sighting: Sighting): boolean {
   return sighting.isPrompt;
 }
 
-/** Returns the clock offset of `own`, in ms, that most pairs of sightings agree on, or null if none is credible. */
+/**
+ * Returns the clock offset of `own`, in ms, that the most of its sightings agree on; 0 if connection delay may explain
+ * it, or null if no offset is credible.
+ */
 function aheadOf(own: readonly Sighting[], others: readonly Sighting[]): number | null {
   const differences = own.slice(0, MAX_COMPARED).flatMap((mine) =>
     others

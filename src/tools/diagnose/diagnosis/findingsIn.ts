@@ -25,10 +25,10 @@ import { cutOffIn, unreachableIn } from './unreachable';
 import { unresolvedIn } from './unresolved';
 import { wonTermsOf, type WonTerm } from './wonTerms';
 
-/** Shorter stalls are listed only if they caused an election. They flood busy logs and are thinned during reading. */
+/** Minimum length of a listed stall, unless it caused an election. Shorter stalls flood busy logs. */
 const MIN_LISTED_STALL_MS = 500;
 
-/** IDs of the stated causes that make the logs of one cluster look like those of several. */
+/** IDs in `STATED_CAUSES` of the faults that make the logs of one cluster look like those of several. */
 const CONFUSING = ['cluster-id', 'member-id', 'duplicate'];
 
 /**

@@ -6,7 +6,7 @@ export function handoverIn(episode: Episode): LogEvent | undefined {
   const events = episode.campaign(leader);
   const explicit = events.findLast(is('handedOver'));
   if (explicit !== undefined) return explicit;
-  // In hashicorp/raft logs, the only sign of a leadership transfer is a candidacy without a preceding timeout.
+  // A hashicorp/raft winner's log shows a leadership transfer only as a candidacy without a preceding timeout.
   const last = events.findLast((event) => isTimeout(event) || isTransferCandidacy(event));
   return last !== undefined && !isTimeout(last) && leader.log?.isPartial === false ? last : undefined;
 }

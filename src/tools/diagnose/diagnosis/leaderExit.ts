@@ -15,7 +15,7 @@ export interface Exit {
   readonly leader: Member;
   /** The event that ended the leader's term, or undefined if its log ends first. */
   readonly event: LogEvent | undefined;
-  /** The leader's events in the `NEARBY_MS` before its term ended. */
+  /** The leader's events in the last `NEARBY_MS` of its term (or of its log, if that ends first), after its win. */
   readonly before: readonly LogEvent[];
   /** The old leader's events from the end of its term until it learns of the next leader, restarts, or its log ends. */
   readonly after: readonly LogEvent[];

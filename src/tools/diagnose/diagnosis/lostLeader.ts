@@ -17,13 +17,13 @@ export interface Trouble {
   readonly timeouts: readonly LogEvent[];
   /** An event other than a step-down or timeout that indicates an election, if any. */
   readonly other: LogEvent | undefined;
-  /** All of the member's events since it last knew a leader. */
+  /** The member's events since it last knew a leader, excluding those of earlier incidents. */
   readonly events: readonly LogEvent[];
 }
 
 /** The explanation of a leader loss, based on the log lines before the next leader won. */
 export interface Loss {
-  /** One-clause description of the loss. Never starts with a member name, so it can be capitalized. */
+  /** Short description of the loss. Never starts with a member name, so it can be capitalized. */
   readonly summary: string;
   /** Noun phrase that completes "3 elections followed …", or null if the logs show only that a leader was lost. */
   readonly what: string | null;

@@ -4,7 +4,8 @@ import { is, isTimeout, type LogEvent, type Member } from './member';
 import { unknown, type Verdict } from './verdict';
 
 /**
- * Time for which a start counts as recent. Vault followers never log their leader, so only a recent start implies none.
+ * Time for which a member's start counts as recent. Vault followers do not log a newly elected leader, so only a recent
+ * start shows that they have none.
  */
 const RECENT_MS = 60_000;
 

@@ -11,13 +11,16 @@ export interface ReadLine {
   readonly kept: KeptLine;
   readonly message: string;
   readonly signs: readonly Sign[];
-  /** Time of the line, or 0 in a stream without timestamps. */
+  /**
+   * Time of the line, or 0 in a stream without timestamps. A line that is untimed or slightly out of order takes the
+   * time of the preceding line.
+   */
   readonly atMs: number;
 }
 
 export interface StreamLines {
   readonly stream: LogStream;
-  /** The stream's lines, oldest first. */
+  /** The stream's lines in file order, or reversed if the log was written newest first. */
   readonly lines: readonly ReadLine[];
   /** Time range that the lines cover, or null if they have no timestamps. */
   readonly span: Span | null;
@@ -26,8 +29,7 @@ export interface StreamLines {
 }
 
 /**
- * Parses a stream's kept lines and puts them oldest first.
- *
+ * Parses a stream's kept lines, reversing them if the log was written newest first.
  * @param nearMs reference time: a timestamp without a year gets the latest year that puts it at most a day after this
  */
 export function linesOf(stream: LogStream, nearMs: number): StreamLines {

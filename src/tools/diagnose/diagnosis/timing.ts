@@ -149,8 +149,8 @@ function multiplierIn(members: readonly Member[]): Stated[] {
     .flatMap((event) => {
       const { forMs } = event.sign;
       if (forMs === undefined) return [];
-      // A silence under 1 s can only mean the shortest lease. A longer one may not be the first report if lines are
-      // missing.
+      // A reported silence under 1 s implies the shortest leader lease. A longer one counts only in a complete log,
+      // because otherwise it may not be the leader's first report.
       return forMs < 2 * LEASE_MS || isCompleteSince(event, event.atMs - forMs) ? [{ event, forMs }] : [];
     });
   const statementOf = (some: typeof reports): Stated[] => {

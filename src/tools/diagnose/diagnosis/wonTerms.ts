@@ -89,10 +89,10 @@ function electionSeenIn(
     .sort((a, b) => distanceTo(a) - distanceTo(b))[0];
   if (same !== undefined) return same;
   const span = leader.log?.span ?? null;
-  // Allow for clock skew before the log only if it begins at startup; otherwise it may lack an earlier win.
+  // Accept a sighting from before the leader's log only if that log begins at startup; otherwise it may lack a win.
   const earlyMs = leader.log?.events[0]?.sign.type === 'started' ? MAX_SKEW_MS : 0;
   if (span !== null && span.fromMs - earlyMs < event.atMs && event.atMs < span.toMs + MAX_SKEW_MS) {
-    // The leader's own log records all its wins, so this sighting is of one of them, seen late or on a skewed clock.
+    // Assume that the leader's log records all its wins, and that this is one of them, seen late or on a skewed clock.
     const isWin = (won: WonTerm): boolean => won.leader === leader && isOwnWin(won.first);
     const wins = [
       terms.findLast((won, at) => at <= after && isWin(won)),

@@ -16,7 +16,7 @@ export interface LogSource {
 /** A file after decompression and extraction from any archive. */
 export interface PlainFile {
   readonly name: string;
-  /** The first bytes of the file: at least `HEAD_BYTES`, unless the file is shorter. */
+  /** The first bytes of the file: at least `HEAD_BYTES`, unless the file is shorter or unreadable. */
   readonly head: Buffer;
   /** The whole content, including the first bytes. Iteration throws `UnreadableFile` on reaching unreadable data. */
   readonly chunks: AsyncIterable<Uint8Array>;

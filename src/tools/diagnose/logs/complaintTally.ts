@@ -13,7 +13,7 @@ const MAX_BURSTS = 200;
 const BURST_GAP_MS = 60_000;
 /** Lines per batch. Parsing a timestamp costs as much as reading a line, so a dense batch is dated by its last line. */
 const BATCH = 32;
-/** After this many slow-path matches, a message pattern gets a fast test, which may evict the least used one. */
+/** Number of `patternOf` calls after which a pattern gets a faster test (`testFor`), which may evict the least used. */
 const LINES_PER_TEST = 200;
 const MAX_TESTS = 12;
 const MAX_PEERS = 6;
@@ -22,7 +22,7 @@ const MAX_EXAMPLE = 400;
 const LEVEL =
   /"(?:warn|error|fatal|panic)"| [WEC] \| |[[|\s](?:WARN|WRN|ERR|FTL|FATAL|EMER|warn\s|error\s|fatal\s|panic\s)/;
 /**
- * Matches any log level. journald and log collectors omit the level, and then only the wording identifies a warning.
+ * Matches a log level in a header. journald and log collectors omit it, and then only the wording identifies a warning.
  */
 const ANY_LEVEL = /level"|[A-Z]{3}| [A-Z] \| |\s(?:info|debug)\s/;
 const COMPLAINING =
@@ -39,7 +39,7 @@ const PEERS = [
   /^((?:tcp|ssl):\S+): /,
 ];
 
-/** A run of log lines with the same pattern, each at most a minute from the previous one. */
+/** A run of log lines with the same pattern, normally at most a minute apart. The oldest bursts may be merged. */
 export interface Burst {
   fromMs: number;
   toMs: number;

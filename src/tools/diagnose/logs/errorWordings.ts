@@ -23,7 +23,7 @@ export const STORAGE = anyOf(
   /(?:save|sync) (?:Raft )?(?:hard state|state and entries)|(?:save|sync) Raft snapshot|\bwal\b|raft\.db|member\/snap/,
   /Critical write error|term and vote|entering failure mode|cannot access data directory/,
 );
-/** Matches failures of gossip and of requests forwarded to the leader, which occur whenever any member is down. */
+/** Matches failures of gossip and of requests forwarded to the leader, which are common while a member is down. */
 export const RELAYED = anyOf(
   /failed to dequeue evaluation|forward(?:ed|ing)? (?:RPC )?request|RPC failed to server|rpc error (?:making call|getting client)/,
   /Push\/Pull with|fallback (?:TCP )?ping|failed to send (?:gossip|ack|(?:UDP |indirect ){0,2}ping)|failed to get conn/,

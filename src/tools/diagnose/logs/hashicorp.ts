@@ -245,7 +245,7 @@ function nomadServer(line: string): Sign[] {
 const SERVER = /\{(?:Suffrage:)?(Voter|Nonvoter|Staging) (?:ID:)?(\S+) (?:Address:)?([^\s}]+)\}/g;
 const PEER = new RegExp(String.raw`(?:"Address":"|"peer":"|peer=|\{\w+ \S+ |(?:to|peer) )(${ADDRESS})`);
 
-/** Extracts pairs of server ID and address from any message that contains both. */
+/** Extracts pairs of server ID and address from the server lists and the leader or server fields of a message. */
 function aliasesIn(line: string): Sign[] {
   return [
     ...[...line.matchAll(SERVER)].map((found) => found.slice(2)),

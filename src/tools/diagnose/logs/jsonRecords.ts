@@ -29,7 +29,7 @@ export class RecordSplitter {
       const mark = chunk[at];
       if (mark === '\n') {
         this.#line += 1;
-        // JSON strings never span lines. Resetting here confines a truncated line's damage to its own record.
+        // JSON strings never span lines, so a string left open by a truncated line must not swallow the next line.
         this.#isInString = false;
       } else if (mark === '"') this.#isInString = !this.#isInString;
       else if (mark === '\\') {

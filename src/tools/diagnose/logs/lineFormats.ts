@@ -53,7 +53,9 @@ const BARE_MESSAGE = new RegExp(
 );
 /** Matches lines of Docker Swarm, which also logs the messages of etcd's Raft library. */
 const OTHER_USERS = /\bdockerd\b|\blevel=\w+ msg="(?:raft\.node: )?[0-9a-f]{14,16} /;
-/** Maximum length of a collector prefix. A header found later in the line is only quoted in another message. */
+/**
+ * Maximum length of a collector prefix. A header found later in the line is assumed to be quoted in another message.
+ */
 const MAX_PREFIX = 300;
 
 /** Detects a line's log format and locates its message. Returns null if the format is unknown. */

@@ -18,7 +18,9 @@ const SEARCHES = [
 export interface KeptLine {
   readonly file: string;
   readonly line: number;
-  /** The line's text, without any prefix or suffix added by a log collector. */
+  /**
+   * The line's text. Except in a service manager's line, a collector's additions are removed and the length is limited.
+   */
   readonly text: string;
   readonly messageStart: number;
   /** The line's timestamp, or null. A startup banner line takes the time of the next timestamped line. */
@@ -37,7 +39,7 @@ export class LogStream {
   readonly file: string;
   readonly source: string;
   readonly dialect: Dialect;
-  /** The election-related lines. Complete and in file order only after `end`. */
+  /** The election-related lines, with long runs of one message thinned. Final and in file order only after `end`. */
   readonly kept: KeptLine[] = [];
   /** Pairs of timestamps before and after each place where lines were omitted. */
   readonly cuts: (LogTime | null)[][] = [];

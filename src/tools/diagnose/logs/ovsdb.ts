@@ -88,8 +88,9 @@ export const ovsdb: Dialect = {
 };
 
 /**
- * Extends a rule to report a process start at message number 00001 of the vlog, raft or ovsdb_server module. Threads
- * and clients also count from 1, and the startup banner appears only after the first election.
+ * Extends a rule to report a process start at message number 00001 of the vlog, raft or ovsdb_server module. Other
+ * modules are ignored, because threads and clients also number their messages from 1. The startup banner cannot mark
+ * the start, because it appears only after the first election.
  */
 function withStart(message: Message): Message {
   return {

@@ -12,8 +12,8 @@ const MOST_NAMED = 5;
 const HANDOVER_MS = 500;
 
 /**
- * Returns the recommended actions, other than timeout changes, for the causes of elections that need one. @param
- * setting the current setting, or null if unknown
+ * Returns the recommended actions, other than timeout changes, for the causes of elections that need one.
+ * @param setting the current setting, or null if unknown
  */
 export function actionsFor(findings: Findings, setting: SystemSetting | null): RemedyAction[] {
   const preVote = preVoteRemedy(findings, setting);

@@ -67,8 +67,8 @@ function adviceFor(
 }
 
 /**
- * Builds the advisor's stall input from the logs. Omits stalls too long for any timeout, and slow syncs that do not
- * block heartbeats or that the metrics already count.
+ * Builds the advisor's stall input from the logs. Omits stalls too long for a reasonable timeout, and slow syncs that
+ * do not block heartbeats or that the metrics already count.
  */
 function stallsIn({ findings, configuration, measured, stalls }: Situation): AdviceInputs['stall'] {
   const { span, members } = findings;

@@ -29,7 +29,7 @@ export interface CurrentConfiguration extends Read {
   readonly source: CurrentSetting['source'];
   /** Sentence explaining why non-default timeouts are assumed, or null if they are not. */
   readonly assumption: string | null;
-  /** Number of voters stated in the configuration, or null if it states none. */
+  /** Number of voters stated in the configuration, or null if it gives no reliable number. */
   readonly voters: number | null;
   readonly notes: readonly string[];
   readonly uses: readonly OtherFileUse[];
@@ -150,7 +150,7 @@ function readFile(findings: Findings, text: string): Read | Problem {
     problem: `It is not a log or a configuration of ${name}, nor metrics, fio or ping output.`,
   };
   if (text.trim() === '') return { problem: 'It is empty.' };
-  // Parse without the version comment first, because that comment would make any text pass as a configuration.
+  // Parse without the version comment first, because that comment could make unrelated text pass as a configuration.
   const alone = readConfiguration(findings.system, text);
   if ('problem' in alone) return TIMING_WORDS.test(text) ? alone : unknown;
   if (findings.system === 'consul' && alone.system.name !== name)

@@ -26,7 +26,7 @@ export interface StallElection {
 
 export interface StallElections {
   readonly all: readonly StallElection[];
-  /** Durations of the stalls and losses of contact behind other leader losses, where a longer timeout would help. */
+  /** Durations of stalls and losses of contact that a longer timeout would outlast, from leader losses not in `all`. */
   readonly otherPausesMs: readonly number[];
   /** The longest reasonable election timeout, before the advisor's headroom is applied. */
   readonly longestTimeoutMs: number;

@@ -133,7 +133,7 @@ function secureContextOf(files: Pick<Given, 'cacert' | 'cert' | 'key'>): SecureC
   }
 }
 
-/** `--flag`, `--flag=true` or `--flag=false`, with the spellings of Go's strconv.ParseBool. */
+/** Defines a flag written `--flag` or `--flag=VALUE`, where VALUE is 1, t, true, 0, f or false in any letter case. */
 function booleanSwitch(about: string): Flag<boolean | undefined> {
   return {
     placeholder: null,
