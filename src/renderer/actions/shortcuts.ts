@@ -34,7 +34,7 @@ export function pressOf(event: KeyboardEvent): KeyPress {
   const isText = target?.closest(
     'input:not([type="checkbox"], [type="radio"], [type="range"]), textarea, select, [contenteditable]',
   );
-  // Range inputs and already selected segments do not use Space, so they do not count as buttons.
+  // Range inputs and the selected option of a segmented control do not use Space, so they do not count as buttons.
   const isButton = target?.closest(
     'button:not(.segment[data-state="on"]), a, summary, input:not([type="range"]), [role="button"], [role="slider"]',
   );

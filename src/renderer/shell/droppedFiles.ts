@@ -5,8 +5,8 @@ import { droppedFiles } from '../state/diagnosis/logFiles';
 
 /**
  * Sends files dropped on the window to Diagnose, unless another handler takes them or a dialog is open. Prevents the
- * browser's default of navigating to the file. @returns whether files are being dragged over the window and a drop
- * would send them to Diagnose
+ * browser's default of navigating to the file.
+ * @returns whether files are being dragged over the window and a drop would send them to Diagnose
  */
 export function useDroppedFiles(): Readonly<Ref<boolean>> {
   const diagnosis = useDiagnosisStore();

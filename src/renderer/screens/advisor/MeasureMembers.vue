@@ -6,7 +6,7 @@ import type { SystemSetting } from '../../../shared/systems/system';
 import UiButton from '../../widgets/ui/UiButton.vue';
 import { CHECK_TRIALS, useAdvisorStore } from '../../state/advisor/advisorStore';
 
-/** Button that measures leader crashes on the real system with this setting. Hidden if the lab cannot run it. */
+/** Button that measures leader crashes on the real system with this setting. Hidden for unsupported systems. */
 const props = defineProps<{ system: SystemId; setting: SystemSetting }>();
 const advisor = useAdvisorStore();
 const members = computed(() => advisor.membersWith(props.system, props.setting));

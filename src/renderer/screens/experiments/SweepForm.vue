@@ -57,7 +57,7 @@ const imprecise = computed(() =>
     ? null
     : 'A target precision requires a trial type with elections.',
 );
-/** Warning that parallel clusters under load compete for CPU, or null. Only a loaded file can fix their number. */
+/** Warning that a fixed number of parallel clusters under client load will compete for CPU, or null. */
 const crowded = computed(() => {
   const { base } = form.draft;
   const load = form.reading.sweep === null ? mostPerSecond(base.cluster) : mostClientLoad(form.reading.sweep);

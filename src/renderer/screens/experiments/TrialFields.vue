@@ -15,7 +15,7 @@ const emit = defineEmits<{ kind: [kind: ExperimentKind]; change: [experiment: Ex
 const kinds = computed(() =>
   supportedKinds(props.base.system).map((value) => ({ value, name: KIND_WORDS[value].title })),
 );
-/** Descriptions of the faults that only a sweep file can set, because the form has no fields for them. */
+/** Descriptions of the faults that came with a loaded or copied sweep and that the form has no fields for. */
 const faults = computed(() => {
   const { slowDisks, links, down, timeline } = props.base.conditions;
   return nonDefaultConditions({ slowDisks, links, down, timeline }, props.base.cluster.nodes);

@@ -10,7 +10,7 @@ const LONGEST_NAME = 80;
 
 /** Serialises a sweep as YAML, with delays in their short text form and most default base settings omitted. */
 export async function sweepFile(sweep: SweepInput): Promise<string> {
-  // Load `yaml` lazily: only the sweep file dialog needs it.
+  // Load `yaml` lazily, because it is not needed at startup.
   const { stringify } = await import('yaml');
   const base = experimentSchema.parse(sweep.base);
   return stringify({ ...sweep, base: { ...readable(base), seed: sweep.base.seed } }, { lineWidth: 0 });

@@ -9,7 +9,7 @@ import { useViewStore } from '../../state/view/viewStore';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 import { useLabStore } from '../../state/cluster/labStore';
 
-/** This component stands in for the ring with a spinner, the job that occupies the machine, or a start button. */
+/** This component replaces the cluster view with a spinner, the job that occupies the machine, or a start button. */
 const lab = useLabStore();
 const tuning = useTuningStore();
 

@@ -62,7 +62,7 @@ const verdict = computed(() => {
   const lines =
     reference.open === 'figure-16'
       ? reference.figure16
-          // On real nodes, the verdict covers only the timeout ranges of Figure 16 that the user chose to measure.
+          // On real nodes, the verdict covers only the lines of Figure 16 that the measurement includes.
           .filter((_, i) => !reference.real || measured.measurement?.request.lines.includes(i) === true)
           .map((line) => (line === null ? null : figure16Verdict(line.comparison)))
       : reference.thesisWan.map((setting) => (setting === null ? null : thesisWanVerdict(setting)));
@@ -73,7 +73,7 @@ const action = computed(() => (reference.trialsALine === null ? 'Reproduce' : 'R
 const progress = computed(() =>
   measured.running && measured.measurement?.progress ? progressInWords(measured.measurement.progress) : null,
 );
-/** Message that names the running published experiment, for the other one's tooltip. Null if neither is running. */
+/** Tooltip saying which published experiment is being simulated and blocks the other. Null if neither is running. */
 const elsewhere = computed(() => {
   const other = WHICH.find(({ value }) => value === reference.running);
   return other === undefined

@@ -10,8 +10,8 @@ import type { Block } from '../../../shared/blocks/blocks';
 import { hasClients } from '../../../shared/cluster/load';
 
 /**
- * Returns the first of `runs` (newest first) that measured leader crashes with exactly the advised timing and
- * environment, without clients or per-node conditions; null if none did.
+ * Returns the first of `runs` (newest first) that measured leader crashes with the advice's timing, size, network and
+ * write latency, without clients or per-node conditions; null if none did.
  */
 export function checkedBy<T extends Measurement>(
   { timing, request: { environment } }: Pick<Advice, 'timing' | 'request'>,
@@ -34,7 +34,10 @@ export function checkedBy<T extends Measurement>(
   return runs.find((run) => run !== null && isIt(run)) ?? null;
 }
 
-/** Returns the first of `runs` that measured leader crashes of exactly this cluster without faults, or null. */
+/**
+ * Returns the first of `runs` that measured leader crashes with these settings and system, and no node or link faults
+ * at the start; null if none did.
+ */
 export function checkedOn<T extends Measurement>(
   { system, ...settings }: WantedCluster,
   runs: readonly (T | null)[],

@@ -2,7 +2,7 @@ import type { LabFrame } from '../../../shared/contract/contract';
 
 /** A drop in clock offset above this, ms, is treated as a different lab or a system sleep, not as a late frame. */
 const JUMP_MS = 1000;
-/** Fraction by which the offset moves towards a more delayed frame's, so one early frame does not fix it forever. */
+/** Fraction by which the clock offset moves towards that of a more delayed frame, so that an outlier fades. */
 const FORGET = 0.01;
 
 /**

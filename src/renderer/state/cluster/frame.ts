@@ -11,7 +11,7 @@ const READABLE_MS = 200;
 
 /** The window's view of the lab's state, accumulated from frames. */
 export interface LabView {
-  /** Cluster snapshot whose counters and deadlines are refreshed only every 200 ms; null if no cluster is running. */
+  /** Cluster snapshot whose counters and deadlines are throttled to `READABLE_MS`; null if no cluster is running. */
   readonly cluster: ClusterSnapshot | null;
   /** Unthrottled cluster snapshot from the last frame, for animations; null if no cluster is running. */
   readonly latest: ClusterSnapshot | null;

@@ -11,7 +11,7 @@ export interface Clip {
 
 /** Target duration of a typical message's flight on screen during a replay, ms. */
 const SEEN_FOR_MS = 900;
-/** Bounds on a replay's duration, ms: long enough to follow, short enough to watch. Replays are never sped up. */
+/** Preferred bounds on a replay's duration, ms. A clip longer than `most` plays in real time, not sped up. */
 const LENGTH_MS = { least: 5_000, most: 20_000 };
 /**
  * Longest time before the win that an election's replay covers, ms. An isolated node may have campaigned for minutes.

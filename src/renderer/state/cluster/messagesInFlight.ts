@@ -9,7 +9,7 @@ export const SHORTEST_TRAVEL_MS = 260;
 export const DRAW_BEHIND_MS = 90;
 /** Fraction of its link that a lost message travels before it fades out. */
 const LOST_AT = 0.5;
-/** Maximum number of common messages drawn per second; above it they are sampled. Vote messages are always drawn. */
+/** Rate of routine messages, per second, above which only a sample is drawn. The `RARE` kinds are exempt. */
 const MOST_PER_SECOND = 130;
 const RATE_OVER_MS = 1000;
 const RARE: ReadonlySet<MessageKind> = new Set<MessageKind>([

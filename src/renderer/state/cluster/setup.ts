@@ -9,7 +9,7 @@ import { nonDefaultConditions, nonDefaults } from '../../../shared/settings/desc
 import { canonical, same } from '../../basics/same';
 import { withFlushes } from '../../../shared/experiment/chargedWrites';
 
-/** Everything about a live cluster that affects the result of a measurement: settings, system and faults. */
+/** The settings, system and faults of a live cluster, by which measurements are matched to it. */
 export interface Setup {
   readonly settings: ClusterSettings;
   /** The Raft system that the cluster runs, or undefined for the built-in nodes. */
@@ -29,7 +29,7 @@ export function experimentOf({ settings, system, own }: Setup): Experiment {
   return { ...DEFAULT_EXPERIMENT, cluster: settings, system, conditions: { ...DEFAULT_CONDITIONS, ...own } };
 }
 
-/** Returns a short description of each experiment setting that a `Setup` cannot express, such as a fault schedule. */
+/** Describes the non-default environment and conditions that a `Setup` cannot express, such as a fault schedule. */
 export function beyondSetup(experiment: Experiment): string[] {
   return nonDefaults({ ...withFlushes(experiment), conditions: { ...experiment.conditions, ...NO_FAULTS } });
 }

@@ -101,7 +101,7 @@ export const useClientStore = defineStore('client', () => {
     Object.assign(draft, { value: '', ...operation, through: asked?.id ?? null });
   }
 
-  /** Whether a log entry holds a command sent from this window. Until it commits, the match is by content only. */
+  /** Whether a log entry holds a command sent from this window. Without a known outcome, it is matched by content. */
   function isMine(index: LogIndex, { term, command }: EntryView): boolean {
     return sent.value.some(({ outcome, after, command: { operation } }) => {
       // Reads are not appended to the log.

@@ -60,7 +60,7 @@ export const useLogsStore = defineStore('logs', () => {
   );
   const following = computed(() => wanted.value === null);
 
-  /** Returns the first visible log index. Not a computed, so that only reactive callers update with each frame. */
+  /** Returns the first visible log index. A function, because a computed would update subscribers with each frame. */
   function first(): LogIndex {
     return logs.value === null ? 1 : firstInView(wanted.value, logs.value.lastIndex, columns.value);
   }

@@ -35,7 +35,8 @@ export function reconstructLogs(
   const committed = committedEntries(present);
   const leadersLog = (snapshot: ClusterSnapshot | null) =>
     snapshot?.nodes.find(({ role, currentTerm }) => role === 'leader' && currentTerm === then.term);
-  // The leader's last index when first seen. A node that has committed this far has a log ending in the leader's term.
+  // The leader's last log index in the oldest snapshot in which it leads. The log of a node that has committed this far
+  // ends in the leader's term.
   const termFrom = leadersLog(history.find(leadersLog) ?? null)?.lastLogIndex ?? Infinity;
   const lastOfTerm = fromIndex + committed.findLastIndex(({ term }) => term === then.term);
   const hasTerm = lastOfTerm >= fromIndex;

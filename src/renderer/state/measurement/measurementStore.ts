@@ -32,7 +32,8 @@ export const useMeasurementStore = defineStore('measurement', () => {
   );
 
   /**
-   * Whether this window has requested a measurement. Until then, a run first seen as failed may be old, so no toast.
+   * Whether this window has requested a measurement. Until it has, a run that is first seen as failed may be old and
+   * raises no toast.
    */
   let hasRequested = false;
 

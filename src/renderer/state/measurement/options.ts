@@ -100,7 +100,7 @@ export function asMeasured(
   return { ...options, fast, until: options.until === 'quick' && !fast ? 'trials' : options.until };
 }
 
-/** Builds a measurement request with only the fields that apply to the kind. @param options from `asMeasured` */
+/** Builds a measurement request, ignoring options that do not apply to the kind. @param options from `asMeasured` */
 export function requestOf(options: MeasurementOptions): MeasurementRequest {
   const { kind, until, trials, mostTrials, crash, outageMs, observeMs, seed, persist } = options;
   const { outage, observes } = KIND_TRAITS[kind];

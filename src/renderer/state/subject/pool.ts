@@ -10,12 +10,13 @@ import type { Result } from './result';
  */
 export interface Pool extends Result {
   /**
-   * The results included in `summary`, largest first. Only the largest until the lab has pooled all `independent` ones.
+   * The results that `summary` covers, most trials first. Holds just the first until the lab has loaded and combined
+   * the trials of the `independent` results.
    */
   readonly parts: readonly Result[];
   /** The pool's results without those that repeat the seed of a larger result. */
   readonly independent: readonly Result[];
-  /** The ids of all results in the pool, also of those that are not counted. */
+  /** IDs of all results in the pool, including those left out of `summary` because they repeat a seed. */
   readonly ids: readonly string[];
   /** Downtime distribution of the pooled trials, or null if the pool has a single part. */
   readonly spread: PooledTrials['spread'] | null;

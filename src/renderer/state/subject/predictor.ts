@@ -4,7 +4,7 @@ import { isNarrow, MIN_ELECTIONS, pooled, type Estimate } from './estimate';
 
 export interface PredictorOptions {
   readonly ask: (request: PredictRequest) => Promise<Prediction>;
-  /** Called with all estimates, keyed by `setupKey`, whenever they improve. */
+  /** Called with all estimates, keyed by `setupKey`, after they improve. Several batches may share one call. */
   readonly onEstimates: (estimates: ReadonlyMap<string, Estimate>) => void;
   readonly onError: (error: unknown) => void;
 }
@@ -16,13 +16,13 @@ export interface Wanted {
   readonly simulate: boolean;
 }
 
-/** Elections requested per batch. The lab cuts a batch off after about 0.1 s, so a new request never waits long. */
+/** Elections requested per batch. The lab usually ends a batch after about 0.1 s, so new requests start soon. */
 const BATCH_ELECTIONS = 2500;
 /** A low split-vote rate is refined until it reaches either of these counts, so it can be compared with a target. */
 const RARE = { splits: 60, elections: 25_000 };
 /** Batch limits per estimate, as large clusters simulate slowly. `empty` applies while no election has finished. */
 const MAX_BATCHES = { simulated: 300, empty: 3 };
-/** Simulation time to accumulate before reporting new estimates, ms, because each report redraws a chart. */
+/** Real time spent simulating before new estimates are reported, ms, because each report redraws a chart. */
 const REPORT_AFTER_MS = 50;
 /** Number of estimates cached, so that returning to earlier settings shows the same figure immediately. */
 const KEPT = 40;
@@ -34,7 +34,7 @@ export class Predictor {
   /** Keys of the estimates whose spurious elections and added delay are based on outdated machine measurements. */
   #outdated = new Set<string>();
   #working = false;
-  /** Simulation time of the batches not yet reported, ms; null if there are none. */
+  /** Real time spent simulating the batches not yet reported, ms; null if there are none. */
   #unreportedMs: number | null = null;
 
   constructor(private readonly options: PredictorOptions) {}

@@ -12,7 +12,7 @@ export interface RangeRow {
   readonly detail: string;
   readonly isCurrent?: boolean;
   readonly isRecommended?: boolean;
-  /** Keyboard shortcut to suggest if this row has no trials; undefined if nothing can be measured now. */
+  /** Keyboard shortcut to suggest if this row has no trials; undefined while faults are set or measuring is blocked. */
   readonly key?: string;
   /** The row's measured results, or null for a current or recommended range that has no trials yet. */
   readonly measured:

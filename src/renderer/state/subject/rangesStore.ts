@@ -94,7 +94,7 @@ export const useRangesStore = defineStore('ranges', () => {
     return bestMeasured(ranges, tuning.settings.electionTimeoutMinMs);
   });
 
-  /** Applies a row's timeouts to the live cluster and shows its trials. Faults are left unchanged. */
+  /** Applies a row's settings to the live cluster and shows its trials. The row's faults are not applied. */
   async function select(id: string): Promise<void> {
     const pool = pools.value.find((one) => one.id === id);
     if (pool === undefined) return;

@@ -17,7 +17,8 @@ export interface LiveRecommendation {
   /** One-sentence summary of the recommendation and its trade-off. */
   readonly trade: string;
   /**
-   * Reason for changing more than the range's width, such as the minimum or heartbeat; null if nothing else changes.
+   * Reason for changing the minimum timeout or heartbeat, or for the verdict on another system. Null if the built-in
+   * nodes keep both, or the verdict is `keep`.
    */
   readonly reason: string | null;
 }

@@ -13,7 +13,7 @@ import { useRunsStore } from '../runs/runsStore';
 import { contentKey, poolsOf, type Pool } from './pool';
 import { idOf, type Result } from './result';
 
-/** Store for all results measured on real nodes. Imported runs are excluded, because their machine is unknown. */
+/** Store for results measured on real nodes. Runs that are imported, empty or have unknown settings are excluded. */
 export const useResultsStore = defineStore('results', () => {
   const lab = useLabStore();
   const measurement = useMeasurementStore();
@@ -99,7 +99,7 @@ export const useResultsStore = defineStore('results', () => {
       : cellResults(info, latestCells.value, whereOf(info.origin, latestMachines.value));
   });
 
-  /** All results on real nodes (runs and sweep cells), newest first. */
+  /** The usable results on real nodes (runs and sweep cells), newest first. */
   const all = computed(() =>
     [
       ...(latest.value === null ? [] : [latest.value]),

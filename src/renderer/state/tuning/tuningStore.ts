@@ -105,7 +105,7 @@ export const useTuningStore = defineStore('tuning', () => {
     if (cluster.system !== followedSystem.value) past.value = [];
     followedSystem.value = cluster.system;
     followedFaults.value = measurement.own ?? NO_FAULTS;
-    // During a measurement, show its settings and drop any plan: a trial may briefly change the cluster's node count.
+    // Show a running measurement's settings, since a trial may briefly change the node count. Drop planned changes.
     const measured = measure?.state === 'running' ? setupOf(measure.experiment).settings : null;
     if (measured !== null || (planned.value !== null && cluster.system === planned.value.system)) {
       planned.value = null;
@@ -127,7 +127,7 @@ export const useTuningStore = defineStore('tuning', () => {
   function drag(next: ClusterSettings): void {
     beforeDrag.value ??= settings.value;
     set(next);
-    // Other systems restart their members on every retune, so wait for the drag to end.
+    // Other systems restart their members on every timing change, so wait for the drag to end.
     if (system.value !== undefined) return;
     retuneTimer ??= setTimeout(() => {
       retuneTimer = null;

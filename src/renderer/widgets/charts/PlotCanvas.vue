@@ -15,7 +15,7 @@ const props = defineProps<{
   highlighted?: string | null;
 }>();
 const emit = defineEmits<{
-  /** The x value under the pointer, and the name of a nearby layer, if any. Both are null when the pointer leaves. */
+  /** The x value under the pointer and, if `highlighted` is passed, a nearby layer's name. Null on pointer leave. */
   point: [x: number | null, name: string | null];
   choose: [x: number];
 }>();

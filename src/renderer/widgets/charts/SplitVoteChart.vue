@@ -15,7 +15,7 @@ const props = defineProps<{
 }>();
 
 const hoverN = ref<number | null>(null);
-// Progress arrives more often than new trials, and must not redraw the chart.
+// A separate computed avoids redrawing the chart on progress updates that bring no new trials.
 const rates = computed(() => props.current?.rates);
 const trials = computed(() => props.current?.total ?? 100);
 const name = computed(() => `${madeWord(props.current)}, 95% CI`);

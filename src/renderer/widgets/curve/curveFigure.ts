@@ -121,7 +121,7 @@ function p99Panel(curve: Curve): Plot {
 
 /**
  * Builds the marker for the lowest predicted p99 at the recommended minimum timeout. Empty for systems with a single
- * timeout setting, where the shortest timeout always has the lowest p99.
+ * timeout setting, where the lowest p99 usually lies at the shortest timeout.
  */
 function lowestOf({ axis, lines }: Curve, yOf: (sample: CurveSample) => number): Layer {
   const name = lines.length > 1 ? 'lowest usable p99' : 'lowest p99';

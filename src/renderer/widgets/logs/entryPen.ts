@@ -22,7 +22,7 @@ export const NUMBER_PX = 10;
 
 const tiles = new Tiles();
 
-/** Draws individual log entries on a canvas, computing the fonts and text metrics once for all entries. */
+/** Draws individual log entries on a canvas, reusing cached images of entries that look the same. */
 export class EntryPen {
   readonly #hatch: CanvasPattern | null;
   readonly #commandFont: string;
@@ -35,7 +35,7 @@ export class EntryPen {
     readonly layout: LogsLayout,
     private readonly terms: TermColours,
     private readonly colours: Colours,
-    /** Whether to label filler entries as client load. False where they only stand for a scenario's initial logs. */
+    /** Whether to label `load` entries as client load. False if they merely fill a scenario's initial logs. */
     private readonly namesLoad: boolean,
   ) {
     this.#hatch = hatching(context, colours);

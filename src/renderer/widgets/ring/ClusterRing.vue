@@ -83,9 +83,9 @@ const { drag, press, move, release, cancel, swallowClick } = useLinkDrag({
   },
 });
 const inspectorInMiddle = computed(() => crowded.value && view.selectedNode !== null);
-/** One in this many messages is drawn. The server samples messages, and the UI samples again under heavy traffic. */
+/** One in this many routine messages is drawn. The server samples them, and the UI does so again if they are many. */
 const drawnEvery = computed(() => {
-  // A past moment shows every recorded message; the time bar says if some were not recorded.
+  // Stepping through a paused view draws all recorded messages; the time bar says if some were not recorded.
   if (moment.step !== null) return 1;
   return lab.view.traceEvery * (lab.view.frames > 0 ? lab.buffers.messages.every : 1);
 });
@@ -231,7 +231,8 @@ header {
 }
 
 /*
- * Disable transitions while showing a measured cluster: repainting at the display rate would take CPU from the trials.
+ * Disable transitions while showing one of a fast measurement's clusters: repainting at the display rate would take CPU
+ * from the trials.
  */
 .followed {
   --calm: 0s;

@@ -26,7 +26,7 @@ const canvas = useTemplateRef<HTMLCanvasElement>('canvas');
 function draw(localMs: number): void {
   const element = canvas.value;
   const context = element?.getContext('2d') ?? null;
-  // A measured cluster's snapshot is about one update old. Draw at that time, or its timers would all look expired.
+  // In a fast measurement, snapshots are about one update old. Draw at that time, or the timers would look expired.
   const nowMs = lab.buffers.clock.at(localMs - (lab.following ? FAST_FRAME_MS : 0));
   const cluster = lab.view.latest;
   if (element === null || context === null || nowMs === null || cluster === null) return;

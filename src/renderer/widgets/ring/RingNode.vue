@@ -9,7 +9,7 @@ import RingBadge from './RingBadge.vue';
 import RingNodeWords from './RingNodeWords.vue';
 import RingVotes from './RingVotes.vue';
 
-/** One node of the cluster ring. All props are primitives, so that only changed nodes re-render. */
+/** One node of the cluster ring: its disc, role, votes, status badges and labels. */
 const props = defineProps<{
   id: NodeId;
   x: number;

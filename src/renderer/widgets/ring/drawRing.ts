@@ -45,8 +45,8 @@ export function shapeOf(kind: MessageKind): MessageShape {
 
 /**
  * Returns the remaining fraction of a node's election timeout, 0 to 1, or null if no timer is running, such as on a
- * leader or a crashed node. @param timersHeld whether a scenario has suspended the timers, except any that its current
- * step lets expire
+ * leader or a crashed node.
+ * @param timersHeld whether a scenario has suspended the timers, except any that its current step lets expire
  */
 export function timeoutLeft(node: NodeSnapshot, nowMs: number, timersHeld = false): number | null {
   const { electionFromMs: from, electionDeadlineMs: deadline } = node;

@@ -4,7 +4,7 @@ import type { NodeId } from '../../../shared/basics/ids';
 import type { Place } from './layout';
 import { describeNode, hasLostElection, nodeState, votesOf, type NodeState } from './nodeLook';
 
-/** A node's position and display state. All fields are primitives, so that only changed nodes re-render. */
+/** A node's position and display state, as props for `RingNode`. */
 export interface DrawnNode extends Place {
   readonly state: NodeState;
   readonly lostElection: boolean;

@@ -5,7 +5,7 @@ import { phasesOf } from './lanes';
 import { zeroMsOf, type Timeline } from './timeline';
 import { tickWords, ticksOf, type Viewport } from './viewport';
 
-/** Background of a timeline: the trial's phases and a time axis measured from the disturbance. Lengths are px. */
+/** Background of a timeline: its phases and a time axis measured from the crash or logged win. Lengths are px. */
 const props = defineProps<{
   trace: Timeline;
   view: Viewport;

@@ -48,7 +48,7 @@ const remark = computed(() => {
     ? null
     : 'Real nodes split more votes than predicted: widen the range.';
 });
-/** A secondary measurement to offer besides the recommended range, or null if there is none. */
+/** Label and settings of a second button, which measures against the target split-vote rate. Null if not offered. */
 const alternative = computed(() => {
   if (shown.value === null || answers.blocked !== null) return null;
   const { forTarget } = shown.value;

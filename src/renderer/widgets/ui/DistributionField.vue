@@ -34,8 +34,8 @@ const fileProblem = ref('');
 /** Description of how the loaded delay file was interpreted, or '' if the delay did not come from a file. */
 const readAs = ref('');
 const chooser = useTemplateRef<HTMLInputElement>('chooser');
-// Watch the formatted value: any confirmed edit delivers an equal delay as a new object, which must not replace the
-// text being typed.
+// Watch the formatted value: a change to another setting can deliver the same delay as a new object, which must not
+// replace the text being typed.
 watch(
   () => formatDistribution(model.value),
   () => {
