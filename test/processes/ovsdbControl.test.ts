@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
@@ -45,4 +46,18 @@ it.runIf(isInstalled(ovsdb))('a member whose setup fails exits and reports the r
   cluster.events.onEvent(({ text }) => told.push(text));
   await expect.poll(() => told.join('\n')).toContain('its control socket cannot be used');
   await expect.poll(() => cluster.snapshot().nodes.every(({ process }) => process === 'crashed')).toBe(true);
+});
+
+it.runIf(isInstalled(ovsdb))('a running OVSDB cluster adopts a new election timeout', async () => {
+  const started = spyOnSetup();
+  const cluster = await startIn('data');
+  await expect.poll(() => cluster.members.leader).not.toBeNull();
+  await cluster.retune({ electionTimeoutMinMs: 1700 });
+  await expect.poll(() => started.mock.calls).toHaveLength(6);
+  await Promise.all(started.mock.results.slice(3).map(({ value }) => value as Promise<void>));
+  const timers = started.mock.calls.slice(3).map(([{ folder }]) => {
+    const status = execFileSync('ovs-appctl', ['-t', join(folder, 'ctl'), 'cluster/status', 'raft_lab']);
+    return /Election timer: (\d+)/.exec(String(status))?.[1];
+  });
+  expect(timers).toEqual(['1700', '1700', '1700']);
 });

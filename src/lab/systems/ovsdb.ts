@@ -3,7 +3,7 @@ import { join, resolve } from 'node:path';
 import { removePath } from '../../node/storage/busyFiles';
 import { addressOf, type MemberSetup, type SystemAdapter } from './adapter';
 import { disableRateLimit, requestOfOvsdb } from './ovsdbClient';
-import { createDatabase, withAddresses } from './ovsdbFile';
+import { createDatabase, withSetup } from './ovsdbFile';
 import { nodeOf, ovsdbLogReader, serverId } from './ovsdbLog';
 
 /** Adapter for OVSDB, the database of Open vSwitch and OVN, which has its own Raft implementation in C. */
@@ -22,7 +22,7 @@ export const ovsdb: SystemAdapter = {
       path,
       before === null
         ? createDatabase(serverId(member.id), addresses, timing.electionTimeoutMinMs)
-        : withAddresses(before, addresses),
+        : withSetup(before, addresses, timing.electionTimeoutMinMs),
     );
     // Remove the stale control socket that a killed process leaves behind.
     await removePath(controlOf(member));

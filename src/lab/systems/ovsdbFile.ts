@@ -42,14 +42,18 @@ export function createDatabase(
   });
 }
 
-/** Rewrites the addresses in an OVSDB file's header, for a server that restarts on another port. */
-export function withAddresses(file: Buffer, addresses: Readonly<Record<string, string>>): Buffer {
+/** Rewrites an OVSDB file's header, for a server that restarts on another port or with another election timer. */
+export function withSetup(
+  file: Buffer,
+  addresses: Readonly<Record<string, string>>,
+  electionTimerMs: number,
+): Buffer {
   const lineEnd = file.indexOf('\n') + 1;
   const [, length] = /^OVSDB CLUSTER (\d+) /.exec(file.toString('latin1', 0, lineEnd)) ?? [];
   const headerEnd = lineEnd + Number(length);
   const header = JSON.parse(file.toString('utf8', lineEnd, headerEnd)) as Header;
   return Buffer.concat([
-    record({ ...header, ...ownAddress(header.server_id, addresses) }),
+    record({ ...header, ...ownAddress(header.server_id, addresses), prev_election_timer: electionTimerMs }),
     file.subarray(headerEnd),
   ]);
 }
