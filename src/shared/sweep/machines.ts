@@ -42,6 +42,6 @@ export function machinesInWords(machines: readonly SweepMachine[]): string[] {
   }
   return odd.map(({ name, trials, differs, downtimeRatio, clean }) => {
     const by = percent(Math.abs(downtimeRatio - 1));
-    return `${name} differs: its downtimes are ${differs ?? ''} than the others’ in the same cells, by a median of ${by} (${count(trials)} trials, ${percent(clean)} clean).`;
+    return `${name} differs: its downtimes are ${differs ?? ''} than the others’ in the same cells, typically ${by} from the cell’s median (${count(trials)} trials, ${percent(clean)} clean).`;
   });
 }

@@ -65,7 +65,7 @@ export const useDraftStore = defineStore('sweepDraft', () => {
   };
 
   /**
-   * Loads a file into the form. A sweep file replaces the whole form, an experiment file only the base settings.
+   * Loads a file into the form. An experiment file replaces the base settings, and keeps the axes that still apply.
    *
    * @returns a message for the user that describes what was loaded
    * @throws LabError `bad-file`, with one line per problem
@@ -80,7 +80,7 @@ export const useDraftStore = defineStore('sweepDraft', () => {
     }
     const { kind, engine, system } = read.experiment;
     draft.value = { ...withFrame(withSystem(draft.value, system), { kind, engine }), base: read.experiment };
-    return `Loaded the base settings from ${name}; the varied parameters are unchanged`;
+    return `Loaded the base settings from ${name}`;
   }
 
   /** Current settings of the live cluster, or null if none is running or a scenario is open. */
