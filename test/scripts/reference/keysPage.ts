@@ -19,6 +19,16 @@ const DEFAULTS = {
 const MEANINGS = {
   'cluster.electionTimeoutMinMs': 'Minimum election timeout. `electionTimeout: 150-300` sets both bounds.',
   'cluster.electionTimeoutMaxMs': 'Maximum election timeout.',
+  'cluster.places.sites': 'The site of each node, starting with A. A list shorter than the cluster repeats.',
+  'cluster.places.roundTrips':
+    'Round-trip times between [sites](experiment-files.md#sites), as a mapping from one site to the others.',
+  'environment.clockDriftPpm': 'Maximum drift of each server’s clock, fast or slow, in parts per million.',
+  'environment.lossBursts.meanGapMs': 'Mean time from the end of one burst to the start of the next.',
+  'environment.lossBursts.meanLengthMs': 'Mean duration of a burst.',
+  'environment.lossBursts.loss': 'Fraction of packets lost during a burst.',
+  'conditions.candidateTimeout.minMs': 'Minimum election timeout of a candidate.',
+  'conditions.candidateTimeout.maxMs': 'Maximum election timeout of a candidate.',
+  'conditions.leader': 'The leader at the start of each trial. Without this key, the leader is elected.',
   precision:
     'Ends the run [at a precision](measuring.md#stopping-at-a-precision), with `trials` as the maximum.',
   halfWidth: 'Half-width of the split-vote rate’s confidence interval.',

@@ -12,6 +12,10 @@ it('docs/keys.md is up to date (npm run reference writes it)', async () => {
   await expect(keysPage()).toMatchFileSnapshot('../../../docs/keys.md');
 });
 
+it('every key in docs/keys.md has a meaning', () => {
+  expect(keysPage().match(/^.*\| +\|$/gm)).toBeNull();
+});
+
 it('docs/commands.md is up to date (npm run reference writes it)', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'raft-lab-reference-'));
   vi.stubEnv('RAFT_LAB_RUNS', join(folder, 'runs'));
