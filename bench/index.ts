@@ -1,6 +1,4 @@
-import { mkdir, writeFile } from 'node:fs/promises';
 import { cpus, totalmem } from 'node:os';
-import { join } from 'node:path';
 import { checker } from './checker';
 import { diagnosis } from './diagnosis';
 import { coarseTimers } from './coarseTimers';
@@ -10,7 +8,6 @@ import { fastAgainstKill } from './fastAgainstKill';
 import { table, type Figure } from './figure';
 import { hiddenWindow } from './hiddenWindow';
 import { idle } from './idle';
-import { ROOT } from './lab';
 import { machine } from './machine';
 import { recommendation } from './recommendation';
 import { replication } from './replication';
@@ -67,12 +64,3 @@ for (const [name, bench] of Object.entries(BENCHES)) {
 const processors = cpus();
 const hardware = `${processors.length} × ${processors[0]?.model.trim() ?? 'unknown'}, ${Math.round(totalmem() / 2 ** 30)} GB, ${process.platform}, Node ${process.versions.node}`;
 console.log(`${table(figures)}\n\n${hardware}`);
-
-if (wanted.length === 0) {
-  const folder = join(ROOT, 'bench/results');
-  await mkdir(folder, { recursive: true });
-  await writeFile(
-    join(folder, 'latest.md'),
-    `# Figures\n\n\`npm run bench\` on ${new Date().toISOString().slice(0, 10)}: ${hardware}.\n\n${table(figures)}\n`,
-  );
-}
