@@ -93,7 +93,7 @@ const progress = computed(() => {
   white-space: nowrap;
 }
 
-/* Narrow the swatches after the first so that the legend fits one row; only a line swatch needs the full width. */
+/* Narrow the swatches after the first so that the legend fits one row. */
 .chart :deep(li + li svg) {
   margin: 0 -3px;
 }
