@@ -15,7 +15,7 @@ export interface SnapshotTransfer {
   receivedBefore: number;
 }
 
-/** What a leader knows of one follower (Figure 2: `nextIndex[]`, `matchIndex[]`). */
+/** A leader's replication state for one follower (Figure 2: `nextIndex[]`, `matchIndex[]`). */
 export interface Progress {
   readonly id: NodeId;
   /** False for a learner and for a server that is being removed. */

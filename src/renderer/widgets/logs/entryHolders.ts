@@ -6,7 +6,7 @@ import { cellAt, type EntryPlace } from '../../state/logs/logWindow';
 export interface Holder {
   readonly node: NodeId;
   /**
-   * Where the node holds the entry. `other`: a conflicting entry is at that index. `snapshot`: the index is compacted.
+   * State of an entry on a node. `other`: a conflicting entry is at that index. `snapshot`: the index is compacted.
    */
   readonly has: 'onDisk' | 'inMemory' | 'snapshot' | 'other' | 'nothing';
   /** Description of the conflicting entry, e.g. "x←8 of term 3" or "the no-op of term 3"; null if there is none. */

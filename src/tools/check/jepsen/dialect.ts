@@ -3,7 +3,7 @@ import { isRead, type Operation } from './operation';
 
 /** The conventions for keys and values in a Jepsen history, which must be inferred from its operations. */
 export interface Dialect {
-  /** Where a key is: the `:key` field, a `[key value]` tuple (jepsen.independent), or none (one register). */
+  /** Key location: the `:key` field, a `[key value]` tuple (jepsen.independent), or none (one register). */
   readonly keys: 'field' | 'tuple' | 'none';
   /** True if the `[key value]` tuples could also be pairs stored in a single register. */
   readonly isAmbiguous: boolean;

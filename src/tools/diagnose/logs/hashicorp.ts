@@ -106,7 +106,7 @@ const RAFT: readonly Message[] = [
     kept: KEPT_OF_ERRORS,
     read: (_, line) => ifKnown(peerIn(line), (peer) => ({ type: 'peerBack', peer })),
   },
-  // These lines are kept only because they link a peer's ID to its address.
+  // The log lines below are kept only because they link a peer's ID to its address.
   {
     words: 'aborting pipeline replication|appendEntries |failed to (?:\\w+ )?(?:snapshot|pipeline)',
     kept: KEPT_OF_ERRORS,
