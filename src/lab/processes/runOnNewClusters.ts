@@ -1,32 +1,18 @@
-import type { EarlyEnd, MeasurementProgress } from '../../shared/contract/measurement';
-import type { Experiment } from '../../shared/experiment/experiment';
 import type { RunSummary } from '../../shared/results/runStatistics';
 import { removeDataFolder } from '../cluster/dataFolder';
 import { makeNodeData } from '../runs/nodeData';
 import { RunRecorder } from '../runs/recorder';
-import type { TraceRecorder } from '../runs/traces';
 import type { Spawner } from '../spawn/spawner';
-import { onParallelClusters, type ClusterWorker } from './parallelClusters';
 import { requireLeader } from '../trial/requireQuorum';
-import { RunLog } from '../runs/runLog';
-import { RunDelays } from './runDelays';
-import { clusterSeed } from './crashSchedule';
-import { SafetyOfRun } from './runSafety';
-import { TrialRunner } from './trialRunner';
+import { ClusterRun, type ClusterRunOptions } from './clusterRun';
+import { onParallelClusters } from './parallelClusters';
 import type { PlacementOptions, RunEvent } from './placement';
-import { TracedClusters } from './trialTracing';
-import { TrialNumbers } from './trialNumbers';
 
-export interface FillRunOptions extends Pick<PlacementOptions, 'onCluster'> {
-  readonly experiment: Experiment;
+export interface FillRunOptions extends ClusterRunOptions, Pick<PlacementOptions, 'onCluster'> {
   readonly spawner: Spawner;
   /** Aborting this signal ends the run and keeps the finished trials. */
   readonly signal: AbortSignal;
-  readonly onProgress: (progress: MeasurementProgress) => void;
   readonly onEvent?: (event: RunEvent) => void;
-  /** Recorder for trial traces; a fast run traces only some clusters. If omitted, no traces are recorded. */
-  readonly traces?: TraceRecorder;
-  readonly until?: EarlyEnd | undefined;
 }
 
 export interface RunOnNewClustersOptions extends FillRunOptions {
@@ -49,53 +35,23 @@ export async function runOnNewClusters(options: RunOnNewClustersOptions): Promis
 
 /** Runs an experiment on newly started parallel clusters, and stores the results through an existing recorder. */
 export async function fillRun(recorder: RunRecorder, options: FillRunOptions): Promise<RunSummary> {
-  const { experiment, onProgress, signal, traces, until } = options;
+  const { experiment, signal } = options;
   const dataFolder = await makeNodeData(recorder.folder).catch(async (error: unknown) => {
     await recorder.discard();
     throw error;
   });
-  const log = new RunLog(experiment, recorder, onProgress, until);
-  const traced = traces && new TracedClusters(traces, log.originMs);
-  const delays = new RunDelays();
-  const safety = new SafetyOfRun();
-  const numbers = new TrialNumbers(experiment.trials, () => log.isEnough);
-  const runTrials = async (worker: ClusterWorker): Promise<void> => {
-    if (!numbers.areWanted) return;
-    const cluster = await worker.start(experiment.cluster, clusterSeed(experiment.seed, worker.number));
-    const clusterDelays = delays.of(cluster);
-    const endChecks = safety.add(cluster);
-    const tracing = traced?.follow(cluster);
-    try {
-      const { runId, originMs } = log;
-      const { setAlarm } = worker;
-      const runner = new TrialRunner({ cluster, experiment, runId, originMs, setAlarm });
-      const runTrial = async (trial: number): Promise<void> => {
-        const finished = await runner.run(trial, worker.signal);
-        clusterDelays.trialEnded(finished.trial.clean && finished.trial.startedOver === 0);
-        tracing?.add(finished.trial);
-        worker.observe(finished.trial, experiment);
-        await log.add([finished]);
-      };
-      while (!worker.shouldEnd() && (await numbers.withNext(runTrial)));
-    } finally {
-      clusterDelays.close();
-      await cluster.stop();
-      endChecks();
-      await tracing?.end();
-    }
-  };
+  const run = new ClusterRun(recorder, options);
   try {
-    log.begin();
+    run.log.begin();
     await onParallelClusters(
       { ...options, dataFolder, experiments: [experiment], maxClusters: experiment.trials },
-      runTrials,
+      async (worker) => {
+        if (run.wantsTrials) await run.onNewCluster(worker, worker.number, () => worker.shouldEnd());
+      },
     ).finally(() => removeDataFolder(dataFolder));
-    return await log.end(signal.aborted ? 'stopped' : 'done', null, {
-      machine: delays.result,
-      safety: safety.result,
-    });
+    return await run.end(signal.aborted ? 'stopped' : 'done');
   } catch (error) {
-    await log.fail(error);
+    await run.log.fail(error);
     throw error;
   }
 }

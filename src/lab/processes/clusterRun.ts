@@ -1,0 +1,83 @@
+import type { EarlyEnd, MeasurementProgress } from '../../shared/contract/measurement';
+import type { Experiment } from '../../shared/experiment/experiment';
+import type { RunSummary } from '../../shared/results/runStatistics';
+import { RunLog, type Recorder } from '../runs/runLog';
+import type { TraceRecorder } from '../runs/traces';
+import { clusterSeed } from './crashSchedule';
+import type { ClusterWorker } from './parallelClusters';
+import { RunDelays } from './runDelays';
+import { SafetyOfRun } from './runSafety';
+import { TrialNumbers } from './trialNumbers';
+import { TrialRunner } from './trialRunner';
+import { TracedClusters } from './trialTracing';
+
+export interface ClusterRunOptions {
+  readonly experiment: Experiment;
+  readonly onProgress: (progress: MeasurementProgress) => void;
+  /** Recorder for trial traces; a fast run traces only some clusters. If omitted, no traces are recorded. */
+  readonly traces?: TraceRecorder;
+  readonly until?: EarlyEnd | undefined;
+}
+
+/** One run whose trials are spread over newly started clusters. */
+export class ClusterRun {
+  readonly log: RunLog;
+  readonly #experiment: Experiment;
+  readonly #traced: TracedClusters | undefined;
+  readonly #numbers: TrialNumbers;
+  readonly #delays = new RunDelays();
+  readonly #safety = new SafetyOfRun();
+
+  /** @param isDecided ends the run early for a reason outside of the run, such as a comparison with another run */
+  constructor(
+    recorder: Recorder,
+    { experiment, onProgress, traces, until }: ClusterRunOptions,
+    isDecided: () => boolean = () => false,
+  ) {
+    this.#experiment = experiment;
+    this.log = new RunLog(experiment, recorder, onProgress, until);
+    this.#traced = traces && new TracedClusters(traces, this.log.originMs);
+    this.#numbers = new TrialNumbers(experiment.trials, () => this.log.isEnough || isDecided());
+  }
+
+  get wantsTrials(): boolean {
+    return this.#numbers.areWanted;
+  }
+
+  /**
+   * Starts a cluster, runs trials on it until `shouldEnd` returns true or the run has enough, and stops the cluster.
+   *
+   * @param number the cluster's number within the run, from which its seed derives
+   */
+  async onNewCluster(worker: ClusterWorker, number: number, shouldEnd: () => boolean): Promise<void> {
+    const { log } = this;
+    const experiment = this.#experiment;
+    const cluster = await worker.start(experiment.cluster, clusterSeed(experiment.seed, number), number + 1);
+    const clusterDelays = this.#delays.of(cluster);
+    const endChecks = this.#safety.add(cluster);
+    const tracing = this.#traced?.follow(cluster);
+    try {
+      const { runId, originMs } = log;
+      const { setAlarm } = worker;
+      const runner = new TrialRunner({ cluster, experiment, runId, originMs, setAlarm });
+      const runTrial = async (trial: number): Promise<void> => {
+        const finished = await runner.run(trial, worker.signal);
+        clusterDelays.trialEnded(finished.trial.clean && finished.trial.startedOver === 0);
+        tracing?.add(finished.trial);
+        worker.observe(finished.trial, experiment);
+        await log.add([finished]);
+      };
+      while (!shouldEnd() && (await this.#numbers.withNext(runTrial)));
+    } finally {
+      clusterDelays.close();
+      await cluster.stop();
+      endChecks();
+      await tracing?.end();
+    }
+  }
+
+  /** Ends the run. Call it after all clusters have stopped. */
+  end(state: 'done' | 'stopped'): Promise<RunSummary> {
+    return this.log.end(state, null, { machine: this.#delays.result, safety: this.#safety.result });
+  }
+}
