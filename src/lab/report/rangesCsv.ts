@@ -5,12 +5,14 @@ import { same } from '../../shared/basics/same';
 import { KIND_TRAITS, KIND_WORDS } from '../../shared/experiment/experimentKinds';
 import { taskOf } from '../../shared/pools/method';
 import { contentKey, poolsOf, type Pool } from '../../shared/pools/pool';
-import { bestRow, rangeRows } from '../../shared/pools/rangeRows';
+import { comparablePools, judgedRange, rangeRows, standingIn } from '../../shared/pools/rangeRows';
 import { cellResults, whereMeasured, type Result } from '../../shared/pools/result';
-import { beyondSetup, sameButTimeouts, setupOf } from '../../shared/pools/setup';
+import { beyondSetup, clusterOf, sameButTimeouts, setupOf } from '../../shared/pools/setup';
 import { rangesTable } from '../../shared/pools/tables';
+import { bestMeasured } from '../../shared/results/measuredRanges';
 import { damageInWords } from '../../shared/results/runs/comparison';
 import { hasUnknownSettings, type PooledTrials } from '../../shared/results/runs/run';
+import { stabilityOf } from '../predict/stability';
 import { loadRun } from '../runs/library';
 import { openRun, type OpenRun } from '../runs/openRun';
 import { poolTrials } from '../runs/pool';
@@ -50,10 +52,14 @@ export async function rangesCsv(
     .filter((pool) => pools.find((other) => competes(pool, other)) === pool)
     .map((first) => {
       const rivals = pools.filter((pool) => competes(first, pool));
-      const rows = rangeRows(rivals);
-      return { rows, bestId: bestRow(rows, rivals)?.best?.id };
+      const verdict = bestMeasured(
+        comparablePools(rivals).map((pool) =>
+          judgedRange(pool, stabilityOf(clusterOf(pool.experiment)), null),
+        ),
+      );
+      return rangeRows(rivals).map((row) => ({ ...row, standing: standingIn(verdict, row.id) }));
     });
-  const { columns, rows } = rangesTable(groups);
+  const { columns, rows } = rangesTable(groups.flat());
   const uncounted = pools.flatMap(({ ids, parts }) =>
     ids.filter((id) => !parts.some((part) => part.id === id)),
   );
@@ -119,12 +125,12 @@ function requireOneTable(results: readonly Result[]): void {
 
 async function pooled(results: readonly Stored[]): Promise<Pool[]> {
   const read = new Map<string, PooledTrials>();
-  for (const { independent } of poolsOf(results, undefined, read)) {
+  for (const { independent } of poolsOf(results, [], read)) {
     if (independent.length === 1) continue;
     const parts = results.filter((result) => independent.includes(result));
     read.set(contentKey(independent), await poolTrials(await Promise.all(parts.map(open))));
   }
-  return poolsOf(results, undefined, read);
+  return poolsOf(results, [], read);
 }
 
 function open({ parent, of }: Stored): Promise<OpenRun> {

@@ -30,17 +30,17 @@ export const contentKey = (results: readonly Result[]): string =>
  * Groups results with equal settings, method and machine into pools.
  *
  * @param results newest first, which is also the order of the pools
- * @param runningId the result that is being measured, which is not pooled until it ends
+ * @param runningIds the results that are being measured, which are not pooled until they end
  * @param read pooled trials that the lab has loaded, by `contentKey`
  */
 export function poolsOf(
   results: readonly Result[],
-  runningId: string | undefined,
+  runningIds: readonly string[],
   read: ReadonlyMap<string, PooledTrials | null>,
 ): Pool[] {
   const groups = new Map<string, Result[]>();
   for (const result of results) {
-    const key = result.id === runningId ? result.id : groupOf(result);
+    const key = runningIds.includes(result.id) ? result.id : groupOf(result);
     groups.set(key, [...(groups.get(key) ?? []), result]);
   }
   return [...groups.values()].flatMap((group) => {

@@ -1,7 +1,12 @@
 import type { ClusterSettings } from '../cluster/settings';
 import { timeoutsOf } from '../predict/advice';
 import { rangeInWords } from '../predict/adviceFigures';
-import { bestMeasured, type RangesVerdict } from '../results/measuredRanges';
+import {
+  measuredFigures,
+  type JudgedRange,
+  type RangesVerdict,
+  type Stability,
+} from '../results/measuredRanges';
 import type { RunSummary } from '../results/runStatistics';
 import { wayOf, type Pool } from './pool';
 import type { Result } from './result';
@@ -10,15 +15,23 @@ type Figures = Pick<RunSummary, 'trials' | 'clean' | 'capped' | 'splitVoteRate' 
   readonly downtimeMs: Pick<RunSummary['downtimeMs'], 'p50' | 'p99'>;
 };
 
+/** A row's place in the verdict on the measured ranges. */
+export type Standing = 'best' | 'tied' | 'loses';
+
 export interface RangeRow {
   readonly id: string;
   readonly label: string;
   /** Differences that the label omits, such as faults or the heartbeat; may be empty. */
   readonly detail: string;
   readonly isCurrent?: boolean;
-  readonly isRecommended?: boolean;
-  /** Keyboard shortcut to suggest if this row has no trials; undefined while faults are set or measuring is blocked. */
-  readonly key?: string;
+  /** Whether this is the one range that the lab advises, by measurement or else by prediction. */
+  readonly isRecommended?: boolean | undefined;
+  /** Whether the row is still gaining trials. */
+  readonly isRunning?: boolean;
+  readonly standing?: Standing | undefined;
+  readonly stability?: Stability | undefined;
+  /** The split-vote rate and p99 downtime of a row without trials, if they are known. */
+  readonly predicted?: { readonly rate: string; readonly p99Ms: number | null } | undefined;
   /** The row's measured results, or null for a current or recommended range that has no trials yet. */
   readonly measured:
     | (Pick<Result, 'of' | 'name' | 'startedAt' | 'experiment'> & {
@@ -57,20 +70,32 @@ function byTimeouts(a: ClusterSettings, b: ClusterSettings): number {
 }
 
 /**
- * Picks the best row among the `candidates` that have the most common method; see `bestMeasured`.
+ * Returns the pools that have the most common method and machine, since others cannot be compared with them.
  *
  * @param candidates pools that differ only in their timeouts and method, newest first
+ * @param isOwn selects the pools that a new measurement would join. They are preferred if they can be compared.
  */
-export function bestRow(
-  rows: readonly RangeRow[],
+export function comparablePools(
   candidates: readonly Pool[],
-  currentMinMs = 0,
-): RangesVerdict | null {
-  const [alike = []] = candidates
+  isOwn: (pool: Pool) => boolean = () => false,
+): readonly Pool[] {
+  const own = candidates.filter(isOwn);
+  const [common = []] = candidates
     .map((pool) => candidates.filter((other) => wayOf(other) === wayOf(pool)))
     .sort((a, b) => b.length - a.length);
-  const ranges = rows.flatMap(({ id, isRecommended = false }) =>
-    alike.flatMap((pool) => (pool.id === id ? { ...pool, isRecommended } : [])),
-  );
-  return bestMeasured(ranges, currentMinMs);
+  return own.length >= Math.min(2, common.length) ? own : common;
+}
+
+/** @param target the highest acceptable split-vote rate, or null */
+export function judgedRange(
+  { id, experiment, summary }: Pool,
+  stability: Stability,
+  target: number | null,
+): JudgedRange {
+  return { id, timeouts: timeoutsOf(experiment.cluster), ...stability, ...measuredFigures(summary, target) };
+}
+
+export function standingIn(verdict: RangesVerdict | null, id: string): Standing | undefined {
+  if (verdict?.best.some((range) => range.id === id)) return verdict.best.length === 1 ? 'best' : 'tied';
+  return verdict?.losers.some(({ range }) => range.id === id) ? 'loses' : undefined;
 }

@@ -1,6 +1,6 @@
 import { nodeLetter, type NodeId } from '../basics/ids';
 import type { ClusterSettings } from '../cluster/settings';
-import type { MeasuredSystem } from '../cluster/wantedCluster';
+import type { MeasuredSystem, WantedCluster } from '../cluster/wantedCluster';
 import { DEFAULT_CONDITIONS } from '../experiment/conditions';
 import { experimentSchema, type Experiment } from '../experiment/experiment';
 import { ownAmong, type OwnConditions } from '../experiment/ownConditions';
@@ -23,6 +23,12 @@ const DEFAULT_EXPERIMENT = experimentSchema.parse({});
 export function setupOf(experiment: Experiment): Setup {
   const { cluster, system, conditions } = withFlushes(experiment);
   return { settings: cluster, system, own: ownAmong(conditions) };
+}
+
+/** Returns the live cluster that an experiment measures, without its faults. */
+export function clusterOf(experiment: Experiment): WantedCluster {
+  const { settings, system } = setupOf(experiment);
+  return { ...settings, system };
 }
 
 export function experimentOf({ settings, system, own }: Setup): Experiment {

@@ -8,20 +8,17 @@ import { formatPlaces } from '../delays/placesText';
 import { withFlushes } from '../experiment/chargedWrites';
 import { crashOf } from '../experiment/experiment';
 import { nonDefaults } from '../settings/describe';
-import type { RangeRow } from './rangeRows';
+import type { RangeRow, Standing } from './rangeRows';
 
 type Row = Readonly<Record<string, CsvValue>>;
 
-/** Rows that compete with each other. `bestId` is undefined if none of them is clearly best. */
-export interface RangeGroup {
-  readonly rows: readonly RangeRow[];
-  readonly bestId: string | undefined;
-}
+/** The `best_measured` column. It is empty for a range that ties, and for one that is not part of the verdict. */
+const IS_BEST: Readonly<Record<Standing, boolean | null>> = { best: true, tied: null, loses: false };
 
-export function rangesTable(groups: readonly RangeGroup[]): CsvTable {
-  const all = groups.flatMap(({ rows, bestId }) => rows.map((row) => ({ ...row, bestId })));
+export function rangesTable(rows: readonly RangeRow[]): CsvTable {
+  const hasRecommended = rows.some(({ isRecommended, measured }) => isRecommended && measured !== null);
   return tableOf(
-    all.flatMap(({ id, label, detail, isCurrent, isRecommended, measured, bestId }) => {
+    rows.flatMap(({ label, detail, isCurrent, isRecommended, isRunning, measured, standing }) => {
       if (measured === null) return [];
       const { of, parts, name, startedAt, experiment, summary } = measured;
       const { cluster, system } = experiment;
@@ -29,9 +26,9 @@ export function rangesTable(groups: readonly RangeGroup[]): CsvTable {
       return {
         // Replace en dashes, because a spreadsheet may not read the file as UTF-8.
         label: label.replaceAll('–', '-'),
-        detail,
-        best_measured: bestId === undefined ? null : id === bestId,
-        recommended: isRecommended ?? null,
+        detail: [detail, isRunning && 'measuring'].filter(Boolean).join(', '),
+        best_measured: standing === undefined ? null : IS_BEST[standing],
+        recommended: hasRecommended ? isRecommended === true : null,
         current: isCurrent ?? null,
         timeout_width_ms: rounded(cluster.electionTimeoutMaxMs - cluster.electionTimeoutMinMs),
         trials: summary.trials,

@@ -1,77 +1,120 @@
-import { inSeries, plural } from '../basics/format';
-import type { Timing } from '../cluster/settings';
-import { KEPT_P99, SAME_P99 } from './rangeRule';
+import type { Timeouts } from '../predict/advice';
+import { NEGLIGIBLE_SPLITS, SAME_P99 } from './rangeRule';
 import type { RunSummary } from './runStatistics';
+import { verdictOn } from './target';
 
-export interface MeasuredRange {
-  readonly id: string;
-  readonly experiment: { readonly cluster: Timing };
-  readonly summary: Pick<RunSummary, 'splitVoteRate' | 'downtimeMs' | 'downtimeIntervals'>;
-  readonly isRecommended: boolean;
+/** An estimate with its 95% confidence interval. */
+interface Bounded {
+  readonly value: number;
+  readonly low: number;
+  readonly high: number;
 }
+
+/** What a timeout range withstands while its leader is alive. No leader crash can show this, so it is calculated. */
+export interface Stability {
+  /** The longest pause of the leader that causes no election. */
+  readonly survivesPauseMs: number;
+  /** Whether the range is predicted to depose healthy leaders more often than the recommendation allows. */
+  readonly isUnstable: boolean;
+}
+
+/** A measured or predicted timeout range, with the figures by which it is judged. */
+export interface JudgedRange extends Stability {
+  readonly id: string;
+  readonly timeouts: Timeouts;
+  readonly splits: Bounded;
+  /** The p99 downtime, ms. Its `value` is Infinity if the trials are too few or too slow to give one. */
+  readonly p99: Bounded;
+  /** Whether there is a split-vote target that the range is not known to meet. */
+  readonly lacksTarget: boolean;
+}
+
+export type Loss = 'unstable' | 'target' | 'p99' | 'splits';
 
 export interface RangesVerdict {
-  /** The best timeout range, or null if no range is clearly best. */
-  readonly best: { readonly id: string; readonly name: string } | null;
-  /** Sentences that explain how the other ranges compare with the best. */
-  readonly why: string;
+  /** The best range, or several that tie. */
+  readonly best: readonly JudgedRange[];
+  /** The other ranges, each with the reason why it loses to one of the best. */
+  readonly losers: readonly { readonly range: JudgedRange; readonly loss: Loss }[];
 }
 
-/** Maximum number of ranges besides the best to list by name. With more, ranges that share a finding are counted. */
-const MOST_NAMED = 3;
+export type RangeFigures = Pick<RunSummary, 'capped' | 'splitVoteRate' | 'downtimeIntervals'> & {
+  readonly downtimeMs: Pick<RunSummary['downtimeMs'], 'p99'>;
+};
+
+/** @param target the highest acceptable split-vote rate, or null */
+export function measuredFigures(
+  { capped, splitVoteRate, downtimeMs, downtimeIntervals }: RangeFigures,
+  target: number | null,
+): Pick<JudgedRange, 'splits' | 'p99' | 'lacksTarget'> {
+  const bounds = downtimeIntervals?.p99;
+  const isBeyondCap = capped > 0 && bounds?.low === null;
+  return {
+    splits: { ...splitVoteRate, value: splitVoteRate.value ?? 1 },
+    p99: {
+      value: downtimeMs.p99 ?? Infinity,
+      low: isBeyondCap ? Infinity : (bounds?.low ?? 0),
+      high: bounds?.high ?? Infinity,
+    },
+    lacksTarget: target !== null && verdictOn(splitVoteRate, target) !== 'met',
+  };
+}
+
+const isSlower = ({ p99: a }: JudgedRange, { p99: b }: JudgedRange): boolean =>
+  a.low > b.high && a.low > SAME_P99 * b.value;
+
+/** Ranks a range by the conditions that come before its figures. Lower is better. */
+const tierOf = ({ isUnstable, lacksTarget }: JudgedRange): number =>
+  (isUnstable ? 2 : 0) + Number(lacksTarget);
+
+/** The p99 downtime, discounted by `SAME_P99` for each halving of the split votes. */
+const costOf = ({ p99, splits }: JudgedRange): number =>
+  p99.value * SAME_P99 ** Math.log2(splits.value + NEGLIGIBLE_SPLITS);
 
 /**
- * Picks the best measured timeout range and explains why: it has the fewest split votes among ranges with nearly the
- * lowest p99 downtime. The recommended range loses only to a difference beyond the 95% confidence intervals. Returns
- * null if fewer than two ranges have a p99.
- *
- * @param currentMinMs the minimum timeout in use, which the recommendation does not lower
+ * Returns why a range loses to a rival, or null if it does not: its p99 is clearly longer, or else it clearly splits
+ * more votes. The winner must also have the lower cost. Without that condition, three ranges could beat each other in
+ * a circle, and the verdict on two would depend on the third.
  */
-export function bestMeasured(measured: readonly MeasuredRange[], currentMinMs: number): RangesVerdict | null {
-  const ranges = measured.flatMap(({ id, experiment: { cluster }, summary, isRecommended }) => {
-    const { electionTimeoutMinMs: minMs, electionTimeoutMaxMs: maxMs } = cluster;
-    const { splitVoteRate: splits, downtimeMs, downtimeIntervals } = summary;
-    if (downtimeMs.p99 === null) return [];
-    const { low, high } = downtimeIntervals?.p99 ?? {};
-    const p99 = { value: downtimeMs.p99, low: low ?? 0, high: high ?? Infinity };
-    return { id, name: `${minMs}–${maxMs} ms`, minMs, splits, p99, isRecommended };
+export function lossOf(range: JudgedRange, rival: JudgedRange): Loss | null {
+  if (rival.p99.value === Infinity) return null;
+  if (tierOf(range) < tierOf(rival)) return null;
+  if (range.isUnstable && !rival.isUnstable) return 'unstable';
+  if (range.lacksTarget && !rival.lacksTarget && range.p99.value < Infinity) return 'target';
+  if (costOf(rival) >= costOf(range)) return null;
+  if (isSlower(range, rival)) return 'p99';
+  const splitsMore = range.splits.low > rival.splits.high;
+  return splitsMore && range.p99.value < Infinity && !isSlower(rival, range) ? 'splits' : null;
+}
+
+/**
+ * Picks the best of several ranges. No best range loses to another, and every other range loses to one of the best, so
+ * a range that loses never changes the verdict on the others. A range without a p99 can lose, and is otherwise left
+ * out. Returns null if fewer than two ranges can be judged.
+ */
+export function bestMeasured(ranges: readonly JudgedRange[]): RangesVerdict | null {
+  const hasP99 = ({ p99 }: JudgedRange): boolean => p99.value < Infinity;
+  const lossAmong = (range: JudgedRange, rivals: readonly JudgedRange[]): Loss | undefined =>
+    rivals.flatMap((rival) => lossOf(range, rival) ?? [])[0];
+  const best: JudgedRange[] = [];
+  // In this order, a range can lose only to an earlier one.
+  for (const range of ranges.filter(hasP99).sort((a, b) => tierOf(a) - tierOf(b) || costOf(a) - costOf(b)))
+    if (lossAmong(range, best) === undefined) best.push(range);
+  const losers = ranges.flatMap((range) => {
+    const loss = lossAmong(range, best);
+    return loss === undefined ? [] : [{ range, loss }];
   });
-  type Range = (typeof ranges)[number];
-  const isSlower = (a: Range, b: Range) => a.p99.low > SAME_P99 * b.p99.value && a.p99.low > b.p99.high;
-  const splitsMore = (a: Range, b: Range) => a.splits.low > b.splits.high;
-  const fast = ranges.filter((range) => !ranges.some((other) => isSlower(range, other)));
-  // Sort by upper confidence bounds, so that a range with few trials cannot win or set the baseline by luck.
-  const [quickest] = fast.toSorted((a, b) => a.p99.high - b.p99.high || a.p99.value - b.p99.value);
-  const [fewest] = fast
-    .filter(({ p99 }) => p99.value <= KEPT_P99 * (quickest?.p99.value ?? 0))
-    .sort((a, b) => a.splits.high - b.splits.high);
-  if (fewest === undefined || ranges.length < 2) return null;
-  const best = fast.find((range) => range.isRecommended && !splitsMore(range, fewest)) ?? fewest;
-  const others = ranges.filter((range) => range !== best);
-  const slower = others.filter((range) => !fast.includes(range) && !splitsMore(range, best));
-  const splitting = others.filter((range) => splitsMore(range, best));
-  const alike = others.filter((range) => !slower.includes(range) && !splitting.includes(range));
-  const finding = (some: readonly Range[], ofOne: string, ofMany: string): string[] => {
-    const names = inSeries(some.map(({ name }) => name));
-    if (some.length <= 1) return some.length === 0 ? [] : [`${names} ${ofOne}`];
-    return [`${others.length > MOST_NAMED ? plural(some.length, 'range') : names} ${ofMany}`];
-  };
-  const findings = [
-    finding(splitting, 'splits more votes', 'split more votes'),
-    finding(slower, 'has a longer p99 downtime', 'have a longer p99 downtime'),
-    finding(alike, 'is not clearly better', 'are not clearly better'),
-  ].flat();
-  if (alike.length === others.length) {
-    const fewer = alike.filter((range) => splitsMore(best, range));
-    const trade = finding(fewer, 'splits fewer votes', 'split fewer votes').map(
-      (clause) => ` ${clause} than ${best.name}, but may have a longer p99 downtime.`,
-    );
-    return { best: null, why: `No measured range is clearly best.${trade.join('')}` };
-  }
-  const unconfirmed = ranges.some(({ isRecommended }) => isRecommended) ? '' : ' ★ is not compared yet.';
-  const caveat =
-    best.minMs < currentMinMs
-      ? ` ★ is for the current minimum of ${currentMinMs} ms, which tolerates longer pauses of the leader.`
-      : unconfirmed;
-  return { best: { id: best.id, name: best.name }, why: `${findings.join('; ')}.${caveat}` };
+  return best.length + losers.length < 2 ? null : { best, losers };
+}
+
+/**
+ * Returns the one range to use: of ranges that tie, the first that is `preferred`, or else the one whose split-vote
+ * rate has the lowest upper bound, so that a range with few trials is not chosen by luck.
+ */
+export function chosenRange(
+  { best }: RangesVerdict,
+  preferred: readonly (string | undefined)[],
+): JudgedRange | undefined {
+  const [favourite] = preferred.flatMap((id) => best.filter((range) => range.id === id));
+  return favourite ?? best.toSorted((a, b) => a.splits.high - b.splits.high)[0];
 }

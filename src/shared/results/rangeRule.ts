@@ -13,8 +13,6 @@ import { scaledDelay } from '../delays/scaledDelay';
 export const SAME_P99 = 1.05;
 /** A p99 downtime beyond this multiple of the lowest is clearly worse. */
 export const WORSE_P99 = 1.1;
-/** A measured range stays in contention if its p99 is within this multiple of the lowest: `WORSE_P99` less a margin. */
-export const KEPT_P99 = 1.07;
 /** A p99 downtime up to this multiple of the current one justifies a change. */
 const BETTER_P99 = 0.9;
 /** Split-vote rate below which a further reduction does not justify changing the timeout range. */

@@ -1,100 +1,161 @@
 import { expect, it } from 'vitest';
 import { wilson } from '../../../src/shared/basics/proportion';
-import { DEFAULT_SETTINGS } from '../../../src/shared/cluster/settings';
-import { experimentSchema } from '../../../src/shared/experiment/experiment';
-import { bestMeasured } from '../../../src/shared/results/measuredRanges';
-import { comparedLabels } from '../../../src/shared/results/runs/comparedLabels';
-import { empty } from '../sweep/grid';
+import { seededRandom } from '../../../src/node/random';
+import {
+  bestMeasured,
+  chosenRange,
+  lossOf,
+  measuredFigures,
+} from '../../../src/shared/results/measuredRanges';
+import { verdictInWords } from '../../../src/shared/results/rangeVerdictWords';
 
 /** The interval of the p99 is ±6% at 1,000 trials. */
-function range(minMs, maxMs, rate, p99, { trials = 1000, isRecommended = false } = {}) {
+function range(
+  minMs,
+  maxMs,
+  rate,
+  p99,
+  { trials = 1000, isUnstable = false, target = null as number | null } = {},
+) {
   const half = 0.06 * Math.sqrt(1000 / trials);
+  const summary = {
+    capped: 0,
+    splitVoteRate: wilson(Math.round(rate * trials), trials),
+    downtimeMs: { p99: trials < 100 ? null : p99 },
+    downtimeIntervals: {
+      p50: { low: null, high: null },
+      p99: { low: p99 * (1 - half), high: trials < 100 ? null : p99 * (1 + half) },
+    },
+  };
   return {
     id: `${minMs}-${maxMs}`,
-    isRecommended,
-    experiment: {
-      cluster: { ...DEFAULT_SETTINGS, electionTimeoutMinMs: minMs, electionTimeoutMaxMs: maxMs },
-    },
-    summary: {
-      splitVoteRate: wilson(rate * trials, trials),
-      downtimeMs: { ...empty.downtimeMs, p99 },
-      downtimeIntervals: {
-        p50: { low: null, high: null },
-        p99: { low: p99 * (1 - half), high: p99 * (1 + half) },
-      },
-    },
+    timeouts: { minMs, maxMs, heartbeatMs: 75 },
+    survivesPauseMs: minMs - 75,
+    isUnstable,
+    ...measuredFigures(summary, target),
   };
 }
 const usual = range(150, 300, 0.058, 460);
-const recommended = range(150, 500, 0.012, 455, { isRecommended: true });
+const wider = range(150, 500, 0.012, 455);
+const bestOf = (ranges) => bestMeasured(ranges)?.best.map(({ id }) => id);
+function words(ranges, preferred: string[] = []) {
+  const verdict = bestMeasured(ranges)!;
+  const { headline, why } = verdictInWords(verdict, chosenRange(verdict, preferred)!);
+  return `${headline} ${why}`;
+}
 
 it.each([
-  ['fewer split votes at the same p99', [usual, recommended], '150-500'],
-  ['a lower p99 than fewer split votes would cost', [usual, range(150, 950, 0.002, 729)], '150-300'],
+  ['fewer split votes at the same p99', [usual, wider], '150-500'],
+  ['a clearly shorter p99, whatever its split votes', [usual, range(150, 950, 0.002, 729)], '150-300'],
+  ['a shorter p99 from a lower minimum', [wider, range(100, 400, 0.012, 370)], '100-400'],
+  ['stable leaders, whatever its p99', [wider, range(50, 300, 0.012, 300, { isUnstable: true })], '150-500'],
   [
-    'a p99 near the lowest, although few trials do not prove a longer one',
-    [range(150, 300, 0.2, 750), range(150, 450, 0.11, 780), range(150, 600, 0.05, 900, { trials: 200 })],
-    '150-450',
+    'a rate that meets the target, whatever its p99',
+    [range(150, 500, 0.012, 455, { target: 0.01 }), range(150, 900, 0.001, 690, { target: 0.01 })],
+    '150-900',
   ],
-  ['the recommendation in a tie', [usual, recommended, range(150, 600, 0.007, 500)], '150-500'],
   [
-    'more trials than a lucky range',
-    [usual, range(150, 450, 0.015, 450), range(150, 550, 0, 470, { trials: 100 })],
-    '150-450',
+    'a p99, against a few trials that are far slower',
+    [wider, range(150, 151, 1, 9000, { trials: 20 })],
+    '150-500',
   ],
-  ['clearly better figures than the recommended one', [recommended, range(50, 300, 0.012, 300)], '50-300'],
 ])('the best range is the one with %s', (_, ranges, id) => {
-  expect(bestMeasured(ranges, 150)!.best!.id).toBe(id);
+  expect(bestOf(ranges)).toEqual([id]);
 });
 
-it('a best range with a shorter minimum than the current one states the trade-off', () => {
-  expect(bestMeasured([recommended, range(50, 300, 0.012, 300)], 150)!.why).toMatch(
-    /tolerates longer pauses/,
-  );
-  expect(bestMeasured([usual, recommended], 150)!.why).toBe('150–300 ms splits more votes.');
+it('ranges without a clear difference tie', () => {
+  expect(bestOf([wider, range(150, 450, 0.015, 450)])).toHaveLength(2);
 });
 
-it('a range that the recommendation would not keep is not called best', () => {
-  const narrow = range(150, 220, 0.055, 366, { isRecommended: true });
-  expect(bestMeasured([narrow, range(150, 300, 0.026, 400)], 150)).toEqual({
-    best: null,
-    why: 'No measured range is clearly best. 150–300 ms splits fewer votes than 150–220 ms, but may have a longer p99 downtime.',
-  });
+it('fewer split votes do not win against a p99 that is probably much shorter', () => {
+  expect(bestOf([range(150, 450, 0.11, 780), range(150, 600, 0.05, 900, { trials: 200 })])).toHaveLength(2);
 });
 
-it('a verdict says that it does not cover the recommended range', () => {
-  expect(bestMeasured([usual, range(150, 600, 0.007, 480)], 150)!.why).toMatch(/★ is not compared yet\.$/);
+it('a tie goes to the preferred range, or else not to a lucky one with few trials', () => {
+  const verdict = bestMeasured([
+    usual,
+    range(150, 450, 0.015, 450),
+    range(150, 550, 0, 470, { trials: 100 }),
+  ])!;
+  expect(chosenRange(verdict, ['150-300'])!.id).toBe('150-450');
+  expect(chosenRange(verdict, ['150-300', '150-550'])!.id).toBe('150-550');
 });
 
-it('no range is best without a clear difference, or without two that have a p99', () => {
-  expect(bestMeasured([recommended, range(150, 450, 0.015, 450)], 150)!.best).toBeNull();
-  expect(bestMeasured([recommended, range(150, 300, 0.05, null)], 150)).toBeNull();
+it('there is no verdict without two ranges that can be judged', () => {
+  expect(bestMeasured([wider])).toBeNull();
+  expect(bestMeasured([wider, range(150, 300, 0.05, 460, { trials: 20 })])).toBeNull();
+});
+
+it('a range whose trials all hit the time cap loses', () => {
+  const unknown = { low: null, high: null };
+  const summary = {
+    capped: 30,
+    splitVoteRate: wilson(30, 30),
+    downtimeMs: { p99: null },
+    downtimeIntervals: { p50: unknown, p99: unknown },
+  };
+  expect(bestOf([wider, { ...usual, ...measuredFigures(summary, null) }])).toEqual(['150-500']);
+});
+
+it('adding a losing range does not turn a tie into a winner', () => {
+  const tie = [range(150, 400, 0.02, 440), wider];
+  expect(bestOf([...tie, range(150, 200, 0.3, 800)])).toEqual(bestOf(tie));
+  expect(bestOf(tie)).toHaveLength(2);
+});
+
+it('in random tables, a range that is not best never changes the verdict on the others', () => {
+  const random = seededRandom(1);
+  let [removed, ties] = [0, 0];
+  for (let table = 0; table < 3000; table++) {
+    const target = random() < 0.2 ? 0.02 : null;
+    const ranges = Array.from({ length: 3 + Math.floor(5 * random()) }, (_, i) =>
+      range(150, 300 + i, 0.3 * random() ** 3, 400 * 1.5 ** random(), {
+        trials: Math.round(40 * 150 ** random()),
+        isUnstable: random() < 0.1,
+        target,
+      }),
+    );
+    const verdict = bestMeasured(ranges);
+    if (verdict === null) continue;
+    if (verdict.best.length > 1) ties += 1;
+    expect(verdict.best.flatMap((a) => verdict.best.flatMap((b) => lossOf(a, b) ?? []))).toEqual([]);
+    for (const loser of ranges.filter((one) => !verdict.best.includes(one))) {
+      const without = bestMeasured(ranges.filter((one) => one !== loser));
+      const losers = verdict.losers.filter((one) => one.range !== loser);
+      expect(without).toEqual(
+        verdict.best.length + losers.length < 2 ? null : { best: verdict.best, losers },
+      );
+      removed += 1;
+    }
+  }
+  expect(Math.min(removed, ties)).toBeGreaterThan(500);
 });
 
 it.each([
   [
-    [
-      { electionTimeoutMaxMs: 200 },
-      { electionTimeoutMinMs: 300, electionTimeoutMaxMs: 600, heartbeatMs: 75 },
-    ],
-    ['150–200 ms', '300–600 ms'],
+    [usual, wider],
+    '150–500 ms is best. It splits fewer votes than 150–300 ms, and its p99 downtime is not clearly longer.',
   ],
   [
-    [{ nodes: 3 }, { nodes: 5, preVote: true }],
-    ['3 nodes', '5 nodes, PreVote'],
+    [wider, range(300, 700, 0.008, 760)],
+    '150–500 ms is best. 300–700 ms has a longer p99 downtime, but survives a longer pause of the leader.',
   ],
   [
-    [{}, { preVote: true }],
-    ['150–300 ms', '150–300 ms, PreVote'],
+    [usual, wider, range(150, 900, 0.002, 690)],
+    '150–500 ms is best. 150–300 ms splits more votes; 150–900 ms has a longer p99 downtime.',
   ],
   [
-    [{}, {}, { nodes: 3 }],
-    ['A run', 'B run', '3 nodes'],
+    [usual, wider, range(150, 450, 0.015, 450)],
+    '150–500 ms ties with 150–450 ms. These trials show no clear winner. 150–300 ms splits more votes.',
   ],
-])('compared runs with %j are labelled %j', (clusters, labels) => {
-  const runs = clusters.map((cluster) => ({
-    name: 'run',
-    experiment: experimentSchema.parse({ cluster: { ...DEFAULT_SETTINGS, ...cluster } }),
-  }));
-  expect(comparedLabels(runs)).toEqual(labels);
+  [
+    [wider, range(50, 300, 0.012, 300, { isUnstable: true })],
+    '150–500 ms is best. 50–300 ms is predicted to depose healthy leaders.',
+  ],
+  [
+    [wider, ...[200, 220, 240].map((maxMs) => range(150, maxMs, 0.2, 470))],
+    '150–500 ms is best. 3 ranges split more votes.',
+  ],
+])('the verdict on table %# names the best range and says why', (ranges, expected) => {
+  expect(words(ranges)).toBe(expected);
 });
