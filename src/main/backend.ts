@@ -3,11 +3,11 @@ import { sendCommand } from '../lab/cluster/sendCommand';
 import { pauseUnavailable } from '../lab/cluster/pauseGuard';
 import { runOnLiveCluster } from '../lab/processes/runOnLiveCluster';
 import { fillRun } from '../lab/processes/runOnNewClusters';
-import type { RunEvent } from '../lab/processes/placement';
 import { compareRuns } from '../lab/compare/compareRuns';
 import { perform } from '../lab/faults/actions';
 import { curve, predict, recommend } from '../lab/predict/predict';
 import { agreementOnDisk } from '../lab/predict/runAgreement';
+import { stabilityOf } from '../lab/predict/stability';
 import { runReportPage } from '../lab/report/runPage';
 import { exportComparison } from '../lab/report/comparisonReport';
 import { readRunReport } from '../lab/report/runReport';
@@ -40,6 +40,7 @@ import { SweepLog } from '../lab/sweep/sweepLog';
 import { splitVoteTrials, tracedTrials, traceTrial } from '../lab/replay/trialTrace';
 import type { MeasuredSystem } from '../shared/cluster/wantedCluster';
 import { clusterQuestion } from '../shared/predict/adviceInputs';
+import type { Experiment } from '../shared/experiment/experiment';
 import type { Sweep } from '../shared/sweep/sweep';
 import { requireSystemHas } from '../shared/systems/measured';
 import type { TrialsOf } from '../shared/contract/calls';
@@ -53,6 +54,7 @@ import { requireProgram } from '../service/preferences/chosenPrograms';
 import { programsFile, type ProgramStorage } from '../service/preferences/programsFile';
 import { settingsFile } from '../service/preferences/settingsFile';
 import { VERSION } from '../service/version';
+import { alertOn, openComparison } from './openComparison';
 import { openQueue } from './toolList';
 import { withWarmHosts } from '../lab/spawn/warmHosts';
 
@@ -108,6 +110,12 @@ export function labBackend({
     Promise.all(
       parts.map((of) => ('runId' in of ? openRun(runsFolder, of.runId) : openCell(sweepsFolder, of))),
     );
+  const createRun = async (experiment: Experiment) => {
+    const members = await membersFor(experiment, spawner, liveBinary);
+    const by = { version: VERSION, system: members.systemVersion };
+    const recorder = await RunRecorder.create(runsFolder, experiment, by);
+    return { recorder, traces: await tracesBeside(recorder), spawner: members.spawner };
+  };
   return {
     files,
     blockSleep,
@@ -134,25 +142,25 @@ export function labBackend({
     act: perform,
     command: sendCommand,
     async openRun(experiment) {
-      const { systemVersion } = await membersFor(experiment, spawner, liveBinary);
-      const by = { version: VERSION, system: systemVersion };
-      const recorder = await RunRecorder.create(runsFolder, experiment, by);
-      const traces = await tracesBeside(recorder);
+      const { recorder, traces } = await createRun(experiment);
       return {
         runId: recorder.runId,
         measure: async ({ cluster, signal, onProgress, onCluster, until }) => {
           await predicting;
           const run = { signal, onProgress, traces, until };
           if (experiment.fast !== true) return runOnLiveCluster(cluster, experiment, { ...run, recorder });
-          const onEvent = (event: RunEvent): void => {
-            cluster.events.report({ ...event, node: null, marker: null, alert: true });
-          };
           return cluster.frozenDuring(() =>
-            fillRun(recorder, { ...run, experiment, spawner, onEvent, onCluster }),
+            fillRun(recorder, { ...run, experiment, spawner, onEvent: alertOn(cluster), onCluster }),
           );
         },
       };
     },
+    openComparison: (ranges, target) =>
+      openComparison(ranges, target, {
+        createRun,
+        foldersOf: async (parts) => (await openParts(parts)).map(({ folder }) => folder),
+        untilQuiet: () => predicting,
+      }),
     predict: (request, running) => tracked(predict(request, running)),
     sweeps: {
       create: async (sweep) => {
@@ -188,6 +196,7 @@ export function labBackend({
       tracedTrials: (of) => tracedTrials({ runs: runsFolder, sweeps: sweepsFolder }, of),
       splitVoteTrials: (of) => splitVoteTrials({ runs: runsFolder, sweeps: sweepsFolder }, of),
       recommend: ({ settings, target }) => tracked(recommend(clusterQuestion(settings, target))),
+      stability: (cluster) => Promise.resolve(stabilityOf(cluster)),
       predictCurve: (request) => tracked(curve(request)),
       agreement: (runId) => tracked(agreementOnDisk(runsFolder, runId, predict)),
       exportRun: async (request) => files.offer(await exportRun(runsFolder, request, makeReport)),

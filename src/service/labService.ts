@@ -4,7 +4,6 @@ import type { ClientCommand, CommandOutcome } from '../shared/cluster/clientComm
 import type { EntryHolders } from '../shared/cluster/logView';
 import type { Hello, LabApi, WindowApi } from '../shared/contract/contract';
 import type { Prediction, PredictRequest } from '../shared/predict/prediction';
-import type { Experiment } from '../shared/experiment/experiment';
 import { FIRST_SETTINGS, type Retune } from '../shared/cluster/settings';
 import type { WantedCluster } from '../shared/cluster/wantedCluster';
 import type { SafetyReport } from '../shared/safety/safetyReport';
@@ -20,7 +19,7 @@ import type { FileOffers } from './windows/fileOffers';
 import type { FrameSource } from './windows/frames';
 import type { RunningCluster } from '../lab/predict/machineModel';
 import type { LiveCluster } from './cluster/liveCluster';
-import { MeasurementJob, type OpenedRun } from './jobs/measurementJob';
+import { MeasurementJob, type MeasurementBackend } from './jobs/measurementJob';
 import { JobQueue } from './jobs/jobQueue';
 import type { BlockSleep } from './jobs/sleepBlocker';
 import type { Connection, HostedLab } from './windows/rpc';
@@ -29,13 +28,12 @@ import type { ScenarioPlayer, ServiceParts, ToolService } from './toolService';
 import { Windows } from './windows/windows';
 
 /** Implements the lab service's operations on cluster processes, worker threads and the disk. */
-export interface LabBackend<C extends LiveCluster> extends ClusterBackend<C> {
+export interface LabBackend<C extends LiveCluster> extends ClusterBackend<C>, MeasurementBackend<C> {
   readonly hello: Hello;
   readonly preferences: PreferenceStorage;
   readonly programs: ProgramStorage;
   /** Sends a user's client command to the cluster and resolves with its final outcome. */
   command(cluster: C, command: ClientCommand): Promise<CommandOutcome>;
-  openRun(experiment: Experiment): Promise<OpenedRun<C>>;
   predict(request: PredictRequest, running: RunningCluster | null): Promise<Prediction>;
   readonly sweeps: SweepStorage;
   readonly blockSleep: BlockSleep;
@@ -78,6 +76,7 @@ export type LabFeatures = Pick<
   | 'splitVoteTrials'
   | 'agreement'
   | 'recommend'
+  | 'stability'
   | 'predictCurve'
   | 'exportRun'
   | 'exportPool'
@@ -140,15 +139,10 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
     this.predictions = livePredictions(backend, live, jobs);
     this.tools = tools.map((start) => start({ live, jobs, windows, files }));
     this.scenario = this.tools.find((tool) => tool.scenario !== undefined)?.scenario;
-    this.measurement = new MeasurementJob(
-      this.jobs,
-      this.live,
-      this.windows,
-      (experiment) => backend.openRun(experiment),
-      (wish) => {
-        this.scenario?.requireNone(wish);
-      },
-    );
+    this.measurement = new MeasurementJob(jobs, live, windows, backend, {
+      requireNoScenario: (wish) => this.scenario?.requireNone(wish),
+      retune: (change) => this.retuneNow(change),
+    });
     this.sweeps = new SweepJobs(this.jobs, backend.sweeps, {
       onBegin: (cells) => {
         this.windows.each((feed) => {
@@ -193,7 +187,7 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
 
   connect(window: WindowApi): Connection {
     const opened = this.windows.open(window, {
-      trials: this.measurement.latest?.trials ?? [],
+      trials: this.measurement.trials,
       cells: this.sweeps.cells,
     });
     this.live.watch();
@@ -270,6 +264,10 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
   async retune(change: Retune): Promise<void> {
     this.jobs.requireCluster('retune');
     this.scenario?.requireNone('retune');
+    await this.retuneNow(change);
+  }
+
+  private async retuneNow(change: Retune): Promise<void> {
     await this.live.change((cluster) => cluster.retune(change));
     this.rememberCluster();
   }
@@ -333,7 +331,7 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
       logReader: cluster?.logs ?? null,
       traceEvery: followed === null ? (cluster?.traceEvery ?? 1) : 1,
       scenario: this.scenarioState,
-      measure: this.measurement.latest?.progress ?? null,
+      measure: this.measurement.progress,
       sweep: this.sweeps.sweep,
       sweepQueue: this.jobs.queue,
       manualElections: this.elections.count,

@@ -37,13 +37,10 @@ async function startLab(settings: Partial<ClusterSettings> = {}) {
     (processes) => live.makeRoom(processes),
     () => () => undefined,
   );
-  const job = new MeasurementJob(
-    jobs,
-    live,
-    windows,
-    (experiment) => backend.openRun(experiment),
-    () => undefined,
-  );
+  const job = new MeasurementJob(jobs, live, windows, backend, {
+    requireNoScenario: () => undefined,
+    retune: (change) => live.change((cluster) => cluster.retune(change)),
+  });
   onTestFinished(async () => {
     await jobs.close();
     await live.end();
@@ -67,8 +64,8 @@ async function startLab(settings: Partial<ClusterSettings> = {}) {
   /** Measures, and checks the stored run against the cluster as it is afterwards. */
   async function measure(request: Partial<MeasurementRequest> = {}): Promise<Experiment> {
     const { runId } = await job.calls.measure({ trials: 2, crash: 'kill', seed: 1, ...request });
-    await until('the end', () => job.latest?.progress.runId === runId && !job.latest.running);
-    expect(job.latest?.progress).toMatchObject({ state: 'done', problem: null, done: 2 });
+    await until('the end', () => job.progress?.runId === runId && job.progress.state !== 'running');
+    expect(job.progress).toMatchObject({ state: 'done', problem: null, done: 2 });
     const { experiment, damage } = await runInfo(runsFolder, runId);
     expect(damage).toBeNull();
     expect(stateOf(cluster)).toEqual(stateIn(experiment));

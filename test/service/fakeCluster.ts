@@ -1,3 +1,4 @@
+import type { ComparedRange, CompareTask, OpenedComparison } from '../../src/service/jobs/comparison';
 import { ClusterEvents } from '../../src/lab/cluster/clusterEvents';
 import { TraceRequests } from '../../src/lab/cluster/traceRequests';
 import { FileOffers } from '../../src/service/windows/fileOffers';
@@ -193,6 +194,29 @@ export class FakeBackend implements LabBackend<FakeCluster> {
     });
   }
 
+  /** Ends the running comparison with the range at this position as the better one. */
+  finishComparison: (better?: number) => void = () => undefined;
+  compareTask: CompareTask<FakeCluster> | null = null;
+
+  openComparison(ranges: readonly ComparedRange[]): Promise<OpenedComparison<FakeCluster>> {
+    const runs = ranges.flatMap(({ experiment, isMeasured }, at) =>
+      isMeasured ? [] : { runId: `side-${at}`, experiment },
+    );
+    return Promise.resolve({
+      runs,
+      compare: (task) =>
+        new Promise((resolve) => {
+          this.compareTask = task;
+          this.finishComparison = (better = -1) => {
+            resolve({ summaries: runs.map(() => summarise([], null)), better: ranges[better]?.experiment });
+          };
+          task.signal.addEventListener('abort', () => {
+            this.finishComparison(1);
+          });
+        }),
+    });
+  }
+
   simulatedElections = 0;
   async predict(request: PredictRequest, measured: unknown): Promise<Prediction> {
     this.simulatedElections += request.elections;
@@ -295,6 +319,7 @@ export class FakeBackend implements LabBackend<FakeCluster> {
     traceTrial: () => Promise.reject(new Error('no run')),
     agreement: () => Promise.resolve(null),
     recommend: () => Promise.reject(new Error('not here')),
+    stability: () => Promise.reject(new Error('not here')),
     predictCurve: () => Promise.reject(new Error('not here')),
     relabelSweep: () => Promise.reject(new Error('not here')),
     listSweeps: () => Promise.resolve([]),

@@ -129,6 +129,14 @@ export class FakeLab implements HostedLab, LabApi {
     return Promise.resolve({ runId: 'r' });
   }
 
+  async compareRanges(): Promise<void> {
+    return Promise.resolve();
+  }
+
+  async stability(): Promise<never> {
+    return Promise.reject(new Error('not here'));
+  }
+
   async stopMeasure(): Promise<void> {
     return Promise.resolve();
   }

@@ -16,11 +16,16 @@ export async function poolTrials(runs: readonly OpenRun[]): Promise<PooledTrials
 export async function pooledDigest(
   folders: readonly string[],
 ): Promise<ReturnType<SummaryBuilder['digest']>> {
+  return (await summaryBuilderOf(folders)).digest(null);
+}
+
+/** Returns a summary builder that holds the trials of all the given run folders. @throws LabError `bad-file` */
+export async function summaryBuilderOf(folders: readonly string[]): Promise<SummaryBuilder> {
   const builder = new SummaryBuilder();
   for (const folder of folders) {
     for await (const trials of readTrials(join(folder, RUN_FILES.trials))) {
       for (const trial of trials) builder.add(trial);
     }
   }
-  return builder.digest(null);
+  return builder;
 }

@@ -6,9 +6,12 @@ import { issueInWords } from '../../shared/basics/issues';
 import { votersOf, type ClusterSnapshot } from '../../shared/cluster/clusterSnapshot';
 import { connectivityOf } from '../../shared/cluster/reachability';
 import { NOT_IN_SLOW_MOTION } from '../../shared/cluster/slowMotion';
+import type { Retune } from '../../shared/cluster/settings';
+import type { RangeComparison } from '../../shared/contract/calls';
 import type { LabApi } from '../../shared/contract/contract';
 import {
   type EarlyEnd,
+  type MeasurementFrame,
   type MeasurementProgress,
   type MeasurementRequest,
 } from '../../shared/contract/measurement';
@@ -16,10 +19,15 @@ import { experimentSchema, type Experiment } from '../../shared/experiment/exper
 import { defaultSeed } from '../../shared/experiment/seed';
 import { ownConditionsOf, renumberingInWords } from '../../shared/experiment/ownConditions';
 import type { RunSummary } from '../../shared/results/runStatistics';
+import type { TrialRecord } from '../../shared/results/trialRecord';
+import { DEFAULT_MAX_TRIALS } from '../../shared/experiment/precision';
+import { sameTimeouts } from '../../shared/pools/setup';
+import { timeoutsOf, timingAt, type Timeouts } from '../../shared/predict/advice';
 import type { ClusterHost } from '../cluster/clusterHost';
 import type { LiveCluster } from '../cluster/liveCluster';
 import type { OnCluster } from '../cluster/measuredClusters';
 import type { Windows } from '../windows/windows';
+import { runTogether, type ComparedRange, type OpenedComparison } from './comparison';
 import type { JobQueue } from './jobQueue';
 import { Measurement } from './measurement';
 import { connectedToMajority } from '../../shared/experiment/participants';
@@ -47,27 +55,51 @@ export interface OpenedRun<C> {
   readonly measure: (task: MeasureTask<C>) => Promise<RunSummary>;
 }
 
-/** Measures the live cluster, or many copies of it in fast mode, and shows the latest measurement in windows. */
-export class MeasurementJob<C extends LiveCluster> {
-  /** The running or most recent measurement, or null before the first. */
-  latest: Measurement | null = null;
+export interface MeasurementBackend<C> {
+  /** Creates the run folder for an experiment. */
+  openRun(experiment: Experiment): Promise<OpenedRun<C>>;
+  /** @param target the highest acceptable split-vote rate, or null */
+  openComparison(ranges: readonly ComparedRange[], target: number | null): Promise<OpenedComparison<C>>;
+}
 
-  readonly calls: Pick<LabApi, 'measure' | 'stopMeasure'> = {
+interface Controls {
+  /** @throws LabError while a scenario controls the cluster */
+  readonly requireNoScenario: (wish: string) => void;
+  /** Retunes the live cluster although a job is running. */
+  readonly retune: (change: Retune) => Promise<void>;
+}
+
+/** Measures the live cluster or copies of it, and shows the latest measurement in windows. */
+export class MeasurementJob<C extends LiveCluster> {
+  /** The runs of the running or most recent measurement: two in a comparison that measures both ranges. */
+  private latest: readonly Measurement[] = [];
+  private compared: readonly Timeouts[] | null = null;
+
+  readonly calls: Pick<LabApi, 'measure' | 'compareRanges' | 'stopMeasure'> = {
     measure: (request) => this.measure(request),
+    compareRanges: (request) => this.compareRanges(request),
     stopMeasure: () => this.stopMeasure(),
   };
 
-  /**
-   * @param open creates the run folder for an experiment
-   * @param requireNoScenario throws a LabError while a scenario controls the cluster
-   */
   constructor(
     private readonly jobs: JobQueue,
     private readonly live: ClusterHost<C>,
     private readonly windows: Windows,
-    private readonly open: (experiment: Experiment) => Promise<OpenedRun<C>>,
-    private readonly requireNoScenario: (wish: string) => void,
+    private readonly backend: MeasurementBackend<C>,
+    private readonly controls: Controls,
   ) {}
+
+  /** The progress of the running or most recent measurement, or null before the first. */
+  get progress(): Omit<MeasurementFrame, 'newTrials'> | null {
+    const [first, second] = this.latest;
+    if (first === undefined) return null;
+    if (this.compared === null) return first.progress;
+    return { ...first.progress, comparison: { ranges: this.compared, second: second?.progress ?? null } };
+  }
+
+  get trials(): readonly TrialRecord[] {
+    return this.latest.flatMap(({ trials }) => trials);
+  }
 
   private async measure({
     timeLimitMs,
@@ -75,14 +107,17 @@ export class MeasurementJob<C extends LiveCluster> {
     ...request
   }: MeasurementRequest): Promise<{ readonly runId: string }> {
     this.jobs.requireIdle('measure');
-    this.requireNoScenario('measure');
+    this.controls.requireNoScenario('measure');
     const { runId } = await this.jobs.start('measurement', async (opening) => {
-      const { cluster, experiment, run } = await this.openRun(request, opening);
+      const { cluster, snapshot } = await this.readyCluster(opening, request.fast === true);
+      const experiment = experimentOn(snapshot, request);
+      const run = await this.backend.openRun(experiment);
       return {
         runId: run.runId,
         needs: 'cluster',
         run: async (signal) => {
-          const measurement = this.show(run.runId, experiment);
+          const measurement = this.newMeasurement(run.runId, experiment);
+          this.show([measurement], null);
           const onCluster = this.live.measured.add;
           if (experiment.fast === true) this.live.setFastMode(true);
           await measurement.run(signal, (onProgress) =>
@@ -102,20 +137,54 @@ export class MeasurementJob<C extends LiveCluster> {
     return { runId };
   }
 
+  private async compareRanges({ ranges, target, ...method }: RangeComparison): Promise<void> {
+    this.jobs.requireIdle('compare ranges');
+    this.controls.requireNoScenario('compare ranges');
+    await this.jobs.start('measurement', async (opening) => {
+      const { cluster, snapshot } = await this.readyCluster(opening, true);
+      const request = { ...method, trials: DEFAULT_MAX_TRIALS };
+      const withExperiments = ranges.map((range) => {
+        const settings = { ...snapshot.settings, ...timingAt(range.timeouts, snapshot.settings) };
+        return { ...range, experiment: experimentOn({ ...snapshot, settings }, request) };
+      });
+      const { runs, compare } = await this.backend.openComparison(withExperiments, target);
+      return {
+        needs: 'cluster',
+        run: async (signal) => {
+          const measurements = runs.map(({ runId, experiment }) => this.newMeasurement(runId, experiment));
+          this.show(
+            measurements,
+            ranges.map(({ timeouts }) => timeouts),
+          );
+          await runTogether(measurements, signal, async (onProgress) => {
+            this.live.setFastMode(true);
+            const task = { cluster, signal, onProgress, onCluster: this.live.measured.add };
+            const { summaries, better } = await compare(task).finally(() => {
+              this.live.setFastMode(false);
+            });
+            if (better !== undefined && !signal.aborted && !sameTimeouts(better.cluster, snapshot.settings))
+              await this.controls.retune(timingAt(timeoutsOf(better.cluster), snapshot.settings));
+            return summaries;
+          });
+        },
+      } as const;
+    });
+  }
+
   private async stopMeasure(): Promise<void> {
     await this.jobs.stop('measurement');
   }
 
   /**
-   * Waits for pending cluster changes (such as a restart) and for learners, then builds the experiment and creates its
-   * run.
+   * Waits for pending cluster changes (such as a restart) and for learners.
    *
+   * @param isOnCopies whether the trials run on new clusters instead of the live one
    * @throws LabError `not-running` if there is no cluster, or if `signal` aborts while waiting
    */
-  private async openRun(
-    request: MeasurementRequest,
+  private async readyCluster(
     signal: AbortSignal,
-  ): Promise<Pick<MeasureTask<C>, 'cluster' | 'experiment'> & { readonly run: OpenedRun<C> }> {
+    isOnCopies: boolean,
+  ): Promise<{ readonly cluster: C; readonly snapshot: ClusterSnapshot }> {
     if (this.live.changing) {
       this.windows.note(
         'The measurement will start when the cluster has finished its last change',
@@ -128,9 +197,8 @@ export class MeasurementJob<C extends LiveCluster> {
     if (isCatchingUp(cluster.snapshot())) await this.untilLearnersVote(cluster, signal);
     const snapshot = cluster.snapshot();
     if (snapshot.slowdown > 1) throw new LabError('busy', NOT_IN_SLOW_MOTION);
-    const experiment = experimentOn(snapshot, request);
-    for (const note of membershipNotes(snapshot, experiment)) this.windows.note(note, 'measure');
-    return { cluster, experiment, run: await this.open(experiment) };
+    for (const note of membershipNotes(snapshot, isOnCopies)) this.windows.note(note, 'measure');
+    return { cluster, snapshot };
   }
 
   private async untilLearnersVote(cluster: C, signal: AbortSignal): Promise<void> {
@@ -142,17 +210,21 @@ export class MeasurementJob<C extends LiveCluster> {
     }
   }
 
-  /** Creates a measurement and shows it in all windows in place of the previous one. */
-  private show(runId: string, experiment: Experiment): Measurement {
-    this.windows.each((feed) => {
-      feed.forgetTrials();
-    });
-    this.latest = new Measurement(runId, experiment, (newTrials) => {
+  private newMeasurement(runId: string, experiment: Experiment): Measurement {
+    return new Measurement(runId, experiment, (newTrials) => {
       this.windows.each((feed) => {
         feed.addTrials(newTrials);
       });
     });
-    return this.latest;
+  }
+
+  /** Shows measurements in all windows in place of the previous ones. */
+  private show(measurements: readonly Measurement[], compared: readonly Timeouts[] | null): void {
+    this.windows.each((feed) => {
+      feed.forgetTrials();
+    });
+    this.latest = measurements;
+    this.compared = compared;
   }
 }
 
@@ -170,14 +242,14 @@ function isCatchingUp(cluster: ClusterSnapshot): boolean {
 }
 
 /** Returns notes on how the run's nodes differ from the live cluster's: excluded learners and renumbered voters. */
-function membershipNotes(cluster: ClusterSnapshot, { fast }: Experiment): string[] {
+function membershipNotes(cluster: ClusterSnapshot, isOnCopies: boolean): string[] {
   const renumbering = renumberingInWords(votersOf(cluster));
   return [
     ...cluster.nodes
       .filter(({ isLearner }) => isLearner)
       .map(
         ({ id }) =>
-          `${nodeLetter(id)} is not a voter: it is excluded from the measurement${fast === true ? '' : ' and isolated until it ends'}`,
+          `${nodeLetter(id)} is not a voter: it is excluded from the measurement${isOnCopies ? '' : ' and isolated until it ends'}`,
       ),
     ...(renumbering === null ? [] : [`In this run ${renumbering}`]),
   ];

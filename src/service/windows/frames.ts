@@ -3,7 +3,7 @@ import type { ClusterSnapshot } from '../../shared/cluster/clusterSnapshot';
 import type { FollowedCluster, LabFrame, WindowApi } from '../../shared/contract/contract';
 import type { LabEvent } from '../../shared/cluster/labEvent';
 import type { LogRange } from '../../shared/cluster/logView';
-import type { MeasurementProgress } from '../../shared/contract/measurement';
+import type { MeasurementFrame } from '../../shared/contract/measurement';
 import type { StampedFact } from '../../shared/cluster/facts';
 import type { MessageTrace } from '../../shared/cluster/control/toLab';
 import type { TrialRecord } from '../../shared/results/trialRecord';
@@ -35,7 +35,7 @@ export interface FrameSource {
    * State of the open scenario, or null. Replaced by a new object on every change, so it can be compared by identity.
    */
   readonly scenario: OpenScenarioState | null;
-  readonly measure: Omit<MeasurementProgress, 'newTrials'> | null;
+  readonly measure: Omit<MeasurementFrame, 'newTrials'> | null;
   readonly sweep: {
     readonly progress: Omit<SweepProgress, 'changed'>;
     cell(cell: number): SweepCell;

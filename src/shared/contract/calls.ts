@@ -6,7 +6,12 @@ import type { ManualElection } from '../cluster/manualElection';
 import { retuneSchema } from '../cluster/settings';
 import { wantedClusterSchema } from '../cluster/wantedCluster';
 import type { Diagnosis } from '../diagnosis/diagnosis';
-import { adviceRequestSchema, type MappedAdvice, type Recommendation } from '../predict/advice';
+import {
+  adviceRequestSchema,
+  timeoutsSchema,
+  type MappedAdvice,
+  type Recommendation,
+} from '../predict/advice';
 import { curveRequestSchema, type CurveLines } from '../predict/curve';
 import type { SystemAdvice } from '../predict/systemAdvice';
 import type { RunAgreement } from '../predict/agreement';
@@ -48,6 +53,8 @@ import {
 } from '../sweep/sweepData';
 import { sweepSchema } from '../sweep/sweep';
 import { chunkSchema, diagnosisRequestSchema, type ReadingStep } from './diagnosing';
+import type { Stability } from '../results/measuredRanges';
+import { targetSchema } from '../results/target';
 import { measurementRequestSchema } from './measurement';
 import {
   presetNameSchema,
@@ -102,6 +109,31 @@ const trialsOfSchema = z.union([z.strictObject({ runId: runIdSchema }), sweepCel
 export type TrialsOf = Readonly<z.infer<typeof trialsOfSchema>>;
 const poolSchema = z.array(trialsOfSchema).min(1).readonly();
 
+const comparedRangeSchema = z.strictObject({
+  timeouts: timeoutsSchema,
+  /** Runs and sweep cells with this range and the same other settings, whose trials count towards the verdict. */
+  earlier: z.array(trialsOfSchema).readonly(),
+  /** Whether the earlier trials suffice, so that the range is not measured again. */
+  isMeasured: z.boolean(),
+  /** Whether to apply this range if the two tie. */
+  winsTie: z.boolean(),
+});
+const rangeComparisonSchema = z
+  .strictObject({
+    /** The live cluster's range, and its rival. */
+    ranges: z.array(comparedRangeSchema).length(2).readonly(),
+    crash: measurementRequestSchema.shape.crash,
+    fast: measurementRequestSchema.shape.fast,
+    flush: measurementRequestSchema.shape.flush,
+    /** The highest acceptable split-vote rate, or null for no limit. */
+    target: targetSchema.nullable(),
+  })
+  .refine(({ ranges }) => ranges.some(({ isMeasured }) => !isMeasured), {
+    path: ['ranges'],
+    error: 'must include one that is not measured yet',
+  });
+export type RangeComparison = Readonly<z.infer<typeof rangeComparisonSchema>>;
+
 const queueChoiceSchema = z.strictObject({
   address: z.string().max(500),
   /** Path of a CA certificate file. Defaults to the standard certificate authorities. */
@@ -154,6 +186,11 @@ export const CALLS = {
   entryHolders: call(z.int().min(1)).answers<EntryHolders>(),
   /** Starts a measurement on the live cluster. Progress is reported in frames. */
   measure: call(measurementRequestSchema).answers<{ readonly runId: string }>(),
+  /**
+   * Measures two timeout ranges side by side with the live cluster's other settings, and applies the better one unless
+   * it is stopped. Progress is reported in frames, as a measurement.
+   */
+  compareRanges: call(rangeComparisonSchema),
   /** Stops the measurement and keeps its finished trials. */
   stopMeasure: call(),
 
@@ -181,6 +218,8 @@ export const CALLS = {
   predict: call(predictRequestSchema).answers<Prediction>(),
   /** Recommends a timeout range for built-in nodes with these settings. Fails if loss exceeds 50%. */
   recommend: call(recommendRequestSchema).answers<Recommendation>(),
+  /** Calculates what a cluster's leader withstands. Needs no simulation, so it may be called during a measurement. */
+  stability: call(wantedClusterSchema).answers<Stability>(),
   predictCurve: call(curveRequestSchema).answers<CurveLines>(),
   /** Runs the advisor in a worker thread, for a few seconds. A newer request cancels an older one, which fails. */
   advise: call(adviceRequestSchema).answers<MappedAdvice | SystemAdvice>(),

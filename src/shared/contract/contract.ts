@@ -6,7 +6,7 @@ import type { SafetyCounts } from '../safety/safetyReport';
 import type { LogsView } from '../cluster/logView';
 import type { OpenScenarioState } from '../scenario/progress';
 import type { SweepProgress } from '../sweep/sweepData';
-import type { MeasurementProgress } from './measurement';
+import type { MeasurementFrame } from './measurement';
 
 export type { Hello, LabApi } from './calls';
 
@@ -41,7 +41,7 @@ export interface LabFrame {
   readonly traceEvery: number;
   /** The open scenario, or null if there is none. Omitted if unchanged since the last frame. */
   readonly scenario?: OpenScenarioState | null;
-  readonly measure: MeasurementProgress | null;
+  readonly measure: MeasurementFrame | null;
   readonly sweep: SweepProgress | null;
   /** Ids of the queued sweeps, in the order in which they will run. */
   readonly sweepQueue: readonly string[];

@@ -3,6 +3,7 @@ import { environmentSchema } from '../experiment/environment';
 import { crashModeSchema, MAX_TRIALS, seedSchema, type Experiment } from '../experiment/experiment';
 import { experimentKindSchema } from '../experiment/experimentKinds';
 import { precisionSchema } from '../experiment/precision';
+import type { Timeouts } from '../predict/advice';
 import type { RunSummary } from '../results/runStatistics';
 import { targetSchema } from '../results/target';
 import type { TrialRecord } from '../results/trialRecord';
@@ -67,4 +68,14 @@ export interface MeasurementProgress {
   /** Trials finished since the last frame. */
   readonly newTrials: readonly TrialRecord[];
   readonly problem: string | null;
+}
+
+/** The progress of the latest measurement, which may be a comparison of two timeout ranges. */
+export interface MeasurementFrame extends MeasurementProgress {
+  readonly comparison?: {
+    /** The live cluster's range at the start, and its rival. */
+    readonly ranges: readonly Timeouts[];
+    /** The second run, or null if one range is not measured again. `newTrials` holds the trials of both runs. */
+    readonly second: Omit<MeasurementProgress, 'newTrials'> | null;
+  };
 }

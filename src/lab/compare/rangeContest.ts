@@ -1,0 +1,94 @@
+import { comparisonLimits } from '../../shared/results/comparisonLimits';
+import type { Experiment } from '../../shared/experiment/experiment';
+import { timeoutsOf } from '../../shared/predict/advice';
+import {
+  bestMeasured,
+  chosenRange,
+  measuredFigures,
+  type RangesVerdict,
+  type Stability,
+} from '../../shared/results/measuredRanges';
+import type { TrialRecord } from '../../shared/results/trialRecord';
+import { hasHigherRate, hasLongerP99, type Downtimes } from '../statistics/sequentialDifference';
+import type { SummaryBuilder } from '../trial/summary';
+
+export interface Contestant {
+  readonly experiment: Experiment;
+  readonly stability: Stability;
+  /** The range's trials so far, including those of earlier runs. */
+  readonly trials: SummaryBuilder;
+}
+
+/** Number of new trials between two looks at the results, which keeps the looks cheap. */
+const LOOK_EVERY = 10;
+
+/** The running comparison of two timeout ranges: which is better, and whether more trials are needed to say so. */
+export class RangeContest {
+  #sinceLook = 0;
+  #isDecided = false;
+
+  /** @param target the highest acceptable split-vote rate, or null */
+  constructor(
+    private readonly ranges: readonly Contestant[],
+    private readonly target: number | null,
+  ) {}
+
+  /** Whether each range has its minimum of trials, and a sequential test has confirmed that one loses. Stays true. */
+  get isDecided(): boolean {
+    return this.#isDecided;
+  }
+
+  add(range: Contestant, trials: readonly TrialRecord[]): void {
+    for (const trial of trials) range.trials.add(trial);
+    this.#sinceLook += trials.length;
+    if (this.#isDecided || this.#sinceLook < LOOK_EVERY) return;
+    this.#sinceLook = 0;
+    this.#isDecided = this.#look();
+  }
+
+  /** Returns the better range, `inTie` if they tie, or undefined if the trials are too few for a verdict. */
+  winner(inTie: Contestant | undefined): Contestant | undefined {
+    const verdict = this.#verdict();
+    const preferred = inTie && String(this.ranges.indexOf(inTie));
+    return verdict === null ? undefined : this.ranges[Number(chosenRange(verdict, [preferred])?.id)];
+  }
+
+  #verdict(): RangesVerdict | null {
+    return bestMeasured(
+      this.ranges.map(({ experiment, stability, trials }, at) => ({
+        id: String(at),
+        timeouts: timeoutsOf(experiment.cluster),
+        ...stability,
+        ...measuredFigures(trials.summary(null), this.target),
+      })),
+    );
+  }
+
+  #look(): boolean {
+    const isShort = ({ trials, experiment }: Contestant): boolean =>
+      trials.counted.trials < comparisonLimits(experiment.fast).minTrials;
+    if (this.ranges.some(isShort)) return false;
+    const [lost] = this.#verdict()?.losers ?? [];
+    const loser = this.ranges[Number(lost?.range.id)];
+    const winner = this.ranges.find((range) => range !== loser);
+    if (lost === undefined || loser === undefined || winner === undefined) return false;
+    switch (lost.loss) {
+      case 'splits':
+        return hasHigherRate(splitsOf(loser), splitsOf(winner));
+      case 'p99':
+        return hasLongerP99(downtimesOf(loser), downtimesOf(winner));
+      // Stability does not depend on the trials, and the verdict on a target is a sequential test itself.
+      case 'unstable':
+      case 'target':
+        return true;
+    }
+  }
+}
+
+function splitsOf({ trials: { counted } }: Contestant): { successes: number; n: number } {
+  return { successes: counted.splits, n: counted.trials };
+}
+
+function downtimesOf({ trials }: Contestant): Downtimes {
+  return { n: trials.counted.trials, ascendingMs: trials.digest(null).downtimesMs };
+}

@@ -1,0 +1,80 @@
+import type { RunSummary } from '../../shared/results/runStatistics';
+import { removeDataFolder } from '../cluster/dataFolder';
+import { makeNodeData } from '../runs/nodeData';
+import type { RunRecorder } from '../runs/recorder';
+import { ClusterRun, type ClusterRunOptions } from './clusterRun';
+import { onParallelClusters, type ClusterWorker } from './parallelClusters';
+import type { PlacementOptions } from './placement';
+
+export interface SideBySideRun extends ClusterRunOptions {
+  readonly recorder: RunRecorder;
+}
+
+export interface SideBySideOptions extends Pick<
+  PlacementOptions,
+  'spawner' | 'signal' | 'onEvent' | 'onCluster'
+> {
+  /** Ends all runs early once it returns true. */
+  readonly isDecided: () => boolean;
+}
+
+/** Number of trials after which a cluster with a process per node gives way to the other run. */
+const TURN_TRIALS = 10;
+
+/**
+ * Runs experiments on one set of new clusters, so that a busy moment of the machine affects them alike. Fast runs share
+ * the clusters evenly, and other runs take turns. Returns the summaries in the order of the runs.
+ *
+ * @throws LabError if an experiment cannot start or complete; finished trials are kept
+ */
+export async function runSideBySide(
+  runs: readonly SideBySideRun[],
+  options: SideBySideOptions,
+): Promise<RunSummary[]> {
+  const experiments = runs.map(({ experiment }) => experiment);
+  const isFast = experiments.some(({ fast }) => fast === true);
+  const sides = runs.map((run) => ({
+    run: new ClusterRun(run.recorder, run, options.isDecided),
+    running: 0,
+    started: 0,
+  }));
+
+  async function takeTurn(worker: ClusterWorker): Promise<boolean> {
+    const [side] = sides
+      .filter(({ run }) => run.wantsTrials)
+      .sort((a, b) => a.running - b.running || a.started - b.started);
+    if (side === undefined) return false;
+    let trials = 0;
+    const shouldEnd = isFast ? () => worker.shouldEnd() : () => sides.length > 1 && trials++ >= TURN_TRIALS;
+    side.running += 1;
+    await side.run.onNewCluster(worker, side.started++, shouldEnd).finally(() => (side.running -= 1));
+    return true;
+  }
+
+  async function work(worker: ClusterWorker): Promise<void> {
+    if (isFast) {
+      await takeTurn(worker);
+      return;
+    }
+    let turns = 1;
+    // The placement reports only the clusters in shared processes.
+    const start: ClusterWorker['start'] = async (settings, seed) => {
+      const cluster = await worker.start(settings, seed, turns++);
+      options.onCluster?.(cluster);
+      return cluster;
+    };
+    while (!worker.signal.aborted && (await takeTurn({ ...worker, start })));
+  }
+
+  try {
+    const dataFolder = await makeNodeData(runs[0]?.recorder.folder ?? '');
+    for (const { run } of sides) run.log.begin();
+    await onParallelClusters({ ...options, dataFolder, experiments, maxClusters: Infinity }, work).finally(
+      () => removeDataFolder(dataFolder),
+    );
+    return await Promise.all(sides.map(({ run }) => run.end(options.signal.aborted ? 'stopped' : 'done')));
+  } catch (error) {
+    await Promise.all(sides.map(({ run }) => run.log.fail(error)));
+    throw error;
+  }
+}

@@ -1,0 +1,82 @@
+import type { Cluster } from '../lab/cluster/cluster';
+import { RangeContest } from '../lab/compare/rangeContest';
+import { stabilityOf } from '../lab/predict/stability';
+import type { RunEvent } from '../lab/processes/placement';
+import { runSideBySide } from '../lab/processes/runSideBySide';
+import { summaryBuilderOf } from '../lab/runs/pool';
+import type { RunRecorder } from '../lab/runs/recorder';
+import type { TraceRecorder } from '../lab/runs/traces';
+import type { Spawner } from '../lab/spawn/spawner';
+import type { ComparedRange, OpenedComparison } from '../service/jobs/comparison';
+import type { TrialsOf } from '../shared/contract/calls';
+import type { MeasurementProgress } from '../shared/contract/measurement';
+import type { Experiment } from '../shared/experiment/experiment';
+import { clusterOf } from '../shared/pools/setup';
+import { comparisonLimits } from '../shared/results/comparisonLimits';
+
+interface NewRun {
+  readonly recorder: RunRecorder;
+  readonly traces: TraceRecorder;
+  /** Starts the nodes of the experiment's system. */
+  readonly spawner: Spawner;
+}
+
+export interface ComparisonParts {
+  readonly createRun: (experiment: Experiment) => Promise<NewRun>;
+  readonly foldersOf: (parts: readonly TrialsOf[]) => Promise<readonly string[]>;
+  /** Resolves when the machine is free for the trials. */
+  readonly untilQuiet: () => Promise<unknown>;
+}
+
+/** Shows a run's event in the live cluster's event log, and as a pop-up message. */
+export const alertOn =
+  (cluster: Cluster) =>
+  (event: RunEvent): void => {
+    cluster.events.report({ ...event, node: null, marker: null, alert: true });
+  };
+
+/** Reads the earlier trials of two ranges, and creates a run for each range that is not measured yet. */
+export async function openComparison(
+  ranges: readonly ComparedRange[],
+  target: number | null,
+  { createRun, foldersOf, untilQuiet }: ComparisonParts,
+): Promise<OpenedComparison<Cluster>> {
+  const contestants = await Promise.all(
+    ranges.map(async (range) => {
+      const trials = await summaryBuilderOf(await foldersOf(range.earlier));
+      return { ...range, stability: stabilityOf(clusterOf(range.experiment)), trials };
+    }),
+  );
+  const contest = new RangeContest(contestants, target);
+  const runs: (NewRun & { readonly range: (typeof contestants)[number] })[] = [];
+  try {
+    for (const range of contestants)
+      if (!range.isMeasured) runs.push({ ...(await createRun(range.experiment)), range });
+  } catch (error) {
+    await Promise.allSettled(runs.map(({ recorder }) => recorder.discard()));
+    throw error;
+  }
+  return {
+    runs: runs.map(({ recorder: { runId }, range: { experiment } }) => ({ runId, experiment })),
+    compare: async ({ cluster, signal, onProgress, onCluster }) => {
+      await untilQuiet();
+      const [first] = runs;
+      const sides = runs.map(({ recorder, traces, range }) => ({
+        recorder,
+        traces,
+        experiment: range.experiment,
+        until: { timeLimitMs: comparisonLimits(range.experiment.fast).timeLimitMs },
+        onProgress: (progress: MeasurementProgress) => {
+          contest.add(range, progress.newTrials);
+          onProgress(progress);
+        },
+      }));
+      const options = { signal, onCluster, onEvent: alertOn(cluster), isDecided: () => contest.isDecided };
+      const summaries =
+        first === undefined
+          ? []
+          : await cluster.frozenDuring(() => runSideBySide(sides, { ...options, spawner: first.spawner }));
+      return { summaries, better: contest.winner(contestants.find(({ winsTie }) => winsTie))?.experiment };
+    },
+  };
+}

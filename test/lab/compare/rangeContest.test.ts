@@ -1,0 +1,76 @@
+import { expect, it } from 'vitest';
+import { RangeContest } from '../../../src/lab/compare/rangeContest';
+import { stabilityOf } from '../../../src/lab/predict/stability';
+import { SummaryBuilder } from '../../../src/lab/trial/summary';
+import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
+import { experimentSchema } from '../../../src/shared/experiment/experiment';
+import { usualSettings } from '../../../src/shared/systems/measured';
+import { trialWith } from '../trial/trials';
+
+function contestant(settings, fast = true) {
+  const cluster = { ...FIRST_SETTINGS, ...settings };
+  const experiment = experimentSchema.parse({ cluster, ...(fast && { fast }) });
+  return { experiment, stability: stabilityOf(cluster), trials: new SummaryBuilder() };
+}
+
+/** Feeds both ranges a trial at a time, and returns the number of trials per range at the decision, or null. */
+function play(ranges, laws: { splitsEvery: number; longestMs: number }[], most = 2000) {
+  const contest = new RangeContest(ranges, null);
+  for (let n = 1; n <= most; n++) {
+    for (const [at, { splitsEvery, longestMs }] of laws.entries()) {
+      const downtimeMs = 150 + ((longestMs - 150) * ((n * 37) % 100)) / 100;
+      contest.add(ranges[at], [
+        trialWith({ trial: n, downtimeMs, splitTerms: Number(n % splitsEvery === 0) }),
+      ]);
+    }
+    if (contest.isDecided) return { contest, decidedAt: n };
+  }
+  return { contest, decidedAt: null };
+}
+const pair = (fast = true) => [contestant({}, fast), contestant({ electionTimeoutMaxMs: 500 }, fast)];
+const law = (splitsEvery, longestMs = 460) => ({ splitsEvery, longestMs });
+
+it.each([
+  [true, 500],
+  [false, 100],
+])('a plain difference ends a comparison (fast: %s) only when each range has %i trials', (fast, trials) => {
+  const ranges = pair(fast);
+  const { contest, decidedAt } = play(ranges, [law(2), law(100)]);
+  expect([decidedAt, contest.winner(ranges[0])]).toEqual([trials, ranges[1]]);
+});
+
+it('a clearly longer p99 decides against the range with fewer split votes', () => {
+  const ranges = pair();
+  const { contest, decidedAt } = play(ranges, [law(20), law(1000, 1200)]);
+  expect([decidedAt, contest.winner(ranges[1])]).toEqual([500, ranges[0]]);
+});
+
+it('equal ranges are never decided, and the tie goes to the given one', () => {
+  const ranges = pair();
+  const { contest, decidedAt } = play(ranges, [law(50), law(50)]);
+  expect([decidedAt, contest.winner(ranges[0]), contest.winner(ranges[1])]).toEqual([null, ...ranges]);
+});
+
+it('a range that deposes healthy leaders loses although it fails over sooner', () => {
+  const ranges = [contestant({ electionTimeoutMinMs: 80 }), contestant({})];
+  expect(play(ranges, [law(100, 300), law(20)]).contest.winner(ranges[0])).toBe(ranges[1]);
+});
+
+it('too few trials name no winner', () => {
+  const ranges = pair();
+  expect(play(ranges, [law(2), law(100)], 30).contest.winner(ranges[1])).toBeUndefined();
+});
+
+it.each([
+  [{ ...FIRST_SETTINGS }, { survivesPauseMs: 75, isUnstable: false }],
+  [
+    { ...FIRST_SETTINGS, loss: 0.02 },
+    { survivesPauseMs: 75, isUnstable: true },
+  ],
+  [
+    { ...usualSettings('etcd'), system: 'etcd' as const },
+    { survivesPauseMs: 800, isUnstable: false },
+  ],
+])('the stability of cluster %# follows its own election rules', (cluster, expected) => {
+  expect(stabilityOf(cluster)).toEqual(expected);
+});

@@ -1,0 +1,95 @@
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { LabService } from '../../../src/service/labService';
+import type { LabFrame } from '../../../src/shared/contract/contract';
+import { FakeBackend } from '../fakeCluster';
+import { trialRecord } from '../trialRecord';
+
+let backend: FakeBackend;
+let lab;
+let frames: LabFrame[];
+
+function connect() {
+  const received: LabFrame[] = [];
+  lab.connect({ frame: (frame) => Promise.resolve(void received.push(frame)) });
+  return received;
+}
+const pass = (ms = 250) => vi.advanceTimersByTimeAsync(ms);
+
+beforeEach(async () => {
+  vi.useFakeTimers();
+  backend = new FakeBackend();
+  lab = new LabService(backend, backend.tools);
+  frames = connect();
+  await pass();
+});
+
+afterEach(async () => {
+  await lab.close();
+  vi.useRealTimers();
+});
+
+const TIMEOUTS = [300, 500].map((maxMs) => ({ minMs: 150, maxMs, heartbeatMs: 75 }));
+
+async function compare(measured = -1) {
+  const ranges = TIMEOUTS.map((timeouts, at) => ({
+    timeouts,
+    earlier: [],
+    isMeasured: at === measured,
+    winsTie: at === 1,
+  }));
+  await lab.api.compareRanges({ ranges, crash: 'kill', fast: true, target: null });
+  await pass();
+}
+const maximum = () => frames.at(-1)!.cluster!.settings.electionTimeoutMaxMs;
+
+it('a comparison is one measurement with a run per range, each with its own seed', async () => {
+  await compare();
+  const { experiment, comparison } = frames.at(-1)!.measure!;
+  expect(comparison!.ranges).toEqual(TIMEOUTS);
+  const experiments = [experiment, comparison!.second!.experiment];
+  expect(experiments.map(({ cluster }) => cluster.electionTimeoutMaxMs)).toEqual([300, 500]);
+  expect(new Set(experiments.map(({ seed }) => seed)).size).toBe(2);
+  await expect(lab.api.measure({ trials: 1, crash: 'kill' })).rejects.toMatchObject({ code: 'busy' });
+});
+
+it('no frame shows a finished comparison before the better range is applied and remembered', async () => {
+  await compare();
+  backend.finishComparison(1);
+  await pass();
+  const done = frames.find(({ measure }) => measure?.state === 'done')!;
+  expect(done.cluster!.settings.electionTimeoutMaxMs).toBe(500);
+  expect(done.measure!.comparison!.second!.state).toBe('done');
+  expect((await lab.api.preferences()).cluster.electionTimeoutMaxMs).toBe(500);
+});
+
+it.each([
+  ['the current range is better', () => backend.finishComparison(0)],
+  ['there is no verdict', () => backend.finishComparison()],
+  ['it is stopped', () => lab.api.stopMeasure()],
+])('a comparison changes no setting if %s', async (_, end) => {
+  await compare();
+  await end();
+  await pass();
+  expect([frames.at(-1)!.measure!.state, maximum()]).toEqual([expect.not.stringMatching('running'), 300]);
+  expect(backend.clusters[0]!.retunes).toEqual([]);
+});
+
+it('a range that is measured already gets no run', async () => {
+  await compare(0);
+  expect(frames.at(-1)!.measure).toMatchObject({ runId: 'side-1', comparison: { second: null } });
+});
+
+it('a window that opens during a comparison gets the trials of both runs', async () => {
+  await compare();
+  for (const runId of ['side-0', 'side-1'])
+    backend.compareTask!.onProgress({
+      ...frames.at(-1)!.measure!,
+      runId,
+      done: 1,
+      newTrials: [{ ...trialRecord(0), runId }],
+    });
+  const late = connect();
+  await pass();
+  expect(late[0]!.measure!.newTrials.map(({ runId }) => runId)).toEqual(['side-0', 'side-1']);
+  expect(late[0]!.measure!.comparison!.second!.done).toBe(1);
+});
