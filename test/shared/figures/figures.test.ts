@@ -107,22 +107,10 @@ describe('the downtime figure', () => {
     ]);
   });
 
-  it('fits all measured and pinned downtimes, but not the extreme tail of the prediction', () => {
+  it('fits all measured downtimes, but not the extreme tail of the prediction', () => {
     const predictedMs = [...Array.from({ length: 999 }, (_, i) => 150 + i / 10), 9000];
-    const { x } = downtime([400], { before: spreadOf([120], 1).steps, predictedMs });
-    expect([x.min, x.max]).toEqual([100, 400]);
-    const pinned = downtime([150, 200], { pinned: [{ name: 'WAN', steps: spreadOf([900, 1000], 2).steps }] });
-    expect(pinned.x.max).toBeGreaterThanOrEqual(900);
-    expect(namesIn(pinned)).toEqual(['measured', 'WAN']);
-  });
-
-  it('marks a manual election that is far longer than the others at the end of the axis', () => {
-    const chart = downtime([150, 200], { manualMs: [60_000, 250] });
-    expect(chart.x.max).toBeLessThan(300);
-    expect(chart.layers.slice(-2).map(({ points }) => points)).toMatchObject([
-      [{ x: 250 }],
-      [{ x: chart.x.max }],
-    ]);
+    const { x } = downtime([400], { predictedMs });
+    expect([x.min, x.max]).toEqual([150, 400]);
   });
 
   it('escapes user-supplied text', () => {

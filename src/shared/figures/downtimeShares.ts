@@ -1,0 +1,118 @@
+import { count, duration, percent, percentTick, plural } from '../basics/format';
+import { ecdf, niceStep, type Histogram, type Step } from '../basics/histogram';
+import type { DowntimeSpread } from '../results/spread';
+import { TAIL, timeAxis } from './distribution';
+import { distributionData, PREDICTED_STEPS } from './downtimeFigure';
+import { seriesLook } from './look';
+import type { Chart, Layer } from './plot';
+import type { Point } from './svg';
+
+interface NamedSpread {
+  readonly name: string;
+  readonly spread: DowntimeSpread;
+}
+
+export interface DowntimeShares extends NamedSpread {
+  /** The distribution that is compared with `spread`, or null. */
+  readonly rival: NamedSpread | null;
+  /** Predicted downtimes in ascending order. They are drawn unless two measured distributions are. */
+  readonly predictedMs: readonly number[];
+  readonly pinned: readonly NamedSpread[];
+  /** Downtimes of manual elections, which are marked along the axis and not counted in the bars. */
+  readonly manualMs: readonly number[];
+}
+
+const MOST_BINS = 28;
+/** Maximum factor by which a manual election may widen the axis. A user can leave a cluster leaderless for minutes. */
+const MANUAL_REACH = 3;
+/** Index of the first series style for pinned runs, chosen to differ from the colours of the compared ranges. */
+const FIRST_PINNED_LOOK = 2;
+
+/** Overlays histograms of downtime with common bins, each as shares of its own trials. Also returns those bins. */
+export function downtimeShares(figure: DowntimeShares): { readonly chart: Chart; readonly bins: Histogram } {
+  const { name, spread, rival, pinned } = figure;
+  const manualMs = figure.manualMs.toSorted((a, b) => a - b);
+  const rivalSteps = rival?.spread.steps ?? [];
+  const isComparison = spread.steps.length > 0 && rivalSteps.length > 0;
+  const predicted = isComparison ? [] : ecdf(figure.predictedMs, PREDICTED_STEPS);
+  const all = [spread.steps, rivalSteps, predicted, ...pinned.map((run) => run.spread.steps)];
+  const ends = all.flatMap((steps) =>
+    [steps[0], steps.find(({ y }) => y >= TAIL) ?? steps.at(-1)].flatMap((step) => step?.x ?? []),
+  );
+  const reachMs = ends.length === 0 ? Infinity : MANUAL_REACH * Math.max(...ends);
+  const axis = timeAxis('downtime', [...ends, ...manualMs.filter((ms) => ms <= reachMs)]);
+
+  const width = binWidth((axis.max - axis.min) / MOST_BINS);
+  const start = Math.floor(axis.min / width) * width;
+  const edges = Array.from(
+    { length: Math.floor((axis.max - start) / width) + 1 },
+    (_, i) => start + i * width,
+  );
+  const sharesOf = (steps: readonly Step[]): Point[] => {
+    const below = (ms: number): number => steps.findLast((step) => step.x < ms)?.y ?? 0;
+    return steps.length === 0 ? [] : edges.map((x) => ({ x, y: below(x + width) - below(x) }));
+  };
+  const top = 1.08 * Math.max(0.05, ...all.flatMap(sharesOf).map(({ y }) => y));
+  const outline = (
+    steps: readonly Step[],
+    look: Pick<Layer, 'name' | 'colour'> & { dash?: readonly number[] },
+  ): Layer => ({
+    ...look,
+    kind: 'line',
+    width: 1.6,
+    points: sharesOf(steps).flatMap(({ x, y }) => [
+      { x, y },
+      { x: x + width, y },
+    ]),
+  });
+  const marks = (markName: string, shape: 'diamond' | 'triangle', valuesMs: readonly number[]): Layer => {
+    const points = valuesMs.map((x) => ({ x, y: 0.05 * top }));
+    return { kind: 'dots', name: markName, shape, points, colour: 'ink', size: 3.5 };
+  };
+  const bars = sharesOf(spread.steps).map(({ x, y }) => ({ x: x + width / 2, y }));
+  const names = isComparison ? `${name} and ${rival?.name ?? ''}` : name;
+  const chart: Chart = {
+    title: 'Downtime',
+    about: `${name}: ${plural(spread.trials, 'trial')}${isComparison ? `; ${rival?.name ?? ''}: ${plural(rival?.spread.trials ?? 0, 'trial')}` : ''}`,
+    description: `Downtime of ${names}: histogram from ${duration(axis.min)} to ${duration(axis.max)}.`,
+    height: 320,
+    x: axis,
+    y: {
+      label: `share of trials per ${duration(width)}`,
+      min: 0,
+      max: top,
+      tick: percentTick,
+      words: percent,
+    },
+    layers: [
+      { kind: 'bars', name, points: bars, barWidth: width, colour: 'accent' },
+      outline(rivalSteps, { name: rival?.name ?? '', colour: 'warm' }),
+      outline(predicted, { name: 'predicted', colour: 'soft', dash: [4, 3] }),
+      ...pinned.map((run, i) =>
+        outline(run.spread.steps, { name: run.name, ...seriesLook(FIRST_PINNED_LOOK + i) }),
+      ),
+      marks(
+        `${count(manualMs.length)} manual`,
+        'diamond',
+        manualMs.filter((ms) => ms <= axis.max),
+      ),
+      marks('manual, longer', 'triangle', manualMs.some((ms) => ms > axis.max) ? [axis.max] : []),
+    ],
+    isSampled: true,
+    data: () =>
+      distributionData([
+        ['measured', spread.steps],
+        [rival?.name ?? '', rivalSteps],
+        ['predicted', ecdf(figure.predictedMs, PREDICTED_STEPS)],
+        ['manual', ecdf(manualMs, Infinity)],
+        ...pinned.map((run) => [run.name, run.spread.steps] as const),
+      ]),
+  };
+  return { chart, bins: { start, width, counts: bars.map(({ y }) => Math.round(y * spread.trials)) } };
+}
+
+/** Returns the smallest round width of at least `wantedMs`. Quarters count as round, as 20 to 50 is too long a step. */
+function binWidth(wantedMs: number): number {
+  const step = niceStep(wantedMs);
+  return step / 2 >= wantedMs ? step / 2 : step;
+}

@@ -1,0 +1,72 @@
+import { sum } from 'simple-statistics';
+import { expect, it } from 'vitest';
+import { downtimeShares } from '../../../src/shared/figures/downtimeShares';
+import { keyOf } from '../../../src/shared/figures/key';
+import { spreadOf } from '../../../src/shared/results/spread';
+
+const named = (name, downtimesMs, trials = downtimesMs.length) => ({
+  name,
+  spread: spreadOf(downtimesMs, trials),
+});
+const evenly = (n, fromMs, toMs) => Array.from({ length: n }, (_, i) => fromMs + ((toMs - fromMs) * i) / n);
+const shares = (downtimesMs, more = {}) =>
+  downtimeShares({
+    ...named('own', downtimesMs),
+    rival: null,
+    predictedMs: [],
+    pinned: [],
+    manualMs: [],
+    ...more,
+  });
+const namesIn = (chart) => keyOf(chart).map(({ name }) => name);
+const heights = (layer) => layer.points.map(({ y }) => y);
+
+it('two samples of one distribution have the same heights, whatever their sizes', () => {
+  const { chart, bins } = shares(evenly(100, 200, 400), { rival: named('rival', evenly(500, 200, 400)) });
+  const [bars, outline] = chart.layers.map(heights);
+  expect(sum(bars)).toBeCloseTo(1);
+  expect(outline.filter((_, i) => i % 2 === 0)).toEqual(bars.map((y) => expect.closeTo(y, 6)));
+  expect(sum([...bins.counts])).toBe(100);
+});
+
+it('trials that hit their time cap are missing from the shares', () => {
+  const { chart } = shares([], named('own', [100, 200, 300], 4));
+  expect(sum(heights(chart.layers[0]))).toBeCloseTo(0.75);
+});
+
+it('the prediction is drawn until there are two measured ranges', () => {
+  const predictedMs = evenly(100, 150, 300);
+  expect(namesIn(shares([], { predictedMs }).chart)).toEqual(['predicted']);
+  expect(namesIn(shares([200], { predictedMs }).chart)).toEqual(['own', 'predicted']);
+  expect(namesIn(shares([200], { predictedMs, rival: named('rival', [250]) }).chart)).toEqual([
+    'own',
+    'rival',
+  ]);
+});
+
+it('the axis fits small samples whole, but not the extreme tail of a large one', () => {
+  const { x } = shares([400], { predictedMs: [...evenly(999, 150, 250), 9000] }).chart;
+  expect([x.min, x.max]).toEqual([150, 400]);
+  const { chart } = shares([150, 200], { pinned: [named('WAN', [800, 900, 1000])] });
+  expect([chart.x.max, namesIn(chart)]).toEqual([1000, ['own', 'WAN']]);
+});
+
+it('a manual election that is far longer than the others is marked at the end of the axis', () => {
+  const { chart } = shares([150, 200], { manualMs: [60_000, 250] });
+  expect(chart.x.max).toBeLessThan(300);
+  expect(chart.layers.slice(-2).map(({ points }) => points)).toMatchObject([
+    [{ x: 250 }],
+    [{ x: chart.x.max }],
+  ]);
+});
+
+it('the CSV lists the distribution function of both ranges', () => {
+  const { columns, rows } = shares([100], { rival: named('150–300 ms', [200]) }).chart.data();
+  expect(Object.keys(columns)).toEqual(['curve', 'downtime_ms', 'share_at_or_below']);
+  expect(rows.map((row) => row.join())).toEqual([
+    'measured,100,0',
+    'measured,100,1',
+    '150–300 ms,200,0',
+    '150–300 ms,200,1',
+  ]);
+});
