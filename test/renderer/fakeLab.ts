@@ -51,6 +51,8 @@ import { memoryStorage } from '../service/memoryStorage';
 import { systemAdvice } from '../../src/tools/advisor/systemAdvice';
 import type { SystemAdvice } from '../../src/shared/predict/systemAdvice';
 import { fakeAdvice, fakeRecommendation } from './fakeAdvice';
+import { stabilityOf } from '../../src/lab/predict/stability';
+import { FakeComparison } from './fakeComparison';
 import { FakeCluster } from './fakeCluster';
 import { FakeDiagnosis } from './fakeDiagnosis';
 import { FakeScenarios } from './fakeScenarios';
@@ -190,7 +192,7 @@ export class FakeLab implements LabApi {
   }
 
   frame(): LabFrame {
-    const measure = this.#progress();
+    const measure = this.comparison?.progress() ?? this.#progress();
     const facts = this.cluster?.facts.splice(0) ?? [];
     for (const { node, atMs, fact } of facts) {
       const happening = happeningOf(fact, node);
@@ -360,6 +362,7 @@ export class FakeLab implements LabApi {
 
   measure(argument: MeasurementRequest): Promise<{ readonly runId: string }> {
     this.calls.push({ name: 'measure', argument });
+    this.comparison = null;
     const { timeLimitMs, target, flush, ...request } = argument;
     const withDisk = (experiment) => (flush === true ? experiment : withChargedWrites(experiment));
     if (this.cluster === null) return Promise.reject(new Error('No cluster is running.'));
@@ -393,6 +396,17 @@ export class FakeLab implements LabApi {
     };
     return Promise.resolve({ runId });
   }
+
+  /** The comparison that was last requested, until a plain measurement follows. */
+  comparison: FakeComparison | null = null;
+
+  readonly compareRanges: LabApi['compareRanges'] = (argument) => {
+    this.calls.push({ name: 'compareRanges', argument });
+    this.comparison = new FakeComparison(argument);
+    return Promise.resolve();
+  };
+
+  readonly stability: LabApi['stability'] = (cluster) => Promise.resolve(stabilityOf(cluster));
 
   stopMeasure(): Promise<void> {
     if (this.#measuring !== null) this.#finish(this.#measuring, 'stopped');

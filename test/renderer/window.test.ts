@@ -211,15 +211,20 @@ describe('the settings panel', () => {
     expect(remarks[3]).toContain('expect split votes');
   });
 
-  it('says that a new node count needs a new cluster, and starts one only on request', async () => {
-    const { pass, field, text, button, lab } = await start();
+  it('starts a new cluster for a new node count, and keeps what is typed meanwhile', async () => {
+    const { pass, field, lab } = await start();
     await pass(1500);
+    const startCluster = lab.startCluster.bind(lab);
+    let started = () => undefined as void;
+    lab.startCluster = (wanted) =>
+      new Promise<void>((resolve) => (started = resolve)).then(() => startCluster(wanted));
     await type(field('Nodes'), '7');
     await pass(100);
-    expect(text()).toContain('7 nodes, fsync: requires a new cluster.');
-    expect(lab.calls.some((call) => call.name === 'startCluster')).toBe(false);
-    await click(button(/^Restart$/));
+    await type(field('to'), '420');
+    started();
+    await pass(100);
     await pass(1500);
+    expect([lab.cluster!.settings.electionTimeoutMaxMs, field('to').value]).toEqual([420, '420']);
     expect(document.querySelectorAll('[data-node]')).toHaveLength(7);
   });
 });
@@ -489,7 +494,7 @@ describe('measuring in the window', () => {
     const before = asked();
     lab.cluster!.act({ type: 'crash', node: lab.cluster!.leader!.id });
     await pass(1500);
-    expect(text()).toContain('4 of 5 take part');
+    expect(text()).toContain('without the leader, 3 of 5 are left to vote');
     expect(text()).toMatch(/If the leader also fails while [A-E] is down/);
     expect(text()).toContain('3 of 5 left to vote');
     await eventually(() => {
@@ -503,7 +508,7 @@ describe('measuring in the window', () => {
     await pass(5000);
     await press('r');
     await pass(500);
-    expect(text()).not.toContain('take part');
+    expect(text()).not.toContain('are left to vote');
     expect(text()).toContain('Not measured');
   });
 
@@ -538,10 +543,10 @@ describe('measuring in the window', () => {
   });
 
   it('shows what to do while there is no measurement', async () => {
-    const { pass, text, button } = await start();
+    const { pass, button } = await start();
     await pass(1500);
-    expect(text()).toContain('Press M to measure leader crashes until ± 1 point or 30 s.');
-    expect(button('Export CSV').getAttribute('aria-disabled')).toBe('true');
+    expect(document.querySelector('.primary')!.textContent).toMatch(/^Compare with/);
+    expect(button(/^Export$/).getAttribute('aria-disabled')).toBe('true');
   });
 
   it('runs with its options, shows progress and the rate with its interval, and ends', async () => {
@@ -549,10 +554,10 @@ describe('measuring in the window', () => {
     expect(lastCall('measure')).toEqual({ kind: 'leader-crash', trials: 6, crash: 'kill', fast: true });
     await pass(1200);
     expect(text()).toMatch(/[1-5] of 6/);
-    expect(text()).toContain('Settings are locked while a measurement runs.');
+    expect(text()).toContain('The settings are locked meanwhile.');
     await pass(6000);
     expect(text()).toMatch(/Measured ?[\d.]+%.*\d of 6 leader crashes/);
-    expect(text()).not.toContain('Settings are locked');
+    expect(text()).not.toContain('settings are locked');
     expect(text()).not.toContain('contaminated');
     await click(opened().button('Details'));
     expect(text()).toMatch(/contaminated ?0 of 6/);
@@ -596,13 +601,13 @@ describe('measuring in the window', () => {
     expect(text()).toContain('trials.csv saved to your downloads — 3 rows');
   });
 
-  it('keeps the previous run in view, and lists both under Runs', async () => {
+  it('keeps the other range in the histogram, and lists both under Runs', async () => {
     const { pass, press, button, text } = await measured(3);
     await pass(4000);
     await type(opened().field('to'), '320');
     await press('m');
     await pass(4000);
-    expect(text()).toContain('previous run');
+    expect(document.querySelector('[aria-label="Downtime"] .key')!.textContent).toBe('150–320 ms150–300 ms');
     await click(button('Runs'));
     await settle();
     expect(document.querySelectorAll('tbody tr')).toHaveLength(2);

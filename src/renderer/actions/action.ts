@@ -24,6 +24,9 @@ export function perform(action: LabAction): void {
   else useToastStore().problem(why);
 }
 
+/** Whether a click is not the second of a double click, which would hit the button that the first one brought up. */
+export const isFirstClick = ({ detail }: MouseEvent): boolean => detail < 2;
+
 const CAPS: Readonly<Record<string, string>> = { space: 'Space', enter: 'Enter' };
 
 /** Formats a keyboard shortcut for display: "K", "⌘K" or "Ctrl K", "Space". */

@@ -9,6 +9,7 @@ import {
   Target,
   Undo2,
 } from '@lucide/vue';
+import type { ClusterSettings } from '../../shared/cluster/settings';
 import { defaultSeed } from '../../shared/experiment/seed';
 import { drawsSeed } from '../state/experiments/draft';
 import { useDraftStore } from '../state/experiments/draftStore';
@@ -20,10 +21,19 @@ import { slowestTrials, traced, useTimelineStore } from '../state/timeline/timel
 import { useTuningStore } from '../state/tuning/tuningStore';
 import { rangeInWords } from '../basics/format';
 import { useAnswerStore } from '../state/subject/answerStore';
-import { useRecommendationStore } from '../state/subject/recommendationStore';
+import { useVerdictStore, type Offer } from '../state/subject/verdictStore';
+import { useApplying } from '../state/tuning/useApplying';
 import { useCurveStore } from '../state/subject/curveStore';
 import { useSubjectStore } from '../state/subject/subjectStore';
 import type { LabAction } from './action';
+
+const ABOUT_OFFER: Readonly<Record<Offer['kind'], string>> = {
+  compare:
+    'Crashes leaders on real nodes with the current range and another, side by side, and applies the better one. Ends when the verdict is decided, or at a time limit: 30 s in fast mode, otherwise 10 min.',
+  use: 'Applies the range that measured best.',
+  settle:
+    'Crashes leaders on real nodes with the recommended range: until your target is met or missed, or without a target until the split-vote rate is known to ± 1 point from at least 1,000 trials.',
+};
 
 export function measurementActions() {
   const view = useViewStore();
@@ -32,11 +42,18 @@ export function measurementActions() {
   const subject = useSubjectStore();
   const curve = useCurveStore();
   const answers = useAnswerStore();
-  const recommendation = useRecommendationStore();
+  const verdicts = useVerdictStore();
+  const applying = useApplying();
   const tuning = useTuningStore();
   const timeline = useTimelineStore();
   const sweeps = useSweepStore();
   const form = useDraftStore();
+
+  /** Names a range by its timeouts, or by its heartbeat if the timeouts are those in use. */
+  const nameOf = (settings: ClusterSettings): string =>
+    rangeInWords(settings) === rangeInWords(tuning.settings)
+      ? `heartbeat ${settings.heartbeatMs} ms`
+      : rangeInWords(settings);
 
   const ofRanges = (nth: number): Omit<LabAction, 'id' | 'title' | 'about'> => ({
     group: 'Measure',
@@ -68,24 +85,30 @@ export function measurementActions() {
     useRecommended: {
       id: 'useRecommended',
       get title() {
-        if (answers.other !== null) return `Use ${rangeInWords(answers.other)} and measure`;
-        if (measurement.target !== null) return 'Measure until decided';
-        const isRecommended = (recommendation.current?.outlook.p99DowntimeMs ?? null) !== null;
-        return isRecommended ? 'Confirm on real nodes' : 'Measure this range';
+        const { offer } = verdicts;
+        if (offer.kind === 'compare')
+          return offer.rival ? `Compare with ${nameOf(offer.rival)}` : 'Compare ranges';
+        if (offer.kind === 'use') return `Use ${nameOf(offer.settings)}`;
+        if (offer.settings !== null) return `Use ${nameOf(offer.settings)} and measure`;
+        return measurement.target === null ? 'Confirm on real nodes' : 'Measure until decided';
       },
-      about:
-        'Applies the recommended range and crashes leaders on real nodes: until the split-vote rate is known to ± 1 point from at least 1,000 trials, or until your target is met or missed.',
+      get about() {
+        return ABOUT_OFFER[verdicts.offer.kind];
+      },
       group: 'Measure',
       keys: ['u'],
       icon: Target,
       blocked: () => {
-        if (answers.blocked !== null) return answers.blocked;
+        const { offer } = verdicts;
+        const why = offer.kind === 'use' ? applying.blocked() : answers.blocked;
+        if (why !== null) return why;
         if (view.screen !== 'live') return 'Open the Live screen to see the recommended range.';
-        if (recommendation.current === null && recommendation.whyNone === null)
+        if (offer.kind === 'compare' && offer.rival === null)
           return 'The recommended range is being simulated.';
-        return answers.other === null && answers.isSettled ? 'This range has enough trials.' : null;
+        const hasNoWork = offer.kind === 'settle' && offer.settings === null && answers.isSettled;
+        return hasNoWork ? 'This range has enough trials.' : null;
       },
-      run: () => void answers.applyAndSettle(answers.other),
+      run: () => void verdicts.takeOffer(),
     },
     measureSeries: {
       id: 'measureSeries',
@@ -105,7 +128,7 @@ export function measurementActions() {
     },
     exportRanges: {
       id: 'exportRanges',
-      title: 'Export the table of ranges',
+      title: 'Export comparison',
       about: 'Saves the measured ranges as CSV, one row per range.',
       ...ofRanges(0),
     },

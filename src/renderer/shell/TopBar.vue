@@ -8,6 +8,7 @@ import { useSubjectStore } from '../state/subject/subjectStore';
 import { useViewStore } from '../state/view/viewStore';
 import ExportControl from '../widgets/measurement/ExportControl.vue';
 import MeasurementControl from '../widgets/measurement/MeasurementControl.vue';
+import MeasurementProgress from '../widgets/measurement/MeasurementProgress.vue';
 import ActionButton from '../widgets/ui/ActionButton.vue';
 import SlowMotionBadge from './SlowMotionBadge.vue';
 import FaultsMenu from './FaultsMenu.vue';
@@ -35,7 +36,7 @@ const title = computed(() => {
 const about = computed(() => {
   const nodes = lab.cluster?.nodes;
   if (nodes === undefined) return '';
-  if (lab.following) return 'in shared processes';
+  if (lab.following) return 'one of the measured clusters';
   const alive = nodes.filter((node) => node.pid !== null).length;
   const protocol = lab.cluster?.system === undefined ? 'UDP' : 'TCP';
   return `${alive} ${alive === 1 ? 'process' : 'processes'} on loopback ${protocol}`;
@@ -47,15 +48,19 @@ const about = computed(() => {
     <h1>{{ SCREENS[view.screen].name }}</h1>
     <span class="space"></span>
     <ExportControl v-if="subject.onScreen.type !== 'none'" />
-    <MeasurementControl v-if="measurement.running" />
+    <template v-if="measurement.running">
+      <MeasurementProgress class="progress" />
+      <MeasurementControl />
+    </template>
   </header>
   <header v-else class="top">
-    <h1>{{ title }}</h1>
-    <span class="about">{{ about }}</span>
-    <LeaderChip v-if="lab.cluster !== null" :cluster="lab.cluster" />
-    <span v-if="lab.viewPaused" class="chip held">view paused</span>
-    <SlowMotionBadge />
-    <span class="space"></span>
+    <div class="state">
+      <h1>{{ title }}</h1>
+      <span class="about">{{ about }}</span>
+      <LeaderChip v-if="lab.cluster !== null" :cluster="lab.cluster" />
+      <span v-if="lab.viewPaused" class="chip held">view paused</span>
+      <SlowMotionBadge />
+    </div>
     <FaultsMenu />
     <ActionButton :action="actions.crashLeader" bare />
     <template v-if="!inLesson">
@@ -76,6 +81,21 @@ const about = computed(() => {
   padding: 0 12px 0 14px;
   border-bottom: 1px solid var(--line);
   background: var(--surface);
+}
+
+/* The state takes whatever width the buttons leave, so that it never moves them. */
+.state {
+  display: flex;
+  flex: 1;
+  align-items: center;
+  gap: 8px;
+  min-width: 0;
+  height: 100%;
+  overflow: hidden;
+}
+
+.progress {
+  width: 170px;
 }
 
 h1 {

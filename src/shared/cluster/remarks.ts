@@ -52,9 +52,7 @@ export function remarksOn(s: ClusterSettings, roundTripMs: number | null = null)
     if (s.loss > 0 && 2 * s.heartbeatMs > s.electionTimeoutMinMs && s.heartbeatMs < s.electionTimeoutMinMs)
       warn('One lost heartbeat starts an election: fit at least two into the minimum timeout.');
     if (width > 0 && widthInDelays > 1 && widthInDelays < RANGE_TOO_NARROW_IN_DELAYS && s.nodes > 2)
-      warn(
-        `The range is ${Number(widthInDelays.toPrecision(2))} × the latency: expect split votes. The thesis advises 10–20 ×.`,
-      );
+      warn(`The range is ${Number(widthInDelays.toPrecision(2))} × the latency: expect split votes.`);
     if (s.nodes % 2 === 0)
       remarks.push({
         level: 'note',

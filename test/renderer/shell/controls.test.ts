@@ -31,12 +31,11 @@ describe('the top bar', () => {
     expect(topButtons()).toEqual(['Stop']);
   });
 
-  it('makes Measure the primary button only where there is no answer card', async () => {
+  it('has no primary button, and the main action measures a kind without elections', async () => {
     await live();
-    expect(topButtons('.primary')).toEqual([]);
     useMeasurementStore().options.kind = 'steady';
     await settle();
-    expect(topButtons('.primary')).toContain('MeasureM');
+    expect([topButtons('.primary'), textOf('.primary')]).toEqual([[], 'MeasureM']);
   });
 });
 

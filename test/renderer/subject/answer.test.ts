@@ -10,14 +10,19 @@ import { memoryStorage } from '../../service/memoryStorage';
 import { storedRun } from './storedRun';
 import { click, oneWindow, type } from '../support';
 import { withFlushes } from '../../../src/shared/experiment/chargedWrites';
+import type { RangeComparison } from '../../../src/shared/contract/calls';
 import type { PredictRequest } from '../../../src/shared/predict/prediction';
 
 const { start, lastCall } = oneWindow();
-const card = () =>
-  document.querySelector('[aria-label="Split-vote rate"]')!.textContent.replaceAll(/\s+/g, ' ').trim();
+const textOf = (label) =>
+  document.querySelector(`[aria-label="${label}"]`)!.textContent.replaceAll(/\s+/g, ' ').trim();
+/** The large figure's card, followed by the comparison card. */
+const card = () => `${textOf('Split-vote rate')} ${textOf('Comparison')}`;
 
 const recommend = ({ settings, target }) =>
   Promise.resolve().then(() => recommendRange(clusterQuestion(settings, target)));
+
+const rival = () => (lastCall('compareRanges') as RangeComparison).ranges[1]!.timeouts;
 
 async function live(settings = {}, runs: ReturnType<typeof storedRun>[] = [], options = {}) {
   const open = await start({ settings: { ...FIRST_SETTINGS, ...settings }, runs, recommend, ...options });
@@ -25,24 +30,29 @@ async function live(settings = {}, runs: ReturnType<typeof storedRun>[] = [], op
   return open;
 }
 
-it('Live shows the recommended range as a trade-off, and one key applies and measures it', async () => {
+it('Live shows the recommended range as a trade-off, and one key compares it with the current one', async () => {
   const { press, pass, lab } = await live();
   expect(card()).toMatch(
     /^Split votes at 150–300 ms ?Predicted ?≈?5[.\d]*% ?95% CI [\d.]+–[\d.]+%.*Downtime \d+ ms median/,
   );
   expect(card()).toMatch(
-    /Recommended 150–500 ms: a fifth of the split votes and the same p99 downtime.*Use 150–500 ms and measure/,
+    /Recommended 150–500 ms: a fifth of the split votes and the same p99 downtime.*Compare with 150–500 ms/,
   );
   expect(card()).not.toMatch(/Met|Missed|decided/);
   await press('u');
   await pass(100);
-  expect(lab.cluster!.settings.electionTimeoutMaxMs).toBe(500);
-  expect(lastCall('measure')).toEqual({
-    kind: 'leader-crash',
+  expect(lab.cluster!.settings.electionTimeoutMaxMs).toBe(300);
+  const side = (maxMs, winsTie) => ({
+    timeouts: { minMs: 150, maxMs, heartbeatMs: 75 },
+    earlier: [],
+    isMeasured: false,
+    winsTie,
+  });
+  expect(lastCall('compareRanges')).toEqual({
+    ranges: [side(300, false), side(500, true)],
     crash: 'kill',
     fast: true,
-    trials: 20_000,
-    precision: { halfWidth: 0.01, minTrials: 1000 },
+    target: null,
   });
 });
 
@@ -68,8 +78,8 @@ it.each([0, 100])(
 it.each([
   [10, 1000, 460, /Keep 150–500 ms.*Confirmed on real nodes/],
   [10, 1000, 700, /Real nodes were slower than the predicted p99 of 45\d ms/],
-  [2, 900, 460, /Keep 150–500 ms.*Confirm on real nodes/],
-  [100, 1000, 460, /Keep 150–500 ms.*Confirm on real nodes/],
+  [100, 1000, 460, /Real nodes split more votes than the predicted 1\.\d%/],
+  [0, 50, null, /Keep 150–500 ms: no other range is clearly better at this minimum. ?Measure/],
 ])('Live judges %i split votes in %i trials with a p99 of %i ms', async (splits, trials, p99Ms, expected) => {
   await live({ electionTimeoutMaxMs: 500 }, [storedRun(500, splits, trials, p99Ms)]);
   expect(card()).toMatch(expected);
@@ -79,10 +89,10 @@ it('a target widens the range, can be cleared, and is measured until decided', a
   const { field, pass, press, lab } = await live();
   await type(field('Target'), '1');
   await pass(500);
-  expect(card()).toMatch(/Use 150–700 ms and measure.*Missed in simulation/);
+  expect(card()).toMatch(/Missed in simulation.*Use 150–700 ms and measure/);
   await type(field('Target'), '');
   await pass(500);
-  expect(card()).toContain('Use 150–500 ms and measure');
+  expect(card()).toContain('Compare with 150–500 ms');
   expect((await lab.preferences()).target).toBeNull();
   await type(field('Target'), '1');
   await press('u');
@@ -100,9 +110,9 @@ async function withTarget(target, settings, runs: ReturnType<typeof storedRun>[]
 }
 
 it.each([
-  [1, 1000, /Measured ?0\.10%.*Confirmed on real nodes.*Target 1%: Met/],
-  [1, 100, /Measured ?1\.0%.*Measure until decided.*Not yet decided/],
-  [30, 1000, /Measured ?3\.0%.*split more votes than predicted.*Missed/],
+  [1, 1000, /Measured ?0\.10%.*Target 1%: Met.*Confirmed on real nodes/],
+  [1, 100, /Measured ?1\.0%.*Not yet decided.*Measure until decided/],
+  [30, 1000, /Measured ?3\.0%.*Missed.*split more votes than the predicted/],
 ])('a stored target judges %i split votes in %i trials', async (splits, trials, expected) => {
   await withTarget(0.01, { electionTimeoutMaxMs: 700 }, [storedRun(700, splits, trials)]);
   expect(card()).toMatch(expected);
@@ -115,29 +125,29 @@ it('earlier trials count towards a target', async () => {
   expect(lastCall('retune')).toBeUndefined();
 });
 
-it('a target that adds seconds of downtime shows that cost first, and is not the main action', async () => {
+it('a target that adds seconds of downtime shows that cost, and is not the main action', async () => {
   const { button, pass, lab } = await withTarget(0.01, { nodes: 3 });
   expect(card()).toMatch(
-    /below 1% split votes takes 150–7000 ms, which raises the p99 downtime from \d{3} ms to \d{4} ms\. Recommended 150–450 ms/,
+    /Recommended 150–450 ms.*below 1% split votes takes 150–7000 ms, which raises the p99 downtime from \d{3} ms to \d{4} ms\./,
   );
-  expect(button('Use 150–450 ms and measure').className).toContain('primary');
+  expect(button('Compare with 150–450 ms').className).toContain('primary');
   await click(button('Use 150–7000 ms for the target'));
   await pass(100);
   expect(lab.cluster!.settings.electionTimeoutMaxMs).toBe(7000);
 });
 
-it('a recommendation that changes the heartbeat says why, and the key applies both', async () => {
-  const { press, pass, lab } = await live({ loss: 0.02 });
+it('a recommendation that changes the heartbeat says why, and the key compares both', async () => {
+  const { press, pass } = await live({ loss: 0.02 });
   expect(card()).toMatch(/heartbeat \d+ ms: .*The heartbeat interval is shortened, because/);
   await press('u');
   await pass(100);
-  expect(lab.cluster!.settings.heartbeatMs).toBeLessThan(50);
+  expect(rival().heartbeatMs).toBeLessThan(50);
 });
 
 it('Live says why no range is recommended', async () => {
   await live({ loss: 0.6 });
   expect(card()).toContain('No range is recommended: timeouts do not compensate for more than 50% loss.');
-  expect(card()).toContain('Measure this range');
+  expect(primaries()).toEqual(['MeasureM']);
 });
 
 it('a late answer for earlier settings is not shown, and the key waits for the right one', async () => {
@@ -150,38 +160,50 @@ it('a late answer for earlier settings is not shown, and the key waits for the r
   await pass(100);
   await press('u');
   expect(card()).toContain('Looking for the best range');
-  expect(lastCall('measure')).toBeUndefined();
+  expect([lastCall('measure'), lastCall('compareRanges')]).toEqual([undefined, undefined]);
   waiting.shift()!();
   await pass(100);
   expect(card()).toContain('Use 150–700 ms and measure');
 });
 
+async function liveWith(system, changed = {}) {
+  const open = await live();
+  await open.lab.startCluster({ ...usualSettings(system), ...changed, system });
+  await open.pass(1500);
+  return open;
+}
+
 it.each([
-  ['etcd', {}, /etcd: Keep/, 1000],
-  ['nats', {}, /NATS JetStream: Keep/, 4000],
-  ['ovsdb', {}, /OVSDB: Keep/, 1000],
-  [
-    'etcd',
-    { electionTimeoutMinMs: 300, electionTimeoutMaxMs: 570, heartbeatMs: 30 },
-    /etcd: Raise the timeouts \(election-timeout 1000 ms/,
-    1000,
-  ],
-] as const)('Live follows the advisor for %s with %o', async (system, changed, expected, timeoutMs) => {
-  const { lab, press, pass } = await live();
-  await lab.startCluster({ ...usualSettings(system), ...changed, system });
-  await pass(1500);
+  ['etcd', /etcd: Keep/],
+  ['nats', /NATS JetStream: Keep/],
+  ['ovsdb', /OVSDB: Keep/],
+])('Live follows the advisor in keeping the defaults of %s', async (system, expected) => {
+  const { press } = await liveWith(system);
   expect(card()).toMatch(expected);
   await press('u');
-  await pass(100);
-  expect(lab.cluster!.settings.electionTimeoutMinMs).toBe(timeoutMs);
+  expect(lastCall('retune')).toBeUndefined();
   expect(lastCall('measure')).toMatchObject({ precision: { minTrials: 1000 } });
+});
+
+it('Live compares short etcd timeouts with those of the advisor', async () => {
+  const { press } = await liveWith('etcd', {
+    electionTimeoutMinMs: 300,
+    electionTimeoutMaxMs: 570,
+    heartbeatMs: 30,
+  });
+  expect(card()).toMatch(
+    /etcd: Raise the timeouts \(election-timeout 1000 ms.*300–570 ms ?current ?unstable/,
+  );
+  await press('u');
+  expect(rival().minMs).toBe(1000);
+  expect(lastCall('compareRanges')).not.toHaveProperty('fast');
 });
 
 it.each([1, 2])(
   'Live warns that a cluster of %i cannot survive a crash, and suggests no measurement',
   async (nodes) => {
     const { text, button } = await live({ nodes });
-    expect(card()).toMatch(/cannot survive a crash.*at least 3 nodes\.$/);
+    expect(textOf('Split-vote rate')).toMatch(/cannot survive a crash.*at least 3 nodes\.$/);
     expect(text()).not.toMatch(/press M/i);
     await click(button('Options for Tuning curve'));
     expect(button('Measure the curve').getAttribute('aria-disabled')).toBe('true');
@@ -189,7 +211,7 @@ it.each([1, 2])(
 );
 
 const primaries = () => [...document.querySelectorAll('.primary')].map((one) => one.textContent.trim());
-const degraded = () => document.querySelector('[aria-label="With the faults"]')?.textContent;
+const degraded = () => document.querySelector('[aria-label="Comparison"] .faulty')?.textContent;
 
 it('Live warns that the cluster cannot survive another crash once only a majority is left', async () => {
   const { press, pass } = await live({ nodes: 3 });
@@ -206,7 +228,7 @@ it.each([
   const { press, pass } = await live({}, [storedRun(300, 51, 1000)]);
   await press(key);
   await pass(1000);
-  expect(card()).toMatch(/^Split votes at 150–300 ms, healthy ?Measured ?5\.1%.*Recommended 150–500 ms/);
+  expect(card()).toMatch(/^Split votes at 150–300 ms, healthy ?Measured ?5\.1%.*150–500 ms ?recommended/);
   expect(degraded()).toMatch(
     RegExp(`^If the leader also fails while [A-E] is ${state}.*% split votes.*predicted`),
   );
@@ -216,7 +238,7 @@ it.each([
   expect(lastCall('exportRun')).toEqual({ runId: 'run-300', kind: 'trials' });
   await press(undo);
   await pass(1000);
-  expect([degraded(), primaries()]).toEqual([undefined, ['Use 150–500 ms and measureU']]);
+  expect([degraded(), primaries()]).toEqual([undefined, ['Compare with 150–500 msU']]);
 });
 
 it('a measurement under a fault changes only the degraded figure', async () => {
@@ -226,12 +248,12 @@ it('a measurement under a fault changes only the degraded figure', async () => {
   await lab.measure({ trials: 100, crash: 'kill', seed: 1 });
   await pass(3000);
   expect(card()).toMatch(/healthy ?Measured ?5\.1%/);
-  expect(degraded()).toMatch(/% split votes \(.*%\), measuring/);
+  expect(card()).toMatch(/Measuring 150–300 ms while [A-E] is down.*150–300 ms ?measuring ?[A-E] down/);
 });
 
 it('the export is the main action once the recommended range is confirmed', async () => {
   await live({ electionTimeoutMaxMs: 500 }, [storedRun(500, 10, 1000)]);
-  expect(primaries()).toEqual(['Export table']);
+  expect(primaries()).toEqual(['Export trialsE']);
 });
 
 it.each([

@@ -26,16 +26,12 @@ it.each([151, 300, 15_000])(
   },
 );
 
-it('the lowest p99 is marked, and a p99 that is 10% longer is visibly higher', () => {
+it('a p99 that is 10% longer than the lowest is visibly higher', () => {
   const { beneath } = figureAt(300);
-  const lowest = pointOf(beneath, 'lowest p99');
+  const predicted = beneath.layers.flatMap(({ name, points }) => (name === 'predicted' ? points : []));
+  const lowest = predicted.toSorted((a, b) => a.y - b.y)[0];
   const height = scaleOf(beneath.y, 0, 1);
   expect(lowest.x).toBe(500);
-  expect(lowest.y).toBe(
-    Math.min(
-      ...beneath.layers.flatMap(({ name, points }) => (name === 'predicted' ? points.map(({ y }) => y) : [])),
-    ),
-  );
   expect(height(lowest.y)).toBeGreaterThan(0);
   expect(height(1.1 * lowest.y) - height(lowest.y)).toBeGreaterThan(0.12);
 });

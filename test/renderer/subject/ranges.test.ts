@@ -4,6 +4,7 @@ import { recommendRange } from '../../../src/lab/predict/recommendRange';
 import { useRunsStore } from '../../../src/renderer/state/runs/runsStore';
 import { useCurveStore } from '../../../src/renderer/state/subject/curveStore';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
+import type { RangeComparison } from '../../../src/shared/contract/calls';
 import { withFlushes } from '../../../src/shared/experiment/chargedWrites';
 import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
 import { click, oneWindow } from '../support';
@@ -19,10 +20,15 @@ beforeEach(() => {
   vi.spyOn(HTMLAnchorElement.prototype, 'click').mockReturnValue();
 });
 
-const recommend = ({ settings, target }) =>
-  Promise.resolve(recommendRange(clusterQuestion(settings, target)));
-async function live(runs) {
-  const open = await start({ settings: FIRST_SETTINGS, runs, recommend });
+const recommendations = new Map();
+function recommend(request) {
+  const key = JSON.stringify(request);
+  if (!recommendations.has(key))
+    recommendations.set(key, recommendRange(clusterQuestion(request.settings, request.target)));
+  return Promise.resolve(recommendations.get(key));
+}
+async function live(runs, settings = {}) {
+  const open = await start({ settings: { ...FIRST_SETTINGS, ...settings }, runs, recommend });
   await open.pass(1500);
   return open;
 }
@@ -49,25 +55,28 @@ const three = () => [
 describe('the table on Live', () => {
   it('starts with the current and the recommended range, and nothing to export', async () => {
     const { button } = await live([]);
-    expect(table()).toEqual(['▸150–300 ms | not measured: press M', '150–500 ms★ | not measured: press U']);
-    expect(button('Export table').getAttribute('aria-disabled')).toBe('true');
+    expect(table()).toEqual([
+      expect.stringMatching(/^150–300 ms current \| [\d.]+% \| \d+ \| 75 ms \| predicted$/),
+      expect.stringMatching(/^150–500 ms recommended \| 1\.\d% \| 4\d\d \| 75 ms \| predicted$/),
+    ]);
+    expect(button(/^Export$/).getAttribute('aria-disabled')).toBe('true');
   });
 
   it('lists ranges of every minimum, but not of other settings, and says which is best', async () => {
     const { text } = await live([...three(), storedRun(400, 1, 1000, 460, { nodes: 3 })]);
     expect(table()).toEqual([
-      '▸150–300 ms | 5.8% 4.5–7.4% | 232 | 460 440–480 | 1000',
-      '150–500 ms★✓ | 1.2% 0.69–2.1% | 232 | 455 435–475 | 1000',
-      '300–700 ms | 0.80% 0.41–1.6% | 232 | 760 740–780 | 1000',
+      '150–300 ms current | 5.8% 4.5–7.4% | 460 440–480 | 75 ms | 1000',
+      '150–500 ms best | 1.2% 0.69–2.1% | 455 435–475 | 75 ms | 1000',
+      '300–700 ms | 0.80% 0.41–1.6% | 760 740–780 | 225 ms | 1000',
     ]);
     expect(text()).toContain(
-      'Best measured: 150–500 ms. 150–300 ms splits more votes; 300–700 ms has a longer p99 downtime.',
+      '150–500 ms is best. 150–300 ms splits more votes; 300–700 ms has a longer p99 downtime, but survives a longer pause of the leader.',
     );
   });
 
   it('exports one row per range, and all their trials', async () => {
     const { button } = await live(three());
-    await click(button('Export table'));
+    await click(button(/^Export$/));
     expect(await lastCsv()).toMatchObject([
       { label: '150-300 ms', split: '58', current: 'true', recommended: 'false', best_measured: 'false' },
       {
@@ -112,7 +121,7 @@ describe('the table on Live', () => {
     ]);
     expect(table().filter((row) => row.includes(words))).toEqual([expect.stringMatching(/25\.0%.*2000$/)]);
     expect(text()).toContain('58 of 1000 leader crashes');
-    expect(text()).not.toContain('Best measured');
+    expect(text()).not.toContain('is best');
   });
 
   it('keeps its rows and the curve during a fast measurement with charged writes', async () => {
@@ -120,9 +129,181 @@ describe('the table on Live', () => {
     await lab.measure({ trials: 100, crash: 'kill', fast: true, seed: 9 });
     await pass(2000);
     expect(table()).toHaveLength(4);
-    expect(table().join()).toMatch(/▸150–300 ms ?measuring.*150–500 ms★/);
+    expect(table().join()).toMatch(/150–300 ms measuring.*150–500 ms recommended/);
     expect(useCurveStore().lines[0]).toHaveLength(6);
   });
+});
+
+const verdict = () => document.querySelector('[aria-label="Comparison"] [role="status"]')!.textContent;
+const main = () => [...document.querySelectorAll('.primary')].map((one) => one.textContent.trim());
+const [usual, wider] = [storedRun(300, 58, 1000), storedRun(500, 12, 1000, 455)];
+const WIDER = { electionTimeoutMaxMs: 500 };
+
+describe('the verdict and the main action', () => {
+  it.each([
+    [
+      'only the current range is measured',
+      [usual],
+      {},
+      /^Recommended 150–500 ms/,
+      'Compare with 150–500 msU',
+    ],
+    ['only the recommended range is measured', [wider], {}, /^Recommended 150–500 ms/, 'MeasureM'],
+    ['another range is best', [usual, wider], {}, /^150–500 ms is best/, 'Use 150–500 msU'],
+    ['the current range is best', [usual, wider], WIDER, /^150–500 ms is best/, 'Export comparison'],
+    [
+      'the recommended range measured worse',
+      [usual, storedRun(500, 12, 1000, 700)],
+      {},
+      /^150–300 ms is best/,
+      'Export comparison',
+    ],
+    [
+      'the recommended range ties',
+      [usual, storedRun(500, 50, 1000)],
+      {},
+      /^150–500 ms ties with 150–300 ms/,
+      'Use 150–500 msU',
+    ],
+    [
+      'measured ranges are worse than the prediction for the recommended one',
+      [usual, storedRun(220, 200, 1000, 600)],
+      {},
+      /^Recommended 150–500 ms/,
+      'Compare with 150–500 msU',
+    ],
+    [
+      'a measured range is better than the prediction for a longer minimum',
+      [wider, storedRun(400, 35, 1000, 600, { electionTimeoutMinMs: 200 })],
+      { electionTimeoutMinMs: 200, electionTimeoutMaxMs: 400 },
+      /^150–500 ms is best. 200–400 ms has a longer p99 downtime, but survives a longer pause/,
+      'Use 150–500 msU',
+    ],
+    [
+      'a faster range would depose healthy leaders',
+      [wider, storedRun(400, 12, 1000, 330, { electionTimeoutMinMs: 80 })],
+      WIDER,
+      /^150–500 ms is best. 80–400 ms is predicted to depose healthy leaders/,
+      'Export comparison',
+    ],
+  ])('agree when %s', async (_, runs, settings, words, action) => {
+    const { text, button } = await live(runs, settings);
+    expect([verdict(), main()]).toEqual([expect.stringMatching(words), [action]]);
+    const advised = /\d+–\d+/.exec(verdict())![0];
+    expect(table().filter((row) => / (best|recommended)/.test(row) && !row.startsWith(advised))).toEqual([]);
+    expect(text()).not.toMatch(/[★✓◆]/);
+    await click(button('More export options'));
+    await click(button('Table CSV'));
+    const rows = await lastCsv();
+    const isListed = rows.some(({ label }) => label === `${advised.replace('–', '-')} ms`);
+    expect(rows.map((row) => row['recommended'])).toEqual(
+      rows.map(({ label }) => (isListed ? String(label === `${advised.replace('–', '-')} ms`) : '')),
+    );
+  });
+
+  it('apply the best range with U, without measuring', async () => {
+    const { lab, press, pass } = await live([usual, wider]);
+    await press('u');
+    await pass(200);
+    expect([lab.cluster!.settings.electionTimeoutMaxMs, main()]).toEqual([500, ['Export comparison']]);
+    expect([lastCall('measure'), lastCall('compareRanges')]).toEqual([undefined, undefined]);
+  });
+
+  it('ignore the second click of a double click, which would hit the next action', async () => {
+    const { button } = await live([usual, wider], WIDER);
+    button('Export comparison').dispatchEvent(new MouseEvent('click', { bubbles: true, detail: 2 }));
+    expect(saved).toHaveLength(0);
+    button('Export comparison').dispatchEvent(new MouseEvent('click', { bubbles: true, detail: 1 }));
+    expect(saved).toHaveLength(1);
+  });
+});
+
+describe('a comparison on real nodes', () => {
+  const sides = () =>
+    (lastCall('compareRanges') as RangeComparison).ranges.map(({ earlier, isMeasured }) => [
+      earlier,
+      isMeasured,
+    ]);
+
+  it.each([
+    [1000, true],
+    [150, false],
+  ])('counts %i earlier trials, and skips their range: %s', async (trials, isSkipped) => {
+    const { press } = await live([storedRun(300, 9, trials)]);
+    await press('u');
+    expect(sides()).toEqual([
+      [[{ runId: 'run-300' }], isSkipped],
+      [[], false],
+    ]);
+  });
+
+  it('measures both ranges again if they tie', async () => {
+    const { press } = await live([usual, storedRun(500, 50, 1000)], WIDER);
+    await press('u');
+    expect(sides()).toEqual([
+      [[{ runId: 'run-500' }], false],
+      [[{ runId: 'run-300' }], false],
+    ]);
+  });
+
+  it('has one progress bar and a row per range, and ends with the verdict', async () => {
+    const { lab, press, pass, field } = await live([]);
+    await press('u');
+    lab.comparison!.runs = [wider, usual];
+    await pass(100);
+    expect(verdict()).toMatch(/^Comparing 150–300 ms with 150–500 ms/);
+    expect(table()).toEqual([
+      expect.stringMatching(/^150–300 ms measuring \| 5.8%/),
+      expect.stringMatching(/^150–500 ms measuring \| 1.2%/),
+    ]);
+    expect([document.querySelectorAll('[role="progressbar"]').length, field('to').value]).toEqual([1, '300']);
+    lab.runs.push(usual, wider);
+    await lab.retune(WIDER);
+    lab.comparison!.state = 'done';
+    await pass(200);
+    expect([verdict(), main(), field('to').value]).toEqual([
+      expect.stringMatching(/^150–500 ms is best/),
+      ['Export comparison'],
+      '500',
+    ]);
+  });
+});
+
+it('a window that opens during a measurement shows and exports all trials of the other rows', async () => {
+  const first = await live([]);
+  for (const [trials, seed] of [
+    [3, 1],
+    [2, 2],
+  ]) {
+    await first.lab.measure({ trials, crash: 'kill', seed } as never);
+    await first.pass(5000);
+  }
+  first.window.unmount();
+  const { lab, pass, button } = await start({
+    settings: { ...FIRST_SETTINGS, ...WIDER },
+    runs: first.lab.runs,
+    recommend,
+  });
+  await lab.measure({ trials: 100, crash: 'kill', seed: 3 });
+  await pass(3000);
+  expect(table()[0]).toMatch(/^150–300 ms .* \| 5$/);
+  await click(button(/^Export$/));
+  expect(await lastCsv()).toMatchObject([{ trials: '5' }, { detail: 'measuring' }]);
+});
+
+it('a row measured under a fault stays after Heal, labelled, and out of the verdict', async () => {
+  const { lab, press, pass, text } = await live([usual, wider]);
+  await press('p');
+  await pass(1000);
+  await lab.measure({ trials: 2, crash: 'kill', seed: 5 });
+  await pass(5000);
+  await press('h');
+  await pass(1000);
+  expect(table().at(-1)).toMatch(/^150–300 ms [A-E] isolated.* \| 2$/);
+  expect([verdict(), text()]).toEqual([
+    expect.stringMatching(/^150–500 ms is best/),
+    expect.stringContaining('58 of 1000'),
+  ]);
 });
 
 describe('a comparison under Runs', () => {

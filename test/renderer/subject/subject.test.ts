@@ -70,7 +70,7 @@ describe('the table, charts and Export', () => {
     const wide = await measure(4);
     await retune(170);
     expect(rates()).toEqual(['n/a', undefined]);
-    expect(window.button('Export CSV').getAttribute('aria-disabled')).toBe('true');
+    expect(window.button(/^Export$/).getAttribute('aria-disabled')).toBe('true');
     const narrow = await measure(5);
     expect(narrow.summary.splitVoteRate.value).not.toBe(wide.summary.splitVoteRate.value);
     await retune(300);
@@ -170,7 +170,7 @@ describe('the table, charts and Export', () => {
     const { lab, pass, text } = await live();
     await lab.act({ type: 'nodeTimeout', node: 3, range: { minMs: 500, maxMs: 600 } });
     await pass(500);
-    expect(text()).toMatch(/If the leader also fails with C 500–600 ms ?No prediction with C 500–600 ms/);
+    expect(text()).toMatch(/If the leader also fails with C 500–600 ms: No prediction with C 500–600 ms/);
   });
 });
 
@@ -255,7 +255,7 @@ describe('the tuning curve', () => {
     expect(window.lab.cluster!.settings.electionTimeoutMaxMs).toBe(210);
     await window.press('e');
     expect(lastCall('exportSweepCell')).toMatchObject({ cell: 0 });
-    await press('Export table');
+    await press(/^Export$/);
     expect((await saved.at(-1)!.text()).match(/(?<=(true|false),)\d+,\d+/g)?.slice(0, 4)).toEqual([
       '60,400',
       '120,400',

@@ -8,13 +8,12 @@ it('etcd members replace the built-in nodes, and unsupported actions are disable
   await pass(1500);
   await showMoreSettings();
   await choose('System', 'etcd');
-  expect(text()).toContain('3 members of etcd: requires a new cluster.');
   expect(field('from').value).toBe('1000');
   // Nothing has happened to the running cluster, and nothing does.
-  await click(button('Keep'));
+  await click(button('Cancel'));
   expect([field('from').value, selectOf('System').value]).toEqual(['150', 'own']);
   await choose('System', 'etcd');
-  await click(button(/^Restart$/));
+  await click(button('Start 3 members of etcd'));
   expect(lastCall('startCluster')).toMatchObject({ system: 'etcd', nodes: 3, electionTimeoutMinMs: 1000 });
   await pass(1500);
   expect(text()).toMatch(/Three members of etcd ?3 processes on loopback TCP/);

@@ -7,18 +7,16 @@ import KindCard from '../../widgets/measurement/KindCard.vue';
 import AnswerCard from '../../widgets/tuning/AnswerCard.vue';
 import LogsCard from '../../widgets/logs/LogsCard.vue';
 import ClusterRing from '../../widgets/ring/ClusterRing.vue';
-import TuningCurve from '../../widgets/curve/TuningCurve.vue';
-import RangesCard from '../../widgets/tuning/RangesCard.vue';
+import ComparisonCard from '../../widgets/tuning/ComparisonCard.vue';
 import ControlPanel from '../../widgets/tuning/ControlPanel.vue';
 import { useSize } from '../../widgets/ui/useSize';
 import { useViewStore } from '../../state/view/viewStore';
 import { useLabStore } from '../../state/cluster/labStore';
-import LiveCharts from './LiveCharts.vue';
+import LiveDowntime from './LiveDowntime.vue';
 import LowerRowSwitch from './LowerRowSwitch.vue';
 import NoCluster from './NoCluster.vue';
 import PanelResizer from './PanelResizer.vue';
 import ScenarioNotice from './ScenarioNotice.vue';
-import SubjectLine from './SubjectLine.vue';
 
 const lab = useLabStore();
 const view = useViewStore();
@@ -27,16 +25,10 @@ const subject = useSubjectStore();
 
 const MIN_LOWER_PX = 176;
 const MIN_UPPER_PX = 280;
-/** Minimum size at which three columns fit and the first column has room for the settings. */
-const ROOMY_PX = { width: 1088, height: 670 };
 const size = useSize(useTemplateRef<HTMLElement>('root'));
 const lowerSize = useSize(useTemplateRef<HTMLElement>('lower'));
 const maxLowerPx = computed(() => Math.max(MIN_LOWER_PX, size.value.height - MIN_UPPER_PX));
-const layout = computed(() => {
-  const { width, height } = size.value;
-  if (width > 0 && width < ROOMY_PX.width) return 'narrow';
-  return height > 0 && height < ROOMY_PX.height ? 'low' : 'roomy';
-});
+const ringClass = computed(() => ({ wide: lab.scenario !== null }));
 const nodes = computed(() => lab.cluster?.nodes.length ?? 0);
 const style = computed(() =>
   view.lowerPanelPx === null
@@ -46,27 +38,18 @@ const style = computed(() =>
 </script>
 
 <template>
-  <div
-    ref="root"
-    class="live"
-    :class="[view.lowerRow === 'logs' && 'with-logs', lab.scenario === null && layout]"
-    :style="style"
-  >
-    <ScenarioNotice v-if="lab.scenario !== null" class="side" :name="lab.scenario.name" />
+  <div ref="root" class="live" :class="{ 'with-logs': view.lowerRow === 'logs' }" :style="style">
+    <ScenarioNotice v-if="lab.scenario !== null" :name="lab.scenario.name" />
     <template v-else>
-      <div class="side column">
-        <AnswerCard v-if="KIND_TRAITS[measurement.options.kind].elects" />
-        <KindCard v-else-if="subject.run !== null" class="fixed" :run="subject.run" />
-        <ControlPanel v-if="layout !== 'low'" class="fixed" />
-        <component :is="layout === 'narrow' ? TuningCurve : RangesCard" class="rest" />
+      <div class="side">
+        <ControlPanel class="settings" />
+        <AnswerCard v-if="KIND_TRAITS[measurement.options.kind].elects" class="result" />
+        <KindCard v-else-if="subject.run !== null" class="result" :run="subject.run" />
       </div>
-      <div class="curve column">
-        <ControlPanel v-if="layout === 'low'" class="fixed" />
-        <component :is="layout === 'narrow' ? RangesCard : TuningCurve" class="rest" />
-      </div>
+      <ComparisonCard />
     </template>
-    <ClusterRing v-if="lab.cluster !== null" class="cluster" :cluster="lab.cluster" />
-    <NoCluster v-else class="cluster" />
+    <ClusterRing v-if="lab.cluster !== null" :class="ringClass" :cluster="lab.cluster" />
+    <NoCluster v-else :class="ringClass" />
     <PanelResizer
       class="edge"
       :px="lowerSize.height"
@@ -75,108 +58,86 @@ const style = computed(() =>
       @resize="view.lowerPanelPx = $event"
     />
     <div ref="lower" class="lower">
-      <LowerRowSwitch />
-      <div class="content">
-        <SubjectLine v-if="lab.scenario === null" />
-        <LogsCard v-if="view.lowerRow === 'logs'" />
-        <LiveCharts v-else />
+      <div v-if="view.lowerRow === 'logs'" class="logs">
+        <LowerRowSwitch class="upright" />
+        <LogsCard />
       </div>
+      <template v-else>
+        <div class="history"><LowerRowSwitch /></div>
+        <LiveDowntime v-if="lab.scenario === null" />
+      </template>
     </div>
   </div>
 </template>
 
 <style scoped>
 .live {
-  --usual: clamp(190px, 27.5vh, 340px);
+  --usual: clamp(200px, 40vh - 45px, 420px);
   --lower: var(--usual);
-  --side: clamp(345px, 28vw, 420px);
+  --side: clamp(252px, 22.5vw, 380px);
+  --ring: clamp(250px, 40vw - 172px, 580px);
 
   container: live / size;
   display: grid;
   flex: 1;
-  grid-template: minmax(0, 1fr) var(--gap) var(--lower) / var(--side) minmax(0, 1fr);
+  grid-template: minmax(0, 1fr) var(--gap) var(--lower) / var(--side) minmax(0, 1fr) var(--ring);
   gap: 0 var(--gap);
   min-height: 0;
   padding: var(--gap);
 }
 
-/* Give each log a legible row, as far as the cluster view above can spare the height. */
+/* Give each log a legible row, as far as the cards above can spare the height. */
 .with-logs {
   --lower: max(var(--usual), min(var(--nodes, 0) * 25px + 106px, 46%));
 }
 
 .side {
-  grid-area: 1 / 1 / -1;
-}
-
-.column {
   display: flex;
   flex-direction: column;
   gap: var(--gap);
+  min-width: 0;
   min-height: 0;
-  overflow-y: auto;
-  scrollbar-width: thin;
 }
 
-.column > .fixed {
-  flex: none;
+.settings {
+  flex: 0 1 auto;
 }
 
-.rest {
-  flex: 1 0 auto;
+/* With more settings open, the large figure stays in view and the settings scroll. */
+.result {
+  flex: 1 0 76px;
 }
 
-.rest.chart {
-  min-height: 175px;
-}
-
-.cluster {
-  grid-area: 1 / -2;
+.wide {
+  grid-column: 2 / -1;
 }
 
 .edge {
-  grid-area: 2 / 2 / auto / -1;
+  grid-area: 2 / 1 / auto / -1;
 }
 
 .lower {
-  display: flex;
-  grid-area: 3 / 2 / auto / -1;
+  display: grid;
+  grid-area: 3 / 1 / auto / -1;
+  grid-template: minmax(0, 1fr) / minmax(0, 1fr) var(--ring);
+  gap: var(--gap);
+}
+
+.lower > :only-child {
+  grid-column: 1 / -1;
+}
+
+.logs {
+  display: grid;
+  grid-template: minmax(0, 1fr) / auto minmax(0, 1fr);
   gap: 5px;
-  min-height: 0;
 }
 
-.content {
-  display: flex;
-  flex: 1;
-  flex-direction: column;
-  gap: 3px;
-  min-width: 0;
-}
-
-.content > :last-child {
-  flex: 1;
-}
-
-.roomy {
-  grid-template-columns: var(--side) clamp(290px, 40vw - 184px, 560px) minmax(0, 1fr);
-}
-
-.low {
-  grid-template-columns: var(--side) clamp(380px, 40vw - 84px, 600px) minmax(0, 1fr);
-}
-
-.narrow .side {
-  grid-row-end: 2;
-}
-
-.narrow .curve {
-  grid-area: 3 / 1;
-}
-
-/* In a short window, shrink the lower panel to leave more height for the cluster ring. */
-@media (max-height: 760px) {
-  .live {
-    --usual: 180px;
-  }
+.logs .button.upright {
+  width: 24px;
+  height: auto;
+  padding: 0;
+  writing-mode: vertical-rl;
+  transform: rotate(180deg);
 }
 </style>

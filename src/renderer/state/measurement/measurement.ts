@@ -1,4 +1,5 @@
-import type { MeasurementProgress } from '../../../shared/contract/measurement';
+import type { Timeouts } from '../../../shared/predict/advice';
+import type { MeasurementFrame, MeasurementProgress } from '../../../shared/contract/measurement';
 import type { RunData } from '../../../shared/results/runs/run';
 import type { Experiment } from '../../../shared/experiment/experiment';
 import type { RunSummary } from '../../../shared/results/runStatistics';
@@ -31,29 +32,40 @@ export interface LiveMeasurement extends Measurement {
   readonly trials: readonly TrialRecord[];
 }
 
-/** The current measurement and, for comparison, the last one before it that has trials. */
+/** The latest measurement, and the last one before it that has trials. */
 export interface Measurements {
   readonly current: LiveMeasurement | null;
+  /** The other run of a comparison that measures both of its ranges; otherwise null. */
+  readonly second: LiveMeasurement | null;
+  /** The two ranges if the latest measurement is a comparison; otherwise null. */
+  readonly compared: readonly Timeouts[] | null;
   readonly before: LiveMeasurement | null;
 }
 
-export const NO_MEASUREMENTS: Measurements = { current: null, before: null };
+export const NO_MEASUREMENTS: Measurements = { current: null, second: null, compared: null, before: null };
 
 export function madeWord(run: Pick<Measurement, 'experiment'> | null): 'measured' | 'simulated' {
   return run?.experiment.engine === 'simulation' ? 'simulated' : 'measured';
 }
 
 /** Applies a frame's measurement progress. A new run makes the current one the previous, if that has trials. */
-export function reduceMeasurements(known: Measurements, progress: MeasurementProgress): Measurements {
+export function reduceMeasurements(
+  known: Measurements,
+  { comparison, newTrials, ...first }: MeasurementFrame,
+): Measurements {
   const { current } = known;
-  if (current !== null && current.runId === progress.runId) {
-    const ended = current.state !== 'running' && current.state === progress.state;
-    return ended && progress.newTrials.length === 0
-      ? known
-      : { ...known, current: advance(current, progress) };
-  }
-  const before = current !== null && current.done > 0 ? current : known.before;
-  return { current: advance(null, progress), before };
+  const isSame = current?.runId === first.runId;
+  if (isSame && current.state !== 'running' && current.state === first.state && newTrials.length === 0)
+    return known;
+  const second = comparison?.second ?? null;
+  const trialsOf = (isSecond: boolean) =>
+    newTrials.filter(({ runId }) => (runId === second?.runId) === isSecond);
+  return {
+    current: advance(isSame ? current : null, { ...first, newTrials: trialsOf(false) }),
+    second: second && advance(isSame ? known.second : null, { ...second, newTrials: trialsOf(true) }),
+    compared: share(known.compared, comparison?.ranges ?? null),
+    before: !isSame && current !== null && current.done > 0 ? current : known.before,
+  };
 }
 
 /** Converts a run loaded from disk to a `Measurement`, or returns null if it has no trials. */

@@ -1,6 +1,7 @@
 import { defineStore } from 'pinia';
 import { computed, reactive, ref, shallowRef } from 'vue';
 import type { RunAgreement } from '../../../shared/predict/agreement';
+import type { RangeComparison } from '../../../shared/contract/calls';
 import type { MeasurementRequest } from '../../../shared/contract/measurement';
 import type { WindowPreferences } from '../../../shared/contract/preferences';
 import { NOT_IN_SLOW_MOTION } from '../../../shared/cluster/slowMotion';
@@ -68,6 +69,9 @@ export const useMeasurementStore = defineStore('measurement', () => {
     runId === undefined ? null : (agreements.value.get(runId) ?? null);
 
   const current = computed(() => known.value.current);
+  /** The runs of the latest measurement: two in a comparison that measures both of its ranges. */
+  const runs = computed(() => [known.value.current, known.value.second].filter((run) => run !== null));
+  const compared = computed(() => known.value.compared);
   const before = computed(() => known.value.before);
   const running = computed(() => isRunning(known.value.current));
   /**
@@ -92,11 +96,11 @@ export const useMeasurementStore = defineStore('measurement', () => {
   }
 
   /** Starts a measurement. Does not check `blocked`, because a newly started cluster may not be in any frame yet. */
-  async function start(request: MeasurementRequest): Promise<void> {
+  async function start(request: MeasurementRequest | RangeComparison): Promise<void> {
     if (running.value || starting.value) return;
     starting.value = true;
     hasRequested = true;
-    await lab.attempt((api) => api.measure(request));
+    await lab.attempt((api) => ('ranges' in request ? api.compareRanges(request) : api.measure(request)));
     starting.value = false;
   }
 
@@ -106,6 +110,8 @@ export const useMeasurementStore = defineStore('measurement', () => {
     options,
     target,
     current,
+    runs,
+    compared,
     before,
     running,
     starting,

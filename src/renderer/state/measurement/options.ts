@@ -121,7 +121,7 @@ export function requestOf(options: MeasurementOptions): MeasurementRequest {
   };
 }
 
-function modeOf({ fast, flush }: MeasurementOptions): Pick<MeasurementRequest, 'fast' | 'flush'> {
+export function modeOf({ fast, flush }: MeasurementOptions): Pick<MeasurementRequest, 'fast' | 'flush'> {
   return fast ? { fast, ...(flush && { flush }) } : {};
 }
 

@@ -13,6 +13,7 @@ import type { Pool } from '../../../shared/pools/pool';
 import { predictedRate, type Predicted } from './predicted';
 import { usePredictionStore } from './predictionStore';
 import { useRecommendationStore } from './recommendationStore';
+import { useResultsStore } from './resultsStore';
 import { useSubjectStore } from './subjectStore';
 
 /** Split-vote rate and downtime of the Live screen's settings: measured if there are trials, else predicted. */
@@ -32,6 +33,7 @@ export const useAnswerStore = defineStore('answer', () => {
   const tuning = useTuningStore();
   const measurement = useMeasurementStore();
   const subject = useSubjectStore();
+  const results = useResultsStore();
   const prediction = usePredictionStore();
   const recommendation = useRecommendationStore();
 
@@ -45,7 +47,7 @@ export const useAnswerStore = defineStore('answer', () => {
     });
     if (pool !== null) {
       const { splitVoteRate, downtimeMs } = pool.summary;
-      const source = measurement.running && pool.id === measurement.current?.runId ? 'measuring' : 'measured';
+      const source = results.runningIds.includes(pool.id) ? 'measuring' : 'measured';
       const rate = percent(splitVoteRate.value);
       return { source, rate, ...judged(splitVoteRate), p50Ms: downtimeMs.p50, p99Ms: downtimeMs.p99 };
     }
@@ -83,15 +85,6 @@ export const useAnswerStore = defineStore('answer', () => {
     const pool = withTrials(tuning.faults === null ? subject.healthy : subject.degraded);
     return pool !== null && isEnough(pool.summary.splitVoteRate);
   });
-  /** Whether the recommended range is in use on the healthy cluster, and has enough trials. */
-  const isDone = computed(
-    () =>
-      !measurement.running &&
-      tuning.faults === null &&
-      recommendation.current !== null &&
-      other.value === null &&
-      isSettled.value,
-  );
 
   /** Why a range cannot be confirmed now, or null. */
   const blocked = computed(
@@ -122,5 +115,5 @@ export const useAnswerStore = defineStore('answer', () => {
     if (settings === null || (await tuning.commit(settings))) await settle();
   }
 
-  return { answer, degraded, added, other, isSettled, isDone, blocked, applyAndSettle };
+  return { answer, degraded, added, other, isSettled, blocked, applyAndSettle };
 });

@@ -20,8 +20,8 @@ import { usePreferencesStore } from '../preferences/preferencesStore';
 import { useComparisonStore } from '../runs/comparisonStore';
 import { useViewStore } from '../view/viewStore';
 import type { RangeRow } from '../../../shared/pools/rangeRows';
-import { useRangesStore } from './rangesStore';
 import { useSubjectStore } from './subjectStore';
+import { useVerdictStore } from './verdictStore';
 import { manualTable, rangesTable } from '../../../shared/pools/tables';
 
 interface Described {
@@ -58,7 +58,7 @@ export const useExportStore = defineStore('export', () => {
   const lab = useLabStore();
   const view = useViewStore();
   const subject = useSubjectStore();
-  const ranges = useRangesStore();
+  const verdicts = useVerdictStore();
   const comparison = useComparisonStore();
   const sweeps = useSweepStore();
   const watched = useWatchStore();
@@ -90,11 +90,11 @@ export const useExportStore = defineStore('export', () => {
   }
 
   /** Returns the exports of a table of timeout ranges and of its trials, or none if no row is measured. */
-  function ofRanges(fileName: string, rows: readonly RangeRow[], bestId?: string): Export[] {
+  function ofRanges(fileName: string, rows: readonly RangeRow[]): Export[] {
     const parts = rows.flatMap(({ measured }) => measured?.parts.map(({ of }) => of) ?? []);
     if (parts.length === 0) return [];
     const saveTable = () => {
-      saving.saveTable(fileName, rangesTable([{ rows, bestId }]));
+      saving.saveTable(fileName, rangesTable(rows));
     };
     const saveTrials = () => saveOffer((api) => api.exportPool({ parts, kind: 'trials' }));
     return [
@@ -148,9 +148,7 @@ export const useExportStore = defineStore('export', () => {
     }
   });
 
-  const ofLiveRanges = computed(() =>
-    view.screen === 'live' ? ofRanges('ranges', ranges.rows, ranges.verdict?.best?.id) : [],
-  );
+  const ofLiveRanges = computed(() => (view.screen === 'live' ? ofRanges('ranges', verdicts.rows) : []));
   const manual = computed((): Export | null =>
     view.screen !== 'live' || subject.manual.length === 0
       ? null
@@ -178,5 +176,10 @@ export const useExportStore = defineStore('export', () => {
     primary.value === null && subject.onScreen.type === 'none' ? subject.onScreen.why : null,
   );
 
-  return { ofSubject, ofLiveRanges, manual, primary, name, blocked };
+  /** Whether the Live screen's table compares anything: it has at least two measured rows. */
+  const hasComparison = computed(
+    () => view.screen === 'live' && verdicts.rows.filter(({ measured }) => measured !== null).length > 1,
+  );
+
+  return { ofSubject, ofLiveRanges, hasComparison, manual, primary, name, blocked };
 });

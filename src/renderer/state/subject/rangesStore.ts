@@ -1,22 +1,32 @@
 import { defineStore } from 'pinia';
-import { computed } from 'vue';
+import { computed, shallowReactive, watchEffect } from 'vue';
+import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { KIND_TRAITS, type ExperimentKind } from '../../../shared/experiment/experimentKinds';
-import { useLabStore } from '../cluster/labStore';
-import { hasFaults, sameButTimeouts, sameTimeouts, setupOf } from '../../../shared/pools/setup';
-import { useMeasurementStore } from '../measurement/measurementStore';
 import { taskOf } from '../../../shared/pools/method';
+import type { Pool } from '../../../shared/pools/pool';
+import {
+  clusterOf,
+  hasFaults,
+  NO_FAULTS,
+  sameButTimeouts,
+  setupKey,
+  setupOf,
+} from '../../../shared/pools/setup';
+import { timeoutsOf, timingAt } from '../../../shared/predict/advice';
+import type { Stability } from '../../../shared/results/measuredRanges';
+import { share } from '../../basics/share';
+import { useLabStore } from '../cluster/labStore';
+import { useMeasurementStore } from '../measurement/measurementStore';
 import { isShown } from '../measurement/options';
 import { useTuningStore } from '../tuning/tuningStore';
 import { useApplying } from '../tuning/useApplying';
-import type { Pool } from '../../../shared/pools/pool';
-import { bestRow, rangeRows, type RangeRow } from '../../../shared/pools/rangeRows';
 import { useRecommendationStore } from './recommendationStore';
 import { useResultsStore } from './resultsStore';
 import { useSubjectStore } from './subjectStore';
 
-const isDegraded = ({ experiment }: Pool): boolean => hasFaults(setupOf(experiment));
+export const isDegraded = ({ experiment }: Pool): boolean => hasFaults(setupOf(experiment));
 
-/** Store for the timeout ranges measured with the tuning panel's other settings, with or without the current faults. */
+/** Store for the timeout ranges measured with the tuning panel's other settings, with or without faults. */
 export const useRangesStore = defineStore('ranges', () => {
   const lab = useLabStore();
   const tuning = useTuningStore();
@@ -31,7 +41,7 @@ export const useRangesStore = defineStore('ranges', () => {
     const alike = results.all.filter(
       (result) =>
         result.summary.trials > 0 &&
-        [tuning.healthy, tuning.setup].some((setup) => sameButTimeouts(setupOf(result.experiment), setup)) &&
+        sameButTimeouts({ ...setupOf(result.experiment), own: NO_FAULTS }, tuning.healthy) &&
         isShown(result, { ...measurement.options, kind }, subject.selectedId),
     );
     return results.pooled(alike);
@@ -43,47 +53,50 @@ export const useRangesStore = defineStore('ranges', () => {
   });
   results.keepRead(() => [...pools.value, ...leaderCrashes.value]);
 
-  const rows = computed((): RangeRow[] => {
-    if (lab.scenario !== null || !tuning.isKnown) return [];
-    const recommended = recommendation.recent?.settings;
-    const healthy = pools.value.filter((pool) => !isDegraded(pool));
-    const unmeasured = [tuning.settings, recommended ?? tuning.settings]
-      .filter((settings, at, [current = settings]) => at === 0 || !sameTimeouts(settings, current))
-      .filter((settings) => !healthy.some(({ experiment }) => sameTimeouts(experiment.cluster, settings)));
-    const all = rangeRows([...healthy, ...pools.value.filter(isDegraded)], unmeasured);
-    const canMeasure = tuning.unmeasurable === null && tuning.faults === null;
-    return all.map(({ id, label, detail, settings, measured: pool }) => ({
-      id,
-      label,
-      detail: [pool && isDegraded(pool) && tuning.faults, detail, isRunning(pool) && 'measuring']
-        .filter(Boolean)
-        .join(', '),
-      isCurrent: sameTimeouts(settings, tuning.settings),
-      isRecommended: !(pool && isDegraded(pool)) && recommended && sameTimeouts(settings, recommended),
-      ...(canMeasure && { key: sameTimeouts(settings, tuning.settings) ? 'M' : 'U' }),
-      measured: pool,
-    }));
-  });
-  const isRunning = (pool: Pool | null): boolean => measurement.running && pool?.id === results.latest?.id;
+  const isRunning = (pool: Pool | null): boolean => pool !== null && results.runningIds.includes(pool.id);
+  /** Measured points of the tuning curve, excluding a running measurement so that the axes stay stable. */
+  const points = computed<Pool[]>((last) =>
+    share(
+      last,
+      leaderCrashes.value.filter((pool) => !isRunning(pool)),
+    ),
+  );
 
-  /** The best range among the finished, fault-free rows of the most common method; null if too few are comparable. */
-  const verdict = computed(() => {
-    const finished = pools.value.filter((pool) => !isDegraded(pool) && !isRunning(pool));
-    return bestRow(rows.value, finished, tuning.settings.electionTimeoutMinMs);
+  /** Returns the tuning panel's settings with the timeouts and heartbeat of other settings. */
+  const withTimeoutsOf = (other: ClusterSettings): ClusterSettings => ({
+    ...tuning.healthy.settings,
+    ...timingAt(timeoutsOf(other), tuning.settings),
   });
+  const keyOf = (settings: ClusterSettings) =>
+    setupKey({ ...tuning.healthy, settings: withTimeoutsOf(settings) });
+
+  /** The stability of each range by `keyOf`; null while it is being calculated. */
+  const stabilities = shallowReactive(new Map<string, Stability | null>());
+  watchEffect(() => {
+    if (lab.connection.kind !== 'connected' || !tuning.isKnown || tuning.dragging) return;
+    const shown = [tuning.settings, recommendation.current?.settings ?? tuning.settings];
+    for (const settings of [...shown, ...pools.value.map(({ experiment }) => experiment.cluster)]) {
+      const key = keyOf(settings);
+      if (stabilities.has(key)) continue;
+      stabilities.set(key, null);
+      // Ignore a refusal: it means that the settings are invalid, which the tuning panel reports.
+      lab
+        .lab()
+        .stability({ ...withTimeoutsOf(settings), system: tuning.system })
+        .then((stability) => stabilities.set(key, stability))
+        .catch(() => lab.connection.kind === 'connected' || stabilities.delete(key));
+    }
+  });
+  const stabilityOf = (settings: ClusterSettings): Stability | undefined =>
+    stabilities.get(keyOf(settings)) ?? undefined;
 
   /** Applies a row's settings to the live cluster and shows its trials. The row's faults are not applied. */
   async function select(id: string): Promise<void> {
     const pool = pools.value.find((one) => one.id === id);
-    if (pool === undefined) return;
-    const { settings, system } = setupOf(pool.experiment);
-    if (!(await applying.apply({ ...settings, system }))) return;
+    if (pool === undefined || !(await applying.apply(clusterOf(pool.experiment)))) return;
     Object.assign(measurement.options, taskOf(pool.experiment));
     subject.selectedId = id;
   }
 
-  /** Measured points of the tuning curve, excluding a running measurement so that the axes stay stable. */
-  const points = computed(() => leaderCrashes.value.filter((pool) => !isRunning(pool)));
-
-  return { rows, points, verdict, select };
+  return { pools, points, isRunning, withTimeoutsOf, stabilityOf, select };
 });

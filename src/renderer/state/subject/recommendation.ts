@@ -2,8 +2,15 @@ import { NO_LOAD } from '../../../shared/cluster/load';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import type { MeasuredSystem } from '../../../shared/cluster/wantedCluster';
 import type { LabApi } from '../../../shared/contract/calls';
-import { timingAt, type BadDay, type Outlook, type Timeouts } from '../../../shared/predict/advice';
+import {
+  timeoutsOf,
+  timingAt,
+  type BadDay,
+  type Outlook,
+  type Timeouts,
+} from '../../../shared/predict/advice';
 import { ASSUMED_CONDITIONS, clusterQuestion } from '../../../shared/predict/adviceInputs';
+import type { JudgedRange } from '../../../shared/results/measuredRanges';
 import { isNarrow } from '../../../shared/results/rangeRule';
 import { SYSTEMS } from '../../../shared/systems';
 import { configuredTimeoutMs } from '../../../shared/systems/elections';
@@ -85,5 +92,22 @@ export async function systemRecommendation(
     trade: `${advice.description.name}: ${advice.headline}${changes ? ` (${setting.inShort})` : ''}.`,
     // The later sentences quote the advisor's downtimes, which assume another disk and load than the card's figure.
     reason: advice.verdict === 'keep' ? null : (advice.why[0] ?? null),
+  };
+}
+
+/** Returns a recommendation in the form in which it can be judged against measured ranges. */
+export function predictedRange(
+  { settings, outlook }: LiveRecommendation,
+  target: number | null,
+): JudgedRange {
+  const exactly = (value: number) => ({ value, low: value, high: value });
+  return {
+    id: 'predicted',
+    timeouts: timeoutsOf(settings),
+    splits: exactly(outlook.splitVotes),
+    p99: exactly(outlook.p99DowntimeMs ?? Infinity),
+    survivesPauseMs: outlook.survivesPauseMs,
+    isUnstable: false,
+    lacksTarget: target !== null && outlook.splitVotes > target,
   };
 }

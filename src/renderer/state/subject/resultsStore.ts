@@ -35,16 +35,19 @@ export const useResultsStore = defineStore('results', () => {
     },
   );
 
-  const latest = computed<Result | null>((last) => {
-    if (measurement.current === null) return null;
-    const { runId, experiment, summary, done } = measurement.current;
-    const info = runs.all?.find((run) => run.runId === runId);
-    if (!measurement.running && (done === 0 || (info === undefined && listedAfter.value === runId)))
-      return null;
-    const startedAt = info?.startedAt ?? (last?.id === runId ? last.startedAt : new Date().toISOString());
-    const name = info?.name ?? titleOfRun(experiment);
-    const where = { elsewhere: null, systemVersion: info?.origin?.system };
-    return share(last, { id: runId, of: { runId }, name, startedAt, experiment, summary, ...where });
+  /** The runs of the latest measurement, which the list of stored runs may not have yet. */
+  const latest = computed<Result[]>((last) => {
+    const isListed = listedAfter.value === measurement.current?.runId;
+    const fresh = measurement.runs.flatMap(({ runId, experiment, summary, done }) => {
+      const info = runs.all?.find((run) => run.runId === runId);
+      if (!measurement.running && (done === 0 || (info === undefined && isListed))) return [];
+      const startedAt =
+        info?.startedAt ?? last?.find(({ id }) => id === runId)?.startedAt ?? new Date().toISOString();
+      const name = info?.name ?? titleOfRun(experiment);
+      const where = { elsewhere: null, systemVersion: info?.origin?.system };
+      return { id: runId, of: { runId }, name, startedAt, experiment, summary, ...where };
+    });
+    return share(last, fresh);
   });
 
   const stored = computed(() =>
@@ -97,21 +100,29 @@ export const useResultsStore = defineStore('results', () => {
   /** The usable results on real nodes (runs and sweep cells), newest first. */
   const all = computed(() =>
     [
-      ...(latest.value === null ? [] : [latest.value]),
-      ...stored.value.filter(({ id }) => id !== latest.value?.id),
+      ...latest.value,
+      ...stored.value.filter(({ id }) => !latest.value.some((run) => run.id === id)),
       ...freshCells.value,
       ...earlierCells.value,
     ].sort((a, b) => b.startedAt.localeCompare(a.startedAt)),
   );
 
-  const read = shallowReactive(new Map<string, PooledTrials | null>());
-  const pooled = (some: readonly Result[]): Pool[] =>
-    poolsOf(some, measurement.running ? latest.value?.id : undefined, read);
+  /** IDs of the results that are still gaining trials. */
+  const runningIds = computed<string[]>((last) =>
+    share(
+      last,
+      [...(measurement.running ? latest.value : []), ...(sweeps.measuring ? freshCells.value : [])].map(
+        ({ id }) => id,
+      ),
+    ),
+  );
 
-  /** Loads the pooled trials of multi-run pools whenever they change, except while real nodes are being measured. */
+  const read = shallowReactive(new Map<string, PooledTrials | null>());
+  const pooled = (some: readonly Result[]): Pool[] => poolsOf(some, runningIds.value, read);
+
+  /** Loads the pooled trials of multi-run pools whenever they change. */
   function keepRead(pools: () => readonly Pool[]): void {
     watchEffect(() => {
-      if (measurement.running || sweeps.measuring) return;
       for (const { independent } of pools()) {
         const key = contentKey(independent);
         if (independent.length === 1 || read.has(key)) continue;
@@ -121,7 +132,7 @@ export const useResultsStore = defineStore('results', () => {
     });
   }
 
-  return { latest, all, pooled, keepRead };
+  return { all, runningIds, pooled, keepRead };
 });
 
 const isReal = ({ engine }: Experiment): boolean => engine === 'processes';

@@ -1,6 +1,5 @@
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
-import { messageOf } from '../../../shared/basics/errors';
 import type { ManualElection } from '../../../shared/cluster/manualElection';
 import type { TrialsOf } from '../../../shared/contract/calls';
 import type { Diagnosis } from '../../../shared/diagnosis/diagnosis';
@@ -8,7 +7,7 @@ import type { ComparisonRequest } from '../../../shared/results/runs/comparison'
 import { titleOfRun } from '../../../shared/results/runs/title';
 import { plural } from '../../basics/format';
 import { useLabStore } from '../cluster/labStore';
-import { experimentOf, sameSetup, setupOf, type Setup } from '../../../shared/pools/setup';
+import { experimentOf, NO_FAULTS, sameSetup, setupOf, type Setup } from '../../../shared/pools/setup';
 import { useDiagnosisStore } from '../diagnosis/diagnosisStore';
 import { useWatchStore } from '../diagnosis/watchStore';
 import { useSweepStore } from '../experiments/sweepStore';
@@ -23,6 +22,7 @@ import { useTuningStore } from '../tuning/tuningStore';
 import { useViewStore } from '../view/viewStore';
 import type { Pool } from '../../../shared/pools/pool';
 import { useResultsStore } from './resultsStore';
+import { usePoolRun } from './usePoolRun';
 
 /** The content of the current screen, on which the Export, Report and Timelines actions operate. */
 export type Subject =
@@ -65,80 +65,53 @@ export const useSubjectStore = defineStore('subject', () => {
     },
   );
 
-  /** Returns the results measured with a setup, as one pool per method and machine, newest first. */
-  function poolsFor(setup: Setup): Pool[] {
+  /** The results measured with the tuning panel's settings and any faults, pooled by method and machine, newest first. */
+  const candidates = computed(() => {
     if (lab.scenario !== null || !tuning.isKnown) return [];
-    const alike = results.all.filter(({ experiment }) => sameSetup(setupOf(experiment), setup));
+    const alike = results.all.filter(({ experiment }) =>
+      sameSetup({ ...setupOf(experiment), own: NO_FAULTS }, tuning.healthy),
+    );
     return results.pooled(alike.filter((one) => isShown(one, measurement.options, selectedId.value)));
-  }
+  });
+  const poolsFor = (setup: Setup): Pool[] =>
+    candidates.value.filter(({ experiment }) => sameSetup(setupOf(experiment), setup));
   const healthyPools = computed(() => poolsFor(tuning.healthy));
   const degradedPools = computed(() => (tuning.faults === null ? [] : poolsFor(tuning.setup)));
-  const candidates = computed(() => [...healthyPools.value, ...degradedPools.value]);
   results.keepRead(() => candidates.value);
 
   const selectedAmong = (pools: readonly Pool[]) =>
     pools.find(({ ids }) => ids.includes(selectedId.value ?? ''));
-  function continuedAmong(pools: readonly Pool[]): Pool | undefined {
+  /** Whether a pool was measured on this machine, and with the method that a new measurement would use. */
+  function isOwn({ experiment, elsewhere }: Pool): boolean {
     const options = asMeasured(measurement.options, tuning.system);
     const method = methodOf({ ...options, cluster: tuning.settings, concurrency: 1 }, options.flush);
-    return pools.find(({ experiment, elsewhere }) => elsewhere === null && methodOf(experiment) === method);
+    return elsewhere === null && methodOf(experiment) === method;
   }
   /** Picks the pool to show: the selected one, else one from this machine, preferring the current method. */
   const answerAmong = (pools: readonly Pool[]): Pool | null =>
-    selectedAmong(pools) ??
-    continuedAmong(pools) ??
-    pools.find(({ elsewhere }) => elsewhere === null) ??
-    null;
+    selectedAmong(pools) ?? pools.find(isOwn) ?? pools.find(({ elsewhere }) => elsewhere === null) ?? null;
   const healthy = computed(() => answerAmong(healthyPools.value));
   const degraded = computed(() => answerAmong(degradedPools.value));
   /** The pool that a new measurement would add to. */
   const continued = computed(() =>
-    continuedAmong(tuning.faults === null ? healthyPools.value : degradedPools.value),
+    (tuning.faults === null ? healthyPools.value : degradedPools.value).find(isOwn),
   );
   /** The pool shown in charts and exported: the selected one, which may have faults, or else the fault-free one. */
   const result = computed(() => selectedAmong(candidates.value) ?? healthy.value);
-  const resultId = computed(() => result.value?.id);
-  const isLatest = computed(() => result.value !== null && result.value.id === measurement.current?.runId);
-
-  const loaded = shallowRef<{ id: string; run: Measurement | null; problem: string | null } | null>(null);
-  watch([resultId, () => result.value?.parts[0]?.summary, isLatest], async () => {
-    if (result.value === null || isLatest.value) return;
-    const { id, of } = result.value;
-    const api = lab.lab();
-    const outcome = await ('runId' in of ? api.loadRun(of.runId) : api.loadSweepCell(of)).then(
-      (data) => ({ id, run: measurementOf(data), problem: null }),
-      (error: unknown) => ({ id, run: null, problem: messageOf(error) }),
-    );
-    if (resultId.value === id) loaded.value = outcome;
-  });
-  const fromDisk = computed(() => (loaded.value?.id === result.value?.id ? loaded.value : null));
-
-  /** The run shown on the Live screen, with the statistics of its whole pool; null if none is loaded. */
-  const run = computed((): Measurement | null => {
-    const first = isLatest.value ? measurement.current : (fromDisk.value?.run ?? null);
-    const { summary, spread = null } = result.value ?? {};
-    if (first === null || summary === undefined || spread === null) return first;
-    return { ...first, summary, spread, done: summary.trials };
-  });
-  /** This window's previous comparable measurement, drawn in grey behind the current run; null if there is none. */
-  const before = computed(() => {
-    const { current, options } = measurement;
-    const previous = isLatest.value
-      ? measurement.before
-      : result.value === null && results.latest
-        ? current
-        : null;
-    const isComparable =
-      previous?.experiment.kind === options.kind && previous.experiment.system === tuning.system;
-    const isPooled = result.value?.ids.includes(previous?.runId ?? '') === true;
-    return lab.scenario === null && isComparable && !isPooled ? previous : null;
-  });
+  // When faults end or change, stop showing the trials that were measured with them.
+  watch(
+    () => tuning.faults,
+    () => {
+      if (result.value !== healthy.value && result.value !== degraded.value) selectedId.value = null;
+    },
+  );
+  const { run, problem } = usePoolRun(result);
   /** Reason why the Live screen shows no trials, or null if it shows some. */
   const absence = computed(() => {
     if (lab.scenario !== null) return 'A scenario is open: leave it to measure.';
     if (result.value === null)
       return tuning.unsurvivable ?? 'These settings have not been measured: press M.';
-    if (run.value === null) return fromDisk.value?.problem ?? 'Loading the run…';
+    if (run.value === null) return problem.value ?? 'Loading the run…';
     return run.value.done === 0 ? 'The first trial has not finished yet.' : null;
   });
   /** The name that a run of the current settings would get. */
@@ -231,7 +204,7 @@ export const useSubjectStore = defineStore('subject', () => {
     continued,
     result,
     run,
-    before,
+    isOwn,
     absence,
     settingsName,
     manual,

@@ -1,5 +1,7 @@
 import { defineStore } from 'pinia';
-import { computed, shallowRef, watch } from 'vue';
+import { computed, ref, shallowRef, watch } from 'vue';
+import type { RangeComparison } from '../../../shared/contract/calls';
+import type { MeasurementRequest } from '../../../shared/contract/measurement';
 import {
   DEFAULT_SETTINGS,
   FIRST_SETTINGS,
@@ -41,6 +43,8 @@ export const useTuningStore = defineStore('tuning', () => {
   /** The settings last sent to the lab, until a frame confirms them; otherwise null. */
   let requested: ClusterSettings | null = null;
   const beforeDrag = shallowRef<ClusterSettings | null>(null);
+  /** Whether a cluster of another size is starting. The panel stays editable meanwhile. */
+  const resizing = ref(false);
   let retuneTimer: ReturnType<typeof setTimeout> | null = null;
 
   const settings = computed(() => draft.value.settings);
@@ -101,12 +105,13 @@ export const useTuningStore = defineStore('tuning', () => {
   );
 
   lab.onFrame(({ cluster, measure }) => {
-    if (cluster === null || lab.scenario !== null || beforeDrag.value !== null) return;
+    if (cluster === null || lab.scenario !== null || beforeDrag.value !== null || resizing.value) return;
     if (cluster.system !== followedSystem.value) past.value = [];
     followedSystem.value = cluster.system;
     followedFaults.value = measurement.own ?? NO_FAULTS;
     // Show a running measurement's settings, since a trial may briefly change the node count. Drop planned changes.
-    const measured = measure?.state === 'running' ? setupOf(measure.experiment).settings : null;
+    const ofRun = measure?.state === 'running' ? setupOf(measure.experiment).settings : null;
+    const measured = ofRun !== null && measure?.comparison !== undefined ? cluster.settings : ofRun;
     if (measured !== null || (planned.value !== null && cluster.system === planned.value.system)) {
       planned.value = null;
       followed = null;
@@ -161,7 +166,7 @@ export const useTuningStore = defineStore('tuning', () => {
 
   async function retune(): Promise<boolean> {
     const from = running.value;
-    if (from === null || planned.value !== null) return true;
+    if (from === null || planned.value !== null || resizing.value) return true;
     const wanted = {
       ...retuneBetween(requested ?? from, settings.value),
       ...retuneBetween(from, settings.value),
@@ -177,6 +182,24 @@ export const useTuningStore = defineStore('tuning', () => {
   /** Edits settings that need a new cluster (nodes, durability). They take effect only on `restart`. */
   function plan(part: Partial<Pick<ClusterSettings, 'nodes' | 'durability'>>): void {
     draft.value = { ...draft.value, settings: { ...settings.value, ...part } };
+  }
+
+  /** Replaces the cluster with one of this size at once, unless other planned changes are waiting for a restart. */
+  async function resize(nodes: number): Promise<void> {
+    const isOnlyChange = !needsRestart.value && running.value !== null;
+    plan({ nodes });
+    if (!isOnlyChange || resizing.value || !needsRestart.value) return;
+    resizing.value = true;
+    let started: ClusterSettings;
+    let isStarted: boolean;
+    do {
+      started = setup.value.settings;
+      isStarted = await restart();
+    } while (isStarted && started.nodes !== settings.value.nodes);
+    set(setup.value.settings);
+    resizing.value = false;
+    const editedMeanwhile = retuneBetween(started, settings.value);
+    if (isStarted && editedMeanwhile !== null) await lab.attempt((api) => api.retune(editedMeanwhile));
   }
 
   /** Selects the system for the next cluster, with its default settings and the current latency, loss and sites. */
@@ -224,7 +247,9 @@ export const useTuningStore = defineStore('tuning', () => {
   });
 
   /** Measures the settings in the panel, on a new cluster if they need one. */
-  async function measure(request = requestOf(asMeasured(measurement.options, system.value))): Promise<void> {
+  async function measure(
+    request: MeasurementRequest | RangeComparison = requestOf(asMeasured(measurement.options, system.value)),
+  ): Promise<void> {
     if (unmeasurable.value !== null || (needsRestart.value && !(await restart()))) return;
     await measurement.start(request);
   }
@@ -248,6 +273,8 @@ export const useTuningStore = defineStore('tuning', () => {
     change,
     undo,
     plan,
+    resize,
+    resizing,
     planSystem,
     keep,
     restart,

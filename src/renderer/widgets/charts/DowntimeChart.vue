@@ -5,13 +5,13 @@ import { ecdf, shareAt } from '../../../shared/basics/histogram';
 import type { TrialsOf } from '../../../shared/contract/calls';
 import { KIND_WORDS } from '../../../shared/experiment/experimentKinds';
 import { downtimeFigure } from '../../../shared/figures/downtimeFigure';
+import { downtimeShares, type DowntimeShares } from '../../../shared/figures/downtimeShares';
 import { titleOfRun } from '../../../shared/results/runs/title';
 import { NO_SPREAD } from '../../../shared/results/spread';
 import type { PinnedRun } from '../../state/runs/pinStore';
 import type { RunAgreement } from '../../../shared/predict/agreement';
 import { duration, percent, plural } from '../../basics/format';
 import { madeWord, type Measurement } from '../../state/measurement/measurement';
-import type { ManualElection } from '../../../shared/cluster/manualElection';
 import UiTip from '../ui/UiTip.vue';
 import { traced, useTimelineStore } from '../../state/timeline/timelineStore';
 import ChartCard from './ChartCard.vue';
@@ -19,13 +19,14 @@ import { trialsAt } from '../../state/measurement/downtime';
 import PlotCanvas from './PlotCanvas.vue';
 import PlotKey from './PlotKey.vue';
 
+interface Overlay extends Pick<DowntimeShares, 'name' | 'rival' | 'manualMs'> {
+  readonly pinned: readonly PinnedRun[];
+}
+
 const props = defineProps<{
   current: Measurement | null;
-  before: Measurement | null;
-  /** Saved runs drawn in the background for comparison, each with its name in the legend. */
-  pinned?: readonly PinnedRun[];
-  /** Elections triggered manually by the user. They are marked on the axis but not counted in the histogram. */
-  manual?: readonly ManualElection[];
+  /** If given, the chart shows these distributions and the current one as shares of their trials. */
+  overlay?: Overlay;
   /** Predicted downtimes, ms, in ascending order. */
   predictedMs: readonly number[];
   /** Agreement between the current measurement and the prediction, or null until they have been compared. */
@@ -39,19 +40,16 @@ const emit = defineEmits<{ unpin: [runId: string] }>();
 const timeline = useTimelineStore();
 // A separate computed avoids redraws: progress updates are frequent, but `spread` changes only with new trials.
 const spread = computed(() => props.current?.spread ?? NO_SPREAD);
-const spreadBefore = computed(() => props.before?.spread ?? NO_SPREAD);
 const predicted = computed(() => ecdf(props.predictedMs, Infinity));
 const name = computed(() => madeWord(props.current));
-const chart = computed(() =>
-  downtimeFigure({
-    name: name.value,
-    spread: spread.value,
-    predictedMs: props.predictedMs,
-    before: spreadBefore.value.steps,
-    pinned: (props.pinned ?? []).map((run) => ({ name: run.name, steps: run.spread.steps })),
-    manualMs: (props.manual ?? []).map(({ downtimeMs }) => downtimeMs),
-  }),
-);
+const figure = computed(() => {
+  const { overlay, predictedMs } = props;
+  const own = { spread: spread.value, predictedMs };
+  return overlay === undefined
+    ? { chart: downtimeFigure({ ...own, name: name.value }), bins: spread.value.bins }
+    : downtimeShares({ ...own, ...overlay });
+});
+const chart = computed(() => figure.value.chart);
 const hoverMs = ref<number | null>(null);
 
 /** Placeholder text for a chart without data, or '' if there is data to draw. */
@@ -81,9 +79,12 @@ const verdict = computed(() => {
 const reading = computed(() => {
   const at = hoverMs.value;
   if (at === null) return null;
+  const rival = props.overlay?.rival;
   const words = [
-    [name.value, shareAt(spread.value.steps, at)],
-    ['predicted', shareAt(predicted.value, at)],
+    [props.overlay?.name ?? name.value, shareAt(spread.value.steps, at)],
+    rival
+      ? ([rival.name, shareAt(rival.spread.steps, at)] as const)
+      : (['predicted', shareAt(predicted.value, at)] as const),
   ] as const;
   const known = words.flatMap(([name, share]) => (share === null ? [] : `${name} ${percent(share)}`));
   return `≤ ${duration(at)}: ${known.join(', ')}`;
@@ -91,7 +92,7 @@ const reading = computed(() => {
 
 function openTrials(atMs: number): void {
   const { current } = props;
-  const { bins } = spread.value;
+  const { bins } = figure.value;
   if (current === null || bins === null) return;
   const { timelines: of = { runId: current.runId } } = props;
   if (of === null) return;
@@ -118,26 +119,26 @@ function openTrials(atMs: number): void {
         : `Downtime after ${plural(current.done, ...KIND_WORDS[current.experiment.kind].trial)}: median ${duration(quantiles?.p50 ?? null)}, 99th percentile ${duration(quantiles?.p99 ?? null)}.`
     "
     :empty="nothing"
-    :empty-at="predictedMs.length > 0 ? 'corner' : 'middle'"
+    :empty-at="predictedMs.length > 0 || overlay?.rival ? 'top' : 'middle'"
     file-name="downtime"
   >
     <template #reading>
       <span v-if="reading" class="hovered">{{ reading }}</span>
-      <template v-else-if="hasTrials">
+      <template v-else-if="hasTrials && !overlay">
         <span>p50 <strong>{{ duration(quantiles?.p50 ?? null) }}</strong></span>
         <span class="more">p99 <strong>{{ duration(quantiles?.p99 ?? null) }}</strong></span>
-        <UiTip v-if="verdict" :text="verdict.text">
-          <span class="verdict" :class="verdict.look" role="img" tabindex="0" :aria-label="verdict.text">
-            <component :is="verdict.icon" :size="13" aria-hidden="true" />
-          </span>
-        </UiTip>
       </template>
-      <template v-else>ms</template>
+      <template v-else>{{ overlay ? 'ms, share of trials' : 'ms' }}</template>
+      <UiTip v-if="verdict && hasTrials && !reading" :text="verdict.text">
+        <span class="verdict" :class="verdict.look" role="img" tabindex="0" :aria-label="verdict.text">
+          <component :is="verdict.icon" :size="13" aria-hidden="true" />
+        </span>
+      </UiTip>
     </template>
     <template #key>
       <PlotKey v-slot="{ entry }" :plot="chart">
         <button
-          v-for="run in pinned?.filter((one) => one.name === entry)"
+          v-for="run in overlay?.pinned.filter((one) => one.name === entry)"
           :key="run.runId"
           type="button"
           class="unpin"

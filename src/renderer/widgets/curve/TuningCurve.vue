@@ -1,13 +1,17 @@
 <script setup lang="ts">
 import { computed } from 'vue';
+import { timeoutsOf, type Timeouts } from '../../../shared/predict/advice';
 import { useActions } from '../../actions/useActions';
 import { count, timeLeft } from '../../basics/format';
+import { share } from '../../basics/share';
 import { useSweepStore } from '../../state/experiments/sweepStore';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { MAXIMUM, useCurveStore } from '../../state/subject/curveStore';
 import { useSubjectStore } from '../../state/subject/subjectStore';
+import { useVerdictStore } from '../../state/subject/verdictStore';
 import ChartCard from '../charts/ChartCard.vue';
 import PlotCanvas from '../charts/PlotCanvas.vue';
+import PlotKey from '../charts/PlotKey.vue';
 import ActionButton from '../ui/ActionButton.vue';
 import ActionItem from '../ui/ActionItem.vue';
 import ProgressLine from '../ui/ProgressLine.vue';
@@ -15,13 +19,17 @@ import { curveFigure } from './curveFigure';
 
 const curve = useCurveStore();
 const subject = useSubjectStore();
+const verdicts = useVerdictStore();
 const measurement = useMeasurementStore();
 const sweeps = useSweepStore();
 const actions = useActions();
 
+const advised = computed<Timeouts | null>((last) =>
+  share(last, verdicts.advised && timeoutsOf(verdicts.advised)),
+);
 const chart = computed(() => {
-  const { axis, lines, points, current, recommended } = curve;
-  const marks = { current, recommended, target: measurement.target };
+  const { axis, lines, points, current } = curve;
+  const marks = { current, recommended: advised.value, target: measurement.target };
   return curveFigure({ axis: axis ?? MAXIMUM, lines, points, ...marks, about: subject.settingsName });
 });
 
@@ -40,15 +48,13 @@ const progress = computed(() => {
     :empty="curve.axis === null ? (curve.seriesBlocked ?? '') : ''"
     file-name="tuning-curve-chart"
   >
-    <template #reading>{{ curve.axis && `by ${curve.axis.label}, ms` }}</template>
+    <template #reading><PlotKey v-if="curve.axis !== null" :plot="chart" /></template>
     <template #menu><ActionItem :action="actions.measureSeries" /></template>
-    <template v-if="curve.axis === null" #key><span></span></template>
-    <div v-show="curve.axis !== null" class="frame">
-      <div class="plots">
-        <div v-for="panel in [chart, chart.beneath]" :key="panel.y.label" class="one">
-          <span class="name">{{ panel.y.label }}</span>
-          <PlotCanvas :plot="panel" />
-        </div>
+    <template #key><span></span></template>
+    <div v-show="curve.axis !== null" class="plots">
+      <div v-for="panel in [chart, chart.beneath]" :key="panel.y.label" class="one">
+        <span class="name">{{ panel.y.label }} <span class="by">by {{ panel.x.label }}</span></span>
+        <PlotCanvas :plot="panel" />
       </div>
     </div>
     <template #footer>
@@ -61,22 +67,41 @@ const progress = computed(() => {
 </template>
 
 <style scoped>
-.frame {
-  position: absolute;
-  inset: 0;
-  container: curve / size;
+.chart:not(.enlarged) {
+  padding: 0;
+  border: 0;
+  border-radius: 0;
+  box-shadow: none;
+}
+
+.chart:not(.enlarged) :deep(h2) {
+  font-size: var(--size-small);
+}
+
+.chart :deep(ul) {
+  flex-wrap: nowrap;
+  min-width: 0;
+  padding: 0;
 }
 
 .plots {
+  position: absolute;
+  inset: 0;
   display: grid;
-  grid-template: 1fr 1fr / 1fr;
-  height: 100%;
+  grid-template: 1fr / 1fr 1fr;
+  gap: 6px;
 }
 
-@container curve (height < 200px) {
-  .plots {
-    grid-template: 1fr / 1fr 1fr;
+@container chart (width < 340px) {
+  .by,
+  .chart :deep(ul) {
+    display: none;
   }
+}
+
+.by {
+  color: var(--text-faint);
+  font-weight: 400;
 }
 
 .one {
@@ -89,7 +114,10 @@ const progress = computed(() => {
   overflow: hidden;
   color: var(--text-soft);
   font-size: 10.5px;
+  font-feature-settings: normal;
+  font-variant-numeric: normal;
   font-weight: 540;
+  text-overflow: ellipsis;
   white-space: nowrap;
 }
 

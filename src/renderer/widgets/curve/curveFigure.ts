@@ -14,6 +14,7 @@ interface Curve {
   readonly lines: CurveLines;
   readonly points: readonly Pick<Pool, 'experiment' | 'summary'>[];
   readonly current: Timeouts;
+  /** The range that the verdict advises, or null. */
   readonly recommended: Timeouts | null;
   /** Highest acceptable split-vote rate, or null if there is no target. */
   readonly target: number | null;
@@ -92,9 +93,7 @@ function ratePanel(curve: Curve): Plot {
     colour: 'bad',
     width: 1.2,
   };
-  // The legend is built from the rate panel, so add the p99 panel's "lowest p99" marker here too.
-  const lowest = lowestOf(curve, (sample) => Math.max(min, sample.splitVotes.value));
-  return { ...panel, layers: [limit, ...panel.layers, lowest] };
+  return { ...panel, layers: [limit, ...panel.layers] };
 }
 
 function p99Panel(curve: Curve): Plot {
@@ -115,22 +114,7 @@ function p99Panel(curve: Curve): Plot {
     p99 === null
       ? null
       : { y: p99, low: downtimeIntervals?.p99.low ?? y.min, high: downtimeIntervals?.p99.high ?? 2 * y.max };
-  const panel = panelOf(curve, y, ({ p99Ms }) => p99Ms ?? Number.NaN, reading);
-  return { ...panel, layers: [...panel.layers, lowestOf(curve, ({ p99Ms }) => p99Ms ?? 0)] };
-}
-
-/**
- * Builds the marker for the lowest predicted p99 at the recommended minimum timeout. Empty for systems with a single
- * timeout setting, where the lowest p99 usually lies at the shortest timeout.
- */
-function lowestOf({ axis, lines }: Curve, yOf: (sample: CurveSample) => number): Layer {
-  const name = lines.length > 1 ? 'lowest usable p99' : 'lowest p99';
-  const points = (axis.hasOwnMaximum ? (lines.at(-1) ?? []) : [])
-    .filter(({ p99Ms }) => p99Ms !== null)
-    .sort((a, b) => (a.p99Ms ?? 0) - (b.p99Ms ?? 0))
-    .slice(0, 1)
-    .map((sample) => ({ x: axis.of(sample), y: yOf(sample) }));
-  return { kind: 'dots', name, points, shape: 'diamond', size: 4, colour: 'ink' };
+  return panelOf(curve, y, ({ p99Ms }) => p99Ms ?? Number.NaN, reading);
 }
 
 function axisOver(label: string, from: number, to: number): Axis {
@@ -157,7 +141,7 @@ function panelOf(curve: Curve, y: Axis, predictedY: (sample: CurveSample) => num
   const { axis, lines, points, current, recommended } = curve;
   const xOf = ({ experiment }: Curve['points'][number]) => axis.of(timeoutsOf(experiment.cluster));
   const xs = [...[current, recommended ?? current, ...lines.flat()].map(axis.of), ...points.map(xOf)];
-  const mark = (name: string, at: Timeouts | null, colour: 'good' | 'warm'): Layer => {
+  const mark = (name: string, at: Timeouts | null, colour: 'good' | 'grey'): Layer => {
     return { kind: 'marks', name, points: at === null ? [] : [{ x: axis.of(at), label: '' }], colour };
   };
   const predicted = lines.map((samples, i): Layer => {
@@ -175,7 +159,7 @@ function panelOf(curve: Curve, y: Axis, predictedY: (sample: CurveSample) => num
       .sort((a, b) => a.x - b.x);
     return [
       { kind: 'whiskers', points: dots, colour },
-      { kind: 'dots', name, points: dots, shape: 'dot', hollow: true, size: 4, colour },
+      { kind: 'dots', name, points: dots, shape: 'dot', hollow: i > 0, size: 3.5, colour },
     ];
   });
   const isKept = recommended !== null && axis.of(recommended) === axis.of(current);
@@ -186,7 +170,7 @@ function panelOf(curve: Curve, y: Axis, predictedY: (sample: CurveSample) => num
     y,
     layers: [
       ...predicted,
-      mark('current', isKept ? null : current, 'warm'),
+      mark('current', isKept ? null : current, 'grey'),
       mark('recommended', recommended, 'good'),
       ...measured,
     ],

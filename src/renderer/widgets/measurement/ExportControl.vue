@@ -7,15 +7,23 @@ import ActionButton from '../ui/ActionButton.vue';
 import MenuItem from '../ui/MenuItem.vue';
 import UiMenu from '../ui/UiMenu.vue';
 import { useExportStore } from '../../state/subject/exportStore';
+import { useViewStore } from '../../state/view/viewStore';
 
 /** This component exports the displayed result: one click saves the main file, and the menu lists all files. */
 const exports = useExportStore();
 const actions = useActions();
+const view = useViewStore();
+/** On Live the button keeps one label, and so its size, whichever file it saves. */
+const main = computed(() =>
+  view.screen === 'live'
+    ? { ...(exports.hasComparison ? actions.exportRanges : actions.export), title: 'Export', keys: [] }
+    : actions.export,
+);
 const ICONS = { CSV: FileSpreadsheet, JSON: FileJson, HTML: FileText };
 const groups = computed(() =>
   [
     { name: exports.name, files: exports.ofSubject },
-    { name: 'Ranges', files: exports.ofLiveRanges },
+    { name: 'Comparison', files: exports.ofLiveRanges },
     { name: 'From the charts', files: exports.manual === null ? [] : [exports.manual] },
   ].filter(({ files }) => files.length > 0),
 );
@@ -23,7 +31,7 @@ const groups = computed(() =>
 
 <template>
   <div class="split">
-    <ActionButton :action="actions.export" bare />
+    <ActionButton :action="main" bare />
     <UiMenu>
       <template #trigger>
         <button type="button" class="button" aria-label="More export options" :disabled="groups.length === 0">

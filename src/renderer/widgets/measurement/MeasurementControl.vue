@@ -2,21 +2,18 @@
 import { ChevronDown, Square } from '@lucide/vue';
 import { PopoverContent, PopoverPortal, PopoverRoot, PopoverTrigger } from 'reka-ui';
 import { computed, ref } from 'vue';
-import { votersOf } from '../../../shared/cluster/clusterSnapshot';
 import { DEFAULT_TRIAL_CAP_MS, MAX_SEED, MAX_TRIALS } from '../../../shared/experiment/experiment';
 import { EXPERIMENT_KINDS, KIND_TRAITS, KIND_WORDS } from '../../../shared/experiment/experimentKinds';
 import { DEFAULT_MIN_TRIALS } from '../../../shared/experiment/precision';
 import { MAX_TRIAL_MS } from '../../../shared/experiment/faultSchedule';
 import { nonDefaultConditions } from '../../../shared/settings/describe';
-import { perform } from '../../actions/action';
+import { isFirstClick, perform } from '../../actions/action';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 import { useActions } from '../../actions/useActions';
-import { count, timeLeft } from '../../basics/format';
 import { useLabStore } from '../../state/cluster/labStore';
 import ActionButton from '../ui/ActionButton.vue';
 import HalfWidthField from '../ui/HalfWidthField.vue';
 import NumberField from '../ui/NumberField.vue';
-import ProgressLine from '../ui/ProgressLine.vue';
 import SelectField from '../ui/SelectField.vue';
 import SegmentedField from '../ui/SegmentedField.vue';
 import UiTip from '../ui/UiTip.vue';
@@ -28,10 +25,9 @@ import {
   taskInWords,
   type Until,
 } from '../../state/measurement/options';
-import { participationOf } from './participation';
 import FlushSwitch from './FlushSwitch.vue';
 
-/** This component is the Measure button with its options, replaced by a progress bar during a measurement. */
+/** This component is the Measure button with its options, replaced by Stop during a measurement. */
 const measurement = useMeasurementStore();
 const tuning = useTuningStore();
 const lab = useLabStore();
@@ -49,19 +45,7 @@ const UNTIL = [
 const kinds = EXPERIMENT_KINDS.map((value) => ({ value, name: KIND_WORDS[value].title }));
 const kind = computed(() => KIND_WORDS[measurement.options.kind]);
 const traits = computed(() => KIND_TRAITS[measurement.options.kind]);
-/** Style of the Measure button. Plain for trial types with elections, where the result card has the primary button. */
-const look = computed(() => (traits.value.elects ? 'plain' : 'primary'));
 
-const share = computed(() => {
-  const run = measurement.current;
-  return run === null || run.total === 0 ? 0 : run.done / run.total;
-});
-const words = computed(() => {
-  const run = measurement.current;
-  if (run === null) return '';
-  const left = timeLeft(run.remainingMs);
-  return `${count(run.done)} of ${count(run.total)}${left === '' ? '' : ` · ${left} left`}`;
-});
 const applied = computed(() => asMeasured(measurement.options, tuning.system));
 const precision = computed(() => precisionOf(applied.value));
 const ends = computed(() => UNTIL.filter(({ value }) => value !== 'quick' || applied.value.fast));
@@ -89,16 +73,6 @@ const modes = computed(() => [
     blocked: (lab.running?.system && lab.hello?.pauseUnavailable) ?? null,
   },
 ]);
-const participation = computed(() =>
-  lab.running === null || lab.scenario !== null
-    ? null
-    : participationOf(
-        measurement.options.kind,
-        tuning.setup.own,
-        tuning.settings.nodes,
-        votersOf(lab.running),
-      ),
-);
 /** Descriptions of the per-node and per-link conditions that stay in effect during a measurement. */
 const inForce = computed(() => nonDefaultConditions(tuning.setup.own, tuning.settings.nodes));
 
@@ -109,27 +83,15 @@ function start(): void {
 </script>
 
 <template>
-  <div v-if="measurement.running" class="running">
-    <ProgressLine
-      class="progress"
-      :class="{ fast: measurement.current?.experiment.fast }"
-      label="Measuring"
-      :share="share"
-      :words="words"
-    />
-    <UiTip :text="actions.stopMeasure.about">
-      <button type="button" class="button" @click="measurement.stop()">
-        <Square :size="12" fill="currentColor" aria-hidden="true" />Stop
-      </button>
-    </UiTip>
-  </div>
-  <UiTip v-if="!measurement.running && participation" :text="participation.inFull">
-    <span class="participation" tabindex="0">{{ participation.inShort }}</span>
+  <UiTip v-if="measurement.running" :text="actions.stopMeasure.about">
+    <button type="button" class="button control" @click="isFirstClick($event) && measurement.stop()">
+      <Square :size="12" fill="currentColor" aria-hidden="true" />Stop
+    </button>
   </UiTip>
-  <div v-if="!measurement.running" class="split">
-    <ActionButton :action="actions.measure" :look="look" />
+  <div v-else class="split control">
+    <ActionButton :action="actions.measure" label="Measure" />
     <PopoverRoot v-model:open="open">
-      <PopoverTrigger class="button" :class="look" aria-label="Measurement options">
+      <PopoverTrigger class="button" aria-label="Measurement options">
         <ChevronDown :size="14" aria-hidden="true" />
       </PopoverTrigger>
       <PopoverPortal>
@@ -233,27 +195,13 @@ function start(): void {
 </template>
 
 <style scoped>
-.running {
-  display: flex;
-  align-items: center;
-  gap: 8px;
-}
-
-.progress {
-  width: 158px;
-  text-align: right;
-}
-
-/* Disable the transition in fast mode: constant updates would keep the compositor busy. */
-.progress.fast {
-  --calm: 0s;
-}
-
-.participation {
+.control {
   flex: none;
-  color: var(--warn);
-  font-size: var(--size-small);
-  white-space: nowrap;
+  width: 10.8em;
+}
+
+.split :deep(> .button:first-child) {
+  flex: 1;
 }
 
 .in-force {

@@ -99,7 +99,6 @@ const blocks = computed(() => {
     </section>
     <DowntimeChart
       :current="run"
-      :before="null"
       :predicted-ms="agreement?.predicted.downtimesMs ?? []"
       :agreement="agreement"
       empty="No trial in this run finished."

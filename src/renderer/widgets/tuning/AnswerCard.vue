@@ -15,9 +15,10 @@ import { useTuningStore } from '../../state/tuning/tuningStore';
 import ActionButton from '../ui/ActionButton.vue';
 import NumberField from '../ui/NumberField.vue';
 import UiTip from '../ui/UiTip.vue';
-import { answerWarnings, assumedInWords, machineInWords } from './answerWords';
+import { answerWarnings, assumedInWords, isMachineNotable, machineInWords } from './answerWords';
 import PredictionTable from './PredictionTable.vue';
-import RecommendedRange from './RecommendedRange.vue';
+import SubjectLine from './SubjectLine.vue';
+import TargetVerdict from './TargetVerdict.vue';
 
 const tuning = useTuningStore();
 const measurement = useMeasurementStore();
@@ -51,6 +52,9 @@ const sample = computed(() => {
   return n === 0 ? 'by formula' : `${count(n)} simulated`;
 });
 const parts = computed(() => machineInWords(isMeasured.value ? prediction.healthy : null, answers.added));
+const arePartsNotable = computed(
+  () => !measurement.running && isMachineNotable(answer.value?.splitVotes.value ?? null, answers.added),
+);
 const assumed = computed(() => assumedInWords(isMeasured.value ? subject.healthy : null, tuning.healthy));
 const warnings = computed(() =>
   answerWarnings(measurement.running ? null : subject.healthy, prediction.spurious),
@@ -58,7 +62,7 @@ const warnings = computed(() =>
 </script>
 
 <template>
-  <section class="card answer" aria-label="Split-vote rate">
+  <section class="card answer" tabindex="0" aria-label="Split-vote rate">
     <header>
       <UiTip
         text="A split vote is an election in which no candidate gets a majority, so the cluster must wait for another timeout."
@@ -88,7 +92,7 @@ const warnings = computed(() =>
           >
         </p>
         <p class="faint small">{{ assumed }}</p>
-        <p v-if="tuning.faults === null" class="parts faint small">{{ parts }}</p>
+        <p v-if="arePartsNotable" class="soft small">{{ parts }}</p>
       </template>
       <p v-else class="none soft">
         {{
@@ -96,7 +100,7 @@ const warnings = computed(() =>
           (prediction.lagging ? 'Predicting…' : 'No prediction for these settings.')
         }}
       </p>
-      <RecommendedRange />
+      <TargetVerdict />
     </template>
     <p v-for="warning in warnings" :key="warning" class="warning small" role="status">
       <TriangleAlert :size="13" aria-hidden="true" />{{ warning }}
@@ -105,7 +109,7 @@ const warnings = computed(() =>
       <ActionButton v-if="showsSplitVote" :action="actions.splitVoteTimeline" look="quiet" small />
     </div>
     <details v-if="!tooSmall" class="fold">
-      <summary>Target and prediction</summary>
+      <summary>Details and target</summary>
       <div class="target">
         <NumberField
           :model-value="measurement.target === null ? FIRST_PERCENT : 100 * measurement.target"
@@ -121,6 +125,8 @@ const warnings = computed(() =>
           @enter="setTarget"
         />
       </div>
+      <SubjectLine />
+      <p v-if="!arePartsNotable" class="soft small">{{ parts }}</p>
       <PredictionTable />
     </details>
   </section>
@@ -129,10 +135,11 @@ const warnings = computed(() =>
 <style scoped>
 .answer {
   display: grid;
-  flex: none;
   grid-template-columns: minmax(0, 1fr);
-  gap: 3px;
-  padding: 10px 14px 6px;
+  align-content: start;
+  gap: clamp(0px, 1.25vh - 7px, 7px);
+  padding: clamp(7px, 1.2vh, 14px) 12px 2px;
+  overflow: hidden auto;
 }
 
 header {
@@ -160,13 +167,12 @@ header {
 
 .figure {
   display: flex;
-  flex-wrap: wrap;
   align-items: center;
-  gap: 0 12px;
+  gap: 0 10px;
 }
 
 .figure strong {
-  font-size: clamp(36px, 5.6vh, 56px);
+  font-size: clamp(30px, min(5.4vh, 3.1vw), 60px);
   font-weight: 680;
   letter-spacing: -0.03em;
   line-height: 1.1;
@@ -174,6 +180,7 @@ header {
 
 .figure > span {
   display: grid;
+  font-size: calc(var(--size-body) - 1px);
   line-height: 1.3;
 }
 
@@ -182,16 +189,12 @@ header {
 }
 
 .downtime strong {
-  font-size: 15px;
-  font-weight: 640;
-}
-
-.parts {
-  min-height: 1lh;
+  font-weight: 650;
 }
 
 .last {
   height: 0;
+  margin-right: -8px;
   text-align: right;
 }
 

@@ -24,7 +24,7 @@ import SettingsRemark from './SettingsRemark.vue';
 import TimeoutRange from './TimeoutRange.vue';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 
-/** This form sets up the live cluster. Size, durability and system need a restart; the rest apply immediately. */
+/** This form sets up the live cluster. Durability and system wait for a restart; the rest apply immediately. */
 const tuning = useTuningStore();
 const measurement = useMeasurementStore();
 const lab = useLabStore();
@@ -32,7 +32,8 @@ const view = useViewStore();
 const actions = useActions();
 
 const locked = computed(
-  () => measurement.running || lab.running === null || lab.connection.kind !== 'connected',
+  () =>
+    measurement.running || (lab.running === null && !tuning.resizing) || lab.connection.kind !== 'connected',
 );
 const tunable = <Key extends keyof Retune>(key: Key) =>
   computed({ get: () => tuning.settings[key], set: (value) => void tuning.change({ [key]: value }) });
@@ -54,9 +55,7 @@ const load = computed({
 });
 const nodes = computed({
   get: () => tuning.settings.nodes,
-  set: (value) => {
-    tuning.plan({ nodes: Math.round(value) });
-  },
+  set: (value) => void tuning.resize(Math.round(value)),
 });
 const system = computed({ get: () => tuning.system, set: tuning.planSystem });
 /** Returns the reason why the selected system does not support a setting, or null if it does. */
@@ -75,9 +74,6 @@ const durability = computed({
   },
 });
 
-/** Whether the latency field is short enough to share its row with the node count. */
-const isSimple = computed(() => latency.value.kind === 'fixed' && !view.moreSettingsOpen && !places.value);
-
 function onToggle({ target }: Event): void {
   if (target instanceof HTMLDetailsElement) view.moreSettingsOpen = target.open;
 }
@@ -86,35 +82,6 @@ function onToggle({ target }: Event): void {
 <template>
   <section class="card rows panel" aria-label="Cluster settings">
     <header>
-      <UiTip
-        text="How long a follower waits to hear from the leader before it starts an election. Each node picks a random timeout from this range every time it resets its timer (§5.2)."
-        side="left"
-      >
-        <h2>Election timeout</h2>
-      </UiTip>
-      <span class="space"></span>
-      <UiButton
-        v-if="tuning.canUndo"
-        :icon="Undo2"
-        look="quiet"
-        :blocked="actions.undoRetune.blocked()"
-        :tip="actions.undoRetune.about"
-        aria-label="Undo settings change"
-        @click="actions.undoRetune.blocked() === null && tuning.undo()"
-      />
-      <PresetsMenu :disabled="measurement.running || lab.connection.kind !== 'connected'" />
-    </header>
-
-    <TimeoutRange :disabled="locked" />
-    <div class="grid" :class="isSimple ? 'pair' : 'wide'">
-      <DistributionField
-        v-model="latency"
-        :label="places === null ? 'Latency, one way' : 'Latency within a site'"
-        one-way
-        :hide-file="!view.moreSettingsOpen"
-        :disabled="locked"
-        :tip="SETTINGS.latency.about"
-      />
       <NumberField
         v-model="nodes"
         v-bind="numberLimits('nodes')"
@@ -122,8 +89,28 @@ function onToggle({ target }: Event): void {
         :disabled="locked"
         tip="Cluster size, one process per node. Changing it replaces the running cluster."
       />
+      <span class="undo"
+        ><UiButton
+          v-if="tuning.canUndo"
+          :icon="Undo2"
+          look="quiet"
+          :blocked="actions.undoRetune.blocked()"
+          :tip="actions.undoRetune.about"
+          aria-label="Undo settings change"
+          @click="actions.undoRetune.blocked() === null && tuning.undo()"
+      /></span>
+      <PresetsMenu :disabled="measurement.running || lab.connection.kind !== 'connected'" />
+    </header>
+    <div class="grid wide">
+      <DistributionField
+        v-model="latency"
+        :label="places === null ? 'Latency, one way' : 'Latency within a site'"
+        one-way
+        :disabled="locked"
+        :tip="SETTINGS.latency.about"
+      />
     </div>
-    <SettingsRemark />
+    <TimeoutRange :disabled="locked" />
     <details class="fold" :open="view.moreSettingsOpen" @toggle="onToggle">
       <summary>More settings</summary>
       <div class="rows more">
@@ -191,6 +178,7 @@ function onToggle({ target }: Event): void {
       />
       <PlacesButton v-model="places" :nodes="tuning.running?.nodes ?? nodes" :disabled="locked" />
     </div>
+    <SettingsRemark />
   </section>
 </template>
 
@@ -198,11 +186,12 @@ function onToggle({ target }: Event): void {
 .rows {
   display: flex;
   flex-direction: column;
-  gap: clamp(5px, 1vh, 12px);
+  gap: clamp(4px, 1.25vh - 4px, 10px);
 }
 
 .panel {
-  padding: 6px 14px;
+  padding: 9px 12px 4px;
+  overflow: hidden auto;
 }
 
 .more {
@@ -210,10 +199,16 @@ function onToggle({ target }: Event): void {
 }
 
 header {
-  display: flex;
+  display: grid;
+  grid-template-columns: auto 52px 1fr auto;
   align-items: center;
-  gap: 2px;
-  margin-bottom: -5px;
+  gap: 8px;
+  margin-right: -6px;
+}
+
+.undo {
+  display: flex;
+  justify-content: end;
 }
 
 header :deep(.button:not(:disabled)) {
@@ -231,10 +226,6 @@ header :deep(.button:not(:disabled)) {
   grid-template-columns: auto minmax(0, 1fr);
 }
 
-.grid.pair {
-  grid-template-columns: auto minmax(0, 1fr) auto 48px;
-}
-
 .grid.links {
   grid-template-columns: auto minmax(0, 1fr) auto;
 }
@@ -242,17 +233,12 @@ header :deep(.button:not(:disabled)) {
 .halves {
   display: grid;
   grid-template-columns: minmax(0, 0.85fr) minmax(0, 1fr);
-  gap: 18px;
+  gap: 12px;
 }
 
 @media (height < 720px) {
   .rows :deep(.field) {
     height: 26px;
-  }
-
-  /* Hide the slider's scale in a short window; the fields below it show the exact values. */
-  .rows :deep(.scale) {
-    display: none;
   }
 }
 </style>

@@ -1,15 +1,20 @@
 <script setup lang="ts">
-import { count, duration, interval, percent } from '../../basics/format';
+import { computed } from 'vue';
 import type { RangeRow } from '../../../shared/pools/rangeRows';
+import { NO_LOST_HEARTBEAT } from '../../../shared/predict/adviceFigures';
+import { count, duration, interval, percent } from '../../basics/format';
 
 /** Table with a row per timeout range or compared run. With `onSelect`, each measured row is a button. */
-defineProps<{
+const props = defineProps<{
   rows: readonly RangeRow[];
   heading: string;
   selectedId?: string | undefined;
-  bestId?: string | undefined;
   onSelect?: (id: string) => unknown;
 }>();
+
+/** Whether the rows are timeout ranges, which show the pause that they survive in place of their median downtime. */
+const areRanges = computed(() => props.onSelect !== undefined);
+const hasVerdict = computed(() => props.rows.some(({ standing }) => standing !== undefined));
 
 const inMs = (ms: number | null): string => duration(ms).replace(/ ms$/, '');
 function bounds({ downtimeMs, downtimeIntervals }: NonNullable<RangeRow['measured']>['summary']): string {
@@ -17,56 +22,73 @@ function bounds({ downtimeMs, downtimeIntervals }: NonNullable<RangeRow['measure
   if (low === null || downtimeMs.p99 === null) return '';
   return high === null ? `≥${inMs(low)}` : `${inMs(low)}–${inMs(high)}`;
 }
+
+function merit({ standing, isRecommended, isCurrent }: RangeRow): string {
+  if (standing === 'best' || standing === 'tied') return standing;
+  return isRecommended && !isCurrent && !hasVerdict.value ? 'recommended' : '';
+}
 </script>
 
 <template>
-  <table class="ranges" aria-label="Split votes and downtime">
+  <table class="ranges" :class="{ steady: areRanges }" aria-label="Split votes and downtime">
     <thead>
       <tr>
         <th scope="col">{{ heading }}</th>
-        <th scope="col">split votes<small>95% CI</small></th>
-        <th scope="col">downtime<small>p50, ms</small></th>
-        <th scope="col">downtime<small>p99, ms</small></th>
-        <th scope="col">trials</th>
+        <th scope="col" class="rate" title="With the 95% confidence interval.">split votes</th>
+        <th v-if="!areRanges" scope="col">p50 downtime, ms</th>
+        <th scope="col" class="p99" title="With the 95% confidence interval.">
+          p99<span class="long"> downtime</span>, ms
+        </th>
+        <th
+          v-if="areRanges"
+          scope="col"
+          class="pause"
+          :title="`The longest pause of the leader that causes no election, ${NO_LOST_HEARTBEAT}.`"
+        >
+          survives a pause
+        </th>
+        <th scope="col" class="trials">trials</th>
       </tr>
     </thead>
     <tbody>
-      <tr
-        v-for="{ id, label, detail, isCurrent, isRecommended, key, measured } in rows"
-        :key="id"
-        :class="{ current: isCurrent }"
-      >
+      <tr v-for="row in rows" :key="row.id" :class="{ current: row.isCurrent, predicted: !row.measured }">
         <th scope="row">
-          <span v-if="isCurrent" class="mark" role="img" aria-label="current">▸</span>
-          <span v-else-if="onSelect" class="mark"></span>
           <button
-            v-if="onSelect && measured"
+            v-if="onSelect && row.measured"
             type="button"
-            :aria-pressed="id === selectedId"
-            @click="onSelect(id)"
+            :aria-pressed="row.id === selectedId"
+            @click="onSelect(row.id)"
           >
-            {{ label }}
+            {{ row.label }}
           </button>
-          <template v-else>{{ label }}</template>
-          <span v-if="isRecommended" class="star" role="img" aria-label="recommended">★</span>
-          <span v-if="id === bestId" class="star" role="img" aria-label="best measured">✓</span>
-          <small v-if="detail" class="soft">{{ detail }}</small>
+          <template v-else>{{ row.label }}</template>
+          <small v-if="row.isRunning">measuring</small>
+          <small v-else-if="merit(row)" class="merit">{{ merit(row) }}</small>
+          <small v-if="row.isCurrent && !row.isRunning">current</small>
+          <small v-if="row.stability?.isUnstable" class="unstable">unstable</small>
+          <small v-if="row.detail" class="detail">{{ row.detail }}</small>
         </th>
-        <template v-if="measured">
+        <template v-if="row.measured">
           <td>
-            <strong>{{ percent(measured.summary.splitVoteRate.value) }}</strong>
-            <small v-if="measured.summary.splitVoteRate.n > 0" class="soft">{{
-              interval(measured.summary.splitVoteRate)
+            <strong>{{ percent(row.measured.summary.splitVoteRate.value) }}</strong>
+            <small v-if="row.measured.summary.splitVoteRate.n > 0" class="bounds">{{
+              interval(row.measured.summary.splitVoteRate)
             }}</small>
           </td>
-          <td>{{ inMs(measured.summary.downtimeMs.p50) }}</td>
+          <td v-if="!areRanges">{{ inMs(row.measured.summary.downtimeMs.p50) }}</td>
           <td>
-            <strong>{{ inMs(measured.summary.downtimeMs.p99) }}</strong>
-            <small class="soft">{{ bounds(measured.summary) }}</small>
+            <strong>{{ inMs(row.measured.summary.downtimeMs.p99) }}</strong>
+            <small class="bounds">{{ bounds(row.measured.summary) }}</small>
           </td>
-          <td>{{ count(measured.summary.trials) }}</td>
         </template>
-        <td v-else colspan="4" class="soft">not measured{{ key && `: press ${key}` }}</td>
+        <template v-else>
+          <td>{{ row.predicted?.rate }}</td>
+          <td>{{ row.predicted?.p99Ms ? inMs(row.predicted.p99Ms) : '' }}</td>
+        </template>
+        <td v-if="areRanges" class="pause">{{ row.stability && duration(row.stability.survivesPauseMs) }}</td>
+        <td>
+          {{ row.measured ? count(row.measured.summary.trials) : row.predicted ? 'predicted' : 'none' }}
+        </td>
       </tr>
     </tbody>
   </table>
@@ -78,13 +100,26 @@ function bounds({ downtimeMs, downtimeIntervals }: NonNullable<RangeRow['measure
   font-variant-numeric: tabular-nums;
 }
 
+/* Columns that do not depend on their figures stay in place while trials arrive. */
+.steady .rate {
+  width: 10.6em;
+}
+
+.steady :is(.p99, .pause) {
+  width: 8.3em;
+}
+
+.steady .trials {
+  width: 5.4em;
+}
+
 tbody tr {
   position: relative;
 }
 
 th,
 td {
-  padding: 3px;
+  padding: 2px 4px;
   font-weight: 450;
   text-align: right;
   vertical-align: baseline;
@@ -93,21 +128,52 @@ td {
 
 th:first-child {
   text-align: left;
+  white-space: normal;
 }
 
 thead th {
+  position: sticky;
+  top: 0;
+  z-index: 1;
+  background: var(--surface);
   box-shadow: inset 0 -1px var(--line);
   color: var(--text-faint);
   font-size: var(--size-small);
 }
 
 small {
-  display: block;
-  line-height: 1.1;
+  margin-left: 4px;
+  color: var(--text-soft);
+  font-size: calc(var(--size-small) - 0.5px);
 }
 
 th small {
-  white-space: normal;
+  display: inline-block;
+  line-height: 1.2;
+}
+
+.bounds:empty {
+  display: none;
+}
+
+th .detail {
+  display: block;
+  margin: 0;
+  overflow-wrap: anywhere;
+}
+
+.merit {
+  color: var(--good);
+  font-weight: 600;
+}
+
+.unstable {
+  color: var(--warn);
+}
+
+.predicted td {
+  color: var(--text-soft);
+  font-style: italic;
 }
 
 .current {
@@ -118,21 +184,11 @@ tr:has(button):not(.current):hover {
   background: var(--inset);
 }
 
-.mark {
-  display: inline-block;
-  width: 9px;
-  color: var(--accent);
-}
-
-.star {
-  margin-left: 2px;
-  color: var(--good);
-}
-
 button {
   padding: 0;
   border: 0;
   background: none;
+  text-align: left;
   cursor: pointer;
 }
 
@@ -145,5 +201,22 @@ button::after {
   content: '';
   position: absolute;
   inset: 0;
+}
+
+@container ranges (width < 470px) {
+  .pause {
+    display: none;
+  }
+}
+
+@container ranges (width < 390px) {
+  .bounds,
+  .long {
+    display: none;
+  }
+
+  .steady :is(.rate, .p99) {
+    width: 4.5em;
+  }
 }
 </style>

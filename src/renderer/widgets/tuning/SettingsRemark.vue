@@ -4,35 +4,36 @@ import { computed } from 'vue';
 import { SYSTEMS } from '../../../shared/systems';
 import { plural } from '../../basics/format';
 import { useLabStore } from '../../state/cluster/labStore';
-import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 
-/** This component reports a required restart, a lock during measurement, or warnings (most severe first). */
+/** This component offers a required restart, or else lists warnings (most severe first). */
 const tuning = useTuningStore();
-const measurement = useMeasurementStore();
 const lab = useLabStore();
 
+const DURABILITIES = { fsync: 'fsync', os: 'OS writes', memory: 'no disk' };
 const ICONS = { warning: TriangleAlert, note: Info };
 
-const wanted = computed(() => {
+const restartLabel = computed(() => {
   const { system, settings } = tuning;
-  return system === undefined
-    ? `${plural(settings.nodes, 'node')}, ${settings.durability}`
-    : `${plural(settings.nodes, 'member')} of ${SYSTEMS[system].name}`;
+  if (system !== undefined) return `Start ${plural(settings.nodes, 'member')} of ${SYSTEMS[system].name}`;
+  const durability =
+    settings.durability === tuning.running?.durability ? '' : ` with ${DURABILITIES[settings.durability]}`;
+  return `Start ${plural(settings.nodes, 'new node')}${durability}`;
 });
 </script>
 
 <template>
-  <div v-if="tuning.needsRestart" class="foot restart">
-    <span>{{ wanted }}: requires a new cluster.</span>
-    <button type="button" class="button small-button" :disabled="lab.restarting" @click="tuning.restart()">
-      Restart
+  <div v-if="tuning.needsRestart && !tuning.resizing" class="foot restart">
+    <button
+      type="button"
+      class="button small-button apply"
+      :disabled="lab.restarting"
+      @click="tuning.restart()"
+    >
+      {{ restartLabel }}
     </button>
-    <button type="button" class="button small-button quiet" @click="tuning.keep()">Keep</button>
+    <button type="button" class="button small-button quiet" @click="tuning.keep()">Cancel</button>
   </div>
-  <p v-else-if="measurement.running" class="foot remark note">
-    <Info :size="14" aria-hidden="true" /><span>Settings are locked while a measurement runs.</span>
-  </p>
   <div v-else class="foot" role="status">
     <p v-for="remark in tuning.remarks" :key="remark.text" class="remark" :class="remark.level">
       <component :is="ICONS[remark.level]" :size="14" aria-hidden="true" /><span>{{ remark.text }}</span>
@@ -41,6 +42,10 @@ const wanted = computed(() => {
 </template>
 
 <style scoped>
+.foot {
+  padding-bottom: 4px;
+}
+
 .foot:empty {
   display: contents;
 }
@@ -52,8 +57,9 @@ const wanted = computed(() => {
   font-size: 11.5px;
 }
 
-.restart span {
+.restart .apply {
   flex: 1;
+  border-color: currentcolor;
   color: var(--warn);
 }
 

@@ -5,6 +5,7 @@ import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { whyNotSet } from '../../../shared/systems/support';
 import NumberField from '../ui/NumberField.vue';
 import { numberLimits } from '../ui/settingField';
+import UiTip from '../ui/UiTip.vue';
 import { sliderEnd, sliderStep, withRange } from '../../state/cluster/draft';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 
@@ -69,6 +70,12 @@ const max = computed({
 
 <template>
   <div class="range">
+    <UiTip
+      text="How long a follower waits to hear from the leader before it starts an election. Each node picks a random timeout from this range every time it resets its timer (§5.2)."
+      side="left"
+    >
+      <h2>Election timeout</h2>
+    </UiTip>
     <SliderRoot
       class="slider"
       :model-value="[minMs, maxMs]"
@@ -185,6 +192,25 @@ const max = computed({
   align-items: center;
   gap: 8px;
   margin-top: 6px;
+}
+
+/* In a short window, put the slider beside its title and hide its scale; the fields show the exact values. */
+@media (height < 720px) {
+  .range {
+    display: grid;
+    grid-template-columns: auto 1fr;
+    align-items: center;
+    gap: 0 10px;
+  }
+
+  .scale {
+    display: none;
+  }
+
+  .fields {
+    grid-column: 1 / -1;
+    margin-top: 3px;
+  }
 }
 
 @media (forced-colors: active) {

@@ -3,7 +3,7 @@ import { experimentOf, type Setup } from '../../../shared/pools/setup';
 import { assumptionsInWords } from '../../../shared/settings/assumptions';
 import { narrowRangesWarning, type AddedDelay } from '../../../shared/predict/addedDelay';
 import type { ExpectedSpurious } from '../../../shared/predict/prediction';
-import { WORSE_P99 } from '../../../shared/results/rangeRule';
+import { FEWER_SPLITS, NEGLIGIBLE_SPLITS, WORSE_P99 } from '../../../shared/results/rangeRule';
 import { DEFAULT_THRESHOLDS } from '../../../shared/sweep/thresholds';
 import { count, duration, inSeries, predictedPerDay } from '../../basics/format';
 import type { Pool } from '../../../shared/pools/pool';
@@ -12,6 +12,15 @@ import { predictedRate, type Predicted } from '../../state/subject/predicted';
 /** Fraction of contaminated trials above which the split-vote rate may reflect the machine, not the settings. */
 const TOO_CONTAMINATED = 0.25;
 const FEWEST_TRIALS = 20;
+
+/** Share of the split-vote rate that this machine must add for the card to say so outside its details. */
+const NOTABLE_PART = 0.2;
+/** The least addition to the split-vote rate that is notable, whatever the rate. */
+const NOTABLE_RATE = 0.005;
+
+export function isMachineNotable(splitVoteRate: number | null, added: AddedDelay | null): boolean {
+  return (added?.splitVoteRate ?? 0) >= Math.max(NOTABLE_RATE, NOTABLE_PART * (splitVoteRate ?? 0));
+}
 
 /**
  * Describes how much of the split-vote rate is due to the settings and how much this machine adds.
@@ -54,11 +63,15 @@ function contamination({ summary: { trials, clean } }: Pool): string | null {
   return `Late timers, writes or messages affected ${count(trials - clean)} of ${count(trials)} trials, which can raise the rate. Close other programs, delete the run under Runs and measure again.`;
 }
 
-/** Returns a sentence that states whether real nodes failed over as fast as predicted. */
-export function confirmationInWords({ summary }: Pool, p99Ms: number): string {
-  const isSlower = (summary.downtimeIntervals?.p99.low ?? 0) > WORSE_P99 * p99Ms;
-  return isSlower
-    ? `Real nodes were slower than the predicted p99 of ${duration(p99Ms)}. Give the Advisor this machine’s delays for a range that allows for them.`
+/** Returns a sentence that states whether real nodes failed over as fast, and split as few votes, as predicted. */
+export function confirmationInWords({ summary }: Pool, predicted: Predicted): string {
+  const { p99Ms, splitVotes } = predicted;
+  const advice = 'Give the Advisor this machine’s delays.';
+  if (p99Ms === null) return '';
+  if ((summary.downtimeIntervals?.p99.low ?? 0) > WORSE_P99 * p99Ms)
+    return `Real nodes were slower than the predicted p99 of ${duration(p99Ms)}. ${advice}`;
+  return FEWER_SPLITS * summary.splitVoteRate.low > Math.max(splitVotes.high, NEGLIGIBLE_SPLITS)
+    ? `Real nodes split more votes than the predicted ${predictedRate(predicted)}. ${advice}`
     : 'Confirmed on real nodes.';
 }
 

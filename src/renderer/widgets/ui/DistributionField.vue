@@ -21,7 +21,6 @@ const props = defineProps<{
   disabled?: boolean;
   /** Whether the delay is a one-way message latency. If so, round-trip times loaded from a file are halved. */
   oneWay?: boolean;
-  hideFile?: boolean;
 }>();
 const model = defineModel<Distribution>({ required: true });
 
@@ -106,7 +105,6 @@ async function takeFile(): Promise<void> {
   >
     <span v-if="summary" class="summary" aria-hidden="true">{{ summary }}</span>
     <label
-      v-if="!hideFile"
       class="from-file"
       title="Load measured delays from a CSV file, ping output or a Prometheus histogram"
     >

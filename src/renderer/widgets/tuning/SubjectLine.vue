@@ -36,40 +36,25 @@ function details(pool: Pool): string {
     .filter(Boolean)
     .join('; ');
 }
+const remarks = computed(() => {
+  const all = [subject.result && details(subject.result), renumbering.value].filter(Boolean);
+  return all.length === 0 ? '' : `(${all.join('; ')})`;
+});
 </script>
 
 <template>
-  <div class="subject on-ground" role="group" aria-label="Shown run">
-    <strong :class="{ none: subject.result === null }">{{ state }}</strong>
-    <span class="name selectable" :title="name">{{ name }}</span>
-    <span v-if="subject.result !== null" class="name soft">{{ details(subject.result) }}</span>
-    <span v-if="renumbering" class="name soft">({{ renumbering }})</span>
-  </div>
+  <p class="subject small selectable" role="group" aria-label="Shown run">
+    <strong>{{ state }}</strong> {{ name }} <span class="soft">{{ remarks }}</span>
+  </p>
 </template>
 
 <style scoped>
 .subject {
-  display: flex;
-  flex: none;
-  align-items: center;
-  gap: 8px;
-  height: 20px;
-  padding-left: 4px;
-  font-size: 11.5px;
-  white-space: nowrap;
+  margin: 4px 0;
+  overflow-wrap: anywhere;
 }
 
 strong {
-  color: var(--accent);
   font-weight: 620;
-}
-
-strong.none {
-  color: var(--text-soft);
-}
-
-.name {
-  overflow: hidden;
-  text-overflow: ellipsis;
 }
 </style>

@@ -1,0 +1,156 @@
+<script setup lang="ts">
+import { computed } from 'vue';
+import { isFirstClick, type LabAction } from '../../actions/action';
+import { useActions } from '../../actions/useActions';
+import { useMeasurementStore } from '../../state/measurement/measurementStore';
+import { useExportStore } from '../../state/subject/exportStore';
+import { useRangesStore } from '../../state/subject/rangesStore';
+import { useSubjectStore } from '../../state/subject/subjectStore';
+import { useVerdictStore } from '../../state/subject/verdictStore';
+import { useTuningStore } from '../../state/tuning/tuningStore';
+import TuningCurve from '../curve/TuningCurve.vue';
+import MeasurementProgress from '../measurement/MeasurementProgress.vue';
+import ActionButton from '../ui/ActionButton.vue';
+import RangeTable from './RangeTable.vue';
+import { useVerdictWords } from './useVerdictWords';
+
+/** The verdict on which timeout range to use, the one main action, and the table and curves behind the verdict. */
+const tuning = useTuningStore();
+const measurement = useMeasurementStore();
+const ranges = useRangesStore();
+const verdicts = useVerdictStore();
+const subject = useSubjectStore();
+const exports = useExportStore();
+const actions = useActions();
+const { verdict, warning, note } = useVerdictWords();
+
+const main = computed((): LabAction => {
+  // Pauses, slow disks and per-node timeouts are undone in the node's menu instead.
+  if (tuning.faults !== null)
+    return [actions.restartAll, actions.heal].find((action) => action.blocked() === null) ?? actions.measure;
+  if (verdicts.step === 'measure') return actions.measure;
+  if (verdicts.step !== 'export') return actions.useRecommended;
+  return exports.hasComparison ? actions.exportRanges : actions.export;
+});
+
+function ignoreSecondClick(event: MouseEvent): void {
+  if (!isFirstClick(event)) event.stopPropagation();
+}
+</script>
+
+<template>
+  <section class="card comparison" aria-label="Comparison">
+    <header :class="{ faulty: tuning.faults !== null }">
+      <p class="verdict selectable" role="status" tabindex="0">
+        <span><strong>{{ verdict.headline }}</strong> {{ verdict.why }}</span>
+      </p>
+      <div class="main" @click.capture="ignoreSecondClick">
+        <MeasurementProgress v-if="measurement.running" />
+        <ActionButton v-else :action="main" look="primary" bare />
+      </div>
+    </header>
+    <div class="rows" tabindex="0" role="group" aria-label="Ranges">
+      <RangeTable
+        class="selectable"
+        :rows="verdicts.rows"
+        heading="range"
+        :selected-id="subject.result?.id"
+        @select="ranges.select"
+      />
+    </div>
+    <p v-if="warning || note" class="note small selectable" tabindex="0">
+      <span class="warning">{{ warning }}</span> {{ note }}
+    </p>
+    <TuningCurve class="curve" />
+  </section>
+</template>
+
+<style scoped>
+.comparison {
+  display: flex;
+  flex-direction: column;
+  padding: 6px 8px 4px 12px;
+  /* Containment would trap the enlarged curve inside this card. */
+  contain: none;
+}
+
+/* The header has one height for every verdict, so that the table keeps its place. */
+header {
+  display: flex;
+  flex: none;
+  align-items: center;
+  gap: 12px;
+  height: 3lh;
+  margin: 0 4px 2px 0;
+  line-height: 1.34;
+}
+
+.verdict {
+  display: grid;
+  flex: 1;
+  align-content: safe center;
+  height: 100%;
+  overflow-y: auto;
+}
+
+.verdict strong {
+  font-weight: 650;
+}
+
+.faulty strong,
+.warning {
+  color: var(--warn);
+}
+
+.main {
+  display: grid;
+  flex: none;
+  width: 15.2em;
+}
+
+.main :deep(.button) {
+  height: auto;
+  min-height: 32px;
+  padding: 2px 8px;
+  line-height: 1.15;
+  white-space: normal;
+}
+
+.rows {
+  flex: none;
+  max-height: 42%;
+  overflow: hidden auto;
+  container: ranges / inline-size;
+}
+
+.note {
+  flex: none;
+  max-height: calc(3lh + 3px);
+  padding: 3px 4px 0;
+  overflow-y: auto;
+  color: var(--text-faint);
+  line-height: 1.3;
+}
+
+.curve {
+  flex: 1;
+}
+
+@media (height >= 720px) {
+  header {
+    margin-block: 4px;
+  }
+}
+
+@media (width < 1160px) {
+  header {
+    gap: 6px;
+    height: 5lh;
+    font-size: 11.5px;
+  }
+
+  .main {
+    width: 9em;
+  }
+}
+</style>
