@@ -37,7 +37,7 @@ export class ClusterRun {
     this.#experiment = experiment;
     this.log = new RunLog(experiment, recorder, onProgress, until);
     this.#traced = traces && new TracedClusters(traces, this.log.originMs);
-    this.#numbers = new TrialNumbers(experiment.trials, () => this.log.isEnough || isDecided());
+    this.#numbers = new TrialNumbers(experiment.trials, () => !this.log.wantsTrials || isDecided());
   }
 
   get wantsTrials(): boolean {
@@ -45,13 +45,16 @@ export class ClusterRun {
   }
 
   /**
-   * Starts a cluster, runs trials on it until `shouldEnd` returns true or the run has enough, and stops the cluster.
+   * Starts a cluster, runs trials on it until `shouldEnd` returns true, the run has enough or the worker is stopped, and
+   * stops the cluster.
    *
    * @param number the cluster's number within the run, from which its seed derives
    */
   async onNewCluster(worker: ClusterWorker, number: number, shouldEnd: () => boolean): Promise<void> {
     const { log } = this;
     const experiment = this.#experiment;
+    log.stopOn(worker.signal);
+    if (!log.wantsTrials) return;
     const cluster = await worker.start(experiment.cluster, clusterSeed(experiment.seed, number), number + 1);
     const clusterDelays = this.#delays.of(cluster);
     const endChecks = this.#safety.add(cluster);
@@ -60,13 +63,16 @@ export class ClusterRun {
       const { runId, originMs } = log;
       const { setAlarm } = worker;
       const runner = new TrialRunner({ cluster, experiment, runId, originMs, setAlarm });
-      const runTrial = async (trial: number): Promise<void> => {
-        const finished = await runner.run(trial, worker.signal);
-        clusterDelays.trialEnded(finished.trial.clean && finished.trial.startedOver === 0);
-        tracing?.add(finished.trial);
-        worker.observe(finished.trial, experiment);
-        await log.add([finished]);
-      };
+      const runTrial = (trial: number): Promise<void> =>
+        log.runTrial(async (cutOff) => {
+          const ending = await runner.run(trial, cutOff);
+          if (ending.records === null) return ending;
+          const record = ending.records.trial;
+          clusterDelays.trialEnded(record.clean && record.startedOver === 0);
+          tracing?.add(record);
+          worker.observe(record, experiment);
+          return ending;
+        });
       while (!shouldEnd() && (await this.#numbers.withNext(runTrial)));
     } finally {
       clusterDelays.close();

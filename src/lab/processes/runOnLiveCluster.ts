@@ -14,7 +14,7 @@ import { RunNumbering } from './runNumbering';
 
 export interface RunOnLiveClusterOptions {
   readonly recorder: Recorder;
-  /** Aborting this signal ends the run and keeps the finished trials. */
+  /** Aborting this signal ends the run after a grace period for the running trial. */
   readonly signal: AbortSignal;
   readonly onProgress: (progress: MeasurementProgress) => void;
   /** Recorder for each trial's trace, closed when the run ends. If omitted, no traces are recorded. */
@@ -44,6 +44,15 @@ export async function runOnLiveCluster(
   const measured = () => ({ machine: delays.result, safety: safety.result });
   const clusterDelays = delays.of(cluster);
   const allowIdle = cluster.idleness.prevent();
+  const runTrial = (runner: TrialRunner, trial: number): Promise<void> =>
+    log.runTrial(async (cutOff) => {
+      const ending = await runner.run(trial, cutOff);
+      if (ending.records === null) return ending;
+      numbering.requireKnown(cluster.membership.voters, experiment);
+      clusterDelays.trialEnded(ending.records.trial.clean);
+      tracing?.add(ending.records.trial);
+      return { ...ending, records: numbering.trial(ending.records) };
+    });
   let runner: TrialRunner | null = null;
   try {
     runner = new TrialRunner({
@@ -57,16 +66,12 @@ export async function runOnLiveCluster(
     if (narrow !== null)
       cluster.events.report({ kind: 'warning', node: null, text: narrow, marker: null, alert: true });
     log.begin();
-    for (let trial = 0; trial < experiment.trials && !log.isEnough; trial += 1) {
-      const finished = await runner.run(trial, signal);
-      numbering.requireKnown(cluster.membership.voters, experiment);
-      clusterDelays.trialEnded(finished.trial.clean);
-      tracing?.add(finished.trial);
-      await log.add([numbering.trial(finished)]);
-    }
+    log.stopOn(signal);
+    for (let trial = 0; trial < experiment.trials && log.wantsTrials; trial += 1)
+      await runTrial(runner, trial);
     await tracing?.end();
     await runner.restore();
-    return await log.end('done', null, measured());
+    return await log.end(signal.aborted ? 'stopped' : 'done', null, measured());
   } catch (error) {
     // Ignore cleanup errors in favour of the original error. A node that fails to restart is shown as crashed.
     await runner?.restore().catch(() => undefined);

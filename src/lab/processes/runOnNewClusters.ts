@@ -10,7 +10,7 @@ import type { PlacementOptions, RunEvent } from './placement';
 
 export interface FillRunOptions extends ClusterRunOptions, Pick<PlacementOptions, 'onCluster'> {
   readonly spawner: Spawner;
-  /** Aborting this signal ends the run and keeps the finished trials. */
+  /** Aborting this signal ends the run after a grace period for the running trials. */
   readonly signal: AbortSignal;
   readonly onEvent?: (event: RunEvent) => void;
 }

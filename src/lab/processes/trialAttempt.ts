@@ -2,6 +2,7 @@ import { nodeLetter, type NodeId } from '../../shared/basics/ids';
 import { monotonicMs } from '../../shared/basics/time';
 import type { StampedFact } from '../../shared/cluster/facts';
 import type { Experiment } from '../../shared/experiment/experiment';
+import { KIND_TRAITS } from '../../shared/experiment/experimentKinds';
 import type { Cluster } from '../cluster/cluster';
 import type { Acknowledgement } from '../cluster/clusterEvents';
 import { ruledCluster } from '../faults/actions';
@@ -284,6 +285,15 @@ export class TrialAttempt {
       clientDowntimeMs: this.#clientDowntimeMs(),
       ...columns,
     });
+  }
+
+  /** Builds the records of an election that is cut off, as if it were capped now. Null unless a term has failed. */
+  censored(): FinishedTrial | null {
+    const { disturbance, recovery } = this.observer;
+    if (disturbance === null || recovery !== null || !KIND_TRAITS[this.experiment.kind].elects) return null;
+    if (this.#electionBegan(disturbance.happenedMs)) return null;
+    const records = finishTrial(this.context, this.observer, monotonicMs());
+    return records.terms.some(({ outcome }) => outcome !== 'won') ? records : null;
   }
 
   #clientDowntimeMs(): number | null {

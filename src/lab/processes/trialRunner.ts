@@ -5,7 +5,7 @@ import type { ExperimentKind } from '../../shared/experiment/experimentKinds';
 import { suspensionInWords } from '../basics/suspension';
 import type { Cluster } from '../cluster/cluster';
 import { requireBearableLoad, requireEnoughNodes } from '../trial/requireQuorum';
-import type { FinishedTrial } from '../trial/finishedTrial';
+import type { FinishedTrial, TrialEnding } from '../trial/finishedTrial';
 import { experimentSetup, type ExperimentSetup } from '../trial/trialContext';
 import type { SetAlarm } from './alarmClock';
 import { ClusterConditions } from './clusterConditions';
@@ -82,10 +82,10 @@ export class TrialRunner {
   /**
    * Stabilises the cluster and runs one trial. The trial is retried, with a notice, if it is invalidated, for example
    * by an election before the disturbance, a node's death or a suspension of Raft Lab.
-   * @throws the signal's reason if it aborts; the current trial is then discarded
+   * @param signal aborting it cuts the trial off
    * @throws LabError if the cluster does not stabilise or the trial is retried too often
    */
-  async run(trial: number, signal: AbortSignal): Promise<FinishedTrial> {
+  async run(trial: number, signal: AbortSignal): Promise<TrialEnding> {
     const { cluster } = this.#options;
     await this.#conditions.apply();
     let reason = '';
@@ -93,6 +93,7 @@ export class TrialRunner {
       try {
         return await this.#whileAwake(signal, (awake) => this.#attempt(trial, attempt, awake));
       } catch (error) {
+        if (signal.aborted) return { isCutOff: true, records: null };
         if (!(error instanceof SpoiledTrial)) throw error;
         if (!(error instanceof SuspendedTrial)) spoiled += 1;
         reason = error.message;
@@ -165,7 +166,7 @@ export class TrialRunner {
     return end.value;
   }
 
-  async #attempt(trial: number, startedOver: number, signal: AbortSignal): Promise<FinishedTrial> {
+  async #attempt(trial: number, startedOver: number, signal: AbortSignal): Promise<TrialEnding> {
     const { cluster, experiment, runId, originMs, setAlarm } = this.#options;
     await this.#conditions.resetDisks();
     await this.#undoRemovals(signal);
@@ -184,7 +185,10 @@ export class TrialRunner {
       signal,
     });
     try {
-      return await KINDS[experiment.kind](attempt);
+      return { isCutOff: false, records: await KINDS[experiment.kind](attempt) };
+    } catch (error) {
+      if (!signal.aborted || error instanceof SpoiledTrial) throw error;
+      return { isCutOff: true, records: attempt.censored() };
     } finally {
       attempt.close();
     }

@@ -2,6 +2,7 @@ import { capitalised, count, duration, percent } from '../../shared/basics/forma
 import { facts, lead, type Block, type Parts } from '../../shared/blocks/blocks';
 import { readingCell } from '../../shared/blocks/cells';
 import { KIND_TRAITS, trialsInWords } from '../../shared/experiment/experimentKinds';
+import { hasHeadlineRate, tooFewInWords } from '../../shared/results/headlineRate';
 import { headlinesOfKind, metricsOfRun, type MetricId } from '../../shared/results/metrics';
 import type { RunReport } from './runReport';
 
@@ -10,6 +11,8 @@ const MOST_FIGURES = 3;
 export function headline(report: RunReport): Parts<Block> {
   const { summary, file } = report;
   const { experiment } = file;
+  if (KIND_TRAITS[experiment.kind].elects && !hasHeadlineRate(summary))
+    return [lead(`This run was ${tooFewInWords(summary)}.`)];
   const metrics = headlinesOfKind(experiment.kind, metricsOfRun(experiment)).slice(0, MOST_FIGURES);
   const rows = metrics.map((metric) => {
     const value = readingCell(metric, metric.read(summary));

@@ -10,7 +10,7 @@ import { digestOfRun } from './digestFile';
 import { RUN_FILES } from './folder';
 import type { OpenRun } from './openRun';
 import { isBeingWritten } from './resultLock';
-import { readSummary, type StoredSummary } from './summaryFile';
+import { readSummary, withStoredFacts, type StoredSummary } from './summaryFile';
 
 export interface RunState {
   /** Summary of the surviving trials, or summary.json if all trials are lost. Null if there is neither. */
@@ -40,9 +40,9 @@ export async function stateOfRun(run: OpenRun): Promise<RunState> {
     known !== null && left > were
       ? `trials.csv has ${plural(left, 'trial')}, but ${count(were)} were recorded`
       : null;
-  const machine = known?.summary.machine;
   return {
-    summary: left === 0 ? (known?.summary ?? null) : summary && { ...summary, ...(machine && { machine }) },
+    summary:
+      left === 0 ? (known?.summary ?? null) : summary && withStoredFacts(summary, known?.summary ?? null),
     damage: damageOf(settings, left, lost ?? surplus),
   };
 }

@@ -13,6 +13,7 @@ import { isSystemError, RUN_FILES } from './folder';
 import { openRun, type OpenRun } from './openRun';
 import { originOf } from './runFiles';
 import { readTrials } from './readTrials';
+import { withStoredFacts } from './summaryFile';
 
 /** Lists the runs in `runsFolder`, newest first. Skips other folders, and returns [] if `runsFolder` is missing. */
 export async function listRuns(runsFolder: string): Promise<RunInfo[]> {
@@ -50,9 +51,7 @@ export async function loadRun(
   const { summary: counted, downtimesMs, rates, trials } = await digestOfRun(run.folder, onRead);
   const state = await stateOfRun(run);
   if (run.settings === 'lost') throw new LabError('bad-file', `${runId}: ${state.damage?.words ?? ''}`);
-  // The `machine` delays cannot be computed from the trials, so take them from summary.json.
-  const machine = state.summary?.machine;
-  const summary = machine === undefined ? counted : { ...counted, machine };
+  const summary = withStoredFacts(counted, state.summary);
   return {
     ...(await infoOf(run, state)),
     summary,

@@ -5,15 +5,24 @@ import type { RunSummary } from '../../shared/results/runStatistics';
 import { TRIALS_TO_DECIDE, trialsToSettle, verdictOn } from '../../shared/results/target';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import { monotonicMs } from '../../shared/basics/time';
+import { Grace } from './grace';
 import { Pace } from './pace';
 import type { RunRecorder } from './recorder';
-import type { FinishedTrial } from '../trial/finishedTrial';
+import { leastTimeMs, StartOrder } from './startOrder';
+import type { FinishedTrial, TrialEnding } from '../trial/finishedTrial';
 import { expectedTrials, isEnough, stopRuleOf } from '../../shared/results/stopRule';
 import { SummaryBuilder } from '../trial/summary';
 
 export type Recorder = Pick<RunRecorder, 'runId' | 'folder' | 'append' | 'finish' | 'discard'>;
 
-/** Collects a run's finished trials: writes them to disk, adds them to the summary and reports progress. */
+type EndsBy = NonNullable<MeasurementProgress['endsBy']>;
+
+/** Interval between progress reports of a run with a time limit, whose time passes even if no trial ends, ms. */
+const TICK_MS = 500;
+/** The largest share of progress that trials alone give a running run, since an estimated total can still rise. */
+const MOST_RUNNING_SHARE = 0.99;
+
+/** Collects a run's trials: writes them to disk, adds them to the summary and reports progress. */
 export class RunLog {
   /** The run's start time, monotonic ms. Times in trial records are relative to it. */
   readonly originMs = monotonicMs();
@@ -23,7 +32,11 @@ export class RunLog {
   readonly #builder = new SummaryBuilder();
   readonly #timeLimitMs: number;
   readonly #target: EarlyEnd['target'];
+  readonly #grace: Grace;
+  readonly #order: StartOrder;
   #done = 0;
+  #share = 0;
+  #ticker: NodeJS.Timeout | undefined;
   /** Trial rate estimator. Null until the first trial finishes, so that node startup is not counted. */
   #pace: Pace | null = null;
 
@@ -38,6 +51,8 @@ export class RunLog {
     this.#experiment = experiment;
     this.#recorder = recorder;
     this.#onProgress = onProgress;
+    this.#grace = new Grace(this.originMs + timeLimitMs);
+    this.#order = new StartOrder(leastTimeMs(experiment));
   }
 
   get runId(): string {
@@ -49,7 +64,21 @@ export class RunLog {
   }
 
   begin(): void {
-    this.#report('running', [], null);
+    const report = (): void => {
+      this.#report('running', [], null);
+    };
+    report();
+    if (this.#timeLimitMs < Infinity) this.#ticker ??= setInterval(report, TICK_MS).unref();
+  }
+
+  /** Makes `stop` end the run as the time limit does: no trial starts, and running ones get a grace period. */
+  stopOn(stop: AbortSignal): void {
+    this.#grace.beginOn(stop);
+  }
+
+  /** Whether another trial may start: the run has not been stopped, and does not have enough. */
+  get wantsTrials(): boolean {
+    return !this.#grace.hasBegun && !this.isEnough;
   }
 
   /**
@@ -77,6 +106,34 @@ export class RunLog {
 
   get #timeLeftMs(): number {
     return Math.max(0, this.originMs + this.#timeLimitMs - monotonicMs());
+  }
+
+  /**
+   * Runs a trial on real nodes, and records it once `StartOrder` finds that it counts.
+   *
+   * @param run runs the trial until it finishes or `cutOff` aborts
+   * @throws any error of `run`, or LabError `io` if the trials cannot be written
+   */
+  async runTrial(run: (cutOff: AbortSignal) => Promise<TrialEnding>): Promise<void> {
+    const ended = this.#order.start(monotonicMs());
+    const ending = await run(this.#grace.cutOff).catch((error: unknown) => {
+      ended(null);
+      throw error;
+    });
+    ended(ending);
+    await this.#release(this.#grace.earliestEndMs);
+  }
+
+  async #release(cutOffMs: number): Promise<void> {
+    const counted = this.#order.release(cutOffMs);
+    if (counted.length > 0) await this.add(counted);
+  }
+
+  /** Records the last trials that count. Call it when no trial is running any more. */
+  async #close(): Promise<void> {
+    clearInterval(this.#ticker);
+    this.#grace.close();
+    await this.#release(this.#grace.hasBegun ? this.#grace.earliestEndMs : Infinity);
   }
 
   /**
@@ -111,13 +168,17 @@ export class RunLog {
     problem: string | null,
     measured?: Pick<RunSummary, 'machine' | 'safety'>,
   ): Promise<RunSummary> {
+    await this.#close();
+    const { unfinished } = this.#order;
+    const isShort = (state === 'stopped' || this.#grace.hasBegun) && this.#done < this.#experiment.trials;
+    const interruption = isShort || unfinished > 0 ? { unfinished } : {};
     if (state === 'stopped' && this.#done === 0) {
       await this.#recorder.discard();
       this.#report(state, [], problem);
-      return { ...this.summary, runFolder: null };
+      return { ...this.summary, ...interruption, runFolder: null };
     }
     const digest = this.#builder.digest(this.#recorder.folder);
-    const summary = { ...digest.summary, ...measured };
+    const summary = { ...digest.summary, ...measured, ...interruption };
     await this.#recorder.finish({ ...digest, summary });
     this.#report(state, [], problem);
     return summary;
@@ -129,6 +190,7 @@ export class RunLog {
    */
   async fail(error: unknown): Promise<void> {
     const problem = messageOf(error);
+    await this.#close().catch(() => undefined);
     if (this.#done === 0) {
       await this.#recorder.discard();
       this.#report('failed', [], problem);
@@ -144,18 +206,37 @@ export class RunLog {
     newTrials: readonly TrialRecord[],
     problem: string | null,
   ): void {
+    const elapsedMs = monotonicMs() - this.originMs;
+    const endsBy = this.#endsBy;
+    const ofTrials = this.isEnough ? 1 : this.#done / this.#expectedTrials;
+    const reached = Math.max(Math.min(MOST_RUNNING_SHARE, ofTrials), elapsedMs / this.#timeLimitMs);
+    this.#share = state === 'done' ? 1 : Math.min(1, Math.max(this.#share, reached));
     this.#onProgress({
       runId: this.runId,
       state,
       experiment: this.#experiment,
       done: this.#done,
       total: this.#total,
-      elapsedMs: monotonicMs() - this.originMs,
-      remainingMs: state === 'running' ? this.#msFor(this.#total - this.#done) : null,
+      elapsedMs,
+      remainingMs: state === 'running' ? this.#remainingMs(endsBy) : null,
+      endsBy,
+      share: this.#share,
       summary: this.summary,
       newTrials,
       problem,
     });
+  }
+
+  get #endsBy(): EndsBy {
+    if (this.#grace.hasBegun) return 'grace';
+    if (this.#timeLimitMs === Infinity) return 'trials';
+    const neededMs = this.#pace?.msFor(this.#expectedTrials - this.#done) ?? Infinity;
+    return neededMs < this.#timeLeftMs ? 'trials' : 'time';
+  }
+
+  #remainingMs(endsBy: EndsBy): number | null {
+    if (endsBy === 'grace') return 0;
+    return endsBy === 'time' ? this.#timeLeftMs : this.#msFor(this.#total - this.#done);
   }
 
   /** The run's expected total number of trials. Only an estimate if a stopping rule can end the run early. */

@@ -48,6 +48,12 @@ export async function readSummary(
   return { summary: { ...asCountedToday(summary, kind), runFolder: folder }, trialsBytes };
 }
 
+/** Completes a summary that was computed from the trials with the facts that only summary.json records. */
+export function withStoredFacts(counted: RunSummary, stored: RunSummary | null): RunSummary {
+  const { machine, unfinished } = stored ?? {};
+  return { ...counted, ...(machine && { machine }), ...(unfinished !== undefined && { unfinished }) };
+}
+
 /** Empty split-vote rates, for experiment kinds whose trials need no election. */
 const NO_SPLIT_RATES = { splitVoteRate: wilson(0, 0), firstTermSplitRate: wilson(0, 0) };
 

@@ -11,7 +11,7 @@ import { measureVisits, processesOf, VISIT_TRIALS, type VisitPlan } from './visi
 
 export interface MeasureSweepOptions extends Pick<PlacementOptions, 'onCluster'> {
   readonly spawner: Spawner;
-  /** Aborting this signal stops the sweep and keeps the finished trials. */
+  /** Aborting this signal stops the sweep after a grace period for the running trials. */
   readonly signal: AbortSignal;
   readonly onEvent?: (event: RunEvent) => void;
   /** Whether to store traces, up to a size limit, so that trials can be opened as timelines. Defaults to false. */
@@ -42,6 +42,7 @@ export async function measureSweep(log: SweepLog, options: MeasureSweepOptions):
       const { from, to } = log.handOut(cell, VISIT_TRIALS);
       return { cell, experiment: log.experimentOf(cell), runId: log.runIdOf(cell), from, to };
     },
+    hasGrace: true,
     isOver: (cell) => log.isOver(cell),
     record: (cell, finished) => log.record(cell, finished.trial.trial, [finished]),
     fail: (cell, problem) => {

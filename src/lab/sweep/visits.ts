@@ -1,6 +1,7 @@
 import type { Retune } from '../../shared/cluster/settings';
 import type { StallTally } from '../../shared/delays/measuredStalls';
 import type { Experiment } from '../../shared/experiment/experiment';
+import { unfinishedInWords } from '../../shared/results/runStatistics';
 import { derivedSeed } from '../basics/seeds';
 import type { Cluster } from '../cluster/cluster';
 import { clusterSeed } from '../processes/crashSchedule';
@@ -33,6 +34,11 @@ export interface VisitPlan {
   readonly originMs: number;
   /** Returns the next batch of trials, or null if none is left. */
   next(): Visit | null;
+  /**
+   * Whether running trials get a grace period after a stop, and are recorded as censored if they outlast it. By default
+   * they are abandoned at once, which suits a plan whose trials another machine repeats.
+   */
+  readonly hasGrace?: boolean;
   isOver(cell: number): boolean;
   /** Records a finished trial. A rejection ends the whole measurement. */
   record(cell: number, finished: FinishedTrial): Promise<void>;
@@ -54,7 +60,10 @@ export interface VisitPlan {
  * @throws LabError if clusters cannot be started; also rethrows errors from `record`
  */
 export async function measureVisits(plan: VisitPlan, options: ParallelClustersOptions): Promise<void> {
-  await onParallelClusters(options, (member) => new Share(plan, member).work());
+  let unfinished = 0;
+  await onParallelClusters(options, (member) => new Share(plan, member, () => (unfinished += 1)).work());
+  const text = plan.hasGrace === true ? unfinishedInWords({ unfinished }) : null;
+  if (text !== null) options.onEvent?.({ kind: 'measure', text });
 }
 
 /** Returns a key that is equal for experiments that can run on the same cluster. */
@@ -66,10 +75,12 @@ export function processesOf({ cluster: { nodes, durability } }: Experiment): str
 class Share {
   readonly #plan: VisitPlan;
   readonly #member: ClusterWorker;
+  readonly #onCutOff: () => void;
   #cluster: Cluster | null = null;
   #generation = 0;
 
-  constructor(plan: VisitPlan, member: ClusterWorker) {
+  constructor(plan: VisitPlan, member: ClusterWorker, onCutOff: () => void) {
+    this.#onCutOff = onCutOff;
     this.#plan = plan;
     this.#member = member;
   }
@@ -88,14 +99,19 @@ class Share {
 
   async #make({ cell, experiment, runId, from, to }: Visit): Promise<void> {
     const plan = this.#plan;
-    const { signal, setAlarm } = this.#member;
+    const { signal, cutOff, setAlarm } = this.#member;
+    signal.throwIfAborted();
     const cluster = await this.#clusterFor(experiment);
     const tracing = (await plan.trace?.(cluster, cell)) ?? null;
     try {
       const { originMs } = plan;
       const runner = new TrialRunner({ cluster, experiment, runId, originMs, setAlarm });
       for (let trial = from; trial < to && !plan.isOver(cell); trial += 1) {
-        const finished = await runner.run(trial, signal);
+        signal.throwIfAborted();
+        const ending = await runner.run(trial, plan.hasGrace === true ? cutOff : signal);
+        if (ending.isCutOff) this.#onCutOff();
+        const finished = ending.records;
+        if (finished === null || (ending.isCutOff && plan.hasGrace !== true)) throw signal.reason;
         tracing?.add(finished.trial);
         this.#member.observe(finished.trial, experiment);
         const stalls = cluster.takeStalls();
@@ -103,7 +119,7 @@ class Share {
         if (stalls !== undefined && cluster.hosting === undefined) plan.stalls?.add(stalls);
         await plan.record(cell, finished);
       }
-      await runner.restore();
+      if (!signal.aborted) await runner.restore();
       await tracing?.end();
     } catch (error) {
       await tracing?.end().catch(() => undefined);

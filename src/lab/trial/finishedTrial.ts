@@ -13,6 +13,12 @@ export interface FinishedTrial {
   readonly terms: readonly TermRecord[];
 }
 
+/** The result of a trial that a stop or a time limit may cut off. */
+export type TrialEnding =
+  | { readonly isCutOff: false; readonly records: FinishedTrial }
+  /** The records are censored, like a capped trial's. They are null if no term had failed yet. */
+  | { readonly isCutOff: true; readonly records: FinishedTrial | null };
+
 /** Columns that only some kinds of experiment fill. */
 export type KindColumns = Partial<Pick<TrialRecord, keyof typeof NOT_MEASURED>>;
 

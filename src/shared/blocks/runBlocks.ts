@@ -9,11 +9,13 @@ import { adviceOnDifference, type Agreement, type RunAgreement, type Verdict } f
 import { remarksOnRun } from '../predict/machineRemarks';
 import { whyNotCompared } from '../predict/unpredicted';
 import { FAILED_TERM_IN_WORDS, FAILED_TERM_CLASSES } from '../results/failedTerms';
+import { hasHeadlineRate, tooFewInWords } from '../results/headlineRate';
 import { furtherMetricsOf } from '../results/metrics';
 import { missedPrecisionInWords } from '../results/missedPrecision';
 import {
   DOWNTIME_QUANTILES,
   startedOverInWords,
+  unfinishedInWords,
   type DowntimeQuantiles,
   type RunSummary,
 } from '../results/runStatistics';
@@ -43,11 +45,12 @@ const TONES: Readonly<Record<Verdict, Tone>> = { agrees: 'good', differs: 'warn'
 
 export function runBlocks(run: RunResult): Block[] {
   const { experiment, summary, agreement } = run;
-  const { trials, clean, capped, safety } = summary;
+  const { trials, clean, capped, safety, unfinished = 0 } = summary;
   const of = (some: number) => `${count(some)} of ${plural(trials, 'trial')}`;
   return blocksOf(
     runFacts(run),
     text(missedPrecisionInWords(experiment.precision, summary), 'warn'),
+    text(unfinishedInWords(summary), 'warn'),
     caveatBlocks(experiment, summary),
     downtimeTable(run),
     agreement === null ? text(whyNotCompared(experiment)) : agreementSection(agreement),
@@ -56,7 +59,9 @@ export function runBlocks(run: RunResult): Block[] {
         ? null
         : `${of(trials - clean)} were contaminated by a late timer, write, message or fault.`,
       startedOverInWords(summary),
-      capped === 0 ? null : `${of(capped)} reached the time cap and have no downtime value.`,
+      capped === 0
+        ? null
+        : `${of(capped)} reached the time cap${unfinished > 0 ? ' or were cut off,' : ''} and have no downtime value.`,
       safety === undefined ? null : `Safety checks: ${runSafetyInWords(safety)}.`,
     ]),
   );
@@ -72,7 +77,8 @@ export function caveatBlocks(experiment: Experiment | null, summary: RunSummary)
 
 function runFacts({ experiment, summary, agreement }: RunResult): Block | null {
   const { splitVoteRate, firstTermSplitRate, failedTerms, termsUsed } = summary;
-  const whyNot = whyNoSplitRate(experiment.kind);
+  const whyNot =
+    whyNoSplitRate(experiment.kind) ?? (hasHeadlineRate(summary) ? null : tooFewInWords(summary));
   const predicted = agreement?.predicted.splitVoteRate ?? null;
   const added = addedDelayOf(experiment, summary);
   const beside = predicted === null ? [] : [`predicted ${percent(predicted)}`];

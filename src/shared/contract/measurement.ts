@@ -10,7 +10,7 @@ import type { TrialRecord } from '../results/trialRecord';
 
 /** Conditions that end a run before its last trial. They are not stored with the run. */
 const earlyEndSchema = z.object({
-  /** Time limit for a fast run, after which no new trial starts. Defaults to no limit. */
+  /** Time limit for a fast run, start-up included, after which no new trial starts. Defaults to no limit. */
   timeLimitMs: z.number().min(1000).optional(),
   /**
    * Ends the run once this split-vote rate is known to be met or missed, and any precision is reached. `splits` and
@@ -64,6 +64,10 @@ export interface MeasurementProgress {
   readonly elapsedMs: number;
   /** Estimated time remaining, or null if there is no estimate yet. */
   readonly remainingMs: number | null;
+  /** The limit expected to end the run, or `grace` while the last trials finish after a stop or the time limit. */
+  readonly endsBy?: 'trials' | 'time' | 'grace';
+  /** Progress towards the nearer limit, 0 to 1. Unlike `done` ÷ `total`, it never falls. */
+  readonly share?: number;
   readonly summary: RunSummary;
   /** Trials finished since the last frame. */
   readonly newTrials: readonly TrialRecord[];

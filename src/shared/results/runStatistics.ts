@@ -82,6 +82,11 @@ export const runSummarySchema = z.object({
   cleanOnly: statisticsSchema,
   /** Number of trial attempts that were invalidated and retried. */
   startedOver: z.int().optional(),
+  /**
+   * Number of trials still running when a stop or a time limit cut the run off. The earliest of them are among `trials`
+   * and `capped`. Undefined if the run was not interrupted.
+   */
+  unfinished: z.int().optional(),
   /** Scheduled faults that could not be applied. Undefined if there were none. */
   skippedFaults: z
     .array(z.object({ type: z.string(), atMs: z.number(), reason: z.string(), trials: z.int() }))
@@ -136,4 +141,10 @@ export function startedOverInWords({ startedOver = 0 }: Pick<RunSummary, 'starte
   if (startedOver === 0) return null;
   const were = startedOver === 1 ? 'was' : 'were';
   return `${plural(startedOver, 'trial attempt')} ${were} invalidated, for example by an early election or a suspended machine, and retried.`;
+}
+
+/** Returns sentences on the trials that were cut off and on how they count, or null if there were none. */
+export function unfinishedInWords({ unfinished = 0 }: Pick<RunSummary, 'unfinished'>): string | null {
+  if (unfinished === 0) return null;
+  return `${plural(unfinished, 'trial')} ${unfinished === 1 ? 'was' : 'were'} unfinished when the run ended. Trials count by when they started, not by how fast they ended, so an early one that was cut off counts as capped.`;
 }

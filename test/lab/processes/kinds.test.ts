@@ -140,8 +140,8 @@ describe('cold-start', () => {
     whileAllWait(() => {
       live.stop.abort();
     });
-    await passing(live.run({ kind: 'cold-start', trials: 1 }));
-    expect(live.progress.at(-1)).toMatchObject({ state: 'stopped', done: 0 });
+    await passing(live.run({ kind: 'cold-start', trials: 2 }));
+    expect(live.progress.at(-1)).toMatchObject({ state: 'stopped', done: 1 });
     expect(live.states()).toEqual(Array(5).fill('running'));
   });
 

@@ -134,15 +134,36 @@ describe('measuring on a live cluster', () => {
     expect(progress.at(-1)!.summary).toMatchObject({ trials: 4 });
   });
 
-  it('can be stopped at any time, keeping finished trials and restoring every node', async () => {
+  it('can be stopped at any time, finishing the running trial and restoring every node', async () => {
     live.afterSignal('SIGKILL', 3, () => {
       live.stop.abort();
     });
     const summary = await passing(live.run({ trials: 1000 }));
-    expect(summary.trials).toBe(2);
-    expect(live.trials).toHaveLength(2);
-    expect(live.finished).toHaveLength(1);
-    expect(progress.at(-1)).toMatchObject({ state: 'stopped', done: 2, total: 1000 });
+    expect(summary.trials).toBe(3);
+    expect(live.trials).toHaveLength(3);
+    expect(live.finished).toMatchObject([{ unfinished: 0 }]);
+    expect(progress.at(-1)).toMatchObject({ state: 'stopped', done: 3, total: 1000 });
+    expect(live.states()).toEqual(Array(5).fill('running'));
+  });
+
+  it.each([
+    ['as capped if a term has failed', true, [{ outcome: 'capped', splitTerms: 1, downtimeMs: null }]],
+    ['not at all if no term has failed', false, []],
+  ])('records an election that outlasts a stop %s', async (_, splits, later) => {
+    live.afterSignal('SIGKILL', 2, () => {
+      nodes.electing = false;
+      nodes.changed();
+      const term = nodes.term + 1;
+      for (const node of splits ? nodes.members : []) {
+        node.report({ role: 'candidate', currentTerm: term, leader: null }, [
+          { type: 'roleChanged', role: 'candidate', term, reason: 'electionTimeout' },
+        ]);
+      }
+      live.stop.abort();
+    });
+    const summary = await passing(live.run({ trials: 1000 }));
+    expect(live.trials).toMatchObject([{ outcome: 'recovered' }, ...later]);
+    expect(summary.unfinished).toBe(1);
     expect(live.states()).toEqual(Array(5).fill('running'));
   });
 

@@ -4,24 +4,38 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { parse } from 'csv-parse/sync';
 import { expect, it, onTestFinished } from 'vitest';
+import { computePrediction } from '../../../src/lab/predict/computePrediction';
+import { runReportPage } from '../../../src/lab/report/runPage';
+import { readRunReport } from '../../../src/lab/report/runReport';
 import { exportRun, exportTogether } from '../../../src/lab/runs/exportRun';
+import { loadRun } from '../../../src/lab/runs/library';
 import { openRun } from '../../../src/lab/runs/openRun';
 import { poolTrials } from '../../../src/lab/runs/pool';
 import { RunRecorder } from '../../../src/lab/runs/recorder';
 import { RunLog } from '../../../src/lab/runs/runLog';
 import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
+import { summaryAsJson, summaryAsText } from '../../../src/main/cli/printed/measure';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 
-async function stored(seed, trials, until?) {
+async function stored(seed, trials, until?, isStopped = false) {
   const folder = await mkdtemp(join(tmpdir(), 'raft-lab-pool-'));
   onTestFinished(() => rm(folder, { recursive: true }));
   const cluster = { ...FIRST_SETTINGS, electionTimeoutMaxMs: 200, clientLoadPerSecond: 0 };
-  const experiment = experimentSchema.parse({ engine: 'simulation', cluster, seed, trials });
+  const experiment = experimentSchema.parse({
+    engine: 'simulation',
+    cluster,
+    seed,
+    trials: isStopped ? 1000 : trials,
+  });
   const recorder = await RunRecorder.create(folder, experiment, { version: 'test' });
   const log = new RunLog(experiment, recorder, () => undefined, until);
-  await log.add([...simulateTrials({ experiment, runId: recorder.runId })], 'untilEnough');
-  const summary = await log.end('done', null);
+  await log.add(
+    [...simulateTrials({ experiment: { ...experiment, trials }, runId: recorder.runId })],
+    'untilEnough',
+  );
+  if (isStopped) await log.runTrial(() => Promise.resolve({ isCutOff: true, records: null }));
+  const summary = await log.end(isStopped ? 'stopped' : 'done', null);
   return { ...(await openRun(folder, recorder.runId)), runsFolder: folder, summary };
 }
 
@@ -62,4 +76,26 @@ it('a run ends once its target is decided, counting earlier trials', async () =>
     (await stored(1, 300, { target: { rate: 0.01, ...earlier } })).summary.trials;
   expect(await trialsWith({ splits: 0, trials: 0 })).toBe(100);
   expect(await trialsWith({ splits: 20, trials: 60 })).toBe(40);
+});
+
+it('the number of unfinished trials survives loading, and adds up in a pool', async () => {
+  const runs = [await stored(1, 3, undefined, true), await stored(2, 4, undefined, true), await stored(3, 5)];
+  expect((await loadRun(runs[0]!.runsFolder, runs[0]!.runId)).summary.unfinished).toBe(1);
+  expect((await poolTrials(runs)).summary).toMatchObject({ trials: 12, unfinished: 2 });
+  expect((await poolTrials(runs.slice(2))).summary).not.toHaveProperty('unfinished');
+});
+
+it.each([
+  ['no rate for a handful of trials before a stop', 19, true, false],
+  ['the rate of a longer stopped run', 20, true, true],
+  ['the rate of a small run that was completed', 10, false, true],
+])('the terminal and the report state %s', async (_, trials, isStopped, hasRate) => {
+  const { summary, file, runsFolder, runId } = await stored(1, trials, undefined, isStopped);
+  const report = await readRunReport(runsFolder, runId, computePrediction);
+  for (const shown of [summaryAsText(summary, file.experiment), runReportPage(report)]) {
+    expect(shown.includes(`stopped after ${trials} trials; a rate needs 20`)).toBe(!hasRate);
+    expect(new RegExp(`% · \\d+ of ${trials}\\b`).test(shown)).toBe(hasRate);
+    expect(shown.includes('1 trial was unfinished')).toBe(isStopped);
+  }
+  expect(summaryAsJson(summary)['unfinished']).toBe(isStopped ? 1 : undefined);
 });

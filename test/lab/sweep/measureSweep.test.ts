@@ -138,7 +138,7 @@ describe('a sweep of real processes', () => {
     expect(nodes.forked.every(({ gone }) => gone)).toBe(true);
   });
 
-  it('keeps finished trials and leaves no process behind when stopped', async () => {
+  it('finishes the running trial and leaves no process behind when stopped', async () => {
     const stop = new AbortController();
     let signals = 0;
     const push = nodes.signals.push.bind(nodes.signals);
@@ -148,10 +148,30 @@ describe('a sweep of real processes', () => {
       return push(...sent);
     };
     const log = await run(sweepOf(), stop.signal);
-    expect(log.progress).toMatchObject({ state: 'stopped', trialsDone: 3 });
+    expect(log.progress).toMatchObject({ state: 'stopped', trialsDone: 4 });
     expect(nodes.forked.every(({ gone }) => gone)).toBe(true);
     const resumed = await SweepLog.resume(folder, log.sweepId);
-    expect(resumed.progress).toMatchObject({ trialsDone: 3, trialsTotal: 14 });
+    expect(resumed.progress).toMatchObject({ trialsDone: 4, trialsTotal: 14 });
+  });
+
+  it('counts a split vote that outlasts the stop as a capped trial', async () => {
+    const stop = new AbortController();
+    nodes.signals.push = () => {
+      if (stop.signal.aborted) return 0;
+      stop.abort();
+      nodes.electing = false;
+      const term = nodes.term + 1;
+      setTimeout(() => {
+        for (const node of nodes.members) {
+          node.report({ role: 'candidate', currentTerm: term, leader: null }, [
+            { type: 'roleChanged', role: 'candidate', term, reason: 'electionTimeout' },
+          ]);
+        }
+      }, 150);
+      return 0;
+    };
+    const log = await run(sweepOf({ axes: [{ parameter: 'latency', values: '0' }] }), stop.signal);
+    expect(log.cell(0).summary).toMatchObject({ trials: 1, capped: 1, splitVoteRate: { successes: 1 } });
   });
 
   it('marks a cell that elects no leader as failed, and continues with the others', async () => {

@@ -115,7 +115,11 @@ export async function measureAndPrint(
     display.end();
     const checks = limits.map((limit) => ({ limit: limit.text, ...limit.check(summary, times, rate) }));
     const decision = rate === undefined ? null : decisionOn(summary.splitVoteRate, rate);
-    const agreement = await agreementOfRun({ experiment, trials, summary }, computePrediction);
+    // Elections that outlast the grace period take seconds to simulate, which would delay the stop.
+    const agreement =
+      (summary.unfinished ?? 0) > 0
+        ? null
+        : await agreementOfRun({ experiment, trials, summary }, computePrediction);
     const onWrites = isWriteStated ? null : instantWritesRemark([experiment]);
     if (asJson) {
       const compared = agreement === null ? {} : { agreement: agreementAsJson(agreement) };

@@ -55,6 +55,7 @@ export function summaryAsJson(summary: RunSummary, experiment: Experiment | null
       persist: distributionLabel(experiment.environment.persist),
     }),
     ...(addedDelay && { addedDelay }),
+    ...(summary.unfinished !== undefined && { unfinished: summary.unfinished }),
     ...(startedOver > 0 && { startedOver }),
     ...(summary.skippedFaults && { skippedFaults: summary.skippedFaults }),
     ...(summary.safety && { safety: summary.safety }),
