@@ -50,7 +50,7 @@ const PANELS: Readonly<
   },
   'the safety checks of a trace': {
     async open() {
-      await page.getByRole('button', { name: /^checked/ }).click();
+      await page.getByRole('button', { name: /^safety checks/ }).click();
       await page.getByLabel('Trace', { exact: true }).setInputFiles({
         name: 'trace.jsonl',
         mimeType: 'application/jsonl',

@@ -12,7 +12,7 @@ beforeAll(async () => {
   browser = await launchChromium();
   page = await newPage(browser, { viewport: { width: 1280, height: 800 } });
   await page.goto(lab.url);
-  await page.getByRole('button', { name: /^checked/ }).click();
+  await page.getByRole('button', { name: /^safety checks/ }).click();
 });
 
 afterAll(async () => {

@@ -1,48 +1,49 @@
 import { medianOf } from './delayTail';
 import { sampleCount, type Distribution } from './distribution';
-import { percentTick } from '../basics/format';
+import { percentTick, threeDigits } from '../basics/format';
 
 /** Formats a delay for a narrow column: "15 ms", "30–40 ms", "median 0.75 ms". */
 export function delayInShort(d: Distribution): string {
   switch (d.kind) {
     case 'fixed':
-      return `${d.ms} ms`;
+      return `${rounded(d.ms)} ms`;
     case 'normal':
     case 'exponential':
-      return `mean ${d.meanMs} ms`;
+      return `mean ${rounded(d.meanMs)} ms`;
     case 'uniform':
-      return `${d.minMs}–${d.maxMs} ms`;
+      return `${rounded(d.minMs)}–${rounded(d.maxMs)} ms`;
     case 'lognormal':
-      return `median ${d.medianMs} ms`;
+      return `median ${rounded(d.medianMs)} ms`;
     case 'empirical':
     case 'histogram':
-      return `median ${roundedMedian(d)} ms`;
+      return `median ${rounded(medianOf(d))} ms`;
     case 'spikes':
       return `${delayInShort(d.usual)}, spikes`;
   }
 }
 
-function roundedMedian(d: Distribution): number {
-  return Number(medianOf(d).toPrecision(3));
+/** Rounds a delay to three significant digits, but no further than to whole ms. */
+function rounded(ms: number): string {
+  return ms < 100 ? threeDigits(ms) : ms.toFixed(0);
 }
 
 /** Formats a delay for use in a sentence: "15 ms", "uniform 30–40 ms", "50 samples with median 14.8 ms". */
 export function delayInWords(d: Distribution): string {
   switch (d.kind) {
     case 'fixed':
-      return `${d.ms} ms`;
+      return `${rounded(d.ms)} ms`;
     case 'uniform':
-      return `uniform ${d.minMs}–${d.maxMs} ms`;
+      return `uniform ${rounded(d.minMs)}–${rounded(d.maxMs)} ms`;
     case 'normal':
-      return `normal ${d.meanMs} ± ${d.sdMs} ms`;
+      return `normal ${rounded(d.meanMs)} ± ${rounded(d.sdMs)} ms`;
     case 'lognormal':
-      return `lognormal with median ${d.medianMs} ms and σ ${d.sigma}`;
+      return `lognormal with median ${rounded(d.medianMs)} ms and σ ${Number(d.sigma.toFixed(2))}`;
     case 'exponential':
-      return `exponential with mean ${d.meanMs} ms`;
+      return `exponential with mean ${rounded(d.meanMs)} ms`;
     case 'empirical':
     case 'histogram': {
       const count = sampleCount(d) ?? 0;
-      return `${count} ${count === 1 ? 'sample' : 'samples'} with median ${roundedMedian(d)} ms`;
+      return `${count} ${count === 1 ? 'sample' : 'samples'} with median ${rounded(medianOf(d))} ms`;
     }
     case 'spikes':
       return `${delayInWords(d.usual)} with ${percentTick(d.share)} ${delayInWords(d.spike)}`;

@@ -21,7 +21,7 @@ async function choose(text: string, name = 'trace.jsonl', ...more: File[]): Prom
 it('the safety view counts the live cluster’s checks and describes each property', async () => {
   const { pass, button, text } = await start();
   await pass(3000);
-  await click(button(/^checked/));
+  await click(button(/^safety checks pass$/));
   expect(text()).toContain('Election Safetyholds1 electiona term has at most one leader');
   expect(text()).toContain('Linearizabilitynot checked');
 });
@@ -55,7 +55,7 @@ it('the safety view draws each node in its colour, even after others were remove
 
 it('the safety view checks a trace and shows the first violating event', async () => {
   const { button, text } = await start();
-  await click(button(/^checked/));
+  await click(button(/^safety checks/));
   await choose(example);
   expect(text()).toContain('trace.jsonl: 12 events.');
   expect(text()).toContain('Leader Completenessviolated');
@@ -73,7 +73,7 @@ it('the safety view checks a trace and shows the first violating event', async (
 
 it('the safety view draws a violation in a Jepsen history and warns of truncation', async () => {
   const { button, text } = await start();
-  await click(button(/^checked/));
+  await click(button(/^safety checks/));
   await choose('0 :invoke :read nil\n0 :ok :read 7\n1 :inv', 'history.txt');
   expect(text()).toContain('Linearizabilityviolated');
   expect(text()).not.toContain('Election Safety');
@@ -85,7 +85,7 @@ it('the safety view draws a violation in a Jepsen history and warns of truncatio
 
 it('the safety view checks several files and locates a violation by file and line', async () => {
   const { button, text } = await start();
-  await click(button(/^checked/));
+  await click(button(/^safety checks/));
   const leads = (node: string): string => `{"type":"becameLeader","node":"${node}","term":1}\n`;
   const others = [new File([leads('n2')], 'log'), new File(['{"type":"crashed","node":"n3"}\noops\n'], 'n3')];
   await choose(leads('n1'), 'log', ...others);
@@ -96,7 +96,7 @@ it('the safety view checks several files and locates a violation by file and lin
 
 it('the safety view reports what is wrong with an invalid trace', async () => {
   const { button } = await start();
-  await click(button(/^checked/));
+  await click(button(/^safety checks/));
   await choose('hello', 'notes.txt');
   expect(document.querySelector('[role="alert"]')!.textContent).toMatch(
     /^notes.txt, line 1: this is not JSON/,

@@ -8,6 +8,8 @@ it.each([
   ['uniform:30:40', 'uniform 30–40 ms'],
   ['normal:5:1', 'normal 5 ± 1 ms'],
   ['lognormal:5:0.5', 'lognormal with median 5 ms and σ 0.5'],
+  ['lognormal:1.1725:0.5175', 'lognormal with median 1.17 ms and σ 0.52'],
+  ['uniform:0.12345:1234.4', 'uniform 0.123–1234 ms'],
   ['exponential:2.5', 'exponential with mean 2.5 ms'],
   ['empirical:0.25', '1 sample with median 0.25 ms'],
   ['empirical:3/1.2345/0.2/9', '4 samples with median 1.23 ms'],
@@ -21,6 +23,7 @@ it.each([
   ['uniform:30:40', '30–40 ms'],
   ['normal:5:1', 'mean 5 ms'],
   ['lognormal:5:0.5', 'median 5 ms'],
+  ['lognormal:1.1725:0.5', 'median 1.17 ms'],
   ['empirical:3/1.2345/0.2/9', 'median 1.23 ms'],
   ['15+1%:uniform:100:200', '15 ms, spikes'],
 ])('the delay %s is "%s" in a narrow column', (typed, words) => {

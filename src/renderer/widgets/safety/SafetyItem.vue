@@ -2,11 +2,11 @@
 import { ShieldAlert, ShieldCheck } from '@lucide/vue';
 import { computed } from 'vue';
 import { PROPERTIES, type SafetyProperty } from '../../../shared/safety/violation';
-import { count, plural } from '../../basics/format';
+import { plural } from '../../basics/format';
 import UiTip from '../ui/UiTip.vue';
 import { useSafetyStore } from '../../state/safety/safetyStore';
 
-/** This component shows the number of main safety checks made, or the number of violations if there are any. */
+/** This component says that the safety checks pass, or shows the number of violations. Its tip counts the checks. */
 const safety = useSafetyStore();
 
 const SHOWN = ['electionSafety', 'stateMachineSafety', 'linearizability'] as const satisfies SafetyProperty[];
@@ -20,11 +20,8 @@ const told = computed(() => {
   return `${violations.value === 0 ? 'No safety violations' : 'Safety violations found'} in ${parts.join(', ')}.`;
 });
 const short = computed(() => {
-  const checked = safety.counts?.checked;
   if (violations.value > 0) return plural(violations.value, 'violation');
-  return checked === undefined
-    ? ''
-    : count(checked.electionSafety + checked.stateMachineSafety + checked.linearizability);
+  return safety.counts?.checked === undefined ? 'safety checks' : 'safety checks pass';
 });
 </script>
 
@@ -33,8 +30,7 @@ const short = computed(() => {
     <button type="button" class="safety" :class="{ bad: violations > 0 }" @click="safety.open = true">
       <ShieldAlert v-if="violations > 0" :size="13" aria-hidden="true" />
       <ShieldCheck v-else :size="13" aria-hidden="true" />
-      <span v-if="violations === 0" class="faint">checked</span>
-      <span>{{ short }}</span>
+      <span :class="{ faint: violations === 0 }">{{ short }}</span>
     </button>
   </UiTip>
   <p class="unseen" role="status">{{ violations > 0 ? short : '' }}</p>
