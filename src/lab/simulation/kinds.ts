@@ -1,5 +1,5 @@
 import type { NodeId } from '../../shared/basics/ids';
-import { participants } from '../../shared/experiment/participants';
+import { possibleLeaders } from '../../shared/experiment/participants';
 import type { FinishedTrial } from '../trial/finishedTrial';
 import type { Leadership } from '../trial/leadershipTracker';
 import { OLD_TERM } from './initialState';
@@ -107,9 +107,9 @@ function disturb(
   return attempt.finish(trial, atMs, capMs, isFollower ? { termInflation, leaderDeposed } : {});
 }
 
-/** Picks a random follower among the participating nodes, as trials on real nodes do. */
+/** Picks a random follower among the nodes that reach a majority, as trials on real nodes do. */
 function drawFollower({ experiment, random }: TrialSimulator, leader: NodeId): NodeId {
-  const taking = participants(experiment.cluster.nodes, experiment.conditions);
+  const taking = possibleLeaders(experiment.cluster.nodes, experiment.conditions);
   const followers = taking.filter((id) => id !== leader);
   return followers[Math.floor(random() * followers.length)] ?? leader;
 }

@@ -1,4 +1,4 @@
-import { participants } from '../../shared/experiment/participants';
+import { possibleLeaders } from '../../shared/experiment/participants';
 import { IDEAL } from '../../shared/experiment/environment';
 import type { Experiment } from '../../shared/experiment/experiment';
 import type { FinishedTrial } from '../trial/finishedTrial';
@@ -28,7 +28,7 @@ export function leaderCrash(simulator: TrialSimulator, trial: number): FinishedT
 export function leadersOf(experiment: Experiment): Leaders {
   const { kind, cluster, conditions } = experiment;
   const { leader, links, slowDisks } = conditions;
-  const [first = 1] = participants(cluster.nodes, conditions);
+  const [first = 1] = possibleLeaders(cluster.nodes, conditions);
   if (leader !== undefined) return [leader];
   const areAlike = !cluster.places && links.length + slowDisks.length === 0;
   if (areAlike || kind === 'cold-start') return [first];

@@ -2,7 +2,7 @@ import { LabError } from '../../shared/basics/errors';
 import type { Experiment } from '../../shared/experiment/experiment';
 import type { ExperimentKind } from '../../shared/experiment/experimentKinds';
 import { majorityOf } from '../../shared/basics/ids';
-import { participants, whyNoLeader } from '../../shared/experiment/participants';
+import { participants, possibleLeaders, whyNoLeader } from '../../shared/experiment/participants';
 import { whyOverloaded } from '../../shared/systems/support';
 
 /** Error message parts for each experiment kind that takes one node out of the cluster. Null for the other kinds. */
@@ -26,7 +26,7 @@ const TAKEN: Readonly<Record<ExperimentKind, { readonly what: string; readonly w
  */
 export function requireEnoughNodes(kind: ExperimentKind, servers: number, running: number): void {
   const taken = TAKEN[kind];
-  const needed = majorityOf(servers) + (taken === null ? 0 : 1);
+  const needed = neededNodes(kind, servers);
   if (running >= needed) return;
   if (taken === null) {
     throw new LabError(
@@ -41,9 +41,24 @@ export function requireEnoughNodes(kind: ExperimentKind, servers: number, runnin
   );
 }
 
+function neededNodes(kind: ExperimentKind, servers: number): number {
+  return majorityOf(servers) + (TAKEN[kind] === null ? 0 : 1);
+}
+
 /** Checks that an experiment on a new cluster leaves a majority running. @throws LabError `bad-argument` if not */
 export function requireQuorum({ kind, cluster, conditions }: Experiment): void {
-  requireEnoughNodes(kind, cluster.nodes, participants(cluster.nodes, conditions).length);
+  const { nodes } = cluster;
+  const leaders = possibleLeaders(nodes, conditions).length;
+  const taking = participants(nodes, conditions).length;
+  const needed = neededNodes(kind, nodes);
+  // Trials wait only for the possible leaders, since another node may have no link to the leader that is elected.
+  if (leaders < needed && taking >= needed) {
+    throw new LabError(
+      'bad-argument',
+      `${taking} of ${nodes} nodes take part, but only ${leaders} can exchange messages with a majority. This measurement needs ${needed} that can: restore some of the cut links.`,
+    );
+  }
+  requireEnoughNodes(kind, nodes, leaders);
 }
 
 /**

@@ -4,7 +4,7 @@ import { environmentSchema, IDEAL, suitsProcesses } from './environment';
 import { experimentKindSchema, KIND_TRAITS, kindsWith } from './experimentKinds';
 import { asClause } from '../basics/format';
 import type { NodeId } from '../basics/ids';
-import { participants } from './participants';
+import { possibleLeaders } from './participants';
 import { precisionSchema, DEFAULT_MAX_TRIALS } from './precision';
 import { clusterSettingsSchema, DEFAULT_SETTINGS } from '../cluster/settings';
 import { measuredSystemSchema } from '../cluster/wantedCluster';
@@ -158,10 +158,10 @@ function* impossibleLeaderIn({ kind, cluster, conditions }: Fields): Generator<C
   if (leader === undefined || leader > cluster.nodes) return;
   const path = ['conditions', 'leader'];
   if (kind === 'cold-start') yield { path, message: 'there is no leader before a cold start' };
-  else if (!participants(cluster.nodes, conditions).includes(leader)) {
+  else if (!possibleLeaders(cluster.nodes, conditions).includes(leader)) {
     yield {
       path,
-      message: `node ${leader} is down or cut off, so it cannot be the leader: choose another node`,
+      message: `node ${leader} is down or cut off from a majority, so it cannot be the leader: choose another node`,
     };
   }
 }

@@ -17,23 +17,31 @@ export function connectedToMajority(
   return servers.filter((node) => servers.filter((other) => canCommunicate(node, other)).length >= majority);
 }
 
-/** Returns the servers that take part in a trial: those of the `nodes` servers that can reach a majority. */
-export function participants(
-  nodes: number,
-  { down, links }: Pick<Conditions, 'down' | 'links'>,
-): readonly NodeId[] {
-  const runs = (node: NodeId): boolean => !down.includes(node);
-  return connectedToMajority(
-    serverIds(nodes),
-    (a, b) => runs(a) && runs(b) && passes(links, a, b) && passes(links, b, a),
+type Faults = Pick<Conditions, 'down' | 'links'>;
+
+/** Returns the servers that can be elected and commit: those of the `nodes` servers that reach a majority directly. */
+export function possibleLeaders(nodes: number, faults: Faults): readonly NodeId[] {
+  return connectedToMajority(serverIds(nodes), (a, b) => canCommunicate(faults, a, b));
+}
+
+/**
+ * Returns the servers that can take part in elections and commits: the possible leaders and those that can follow one.
+ * A follower needs only its link to the leader, so it may reach no majority itself.
+ */
+export function participants(nodes: number, faults: Faults): readonly NodeId[] {
+  const leaders = possibleLeaders(nodes, faults);
+  return serverIds(nodes).filter((node) => leaders.some((leader) => canCommunicate(faults, node, leader)));
+}
+
+/** Returns the possible leaders after whose crash no other server can be elected. */
+export function irreplaceableLeaders(nodes: number, faults: Faults): readonly NodeId[] {
+  return possibleLeaders(nodes, faults).filter(
+    (leader) => possibleLeaders(nodes, { ...faults, down: [...faults.down, leader] }).length === 0,
   );
 }
 
-/** Returns the servers that take no part in a trial: those of the `nodes` servers that cannot reach a majority. */
-export function nonParticipants(
-  nodes: number,
-  conditions: Pick<Conditions, 'down' | 'links'>,
-): readonly NodeId[] {
+/** Returns the servers that are not among the `participants`. */
+export function nonParticipants(nodes: number, conditions: Faults): readonly NodeId[] {
   const taking = participants(nodes, conditions);
   return serverIds(nodes).filter((id) => !taking.includes(id));
 }
@@ -61,6 +69,10 @@ export function conditionsOfParticipants(nodes: number, conditions: Conditions):
     links: links.filter(({ from, to }) => isHeard(from) && isHeard(to)),
     down: [],
   };
+}
+
+function canCommunicate({ down, links }: Faults, a: NodeId, b: NodeId): boolean {
+  return !down.includes(a) && !down.includes(b) && passes(links, a, b) && passes(links, b, a);
 }
 
 function passes(links: Conditions['links'], from: NodeId, to: NodeId): boolean {

@@ -93,7 +93,7 @@ describe('an experiment', () => {
     ],
     [
       { engine: 'simulation', conditions: { leader: 2, down: [2] } },
-      'conditions.leader: node 2 is down or cut off, so it cannot be the leader',
+      'conditions.leader: node 2 is down or cut off from a majority, so it cannot be the leader',
     ],
     [
       { kind: 'cold-start', conditions: { leader: 2 } },

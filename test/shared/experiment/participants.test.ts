@@ -20,11 +20,12 @@ const apart = (node: number) =>
   );
 
 describe('the participants of a trial', () => {
-  it('are the running nodes connected to a majority in both directions', () => {
+  it('are the running nodes that can lead, or are connected in both directions to one that can', () => {
     expect(participants(5, DEFAULT_CONDITIONS)).toEqual([1, 2, 3, 4, 5]);
     expect(participants(5, conditions({ down: [2] }))).toEqual([1, 3, 4, 5]);
     expect(participants(5, conditions(apart(1)))).toEqual([2, 3, 4, 5]);
-    expect(participants(5, conditions(cut([1, 3], [1, 4], [5, 1])))).toEqual([2, 3, 4, 5]);
+    expect(participants(5, conditions(cut([1, 3], [1, 4], [5, 1])))).toEqual([1, 2, 3, 4, 5]);
+    expect(participants(5, conditions(cut([1, 2], [1, 3], [1, 4], [5, 1])))).toEqual([2, 3, 4, 5]);
     expect(participants(5, conditions({ down: [2, 3], ...apart(1) }))).toEqual([]);
   });
 });
@@ -40,9 +41,9 @@ describe('the conditions that a prediction omits', () => {
   });
 
   it('include a partly cut-off server that can still disturb the others by campaigning', () => {
-    const half = cut([1, 2], [1, 3], [1, 4]);
+    const half = cut([1, 2], [1, 3], [1, 4], [5, 1]);
     expect(participants(5, conditions(half))).toEqual([2, 3, 4, 5]);
-    expect(unpredicted(conditions(half), 5)).toEqual(['A→B, A→C, A→D cut']);
+    expect(unpredicted(conditions(half), 5)).toEqual(['4 links cut']);
   });
 
   it('are given as the reason for not comparing real leader crashes, and only those', () => {

@@ -12,7 +12,12 @@ import { plural } from '../../../shared/basics/format';
 import type { Proportion } from '../../../shared/basics/estimates';
 import { majorityOf } from '../../../shared/basics/ids';
 import type { OwnConditions } from '../../../shared/experiment/ownConditions';
-import { participants, whyNoLeader } from '../../../shared/experiment/participants';
+import {
+  irreplaceableLeaders,
+  participants,
+  possibleLeaders,
+  whyNoLeader,
+} from '../../../shared/experiment/participants';
 import {
   halfWidthInWords,
   DEFAULT_MAX_TRIALS,
@@ -175,12 +180,18 @@ export function whyNoSurvival(nodes: number, own: OwnConditions): string | null 
   if (nodes < 3)
     return `A cluster of ${plural(nodes, 'node')} cannot survive a crash: no majority is left. Use at least 3 nodes.`;
   const taking = participants(nodes, own).length;
-  if (taking > majorityOf(nodes)) return null;
-  const state =
-    taking === 0
-      ? 'has no connected majority'
-      : `cannot survive a crash: only ${taking} of ${nodes} nodes take part`;
-  return `This cluster ${state}. Restart nodes (R) or heal the network (H).`;
+  const advise = (state: string): string =>
+    `This cluster ${state}. Restart nodes (R) or heal the network (H).`;
+  if (taking === 0) return advise('has no node that reaches a majority');
+  if (taking === majorityOf(nodes))
+    return advise(`cannot survive a crash: only ${taking} of ${nodes} nodes take part`);
+  const fatal = irreplaceableLeaders(nodes, own).length;
+  if (fatal === 0) return null;
+  return advise(
+    fatal === possibleLeaders(nodes, own).length
+      ? 'cannot survive a crash: without the leader, no node reaches a majority'
+      : 'may not survive a crash: every majority depends on one node',
+  );
 }
 
 /**

@@ -24,11 +24,14 @@ export function participationOf(
   const away = serverIds(nodes).filter((id) => !taking.includes(id));
   const who = `${away.map((id) => nodeLetter(liveIds[id - 1] ?? id)).join(', ')} ${away.length === 1 ? 'is' : 'are'} down or cut off`;
   const left = Math.max(0, taking.length - 1);
+  const isPartial = own.links.some(
+    ({ from, to, cut }) => cut && taking.includes(from) && taking.includes(to),
+  );
   const votes = KIND_TRAITS[kind].struck && KIND_TRAITS[kind].elects;
   return {
     inShort: `${taking.length} of ${nodes} take part`,
     inFull: votes
-      ? `${who}: without the leader, ${left} of ${nodes} are left to vote in each trial.`
+      ? `${who}: without the leader, ${isPartial ? 'at most ' : ''}${left} of ${nodes} are left to vote in each trial.`
       : `${who}, in every trial.`,
   };
 }
