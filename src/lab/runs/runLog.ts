@@ -1,6 +1,7 @@
 import type { EarlyEnd, MeasurementProgress } from '../../shared/contract/measurement';
 import { messageOf } from '../../shared/basics/errors';
 import type { Experiment } from '../../shared/experiment/experiment';
+import type { EndsBy } from '../../shared/results/progress';
 import type { RunSummary } from '../../shared/results/runStatistics';
 import { TRIALS_TO_DECIDE, trialsToSettle, verdictOn } from '../../shared/results/target';
 import type { TrialRecord } from '../../shared/results/trialRecord';
@@ -14,8 +15,6 @@ import { expectedTrials, isEnough, stopRuleOf } from '../../shared/results/stopR
 import { SummaryBuilder } from '../trial/summary';
 
 export type Recorder = Pick<RunRecorder, 'runId' | 'folder' | 'append' | 'finish' | 'discard'>;
-
-type EndsBy = NonNullable<MeasurementProgress['endsBy']>;
 
 /** Interval between progress reports of a run with a time limit, whose time passes even if no trial ends, ms. */
 const TICK_MS = 500;

@@ -4,6 +4,7 @@ import { crashModeSchema, MAX_TRIALS, seedSchema, type Experiment } from '../exp
 import { experimentKindSchema } from '../experiment/experimentKinds';
 import { precisionSchema } from '../experiment/precision';
 import type { Timeouts } from '../predict/advice';
+import type { EndsBy } from '../results/progress';
 import type { RunSummary } from '../results/runStatistics';
 import { targetSchema } from '../results/target';
 import type { TrialRecord } from '../results/trialRecord';
@@ -64,8 +65,7 @@ export interface MeasurementProgress {
   readonly elapsedMs: number;
   /** Estimated time remaining, or null if there is no estimate yet. */
   readonly remainingMs: number | null;
-  /** The limit expected to end the run, or `grace` while the last trials finish after a stop or the time limit. */
-  readonly endsBy?: 'trials' | 'time' | 'grace';
+  readonly endsBy?: EndsBy;
   /** Progress towards the nearer limit, 0 to 1. Unlike `done` ÷ `total`, it never falls. */
   readonly share?: number;
   readonly summary: RunSummary;

@@ -1,7 +1,16 @@
 import { count, plural, timeLeft } from '../basics/format';
-import type { MeasurementProgress } from '../contract/measurement';
 
-type Progress = Pick<MeasurementProgress, 'done' | 'total' | 'remainingMs' | 'endsBy' | 'share'>;
+/** The limit expected to end a run, or `grace` while its last trials finish after a stop or its time limit. */
+export type EndsBy = 'trials' | 'time' | 'grace';
+
+/** The fields of a `MeasurementProgress` that its bar shows. */
+interface Progress {
+  readonly done: number;
+  readonly total: number;
+  readonly remainingMs: number | null;
+  readonly endsBy?: EndsBy;
+  readonly share?: number;
+}
 
 /**
  * Returns the filled share of a run's progress bar, 0 to 1, and a label for the limit that will end the run: "412

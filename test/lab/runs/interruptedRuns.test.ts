@@ -56,7 +56,10 @@ async function run(electionOf: (trial: number) => Election, plan: Plan) {
   const log = new RunLog(experiment, recorder, (one) => progress.push(one), { timeLimitMs });
   const numbers = new TrialNumbers(experiment.trials, () => !log.wantsTrials);
   const stop = new AbortController();
-  if (stopAtMs !== undefined) setTimeout(() => stop.abort(), stopAtMs);
+  if (stopAtMs !== undefined)
+    setTimeout(() => {
+      stop.abort();
+    }, stopAtMs);
   log.stopOn(stop.signal);
   log.begin();
   const runTrial = (trial: number) => log.runTrial((cutOff) => standIn(trial, electionOf(trial), cutOff));

@@ -39,7 +39,9 @@ it('three nodes take part with the partition AB | CDE and C→D cut', () => {
     inFull: 'A, B are down or cut off: without the leader, at most 2 of 5 are left to vote in each trial.',
   });
   expect(whyNoSurvival(5, conditions)).toContain('cannot survive a crash: only 3 of 5 nodes take part');
-  expect(() => requireQuorum(experimentSchema.parse({ kind: 'steady', conditions }))).toThrow(
+  expect(() => {
+    requireQuorum(experimentSchema.parse({ kind: 'steady', conditions }));
+  }).toThrow(
     '3 of 5 nodes take part, but only 1 can exchange messages with a majority. This measurement needs 3',
   );
 });
