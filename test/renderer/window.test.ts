@@ -494,7 +494,7 @@ describe('measuring in the window', () => {
     const before = asked();
     lab.cluster!.act({ type: 'crash', node: lab.cluster!.leader!.id });
     await pass(1500);
-    expect(text()).toContain('without the leader, 3 of 5 are left to vote');
+    expect(text()).toContain('4 of 5 take part');
     expect(text()).toMatch(/If the leader also fails while [A-E] is down/);
     expect(text()).toContain('3 of 5 left to vote');
     await eventually(() => {
@@ -508,7 +508,7 @@ describe('measuring in the window', () => {
     await pass(5000);
     await press('r');
     await pass(500);
-    expect(text()).not.toContain('are left to vote');
+    expect(text()).not.toContain('take part');
     expect(text()).toContain('Not measured');
   });
 

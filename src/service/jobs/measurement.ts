@@ -9,7 +9,6 @@ export class Measurement {
   progress: Omit<MeasurementProgress, 'newTrials'>;
   /** All trials so far, for windows that open later. */
   readonly trials: TrialRecord[] = [];
-  private ended = false;
 
   constructor(
     runId: string,
@@ -29,10 +28,6 @@ export class Measurement {
     };
   }
 
-  get running(): boolean {
-    return !this.ended;
-  }
-
   /**
    * Runs the measurement and records its outcome. Resolves whether it finishes, is stopped or fails.
    *
@@ -44,7 +39,6 @@ export class Measurement {
   ): Promise<void> {
     const startedMs = performance.now();
     const end = (how: Partial<MeasurementProgress>): void => {
-      this.ended = true;
       this.progress = {
         ...this.progress,
         elapsedMs: performance.now() - startedMs,

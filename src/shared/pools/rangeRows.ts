@@ -11,7 +11,10 @@ import type { RunSummary } from '../results/runStatistics';
 import { wayOf, type Pool } from './pool';
 import type { Result } from './result';
 
-type Figures = Pick<RunSummary, 'trials' | 'clean' | 'capped' | 'splitVoteRate' | 'downtimeIntervals'> & {
+type Figures = Pick<
+  RunSummary,
+  'trials' | 'unfinished' | 'clean' | 'capped' | 'splitVoteRate' | 'downtimeIntervals'
+> & {
   readonly downtimeMs: Pick<RunSummary['downtimeMs'], 'p50' | 'p99'>;
 };
 

@@ -307,3 +307,30 @@ it('trials with charged writes are not pooled with trials that flushed', async (
   await live({}, [flushed, charged]);
   expect(card()).toMatch(/60 of 1000 leader crashes/);
 });
+
+it.each([
+  [
+    3,
+    /^Split votes at 150–300 ms ?Predicted.*Stopped after 3 trials; a rate needs 20\. 23 trials were unfinished\..*stopped too early/,
+  ],
+  [400, /^Split votes at 150–300 ms ?Measured ?0%.*p99.*off ?23 trials were unfinished\./],
+])(
+  'a run stopped after %i trials has a headline rate only if they are more than a handful',
+  async (trials, expected) => {
+    const run = storedRun(300, 0, trials);
+    await live({}, [{ ...run, summary: { ...run.summary, unfinished: 23 } }]);
+    expect(card()).toMatch(expected);
+  },
+);
+
+it.each([
+  [0.05, false],
+  [8, true],
+])('an added delay of %f ms is outside the details: %s', async (addedDelayMs, isOutside) => {
+  const run = storedRun(300, 90, 1000);
+  await live({}, [{ ...run, summary: { ...run.summary, addedDelayMs } }]);
+  const line = [...document.querySelectorAll('p')].find((one) =>
+    one.textContent.includes('This machine adds'),
+  )!;
+  expect(line.closest('details') === null).toBe(isOutside);
+});

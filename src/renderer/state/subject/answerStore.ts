@@ -3,6 +3,7 @@ import { computed } from 'vue';
 import type { Proportion } from '../../../shared/basics/estimates';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { addedDelayOf } from '../../../shared/predict/addedDelay';
+import { hasHeadlineRate } from '../../../shared/results/headlineRate';
 import { verdictOn, type TargetVerdict } from '../../../shared/results/target';
 import { percent } from '../../basics/format';
 import { experimentOf, sameSetup } from '../../../shared/pools/setup';
@@ -37,7 +38,8 @@ export const useAnswerStore = defineStore('answer', () => {
   const prediction = usePredictionStore();
   const recommendation = useRecommendationStore();
 
-  const withTrials = (pool: Pool | null | undefined) => (pool?.summary.splitVoteRate.n ? pool : null);
+  const withTrials = (pool: Pool | null | undefined) =>
+    pool?.summary.splitVoteRate.n && hasHeadlineRate(pool.summary) ? pool : null;
   const measured = computed(() => withTrials(subject.healthy));
 
   function answerOf(pool: Pool | null, predicted: Predicted): Answer | null {

@@ -13,6 +13,7 @@ import {
   setupOf,
 } from '../../../shared/pools/setup';
 import { timeoutsOf, timingAt } from '../../../shared/predict/advice';
+import { hasHeadlineRate } from '../../../shared/results/headlineRate';
 import type { Stability } from '../../../shared/results/measuredRanges';
 import { share } from '../../basics/share';
 import { useLabStore } from '../cluster/labStore';
@@ -58,7 +59,7 @@ export const useRangesStore = defineStore('ranges', () => {
   const points = computed<Pool[]>((last) =>
     share(
       last,
-      leaderCrashes.value.filter((pool) => !isRunning(pool)),
+      leaderCrashes.value.filter((pool) => !isRunning(pool) && hasHeadlineRate(pool.summary)),
     ),
   );
 

@@ -1,12 +1,27 @@
 <script setup lang="ts">
+import { sumSimple } from 'simple-statistics';
 import { computed } from 'vue';
+import { comparisonLimits } from '../../../shared/results/comparisonLimits';
+import { progressOf } from '../../../shared/results/progress';
+import { plural, timeLeft } from '../../basics/format';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import ProgressLine from '../ui/ProgressLine.vue';
 
 /** One progress bar for the running measurement, whether it has one run or two. */
 const measurement = useMeasurementStore();
 
-const progress = computed(() => ({ share: 0, words: String(measurement.current?.done) }));
+const progress = computed(() => {
+  const { runs, compared } = measurement;
+  const [first] = runs;
+  if (first === undefined) return { share: 0, words: '' };
+  if (compared === null) return progressOf(first);
+  // A comparison has no trial count to reach: only its verdict or its time limit ends it.
+  const { timeLimitMs } = comparisonLimits(first.experiment.fast);
+  const elapsedMs = Math.min(timeLimitMs, Math.max(...runs.map((run) => run.elapsedMs)));
+  const trials = plural(sumSimple(runs.map(({ done }) => done)), 'trial');
+  const left = first.endsBy === 'grace' ? 'finishing' : `up to ${timeLeft(timeLimitMs - elapsedMs)} left`;
+  return { share: elapsedMs / timeLimitMs, words: `${trials} · ${left}` };
+});
 </script>
 
 <template>

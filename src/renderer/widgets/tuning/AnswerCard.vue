@@ -2,10 +2,11 @@
 import { TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
 import { KIND_TRAITS, KIND_WORDS } from '../../../shared/experiment/experimentKinds';
+import { unfinishedInWords } from '../../../shared/results/runStatistics';
 import { TARGET_LIMITS } from '../../../shared/results/target';
 import { capitalised, count, duration, interval, plural, rangeInWords } from '../../basics/format';
 import { useActions } from '../../actions/useActions';
-import { NO_FAULTS } from '../../../shared/pools/setup';
+import { NO_FAULTS, sameSetup, setupOf } from '../../../shared/pools/setup';
 import { whyNoSurvival } from '../../state/measurement/options';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { useAnswerStore } from '../../state/subject/answerStore';
@@ -15,7 +16,13 @@ import { useTuningStore } from '../../state/tuning/tuningStore';
 import ActionButton from '../ui/ActionButton.vue';
 import NumberField from '../ui/NumberField.vue';
 import UiTip from '../ui/UiTip.vue';
-import { answerWarnings, assumedInWords, isMachineNotable, machineInWords } from './answerWords';
+import {
+  answerWarnings,
+  assumedInWords,
+  interruptionInWords,
+  isMachineNotable,
+  machineInWords,
+} from './answerWords';
 import PredictionTable from './PredictionTable.vue';
 import SubjectLine from './SubjectLine.vue';
 import TargetVerdict from './TargetVerdict.vue';
@@ -56,6 +63,15 @@ const arePartsNotable = computed(
   () => !measurement.running && isMachineNotable(answer.value?.splitVotes.value ?? null, answers.added),
 );
 const assumed = computed(() => assumedInWords(isMeasured.value ? subject.healthy : null, tuning.healthy));
+/** The trials on screen, or a run of these settings that was stopped before its first trial. */
+const stopped = computed(
+  () =>
+    subject.result ??
+    measurement.runs.find(
+      ({ experiment, state }) => state === 'stopped' && sameSetup(setupOf(experiment), tuning.setup),
+    ),
+);
+const interruption = computed(() => (measurement.running ? '' : interruptionInWords(stopped.value?.summary)));
 const warnings = computed(() =>
   answerWarnings(measurement.running ? null : subject.healthy, prediction.spurious),
 );
@@ -100,6 +116,13 @@ const warnings = computed(() =>
           (prediction.lagging ? 'Predicting…' : 'No prediction for these settings.')
         }}
       </p>
+      <UiTip
+        v-if="interruption"
+        :text="unfinishedInWords(stopped?.summary ?? {}) ?? interruption"
+        side="right"
+      >
+        <p class="soft small" role="status">{{ interruption }}</p>
+      </UiTip>
       <TargetVerdict />
     </template>
     <p v-for="warning in warnings" :key="warning" class="warning small" role="status">

@@ -2,6 +2,7 @@
 import { computed } from 'vue';
 import type { RangeRow } from '../../../shared/pools/rangeRows';
 import { NO_LOST_HEARTBEAT } from '../../../shared/predict/adviceFigures';
+import { hasHeadlineRate } from '../../../shared/results/headlineRate';
 import { count, duration, interval, percent } from '../../basics/format';
 
 /** Table with a row per timeout range or compared run. With `onSelect`, each measured row is a button. */
@@ -68,7 +69,14 @@ function merit({ standing, isRecommended, isCurrent }: RangeRow): string {
           <small v-if="row.stability?.isUnstable" class="unstable">unstable</small>
           <small v-if="row.detail" class="detail">{{ row.detail }}</small>
         </th>
-        <template v-if="row.measured">
+        <td
+          v-if="row.measured && !hasHeadlineRate(row.measured.summary)"
+          :colspan="areRanges ? 2 : 3"
+          class="soft"
+        >
+          stopped too early
+        </td>
+        <template v-else-if="row.measured">
           <td>
             <strong>{{ percent(row.measured.summary.splitVoteRate.value) }}</strong>
             <small v-if="row.measured.summary.splitVoteRate.n > 0" class="bounds">{{

@@ -5,7 +5,9 @@ import { narrowRangesWarning, type AddedDelay } from '../../../shared/predict/ad
 import type { ExpectedSpurious } from '../../../shared/predict/prediction';
 import { FEWER_SPLITS, NEGLIGIBLE_SPLITS, WORSE_P99 } from '../../../shared/results/rangeRule';
 import { DEFAULT_THRESHOLDS } from '../../../shared/sweep/thresholds';
-import { count, duration, inSeries, predictedPerDay } from '../../basics/format';
+import { hasHeadlineRate, tooFewInWords } from '../../../shared/results/headlineRate';
+import type { RunSummary } from '../../../shared/results/runStatistics';
+import { asSentence, count, duration, inSeries, plural, predictedPerDay } from '../../basics/format';
 import type { Pool } from '../../../shared/pools/pool';
 import { predictedRate, type Predicted } from '../../state/subject/predicted';
 
@@ -44,6 +46,18 @@ export function machineInWords(predicted: Predicted | null, added: AddedDelay | 
 export function assumedInWords(measured: Pool | null, healthy: Setup): string {
   const experiment = measured?.experiment ?? withPredictedWrite(experimentOf(healthy));
   return assumptionsInWords(experiment, [], measured?.summary).join(' · ');
+}
+
+/** Says how many trials a stop or a time limit cut off, and whether too few are left for a rate; '' if neither. */
+export function interruptionInWords(summary: RunSummary | undefined): string {
+  if (summary === undefined) return '';
+  const { unfinished = 0 } = summary;
+  return [
+    !hasHeadlineRate(summary) && asSentence(tooFewInWords(summary)),
+    unfinished > 0 && `${plural(unfinished, 'trial was', 'trials were')} unfinished.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
 }
 
 /** Returns warnings about conditions that make the displayed results misleading, each with a remedy. */

@@ -91,9 +91,8 @@ export function useVerdictWords() {
   const note = computed(() => {
     if (tuning.faults !== null && lab.running !== null && tuning.unsurvivable === null) {
       const { own, settings } = tuning.setup;
-      return (
-        participationOf(measurement.options.kind, own, settings.nodes, votersOf(lab.running))?.inFull ?? ''
-      );
+      const taking = participationOf(measurement.options.kind, own, settings.nodes, votersOf(lab.running));
+      return taking === null ? '' : `${taking.inShort}. ${taking.inFull}`;
     }
     const { reason = null, badDay = null } = advised.value ?? {};
     return [reason, badDay && badDayInWords(badDay)].filter(Boolean).join(' ');
