@@ -79,6 +79,7 @@ export class RangeContest {
         return hasLongerP99(downtimesOf(loser), downtimesOf(winner));
       // Stability does not depend on the trials, and the verdict on a target is a sequential test itself.
       case 'unstable':
+      case 'unproven':
       case 'target':
         return true;
     }

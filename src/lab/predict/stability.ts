@@ -1,7 +1,7 @@
 import type { WantedCluster } from '../../shared/cluster/wantedCluster';
 import { DEFAULT_GOAL } from '../../shared/predict/advice';
 import type { Stability } from '../../shared/results/measuredRanges';
-import { labElections } from '../../shared/systems/elections';
+import { labElections, SHORTEST_USUAL_TIMEOUT_MS } from '../../shared/systems/elections';
 import { systemSetting } from '../../shared/systems/measured';
 import { expectedSpurious } from './expectedSpurious';
 import { survivesPauseMs } from './stallModel';
@@ -11,5 +11,7 @@ export function stabilityOf({ system, ...settings }: WantedCluster): Stability {
   const setting = system === undefined ? null : systemSetting(system, settings);
   const rules = setting === null || 'problem' in setting ? labElections(settings) : setting.elections;
   const perDay = expectedSpurious(settings, null, rules).rate?.perDay ?? Infinity;
-  return { survivesPauseMs: survivesPauseMs(rules), isUnstable: perDay > DEFAULT_GOAL.spuriousPerDay };
+  const isUnproven = system !== undefined && settings.electionTimeoutMinMs < SHORTEST_USUAL_TIMEOUT_MS;
+  const risk = perDay > DEFAULT_GOAL.spuriousPerDay ? 'unstable' : isUnproven ? 'unproven' : null;
+  return { survivesPauseMs: survivesPauseMs(rules), risk };
 }

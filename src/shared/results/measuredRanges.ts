@@ -14,8 +14,11 @@ interface Bounded {
 export interface Stability {
   /** The longest pause of the leader that causes no election. */
   readonly survivesPauseMs: number;
-  /** Whether the range is predicted to depose healthy leaders more often than the recommendation allows. */
-  readonly isUnstable: boolean;
+  /**
+   * Why the lab would not recommend the range: it is predicted to depose healthy leaders, or it is shorter than the
+   * advisor accepts for another system without evidence from production. Null if neither holds.
+   */
+  readonly risk: 'unstable' | 'unproven' | null;
 }
 
 /** A measured or predicted timeout range, with the figures by which it is judged. */
@@ -29,7 +32,7 @@ export interface JudgedRange extends Stability {
   readonly lacksTarget: boolean;
 }
 
-export type Loss = 'unstable' | 'target' | 'p99' | 'splits';
+export type Loss = NonNullable<Stability['risk']> | 'target' | 'p99' | 'splits';
 
 export interface RangesVerdict {
   /** The best range, or several that tie. */
@@ -64,8 +67,8 @@ const isSlower = ({ p99: a }: JudgedRange, { p99: b }: JudgedRange): boolean =>
   a.low > b.high && a.low > SAME_P99 * b.value;
 
 /** Ranks a range by the conditions that come before its figures. Lower is better. */
-const tierOf = ({ isUnstable, lacksTarget }: JudgedRange): number =>
-  (isUnstable ? 2 : 0) + Number(lacksTarget);
+const tierOf = ({ risk, lacksTarget }: JudgedRange): number =>
+  2 * [null, 'unproven', 'unstable'].indexOf(risk) + Number(lacksTarget);
 
 /** The p99 downtime, discounted by `SAME_P99` for each halving of the split votes. */
 const costOf = ({ p99, splits }: JudgedRange): number =>
@@ -79,7 +82,7 @@ const costOf = ({ p99, splits }: JudgedRange): number =>
 export function lossOf(range: JudgedRange, rival: JudgedRange): Loss | null {
   if (rival.p99.value === Infinity) return null;
   if (tierOf(range) < tierOf(rival)) return null;
-  if (range.isUnstable && !rival.isUnstable) return 'unstable';
+  if (range.risk !== null && range.risk !== rival.risk) return range.risk;
   if (range.lacksTarget && !rival.lacksTarget && range.p99.value < Infinity) return 'target';
   if (costOf(rival) >= costOf(range)) return null;
   if (isSlower(range, rival)) return 'p99';

@@ -15,13 +15,17 @@ const LOSSES: Readonly<Record<Loss, readonly [string, string]>> = {
   splits: ['splits more votes', 'split more votes'],
   p99: ['has a longer p99 downtime', 'have a longer p99 downtime'],
   target: ['has not met the target', 'have not met the target'],
+  unproven: [
+    'is under a second, which crashes cannot show to be stable',
+    'are under a second, which crashes cannot show to be stable',
+  ],
   unstable: ['is predicted to depose healthy leaders', 'are predicted to depose healthy leaders'],
 };
 const LONGER_PAUSE = [
   'survives a longer pause of the leader',
   'survive a longer pause of the leader',
 ] as const;
-const ORDER: readonly Loss[] = ['splits', 'p99', 'target', 'unstable'];
+const ORDER: readonly Loss[] = ['splits', 'p99', 'target', 'unproven', 'unstable'];
 
 /** @param chosen the one of the best ranges to use */
 export function verdictInWords({ best, losers }: RangesVerdict, chosen: JudgedRange): VerdictWords {
@@ -36,7 +40,7 @@ export function verdictInWords({ best, losers }: RangesVerdict, chosen: JudgedRa
     some.length === 0 ? [] : [`${namesOf(some)} ${some.length === 1 ? ofOne : ofMany}`];
 
   const steadier = losers.flatMap(({ range, loss }) =>
-    loss !== 'unstable' && range.survivesPauseMs > chosen.survivesPauseMs ? [range] : [],
+    loss !== range.risk && range.survivesPauseMs > chosen.survivesPauseMs ? [range] : [],
   );
   const tied = best.filter((range) => range !== chosen);
   const [only] = losers;

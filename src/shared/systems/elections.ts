@@ -147,3 +147,6 @@ export function nearestTiming(rules: ElectionRules): Timing {
     checkQuorum: refuses !== null,
   };
 }
+
+/** The shortest default election timeout among the supported systems. */
+export const SHORTEST_USUAL_TIMEOUT_MS = 1000;

@@ -1,13 +1,11 @@
 import { FAILOVER_GOALS, HEADROOM } from '../../shared/predict/advice';
-import { waitQuantile } from '../../shared/systems/elections';
+import { SHORTEST_USUAL_TIMEOUT_MS, waitQuantile } from '../../shared/systems/elections';
 import type { RaftSystem, SystemSetting } from '../../shared/systems/system';
 import { candidatesFor, DEFAULT_SHAPE, OTHER_SHAPES, timeoutOf } from './candidates';
 import type { SystemJudge } from './systemJudge';
 
 /** Factor by which the model may misestimate the rate of spurious elections. */
 const MODEL_ERROR = 2;
-/** The shortest default election timeout among the supported systems. */
-const SHORTEST_USUAL_TIMEOUT_MS = 1000;
 
 /**
  * Chooses the setting to recommend. Keeps the current setting unless it fails a goal, or its timeout is under a second

@@ -62,14 +62,18 @@ it('too few trials name no winner', () => {
 });
 
 it.each([
-  [{ ...FIRST_SETTINGS }, { survivesPauseMs: 75, isUnstable: false }],
+  [{ ...FIRST_SETTINGS }, { survivesPauseMs: 75, risk: null }],
   [
     { ...FIRST_SETTINGS, loss: 0.02 },
-    { survivesPauseMs: 75, isUnstable: true },
+    { survivesPauseMs: 75, risk: 'unstable' },
   ],
   [
     { ...usualSettings('etcd'), system: 'etcd' as const },
-    { survivesPauseMs: 800, isUnstable: false },
+    { survivesPauseMs: 800, risk: null },
+  ],
+  [
+    { ...usualSettings('etcd'), system: 'etcd' as const, electionTimeoutMinMs: 500, heartbeatMs: 50 },
+    { survivesPauseMs: 400, risk: 'unproven' },
   ],
 ])('the stability of cluster %# follows its own election rules', (cluster, expected) => {
   expect(stabilityOf(cluster)).toEqual(expected);

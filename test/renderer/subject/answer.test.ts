@@ -192,7 +192,7 @@ it('Live compares short etcd timeouts with those of the advisor', async () => {
     heartbeatMs: 30,
   });
   expect(card()).toMatch(
-    /etcd: Raise the timeouts \(election-timeout 1000 ms.*300–570 ms ?current ?unstable/,
+    /etcd: Raise the timeouts \(election-timeout 1000 ms.*300–570 ms ?current ?unproven/,
   );
   await press('u');
   expect(rival().minMs).toBe(1000);

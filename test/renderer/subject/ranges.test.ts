@@ -6,6 +6,7 @@ import { useCurveStore } from '../../../src/renderer/state/subject/curveStore';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import type { RangeComparison } from '../../../src/shared/contract/calls';
 import { withFlushes } from '../../../src/shared/experiment/chargedWrites';
+import { ownConditionsOf } from '../../../src/shared/experiment/ownConditions';
 import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
 import { click, oneWindow } from '../support';
 import { storedRun } from './storedRun';
@@ -295,11 +296,15 @@ it('a row measured under a fault stays after Heal, labelled, and out of the verd
   const { lab, press, pass, text } = await live([usual, wider]);
   await press('p');
   await pass(1000);
-  await lab.measure({ trials: 2, crash: 'kill', seed: 5 });
-  await pass(5000);
+  const conditions = { ...usual.experiment.conditions, ...ownConditionsOf(lab.cluster!.snapshot()) };
+  lab.runs.push({
+    ...storedRun(300, 280, 1000, 900, { seed: 5 }),
+    experiment: { ...usual.experiment, conditions },
+  });
+  await useRunsStore().list();
   await press('h');
   await pass(1000);
-  expect(table().at(-1)).toMatch(/^150–300 ms [A-E] isolated.* \| 2$/);
+  expect(table().at(-1)).toMatch(/^150–300 ms [A-E] isolated \| 28.0%/);
   expect([verdict(), text()]).toEqual([
     expect.stringMatching(/^150–500 ms is best/),
     expect.stringContaining('58 of 1000'),

@@ -6,6 +6,7 @@ import {
   chosenRange,
   lossOf,
   measuredFigures,
+  type Stability,
 } from '../../../src/shared/results/measuredRanges';
 import { verdictInWords } from '../../../src/shared/results/rangeVerdictWords';
 
@@ -15,7 +16,7 @@ function range(
   maxMs,
   rate,
   p99,
-  { trials = 1000, isUnstable = false, target = null as number | null } = {},
+  { trials = 1000, risk = null as Stability['risk'], target = null as number | null } = {},
 ) {
   const half = 0.06 * Math.sqrt(1000 / trials);
   const summary = {
@@ -31,7 +32,7 @@ function range(
     id: `${minMs}-${maxMs}`,
     timeouts: { minMs, maxMs, heartbeatMs: 75 },
     survivesPauseMs: minMs - 75,
-    isUnstable,
+    risk,
     ...measuredFigures(summary, target),
   };
 }
@@ -48,7 +49,7 @@ it.each([
   ['fewer split votes at the same p99', [usual, wider], '150-500'],
   ['a clearly shorter p99, whatever its split votes', [usual, range(150, 950, 0.002, 729)], '150-300'],
   ['a shorter p99 from a lower minimum', [wider, range(100, 400, 0.012, 370)], '100-400'],
-  ['stable leaders, whatever its p99', [wider, range(50, 300, 0.012, 300, { isUnstable: true })], '150-500'],
+  ['stable leaders, whatever its p99', [wider, range(50, 300, 0.012, 300, { risk: 'unstable' })], '150-500'],
   [
     'a rate that meets the target, whatever its p99',
     [range(150, 500, 0.012, 455, { target: 0.01 }), range(150, 900, 0.001, 690, { target: 0.01 })],
@@ -111,7 +112,7 @@ it('in random tables, a range that is not best never changes the verdict on the 
     const ranges = Array.from({ length: 3 + Math.floor(5 * random()) }, (_, i) =>
       range(150, 300 + i, 0.3 * random() ** 3, 400 * 1.5 ** random(), {
         trials: Math.round(40 * 150 ** random()),
-        isUnstable: random() < 0.1,
+        risk: (['unstable', 'unproven'] as const)[Math.floor(12 * random())] ?? null,
         target,
       }),
     );
@@ -149,7 +150,7 @@ it.each([
     '150–500 ms ties with 150–450 ms. These trials show no clear winner. 150–300 ms splits more votes.',
   ],
   [
-    [wider, range(50, 300, 0.012, 300, { isUnstable: true })],
+    [wider, range(50, 300, 0.012, 300, { risk: 'unstable' })],
     '150–500 ms is best. 50–300 ms is predicted to depose healthy leaders.',
   ],
   [

@@ -107,7 +107,7 @@ export function predictedRange(
     splits: exactly(outlook.splitVotes),
     p99: exactly(outlook.p99DowntimeMs ?? Infinity),
     survivesPauseMs: outlook.survivesPauseMs,
-    isUnstable: false,
+    risk: null,
     lacksTarget: target !== null && outlook.splitVotes > target,
   };
 }

@@ -89,7 +89,7 @@ export const useVerdictStore = defineStore('verdict', () => {
     const { current } = recommendation;
     const { target } = measurement;
     if (target === null || current === null || current.outlook.splitVotes > target) return false;
-    if (judged.value.some(({ lacksTarget, isUnstable }) => !lacksTarget && !isUnstable)) return false;
+    if (judged.value.some(({ lacksTarget, risk }) => !lacksTarget && risk === null)) return false;
     const counts = poolAt(current.settings)?.summary.splitVoteRate;
     return counts === undefined || verdictOn(counts, target) === 'undecided';
   });

@@ -66,7 +66,7 @@ function merit({ standing, isRecommended, isCurrent }: RangeRow): string {
           <small v-if="row.isRunning">measuring</small>
           <small v-else-if="merit(row)" class="merit">{{ merit(row) }}</small>
           <small v-if="row.isCurrent && !row.isRunning">current</small>
-          <small v-if="row.stability?.isUnstable" class="unstable">unstable</small>
+          <small v-if="row.stability?.risk" class="risk">{{ row.stability.risk }}</small>
           <small v-if="row.detail" class="detail">{{ row.detail }}</small>
         </th>
         <td
@@ -175,7 +175,7 @@ th .detail {
   font-weight: 600;
 }
 
-.unstable {
+.risk {
   color: var(--warn);
 }
 
