@@ -34,6 +34,18 @@ const BOXES = [
   [1480, 610],
 ] as const;
 
+it.each([3, 5, 9])('a ring of %d nodes fills the height of a small card without overlap', (n) => {
+  const { places, radius } = ringLayout(serverIds(n), 350, 235);
+  const reach = radius + ARC_GAP_PX + 2;
+  const heights = places.map(({ y }) => y);
+  for (const margin of [Math.min(...heights) - reach, 235 - Math.max(...heights) - reach])
+    expect(margin).toSatisfy((px) => px >= 0 && px < 8);
+  const distances = places.flatMap((a, i) =>
+    places.slice(i + 1).map((b) => Math.hypot(a.x - b.x, a.y - b.y)),
+  );
+  expect(Math.min(...distances)).toBeGreaterThanOrEqual(2 * reach);
+});
+
 describe.each(BOXES)('the ring in %d × %d', (width, height) => {
   it.each(serverIds(25))('holds %d nodes without overlap, all inside', (n) => {
     const { places, radius, words } = ringLayout(serverIds(n), width, height);

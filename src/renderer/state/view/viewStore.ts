@@ -30,6 +30,9 @@ export type Theme = (typeof THEMES)[number];
 export const COMMIT_MODE_NAMES = ['index', 'rate', 'lag', 'latency'] as const;
 export type CommitMode = (typeof COMMIT_MODE_NAMES)[number];
 
+/** How the plot of terms and commits draws terms: as a lane of roles per node, or as lines of term over time. */
+export type TermsMode = 'lanes' | 'lines';
+
 export type LowerRow = 'charts' | 'logs';
 
 const THEME_KEY = 'raft-lab.theme';
@@ -46,8 +49,9 @@ export const useViewStore = defineStore('view', () => {
   const eventsOpen = ref(false);
   const partitionOpen = ref(false);
   const programsOpen = ref(false);
-  const legendShown = ref(false);
+  const legendShown = ref(true);
   const commitMode = ref<CommitMode>('index');
+  const termsMode = ref<TermsMode>('lanes');
   /** Height of the lower panel, px, or null to derive it from the window's height. */
   const lowerPanelPx = ref<number | null>(null);
   /** Colour theme. Read from localStorage for the first paint, then replaced by the lab's stored preference. */
@@ -82,6 +86,7 @@ export const useViewStore = defineStore('view', () => {
     programsOpen,
     legendShown,
     commitMode,
+    termsMode,
     lowerPanelPx,
     theme,
     lowerRow,

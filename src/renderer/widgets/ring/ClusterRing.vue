@@ -3,11 +3,8 @@ import { computed, useTemplateRef } from 'vue';
 import { type ClusterSnapshot, votersOf } from '../../../shared/cluster/clusterSnapshot';
 import { majorityOf, type NodeId } from '../../../shared/basics/ids';
 import { useActions } from '../../actions/useActions';
-import { ordinal } from '../../basics/format';
 import { useLabStore } from '../../state/cluster/labStore';
-import { useMomentStore } from '../../state/cluster/momentStore';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
-import { prefersReducedMotion } from '../../basics/motion';
 import { useViewStore } from '../../state/view/viewStore';
 import ActionButton from '../ui/ActionButton.vue';
 import { useSize } from '../ui/useSize';
@@ -18,6 +15,7 @@ import LeaderlessTime from './LeaderlessTime.vue';
 import { cutSummary, linkLines } from './linkLines';
 import NodeInspector from './NodeInspector.vue';
 import PartitionDialog from './PartitionDialog.vue';
+import PauseButton from './PauseButton.vue';
 import RingCanvas from './RingCanvas.vue';
 import RingHint from './RingHint.vue';
 import RingLegend from './RingLegend.vue';
@@ -27,6 +25,7 @@ import { dragAction } from './ringMenu';
 import RingMenus from './RingMenus.vue';
 import RingNode from './RingNode.vue';
 import { ringNodes } from './ringNodes';
+import RingNotes from './RingNotes.vue';
 import SpeedMenu from './SpeedMenu.vue';
 import TimeBar from './TimeBar.vue';
 import { useLinkDrag } from './useLinkDrag';
@@ -37,7 +36,6 @@ const props = defineProps<{ cluster: ClusterSnapshot }>();
 const lab = useLabStore();
 const view = useViewStore();
 const measurement = useMeasurementStore();
-const moment = useMomentStore();
 const actions = useActions();
 /** The cluster's current state. Menus and drags act on this state even while the view is paused. */
 const running = computed(() => lab.running ?? props.cluster);
@@ -83,12 +81,6 @@ const { drag, press, move, release, cancel, swallowClick } = useLinkDrag({
   },
 });
 const inspectorInMiddle = computed(() => crowded.value && view.selectedNode !== null);
-/** One in this many routine messages is drawn. The server samples them, and the UI does so again if they are many. */
-const drawnEvery = computed(() => {
-  // Stepping through a paused view draws all recorded messages; the time bar says if some were not recorded.
-  if (moment.step !== null) return 1;
-  return lab.view.traceEvery * (lab.view.frames > 0 ? lab.buffers.messages.every : 1);
-});
 const dragStart = computed(() => layout.value.places.find((place) => place.id === drag.value?.from));
 
 function click(node: NodeId, event: MouseEvent): void {
@@ -99,12 +91,10 @@ function click(node: NodeId, event: MouseEvent): void {
 <template>
   <section class="card ring" aria-label="The cluster">
     <header>
-      <h2 v-if="lab.following">One of the measured clusters</h2>
-      <ActionButton v-else :action="actions.partitionLeader" label="Partition" small />
-      <p v-if="cuts !== null" class="cuts" :title="cuts">{{ cuts }}</p>
+      <ActionButton :action="actions.partitionLeader" label="Partition" small />
+      <PauseButton class="pushed" />
       <SpeedMenu />
     </header>
-    <RingLegend v-if="view.legendShown || lab.scenario !== null" />
 
     <div
       ref="stage"
@@ -163,11 +153,6 @@ function click(node: NodeId, event: MouseEvent): void {
           @keydown.space.prevent.stop="menu.openNodeByKey(node.id)"
         />
       </svg>
-      <p v-if="view.selectedNode === null && cluster.nodes.length > 1" class="corner arcs">
-        {{ cluster.timersHeld ? 'election timers are off' : 'arc: time to election timeout' }}
-      </p>
-      <p v-if="prefersReducedMotion()" class="corner sampled">messages not animated</p>
-      <p v-else-if="drawnEvery > 1" class="corner sampled">every {{ ordinal(drawnEvery) }} message drawn</p>
       <LeaderlessTime
         v-if="cluster.leader === null && cluster.nodes.length > 1 && !inspectorInMiddle"
         :style="{ left: `${layout.middleX}px` }"
@@ -184,7 +169,9 @@ function click(node: NodeId, event: MouseEvent): void {
       />
     </div>
 
-    <TimeBar />
+    <RingNotes :cluster="cluster" :cuts="cuts" />
+    <RingLegend v-if="view.legendShown || lab.scenario !== null" :complete="lab.scenario !== null" />
+    <TimeBar v-if="lab.viewPaused" />
     <PartitionDialog />
     <RingMenus
       :cluster="running"
@@ -199,28 +186,19 @@ function click(node: NodeId, event: MouseEvent): void {
 .ring {
   display: flex;
   flex-direction: column;
+  padding-bottom: 7px;
   overflow: hidden;
 }
 
 header {
   display: flex;
   align-items: center;
-  justify-content: space-between;
-  gap: 6px;
-  padding: 10px 12px 0;
+  gap: 4px;
+  padding: 8px 6px 0 10px;
 }
 
-.cuts {
-  overflow: hidden;
-  padding: 0 11px;
-  line-height: 19px;
-  border-radius: 12px;
-  background: var(--warn-soft);
-  color: var(--warn);
-  font-weight: 520;
-  font-size: 11.5px;
-  text-overflow: ellipsis;
-  white-space: nowrap;
+.pushed {
+  margin-left: auto;
 }
 
 .stage {
@@ -253,24 +231,6 @@ svg {
 svg.above {
   will-change: transform;
   pointer-events: none;
-}
-
-.corner {
-  position: absolute;
-  bottom: 9px;
-  max-width: 170px;
-  color: var(--text-faint);
-  font-size: var(--size-small);
-  line-height: 1.35;
-  pointer-events: none;
-}
-
-.arcs {
-  left: 12px;
-}
-
-.sampled {
-  right: 12px;
 }
 
 .hatch-line {

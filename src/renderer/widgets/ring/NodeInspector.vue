@@ -91,8 +91,11 @@ const rows = computed<readonly (readonly [string, string])[]>(() => {
 <style scoped>
 .inspector {
   position: absolute;
-  bottom: 12px;
+  bottom: 4px;
   width: 160px;
+  max-height: calc(100% - 8px);
+  overflow: hidden auto;
+  scrollbar-width: thin;
   padding: 6px 10px 9px;
   border: 1px solid var(--line);
   border-radius: 10px;

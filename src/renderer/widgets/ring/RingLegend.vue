@@ -1,12 +1,15 @@
 <script setup lang="ts">
 import UiTip from '../ui/UiTip.vue';
+
+/** Unless `complete` is set, the legend has one line, and omits the rarer shapes that do not fit. */
+defineProps<{ complete?: boolean }>();
 </script>
 
 <template>
   <UiTip
     text="Each shape is a real datagram in its sender’s colour. It is shown for at least 250 ms, although delivery on loopback takes about 0.05 ms. A cross marks a rejection or a lost datagram."
   >
-    <ul class="legend" aria-label="Message legend">
+    <ul class="legend" :class="{ complete }" aria-label="Message legend">
       <li>
         <svg viewBox="-6 -6 12 12" aria-hidden="true"><circle class="fill" r="3.6" /></svg>heartbeat
       </li>
@@ -16,17 +19,11 @@ import UiTip from '../ui/UiTip.vue';
         >entries
       </li>
       <li>
-        <svg viewBox="-6 -6 12 12" aria-hidden="true">
-          <rect class="line" x="-4.8" y="-4.8" width="9.6" height="9.6" />
-          <rect class="fill" x="-2.2" y="-2.2" width="4.4" height="4.4" /></svg
-        >snapshot
+        <svg viewBox="-6 -6 12 12" aria-hidden="true"><path class="fill" d="M0-5 5 0 0 5-5 0Z" /></svg>vote
+        request
       </li>
       <li>
         <svg viewBox="-6 -6 12 12" aria-hidden="true"><circle class="line" r="3.3" /></svg>reply
-      </li>
-      <li>
-        <svg viewBox="-6 -6 12 12" aria-hidden="true"><path class="fill" d="M0-5 5 0 0 5-5 0Z" /></svg>vote
-        request
       </li>
       <li>
         <svg viewBox="-6 -6 12 12" aria-hidden="true"><path class="line" d="M0-4.5 4.5 0 0 4.5-4.5 0Z" /></svg
@@ -36,6 +33,12 @@ import UiTip from '../ui/UiTip.vue';
         <svg viewBox="-6 -6 12 12" aria-hidden="true"><path class="line" d="M-4-4 4 4M4-4-4 4" /></svg
         >refused, or lost (red)
       </li>
+      <li>
+        <svg viewBox="-6 -6 12 12" aria-hidden="true">
+          <rect class="line" x="-4.8" y="-4.8" width="9.6" height="9.6" />
+          <rect class="fill" x="-2.2" y="-2.2" width="4.4" height="4.4" /></svg
+        >snapshot
+      </li>
     </ul>
   </UiTip>
 </template>
@@ -44,10 +47,18 @@ import UiTip from '../ui/UiTip.vue';
 .legend {
   display: flex;
   flex-wrap: wrap;
-  gap: 1px 10px;
-  padding: 6px 12px 0;
+  flex: none;
+  justify-content: center;
+  gap: 0 12px;
+  padding: 0 8px;
   color: var(--text-faint);
   font-size: var(--size-small);
+  line-height: 18px;
+}
+
+.legend:not(.complete) {
+  height: 18px;
+  overflow: hidden;
 }
 
 li {

@@ -38,6 +38,10 @@ const props = defineProps<{
 /** Whether to draw the term inside the disc, because the disc is large and there is no room for labels beside it. */
 const inside = computed(() => !props.words && props.radius >= 34 && props.state !== 'starting');
 const large = computed(() => isLarge(props.radius));
+/** The term in a disc that is too small for the role. */
+const briefTerm = computed(() =>
+  props.radius >= 26 && props.term < 1000 ? `term ${props.term}` : props.term,
+);
 const roleSize = computed(() => Math.min(12.5, Math.max(10.5, props.radius * 0.23)));
 const leads = computed(() => props.state === 'leader' || props.state === 'oldLeader');
 const voters = computed(() =>
@@ -104,8 +108,8 @@ const icon = computed(() =>
       }}</text>
     </template>
     <text v-if="inside" class="role numbers" :y="radius * 0.52">term {{ term }}</text>
-    <text v-else-if="!large && radius >= 17" class="role tiny" :y="radius * 0.6">
-      {{ votes !== null ? `${voters.length}/${votesNeeded}` : term }}
+    <text v-else-if="!large && radius >= 17" class="role tiny" :y="radius * (radius >= 26 ? 0.46 : 0.6)">
+      {{ votes !== null ? `${voters.length}/${votesNeeded}` : briefTerm }}
     </text>
 
     <RingBadge v-if="icon !== null" class="state" :icon="icon" :radius="radius" />

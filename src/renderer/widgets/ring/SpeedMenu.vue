@@ -31,7 +31,7 @@ const speed = computed({
 <template>
   <UiMenu width="300px">
     <template #trigger>
-      <button type="button" class="button quiet small-button">
+      <button type="button" class="button quiet small-button speed">
         {{ speed }} <ChevronDown :size="13" aria-hidden="true" />
       </button>
     </template>
@@ -40,3 +40,13 @@ const speed = computed({
     <ActionItem v-if="lab.scenario === null" :action="actions.toggleLegend" />
   </UiMenu>
 </template>
+
+<style scoped>
+/* All speeds take the same width, so that the buttons beside this one keep their places. */
+.speed {
+  flex: none;
+  justify-content: flex-end;
+  width: 8.2em;
+  padding-inline: 0 4px;
+}
+</style>

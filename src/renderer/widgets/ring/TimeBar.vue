@@ -1,5 +1,4 @@
 <script setup lang="ts">
-import { Play } from '@lucide/vue';
 import { computed } from 'vue';
 import { useActions } from '../../actions/useActions';
 import { ordinal } from '../../basics/format';
@@ -10,8 +9,6 @@ import ActionButton from '../ui/ActionButton.vue';
 const lab = useLabStore();
 const moment = useMomentStore();
 const actions = useActions();
-
-const resumes = computed(() => lab.viewPaused && !moment.playing);
 
 const agoMs = computed(() => (moment.walk === null ? 0 : moment.walk.toMs - moment.atMs));
 const ago = computed(() => (agoMs.value < 1 ? 'now' : `−${(agoMs.value / 1000).toFixed(3)} s`));
@@ -36,42 +33,34 @@ function step(event: KeyboardEvent): void {
 
 <template>
   <footer class="time" role="group" aria-label="Time">
-    <p v-if="lab.viewPaused" class="told">
+    <p class="told">
       <span :aria-live="moment.playing ? 'off' : 'polite'">{{
         moment.words ?? 'Paused. Step back through recent messages.'
       }}</span>
       <span v-if="missing !== null" class="faint">{{ missing }}</span>
     </p>
-    <div class="row">
-      <ActionButton
-        :action="resumes ? { ...actions.pauseView, icon: Play } : actions.pauseView"
-        :label="resumes ? 'Resume' : 'Pause'"
-        :pressed="lab.viewPaused"
-        small
+    <div v-if="moment.walk !== null" class="row">
+      <ActionButton :action="actions.stepBack" label="Back" small bare />
+      <ActionButton :action="actions.stepForward" label="Next" small bare />
+      <input
+        type="range"
+        aria-label="Moment"
+        :aria-valuetext="`${(agoMs / 1000).toFixed(3)} seconds before the pause`"
+        :min="moment.walk.fromMs - moment.walk.toMs"
+        max="0"
+        step="any"
+        :value="-agoMs"
+        @input="slide"
+        @keydown="step"
       />
-      <template v-if="lab.viewPaused && moment.walk !== null">
-        <ActionButton :action="actions.stepBack" label="Back" small bare />
-        <ActionButton :action="actions.stepForward" label="Next" small bare />
-        <input
-          type="range"
-          aria-label="Moment"
-          :aria-valuetext="`${(agoMs / 1000).toFixed(3)} seconds before the pause`"
-          :min="moment.walk.fromMs - moment.walk.toMs"
-          max="0"
-          step="any"
-          :value="-agoMs"
-          @input="slide"
-          @keydown="step"
-        />
-        <output>{{ ago }}</output>
-      </template>
+      <output>{{ ago }}</output>
     </div>
   </footer>
 </template>
 
 <style scoped>
 .time {
-  padding: 0 12px 9px;
+  padding: 3px 10px 0;
 }
 
 .row {
@@ -84,7 +73,7 @@ function step(event: KeyboardEvent): void {
   display: flex;
   flex-wrap: wrap;
   gap: 0 10px;
-  margin-bottom: 6px;
+  margin-bottom: 3px;
   font-weight: 520;
 }
 

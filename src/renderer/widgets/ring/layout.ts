@@ -45,6 +45,8 @@ const WIDEST = 2.1;
 const ROUND_UP_TO = 9;
 const TALLEST = 1.35;
 const MARGIN_PX = 12;
+/** Height below which a ring without labels uses every pixel, with its vertical margin and largest radius then. */
+const LOW_BOX = { heightPx: 280, marginPx: 2, radius: 36 };
 
 /** Whether a node's disc has room for the role name below the node's letter. */
 export function isLarge(radius: number): boolean {
@@ -61,7 +63,7 @@ export function ringLayout(ids: readonly NodeId[], width: number, height: number
     if (fits(places, radius) && wordsFit(places, radius))
       return { width, height, middleX: width / 2, places, radius, words: true };
   }
-  let radius = largest;
+  let radius = height < LOW_BOX.heightPx ? LOW_BOX.radius : largest;
   let places = placed(ids, width, height, radius, 0);
   while (radius > SMALLEST_RADIUS && !fits(places, radius)) {
     radius -= 1;
@@ -119,14 +121,19 @@ function placed(
 ): Place[] {
   const n = ids.length;
   const reach = reachOf(radius);
-  const roomY = n === 1 ? 0 : Math.max(0, height / 2 - MARGIN_PX - reach);
+  const isLow = height < LOW_BOX.heightPx && besidePx === 0;
+  const roomY = n === 1 ? 0 : Math.max(0, height / 2 - (isLow ? LOW_BOX.marginPx : MARGIN_PX) - reach);
   const rx = Math.min(Math.max(0, width / 2 - MARGIN_PX - reach - besidePx), roomY * wideness(n));
   // Limit the height only for mid-sized rings: two nodes are stacked vertically, and many need all the space.
   const ry = n > 2 && n <= ROUND_UP_TO ? Math.min(roomY, rx * TALLEST) : roomY;
-  return evenlyOnEllipse(n, rx, ry).map(([dx, dy], i) => ({
+  const offsets = evenlyOnEllipse(n, rx, ry);
+  // An odd ring has no node at its bottom. In a low box, stretch it into the room that this leaves.
+  const lowest = Math.max(...offsets.map(([, dy]) => dy));
+  const stretch = isLow && ry > 0 ? (2 * ry) / (ry + lowest) : 1;
+  return offsets.map(([dx, dy], i) => ({
     id: ids[i] ?? i + 1,
     x: width / 2 + dx,
-    y: height / 2 + dy,
+    y: height / 2 - ry + (dy + ry) * stretch,
     side: dx >= -1 ? 'right' : 'left',
     top: n > 2 && i === 0,
   }));

@@ -1,0 +1,74 @@
+<script setup lang="ts">
+import { computed } from 'vue';
+import type { ClusterSnapshot } from '../../../shared/cluster/clusterSnapshot';
+import { ordinal } from '../../basics/format';
+import { prefersReducedMotion } from '../../basics/motion';
+import { useLabStore } from '../../state/cluster/labStore';
+import { useMomentStore } from '../../state/cluster/momentStore';
+
+/** One line of notes below the ring. Its height is constant, so that a partition does not move the nodes. */
+defineProps<{
+  cluster: ClusterSnapshot;
+  /** Summary of the cut links, or null if there are none. */
+  cuts: string | null;
+}>();
+
+const lab = useLabStore();
+const moment = useMomentStore();
+
+/** One in this many routine messages is drawn. The server samples them, and the UI does so again if they are many. */
+const drawnEvery = computed(() => {
+  // Stepping through a paused view draws all recorded messages; the time bar says if some were not recorded.
+  if (moment.step !== null) return 1;
+  return lab.view.traceEvery * (lab.view.frames > 0 ? lab.buffers.messages.every : 1);
+});
+</script>
+
+<template>
+  <div class="notes">
+    <p v-if="lab.following" class="badge followed">One of the measured clusters</p>
+    <p v-if="cuts !== null" class="badge cuts" :title="cuts">{{ cuts }}</p>
+    <p v-if="cluster.timersHeld">election timers are off</p>
+    <p v-else-if="cluster.nodes.length > 1 && cuts === null && !lab.following">
+      arc: time to election timeout
+    </p>
+    <p v-if="prefersReducedMotion()">messages not animated</p>
+    <p v-else-if="drawnEvery > 1">every {{ ordinal(drawnEvery) }} message drawn</p>
+  </div>
+</template>
+
+<style scoped>
+/* Notes that do not fit wrap out of sight. */
+.notes {
+  display: flex;
+  flex: none;
+  flex-wrap: wrap;
+  justify-content: center;
+  gap: 0 12px;
+  height: 19px;
+  padding: 0 8px;
+  overflow: hidden;
+  color: var(--text-faint);
+  font-size: var(--size-small);
+  line-height: 19px;
+  white-space: nowrap;
+}
+
+.badge {
+  overflow: hidden;
+  padding: 0 11px;
+  border-radius: 12px;
+  font-weight: 520;
+  text-overflow: ellipsis;
+}
+
+.followed {
+  background: var(--accent-soft);
+  color: var(--accent);
+}
+
+.cuts {
+  background: var(--warn-soft);
+  color: var(--warn);
+}
+</style>
