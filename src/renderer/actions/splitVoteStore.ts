@@ -17,14 +17,19 @@ export const useSplitVoteStore = defineStore('splitVotes', () => {
   async function find(wanted: string | false): Promise<void> {
     choice.value = null;
     if (wanted === false || shown.value === null) return;
-    const { name: runName, of: first, parts = [first] } = shown.value;
+    const { name: runName, run, of: first, parts = [first] } = shown.value;
+    const { engine, fast } = run.experiment;
+    const among = {
+      trials: run.summary.splitVoteRate.successes,
+      fewTraced: engine !== 'simulation' && fast === true,
+    };
     for (const of of parts) {
       const trials = await lab
         .lab()
         .splitVoteTrials(of)
         .catch(() => []);
       if (key.value !== wanted || choice.value !== null) return;
-      if (trials.length > 0) choice.value = { of, runName, trials, about: 'split votes' };
+      if (trials.length > 0) choice.value = { of, runName, trials, about: 'split votes', among };
     }
   }
   watch(key, find, { immediate: true });

@@ -349,6 +349,20 @@ describe('Show a split vote', () => {
     expect(text()).toContain('split votes, 1 of 2');
   });
 
+  it('says how many of the split votes were traced', async () => {
+    const { lab, pass, text } = await live();
+    await retune(160);
+    const { runId, summary } = await measure(12, { fast: true });
+    const { successes } = summary.splitVoteRate;
+    expect(successes).toBeGreaterThan(2);
+    lab.splitVotes.set(runId, [1, 2]);
+    await retune(400);
+    await retune(160);
+    perform(useActions().splitVoteTimeline);
+    await pass(100);
+    expect(text()).toContain(`1 of 2 (2 of the ${successes} split votes were traced)`);
+  });
+
   it('finds the split votes of a run from disk, and forgets them with other settings', async () => {
     const { lab, window } = await live();
     const { runId } = await measure(3);

@@ -39,6 +39,12 @@ describe('a timeline', () => {
     expect(words.value).toBe(`Term 2: ${first!.words}`);
   });
 
+  it('opens with the winning election in view', () => {
+    const trace = unlucky();
+    const { view } = opened(trace);
+    expect(view.value.toMs).toBeGreaterThan(trace.record.electedMs!);
+  });
+
   it('steps from event to event, and keeps each in view', () => {
     const { event, words, view, move } = opened(unlucky());
     const told: string[] = [];

@@ -48,7 +48,7 @@ const blocks = computed(() => [
         <TimelinePlot :view="trace" :trace="trace" :event="null" still />
       </div>
       <footer>
-        <TimelineLegend of="election" />
+        <TimelineLegend of="election" is-logged />
         <button type="button" class="button small-button" @click="emit('enlarge')">
           <Maximize2 :size="13" aria-hidden="true" />Open timeline
         </button>

@@ -17,6 +17,8 @@ export interface TrialChoice {
   readonly trials: readonly number[];
   /** Label that describes the selection of trials to the user, such as "slowest first". */
   readonly about: string;
+  /** Number of all trials that fit the selection, and whether `trials` omits some because they were not traced. */
+  readonly among?: { readonly trials: number; readonly fewTraced: boolean };
   /** Whether only the trials of a few clusters were traced, as in fast mode. */
   readonly isSampled?: boolean | undefined;
 }

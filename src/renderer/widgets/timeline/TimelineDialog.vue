@@ -18,6 +18,8 @@ const props = defineProps<{
   story: string;
   /** Caption that describes the order or selection of the timelines, e.g. "slowest first". */
   order: string;
+  /** Remark on the total, if the list is only a part of the selection. */
+  selection?: string;
   /** Zero-based index of the displayed timeline in the list. */
   position: number;
   total: number;
@@ -73,7 +75,10 @@ function key(press: KeyboardEvent): void {
   <DialogFrame open @update:open="emit('close')">
     <DialogContent class="floating timeline" @keydown="key" @open-auto-focus="focusAll">
       <DialogHeader :title="title" :about="story">
-        <span class="faint">{{ order }}, {{ count(position + 1) }} of {{ count(total) }}</span>
+        <span class="faint"
+          >{{ order }}, {{ count(position + 1) }} of {{ count(total)
+          }}{{ selection ? ` (${selection})` : '' }}</span
+        >
         <UiButton
           :icon="ChevronLeft"
           :tip="`The previous ${of}.`"
@@ -114,7 +119,7 @@ function key(press: KeyboardEvent): void {
           </button>
         </div>
         <TimelinePlot v-model:view="view" :trace="trace" :event="event" />
-        <TimelineLegend :of="of" with-keys />
+        <TimelineLegend :of="of" :is-logged="'election' in trace" with-keys />
       </template>
     </DialogContent>
   </DialogFrame>

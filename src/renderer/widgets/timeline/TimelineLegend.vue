@@ -1,7 +1,8 @@
 <script setup lang="ts">
 defineProps<{
-  /** Kind of timeline. An `election` read from logs has no messages, so the legend omits their symbols. */
   of: 'trial' | 'election';
+  /** Whether the timeline was read from logs. It then has no messages, so the legend omits their symbols. */
+  isLogged?: boolean;
   withKeys?: boolean;
 }>();
 </script>
@@ -24,7 +25,7 @@ defineProps<{
     <li>
       <svg viewBox="0 0 22 12"><line class="timeout" x1="11" x2="11" y1="0" y2="12" /></svg>timeout
     </li>
-    <li v-if="of === 'election'">
+    <li v-if="isLogged">
       <svg viewBox="0 0 22 12"><path class="cross fault" d="M7.5 2.5l7 7m0-7l-7 7" /></svg>logged event
     </li>
     <template v-else>
@@ -54,7 +55,7 @@ defineProps<{
       <template v-if="withKeys"
         ><kbd>←</kbd><kbd>→</kbd> move <kbd>+</kbd><kbd>−</kbd> zoom <kbd>0</kbd> all <kbd>F</kbd> failed term
         <kbd>PgUp</kbd><kbd>PgDn</kbd> {{ of }}s · </template
-      >ms from the {{ of === 'trial' ? 'crash' : 'win' }}
+      >ms from the {{ of === 'trial' ? 'crash' : isLogged ? 'win' : 'loss of the leader' }}
     </li>
   </ul>
 </template>

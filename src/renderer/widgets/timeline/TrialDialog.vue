@@ -7,6 +7,15 @@ import TimelineDialog from './TimelineDialog.vue';
 
 const timeline = useTimelineStore();
 
+/** Says how many of the selected trials have a timeline, if not all do. */
+const selection = computed(() => {
+  if (timeline.choice === null) return '';
+  const { trials, among, about } = timeline.choice;
+  if (among === undefined || among.trials <= trials.length) return '';
+  const some = `${count(trials.length)} of the ${count(among.trials)} ${about}`;
+  return among.fewTraced ? `${some} ${trials.length === 1 ? 'was' : 'were'} traced` : some;
+});
+
 const story = computed(() => {
   const record = timeline.trace?.record;
   if (record === undefined) return '';
@@ -33,6 +42,7 @@ const story = computed(() => {
     :title="`Trial ${count(timeline.trial ?? 0)} · ${timeline.choice.runName}`"
     :story="story || 'Every timeout, vote and message of one trial.'"
     :order="timeline.choice.about"
+    :selection="selection"
     :position="timeline.position"
     :total="timeline.choice.trials.length"
     :trace="timeline.trace"

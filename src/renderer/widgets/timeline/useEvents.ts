@@ -31,17 +31,22 @@ export function useEvents(trace: () => Timeline | null, view: ShallowRef<Viewpor
       return `${duration(atMs)}: ${eventInWords(event.value, shown)}.`;
     }
     if (failed.value !== null) return `Term ${failed.value.term}: ${failed.value.words}`;
-    return 'record' in shown ? 'No term failed.' : shown.election.explanation;
+    return 'election' in shown ? shown.election.explanation : 'No term failed.';
   });
 
   watch(trace, fit, { flush: 'sync', immediate: true });
 
-  /** Zooms to a trial's first failed term, if any. A logged election is shown whole: its cause precedes its terms. */
+  /**
+   * Explains the first failed term, if any, and shows everything from it to the winning election. A logged election is
+   * shown whole, because its cause precedes its terms.
+   */
   function fit(): void {
     whole();
-    failed.value = null;
     const shown = trace();
-    if (shown !== null && 'record' in shown) nextFailed();
+    failed.value = shown === null || 'election' in shown ? null : (failedTerms.value[0] ?? null);
+    if (shown === null || failed.value === null) return;
+    const { fromMs } = failed.value;
+    view.value = within({ fromMs: fromMs - (shown.toMs - fromMs) * MARGIN, toMs: shown.toMs }, shown);
   }
 
   function whole(): void {
