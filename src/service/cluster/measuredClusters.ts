@@ -1,4 +1,5 @@
 import type { Cluster } from '../../lab/cluster/cluster';
+import type { LabEvent } from '../../shared/cluster/labEvent';
 import type { FollowedCluster } from '../../shared/contract/contract';
 import type { Windows } from '../windows/windows';
 import { onShownFact, type LiveCluster } from './liveCluster';
@@ -12,6 +13,8 @@ export type OnCluster = (cluster: MeasuredCluster) => void;
 const REPORT_EVERY_MS = 50;
 /** Time a stopped cluster stays on screen, ms. Prevents flicker when all clusters stop in turn at the end of a run. */
 const LINGER_MS = 500;
+/** Number of recent faults repeated in each frame, so that a window that skips frames misses none. */
+const FAULTS_KEPT = 8;
 
 interface Following {
   readonly source: MeasuredCluster;
@@ -27,6 +30,7 @@ export class MeasuredClusters {
   #clusters: MeasuredCluster[] = [];
   #following: Following | null = null;
   #serial = 0;
+  #faults: readonly LabEvent[] = [];
 
   constructor(private readonly windows: Pick<Windows, 'addMessage' | 'addFact'>) {}
 
@@ -44,7 +48,11 @@ export class MeasuredClusters {
       const newest = this.#clusters.findLast(({ isStopped }) => !isStopped);
       if (newest !== undefined) this.#follow(newest, nowMs);
     } else if (!this.#following.source.isStopped) {
-      this.#following.shown = { serial: this.#serial, cluster: this.#following.source.snapshot() };
+      this.#following.shown = {
+        serial: this.#serial,
+        cluster: this.#following.source.snapshot(),
+        faults: this.#faults,
+      };
       this.#following.seenMs = nowMs;
     }
     return this.#following?.shown ?? null;
@@ -59,15 +67,19 @@ export class MeasuredClusters {
   #follow(source: MeasuredCluster, nowMs: number): void {
     this.#leave();
     this.#serial += 1;
+    this.#faults = [];
     source.reportEvery(REPORT_EVERY_MS);
     source.traces.request(1);
     this.#following = {
       source,
-      shown: { serial: this.#serial, cluster: source.snapshot() },
+      shown: { serial: this.#serial, cluster: source.snapshot(), faults: [] },
       seenMs: nowMs,
       subscriptions: [
         source.events.onTrace(this.windows.addMessage),
         onShownFact(source.events, this.windows.addFact),
+        source.events.onEvent((event) => {
+          if (event.kind === 'fault') this.#faults = [...this.#faults, event].slice(-FAULTS_KEPT);
+        }),
       ],
     };
   }

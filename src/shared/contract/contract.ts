@@ -17,6 +17,8 @@ export interface FollowedCluster {
   /** A number that is unique to each cluster that the lab has picked for display. */
   readonly serial: number;
   readonly cluster: ClusterSnapshot;
+  /** The cluster's latest faults, oldest first. Consecutive frames repeat them. */
+  readonly faults: readonly LabEvent[];
 }
 
 /** A state update from the lab to a window. At most 30 are sent per second, with at most 2 unacknowledged. */

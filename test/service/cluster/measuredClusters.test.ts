@@ -47,6 +47,17 @@ async function measure(): Promise<(heartbeatMs: number) => FakeCluster> {
   };
 }
 
+it('frames carry the latest faults of the followed cluster alone', async () => {
+  const start = await measure();
+  const first = start(1);
+  await nextFrame();
+  const fault = { kind: 'fault', node: 1, text: '' } as const;
+  start(2).events.report({ ...fault, marker: 'other' });
+  for (let i = 1; i <= 10; i++) first.events.report({ ...fault, marker: String(i) });
+  first.happen('not a fault');
+  expect((await nextFrame()).followed?.faults.map(({ marker }) => marker).join()).toBe('3,4,5,6,7,8,9,10');
+});
+
 it('frames follow one measured cluster, and keep the live cluster apart', async () => {
   const start = await measure();
   expect((await nextFrame()).followed).toBeUndefined();
