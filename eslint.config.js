@@ -99,6 +99,7 @@ export const folders = {
       'ring',
       'logs',
       'timeline',
+      'history',
       'safety',
       'manual',
       'tuning',

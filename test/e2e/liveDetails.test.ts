@@ -64,6 +64,25 @@ it('the middle label of the timeout slider is in its middle', async () => {
   expect(label).toBeCloseTo(scale!, 0);
 });
 
+it('the ring’s buttons and legend keep their places when the view is paused or the network is partitioned', async () => {
+  const buttons = page.locator('.ring > header button');
+  const legend = page.getByRole('list', { name: 'Message legend' });
+  const places = async () => await Promise.all((await buttons.all()).map(boxOf));
+  const [before, legendBefore] = [await places(), await boxOf(legend)];
+  expect(before).toHaveLength(3);
+  await buttons.filter({ hasText: 'Pause' }).click();
+  await buttons.filter({ hasText: 'Resume' }).waitFor();
+  expect(await places()).toEqual(before);
+  await buttons.filter({ hasText: 'Resume' }).click();
+  await buttons.filter({ hasText: 'Partition' }).click();
+  await page.locator('.ring .cuts').waitFor();
+  expect([await places(), await boxOf(legend)]).toEqual([before, legendBefore]);
+  await page.getByRole('button', { name: /^Election: partition/ }).waitFor();
+  await page.locator('.leadership', { hasText: 'leads' }).waitFor();
+  await page.keyboard.press('h');
+  await page.locator('.ring .cuts').waitFor({ state: 'detached' });
+});
+
 it('a partition is named outside the ring, and the header says when no majority is left', async () => {
   const chip = page.locator('.leadership');
   for (const key of ['p', 'k', 'k']) {
@@ -73,7 +92,8 @@ it('a partition is named outside the ring, and the header says when no majority 
   }
   await page.getByText('No majority: 2 reachable, 3 needed').waitFor();
   const badge = await boxOf(page.locator('.ring .cuts'));
-  expect(badge.y + badge.height).toBeLessThanOrEqual((await boxOf(page.locator('.ring .stage'))).y);
+  const stage = await boxOf(page.locator('.ring .stage'));
+  expect(badge.y).toBeGreaterThanOrEqual(stage.y + stage.height);
   await page.screenshot({ path: join(ARTIFACTS, 'no-majority.png') });
 });
 

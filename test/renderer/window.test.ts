@@ -445,13 +445,13 @@ describe('on the Live screen', () => {
     const terms = async (): Promise<string | undefined> => {
       await click(button('Options for Terms'));
       await click(button('Show data'));
-      const told = document.querySelector('section[aria-label="Terms"] tbody')?.textContent;
+      const told = document.querySelector('section[aria-label="Terms and commits"] tbody')?.textContent;
       await click(button('Options for Terms'));
       await click(button('Show chart'));
       return told;
     };
     const before = await terms();
-    expect(before).toContain('now11111');
+    expect(before).toMatch(/^now((leader|follower), term 1){5}/);
     await lab.stopCluster();
     await pass(66);
     await lab.startCluster(DEFAULT_SETTINGS);

@@ -1,19 +1,15 @@
 import { boundsInWords, UNKNOWN } from '../basics/format';
 import { thin } from '../basics/histogram';
 import { ticksOf, type Axis } from './axis';
-import type { Chart, Layer } from './plot';
-
-export interface ChartTable {
-  readonly head: readonly string[];
-  readonly rows: readonly (readonly string[])[];
-}
+import type { Chart, ChartTable, Figure, Layer } from './plot';
 
 const MOST_ROWS = 200;
 const SAMPLES = 12;
 
 /** Converts a chart to a table of formatted values, as an accessible alternative to the picture. */
-export function tableOf(chart: Chart): ChartTable {
-  if (chart.isSampled === true) return sampled(chart);
+export function tableOf(chart: Chart<Figure>): ChartTable {
+  if (chart.table !== undefined) return chart.table();
+  if ('layers' in chart && chart.isSampled === true) return sampled(chart);
   const { columns, rows } = chart.data();
   const formats = Object.values(columns);
   return {

@@ -23,7 +23,9 @@ export function figureSvg(figure: Figure, heading?: Pick<Chart, 'title' | 'about
             Math.ceil(figure.panels.length / MAP.panelsAcross) * figure.rows.values.length * MAP.row +
             MAP.around,
         })
-      : plotSvg(figure, WIDTH);
+      : 'draw' in figure
+        ? figure.draw(WIDTH)
+        : plotSvg(figure, WIDTH);
   const top = heading === undefined ? 0 : HEADING_PX;
   const size = { width: Math.max(WIDTH, drawing.width), height: top + drawing.height };
   const room = size.width - 2 * MARGIN_PX;

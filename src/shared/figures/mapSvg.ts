@@ -6,8 +6,7 @@ import { ink } from './look';
 import { mapColour, STEPS } from './mapColours';
 import { fits, GAP_PX, labelStep, mapLayout, TITLE_PX } from './mapLayout';
 import type { MapPlot } from './plot';
-import type { Drawing } from './plotSvg';
-import { element, shifted, type SvgElement } from './svg';
+import { element, shifted, type Drawing, type SvgElement } from './svg';
 import { CHARACTER_PX, text } from './text';
 
 const MOST_ROW_LETTERS = 28;

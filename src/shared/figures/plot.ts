@@ -3,7 +3,7 @@ import type { Axis } from './axis';
 import type { CellLook } from './cells';
 import type { DotLook } from './dots';
 import type { ColourName } from './look';
-import type { Point } from './svg';
+import type { Drawing, Point } from './svg';
 
 /** A declarative chart definition, from which the UI canvas, the SVG and the legend are drawn. */
 export interface Plot {
@@ -41,8 +41,6 @@ export interface LineLayer {
   readonly points: readonly Point[];
   readonly width?: number;
   readonly dash?: readonly number[];
-  /** Whether to shade the area under the line. Only time-series charts support shading. */
-  readonly filled?: boolean;
   /** Upward offset of the line in px, which keeps coinciding lines visible. */
   readonly asidePx?: number;
 }
@@ -100,12 +98,24 @@ export interface MapPanel {
   readonly marker?: Point;
 }
 
-export type Figure = Plot | MapPlot;
+/** A figure with a layout of its own. */
+export interface DrawnFigure {
+  readonly description: string;
+  /** Draws the figure for an export of the given width, px. */
+  readonly draw: (width: number) => Drawing;
+}
+
+export type Figure = Plot | MapPlot | DrawnFigure;
 
 export interface ChartData {
   /** The CSV column names, each with the function that formats its numbers on screen. */
   readonly columns: Readonly<Record<string, (value: number) => string>>;
   readonly rows: readonly (readonly CsvValue[])[];
+}
+
+export interface ChartTable {
+  readonly head: readonly string[];
+  readonly rows: readonly (readonly string[])[];
 }
 
 export type Chart<Drawn extends Figure = Plot> = Drawn & {
@@ -115,4 +125,6 @@ export type Chart<Drawn extends Figure = Plot> = Drawn & {
   readonly data: () => ChartData;
   /** If true, the on-screen data table samples the named layers instead of listing the rows of `data`. */
   readonly isSampled?: boolean;
+  /** Builds the on-screen data table, if it should differ from `data`. */
+  readonly table?: () => ChartTable;
 };

@@ -3,15 +3,8 @@ import { keyOf, keySvg, ROW_PX } from './key';
 import { layerSvg } from './layerSvg';
 import { ink, type ColourName } from './look';
 import type { Plot } from './plot';
-import { element, shifted, type SvgElement } from './svg';
+import { element, shifted, type Drawing, type SvgElement } from './svg';
 import { CHARACTER_PX, text } from './text';
-
-/** SVG elements with their size, px. */
-export interface Drawing {
-  readonly width: number;
-  readonly height: number;
-  readonly body: readonly SvgElement[];
-}
 
 const EDGES = { left: 58, right: 18, rightAxis: 54, top: 10, bottom: 44 } as const;
 /** Width reserved for the y-axis title, including its padding. */

@@ -6,6 +6,13 @@ export interface SvgElement {
   readonly children: readonly (SvgElement | string)[];
 }
 
+/** SVG elements with their size, px. */
+export interface Drawing {
+  readonly width: number;
+  readonly height: number;
+  readonly body: readonly SvgElement[];
+}
+
 export function element(
   name: string,
   attributes: SvgElement['attributes'],

@@ -11,7 +11,7 @@ import { roundTop } from './axis';
 import type { CellLook } from './cells';
 import { inkOnMap, mapColour } from './mapColours';
 import { placeOf, scaleOf, ticksOf } from './mapScale';
-import type { Chart, ChartData, Figure, Layer, MapAxis, MapPlot, Plot } from './plot';
+import type { Chart, ChartData, Layer, MapAxis, MapPlot, Plot } from './plot';
 
 export interface SweepFigure {
   readonly name: string;
@@ -38,7 +38,7 @@ const COLUMN_UNITS = {
 } as const;
 
 /** Builds a sweep's chart: a line for one axis, a heat map for two, and one heat map panel per value of a third. */
-export function sweepFigure(figure: SweepFigure): Chart<Figure> {
+export function sweepFigure(figure: SweepFigure): Chart<Plot | MapPlot> {
   const { name, sweep, cells, arrangement, metric, knee } = figure;
   const axes = sweep.axes.map(axisLook);
   const tried = cells.filter((cell) => (cell?.summary.trials ?? 0) > 0).length;

@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { LabEvent } from '../../../src/shared/cluster/labEvent';
-import { minMaxBuckets } from '../../../src/renderer/widgets/charts/bucket';
-import { lagOf } from '../../../src/renderer/widgets/charts/commitLines';
-import { marksOf, secondsAgo, valuesAt } from '../../../src/renderer/widgets/charts/timeFigure';
-import { termGroups } from '../../../src/renderer/widgets/charts/termGroups';
+import { minMaxBuckets } from '../../../src/renderer/widgets/history/bucket';
+import { lagOf } from '../../../src/renderer/widgets/history/commitLines';
+import { valuesAt } from '../../../src/renderer/widgets/history/readings';
+import { secondsAgo } from '../../../src/renderer/widgets/history/timeAxis';
+import { termGroups } from '../../../src/renderer/widgets/history/termGroups';
 import { labelled } from '../../../src/renderer/widgets/charts/timePlot';
-import type { NodeSeries } from '../../../src/renderer/state/cluster/liveBuffers';
+import type { NodeSeries } from '../../../src/renderer/state/cluster/section';
 import { Series } from '../../../src/renderer/state/cluster/series';
 
 const series = (samples: readonly (readonly [number, number])[]): Series => {
@@ -119,27 +119,6 @@ describe('thinning a series for drawing', () => {
 });
 
 describe('marks on the time axis', () => {
-  const event = (atMs: number, marker: string | null): LabEvent => ({
-    sequence: atMs,
-    atMs,
-    kind: 'fault',
-    node: null,
-    text: '',
-    marker,
-  });
-
-  it('are the marked events in the visible period, oldest first', () => {
-    const marks = marksOf(
-      [event(10, 'old'), event(50, null), event(60, 'crash A'), event(90, 'heal')],
-      100,
-      50,
-    );
-    expect(marks.map((m) => [m.x, m.label])).toEqual([
-      [-0.04, 'crash A'],
-      [-0.01, 'heal'],
-    ]);
-  });
-
   it('are labelled from the newest backwards, as long as labels do not overlap', () => {
     const marks = [0, 30, 60, 65].map((x) => ({ x, label: String(x) }));
     const named = labelled(

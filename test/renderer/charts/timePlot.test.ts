@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Colours } from '../../../src/renderer/widgets/ui/colours';
-import { LAST_MINUTE, type TimeLine } from '../../../src/renderer/widgets/charts/timeFigure';
+import { secondsAgo } from '../../../src/renderer/widgets/history/timeAxis';
+import type { TimeLine } from '../../../src/renderer/widgets/charts/timeFigure';
 import { drawTimePlot } from '../../../src/renderer/widgets/charts/timePlot';
 
 const COLOURS: Colours = {
@@ -21,7 +22,8 @@ const COLOURS: Colours = {
   mono: 'mono',
 };
 
-const [LINE, FILL] = ['#3450d2ff', '#3450d21f'];
+const LINE = '#3450d2ff';
+const LAST_MINUTE = { label: 'time', min: -60, max: 0, tick: secondsAgo };
 const line = (part: Partial<TimeLine>): TimeLine => ({ kind: 'line', points: [], colour: 'accent', ...part });
 
 /** What is drawn on 164 × 122, or wider or less wide: letters of 5 px, so that the lines have 150 × 100 when a label has one letter. */
@@ -35,7 +37,6 @@ function drawn({ lines = [], cursor = null }: { lines?: TimeLine[]; cursor?: num
     moveTo: (x: number, y: number) => (path += `M${x} ${y}`),
     lineTo: (x: number, y: number) => (path += `L${x} ${y}`),
     stroke: () => paths.push({ colour: pen['strokeStyle'], path }),
-    fill: () => paths.push({ colour: pen['fillStyle'], path }),
     fillText: (text: string, x: number, y: number) => words.push({ text, x, y }),
   };
   const context = new Proxy(pen, { get: (known, name: string) => known[name] ?? (() => undefined) });
@@ -102,27 +103,6 @@ describe('the plot of the last minute', () => {
     expect(drawn({ lines: [line({ points, stepped: true })] }).of(LINE)).toEqual([
       'M10 104L60 104L65 104M85 4L160 4',
     ]);
-  });
-
-  it('fills the area under each segment of a line', () => {
-    const points = [
-      { x: -60, y: 4 },
-      { x: -30, y: 4 },
-      { x: -20, y: NaN },
-      { x: 0, y: 4 },
-    ];
-    expect(drawn({ lines: [line({ points, filled: true })] }).of(FILL)).toEqual([
-      'M10 4L85 4L85 104L10 104',
-      'M160 4L160 104L160 104',
-    ]);
-  });
-
-  it('offsets coinciding lines', () => {
-    const points = [
-      { x: -60, y: 2 },
-      { x: 0, y: 2 },
-    ];
-    expect(drawn({ lines: [line({ points, asidePx: 3 })] }).of(LINE)).toEqual(['M10 51L160 51']);
   });
 
   it('draws the shared cursor over the whole height', () => {

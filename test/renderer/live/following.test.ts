@@ -1,10 +1,8 @@
 import { expect, it } from 'vitest';
-import { toValue } from 'vue';
 import { useLabStore } from '../../../src/renderer/state/cluster/labStore';
 import { useMeasurementStore } from '../../../src/renderer/state/measurement/measurementStore';
 import { useTuningStore } from '../../../src/renderer/state/tuning/tuningStore';
 import { useViewStore } from '../../../src/renderer/state/view/viewStore';
-import { useLiveTerms } from '../../../src/renderer/widgets/charts/liveTerms';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { FakeCluster } from '../fakeCluster';
 import { oneWindow, settle } from '../support';
@@ -29,13 +27,13 @@ async function open() {
     const frame = {
       ...window.lab.frame(),
       facts: [],
-      followed: { serial, cluster: { ...snapshot, nodes, term } },
+      followed: { serial, faults: [], cluster: { ...snapshot, nodes, term } },
     };
     store.receive(frame, performance.now());
     await settle();
   };
   const termsOfB = (): number[] => {
-    const { term } = store.buffers.nodes.get(2)!;
+    const { term } = store.buffers.sections.at(-1)!.nodes.get(2)!;
     return [...new Set(Array.from({ length: term.length }, (_, i) => term.value(i)))];
   };
   return { ...window, store, follow, termsOfB };
@@ -49,7 +47,7 @@ it('the window shows the followed cluster under its own name, and then the live 
   expect(text()).not.toMatch(/on loopback|SIGKILL/);
   await pass(100);
   expect(text()).toContain('5 processes on loopback UDP');
-  expect(text()).not.toContain('measured cluster');
+  expect(text()).not.toContain('One of the measured clusters');
 });
 
 it('the settings, the faults and the logs stay those of the live cluster', async () => {
@@ -78,10 +76,10 @@ it('neither the charts nor the history mix data from two clusters', async () => 
 });
 
 it('the live cluster’s faults are not marked on the followed cluster’s terms', async () => {
-  const { follow, pass, press } = await open();
+  const { follow, pass, press, store } = await open();
   await press('k');
   await pass(100);
-  const marks = () => JSON.stringify(toValue(useLiveTerms().value.chart).layers);
+  const marks = () => JSON.stringify(store.buffers.sections.at(-1)!.marks);
   expect(marks()).toContain('crash');
   await follow(1, 40);
   expect(marks()).not.toContain('crash');

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { MessageTrace } from '../../../src/shared/cluster/control/toLab';
-import { COMMIT_MODES, commitLines } from '../../../src/renderer/widgets/charts/commitLines';
-import { LiveBuffers, SHOWN_MS, type LiveSamples } from '../../../src/renderer/state/cluster/liveBuffers';
+import { COMMIT_MODES, commitLines } from '../../../src/renderer/widgets/history/commitLines';
+import { LiveBuffers, type LiveSamples } from '../../../src/renderer/state/cluster/liveBuffers';
+import { shownStretches } from '../../../src/renderer/state/cluster/section';
 import {
   DRAW_BEHIND_MS,
   MessagesInFlight,
@@ -74,6 +75,8 @@ describe('the buffer of in-flight messages', () => {
 });
 
 describe('the sample history of the running cluster', () => {
+  const newest = ({ sections }: LiveSamples) => sections.at(-1)!;
+
   it('follows every node’s term and commit index', () => {
     const lab = new FakeLab({ settings: { clientLoadPerSecond: 100 } });
     const buffers = new LiveBuffers();
@@ -81,10 +84,10 @@ describe('the sample history of the running cluster', () => {
       lab.advance(50);
       buffers.take(lab.frame(), i * 50);
     }
-    expect(buffers.nodes.size).toBe(5);
-    expect(buffers.nodes.get(1)?.term.lastValue).toBe(lab.cluster!.term);
-    expect(buffers.nodes.get(1)?.commit.lastValue).toBeGreaterThan(100);
-    expect(buffers.commitsPerSecond.lastValue).toBeCloseTo(100, -1.5);
+    expect(newest(buffers).nodes.size).toBe(5);
+    expect(newest(buffers).nodes.get(1)?.term.lastValue).toBe(lab.cluster!.term);
+    expect(newest(buffers).nodes.get(1)?.commit.lastValue).toBeGreaterThan(100);
+    expect(newest(buffers).series.commitsPerSecond.lastValue).toBeCloseTo(100, -1.5);
   });
 
   it('interrupts a crashed node’s lines, and does not show a restart as a drop to zero', () => {
@@ -93,7 +96,7 @@ describe('the sample history of the running cluster', () => {
     lab.advance(2000);
     buffers.take(lab.frame(), 0);
     const leader = lab.cluster!.leader!.id;
-    const before = buffers.nodes.get(leader)!.commit;
+    const before = newest(buffers).nodes.get(leader)!.commit;
     const reached = before.lastValue;
     lab.cluster!.crash(leader);
     lab.advance(10);
@@ -109,16 +112,17 @@ describe('the sample history of the running cluster', () => {
     const buffers = new LiveBuffers();
     lab.advance(2000);
     buffers.take(lab.frame(), 0);
-    const reached = buffers.nodes.get(1)?.commit.lastValue;
+    const reached = newest(buffers).nodes.get(1)?.commit.lastValue;
     expect(reached).toBeGreaterThan(0);
     lab.advance(50);
     buffers.take({ ...lab.frame(), cluster: null }, 50);
-    expect(buffers.nodes.get(1)?.commit.lastValue).toBe(reached);
+    expect(newest(buffers).nodes.get(1)?.commit.lastValue).toBe(reached);
     void lab.startCluster({ ...lab.cluster!.settings, nodes: 3 });
     lab.advance(50);
     buffers.take(lab.frame(), 100);
-    expect(buffers.nodes.get(1)?.commit.length).toBe(1);
-    expect(buffers.commitsPerSecond.length).toBe(1);
+    expect(newest(buffers).nodes.get(1)?.commit.length).toBe(1);
+    expect(newest(buffers).series.commitsPerSecond.length).toBe(1);
+    expect(buffers.sections).toHaveLength(1);
   });
 
   it('can be copied, and the copy is unaffected by later changes', () => {
@@ -132,12 +136,12 @@ describe('the sample history of the running cluster', () => {
     };
     pass();
     const copy = buffers.copy();
-    const { nowMs } = lab;
     const lines = (samples: LiveSamples) =>
       (Object.keys(COMMIT_MODES) as CommitMode[]).map((value) =>
-        commitLines(value, samples, nowMs - SHOWN_MS, nowMs),
+        shownStretches(samples.sections).map((stretch) => commitLines(value, stretch)),
       );
     const before = structuredClone(lines(buffers));
+    pass();
     buffers.take({ ...lab.frame(), cluster: null }, lab.nowMs);
     pass();
     expect(lines(copy)).toEqual(before);
@@ -150,6 +154,6 @@ describe('the sample history of the running cluster', () => {
     buffers.take(lab.frame(), 0);
     void lab.startCluster({ ...lab.cluster!.settings, nodes: 3 });
     buffers.take(lab.frame(), 10);
-    expect([...buffers.nodes.keys()]).toEqual([1, 2, 3]);
+    expect([...newest(buffers).nodes.keys()]).toEqual([1, 2, 3]);
   });
 });

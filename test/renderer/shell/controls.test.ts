@@ -47,31 +47,31 @@ describe('the ring’s menu', () => {
     expect(lastCall('act')).toEqual({ type: 'slowMotion', times: 30 });
   });
 
-  it('shows the message legend', async () => {
+  it('hides the message legend, which is shown at first', async () => {
     const { button } = await live();
-    expect(textOf('[aria-label="Message legend"]')).toBeUndefined();
+    expect(textOf('[aria-label="Message legend"]')).toMatch(/^heartbeat ?entries ?vote request ?reply/);
     await click(button('Full speed'));
     await click(button('Message legend'));
-    expect(textOf('[aria-label="Message legend"]')).toContain('heartbeat');
+    expect(textOf('[aria-label="Message legend"]')).toBeUndefined();
   });
 });
 
 it('the commit chart names the values chosen in its menu or the palette', async () => {
   const { button } = await live();
-  await click(button('Options for Committed'));
+  await click(button('Options for Terms and commits'));
   await click(button('commit latency'));
-  expect(textOf('[aria-label="Committed"] header')).toContain('commit latency, ms');
+  expect(textOf('[aria-label="Terms and commits"] .history')).toContain('commit latency, ms');
   useActions().nextCommitMode.run();
   await settle();
-  expect(textOf('[aria-label="Committed"] header')).toContain('commit index');
+  expect(textOf('[aria-label="Terms and commits"] .history')).toContain('commit index');
 });
 
 it('one button switches between the charts and the logs', async () => {
   const { button } = await live();
   await click(button('Show logs'));
-  expect(textOf('[aria-label="Committed"]')).toBeUndefined();
+  expect(textOf('[aria-label="Terms and commits"]')).toBeUndefined();
   await click(button('Show charts'));
-  expect(textOf('[aria-label="Committed"]')).toBeDefined();
+  expect(textOf('[aria-label="Terms and commits"]')).toBeDefined();
 });
 
 it('System is folded away with More settings, unless another system is chosen', async () => {

@@ -19,7 +19,7 @@ it('etcd members replace the built-in nodes, and unsupported actions are disable
   expect(text()).toMatch(/Three members of etcd ?3 processes on loopback TCP/);
   expect(text()).toContain('etcd: election-timeout 1000 ms, heartbeat-interval 100 ms, no pre-vote.');
   expect(field('to').disabled).toBe(true);
-  await click(button('Options for Committed'));
+  await click(button('Options for Terms and commits'));
   expect(button('commit index').getAttribute('aria-disabled')).toBe('true');
   expect(button('commits per second').getAttribute('aria-checked')).toBe('true');
   expect(field('to').getAttribute('aria-description')).toContain('etcd derives the maximum timeout');

@@ -5,6 +5,7 @@ import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { useSubjectStore } from '../../state/subject/subjectStore';
 import KindCard from '../../widgets/measurement/KindCard.vue';
 import AnswerCard from '../../widgets/tuning/AnswerCard.vue';
+import TermsAndCommits from '../../widgets/history/TermsAndCommits.vue';
 import LogsCard from '../../widgets/logs/LogsCard.vue';
 import ClusterRing from '../../widgets/ring/ClusterRing.vue';
 import ComparisonCard from '../../widgets/tuning/ComparisonCard.vue';
@@ -63,7 +64,9 @@ const style = computed(() =>
         <LogsCard />
       </div>
       <template v-else>
-        <div class="history"><LowerRowSwitch /></div>
+        <TermsAndCommits
+          ><template #tools><LowerRowSwitch /></template
+        ></TermsAndCommits>
         <LiveDowntime v-if="lab.scenario === null" />
       </template>
     </div>

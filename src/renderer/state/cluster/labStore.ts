@@ -84,14 +84,11 @@ export const useLabStore = defineStore('lab', () => {
 
   function receive(frame: LabFrame, localMs: number): void {
     const isSame = frame.followed?.serial === newest.value.followed;
-    if (!isSame) for (const kept of [newestBuffers, history]) kept.forget();
+    if (!isSame) history.forget();
     // The messages and facts in a cluster's first frame may belong to the previous cluster, so drop them.
-    const shown = {
-      ...frame,
-      cluster: frame.followed?.cluster ?? frame.cluster,
-      ...(!isSame && { messages: [], facts: [] }),
-    };
-    newestBuffers.take(shown, localMs);
+    const own = isSame ? frame : { ...frame, messages: [], facts: [] };
+    const shown = { ...own, cluster: frame.followed?.cluster ?? frame.cluster };
+    newestBuffers.take(own, localMs);
     const next = reduceFrame(
       isSame ? newest.value : { ...newest.value, cluster: null, leaderlessSinceMs: null },
       shown,

@@ -37,6 +37,11 @@ export class Series {
     else this.#start = (this.#start + 1) % this.capacity;
   }
 
+  /** Appends a sample only if its value differs from the newest one. */
+  change(timeMs: number, value: number): void {
+    if (!Object.is(value, this.value(this.#length - 1))) this.push(timeMs, value);
+  }
+
   copy(): Series {
     const copy = new Series(this.capacity);
     copy.#times.set(this.#times);

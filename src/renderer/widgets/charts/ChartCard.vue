@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { ChartLine, Table2 } from '@lucide/vue';
 import { computed, ref, shallowRef, toValue, watch } from 'vue';
-import { tableOf, type ChartTable } from '../../../shared/figures/chartTable';
-import type { Chart } from '../../../shared/figures/plot';
+import { tableOf } from '../../../shared/figures/chartTable';
+import type { Chart, ChartTable, Figure } from '../../../shared/figures/plot';
 import MenuItem from '../ui/MenuItem.vue';
 import ChartMenu from './ChartMenu.vue';
 import PlotCanvas from './PlotCanvas.vue';
@@ -11,26 +11,28 @@ import PlotKey from './PlotKey.vue';
 /** Card with a chart, its title, legend, data table and menu. Slots override the parts derived from the chart. */
 const props = defineProps<{
   /** The chart, or a function that returns a live chart. With a function, also pass the title, label and slots. */
-  chart: Chart | (() => Chart);
+  chart: Chart | (() => Chart<Figure>);
   fileName: string;
   title?: string;
   /** One-sentence description of the chart, for screen readers. */
   label?: string;
+  /** Whether the plot contains controls, which the role of an image would hide from screen readers. */
+  interactive?: boolean;
   empty?: string;
   /** Position of the no-data message, chosen so that it does not cover the plotted lines. */
   emptyAt?: 'top' | 'middle' | 'bottom' | 'corner';
 }>();
 
 const REFRESH_MS = 1000;
-const shown = computed(() => toValue(props.chart));
-const heading = computed(() => props.title ?? shown.value.title);
+const shown = computed(() => (typeof props.chart === 'function' ? null : props.chart));
+const heading = computed(() => props.title ?? shown.value?.title ?? '');
 const enlarged = ref(false);
 const asTable = ref(false);
 const table = shallowRef<ChartTable>({ head: [], rows: [] });
 
 watch(asTable, (isShown, _, onCleanup) => {
   if (!isShown) return;
-  const read = () => (table.value = tableOf(toValue(props.chart)));
+  const read = () => (table.value = tableOf(toValue<Chart<Figure>>(props.chart)));
   read();
   const timer = setInterval(read, REFRESH_MS);
   onCleanup(() => {
@@ -43,7 +45,7 @@ watch(asTable, (isShown, _, onCleanup) => {
   <section class="card chart" :class="{ enlarged }" :aria-label="heading">
     <header>
       <h2>{{ heading }}</h2>
-      <div class="reading"><slot name="reading">{{ shown.about }}</slot></div>
+      <div class="reading"><slot name="reading">{{ shown?.about }}</slot></div>
       <slot name="tools" />
       <ChartMenu v-model:enlarged="enlarged" :title="heading" :chart="chart" :file-name="fileName">
         <slot name="menu" />
@@ -53,10 +55,15 @@ watch(asTable, (isShown, _, onCleanup) => {
       </ChartMenu>
     </header>
     <div v-show="!asTable" class="key">
-      <slot name="key"><PlotKey :plot="shown" /></slot>
+      <slot name="key"><PlotKey v-if="shown" :plot="shown" /></slot>
     </div>
-    <div v-show="!asTable" class="plot" role="img" :aria-label="label ?? shown.description">
-      <slot><PlotCanvas :plot="shown" titled /></slot>
+    <div
+      v-show="!asTable"
+      class="plot"
+      :role="interactive ? 'group' : 'img'"
+      :aria-label="label ?? shown?.description"
+    >
+      <slot><PlotCanvas v-if="shown" :plot="shown" titled /></slot>
       <p v-if="empty" class="empty" :class="emptyAt">{{ empty }}</p>
     </div>
     <div v-if="asTable" class="table selectable" tabindex="0">

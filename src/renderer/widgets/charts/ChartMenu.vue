@@ -9,7 +9,11 @@ import MenuItem from '../ui/MenuItem.vue';
 import UiMenu from '../ui/UiMenu.vue';
 
 /** Menu that enlarges a chart or saves it as PNG, SVG or CSV. The slot adds menu items. */
-const props = defineProps<{ title: string; chart: Chart<Figure> | (() => Chart); fileName: string }>();
+const props = defineProps<{
+  title: string;
+  chart: Chart<Figure> | (() => Chart<Figure>);
+  fileName: string;
+}>();
 
 /** Whether the chart is enlarged. The parent must set the class `enlarged` on the card accordingly. */
 const enlarged = defineModel<boolean>('enlarged', { required: true });

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, toValue } from 'vue';
+import { computed } from 'vue';
 import ChartCard from './ChartCard.vue';
 import PlotKey from './PlotKey.vue';
 import { timeCursor } from './timePlot';
@@ -22,7 +22,7 @@ const reading = computed(() => (timeCursor.value === null ? null : props.source.
       <span :class="{ hovered: reading }">{{ reading ?? source.explanation }}</span>
     </template>
     <template #key>
-      <div><PlotKey v-if="source.hasKey" :plot="toValue(source.chart)" /></div>
+      <div><PlotKey v-if="source.hasKey" :plot="source.chart" /></div>
     </template>
     <TimePlot v-show="source.empty === ''" :plot="source.chart" />
   </ChartCard>

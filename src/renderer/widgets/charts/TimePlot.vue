@@ -1,15 +1,15 @@
 <script setup lang="ts">
-import { onBeforeUnmount, toValue, useTemplateRef, watch } from 'vue';
+import { onBeforeUnmount, useTemplateRef, watch } from 'vue';
 import type { Plot } from '../../../shared/figures/plot';
 import { drawLoop } from '../../basics/drawLoop';
 import { useColours } from '../ui/colours';
 import { useSize } from '../ui/useSize';
 import { drawTimePlot, timeCursor, type Area } from './timePlot';
 
-/** Time-series canvas with a cursor shared by all such charts. If `plot` is a function, it is redrawn continuously. */
-const props = defineProps<{ plot: Plot | (() => Plot) }>();
+/** Time-series canvas with a cursor shared by all such charts. */
+const props = defineProps<{ plot: Plot }>();
 
-/** Redraw interval. A minute drawn across 250 px moves one pixel per 240 ms, so faster redraws would add nothing. */
+/** Shortest interval between redraws, ms. */
 const INTERVAL_MS = 100;
 
 const colours = useColours();
@@ -27,12 +27,12 @@ function draw(): void {
   );
   if (isCurrent || element === null || context === null || width === 0) return;
   if (element.width !== width || element.height !== height) Object.assign(element, { width, height });
-  const plot = toValue(props.plot);
+  const { plot } = props;
   drawn = {
     area: drawTimePlot(context, size.value, plot, timeCursor.value, colours.value),
     fromSeconds: plot.x.min,
   };
-  isCurrent = typeof props.plot !== 'function';
+  isCurrent = true;
 }
 
 function hover(event: PointerEvent): void {

@@ -1,7 +1,6 @@
 import { h, type FunctionalComponent, type VNode } from 'vue';
 import { inBothThemes } from '../../../shared/figures/look';
-import type { Drawing } from '../../../shared/figures/plotSvg';
-import type { SvgElement } from '../../../shared/figures/svg';
+import type { Drawing, SvgElement } from '../../../shared/figures/svg';
 
 /** Renders a drawing as inline SVG in the colours of the current theme. */
 export const SvgView: FunctionalComponent<{ drawing: Drawing }> = ({ drawing: { width, height, body } }) =>

@@ -3,7 +3,6 @@ import { scaleOf, ticksOf, type Axis } from '../../../shared/figures/axis';
 import type { Mark, Plot } from '../../../shared/figures/plot';
 import { paint, type Colours } from '../ui/colours';
 import type { Size } from '../ui/useSize';
-import { partsOf } from './bucket';
 import type { TimeLine } from './timeFigure';
 
 /** Pointer position on the shared time axis, in seconds relative to its end (≤ 0), or null if no chart is hovered. */
@@ -32,8 +31,8 @@ const STROKE_PX = 5;
 const LINE_PX = 1.6;
 
 /**
- * Draws the lines and marks of a time-series plot, and returns the plot area. Bypasses Chart.js, which at ten redraws
- * per second spends most of its time laying out unchanged axes.
+ * Draws the lines and marks of a time-series plot, and returns the plot area. Bypasses Chart.js, which at each move
+ * of the cursor would spend most of its time laying out unchanged axes.
  */
 export function drawTimePlot(
   context: CanvasRenderingContext2D,
@@ -82,9 +81,7 @@ export function drawTimePlot(
   context.clip();
   context.lineWidth = LINE_PX;
   context.lineJoin = 'round';
-  for (const line of plot.layers)
-    if (line.kind === 'line')
-      drawLine(context, line, x, (value) => y(value) - (line.asidePx ?? 0), area.bottom, colours);
+  for (const line of plot.layers) if (line.kind === 'line') drawLine(context, line, x, y, colours);
   context.restore();
   return area;
 }
@@ -92,10 +89,9 @@ export function drawTimePlot(
 /** Draws one line of a time-series plot, leaving a gap at each NaN point. */
 function drawLine(
   context: CanvasRenderingContext2D,
-  { points, colour, dash = [], filled = false, stepped = false }: TimeLine,
+  { points, colour, dash = [], stepped = false }: TimeLine,
   x: (seconds: number) => number,
   y: (value: number) => number,
-  floor: number,
   colours: Colours,
 ): void {
   context.beginPath();
@@ -111,17 +107,6 @@ function drawLine(
   context.strokeStyle = paint(colours, colour);
   context.setLineDash([...dash]);
   context.stroke();
-  if (!filled) return;
-  context.fillStyle = paint(colours, colour, 0.12);
-  for (const part of partsOf(points)) {
-    context.beginPath();
-    for (const [i, point] of part.entries())
-      if (i === 0) context.moveTo(x(point.x), y(point.y));
-      else context.lineTo(x(point.x), y(point.y));
-    context.lineTo(x(part.at(-1)?.x ?? 0), floor);
-    context.lineTo(x(part[0]?.x ?? 0), floor);
-    context.fill();
-  }
 }
 
 /** Draws the time labels, newest first. Labels at an edge are shifted inward, and overlapping labels are skipped. */

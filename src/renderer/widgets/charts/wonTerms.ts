@@ -8,8 +8,7 @@ import { clockAxis } from './period';
 import { timeFigure, type TimeLine, type ValueAxis } from './timeFigure';
 
 export interface TermsSource {
-  /** The chart, or a function that returns its current state if it scrolls with time. */
-  readonly chart: Chart | (() => Chart);
+  readonly chart: Chart;
   /** One-sentence description of the chart, for screen readers. */
   readonly label: string;
   readonly explanation: string;

@@ -4,7 +4,7 @@ import type { Election } from '../../../shared/diagnosis/findings';
 import type { TrialTrace } from '../../../shared/results/trace';
 import { inSeries } from '../../basics/format';
 import { missingVotes, type Candidacy } from './missingVotes';
-import type { LoggedTrace, Timeline } from './timeline';
+import type { LoggedTrace, Timeline, WatchedTrace } from './timeline';
 
 /** A term with a candidate but no leader. It lasts from its first candidacy to the next term's first candidacy. */
 export interface FailedTerm {
@@ -28,7 +28,7 @@ export function failedTermsOf(trace: Timeline): readonly FailedTerm[] {
     const [first] = stood;
     if (first === undefined || led.has(term)) return [];
     const next = candidacies.get(terms[i + 1] ?? -1)?.[0];
-    const words = 'record' in trace ? whyFailed(trace, stood) : loggedFailure(trace, term);
+    const words = 'election' in trace ? loggedFailure(trace, term) : whyFailed(trace, stood);
     return words === null ? [] : [{ term, fromMs: first.atMs, toMs: next?.atMs ?? trace.toMs, words }];
   });
 }
@@ -68,9 +68,12 @@ function candidaciesOf(facts: readonly StampedFact[]): ReadonlyMap<number, reado
   return byTerm;
 }
 
-function whyFailed(trace: TrialTrace, stood: readonly Candidacy[]): string {
+function whyFailed(trace: TrialTrace | WatchedTrace, stood: readonly Candidacy[]): string {
   const best = stood.reduce((most, one) => (one.voters.length > most.voters.length ? one : most));
-  const voters = serverIds(trace.nodes).filter((id) => !wasRemoved(trace, id, best.atMs));
+  const voters =
+    'voters' in trace
+      ? trace.voters
+      : serverIds(trace.nodes).filter((id) => !wasRemoved(trace, id, best.atMs));
   const needed = majorityOf(voters.length);
   const missing = voters.filter((id) => !best.voters.includes(id));
   const why = missingVotes(trace, best, missing);

@@ -1,24 +1,7 @@
-import type { Fact, Role } from '../../../shared/cluster/facts';
 import { serverIds, type NodeId } from '../../../shared/basics/ids';
-import type { TracedDisturbance } from '../../../shared/results/trace';
+import type { TrialTrace } from '../../../shared/results/trace';
+import { after, type LaneEvent, type LaneState, type Span } from '../../state/cluster/laneState';
 import type { LoggedTrace, Timeline } from './timeline';
-
-/**
- * A node's role in a timeline. `refused`: the node was refused too many votes to win, and has not yet seen a new
- * election or leader. `unknown`: the logs do not show the role.
- */
-type Standing = Role | 'refused' | 'unknown';
-
-/** A period during which a node's state, term and connectivity did not change. */
-export interface Span {
-  readonly node: NodeId;
-  readonly fromMs: number;
-  readonly toMs: number;
-  readonly state: Standing | 'down' | 'paused';
-  /** The node's term, or null if the logs do not show it. */
-  readonly term: number | null;
-  readonly cutOff: boolean;
-}
 
 export interface Mark {
   readonly node: NodeId;
@@ -27,23 +10,12 @@ export interface Mark {
   readonly words: string;
 }
 
-interface LaneState {
-  readonly process: 'up' | 'down' | 'paused';
-  readonly role: Standing;
-  readonly term: number | null;
-  readonly cutOff: boolean;
-}
-
-type LaneEvent =
-  | { readonly atMs: number; readonly fact: Fact }
-  | { readonly atMs: number; readonly disturbance: TracedDisturbance };
-
 /** Returns the state spans of all nodes, grouped by node. Each node's spans cover the whole trace without gaps. */
 export function spansOf(trace: Timeline): readonly Span[] {
-  return serverIds(trace.nodes).flatMap((node) => laneOf(trace, node));
+  return 'spans' in trace ? trace.spans : serverIds(trace.nodes).flatMap((node) => laneOf(trace, node));
 }
 
-function laneOf(trace: Timeline, node: NodeId): Span[] {
+function laneOf(trace: TrialTrace | LoggedTrace, node: NodeId): Span[] {
   const events: LaneEvent[] = [
     ...trace.facts.filter((stamped) => stamped.node === node),
     ...trace.disturbances
@@ -95,7 +67,7 @@ function isOutdated(
   return role === 'leader' && members[node - 1]?.name !== election.leader;
 }
 
-function firstState(trace: Timeline, node: NodeId): LaneState {
+function firstState(trace: TrialTrace | LoggedTrace, node: NodeId): LaneState {
   const { startsWith } = trace;
   const term = startsWith?.term ?? ('record' in trace ? trace.record.oldTerm : null);
   const isKnown = 'record' in trace || (startsWith !== null && trace.members[node - 1]?.hasLog === true);
@@ -104,42 +76,6 @@ function firstState(trace: Timeline, node: NodeId): LaneState {
   return isKnown && !isStarting
     ? { process: 'up', role: startsWith?.leader === node ? 'leader' : 'follower', term, cutOff: false }
     : UNKNOWN;
-}
-
-/** Applies an event to a lane's state. Returns the same object if the event does not affect what is drawn. */
-function after(state: LaneState, event: LaneEvent): LaneState {
-  if ('disturbance' in event) {
-    switch (event.disturbance.effect) {
-      case 'down':
-        return { ...state, process: 'down' };
-      case 'up':
-        return { ...state, process: 'up', role: 'follower' };
-      case 'paused':
-        return { ...state, process: 'paused' };
-      case 'resumed':
-        return { ...state, process: 'up' };
-      case 'cutOff':
-        return { ...state, cutOff: true };
-      case 'rejoined':
-        return { ...state, cutOff: false };
-      case 'other':
-        return state;
-    }
-  }
-  const { fact } = event;
-  if (fact.type === 'roleChanged')
-    return standing(state, fact.reason === 'electionLost' ? 'refused' : fact.role, fact.term);
-  if (fact.type === 'termAdvanced' || fact.type === 'leaderRecognised')
-    return standing(
-      state,
-      state.role === 'refused' || state.role === 'unknown' ? 'follower' : state.role,
-      fact.term,
-    );
-  return state;
-}
-
-function standing(state: LaneState, role: Standing, term: number): LaneState {
-  return role === state.role && term === state.term ? state : { ...state, role, term };
 }
 
 /** Returns the marks for election timeouts and disturbances, in time order. */
@@ -157,7 +93,7 @@ export function marksOf(trace: Timeline, letter: (node: NodeId) => string): read
   return [...marks, ...done].sort((a, b) => a.atMs - b.atMs);
 }
 
-/** A phase of a trial (detection, election or recovery), or a leaderless period found in logs. */
+/** A phase of a trial (detection, election or recovery), or a leaderless period. */
 export interface Phase {
   readonly name: 'detection' | 'election' | 'recovery' | 'no leader';
   readonly fromMs: number;
@@ -165,8 +101,9 @@ export interface Phase {
   readonly isLowerBound?: boolean;
 }
 
-/** Returns the phases that a trial completed after the crash, or the leaderless period of a logged election. */
+/** Returns the phases that a trial completed after the crash, or the leaderless period of any other election. */
 export function phasesOf(trace: Timeline): readonly Phase[] {
+  if ('leaderless' in trace) return [{ name: 'no leader', ...trace.leaderless }];
   if ('election' in trace) {
     const { leaderless } = trace.election;
     if (leaderless === null) return [];

@@ -13,8 +13,10 @@ export interface Candidacy {
   readonly voters: readonly NodeId[];
 }
 
+type Evidence = Pick<TrialTrace, 'facts' | 'disturbances'>;
+
 /** Explains why a candidate lacked these servers' votes, e.g. "C and D voted for themselves; A had crashed". */
-export function missingVotes(trace: TrialTrace, candidacy: Candidacy, missing: readonly NodeId[]): string {
+export function missingVotes(trace: Evidence, candidacy: Candidacy, missing: readonly NodeId[]): string {
   const byReason = new Map<string, NodeId[]>();
   for (const voter of missing) {
     const why = reasonOf(trace, candidacy, voter);
@@ -29,7 +31,7 @@ export function missingVotes(trace: TrialTrace, candidacy: Candidacy, missing: r
 }
 
 /** Returns why a candidate did not get one voter's vote, as a past-tense phrase such as "had crashed". */
-function reasonOf(trace: TrialTrace, { node: candidate, term, atMs }: Candidacy, voter: NodeId): string {
+function reasonOf(trace: Evidence, { node: candidate, term, atMs }: Candidacy, voter: NodeId): string {
   const { facts, disturbances } = trace;
   const answer = facts.find(
     ({ node, fact }) =>

@@ -1,5 +1,5 @@
 import { duration } from '../../basics/format';
-import type { Span } from './lanes';
+import type { Span } from '../../state/cluster/laneState';
 
 export const STATE_NAMES: Readonly<Record<Span['state'], string>> = {
   follower: 'follower',

@@ -2,6 +2,7 @@ import { nodeLetter, type NodeId } from '../../../shared/basics/ids';
 import { plainLine } from '../../../shared/basics/plainLine';
 import type { Election, LoggedMember } from '../../../shared/diagnosis/findings';
 import type { TrialTrace } from '../../../shared/results/trace';
+import type { Span } from '../../state/cluster/laneState';
 
 /** Timeline of an election reconstructed from the members' logs. Unlike a trial's timeline, it has no messages. */
 export interface LoggedTrace extends Omit<TrialTrace, 'runId' | 'record'> {
@@ -9,7 +10,14 @@ export interface LoggedTrace extends Omit<TrialTrace, 'runId' | 'record'> {
   readonly members: readonly LoggedMember[];
 }
 
-export type Timeline = TrialTrace | LoggedTrace;
+/** Timeline of an election that the window has watched. Its times are the lab's monotonic time. */
+export interface WatchedTrace extends Omit<TrialTrace, 'runId' | 'record' | 'startsWith'> {
+  readonly spans: readonly Span[];
+  readonly voters: readonly NodeId[];
+  readonly leaderless: { readonly fromMs: number; readonly toMs: number; readonly isLowerBound: boolean };
+}
+
+export type Timeline = TrialTrace | LoggedTrace | WatchedTrace;
 
 export function loggedTraceOf(election: Election, members: readonly LoggedMember[]): LoggedTrace | null {
   const { timeline } = election;
@@ -29,13 +37,14 @@ export function loggedTraceOf(election: Election, members: readonly LoggedMember
   return { ...timeline, facts, election, members, nodes: members.length, messages: [], traceEvery: 1 };
 }
 
-/** Returns the origin of the time axis: the crash of a trial, or the end of a logged election. */
+/** Returns the origin of the time axis: a trial's crash, the loss of a watched leader, or a logged election's end. */
 export function zeroMsOf(trace: Timeline): number {
+  if ('leaderless' in trace) return trace.leaderless.fromMs;
   return 'record' in trace ? trace.record.scheduledCrashMs : 0;
 }
 
 export function namesOf(trace: Timeline): (node: NodeId) => string {
-  return 'record' in trace
-    ? nodeLetter
-    : (node) => plainLine(trace.members[node - 1]?.name ?? nodeLetter(node));
+  return 'members' in trace
+    ? (node) => plainLine(trace.members[node - 1]?.name ?? nodeLetter(node))
+    : nodeLetter;
 }

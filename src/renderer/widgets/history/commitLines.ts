@@ -1,11 +1,11 @@
 import { nodeLetter, type NodeId } from '../../../shared/basics/ids';
-import { seriesLook } from '../../../shared/figures/look';
+import { seriesColour } from '../../../shared/figures/look';
 import type { Point } from '../../../shared/figures/svg';
-import type { LiveSamples, NodeSeries } from '../../state/cluster/liveBuffers';
+import type { NodeSeries, Stretch } from '../../state/cluster/section';
 import type { Series } from '../../state/cluster/series';
 import type { CommitMode } from '../../state/view/viewStore';
-import { minMaxBuckets } from './bucket';
-import type { TimeLine } from './timeFigure';
+import type { TimeLine } from '../charts/timeFigure';
+import { pointsOf } from './bucket';
 
 /** Modes of the commit chart. `ofNodes` modes draw a line per node; `label` names the axis, `column` the CSV column. */
 export const COMMIT_MODES = {
@@ -15,29 +15,29 @@ export const COMMIT_MODES = {
   latency: { ofNodes: false, label: 'commit latency, ms', column: 'commit_latency_ms', leastSpan: 0.1 },
 } as const satisfies Record<CommitMode, object>;
 
-const BUCKETS = 120;
+const LAG_SAMPLES = 240;
 
-export function commitLines(
-  mode: CommitMode,
-  { nodes, commitsPerSecond, commitLatency }: LiveSamples,
-  fromMs: number,
-  nowMs: number,
-): readonly TimeLine[] {
-  const line = (name: string, series: Series): TimeLine => ({
+/** Returns the lines of a stretch in drawing order. Their x values are seconds relative to the stretch's end. */
+export function commitLines(mode: CommitMode, stretch: Stretch): readonly TimeLine[] {
+  const { nodes, series } = stretch.section;
+  const line = (name: string, values: Series): TimeLine => ({
     kind: 'line',
     name,
     colour: 'accent',
-    points: minMaxBuckets(series, fromMs, nowMs, BUCKETS),
+    points: pointsOf(values, stretch),
+    stepped: true,
+    width: 1.5,
   });
-  if (mode === 'rate') return [{ ...line('cluster', commitsPerSecond), filled: true }];
-  if (mode === 'latency')
-    return [line('p50', commitLatency.p50Ms), { ...line('p99', commitLatency.p99Ms), dash: [5, 3] }];
-  const lag = mode === 'lag' ? lagOf(nodes, fromMs, nowMs, BUCKETS) : null;
-  return [...nodes].map(([id, { commit }]) => ({
+  if (mode === 'rate') return [line('cluster', series.commitsPerSecond)];
+  if (mode === 'latency') return [line('p50', series.p50Ms), { ...line('p99', series.p99Ms), dash: [5, 3] }];
+  const lag = mode === 'lag' ? lagOf(nodes, stretch.fromMs, stretch.toMs, LAG_SAMPLES) : null;
+  const ofNodes = [...nodes].map(([id, { commit }]) => ({
     ...line(nodeLetter(id), commit),
-    ...seriesLook(id - 1),
+    colour: seriesColour(id - 1),
     ...(lag && { points: lag.get(id) ?? [] }),
   }));
+  // The highest index covers the lines of the nodes that keep up, so that only those that lag stand out.
+  return lag ? ofNodes : [...ofNodes, { ...line('highest', series.highestCommit), colour: 'ink', width: 2 }];
 }
 
 /**

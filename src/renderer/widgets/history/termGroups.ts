@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../shared/basics/ids';
 import type { Point } from '../../../shared/figures/svg';
-import type { NodeSeries } from '../../state/cluster/liveBuffers';
+import type { NodeSeries } from '../../state/cluster/section';
 
 /** Maximum number of nodes drawn with a line each. With more, the offset lines would merge into one band. */
 export const MOST_APART = 9;

@@ -1,5 +1,15 @@
 import type { Point } from '../../../shared/figures/svg';
+import type { Stretch } from '../../state/cluster/section';
 import type { Series } from '../../state/cluster/series';
+
+const BUCKETS = 300;
+
+/** Returns the downsampled points of a series within a stretch, with its last value held until the stretch's end. */
+export function pointsOf(series: Series, { fromMs, toMs }: Stretch): Point[] {
+  const points = minMaxBuckets(series, fromMs, toMs, BUCKETS);
+  const last = points.at(-1);
+  return last === undefined || last.x === 0 ? points : [...points, { x: 0, y: last.y }];
+}
 
 /**
  * Downsamples a series in [fromMs, toMs] for drawing, keeping the minimum and maximum of each of `buckets` equal time
@@ -17,7 +27,7 @@ export function minMaxBuckets(
   const add = (timeMs: number, value: number) => points.push({ x: (timeMs - toMs) / 1000, y: scale(value) });
   const first = series.firstFrom(fromMs);
   if (first > 0 && !Number.isNaN(series.value(first - 1))) add(fromMs, series.value(first - 1));
-  const sliceMs = (toMs - fromMs) / buckets;
+  const sliceMs = Math.max(1, toMs - fromMs) / buckets;
   let i = first;
   while (i < series.length && series.time(i) <= toMs) {
     if (Number.isNaN(series.value(i))) {
@@ -40,27 +50,4 @@ export function minMaxBuckets(
     i = next;
   }
   return points;
-}
-
-/** Splits a line into contiguous segments at its gaps (points whose y is NaN). */
-export function partsOf<P extends { readonly y: number }>(points: readonly P[]): readonly (readonly P[])[] {
-  const parts: P[][] = [[]];
-  for (const point of points)
-    if (Number.isNaN(point.y)) parts.push([]);
-    else parts.at(-1)?.push(point);
-  return parts.filter((part) => part.length > 0);
-}
-
-/** Returns the minimum and maximum y of the lines, ignoring gaps, or null if there are no values. */
-export function rangeOf(
-  lines: readonly { readonly points: readonly Point[] }[],
-): { readonly low: number; readonly high: number } | null {
-  let low = Infinity;
-  let high = -Infinity;
-  for (const { points } of lines)
-    for (const { y } of points) {
-      if (y < low) low = y;
-      if (y > high) high = y;
-    }
-  return low > high ? null : { low, high };
 }

@@ -1,0 +1,164 @@
+<script setup lang="ts">
+import { computed, ref, shallowRef, watch } from 'vue';
+import { SYSTEMS } from '../../../shared/systems';
+import { drawLoop } from '../../basics/drawLoop';
+import { count, duration } from '../../basics/format';
+import { useLabStore } from '../../state/cluster/labStore';
+import { useMomentStore } from '../../state/cluster/momentStore';
+import { COMMIT_MODE_NAMES, useViewStore } from '../../state/view/viewStore';
+import ChartCard from '../charts/ChartCard.vue';
+import MenuChoices from '../ui/MenuChoices.vue';
+import { COMMIT_MODES } from './commitLines';
+import ElectionDialog from './ElectionDialog.vue';
+import type { Election } from './electionTrace';
+import { historyChart, TITLE } from './historyChart';
+import HistoryPlot from './HistoryPlot.vue';
+import { sceneOf } from './scene';
+
+/** Interval between redraws, ms: usually, and while a fast measurement or sweep needs the processor. */
+const REDRAW_MS = { usual: 125, resting: 900 };
+const TERMS_MODES = [
+  { value: 'lanes', name: 'a lane per node' },
+  { value: 'lines', name: 'lines of term over time' },
+] as const;
+
+const lab = useLabStore();
+const moment = useMomentStore();
+const view = useViewStore();
+
+/** Reason why commit indexes cannot be shown, or null if they can. */
+const blocked = computed(() => {
+  const system = lab.cluster?.system;
+  return system === undefined ? null : `${SYSTEMS[system].name} does not report its members’ commit indexes.`;
+});
+const modes = computed(() =>
+  COMMIT_MODE_NAMES.map((value) => ({
+    value,
+    name: COMMIT_MODES[value].label,
+    blocked: COMMIT_MODES[value].ofNodes ? blocked.value : null,
+  })),
+);
+const mode = computed({
+  get: () => (COMMIT_MODES[view.commitMode].ofNodes && blocked.value !== null ? 'rate' : view.commitMode),
+  set: (value) => (view.commitMode = value),
+});
+
+/** The history and the cluster as of the last redraw. The buffers are not reactive, so this sets the plot's pace. */
+const sample = () => ({ sections: lab.buffers.sections, nowMs: lab.buffers.nowMs, cluster: lab.cluster });
+const drawn = shallowRef(sample());
+watch(
+  () => lab.view,
+  () => {
+    const intervalMs = lab.following || drawLoop.restMs > 0 ? REDRAW_MS.resting : REDRAW_MS.usual;
+    const { sections, nowMs } = lab.buffers;
+    if (sections !== drawn.value.sections || Math.abs(nowMs - drawn.value.nowMs) >= intervalMs)
+      drawn.value = sample();
+  },
+);
+watch([() => lab.viewPaused, mode, () => view.termsMode], () => (drawn.value = sample()));
+const isTimed = computed(() => lab.scenario === null);
+const options = computed(() => ({
+  termsMode: view.termsMode,
+  commitMode: mode.value,
+  isTimed: isTimed.value,
+}));
+const scene = computed(() => sceneOf(drawn.value, options.value));
+const chart = () => historyChart(sceneOf(lab.buffers, options.value));
+const isEmpty = computed(() => scene.value.episodes.length === 0);
+
+const throughput = computed(() => {
+  if (drawn.value.cluster === null) return '';
+  const { commitsPerSecond, commitLatencyMs: latency } = drawn.value.cluster;
+  const quantiles = latency === null ? '' : ` · p50 ${duration(latency.p50)}, p99 ${duration(latency.p99)}`;
+  return `${count(commitsPerSecond)} commits/s${quantiles}`;
+});
+const label = computed(
+  () =>
+    `Role and term of each node, above the ${COMMIT_MODES[mode.value].label}; the highest term is ${drawn.value.cluster?.term ?? 0}.`,
+);
+const reading = ref<string | null>(null);
+
+/** The plot's elections at the time when one of them was opened, or null while none is open. */
+const elections = shallowRef<readonly Election[] | null>(null);
+const position = ref(0);
+
+function open(index: number): void {
+  position.value = index;
+  elections.value = scene.value.episodes.flatMap(({ section, outages }) => {
+    const kept = section.copy();
+    return outages.map((outage) => ({ section: kept, outage }));
+  });
+}
+</script>
+
+<template>
+  <ChartCard
+    :title="TITLE"
+    :label="label"
+    :chart="chart"
+    :empty="isEmpty ? 'Terms and commits appear once a cluster is running.' : ''"
+    file-name="terms-and-commits"
+    interactive
+  >
+    <template #reading>
+      <span v-if="reading !== null" class="values">{{ reading }}</span>
+      <ul v-else class="about">
+        <li><i class="outage"></i>no leader: click for messages</li>
+        <li v-if="view.termsMode === 'lanes'"><i class="candidate"></i>candidate</li>
+        <li>{{ throughput }}</li>
+      </ul>
+    </template>
+    <template #tools><slot name="tools" /></template>
+    <template #menu>
+      <MenuChoices v-model="view.termsMode" label="Terms" :options="TERMS_MODES" />
+      <MenuChoices v-model="mode" label="Commits" :options="modes" />
+    </template>
+    <HistoryPlot :scene="scene" :shown-ms="moment.step?.atMs ?? null" @open="open" @read="reading = $event" />
+    <template #footer>
+      <ElectionDialog
+        v-if="elections !== null"
+        v-model:position="position"
+        :elections="elections"
+        @close="elections = null"
+      />
+    </template>
+  </ChartCard>
+</template>
+
+<style scoped>
+.values {
+  overflow: hidden;
+  color: var(--text-soft);
+  text-overflow: ellipsis;
+}
+
+/* Items that do not fit wrap out of sight. */
+.about {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 14px;
+  height: 18px;
+  overflow: hidden;
+  line-height: 18px;
+}
+
+li {
+  display: flex;
+  align-items: center;
+  gap: 5px;
+}
+
+i {
+  width: 8px;
+  height: 12px;
+  border-radius: 2px;
+}
+
+.outage {
+  background: color-mix(in srgb, var(--bad) 24%, transparent);
+}
+
+.candidate {
+  border: 1px solid var(--text-soft);
+}
+</style>

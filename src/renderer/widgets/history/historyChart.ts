@@ -1,0 +1,123 @@
+import { multiplesOf } from '../../../shared/basics/histogram';
+import { nodeLetter } from '../../../shared/basics/ids';
+import type { Chart, ChartData, ChartTable, DrawnFigure } from '../../../shared/figures/plot';
+import { shifted } from '../../../shared/figures/svg';
+import { rangeInWords, UNKNOWN } from '../../basics/format';
+import { bandWords, ROLE_NAMES } from './bands';
+import { COMMIT_MODES, commitLines } from './commitLines';
+import { historySvg } from './historySvg';
+import { outageLabels } from './outages';
+import { bandAt, commitsAt } from './readings';
+import type { Episode, Scene } from './scene';
+import { secondsAgo } from './timeAxis';
+
+export const TITLE = 'Terms and commits';
+/** Layout of an exported image, px. */
+const EXPORT = { height: 320, margin: 16 };
+/** Interval between the table's rows while nothing happens, ms. */
+const ROW_EVERY_MS = 5000;
+
+/** Returns the scene as a chart that can be exported and shown as a table. */
+export function historyChart(scene: Scene): Chart<DrawnFigure> {
+  const { label } = COMMIT_MODES[scene.commitMode];
+  return {
+    title: TITLE,
+    about: `Shaded: no leader.${scene.termsMode === 'lanes' ? ' Solid: leader. Pale: follower. Outlined: candidate.' : ''}`,
+    description: `The role and term of each node, above the ${label}.`,
+    draw(width) {
+      const { body } = historySvg(scene, width - 2 * EXPORT.margin, EXPORT.height);
+      return { width, height: EXPORT.height + EXPORT.margin, body: [shifted(EXPORT.margin, 4, body)] };
+    },
+    data: () => dataOf(scene),
+    table: () => tableOf(scene),
+  };
+}
+
+function clusterName({ section }: Episode): string {
+  return section.measured === null
+    ? 'live'
+    : `measured ${section.measured.serial}, ${rangeInWords(section.cluster.settings)}`;
+}
+
+/** Lists each change of a node's role or term, each outage and event, and the points of the commit panel's lines. */
+function dataOf({ episodes, nowMs, commitMode }: Scene): ChartData {
+  const seconds = (atMs: number) => Math.round(atMs - nowMs) / 1000;
+  const rows = episodes.flatMap((episode) => {
+    const { section, fromMs, toMs } = episode;
+    const spans = [...section.nodes.values()].flatMap(({ lane }) => lane.spans(fromMs, toMs));
+    const timed = [
+      ...spans.map(({ node, term, fromMs: atMs }) => {
+        const role = bandAt(episode, node, atMs)?.role;
+        return { atMs, cells: [nodeLetter(node), role ? ROLE_NAMES[role] : null, term, null, null] };
+      }),
+      ...eventsOf(episode, true).map(({ atMs, words }) => ({ atMs, cells: [null, null, null, null, words] })),
+      ...commitLines(commitMode, episode).flatMap(({ name = '', points }) =>
+        points.map(({ x, y }) => ({
+          atMs: toMs + x * 1000,
+          cells: [name, null, null, Number.isNaN(y) ? null : y, null],
+        })),
+      ),
+    ];
+    return timed
+      .sort((a, b) => a.atMs - b.atMs)
+      .map(({ atMs, cells }) => [clusterName(episode), seconds(atMs), ...cells]);
+  });
+  const { column } = COMMIT_MODES[commitMode];
+  return {
+    columns: {
+      cluster: String,
+      relative_time_s: secondsAgo,
+      line: String,
+      role: String,
+      term: String,
+      [column]: String,
+      event: String,
+    },
+    rows,
+  };
+}
+
+/** Builds a table of the nodes' states, newest first: at each event, after each election, and at round times. */
+function tableOf({ episodes, nodes, nowMs, commitMode, isTimed }: Scene): ChartTable {
+  const rows = episodes.flatMap((episode) => {
+    const { section, fromMs, toMs, outages } = episode;
+    const round = multiplesOf(ROW_EVERY_MS, nowMs - toMs, nowMs - fromMs).map((agoMs) => ({
+      atMs: nowMs - agoMs,
+      words: '',
+    }));
+    const elected = outages.flatMap(({ winner, toMs: atMs }) =>
+      winner ? [{ atMs, words: `${nodeLetter(winner.node)} elected` }] : [],
+    );
+    return [...eventsOf(episode, isTimed), ...elected, ...round]
+      .sort((a, b) => a.atMs - b.atMs)
+      .map(({ atMs, words }) => [
+        secondsAgo((atMs - nowMs) / 1000),
+        [section.measured && 'measured cluster', words].filter(Boolean).join(': '),
+        ...nodes.map((node) => {
+          const band = bandAt(episode, node, atMs);
+          return band === undefined ? UNKNOWN : bandWords(band);
+        }),
+        commitsAt(section, commitMode, atMs),
+      ]);
+  });
+  return {
+    head: ['time', 'event', ...nodes.map((node) => nodeLetter(node)), COMMIT_MODES[commitMode].label],
+    rows: rows.reverse(),
+  };
+}
+
+function eventsOf(
+  { section, outages, fromMs }: Episode,
+  isTimed: boolean,
+): { atMs: number; words: string }[] {
+  const causes = new Set(outages.map(({ cause }) => cause));
+  return [
+    ...outages.map((outage) => ({
+      atMs: Math.max(fromMs, outage.fromMs),
+      words: outageLabels(outage, isTimed)[0] ?? '',
+    })),
+    ...section.marks
+      .filter((event) => event.atMs >= fromMs && !causes.has(event))
+      .map(({ atMs, marker }) => ({ atMs, words: marker ?? '' })),
+  ];
+}

@@ -1,0 +1,119 @@
+import { majorityOf, nodeLetter, type NodeId } from '../../../shared/basics/ids';
+import { votersOf } from '../../../shared/cluster/clusterSnapshot';
+import type { StampedFact } from '../../../shared/cluster/facts';
+import type { LabEvent } from '../../../shared/cluster/labEvent';
+import { count, duration, plural } from '../../basics/format';
+import type { Section } from '../../state/cluster/section';
+import type { Band } from './bands';
+import { markWords } from './markWords';
+
+/** A period in which no leader could reach a majority. */
+export interface Outage {
+  readonly fromMs: number;
+  readonly toMs: number;
+  /** The fault that preceded the outage, `start` for a cluster's first election, or null if there was neither. */
+  readonly cause: LabEvent | 'start' | null;
+  readonly splitVotes: number;
+  /** The leader that ended the outage, or null if it lasted until the end of its section. */
+  readonly winner: Pick<Band, 'node' | 'term'> | null;
+  /** Whether the outage began before the known history. */
+  readonly isLowerBound: boolean;
+  readonly isSlowed: boolean;
+}
+
+/** Longest time from a fault to the outage that it is taken to cause, at full speed, ms. */
+const CAUSE_WITHIN_MS = 1000;
+/** Time by which a snapshot may show the effect of a fault before the fault's own timestamp, ms. */
+const EARLY_MS = 50;
+
+/** Returns the outages of a section, oldest first. @param bands the bands of all its nodes */
+export function outagesOf(section: Section, bands: readonly Band[]): readonly Outage[] {
+  const reigns = bands.filter(({ role }) => role === 'leader').sort((a, b) => a.fromMs - b.fromMs);
+  const firstMs = bands.reduce((first, { fromMs }) => Math.min(first, fromMs), section.toMs);
+  const isNew = bands.some(({ fromMs, term }) => fromMs === firstMs && term === 0);
+  const voters = votersOf(section.cluster).length;
+  const outages: Outage[] = [];
+  let fromMs = firstMs;
+  for (const winner of [...reigns, null]) {
+    const toMs = winner?.fromMs ?? section.toMs;
+    if (toMs > fromMs) {
+      const slowdown = section.series.slowdown.at(fromMs) ?? 1;
+      const sinceMs = Math.max(fromMs - CAUSE_WITHIN_MS * slowdown, outages.at(-1)?.toMs ?? -Infinity);
+      const faults = section.marks.filter(({ kind, atMs }) => kind === 'fault' && atMs >= sinceMs);
+      const fault =
+        faults.findLast(({ atMs }) => atMs <= fromMs) ?? faults.find(({ atMs }) => atMs <= fromMs + EARLY_MS);
+      const facts = section.facts.filter(({ atMs }) => atMs >= fromMs && atMs <= toMs);
+      outages.push({
+        fromMs,
+        toMs,
+        cause: fromMs === firstMs && isNew ? 'start' : (fault ?? null),
+        splitVotes: splitVotesIn(facts, voters, winner?.term),
+        winner,
+        isLowerBound: fromMs === firstMs && !isNew,
+        isSlowed: slowdown > 1,
+      });
+    }
+    fromMs = Math.max(fromMs, winner?.toMs ?? toMs);
+  }
+  return outages;
+}
+
+/**
+ * Counts the ended terms in which a majority voted but no candidate had a majority, unless a vote was refused because
+ * of an outdated log. The event log uses the same rule.
+ */
+function splitVotesIn(facts: readonly StampedFact[], voters: number, wonTerm: number | undefined): number {
+  const ballots = new Map<number, Map<NodeId, NodeId>>();
+  const refused = new Set<number>();
+  const vote = (term: number, voter: NodeId, candidate: NodeId) =>
+    ballots.set(term, (ballots.get(term) ?? new Map<NodeId, NodeId>()).set(voter, candidate));
+  for (const { node, fact } of facts) {
+    if (fact.type === 'roleChanged' && fact.role === 'candidate') vote(fact.term, node, node);
+    if (fact.type !== 'voteAnswered' || fact.preVote) continue;
+    if (fact.granted) vote(fact.term, node, fact.candidate);
+    else if (fact.reason === 'logBehind') refused.add(fact.term);
+  }
+  const majority = majorityOf(voters);
+  const lastTerm = wonTerm ?? Math.max(...ballots.keys());
+  return [...ballots].filter(([term, votes]) => {
+    const chosen = [...votes.values()];
+    const hasWon = (candidate: NodeId) => chosen.filter((one) => one === candidate).length >= majority;
+    return term < lastTerm && !refused.has(term) && chosen.length >= majority && !chosen.some(hasWon);
+  }).length;
+}
+
+/**
+ * Returns the possible labels of an outage, most informative first, e.g. "crash A · split vote · 470 ms".
+ *
+ * @param isTimed false in a scenario, where the length would include the time that the user spends reading
+ */
+export function outageLabels(outage: Outage, isTimed: boolean): readonly string[] {
+  const [cause, brief] = causeWords(outage);
+  const splits = splitWords(outage);
+  const length = isTimed ? lengthWords(outage) : '';
+  const pace = isTimed && outage.isSlowed ? `${length} in slow motion` : length;
+  const labels = [[cause, splits, pace], [brief, splits, length], [brief, length], [brief]];
+  return [...new Set(labels.map((parts) => parts.filter(Boolean).join(' · ')))];
+}
+
+/** Describes how an outage ended, e.g. "B leads term 3 after 470 ms without a leader". */
+export function outcomeWords(outage: Outage): string {
+  const { winner } = outage;
+  const length = lengthWords(outage);
+  return winner === null
+    ? `No leader for ${length}`
+    : `${nodeLetter(winner.node)} leads term ${count(winner.term)} after ${length} without a leader`;
+}
+
+export function splitWords({ splitVotes }: Outage): string {
+  return splitVotes === 0 ? '' : splitVotes === 1 ? 'split vote' : plural(splitVotes, 'split vote');
+}
+
+function causeWords({ cause }: Outage): readonly [full: string, brief: string] {
+  if (cause === null) return ['no leader', 'no leader'];
+  return cause === 'start' ? [cause, cause] : markWords(cause);
+}
+
+function lengthWords({ fromMs, toMs, isLowerBound }: Outage): string {
+  return `${isLowerBound ? '≥ ' : ''}${duration(toMs - fromMs)}`;
+}
