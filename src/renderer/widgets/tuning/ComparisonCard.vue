@@ -24,6 +24,9 @@ const exports = useExportStore();
 const actions = useActions();
 const { verdict, warning, note } = useVerdictWords();
 
+/** The explanation, split so that every second part is a range, which must not break at its dash. */
+const why = computed(() => verdict.value.why.split(/([\d.]+–[\d.]+(?: ms|%))/));
+
 const main = computed((): LabAction => {
   // Pauses, slow disks and per-node timeouts are undone in the node's menu instead.
   if (tuning.faults !== null)
@@ -42,7 +45,10 @@ function ignoreSecondClick(event: MouseEvent): void {
   <section class="card comparison" aria-label="Comparison">
     <header :class="{ faulty: tuning.faults !== null }">
       <p class="verdict selectable" role="status" tabindex="0">
-        <span><strong>{{ verdict.headline }}</strong> {{ verdict.why }}</span>
+        <span
+          ><strong>{{ verdict.headline }}</strong>{{ ' '
+          }}<span v-for="(part, i) in why" :key="i" :class="{ range: i % 2 }">{{ part }}</span></span
+        >
       </p>
       <div class="main" @click.capture="ignoreSecondClick">
         <MeasurementProgress v-if="measurement.running" />
@@ -53,7 +59,7 @@ function ignoreSecondClick(event: MouseEvent): void {
       <RangeTable
         class="selectable"
         :rows="verdicts.rows"
-        heading="range"
+        heading="range, ms"
         :selected-id="subject.result?.id"
         @select="ranges.select"
       />
@@ -95,6 +101,10 @@ header {
 
 .verdict strong {
   font-weight: 650;
+}
+
+.range {
+  white-space: nowrap;
 }
 
 .faulty strong,

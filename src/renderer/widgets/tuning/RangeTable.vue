@@ -24,6 +24,9 @@ function bounds({ downtimeMs, downtimeIntervals }: NonNullable<RangeRow['measure
   return high === null ? `≥${inMs(low)}` : `${inMs(low)}–${inMs(high)}`;
 }
 
+/** The heading names the unit of a range, which leaves room for the row's tags. */
+const labelOf = ({ label }: RangeRow): string => (areRanges.value ? label.replace(/ ms$/, '') : label);
+
 function merit({ standing, isRecommended, isCurrent }: RangeRow): string {
   if (standing === 'best' || standing === 'tied') return standing;
   return isRecommended && !isCurrent && !hasVerdict.value ? 'recommended' : '';
@@ -60,9 +63,9 @@ function merit({ standing, isRecommended, isCurrent }: RangeRow): string {
             :aria-pressed="row.id === selectedId"
             @click="onSelect(row.id)"
           >
-            {{ row.label }}
+            {{ labelOf(row) }}<span v-if="areRanges" class="unseen"> ms</span>
           </button>
-          <template v-else>{{ row.label }}</template>
+          <template v-else>{{ labelOf(row) }}<span v-if="areRanges" class="unseen"> ms</span></template>
           <small v-if="row.isRunning">measuring</small>
           <small v-else-if="merit(row)" class="merit">{{ merit(row) }}</small>
           <small v-if="row.isCurrent && !row.isRunning">current</small>
@@ -110,11 +113,15 @@ function merit({ standing, isRecommended, isCurrent }: RangeRow): string {
 
 /* Columns that do not depend on their figures stay in place while trials arrive. */
 .steady .rate {
-  width: 10.6em;
+  width: 10.2em;
 }
 
-.steady :is(.p99, .pause) {
-  width: 8.3em;
+.steady .p99 {
+  width: 9.9em;
+}
+
+.steady .pause {
+  width: 8.8em;
 }
 
 .steady .trials {
@@ -209,6 +216,16 @@ button::after {
   content: '';
   position: absolute;
   inset: 0;
+}
+
+@container ranges (width > 640px) {
+  .steady :is(.rate, .p99, .pause) {
+    width: 19%;
+  }
+
+  .steady .trials {
+    width: 11%;
+  }
 }
 
 @container ranges (width < 470px) {
