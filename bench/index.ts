@@ -20,6 +20,7 @@ import { sustainedLoad } from './sustainedLoad';
 import { sweep } from './sweep';
 import { trials } from './trials';
 import { window } from './window';
+import { windowAgainstCommand } from './windowAgainstCommand';
 
 const BENCHES: Readonly<Record<string, () => Promise<Figure[]>>> = {
   simulation,
@@ -34,6 +35,7 @@ const BENCHES: Readonly<Record<string, () => Promise<Figure[]>>> = {
   trials,
   fast,
   'fast-window': fastWindow,
+  'window-command': windowAgainstCommand,
   'fast-bias': fastBias,
   'fast-against-kill': fastAgainstKill,
   replication,

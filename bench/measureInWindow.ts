@@ -14,10 +14,29 @@ const SETTLE_MS = 10_000;
 type Timed = Pick<Measured, 'trials' | 'clean' | 'seconds'>;
 
 /** Serves the window of the project in `root`, and times `M`, `W` and a second `M`. */
-export async function measureInWindow(
+export function measureInWindow(
   root: string,
   runsFolder: string,
 ): Promise<{ first: Timed; curveSeconds: number; second: Timed }> {
+  return inWindow(root, runsFolder, async (page) => ({
+    first: await timeMeasure(page, runsFolder),
+    curveSeconds: await secondsOf(page, 'w'),
+    second: await timeMeasure(page, runsFolder),
+  }));
+}
+
+/** Times the first `M` of a new lab, whose processes are as cold as those of a command. */
+export function measureOnceInWindow(root: string, runsFolder: string): Promise<Timed> {
+  return inWindow(root, runsFolder, (page) => timeMeasure(page, runsFolder));
+}
+
+async function timeMeasure(page: Page, runsFolder: string): Promise<Timed> {
+  const seconds = await secondsOf(page, 'm');
+  const { trials = 0, clean = 0 } = (await listRuns(runsFolder))[0]?.summary ?? {};
+  return { trials, clean, seconds };
+}
+
+async function inWindow<T>(root: string, runsFolder: string, work: (page: Page) => Promise<T>): Promise<T> {
   const browser = await launchChromium();
   const lab = spawn(process.execPath, [join(root, 'out/main/cli.js'), 'serve'], {
     env: { ...process.env, RAFT_LAB_RUNS: runsFolder },
@@ -27,12 +46,7 @@ export async function measureInWindow(
   try {
     const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
     await page.goto(await addressIn(lab.stdout));
-    const measure = async (): Promise<Timed> => {
-      const seconds = await secondsOf(page, 'm');
-      const { trials = 0, clean = 0 } = (await listRuns(runsFolder))[0]?.summary ?? {};
-      return { trials, clean, seconds };
-    };
-    return { first: await measure(), curveSeconds: await secondsOf(page, 'w'), second: await measure() };
+    return await work(page);
   } finally {
     await browser.close();
     lab.kill('SIGINT');

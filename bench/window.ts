@@ -80,7 +80,7 @@ async function measure(browser: Browser, url: string): Promise<Figure[]> {
   await page.goto(url);
   await page.getByText(/leads term \d+/).waitFor();
   const charts = await framesOf(browser, page);
-  await page.getByText('Target and prediction').click();
+  await page.getByText('Details and target').click();
   const measured = await measuredHalfWidth(page);
   const halfWidths = await predictionHalfWidths(page);
   const advice = await adviceFigures(page);

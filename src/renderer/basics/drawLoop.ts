@@ -16,6 +16,8 @@ export interface LoopReadings {
 /** Drawing time per frame after which throttled drawings are deferred, so that they spread over frames, ms. */
 const BUDGET_MS = 4;
 const RESTING_CHART_MS = 750;
+/** Factor by which a rest outlasts `restMs` if no data arrives to end it. */
+const REST_SLACK = 1.5;
 const READINGS_KEPT = 240;
 /** Cap on the frame times kept for the FPS count, which bounds memory if frames are not paced by a display. */
 const MOST_FPS = 1000;
@@ -25,13 +27,14 @@ const MOST_FPS = 1000;
  * first, until the time budget is spent (but at least one).
  */
 export class DrawLoop {
-  /** Pause between frames, ms. Above 0 while a fast measurement or sweep needs the CPU. */
+  /** Expected interval between calls of `wake`, until which the loop rests, ms. Above 0 while a fast measurement or sweep needs the CPU. */
   restMs = 0;
   /** Registered drawings, each with the time of its last draw. */
   readonly #drawings = new Map<Drawing, number>();
   readonly #frameTimes: number[] = [];
   readonly #costs: number[] = [];
   #running = false;
+  #rest: ReturnType<typeof setTimeout> | null = null;
 
   constructor(
     private readonly request: (callback: (localMs: number) => void) => void = (callback) => {
@@ -52,6 +55,14 @@ export class DrawLoop {
     };
   }
 
+  /** Ends a rest at once. Called when new data arrives, so that canvases and elements are painted in one frame. */
+  readonly wake = (): void => {
+    if (this.#rest === null) return;
+    clearTimeout(this.#rest);
+    this.#rest = null;
+    this.request(this.#frame);
+  };
+
   get readings(): LoopReadings {
     const sorted = [...this.#costs].sort((a, b) => a - b);
     return {
@@ -66,10 +77,7 @@ export class DrawLoop {
       return;
     }
     if (this.restMs === 0) this.request(this.#frame);
-    else
-      setTimeout(() => {
-        this.request(this.#frame);
-      }, this.restMs);
+    else this.#rest = setTimeout(this.wake, REST_SLACK * this.restMs);
     const begun = this.nowMs();
     const due = [...this.#drawings].filter(
       ([{ intervalMs, isChart }, last]) =>

@@ -51,10 +51,10 @@ export const measurementRequestSchema = z
 export type MeasurementRequest = z.infer<typeof measurementRequestSchema>;
 
 /**
- * Interval between window updates during a fast measurement or sweep, ms. Drawing takes CPU time from trials, but most
- * failovers at the default timeouts (about 200 ms) should still appear in a frame.
+ * Interval between window updates during a fast measurement or sweep, ms. Drawing takes CPU time from trials, but the
+ * ring should still be seen to move.
  */
-export const FAST_FRAME_MS = 200;
+export const FAST_FRAME_MS = 333;
 
 export interface MeasurementProgress {
   readonly runId: string;

@@ -47,6 +47,7 @@ export const useSweepStore = defineStore('sweep', () => {
     const isFast = (measuring.value ? latest.value?.sweep.base : experiment)?.fast === true;
     drawLoop.restMs = isFast ? FAST_FRAME_MS : 0;
   });
+  lab.onFrame(drawLoop.wake);
   const open = computed(() =>
     openId.value === null
       ? null

@@ -15,6 +15,9 @@ import { taskOf } from '../../../shared/pools/method';
 import { restoredOptions, unfit, DEFAULT_OPTIONS, type MeasurementOptions } from './options';
 import { isRunning, NO_MEASUREMENTS, reduceMeasurements, type Measurements } from './measurement';
 
+/** Interval between updates of a fast measurement's figures, ms. Each update redraws most of the Live screen. */
+const FAST_FIGURES_MS = 950;
+
 export const useMeasurementStore = defineStore('measurement', () => {
   const lab = useLabStore();
   const scenarios = useScenarioStore();
@@ -39,10 +42,19 @@ export const useMeasurementStore = defineStore('measurement', () => {
    */
   let hasRequested = false;
 
+  /** The measurements as of the last frame, which `known` follows, and the lab time at which it last did. */
+  let received = NO_MEASUREMENTS;
+  let shownMs = 0;
+
   lab.onFrame((frame) => {
     if (frame.measure === null) return;
     const last = known.value.current;
-    known.value = reduceMeasurements(known.value, frame.measure);
+    received = reduceMeasurements(received, frame.measure);
+    const { runId, state, experiment } = frame.measure;
+    const isRoutine = experiment.fast === true && state === 'running' && runId === last?.runId;
+    if (isRoutine && frame.nowMs - shownMs < FAST_FIGURES_MS) return;
+    shownMs = frame.nowMs;
+    known.value = received;
     const { current } = known.value;
     // Adopt the running measurement's options, because the advisor or another window may have started it.
     if (current?.state === 'running') Object.assign(options, taskOf(current.experiment));
