@@ -25,8 +25,13 @@ export async function windowAgainstCommand(): Promise<Figure[]> {
       const sums = { window: 0, clean: 0, command: 0 };
       for (let pair = 1; pair <= PAIRS; pair++) {
         const { trials, clean, seconds } = await measureOnceInWindow(ROOT, join(folder, `window-${pair}`));
-        const ofCommand = await trialsOfCommand(Math.min(LIMIT_SECONDS, seconds), join(folder, `command-${pair}`));
-        pairs.push(told(`pair ${pair}`, `M ${trials} trials in ${seconds.toFixed(1)} s, measure ${ofCommand}`));
+        const ofCommand = await trialsOfCommand(
+          Math.min(LIMIT_SECONDS, seconds),
+          join(folder, `command-${pair}`),
+        );
+        pairs.push(
+          told(`pair ${pair}`, `M ${trials} trials in ${seconds.toFixed(1)} s, measure ${ofCommand}`),
+        );
         sums.window += trials;
         sums.clean += clean;
         sums.command += ofCommand;

@@ -19,22 +19,15 @@ const PATIENCE_MS = 240_000;
  */
 const PICTURES = {
   live: async (page) => {
-    await page.getByText(/leads term \d+/).waitFor();
-    /** @param {string} key */
-    const measure = async (key) => {
+    await page.getByRole('button', { name: /^Compare with 150/ }).click();
+    await page.getByRole('button', { name: 'Export comparison' }).waitFor();
+    await page.waitForTimeout(4000);
+    // Crash, restart, partition and heal, each with the seconds until the next.
+    for (const [key, seconds] of Object.entries({ k: 4, r: 4, p: 5, h: 3 })) {
       await page.keyboard.press(key);
-      await page.getByLabel('Measuring').waitFor();
-      await page.getByLabel('Measuring').waitFor({ state: 'detached', timeout: 300_000 });
-    };
-    const recommended = page.getByRole('button', { name: /^Use 150/ });
-    await recommended.waitFor();
-    await measure('m');
-    await page.getByLabel('to', { exact: true }).fill('900');
-    await page.keyboard.press('Enter');
-    await measure('m');
-    await recommended.waitFor();
-    await measure('u');
-    await page.waitForTimeout(8000);
+      await page.waitForTimeout(1000 * seconds);
+    }
+    await page.mouse.move(0, 0);
     await page.getByText('5 processes on loopback UDP').waitFor();
   },
   map: async (page) => {

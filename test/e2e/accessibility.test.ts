@@ -97,7 +97,7 @@ async function closeDialog(): Promise<void> {
 }
 
 it.each([
-  ['Live', /^Use .* and measure$/],
+  ['Live', /^Compare with /],
   ['Experiments', 'Saved sweeps'],
   ['Advisor', 'Which system'],
   ['Diagnose', 'Why did my cluster'],

@@ -82,8 +82,8 @@ describe('the Electron app', () => {
     app.process.send({ click: 'measure' });
     await expect.poll(blockers).toEqual(['prevent-app-suspension']);
     await expect
-      .poll(() => page.getByRole('group', { name: 'Shown run' }).innerText())
-      .toMatch(/fast, no flush\s+[1-9]\d* trials/);
+      .poll(() => page.getByLabel('Shown run').textContent())
+      .toMatch(/fast, no flush\s+\([1-9]\d* trials/);
     expect(await page.getByLabel('Measuring', { exact: true }).isVisible()).toBe(true);
     await page.getByRole('button', { name: /^Stop/ }).first().click();
     await expect.poll(blockers).toEqual([]);

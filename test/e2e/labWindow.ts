@@ -36,8 +36,13 @@ export class LabWindow {
     return window;
   }
 
+  /** The name of the run on screen, which is among the folded details. */
   get subject(): Locator {
-    return this.page.getByRole('group', { name: 'Shown run' });
+    return this.field('Shown run');
+  }
+
+  get verdict(): Locator {
+    return this.field('Comparison').getByRole('status');
   }
 
   /** The measured rows of the table of ranges. */
@@ -73,12 +78,12 @@ export class LabWindow {
   async measure(trials: number): Promise<void> {
     await this.button('Measurement options').click();
     await this.page.getByRole('group', { name: 'Crash mode' }).getByText('kill').click();
-    const before = await this.subject.innerText();
+    const before = await this.subject.textContent();
     await this.set('Trials', trials);
     // A short measurement can start and end between two frames, so only its result is certain to appear.
     await expect
-      .poll(() => this.subject.innerText())
-      .toSatisfy((text: string) => text !== before && /^(Run|\d+ runs)\s/.test(text));
+      .poll(() => this.subject.textContent())
+      .toSatisfy((text: string | null) => text !== before && /^(Run|\d+ runs)\s/.test(text ?? ''));
   }
 
   /** The rows of the CSV that a button saves. */
@@ -86,7 +91,19 @@ export class LabWindow {
     return this.saved(() => this.button(button).click());
   }
 
-  /** The same for an item of the open menu. */
+  /** The rows of the CSV that `E` saves. */
+  async exportTrials(): Promise<Row[]> {
+    // The chart says when the run has loaded. Unlike a click, a key press does not wait for that.
+    await this.page.getByRole('img', { name: /^Downtime after/ }).waitFor();
+    return this.saved(() => this.page.keyboard.press('e'));
+  }
+
+  async exportTable(): Promise<Row[]> {
+    await this.button('More export options').click();
+    return this.exportItem(/^Table/);
+  }
+
+  /** The rows of the CSV that an item of the open menu saves. */
   exportItem(item: RegExp): Promise<Row[]> {
     return this.saved(() => this.choose(item));
   }

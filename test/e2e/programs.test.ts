@@ -32,7 +32,7 @@ exec '${(await findProgram(etcd)).path}' "$@"
     const browser = await launchChromium();
     onTestFinished(() => browser.close());
     const { page } = await LabWindow.open(browser, lab.url);
-    const restart = page.getByRole('button', { name: 'Restart', exact: true });
+    const restart = page.getByRole('button', { name: 'Start 3 members of etcd' });
 
     await page.getByText('More settings').click();
     await page.getByLabel('System', { exact: true }).selectOption('etcd');
@@ -54,8 +54,8 @@ exec '${(await findProgram(etcd)).path}' "$@"
 
     await restart.click();
     await expect.poll(() => readdir(home)).toContain('etcd.ran');
-    // The button is called "Restart and measure" until the new cluster runs.
-    await page.getByRole('button', { name: 'Measure', exact: true }).click();
+    await page.getByText('Three members of etcd').waitFor();
+    await page.getByRole('banner').getByRole('button', { name: 'Measure', exact: true }).click();
     const recorded = async () => {
       const files = await readdir(folder, { recursive: true });
       return readFile(

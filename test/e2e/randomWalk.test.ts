@@ -42,7 +42,7 @@ class Walk {
     },
     measure: async () => {
       await this.window.measure(this.pick([2, 3, 4]));
-      const exported = runIdsOf(await this.window.export('Export trials'));
+      const exported = runIdsOf(await this.window.exportTrials());
       const fresh = exported.filter((id) => !this.runs.some(({ runId }) => runId === id));
       expect(fresh).toHaveLength(1);
       this.runs.push({ ...this.setup, runId: fresh[0]! });
@@ -56,7 +56,7 @@ class Walk {
         await this.window.button('Faults').click();
         await this.window.choose(/^Heal/);
       }
-      this.setup = { ...this.setup, fault };
+      this.setFault(fault);
     },
     membership: async () => {
       const leads = this.setup.fault === null ? /^\s*[A-Z]\s+leads term/ : /^\s*[B-Z]\s+leads term/;
@@ -73,11 +73,11 @@ class Walk {
       await this.window.button('Leave').waitFor();
       await this.window.button('Live').click();
       await this.window.subject.waitFor({ state: 'detached' });
-      expect(await this.window.button('Export CSV').isDisabled()).toBe(true);
+      expect(await this.window.button('Export').isDisabled()).toBe(true);
       await this.window.button('Learn').click();
       await this.window.button('Leave').click();
       await this.window.button('Live').click();
-      this.setup = { ...this.setup, fault: null };
+      this.setFault(null);
     },
     openRun: async () => {
       const run = this.pick(this.runs);
@@ -97,7 +97,7 @@ class Walk {
       const run = this.pick(this.listed);
       await this.rowOf(run).getByRole('button').press('Enter');
       await expect.poll(() => this.rowOf(run).getByRole('button').getAttribute('aria-pressed')).toBe('true');
-      expect(runIdsOf(await this.window.export('Export trials'))).toContain(run.runId);
+      expect(runIdsOf(await this.window.exportTrials())).toContain(run.runId);
       this.selected = run;
       this.setup = { ...this.setup, maxMs: run.maxMs };
     },
@@ -107,7 +107,9 @@ class Walk {
   async check(): Promise<void> {
     const { window, setup } = this;
     const healthy = { ...setup, fault: null };
-    const shown = this.selected !== null && keyOf(this.selected) === keyOf(setup) ? setup : healthy;
+    const isSelectedShown =
+      this.selected !== null && keyOf({ ...this.selected, fault: null }) === keyOf(healthy);
+    const shown = isSelectedShown ? this.selected! : healthy;
     const idsOf = (of: Setup) =>
       this.runs.filter((run) => keyOf(run) === keyOf(of)).map(({ runId }) => runId);
     const matching = idsOf(shown);
@@ -116,12 +118,12 @@ class Walk {
     const state =
       matching.length === 0 ? 'Not measured' : matching.length === 1 ? 'Run' : `${matching.length} runs`;
     await expect
-      .poll(() => window.field('With the faults').allInnerTexts())
+      .poll(() => window.verdict.filter({ hasText: 'also fails' }).allInnerTexts())
       .toEqual(setup.fault === null ? [] : [expect.stringContaining(`while A is ${setup.fault}`)]);
     await expect.poll(() => window.page.locator('[data-node]').count()).toBe(setup.nodes);
     await expect
-      .poll(() => window.subject.innerText())
-      .toContain(`${state}\nLeader crash, ${setup.nodes} nodes, 150–${setup.maxMs} ms, ${fault}latency`);
+      .poll(() => window.subject.textContent())
+      .toContain(`${state} Leader crash, ${setup.nodes} nodes, 150–${setup.maxMs} ms, ${fault}latency`);
     expect(await window.field('to').inputValue()).toBe(`${setup.maxMs}`);
     await expect.poll(() => window.ranges.count()).toBe(new Set(this.listed.map(keyOf)).size);
     expect(await window.measuredRate.count()).toBe(Math.min(1, idsOf(healthy).length));
@@ -132,15 +134,17 @@ class Walk {
         new Set(['n/a']),
       );
     } else {
-      const figure =
-        shown.fault === null ? window.measuredRate : window.field('With the faults').locator('strong');
+      const figure = shown.fault === null ? window.measuredRate : this.rowOf(shown).locator('strong').first();
       const rows = await this.exportAsShown(shown, figure);
       expect(runIdsOf(rows)).toEqual(matching.toSorted());
       const [rate, , p50] = (await measured.allTextContents()).map((text) => text.trim());
       expect(rate).toBe(rateOf(rows));
-      expect(await window.field('Downtime').innerText()).toContain(`p50 ${p50}`);
+      const chart = window.field('Downtime').getByRole('img', { name: /^Downtime after/ });
+      expect(await chart.getAttribute('aria-label')).toContain(`median ${p50}`);
+      if (shown.fault !== null && shown.fault === setup.fault)
+        expect(await window.verdict.innerText()).toContain(`: ${rate} split votes`);
       expect(await this.rowOf(shown).locator('strong').first().innerText()).toBe(rate);
-      const table = await window.export('Export table');
+      const table = await window.exportTable();
       expect(table).toHaveLength(await window.ranges.count());
       const own = table.find((row) => row['pooled_runs']!.includes(matching[0]!))!;
       expect(own['pooled_runs']!.split(' ').sort()).toEqual(matching.toSorted());
@@ -155,9 +159,17 @@ class Walk {
     });
   }
 
+  /** A change of faults deselects a run on screen that has other faults. */
+  private setFault(fault: Setup['fault']): void {
+    const { selected, setup } = this;
+    const isOnScreen =
+      selected !== null && keyOf({ ...selected, fault: null }) === keyOf({ ...setup, fault: null });
+    if (fault !== setup.fault && isOnScreen && ![null, fault].includes(selected.fault)) this.selected = null;
+    this.setup = { ...setup, fault };
+  }
+
   private get listed(): Walk['runs'] {
-    const { nodes, fault } = this.setup;
-    return this.runs.filter((run) => run.nodes === nodes && [null, fault].includes(run.fault));
+    return this.runs.filter((run) => run.nodes === this.setup.nodes);
   }
 
   private rowOf({ maxMs, fault }: Setup): Locator {
@@ -167,16 +179,17 @@ class Walk {
 
   /** Exports, and compares the file with the setup and with the charts. */
   private async exportAsShown({ maxMs, nodes, fault }: Setup, rate: Locator): Promise<Row[]> {
-    const rows = await this.window.export(/^Export (CSV|trials)/);
+    const rows = await this.window.exportTrials();
     const conditions = fault === null ? 'default' : `A ${fault}`;
     for (const row of rows) {
       expect(row).toMatchObject({ election_timeout_max_ms: `${maxMs}`, nodes: `${nodes}`, conditions });
     }
     expect(await rate.innerText()).toBe(rateOf(rows));
-    const p50 = this.window.field('Downtime').locator('strong').first();
+    const chart = this.window.field('Downtime').getByRole('img', { name: /^Downtime after/ });
+    const p50 = async () => Number(/median ([\d.]+) ms/.exec((await chart.getAttribute('aria-label'))!)?.[1]);
     const medianMs = median(rows.map((row) => Number(row['downtime_ms'])));
     // The downtime of several runs appears once the lab has read them.
-    await expect.poll(async () => Math.abs(parseFloat(await p50.innerText()) - medianMs)).toBeLessThan(0.51);
+    await expect.poll(async () => Math.abs((await p50()) - medianMs)).toBeLessThan(0.51);
     return rows;
   }
 

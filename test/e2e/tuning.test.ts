@@ -48,10 +48,10 @@ async function expectRanges(): Promise<void> {
   for (const [i, [maxMs, trials]] of [...RANGES.entries()].reverse()) {
     await window.ranges.nth(i).click();
     await expect.poll(() => window.field('to').inputValue()).toBe(`${maxMs}`);
-    const rows = await window.export('Export trials');
+    const rows = await window.exportTrials();
     expect(rows.map((row) => Number(row['election_timeout_max_ms']))).toEqual(Array(trials).fill(maxMs));
   }
-  const all = await window.export('Export table');
+  const all = await window.export('Export');
   expect(all.map((row) => [Number(row['election_timeout_max_ms']), Number(row['trials'])])).toEqual(RANGES);
 }
 
@@ -112,8 +112,8 @@ it('a partition counts as a manual election, gets its own result rows, and stays
   await window.button('Stop').click();
   await window.page.getByText(/2 partitions/).waitFor();
   await isolated.first().click();
-  await expect.poll(() => window.subject.innerText()).toMatch(/^Sweep cell\s.*150–\d+ ms, [A-E] isolated/);
-  const rows = await window.export('Export trials');
+  await expect.poll(() => window.subject.textContent()).toMatch(/^Sweep cell\s.*150–\d+ ms, [A-E] isolated/);
+  const rows = await window.exportTrials();
   expect(rows[0]).toMatchObject({
     election_timeout_max_ms: await window.field('to').inputValue(),
     alive: '3',
@@ -133,18 +133,25 @@ it('a damaged settings file is set aside with a message, and the runs are still 
   await window.set('Latency, one way', 0);
   await window.page.getByText('More settings').click();
   await window.set('Load', 0);
-  await expect.poll(() => window.ranges.count()).toBe(3);
+  await expect
+    .poll(() =>
+      window
+        .field('Ranges')
+        .getByRole('row', { name: /^150–\d+ ms(?!.*(isolated|predicted))/ })
+        .count(),
+    )
+    .toBe(3);
 });
 
 it('one key applies the recommended range and decides the target, and the export has the trials that count', async () => {
   await window.set('Latency, one way', 15);
-  await window.page.getByText('Target and prediction').click();
+  await window.page.getByText('Details and target').click();
   await window.set('Target', 40);
   const answer = window.field('Split-vote rate');
-  await answer.getByRole('button', { name: /^Use 150–500 ms and measure/ }).waitFor();
+  await window.button(/^Use 150–500 ms and measure/).waitFor();
   await window.page.keyboard.press('u');
   await answer.getByText(/Target 40%:\s*(Met|Missed)\s*$/).waitFor();
-  const rows = await window.export('Export trials');
+  const rows = await window.exportTrials();
   const splits = rows.filter((row) => row['split_vote'] === '1').length;
   expect(rows.length).toBeGreaterThanOrEqual(100);
   expect(await answer.innerText()).toContain(`${splits} of ${rows.length} leader crashes`);

@@ -161,7 +161,7 @@ describe('tuning the election timeout', () => {
 describe('export', () => {
   it('saves a CSV of ten trials in one click, matching the run on disk', async () => {
     const download = page.waitForEvent('download');
-    await page.getByRole('button', { name: 'Export trials' }).click();
+    await page.getByRole('button', { name: 'Export', exact: true }).click();
     const file = await download;
     expect(file.suggestedFilename()).toMatch(/trials\.csv$/);
     const text = await readFile(await file.path(), 'utf8');

@@ -6,6 +6,8 @@ import type { ClusterSettings } from './settings';
 export interface Remark {
   readonly level: 'warning' | 'note';
   readonly text: string;
+  /** Whether the remark is general advice, which is left out beside a recommended range. */
+  readonly isRuleOfThumb?: boolean;
 }
 
 /** Assumed one-way delay of loopback if none has been measured, ms (docs/prediction.md). */
@@ -52,7 +54,11 @@ export function remarksOn(s: ClusterSettings, roundTripMs: number | null = null)
     if (s.loss > 0 && 2 * s.heartbeatMs > s.electionTimeoutMinMs && s.heartbeatMs < s.electionTimeoutMinMs)
       warn('One lost heartbeat starts an election: fit at least two into the minimum timeout.');
     if (width > 0 && widthInDelays > 1 && widthInDelays < RANGE_TOO_NARROW_IN_DELAYS && s.nodes > 2)
-      warn(`The range is ${Number(widthInDelays.toPrecision(2))} × the latency: expect split votes.`);
+      remarks.push({
+        level: 'warning',
+        text: `The range is ${Number(widthInDelays.toPrecision(2))} × the latency: expect split votes. The thesis advises 10–20 ×.`,
+        isRuleOfThumb: true,
+      });
     if (s.nodes % 2 === 0)
       remarks.push({
         level: 'note',

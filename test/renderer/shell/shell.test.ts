@@ -242,9 +242,23 @@ describe('the draw loop', () => {
     loop.add({ ...drawing('chart', 80, 0), isChart: true });
     const drawn = [0, 200, 400, 600, 800].map((ms) => {
       vi.advanceTimersByTime(200);
+      loop.wake();
       return next(ms).join('+');
     });
     expect(drawn).toEqual(['ring+chart', 'ring', 'ring', 'ring', 'ring+chart']);
+  });
+
+  it('ends a rest by itself if no data arrives', () => {
+    vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers());
+    const { loop, drawing, next, running } = setUp();
+    loop.restMs = 200;
+    loop.add(drawing('ring', 0, 0));
+    next(0);
+    vi.advanceTimersByTime(250);
+    expect(running()).toBe(false);
+    vi.advanceTimersByTime(100);
+    expect(next(350)).toEqual(['ring']);
   });
 
   it('counts the frames of the last second, and no more than a display could show', () => {

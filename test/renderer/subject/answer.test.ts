@@ -218,7 +218,7 @@ it('Live warns that the cluster cannot survive another crash once only a majorit
   await press('k');
   await pass(1000);
   expect(degraded()).toContain('cannot survive a crash: only 2 of 3 nodes take part. Restart nodes');
-  expect(card()).toMatch(/healthy ?Predicted ?≈?1\d[.\d]*%/);
+  expect(card()).toMatch(/without faults ?Predicted ?≈?1\d[.\d]*%/);
 });
 
 it.each([
@@ -228,7 +228,7 @@ it.each([
   const { press, pass } = await live({}, [storedRun(300, 51, 1000)]);
   await press(key);
   await pass(1000);
-  expect(card()).toMatch(/^Split votes at 150–300 ms, healthy ?Measured ?5\.1%.*150–500 ms ?recommended/);
+  expect(card()).toMatch(/^Split votes without faults ?Measured ?5\.1%.*150–500 ms ?recommended/);
   expect(degraded()).toMatch(
     RegExp(`^If the leader also fails while [A-E] is ${state}.*% split votes.*predicted`),
   );
@@ -247,7 +247,7 @@ it('a measurement under a fault changes only the degraded figure', async () => {
   await pass(1000);
   await lab.measure({ trials: 100, crash: 'kill', seed: 1 });
   await pass(3000);
-  expect(card()).toMatch(/healthy ?Measured ?5\.1%/);
+  expect(card()).toMatch(/without faults ?Measured ?5\.1%/);
   expect(card()).toMatch(/Measuring 150–300 ms while [A-E] is down.*150–300 ms ?measuring ?[A-E] down/);
 });
 
@@ -313,7 +313,7 @@ it.each([
     3,
     /^Split votes at 150–300 ms ?Predicted.*Stopped after 3 trials; a rate needs 20\. 23 trials were unfinished\..*stopped too early/,
   ],
-  [400, /^Split votes at 150–300 ms ?Measured ?0%.*p99.*off ?23 trials were unfinished\./],
+  [400, /^Split votes at 150–300 ms ?Measured ?0%.*at p99 ?23 trials were unfinished\./],
 ])(
   'a run stopped after %i trials has a headline rate only if they are more than a handful',
   async (trials, expected) => {
@@ -333,4 +333,10 @@ it.each([
     one.textContent.includes('This machine adds'),
   )!;
   expect(line.closest('details') === null).toBe(isOutside);
+});
+
+it('Live leaves advice on the width of the range to the recommendation', async () => {
+  const { text } = await live({ electionTimeoutMaxMs: 190 });
+  expect(text()).toContain('Recommended 150–500 ms');
+  expect(text()).not.toMatch(/thesis|× the latency/);
 });

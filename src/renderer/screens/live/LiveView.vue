@@ -59,7 +59,7 @@ const style = computed(() =>
       @resize="view.lowerPanelPx = $event"
     />
     <div ref="lower" class="lower">
-      <div v-if="view.lowerRow === 'logs'" class="logs">
+      <div v-if="view.lowerRow === 'logs'" class="log-row">
         <LowerRowSwitch class="upright" />
         <LogsCard />
       </div>
@@ -106,9 +106,9 @@ const style = computed(() =>
   flex: 0 1 auto;
 }
 
-/* With more settings open, the large figure stays in view and the settings scroll. */
+/* If both cards cannot fit, the large figure stays in view and the settings scroll. */
 .result {
-  flex: 1 0 76px;
+  flex: 1 0 84px;
 }
 
 .wide {
@@ -126,17 +126,26 @@ const style = computed(() =>
   gap: var(--gap);
 }
 
+/* An open fold needs more height than the upper row has, so its column takes some width from the lower row. */
+.live:has(.side details[open]) .side {
+  grid-area: 1 / 1 / -1;
+}
+
+.live:has(.side details[open]) :is(.edge, .lower) {
+  grid-column-start: 2;
+}
+
 .lower > :only-child {
   grid-column: 1 / -1;
 }
 
-.logs {
+.log-row {
   display: grid;
   grid-template: minmax(0, 1fr) / auto minmax(0, 1fr);
   gap: 5px;
 }
 
-.logs .button.upright {
+.log-row .button.upright {
   width: 24px;
   height: auto;
   padding: 0;

@@ -131,5 +131,7 @@ export const useCurveStore = defineStore('curve', () => {
     else toasts.problem(asSentence(parsed.error.issues[0]?.message ?? ''));
   }
 
-  return { axis, current, recommended, lines, points, seriesBlocked, series, measureSeries };
+  const isPending = computed(() => predicted.current.value === null && predicted.whyNone.value === null);
+
+  return { axis, isPending, current, recommended, lines, points, seriesBlocked, series, measureSeries };
 });

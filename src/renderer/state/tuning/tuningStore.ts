@@ -62,7 +62,7 @@ export const useTuningStore = defineStore('tuning', () => {
   /** Warnings and notes about the current settings, most serious first. */
   const remarks = computed(() => {
     if (system.value !== undefined) return [remarkOn(system.value, settings.value)];
-    const own = remarksOn(settings.value, roundTripMs.value);
+    const own = remarksOn(settings.value, roundTripMs.value).filter(({ isRuleOfThumb }) => !isRuleOfThumb);
     if (tooLate.value === null) return own;
     const warnings = own.filter(({ level }) => level === 'warning');
     return [...warnings, tooLate.value, ...own.filter(({ level }) => level === 'note')];

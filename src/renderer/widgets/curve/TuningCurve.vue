@@ -33,6 +33,11 @@ const chart = computed(() => {
   return curveFigure({ axis: axis ?? MAXIMUM, lines, points, ...marks, about: subject.settingsName });
 });
 
+const empty = computed(() => {
+  if (curve.axis === null) return curve.seriesBlocked ?? '';
+  return curve.lines.length + curve.points.length === 0 && curve.isPending ? 'Predicting…' : '';
+});
+
 const progress = computed(() => {
   if (!sweeps.measuring || sweeps.latest === null) return null;
   const { trialsDone, trialsTotal, remainingMs } = sweeps.latest;
@@ -43,11 +48,7 @@ const progress = computed(() => {
 </script>
 
 <template>
-  <ChartCard
-    :chart="chart"
-    :empty="curve.axis === null ? (curve.seriesBlocked ?? '') : ''"
-    file-name="tuning-curve-chart"
-  >
+  <ChartCard :chart="chart" :empty="empty" file-name="tuning-curve-chart">
     <template #reading><PlotKey v-if="curve.axis !== null" :plot="chart" /></template>
     <template #menu><ActionItem :action="actions.measureSeries" /></template>
     <template #key><span></span></template>

@@ -69,7 +69,8 @@ const isEmpty = computed(() => scene.value.episodes.length === 0);
 const throughput = computed(() => {
   if (drawn.value.cluster === null) return '';
   const { commitsPerSecond, commitLatencyMs: latency } = drawn.value.cluster;
-  const quantiles = latency === null ? '' : ` · p50 ${duration(latency.p50)}, p99 ${duration(latency.p99)}`;
+  const quantiles =
+    latency === null ? '' : `, latency p50 ${duration(latency.p50)}, p99 ${duration(latency.p99)}`;
   return `${count(commitsPerSecond)} commits/s${quantiles}`;
 });
 const label = computed(
@@ -103,7 +104,7 @@ function open(index: number): void {
     <template #reading>
       <span v-if="reading !== null" class="values">{{ reading }}</span>
       <ul v-else class="about">
-        <li><i class="outage"></i>no leader: click for messages</li>
+        <li><i class="outage"></i>time without a leader: click for messages</li>
         <li v-if="view.termsMode === 'lanes'"><i class="candidate"></i>candidate</li>
         <li>{{ throughput }}</li>
       </ul>

@@ -67,7 +67,8 @@ export function annotationsOf(
   const between: PlacedLabel<Note>[] = [];
   const isFault = ({ colour }: Note) => colour === 'bad' || colour === 'good';
   for (const notes of [outages, marks.filter(isFault), marks.filter((note) => !isFault(note)), splits]) {
-    const first = placeLabels(notes, row, [...titled, ...above]);
+    // Above the lanes, a measurement's title would push its split votes over the live cluster.
+    const first = notes === splits ? [] : placeLabels(notes, row, [...titled, ...above]);
     above.push(...first);
     const rest = notes.filter((note) => !first.some(({ wish }) => wish === note));
     between.push(
@@ -132,8 +133,8 @@ function measurementTitles({ pieces }: MeasuredPart): readonly string[] {
   if (first === undefined || last === undefined) return [];
   const seconds = (fromMs: number) => Math.round((last.toMs - fromMs) / 1000);
   const [shown, whole] = [seconds(first.fromMs), seconds(first.section.measured?.sinceMs ?? first.fromMs)];
-  const excerpt = shown < whole ? [`measured cluster, last ${shown} of ${whole} s`] : [];
-  return [...excerpt, 'measured cluster', 'measured'];
+  const excerpt = shown < whole ? [`a separate, measured cluster: last ${shown} s of ${whole}`] : [];
+  return [...excerpt, 'a separate, measured cluster', 'measured cluster', 'measured'];
 }
 
 function rangeTitles({ pieces }: MeasuredPart): readonly string[] {

@@ -85,7 +85,7 @@ const warnings = computed(() =>
         side="right"
       >
         <h2>
-          Split votes at {{ rangeInWords(tuning.settings) }}{{ tuning.faults === null ? '' : ', healthy' }}
+          Split votes {{ tuning.faults === null ? `at ${rangeInWords(tuning.settings)}` : 'without faults' }}
         </h2>
       </UiTip>
       <span v-if="answer && !tooSmall" class="source" :class="{ measured: isMeasured }">{{
@@ -95,20 +95,21 @@ const warnings = computed(() =>
     <p v-if="tooSmall" class="none warn" role="status">{{ tooSmall }}</p>
     <template v-else>
       <template v-if="answer">
-        <p class="figure selectable" :class="{ waiting: !isMeasured && prediction.lagging }">
+        <p
+          class="figure selectable"
+          :class="{ waiting: !isMeasured && prediction.lagging, long: answer.rate.length > 6 }"
+        >
           <strong>{{ answer.rate }}</strong>
           <span class="soft">
             <span v-if="answer.splitVotes.n > 0">95% CI {{ interval(answer.splitVotes) }}</span>
             <span>{{ sample }}</span>
           </span>
         </p>
-        <p class="downtime selectable">
+        <p v-if="answer.p50Ms !== null" class="downtime selectable">
           Downtime <strong>{{ duration(answer.p50Ms) }}</strong> median<template v-if="answer.p99Ms !== null"
             >, <strong>{{ duration(answer.p99Ms) }}</strong> at p99</template
           >
         </p>
-        <p class="faint small">{{ assumed }}</p>
-        <p v-if="arePartsNotable" class="soft small">{{ parts }}</p>
       </template>
       <p v-else class="none soft">
         {{
@@ -123,6 +124,8 @@ const warnings = computed(() =>
       >
         <p class="soft small" role="status">{{ interruption }}</p>
       </UiTip>
+      <p v-if="answer" class="faint small">{{ assumed }}</p>
+      <p v-if="answer && arePartsNotable" class="soft small">{{ parts }}</p>
       <TargetVerdict />
     </template>
     <p v-for="warning in warnings" :key="warning" class="warning small" role="status">
@@ -205,6 +208,10 @@ header {
   display: grid;
   font-size: calc(var(--size-body) - 1px);
   line-height: 1.3;
+}
+
+.figure.long strong {
+  font-size: 26px;
 }
 
 .waiting strong {

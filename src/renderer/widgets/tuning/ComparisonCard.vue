@@ -52,7 +52,7 @@ function ignoreSecondClick(event: MouseEvent): void {
       </p>
       <div class="main" @click.capture="ignoreSecondClick">
         <MeasurementProgress v-if="measurement.running" />
-        <ActionButton v-else :action="main" look="primary" bare />
+        <ActionButton v-else :action="main" :class="{ long: main.title.length > 24 }" look="primary" bare />
       </div>
     </header>
     <div class="rows" tabindex="0" role="group" aria-label="Ranges">
@@ -115,15 +115,21 @@ header {
 .main {
   display: grid;
   flex: none;
-  width: 15.2em;
+  width: 15.4em;
 }
 
 .main :deep(.button) {
   height: auto;
   min-height: 32px;
-  padding: 2px 8px;
+  gap: 5px;
+  padding: 2px 5px;
+  font-size: 0.96em;
   line-height: 1.15;
   white-space: normal;
+}
+
+.main :deep(.long kbd) {
+  display: none;
 }
 
 .rows {

@@ -49,7 +49,7 @@ function merit({ standing, isRecommended, isCurrent }: RangeRow): string {
           class="pause"
           :title="`The longest pause of the leader that causes no election, ${NO_LOST_HEARTBEAT}.`"
         >
-          survives a pause
+          pause survived
         </th>
         <th scope="col" class="trials">trials</th>
       </tr>
@@ -112,19 +112,19 @@ function merit({ standing, isRecommended, isCurrent }: RangeRow): string {
 }
 
 /* Columns that do not depend on their figures stay in place while trials arrive. */
-.steady .rate {
-  width: 10.2em;
-}
-
-.steady .p99 {
+.steady thead .rate {
   width: 9.9em;
 }
 
-.steady .pause {
-  width: 8.8em;
+.steady thead .p99 {
+  width: 9.6em;
 }
 
-.steady .trials {
+.steady thead .pause {
+  width: 8em;
+}
+
+.steady thead .trials {
   width: 5.4em;
 }
 
@@ -171,15 +171,18 @@ th small {
   display: none;
 }
 
-th .detail {
+table:not(.steady) .detail {
   display: block;
   margin: 0;
+}
+
+.detail {
   overflow-wrap: anywhere;
 }
 
 .merit {
   color: var(--good);
-  font-weight: 600;
+  font-weight: 560;
 }
 
 .risk {
@@ -219,11 +222,11 @@ button::after {
 }
 
 @container ranges (width > 640px) {
-  .steady :is(.rate, .p99, .pause) {
+  .steady thead :is(.rate, .p99, .pause) {
     width: 19%;
   }
 
-  .steady .trials {
+  .steady thead .trials {
     width: 11%;
   }
 }
@@ -240,7 +243,7 @@ button::after {
     display: none;
   }
 
-  .steady :is(.rate, .p99) {
+  .steady thead :is(.rate, .p99) {
     width: 4.5em;
   }
 }

@@ -1,0 +1,112 @@
+import { join } from 'node:path';
+import type { Browser } from 'playwright-core';
+import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
+import { FIRST_SETTINGS } from '../../src/shared/cluster/settings';
+import { LabWindow } from './labWindow';
+import { ARTIFACTS, ENDED_WELL, launchChromium, serveLab, type ServedLab } from './support';
+
+/** A comparison on real nodes in the smallest common window. Each test continues from the one before. */
+let lab: ServedLab;
+let browser: Browser;
+let window: LabWindow;
+let firstPlaces: Awaited<ReturnType<typeof places>>;
+
+beforeAll(async () => {
+  // Nearly half of the elections split at this range, so chance cannot change the verdict.
+  lab = await serveLab({ cluster: { ...FIRST_SETTINGS, electionTimeoutMaxMs: 190 } });
+  browser = await launchChromium();
+  window = await LabWindow.open(browser, lab.url);
+  await window.page.setViewportSize({ width: 1280, height: 640 });
+  firstPlaces = await places();
+});
+afterEach(() => {
+  expect(window.errors).toEqual([]);
+});
+afterAll(async () => {
+  await browser.close();
+  expect(await lab.end()).toBe(ENDED_WELL);
+});
+
+/** The boxes of the settings, the toolbar's buttons, the main action and the table's head. */
+async function places() {
+  const { page } = window;
+  const toolbar = page.getByRole('banner');
+  const parts = {
+    ...Object.fromEntries(
+      ['Nodes', 'Latency, one way', 'from', 'to'].map((label) => [
+        label,
+        page.getByRole('textbox', { name: label, exact: true }),
+      ]),
+    ),
+    ...Object.fromEntries(
+      ['Faults', 'Crash leader', 'Export'].map((name) => [
+        name,
+        toolbar.getByRole('button', { name, exact: true }),
+      ]),
+    ),
+    measure: toolbar.locator('.control'),
+    more: page.getByText('More settings'),
+    verdict: window.verdict,
+    head: window.field('Ranges').locator('thead'),
+  };
+  const boxes = await Promise.all(Object.values(parts).map((part) => part.boundingBox()));
+  return Object.fromEntries(Object.keys(parts).map((name, at) => [name, boxes[at]]));
+}
+
+async function expectNothingMoved(verdict: RegExp): Promise<void> {
+  await window.verdict.getByText(verdict).waitFor();
+  expect(await places()).toEqual(firstPlaces);
+}
+
+it('nothing moves with a recommendation, a crash, a lost majority or a partition', async () => {
+  const { keyboard } = window.page;
+  await expectNothingMoved(/^Recommended 150–500 ms/);
+  for (const down of [/[A-E] is down/, /[A-E] and [A-E] are down/]) {
+    await window.page.getByText(/leads term/).waitFor();
+    await window.button('Crash leader').click();
+    await expectNothingMoved(down);
+  }
+  await keyboard.press('r');
+  await expectNothingMoved(/^Recommended/);
+  await window.page.getByText(/leads term/).waitFor();
+  await keyboard.press('p');
+  await expectNothingMoved(/is isolated/);
+  await keyboard.press('h');
+  await expectNothingMoved(/^Recommended/);
+});
+
+it('one click compares two ranges and applies the better, and a second saves the comparison', async () => {
+  const main = window.field('Comparison').locator('.primary');
+  // A machine that is too slow for a p99 within the time limit is offered the comparison again.
+  do {
+    await main.click();
+    await expectNothingMoved(/^(Comparing 150–190 ms with 150–500 ms|Measuring)/);
+    await window.field('Measuring').waitFor({ state: 'detached', timeout: 120_000 });
+  } while (!(await main.innerText()).startsWith('Export'));
+  await expectNothingMoved(/^150–500 ms is best/);
+  expect(await window.field('to').inputValue()).toBe('500');
+  const rows = await window.export('Export comparison');
+  expect(rows).toMatchObject([
+    { label: '150-190 ms', best_measured: 'false', recommended: 'false', current: 'false' },
+    { label: '150-500 ms', best_measured: 'true', recommended: 'true', current: 'true' },
+  ]);
+  expect(await window.exportTrials()).toHaveLength(Number(rows[1]!['trials']));
+});
+
+it('the verdict and three rows are in view, and the plot keeps the measured cluster', async () => {
+  await window.set('to', 900);
+  const rows = window.field('Ranges').locator('tbody tr');
+  await expect.poll(() => rows.count()).toBe(3);
+  await expectNothingMoved(/^150–500 ms is best/);
+  const [frame, last] = await Promise.all([window.field('Ranges').boundingBox(), rows.last().boundingBox()]);
+  expect(last!.y + last!.height).toBeLessThanOrEqual(frame!.y + frame!.height + 0.5);
+  expect(await window.verdict.evaluate((text) => text.scrollHeight - text.clientHeight)).toBe(0);
+  expect(await window.field('Terms and commits').textContent()).toContain('measured cluster');
+  await window.page.screenshot({ path: join(ARTIFACTS, 'comparison-1280x640.png') });
+});
+
+it('a new node count applies at once, and moves nothing', async () => {
+  await window.set('Nodes', 3);
+  await expect.poll(() => window.page.locator('[data-node]').count()).toBe(3);
+  await expectNothingMoved(/^(Recommended|Keep)/);
+});
