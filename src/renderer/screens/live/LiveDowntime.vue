@@ -49,7 +49,7 @@ const invitation = computed(() => {
   }
   const hasChart = predictedMs.value.length > 0 || overlay.value.rival !== null;
   if (hasChart || measurement.running) return '';
-  if (tuning.unsurvivable !== null) return 'No leader could be elected after a crash.';
+  if (tuning.unsurvivable !== null) return 'A further crash would leave no leader.';
   return (
     (lab.running && tuning.unmeasurable) ??
     `Press M to measure ${taskInWords(asMeasured(options, tuning.system))}.`

@@ -195,6 +195,14 @@ header {
   align-items: center;
   gap: 4px;
   padding: 8px 6px 0 10px;
+  container: buttons / inline-size;
+}
+
+@container buttons (width < 320px) {
+  header :deep(kbd),
+  header :deep(.button > svg:first-child:not(:last-child)) {
+    display: none;
+  }
 }
 
 .pushed {
