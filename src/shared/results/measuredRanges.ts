@@ -42,8 +42,14 @@ export interface RangesVerdict {
 }
 
 export type RangeFigures = Pick<RunSummary, 'capped' | 'splitVoteRate' | 'downtimeIntervals'> & {
-  readonly downtimeMs: Pick<RunSummary['downtimeMs'], 'p99'>;
+  readonly downtimeMs: Pick<RunSummary['downtimeMs'], 'p99' | 'max'>;
 };
+
+/**
+ * Below 368 trials, the p99 has no upper confidence bound, and this multiple of the longest downtime is used. Otherwise
+ * a range measured outside fast mode would tie with one that is ten times slower.
+ */
+const BEYOND_LONGEST = 1.5;
 
 /** @param target the highest acceptable split-vote rate, or null */
 export function measuredFigures(
@@ -57,7 +63,7 @@ export function measuredFigures(
     p99: {
       value: downtimeMs.p99 ?? Infinity,
       low: isBeyondCap ? Infinity : (bounds?.low ?? 0),
-      high: bounds?.high ?? Infinity,
+      high: bounds?.high ?? BEYOND_LONGEST * (downtimeMs.max ?? Infinity),
     },
     lacksTarget: target !== null && verdictOn(splitVoteRate, target) !== 'met',
   };
@@ -66,13 +72,20 @@ export function measuredFigures(
 const isSlower = ({ p99: a }: JudgedRange, { p99: b }: JudgedRange): boolean =>
   a.low > b.high && a.low > SAME_P99 * b.value;
 
+/** Whether the 95% confidence interval of the difference between two rates lies above 0 (Newcombe 1998). */
+const splitsMore = ({ splits: a }: JudgedRange, { splits: b }: JudgedRange): boolean =>
+  a.value - b.value > Math.hypot(a.value - a.low, b.high - b.value);
+
 /** Ranks a range by the conditions that come before its figures. Lower is better. */
 const tierOf = ({ risk, lacksTarget }: JudgedRange): number =>
   2 * [null, 'unproven', 'unstable'].indexOf(risk) + Number(lacksTarget);
 
-/** The p99 downtime, discounted by `SAME_P99` for each halving of the split votes. */
+/**
+ * The p99 downtime, discounted by `SAME_P99` for each halving of the split votes. The lower bound stands in for the p99,
+ * whose estimate jumps by a fifth if a few more trials happen to split.
+ */
 const costOf = ({ p99, splits }: JudgedRange): number =>
-  p99.value * SAME_P99 ** Math.log2(splits.value + NEGLIGIBLE_SPLITS);
+  (p99.low > 0 && p99.value < Infinity ? p99.low : p99.value) * SAME_P99 ** Math.log2(splits.value + NEGLIGIBLE_SPLITS);
 
 /**
  * Returns why a range loses to a rival, or null if it does not: its p99 is clearly longer, or else it clearly splits
@@ -86,8 +99,7 @@ export function lossOf(range: JudgedRange, rival: JudgedRange): Loss | null {
   if (range.lacksTarget && !rival.lacksTarget && range.p99.value < Infinity) return 'target';
   if (costOf(rival) >= costOf(range)) return null;
   if (isSlower(range, rival)) return 'p99';
-  const splitsMore = range.splits.low > rival.splits.high;
-  return splitsMore && range.p99.value < Infinity && !isSlower(rival, range) ? 'splits' : null;
+  return splitsMore(range, rival) && range.p99.value < Infinity && !isSlower(rival, range) ? 'splits' : null;
 }
 
 /**

@@ -22,10 +22,10 @@ function range(
   const summary = {
     capped: 0,
     splitVoteRate: wilson(Math.round(rate * trials), trials),
-    downtimeMs: { p99: trials < 100 ? null : p99 },
+    downtimeMs: { p99: trials < 100 ? null : p99, max: 1.1 * p99 },
     downtimeIntervals: {
       p50: { low: null, high: null },
-      p99: { low: p99 * (1 - half), high: trials < 100 ? null : p99 * (1 + half) },
+      p99: { low: p99 * (1 - half), high: trials < 368 ? null : p99 * (1 + half) },
     },
   };
   return {
@@ -60,6 +60,8 @@ it.each([
     [wider, range(150, 151, 1, 9000, { trials: 20 })],
     '150-500',
   ],
+  ['a p99 several times shorter, even with 100 trials', [range(150, 300, 0.06, 460, { trials: 100 }), range(150, 3000, 0, 2200, { trials: 100 })], '150-300'],
+  ['a fifth of the split votes, although chance has raised its p99', [usual, { ...range(150, 500, 0.018, 540, { trials: 500 }), p99: { value: 540, low: 430, high: 700 } }], '150-500'],
 ])('the best range is the one with %s', (_, ranges, id) => {
   expect(bestOf(ranges)).toEqual([id]);
 });
@@ -69,7 +71,7 @@ it('ranges without a clear difference tie', () => {
 });
 
 it('fewer split votes do not win against a p99 that is probably much shorter', () => {
-  expect(bestOf([range(150, 450, 0.11, 780), range(150, 600, 0.05, 900, { trials: 200 })])).toHaveLength(2);
+  expect(bestOf([range(150, 450, 0.11, 780), range(150, 600, 0.05, 930, { trials: 400 })])).toHaveLength(2);
 });
 
 it('a tie goes to the preferred range, or else not to a lucky one with few trials', () => {
@@ -92,7 +94,7 @@ it('a range whose trials all hit the time cap loses', () => {
   const summary = {
     capped: 30,
     splitVoteRate: wilson(30, 30),
-    downtimeMs: { p99: null },
+    downtimeMs: { p99: null, max: null },
     downtimeIntervals: { p50: unknown, p99: unknown },
   };
   expect(bestOf([wider, { ...usual, ...measuredFigures(summary, null) }])).toEqual(['150-500']);
