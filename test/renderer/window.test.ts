@@ -215,7 +215,7 @@ describe('the settings panel', () => {
     const { pass, field, lab } = await start();
     await pass(1500);
     const startCluster = lab.startCluster.bind(lab);
-    let started = () => undefined as void;
+    let started!: () => void;
     lab.startCluster = (wanted) =>
       new Promise<void>((resolve) => (started = resolve)).then(() => startCluster(wanted));
     await type(field('Nodes'), '7');

@@ -6,8 +6,8 @@ import {
   chosenRange,
   measuredFigures,
   type RangesVerdict,
-  type Stability,
-} from '../../shared/results/measuredRanges';
+} from '../../shared/pools/measuredRanges';
+import type { Stability } from '../../shared/predict/stability';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import { hasHigherRate, hasLongerP99, type Downtimes } from '../statistics/sequentialDifference';
 import type { SummaryBuilder } from '../trial/summary';

@@ -1,6 +1,6 @@
 import type { WantedCluster } from '../../shared/cluster/wantedCluster';
 import { DEFAULT_GOAL } from '../../shared/predict/advice';
-import type { Stability } from '../../shared/results/measuredRanges';
+import type { Stability } from '../../shared/predict/stability';
 import { labElections, SHORTEST_USUAL_TIMEOUT_MS } from '../../shared/systems/elections';
 import { systemSetting } from '../../shared/systems/measured';
 import { expectedSpurious } from './expectedSpurious';

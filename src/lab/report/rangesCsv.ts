@@ -9,7 +9,7 @@ import { comparablePools, judgedRange, rangeRows, standingIn } from '../../share
 import { cellResults, whereMeasured, type Result } from '../../shared/pools/result';
 import { beyondSetup, clusterOf, sameButTimeouts, setupOf } from '../../shared/pools/setup';
 import { rangesTable } from '../../shared/pools/tables';
-import { bestMeasured } from '../../shared/results/measuredRanges';
+import { bestMeasured } from '../../shared/pools/measuredRanges';
 import { damageInWords } from '../../shared/results/runs/comparison';
 import { hasUnknownSettings, type PooledTrials } from '../../shared/results/runs/run';
 import { stabilityOf } from '../predict/stability';

@@ -53,7 +53,7 @@ import {
 } from '../sweep/sweepData';
 import { sweepSchema } from '../sweep/sweep';
 import { chunkSchema, diagnosisRequestSchema, type ReadingStep } from './diagnosing';
-import type { Stability } from '../results/measuredRanges';
+import type { Stability } from '../predict/stability';
 import { targetSchema } from '../results/target';
 import { measurementRequestSchema } from './measurement';
 import {

@@ -1,12 +1,8 @@
 import type { ClusterSettings } from '../cluster/settings';
 import { timeoutsOf } from '../predict/advice';
 import { rangeInWords } from '../predict/adviceFigures';
-import {
-  measuredFigures,
-  type JudgedRange,
-  type RangesVerdict,
-  type Stability,
-} from '../results/measuredRanges';
+import { measuredFigures, type JudgedRange, type RangesVerdict } from './measuredRanges';
+import type { Stability } from '../predict/stability';
 import type { RunSummary } from '../results/runStatistics';
 import { wayOf, type Pool } from './pool';
 import type { Result } from './result';

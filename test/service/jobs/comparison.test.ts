@@ -63,12 +63,13 @@ it('no frame shows a finished comparison before the better range is applied and 
 });
 
 it.each([
-  ['the current range is better', () => backend.finishComparison(0)],
-  ['there is no verdict', () => backend.finishComparison()],
-  ['it is stopped', () => lab.api.stopMeasure()],
-])('a comparison changes no setting if %s', async (_, end) => {
+  ['the current range is better', 0],
+  ['there is no verdict', undefined],
+  ['it is stopped', 'stop'],
+] as const)('a comparison changes no setting if %s', async (_, end) => {
   await compare();
-  await end();
+  if (end === 'stop') await lab.api.stopMeasure();
+  else backend.finishComparison(end);
   await pass();
   expect([frames.at(-1)!.measure!.state, maximum()]).toEqual([expect.not.stringMatching('running'), 300]);
   expect(backend.clusters[0]!.retunes).toEqual([]);

@@ -8,7 +8,8 @@ const named = (name, downtimesMs, trials = downtimesMs.length) => ({
   name,
   spread: spreadOf(downtimesMs, trials),
 });
-const evenly = (n, fromMs, toMs) => Array.from({ length: n }, (_, i) => fromMs + ((toMs - fromMs) * i) / n);
+const evenly = (n, fromMs: number, toMs) =>
+  Array.from({ length: n }, (_, i) => fromMs + ((toMs - fromMs) * i) / n);
 const shares = (downtimesMs, more = {}) =>
   downtimeShares({
     ...named('own', downtimesMs),

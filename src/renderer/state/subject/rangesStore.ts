@@ -14,7 +14,7 @@ import {
 } from '../../../shared/pools/setup';
 import { timeoutsOf, timingAt } from '../../../shared/predict/advice';
 import { hasHeadlineRate } from '../../../shared/results/headlineRate';
-import type { Stability } from '../../../shared/results/measuredRanges';
+import type { Stability } from '../../../shared/predict/stability';
 import { share } from '../../basics/share';
 import { useLabStore } from '../cluster/labStore';
 import { useMeasurementStore } from '../measurement/measurementStore';

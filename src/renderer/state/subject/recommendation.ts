@@ -10,7 +10,7 @@ import {
   type Timeouts,
 } from '../../../shared/predict/advice';
 import { ASSUMED_CONDITIONS, clusterQuestion } from '../../../shared/predict/adviceInputs';
-import type { JudgedRange } from '../../../shared/results/measuredRanges';
+import type { JudgedRange } from '../../../shared/pools/measuredRanges';
 import { isNarrow } from '../../../shared/results/rangeRule';
 import { SYSTEMS } from '../../../shared/systems';
 import { configuredTimeoutMs } from '../../../shared/systems/elections';

@@ -14,7 +14,7 @@ import {
 import { faultsInWords, sameTimeouts, setupOf } from '../../../shared/pools/setup';
 import { timeoutsOf } from '../../../shared/predict/advice';
 import { comparisonLimits } from '../../../shared/results/comparisonLimits';
-import { bestMeasured, chosenRange, lossOf, type JudgedRange } from '../../../shared/results/measuredRanges';
+import { bestMeasured, chosenRange, lossOf, type JudgedRange } from '../../../shared/pools/measuredRanges';
 import { verdictOn } from '../../../shared/results/target';
 import { same } from '../../../shared/basics/same';
 import { percent } from '../../basics/format';

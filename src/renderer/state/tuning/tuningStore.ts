@@ -186,9 +186,9 @@ export const useTuningStore = defineStore('tuning', () => {
 
   /** Replaces the cluster with one of this size at once, unless other planned changes are waiting for a restart. */
   async function resize(nodes: number): Promise<void> {
-    const isOnlyChange = !needsRestart.value && running.value !== null;
+    const isOnlyChange = !needsRestart.value && running.value !== null && running.value.nodes !== nodes;
     plan({ nodes });
-    if (!isOnlyChange || resizing.value || !needsRestart.value) return;
+    if (!isOnlyChange || resizing.value) return;
     resizing.value = true;
     let started: ClusterSettings;
     let isStarted: boolean;

@@ -4,7 +4,7 @@ import { votersOf } from '../../../shared/cluster/clusterSnapshot';
 import { KIND_WORDS } from '../../../shared/experiment/experimentKinds';
 import { sameTimeouts } from '../../../shared/pools/setup';
 import { rangeInWords as timeoutsInWords } from '../../../shared/predict/adviceFigures';
-import { verdictInWords, type VerdictWords } from '../../../shared/results/rangeVerdictWords';
+import { verdictInWords, type VerdictWords } from '../../../shared/pools/rangeVerdictWords';
 import { duration, interval, rangeInWords } from '../../basics/format';
 import { useLabStore } from '../../state/cluster/labStore';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';

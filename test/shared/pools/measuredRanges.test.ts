@@ -1,14 +1,9 @@
 import { expect, it } from 'vitest';
 import { wilson } from '../../../src/shared/basics/proportion';
 import { seededRandom } from '../../../src/node/random';
-import {
-  bestMeasured,
-  chosenRange,
-  lossOf,
-  measuredFigures,
-  type Stability,
-} from '../../../src/shared/results/measuredRanges';
-import { verdictInWords } from '../../../src/shared/results/rangeVerdictWords';
+import { bestMeasured, chosenRange, lossOf, measuredFigures } from '../../../src/shared/pools/measuredRanges';
+import type { Stability } from '../../../src/shared/predict/stability';
+import { verdictInWords } from '../../../src/shared/pools/rangeVerdictWords';
 
 /** The interval of the p99 is ±6% at 1,000 trials. */
 function range(
@@ -60,8 +55,16 @@ it.each([
     [wider, range(150, 151, 1, 9000, { trials: 20 })],
     '150-500',
   ],
-  ['a p99 several times shorter, even with 100 trials', [range(150, 300, 0.06, 460, { trials: 100 }), range(150, 3000, 0, 2200, { trials: 100 })], '150-300'],
-  ['a fifth of the split votes, although chance has raised its p99', [usual, { ...range(150, 500, 0.018, 540, { trials: 500 }), p99: { value: 540, low: 430, high: 700 } }], '150-500'],
+  [
+    'a p99 several times shorter, even with 100 trials',
+    [range(150, 300, 0.06, 460, { trials: 100 }), range(150, 3000, 0, 2200, { trials: 100 })],
+    '150-300',
+  ],
+  [
+    'a fifth of the split votes, although chance has raised its p99',
+    [usual, { ...range(150, 500, 0.018, 540, { trials: 500 }), p99: { value: 540, low: 430, high: 700 } }],
+    '150-500',
+  ],
 ])('the best range is the one with %s', (_, ranges, id) => {
   expect(bestOf(ranges)).toEqual([id]);
 });

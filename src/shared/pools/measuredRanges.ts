@@ -1,24 +1,14 @@
 import type { Timeouts } from '../predict/advice';
-import { NEGLIGIBLE_SPLITS, SAME_P99 } from './rangeRule';
-import type { RunSummary } from './runStatistics';
-import { verdictOn } from './target';
+import type { Stability } from '../predict/stability';
+import { NEGLIGIBLE_SPLITS, SAME_P99 } from '../results/rangeRule';
+import type { RunSummary } from '../results/runStatistics';
+import { verdictOn } from '../results/target';
 
 /** An estimate with its 95% confidence interval. */
 interface Bounded {
   readonly value: number;
   readonly low: number;
   readonly high: number;
-}
-
-/** What a timeout range withstands while its leader is alive. No leader crash can show this, so it is calculated. */
-export interface Stability {
-  /** The longest pause of the leader that causes no election. */
-  readonly survivesPauseMs: number;
-  /**
-   * Why the lab would not recommend the range: it is predicted to depose healthy leaders, or it is shorter than the
-   * advisor accepts for another system without evidence from production. Null if neither holds.
-   */
-  readonly risk: 'unstable' | 'unproven' | null;
 }
 
 /** A measured or predicted timeout range, with the figures by which it is judged. */
@@ -85,7 +75,8 @@ const tierOf = ({ risk, lacksTarget }: JudgedRange): number =>
  * whose estimate jumps by a fifth if a few more trials happen to split.
  */
 const costOf = ({ p99, splits }: JudgedRange): number =>
-  (p99.low > 0 && p99.value < Infinity ? p99.low : p99.value) * SAME_P99 ** Math.log2(splits.value + NEGLIGIBLE_SPLITS);
+  (p99.low > 0 && p99.value < Infinity ? p99.low : p99.value) *
+  SAME_P99 ** Math.log2(splits.value + NEGLIGIBLE_SPLITS);
 
 /**
  * Returns why a range loses to a rival, or null if it does not: its p99 is clearly longer, or else it clearly splits
