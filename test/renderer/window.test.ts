@@ -206,9 +206,9 @@ describe('the settings panel', () => {
     });
     await pass(1500);
     const remarks = [...document.querySelectorAll('.panel .remark')].map((one) => one.textContent);
-    expect(remarks).toHaveLength(4);
+    expect(remarks).toHaveLength(3);
     expect(remarks[0]).toContain('depose a live leader');
-    expect(remarks[3]).toContain('expect split votes');
+    expect(remarks[2]).toContain('won and lost by luck');
   });
 
   it('starts a new cluster for a new node count, and keeps what is typed meanwhile', async () => {
@@ -636,8 +636,8 @@ describe('measuring in the window', () => {
     await click(button('Options for Downtime'));
     await click(button('Show data'));
     const rows = [...document.querySelectorAll('section[aria-label="Downtime"] tbody tr')];
-    const crashes = rows.map((row) => Number(row.children[1]?.textContent));
-    expect(crashes.reduce((sum, n) => sum + n, 0)).toBe(4);
+    const percents = rows.map((row) => parseFloat(row.children[1]!.textContent));
+    expect(percents.reduce((sum, share) => sum + share, 0)).toBe(100);
   });
 });
 

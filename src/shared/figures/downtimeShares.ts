@@ -35,7 +35,13 @@ export function downtimeShares(figure: DowntimeShares): { readonly chart: Chart;
   const rivalSteps = rival?.spread.steps ?? [];
   const isComparison = spread.steps.length > 0 && rivalSteps.length > 0;
   const predicted = isComparison ? [] : ecdf(figure.predictedMs, PREDICTED_STEPS);
-  const all = [spread.steps, rivalSteps, predicted, ...pinned.map((run) => run.spread.steps)];
+  const series = [
+    { name, steps: spread.steps },
+    { name: rival?.name ?? '', steps: rivalSteps },
+    { name: 'predicted', steps: predicted },
+    ...pinned.map((run) => ({ name: run.name, steps: run.spread.steps })),
+  ];
+  const all = series.map(({ steps }) => steps);
   const ends = all.flatMap((steps) =>
     [steps[0], steps.find(({ y }) => y >= TAIL) ?? steps.at(-1)].flatMap((step) => step?.x ?? []),
   );
@@ -98,7 +104,18 @@ export function downtimeShares(figure: DowntimeShares): { readonly chart: Chart;
       ),
       marks('manual, longer', 'triangle', manualMs.some((ms) => ms > axis.max) ? [axis.max] : []),
     ],
-    isSampled: true,
+    table: () => {
+      const drawn = series.filter(({ steps }) => steps.length > 0);
+      const columns = drawn.map(({ steps }) => sharesOf(steps));
+      const binRows = edges.map((ms, at) => [
+        `${Number(ms.toPrecision(12))} to ${duration(ms + width)}`,
+        ...columns.map((shares) => percent(shares[at]?.y ?? 0)),
+      ]);
+      return {
+        head: ['downtime', ...drawn.map((one) => one.name)],
+        rows: [...(drawn.length === 0 ? [] : binRows), ...manualMs.map((ms) => [duration(ms), 'manual'])],
+      };
+    },
     data: () =>
       distributionData([
         ['measured', spread.steps],

@@ -80,7 +80,7 @@ describe('the time axis', () => {
     expect(words(after.scene())).toEqual(
       expect.arrayContaining([
         'crash A · split vote · 470 ms',
-        'measured cluster, last 6 of 80 s',
+        'a separate, measured cluster',
         '150–300 ms',
         '150–500 ms',
         '−90 s',

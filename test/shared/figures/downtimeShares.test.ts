@@ -1,5 +1,6 @@
 import { sum } from 'simple-statistics';
 import { expect, it } from 'vitest';
+import { tableOf } from '../../../src/shared/figures/chartTable';
 import { downtimeShares } from '../../../src/shared/figures/downtimeShares';
 import { keyOf } from '../../../src/shared/figures/key';
 import { spreadOf } from '../../../src/shared/results/spread';
@@ -69,5 +70,13 @@ it('the CSV lists the distribution function of both ranges', () => {
     'measured,100,1',
     '150–300 ms,200,0',
     '150–300 ms,200,1',
+  ]);
+});
+
+it('the table has each range’s share in the same bin', () => {
+  const { head, rows } = tableOf(shares([101, 199], { rival: named('rival', [102]) }).chart);
+  expect([head, rows[0]]).toEqual([
+    ['downtime', 'own', 'rival'],
+    ['100 to 105 ms', '50.0%', '100%'],
   ]);
 });
