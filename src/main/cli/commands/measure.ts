@@ -115,9 +115,10 @@ export async function measureAndPrint(
     display.end();
     const checks = limits.map((limit) => ({ limit: limit.text, ...limit.check(summary, times, rate) }));
     const decision = rate === undefined ? null : decisionOn(summary.splitVoteRate, rate);
-    // Elections that outlast the grace period take seconds to simulate, which would delay the stop.
+    // Elections that outlast the grace period take seconds to simulate, which would delay the stop. JSON keeps
+    // its keys regardless.
     const agreement =
-      (summary.unfinished ?? 0) > 0
+      (summary.unfinished ?? 0) > 0 && !asJson
         ? null
         : await agreementOfRun({ experiment, trials, summary }, computePrediction);
     const onWrites = isWriteStated ? null : instantWritesRemark([experiment]);
