@@ -150,6 +150,13 @@ describe('the verdict and the main action', () => {
       'Compare with 150–500 msU',
     ],
     ['only the recommended range is measured', [wider], {}, /^Recommended 150–500 ms/, 'MeasureM'],
+    [
+      'the recommended range was measured only on another machine',
+      [usual, { ...wider, origin: { machine: 'M1' } }],
+      {},
+      /^Recommended 150–500 ms/,
+      'Compare with 150–500 msU',
+    ],
     ['another range is best', [usual, wider], {}, /^150–500 ms is best/, 'Use 150–500 msU'],
     ['the current range is best', [usual, wider], WIDER, /^150–500 ms is best/, 'Export comparison'],
     [

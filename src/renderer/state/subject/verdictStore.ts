@@ -69,19 +69,19 @@ export const useVerdictStore = defineStore('verdict', () => {
   });
   const measured = computed(() => bestMeasured(judged.value));
   /** Whether a range has enough trials to be judged. */
-  const isMeasured = (settings: ClusterSettings): boolean =>
-    finished.value.some(
+  const isMeasured = (settings: ClusterSettings, among = compared.value): boolean =>
+    among.some(
       ({ id, experiment, summary }) =>
         sameTimeouts(experiment.cluster, settings) &&
         (summary.downtimeMs.p99 !== null || standingIn(measured.value, id) === 'loses'),
     );
 
-  /** A measured range that is better than the prediction for the recommended one, if that is not measured. */
+  /** One of the best measured ranges that is better than the prediction for the recommended one, if that is not measured. */
   const overruling = computed(() => {
     const { current } = recommendation;
     if (current === null || isMeasured(current.settings)) return undefined;
     const predicted = predictedRange(current, measurement.target);
-    return judged.value.find((range) => lossOf(predicted, range) !== null);
+    return (measured.value?.best ?? judged.value).find((range) => lossOf(predicted, range) !== null);
   });
 
   /** Whether the recommended range is predicted to meet a target that no measurement has decided yet. */
@@ -104,7 +104,11 @@ export const useVerdictStore = defineStore('verdict', () => {
   const isPending = computed(() => recommendation.current === null && recommendation.whyNone === null);
   const step = computed((): Step => {
     if (!KIND_TRAITS[measurement.options.kind].elects) return 'measure';
-    const isCurrentMeasured = isMeasured(tuning.settings);
+    // Measure could not add the current range to a verdict on trials of another method, so any method counts then.
+    const isCurrentMeasured = isMeasured(
+      tuning.settings,
+      (measured.value === null ? compared : finished).value,
+    );
     if (measurement.options.kind === 'leader-crash') {
       if (isTargetOpen.value) return 'decideTarget';
       if (isPending.value && !(isCurrentMeasured && measured.value !== null)) return 'compare';
@@ -203,14 +207,14 @@ export const useVerdictStore = defineStore('verdict', () => {
     const voters = lab.running === null ? [] : votersOf(lab.running);
     const all = rangeRows(ranges.pools, unmeasured).map(({ id, label, detail, settings, measured: pool }) => {
       const faults = pool && faultsInWords(setupOf(pool.experiment), voters);
-      const isJudged = pool === null || compared.value.includes(pool);
+      const standsForRange = pool === null || pool === (poolAt(settings) ?? poolAt(settings, healthy.value));
       return {
         id,
         label,
         detail: [faults, detail].filter(Boolean).join(', '),
         isRunning: ranges.isRunning(pool),
         isCurrent: !faults && sameTimeouts(settings, tuning.settings),
-        isRecommended: isJudged && advised.value !== null && sameTimeouts(settings, advised.value),
+        isRecommended: standsForRange && advised.value !== null && sameTimeouts(settings, advised.value),
         standing: standingIn(verdict.value, id),
         stability: faults ? undefined : ranges.stabilityOf(settings),
         predicted: pool === null ? predictionFor(settings) : undefined,
