@@ -199,9 +199,14 @@ header {
 }
 
 @container buttons (width < 320px) {
-  header :deep(kbd),
-  header :deep(.button > svg:first-child:not(:last-child)) {
+  header :deep(kbd) {
     display: none;
+  }
+
+  /* The Pause button keeps its icon, and its label for screen readers. */
+  .pushed :deep(.label) {
+    position: absolute;
+    clip-path: inset(50%);
   }
 }
 
