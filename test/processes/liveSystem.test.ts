@@ -33,7 +33,7 @@ it.runIf(isInstalled(etcd))(
     const allFollow = (id: number) =>
       until('one leader', () => cluster.snapshot().nodes.every(({ leader }) => leader === id));
 
-    const first = await another(null);
+    await another(null);
     const { nodes, system, term } = cluster.snapshot();
     expect(system).toBe('etcd');
     expect(nodes.map(({ role }) => role).sort()).toEqual(['follower', 'follower', 'leader']);
@@ -41,6 +41,10 @@ it.runIf(isInstalled(etcd))(
     expect(nodes.every(({ pid }) => pid !== null)).toBe(true);
 
     await perform(cluster, { type: 'crashLeader' });
+    // On a busy machine, the leader can change before the crash.
+    const { id: first } = await until('the crash', () =>
+      cluster.snapshot().nodes.find(({ process }) => process === 'crashed'),
+    );
     const second = await another(first);
     expect(cluster.snapshot().term).toBeGreaterThan(term);
     await perform(cluster, { type: 'restart', node: first });
