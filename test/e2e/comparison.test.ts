@@ -106,7 +106,8 @@ it('the verdict and three rows are in view, and the plot keeps the measured clus
 });
 
 it('a new node count applies at once, and moves nothing', async () => {
-  await window.set('Nodes', 3);
+  await window.page.getByRole('textbox', { name: 'Nodes', exact: true }).fill('3');
+  await window.page.keyboard.press('Enter');
   await expect.poll(() => window.page.locator('[data-node]').count()).toBe(3);
   await expectNothingMoved(/^(Recommended|Keep)/);
 });

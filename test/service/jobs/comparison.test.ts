@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { LabService } from '../../../src/service/labService';
 import type { LabFrame } from '../../../src/shared/contract/contract';
+import { FAST_FRAME_MS } from '../../../src/shared/contract/measurement';
 import { FakeBackend } from '../fakeCluster';
 import { trialRecord } from '../trialRecord';
 
@@ -13,7 +14,7 @@ function connect() {
   lab.connect({ frame: (frame) => Promise.resolve(void received.push(frame)) });
   return received;
 }
-const pass = (ms = 250) => vi.advanceTimersByTimeAsync(ms);
+const pass = () => vi.advanceTimersByTimeAsync(FAST_FRAME_MS + 1);
 
 beforeEach(async () => {
   vi.useFakeTimers();

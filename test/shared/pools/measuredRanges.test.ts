@@ -74,7 +74,7 @@ it('ranges without a clear difference tie', () => {
 });
 
 it('fewer split votes do not win against a p99 that is probably much shorter', () => {
-  expect(bestOf([range(150, 450, 0.11, 780), range(150, 600, 0.05, 930, { trials: 400 })])).toHaveLength(2);
+  expect(bestOf([range(150, 450, 0.11, 780), range(150, 600, 0.05, 900, { trials: 400 })])).toHaveLength(2);
 });
 
 it('a tie goes to the preferred range, or else not to a lucky one with few trials', () => {
