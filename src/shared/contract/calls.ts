@@ -218,7 +218,7 @@ export const CALLS = {
   predict: call(predictRequestSchema).answers<Prediction>(),
   /** Recommends a timeout range for built-in nodes with these settings. Fails if loss exceeds 50%. */
   recommend: call(recommendRequestSchema).answers<Recommendation>(),
-  /** Calculates what a cluster's leader withstands. Needs no simulation, so it may be called during a measurement. */
+  /** Calculates the stability of a cluster's leader. Needs no simulation, so it may be called during a measurement. */
   stability: call(wantedClusterSchema).answers<Stability>(),
   predictCurve: call(curveRequestSchema).answers<CurveLines>(),
   /** Runs the advisor in a worker thread, for a few seconds. A newer request cancels an older one, which fails. */

@@ -1,4 +1,4 @@
-/** What a timeout range withstands while its leader is alive. No leader crash can show this, so it is calculated. */
+/** A timeout range's stability under a live leader. It is calculated, because leader crashes cannot show it. */
 export interface Stability {
   /** The longest pause of the leader that causes no election. */
   readonly survivesPauseMs: number;

@@ -8,7 +8,7 @@ import type { TracedDisturbance } from '../../../shared/results/trace';
 import type { LaneLog } from './laneLog';
 import { after, type LaneEvent, type LaneState } from './laneState';
 
-/** What one frame says about one cluster. */
+/** One cluster's snapshot, facts and events in a frame. */
 export interface ClusterNews {
   readonly nowMs: number;
   readonly cluster: ClusterSnapshot;

@@ -28,7 +28,7 @@ import { predictedRange } from './recommendation';
 import { useRecommendationStore } from './recommendationStore';
 import { useSubjectStore } from './subjectStore';
 
-/** What the `U` key does. */
+/** The action of the `U` key. */
 export type Offer =
   /** `rival` is null while the recommendation is pending. */
   | { readonly kind: 'compare'; readonly rival: ClusterSettings | null }
@@ -120,7 +120,7 @@ export const useVerdictStore = defineStore('verdict', () => {
     return best === null || sameTimeouts(best, tuning.settings) ? 'export' : 'use';
   });
 
-  /** The verdict of the measurements, or null while the prediction has the word. */
+  /** The verdict of the measurements, or null while the prediction is shown instead. */
   const verdict = computed(() => {
     const isPredicted = step.value === 'decideTarget' || (step.value === 'compare' && !isPending.value);
     if (isPredicted || measurement.running || measured.value === null || chosen.value === undefined)

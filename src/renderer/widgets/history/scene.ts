@@ -18,7 +18,7 @@ export interface SceneOptions {
   readonly isTimed: boolean;
 }
 
-/** What the plot of terms and commits shows, independent of its size. */
+/** The content of the plot of terms and commits, independent of its size. */
 export interface Scene extends SceneOptions {
   readonly nowMs: number;
   /** The episodes, oldest first. */
