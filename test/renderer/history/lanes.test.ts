@@ -102,6 +102,13 @@ describe('time without a leader', () => {
     expect(script.until(2000).outages()).toEqual(['crash A · 1000 ms']);
   });
 
+  it('has no split vote if no candidate’s request arrived', () => {
+    const script = new Script().until(1000).crash(1);
+    for (const term of [2, 3])
+      for (const id of [2, 3, 4, 5]) script.until(600 * term).become(id, 'candidate', term);
+    expect(script.until(2000).outages()).toEqual(['crash A · 1000 ms']);
+  });
+
   it('is not blamed on a fault long before it', () => {
     const script = new Script().until(500).crash(5).until(4010).become(1, 'follower', 2);
     expect(script.until(4050).elect(2, 2, [1, 3]).until(5000).outages()).toEqual(['no leader · 40 ms']);

@@ -60,16 +60,18 @@ export function outagesOf(section: Section, bands: readonly Band[]): readonly Ou
 
 /**
  * Counts the ended terms in which a majority voted but no candidate had a majority, unless a vote was refused because
- * of an outdated log. The event log uses the same rule.
+ * of an outdated log. A term in which no vote request arrived failed for lack of a network, and is not counted.
  */
 function splitVotesIn(facts: readonly StampedFact[], voters: number, wonTerm: number | undefined): number {
   const ballots = new Map<number, Map<NodeId, NodeId>>();
   const refused = new Set<number>();
+  const answered = new Set<number>();
   const vote = (term: number, voter: NodeId, candidate: NodeId) =>
     ballots.set(term, (ballots.get(term) ?? new Map<NodeId, NodeId>()).set(voter, candidate));
   for (const { node, fact } of facts) {
     if (fact.type === 'roleChanged' && fact.role === 'candidate') vote(fact.term, node, node);
     if (fact.type !== 'voteAnswered' || fact.preVote) continue;
+    answered.add(fact.term);
     if (fact.granted) vote(fact.term, node, fact.candidate);
     else if (fact.reason === 'logBehind') refused.add(fact.term);
   }
@@ -78,7 +80,8 @@ function splitVotesIn(facts: readonly StampedFact[], voters: number, wonTerm: nu
   return [...ballots].filter(([term, votes]) => {
     const chosen = [...votes.values()];
     const hasWon = (candidate: NodeId) => chosen.filter((one) => one === candidate).length >= majority;
-    return term < lastTerm && !refused.has(term) && chosen.length >= majority && !chosen.some(hasWon);
+    const isContested = answered.has(term) && !refused.has(term);
+    return term < lastTerm && isContested && chosen.length >= majority && !chosen.some(hasWon);
   }).length;
 }
 
