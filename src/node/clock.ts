@@ -24,6 +24,8 @@ export interface Clock {
 export interface HoldableClock extends Clock {
   hold(): void;
   release(): void;
+  /** Runs an action that no timer started, such as the end of a file operation, as soon as the clock can time it. */
+  enter(action: () => void): void;
   /** Lateness of the running timer action that `nowMs` hides, ms. Only set for nodes that share a process. */
   readonly absorbedMs?: number;
 }
@@ -146,6 +148,10 @@ export class PreciseClock implements HoldableClock {
   runAbout(dueMs: number, action: () => void): void {
     const isRelaxed = dueMs - this.time.nowMs() >= RELAXED_FROM_MS;
     new ClockTimer(action, this.heap, this.attend, isRelaxed).set(dueMs);
+  }
+
+  enter(action: () => void): void {
+    action();
   }
 
   hold(): void {

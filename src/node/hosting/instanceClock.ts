@@ -12,7 +12,8 @@ const UNCOUNTED_SHARE = 0.01;
  *
  * A hosted node waits for other nodes' CPU and disk use, which it would not on its own machine. To hide that wait,
  * during an action the clock starts at the action's deadline and advances by at most `COUNTED_ACTION_MS`. The hidden
- * time becomes part of the link's simulated delay. A wait beyond `mostAbsorbedMs` does show on the clock.
+ * time becomes part of the link's simulated delay. A wait beyond `mostAbsorbedMs` does show on the clock. Between
+ * actions the clock shows the earliest time at which the next one may begin, so it never goes backwards.
  */
 export class InstanceClock implements HoldableClock {
   /** When the running action began, in real time and on this clock; null between actions. */
@@ -34,7 +35,8 @@ export class InstanceClock implements HoldableClock {
   ) {}
 
   nowMs(): number {
-    return this.#at(this.shared.nowMs());
+    const realMs = this.shared.nowMs();
+    return Math.max(this.#countedMs(realMs), realMs - this.mostAbsorbedMs);
   }
 
   get absorbedMs(): number {
@@ -65,6 +67,11 @@ export class InstanceClock implements HoldableClock {
 
   runAbout(dueMs: number, action: () => void): void {
     this.runAt(dueMs, action);
+  }
+
+  enter(action: () => void): void {
+    if (this.#action === null) this.runAt(this.shared.nowMs(), action);
+    else action();
   }
 
   hold(): void {
@@ -101,10 +108,9 @@ export class InstanceClock implements HoldableClock {
     else this.#held.push(action);
   }
 
-  #at(realMs: number): number {
-    if (this.#action === null) return realMs;
+  #countedMs(realMs: number): number {
+    if (this.#action === null) return this.#idleFromMs;
     const tookMs = realMs - this.#action.realMs;
-    const countedMs = Math.min(COUNTED_ACTION_MS, this.flushes ? tookMs : UNCOUNTED_SHARE * tookMs);
-    return Math.max(this.#action.ownMs + countedMs, realMs - this.mostAbsorbedMs);
+    return this.#action.ownMs + Math.min(COUNTED_ACTION_MS, this.flushes ? tookMs : UNCOUNTED_SHARE * tookMs);
   }
 }

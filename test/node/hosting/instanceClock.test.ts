@@ -26,7 +26,26 @@ function readings(realMs: number, workMs = 0) {
 
 it('a late action counts from its deadline, and its lateness stays known', () => {
   expect(readings(1106)).toEqual({ startMs: 1100, absorbedMs: 6, endMs: 1100 });
-  expect(clock.nowMs()).toBe(1106);
+});
+
+it('a reading between two actions is never later than the second action, nor delays it', () => {
+  const seen = [readings(1106).endMs, clock.nowMs()];
+  clock.act(1102, () => seen.push(clock.nowMs()));
+  shared.now = 1130;
+  seen.push(clock.nowMs());
+  clock.act(1103, () => seen.push(clock.nowMs()));
+  expect(seen).toEqual([1100, 1100, 1102, 1115, 1115]);
+});
+
+it('a completion joins the running action, or else becomes an action of its own', () => {
+  const seen: number[] = [];
+  const complete = () => clock.enter(() => seen.push(clock.nowMs()));
+  shared.now = 1005;
+  clock.act(1000, complete);
+  complete();
+  expect(seen).toEqual([1000]);
+  shared.reach(1009);
+  expect(seen).toEqual([1000, 1005]);
 });
 
 it('lateness beyond what the links absorb shows on the clock', () => {
