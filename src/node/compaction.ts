@@ -15,6 +15,8 @@ export interface CompactionParts {
   readonly store: Pick<KeyValueStore, 'encode'>;
   readonly storage: CompactingStorage;
   readonly step: (input: Input) => void;
+  /** Runs the rest of a compaction once its snapshot is saved: later if the node is paused, never if it has ended. */
+  readonly proceed: (action: () => void) => void;
   /** Called when a snapshot cannot be written. */
   readonly onError: (error: unknown) => void;
   /** Size of applied entries that triggers compaction, bytes. Defaults to `LOG_BYTES`; tests use less. */
@@ -46,7 +48,7 @@ export class Compaction {
   }
 
   private save(index: LogIndex): void {
-    const { core, store, storage, onError } = this.parts;
+    const { core, store, storage, proceed, onError } = this.parts;
     const keep = Math.floor(this.entries * KEPT_SHARE);
     const snapshot = {
       index,
@@ -59,8 +61,10 @@ export class Compaction {
     this.entries = 0;
     this.bytes = 0;
     storage.saveSnapshot(snapshot).then(() => {
-      this.isSaving = false;
-      this.compact(snapshot, keep);
+      proceed(() => {
+        this.isSaving = false;
+        this.compact(snapshot, keep);
+      });
     }, onError);
   }
 

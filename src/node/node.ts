@@ -5,9 +5,11 @@ import type { NodeId } from '../shared/basics/ids';
 import { packAnswers, unpackRequests } from './clientMessages';
 import type { HoldableClock } from './clock';
 import { Compaction } from './compaction';
+import { DiskCompletions } from './diskCompletions';
 import { Driver } from './driver';
 import type { SharedSocket } from './hosting/sharedSocket';
 import { KeyValueStore } from './kv/store';
+import { openStorage } from './openStorage';
 import { PauseGate } from './pauseGate';
 import { RaftCore } from './raft/core';
 import type { RestoredState } from './raft/types';
@@ -16,8 +18,7 @@ import { readLog } from './readLog';
 import { restartTimers } from './restartTimers';
 import { seededRandom } from './random';
 import { SlowDisk } from './storage/slowDisk';
-import { openMemory, type CompactingStorage } from './storage/storage';
-import { blockingIo, openWal } from './storage/wal';
+import type { CompactingStorage } from './storage/storage';
 import { statusOf, TelemetryBatcher } from './telemetry';
 import { WireCodec } from './transport/codec';
 import { LinkConditioner } from './transport/conditioner';
@@ -60,6 +61,7 @@ interface Running {
 export class RaftNode {
   private readonly ports = new Map<NodeId, number>();
   private readonly gate: PauseGate;
+  private readonly completions: DiskCompletions;
   private readonly conditioner: LinkConditioner;
   private readonly codec: WireCodec;
   private readonly inbound: Inbound;
@@ -81,6 +83,7 @@ export class RaftNode {
   ) {
     this.traceEvery = config.traceEvery;
     this.gate = new PauseGate(clock);
+    this.completions = new DiskCompletions(clock, this.gate);
     this.conditioner = new LinkConditioner(seededRandom(config.seed, LINK_STREAM));
     this.conditioner.schedule(config.links, -Infinity);
     this.codec = new WireCodec(config, config.id);
@@ -94,15 +97,16 @@ export class RaftNode {
       () => this.running?.telemetry.touch(),
       host.shared !== undefined,
     );
-    this.disk = new SlowDisk(
-      config.persist,
-      seededRandom(config.seed, DISK_STREAM),
-      this.clock,
-      (sequence) => {
-        this.gate.pass(() => this.running?.driver.durable(sequence));
-      },
+    this.disk = new SlowDisk(config.persist, seededRandom(config.seed, DISK_STREAM), this.clock, (sequence) =>
+      this.running?.driver.durable(sequence),
     );
-    ({ storage: this.storage, restored: this.restored, tornBytes: this.tornBytes } = this.openStorage());
+    const opened = openStorage(config, {
+      disk: this.disk,
+      shared: host.shared,
+      proceed: this.completions.proceed,
+      onError: host.exit,
+    });
+    ({ storage: this.storage, restored: this.restored, tornBytes: this.tornBytes } = opened);
   }
 
   /** Binds the socket and reports the port and recovered state to the lab. @throws LabError `io` if no port is free */
@@ -242,30 +246,6 @@ export class RaftNode {
     });
   }
 
-  private openStorage(): { storage: CompactingStorage; restored: RestoredState | null; tornBytes: number } {
-    const { durability, walPath } = this.config;
-    const {
-      disk,
-      host: { shared },
-    } = this;
-    if (durability === 'memory') {
-      return { storage: disk.over(openMemory(disk.written)), restored: null, tornBytes: 0 };
-    }
-    if (walPath === null) {
-      throw new LabError('bad-argument', `Durability ${durability} needs a path for the write-ahead log.`);
-    }
-    const { wal, restored, tornBytes } = openWal({
-      path: walPath,
-      durability,
-      onDurable: disk.written,
-      ...(shared && { io: blockingIo(durability === 'fsync' ? shared.flush : undefined) }),
-      onError: (error) => {
-        this.host.exit(error);
-      },
-    });
-    return { storage: disk.over(wal), restored, tornBytes };
-  }
-
   /** Creates and starts the Raft core, unless it is already running. The first election timeout starts here. */
   private takePart(): void {
     const { config, clock, codec, conditioner, ports, socket, storage } = this;
@@ -327,6 +307,11 @@ export class RaftNode {
       step: (input) => {
         driver.step(input);
       },
+      proceed: (action) => {
+        this.completions.proceed(() => {
+          if (this.running !== null) action();
+        });
+      },
       onError: (error) => {
         this.host.exit(
           new LabError('io', `A snapshot cannot be written (${messageOf(error)}).`, { cause: error }),
@@ -384,6 +369,7 @@ export class RaftNode {
     this.running?.telemetry.flush();
     this.running?.telemetry.cancel();
     this.running = null;
+    this.completions.close();
     await Promise.all([this.storage.close(), this.socket?.close()]);
   }
 

@@ -19,6 +19,7 @@ function start(step?: (input: Input) => void) {
       close: () => Promise.resolve(),
     },
     step: step ?? ((input) => void core.step(input, 0)),
+    proceed: (action) => action(),
     onError: (error) => {
       throw error;
     },

@@ -77,6 +77,9 @@ export class VirtualServer {
         step: (input) => {
           driver.step(input);
         },
+        proceed: (action) => {
+          action();
+        },
         onError: (error) => {
           throw error;
         },

@@ -80,8 +80,10 @@ function blocking(call: () => number, done: (error: Error | null, result: number
 export interface WalOptions {
   readonly path: string;
   readonly durability: Exclude<Durability, 'memory'>;
-  /** Called after each completed write, with the highest durable sequence number. */
+  /** Called after each completed write, with the highest durable sequence number. The number never decreases. */
   readonly onDurable: (sequence: number) => void;
+  /** Runs what follows a completed write: the next write and `onDurable`. By default, that runs at once. */
+  readonly proceed?: (action: () => void) => void;
   /** Called at most once, when a write fails. No later write becomes durable, so the node must exit. */
   readonly onError: (error: LabError) => void;
   readonly io?: WalIo;
@@ -149,6 +151,7 @@ class WriteAheadLog implements CompactingStorage {
   /** A pending replacement of the log file, written ahead of the queued records. */
   private newFile: NewFile | null = null;
   private waitingSequence = 0;
+  private durableSequence = 0;
   private writing = false;
   private closed = false;
   private whenIdle: (() => void) | null = null;
@@ -274,6 +277,12 @@ class WriteAheadLog implements CompactingStorage {
   }
 
   private becameDurable(sequence: number): void {
+    this.durableSequence = sequence;
+    if (this.options.proceed === undefined) this.writeNext();
+    else this.options.proceed(this.writeNext);
+  }
+
+  private readonly writeNext = (): void => {
     // Start the next write before notifying the node, so that the disk is not left idle.
     if (this.waiting.length > 0 || this.newFile !== null) {
       this.writeWaiting();
@@ -281,8 +290,9 @@ class WriteAheadLog implements CompactingStorage {
       this.writing = false;
       this.whenIdle?.();
     }
-    this.options.onDurable(sequence);
-  }
+    // A blocking next write has already finished, and has raised the durable sequence.
+    this.options.onDurable(this.durableSequence);
+  };
 
   private fail(error: unknown): void {
     // `writing` stays true, so nothing is written after the failed write.

@@ -19,7 +19,7 @@ import { LabError } from '../../../src/shared/basics/errors';
 import type { Persist } from '../../../src/node/raft/types';
 import { encodeRecord, FILE_HEADER_BYTES, fileHeader } from '../../../src/node/storage/record';
 import { openMemory } from '../../../src/node/storage/storage';
-import { openWal, type WalIo } from '../../../src/node/storage/wal';
+import { blockingIo, openWal, type WalIo } from '../../../src/node/storage/wal';
 import { DOZEN, persistSequences, stateAfter } from './persists';
 import { removeAbandonedLogs } from './abandonedLogs';
 
@@ -56,6 +56,18 @@ function reopen() {
 }
 
 describe('a write-ahead log', () => {
+  it('reports the newest write last when blocking writes were queued behind a compaction', async () => {
+    const reported: number[] = [];
+    const onDurable = (sequence: number) => reported.push(sequence);
+    const { wal } = openWal({ path, durability: 'os', io: blockingIo(), onDurable, onError: failed });
+    const hardState = { currentTerm: 1, votedFor: null };
+    wal.append({ sequence: 1, hardState, log: null });
+    wal.compact({ ...hardState, base: { index: 0, term: 0 }, entries: [] });
+    wal.append({ sequence: 2, hardState: { currentTerm: 2, votedFor: 3 }, log: null });
+    await wal.close();
+    expect(reported).toEqual([1, 2, 2]);
+  });
+
   it('that is new restores nothing', () => {
     expect(reopen()).toMatchObject({ restored: null, tornBytes: 0 });
     expect(reopen().restored).toBeNull();
