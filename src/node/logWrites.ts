@@ -9,7 +9,9 @@ export function foundLog(restored: RestoredState | null): LogNews {
   const { entries = [], compacted } = restored ?? {};
   const compactedIndex = compacted?.base.index ?? 0;
   return {
-    writes: [{ ...writeOf(compactedIndex + 1, entries, compacted !== undefined), durableMs: null }],
+    writes: [
+      { ...writeOf(compactedIndex + 1, entries, compacted !== undefined), durableMs: null, factsBefore: 0 },
+    ],
     appliedIndex: compacted?.snapshot.index ?? 0,
     compactedIndex,
   };
@@ -17,13 +19,14 @@ export function foundLog(restored: RestoredState | null): LogNews {
 
 /** Collects a node's durable log writes until its next report. Entry digests are computed only when reporting. */
 export class LogWrites {
-  private writes: { readonly persist: Persist; readonly atMs: number }[] = [];
+  private writes: { readonly persist: Persist; readonly atMs: number; readonly factsBefore: number }[] = [];
 
   /** @param reported the applied and compacted indexes last reported to the lab */
   constructor(private reported: Pick<LogNews, 'appliedIndex' | 'compactedIndex'>) {}
 
-  add(persist: Persist, atMs: number): void {
-    if (persist.log !== null) this.writes.push({ persist, atMs });
+  /** @param factsBefore the number of facts that the next report holds so far */
+  add(persist: Persist, atMs: number, factsBefore: number): void {
+    if (persist.log !== null) this.writes.push({ persist, atMs, factsBefore });
   }
 
   /** Returns and clears the log changes since the last call, or undefined if there are none. */
@@ -32,10 +35,10 @@ export class LogWrites {
     const isKnown = appliedIndex === reported.appliedIndex && compactedIndex === reported.compactedIndex;
     if (this.writes.length === 0 && isKnown) return undefined;
     this.reported = { appliedIndex, compactedIndex };
-    const writes = this.writes.flatMap(({ persist: { log, snapshot }, atMs }) =>
+    const writes = this.writes.flatMap(({ persist: { log, snapshot }, atMs, factsBefore }) =>
       log === null
         ? []
-        : [{ ...writeOf(log.fromIndex, log.entries, snapshot !== undefined), durableMs: atMs }],
+        : [{ ...writeOf(log.fromIndex, log.entries, snapshot !== undefined), durableMs: atMs, factsBefore }],
     );
     this.writes = [];
     return { writes, appliedIndex, compactedIndex };
@@ -46,7 +49,7 @@ function writeOf(
   fromIndex: LogIndex,
   entries: readonly Entry[],
   afterSnapshot: boolean,
-): Omit<LogWrite, 'durableMs'> {
+): Omit<LogWrite, 'durableMs' | 'factsBefore'> {
   const terms = entries.map(({ term }) => term);
   const digests = entries.map(({ command, configuration }) => {
     const content = configuration === undefined ? command : configurationBytes(configuration);

@@ -133,7 +133,7 @@ export class TelemetryBatcher implements Observer {
   }
 
   wrote(persist: Persist, atMs: number): void {
-    this.parts.logWrites.add(persist, atMs);
+    this.parts.logWrites.add(persist, atMs, this.facts.length);
     if (this.hostedReport !== undefined && persist.log !== null) this.reportWithin(HOSTED_CHANGE_MS);
   }
 

@@ -239,6 +239,19 @@ describe('telemetry', () => {
     expect(reports[0]?.samples.persistMs).toHaveLength(200);
   });
 
+  it('places each write among the facts of its own report', () => {
+    settled();
+    const fact = () =>
+      telemetry.fact({ type: 'timerFired', timer: 'heartbeat', deadlineMs: 1, lateMs: 0 }, 1);
+    const write = () => telemetry.wrote(persist(commands(1, 2)), 1);
+    for (const happen of [write, fact, fact, write, () => telemetry.flush(), fact, write]) happen();
+    telemetry.flush();
+    expect(reports.map(({ log }) => log?.writes.map(({ factsBefore }) => factsBefore))).toEqual([
+      [0, 2],
+      [1],
+    ]);
+  });
+
   it('reports which log entries have become durable and which are applied', () => {
     settled();
     telemetry.wrote(persist([{ term: 1, command: null }, ...commands(1, 2)]), 5);

@@ -62,6 +62,7 @@ export class VirtualServer {
     });
     const appliedIndex = snapshot?.index ?? 0;
     const writes = new LogWrites({ appliedIndex, compactedIndex: core.compactedIndex });
+    let unreportedFacts = 0;
     let { learners } = core.configuration;
     const driver: Driver = new Driver({
       core,
@@ -89,9 +90,12 @@ export class VirtualServer {
       },
       answer: parts.answer,
       observer: {
-        fact: parts.onFact,
+        fact: (fact, atMs) => {
+          unreportedFacts += 1;
+          parts.onFact(fact, atMs);
+        },
         wrote: (persist, atMs) => {
-          writes.add(persist, atMs);
+          writes.add(persist, atMs, unreportedFacts);
         },
         stepped: () => {
           const { voters } = core.configuration;
@@ -99,7 +103,9 @@ export class VirtualServer {
             for (const learner of learners) if (voters.includes(learner)) parts.onPromotion(learner);
           ({ learners } = core.configuration);
           const news = writes.take(driver.appliedOnDisk, core.compactedIndex);
-          if (news !== undefined) onLog(news, false);
+          if (news === undefined) return;
+          unreportedFacts = 0;
+          onLog(news, false);
         },
         roundTrip: () => undefined,
         vote: () => undefined,

@@ -223,8 +223,9 @@ export class NodeHandle {
       if (message.status) this.#status = message.status;
       this.#rssBytes = message.counters?.rssBytes ?? null;
     }
-    // Ignore log reports from a previous process: the new process reports the whole log, so they are stale.
-    if (message.log !== undefined && life === this.#current)
+    // Ignore a previous process's log reports once its successor has reported the whole log, but not earlier: the safety
+    // checker needs the writes that belong to the facts.
+    if (message.log !== undefined && life === this.#listening)
       this.#listener.logged({ node: this.id, started: false, ...message.log });
     this.#listener.telemetry(this, message);
   }

@@ -16,8 +16,17 @@ export interface SafetyFeed {
 }
 
 interface Reported {
-  readonly atMs: number;
+  /** The event's place in the node's own sequence. Fact number n has place n, and a write before it has n − 0.5. */
+  readonly place: number;
+  /** Shown in evidence only, and absent if unknown. Timestamps never decide the order. */
+  readonly atMs: number | null;
   readonly happening: RaftHappening;
+}
+
+interface Report {
+  /** Number of facts so far, including those that the checker does not need. */
+  facts: number;
+  readonly events: Reported[];
 }
 
 export class ClusterSafety {
@@ -26,8 +35,8 @@ export class ClusterSafety {
   readonly #terms = new Map<NodeId, Term>();
   /** Per node, the highest term up to which its votes are known to have been persisted. */
   readonly #votedUpTo = new Map<NodeId, Term>();
-  /** Buffered events per node. Facts and log writes arrive separately, and are sorted by time once both are in. */
-  readonly #reported = new Map<NodeId, Reported[]>();
+  /** Each node's current report. Facts and log writes arrive separately, and are merged once both are in. */
+  readonly #reports = new Map<NodeId, Report>();
 
   constructor(feed: SafetyFeed) {
     feed.onFact(({ node, atMs, fact }) => {
@@ -35,8 +44,10 @@ export class ClusterSafety {
       const used = usedVoteOf(fact, node);
       if (used !== null && used.term > (this.#votedUpTo.get(used.voter) ?? 0))
         this.#votedUpTo.set(used.voter, used.term);
+      const report = this.#reportOf(node);
       const happening = happeningOf(fact, node);
-      if (happening !== null) this.#note(node, { atMs, happening });
+      if (happening !== null) report.events.push({ place: report.facts, atMs, happening });
+      report.facts += 1;
     });
     feed.onLog((report) => {
       this.#log(report);
@@ -57,10 +68,10 @@ export class ClusterSafety {
     return countsOf(this.report);
   }
 
-  #note(node: NodeId, reported: Reported): void {
-    const all = this.#reported.get(node);
-    if (all === undefined) this.#reported.set(node, [reported]);
-    else all.push(reported);
+  #reportOf(node: NodeId): Report {
+    let report = this.#reports.get(node);
+    if (report === undefined) this.#reports.set(node, (report = { facts: 0, events: [] }));
+    return report;
   }
 
   #log({ node, started, writes, appliedIndex }: LogReport): void {
@@ -68,38 +79,37 @@ export class ClusterSafety {
       this.#take(node);
       this.#checker.forgetVotesAfter(nodeLetter(node), this.#votedUpTo.get(node) ?? 0);
     }
-    for (const { fromIndex, afterSnapshot, terms, digests, durableMs } of writes) {
+    for (const { fromIndex, afterSnapshot, terms, digests, durableMs: atMs, factsBefore } of writes) {
+      const { events } = this.#reportOf(node);
+      const place = factsBefore - 0.5;
       if (afterSnapshot && !started)
-        this.#note(node, {
-          atMs: durableMs ?? -Infinity,
-          happening: { type: 'installedSnapshot', index: fromIndex - 1 },
-        });
+        events.push({ place, atMs, happening: { type: 'installedSnapshot', index: fromIndex - 1 } });
       const happening: RaftHappening = started
         ? { type: 'started', log: { afterIndex: fromIndex - 1, terms, digests } }
         : { type: 'wrote', fromIndex, terms, digests };
-      this.#note(node, { atMs: durableMs ?? -Infinity, happening });
+      events.push({ place, atMs, happening });
     }
     if (started) this.#take(node);
     if (appliedIndex === 0) return;
     const applied = { type: 'applied', index: appliedIndex } as const;
     // Pass no term at start-up: the node's snapshot may be from a term that its previous process never reported.
     if (started) this.#checker.take({ ...applied, node: nodeLetter(node) });
-    else this.#note(node, { atMs: Infinity, happening: applied });
+    else this.#reportOf(node).events.push({ place: Number.MAX_SAFE_INTEGER, atMs: null, happening: applied });
   }
 
   #take(node: NodeId): void {
-    const reported = this.#reported.get(node);
+    const reported = this.#reports.get(node)?.events;
     if (reported === undefined) return;
-    this.#reported.delete(node);
-    // The sort is stable, so at equal times facts stay before the writes they caused.
-    reported.sort((a, b) => (a.atMs < b.atMs ? -1 : a.atMs > b.atMs ? 1 : 0));
+    this.#reports.delete(node);
+    // The sort is stable, so writes between the same two facts keep their order.
+    reported.sort((a, b) => a.place - b.place);
     const name = nodeLetter(node);
     // The node's term may have risen since it applied the entries. That weakens the check but causes no false alarm.
     const term = this.#terms.get(node) ?? 0;
     for (const { atMs, happening } of reported) {
       // The spread comes last, because V8 is slow to add fields to a spread copy.
       if (happening.type === 'applied') this.#checker.take({ node: name, term, ...happening });
-      else if (Number.isFinite(atMs)) this.#checker.take({ node: name, atMs, ...happening });
+      else if (atMs !== null) this.#checker.take({ node: name, atMs, ...happening });
       else this.#checker.take({ node: name, ...happening });
     }
   }

@@ -14,6 +14,8 @@ export const logWriteSchema = z.object({
   digests: numbers,
   /** Time at which the write became durable, monotonic ms. Null for entries recovered from disk at startup. */
   durableMs: z.number().nullable(),
+  /** The write's place in the node's sequence of events: how many facts of the same report came before it. */
+  factsBefore: z.int(),
 });
 export type LogWrite = Readonly<z.infer<typeof logWriteSchema>>;
 

@@ -44,3 +44,55 @@ it('a restarted node’s snapshot is not attributed to the last term that the no
   onLog.mock.lastCall![0]({ node: 2, started: true, writes, appliedIndex: 9, compactedIndex: 9 });
   expect(safety.report).toMatchObject({ checked: { electionSafety: 1 }, violations: [] });
 });
+
+/** Checks one report of node A: its log writes, as [fromIndex, term, durableMs, factsBefore], and then its facts. */
+function violationsOfReport(writes, facts) {
+  const [onFact, onLog, onChange] = [vi.fn(), vi.fn(), vi.fn()];
+  const safety = new ClusterSafety({ onFact, onLog, onChange, onClient: vi.fn() });
+  onLog.mock.lastCall[0]({
+    node: 1,
+    started: false,
+    appliedIndex: 0,
+    compactedIndex: 0,
+    writes: writes.map(([fromIndex, term, durableMs, factsBefore]) => ({
+      fromIndex,
+      afterSnapshot: false,
+      terms: [term],
+      digests: [fromIndex],
+      durableMs,
+      factsBefore,
+    })),
+  });
+  for (const [atMs, fact] of facts) onFact.mock.lastCall[0]({ node: 1, atMs, fact });
+  onChange.mock.lastCall[0](1);
+  return safety.report.violations.map(({ text }) => text);
+}
+
+const WON = { type: 'roleChanged', role: 'leader', term: 2, reason: 'electionWon' };
+const DEPOSED = { type: 'roleChanged', role: 'follower', term: 3, reason: 'higherTerm' };
+const IRRELEVANT = { type: 'timerFired', timer: 'heartbeat', deadlineMs: 0, lateMs: 0 };
+
+it('a leader’s writes are checked in the order made, whatever their timestamps', () => {
+  const writes = [
+    [1, 2, 10, 1],
+    [2, 2, 30, 1],
+    [3, 2, 20, 1],
+  ];
+  expect(violationsOfReport(writes, [[5, WON]])).toEqual([]);
+});
+
+it.each([
+  ['after', 3, 1, []],
+  ['before', 2, 99, ['A, leader of term 2, replaced entry 1 of its log']],
+])('an overwrite %s stepping down is judged by sequence, not by time', (_, factsBefore, atMs, expected) => {
+  const writes = [
+    [1, 2, 10, 1],
+    [1, 3, atMs, factsBefore],
+  ];
+  const facts = [
+    [5, WON],
+    [15, IRRELEVANT],
+    [20, DEPOSED],
+  ];
+  expect(violationsOfReport(writes, facts)).toEqual(expected);
+});
