@@ -23,7 +23,7 @@ export interface Job {
   readonly content: Unnumbered<Command>;
   /** When the command was issued. Its latency counts from here, including any wait for a free client or a leader. */
   readonly issuedMs: number;
-  /** True for a read issued only for the consistency checks. Such a read does not end a trial's client downtime. */
+  /** True for a read issued only for the consistency checks. See `Acknowledgement.forChecks`. */
   readonly forChecks?: boolean;
   readonly follower?: JobFollower;
 }

@@ -143,8 +143,8 @@ export class Cluster {
           return true;
         },
         acknowledged: (acknowledged) => {
-          const { atMs, latencyMs } = acknowledged;
-          if (atMs - latencyMs >= this.resumedMs) this.#monitor.acknowledged(atMs, latencyMs);
+          const { atMs, latencyMs, forChecks } = acknowledged;
+          if (!forChecks && atMs - latencyMs >= this.resumedMs) this.#monitor.acknowledged(atMs, latencyMs);
           this.events.acknowledged(acknowledged);
         },
         client: (event) => {

@@ -13,8 +13,8 @@ export interface Acknowledgement {
   readonly atMs: number;
   readonly latencyMs: number;
   /**
-   * True for a read issued only for the consistency checks. Such a read does not end a trial's client downtime, as
-   * reads can succeed while writes cannot.
+   * True for a read issued only for the consistency checks. Such a read has no commit latency, and does not end a
+   * trial's client downtime, as reads can succeed while writes cannot.
    */
   readonly forChecks?: boolean;
 }

@@ -53,14 +53,14 @@ export function clientColumns(
   fromMs: number,
   untilMs: number,
 ): ClientColumns {
-  const latencies = acknowledged
-    .filter(({ atMs }) => atMs >= fromMs && atMs < untilMs)
-    .map(({ latencyMs }) => latencyMs);
+  // A read for the checks takes the place of a load command, so it counts towards throughput. It commits nothing.
+  const within = acknowledged.filter(({ atMs }) => atMs >= fromMs && atMs < untilMs);
+  const latencies = within.filter(({ forChecks }) => !forChecks).map(({ latencyMs }) => latencyMs);
   const sortedMs = Float64Array.from(latencies).sort();
   const sorted = ascending(sortedMs);
   return {
     clientDowntimeMs: longestGapMs(acknowledged, fromMs, untilMs),
-    acknowledgedCommands: latencies.length,
+    acknowledgedCommands: within.length,
     commitMsCounts: commitMsCounts(sortedMs),
     commitP50Ms: quantile(sorted, 0.5),
     commitP99Ms: quantile(sorted, 0.99),

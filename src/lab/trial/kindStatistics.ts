@@ -120,7 +120,7 @@ export class ClientTally {
     else this.#downtimesMs.add(trial.clientDowntimeMs);
     if (trial.acknowledgedCommands === null || trial.observedMs === null) return;
     if (trial.commitMsCounts !== null) this.#latenciesMs.add(trial.commitMsCounts);
-    else if (trial.acknowledgedCommands > 0) this.#knowsLatencies = false;
+    else if (trial.commitP50Ms !== null) this.#knowsLatencies = false;
     this.#acknowledged = (this.#acknowledged ?? 0) + trial.acknowledgedCommands;
     this.#observedMs += trial.observedMs;
   }

@@ -53,6 +53,18 @@ describe('client throughput and latency', () => {
     });
   });
 
+  it('count a read for the safety checks as a command, but not as a commit', () => {
+    const acknowledged = [
+      { atMs: 10, latencyMs: 20 },
+      { atMs: 20, latencyMs: 0.3, forChecks: true },
+    ];
+    expect(clientColumns(acknowledged, 0, 50)).toMatchObject({
+      acknowledgedCommands: 2,
+      commitMsCounts: '1x20',
+      commitP50Ms: 20,
+    });
+  });
+
   it('omit the latency if nothing was acknowledged', () => {
     expect(clientColumns([], 0, 50)).toEqual({
       clientDowntimeMs: 50,

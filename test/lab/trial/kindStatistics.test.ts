@@ -97,7 +97,8 @@ describe('the summary of', () => {
       commitMsCounts: '9x4',
     };
     const idle = { ...served, acknowledgedCommands: 0, commitMsCounts: null };
-    const { clients } = summarise([trialWith(served), trialWith(idle)], null);
+    const onlyChecked = { ...idle, acknowledgedCommands: 1 };
+    const { clients } = summarise([served, idle, onlyChecked].map(trialWith), null);
     expect(clients).toMatchObject({ commitP50Ms: 4, commitP99Ms: null });
   });
 
