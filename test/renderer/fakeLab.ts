@@ -20,7 +20,7 @@ import type { WantedCluster } from '../../src/shared/cluster/wantedCluster';
 import { nodeLetter } from '../../src/shared/basics/ids';
 import { happeningOf } from '../../src/lab/safety/raftFacts';
 import { SafetyChecker } from '../../src/lab/safety/safetyChecker';
-import { countsOf, type SafetyReport } from '../../src/shared/safety/safetyReport';
+import { countsOf, type RunSafety, type SafetyReport } from '../../src/shared/safety/safetyReport';
 import type { TraceFile, TraceView } from '../../src/shared/safety/traceView';
 import { wilson } from '../../src/shared/basics/proportion';
 import { RateLine } from '../../src/lab/trial/rateLine';
@@ -103,6 +103,8 @@ export class FakeLab implements LabApi {
   });
   /** Tests tell it what goes wrong. */
   readonly safety = new SafetyChecker();
+  /** The safety checks that measurements report. */
+  runSafety: RunSafety | undefined;
   readonly scenarios = new FakeScenarios();
   readonly diagnosis = new FakeDiagnosis();
   readonly startDiagnosis = this.diagnosis.calls.startDiagnosis;
@@ -769,7 +771,7 @@ export class FakeLab implements LabApi {
       elapsedMs,
       remainingMs:
         m.state === 'running' && done > 2 ? (elapsedMs / done) * (m.experiment.trials - done) : null,
-      summary: summaryOf(m.trials),
+      summary: { ...summaryOf(m.trials), ...(this.runSafety && { safety: this.runSafety }) },
       newTrials: m.fresh.splice(0),
       problem: m.problem,
     };
@@ -784,7 +786,7 @@ export class FakeLab implements LabApi {
       name: m.experiment.name,
       startedAt: '2026-11-21T08:00:00.000Z',
       experiment: m.experiment,
-      summary: summaryOf(m.trials),
+      summary: { ...summaryOf(m.trials), ...(this.runSafety && { safety: this.runSafety }) },
       tags: [],
       note: '',
       pinned: false,

@@ -1,5 +1,5 @@
 import { section, text } from '../../shared/blocks/blocks';
-import { runBlocks } from '../../shared/blocks/runBlocks';
+import { runBlocks, violationBlocks } from '../../shared/blocks/runBlocks';
 import { propertyTable } from '../../shared/blocks/safetyBlocks';
 import { KIND_TRAITS, trialsInWords } from '../../shared/experiment/experimentKinds';
 import { resultsOf } from '../../shared/safety/safetyReport';
@@ -33,6 +33,7 @@ export function runReportPage(report: RunReport): string {
     tags,
     note,
     blocks: [
+      violationBlocks(summary),
       headline(report),
       section('Results', runBlocks({ experiment, summary, agreement, intervals: downtime.intervals })),
       summary.trials > 0 && [

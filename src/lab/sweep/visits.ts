@@ -2,11 +2,13 @@ import type { Retune } from '../../shared/cluster/settings';
 import type { StallTally } from '../../shared/delays/measuredStalls';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { unfinishedInWords } from '../../shared/results/runStatistics';
+import { violationInWords } from '../../shared/safety/safetyReport';
 import { derivedSeed } from '../basics/seeds';
 import type { Cluster } from '../cluster/cluster';
 import { clusterSeed } from '../processes/crashSchedule';
 import { onParallelClusters, type ClusterWorker } from '../processes/parallelClusters';
 import type { ParallelClustersOptions } from '../processes/parallelClusters';
+import { SafetyOfRun } from '../processes/runSafety';
 import { isCausedBySettings, TrialRunner } from '../processes/trialRunner';
 import type { Tracing } from '../processes/trialTracing';
 import type { FinishedTrial } from '../trial/finishedTrial';
@@ -61,7 +63,11 @@ export interface VisitPlan {
  */
 export async function measureVisits(plan: VisitPlan, options: ParallelClustersOptions): Promise<void> {
   let unfinished = 0;
-  await onParallelClusters(options, (member) => new Share(plan, member, () => (unfinished += 1)).work());
+  const listener: ShareListener = {
+    cutOff: () => (unfinished += 1),
+    violated: (text) => options.onEvent?.({ kind: 'warning', text }),
+  };
+  await onParallelClusters(options, (member) => new Share(plan, member, listener).work());
   const text = plan.hasGrace === true ? unfinishedInWords({ unfinished }) : null;
   if (text !== null) options.onEvent?.({ kind: 'measure', text });
 }
@@ -71,16 +77,22 @@ export function processesOf({ cluster: { nodes, durability } }: Experiment): str
   return `${nodes} ${durability}`;
 }
 
+interface ShareListener {
+  readonly cutOff: () => void;
+  /** Called after a visit that violated a safety property. A sweep's files have no place for safety checks. */
+  readonly violated: (text: string) => void;
+}
+
 /** One worker's share of a sweep. It runs batches of trials, reusing its cluster for as long as retuning suffices. */
 class Share {
   readonly #plan: VisitPlan;
   readonly #member: ClusterWorker;
-  readonly #onCutOff: () => void;
+  readonly #listener: ShareListener;
   #cluster: Cluster | null = null;
   #generation = 0;
 
-  constructor(plan: VisitPlan, member: ClusterWorker, onCutOff: () => void) {
-    this.#onCutOff = onCutOff;
+  constructor(plan: VisitPlan, member: ClusterWorker, listener: ShareListener) {
+    this.#listener = listener;
     this.#plan = plan;
     this.#member = member;
   }
@@ -102,6 +114,8 @@ class Share {
     const { signal, cutOff, setAlarm } = this.#member;
     signal.throwIfAborted();
     const cluster = await this.#clusterFor(experiment);
+    const safety = new SafetyOfRun();
+    safety.add(cluster);
     const tracing = (await plan.trace?.(cluster, cell)) ?? null;
     try {
       const { originMs } = plan;
@@ -109,7 +123,7 @@ class Share {
       for (let trial = from; trial < to && !plan.isOver(cell); trial += 1) {
         signal.throwIfAborted();
         const ending = await runner.run(trial, plan.hasGrace === true ? cutOff : signal);
-        if (ending.isCutOff) this.#onCutOff();
+        if (ending.isCutOff) this.#listener.cutOff();
         const finished = ending.records;
         if (finished === null || (ending.isCutOff && plan.hasGrace !== true)) throw signal.reason;
         tracing?.add(finished.trial);
@@ -127,6 +141,9 @@ class Share {
       await plan.fail(cell, error.message);
       // Discard the cluster, whose state is unknown after the failure.
       await this.#end();
+    } finally {
+      const violation = violationInWords(safety.result);
+      if (violation !== null) this.#listener.violated(`${violation} It occurred in cell ${cell}.`);
     }
   }
 

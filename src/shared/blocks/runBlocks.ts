@@ -19,7 +19,7 @@ import {
   type DowntimeQuantiles,
   type RunSummary,
 } from '../results/runStatistics';
-import { runSafetyInWords } from '../safety/safetyReport';
+import { runSafetyInWords, violationInWords } from '../safety/safetyReport';
 import {
   blocksOf,
   facts,
@@ -42,6 +42,11 @@ export interface RunResult {
 }
 
 const TONES: Readonly<Record<Verdict, Tone>> = { agrees: 'good', differs: 'warn', 'too-few': 'soft' };
+
+/** Builds the line that states a safety violation. Every result puts it first, above `runBlocks` and any heading. */
+export function violationBlocks({ safety }: RunSummary): Block[] {
+  return text(violationInWords(safety), 'bad');
+}
 
 export function runBlocks(run: RunResult): Block[] {
   const { experiment, summary, agreement } = run;

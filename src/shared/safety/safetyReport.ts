@@ -110,3 +110,11 @@ export function runSafetyInWords({ checked, undecided, violations }: RunSafety):
   if (violations.length === 0) return `no violations${among}${unknown}`;
   return `${plural(violations.length, 'violation')}${among}${unknown}: ${violations.map(({ text }) => text).join('; ')}`;
 }
+
+/** States a run's first safety violation, as the sentence that must open its result. Null if there was none. */
+export function violationInWords(safety: Pick<RunSafety, 'violations'> | undefined): string | null {
+  const [first, ...others] = safety?.violations ?? [];
+  if (first === undefined) return null;
+  const more = others.length === 0 ? '' : ` (and ${plural(others.length, 'more violation')})`;
+  return `Safety violated: ${first.text}${more}.`;
+}

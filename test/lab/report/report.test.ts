@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { computePrediction } from '../../../src/lab/predict/computePrediction';
+import { SafetyOfRun } from '../../../src/lab/processes/runSafety';
 import { html } from '../../../src/lab/report/markup';
 import { runReportPage } from '../../../src/lab/report/runPage';
 import { runReportOf, type RunReport } from '../../../src/lab/report/runReport';
@@ -63,6 +64,14 @@ const wordsOf = (page: string) =>
   page.replaceAll(/<style>[^<]*<\/style>|<[^>]*>/g, ' ').replaceAll(/\s+/g, ' ');
 
 describe('the report of a run', () => {
+  it('states a safety violation before any figure', async () => {
+    const report = await reportOf();
+    const violations = [{ property: 'oneVote', text: 'B voted for A and for C in term 4', trace: '' }];
+    const summary = { ...report.summary, safety: { ...new SafetyOfRun().result, violations } };
+    const [, body] = runReportPage({ ...report, summary }).split('</header>');
+    expect(wordsOf(body).trim()).toMatch(/^Safety violated: B voted for A and for C in term 4\./);
+  });
+
   it('lists per-node and per-link conditions, and notes that predictions ignore them', async () => {
     const conditions = {
       nodeTimeouts: [{ node: 3, range: { minMs: 50, maxMs: 60 } }],

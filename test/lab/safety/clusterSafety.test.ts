@@ -87,7 +87,7 @@ it.each([
 ])('an overwrite %s stepping down is judged by sequence, not by time', (_, factsBefore, atMs, expected) => {
   const writes = [
     [1, 2, 10, 1],
-    [1, 3, atMs, factsBefore],
+    [1, 1, atMs, factsBefore],
   ];
   const facts = [
     [5, WON],

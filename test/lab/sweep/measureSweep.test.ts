@@ -50,13 +50,14 @@ async function run(
   sweep: Sweep,
   signal = new AbortController().signal,
   keepTraces = false,
+  onEvent?: (event: { text: string }) => void,
 ): Promise<SweepLog> {
   const log = await SweepLog.create(folder, sweep, '1.2.3');
   const open = { yet: true };
   const settle = (): void => {
     open.yet = false;
   };
-  const ended = runSweep(log, { spawner: nodes, signal, setAlarm, keepTraces });
+  const ended = runSweep(log, { spawner: nodes, signal, setAlarm, keepTraces, onEvent });
   ended.then(settle, settle);
   while (open.yet) {
     await vi.advanceTimersByTimeAsync(50);
@@ -69,6 +70,26 @@ async function run(
 }
 
 describe('a sweep of real processes', () => {
+  it('warns once of a safety violation, and names its cell', async () => {
+    const elect = nodes.elect.bind(nodes);
+    vi.spyOn(nodes, 'elect').mockImplementation((id) => {
+      elect(id);
+      if (nodes.term !== 3) return;
+      const rival = nodes.members.find((node) => node !== nodes.leader);
+      rival.report({}, [
+        { type: 'roleChanged', role: 'leader', term: 3, reason: 'electionWon' },
+        { type: 'roleChanged', role: 'follower', term: 3, reason: 'higherTerm' },
+      ]);
+    });
+    const told: string[] = [];
+    await run(sweepOf(), undefined, false, ({ text }) => told.push(text));
+    expect(told.filter((text) => text.startsWith('Safety'))).toEqual([
+      expect.stringMatching(
+        /^Safety violated: . and . both became leader of term 3.* It occurred in cell \d\.$/,
+      ),
+    ]);
+  });
+
   it('retunes one cluster from cell to cell, and gives every cell its trials', async () => {
     const log = await run(sweepOf());
     expect(log.progress).toMatchObject({ state: 'done', cellsDone: 2, trialsDone: 14 });

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { summarise } from '../../../src/lab/trial/summary';
 import { computePrediction } from '../../../src/lab/predict/computePrediction';
 import { agreementOfRun, type Predict } from '../../../src/lab/predict/runAgreement';
+import { SafetyOfRun } from '../../../src/lab/processes/runSafety';
 import { agreementAsJson } from '../../../src/main/cli/printed/agreement';
 import { headLine } from '../../../src/main/cli/printed/library';
 import { ProgressDisplay } from '../../../src/terminal/io/progress';
@@ -110,6 +111,20 @@ describe('the summary', () => {
     expect(text).toMatch(/First-term split rate +0% +95% CI 0–27\.8% · 0 of 10/);
     expect(text).toContain('1 of 10 trials were contaminated by a late timer, write, message or fault.');
     expect(text).toContain('Saved to /runs/one');
+  });
+
+  it('opens with a safety violation, and with the heading if there was none', () => {
+    const firstLine = (texts: string[]) => {
+      const violations = texts.map((text) => ({ property: 'electionSafety', text, trace: '' }));
+      const safety = { ...new SafetyOfRun().result, violations };
+      return stripVTControlCharacters(summaryAsText({ ...SUMMARY, safety }, EXPERIMENT))
+        .trim()
+        .split('\n')[0];
+    };
+    expect(firstLine(['A and B both became leader of term 2', 'another'])).toBe(
+      'Safety violated: A and B both became leader of term 2 (and 1 more violation).',
+    );
+    expect(firstLine([])).toMatch(/^10 leader crashes/);
   });
 
   it('names the servers and the load it was measured under', () => {

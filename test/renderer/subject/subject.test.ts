@@ -1,4 +1,5 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { SafetyOfRun } from '../../../src/lab/processes/runSafety';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { percent } from '../../../src/shared/basics/format';
 import { sweepSchema } from '../../../src/shared/sweep/sweep';
@@ -63,6 +64,21 @@ async function openSweep(base: object, cell?: number): Promise<string> {
   await pass(100);
   return sweepId;
 }
+
+it('a measurement’s safety violation opens the answer for its settings, and its page under Runs', async () => {
+  const { lab } = await live();
+  const violations = [{ property: 'oneVote', text: 'B voted for A and for C in term 4', trace: '' }];
+  lab.runSafety = { ...new SafetyOfRun().result, violations };
+  await measure(4);
+  const stated = /^Safety violated: B voted for A and for C in term 4\./;
+  expect(textOf('[aria-label="Split-vote rate"]')).toMatch(stated);
+  await retune(400);
+  expect(textOf('[aria-label="Split-vote rate"]')).not.toContain('Safety');
+  await press('Runs');
+  await click(document.querySelector('tbody tr .name'));
+  await opened().pass(200);
+  expect(textOf('[aria-label="Run details"] p')).toMatch(stated);
+});
 
 describe('the table, charts and Export', () => {
   it('return to the run of 150–300 ms when the range does', async () => {

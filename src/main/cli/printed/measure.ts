@@ -1,7 +1,7 @@
 import type { Proportion } from '../../../shared/basics/estimates';
 import { count, percent, percentTick, plural } from '../../../shared/basics/format';
 import { lead, text, type Tone } from '../../../shared/blocks/blocks';
-import { runBlocks } from '../../../shared/blocks/runBlocks';
+import { runBlocks, violationBlocks } from '../../../shared/blocks/runBlocks';
 import { hasClients, loadInWords } from '../../../shared/cluster/load';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { delayInWords } from '../../../shared/delays/delayWords';
@@ -100,6 +100,7 @@ export function summaryAsText(
   remark: string | null = null,
 ): string {
   return blocksAsText([
+    violationBlocks(summary),
     lead({ text: trialsInWords(experiment.kind, summary.trials), detail: settingsLine(experiment, summary) }),
     runBlocks({ experiment, summary, agreement }),
     text(remark, 'warn'),

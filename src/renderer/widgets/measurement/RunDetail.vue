@@ -11,7 +11,7 @@ import type { Measurement } from '../../state/measurement/measurement';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import type { TrialsOf } from '../../../shared/contract/calls';
 import { facts, section, text } from '../../../shared/blocks/blocks';
-import { runBlocks } from '../../../shared/blocks/runBlocks';
+import { runBlocks, violationBlocks } from '../../../shared/blocks/runBlocks';
 import { KIND_TRAITS } from '../../../shared/experiment/experimentKinds';
 import { titleOfRun } from '../../../shared/results/runs/title';
 import { assumptionsInWords } from '../../../shared/settings/assumptions';
@@ -56,6 +56,7 @@ const blocks = computed(() => {
     unknownSettings,
   );
   return [
+    violationBlocks(summary),
     name !== titleOfRun(experiment) && text(titleOfRun(experiment)),
     text(assumptionsInWords(experiment, unknownSettings, summary).join(' · '), 'soft'),
     text(damage?.words ?? null, 'warn'),

@@ -4,6 +4,7 @@ import { computed } from 'vue';
 import { KIND_TRAITS, KIND_WORDS } from '../../../shared/experiment/experimentKinds';
 import { unfinishedInWords } from '../../../shared/results/runStatistics';
 import { TARGET_LIMITS } from '../../../shared/results/target';
+import { violationInWords } from '../../../shared/safety/safetyReport';
 import { capitalised, count, duration, interval, plural, rangeInWords } from '../../basics/format';
 import { useActions } from '../../actions/useActions';
 import { NO_FAULTS, sameSetup, setupOf } from '../../../shared/pools/setup';
@@ -71,6 +72,12 @@ const stopped = computed(
       ({ experiment, state }) => state === 'stopped' && sameSetup(setupOf(experiment), tuning.setup),
     ),
 );
+const violation = computed(() =>
+  measurement.runs
+    .filter(({ experiment }) => sameSetup(setupOf(experiment), tuning.setup))
+    .map(({ summary }) => violationInWords(summary.safety))
+    .find((words) => words !== null),
+);
 const interruption = computed(() => (measurement.running ? '' : interruptionInWords(stopped.value?.summary)));
 const warnings = computed(() =>
   answerWarnings(measurement.running ? null : subject.healthy, prediction.spurious),
@@ -79,6 +86,7 @@ const warnings = computed(() =>
 
 <template>
   <section class="card answer" tabindex="0" aria-label="Split-vote rate">
+    <p v-if="violation" class="violation selectable" role="alert">{{ violation }}</p>
     <header>
       <UiTip
         text="A split vote is an election in which no candidate gets a majority, so the cluster must wait for another timeout."
@@ -245,6 +253,11 @@ header {
   min-height: 64px;
   padding: 6px 0;
   font-size: 14px;
+}
+
+.violation {
+  color: var(--bad);
+  font-weight: 600;
 }
 
 .warn,
