@@ -1,15 +1,15 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { Cluster } from '../../src/lab/cluster/cluster';
+import type { Cluster } from '../../src/lab/cluster/cluster';
 import { sendCommand } from '../../src/lab/cluster/sendCommand';
 import { perform } from '../../src/lab/faults/actions';
-import type { Spawner } from '../../src/lab/spawn/spawner';
+import { placementOf } from '../../src/lab/processes/placement';
 import { seededRandom, type Random } from '../../src/node/random';
 import { LabError } from '../../src/shared/basics/errors';
 import type { NodeId } from '../../src/shared/basics/ids';
 import type { Action } from '../../src/shared/cluster/action';
 import type { Operation } from '../../src/shared/cluster/clientCommand';
-import { DEFAULT_SETTINGS } from '../../src/shared/cluster/settings';
-import type { Ordeal } from './ordeal';
+import { NodeWatch } from './nodeWatch';
+import type { Ordeal, RealOrdealOptions } from './ordeal';
 import { pick } from './pick';
 
 const CLIENTS = 8;
@@ -18,30 +18,23 @@ const KEYS = ['a', 'b', 'c', 'd'];
 const FAULT_EVERY_MS = 1000;
 const RECOVERS_WITHIN_MS = 60_000;
 
-export interface RealOrdealOptions {
-  readonly spawner: Spawner;
-  /** For the nodes' logs. */
-  readonly dataFolder: string;
-  readonly seed: number;
-  readonly faults: number;
+/** As in virtual time, on real processes, sockets and disks. The seed gives the same faults, never the same history. */
+export async function realOrdeal(options: RealOrdealOptions, faults: number): Promise<Ordeal> {
+  const { spawner, dataFolder, experiment } = options;
+  const { signal } = new AbortController();
+  const placement = placementOf({ spawner, dataFolder, signal, experiments: [experiment], maxClusters: 1 });
+  try {
+    const cluster = await placement.start(experiment.cluster, experiment.seed, dataFolder);
+    return await underFaults(cluster, experiment.seed, faults);
+  } finally {
+    await placement.close();
+  }
 }
 
-/** As in virtual time, on real processes, sockets and disks. The seed gives the same faults, never the same history. */
-export async function realOrdeal({ spawner, dataFolder, seed, faults }: RealOrdealOptions): Promise<Ordeal> {
+async function underFaults(cluster: Cluster, seed: number, faults: number): Promise<Ordeal> {
   const random = seededRandom(seed);
-  const cluster = await Cluster.start({
-    settings: {
-      ...DEFAULT_SETTINGS,
-      nodes: pick([3, 5], random),
-      preVote: random() < 0.5,
-      checkQuorum: random() < 0.5,
-      leaseReads: seed % 2 === 0,
-      clientLoadPerSecond: 200,
-    },
-    spawner,
-    dataFolder,
-    seed,
-  });
+  const watch = new NodeWatch();
+  watch.follow(cluster);
   const stop = new AbortController();
   try {
     const clients = Array.from({ length: CLIENTS }, (_, client) =>
@@ -71,7 +64,8 @@ export async function realOrdeal({ spawner, dataFolder, seed, faults }: RealOrde
       }
     }
     const { report } = cluster.safety;
-    return { report, problems: [...problems, ...report.violations.map(({ text }) => `${text}.`)] };
+    problems.push(...watch.problems, ...report.violations.map(({ text }) => `${text}.`));
+    return { report, problems, compactions: watch.compactions };
   } finally {
     // After an error, too, clients send nothing to a cluster that is stopped.
     stop.abort();
