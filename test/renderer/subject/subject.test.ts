@@ -77,7 +77,7 @@ it('a measurement’s safety violation opens the answer for its settings, and it
   await press('Runs');
   await click(document.querySelector('tbody tr .name'));
   await opened().pass(200);
-  expect(textOf('[aria-label="Run details"] p')).toMatch(stated);
+  expect(textOf('[aria-label="Run details"] .blocks')).toMatch(stated);
 });
 
 describe('the table, charts and Export', () => {
