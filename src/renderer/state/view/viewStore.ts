@@ -16,7 +16,7 @@ export type Screen = (typeof SCREEN_NAMES)[number];
 export const MANUAL_PAGES: Readonly<Record<Screen, string>> = {
   live: 'live',
   learn: 'learn',
-  experiments: 'experiments',
+  experiments: 'sweeps',
   advisor: 'advisor',
   diagnose: 'diagnose',
   reference: 'references',
