@@ -24,6 +24,9 @@ export async function measuredOrdeal(
     },
   });
   if (safety === undefined) throw new Error('The run has no safety checks.');
-  const problems = [...watch.problems, ...safety.violations.map(({ text }) => `${text}.`)];
+  const problems = [
+    ...watch.problems,
+    ...safety.violations.map(({ text, trace }) => `${text}. Evidence:\n${trace}`),
+  ];
   return { report: safety, problems, compactions: watch.compactions };
 }

@@ -82,7 +82,8 @@ export class NodeReports implements NodeListener {
 
   logged(report: LogReport): void {
     this.cluster.diskLogs.take(report);
-    this.cluster.events.log(report);
+    // A stopped cluster ignores facts, and the safety checker would misjudge writes without the facts between them.
+    if (!this.cluster.isStopped) this.cluster.events.log(report);
   }
 
   answered(node: NodeHandle, answers: readonly Answer[], atMs?: number): void {

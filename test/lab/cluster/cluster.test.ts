@@ -576,6 +576,30 @@ describe('subscriptions', () => {
     expect(nodes.sent.filter(({ message }) => message.type === 'trace').length).toBeGreaterThanOrEqual(4);
   });
 
+  it('reports that arrive while a cluster stops cause no safety violation', async () => {
+    await startWithLeader();
+    const leader = nodes.node(1);
+    const say = (fromIndex: number, digest: number, facts: object[]) => {
+      const write = { fromIndex, afterSnapshot: false, terms: [1], digests: [digest], durableMs: 1 };
+      leader.say({
+        type: 'telemetry',
+        atMs: 1,
+        facts: facts.map((fact) => ({ atMs: 1, fact })),
+        traces: [],
+        samples: { roundTripMs: [], persistMs: [], requestMs: [], votes: [] },
+        log: { writes: [{ ...write, factsBefore: facts.length }], appliedIndex: 0, compactedIndex: 0 },
+      });
+    };
+    say(1, 1, []);
+    expect(cluster.safety.report.checked.leaderAppendOnly).toBeGreaterThan(0);
+    vi.spyOn(leader, 'kill').mockImplementationOnce((signal) => {
+      say(1, 2, [{ type: 'roleChanged', role: 'follower', term: 2, reason: 'higherTerm' }]);
+      leader.kill(signal);
+    });
+    await passing(cluster.stop());
+    expect(cluster.safety.report.violations).toEqual([]);
+  });
+
   it('a stopped cluster refuses all actions and leaves nothing running', async () => {
     await startWithLeader();
     await passing(cluster.stop());
