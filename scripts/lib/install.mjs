@@ -1,36 +1,64 @@
+import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { SetupError, say } from './project.mjs';
-import { run, TO_STDERR } from './run.mjs';
+import { messageOf, SetupError, say } from './project.mjs';
+import { describeExit, run, TO_STDERR } from './run.mjs';
 
-/** @typedef {{ version?: string, optional?: boolean, link?: boolean }} LockedPackage */
+/** @typedef {{ version?: string, optional?: boolean, peer?: boolean, link?: boolean }} LockedPackage */
+
+/** Whether node_modules holds just what the lock file says. @param {string} root */
+export async function isInstalled(root) {
+  return (await missingPackages(root))?.length === 0;
+}
 
 /**
- * Whether node_modules holds just what the lock file says. npm writes what it installed into
+ * The lock file's packages that node_modules lacks, or null without a lock file. npm writes what it installed into
  * node_modules/.package-lock.json; an optional package may be absent there (it is for another platform).
  *
  * @param {string} root
  */
-export async function isInstalled(root) {
+async function missingPackages(root) {
   const wanted = await lockedPackages(join(root, 'package-lock.json'));
-  const present = await lockedPackages(join(root, 'node_modules/.package-lock.json'));
-  if (!wanted || !present) return false;
-  return Object.entries(wanted).every(
-    ([path, { version, optional }]) =>
-      path === '' || present[path]?.version === version || (optional === true && !present[path]),
-  );
+  if (!wanted) return null;
+  const listed = (await lockedPackages(join(root, 'node_modules/.package-lock.json'))) ?? {};
+  return Object.entries(wanted).filter(([path, { version, optional }]) => {
+    if (path === '' || (optional === true && !listed[path])) return false;
+    return listed[path]?.version !== version || !existsSync(join(root, path, 'package.json'));
+  });
 }
 
 /** Without `--ignore-scripts`, `prepare` would run, and wait for the very set-up that runs npm here. */
 const CI = ['ci', '--ignore-scripts', '--include=dev', '--no-global'];
 
-/** Runs `npm ci` unless node_modules is already as the lock file says. @param {string} root the folder of both */
+const NETWORK_HINT =
+  'Check your network connection and `npm config get registry`, then run the command again.';
+
+/**
+ * Runs `npm ci` unless node_modules is already as the lock file says.
+ *
+ * @param {string} root the folder of both
+ * @throws {SetupError} if packages are still missing
+ */
 export async function ensureInstalled(root) {
   if (await isInstalled(root)) return;
   say('Installing packages (npm ci)…');
-  const code = await npm(CI, { cwd: root });
-  if (code !== 0)
-    throw new SetupError(`npm ci failed (exit code ${code}): the packages could not be installed.`);
+  const code = await npm(CI, { cwd: root }).catch((/** @type {unknown} */ error) => {
+    throw new SetupError(
+      `npm could not be started (${messageOf(error)}): install npm, which comes with Node.`,
+    );
+  });
+  if (code !== 0) {
+    throw new SetupError(
+      `npm ci failed (${describeExit(code)}): the packages could not be installed. npm's output is above.`,
+    );
+  }
+  // Without a network, npm can exit with 0 ("Exit handler never called"). `legacy-peer-deps` leaves out only peers.
+  const missing = (await missingPackages(root))?.filter(([, { peer }]) => peer !== true) ?? [];
+  const [first] = missing;
+  if (first === undefined) return;
+  const name = first[0].replace(/^.*node_modules\//, '');
+  const which = missing.length === 1 ? name : `${name} and ${missing.length - 1} more`;
+  throw new SetupError(`npm ci reported success, but packages are missing (${which}). ${NETWORK_HINT}`);
 }
 
 /**

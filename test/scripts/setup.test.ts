@@ -2,14 +2,14 @@ import { spawnSync } from 'node:child_process';
 import { chmod, mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { isBuilt, isUntouched, remember, sourceDigest } from '../../scripts/lib/build.mjs';
 import { findChromium, starts } from '../../scripts/lib/chromium.mjs';
 import { hasDesktop } from '../../scripts/lib/desktop.mjs';
 import { findElectron } from '../../scripts/lib/electron.mjs';
-import { isInstalled } from '../../scripts/lib/install.mjs';
+import { ensureInstalled, isInstalled } from '../../scripts/lib/install.mjs';
 import { exclusively, lockPath } from '../../scripts/lib/lock.mjs';
-import { ROOT } from '../../scripts/lib/project.mjs';
+import { ROOT, SetupError } from '../../scripts/lib/project.mjs';
 import {
   countReport,
   fileTimes,
@@ -47,6 +47,7 @@ describe('the install check', () => {
   const put2 = async (wanted: object, present: object) => {
     await put('package-lock.json', JSON.stringify({ packages: wanted }));
     await put('node_modules/.package-lock.json', JSON.stringify({ packages: present }));
+    for (const path of Object.keys(present)) await put(`${path}/package.json`, '{}');
   };
 
   it('passes if node_modules matches the lock file, without other platforms’ optional packages', async () => {
@@ -71,6 +72,63 @@ describe('the install check', () => {
     expect(await isInstalled(root)).toBe(false);
     await put('node_modules/.package-lock.json', '{ "packages": {');
     expect(await isInstalled(root)).toBe(false);
+  });
+
+  it('fails when the folder of a listed package is empty', async () => {
+    await put2(LOCK, { 'node_modules/vue': { version: '3.5.0' } });
+    await rm(join(root, 'node_modules/vue/package.json'));
+    expect(await isInstalled(root)).toBe(false);
+  });
+
+  describe('after npm ci', () => {
+    const WANTED = {
+      ...LOCK,
+      'node_modules/ws': { version: '8.0.0' },
+      'node_modules/p': { version: '1.0.0', peer: true },
+    };
+
+    beforeEach(async () => {
+      await put('package-lock.json', JSON.stringify({ packages: WANTED }));
+      vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+    });
+
+    afterEach(() => {
+      vi.restoreAllMocks();
+      vi.unstubAllEnvs();
+    });
+
+    async function installWith(standInNpm: string): Promise<void> {
+      vi.stubEnv(
+        'npm_execpath',
+        await put('npm-cli.js', `const fs = process.getBuiltinModule('node:fs');\n${standInNpm}`),
+      );
+      return ensureInstalled(root);
+    }
+
+    it.each([
+      [
+        'exits with 0 and leaves empty folders',
+        "fs.mkdirSync('node_modules/vue', { recursive: true });",
+        /^npm ci reported success, but packages are missing \(vue and 1 more\)\. Check your network/,
+      ],
+      ['fails', 'process.exit(7);', /^npm ci failed \(exit code 7\)/],
+    ])('explains an npm that %s', async (_what, standInNpm, message) => {
+      const error: unknown = await installWith(standInNpm).catch((thrown: unknown) => thrown);
+      expect(error).toBeInstanceOf(SetupError);
+      expect(error).toMatchObject({ message: expect.stringMatching(message), exitCode: 1 });
+    });
+
+    it('accepts an installation without optional packages and peers', async () => {
+      const packages = { 'node_modules/vue': { version: '3.5.0' }, 'node_modules/ws': { version: '8.0.0' } };
+      await put('ready/.package-lock.json', JSON.stringify({ packages }));
+      for (const name of ['vue', 'ws']) await put(`ready/${name}/package.json`, '{}');
+      await expect(installWith("fs.renameSync('ready', 'node_modules');")).resolves.toBeUndefined();
+    });
+
+    it.skipIf(process.platform === 'win32')('explains that there is no npm', async () => {
+      vi.stubEnv('npm_execpath', undefined).stubEnv('PATH', root);
+      await expect(ensureInstalled(root)).rejects.toThrow(/^npm could not be started .*: install npm/);
+    });
   });
 });
 
