@@ -1,14 +1,16 @@
 import { launch } from './lib/launch.mjs';
 import { main, ROOT } from './lib/project.mjs';
-import { run } from './lib/run.mjs';
 
 /** `launch` has built the main process, the preload script and the nodes; only the renderer is served from source. */
 const ELECTRON_VITE = ['node_modules/electron-vite/bin/electron-vite.js', 'dev', '--rendererOnly'];
 
 await main(() =>
   launch('npm run dev', {
-    electron: (binary) =>
-      run(process.execPath, ELECTRON_VITE, { env: { ...process.env, ELECTRON_EXEC_PATH: binary } }),
+    electron: (binary) => ({
+      command: process.execPath,
+      args: ELECTRON_VITE,
+      env: { ELECTRON_EXEC_PATH: binary },
+    }),
     async browser(options) {
       process.chdir(ROOT);
       // It imports packages, which a fresh clone has only now.

@@ -1,10 +1,9 @@
 import { launch } from './lib/launch.mjs';
 import { main, ROOT } from './lib/project.mjs';
-import { run } from './lib/run.mjs';
 
 await main(() =>
   launch('npm start', {
-    electron: (binary) => run(binary, [ROOT]),
+    electron: (binary) => ({ command: binary, args: [ROOT] }),
     async browser({ port, open }) {
       const flags = [...(port === undefined ? [] : ['--port', port]), ...(open ? ['--open'] : [])];
       process.argv.splice(2, Infinity, 'serve', ...flags);

@@ -19,6 +19,20 @@ export async function findElectron(root, env = process.env) {
   return (await exists(path)) ? path : null;
 }
 
+/**
+ * The environment in which to start Electron. Terminals of Electron-based editors can set ELECTRON_RUN_AS_NODE, with
+ * which the binary runs as plain Node and opens no window. Windows ignores the case of a variable's name.
+ *
+ * @returns {Record<string, string>}
+ */
+export function electronEnvironment() {
+  return Object.fromEntries(
+    Object.entries(process.env).flatMap(([name, value]) =>
+      value === undefined || name.toUpperCase() === 'ELECTRON_RUN_AS_NODE' ? [] : [[name, value]],
+    ),
+  );
+}
+
 /** @param {string} path */
 async function exists(path) {
   return access(path).then(

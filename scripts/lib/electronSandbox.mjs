@@ -1,3 +1,4 @@
+import { electronEnvironment } from './electron.mjs';
 import { describeExit, run } from './run.mjs';
 
 const PROBE_LIMIT_MS = 10_000;
@@ -16,6 +17,7 @@ export async function diagnoseSandbox(binary) {
   if (process.platform !== 'linux') return null;
   let log = '';
   const code = await run(binary, ['--version'], {
+    env: electronEnvironment(),
     timeoutMs: PROBE_LIMIT_MS,
     onOutput: (text) => (log += text),
   }).catch(() => 1);

@@ -3,19 +3,16 @@ import { hasDesktop } from './desktop.mjs';
 import { findElectron } from './electron.mjs';
 import { fetchElectron } from './electronDownload.mjs';
 import { diagnoseSandbox } from './electronSandbox.mjs';
+import { HANG_LIMIT_S, watchElectron } from './electronWatch.mjs';
 import { messageOf, ROOT, say, SetupError } from './project.mjs';
 import { describeExit } from './run.mjs';
 import { setUp } from './setup.mjs';
-import { noticingStopSignal } from './stopSignal.mjs';
 
 /**
  * @typedef {object} Hosts
- * @property {(binary: string) => Promise<number>} electron runs the window to its end and gives the exit code
+ * @property {(binary: string) => import('./electronWatch.mjs').ElectronCommand} electron
  * @property {(options: { port: string | undefined, open: boolean }) => Promise<void>} browser
  */
-
-/** An Electron that ends this soon with a failure never showed a window (no sandbox, no display that works). */
-const FAILED_START_MS = 10_000;
 
 /**
  * Reads the command line, builds, and runs the lab in Electron or, failing that, in the browser.
@@ -27,7 +24,7 @@ export async function launch(command, hosts) {
   const wish = readArguments(command);
   if (wish.help) return void process.stdout.write(usage(command));
   await setUp();
-  const why = wish.browser ? null : await tryElectron(hosts.electron);
+  const why = wish.browser ? null : await tryElectron(command, hosts.electron);
   if (why === undefined) return;
   if (why !== null) say(`${why}: the lab opens in your browser instead.`);
   await hosts.browser({ port: wish.port, open: !wish['no-open'] && hasDesktop() });
@@ -60,24 +57,60 @@ function readArguments(command) {
 }
 
 /**
- * Runs the Electron window to its end; otherwise says why there is none.
+ * Runs the Electron window to its end, or returns why there is none. Only the app's own report counts as a start,
+ * because Electron can also exit with 0, or keep running, without a window.
  *
- * @param {Hosts['electron']} start
+ * @param {string} command as the user types it
+ * @param {Hosts['electron']} electron
  * @returns {Promise<string | undefined>}
  */
-export async function tryElectron(start) {
+export async function tryElectron(command, electron) {
   if (!hasDesktop()) return 'No display is available';
   const found = await findElectron(ROOT);
   const fetched = found === null ? await fetchElectron(ROOT) : { path: found };
   if (fetched.path === null) return `Electron's binary ${fetched.why}`;
-  const startedAt = Date.now();
-  const { code, stopSignal } = await noticingStopSignal(() => start(fetched.path));
-  if (code === 0 || stopSignal !== undefined || Date.now() - startedAt >= FAILED_START_MS) {
-    process.exitCode = code;
-    return undefined;
+  const ended = await watchElectron(electron(fetched.path)).catch(messageOf);
+  if (typeof ended === 'string') return `Electron could not be started (${ended})`;
+  const why = ended.isStopped ? undefined : await whyNoWindow(ended, fetched.path);
+  const { code, isStopped, report } = ended;
+  if (why === undefined) process.exitCode = code;
+  if (isStopped) return undefined;
+  const hint = `To use your browser instead, run \`${command} -- --browser\`.`;
+  const ending = why === undefined ? endingInWords(ended) : null;
+  if (ending !== null) say(`${ending} ${hint}`);
+  if (report?.logPath && (why !== undefined || code !== 0)) say(`Details are in ${report.logPath}`);
+  return why;
+}
+
+/** Null if a working app was closed. @param {Awaited<ReturnType<typeof watchElectron>>} ended */
+function endingInWords({ code, report }) {
+  if (report?.stage === 'second-instance') return 'Raft Lab is already running in another window.';
+  if (report?.stage === 'closed') return 'Raft Lab was closed before it was ready.';
+  return code === 0 ? null : `Raft Lab ended unexpectedly (${describeExit(code)}).`;
+}
+
+/**
+ * Undefined if the app became ready, was closed by the user, or found itself already running.
+ *
+ * @param {Awaited<ReturnType<typeof watchElectron>>} ended
+ * @param {string} binary
+ */
+async function whyNoWindow({ code, isHung, report }, binary) {
+  if (isHung) return `The desktop app made no progress for ${HANG_LIMIT_S} s and was ended`;
+  switch (report?.stage) {
+    case 'ready':
+    case 'closed':
+    case 'second-instance':
+      return undefined;
+    case 'failed':
+      return `The desktop app could not start (${report.problem?.replace(/\.$/, '')})`;
+    case 'started':
+    case 'window':
+    case undefined: {
+      const sandbox = report === undefined ? await diagnoseSandbox(binary) : null;
+      if (sandbox !== null) say(sandbox.remedy);
+      // Under `npm run dev`, electron-vite turns every signal into exit code 1.
+      return `Electron exited before Raft Lab was ready (${sandbox?.exit ?? describeExit(code)})`;
+    }
   }
-  const sandbox = await diagnoseSandbox(fetched.path);
-  if (sandbox !== null) say(sandbox.remedy);
-  // Under `npm run dev`, electron-vite turns every signal into exit code 1.
-  return `Electron exited immediately (${sandbox?.exit ?? describeExit(code)})`;
 }

@@ -9,7 +9,8 @@ import { ROOT } from './project.mjs';
  * @param {string} command
  * @param {readonly string[]} args
  * @param {{ cwd?: string, env?: NodeJS.ProcessEnv, stdio?: import('node:child_process').StdioOptions, timeoutMs?: number,
- *   onOutput?: (text: string) => void, stop?: AbortSignal, lowPriority?: boolean }} [options] `onOutput` receives the
+ *   onOutput?: (text: string) => void, stop?: AbortSignal, lowPriority?: boolean,
+ *   onSpawn?: (child: import('node:child_process').ChildProcess) => void }} [options] `onOutput` receives the
  *   piped streams, by default both; `stop` sends SIGTERM; `lowPriority` applies to the program and its children
  * @returns {Promise<number>}
  */
@@ -29,6 +30,7 @@ export function run(command, args, options = {}) {
     // Raising a priority needs privileges, so a child never gets a higher one than this process.
     if (options.lowPriority && child.pid !== undefined)
       setPriority(child.pid, Math.max(getPriority(), constants.priority.PRIORITY_BELOW_NORMAL));
+    options.onSpawn?.(child);
     options.stop?.addEventListener('abort', () => child.kill('SIGTERM'));
     // Windows reports a closed console as SIGHUP, but cannot send that signal.
     const passOn = (/** @type {NodeJS.Signals} */ signal) =>

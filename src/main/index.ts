@@ -1,5 +1,4 @@
 import { join } from 'node:path';
-import { app } from 'electron';
 import { registerAppScheme } from './electron/appScheme';
 import { launch } from './electron/launch';
 import { selfTest, wantsSelfTest } from './electron/selfTest';
@@ -9,5 +8,4 @@ const OUT = join(import.meta.dirname, '..');
 registerAppScheme();
 // Not awaited: Electron becomes ready only when this module has been evaluated.
 if (wantsSelfTest(process.argv)) void selfTest(OUT, process.argv);
-else if (app.requestSingleInstanceLock()) void launch(OUT);
-else app.quit();
+else void launch(OUT);

@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
@@ -25,7 +25,7 @@ beforeAll(async () => {
     opened.on('pageerror', ({ message }) => complaints.push(message));
   });
   const opened = browser.context.waitForEvent('page');
-  app = startStandInApp(browser, { userData });
+  app = startStandInApp(browser, { userData, env: { RAFT_LAB_LAUNCH_FILE: join(userData, 'stages') } });
   page = await opened;
 });
 
@@ -46,6 +46,11 @@ describe('the Electron app', () => {
     await page.getByText(/leads term \d+/).waitFor();
     expect(await page.evaluate('location.origin')).toBe('http://lab.localhost');
     expect(await page.title()).toBe('Raft Lab');
+  });
+
+  it('tells its launcher that it is ready', async () => {
+    const stages = async () => (await readFile(join(userData, 'stages'), 'utf8')).match(/(?<="stage":")\w+/g);
+    await expect.poll(stages).toEqual(['started', 'window', 'ready']);
   });
 
   it('uses a sandboxed, isolated renderer and a secure app scheme', async () => {

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { _electron } from 'playwright-core';
 import { expect, it } from 'vitest';
-import { findElectron } from '../../scripts/lib/electron.mjs';
+import { electronEnvironment, findElectron } from '../../scripts/lib/electron.mjs';
 import { ROOT } from '../../scripts/lib/project.mjs';
 import { expectEvent } from './labWindow';
 import { PATIENCE_MS } from './support';
@@ -16,6 +16,7 @@ it('the app shows a live cluster in a real Electron window, and exits when it cl
   const app = await _electron.launch({
     executablePath: executablePath!,
     args: [ROOT, `--user-data-dir=${userData}`, ...(process.getuid?.() === 0 ? ['--no-sandbox'] : [])],
+    env: electronEnvironment(),
     timeout: PATIENCE_MS,
   });
   app.context().setDefaultTimeout(PATIENCE_MS);

@@ -63,7 +63,6 @@ async function namedLog({ dialogs }: StandInApp): Promise<string> {
 describe('a failed launch', () => {
   it.each<[string, string, ((text: string) => string) | null, string]>([
     ['the page is missing', 'renderer/index.html', null, 'page did not start'],
-    ['the preload script is missing', 'preload/index.cjs', null, 'preload script'],
     [
       'an error is not caught',
       'main/index.js',
@@ -76,6 +75,16 @@ describe('a failed launch', () => {
     expect(await namedLog(failed)).toContain(expected);
     expect(failed.dialogs[0]).toMatch(/^Raft Lab cannot start: /);
     expect(failed.dialogs[0]).toContain(expected);
+  });
+
+  it('continues in the browser if the user chooses that when the preload script is missing', async () => {
+    const out = await buildWith('preload/index.cjs', null);
+    const failed = start({ out, env: { STAND_IN_BUTTON: 'Open in Browser' } });
+    await expect.poll(() => failed.opened).toHaveLength(1);
+    expect(failed.dialogs[0]).toMatch(/^Raft Lab cannot start: .*preload script/);
+    expect(await namedLog(failed)).toContain('preload script');
+    expect((await fetch(failed.opened[0]!, { redirect: 'manual' })).status).toBe(303);
+    expect(failed.process.exitCode).toBeNull();
   });
 
   it('names a log in a temporary folder when the user’s folder cannot be written', async () => {

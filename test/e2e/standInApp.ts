@@ -7,6 +7,8 @@ export interface StandInApp {
   readonly process: ChildProcess;
   /** Title and text of every dialog so far. */
   readonly dialogs: readonly string[];
+  /** Every address that the app has opened in the user's browser. */
+  readonly opened: readonly string[];
   readonly exitCode: Promise<number | null>;
   /** Kills it unless it has ended. */
   readonly kill: () => Promise<void>;
@@ -37,13 +39,16 @@ export function startStandInApp(
     stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
   });
   const dialogs: string[] = [];
-  child.on('message', ({ dialog }: { dialog?: string }) => {
-    if (dialog !== undefined) dialogs.push(dialog);
+  const opened: string[] = [];
+  child.on('message', (message: { dialog?: string; opened?: string }) => {
+    if (message.dialog !== undefined) dialogs.push(message.dialog);
+    if (message.opened !== undefined) opened.push(message.opened);
   });
   const exitCode = once(child, 'close').then(() => child.exitCode);
   return {
     process: child,
     dialogs,
+    opened,
     exitCode,
     async kill() {
       child.kill('SIGKILL');

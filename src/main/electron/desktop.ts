@@ -9,6 +9,7 @@ import type { LabService } from '../../service/labService';
 import { listStaticFiles } from '../../service/windows/staticFiles';
 import type { AppLog } from './appLog';
 import { setupAppScheme, setupDevServer } from './appScheme';
+import { BrowserFallback } from './browserFallback';
 import { newCodeCacheFolder } from './codeCache';
 import { setupConnections } from './connections';
 import { setupDownloads } from './downloads';
@@ -20,6 +21,8 @@ import { unpacked } from './unpacked';
 import { utilitySpawner } from './utilitySpawner';
 import { openWindow } from './window';
 
+/** Time limit for the built page to load, ms. */
+const LOAD_MS = 60_000;
 /** Time limit for a loaded page to connect to the lab, ms. A working page connects before it finishes loading. */
 const CONNECT_MS = 10_000;
 /** Time limit for the first nodes to start, ms. Electron reports no error or exit if a process fails to launch. */
@@ -34,6 +37,7 @@ export interface DesktopOptions {
 
 export interface Desktop {
   readonly lab: LabService<Cluster>;
+  readonly browser: BrowserFallback;
   /** Resolves when the page has loaded and connected to the lab, or the window was closed before that. */
   readonly showWindow: () => Promise<BrowserWindow>;
   /** Resolves when the cluster that the window starts is running. */
@@ -69,10 +73,13 @@ export async function setupDesktop({ out, runsFolder, log }: DesktopOptions): Pr
   const connected = setupConnections(lab, origin);
   return {
     lab,
+    browser: new BrowserFallback(lab, join(out, 'renderer')),
     async showWindow() {
-      const window = await openWindow(join(out, 'preload/index.cjs'), origin, log);
+      const opened = openWindow(join(out, 'preload/index.cjs'), origin, log);
       // The development server shows a page's errors itself, and reloads it when they are fixed.
-      if (!isBuiltPage || window.isDestroyed()) return window;
+      if (!isBuiltPage) return opened;
+      const window = await withinLimit(opened, LOAD_MS, "The window's page did not load.");
+      if (window.isDestroyed()) return window;
       const closed = new Promise<void>((resolve) => window.once('closed', resolve));
       await withinLimit(Promise.race([connected, closed]), CONNECT_MS, "The window's page did not start.");
       return window;

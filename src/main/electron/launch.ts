@@ -3,25 +3,43 @@ import { app } from 'electron';
 import { VERSION } from '../../service/version';
 import { AppLog } from './appLog';
 import { FailureReporter, onUnhandledFailure } from './failures';
+import { Launcher } from './launcher';
 import { setupLifecycle } from './lifecycle';
 
-/** Starts the desktop app from the build output folder `out`. Never rejects: failures are logged and shown. */
+/**
+ * Starts the desktop app from the build output folder `out`, unless the app is already running. Never rejects: failures
+ * are logged and shown.
+ */
 export async function launch(out: string): Promise<void> {
   const userData = app.getPath('userData');
   const log = new AppLog(join(userData, 'raft-lab.log'));
-  const failures = new FailureReporter(log);
+  const launcher = new Launcher(process.env['RAFT_LAB_LAUNCH_FILE'], log);
+  // A browser that the app opens must not pass the file on to an app that the browser starts.
+  delete process.env['RAFT_LAB_LAUNCH_FILE'];
+  if (!app.requestSingleInstanceLock()) {
+    launcher.tell('second-instance');
+    app.quit();
+    return;
+  }
+  const failures = new FailureReporter(log, launcher);
   onUnhandledFailure((error) => void failures.fail(error));
   log.write(`Raft Lab ${VERSION} is starting on ${process.platform}-${process.arch}`);
+  launcher.tell('started');
   try {
     // Imported inside the try block so that a damaged installation is reported like any other failure.
     const { setupDesktop } = await import('./desktop');
     const runsFolder = process.env['RAFT_LAB_RUNS'] ?? join(userData, 'runs');
-    const { lab, showWindow, nodesStarted } = await setupDesktop({ out, runsFolder, log });
-    setupLifecycle(() => lab.close());
+    const { lab, browser, showWindow, nodesStarted } = await setupDesktop({ out, runsFolder, log });
+    setupLifecycle(() => lab.close(), browser);
+    failures.offer(browser);
     await showWindow();
     failures.launched();
-    // The window stays open if the nodes fail to start, because simulations and saved runs need no nodes.
-    await nodesStarted().catch((error: unknown) => failures.report('Raft Lab cannot start its nodes', error));
+    await nodesStarted().then(
+      () => {
+        launcher.tell('ready');
+      },
+      (error: unknown) => failures.nodesFailed(error),
+    );
   } catch (error) {
     await failures.fail(error);
   }

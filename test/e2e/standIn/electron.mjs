@@ -221,6 +221,10 @@ class BrowserWindow extends NativeWindow {
     if (process.env['STAND_IN_HIDDEN_WINDOW'] !== undefined) this.hide();
   }
 
+  destroy() {
+    void this.webContents.page?.close();
+  }
+
   isDestroyed() {
     return !BrowserWindow.all.includes(this);
   }
@@ -318,7 +322,9 @@ export const powerSaveBlocker = {
   },
   stop: (/** @type {number} */ id) => blockers.delete(id),
 };
-export const shell = { openExternal: async () => Promise.resolve() };
+export const shell = {
+  openExternal: async (/** @type {string} */ opened) => void process.send?.({ opened }),
+};
 export const screen = {
   getPrimaryDisplay() {
     requireReady(app.ready, 'screen');
@@ -327,9 +333,12 @@ export const screen = {
 };
 export const nativeTheme = { shouldUseDarkColors: false };
 export const dialog = {
-  showErrorBox: (/** @type {string} */ title, /** @type {string} */ text) => {
-    // Before that, Linux shows none.
-    if (app.ready) process.send?.({ dialog: `${title}: ${text}` });
+  /** Presses the button that STAND_IN_BUTTON names, or else cancels. @param {Electron.MessageBoxSyncOptions} options */
+  showMessageBoxSync({ message, detail, buttons = [], cancelId }) {
+    requireReady(app.ready, 'dialog');
+    process.send?.({ dialog: `${message}: ${detail}` });
+    const pressed = buttons.indexOf(process.env['STAND_IN_BUTTON'] ?? '');
+    return pressed < 0 ? cancelId : pressed;
   },
 };
 export const Menu = {

@@ -23,9 +23,9 @@ const { setupMenu } = await import('../../../src/main/electron/menu');
 const { openWindow } = await import('../../../src/main/electron/window');
 const { listStaticFiles } = await import('../../../src/service/windows/staticFiles');
 const { utilitySpawner } = await import('../../../src/main/electron/utilitySpawner');
-const { FailureReporter } = await import('../../../src/main/electron/failures');
 
 const log = { path: '/logs/raft-lab.log', write: vi.fn<(text: string) => void>() };
+const browser = { isInUse: false, open: () => Promise.resolve() };
 
 beforeEach(() => {
   electron.app.removeAllListeners();
@@ -259,7 +259,7 @@ describe('the window', () => {
   it.each(['hide', 'minimize'] as const)('comes to the front at a second start after %s()', async (leave) => {
     electron.BrowserWindow.all.length = 0;
     const window = await openWindow('/preload.cjs', APP_ORIGIN, log);
-    setupLifecycle(() => Promise.resolve());
+    setupLifecycle(() => Promise.resolve(), browser);
     window[leave]();
     electron.app.emit('second-instance');
     expect([window.isVisible(), window.isFocused()]).toEqual([true, true]);
@@ -304,33 +304,10 @@ describe('the window', () => {
   });
 });
 
-describe('an error after the launch', () => {
-  it('is logged each time and shown once, and the app keeps running', async () => {
-    const failures = new FailureReporter(log);
-    failures.launched();
-    await failures.fail(new Error('first'));
-    await failures.fail(new Error('second'));
-    expect(log.write).toHaveBeenLastCalledWith(expect.stringContaining('second'));
-    expect(electron.dialog.showErrorBox.mock.calls).toEqual([
-      ['Raft Lab has encountered an error', 'first\n\nDetails are in /logs/raft-lab.log'],
-    ]);
-    expect(electron.app.exit).not.toHaveBeenCalled();
-  });
-
-  it('is only logged while the app quits', async () => {
-    const failures = new FailureReporter(log);
-    failures.launched();
-    electron.app.emit('before-quit');
-    await failures.fail(new Error('killed'));
-    expect(log.write).toHaveBeenCalledOnce();
-    expect(electron.dialog.showErrorBox).not.toHaveBeenCalled();
-  });
-});
-
 describe('quitting the app', () => {
   it('waits for the lab to shut down, and shuts it down only once', async () => {
     const ends: (() => void)[] = [];
-    setupLifecycle(() => new Promise((resolve) => ends.push(resolve)));
+    setupLifecycle(() => new Promise((resolve) => ends.push(resolve)), browser);
     const first = { preventDefault: vi.fn() };
     electron.app.emit('before-quit', first);
     electron.app.emit('before-quit', { preventDefault: vi.fn() });

@@ -26,8 +26,8 @@ export function electronStandIn() {
     ipcMain,
     protocol,
     session: { defaultSession },
-    dialog: { showErrorBox: vi.fn() },
-    shell: { openExternal: vi.fn(async () => Promise.resolve()) },
+    dialog: { showMessageBoxSync: vi.fn(({ cancelId }: Electron.MessageBoxSyncOptions) => cancelId) },
+    shell: { openExternal: vi.fn(async (_url: string) => Promise.resolve()) },
     MessageChannelMain: StandInChannel,
     BrowserWindow: StandInWindow,
     Menu: { buildFromTemplate: vi.fn((template: unknown) => template), setApplicationMenu: vi.fn() },
@@ -81,6 +81,7 @@ class StandInWindow extends NativeWindow {
   });
   readonly loadURL = vi.fn(async () => Promise.resolve());
   destroyed = false;
+  readonly destroy = () => (this.destroyed = true);
   readonly isDestroyed = () => this.destroyed;
 
   constructor(readonly options: Electron.BrowserWindowConstructorOptions) {
