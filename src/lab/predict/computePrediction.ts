@@ -15,6 +15,7 @@ import { crashExperiment } from './crashExperiment';
 import { expectedSpurious } from './expectedSpurious';
 import {
   addedDelayMs,
+  conditionsIn,
   downIn,
   machineAssumptions,
   machineModel,
@@ -44,8 +45,7 @@ export function computePrediction(
   const { settings, system, elections, timerNoise, timerQuantumMs, candidateTimeout } = request;
   if (system !== undefined) return predictSystem(system, request, running, budgetMs);
   const machine = machineModel(settings, timedCluster(running));
-  // The running cluster's conditions apply only if it has the predicted number of nodes.
-  const { conditions, leftOut = [] } = running?.settings.nodes === settings.nodes ? running : {};
+  const { conditions, leftOut = [] } = conditionsIn(running, settings.nodes);
   const down = request.down ?? downIn(running, settings.nodes);
   const model = electionModel(settings, {
     ownLatencyMs: medianOf(machine.ownLatency),

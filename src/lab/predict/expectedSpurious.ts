@@ -14,7 +14,7 @@ import { systemSetting } from '../../shared/systems/measured';
 import { SpuriousRates, type SpuriousEnvironment } from './spuriousModel';
 import { measuredElectionsPerDay, survivesPauseMs } from './stallModel';
 import { plainLoad } from '../../shared/cluster/load';
-import { downIn, heartbeatDelay, type RunningCluster } from './machineModel';
+import { conditionsIn, downIn, heartbeatDelay, type RunningCluster } from './machineModel';
 
 const STALLS = `${ASSUMED_STALLS.perDay} per day per node, ${ASSUMED_STALLS.duration.meanMs} ms on average`;
 
@@ -37,7 +37,7 @@ export function expectedSpurious(
     stalls: stated,
     down = downIn(running, settings.nodes),
   } = given;
-  const { leftOut = [] } = running?.settings.nodes === settings.nodes ? running : {};
+  const { leftOut = [] } = conditionsIn(running, settings.nodes);
   const elections = onTicks(rules, timerQuantumMs);
   if (leftOut.length > 0) return unknownWith(leftOut);
   const own = running === null ? timerNoise : heartbeatDelay(running);

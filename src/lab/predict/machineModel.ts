@@ -46,10 +46,18 @@ export function runningCluster(
   };
 }
 
-/** Returns the nodes that take no part in a cluster of this size. Those of another size's cluster do not apply. */
+/** Returns the running cluster's per-node and per-link state, which does not apply to a cluster of another size. */
+export function conditionsIn(
+  running: RunningCluster | null,
+  nodes: number,
+): Pick<RunningCluster, 'absent' | 'conditions' | 'leftOut'> {
+  return running?.settings.nodes === nodes ? running : {};
+}
+
+/** Returns the nodes that take no part in a cluster of this size. */
 export function downIn(running: RunningCluster | null, nodes: number): readonly NodeId[] {
-  if (running?.settings.nodes !== nodes) return [];
-  return running.conditions?.down ?? serverIds(nodes).slice(nodes - (running.absent ?? 0));
+  const { conditions, absent = 0 } = conditionsIn(running, nodes);
+  return conditions?.down ?? serverIds(nodes).slice(nodes - absent);
 }
 
 /** Returns the cluster whose measured delays a simulated leader crash includes, or null for an ideal machine. */

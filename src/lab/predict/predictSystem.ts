@@ -7,7 +7,7 @@ import { SYSTEMS, type SystemId } from '../../shared/systems';
 import type { SystemSetting } from '../../shared/systems/system';
 import { systemSetting } from '../../shared/systems/measured';
 import { expectedSpuriousOf } from './expectedSpurious';
-import { downIn, systemAssumptions, timedCluster, type RunningCluster } from './machineModel';
+import { conditionsIn, downIn, systemAssumptions, timedCluster, type RunningCluster } from './machineModel';
 import { whyTooFew } from './sampleSize';
 import { modelledCrashes } from './simulateFailovers';
 
@@ -28,7 +28,8 @@ export function predictSystem(
   budgetMs?: number,
 ): Prediction {
   const setting = systemSetting(system, request.settings);
-  const spurious = expectedSpuriousOf(system, request.settings, running?.leftOut, request);
+  const { leftOut } = conditionsIn(running, request.settings.nodes);
+  const spurious = expectedSpuriousOf(system, request.settings, leftOut, request);
   return 'problem' in setting
     ? { theory, assumptions: [setting.problem], spurious, simulated: null }
     : predictSetting({ system, setting, spurious }, request, running, budgetMs);

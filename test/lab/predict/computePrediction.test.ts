@@ -6,6 +6,7 @@ import type { RunningCluster } from '../../../src/lab/predict/machineModel';
 import { computePrediction } from '../../../src/lab/predict/computePrediction';
 import type { PredictRequest } from '../../../src/shared/predict/prediction';
 import { DEFAULT_SETTINGS, type ClusterSettings } from '../../../src/shared/cluster/settings';
+import { usualSettings } from '../../../src/shared/systems/measured';
 
 const NO_HURRY = 60_000;
 
@@ -243,6 +244,22 @@ describe('a cluster with absent nodes', () => {
       computePrediction(requestFor({ nodes: 7 }, 0), runningWith(15, {})).assumptions.join(),
     );
   });
+
+  it.each([undefined, 'etcd'] as const)(
+    'does not affect the spurious elections of another size (%s)',
+    (system) => {
+      const healthy = runningWith(15, { roundTripMs: 30.4, roundTripP99Ms: 32 });
+      const settings = system === undefined ? DEFAULT_SETTINGS : usualSettings(system);
+      const spurious = (nodes: number, state: Partial<RunningCluster>) =>
+        computePrediction({ ...requestFor({ ...settings, nodes }, 0), system }, { ...healthy, ...state })
+          .spurious;
+      const leftOut = ['C 50–60 ms'];
+      expect(spurious(5, { leftOut }).rate).toBeNull();
+      expect(spurious(7, {}).rate).not.toBeNull();
+      expect(spurious(7, { leftOut })).toEqual(spurious(7, {}));
+      expect(spurious(7, { absent: 1 })).toEqual(spurious(7, {}));
+    },
+  );
 });
 
 it('predict returns a result directly when the lab runs from source', async () => {
