@@ -1,4 +1,4 @@
-import { constants } from 'node:fs';
+import { constants, type Stats } from 'node:fs';
 import { access, readlink, realpath, stat, writeFile } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
 import { cannotWrite, isSystemError } from './folder';
@@ -8,8 +8,9 @@ import { writeWhole } from './wholeFile';
 const DESCRIPTOR = /^\/(dev|proc\/\d+)\/fd\//;
 
 /**
- * Writes to a path that the user chose. A regular file is replaced atomically, keeping its symlinks and, within the
- * umask, its permissions. Pipes, devices and files in a read-only folder cannot be replaced, and are written in place.
+ * Writes to a path that the user chose. A regular file is replaced atomically, keeping its symlinks, permissions,
+ * owner and group. A file is written in place if replacing would break a hard link or change the ownership, and so are
+ * pipes, devices and files in a read-only folder.
  * @throws LabError `io`, with the system error as its cause
  */
 export async function writeOutput(path: string, text: string): Promise<void> {
@@ -23,10 +24,18 @@ export async function writeOutput(path: string, text: string): Promise<void> {
   if (found === null) return writeWhole(target, text);
   const isReplaceable =
     found.isFile() &&
+    found.nlink === 1 &&
+    canKeepOwnership(found) &&
     !DESCRIPTOR.test(target) &&
     (await isWritable(target)) &&
     (await isWritable(dirname(target)));
-  await (isReplaceable ? writeWhole(target, text, found.mode & 0o777) : writeFile(path, text).catch(refused));
+  await (isReplaceable ? writeWhole(target, text) : writeFile(path, text).catch(refused));
+}
+
+/** Whether this user may give a new file the same owner and group. Windows has no user ids. */
+function canKeepOwnership({ uid, gid }: Stats): boolean {
+  const user = process.geteuid?.() ?? 0;
+  return user === 0 || (user === uid && process.getgroups?.().includes(gid) === true);
 }
 
 /** Resolves symbolic links. Unlike `realpath`, it also follows a link whose target does not exist yet. */

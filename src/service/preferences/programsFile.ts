@@ -5,7 +5,7 @@ import * as z from 'zod';
 import { readStoredText } from '../../lab/basics/inputFile';
 import { editFile } from '../../lab/runs/editFile';
 import { formatJson, parseJson } from '../../lab/runs/jsonFile';
-import { writeWhole } from '../../lab/runs/wholeFile';
+import { writeOutput } from '../../lab/runs/outputFile';
 import { LabError } from '../../shared/basics/errors';
 import { measuredSystemSchema } from '../../shared/cluster/wantedCluster';
 
@@ -51,7 +51,7 @@ export function programsFile(path = programsPath()): ProgramStorage {
     async update(change) {
       await mkdir(dirname(path), { recursive: true });
       await editFile(path, async () => {
-        await writeWhole(path, formatJson({ format: FORMAT, programs: { ...(await read()), ...change } }));
+        await writeOutput(path, formatJson({ format: FORMAT, programs: { ...(await read()), ...change } }));
       });
     },
   };

@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process';
-import { lstat, mkdtemp, readFile, rm, stat, symlink, writeFile } from 'node:fs/promises';
+import { chmod, chown, link, lstat, mkdtemp, readFile, rm, stat, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { writeOutput } from '../../../src/lab/runs/outputFile';
 
 let folder: string;
@@ -14,20 +14,62 @@ afterEach(() => rm(folder, { recursive: true }));
 
 describe.skipIf(process.platform === 'win32')('an output file chosen by the user', () => {
   it('is written through a symbolic link, even a dangling one', async () => {
-    const link = join(folder, 'link');
-    await symlink('target', link);
+    const symbolic = join(folder, 'link');
+    await symlink('target', symbolic);
     for (const text of ['first', 'second']) {
-      await writeOutput(link, text);
+      await writeOutput(symbolic, text);
       expect(await readFile(join(folder, 'target'), 'utf8')).toBe(text);
     }
-    expect((await lstat(link)).isSymbolicLink()).toBe(true);
+    expect((await lstat(symbolic)).isSymbolicLink()).toBe(true);
   });
 
-  it('keeps its permissions, and may have a long name', async () => {
-    const path = join(folder, 'x'.repeat(250));
-    await writeFile(path, 'old', { mode: 0o600 });
+  it.each(['600', '664', '777'])(
+    'keeps mode %s whatever the umask, and may have a long name',
+    async (octal) => {
+      const mode = Number.parseInt(octal, 8);
+      const path = join(folder, 'x'.repeat(250));
+      await writeFile(path, 'old');
+      await chmod(path, mode);
+      await writeOutput(path, 'new');
+      expect((await stat(path)).mode & 0o777).toBe(mode);
+    },
+  );
+
+  it('keeps its hard links', async () => {
+    const [path, other] = [join(folder, 'report'), join(folder, 'published')];
+    await writeFile(path, 'old and longer');
+    await link(path, other);
     await writeOutput(path, 'new');
-    expect((await stat(path)).mode & 0o777).toBe(0o600);
+    expect(await readFile(other, 'utf8')).toBe('new');
+  });
+
+  it.runIf(process.geteuid?.() === 0)('keeps its owner and group when root replaces it', async () => {
+    const path = join(folder, 'report');
+    await writeFile(path, 'old');
+    await chown(path, 1234, 5678);
+    const { ino } = await stat(path);
+    await writeOutput(path, 'new');
+    expect(await stat(path)).toMatchObject({
+      uid: 1234,
+      gid: 5678,
+      ino: expect.toSatisfy((now) => now !== ino),
+    });
+  });
+
+  it.each([
+    ['owner', 1, 0],
+    ['group', 0, 1],
+  ])('is written in place by a user who cannot restore its %s', async (_what, userOffset, groupOffset) => {
+    const path = join(folder, 'report');
+    await writeFile(path, 'old');
+    if (process.geteuid?.() === 0) await chown(path, 1234, 5678);
+    const { ino, uid, gid } = await stat(path);
+    onTestFinished(() => void vi.restoreAllMocks());
+    vi.spyOn(process, 'geteuid').mockReturnValue(uid + userOffset);
+    vi.spyOn(process, 'getgroups').mockReturnValue([gid + groupOffset]);
+    await writeOutput(path, 'new');
+    expect(await stat(path)).toMatchObject({ ino, uid, gid });
+    expect(await readFile(path, 'utf8')).toBe('new');
   });
 
   it('may be a pipe', async () => {

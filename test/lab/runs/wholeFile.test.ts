@@ -1,7 +1,7 @@
-import { mkdir, mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
+import { chmod, chown, mkdir, mkdtemp, readdir, readFile, rm, stat, symlink } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { writeWhole } from '../../../src/lab/runs/wholeFile';
 
 let folder: string;
@@ -33,4 +33,25 @@ it('a failed writeWhole keeps the old content and leaves no partial file', async
   await mkdir(join(path, 'by-a-folder'), { recursive: true });
   await expect(writeWhole(path, 'text')).rejects.toThrow(/^Cannot write to .* with free disk space\.$/);
   expect(await readdir(folder)).toEqual(['taken']);
+});
+
+describe.skipIf(process.platform === 'win32')('a file that writeWhole replaces', () => {
+  it('keeps its mode and owner, unless the caller sets a mode', async () => {
+    const path = join(folder, 'settings.json');
+    await writeWhole(path, 'old');
+    await chmod(path, 0o666);
+    if (process.geteuid?.() === 0) await chown(path, 1234, 5678);
+    const { mode, uid, gid } = await stat(path);
+    await writeWhole(path, 'new');
+    expect(await stat(path)).toMatchObject({ mode, uid, gid });
+    await writeWhole(path, 'secret', 0o600);
+    expect(await stat(path)).toMatchObject({ mode: mode & ~0o066, uid, gid });
+  });
+
+  it('is not the target of a symbolic link', async () => {
+    await writeWhole(join(folder, 'elsewhere'), 'kept');
+    await symlink('elsewhere', join(folder, 'summary.json'));
+    await writeWhole(join(folder, 'summary.json'), 'new');
+    expect(await readFile(join(folder, 'elsewhere'), 'utf8')).toBe('kept');
+  });
 });
