@@ -171,7 +171,7 @@ describe.runIf(isInstalled(etcd))('watch on real etcd', () => {
     await until('the note', () => /The lab was suspended for \d/.test(watch.err()));
     const out = await finish(watch);
     expect(out).not.toContain('no longer seen as leader');
-    expect(out).not.toMatch(/longest [3-9]\.\d+ s/);
+    expect(out).not.toMatch(/longest [3-9](\.\d+)? s/);
   });
 
   it('prints an advise command that changes the settings if the leader keeps being deposed', async () => {

@@ -1,12 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
-import { percentTick } from '../../shared/basics/format';
+import { percentTick, rangeInWords } from '../../shared/basics/format';
 import { isSameLoad, loadInFull, loadShape } from '../../shared/cluster/load';
-import {
-  TUNABLE,
-  type ClusterSettings,
-  type TimeoutRange,
-  type TunableKey,
-} from '../../shared/cluster/settings';
+import { TUNABLE, type ClusterSettings, type TunableKey } from '../../shared/cluster/settings';
 import { delayInWords } from '../../shared/delays/delayWords';
 import { placesInWords } from '../../shared/delays/placesText';
 
@@ -23,7 +18,7 @@ interface Tunable {
   readonly inWords: (settings: ClusterSettings) => string;
 }
 
-const TIMEOUT: Tunable = { name: 'election timeout', inWords: timeoutInWords };
+const TIMEOUT: Tunable = { name: 'election timeout', inWords: rangeInWords };
 const LOAD: Tunable = { name: 'client load', inWords: loadInFull };
 
 /** The description of each tunable key. The type makes a key without an entry a compile error. */
@@ -65,15 +60,6 @@ export function changeBetween(before: ClusterSettings, after: ClusterSettings): 
     text: `Settings changed: ${clauses.join(', ')}`,
     marker: `${first.name} ${first.inWords(after)}${more.length > 0 ? ' …' : ''}`,
   };
-}
-
-/** Formats a timeout range, e.g. "150–300 ms". */
-export function rangeInWords({ minMs, maxMs }: TimeoutRange): string {
-  return `${minMs}–${maxMs} ms`;
-}
-
-export function timeoutInWords(settings: ClusterSettings): string {
-  return rangeInWords({ minMs: settings.electionTimeoutMinMs, maxMs: settings.electionTimeoutMaxMs });
 }
 
 function onOff(on: boolean): string {

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { placesAmong, placesAssignedTo } from '../../shared/delays/places';
 import { LabError } from '../../shared/basics/errors';
-import { duration } from '../../shared/basics/format';
+import { duration, rangeInWords } from '../../shared/basics/format';
 import { nodeLetter, serverIds, type NodeId } from '../../shared/basics/ids';
 import {
   clusterSettingsSchema,
@@ -15,7 +15,7 @@ import {
 import type { MeasuredSystem } from '../../shared/cluster/wantedCluster';
 import { requireSystemHas } from '../../shared/systems/measured';
 import { leastSlowLinkMs, type SlowMotion } from '../../shared/cluster/slowMotion';
-import { changeBetween, rangeInWords, timeoutInWords, type Change } from './settingsChange';
+import { changeBetween, type Change } from './settingsChange';
 import { possibleSlowdown, slowedRange, slowedSettings } from './slowMotion';
 
 /** The settings of a running cluster, including per-node election timeout ranges and slow motion. */
@@ -103,7 +103,7 @@ export class Tuning {
     this.#timersHeld = held;
     return held
       ? { text: 'Election timers are off', marker: 'timers off' }
-      : { text: `Election timers are on, ${timeoutInWords(this.#settings)}`, marker: 'timers on' };
+      : { text: `Election timers are on, ${rangeInWords(this.#settings)}`, marker: 'timers on' };
   }
 
   /**

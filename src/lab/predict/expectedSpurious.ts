@@ -5,7 +5,7 @@ import { NO_DELAY, type Distribution } from '../../shared/delays/distribution';
 import { distinctLinkDelays } from '../../shared/delays/places';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { STALL_FROM_MS, type MeasuredStalls } from '../../shared/delays/measuredStalls';
-import { duration, plural, predictedPerDay, threeDigits, timeLeft } from '../../shared/basics/format';
+import { duration, plural, predictedPerDay, threeDigits } from '../../shared/basics/format';
 import type { ExpectedSpurious, SimulatedSettings } from '../../shared/predict/prediction';
 import type { ClusterSettings } from '../../shared/cluster/settings';
 import { labElections, onTicks, type ElectionRules } from '../../shared/systems/elections';
@@ -80,7 +80,7 @@ export function measuredStallsPerDay(settings: ClusterSettings, stalls: Measured
 }
 
 function stallsInWords({ observedMs, lateHeartbeats }: MeasuredStalls): string {
-  const measured = `measured for ${timeLeft(observedMs)}`;
+  const measured = `measured for ${duration(observedMs, 'coarse')}`;
   if (lateHeartbeats.length === 0) return `${measured}: no heartbeat was ${STALL_FROM_MS} ms late`;
   const late = lateHeartbeats.reduce((sum, { count }) => sum + count, 0);
   const longestMs = Math.max(...lateHeartbeats.map(({ lateMs }) => lateMs));

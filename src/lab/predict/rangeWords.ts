@@ -4,6 +4,7 @@ import {
   percent,
   percentTick,
   predictedPerDay,
+  rangeInWords,
   threeDigits,
 } from '../../shared/basics/format';
 import {
@@ -16,12 +17,7 @@ import {
   type Outlook,
   type Recommendation,
 } from '../../shared/predict/advice';
-import {
-  goalInWords,
-  NO_LOST_HEARTBEAT,
-  rangeInWords,
-  settingInWords,
-} from '../../shared/predict/adviceFigures';
+import { goalInWords, NO_LOST_HEARTBEAT, settingInWords } from '../../shared/predict/adviceFigures';
 import {
   FEWER_SPLITS,
   isNarrow,

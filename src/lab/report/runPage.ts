@@ -1,3 +1,4 @@
+import { rangeInWords } from '../../shared/basics/format';
 import { section, text } from '../../shared/blocks/blocks';
 import { runBlocks, violationBlocks } from '../../shared/blocks/runBlocks';
 import { propertyTable } from '../../shared/blocks/safetyBlocks';
@@ -18,7 +19,7 @@ export function runReportPage(report: RunReport): string {
   const { cluster, engine, kind } = experiment;
   const { observes, elects } = KIND_TRAITS[kind];
   const isSimulated = engine === 'simulation';
-  const range = `${cluster.electionTimeoutMinMs}–${cluster.electionTimeoutMaxMs}\u00a0ms`;
+  const range = rangeInWords(cluster).replace(' ', '\u00a0');
   const assumed = assumptionsInWords(experiment, file.unknownSettings, summary);
   return reportPage({
     kicker: [

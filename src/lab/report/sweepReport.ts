@@ -60,7 +60,7 @@ export function sweepReportPage({ name, tags, note, damage, file, data }: SweepR
     tags,
     note,
     blocks: [
-      found.slice(0, 1).map(({ metric, knee }) => lead(rangeInWords(data, metric, knee))),
+      found.slice(0, 1).map(({ metric, knee }) => lead(metricSpread(data, metric, knee))),
       text([...skippedInSweep(cells), ...remarksOnSweep(data), ...machinesInWords(machines)]),
       found.map(({ metric, knee }) =>
         section(
@@ -81,7 +81,7 @@ export function sweepReportPage({ name, tags, note, damage, file, data }: SweepR
   });
 }
 
-function rangeInWords(data: SweepData, metric: Metric, { sentence }: KneeLook): string {
+function metricSpread(data: SweepData, metric: Metric, { sentence }: KneeLook): string {
   const known = data.cells.flatMap((cell) => {
     const reading = metric.read(cell.summary);
     return reading === null ? [] : [{ cell, value: reading.value }];

@@ -35,10 +35,3 @@ export function shortNames(names: readonly string[]): string[] {
     .map((name) => name.slice(0, name.length - domain.length))
     .map((name) => (name.length > LONGEST_NAME ? `…${name.slice(1 - LONGEST_NAME)}` : name));
 }
-
-export function rangeInWords(range: {
-  readonly electionTimeoutMinMs: number;
-  readonly electionTimeoutMaxMs: number;
-}): string {
-  return `${range.electionTimeoutMinMs}–${range.electionTimeoutMaxMs} ms`;
-}

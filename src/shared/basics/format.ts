@@ -1,6 +1,7 @@
 import type { Proportion, QuantileInterval } from './estimates';
 
 export const UNKNOWN = 'n/a';
+const MINUTES_OF_A_DAY = 1440;
 
 /** Formats a rounded count, grouping thousands with a thin space from five digits on: 2037, 18 204. */
 export function count(value: number): string {
@@ -8,24 +9,67 @@ export function count(value: number): string {
   return digits.length < 5 ? digits : digits.replace(/\B(?=(\d{3})+$)/g, '\u202f');
 }
 
-/** Formats a duration with a precision that suits its size: "0.12 ms", "7.4 ms", "178 ms", "12.4 s". */
-export function duration(valueMs: number | null): string {
+/**
+ * How finely `duration` rounds:
+ * - `fine`, for measurements: "0.12 ms", "7.4 ms", "1780 ms", "12.4 s"
+ * - `rough`, for times from logs and polls: "850 ms", "1.2 s", "3 s"
+ * - `coarse`, for periods and waiting times: "less than 1 s", "12 s"
+ */
+export type Precision = 'fine' | 'rough' | 'coarse';
+
+/** Formats a duration. Long ones look alike at every precision: "12 min", "3 h", "3 h 05 min", "2.5 days". */
+export function duration(valueMs: number | null, precision: Precision = 'fine'): string {
   if (valueMs === null) return UNKNOWN;
-  if (valueMs === 0) return '0 ms';
-  const size = Math.abs(valueMs);
-  if (size >= 10_000) return `${(valueMs / 1000).toFixed(1)} s`;
-  return `${valueMs.toFixed(size < 1 ? 2 : size < 10 ? 1 : 0)} ms`;
+  const ms = Math.abs(valueMs);
+  if (precision === 'coarse' && valueMs < 1000) return 'less than 1 s';
+  const words = shortDuration(ms, precision) ?? longDuration(ms);
+  return valueMs < 0 ? `-${words}` : words;
 }
 
-/** Formats a waiting time coarsely: "12 s", "3 min", "1 h 05 min". */
-export function timeLeft(valueMs: number | null): string {
-  if (valueMs === null) return '';
-  const seconds = Math.max(0, Math.round(valueMs / 1000));
-  if (seconds < 90) return `${seconds} s`;
-  const minutes = Math.round(seconds / 60);
-  return minutes < 60
-    ? `${minutes} min`
-    : `${Math.floor(minutes / 60)} h ${String(minutes % 60).padStart(2, '0')} min`;
+/** Null if minutes suit better. The unit follows from the rounded value, not from the exact one. */
+function shortDuration(ms: number, precision: Precision): string | null {
+  const [wholeMs, seconds] = [Math.round(ms), Number((ms / 1000).toFixed(precision === 'coarse' ? 0 : 1))];
+  if (precision !== 'fine') {
+    if (wholeMs < 1000) return `${wholeMs} ms`;
+    return seconds < 90 ? `${seconds} s` : null;
+  }
+  if (ms === 0) return '0 ms';
+  if (wholeMs < 10_000)
+    return `${ms.toFixed(Number(ms.toFixed(2)) < 1 ? 2 : Number(ms.toFixed(1)) < 10 ? 1 : 0)} ms`;
+  return seconds < 600 ? `${seconds.toFixed(1)} s` : null;
+}
+
+function longDuration(ms: number): string {
+  // 89.5 s has been rounded to 90 s, which is 2 min.
+  const minutes = Math.round(Math.round(ms / 1000) / 60);
+  const [hours, rest] = [Math.floor(minutes / 60), minutes % 60];
+  if (hours === 0) return `${minutes} min`;
+  if (hours >= 48) return `${Number((minutes / MINUTES_OF_A_DAY).toFixed(1))} days`;
+  return rest === 0 ? `${hours} h` : `${hours} h ${String(rest).padStart(2, '0')} min`;
+}
+
+type RangeMs =
+  | { readonly minMs: number; readonly maxMs: number }
+  | { readonly electionTimeoutMinMs: number; readonly electionTimeoutMaxMs: number };
+
+/**
+ * Formats a range of times, or the election timeout range of a cluster's settings: "150–300 ms", "850 ms to 2 s".
+ *
+ * @param words formats each end; by default in unrounded milliseconds, as a setting was entered
+ */
+export function rangeInWords(range: RangeMs, words = (ms: number): string => `${ms} ms`): string {
+  return 'minMs' in range
+    ? fromTo(words(range.minMs), words(range.maxMs))
+    : fromTo(words(range.electionTimeoutMinMs), words(range.electionTimeoutMaxMs));
+}
+
+/** Joins two ends with a dash if they are unsigned numbers in one unit, and otherwise with "to". */
+function fromTo(from: string, to: string): string {
+  const unit = /[^\d.]*$/.exec(to)?.[0] ?? '';
+  const number = from.slice(0, from.length - unit.length);
+  const hasTwoUnits = [from, to].some((end) => /\d \D+ \d/.test(end));
+  const isPlain = from.endsWith(unit) && /^[^+−].*\d$|^\d$/.test(number) && !hasTwoUnits;
+  return isPlain ? `${number}–${to}` : `${from} to ${to}`;
 }
 
 /** Formats a fraction as a percentage: "5.2%". Small values keep two significant digits: "0.063%". */
@@ -45,7 +89,7 @@ export function percentTick(share: number): string {
 
 /** Formats the confidence interval of a proportion: "3.2–9.7%". */
 export function interval(p: Pick<Proportion, 'low' | 'high' | 'n'>): string {
-  return p.n === 0 ? UNKNOWN : `${percent(p.low).slice(0, -1)}–${percent(p.high)}`;
+  return p.n === 0 ? UNKNOWN : fromTo(percent(p.low), percent(p.high));
 }
 
 /** Formats an interval: "298–330 ms", "−2.1 to +0.4", "at least 298 ms". Returns null if neither bound is known. */
@@ -55,10 +99,7 @@ export function boundsInWords(
 ): string | null {
   if (low === null) return high === null ? null : `at most ${words(high)}`;
   if (high === null) return `at least ${words(low)}`;
-  const [from, to] = [words(low), words(high)];
-  const unit = /[^\d.]*$/.exec(to)?.[0] ?? '';
-  const number = from.slice(0, from.length - unit.length);
-  return from.endsWith(unit) && /^[^+−].*\d$|^\d$/.test(number) ? `${number}–${to}` : `${from} to ${to}`;
+  return fromTo(words(low), words(high));
 }
 
 /** Formats a rate with its confidence interval. A zero rate shows its upper bound: "0% (at most 3.7%)". */
@@ -101,7 +142,6 @@ export function megabytes(bytes: number | null): string {
   return bytes === null ? UNKNOWN : `${Math.round(bytes / 1e6)} MB`;
 }
 
-const MINUTES_OF_A_DAY = 1440;
 const DAYS_OF_A_YEAR = 365.25;
 
 /**
@@ -125,7 +165,7 @@ export function predictedPerDay(value: number): string {
  */
 export function calculatedPerDay(value: number, stallsObservedMs?: number): string {
   const source =
-    stallsObservedMs === undefined ? 'assumed' : `assumed + ${timeLeft(stallsObservedMs)} measured`;
+    stallsObservedMs === undefined ? 'assumed' : `assumed + ${duration(stallsObservedMs, 'coarse')} measured`;
   return `${predictedPerDay(value)} (stalls ${source})`;
 }
 

@@ -1,4 +1,12 @@
-import { boundsInWords, count, duration, interval, percent, predictedPerDay } from '../basics/format';
+import {
+  boundsInWords,
+  count,
+  duration,
+  interval,
+  percent,
+  predictedPerDay,
+  rangeInWords,
+} from '../basics/format';
 import { nodeLetter } from '../basics/ids';
 import { delayInWords } from '../delays/delayWords';
 import { placesInWords } from '../delays/placesText';
@@ -14,13 +22,7 @@ import {
   type Recommendation,
   type Verification,
 } from '../predict/advice';
-import {
-  adviceFigures,
-  rangeInWords,
-  settingInWords,
-  systemFigures,
-  type AdviceFigure,
-} from '../predict/adviceFigures';
+import { adviceFigures, settingInWords, systemFigures, type AdviceFigure } from '../predict/adviceFigures';
 import { spuriousWhileChanging, type JudgedSetting, type SystemAdvice } from '../predict/systemAdvice';
 import { switchesInWords } from '../settings/assumptions';
 import {
@@ -119,7 +121,7 @@ export function tradeBlocks(
   const row = (name: string, point: AdvicePoint): Cell[] => [
     `${rangeInWords(point)} (${name})`,
     percent(point.outlook.splitVotes),
-    ...[point.outlook.p50DowntimeMs, point.outlook.p99DowntimeMs].map(duration),
+    ...[point.outlook.p50DowntimeMs, point.outlook.p99DowntimeMs].map((ms) => duration(ms)),
     predictedPerDay(point.outlook.spurious.perDay),
   ];
   return blocksOf(
@@ -194,7 +196,7 @@ export function leaderSection(leaders: readonly LeaderOutlook[]): Block | null {
       ['site', 'commit', 'downtime p50', 'p99', 'split votes'],
       leaders.map(({ site, nodes, commitMs, p50DowntimeMs, p99DowntimeMs, splitVotes }) => [
         `${site} (${nodes.map(nodeLetter).join(', ')})`,
-        ...[commitMs, p50DowntimeMs, p99DowntimeMs].map(duration),
+        ...[commitMs, p50DowntimeMs, p99DowntimeMs].map((ms) => duration(ms)),
         percent(splitVotes),
       ]),
     ),

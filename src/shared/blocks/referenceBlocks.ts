@@ -1,7 +1,7 @@
-import { count } from '../basics/format';
+import { count, rangeInWords } from '../basics/format';
 import type { Engine } from '../experiment/experiment';
 import { FAILED } from '../figures/thesisWanFigure';
-import { FIGURE_16_LINES, lineName, type DowntimeStatistics, type Figure16Line } from '../reference/figure16';
+import { FIGURE_16_LINES, type DowntimeStatistics, type Figure16Line } from '../reference/figure16';
 import {
   figure16Tolerance,
   THESIS_WAN_SETTINGS,
@@ -51,7 +51,7 @@ export function figure16Verdict({ line, medianDifference, distance, verdict }: F
 /** Builds a table of only the Raft paper's downtimes, shown until a line of Figure 16 has been reproduced. */
 export function publishedFigure16Table(statistics: readonly (keyof DowntimeStatistics)[]): Table {
   const rows = FIGURE_16_LINES.map((line) => [
-    lineName(line),
+    rangeInWords(line),
     ...statistics.map((name) => milliseconds(line.published[name])),
   ]);
   return numbers(['timeouts', ...statistics], rows, 'Published downtime, ms. Reproduce adds ours.');
@@ -69,7 +69,7 @@ export function figure16Table(
         ? NOT_KNOWN
         : { text: words(ours), detail: clean?.differences ? `clean ${words(clean.differences)}` : '' };
     return [
-      lineName(line),
+      rangeInWords(line),
       ours === null
         ? NOT_KNOWN
         : { text: count(ours.trials), detail: clean === null ? '' : `${count(clean.trials)} clean` },

@@ -1,4 +1,4 @@
-import { count, duration, percent, percentTick, UNKNOWN } from '../basics/format';
+import { count, duration, percent, percentTick, rangeInWords, UNKNOWN } from '../basics/format';
 import type { Metric, MetricId } from '../results/metrics';
 import { cellWords, metricTitle, readingParts } from '../results/metricWords';
 import type { BadDay } from '../predict/advice';
@@ -117,7 +117,7 @@ export function recommendedSection(
     const others = sweep.axes.flatMap((other, i) => (i === along ? [] : [inWords(other, places[i] ?? 0)]));
     const { splitVoteRate, downtimeMs } = cells[cell]?.summary ?? {};
     const caveats = caveatsOf(preferred).join('; ');
-    const range = `${minMs}–${maxMs} ms with ${percent(splitVoteRate?.value ?? null)} split votes and a p99 downtime of ${duration(downtimeMs?.p99 ?? null)}`;
+    const range = `${rangeInWords({ minMs, maxMs })} with ${percent(splitVoteRate?.value ?? null)} split votes and a p99 downtime of ${duration(downtimeMs?.p99 ?? null)}`;
     const badDay = badDays.get(cell);
     return [
       `${others.length === 0 ? '' : `${others.join(', ')}: `}${range}${caveats && ` (${caveats})`}`,

@@ -1,6 +1,6 @@
 import { medianOf } from './delayTail';
 import { sampleCount, type Distribution } from './distribution';
-import { percentTick, threeDigits } from '../basics/format';
+import { percentTick, rangeInWords, threeDigits } from '../basics/format';
 
 /** Formats a delay for a narrow column: "15 ms", "30–40 ms", "median 0.75 ms". */
 export function delayInShort(d: Distribution): string {
@@ -11,7 +11,7 @@ export function delayInShort(d: Distribution): string {
     case 'exponential':
       return `mean ${rounded(d.meanMs)} ms`;
     case 'uniform':
-      return `${rounded(d.minMs)}–${rounded(d.maxMs)} ms`;
+      return rangeInWords(d, (ms) => `${rounded(ms)} ms`);
     case 'lognormal':
       return `median ${rounded(d.medianMs)} ms`;
     case 'empirical':
@@ -33,7 +33,7 @@ export function delayInWords(d: Distribution): string {
     case 'fixed':
       return `${rounded(d.ms)} ms`;
     case 'uniform':
-      return `uniform ${rounded(d.minMs)}–${rounded(d.maxMs)} ms`;
+      return `uniform ${rangeInWords(d, (ms) => `${rounded(ms)} ms`)}`;
     case 'normal':
       return `normal ${rounded(d.meanMs)} ± ${rounded(d.sdMs)} ms`;
     case 'lognormal':

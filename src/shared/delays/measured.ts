@@ -35,14 +35,3 @@ export function listed(valuesMs: readonly number[]): Pick<Measured, 'delay' | 'f
     notes: capped === 0 ? [] : [`${plural(capped, 'value')} capped at the limit of ${LONGEST_DELAY_MS} ms`],
   };
 }
-
-/** Formats a time span, such as "45 seconds", "3 minutes" or "2.5 days". */
-export function spanInWords(ms: number): string {
-  const units = [
-    ['day', 86_400_000],
-    ['hour', 3_600_000],
-    ['minute', 60_000],
-  ] as const;
-  const [unit, unitMs] = units.find(([, length]) => ms >= 2 * length) ?? ['second', 1000];
-  return plural(Number((ms / unitMs).toFixed(1)), unit);
-}

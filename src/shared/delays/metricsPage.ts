@@ -1,8 +1,8 @@
 import { LabError } from '../basics/errors';
-import { plural } from '../basics/format';
+import { duration, plural } from '../basics/format';
 import { leaderChangesIn, PEER_ROUND_TRIP, uptimeIn, WAL_FSYNC } from './etcdMetrics';
 import { histogramCount } from './histogram';
-import { spanInWords, type DelayRole, type Measured } from './measured';
+import { type DelayRole, type Measured } from './measured';
 import {
   durationHistogram,
   histogramNames,
@@ -45,7 +45,8 @@ export function readMetricsPage(text: string, role: DelayRole, wanted?: string):
     notes.push('etcd records a smoothed average, which hides latency spikes, so prefer ping output');
   if (name.startsWith('etcd_disk_') && name !== WAL_FSYNC && role === 'write')
     notes.push(`etcd's log syncs are in ${WAL_FSYNC} instead`);
-  if (uptime !== null) notes.push(`uptime about ${spanInWords(uptime.ms)}, estimated from ${uptime.source}`);
+  if (uptime !== null)
+    notes.push(`uptime about ${duration(uptime.ms, 'coarse')}, estimated from ${uptime.source}`);
   if (leaderChanges !== null) notes.push(`${plural(leaderChanges, 'leader change')} since startup`);
   return {
     delay: { kind: 'histogram', buckets: histogram.buckets },

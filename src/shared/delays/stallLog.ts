@@ -1,8 +1,8 @@
 import { LabError } from '../basics/errors';
-import { inSeries, perDay, plural } from '../basics/format';
+import { duration, inSeries, perDay, plural } from '../basics/format';
 import { MS_PER_DAY } from '../basics/quantity';
 import { timesOfLines } from './logTime';
-import { listed, spanInWords, type DelayRole, type Measured } from './measured';
+import { listed, type DelayRole, type Measured } from './measured';
 import { LATE_HEARTBEAT, mayReportStalls, SLOW_SYNC, stallLinesIn, type StallLine } from './stallLines';
 
 /** Minimum time span of a log for estimating a daily rate. A shorter log may cover just one incident. */
@@ -108,7 +108,7 @@ function rateOf(
   if (stalls.some(({ atMs }) => atMs === null)) return { note: `timestamps are missing or mixed, ${enter}` };
   const sorted = times.filter((ms) => ms !== null).sort((a, b) => a - b);
   const coveredMs = (sorted.at(-1) ?? 0) - (sorted[0] ?? 0);
-  const covered = `it covers ${spanInWords(coveredMs)}`;
+  const covered = `it covers ${duration(coveredMs, 'coarse')}`;
   if (coveredMs < MIN_SPAN_MS) return { note: `${covered}, too short for a daily rate, ${enter}` };
   const servers = new Set(stalls.map(({ server }) => server)).size;
   const spanMs = coveredMs * servers;

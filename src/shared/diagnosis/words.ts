@@ -1,4 +1,4 @@
-import { capitalised, count, inSeries, plural, timeLeft, UNKNOWN } from '../basics/format';
+import { capitalised, count, duration, inSeries, plural, rangeInWords, UNKNOWN } from '../basics/format';
 import { plainLine } from '../basics/plainLine';
 import { NO_LOST_HEARTBEAT } from '../predict/adviceFigures';
 import { SYSTEMS } from '../systems';
@@ -26,8 +26,6 @@ const FOLLOWED: Readonly<Record<Exclude<Cause, 'startup' | 'unknown'>, string>> 
   partition: 'a network partition',
 };
 
-const MS_PER_HOUR = 3_600_000;
-
 /** Returns the elections that need an explanation: all except those at startup. */
 export function incidentsOf({ elections }: Pick<Findings, 'elections'>): readonly Election[] {
   return elections.filter(({ cause }) => cause !== 'startup');
@@ -37,7 +35,7 @@ export function incidentsOf({ elections }: Pick<Findings, 'elections'>): readonl
 export function headlineOf(findings: Findings): string {
   const { span, elections, unresolved, cutOff } = findings;
   const incidents = incidentsOf(findings);
-  const period = span === null ? 'in these logs' : `in ${periodInWords(span.toMs - span.fromMs)}`;
+  const period = span === null ? 'in these logs' : `in ${duration(span.toMs - span.fromMs, 'coarse')}`;
   const ending = [...(unresolved === null ? [] : [unresolved.summary]), ...otherTroubleInWords(findings)];
   const complaint = complaintInHeadline(findings);
   const away = cutOff.length === 0 ? [] : [`${inSeries(cutOff)} lost contact for a while`];
@@ -175,7 +173,7 @@ export function otherStallsInWords({ stalls, elections }: Findings): string | nu
     const members = inSeries([...new Set(group.map(({ member }) => member))].sort());
     return group.length === 0
       ? []
-      : `${plural(group.length, name)} of ${rangeInWords(group.map(({ ms }) => ms))} on ${members}`;
+      : `${plural(group.length, name)} of ${lengthsInWords(group.map(({ ms }) => ms))} on ${members}`;
   });
   return groups.length === 0 ? null : groups.join(', and ');
 }
@@ -219,8 +217,11 @@ function groupInWords(group: readonly Election[], isAll: boolean): string {
   if (first.cause !== 'leader-stall' || lengthsMs.length < group.length)
     return `${subject} followed ${FOLLOWED[first.cause]}`;
   const lengths = group.some(({ stall }) => stall?.kind === 'inferred')
-    ? `up to ${lengthInWords(lengthsMs.reduce((a, b) => Math.max(a, b)))}`
-    : rangeInWords(lengthsMs);
+    ? `up to ${duration(
+        lengthsMs.reduce((a, b) => Math.max(a, b)),
+        'rough',
+      )}`
+    : lengthsInWords(lengthsMs);
   const what = followsSlowSync(first) ? 'an fsync' : 'a stall';
   return `${subject} followed ${what} of ${lengths} on the leader`;
 }
@@ -261,7 +262,7 @@ export function candidatesInWords({ candidates }: Pick<Election, 'candidates'>):
 /** Formats the time without a leader, such as "1.4 s" or "at least 12 ms". Null if unknown. */
 export function leaderlessInWords({ leaderless }: Election): string | null {
   if (leaderless === null) return null;
-  return `${leaderless.isLowerBound ? 'at least ' : ''}${lengthInWords(leaderless.ms)}`;
+  return `${leaderless.isLowerBound ? 'at least ' : ''}${duration(leaderless.ms, 'rough')}`;
 }
 
 /** Formats failed terms, such as "2 failed terms, 1 split vote". Null if none failed or terms are unknown. */
@@ -279,9 +280,9 @@ export const SOURCE_LABELS: Readonly<Record<CurrentSetting['source'], string>> =
 
 /** Describes a setting's trade-off: the stall that it survives, and the downtime after a crash. */
 export function ratingInWords({ survivesPauseMs, crashDowntimeMs: { p50, p99 } }: RatedSetting): string {
-  const tail = p99 === null ? '' : ` (p99 ${lengthInWords(p99)})`;
-  const crash = p50 === null ? '' : `; a crash costs ${lengthInWords(p50)}${tail}`;
-  return `survives a stall of ${lengthInWords(survivesPauseMs)} ${NO_LOST_HEARTBEAT}${crash}`;
+  const tail = p99 === null ? '' : ` (p99 ${duration(p99, 'rough')})`;
+  const crash = p50 === null ? '' : `; a crash costs ${duration(p50, 'rough')}${tail}`;
+  return `survives a stall of ${duration(survivesPauseMs, 'rough')} ${NO_LOST_HEARTBEAT}${crash}`;
 }
 
 export function actionTitle({ cause, what, elections }: RemedyAction): string {
@@ -294,25 +295,12 @@ export function fileUseInWords({ usedAs, detail }: OtherFileUse): string {
   return `${usedAs === 'configuration' ? 'Used as the configuration' : `Used for the ${usedAs}`}. ${detail}`;
 }
 
-/** Formats a duration, such as "850 ms", "1.2 s" or "3 min". */
-export function lengthInWords(ms: number): string {
-  if (Math.round(ms) < 1000) return `${Math.round(ms)} ms`;
-  return ms < 90_000 ? `${Number((ms / 1000).toFixed(1))} s` : periodInWords(ms);
-}
-
-/** Formats the range of a non-empty list of durations, such as "1.2–3.4 s", or one value if both ends round alike. */
-export function rangeInWords(lengthsMs: readonly number[]): string {
-  const from = lengthInWords(lengthsMs.reduce((a, b) => Math.min(a, b)));
-  const to = lengthInWords(lengthsMs.reduce((a, b) => Math.max(a, b)));
-  if (from === to) return to;
-  const [number = '', ...unit] = from.split(' ');
-  return to.endsWith(` ${unit.join(' ')}`) && unit.length === 1 ? `${number}–${to}` : `${from} to ${to}`;
-}
-
-/** Formats a long period, such as "40 s", "3 h", "3 h 05 min" or "12 days". */
-export function periodInWords(ms: number): string {
-  if (ms >= 48 * MS_PER_HOUR) return `${Number((ms / 24 / MS_PER_HOUR).toFixed(1))} days`;
-  return ms < 1000 ? 'less than 1 s' : timeLeft(ms).replace(' 00 min', '');
+/** Formats the spread of a non-empty list of durations, such as "1.2–3.4 s", or one value if both ends round alike. */
+export function lengthsInWords(lengthsMs: readonly number[]): string {
+  const minMs = lengthsMs.reduce((a, b) => Math.min(a, b));
+  const maxMs = lengthsMs.reduce((a, b) => Math.max(a, b));
+  const words = (ms: number): string => duration(ms, 'rough');
+  return words(minMs) === words(maxMs) ? words(maxMs) : rangeInWords({ minMs, maxMs }, words);
 }
 
 /** Formats a time as "2026-12-20 14:03:07.120" in UTC. Times from logs without a zone appear as logged. */

@@ -1,6 +1,6 @@
-import { count, duration, percent } from '../basics/format';
+import { count, duration, percent, rangeInWords } from '../basics/format';
 import type { Step } from '../basics/histogram';
-import { FIGURE_16_LINES, lineName, QUANTILES, type Figure16Line } from '../reference/figure16';
+import { FIGURE_16_LINES, QUANTILES, type Figure16Line } from '../reference/figure16';
 import type { ReproducedLine } from '../reference/reference';
 import { FRACTION_AXIS } from './distribution';
 import { seriesLook } from './look';
@@ -30,7 +30,7 @@ const SHAPES = ['dot', 'square', 'triangle', 'diamond', 'plus', 'star'] as const
 
 /** Builds a Figure 16 line's reproduced CDF and its published quantiles. @param index index in `FIGURE_16_LINES` */
 export function figure16Layers(line: Figure16Line, index: number, ours: readonly Step[] = []): Layer[] {
-  const look = { name: lineName(line), ...seriesLook(index) };
+  const look = { name: rangeInWords(line), ...seriesLook(index) };
   const shape = SHAPES[index % SHAPES.length] ?? 'dot';
   return [
     { ...look, kind: 'line', points: [...ours.slice(0, 1).map(({ x }) => ({ x, y: 0 })), ...ours] },
@@ -48,7 +48,7 @@ export function figure16Figure(
     .sort((a, b) => a.line.minMs - b.line.minMs);
   const medians = lines.map(({ line, own }) => {
     const beside = own === null ? '' : `, ours ${Math.round(own.comparison.ours.p50)} ms`;
-    return `${lineName(line)}: median ${Math.round(line.published.p50)} ms published${beside}`;
+    return `${rangeInWords(line)}: median ${Math.round(line.published.p50)} ms published${beside}`;
   });
   return {
     title,
@@ -71,8 +71,8 @@ export function figure16Figure(
         share_at_or_below: percent,
       },
       rows: lines.flatMap(({ line, own }) => [
-        ...publishedPoints(line).map(({ x, y }) => [lineName(line), 'published', x, y]),
-        ...(own?.steps ?? []).map(({ x, y }) => [lineName(line), 'ours', x, y]),
+        ...publishedPoints(line).map(({ x, y }) => [rangeInWords(line), 'published', x, y]),
+        ...(own?.steps ?? []).map(({ x, y }) => [rangeInWords(line), 'ours', x, y]),
       ]),
     }),
   };

@@ -1,6 +1,6 @@
+import { rangeInWords } from '../basics/format';
 import type { ClusterSettings } from '../cluster/settings';
 import { timeoutsOf } from '../predict/advice';
-import { rangeInWords } from '../predict/adviceFigures';
 import { measuredFigures, type JudgedRange, type RangesVerdict } from './measuredRanges';
 import type { Stability } from '../predict/stability';
 import type { RunSummary } from '../results/runStatistics';

@@ -1,5 +1,5 @@
-import { inSeries, plural } from '../basics/format';
-import { rangeInWords, settingInWords } from '../predict/adviceFigures';
+import { inSeries, plural, rangeInWords } from '../basics/format';
+import { settingInWords } from '../predict/adviceFigures';
 import type { JudgedRange, Loss, RangesVerdict } from './measuredRanges';
 
 export interface VerdictWords {

@@ -1,4 +1,4 @@
-import { duration, inSeries } from '../basics/format';
+import { duration, inSeries, rangeInWords } from '../basics/format';
 import { HARMLESS_LATENESS_MS, slowWriteMs } from '../cluster/contamination';
 import { splitProbability } from '../cluster/splitProbability';
 import { medianOf } from '../delays/delayTail';
@@ -97,11 +97,7 @@ export function narrowRangesWarning(all: readonly DelayedExperiment[]): string |
     ({ experiment, summary }) => addedDelayOf(experiment, summary)?.tooNarrow === true,
   );
   if (narrow.length === 0) return null;
-  const ranges = new Set(
-    narrow.map(
-      ({ experiment: { cluster } }) => `${cluster.electionTimeoutMinMs}–${cluster.electionTimeoutMaxMs} ms`,
-    ),
-  );
+  const ranges = new Set(narrow.map(({ experiment: { cluster } }) => rangeInWords(cluster)));
   const delayMs = Math.max(HARMLESS_LATENESS_MS, ...narrow.map(({ summary }) => summary.addedDelayMs ?? 0));
   const isDisk =
     delayMs > 2 * HARMLESS_LATENESS_MS &&

@@ -1,4 +1,12 @@
-import { duration, percent, perDay, predictedPerDay, threeDigits, timeLeft, UNKNOWN } from '../basics/format';
+import {
+  duration,
+  percent,
+  perDay,
+  predictedPerDay,
+  rangeInWords,
+  threeDigits,
+  UNKNOWN,
+} from '../basics/format';
 import {
   GOAL_NAMES,
   goalsInForce,
@@ -33,10 +41,6 @@ const LABELS: Readonly<Record<GoalName, string>> = {
 const FROM_SETTINGS = 'from the settings';
 /** The condition on every statement that a leader survives a pause. */
 export const NO_LOST_HEARTBEAT = 'if no heartbeat is lost';
-
-export function rangeInWords({ minMs, maxMs }: Pick<Timeouts, 'minMs' | 'maxMs'>): string {
-  return `${minMs}–${maxMs} ms`;
-}
 
 export function settingInWords(point: Timeouts): string {
   return `${rangeInWords(point)}, heartbeat ${point.heartbeatMs} ms`;
@@ -134,5 +138,5 @@ export function systemFigures(
 
 /** Formats an observation's period as " over 10 min", or returns '' if the period is unknown. */
 export function periodOf({ forMs }: Observation): string {
-  return forMs === undefined ? '' : ` over ${timeLeft(forMs)}`;
+  return forMs === undefined ? '' : ` over ${duration(forMs, 'coarse')}`;
 }

@@ -43,10 +43,6 @@ export interface Figure16Line {
   readonly published: DowntimeStatistics;
 }
 
-export function lineName({ minMs, maxMs }: Pick<Figure16Line, 'minMs' | 'maxMs'>): string {
-  return `${minMs}–${maxMs} ms`;
-}
-
 /** The lines of the Raft paper's Figure 16: first the upper chart's, then the lower chart's. */
 export const FIGURE_16_LINES: readonly Figure16Line[] = [
   {

@@ -1,4 +1,4 @@
-import { count, plural, timeLeft } from '../basics/format';
+import { count, duration, plural } from '../basics/format';
 
 /** The limit expected to end a run, or `grace` while its last trials finish after a stop or its time limit. */
 export type EndsBy = 'trials' | 'time' | 'grace';
@@ -21,5 +21,8 @@ export function progressOf(progress: Progress): { readonly share: number; readon
   const share = progress.share ?? (total === 0 ? 0 : done / total);
   const soFar = endsBy === 'trials' ? `${count(done)} of ${count(total)}` : plural(done, 'trial');
   if (endsBy === 'grace') return { share, words: `${soFar} · finishing` };
-  return { share, words: remainingMs === null ? soFar : `${soFar} · ${timeLeft(remainingMs)} left` };
+  return {
+    share,
+    words: remainingMs === null ? soFar : `${soFar} · ${duration(remainingMs, 'coarse')} left`,
+  };
 }

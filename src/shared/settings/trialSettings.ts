@@ -1,3 +1,4 @@
+import { rangeInWords } from '../basics/format';
 import { MAX_NODES, nodeLetter, serverIds, type NodeId } from '../basics/ids';
 import type { Conditions } from '../experiment/conditions';
 import {
@@ -37,8 +38,7 @@ const NODE_TIMEOUTS: ValueForm<readonly NodeTimeout[]> = {
     return own.every((each) => each !== null) ? own : null;
   },
   format: (own) => own.map(({ node, range }) => `${node}:${TIMEOUT_RANGES.format(range)}`).join('+'),
-  inWords: (own) =>
-    own.map(({ node, range }) => `${nodeLetter(node)} ${range.minMs}–${range.maxMs} ms`).join(', '),
+  inWords: (own) => own.map(({ node, range }) => `${nodeLetter(node)} ${rangeInWords(range)}`).join(', '),
   order: (own) => own.reduce((sum, { range }) => sum + TIMEOUT_RANGES.order(range), 0),
 };
 

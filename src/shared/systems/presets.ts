@@ -8,7 +8,7 @@ export interface Preset {
   readonly name: string;
   /** One sentence on the preset's source and what it demonstrates. */
   readonly about: string;
-  readonly change: Retune;
+  readonly change: Retune & { readonly electionTimeoutMinMs: number; readonly electionTimeoutMaxMs: number };
 }
 
 export const PRESETS: readonly Preset[] = [

@@ -1,4 +1,4 @@
-import { interval, percent, plural, timeLeft } from '../../shared/basics/format';
+import { duration, interval, percent, plural } from '../../shared/basics/format';
 import type { MeasurementProgress } from '../../shared/contract/measurement';
 import type { TrialStatistics } from '../../shared/results/runStatistics';
 import { printable } from './output';
@@ -62,7 +62,7 @@ function bar(fraction: number): string {
 
 function inWords({ done, total, elapsedMs, remainingMs, summary }: MeasurementProgress): string {
   const rate = elapsedMs > 0 && done > 0 ? `${((done / elapsedMs) * 1000).toFixed(1)} trials/s` : '';
-  const left = remainingMs === null ? '' : `${timeLeft(remainingMs)} left`;
+  const left = remainingMs === null ? '' : `${duration(remainingMs, 'coarse')} left`;
   return [`${done}/${total}`, rate, left, rateInShort(summary)].filter((part) => part !== '').join(' · ');
 }
 

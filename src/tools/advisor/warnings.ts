@@ -1,4 +1,4 @@
-import { count, duration, percent, perDay, timeLeft } from '../../shared/basics/format';
+import { count, duration, percent, perDay } from '../../shared/basics/format';
 import { MS_PER_DAY } from '../../shared/basics/quantity';
 import { longerThan } from '../../shared/delays/delayTail';
 import { syncsPerDay } from '../../shared/predict/advice';
@@ -123,7 +123,7 @@ function thinEvidence(finding: Finding): string | null {
   if (usesDisk && evidence?.syncs !== undefined) {
     const days = evidence.syncs / syncsPerDay(environment);
     if (poissonInterval(0).high / days <= judge.goal.spuriousPerDay) return null;
-    return `The ${count(evidence.syncs)} measured syncs cover about ${timeLeft(days * MS_PER_DAY)} at this write rate. They say nothing about rarer, longer ones.`;
+    return `The ${count(evidence.syncs)} measured syncs cover about ${duration(Math.max(1000, days * MS_PER_DAY), 'coarse')} at this write rate. They say nothing about rarer, longer ones.`;
   }
   const knowsStalls = sourceOf(evidence, 'stalls') === 'measured' || judge.pauseMs > 0;
   if (evidence?.observed !== undefined || knowsStalls) return null;

@@ -1,4 +1,5 @@
 import { availableParallelism } from 'node:os';
+import { rangeInWords } from '../../shared/basics/format';
 import type { MeasurementProgress } from '../../shared/contract/measurement';
 import type { Figure16Line } from '../../shared/reference/figure16';
 import { ecdf } from '../../shared/basics/histogram';
@@ -75,7 +76,7 @@ export async function reproduceFigure16(options: ReproduceFigure16Options): Prom
       await run(experiment, options, onProgress);
     } catch (error) {
       if (!isCausedBySettings(error)) throw error;
-      options.onProblem?.(`${line.minMs}–${line.maxMs} ms was abandoned. ${error.message}`);
+      options.onProblem?.(`${rangeInWords(line)} was abandoned. ${error.message}`);
     }
     if (signal.aborted && engine === 'simulation') break;
     if (samples.downtimes.all.size > 1) {

@@ -1,11 +1,10 @@
 import type { MemberPause } from './etcdPauses';
 import type { Watched } from './watchEtcd';
-import { plural } from '../../shared/basics/format';
+import { duration, plural } from '../../shared/basics/format';
 import { MAX_NODES } from '../../shared/basics/ids';
 import { MS_PER_DAY } from '../../shared/basics/quantity';
 import type { AdviseCommand } from '../../shared/contract/watching';
 import { delayOfSamples, formatDistribution } from '../../shared/delays/distribution';
-import { spanInWords } from '../../shared/delays/measured';
 import { MAX_STALLS_PER_DAY, MAX_WRITES_PER_SECOND } from '../../shared/predict/advice';
 import { MAX_ELECTIONS_PER_DAY } from '../../shared/predict/evidence';
 
@@ -95,7 +94,7 @@ function stalls(watched: Watched): Part {
   return {
     flags: [`--stall ${formatDistribution(delayOfSamples(lengthsMs))}`, `--stalls-per-day ${perDay}`],
     notes: [
-      `--stalls-per-day extrapolates ${plural(lengthsMs.length, 'pause')} in ${spanInWords(watchedMs)}, and assumes that the member was at fault, not the network to it.`,
+      `--stalls-per-day extrapolates ${plural(lengthsMs.length, 'pause')} in ${duration(watchedMs, 'coarse')}, and assumes that the member was at fault, not the network to it.`,
       ...notes,
     ],
   };

@@ -1,6 +1,5 @@
-import { plural, UNKNOWN } from '../../shared/basics/format';
+import { duration, plural, UNKNOWN } from '../../shared/basics/format';
 import type { WatchEntry, WatchSummary } from '../../shared/contract/watching';
-import { spanInWords } from '../../shared/delays/measured';
 import { MIN_PAUSE_MS, type Pause } from './etcdPauses';
 import { UNKNOWN_LEADER } from './leadershipWatch';
 import { electionsSeen, respondingMembers } from './watchAdvice';
@@ -22,7 +21,7 @@ export function entryOfEvent(event: TimedEvent): WatchEntry {
 }
 
 export function entryOfPause(member: string, { startMs, ms }: Pause): WatchEntry {
-  const text = `${member} did not respond for ${seconds(ms)}`;
+  const text = `${member} did not respond for ${duration(ms, 'rough')}`;
   return { type: 'pause', atMs: startMs, member, term: null, ms, text };
 }
 
@@ -34,9 +33,9 @@ function eventInWords(event: TimedEvent, leader: string): string {
     case 'lost':
       return `${leader} is no longer seen as leader`;
     case 'elected':
-      return `${leader} ${leads}: elected ${seconds(event.waitedMs)} after a leader was last seen`;
+      return `${leader} ${leads}: elected ${duration(event.waitedMs, 'rough')} after a leader was last seen`;
     case 'back':
-      return `${leader} is seen as leader again after ${seconds(event.waitedMs)}`;
+      return `${leader} is seen as leader again after ${duration(event.waitedMs, 'rough')}`;
   }
 }
 
@@ -60,7 +59,7 @@ export function watchedRows(watched: Watched): WatchSummary['rows'] {
   const share = responding < members ? `${responding} of ${members} members` : plural(responding, 'member');
   const syncRate = syncsPerSecond === null ? '' : ` · ${syncsPerSecond} per second per member`;
   return [
-    ['Watched', `${share} for ${seconds(watched.watchedMs)}`],
+    ['Watched', `${share} for ${duration(watched.watchedMs, 'coarse')}`],
     ...sourcesInWords(watched).map((source, i) => [i === 0 ? 'Source' : '', source] as const),
     ['Elections', String(electionsSeen(watched))],
     ['Leader seen', gapsInWords(watched)],
@@ -69,7 +68,7 @@ export function watchedRows(watched: Watched): WatchSummary['rows'] {
       'Leader changes',
       leaderChanges === null
         ? UNKNOWN
-        : `${leaderChanges.sinceStartup} since startup, ${spanInWords(leaderChanges.uptimeMs)} ago`,
+        : `${leaderChanges.sinceStartup} since startup, ${duration(leaderChanges.uptimeMs, 'coarse')} ago`,
     ],
     ['Round trip, ms', roundTripMs === null ? UNKNOWN : `p50 ${roundTripMs} (smoothed)`],
     ['WAL sync, ms', fsyncMs === null ? UNKNOWN : `p50 ${fsyncMs} · p99 ${fsyncP99Ms ?? UNKNOWN}${syncRate}`],
@@ -91,15 +90,14 @@ function sourcesInWords({ endpoints, everyMs, metricsEveryMs }: Watched): string
 
 function gapsInWords({ events, stillWaitingMs }: Watched): string {
   const gaps = events.flatMap((event) => ('waitedMs' in event ? [event.waitedMs] : []));
-  const longest = gaps.length === 0 ? null : `longest gap ${seconds(largest(gaps))}`;
+  const longest = gaps.length === 0 ? null : `longest gap ${duration(largest(gaps), 'rough')}`;
   if (stillWaitingMs === null) return longest ?? 'no gap since it was first seen';
-  return `not for the last ${seconds(stillWaitingMs)}${longest === null ? '' : ` · before that, ${longest}`}`;
+  return `not for the last ${duration(stillWaitingMs, 'rough')}${longest === null ? '' : ` · before that, ${longest}`}`;
 }
 
 function pausesInWords({ pauses }: Watched): string {
   if (pauses.length === 0) return `none of ${MIN_PAUSE_MS} ms or more`;
-  return `${pauses.length} · longest ${seconds(largest(pauses.map(({ ms }) => ms)))}`;
+  return `${pauses.length} · longest ${duration(largest(pauses.map(({ ms }) => ms)), 'rough')}`;
 }
 
 const largest = (values: readonly number[]): number => values.reduce((a, b) => Math.max(a, b));
-const seconds = (ms: number): string => `${(ms / 1000).toFixed(ms < 10_000 ? 2 : 0)} s`;

@@ -60,7 +60,7 @@ describe('the report of several runs', () => {
     const request = { runIds, baseline: runIds[0]!, trials: 'all' as const };
     const page = comparisonReportPage(await readComparisonReport(folder, request, BY));
     requireWellFormed(page);
-    expect(page).toMatch(/Spurious elections are 3 times as frequent: 150 in 1800.0\ss vs 50 in 1800.0\ss/);
+    expect(page).toMatch(/Spurious elections are 3 times as frequent: 150 in 30\smin vs 50 in 30\smin/);
     expect(page).toMatch(/300 per hour<\/span> <small>95% CI 254–352/);
   });
 

@@ -14,7 +14,6 @@ import {
   percentTick,
   plural,
   rate,
-  timeLeft,
 } from '../../../src/renderer/basics/format';
 import { matching } from '../../../src/renderer/shell/matching';
 import { meaningOf, pressOf, type KeyPress } from '../../../src/renderer/actions/shortcuts';
@@ -63,7 +62,6 @@ describe('number formatting', () => {
 
   it('has a short form for narrow spaces', () => {
     expect([0.2, 0.025].map(percentTick)).toEqual(['20%', '2.5%']);
-    expect([12_000, 100_000, 3_900_000, null].map(timeLeft)).toEqual(['12 s', '2 min', '1 h 05 min', '']);
     expect([1, 2, 3, 11, 14, 22].map(ordinal)).toEqual(['1st', '2nd', '3rd', '11th', '14th', '22nd']);
     expect([plural(1, 'row'), plural(100, 'row'), plural(2, 'crash', 'crashes')]).toEqual([
       '1 row',

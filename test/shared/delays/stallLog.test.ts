@@ -111,7 +111,7 @@ describe('the time that a log covers', () => {
   });
 
   it.each([
-    [sampleInput('ovn-poll-log.txt'), 4, /covers 3 minutes, too short for a daily rate.*--stalls-per-day/],
+    [sampleInput('ovn-poll-log.txt'), 4, /covers 3 min, too short for a daily rate.*--stalls-per-day/],
     [sync('wal:') + sync('wal:'), 2, /timestamps are missing.*--stalls-per-day/],
   ])('gives no rate where it is short or unknown', (text, count, words) => {
     const { facts, readAs } = readDelayFile(text, 'stall');
@@ -122,7 +122,7 @@ describe('the time that a log covers', () => {
 
   it('gets a note when less than a day is extrapolated', () => {
     const { readAs } = readDelayFile(sync('Mar 3 10:00:00') + sync('Mar 3 22:00:00'), 'stall');
-    expect(readAs).toContain('it covers 12 hours, which gives 4 per day, extrapolated');
+    expect(readAs).toContain('it covers 12 h, which gives 4 per day, extrapolated');
   });
 });
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { headlineOf, leaderlessInWords, rangeInWords } from '../../../src/shared/diagnosis/words';
+import { headlineOf, leaderlessInWords, lengthsInWords } from '../../../src/shared/diagnosis/words';
 import { election, findingsOf, HOUR_MS, lasting, stalled } from '../../tools/diagnose/findings';
 
 const slowSyncs = [1200, 1300, 1500, 2000, 2100, 2500, 3000, 3400].map((ms) => stalled(ms));
@@ -47,7 +47,7 @@ it.each([
 });
 
 it('a range keeps both units where they differ', () => {
-  expect([rangeInWords([850, 2000]), rangeInWords([3001, 3004])]).toEqual(['850 ms to 2 s', '3 s']);
+  expect([lengthsInWords([850, 2000]), lengthsInWords([3001, 3004])]).toEqual(['850 ms to 2 s', '3 s']);
 });
 
 it('a leaderless time that is a lower bound is marked as such', () => {

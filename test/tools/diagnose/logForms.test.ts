@@ -133,7 +133,7 @@ it.each(['etcd-17', 'etcd-12', 'consul-04'])(
     );
     expect(inShort(findings)).toEqual(expected);
     expect(findings.notes).toContainEqual(
-      expect.stringMatching(/clock of m2 seems to be (2 hours|120 minutes) ahead of that of m1/),
+      expect.stringMatching(/clock of m2 seems to be 2 h ahead of that of m1/),
     );
   },
 );

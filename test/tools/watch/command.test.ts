@@ -17,7 +17,7 @@ it('watch reports that no leader is seen at the end', async () => {
   const { out } = await watch(
     `--endpoints ${await member({ [STATUS]: () => status({ leader: undefined }) })}`,
   );
-  expect(out).toMatch(/Leader seen +not for the last [\d.]+ s\n/);
+  expect(out).toMatch(/Leader seen +not for the last [\d.]+ m?s\n/);
 });
 
 it('watch can end between two polls, and reports what it lacks from unwatched members', async () => {

@@ -1,5 +1,5 @@
 import type { Proportion } from '../../../shared/basics/estimates';
-import { count, percent, percentTick, plural } from '../../../shared/basics/format';
+import { count, percent, percentTick, plural, rangeInWords } from '../../../shared/basics/format';
 import { lead, text, type Tone } from '../../../shared/blocks/blocks';
 import { runBlocks, violationBlocks } from '../../../shared/blocks/runBlocks';
 import { hasClients, loadInWords } from '../../../shared/cluster/load';
@@ -133,7 +133,7 @@ export function settingsLine(
 export function clusterInWords(cluster: ClusterSettings, assumptions = switchesInWords(cluster)): string[] {
   return [
     plural(cluster.nodes, 'node'),
-    `${cluster.electionTimeoutMinMs}–${cluster.electionTimeoutMaxMs} ms`,
+    rangeInWords(cluster),
     `heartbeat ${cluster.heartbeatMs} ms`,
     `latency ${delayInWords(cluster.latency)}`,
     ...(cluster.places ? [placesInWords(cluster.places)] : []),

@@ -5,7 +5,7 @@ import { QUANTILE_HEAD, quantileRow } from '../../../shared/blocks/runBlocks';
 import { nodeLetter } from '../../../shared/basics/ids';
 import { delayInWords } from '../../../shared/delays/delayWords';
 import { ASSUMED_STALLS, type Recommendation } from '../../../shared/predict/advice';
-import { NO_LOST_HEARTBEAT, rangeInWords } from '../../../shared/predict/adviceFigures';
+import { NO_LOST_HEARTBEAT } from '../../../shared/predict/adviceFigures';
 import { switchesInWords } from '../../../shared/settings/assumptions';
 import { isNone, NO_DELAY } from '../../../shared/delays/distribution';
 import {
@@ -16,6 +16,7 @@ import {
   interval,
   percent,
   predictedPerDay,
+  rangeInWords,
   threeDigits,
   UNKNOWN,
 } from '../../../shared/basics/format';

@@ -3,7 +3,7 @@ import { Download, Grid3x3, Play, Square } from '@lucide/vue';
 import { computed } from 'vue';
 import type { Replay, ReplayEngine } from '../../../shared/diagnosis/diagnosis';
 import { table } from '../../../shared/blocks/blocks';
-import { rangeInWords } from '../../../shared/diagnosis/words';
+import { lengthsInWords } from '../../../shared/diagnosis/words';
 import { axisLook, settingsOf } from '../../../shared/sweep/readings';
 import { count, UNKNOWN } from '../../basics/format';
 import { useReplayStore } from '../../state/diagnosis/replayStore';
@@ -47,7 +47,9 @@ const caption = computed(() => {
     <header>
       <h2>
         Try it
-        <span class="soft">Pause the leader for {{ rangeInWords(replay.stallsMs) }} with both settings.</span>
+        <span class="soft"
+          >Pause the leader for {{ lengthsInWords(replay.stallsMs) }} with both settings.</span
+        >
       </h2>
       <SegmentedField v-if="engines.length > 1" v-model="store.engine" label="Replay on" :options="engines" />
       <button type="button" class="button small-button" @click="store.save">

@@ -4,8 +4,8 @@ import { computed } from 'vue';
 import { plainLine } from '../../../shared/basics/plainLine';
 import { list, text } from '../../../shared/blocks/blocks';
 import { watchedBlocks } from '../../../shared/blocks/diagnosisBlocks';
-import { periodInWords, timeInWords } from '../../../shared/diagnosis/words';
-import { plural } from '../../basics/format';
+import { timeInWords } from '../../../shared/diagnosis/words';
+import { duration, plural } from '../../basics/format';
 import { historyOfWatch } from '../../state/diagnosis/electionHistory';
 import { useWatchStore } from '../../state/diagnosis/watchStore';
 import BlockList from '../../widgets/blocks/BlockList.vue';
@@ -25,7 +25,7 @@ const headline = computed(() => {
   const { fromMs = 0, toMs = 0 } = store.progress ?? {};
   const counted = (type: string, noun: string): string =>
     plural(store.entries.filter((entry) => entry.type === type).length, noun);
-  return `${counted('elected', 'election')} and ${counted('pause', 'pause')} seen in ${periodInWords(toMs - fromMs)}`;
+  return `${counted('elected', 'election')} and ${counted('pause', 'pause')} seen in ${duration(toMs - fromMs, 'coarse')}`;
 });
 const status = computed(() => {
   if (store.state === 'idle') return 'The watch has ended.';

@@ -5,7 +5,7 @@ import { readingCell } from '../../../shared/blocks/cells';
 import { caveatBlocks } from '../../../shared/blocks/runBlocks';
 import { baseFacts } from '../../../shared/sweep/baseFacts';
 import { experimentOfCell } from '../../../shared/sweep/grid';
-import { count, plural } from '../../basics/format';
+import { count, plural, rangeInWords } from '../../basics/format';
 import ApplyCell from './ApplyCell.vue';
 import BlockList from '../../widgets/blocks/BlockList.vue';
 import type { Metric } from '../../../shared/results/metrics';
@@ -63,8 +63,7 @@ function rangeOf(cell: number): readonly (readonly [string, string])[] {
   if (!sweep.axes.some(({ parameter }) => parameter === 'timeoutWidth')) return [];
   const experiment = experimentOfCell(sweep, cell);
   if (experiment === null) return [];
-  const { electionTimeoutMinMs, electionTimeoutMaxMs } = experiment.cluster;
-  return [['Election timeout', `${electionTimeoutMinMs}–${electionTimeoutMaxMs} ms`]];
+  return [['Election timeout', rangeInWords(experiment.cluster)]];
 }
 </script>
 

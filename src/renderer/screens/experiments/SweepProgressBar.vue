@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { count, timeLeft } from '../../basics/format';
+import { count, duration } from '../../basics/format';
 import ProgressLine from '../../widgets/ui/ProgressLine.vue';
 import type { SweepView } from '../../state/experiments/sweepView';
 
@@ -12,11 +12,10 @@ const share = computed(() => {
 });
 const words = computed(() => {
   const { trialsDone, trialsTotal, trialsPerSecond, remainingMs } = props.view;
-  const left = timeLeft(remainingMs);
   return [
     `${count(trialsDone)} of ${trialsTotal === null ? '…' : count(trialsTotal)} trials`,
     ...(trialsPerSecond === null ? [] : [`${count(trialsPerSecond)} per second`]),
-    ...(left === '' ? [] : [`${left} left`]),
+    ...(remainingMs === null ? [] : [`${duration(remainingMs, 'coarse')} left`]),
   ].join(' · ');
 });
 </script>

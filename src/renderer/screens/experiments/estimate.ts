@@ -1,7 +1,7 @@
+import { duration } from '../../basics/format';
 import type { SweepInfo } from '../../../shared/sweep/sweepData';
 import { gridSize } from '../../../shared/sweep/grid';
 import type { Sweep } from '../../../shared/sweep/sweep';
-import { timeLeft } from '../../basics/format';
 import type { SweepView } from '../../state/experiments/sweepView';
 
 /**
@@ -34,7 +34,7 @@ export function estimateMs(sweep: Sweep, trials: number, last: SweepView | null)
 export function estimateInWords(sweep: Sweep, trials: number, last: SweepView | null): string {
   const ms = estimateMs(sweep, trials, last);
   if (ms === null) return '';
-  return `${'trials' in sweep.stop ? 'about' : 'up to about'} ${timeLeft(ms)}`;
+  return `${'trials' in sweep.stop ? 'about' : 'up to about'} ${duration(Math.max(1000, ms), 'coarse')}`;
 }
 
 /** Returns the number of trials left in a sweep that is not running: an upper bound if it has a precision target. */

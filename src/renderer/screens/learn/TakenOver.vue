@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
+import { rangeInWords } from '../../basics/format';
 import { useLabStore } from '../../state/cluster/labStore';
 import { useScenarioStore } from '../../state/scenario/scenarioStore';
 import SwitchRow from '../../widgets/ui/SwitchRow.vue';
@@ -14,7 +15,7 @@ const timers = computed({
 });
 const label = computed(() => {
   const settings = lab.running?.settings;
-  const range = settings ? ` (${settings.electionTimeoutMinMs}–${settings.electionTimeoutMaxMs} ms)` : '';
+  const range = settings ? ` (${rangeInWords(settings)})` : '';
   return `Election timers${range}`;
 });
 </script>

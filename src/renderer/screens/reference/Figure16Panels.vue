@@ -3,8 +3,8 @@ import { computed, ref } from 'vue';
 import { figure16Table, publishedFigure16Table } from '../../../shared/blocks/referenceBlocks';
 import { FIGURE_16_PANELS, figure16Figure, figure16Layers } from '../../../shared/figures/figure16Figure';
 import { SWATCH, swatchOf } from '../../../shared/figures/key';
-import { FIGURE_16_LINES, lineName } from '../../../shared/reference/figure16';
-import { percent } from '../../basics/format';
+import { FIGURE_16_LINES } from '../../../shared/reference/figure16';
+import { percent, rangeInWords } from '../../basics/format';
 import { useReferenceStore } from '../../state/reference/referenceStore';
 import BlockTable from '../../widgets/blocks/BlockTable.vue';
 import ChartCard from '../../widgets/charts/ChartCard.vue';
@@ -13,7 +13,7 @@ import { SvgView } from '../../widgets/charts/svgView';
 
 const reference = useReferenceStore();
 const SHOWN = ['p10', 'p50', 'p90', 'p99'] as const;
-const NAMES = FIGURE_16_LINES.map(lineName);
+const NAMES = FIGURE_16_LINES.map((line) => rangeInWords(line));
 const SWATCHES = FIGURE_16_LINES.map((line, i) => ({ ...SWATCH, body: swatchOf(figure16Layers(line, i)) }));
 
 const hovered = ref<string | null>(null);
@@ -35,7 +35,7 @@ const row = computed(() => NAMES.indexOf(highlighted.value ?? ''));
 function readingOf({ has }: (typeof FIGURE_16_PANELS)[number]): string | null {
   const { line, ours } = lines.value[row.value] ?? {};
   if (line === undefined || !has(line)) return null;
-  return `${lineName(line)}${ours ? `: largest gap ${percent(ours.distance)}` : ''}`;
+  return `${rangeInWords(line)}${ours ? `: largest gap ${percent(ours.distance)}` : ''}`;
 }
 </script>
 

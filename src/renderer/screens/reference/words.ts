@@ -1,10 +1,9 @@
 import type { Value } from '../../../shared/blocks/blocks';
-import { capitalised } from '../../../shared/basics/format';
+import { capitalised, duration, rangeInWords } from '../../../shared/basics/format';
 import { REFERENCE_VERDICTS } from '../../../shared/blocks/referenceBlocks';
 import { overallVerdict, type ReferenceVerdict } from '../../../shared/reference/verdict';
 import { FIGURE_16_TRIALS, type Figure16Progress } from '../../../shared/reference/reference';
-import { lineName } from '../../../shared/reference/figure16';
-import { count, plural, timeLeft } from '../../basics/format';
+import { count, plural } from '../../basics/format';
 
 /**
  * Combines the verdicts on the lines of a published figure into one verdict on whether it was reproduced.
@@ -32,10 +31,9 @@ export function overall(
 /** Formats Figure 16 progress, e.g. "150–155 ms, 340 of 1000; 12 contaminated; 18 min left". */
 export function progressInWords(progress: Figure16Progress): string {
   const { line, done, total, contaminated, remainingMs } = progress;
-  const left = timeLeft(remainingMs);
   return [
-    `${lineName(line)}, ${count(done)} of ${count(total)}`,
+    `${rangeInWords(line)}, ${count(done)} of ${count(total)}`,
     `${count(contaminated)} contaminated`,
-    ...(left === '' ? [] : [`${left} left`]),
+    ...(remainingMs === null ? [] : [`${duration(remainingMs, 'coarse')} left`]),
   ].join('; ');
 }

@@ -1,10 +1,9 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue';
 import { histogram, shareAt } from '../../../shared/basics/histogram';
-import { lengthInWords } from '../../../shared/diagnosis/words';
 import { downtimeFigure } from '../../../shared/figures/downtimeFigure';
 import { spreadOf } from '../../../shared/results/spread';
-import { count, percent, plural } from '../../basics/format';
+import { count, duration, percent, plural } from '../../basics/format';
 import type { ElectionHistory } from '../../state/diagnosis/electionHistory';
 import ChartCard from './ChartCard.vue';
 import PlotCanvas from './PlotCanvas.vue';
@@ -25,7 +24,7 @@ const spread = computed(() => {
 const longest = computed(() => {
   const { gapsMs, lowerBounds } = props.history;
   const ms = gapsMs.at(-1);
-  return ms === undefined ? null : `${lowerBounds > 0 ? '≥ ' : ''}${lengthInWords(ms)}`;
+  return ms === undefined ? null : `${lowerBounds > 0 ? '≥ ' : ''}${duration(ms, 'rough')}`;
 });
 const basis = computed(() => {
   const { gapsMs, lowerBounds, unknownGaps } = props.history;
@@ -43,7 +42,10 @@ const chart = computed(() => ({
     includedMs: [0, Math.max(SHORTEST_AXIS_MS, 1.1 * (props.history.gapsMs.at(-1) ?? 0))],
     words: { time: props.title.toLowerCase(), counted: 'election' },
   }),
-  data: () => ({ columns: { time_ms: lengthInWords }, rows: props.history.gapsMs.map((ms) => [ms]) }),
+  data: () => ({
+    columns: { time_ms: (ms: number) => duration(ms, 'rough') },
+    rows: props.history.gapsMs.map((ms) => [ms]),
+  }),
 }));
 </script>
 
@@ -56,7 +58,7 @@ const chart = computed(() => ({
   >
     <template #reading>
       <span v-if="hoverMs !== null && longest !== null" class="hovered"
-        >≤ {{ lengthInWords(hoverMs) }}: {{ history.lowerBounds > 0 ? 'at most' : '' }}
+        >≤ {{ duration(hoverMs, 'rough') }}: {{ history.lowerBounds > 0 ? 'at most' : '' }}
         {{ percent(shareAt(spread.steps, hoverMs)) }}</span
       >
       <span v-else v-show="longest !== null">longest <strong>{{ longest }}</strong></span>

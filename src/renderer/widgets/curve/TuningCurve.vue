@@ -2,7 +2,7 @@
 import { computed } from 'vue';
 import { timeoutsOf, type Timeouts } from '../../../shared/predict/advice';
 import { useActions } from '../../actions/useActions';
-import { count, timeLeft } from '../../basics/format';
+import { count, duration } from '../../basics/format';
 import { share } from '../../basics/share';
 import { useSweepStore } from '../../state/experiments/sweepStore';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
@@ -42,7 +42,7 @@ const progress = computed(() => {
   if (!sweeps.measuring || sweeps.latest === null) return null;
   const { trialsDone, trialsTotal, remainingMs } = sweeps.latest;
   const total = Math.max(1, trialsDone, trialsTotal ?? 0);
-  const left = remainingMs === null ? '' : ` · ${timeLeft(remainingMs)} left`;
+  const left = remainingMs === null ? '' : ` · ${duration(remainingMs, 'coarse')} left`;
   return { share: trialsDone / total, words: `${count(trialsDone)} of ${count(total)}${left}` };
 });
 </script>

@@ -4,7 +4,7 @@ import type { Axis } from '../../../shared/figures/axis';
 import type { Chart, Layer, Plot } from '../../../shared/figures/plot';
 import { timeoutsOf, type Timeouts } from '../../../shared/predict/advice';
 import type { CurveLines, CurveSample } from '../../../shared/predict/curve';
-import { count, duration, percent, percentTick, plural } from '../../basics/format';
+import { count, duration, percent, percentTick, plural, rangeInWords } from '../../basics/format';
 import { hasFaults, setupOf } from '../../../shared/pools/setup';
 import type { CurveAxis } from '../../state/subject/curveStore';
 import type { Pool } from '../../../shared/pools/pool';
@@ -42,7 +42,14 @@ export function curveFigure(curve: Curve): Chart<Plot & { readonly beneath: Plot
       const rowOf = (source: string, sample: Omit<CurveSample, 'splitVotes'>, rate: (number | null)[]) => {
         const { minMs, maxMs, crashes, p99Ms } = sample;
         const varied = axis.hasOwnMaximum ? maxMs - minMs : minMs;
-        return [source, Number(varied.toPrecision(12)), crashes, ...rate, p99Ms, `${minMs}–${maxMs} ms`];
+        return [
+          source,
+          Number(varied.toPrecision(12)),
+          crashes,
+          ...rate,
+          p99Ms,
+          rangeInWords({ minMs, maxMs }),
+        ];
       };
       return {
         columns: {

@@ -3,7 +3,7 @@ import { sumSimple } from 'simple-statistics';
 import { computed } from 'vue';
 import { comparisonLimits } from '../../../shared/results/comparisonLimits';
 import { progressOf } from '../../../shared/results/progress';
-import { plural, timeLeft } from '../../basics/format';
+import { duration, plural } from '../../basics/format';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import ProgressLine from '../ui/ProgressLine.vue';
 
@@ -19,7 +19,8 @@ const progress = computed(() => {
   const { timeLimitMs } = comparisonLimits(first.experiment.fast);
   const elapsedMs = Math.min(timeLimitMs, Math.max(...runs.map((run) => run.elapsedMs)));
   const trials = plural(sumSimple(runs.map(({ done }) => done)), 'trial');
-  const left = first.endsBy === 'grace' ? 'finishing' : `up to ${timeLeft(timeLimitMs - elapsedMs)} left`;
+  const left =
+    first.endsBy === 'grace' ? 'finishing' : `up to ${duration(timeLimitMs - elapsedMs, 'coarse')} left`;
   return { share: elapsedMs / timeLimitMs, words: `${trials} · ${left}` };
 });
 </script>

@@ -6,7 +6,7 @@ import { delayInWords } from '../../../shared/delays/delayWords';
 import { siteOf } from '../../../shared/delays/places';
 import { nodeLetter, type NodeId } from '../../../shared/basics/ids';
 import { colourToken } from '../ui/colours';
-import { count, megabytes, UNKNOWN } from '../../basics/format';
+import { count, megabytes, rangeInWords, UNKNOWN } from '../../basics/format';
 import type { InspectorPlace } from './inspectorPlace';
 import { hasLostElection, learnt, nodeState, percent, stateName, votesOf } from './nodeLook';
 import UiButton from '../ui/UiButton.vue';
@@ -52,9 +52,7 @@ const rows = computed<readonly (readonly [string, string])[]>(() => {
           ['last log index', count(node.lastLogIndex) + (share === null ? '' : ` (${percent(share)})`)],
         ] as const)
       : []),
-    ...(node.ownRange === null
-      ? []
-      : ([['timeout range', `${node.ownRange.minMs}–${node.ownRange.maxMs} ms`]] as const)),
+    ...(node.ownRange === null ? [] : ([['timeout range', rangeInWords(node.ownRange)]] as const)),
     ...(node.ownPersist === null ? [] : ([['slow disk', delayInWords(node.ownPersist)]] as const)),
     ['process', node.pid === null ? 'none' : String(node.pid)],
     ...(isOwn ? ([['memory', megabytes(node.rssBytes)]] as const) : []),

@@ -17,6 +17,7 @@ import {
   Unplug,
 } from '@lucide/vue';
 import type { Component } from 'vue';
+import { rangeInWords } from '../../basics/format';
 import type { Action } from '../../../shared/cluster/action';
 import { type ClusterSnapshot, votersOf } from '../../../shared/cluster/clusterSnapshot';
 import { delayInWords } from '../../../shared/delays/delayWords';
@@ -111,7 +112,7 @@ export function nodeMenu(
       Timer,
       { kind: 'nodeTimeout', node },
       {
-        hint: snapshot.ownRange === null ? '' : `${snapshot.ownRange.minMs}–${snapshot.ownRange.maxMs} ms`,
+        hint: snapshot.ownRange === null ? '' : rangeInWords(snapshot.ownRange),
       },
     ),
     item(

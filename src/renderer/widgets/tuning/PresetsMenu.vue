@@ -12,7 +12,7 @@ import SavePresetDialog from './SavePresetDialog.vue';
 import { medianOf } from '../../../shared/delays/delayTail';
 import { delayInWords } from '../../../shared/delays/delayWords';
 import { PRESETS, SYSTEM_PRESETS, type Preset } from '../../../shared/systems/presets';
-import { percent } from '../../basics/format';
+import { percent, rangeInWords } from '../../basics/format';
 import { useToastStore } from '../../state/view/toastStore';
 import { retuneBetween } from '../../state/cluster/draft';
 import { useTuningStore } from '../../state/tuning/tuningStore';
@@ -71,9 +71,7 @@ async function apply(preset: Preset): Promise<void> {
         <DropdownMenuItem class="menu-item" @select="applySaved(preset)">
           <span class="grow">
             <strong>{{ preset.name }}</strong>
-            <span class="range faint"
-              >{{ preset.cluster.electionTimeoutMinMs }}–{{ preset.cluster.electionTimeoutMaxMs }} ms</span
-            >
+            <span class="range faint">{{ rangeInWords(preset.cluster) }}</span>
           </span>
           <Check v-if="isInUse(preset)" :size="15" aria-label="in use" />
         </DropdownMenuItem>
@@ -95,9 +93,7 @@ async function apply(preset: Preset): Promise<void> {
       >
         <span class="grow">
           <strong>{{ preset.name }}</strong>
-          <span class="range faint"
-            >{{ preset.change.electionTimeoutMinMs }}–{{ preset.change.electionTimeoutMaxMs }} ms</span
-          >
+          <span class="range faint">{{ rangeInWords(preset.change) }}</span>
           <span class="menu-about">{{ preset.about }}</span>
         </span>
         <Check v-if="holds(preset)" :size="15" aria-label="in use" />

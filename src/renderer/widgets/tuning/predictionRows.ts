@@ -3,7 +3,7 @@ import type { ExpectedSpurious } from '../../../shared/predict/prediction';
 import type { RunSummary } from '../../../shared/results/runStatistics';
 import { thresholdWords, DEFAULT_THRESHOLDS } from '../../../shared/sweep/thresholds';
 import { participants } from '../../../shared/experiment/participants';
-import { duration, interval, percent, predictedPerDay, timeLeft, UNKNOWN } from '../../basics/format';
+import { duration, interval, percent, predictedPerDay, UNKNOWN } from '../../basics/format';
 import { predictedRate, type Predicted } from '../../state/subject/predicted';
 
 export interface PredictionRow {
@@ -34,7 +34,10 @@ export function spuriousRow(spurious: ExpectedSpurious | null): SpuriousRow {
       'Elections started while the leader is alive and connected. Short timeouts cause them, and each briefly leaves the cluster without a leader.',
     predicted: expected === null ? UNKNOWN : predictedPerDay(expected.perDay),
     source: often ? `More than ${thresholdWords('perDay', DEFAULT_THRESHOLDS.perDay)}. ${basis}` : basis,
-    stalls: observedMs === undefined ? 'assumed, not measured' : `assumed + ${timeLeft(observedMs)} measured`,
+    stalls:
+      observedMs === undefined
+        ? 'assumed, not measured'
+        : `assumed + ${duration(observedMs, 'coarse')} measured`,
     often,
   };
 }

@@ -3,7 +3,6 @@ import { badDayInWords } from '../../../shared/blocks/adviceBlocks';
 import { votersOf } from '../../../shared/cluster/clusterSnapshot';
 import { KIND_WORDS } from '../../../shared/experiment/experimentKinds';
 import { sameTimeouts } from '../../../shared/pools/setup';
-import { rangeInWords as timeoutsInWords } from '../../../shared/predict/adviceFigures';
 import { verdictInWords, type VerdictWords } from '../../../shared/pools/rangeVerdictWords';
 import { duration, interval, rangeInWords } from '../../basics/format';
 import { useLabStore } from '../../state/cluster/labStore';
@@ -38,7 +37,7 @@ export function useVerdictWords() {
       };
     }
     return {
-      headline: `Comparing ${timeoutsInWords(own)} with ${timeoutsInWords(rival)}.`,
+      headline: `Comparing ${rangeInWords(own)} with ${rangeInWords(rival)}.`,
       why: 'Real nodes lose their leaders until one range is clearly better, which is then applied.',
     };
   }
@@ -61,7 +60,7 @@ export function useVerdictWords() {
     if (current === null) return { headline: '', why: whyNone ?? 'Looking for the best range…' };
     if (verdicts.overruling !== undefined)
       return {
-        headline: `${timeoutsInWords(verdicts.overruling.timeouts)} is best so far.`,
+        headline: `${rangeInWords(verdicts.overruling.timeouts)} is best so far.`,
         why: `It measured better than the prediction for ${rangeInWords(current.settings)}.`,
       };
     const [lead = '', rest = ''] = current.trade.split(/(?<=:) (.*)/);

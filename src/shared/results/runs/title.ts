@@ -2,7 +2,7 @@ import { delayInWords } from '../../delays/delayWords';
 import { placesInWords } from '../../delays/placesText';
 import { DEFAULT_OUTAGE_MS, experimentSchema, type Experiment } from '../../experiment/experiment';
 import { KIND_WORDS } from '../../experiment/experimentKinds';
-import { percentTick, plural } from '../../basics/format';
+import { percentTick, plural, rangeInWords } from '../../basics/format';
 import { SYSTEMS } from '../../systems';
 import { usualSettings } from '../../systems/measured';
 import { nonDefaults } from '../../settings/describe';
@@ -28,7 +28,7 @@ export function titleParts(run: Titled): string[] {
     KIND_WORDS[kind].title,
     ...(system === undefined ? [] : [SYSTEMS[system].name]),
     plural(cluster.nodes, 'node'),
-    `${cluster.electionTimeoutMinMs}–${cluster.electionTimeoutMaxMs} ms`,
+    rangeInWords(cluster),
     ...nonDefaults(experiment),
     ...clusterDetails(experiment),
     ...(crash === 'pause' ? ['leader paused'] : []),

@@ -1,11 +1,11 @@
 import type { LoggedSystem } from '../../../shared/diagnosis/findings';
-import { rangeInWords } from '../../../shared/diagnosis/words';
+import { lengthsInWords } from '../../../shared/diagnosis/words';
 import { STATED_CAUSES } from '../logs/statedCauses';
 import { howToGetPreVote, offersPreVote } from '../systemTraits';
 import type { Cluster } from './episode';
 
 export function diskRemedy(members: string, syncsMs: readonly number[]): string {
-  return `Fix the disk of ${members}: writes wait for an fsync of ${rangeInWords(syncsMs)} at any timeout. Put the Raft log on a faster or dedicated disk, and look for backups and other heavy I/O.`;
+  return `Fix the disk of ${members}: writes wait for an fsync of ${lengthsInWords(syncsMs)} at any timeout. Put the Raft log on a faster or dedicated disk, and look for backups and other heavy I/O.`;
 }
 
 export function pauseRemedy(members: string): string {

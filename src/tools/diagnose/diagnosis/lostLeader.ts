@@ -1,7 +1,6 @@
-import { inSeries } from '../../../shared/basics/format';
+import { duration, inSeries } from '../../../shared/basics/format';
 import { majorityOf } from '../../../shared/basics/ids';
 import type { Cause } from '../../../shared/diagnosis/findings';
-import { lengthInWords, periodInWords } from '../../../shared/diagnosis/words';
 import { awayRemedy, crashRemedy, diskRemedy, downRemedy, pauseRemedy, preVoteCheck } from './checks';
 import { NEARBY_MS, SLACK_MS, type Cluster } from './episode';
 import { eventsBetween, is, isTimeout, termOf, type LogEvent, type Member } from './member';
@@ -92,7 +91,7 @@ function lostQuorum(
   const names = inSeries(reports.map(([name]) => name).sort());
   const signs = [first, ...witness.timeouts, ...reports.flatMap(([, own]) => own)];
   const ms = unbrokenMs(signs.filter(({ atMs }) => atMs >= first.atMs));
-  const length = ms < 1000 ? '' : ` for at least ${lengthInWords(ms)}`;
+  const length = ms < 1000 ? '' : ` for at least ${duration(ms, 'rough')}`;
   const them = `${names} ${areDown ? 'refused connections' : 'did not respond'}`;
   const step = areDown
     ? downRemedy(system, names, untilMs < Infinity)
@@ -156,7 +155,7 @@ function afterStall(
   const kind = stall.kind === 'disk' ? 'an fsync' : 'a stall';
   const deed = role === 'leader' ? 'was lost' : 'timed out';
   return {
-    summary: `the ${role} ${member.name} ${deed} after ${kind} of ${lengthInWords(stall.ms)}`,
+    summary: `the ${role} ${member.name} ${deed} after ${kind} of ${duration(stall.ms, 'rough')}`,
     what: `${kind} on ${role === 'leader' ? 'the leader' : 'a follower'}`,
     candidates: role === 'leader' ? ['leader-stall'] : ['follower-stall', 'leader-stall', 'partition'],
     wouldDecide: stall.kind === 'disk' ? diskRemedy(member.name, [stall.ms]) : pauseRemedy(member.name),
@@ -224,7 +223,7 @@ function cutOff({ system }: Cluster, { timeouts }: Trouble, exit: LogEvent, unti
     };
   }
   const isBrief = silencesMs.length > 0 && !mayBeDown && timeouts.length <= 1;
-  const length = silencesMs.length === 0 ? '' : ` for ${lengthInWords(silenceMs)}`;
+  const length = silencesMs.length === 0 ? '' : ` for ${duration(silenceMs, 'rough')}`;
   return {
     summary: `${stepped} because ${names === '' ? 'no majority responded' : `${names} did not respond${length}`}`,
     what: 'a gap in which no majority responded to the leader',
@@ -307,6 +306,6 @@ function churnIn(troubles: readonly Trouble[]): string | null {
   );
   if (last.term - first.term - jumped < CHURN_TERMS) return null;
   const ms = last.event.atMs - first.event.atMs;
-  const period = ms > 0 && jumped === 0 ? ` in ${periodInWords(ms)}` : '';
+  const period = ms > 0 && jumped === 0 ? ` in ${duration(ms, 'coarse')}` : '';
   return `terms rose by ${last.term - first.term}${period}, from ${first.term} to ${last.term}, so there were repeated elections`;
 }

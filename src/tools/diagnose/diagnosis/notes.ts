@@ -1,7 +1,6 @@
 import { LabError } from '../../../shared/basics/errors';
 import { duration, inSeries, plural } from '../../../shared/basics/format';
 import { plainLine } from '../../../shared/basics/plainLine';
-import { spanInWords } from '../../../shared/delays/measured';
 import type { Election, LoggedSystem } from '../../../shared/diagnosis/findings';
 import { KEPT_OF_CAMPAIGNS } from '../logs/dialect';
 import type { LogStream } from '../logs/logStream';
@@ -119,8 +118,7 @@ function missingLogs({ system, members: ever, clusterSize }: Reading): string[] 
 }
 
 function offsetNote({ member, reference, aheadMs }: ClockOffset): string {
-  const ms = Math.abs(aheadMs);
-  const length = ms < 120_000 ? duration(ms) : spanInWords(ms);
+  const length = duration(Math.abs(aheadMs));
   return `The clock of ${member.name} seems to be ${length} ${aheadMs > 0 ? 'ahead of' : 'behind'} that of ${reference.name}. Its times were corrected.`;
 }
 

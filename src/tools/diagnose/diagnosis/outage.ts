@@ -1,5 +1,4 @@
-import { inSeries } from '../../../shared/basics/format';
-import { lengthInWords } from '../../../shared/diagnosis/words';
+import { duration, inSeries } from '../../../shared/basics/format';
 import { KEPT_OF_CAMPAIGNS } from '../logs/dialect';
 import { CAMPAIGN_GAP_MS, NEARBY_MS, SLACK_MS, type Episode } from './episode';
 import { eventsBetween, is, isTimeout, leaderIn, type LogEvent, type Member } from './member';
@@ -34,7 +33,7 @@ export function outageBefore(episode: Episode): Outage | null {
     const names = inSeries(down.map(({ name }) => name));
     return {
       since,
-      sentence: `There was no quorum for at least ${lengthInWords(episode.atMs - since.atMs)}, while ${names} were down.`,
+      sentence: `There was no quorum for at least ${duration(episode.atMs - since.atMs, 'rough')}, while ${names} were down.`,
     };
   }
   return null;

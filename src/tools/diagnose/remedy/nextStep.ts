@@ -1,4 +1,4 @@
-import { count, inSeries } from '../../../shared/basics/format';
+import { count, duration, inSeries } from '../../../shared/basics/format';
 import type {
   CurrentSetting,
   RatedSetting,
@@ -6,7 +6,7 @@ import type {
   SettingChange,
 } from '../../../shared/diagnosis/diagnosis';
 import type { Cause, Election, Findings } from '../../../shared/diagnosis/findings';
-import { incidentsOf, isHandover, lastingComplaint, lengthInWords } from '../../../shared/diagnosis/words';
+import { incidentsOf, isHandover, lastingComplaint } from '../../../shared/diagnosis/words';
 import { SYSTEMS } from '../../../shared/systems';
 import { NO_LOST_HEARTBEAT } from '../../../shared/predict/adviceFigures';
 import { diskRemedy, downRemedy, pauseRemedy } from '../diagnosis/checks';
@@ -58,9 +58,9 @@ function changeStep({ findings, stalls }: Situation, current: CurrentSetting, ch
   const cost = costOf(current, change);
   const settings = changeInWords(current, change);
   if (prevented > 0) return `With ${settings}, ${shareOf(prevented, total)} would not have happened${cost}.`;
-  const pause = `${NO_LOST_HEARTBEAT}, the leader then survives a stall of ${lengthInWords(change.survivesPauseMs)}`;
+  const pause = `${NO_LOST_HEARTBEAT}, the leader then survives a stall of ${duration(change.survivesPauseMs, 'rough')}`;
   if (stalls.otherPausesMs.length > 0)
-    return `Raise the timeouts to ${settings}: ${pause} instead of ${lengthInWords(current.survivesPauseMs)}${cost}.`;
+    return `Raise the timeouts to ${settings}: ${pause} instead of ${duration(current.survivesPauseMs, 'rough')}${cost}.`;
   const caveat =
     total === 0 ? '' : ' The logs do not show that this would have prevented any of these elections.';
   return `The advisor recommends ${settings}: ${pause}${cost}.${caveat}`;
@@ -171,5 +171,5 @@ function costOf(current: CurrentSetting, change: RatedSetting): string {
   const [from, to] = [current.crashDowntimeMs.p50, change.crashDowntimeMs.p50];
   if (from === null || to === null) return '';
   const than = current.source === 'assumed' ? ' than with the assumed settings' : '';
-  return `; a real crash would cost about ${lengthInWords(Math.abs(to - from))} ${to < from ? 'less' : 'more'}${than}`;
+  return `; a real crash would cost about ${duration(Math.abs(to - from), 'rough')} ${to < from ? 'less' : 'more'}${than}`;
 }

@@ -1,12 +1,6 @@
-import { asClause, inSeries, perDay, plural, predictedPerDay } from '../../../shared/basics/format';
+import { asClause, duration, inSeries, perDay, plural, predictedPerDay } from '../../../shared/basics/format';
 import { MS_PER_DAY } from '../../../shared/basics/quantity';
-import {
-  otherStallsInWords,
-  lengthInWords,
-  periodInWords,
-  rangeInWords,
-  timeInWords,
-} from '../../../shared/diagnosis/words';
+import { otherStallsInWords, lengthsInWords, timeInWords } from '../../../shared/diagnosis/words';
 import { NO_LOST_HEARTBEAT } from '../../../shared/predict/adviceFigures';
 import { ASSUMED_ROUND_TRIP_MS } from '../../../shared/predict/adviceInputs';
 import { sourceOf } from '../../../shared/predict/evidence';
@@ -23,12 +17,12 @@ export function stallNotes(
   const { name, needs } = SYSTEMS[findings.system];
   const said = (kind: StallElection['kind'], words: (lengths: () => string) => string): string[] => {
     const group = ofKind(stalls, kind).filter(({ place }) => !counted.has(place));
-    const lengths = () => rangeInWords(group.flatMap(({ election }) => election.stall?.ms ?? []));
+    const lengths = () => lengthsInWords(group.flatMap(({ election }) => election.stall?.ms ?? []));
     return group.length === 0 ? [] : [`${plural(group.length, 'election')} ${words(lengths)}`];
   };
   const limit =
     needs === null
-      ? `The built-in timeouts of ${name} survive only ${lengthInWords(stalls.longestPauseMs)}, ${NO_LOST_HEARTBEAT}`
+      ? `The built-in timeouts of ${name} survive only ${duration(stalls.longestPauseMs, 'rough')}, ${NO_LOST_HEARTBEAT}`
       : 'That is too long for any reasonable timeout';
   const doubt =
     configuration.source === 'assumed'
@@ -83,7 +77,7 @@ export function adviceNotes({ advice, hasMeasurements, overruled }: Answer, isCh
     const [from, to] = [advice.present, advice.advised].map(({ point }) => point.outlook.spurious.perDay);
     const now =
       observed?.forMs !== undefined && observed.perDay === from
-        ? `${perDay(observed.perDay)} now, ${observed.forMs < MS_PER_DAY ? 'extrapolated from' : 'over'} ${periodInWords(observed.forMs)}`
+        ? `${perDay(observed.perDay)} now, ${observed.forMs < MS_PER_DAY ? 'extrapolated from' : 'over'} ${duration(observed.forMs, 'coarse')}`
         : `${predictedPerDay(from ?? 0)} now, according to the advisor’s model`;
     // Quote the rates only if the current one exceeds the goal; otherwise the logged stalls motivate the change.
     if ((from ?? 0) > advice.request.goal.spuriousPerDay)

@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { duration, rangeInWords } from '../../../shared/basics/format';
 import { childSpawner } from '../../../lab/spawn/childSpawner';
 import { reproduceFigure16 } from '../runFigure16';
 import { reproduceThesisWan } from '../thesisWan';
@@ -39,7 +40,6 @@ import { concurrency, seed } from '../../../terminal/flags/experiment';
 import { json, out } from '../../../terminal/flags/output';
 import { note, print, type CliContext } from '../../../terminal/io/output';
 import { EXIT_INTERRUPTED, onInterrupt } from '../../../terminal/io/interrupt';
-import { timeLeft } from '../../../shared/basics/format';
 import { ProgressDisplay } from '../../../terminal/io/progress';
 import {
   figure16AsJson,
@@ -200,10 +200,10 @@ async function figure16(job: Figure16Job): Promise<Reproduction['verdict']> {
 function progressInWords(progress: Figure16Progress, engine: Engine): string {
   const { line, finished, lines, done, total, contaminated, remainingMs } = progress;
   return [
-    `${line.minMs}–${line.maxMs} ms (${finished + 1} of ${lines})`,
+    `${rangeInWords(line)} (${finished + 1} of ${lines})`,
     `${done}/${total}`,
     ...(engine === 'processes' ? [`${contaminated} contaminated`] : []),
-    ...(remainingMs === null ? [] : [`${timeLeft(remainingMs)} left`]),
+    ...(remainingMs === null ? [] : [`${duration(remainingMs, 'coarse')} left`]),
   ].join(' · ');
 }
 
