@@ -1,4 +1,5 @@
-# `npm run check` once, and `npm test` on each system. A test that needs what a runner lacks is listed as "not run".
+# `npm run check` and `npm run compatibility` once, and `npm test` on each system.
+# A test that needs what a runner lacks is listed as "not run".
 name: test
 on:
   push:
@@ -16,6 +17,7 @@ jobs:
       - uses: actions/setup-node@v6
         with: { node-version: 20 }
       - run: npm run check
+      - run: npm run compatibility
   test:
     name: ${{ matrix.os }}, Node ${{ matrix.node }}
     strategy:

@@ -1,0 +1,122 @@
+/**
+ * This file says what the next set holds. Add to it when a version stores a new kind of result or setting, or prints
+ * keys that no call below brings about. Flags and the schema's fields are found without a list.
+ */
+
+/** @typedef {import('./sets.mjs').Call} Call */
+
+/** @param {string} line */
+const words = (line) => line.split(' ');
+
+/** Timeouts this long keep real nodes orderly on a busy machine. */
+const REAL = '--nodes 3 --election-timeout 400-800 --heartbeat 50 --latency 15';
+const SIMULATED = '--engine simulation --concurrency 1 --seed 1 --latency 15';
+
+/** The commands that write the stored runs and sweeps, by the name of the result. */
+export const STORED = {
+  real: words(`measure ${REAL} --trials 3`),
+  fast: words(`measure ${REAL} --fast --load 20 --trials 10`),
+  crash: words(`measure ${SIMULATED} --down 1 --timer-quantum 1 --trials 50`),
+  pause: words(`measure ${SIMULATED} --kind leader-pause --trials 20`),
+  steady: words(`measure ${SIMULATED} --kind steady --observe 1000 --load 50 --trials 3`),
+  'fast-sweep': words(
+    'sweep --fast --nodes 3 --latency 15 --vary election-timeout=400-800,400-1200 --trials 3',
+  ),
+  'simulated-sweep': words(`sweep ${SIMULATED} --vary election-timeout=150-300,150-500 --trials 30`),
+};
+
+/** The flags of `label` for the run named `real`. */
+export const LABEL = ['--tags', 'lan,été', '--note', 'Three "real" crashes.', '--pin'];
+
+/** Sections of the settings that replace or add to those of the earlier sets. */
+export const NEW_SETTINGS = {};
+
+/** Inputs of the calls: the path in the set, and the file or folder in test/fixtures. */
+export const BORROWED = {
+  'inputs/fio.json': 'inputs/fio.json',
+  'logs/m1.log': 'incidents/etcd-17/m1.log',
+  'logs/m2.log': 'incidents/etcd-17/m2.log',
+  'logs/m3.log': 'incidents/etcd-17/m3.log',
+  'scenarios/lesson.yaml': 'released/format-3/scenarios/lesson.yaml',
+  'traces/violated.jsonl': 'released/format-2/traces/violated.jsonl',
+};
+
+/** Per command, a pattern for the part of its help whose words must stay: variables, and names that a flag takes. */
+export const WORD_LISTS = {
+  'raft-lab': /\b(?:RAFT_LAB|ETCDCTL)_[A-Z_]+/g,
+  sweep: /(?<=--vary .*Names: ).*/g,
+  advise: /(?<=--for .*Your system: ).*/g,
+};
+
+/**
+ * @param {(name: keyof typeof STORED) => string} folder the path of a stored result in the set
+ * @returns {Record<string, Call>}
+ */
+export function callsOn(folder) {
+  const real = { byChance: true, againWithout: 'agreement', files: true };
+  const sweep = folder('simulated-sweep');
+  return {
+    measureReal: { args: words(`measure ${REAL} --trials 2 --concurrency 1 --json`), ...real },
+    measureFast: { args: words(`measure ${REAL} --fast --trials 2 --json`), ...real },
+    measurePause: { args: words(`measure ${SIMULATED} --kind leader-pause --trials 5 --json`), files: true },
+    measureSteady: { args: words(`measure ${SIMULATED} --kind steady --observe 1000 --trials 2 --json`) },
+    measureGate: {
+      args: [...words(`measure ${SIMULATED} --trials 20 --json --fail-if`), 'downtime p50 > 1'],
+      exit: 1,
+      values: String.raw`^checks\.0\.failed$`,
+    },
+    sweep: {
+      args: words(`sweep ${SIMULATED} --kind leader-pause --vary nodes=3,5 --trials 10 --json`),
+      files: true,
+      values: '^complete$',
+    },
+    resume: {
+      args: words(`sweep --resume ${sweep} --json`),
+      without: `${sweep}/cells/cell-0001/trials.csv`,
+      values: String.raw`^(complete|cells\.\d\.(state|trials))$`,
+    },
+    predict: { args: words('predict --nodes 3 --latency 15 --trials 200 --json') },
+    predictSystem: { args: words('predict --system etcd --nodes 3 --trials 100 --json') },
+    advise: { args: words('advise --nodes 3 --latency 15 --json') },
+    adviseSystem: { args: words('advise --for etcd --nodes 3 --persist empirical:inputs/fio.json --json') },
+    compare: {
+      args: words(`compare ${folder('real')} ${folder('fast')} ${folder('crash')} --json`),
+      values: String.raw`^runs\.\d+\.(trials|capped|(splitVoteRate|downtimeMs)\..+)$`,
+    },
+    import: {
+      args: words(`import ${folder('fast')}/trials.csv --json`),
+      values: String.raw`^summary\.(trials|splitVoteRate\.\w+)$`,
+    },
+    label: { args: words(`label ${folder('crash')} --name Crash --pin --json`), values: '^(name|pinned)$' },
+    ...Object.fromEntries(
+      ['full', 'compact', 'ranges'].map((kind) => {
+        const table = `new/${kind}.csv`;
+        return [
+          `${kind}Csv`,
+          { args: words(`report ${folder('fast')} --csv ${kind} --out ${table}`), table },
+        ];
+      }),
+    ),
+    reportRun: { args: ['report', folder('real')] },
+    reportSweep: { args: ['report', folder('fast-sweep')] },
+    diagnose: {
+      args: words('diagnose logs --all --csv new/elections.csv --json'),
+      files: true,
+      values: String.raw`^(system|elections\.\d+\.(term|leader|cause))$`,
+    },
+    watch: {
+      args: words('watch --system etcd --endpoints MOCK_ETCD --every 50 --for 500 --json'),
+      byChance: true,
+    },
+    check: {
+      args: words('check traces/violated.jsonl --json'),
+      exit: 1,
+      values: String.raw`^properties\.\w+\.verdict$`,
+    },
+    scenario: {
+      args: words('scenario scenarios/lesson.yaml --engine simulation --json'),
+      values: '^verdict$',
+    },
+    reproduce: { args: words('reproduce thesis-wan --trials 20 --json'), exit: [0, 1], files: true },
+  };
+}
