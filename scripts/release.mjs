@@ -9,7 +9,8 @@ import { main, ROOT, say, SetupError } from './lib/project.mjs';
 import { run } from './lib/run.mjs';
 import { setUp } from './lib/setup.mjs';
 
-const USAGE = `npm run release    the files of a release, in dist/release: the package, its notes and checksums`;
+const USAGE = `npm run release    builds the package, its notes and checksums in dist/release, and records the
+                   version's set for \`npm run compatibility\` in test/fixtures/released`;
 
 /** What an installed package must be able to do, and a word that it says then. */
 const TRIALS = /** @type {const} */ ([
@@ -20,7 +21,9 @@ const TRIALS = /** @type {const} */ ([
 
 /** Makes a release of the version that is checked out. `npm version` comes before, and publishing after. */
 await main(async () => {
-  if (process.argv.length > 2) return void process.stdout.write(`${USAGE}\n`);
+  const [word] = process.argv.slice(2);
+  if (word === '--help') return void process.stdout.write(`${USAGE}\n`);
+  if (word !== undefined) throw new SetupError(`Unknown argument ${word}.\n${USAGE}`, 2);
   const { version } = JSON.parse(await readFile(join(ROOT, 'package.json'), 'utf8'));
   const notes = notesOf(await readFile(join(ROOT, 'CHANGELOG.md'), 'utf8'), version);
   if (notes === null) {
@@ -46,7 +49,20 @@ await main(async () => {
   await writeFile(join(folder, 'NOTES.md'), `${notes}\n`);
   await writeChecksums(folder);
   say(`${folder} has ${(await readdir(folder)).join(', ')}.`);
+  await recordOnce(version);
 });
+
+/** Records the set that later builds are checked against, unless the version has one. @param {string} version */
+async function recordOnce(version) {
+  // These modules import packages, which only `setUp` guarantees.
+  const { recordSet } = await import('./compatibility/recordSet.mjs');
+  const { nextFolder, releasedSets } = await import('./compatibility/sets.mjs');
+  const recorded = releasedSets().find((set) => set.version === version);
+  if (recorded !== undefined) return say(`Version ${version} is recorded already, in ${recorded.folder}.`);
+  const folder = nextFolder();
+  await recordSet(folder);
+  say(`Recorded version ${version} in ${folder}. Commit that folder.`);
+}
 
 /** Installs the package where nothing else is, and runs it. @param {string} file */
 async function tryOut(file) {

@@ -1,9 +1,20 @@
+import { join } from 'node:path';
+import { ROOT } from '../lib/project.mjs';
+
 /**
  * This file says what the next set holds. Add to it when a version stores a new kind of result or setting, or prints
  * keys that no call below brings about. Flags and the schema's fields are found without a list.
  */
 
-/** @typedef {import('./sets.mjs').Call} Call */
+/**
+ * @typedef {import('./sets.mjs').Call} Call
+ *
+ * @typedef {object} Recipe
+ * @property {Record<string, string[]>} stored the commands that write the runs and sweeps, by the name of the result
+ * @property {string} experiments a folder of experiment files
+ * @property {Record<string, string>} borrowed inputs of the calls: the path in the set, and the path in test/fixtures
+ * @property {(folder: (name: string) => string) => Record<string, Call>} callsOn
+ */
 
 /** @param {string} line */
 const words = (line) => line.split(' ');
@@ -12,8 +23,7 @@ const words = (line) => line.split(' ');
 const REAL = '--nodes 3 --election-timeout 400-800 --heartbeat 50 --latency 15';
 const SIMULATED = '--engine simulation --concurrency 1 --seed 1 --latency 15';
 
-/** The commands that write the stored runs and sweeps, by the name of the result. */
-export const STORED = {
+const STORED = {
   real: words(`measure ${REAL} --trials 3`),
   fast: words(`measure ${REAL} --fast --load 20 --trials 10`),
   crash: words(`measure ${SIMULATED} --down 1 --timer-quantum 1 --trials 50`),
@@ -31,8 +41,7 @@ export const LABEL = ['--tags', 'lan,été', '--note', 'Three "real" crashes.', 
 /** Sections of the settings that replace or add to those of the earlier sets. */
 export const NEW_SETTINGS = {};
 
-/** Inputs of the calls: the path in the set, and the file or folder in test/fixtures. */
-export const BORROWED = {
+const BORROWED = {
   'inputs/fio.json': 'inputs/fio.json',
   'logs/m1.log': 'incidents/etcd-17/m1.log',
   'logs/m2.log': 'incidents/etcd-17/m2.log',
@@ -52,7 +61,7 @@ export const WORD_LISTS = {
  * @param {(name: keyof typeof STORED) => string} folder the path of a stored result in the set
  * @returns {Record<string, Call>}
  */
-export function callsOn(folder) {
+function callsOn(folder) {
   const real = { byChance: true, againWithout: 'agreement', files: true };
   const sweep = folder('simulated-sweep');
   return {
@@ -120,3 +129,6 @@ export function callsOn(folder) {
     reproduce: { args: words('reproduce thesis-wan --trials 20 --json'), exit: [0, 1], files: true },
   };
 }
+
+/** @type {Recipe} */
+export const RECIPE = { stored: STORED, experiments: join(ROOT, 'experiments'), borrowed: BORROWED, callsOn };

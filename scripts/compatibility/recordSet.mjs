@@ -9,29 +9,33 @@ import { Findings } from './findings.mjs';
 import { withLab } from './lab.mjs';
 import { listed, observe } from './observe.mjs';
 import { neutralise, privateWordsIn } from './privacy.mjs';
-import { BORROWED, callsOn, LABEL, NEW_SETTINGS, STORED, WORD_LISTS } from './recipe.mjs';
+import { LABEL, NEW_SETTINGS, RECIPE, WORD_LISTS } from './recipe.mjs';
 import { experimentsIn, readJson, readSet, releasedSets, settingsOf } from './sets.mjs';
 import { commandsOf, flagsOf, wordsOf } from './shapes.mjs';
 import { asWindow } from './window.mjs';
 
-/** @typedef {import('./lab.mjs').Lab} Lab */
+/**
+ * @typedef {import('./lab.mjs').Lab} Lab
+ * @typedef {import('./recipe.mjs').Recipe} Recipe
+ */
 
 /**
  * Records what the build in `out` stores, accepts and prints. The folder appears only once the build passes the set.
  *
  * @param {string} target a folder that does not exist yet
+ * @param {Recipe} [recipe]
  */
-export async function recordSet(target) {
+export async function recordSet(target, { stored, experiments, borrowed, callsOn } = RECIPE) {
   if (existsSync(target)) throw new SetupError(`${target} exists already. Name a new folder.`, 2);
   await withLab(async (lab) => {
     say(`Recording ${basename(target)}…`);
     const folder = join(lab.scratch, 'recording');
     await mkdir(folder);
-    const calls = callsOn(await storeResults(lab, folder));
+    const calls = callsOn(await storeResults(lab, folder, stored));
     await storeSettings(lab, folder);
-    await copyNewExperiments(folder);
+    await copyNewExperiments(experiments, folder);
     const { version } = readJson(join(ROOT, 'package.json'), z.object({ version: z.string() }));
-    await writeJson(folder, 'release.json', { version, commit: builtFrom(), borrowed: BORROWED });
+    await writeJson(folder, 'release.json', { version, commit: builtFrom(), borrowed });
     await writeJson(folder, 'calls.json', calls);
     await writeJson(folder, 'words.json', await helpWords(lab));
     await recordExpected(lab, folder);
@@ -54,9 +58,15 @@ function writeJson(folder, name, value) {
   return writeFile(join(folder, name), `${JSON.stringify(value, null, 2)}\n`);
 }
 
-/** Resolves to a function that gives the path of a result in the set. @param {Lab} lab @param {string} folder */
-async function storeResults(lab, folder) {
-  for (const [name, args] of Object.entries(STORED)) await lab.output([...args, '--name', name], folder);
+/**
+ * Resolves to a function that gives the path of a result in the set.
+ *
+ * @param {Lab} lab
+ * @param {string} folder
+ * @param {Recipe['stored']} stored
+ */
+async function storeResults(lab, folder, stored) {
+  for (const [name, args] of Object.entries(stored)) await lab.output([...args, '--name', name], folder);
   /** @type {Map<unknown, string>} */
   const paths = new Map();
   for (const kind of /** @type {const} */ (['runs', 'sweeps'])) {
@@ -90,12 +100,12 @@ async function storeSettings(lab, folder) {
   await rm(join(folder, 'config'), { recursive: true, force: true });
 }
 
-/** Copies the project's example experiments, except those that an earlier set has. @param {string} folder */
-async function copyNewExperiments(folder) {
+/** Copies the experiment files that no earlier set has. @param {string} source @param {string} folder */
+async function copyNewExperiments(source, folder) {
   const read = (/** @type {string} */ path) => readFileSync(path, 'utf8');
   const known = releasedSets().flatMap((set) => experimentsIn(set.folder).map(read));
   const filter = (/** @type {string} */ path) => !(path.endsWith('.yaml') && known.includes(read(path)));
-  await cp(join(ROOT, 'experiments'), join(folder, 'experiments'), { recursive: true, filter });
+  await cp(source, join(folder, 'experiments'), { recursive: true, filter });
 }
 
 /** @param {Lab} lab */

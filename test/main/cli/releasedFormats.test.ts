@@ -5,10 +5,19 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { expectedOf, releasedSets } from '../../../scripts/compatibility/sets.mjs';
 import { raftLab } from './raftLab';
 
+interface Listed {
+  readonly runId: string;
+  readonly experiment: { readonly kind: string };
+  readonly summary: { readonly trials: number };
+}
+
 /** `npm run compatibility` checks that imports and reports succeed. These tests check what they contain. */
 describe.each(releasedSets())('results stored in $name', (set) => {
   const { runs, sweeps } = expectedOf(set);
-  const runId = Object.keys(runs).sort()[0]!;
+  const crashes = (Object.values(runs) as Listed[]).filter(
+    ({ experiment }) => experiment.kind === 'leader-crash',
+  );
+  const { runId, summary } = crashes.toSorted((a, b) => a.runId.localeCompare(b.runId))[0]!;
   const sweepId = Object.keys(sweeps).sort().at(-1)!;
   let folder: string;
 
@@ -23,7 +32,6 @@ describe.each(releasedSets())('results stored in $name', (set) => {
   });
 
   it('every trial of a run can be imported from its CSV', async () => {
-    const { summary } = runs[runId] as { summary: { trials: number } };
     const { code, out, err } = await raftLab('import --json', join(set.folder, 'runs', runId, 'trials.csv'));
     expect(code, err).toBe(0);
     expect(JSON.parse(out)).toMatchObject({ summary: { trials: summary.trials } });

@@ -1,0 +1,46 @@
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { release, tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { neutralise, privateWordsIn } from '../../../scripts/compatibility/privacy.mjs';
+import { settingsToRecord } from '../../../scripts/compatibility/recordSet.mjs';
+import { releasedSets } from '../../../scripts/compatibility/sets.mjs';
+import { preferencesSchema } from '../../../src/shared/contract/preferences';
+
+let folder: string;
+
+beforeEach(async () => {
+  folder = await mkdtemp(join(tmpdir(), 'raft-lab-recording-'));
+});
+afterEach(() => rm(folder, { recursive: true }));
+
+it('the released sets are numbered without a gap', () => {
+  const names = releasedSets().map(({ name }) => name);
+  expect(names.length).toBeGreaterThanOrEqual(5);
+  expect(names).toEqual(names.map((_, index) => `format-${index + 1}`));
+});
+
+it('the next set has every section of the settings: add a new one to NEW_SETTINGS', () => {
+  expect(Object.keys(settingsToRecord()).sort()).toEqual(Object.keys(preferencesSchema.shape).sort());
+});
+
+it.each(['/scratch/a+b', String.raw`C:\Users\Name\Temp`])(
+  'the folder %s and the kernel release are replaced in JSON files',
+  async (scratch) => {
+    const path = join(folder, 'run.json');
+    await writeFile(path, JSON.stringify({ folder: `${scratch}/set-a1/runs`, release: release() }, null, 2));
+    expect(privateWordsIn(folder, scratch)).toContain(`run.json contains ${scratch}`);
+    neutralise(folder, scratch);
+    expect(JSON.parse(await readFile(path, 'utf8'))).toEqual({
+      folder: '/home/user/lab/runs',
+      release: '0.0.0',
+    });
+    expect(privateWordsIn(folder, scratch)).toEqual([]);
+  },
+);
+
+it('a word that released sets contain is not private', async () => {
+  await writeFile(join(folder, 'trials.csv'), 'leader-crash,no-such-word');
+  expect(privateWordsIn(folder, 'leader-crash')).toEqual([]);
+  expect(privateWordsIn(folder, 'no-such-word')).toEqual(['trials.csv contains no-such-word']);
+});
