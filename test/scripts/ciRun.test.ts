@@ -1,0 +1,72 @@
+import { spawnSync } from 'node:child_process';
+import { cp, mkdir, mkdtemp, realpath, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { delimiter, dirname, join, resolve } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { ROOT } from '../../scripts/lib/project.mjs';
+
+const THIRD_PARTY = [
+  'conformance/cases.json',
+  'reference/fig16-trials.csv',
+  'reference/fig16.json',
+  'histories/verdicts.json',
+];
+
+/** Stand-ins, so that the script neither installs nor tests anything. */
+const PROGRAMS = {
+  'apt-get': 'exit 0',
+  npm: '[ "$1" = test ] && printf "%s\\n" "$@" "data: $RAFT_LAB_TEST_DATA" "7 passed, 0 failed"',
+};
+
+describe.skipIf(process.platform === 'win32')('.ci/run (needs bash)', () => {
+  let folder: string;
+
+  async function write(path: string, text = ''): Promise<void> {
+    await mkdir(dirname(join(folder, path)), { recursive: true });
+    await writeFile(join(folder, path), text, { mode: 0o755 });
+  }
+
+  function ciRun(data = '') {
+    const PATH = [join(folder, 'bin'), dirname(process.execPath), process.env['PATH']].join(delimiter);
+    const env = { PATH, RAFT_LAB_TEST_DATA: data };
+    const { status, stdout, stderr } = spawnSync(join(folder, 'clone/.ci/run'), { env, encoding: 'utf8' });
+    return { status, lines: stdout.trimEnd().split('\n'), stderr };
+  }
+
+  beforeEach(async () => {
+    folder = await realpath(await mkdtemp(join(tmpdir(), 'raft-lab-ci-')));
+    await cp(join(ROOT, '.ci/run'), join(folder, 'clone/.ci/run'));
+    for (const [name, script] of Object.entries(PROGRAMS))
+      await write(`bin/${name}`, `#!/bin/sh\n${script}\n`);
+  });
+  afterEach(() => rm(folder, { recursive: true }));
+
+  it('runs in a lone clone, and names the third-party data as not run', () => {
+    const { status, lines } = ciRun();
+    expect([status, lines.at(-2), lines.at(-1)]).toEqual([0, 'data: ', '7 passed, 0 failed']);
+    expect(lines[0]).toMatch(/^not run: .*third-party data.*conformance.*histories.*Figure 16/);
+    expect(lines).toContain('--also=npm run compatibility');
+  });
+
+  it('uses the data that RAFT_LAB_TEST_DATA names in a lone clone', () => {
+    const { lines } = ciRun('/data');
+    expect(lines).toContain('data: /data');
+    expect(lines.join()).not.toContain('not run');
+  });
+
+  it('uses the data beside the clone', async () => {
+    for (const path of THIRD_PARTY) await write(`shared/${path}`);
+    const { status, lines } = ciRun();
+    expect([status, resolve(lines.at(-2)!.replace('data: ', ''))]).toEqual([0, join(folder, 'shared')]);
+    expect(lines.join()).not.toContain('not run');
+  });
+
+  it.each(THIRD_PARTY)('fails if the data beside the clone lacks %s', async (missing) => {
+    for (const path of THIRD_PARTY) if (path !== missing) await write(`shared/${path}`);
+    expect(ciRun()).toEqual({
+      status: 1,
+      lines: ['0 passed, 1 failed'],
+      stderr: expect.stringContaining(`${missing.replace('/cases.json', '')} is missing`),
+    });
+  });
+});
