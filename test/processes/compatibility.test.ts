@@ -52,7 +52,7 @@ it('a recorded set fails the check for each promise that the build does not keep
     const [runId = ''] = Object.keys(expected.runs);
     const { measurePause } = expected.calls;
     expect(expected.flags.measure).toContain('--fast');
-    expected.runs[runId].summary.trials += 1;
+    expected.runs[runId].summary.trials = 51;
     expected.flags = { measure: [...expected.flags.measure, '--removed'] };
     expected.schema.push('removed');
     measurePause.keys['.removed'] = 'number';
