@@ -13,6 +13,8 @@ const TRIALS = 5000;
 const WIDTH_FACTORS = [0.3, 0.5, 0.65, 0.8, 1.25, 1.6, 2.2];
 /** Fewer split votes than this are too few to be compared. */
 const COUNTABLE = 10;
+/** The sample behind the figures that a recommendation shows. The choice of the range does not depend on the sample. */
+const SHOWN = { elections: 100, seed: 1 };
 
 /** Nodes, one-way latency in ms, loss, PreVote: each size twice, and the ends of every other range. */
 const CLUSTERS = [
@@ -37,7 +39,7 @@ it.each(CLUSTERS.map((cluster, i) => [...cluster, 100 + i] as const))(
   (nodes, ms, loss, preVote, seed) => {
     const settings = { ...DEFAULT_SETTINGS, nodes, latency: { kind: 'fixed', ms } as const, loss, preVote };
     const question = clusterQuestion(settings, null);
-    const { minMs, maxMs, heartbeatMs, feasible } = recommendRange(question).recommended;
+    const { minMs, maxMs, heartbeatMs, feasible } = recommendRange(question, SHOWN).recommended;
     const crash = (factor) => {
       const timing = timingAt({ minMs, maxMs: minMs + factor * (maxMs - minMs), heartbeatMs }, settings);
       const experiment = crashExperiment(timing, question.environment, { trials: TRIALS, seed });
@@ -57,6 +59,8 @@ it.each(CLUSTERS.map((cluster, i) => [...cluster, 100 + i] as const))(
     ).toEqual([]);
     const better = others.filter(({ p99Ms, splits }) => p99Ms < chosen.p99Ms && splits <= chosen.splits / 2);
     expect(chosen.splits < COUNTABLE ? [] : better, JSON.stringify(chosen)).toEqual([]);
-    expect(recommendRange({ ...question, current: { minMs, maxMs, heartbeatMs } }).trade).toMatch(/^Keep /);
+    expect(recommendRange({ ...question, current: { minMs, maxMs, heartbeatMs } }, SHOWN).trade).toMatch(
+      /^Keep /,
+    );
   },
 );

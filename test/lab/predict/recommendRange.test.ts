@@ -7,7 +7,7 @@ import { DEFAULT_SETTINGS, MAX_TIMEOUT_MS, type ClusterSettings } from '../../..
 import { DEFAULT_GOAL, FAILOVER_GOALS, type AdviceGoal } from '../../../src/shared/predict/advice';
 import { clusterEnvironment, clusterQuestion } from '../../../src/shared/predict/adviceInputs';
 
-function ask(
+function questionOf(
   { latencyMs = 15, ...settings }: Partial<ClusterSettings> & { latencyMs?: number } = {},
   goal: Partial<AdviceGoal> = {},
   given = {},
@@ -17,12 +17,16 @@ function ask(
     null,
     given,
   );
-  return recommendRange({
+  return {
     ...question,
     goal: { ...DEFAULT_GOAL, ...goal },
     statedGoals: FAILOVER_GOALS.filter((name) => name in goal),
-  });
+  };
 }
+type Asked = Parameters<typeof questionOf>;
+const ask = (...asked: Asked) => recommendRange(questionOf(...asked));
+/** As `ask`, for tests that read no figure of a failover. The choice does not depend on the sample behind the figures. */
+const choose = (...asked: Asked) => recommendRange(questionOf(...asked), { elections: 100, seed: 1 });
 const range = (electionTimeoutMinMs, electionTimeoutMaxMs) => ({
   electionTimeoutMinMs,
   electionTimeoutMaxMs,
@@ -36,12 +40,12 @@ describe('five nodes at 15 ms', () => {
   });
 
   it.each([450, 500, 520])('keep 150–%i ms, which is as good', (maxMs) => {
-    const { recommended, trade } = ask(range(150, maxMs));
+    const { recommended, trade } = choose(range(150, maxMs));
     expect([recommended.maxMs, trade]).toEqual([maxMs, expect.stringMatching(/^Keep /)]);
   });
 
   it.each([150, 250, 600, 950, 15_150])('are moved from 150–%i ms to the same range', (maxMs) => {
-    expect(ask(range(150, maxMs)).recommended).toMatchObject({ minMs: 150, maxMs: 500, heartbeatMs: 75 });
+    expect(choose(range(150, maxMs)).recommended).toMatchObject({ minMs: 150, maxMs: 500, heartbeatMs: 75 });
   });
 
   it('are not slowed down by a downtime goal that they meet', () => {
@@ -90,7 +94,10 @@ it.each([
   [5, 500],
   [7, 400],
 ])('%i nodes at 15 ms with PreVote and CheckQuorum get 150–%i ms', (nodes, maxMs) => {
-  expect(ask({ nodes, preVote: true, checkQuorum: true }).recommended).toMatchObject({ minMs: 150, maxMs });
+  expect(choose({ nodes, preVote: true, checkQuorum: true }).recommended).toMatchObject({
+    minMs: 150,
+    maxMs,
+  });
 });
 
 describe('on a fast network', () => {
@@ -102,13 +109,13 @@ describe('on a fast network', () => {
     [5, 0.5, 1000, 100],
     [3, 0.25, 5000, 1000],
   ])('%i nodes at %d ms are not narrowed from twice %i ms', (nodes, latencyMs, minMs, heartbeatMs) => {
-    const { recommended } = ask({ nodes, latencyMs, heartbeatMs, ...range(minMs, 2 * minMs) });
+    const { recommended } = choose({ nodes, latencyMs, heartbeatMs, ...range(minMs, 2 * minMs) });
     expect(recommended.minMs).toBe(minMs);
     expect(recommended.maxMs).toBeGreaterThanOrEqual(2 * minMs);
   });
 
   it('a range far too wide is narrowed to about twice its minimum, and no further', () => {
-    const { recommended } = ask({ ...fast, ...range(1000, 5000), heartbeatMs: 100 });
+    const { recommended } = choose({ ...fast, ...range(1000, 5000), heartbeatMs: 100 });
     expect(recommended).toMatchObject({ minMs: 1000, maxMs: 2000 });
   });
 
@@ -149,14 +156,14 @@ describe('a stated stall of 1 s', () => {
     [1000, 1200],
     [1100, 2200],
   ])('is survived with 20%% headroom, starting from %i–%i ms', (minMs, maxMs) => {
-    const { recommended, why } = ask({ ...cluster, ...range(minMs, maxMs) }, {}, { stalls });
+    const { recommended, why } = choose({ ...cluster, ...range(minMs, maxMs) }, {}, { stalls });
     expect(recommended).toMatchObject({ minMs: 1500, maxMs: 3000 });
     expect(recommended.outlook.survivesPauseMs).toBeGreaterThanOrEqual(1200);
     expect(why[0]).toContain('20% headroom');
   });
 
   it('loses its headroom to a downtime goal that allows no other setting', () => {
-    const { recommended } = ask({ ...cluster, ...range(1000, 2000) }, { p99DowntimeMs: 1650 }, { stalls });
+    const { recommended } = choose({ ...cluster, ...range(1000, 2000) }, { p99DowntimeMs: 1650 }, { stalls });
     expect(recommended).toMatchObject({ minMs: 1200, feasible: true });
   });
 });
@@ -181,7 +188,7 @@ it.each([0, 20, 200])(
 );
 
 it('a flat p99 does not leave a range with three times the split votes', () => {
-  expect(ask({ latencyMs: 30, preVote: true }).recommended.maxMs).toBe(700);
+  expect(choose({ latencyMs: 30, preVote: true }).recommended.maxMs).toBe(700);
 });
 
 it('for a downtime goal, a dip in p99 where one election fewer suffices is found', () => {
@@ -191,40 +198,43 @@ it('for a downtime goal, a dip in p99 where one election fewer suffices is found
 });
 
 it('a long minimum is kept', () => {
-  expect(ask({ ...range(1000, 2000), heartbeatMs: 100 }).recommended).toMatchObject({
+  expect(choose({ ...range(1000, 2000), heartbeatMs: 100 }).recommended).toMatchObject({
     minMs: 1000,
     heartbeatMs: 100,
   });
 });
 
 it('the minimum is raised above the round trip of a vote', () => {
-  const { recommended, why } = ask({ latencyMs: 80 });
+  const { recommended, why } = choose({ latencyMs: 80 });
   expect(recommended.minMs).toBe(200);
   expect(why[0]).toBe('The minimum is raised, because a vote can take 162 ms to return.');
 });
 
 it('loss is answered with more heartbeats, and with a longer minimum where heartbeats are limited', () => {
-  const free = ask({ loss: 0.05 }).recommended;
+  const free = choose({ loss: 0.05 }).recommended;
   expect(free).toMatchObject({ minMs: 150, feasible: true });
   expect(free.outlook.spurious.perDay).toBeLessThanOrEqual(0.5);
-  const limited = ask({ loss: 0.05 }, { heartbeatsPerSecond: 50 }).recommended;
+  const limited = choose({ loss: 0.05 }, { heartbeatsPerSecond: 50 }).recommended;
   expect(limited).toMatchObject({ heartbeatMs: 80, feasible: true });
   expect(limited.minMs).toBeGreaterThanOrEqual(400);
 });
 
 it('a limit on split votes that no width reaches is reported as missed', () => {
   const { recommended, warnings } = ask({ loss: 0.05 }, { splitVotes: 0.001 });
-  expect([recommended.feasible, recommended.maxMs]).toEqual([false, ask({ loss: 0.05 }).recommended.maxMs]);
+  expect([recommended.feasible, recommended.maxMs]).toEqual([
+    false,
+    choose({ loss: 0.05 }).recommended.maxMs,
+  ]);
   expect(warnings).toEqual(['No setting meets all goals here. The nearest misses up to 0.1% split votes.']);
 });
 
 it('a limit on heartbeats that no timeout allows is reported as missed', () => {
-  const { warnings } = ask({ heartbeatMs: 1000 }, { heartbeatsPerSecond: 0.1 });
+  const { warnings } = choose({ heartbeatMs: 1000 }, { heartbeatsPerSecond: 0.1 });
   expect(warnings).toEqual([expect.stringMatching(/misses up to 0.1 heartbeats per second/)]);
 });
 
 it('no range is recommended where elections do not end', () => {
-  const { recommended, trade } = ask({ nodes: 3, loss: 0.5, preVote: true });
+  const { recommended, trade } = choose({ nodes: 3, loss: 0.5, preVote: true });
   expect([recommended.feasible, trade]).toEqual([false, expect.stringMatching(/^No range is recommended/)]);
 });
 
@@ -234,6 +244,6 @@ it.each([
   [{ ...range(29.3, 30.05), heartbeatMs: 7.77 }],
   [{ latencyMs: 5000 }],
 ])('settings at the ends of their limits get a valid range: %o', (settings) => {
-  const { minMs, maxMs, heartbeatMs } = ask({ nodes: 3, ...settings }).recommended;
+  const { minMs, maxMs, heartbeatMs } = choose({ nodes: 3, ...settings }).recommended;
   expect([heartbeatMs < minMs, minMs < maxMs, maxMs <= MAX_TIMEOUT_MS]).toEqual([true, true, true]);
 });

@@ -109,7 +109,7 @@ describe('advise', () => {
 
   it('lists all systems with --json, and exits with 1 if no setting meets the goals', async () => {
     const { code, out } = await raftLab(
-      'advise --goal-p99 50 --round-trip 100 --max-split 0.1% --stall exponential:5 --persist 0 --json',
+      'advise --nodes 3 --goal-p99 50 --round-trip 100 --max-split 0.1% --stall exponential:5 --persist 0 --json',
     );
     expect(code).toBe(1);
     const advice = JSON.parse(out) as Record<string, unknown>;
@@ -119,9 +119,10 @@ describe('advise', () => {
   });
 
   it('turns off PreVote with --no-pre-vote and leaves CheckQuorum on', async () => {
-    const { out } = await raftLab('advise --no-pre-vote --goal-p99 300ms --json');
+    // `--json` also advises every system. A goal that their defaults meet spares a search for each.
+    const { out } = await raftLab('advise --no-pre-vote --nodes 3 --goal-p99 60000ms --json');
     expect(JSON.parse(out)).toMatchObject({
-      goal: { p99DowntimeMs: 300 },
+      goal: { p99DowntimeMs: 60_000 },
       environment: { preVote: false, checkQuorum: true },
     });
   });

@@ -6,6 +6,7 @@ import { systemAdvice } from '../../../src/tools/advisor/systemAdvice';
 import { SystemJudge } from '../../../src/tools/advisor/systemJudge';
 import { SYSTEMS, systemIdSchema, type SystemId } from '../../../src/shared/systems';
 import { delay, requestFor } from './requests';
+import { useSmallSamples } from './smallSamples';
 
 /** Each input from best to worst. */
 const LEVELS = {
@@ -77,6 +78,7 @@ describe.each(INPUTS)('a higher %s', (input) => {
   });
 
   it('never gets a shorter timeout without a stated goal', () => {
+    useSmallSamples(200);
     const property = fc.property(clusters, (cluster) => {
       const timeoutMs = (worse?: Input): number =>
         timeoutOf(systemAdvice(requestOf(cluster, worse)).advised.setting);
@@ -89,6 +91,7 @@ describe.each(INPUTS)('a higher %s', (input) => {
 });
 
 it('a stated goal lowers only a timeout that misses it, and only feasible advice has rollout steps', () => {
+  useSmallSamples(1000);
   const property = fc.property(clusters, fc.constantFrom(300, 1500, 6000, 40_000), (cluster, goalMs) => {
     const { present, advised, change } = systemAdvice(requestOf(cluster, undefined, goalMs));
     const isNeeded = advised.point.feasible && !present.point.feasible;

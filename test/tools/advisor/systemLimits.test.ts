@@ -9,6 +9,7 @@ import { systemAdvice } from '../../../src/tools/advisor/systemAdvice';
 import { SystemJudge } from '../../../src/tools/advisor/systemJudge';
 import type { Configuration, Problem } from '../../../src/shared/systems/system';
 import { delay, requestFor, type Given } from './requests';
+import { useSmallSamples } from './smallSamples';
 
 /** A whole number, as all these systems want; otherwise NaN, which breaks every limit. */
 const numberIn = (text, key) => Number(new RegExp(String.raw`${key}[ ="]+(\d+)(?![\d.e])`).exec(text)?.[1]);
@@ -147,6 +148,7 @@ describe.each(systemIdSchema.options.filter((id) => id !== 'nats'))('the limits 
   });
 
   it('hold for the advice and its rollout', () => {
+    useSmallSamples(1000);
     const inputs: fc.Arbitrary<Given> = fc.record({
       present: presentTexts(id),
       nodes: fc.constantFrom(3, 5),
