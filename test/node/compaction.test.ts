@@ -19,7 +19,9 @@ function start(step?: (input: Input) => void) {
       close: () => Promise.resolve(),
     },
     step: step ?? ((input) => void core.step(input, 0)),
-    proceed: (action) => action(),
+    proceed: (action) => {
+      action();
+    },
     onError: (error) => {
       throw error;
     },

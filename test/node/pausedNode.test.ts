@@ -21,7 +21,7 @@ async function loneLeader(isHosted) {
   const clock = isHosted ? new InstanceClock(real, 10) : real;
   const udp = { port: 1, send: () => undefined, close: () => Promise.resolve() };
   const shared = isHosted ? await SharedSocket.open(real, () => Promise.resolve(udp)) : undefined;
-  const sent = [];
+  const sent: { type: string; reason?: unknown; status?: { commitIndex: number } }[] = [];
   const node = new RaftNode(
     {
       id: 1,
@@ -46,12 +46,17 @@ async function loneLeader(isHosted) {
     await node.close();
     rmSync(folder, { recursive: true });
   });
-  const handle = (message) =>
-    isHosted ? clock.act(real.nowMs(), () => node.handle(message)) : node.handle(message);
+  const handle = (message) => {
+    const act = () => {
+      node.handle(message);
+    };
+    if (clock instanceof InstanceClock) clock.act(real.nowMs(), act);
+    else act();
+  };
   await node.listen();
   handle({ type: 'peers', ports: [] });
   handle({ type: 'campaign' });
-  await expect.poll(() => sent.some(({ status }) => status?.commitIndex > 0)).toBe(true);
+  await expect.poll(() => sent.some(({ status }) => (status?.commitIndex ?? 0) > 0)).toBe(true);
   const command = encodeCommand({ type: 'put', clientId: 1, sequence: 1, key: 'k', value: 'x'.repeat(500) });
   handle({ type: 'requests', requests: packRequests([{ requestId: 1, command }]) });
   await expect.poll(() => sent.some(({ type }) => type === 'answers')).toBe(true);

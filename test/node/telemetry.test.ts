@@ -241,11 +241,13 @@ describe('telemetry', () => {
 
   it('places each write among the facts of its own report', () => {
     settled();
-    const fact = () =>
-      telemetry.fact({ type: 'timerFired', timer: 'heartbeat', deadlineMs: 1, lateMs: 0 }, 1);
-    const write = () => telemetry.wrote(persist(commands(1, 2)), 1);
-    for (const happen of [write, fact, fact, write, () => telemetry.flush(), fact, write]) happen();
-    telemetry.flush();
+    for (const report of ['write fact fact write', 'fact write']) {
+      for (const event of report.split(' ')) {
+        if (event === 'write') telemetry.wrote(persist(commands(1, 2)), 1);
+        else telemetry.fact({ type: 'timerFired', timer: 'heartbeat', deadlineMs: 1, lateMs: 0 }, 1);
+      }
+      telemetry.flush();
+    }
     expect(reports.map(({ log }) => log?.writes.map(({ factsBefore }) => factsBefore))).toEqual([
       [0, 2],
       [1],

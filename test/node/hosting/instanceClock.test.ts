@@ -39,7 +39,9 @@ it('a reading between two actions is never later than the second action, nor del
 
 it('a completion joins the running action, or else becomes an action of its own', () => {
   const seen: number[] = [];
-  const complete = () => clock.enter(() => seen.push(clock.nowMs()));
+  const complete = () => {
+    clock.enter(() => seen.push(clock.nowMs()));
+  };
   shared.now = 1005;
   clock.act(1000, complete);
   complete();
