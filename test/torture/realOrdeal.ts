@@ -47,6 +47,8 @@ async function underFaults(cluster: Cluster, seed: number, faults: number): Prom
     for (const id of cluster.servers) await tryTo(cluster, { type: 'resume', node: id });
     await tryTo(cluster, { type: 'heal' });
     await tryTo(cluster, { type: 'restartAll' });
+    // Megabytes per second can saturate a busy machine, and the time limit below would then measure that machine.
+    await cluster.retune({ valueBytes: null });
     stop.abort();
     await Promise.all(clients);
     const problems: string[] = [];
