@@ -50,8 +50,13 @@ export async function readSummary(
 
 /** Completes a summary that was computed from the trials with the facts that only summary.json records. */
 export function withStoredFacts(counted: RunSummary, stored: RunSummary | null): RunSummary {
-  const { machine, unfinished } = stored ?? {};
-  return { ...counted, ...(machine && { machine }), ...(unfinished !== undefined && { unfinished }) };
+  const { machine, safety, unfinished } = stored ?? {};
+  return {
+    ...counted,
+    ...(machine && { machine }),
+    ...(safety && { safety }),
+    ...(unfinished !== undefined && { unfinished }),
+  };
 }
 
 /** Empty split-vote rates, for experiment kinds whose trials need no election. */

@@ -2,6 +2,8 @@ import { appendFile, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/pro
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { SafetyOfRun } from '../../../src/lab/processes/runSafety';
+import { writeSummary } from '../../../src/lab/runs/summaryFile';
 import { listRuns, loadRun, loadTrials } from '../../../src/lab/runs/library';
 import { RunRecorder } from '../../../src/lab/runs/recorder';
 import { slugOf } from '../../../src/lab/runs/folder';
@@ -64,6 +66,16 @@ async function recordTrials(n: number): Promise<RunRecorder> {
 }
 
 describe('a run on disk', () => {
+  it('keeps its safety violations when it is opened again', async () => {
+    const recorder = await recordTrials(2);
+    await recorder.close();
+    const { summary } = await loadRun(runsFolder, recorder.runId);
+    const violations = [{ property: 'oneVote', text: 'B voted for A and for C in term 4', trace: '' }];
+    const safety = { ...new SafetyOfRun().result, violations };
+    await writeSummary(recorder.folder, { ...summary, safety });
+    expect((await loadRun(runsFolder, recorder.runId)).summary.safety).toEqual(safety);
+  });
+
   it('is a folder named after its UTC start time and its name', async () => {
     const { runId, folder } = await record();
     expect(runId).toMatch(/^\d{4}-\d\d-\d\dT\d\d-\d\d-\d\dZ-crash-under-load$/);
