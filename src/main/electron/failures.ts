@@ -73,6 +73,12 @@ export class FailureReporter {
     }
   }
 
+  /** Reports an error that ended the launch. After an earlier failure it is a consequence, and is only logged. */
+  async launchFailed(error: unknown): Promise<void> {
+    if (this.#phase === 'launching') await this.fail(error);
+    else this.log.write(inspect(error));
+  }
+
   /**
    * Without a launcher the window stays open, because simulations and saved runs need no nodes. The dialog has no button
    * for the browser, in which this app would start its nodes in the same way.

@@ -41,6 +41,6 @@ export async function launch(out: string): Promise<void> {
       (error: unknown) => failures.nodesFailed(error),
     );
   } catch (error) {
-    await failures.fail(error);
+    await failures.launchFailed(error);
   }
 }

@@ -80,6 +80,16 @@ describe('a failed launch without a launcher', () => {
     expect(electron.app.exit).not.toHaveBeenCalled();
   });
 
+  it('shows no second dialog when the abandoned window then fails to load', async () => {
+    chooseBrowser();
+    const failures = reporter();
+    await failures.fail(new Error('no preload script'));
+    await failures.launchFailed(new Error('no page'));
+    expect(dialogs()).toHaveLength(1);
+    expect(log.write).toHaveBeenLastCalledWith(expect.stringContaining('no page'));
+    expect(electron.app.exit).not.toHaveBeenCalled();
+  });
+
   it('names the command and exits if the browser cannot be opened', async () => {
     chooseBrowser();
     browser.open.mockRejectedValueOnce(new Error('no browser'));
