@@ -30,8 +30,12 @@ it.runIf(isInstalled(etcd))(
         return leader !== null && leader !== but && follow.length >= 2 ? leader : null;
       });
 
-    const allFollow = (id: number) =>
-      until('one leader', () => cluster.snapshot().nodes.every(({ leader }) => leader === id));
+    // A member that rejoins can force an election, so the leader may not be the one from before.
+    const leaderOfAll = () =>
+      until('one leader', () => {
+        const { leader, nodes } = cluster.snapshot();
+        return nodes.every((node) => node.leader === leader) ? leader : null;
+      });
 
     await another(null);
     const { nodes, system, term } = cluster.snapshot();
@@ -45,20 +49,20 @@ it.runIf(isInstalled(etcd))(
     const { id: first } = await until('the crash', () =>
       cluster.snapshot().nodes.find(({ process }) => process === 'crashed'),
     );
-    const second = await another(first);
+    await another(first);
     expect(cluster.snapshot().term).toBeGreaterThan(term);
     await perform(cluster, { type: 'restart', node: first });
 
-    await allFollow(second);
+    const second = await leaderOfAll();
     await perform(cluster, { type: 'pause', node: second });
-    const third = await another(second);
+    await another(second);
     await perform(cluster, { type: 'resume', node: second });
 
-    await allFollow(third);
+    const third = await leaderOfAll();
     await perform(cluster, { type: 'isolate', node: third });
-    const fourth = await another(third);
+    await another(third);
     await perform(cluster, { type: 'heal' });
-    await allFollow(fourth);
+    await leaderOfAll();
 
     await expect(perform(cluster, { type: 'campaign', node: first })).rejects.toThrow(
       'The lab does not support this for etcd.',
