@@ -13,6 +13,23 @@ export interface AliasGroup {
   name: string | null;
 }
 
+/** Whether the alias stands for a log that does not name its writer. */
+export const isAnonymous = (alias: string): boolean => alias.startsWith('\0');
+
+/** OVSDB logs a peer's outgoing connections too. Their ports usually start here, and identify no server. */
+const FIRST_EPHEMERAL_PORT = 32_768;
+
+/** Lists the kinds of alias that a group has. A server has one alias per kind, so two that differ are two servers. */
+export function kindsOf({ aliases, name }: AliasGroup): string[] {
+  return aliases.flatMap((alias) => {
+    if (isAnonymous(alias) || NOT_UNIQUE.test(alias)) return [];
+    const port = ADDRESS.exec(alias)?.[2];
+    if (port === undefined) return alias === name ? 'name' : 'id';
+    if (Number(port) >= FIRST_EPHEMERAL_PORT && /^(?:tcp|ssl):/.test(alias)) return [];
+    return /^[\d.]+$|:/.test(hostOf(alias)) ? 'ip' : 'host';
+  });
+}
+
 export class Aliases {
   readonly #groups = new Map<string, AliasGroup>();
 

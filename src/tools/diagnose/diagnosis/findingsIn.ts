@@ -119,7 +119,7 @@ function findingsOf(
     system,
     version: all(is('version')).at(-1)?.sign.version ?? null,
     clusterSize,
-    members: members.map(({ name, log, isRemoved }) => ({
+    members: members.filter(({ isCounted }) => isCounted).map(({ name, log, isRemoved }) => ({
       name,
       hasLog: log !== null,
       ...(isRemoved === true && { isRemoved }),

@@ -6,11 +6,15 @@ import type { KeptLine } from '../logs/logStream';
 const MAX_QUOTE = 400;
 
 export interface Member {
-  /** 1-based index of the member among all members. */
+  /** 1-based index among the cluster's members, the counted ones first. 0 for the other end of a connection. */
   readonly node: NodeId;
-  name: string;
-  /** True if the member's name comes from the logs rather than from a file name, ID or address. */
-  isNamed: boolean;
+  readonly name: string;
+  /** False if the member may be one of those before it under another name. */
+  readonly isCounted: boolean;
+  /** Time of the member's first appearance in any log. */
+  readonly sinceMs: number;
+  /** Whether `other` is this member, or the logs do not rule that out. */
+  readonly mayBe: (other: Member) => boolean;
   log: MemberLog | null;
   isRemoved?: boolean;
 }

@@ -3,76 +3,48 @@ import { plainLine } from '../../../shared/basics/plainLine';
 import type { Fact } from '../../../shared/cluster/facts';
 import type { Dialect, Sign } from '../logs/dialect';
 import type { LogStream } from '../logs/logStream';
-import { Aliases, type AliasGroup } from './aliases';
-import { nameAnonymous, overlap } from './anonymousLogs';
+import type { AliasGroup } from './aliases';
 import { gapsIn } from './gaps';
-import { groupBy } from './groupBy';
+import { Identity } from './identity';
 import type { LogEvent, Member, MemberLog } from './member';
 import { namesOf } from './memberNames';
 import { refuseSeveralDatabases } from './ovnDatabases';
-import { DISORDER_MS, linesOf, type ReadLine } from './streamLines';
-import { partsOf, type Part } from './writers';
+import { linesOf, type ReadLine } from './streamLines';
+import { overlap, type Part } from './writers';
 
 /** Identifies the cluster members that appear in the log streams, each with the events of its own log. */
 export function membersIn(streams: readonly LogStream[], dialect: Dialect, nearMs: number): Member[] {
   if (dialect.system === 'ovsdb') refuseSeveralDatabases(streams);
-  const aliases = new Aliases();
-  const read = streams.map((stream) => linesOf(stream, nearMs));
-  for (const sign of read.flatMap(({ lines }) => lines.flatMap(({ signs }) => signs))) {
-    if (sign.type === 'aliases') aliases.join(sign.aliases, sign.name);
-    else if (sign.type === 'self') aliases.of(sign.alias);
-    else if ('peer' in sign && sign.peer !== undefined) aliases.of(sign.peer);
-  }
-  aliases.joinHosts();
-  for (const { lines } of read) joinAnnounced(lines, aliases);
-  const parts = read.flatMap((stream) => partsOf(stream, aliases));
-  nameAnonymous(parts, aliases);
-  const partsByGroup = groupBy(parts, ({ writer }) => aliases.of(writer));
-  for (const [group, own] of partsByGroup) refuseNamesakes(group, own);
+  const identity = new Identity(streams.map((stream) => linesOf(stream, nearMs)));
+  const { logs, voters } = identity;
+  for (const [group, own] of logs) refuseNamesakes(group, own);
+  const names = namesOf(new Map([...voters.keys()].map((group) => [group, logs.get(group) ?? []])));
+  const counted: AliasGroup[] = [];
+  for (const group of voters.keys())
+    if (counted.every((other) => identity.areDistinct(group, other))) counted.push(group);
 
   const byGroup = new Map<AliasGroup, Member>();
-  const all: Member[] = [];
-  const memberOf = (group: AliasGroup): Member => {
-    const known = byGroup.get(group);
-    if (known !== undefined) return known;
-    const member = { node: all.length + 1, name: '', isNamed: false, log: null };
-    all.push(member);
+  const groups = new Map<Member, AliasGroup>();
+  const add = (group: AliasGroup, node: number): Member => {
+    const member: Member = {
+      node,
+      name: names.get(group) ?? group.aliases[0] ?? '',
+      isCounted: counted.includes(group),
+      sinceMs: voters.get(group) ?? Infinity,
+      mayBe: (other) => !identity.areDistinct(group, groups.get(other) ?? group),
+      log: null,
+    };
     byGroup.set(group, member);
+    groups.set(member, group);
     return member;
   };
-  for (const group of partsByGroup.keys()) memberOf(group);
-  const lookup: Lookup = {
-    all,
-    required: (alias) => memberOf(aliases.of(alias)),
-    known: (alias) => {
-      const group = aliases.of(alias);
-      return byGroup.has(group) || group.name !== null || group.aliases.length > 1 ? memberOf(group) : null;
-    },
-  };
-  // Register all members first: a peer may be reported as unreachable before another line shows that it is a member.
-  for (const sign of parts.flatMap(({ lines }) => lines.flatMap(({ signs }) => signs))) peerOf(sign, lookup);
-  for (const [group, own] of partsByGroup) memberOf(group).log = logOf(memberOf(group), own, dialect, lookup);
-  const names = namesOf(new Map([...byGroup.keys()].map((group) => [group, partsByGroup.get(group) ?? []])));
-  for (const [group, member] of byGroup) {
-    member.name = names.get(group) ?? '';
-    member.isNamed = group.name !== null;
+  const all = [...new Set([...counted, ...voters.keys()])].map((group, place) => add(group, place + 1));
+  const lookup: Lookup = { all, of: (alias) => byGroup.get(identity.of(alias)) ?? add(identity.of(alias), 0) };
+  for (const [group, own] of logs) {
+    const member = lookup.of(group.aliases[0] ?? '');
+    member.log = logOf(member, own, dialect, lookup);
   }
   return all;
-}
-
-/** Merges a leader's address and name: Consul announces a new leader by address and then at once by name. */
-function joinAnnounced(lines: readonly ReadLine[], aliases: Aliases): void {
-  let followed: { readonly peer: string; readonly atMs: number } | undefined;
-  for (const { signs, atMs, message } of lines) {
-    const sign = signs.find((one) => one.type === 'follows');
-    if (sign?.isNews === true && followed !== undefined && Math.abs(atMs - followed.atMs) < DISORDER_MS)
-      aliases.join([followed.peer], sign.peer);
-    if (sign !== undefined || /entering/i.test(message))
-      followed =
-        sign === undefined || sign.isNews === true || !/:\d+$/.test(sign.peer)
-          ? undefined
-          : { peer: sign.peer, atMs };
-  }
 }
 
 /**
@@ -107,17 +79,14 @@ function refuseNamesakes({ name }: AliasGroup, parts: readonly Part[]): void {
 
 interface Lookup {
   readonly all: readonly Member[];
-  /** Resolves the alias of a leader, candidate or voter, creating the member if it is new. */
-  readonly required: (alias: string) => Member;
-  /** Resolves the remote end of a connection, or returns null if it may be a client or an unrecognized address. */
-  readonly known: (alias: string) => Member | null;
+  readonly of: (alias: string) => Member;
 }
 
 function logOf(member: Member, parts: readonly Part[], dialect: Dialect, lookup: Lookup): MemberLog {
   const timed = parts.filter(({ span }) => span !== null);
   const lines = withoutCopies(timed.length > 0 ? timed : parts);
   const messages = lines.map(({ message }) => message);
-  const newReader = dialect.readerFor(member.node, (alias) => lookup.required(alias).node, messages);
+  const newReader = dialect.readerFor(member.node, (alias) => lookup.of(alias).node, messages);
   const gaps = gapsIn(parts);
   let read = newReader();
   const events: LogEvent[] = [];
@@ -127,8 +96,9 @@ function logOf(member: Member, parts: readonly Part[], dialect: Dialect, lookup:
     if (isAfterGap || signs.some(({ type }) => type === 'started')) read = newReader();
     const facts = kept.signs === undefined ? (read(message)?.facts ?? []) : [];
     for (const sign of [...signs, ...facts.map((fact): Sign => ({ type: 'fact', fact }))]) {
-      if (sign.type === 'self' || sign.type === 'aliases' || sign.type === 'leads') continue;
+      if (sign.type === 'self' || sign.type === 'aliases') continue;
       const peer = peerOf(sign, lookup);
+      if (sign.type === 'peerLost' && sign.isGossip === true && peer?.node === 0) continue;
       if (sign.type === 'removed' && peer !== null) peer.isRemoved = true;
       events.push({ member, sign, peer, line: kept, atMs });
     }
@@ -169,10 +139,7 @@ function withoutCopies(parts: readonly Part[]): ReadLine[] {
 
 function peerOf(sign: Sign, lookup: Lookup): Member | null {
   if (sign.type === 'fact') return lookup.all[(otherNodeIn(sign.fact) ?? 0) - 1] ?? null;
-  if (!('peer' in sign) || sign.peer === undefined) return null;
-  return sign.type === 'peerLost' || sign.type === 'peerBack'
-    ? lookup.known(sign.peer)
-    : lookup.required(sign.peer);
+  return 'peer' in sign && sign.peer !== undefined ? lookup.of(sign.peer) : null;
 }
 
 function otherNodeIn(fact: Fact): number | null {

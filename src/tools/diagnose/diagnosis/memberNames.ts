@@ -1,4 +1,4 @@
-import type { AliasGroup } from './aliases';
+import { isAnonymous, type AliasGroup } from './aliases';
 import { namesInPath, namesInSource } from './streamNames';
 import type { Part } from './writers';
 
@@ -13,7 +13,7 @@ const GENERATED_ID = /^(?:[\da-f]{4}|[\da-f]{14,16})$/;
 export function namesOf(partsByGroup: ReadonlyMap<AliasGroup, readonly Part[]>): Map<AliasGroup, string> {
   const choices = [...partsByGroup].map(([group, parts]) => {
     const own = parts.find(({ isShared }) => !isShared)?.stream;
-    const logged = group.aliases.filter((alias) => !alias.startsWith('\0'));
+    const logged = group.aliases.filter((alias) => !isAnonymous(alias));
     const plain = logged.find((alias) => ![UUID, ADDRESS, GENERATED_ID].some((kind) => kind.test(alias)));
     const isAmongOthers = [...partsByGroup.values()].some((others) => others !== parts && others.length > 0);
     const files = own !== undefined && (isAmongOthers || logged.length === 0) ? namesInPath(own.file) : [];

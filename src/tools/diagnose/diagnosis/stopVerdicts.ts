@@ -105,18 +105,15 @@ function died(episode: Episode, event: LogEvent): Verdict {
         ? `The process of the leader ${member.name} died.`
         : `The log of the leader ${member.name} stops without a signal, and resumes with a restart.`,
     evidence,
-    ...lossAt(episode, sign.type === 'died' ? event : closed),
+    ...lossAt(episode, sign.type === 'died' && sign.isUndated !== true ? event : closed),
   };
 }
 
-/** Returns the peers' reports of connections that `member` closed or refused, in time order. */
+/** Returns the peers' reports of connections that `member` may have closed or refused, in time order. */
 function closingsOf(episode: Episode, member: Member): EventOf<'peerLost'>[] {
-  // Include reports about unidentified peers: some logs use an address that no line links to a member's name.
-  const unnamed = episode.followers
+  return episode.followers
     .flatMap((follower) => episode.around(follower).filter(is('peerLost')))
-    .filter(({ peer }) => peer === null);
-  return [...episode.reportsOf(member), ...unnamed]
-    .filter(({ sign }) => sign.how !== 'silent')
+    .filter(({ peer, sign }) => sign.how !== 'silent' && peer?.mayBe(member) === true)
     .sort((a, b) => a.atMs - b.atMs);
 }
 

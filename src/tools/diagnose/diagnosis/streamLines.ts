@@ -38,20 +38,21 @@ export function linesOf(stream: LogStream, nearMs: number): StreamLines {
   const times = [stream.firstTime, ...stream.kept.map(({ time }) => time), stream.lastTime]
     .map(msOf)
     .filter((ms) => ms !== null);
-  const kept = isNewestFirst(times) ? stream.kept.toReversed() : stream.kept;
+  const isReversed = isNewestFirst(times);
+  const kept = isReversed ? stream.kept.toReversed() : stream.kept;
   const span =
     times.length === 0
       ? null
       : { fromMs: times.reduce((a, b) => Math.min(a, b)), toMs: times.reduce((a, b) => Math.max(a, b)) };
   let latestMs = span?.fromMs ?? 0;
-  const lines = kept.map((line): ReadLine => {
+  const lines = kept.map((line, at): ReadLine => {
     const ms = msOf(line.time) ?? latestMs;
-    if (ms > latestMs || ms < latestMs - DISORDER_MS) latestMs = ms;
+    if (ms > latestMs || ms < latestMs - DISORDER_MS || line.excerpt !== kept[at - 1]?.excerpt) latestMs = ms;
     const message = line.text.slice(line.messageStart);
     return { kept: line, message, signs: line.signs ?? signsOf(stream, line, message), atMs: latestMs };
   });
   const cuts = stream.cuts
-    .map((ends) => ends.flatMap((time) => msOf(time) ?? []))
+    .map((ends) => (isReversed ? ends.toReversed() : ends).flatMap((time) => msOf(time) ?? []))
     .flatMap(([a = 0, b = a]) => (b > a ? { fromMs: a, toMs: b } : []));
   return { stream, lines, span, cuts };
 }

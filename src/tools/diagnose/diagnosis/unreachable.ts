@@ -1,5 +1,6 @@
 import type { UnreachableMember } from '../../../shared/diagnosis/findings';
 import { RETRY_MS } from './complaints';
+import { groupBy } from './groupBy';
 import { is, isTimeout, leaderIn, quoted, termOf, type EventOf, type LogEvent, type Member } from './member';
 
 type Report = EventOf<'peerLost'>;
@@ -8,14 +9,13 @@ type Report = EventOf<'peerLost'>;
 const STARTING_MS = 30_000;
 const ADDRESS = /dial tcp (?:\S+->)?(\S+:\d+)/;
 
-/** Groups the `peerLost` events by the peer's member name or, if that is unknown, by its alias in the log. */
+/** Groups the `peerLost` events by the peer's name. Of two peers that may be one server, only one is kept. */
 export function byPeer(events: readonly LogEvent[]): Map<string, Report[]> {
-  const reports = new Map<string, Report[]>();
-  for (const event of events.filter(is('peerLost'))) {
-    const name = event.peer?.name ?? event.sign.peer;
-    if (name !== undefined) reports.set(name, [...(reports.get(name) ?? []), event]);
-  }
-  return reports;
+  const groups = [...groupBy(events.filter(is('peerLost')), ({ peer }) => peer)];
+  const kept: Member[] = [];
+  for (const [peer] of groups.toSorted(([, a], [, b]) => Number(isRefused(b)) - Number(isRefused(a))))
+    if (peer !== null && !kept.some(peer.mayBe)) kept.push(peer);
+  return new Map(groups.flatMap(([peer, own]) => (peer !== null && kept.includes(peer) ? [[peer.name, own]] : [])));
 }
 
 export const isRefused = (reports: readonly Report[]): boolean =>
@@ -38,12 +38,7 @@ export function unreachableIn(members: readonly Member[]): UnreachableMember[] {
       // The peer is back if the reporting leader won again later without reporting it again.
       (sign.forMs !== undefined &&
         recent.some((event) => event.atMs > last.atMs && leaderIn(event) === last.member)) ||
-      recent.some(
-        (event) =>
-          event.atMs >= last.atMs &&
-          !is('peerLost')(event) &&
-          (event.peer?.name ?? (is('peerBack')(event) ? event.sign.peer : null)) === name,
-      );
+      recent.some((event) => event.atMs >= last.atMs && !is('peerLost')(event) && event.peer === peer);
     // A single closed connection or a failed inactivity probe does not show that a member is down.
     const isLasting =
       isRefused(reports) || (sign.how === 'silent' && !line.text.includes('inactivity probe'));

@@ -80,12 +80,9 @@ function electionSeenIn(
 ): WonTerm | undefined {
   const [current, next] = [terms[after], terms[after + 1]];
   const distanceTo = ({ first }: WonTerm): number => Math.abs(first.event.atMs - event.atMs);
-  // A member whose own log does not give its name may be the leader that the other logs name.
-  const mayBeLeader = (won: WonTerm): boolean =>
-    won.leader === leader || (leader.log === null && isOwnWin(won.first) && !won.leader.isNamed);
   const same = [current, next]
     .filter((won) => won !== undefined)
-    .filter((won) => mayBeLeader(won) && distanceTo(won) < SAME_ELECTION_MS)
+    .filter((won) => won.leader.mayBe(leader) && distanceTo(won) < SAME_ELECTION_MS)
     .sort((a, b) => distanceTo(a) - distanceTo(b))[0];
   if (same !== undefined) return same;
   const span = leader.log?.span ?? null;
@@ -103,7 +100,7 @@ function electionSeenIn(
     const win = wins.find((won) => !won.sightings.has(event.member)) ?? wins[0];
     if (win !== undefined) return win;
   }
-  return current?.leader === leader && !current.sightings.has(event.member) ? current : undefined;
+  return current?.leader.mayBe(leader) === true && !current.sightings.has(event.member) ? current : undefined;
 }
 
 /** Returns the times when term numbers restarted, as after a restore from a snapshot. */

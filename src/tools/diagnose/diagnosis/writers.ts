@@ -7,7 +7,6 @@ import { DISORDER_MS, type ReadLine, type StreamLines } from './streamLines';
 export interface Part extends StreamLines {
   /** The writing member's ID, name or address; if the log has none, the stream's name prefixed with NUL. */
   readonly writer: string;
-  readonly isAnonymous: boolean;
   readonly isShared: boolean;
   /** True if several members' lines were interleaved, so that lines naming no writer were dropped. */
   readonly isMixed: boolean;
@@ -19,20 +18,20 @@ type Self = Extract<Sign, { type: 'self' }>;
 export function partsOf(whole: StreamLines, aliases: Aliases): Part[] {
   const { stream, lines } = whole;
   const streamName = `\0${stream.source} in ${stream.file}`.replace('\0 in ', '\0');
-  if (!hasSeveralWriters(lines, aliases)) {
-    const writer = joinWriters(lines, aliases);
-    const isAnonymous = writer === undefined;
-    return [{ ...whole, writer: writer ?? streamName, isAnonymous, isShared: false, isMixed: false }];
-  }
+  const runs = runsOf(lines);
+  // Without a host or caption, a step back in time begins the log of another member.
+  const hasStepBack = stream.source === '' && runs.some((run, at) => stepsBack(runs[at - 1]?.at(-1), run[0]));
+  if (!hasStepBack && !hasSeveralWriters(lines, aliases))
+    return [{ ...whole, writer: joinWriters(lines, aliases) ?? streamName, isShared: false, isMixed: false }];
   const part = (own: readonly ReadLine[], writer: string, isMixed: boolean): Part => {
     const span = whole.span === null ? null : { fromMs: own[0]?.atMs ?? 0, toMs: own.at(-1)?.atMs ?? 0 };
     const cuts = whole.cuts.filter(
       ({ fromMs, toMs }) => span !== null && span.fromMs < toMs && fromMs < span.toMs,
     );
-    return { stream, lines: own, span, cuts, writer, isAnonymous: false, isShared: true, isMixed };
+    return { stream, lines: own, span, cuts, writer, isShared: true, isMixed };
   };
   const parts: Part[] = [];
-  for (const [place, run] of runsOf(lines).entries()) {
+  for (const [place, run] of runs.entries()) {
     const last = parts.at(-1);
     if (hasSeveralWriters(run, aliases)) {
       const byWriter = groupBy(run, (line) => selvesIn(line).map(({ alias }) => aliases.of(alias))[0]);
@@ -67,15 +66,15 @@ function joinWriters(lines: readonly ReadLine[], aliases: Aliases): string | und
   return aliases.join([...selves.values()], selves.get('name'))?.aliases[0];
 }
 
-/** Splits the lines into runs wherever time jumps backwards or a process starts. */
+/** Splits the lines into runs wherever time steps back, lines were omitted or a process starts. */
 function runsOf(lines: readonly ReadLine[]): ReadLine[][] {
   const runs: ReadLine[][] = [];
   let run: ReadLine[] = [];
   let isStarting = false;
   for (const line of lines) {
     const isStart = line.signs.some(({ type }) => type === 'started');
-    const jumpsBack = line.atMs < (run.at(-1)?.atMs ?? Infinity) - DISORDER_MS;
-    if (jumpsBack || (isStart && !isStarting)) runs.push((run = []));
+    const last = run.at(-1);
+    if (last?.kept.excerpt !== line.kept.excerpt || stepsBack(last, line) || (isStart && !isStarting)) runs.push((run = []));
     // A startup logs several start messages, and lasts until the first message about a Raft role.
     isStarting =
       isStart ||
@@ -83,4 +82,12 @@ function runsOf(lines: readonly ReadLine[]): ReadLine[][] {
     run.push(line);
   }
   return runs;
+}
+
+function stepsBack(last: ReadLine | undefined, next: ReadLine | undefined): boolean {
+  return last !== undefined && next !== undefined && next.atMs < last.atMs;
+}
+
+export function overlap({ span: a }: Part, { span: b }: Part): boolean {
+  return a === null || b === null || Math.min(a.toMs, b.toMs) - Math.max(a.fromMs, b.fromMs) > DISORDER_MS;
 }

@@ -15,10 +15,6 @@ export type Sign =
   /** Identifies the member that wrote the log. */
   | { readonly type: 'self'; readonly kind: 'id' | 'name' | 'address'; readonly alias: string }
   | { readonly type: 'aliases'; readonly aliases: readonly string[]; readonly name?: string }
-  /**
-   * Names a term's leader (the log's writer if `alias` is absent). Used to identify a winner whose log is anonymous.
-   */
-  | { readonly type: 'leads'; readonly term: number; readonly alias?: string }
   | { readonly type: 'version'; readonly version: string }
   | { readonly type: 'timing'; readonly timing: LoggedTiming }
   | { readonly type: 'voters'; readonly count: number }
@@ -29,8 +25,8 @@ export type Sign =
   /** The member started without stored state. */
   | { readonly type: 'bootstrapping' }
   | { readonly type: 'stopping' }
-  /** The process died, according to a fatal signal or the service manager. */
-  | { readonly type: 'died' }
+  /** The process died, according to its last words or the service manager. If undated, it died at that time or later. */
+  | { readonly type: 'died'; readonly isUndated?: true }
   | { readonly type: 'handingOver' }
   | { readonly type: 'handedOver' }
   | { readonly type: 'quorumLost' }
@@ -52,6 +48,8 @@ export type Sign =
       readonly peer?: string;
       readonly how: 'closed' | 'refused' | 'silent';
       readonly forMs?: number;
+      /** True if the peer is a member of the gossip pool, which includes clients. */
+      readonly isGossip?: true;
     }
   | { readonly type: 'peerBack'; readonly peer: string }
   /** The member learned that its peers had been unable to reach it. */

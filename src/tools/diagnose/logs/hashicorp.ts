@@ -182,7 +182,7 @@ const PRODUCTS: readonly Message[] = [
   {
     words: String.raw`suspect (\S+) has failed`,
     kept: KEPT_OF_ERRORS,
-    read: ([peer = '']) => [{ type: 'peerLost', peer, how: 'silent' }],
+    read: ([peer = '']) => [{ type: 'peerLost', peer, how: 'silent', isGossip: true }],
   },
 ];
 

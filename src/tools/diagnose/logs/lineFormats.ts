@@ -126,7 +126,7 @@ function withoutDates(prefix: string): string {
  * Matches the parts of a line prefix that name no host: process names, CRI streams, line numbers, times, punctuation.
  */
 const NOISE =
-  /[\w.@-]+\[\d+\]:|(?<=^|\s)[IWECND] \| (?:\w+: )?|\b(?:etcd2?|k3s|rke2|consul|vault|nomad|raft): |(?<![\w.-])(?:INFO|WARN(?:ING)?|ERROR|DEBUG|info|warn|raft(?=\s))(?![\w.-])|\bstd(?:err|out)(?: [FP])?\b|\bLine \d+:|(?<=\.log):\d+:?|\d\d:\d\d:\d\d\S*|(?<=^|[\s:])\d+[:-]?(?=\s|$)|(?<=\[)pod\/|[|>[\]"'`]|:(?=\s|$)/g;
+  /[\w.@-]+\[\d+\]:|(?<=^|\s)[IWECND] \| (?:\w+: )?|\b(?:etcd2?|k3s|rke2|consul|vault|nomad|raft|kernel): |(?<![\w.-])(?:INFO|WARN(?:ING)?|ERROR|DEBUG|info|warn|raft(?=\s))(?![\w.-])|\bstd(?:err|out)(?: [FP])?\b|\bLine \d+:|(?<=\.log):\d+:?|\d\d:\d\d:\d\d\S*|(?<=^|[\s:])\d+[:-]?(?=\s|$)|(?<=\[)pod\/|[|>[\]"'`]|:(?=\s|$)/g;
 /** Matches a prefix that is really the tail of another line, as when a paste starts mid-line or lost a line break. */
 const CUT_LINE = /^[^{]*\}\s*$|^[^(]*\)|"\}$/;
 /** Captures the host in the last cell of a table row copied from Kibana. */

@@ -15,10 +15,12 @@ import { TRAITS } from '../systemTraits';
 import type { PlainFile } from './bundles';
 import { captionIn, isOmission } from './captions';
 import type { Dialect } from './dialect';
+import { lastWordsIn, type LastWords } from './lastWords';
 import { hasSpreadRecords, RecordSplitter } from './jsonRecords';
-import { parseLine, sourceOf } from './lineFormats';
+import { copyOf, parseLine, sourceOf, type LogLine } from './lineFormats';
 import { LogStream } from './logStream';
 import { UnreadableFile, type Chunks, type DamageKind } from './unreadableFile';
+import { LineJoiner } from './wrappedLines';
 
 export interface LogFile {
   readonly name: string;
@@ -42,16 +44,18 @@ export class Allowance {
   otherText: number = FILE_LIMITS.besideLogs.bytes;
 }
 
-const SYSTEMD =
-  /\bsystemd\[1\]: (?:(Stopping) .*\b(?:etcd|k3s|rke2|Lightweight Kubernetes|consul|vault|nomad|nats|ovsdb)|(?:etcd|k3s|rke2|consul|vault|nomad|nats|ovn-ovsdb|ovsdb)[\w@.-]*: Main process exited, code=(?:killed, status=(?!15\/)|dumped|exited, status=[1-9]))/i;
-
-const LAST_WORDS = /^(?:panic: |fatal error: |ovsdb-server: |==> Error|Error (?:initializing|starting) )/;
+/** Share of a file's lines that may be pieces of wrapped lines before the rest is too little to diagnose. */
+const MOST_UNJOINED = 0.2;
+const UNJOINED = 'wrapped at varying widths and could not be joined. Copy the log from its file, or from a wider terminal';
 
 /** Reads a file into log streams, charged to `allowance`. @throws LabError `bad-file` if a limit is exceeded */
 export async function readLogFile({ name, chunks }: PlainFile, allowance: Allowance): Promise<LogFile> {
   const streams = new Streams(name, allowance);
-  const add = (text: string, line: number): void => {
+  const joiner = new LineJoiner((text, line) => {
     streams.add(text, line);
+  });
+  const add = (text: string, line: number): void => {
+    joiner.add(text, line);
   };
   const longLines: number[] = [];
   let splitter: LineSplitter | RecordSplitter | undefined;
@@ -73,11 +77,16 @@ export async function readLogFile({ name, chunks }: PlainFile, allowance: Allowa
   let damage: string | null = null;
   // Do not flush the last line of a truncated file, because it may end in the middle of a number.
   if (failure === undefined) splitter?.end();
-  else if (damageKind === 'archive') damage = failure.message;
-  else damage = `${lines() === 0 ? 'was not read' : 'was only partly read'}: ${failure.message}`;
+  joiner.end();
+  streams.endChunk();
+  const isGarbled = joiner.unjoined > MOST_UNJOINED * streams.lines;
+  if (joiner.unjoined > 0)
+    damage = isGarbled ? `was not read: its lines are ${UNJOINED}` : `has lines that are ${UNJOINED}`;
+  if (damageKind === 'archive') damage = failure?.message ?? null;
+  else if (failure !== undefined) damage = `${lines() === 0 ? 'was not read' : 'was only partly read'}: ${failure.message}`;
   if (longLines[0] !== undefined)
     damage ??= `has ${plural(longLines.length, 'line')} of more than ${sizeInWords(MAX_TRACE_LINE)}, which were skipped; the first is line ${longLines[0]}`;
-  const known = damageKind === 'corrupt' ? [] : streams.end();
+  const known = damageKind === 'corrupt' || isGarbled ? [] : streams.end();
   if (known.length > 0 || damage !== null) text = null;
   allowance.otherText -= text?.length ?? 0;
   return { name, lines: lines(), streams: known, lookalike: streams.lookalike, text, damage, damageKind };
@@ -104,11 +113,22 @@ async function* withoutHole(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<U
   }
 }
 
+/** Length of a date and a time in whole seconds. */
+const SHORTEST_DATED_HEADER = 19;
+const MOST_WAITING = 10;
+
+interface Waiting {
+  readonly text: string;
+  readonly line: number;
+  readonly words: LastWords;
+}
+
 class Streams {
   readonly #file: string;
   readonly #allowance: Allowance;
   readonly #bySource = new Map<string, LogStream[]>();
   readonly #all: LogStream[] = [];
+  readonly #waiting: Waiting[] = [];
   #caption = '';
   #current: LogStream | null = null;
   lines = 0;
@@ -131,11 +151,13 @@ class Streams {
     if (text === '') return;
     this.lines += 1;
     const parsed = parseLine(text);
-    if (parsed !== null) {
+    // A collector's prefix can make last words look like a log line, but one without a header of its own.
+    const words = parsed === null || !hasOwnHeader(parsed) ? lastWordsIn(text) : null;
+    if (words !== null) this.#addLastWords({ text, line, words });
+    else if (parsed !== null) {
       this.#streamOf(parsed.source === '' ? this.#caption : parsed.source, parsed.dialect).add(parsed, line);
-    } else if (text.includes('systemd[1]: ')) this.#addSystemd(text, line);
-    else if (LAST_WORDS.test(text)) this.#current?.addLastWords(text, line);
-    else {
+      if (this.#waiting.length > 0) for (const waiting of this.#waiting.splice(0)) this.#addLastWords(waiting, false);
+    } else {
       const caption = captionIn(text);
       this.#caption = caption ?? this.#caption;
       if (caption !== null || isOmission(text)) for (const stream of this.#all) stream.isCut = true;
@@ -184,15 +206,22 @@ class Streams {
     return stream;
   }
 
-  /** Attributes a systemd stop or crash message to the member on that host, unless the host has several log streams. */
-  #addSystemd(text: string, line: number): void {
-    const found = SYSTEMD.exec(text);
-    if (found === null) return;
-    const [stream, other] = this.#bySource.get(sourceOf(text, found.index)) ?? [];
-    if (stream === undefined || other !== undefined) return;
-    const system = stream.system ?? stream.dialect.system;
-    const unit = TRAITS[system].unitPattern ?? system;
-    if (new RegExp(unit, 'i').test(text.slice(found.index)))
-      stream.addSign(text, line, { type: found[1] === undefined ? 'died' : 'stopping' });
+  /**
+   * Attributes last words to the log on the same host or under the same caption. Words that precede their log, as in
+   * one that is newest first, wait for its first line.
+   */
+  #addLastWords({ text, line, words }: Waiting, mayWait = true): void {
+    const source = sourceOf(text, words.start) || this.#caption;
+    const streams = (this.#bySource.get(source) ?? []).filter(({ system, dialect }) => {
+      const id = system ?? dialect.system;
+      return !words.isReport || new RegExp(TRAITS[id].unitPattern ?? id, 'i').test(text.slice(words.start));
+    });
+    const stream = streams.find((one) => one === this.#current) ?? streams[0];
+    if (stream !== undefined) stream.addLastWords(text, line, words);
+    else if (mayWait && this.#waiting.length < MOST_WAITING) this.#waiting.push({ text: copyOf(text), line, words });
   }
+}
+
+function hasOwnHeader({ text, start, messageStart }: LogLine): boolean {
+  return messageStart - start > SHORTEST_DATED_HEADER || text[start] === '{';
 }

@@ -1,8 +1,9 @@
 import { basename } from 'node:path';
-import { timeIn, type LogTime } from '../../../shared/delays/logTime';
+import type { LogTime } from '../../../shared/delays/logTime';
 import type { LoggedSystem } from '../../../shared/diagnosis/findings';
 import { ComplaintTally } from './complaintTally';
 import type { Dialect, Message, Sign } from './dialect';
+import type { LastWords } from './lastWords';
 import { copyOf, messageAt, type LogLine } from './lineFormats';
 import { timeOfLine } from './lineTime';
 
@@ -19,13 +20,15 @@ export interface KeptLine {
   readonly file: string;
   readonly line: number;
   /**
-   * The line's text. Except in a service manager's line, a collector's additions are removed and the length is limited.
+   * The line's text. Except in a line about the end of the process, a collector's additions are removed and the length is limited.
    */
   readonly text: string;
   readonly messageStart: number;
   /** The line's timestamp, or null. A startup banner line takes the time of the next timestamped line. */
   time: LogTime | null;
-  /** Precomputed meaning of a service manager's line, which the dialect's rules do not cover. */
+  /** Number of captions and marks of omission before the line. */
+  readonly excerpt: number;
+  /** Precomputed meaning of a line about the end of the process, which the dialect's rules do not cover. */
   readonly signs?: readonly Sign[];
 }
 
@@ -77,7 +80,10 @@ export class LogStream {
   add(parsed: LogLine, line: number): void {
     const { text, messageStart } = parsed;
     this.understood += 1;
-    if (this.isCut && this.#last !== null) this.cuts.push([this.#last, parsed].map(timeOfLine));
+    if (this.isCut && this.#last !== null) {
+      this.#flush();
+      this.cuts.push([this.#last, parsed].map(timeOfLine));
+    }
     this.isCut = false;
     this.#last = parsed;
     if (this.#mark > 0 && (this.understood <= 1000 || this.system === null)) this.#identify(text);
@@ -100,17 +106,23 @@ export class LogStream {
     if (kept.time === null && this.#undated.length < MAX_BANNER_LINES) this.#undated.push(kept);
   }
 
-  /** Counts a panic or fatal startup error, which has no log header, at the time of the previous line. */
-  addLastWords(text: string, line: number): void {
-    const last = this.#last;
-    if (last !== null) this.complaints.add({ ...last, text, start: 0, messageStart: 0 }, line, last);
-  }
-
-  /** Keeps a service manager's line about this member, with its meaning. */
-  addSign(text: string, line: number, sign: Sign): void {
+  /** Adds a line about the end of the process. Without a timestamp, the line takes the time of the previous one. */
+  addLastWords(text: string, line: number, { start, sign }: LastWords): void {
+    const own = { dialect: this.dialect, source: this.source, text, start, messageStart: start };
+    const time = timeOfLine(own);
+    const dated = time === null ? (this.#last ?? own) : own;
+    if (sign?.type !== 'stopping') this.complaints.add(own, line, dated);
+    if (sign === undefined) return;
     this.#flush();
-    const { file } = this;
-    this.kept.push({ file, line, text: copyOf(text), messageStart: 0, time: timeIn(text), signs: [sign] });
+    this.kept.push({
+      file: this.file,
+      line,
+      text: copyOf(text.slice(0, MAX_KEPT_LENGTH)),
+      messageStart: start,
+      time: timeOfLine(dated),
+      excerpt: this.cuts.length,
+      signs: [sign.type === 'died' && time === null ? { ...sign, isUndated: true } : sign],
+    });
   }
 
   end(): void {
@@ -156,6 +168,7 @@ export class LogStream {
       text: copyOf(withoutSuffix(text.slice(start, start + MAX_KEPT_LENGTH))),
       messageStart: messageStart - start,
       time: timeOfLine(parsed),
+      excerpt: this.cuts.length,
     };
     this.kept.push(kept);
     return kept;

@@ -34,15 +34,11 @@ const MESSAGES: readonly Message[] = [
   {
     words: String.raw`term (\d+): elected leader by \S+ of (\d+) servers`,
     read: ([term, count]) => [
-      { type: 'leads', term: Number(term) },
       // Term 1 means a new cluster: it is created with one server, so its voter count is not yet the real one.
       term === '1' ? { type: 'bootstrapping' } : { type: 'voters', count: Number(count) },
     ],
   },
-  {
-    words: String.raw`server (\w{4}) is leader for term (\d+)`,
-    read: ([alias = '', term]) => [{ type: 'leads', term: Number(term), alias }],
-  },
+  { words: String.raw`server \w{4} is leader for term \d` },
   {
     words: String.raw`term \d+: (?:(\d+) ms timeout expired, )?starting election`,
     kept: KEPT_OF_CAMPAIGNS,

@@ -1,0 +1,135 @@
+import { captionIn, isBareName, isOmission } from './captions';
+import { lastWordsIn } from './lastWords';
+
+/** Size of the sample at the start of a file from which the wrapping is detected. */
+const SAMPLE = { lines: 2000, characters: 1 << 18 };
+const NARROWEST = 40;
+const MAX_JOINED_LENGTH = 1 << 16;
+
+const JSON_START = /\{ ?"(?:level|@\w+)"/;
+const OPENING = new RegExp(
+  String.raw`^.{0,90}?${JSON_START.source}|^\W*[A-Z][a-z]{2} +\d+ \d\d:\d\d:\d\d \S+ \S+: `,
+);
+const LEADING_TIME = /^[^"=]{0,60}?\d{4}[-/]\d\d[-/]\d\d?[T ]\d\d:\d\d:\d\d/;
+const MARGIN = /^[>\s]*/;
+const SENTENCE = /^[>\s]*[A-Z][a-z]* [a-z]/;
+
+interface Wrapping {
+  readonly width: number;
+  /** Length of the indentation or quotation mark that was put before each piece of a line. */
+  readonly margin: number;
+  /** True if lines were broken between words, and the space was dropped. */
+  readonly dropsSpaces: boolean;
+}
+
+type OnLine = (text: string, line: number) => void;
+
+/** Rejoins the lines that a terminal, a pager or a mail program wrapped. A joined line keeps its first line number. */
+export class LineJoiner {
+  /** Number of pieces of JSON lines that fit no common width. They are dropped, because a piece can be misread. */
+  unjoined = 0;
+  #sample: { readonly text: string; readonly line: number }[] | null = [];
+  #sampled = 0;
+  #wrapping: Wrapping | null = null;
+  #record = { text: '', line: 0, lastPiece: '' };
+
+  constructor(private readonly onLine: OnLine) {}
+
+  add(written: string, line: number): void {
+    if (this.#sample === null && this.#wrapping === null && this.unjoined === 0) {
+      this.onLine(written, line);
+      return;
+    }
+    const text = written.endsWith('\r') ? written.slice(0, -1) : written;
+    this.#sampled += text.length;
+    if (this.#sample === null) this.#join(text, line);
+    else if (this.#sample.push({ text, line }) >= SAMPLE.lines || this.#sampled > SAMPLE.characters)
+      this.#endSample();
+  }
+
+  end(): void {
+    this.#endSample();
+    this.#flush();
+  }
+
+  #endSample(): void {
+    const sample = this.#sample;
+    if (sample === null) return;
+    this.#sample = null;
+    this.#wrapping = wrappingIn(sample.map(({ text }) => text));
+    for (const { text, line } of sample) this.#join(text, line);
+    if (this.#wrapping === null && this.unjoined === 0) this.#flush();
+  }
+
+  #join(text: string, line: number): void {
+    const [record, wrapping] = [this.#record, this.#wrapping];
+    if (record.text.length < MAX_JOINED_LENGTH && mayContinue(record.text, text)) {
+      if (wrapping !== null && isBroken(record.lastPiece, text, wrapping.width)) {
+        record.text += separatorAfter(record.lastPiece, wrapping) + text.slice(wrapping.margin);
+        record.lastPiece = text;
+        return;
+      }
+      if (isOpenJson(record.text) && /":|"\}\s*$/.test(text)) {
+        this.unjoined += 1;
+        record.lastPiece = '';
+        return;
+      }
+    }
+    this.#flush();
+    this.#record = { text, line, lastPiece: text };
+  }
+
+  #flush(): void {
+    const { text, line } = this.#record;
+    this.#record = { text: '', line, lastPiece: '' };
+    this.onLine(text, line);
+  }
+}
+
+/** Detects wrapping: no log line is longer than some width, and text that is no log line follows those that reach it. */
+function wrappingIn(lines: readonly string[]): Wrapping | null {
+  const width = lines.reduce((most, text) => (isLogStart(text) ? Math.max(most, text.length) : most), 0);
+  const followed = lines.flatMap((text, at) => {
+    const next = lines[at + 1] ?? '';
+    return isLogStart(text) && mayContinue(text, next) ? [{ text, next }] : [];
+  });
+  const broken = followed.filter(({ text, next }) => isBroken(text, next, width));
+  const isRemark = broken.every(({ text, next }) => !isOpenJson(text) && SENTENCE.test(next));
+  if (width < NARROWEST || isRemark || 2 * broken.length < followed.length) return null;
+  const margin = Math.min(
+    ...broken.flatMap(({ text, next }) => [text, next].map((one) => MARGIN.exec(one)?.[0].length ?? 0)),
+  );
+  const short = broken.filter(({ text }) => text.length < width - 2 && !text.endsWith(' '));
+  return {
+    width,
+    margin: margin === 1 && broken[0]?.next.startsWith(' ') === true ? 0 : margin,
+    dropsSpaces: 4 * short.length > broken.length,
+  };
+}
+
+function isLogStart(text: string): boolean {
+  return OPENING.test(text) || LEADING_TIME.test(text);
+}
+
+const isOpenJson = (text: string): boolean =>
+  JSON_START.test(text) && !/[^\\]"\}\s*$|[\]}\de]\}\s*$/.test(text);
+
+/** Whether `next` can be the rest of `record`, as opposed to another log line, a caption or a mark of omission. */
+function mayContinue(record: string, next: string): boolean {
+  if (next.trim() === '' || OPENING.test(next) || isOmission(next)) return false;
+  if (captionIn(next) !== null && !isBareName(next)) return false;
+  if (JSON_START.test(record)) return isOpenJson(record);
+  const [start, nextStart] = [record, next].map((text) => text.replace(MARGIN, '').slice(0, 6));
+  return start !== nextStart && !LEADING_TIME.test(next) && lastWordsIn(next) === null;
+}
+
+/** Whether the first word of `next` would not have fitted on `piece`. */
+function isBroken(piece: string, next: string, width: number): boolean {
+  const word = /^[>\s]*(\S*)/.exec(next)?.[1] ?? '';
+  return piece.length <= width && piece.length + 1 + word.length >= width;
+}
+
+function separatorAfter(piece: string, { width, margin, dropsSpaces }: Wrapping): string {
+  if (piece.endsWith(' ')) return '';
+  return piece.length < width || (dropsSpaces && piece.includes(' ', margin)) ? ' ' : '';
+}
