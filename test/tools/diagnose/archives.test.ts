@@ -27,6 +27,15 @@ function replaced(bytes: Buffer, from: string, to: string): Buffer {
 /** Uncompressed, so that the change reaches the reader before the checksum does. */
 const changedGzip = (bytes: Buffer) => replaced(gzipSync(bytes, { level: 0 }), '"took":"3.', '"took":"9.');
 
+/** Writes the checksum of the first 512 bytes where a tar header has it. */
+function sign(header: Buffer, ending = '\0 '): void {
+  const sum = header
+    .fill(' ', 148, 156)
+    .subarray(0, 512)
+    .reduce((total, byte) => total + byte);
+  header.write(`${sum.toString(8).padStart(6, '0')}${ending}`, 148);
+}
+
 async function read(name: string, bytes: Buffer) {
   const { findings, otherFiles } = await readLogs({ [name]: bytes });
   return {
@@ -52,6 +61,36 @@ describe('a tar archive', () => {
       });
     },
   );
+
+  it('that starts with a volume label is read in full', async () => {
+    const label = Buffer.alloc(512);
+    label.write('nightly');
+    label.write('V', 156);
+    sign(label);
+    const tar = Buffer.concat([label, await tarOf(...LOGS)]);
+    expect(await read('a', tar)).toEqual({ ...WHOLE, files: ['a/m1.log', 'a/m2.log', 'a/m3.log'] });
+  });
+
+  it('in V7 format is read in full', async () => {
+    const tar = await tarOf([{ name: 'logs/', type: 'directory' }], ...LOGS);
+    for (let at = tar.indexOf('ustar'); at >= 0; at = tar.indexOf('ustar'))
+      sign(tar.subarray(at - 257).fill(0, 156, 512));
+    expect(await read('a', tar)).toEqual({ ...WHOLE, files: ['a/m1.log', 'a/m2.log', 'a/m3.log'] });
+  });
+
+  it('with a damaged first header is reported as damaged', async () => {
+    expect(await read('a', replaced(await tarOf(FILLER, ...LOGS), 'filler', 'fuller'))).toMatchObject({
+      ...WHOLE,
+      notes: ['a is damaged at its start, so files may be missing.'],
+    });
+  });
+
+  it('is not assumed from NULs, or from text that happens to hold its own checksum', async () => {
+    const text = Buffer.from(`${'x'.repeat(600)}\n`);
+    sign(text, '  ');
+    for (const start of [text, Buffer.alloc(4096)])
+      expect(await read('a', Buffer.concat([start, log('m1')]))).toMatchObject({ files: ['a'], notes: [] });
+  });
 
   it('keeps long and non-ASCII names', async () => {
     const names = [`${'folder/'.repeat(20)}m1.log`, `${'x'.repeat(200)}.log`, 'büro/m3.log'];

@@ -1,7 +1,7 @@
 import { LabError } from '../../../shared/basics/errors';
 import { plainLine } from '../../../shared/basics/plainLine';
 import { inflated } from './inflated';
-import { tarEntries } from './tarEntries';
+import { startsAsTar, tarEntries } from './tarEntries';
 import { unreadable, UnreadableFile, type Chunks } from './unreadableFile';
 import { zipEntries } from './zipEntries';
 
@@ -25,7 +25,6 @@ export interface PlainFile {
 const HEAD_BYTES = 2048;
 /** Maximum nesting of archives and compression: enough for a compressed log in a compressed archive in an archive. */
 const MOST_LAYERS = 6;
-const TAR_MAGIC_AT = 257;
 /** Unsupported compression formats, each with its magic bytes in hexadecimal. */
 const OTHER_COMPRESSIONS = Object.entries({
   xz: 'fd377a585a00',
@@ -44,7 +43,7 @@ export async function* plainFiles(
 ): AsyncGenerator<PlainFile, void> {
   const { head, whole } = await peek(chunks);
   const magic = head.toString('hex', 0, 6);
-  const isTar = head.toString('latin1', TAR_MAGIC_AT, TAR_MAGIC_AT + 5) === 'ustar';
+  const isTar = startsAsTar(head);
   const isZip = /^504b(?:0304|0506)/.test(magic);
   const other = OTHER_COMPRESSIONS.find(([, start]) => magic.startsWith(start))?.[0];
   const refused = (why: string): PlainFile => ({ ...unreadable(name, why), head: Buffer.alloc(0) });

@@ -8,8 +8,17 @@ const MAX_EXTENDED_HEADER = 1 << 22;
 const PAX_RECORD = /^\d+ (path|linkpath|size|GNU\.sparse\.(?:name|major))=(.*)$/gm;
 
 /**
- * Yields the entries of a ustar, GNU or PAX archive. Sparse files are yielded without their holes. The input is read to
- * its end, so that an enclosing checksum (such as gzip's) is verified.
+ * Recognises a tar archive by its first header: by the checksum, because V7 headers and GNU volume labels have no magic,
+ * or by the magic if the header is damaged. Every header has a NUL, which rules out text that matches by chance.
+ */
+export function startsAsTar(head: Buffer): boolean {
+  const header = head.subarray(0, BLOCK);
+  return header.toString('latin1', 257, 262) === 'ustar' || (header.includes(0) && hasValidChecksum(header));
+}
+
+/**
+ * Yields the entries of a V7, ustar, GNU or PAX archive. Sparse files are yielded without their holes. The input is read
+ * to its end, so that an enclosing checksum (such as gzip's) is verified.
  *
  * @throws UnreadableFile `corrupt` if that checksum is wrong
  */
