@@ -1,8 +1,11 @@
 import { readFileSync } from 'node:fs';
+import { createHash } from 'node:crypto';
+import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
-import { gzipSync } from 'node:zlib';
+import { crc32, gzipSync } from 'node:zlib';
 import { pack, type Header } from 'tar-stream';
 import { describe, expect, it } from 'vitest';
+import { plainFiles } from '../../../src/tools/diagnose/logs/bundles';
 import { fixturePath } from '../../testData';
 import { findingsOf, inShort, readLogs } from './incidents';
 
@@ -42,7 +45,7 @@ async function read(name: string, bytes: Buffer) {
     elections: inShort(findings),
     files: findings.files.map((file) => file.name),
     lines: findings.files.reduce((sum, file) => sum + file.lines, 0),
-    notes: findings.notes.filter((note) => note.startsWith(name)),
+    notes: findings.notes.filter((note) => note.replace('The end of ', '').startsWith(name)),
     unread: otherFiles.flatMap((file) =>
       file.whyUnread === undefined ? [] : [`${file.name}: ${file.whyUnread}`],
     ),
@@ -172,6 +175,113 @@ describe('a gzip file', () => {
     await expect(findingsOf({ 'a.tgz': changed })).rejects.toThrow(
       /^a\.tgz is damaged and fails its checksum/,
     );
+  });
+});
+
+describe('the end of gzip data', () => {
+  const TEXT = Buffer.from('Connection to büro closed.\r\n');
+  const SKIPPED = 'was skipped: it has 29 bytes of text after the gzip data';
+  const DAMAGED = 'its intact gzip data is followed by damaged or unknown data';
+  const CORRUPT = 'it is damaged and fails its checksum';
+  const CUT_SHORT = 'it is cut short, so its checksum could not be verified';
+  const [ONE, TWO] = [gzipSync('one\n'), gzipSync('two\n')];
+  const flipped = (bytes: Buffer, at: number) => bytes.map((byte, i) => (i === at ? byte ^ 0x40 : byte));
+
+  /** The content and the errors of a file that arrives in chunks of `size` bytes. */
+  async function unpacked(parts: readonly Uint8Array[], size: number) {
+    const bytes = Buffer.concat(parts);
+    const pieces = Array.from({ length: Math.ceil(bytes.length / size) }, (_, i) =>
+      bytes.subarray(i * size, (i + 1) * size),
+    );
+    const found = { content: '', errors: [] as string[] };
+    for await (const { chunks } of plainFiles({ name: 'a', chunks: Readable.from(pieces) })) {
+      try {
+        for await (const chunk of chunks) found.content += Buffer.from(chunk).toString('latin1');
+      } catch (error) {
+        found.errors.push((error as Error).message);
+      }
+    }
+    return found;
+  }
+
+  /** A member with every optional header field. */
+  function withFields(member: Buffer): Buffer {
+    const header = Buffer.concat([member.subarray(0, 10), Buffer.from('\x02\0\0xname\0comment\0')]);
+    header[3] = 0x1e;
+    const checksum = crc32(header);
+    return Buffer.concat([header, Buffer.from([checksum, checksum >>> 8]), member.subarray(10)]);
+  }
+
+  it.each([
+    ['nothing', [], '', []],
+    ['text', [TEXT], '', [SKIPPED]],
+    ['one line break', [Buffer.from('\n')], '', [expect.stringContaining(' 1 byte of text')]],
+    ['padding', [Buffer.alloc(30)], '', []],
+    ['padding and text', [Buffer.alloc(3), TEXT], '', [SKIPPED]],
+    ['members and text', [ONE, gzipSync(''), withFields(TWO), TEXT], 'one\ntwo\n', [SKIPPED]],
+    ['text and a member', [TEXT, TWO], '', [DAMAGED]],
+    ['padding and a member', [Buffer.alloc(3), TWO], '', [DAMAGED]],
+    ['a member without its magic', [flipped(TWO, 0)], '', [DAMAGED]],
+    ['the first byte of a member', [TWO.subarray(0, 1)], '', [CUT_SHORT]],
+    ['a member without its last byte', [TWO.subarray(0, -1)], 'two\n', [CUT_SHORT]],
+  ])('is found at any chunk boundary before %s', async (_, after, more, errors) => {
+    // The first 2,048 bytes are joined into one chunk, so the member has to be longer.
+    const start = 'x'.repeat(2048);
+    const parts = [gzipSync(start, { level: 0 }), ...after];
+    for (const size of [1, 2, 3, 7, ...Array.from({ length: 30 }, (__, i) => 2058 + i), 4096])
+      expect(await unpacked(parts, size), `chunks of ${size}`).toEqual({ content: start + more, errors });
+  });
+
+  it.each([0, 1, 1 << 16, (1 << 16) + 1, 1 << 20])('is found after %i bytes of content', async (length) => {
+    const noise = createHash('shake128', { outputLength: length }).digest('hex').slice(length);
+    for (const content of [noise, 'x'.repeat(length)]) {
+      const member = gzipSync(content);
+      for (const size of [1 << 16, member.length - 8, member.length, 1 << 22]) {
+        const found = await unpacked([member, member, TEXT], size);
+        expect(found.errors).toEqual([SKIPPED]);
+        expect(found.content === content + content).toBe(true);
+      }
+    }
+  });
+
+  it.each([
+    ['magic', flipped(TWO, 1)],
+    ['method', flipped(TWO, 2)],
+    ['flags', flipped(TWO, 3)],
+    ['name', flipped(withFields(TWO), 15)],
+    ['name length', Buffer.concat([withFields(TWO).subarray(0, 14), FILLER[1]])],
+    ['data', flipped(TWO, 11)],
+    ['checksum', flipped(TWO, TWO.length - 8)],
+    ['size', flipped(TWO, TWO.length - 1)],
+    ['end', TWO.subarray(0, -8)],
+  ])('is not assumed at a second member with a wrong %s', async (_, member) => {
+    expect((await unpacked([ONE, member, TEXT], 4096)).errors).toEqual([CORRUPT]);
+  });
+
+  it('leaves the last line of a log, even without its line break', async () => {
+    const gzip = Buffer.concat([gzipSync(log('m1').subarray(0, -1)), TEXT]);
+    expect(await read('a', await tarOf([{ name: 'm1.log.gz' }, gzip], ...LOGS.slice(1)))).toMatchObject({
+      ...WHOLE,
+      notes: [`The end of a/m1.log.gz ${SKIPPED}.`],
+    });
+  });
+
+  it.each([
+    ['text', TEXT, `The end of a ${SKIPPED}.`],
+    ['a damaged member', flipped(TWO, 0), `a was only partly read: ${DAMAGED}.`],
+  ])('leaves a tar readable before %s', async (_, after, note) => {
+    for (const tar of [await tarOf(...LOGS), await tarOf(...LOGS, FILLER)])
+      expect(await read('a', Buffer.concat([gzipSync(tar), after]))).toMatchObject({
+        ...WHOLE,
+        notes: [note],
+      });
+  });
+
+  it('with a wrong checksum has a small tar skipped, and the other files read', async () => {
+    const a = Buffer.concat([changedGzip(await tarOf(LOGS[0]!)), TEXT]);
+    const { files, notes } = await findingsOf({ a, 'm2.log': log('m2') });
+    expect(files.map(({ name }) => name)).toEqual(['m2.log']);
+    expect(notes).toContain(`a was not read: ${CORRUPT}.`);
   });
 });
 

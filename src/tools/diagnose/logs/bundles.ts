@@ -1,6 +1,7 @@
 import { LabError } from '../../../shared/basics/errors';
+import { plural } from '../../../shared/basics/format';
 import { plainLine } from '../../../shared/basics/plainLine';
-import { inflated } from './inflated';
+import { gunzipped } from './inflated';
 import { startsAsTar, tarEntries } from './tarEntries';
 import { unreadable, UnreadableFile, type Chunks } from './unreadableFile';
 import { zipEntries } from './zipEntries';
@@ -50,9 +51,13 @@ export async function* plainFiles(
   try {
     if (other !== undefined) yield refused(`it is compressed with ${other}, so unpack it first`);
     else if (layers > MOST_LAYERS) yield refused('its archives are nested too deeply, so unpack it first');
-    else if (magic.startsWith('1f8b'))
-      yield* plainFiles({ name, chunks: inflated(whole, 'gzip') }, layers + 1);
-    else if (!isTar && !isZip) yield { name, head, chunks: whole };
+    else if (magic.startsWith('1f8b')) {
+      let textBytes = 0;
+      yield* plainFiles({ name, chunks: gunzipped(whole, (bytes) => (textBytes = bytes)) }, layers + 1);
+      const note = `was skipped: it has ${plural(textBytes, 'byte')} of text after the gzip data`;
+      if (textBytes > 0)
+        yield { ...unreadable(`The end of ${name}`, note, 'archive'), head: Buffer.alloc(0) };
+    } else if (!isTar && !isZip) yield { name, head, chunks: whole };
     else {
       for await (const entry of isTar ? tarEntries(whole) : zipEntries(name, whole, path)) {
         const inner = entry.name === '' ? name : `${name}/${entry.name.replace(/^(?:\.{0,2}\/)+/, '')}`;

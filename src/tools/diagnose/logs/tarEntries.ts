@@ -1,4 +1,11 @@
-import { unreadable, UnreadableFile, type ArchiveEntry, type Chunks } from './unreadableFile';
+import {
+  DAMAGED_END,
+  Input,
+  unreadable,
+  UnreadableFile,
+  type ArchiveEntry,
+  type Chunks,
+} from './unreadableFile';
 
 // Tar is parsed by hand because the tar-stream package misreads GNU sparse files with more than four regions.
 
@@ -71,6 +78,8 @@ export async function* tarEntries(chunks: Chunks): AsyncGenerator<ArchiveEntry, 
     if (!(error instanceof UnreadableFile) || error.kind === 'corrupt') throw error;
     if (previous === 'entry')
       yield unreadable('', `is damaged: it is cut short ${place}, so any later files are missing`, 'archive');
+    else if (error.message === DAMAGED_END)
+      yield unreadable('', `was only partly read: ${DAMAGED_END}`, 'archive');
     else if (error !== input.end)
       yield unreadable(
         '',
@@ -113,39 +122,4 @@ function sizeIn(header: Buffer): number {
 function hasValidChecksum(header: Buffer): boolean {
   const sum = header.reduce((total, byte, at) => total + (at >= 148 && at < 156 ? 0x20 : byte), 0);
   return sum === Number.parseInt(textIn(header, 148, 8), 8);
-}
-
-/** Sequential byte reader that tracks its position in a stream. After a failure, every read throws the same error. */
-class Input {
-  /** Thrown by a read past the last byte. */
-  readonly end = new UnreadableFile('it is cut short');
-  position = 0;
-  readonly #chunks: AsyncIterator<Uint8Array, unknown>;
-  #rest: Uint8Array = Buffer.alloc(0);
-  #last: Promise<IteratorResult<Uint8Array, unknown>> | undefined;
-
-  constructor(chunks: Chunks) {
-    this.#chunks = chunks[Symbol.asyncIterator]();
-  }
-
-  async *upTo(position: number): Chunks {
-    while (this.position < position) {
-      if (this.#rest.length === 0) {
-        await this.#last;
-        const next = await (this.#last = this.#chunks.next());
-        if (next.done === true) throw this.end;
-        this.#rest = next.value;
-      }
-      const piece = this.#rest.subarray(0, position - this.position);
-      this.#rest = this.#rest.subarray(piece.length);
-      this.position += piece.length;
-      yield piece;
-    }
-  }
-
-  async read(length: number): Promise<Buffer> {
-    const pieces: Uint8Array[] = [];
-    for await (const piece of this.upTo(this.position + length)) pieces.push(piece);
-    return Buffer.concat(pieces);
-  }
 }

@@ -28,8 +28,59 @@ export class UnreadableFile extends Error {
 }
 
 export const WRONG_CHECKSUM = 'it is damaged and fails its checksum';
+export const DAMAGED_END = 'its intact gzip data is followed by damaged or unknown data';
 
 export function unreadable(name: string, why: string, kind?: DamageKind): ArchiveEntry {
   const next = () => Promise.reject(new UnreadableFile(why, kind));
   return { name, chunks: { [Symbol.asyncIterator]: () => ({ next }) } };
+}
+
+/** Sequential byte reader that tracks its position in a stream. After a failure, every read throws the same error. */
+export class Input {
+  /** Thrown by a read past the last byte. */
+  readonly end = new UnreadableFile('it is cut short');
+  position = 0;
+  readonly #chunks: AsyncIterator<Uint8Array, unknown>;
+  #rest: Uint8Array = Buffer.alloc(0);
+  #last: Promise<IteratorResult<Uint8Array, unknown>> | undefined;
+
+  constructor(chunks: Chunks) {
+    this.#chunks = chunks[Symbol.asyncIterator]();
+  }
+
+  async *upTo(position: number): Chunks {
+    while (this.position < position) {
+      if (this.#rest.length === 0) {
+        await this.#last;
+        const next = await (this.#last = this.#chunks.next());
+        if (next.done === true) throw this.end;
+        this.#rest = next.value;
+      }
+      const piece = this.#rest.subarray(0, position - this.position);
+      this.#rest = this.#rest.subarray(piece.length);
+      this.position += piece.length;
+      yield piece;
+    }
+  }
+
+  async read(length: number): Promise<Buffer> {
+    const pieces: Uint8Array[] = [];
+    for await (const piece of this.upTo(this.position + length)) pieces.push(piece);
+    return Buffer.concat(pieces);
+  }
+
+  /** Yields the remaining bytes. Unlike the other reads, it does not throw at the end. */
+  async *remaining(): Chunks {
+    try {
+      yield* this.upTo(Infinity);
+    } catch (error) {
+      if (error !== this.end) throw error;
+    }
+  }
+
+  /** Puts back bytes that were just read. */
+  unread(bytes: Uint8Array): void {
+    this.#rest = this.#rest.length === 0 ? bytes : Buffer.concat([bytes, this.#rest]);
+    this.position -= bytes.length;
+  }
 }

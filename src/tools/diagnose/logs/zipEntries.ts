@@ -65,7 +65,7 @@ async function* verified(archive: ZipFile, entry: Entry): Chunks {
   let checksum: number | null = 0;
   try {
     const stored: Chunks = await archive.openReadStreamPromise(entry, { decodeFileData: false });
-    for await (const chunk of entry.compressionMethod === 0 ? stored : inflated(stored, 'deflate')) {
+    for await (const chunk of entry.compressionMethod === 0 ? stored : inflated(stored)) {
       checksum = crc32(chunk, checksum);
       yield chunk;
     }
