@@ -89,7 +89,7 @@ export function remedyBlocks({ headline, current, change, actions }: Remedy): Bl
       facts([
         [`Current (${SOURCE_LABELS[current.source]})`, current.setting.inShort],
         ['', { text: ratingInWords(current), tone: 'soft' }],
-        ['Advised', { text: change.setting.inShort, tone: 'strong' }],
+        [change.isFallback ? 'If stalls recur' : 'Advised', { text: change.setting.inShort, tone: 'strong' }],
         ['', { text: ratingInWords(change), tone: 'soft' }],
       ]),
     change && rolloutSection(change.place, change.steps, [change.rollout]),

@@ -40,6 +40,8 @@ export interface CurrentSetting extends RatedSetting {
 export interface SettingChange extends RatedSetting {
   /** 0-based indices in `Findings.elections` of the elections that this setting would have prevented. */
   readonly prevented: readonly number[];
+  /** True if the change rests on a single stall and makes a crash far more costly, so the stall should be fixed first. */
+  readonly isFallback: boolean;
   /** The location in which to put the configuration, such as "the command line". */
   readonly place: string;
   /** The configuration text of each rollout step. Each step is applied to all servers before the next. */

@@ -87,13 +87,14 @@ export interface Complaint {
   readonly example: QuotedLine;
   /**
    * The reason this group of log messages is listed.
+   * - `fatal`: it ended a member's process.
    * - `explains`: it is the logged cause of a leader loss.
    * - `lasts`: it is a known cause or a dominant unknown message, and persists to the end of the logs or accompanies a
    * leader loss.
    * - `precedes`: it first appeared just before a leader loss.
    * - `frequent`: none of the above.
    */
-  readonly role: 'explains' | 'lasts' | 'precedes' | 'frequent';
+  readonly role: 'fatal' | 'explains' | 'lasts' | 'precedes' | 'frequent';
 }
 
 /** An explanation of how a leader was lost, based on the log lines before the next leader was elected. */
@@ -121,6 +122,8 @@ export interface Election {
     /** True if the real duration may be longer: the logs miss the moment of the loss, or have only whole seconds. */
     readonly isLowerBound: boolean;
   } | null;
+  /** The lasting lack of a quorum or a leader that the election ended. `summary` is a clause with its length. */
+  readonly outage?: { readonly ms: number; readonly summary: string };
   /** Number of failed terms since the previous election. `failedTerms` lists at most the last 100. */
   readonly failedTermCount: number;
   readonly failedTerms: readonly FailedTerm[];
@@ -182,6 +185,7 @@ export interface Findings {
   readonly version: string | null;
   /** The number of voting members, or null if the logs do not state it. */
   readonly clusterSize: number | null;
+  /** The members that are certainly different servers. Elections can also name one by an address or ID. */
   readonly members: readonly LoggedMember[];
   readonly files: readonly FileSummary[];
   /** The first and last timestamps in the logs, or null if there are none. */
@@ -217,6 +221,8 @@ export interface Findings {
     /** Details of how the leader was lost. Null if the logs show only the loss itself. */
     readonly account: Account | null;
     readonly evidence: readonly QuotedLine[];
+    /** Set if `summary` reports a time without a majority or a leader. */
+    readonly outageMs?: number;
     /** True if other members still had a leader, so only part of the cluster lost contact with it. */
     readonly isCutOff?: boolean;
     /** True if some logs are missing or filtered, so a later election may not be visible. */

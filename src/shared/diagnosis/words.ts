@@ -33,10 +33,32 @@ export function incidentsOf({ elections }: Pick<Findings, 'elections'>): readonl
 
 /** Summarizes the findings, such as "9 elections in 3 h; 8 followed a leader stall; 1 followed a crash". */
 export function headlineOf(findings: Findings): string {
+  const { unresolved, complaints } = findings;
+  const [fatal] = complaints.filter(({ role }) => role === 'fatal');
+  const [outage] = findings.elections.flatMap((election) => election.outage ?? []).sort((a, b) => b.ms - a.ms);
+  const isOpen = unresolved?.outageMs !== undefined;
+  const gravest = [
+    ...(fatal === undefined ? [] : [crashInWords(fatal)]),
+    ...(isOpen ? [unresolved.summary] : []),
+    ...(outage === undefined ? [] : [outage.summary]),
+  ];
+  const isSaid = isOpen || (fatal !== undefined && unresolved?.summary.endsWith(' died') === true);
+  const rest = clausesOf(findings, isSaid || unresolved === null ? [] : [unresolved.summary], gravest.length > 0);
+  return capitalised([...gravest, ...rest].join('; '));
+}
+
+function crashInWords({ members, cause, span }: Complaint): string {
+  const names = inSeries(members.map(({ name }) => name).sort());
+  const when = span === null ? '' : `, ${span.toMs - span.fromMs > 1000 ? 'last ' : ''}at about ${timeInWords(span.toMs).slice(0, -4)}`;
+  return `the ${members.length > 1 ? 'members' : 'member'} ${names} crashed with ${cause?.what ?? 'an error'}${when}`;
+}
+
+/** @param hasLead whether graver news precedes the clauses, so that the absence of elections needs no mention */
+function clausesOf(findings: Findings, loss: readonly string[], hasLead: boolean): string[] {
   const { span, elections, unresolved, cutOff } = findings;
   const incidents = incidentsOf(findings);
   const period = span === null ? 'in these logs' : `in ${duration(span.toMs - span.fromMs, 'coarse')}`;
-  const ending = [...(unresolved === null ? [] : [unresolved.summary]), ...otherTroubleInWords(findings)];
+  const ending = [...loss, ...otherTroubleInWords(findings)];
   const complaint = complaintInHeadline(findings);
   const away = cutOff.length === 0 ? [] : [`${inSeries(cutOff)} lost contact for a while`];
   if (incidents.length === 0) {
@@ -44,17 +66,14 @@ export function headlineOf(findings: Findings): string {
     const isNamed = findings.stalls.length === 1 && unresolved?.candidates.join() === 'leader-stall';
     const stalls = isNamed ? null : otherStallsInWords(findings);
     const shown = [...(stalls === null ? [] : [`the logs show ${stalls}`]), ...away];
-    if (ending.length + complaint.length > 0)
-      return capitalised([...complaint, ...ending, ...shown].join('; '));
+    if (hasLead || ending.length + complaint.length > 0) return [...complaint, ...ending, ...shown];
     if (findings.lacksRaftLines === true)
-      return capitalised(
-        [...shown, 'without lines about roles or votes, these logs cannot show elections'].join('; '),
-      );
+      return [...shown, 'without lines about roles or votes, these logs cannot show elections'];
     const what = findings.system === 'nats' ? 'elections of the metadata leader' : 'elections';
     const startups = elections.length > 2 ? `${count(elections.length)} at startup` : 'startup';
     const caveat = lacksLogs(findings) ? ['the logs of some members are missing'] : [];
     const none = `No ${what} found ${period}${elections.length > 0 ? `, apart from ${startups}` : ''}`;
-    return [none, ...shown, ...caveat].join('; ');
+    return [none, ...shown, ...caveat];
   }
   const groups = incidentGroups(findings);
   const causes = groups.slice(0, MOST_CAUSES_NAMED).map((group) => groupInWords(group, groups.length === 1));
@@ -67,7 +86,7 @@ export function headlineOf(findings: Findings): string {
     ...complaint,
     ...ending,
     ...away,
-  ].join('; ');
+  ];
 }
 
 const MOST_CAUSES_NAMED = 6;
@@ -87,7 +106,7 @@ function complaintInHeadline(findings: Findings): string[] {
   const { complaints, unresolved, lacksRaftLines } = findings;
   const complaint =
     lastingComplaint(findings) ??
-    (lacksRaftLines ? complaints.find(({ cause }) => cause?.remedy) : undefined);
+    (lacksRaftLines ? complaints.find(({ cause, role }) => role !== 'fatal' && cause?.remedy) : undefined);
   if (complaint === undefined || unresolved?.account?.statedCause) return [];
   const ending =
     complaint.role === 'lasts' || complaint.span === null
@@ -206,7 +225,8 @@ function groupInWords(group: readonly Election[], isAll: boolean): string {
   if (first !== undefined && isHandover(first)) return `${subject} followed a planned handover`;
   const account = first === undefined ? null : accountShown(first);
   if (account !== null) {
-    const isAlike = group.every((election) => election.account?.summary === account.summary);
+    // The headline has already given the length of an outage.
+    const isAlike = group.every(({ account: own, outage }) => own?.summary === account.summary && !outage);
     return isAlike
       ? `before ${subject === 'all' ? 'each' : subject}${isAll ? '' : ' of them'}, ${account.summary}`
       : `${subject} followed ${account.what}`;

@@ -17,7 +17,9 @@ const ABSENT_PEER = ['name-resolution', 'no-route'];
 export function accountOf(loss: Loss | null, stated: Stated | null): Account | null {
   if (stated !== null) {
     const { cause, members, remedy } = stated;
-    const summary = `${logsReport(members)} ${cause.what}${loss?.what ? `; ${loss.summary}` : ''}`;
+    const clauses = [`${logsReport(members)} ${cause.what}`, ...(loss?.what ? [loss.summary] : [])];
+    // An absent peer is more often the reason for these faults than their result.
+    const summary = (loss?.outageMs !== undefined && ABSENT_PEER.includes(cause.id) ? clauses.reverse() : clauses).join('; ');
     return { summary, what: cause.what, nextStep: remedy, statedCause: cause.id, pauseMs: null };
   }
   if (loss === null || loss.what === null) return null;

@@ -3,9 +3,10 @@ import { CAUSES, type Cause } from '../../../shared/diagnosis/findings';
 import { TRAITS } from '../systemTraits';
 import { SLACK_MS, type Episode } from './episode';
 import { disruptionVerdict, isolationVerdict, quorumVerdict } from './followerVerdicts';
-import { handoverIn } from './handover';
+import { handoverIn, mayHideHandover } from './handover';
+import { checked } from './invariants';
 import { exitOf, type Exit } from './leaderExit';
-import { placeAfter, timeOf } from './member';
+import { mayHaveLog, placeAfter, timeOf } from './member';
 import { isWithoutLeaderSince } from './outage';
 import { lateStepDown, reportedStallVerdict, silentStallVerdict } from './stallVerdicts';
 import { startupVerdict } from './startup';
@@ -24,8 +25,8 @@ export function verdictOn(episode: Episode): Verdict {
   const exit = exitOf(episode);
   const verdict =
     startupVerdict(episode) ?? (exit === null ? byFollowers(episode) : byOldLeader(episode, exit));
-  if (verdict.cause !== 'unknown') return verdict;
-  return afterOmission(episode, exit) ?? withStall(widened(verdict, episode, exit), episode);
+  if (verdict.cause !== 'unknown') return checked(verdict, episode);
+  return checked(afterOmission(episode, exit) ?? withStall(widened(verdict, episode, exit), episode), episode);
 }
 
 /** Returns `unknown` if the logs omit several terms between the last known leader and the winner, else null. */
@@ -72,10 +73,15 @@ function widened(verdict: Verdict, episode: Episode, exit: Exit | null): Verdict
     const mayLackFollowers = won.leader === oldLeader && type !== 'higherTerm';
     const hidden: Cause[] = ['leader-stall'];
     if (type !== 'quorumLost') hidden.push('transfer');
+    if (exit !== null && type !== 'quorumLost' && mayHideHandover(episode, exit)) hidden.push('shutdown');
     if (mayLackFollowers) hidden.push('crash', 'shutdown');
     return wasRunning ? adding(hidden, `${verdict.wouldDecide ?? ''} ${more}`) : adding(ANY_CAUSE, more);
   }
-  if (exit === null || exit.coversLoss || wasRunning) return verdict;
+  if (exit === null || exit.coversLoss) return verdict;
+  if (wasRunning) {
+    const mayBePlanned = exit.event?.sign.type !== 'quorumLost' && mayHideHandover(episode, exit);
+    return mayBePlanned ? adding(['shutdown', 'transfer'], `${logOf(exit.leader)} would show more.`) : verdict;
+  }
   return adding(['crash', 'shutdown'], `${logOf(exit.leader)} would show more.`);
 }
 
@@ -122,10 +128,20 @@ function byFollowers(episode: Episode): Verdict {
     const explanation = 'The logs do not show the previous leader, or what happened to it.';
     return unknown([...candidates, 'startup'], explanation, `${wanted} would settle this.`, [firstTimeout]);
   }
-  const state = oldLeader.log === null ? 'is missing' : 'does not cover that time';
+  const { name } = oldLeader;
+  const deed =
+    firstTimeout !== undefined && !firstTimeout.member.mayBe(oldLeader)
+      ? `${firstTimeout.member.name} stopped hearing from the leader ${name}`
+      : `The leader ${name} was ${won.leader === oldLeader ? 'elected again' : 'replaced'}`;
+  const lack =
+    oldLeader.log !== null
+      ? `The log of ${name} does not cover that time`
+      : mayHaveLog(oldLeader, episode.cluster.members)
+        ? `No log is recognizable as that of ${name}`
+        : `The log of ${name} is missing`;
   return unknown(
     candidates,
-    `${firstTimeout === undefined ? `The leader ${oldLeader.name} was replaced` : `${firstTimeout.member.name} stopped hearing from the leader ${oldLeader.name}`}. The log of ${oldLeader.name} ${state}.`,
+    `${deed}. ${lack}.`,
     `${wanted} would settle this.`,
     [firstTimeout, episode.reportsOf(oldLeader)[0]],
   );

@@ -1,10 +1,11 @@
 import { inSeries } from '../../../shared/basics/format';
 import type { Complaint, LoggedSystem, QuotedLine } from '../../../shared/diagnosis/findings';
 import type { PatternCount } from '../logs/complaintTally';
+import { NO_NAME } from '../logs/errorWordings';
 import type { KeptLine, LogStream } from '../logs/logStream';
 import { STATED_CAUSES, type StatedCause } from '../logs/statedCauses';
 import type { ClockOffset } from './clocks';
-import type { Member } from './member';
+import { eventsBetween, type Member } from './member';
 import { inYearNear } from './streamLines';
 import { namesOfStream } from './streamNames';
 
@@ -20,7 +21,7 @@ const DOMINANT_SHARE = 0.3;
 const FEWEST_REPEATS = 3;
 const FEWEST_SYMPTOMS = 25;
 const FAILED_CALL = /^failed to (?!contact)|rror|could not connect/i;
-const ROLES: readonly Complaint['role'][] = ['explains', 'lasts', 'precedes', 'frequent'];
+const ROLES: readonly Complaint['role'][] = ['fatal', 'explains', 'lasts', 'precedes', 'frequent'];
 
 /** A leaderless period, from the first sign that a leader was lost until the next leader won. */
 export interface Period {
@@ -33,6 +34,8 @@ export interface Period {
 interface MemberBurst extends Period {
   readonly member: string;
   readonly peers: readonly (readonly [name: string, lastMs: number])[];
+  /** True if the warnings follow from a peer that was unreachable for another reason. */
+  readonly isConsequence: boolean;
 }
 
 interface Group {
@@ -80,7 +83,7 @@ export class Complaints {
         (namesOfStream(stream)[0] ?? stream.file);
       const endsMs = [stream.firstTime, stream.lastTime].map((time) => msOf(time?.ms ?? 0));
       this.#endsMs.set(name, Math.max(this.#endsMs.get(name) ?? 0, ...endsMs));
-      for (const counted of stream.complaints.patterns) this.#add(counted, name, stream.file, msOf);
+      for (const counted of stream.complaints.patterns) this.#add(counted, name, own, stream.file, msOf);
     }
   }
 
@@ -95,7 +98,7 @@ export class Complaints {
     return this.#during(
       period,
       latestMs,
-      (cause) => cause?.harms === 'elections' && cause.id !== 'refused',
+      (cause) => cause?.harms === 'elections' && cause.id !== 'refused' && cause.isFatal !== true,
       member,
     );
   }
@@ -113,6 +116,7 @@ export class Complaints {
     const isTimely = (burst: MemberBurst): boolean =>
       (isLasting === true || burst.fromMs >= fromMs - LEAD_MS) &&
       burst.fromMs <= latestMs &&
+      !burst.isConsequence &&
       burst.toMs >= fromMs - RETRY_MS &&
       burst.member === (member ?? burst.member);
     const timely = [...this.#groups.values()].filter(
@@ -138,7 +142,8 @@ export class Complaints {
     const isNoise = ({ cause }: Group): boolean => cause?.harms === 'none';
     const sum = (some: readonly Group[]): number => some.reduce((lines, group) => lines + countOf(group), 0);
     const [total, unusual] = [sum(groups), sum(groups.filter((group) => !isNoise(group)))];
-    const isCurrent = ({ member, fromMs, toMs }: MemberBurst): boolean => {
+    const isCurrent = ({ member, fromMs, toMs, isConsequence }: MemberBurst): boolean => {
+      if (isConsequence) return false;
       const endMs = this.#endsMs.get(member) ?? 0;
       return (
         (toMs >= endMs - RETRY_MS && toMs >= Math.min(endMs, lastWinMs + NEARBY_WIN_MS)) ||
@@ -148,6 +153,8 @@ export class Complaints {
     const roleOf = (group: Group): Complaint['role'] | null => {
       const { cause, bursts } = group;
       if (cause !== undefined && explaining.includes(cause.id)) return 'explains';
+      if (cause?.isFatal === true) return 'fatal';
+      if (bursts.every(({ isConsequence }) => isConsequence)) return 'frequent';
       const dominates = (lines: number): boolean =>
         countOf(group) >= Math.max(FEWEST_REPEATS, DOMINANT_SHARE * lines);
       const beganMs = bursts.reduce((first, { fromMs }) => Math.min(first, fromMs), Infinity);
@@ -195,7 +202,7 @@ export class Complaints {
       .flatMap(({ group, role }) => this.#complaint(group, role, group.bursts.filter(isCurrent)));
   }
 
-  #add(counted: PatternCount, member: string, file: string, msOf: (ms: number) => number): void {
+  #add(counted: PatternCount, member: string, writers: readonly Member[], file: string, msOf: (ms: number) => number): void {
     const { cause, pattern, example, bursts, isModelled } = counted;
     // Skip a line that a log rule already handles, unless it has a remedy or is a failed call with an unknown error.
     const isAccountedFor =
@@ -212,6 +219,9 @@ export class Complaints {
         peers: [...(peers ?? [])].map(([name, ms]) => [name, msOf(ms)]),
         fromMs: msOf(fromMs),
         toMs: msOf(toMs),
+        isConsequence: writers.some((writer) =>
+          followsLostPeer(cause, writer, { fromMs: msOf(fromMs), toMs: msOf(toMs) }, [...(peers?.keys() ?? [])]),
+        ),
       });
   }
 
@@ -262,6 +272,28 @@ export class Complaints {
       },
     ];
   }
+}
+
+/**
+ * Whether clock or DNS warnings concern a peer that the member could not reach anyway. etcd's clock probe counts the
+ * time without an answer as drift, and a pod's name disappears with the pod.
+ */
+function followsLostPeer(
+  cause: Group['cause'],
+  writer: Member,
+  { fromMs, toMs }: Period,
+  aliases: readonly string[],
+): boolean {
+  if (cause?.id !== 'clock' && cause?.id !== 'name-resolution') return false;
+  const isClock = cause.id === 'clock';
+  const events = eventsBetween(writer, fromMs - (isClock ? RETRY_MS : LEAD_MS), isClock ? toMs + RETRY_MS : fromMs);
+  const ids = aliases.filter((alias) => /^[\da-f]+$/.test(alias));
+  const lost = new Set<string | undefined>();
+  for (const { sign, line, atMs } of events) {
+    if (sign.type === 'peerBack' && atMs < fromMs - (isClock ? RETRY_MS / 3 : 0)) lost.delete(sign.peer);
+    else if (sign.type === 'peerLost' && sign.forMs === undefined && !NO_NAME.test(line.text)) lost.add(sign.peer);
+  }
+  return lost.size > 0 && ids.every((id) => lost.has(id));
 }
 
 function countOf({ parts }: Group): number {

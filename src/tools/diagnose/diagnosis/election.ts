@@ -1,3 +1,4 @@
+import { capitalised } from '../../../shared/basics/format';
 import type { StampedFact } from '../../../shared/cluster/facts';
 import type { Election, ElectionTimeline, FailedTerm } from '../../../shared/diagnosis/findings';
 import type { TracedDisturbance } from '../../../shared/results/trace';
@@ -20,16 +21,20 @@ export function electionIn(episode: Episode, complaints: Complaints, hasTimeline
   const verdict = verdictOn(episode);
   const atMs = timeOf(won.first.event);
   const failed = failedTermsIn(episode, verdict);
-  const outage = atMs === null || verdict.cause === 'startup' ? null : outageBefore(episode);
-  const leaderless = atMs === null ? null : leaderlessIn(episode, verdict);
-  const account = accountBefore(episode, verdict, complaints);
-  const outageMs = Math.round(episode.atMs - (outage?.since.atMs ?? episode.atMs));
+  const isTimed = atMs !== null && verdict.isWithheld !== true && verdict.cause !== 'startup';
+  const outage = isTimed ? outageBefore(episode) : null;
+  const leaderless = isTimed ? leaderlessIn(episode, verdict) : null;
+  const account = verdict.isWithheld === true ? null : accountBefore(episode, verdict, complaints);
+  // A single member may have been cut off, so its time without a leader is the cluster's only if it went on to win.
+  const isOfCluster = outage !== null && (outage.isOfCluster || outage.since.member === won.leader);
+  const outageMs = isOfCluster ? outage.ms : 0;
   return {
     term: won.term,
     leader: won.leader.name,
     atMs,
     previousLeader: oldLeader?.name ?? null,
     leaderless: outageMs > (leaderless?.ms ?? 0) ? { ms: outageMs, isLowerBound: true } : leaderless,
+    ...(outage !== null && { outage: { ms: outage.ms, summary: outage.summary } }),
     failedTermCount: failed.length,
     failedTerms: failed.slice(-MAX_FAILED_TERMS),
     splitVotes:
@@ -41,7 +46,7 @@ export function electionIn(episode: Episode, complaints: Complaints, hasTimeline
     stall: verdict.stall ?? null,
     explanation: [
       verdict.explanation,
-      outage?.sentence,
+      outage && `${capitalised(outage.summary)}.`,
       account?.statedCause && `Stated cause: ${account.what}.`,
     ]
       .filter(Boolean)
@@ -54,14 +59,19 @@ export function electionIn(episode: Episode, complaints: Complaints, hasTimeline
   };
 }
 
-function leaderlessIn(episode: Episode, { cause, lostAtMs }: Verdict): Election['leaderless'] {
+function leaderlessIn(episode: Episode, { lostAtMs }: Verdict): Election['leaderless'] {
   const { won, atMs, firstTimeout, waits, oldLeader } = episode;
-  if (cause === 'startup' || !won.first.isPrompt) return null;
+  if (!won.first.isPrompt) return null;
   const sinceLossMs = isWithoutLeaderSince(episode, lostAtMs) ? Math.round(atMs - lostAtMs) : null;
   const isRounded = won.first.event.line.time?.isWholeSecond === true;
   if (sinceLossMs !== null && !isRounded) return { ms: sinceLossMs, isLowerBound: false };
   // A single follower's timeout does not show that the others had lost the leader too.
   if (sinceLossMs === null && (firstTimeout === undefined || won.leader === oldLeader)) return null;
+  const mayBeCutOff =
+    firstTimeout !== undefined &&
+    episode.timeouts(won.leader).length === 0 &&
+    episode.timeouts(firstTimeout.member).length > 1;
+  if (sinceLossMs === null && mayBeCutOff) return null;
   const logged = oldLeader === null ? undefined : episode.campaign(won.leader).find(is('waited'));
   const waitedMs = logged?.sign.ms ?? waits?.shortestMs ?? 0;
   const ms = sinceLossMs ?? Math.max(0, atMs - (firstTimeout?.atMs ?? atMs)) + waitedMs;
@@ -82,7 +92,7 @@ function failedTermsIn(episode: Episode, { member: affected }: Verdict): FailedT
   const rivals = new Set(events.filter(is('rival')).map(({ sign }) => sign.term));
   const away = affected ?? (oldLeader === won.leader ? null : oldLeader);
   const electorate = {
-    servers: episode.voters ?? Math.max(3, cluster.members.length),
+    servers: episode.voters,
     live: cluster.members.filter((member) => member !== away).map(({ node }) => node),
     untilMs: Infinity,
   };
@@ -112,7 +122,8 @@ function timelineOf(episode: Episode, verdict: Verdict): ElectionTimeline {
   const events = cluster.members
     .flatMap((member) => [...episode.campaign(member), ...eventsOfSighting(episode, member.node)])
     .filter((event) => timeOf(event) !== null && Math.abs(event.atMs - atMs) <= MAX_TIMELINE_MS);
-  const facts = factsIn(events.map((event) => asFact(event, won.term ?? 0)))
+  const isListed = ({ member, peer }: LogEvent): boolean => member.isCounted && peer?.isCounted !== false;
+  const facts = factsIn(events.filter(isListed).map((event) => asFact(event, won.term ?? 0)))
     .sort((a, b) => a.atMs - b.atMs)
     .slice(-MAX_TIMELINE_FACTS)
     .map((fact) => ({ ...fact, atMs: fact.atMs - atMs }));
@@ -120,7 +131,7 @@ function timelineOf(episode: Episode, verdict: Verdict): ElectionTimeline {
   const times = [0, ...[...facts, ...disturbances].map((one) => one.atMs)];
   const [firstMs, lastMs] = [Math.min(...times), Math.max(...times)];
   const marginMs = Math.max(50, (lastMs - firstMs) / 10);
-  const isKnown = oldLeader !== null && verdict.cause !== 'startup';
+  const isKnown = oldLeader?.isCounted === true && verdict.cause !== 'startup';
   return {
     fromMs: firstMs - marginMs,
     toMs: lastMs + marginMs,
@@ -153,7 +164,7 @@ function disturbancesOf(
   episode: Episode,
   { cause, member, stall, lostAtMs, evidence }: Verdict,
 ): TracedDisturbance[] {
-  if (member === null) return [];
+  if (member?.isCounted !== true) return [];
   const mark = (
     ms: number | undefined,
     text: string,

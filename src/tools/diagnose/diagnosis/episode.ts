@@ -1,12 +1,14 @@
 import { majorityOf } from '../../../shared/basics/ids';
 import type { LoggedSystem } from '../../../shared/diagnosis/findings';
+import { TRAITS } from '../systemTraits';
+import type { ClusterSize } from './clusterSize';
 import {
   eventsBetween,
   is,
   isTimeout,
-  leaderIn,
   placeAfter,
   showsLeading,
+  sinceLastLeader,
   stretchAt,
   type EventOf,
   type LogEvent,
@@ -32,8 +34,7 @@ export interface Cluster {
   readonly timing: TimingHistory;
   /** The stalls that each member logged, in time order. */
   readonly stalls: ReadonlyMap<Member, readonly ReportedStall[]>;
-  /** Log events that state the number of voters, in time order. */
-  readonly sizes: readonly EventOf<'voters'>[];
+  readonly size: ClusterSize;
 }
 
 /** The logged events of one leader change, from the previous leader's election to the new leader's. */
@@ -45,8 +46,8 @@ export class Episode {
   /** The leader that was lost, or null if the logs do not identify it. */
   readonly oldLeader: Member | null;
   readonly waits: Waits | null;
-  /** Number of voters at the time of the election, or null if the logs do not state it. */
-  readonly voters: number | null;
+  /** Number of voters at the time of the election, as logged or estimated. */
+  readonly voters: number;
   readonly #before = new Map<Member, readonly LogEvent[]>();
   readonly #campaigns = new Map<Member, readonly LogEvent[]>();
   /** Time when the next election was won, or Infinity if there is none. */
@@ -78,22 +79,25 @@ export class Episode {
           (event) => namesLostLeader(event) && event.atMs <= this.atMs + SLACK_MS,
         )?.peer,
     );
+    // A member that finds the leader that others have lost does not show that this leader was elected again.
+    const isFoundLate = is('follows')(won.first.event) && won.first.event.sign.isNews !== true;
     this.oldLeader =
-      lost.find((leader) => leader !== undefined) ??
-      previous?.leader ??
-      cluster.members.find((member) => this.before(member).some(showsLeading)) ??
+      lost.find((leader) => leader !== undefined && !(isFoundLate && leader === won.leader)) ??
+      (previous === undefined
+        ? cluster.members.find((member) => this.before(member).some(showsLeading))
+        : this.#mayHideElection(previous)
+          ? undefined
+          : previous.leader) ??
       null;
     // OVSDB does not log its election timer, so use the winner's logged wait as an upper bound.
     const waitedMs = this.campaign(won.leader).find(is('waited'))?.sign.ms;
     const atMost = waitedMs === undefined ? null : cluster.timing.waitsWith({ electionTimeoutMs: waitedMs });
     this.waits = cluster.timing.waitsAt(this.atMs) ?? (atMost === null ? null : { ...atMost, shortestMs: 0 });
-    const { sizes } = cluster;
-    this.voters = (sizes[placeAfter(sizes, this.atMs) - 1] ?? sizes[0])?.sign.count ?? null;
+    this.voters = cluster.size.at(this.atMs);
   }
 
-  /** Quorum size, from the logged number of voters, or else from the known members (at least three). */
   get majority(): number {
-    return majorityOf(this.voters ?? Math.max(3, this.cluster.members.length));
+    return majorityOf(this.voters);
   }
 
   get followers(): Member[] {
@@ -172,6 +176,27 @@ export class Episode {
     return hasGap === false && (log?.span?.fromMs ?? Infinity) <= troubleMs;
   }
 
+  /** Whether the member's log also lasts until the trouble began. One that ends sooner may omit a whole term. */
+  isLoggedToEnd(member: Member): boolean {
+    return this.hasLogOf(member) && (member.log?.span?.toMs ?? 0) >= this.earliestLossMs - SLACK_MS;
+  }
+
+  /** Whether another leader may have come between `previous` and this one without a line in the logs. */
+  #mayHideElection({ term, first, leader }: WonTerm): boolean {
+    const { cluster, won, atMs } = this;
+    if (term !== null && won.term === term + 1) return false;
+    const isCovered = (member: Member): boolean => {
+      const stretch = stretchAt(member, first.event.atMs + SLACK_MS);
+      return stretch !== null && stretch.fromMs <= first.event.atMs + SLACK_MS && stretch.toMs >= atMs - SLACK_MS;
+    };
+    const covering = cluster.members.filter(isCovered);
+    // A leader that is replaced says so in its log, even where only winners log an election.
+    const wasLeadingLate = eventsBetween(leader, atMs - SLACK_MS, atMs + NEARBY_MS).some(showsLeading);
+    return TRAITS[cluster.system].leaderLoggedBy === 'winner'
+      ? covering.length < cluster.size.at(atMs) && !wasLeadingLate && !(term === null || won.term === null)
+      : covering.length === 0 && !wasLeadingLate;
+  }
+
   #eventsBefore(member: Member): readonly LogEvent[] {
     const events = member.log?.events ?? [];
     const { previous, won } = this;
@@ -190,13 +215,13 @@ function namesLostLeader(event: LogEvent): boolean {
   return event.sign.type === 'leaderLost' && event.peer !== null;
 }
 
-function campaignIn(events: readonly LogEvent[], endMs: number): readonly LogEvent[] {
+/** Returns the events since the member last had a leader, or since the last long pause between its timeouts. */
+function campaignIn(all: readonly LogEvent[], endMs: number): readonly LogEvent[] {
+  const events = sinceLastLeader(all);
   let laterMs = endMs;
   const last = events.findLastIndex((event) => {
     if (isTimeout(event) && laterMs - event.atMs <= CAMPAIGN_GAP_MS) laterMs = event.atMs;
-    // The campaign starts after the last long pause or the last line that names a leader, even if it also ends a
-    // candidacy.
-    return laterMs - event.atMs > CAMPAIGN_GAP_MS || leaderIn(event) !== null;
+    return laterMs - event.atMs > CAMPAIGN_GAP_MS;
   });
   return events.slice(last + 1);
 }

@@ -10,6 +10,7 @@ import { isHandover } from '../../../shared/diagnosis/words';
 import type { LogStream } from '../logs/logStream';
 import { AFTER_START, periodBefore } from './account';
 import { alignClocks } from './clocks';
+import { ClusterSize } from './clusterSize';
 import { Complaints, type Period } from './complaints';
 import { electionIn } from './election';
 import { Episode, type Cluster } from './episode';
@@ -77,7 +78,7 @@ function findingsOf(
     members,
     timing: new TimingHistory(system, members),
     stalls: new Map(members.map((member) => [member, stallsOf(member)])),
-    sizes: all(is('voters')).filter(isSettled),
+    size: new ClusterSize(members),
   };
   const complaints = new Complaints(system, streams, members, { offsets, nearMs });
   const troubles: Period[] = [];
@@ -114,7 +115,7 @@ function findingsOf(
           .flatMap(({ firstTime, lastTime }) => [firstTime, lastTime])
           .flatMap((time) => (time?.hasYear === true ? [time.ms] : []))),
   ];
-  const clusterSize = cluster.sizes.at(-1)?.sign.count ?? null;
+  const clusterSize = cluster.size.statedAt(Infinity);
   return {
     system,
     version: all(is('version')).at(-1)?.sign.version ?? null,
@@ -145,15 +146,6 @@ function findingsOf(
       hasUnequalTimeouts: hasUnequalTimeouts(members),
     }),
   };
-}
-
-/** Whether a voter count is final. A starting member replays its configuration changes and logs each interim count. */
-function isSettled({ member, atMs, line }: LogEvent): boolean {
-  const events = member.log?.events ?? [];
-  const soon = events.slice(placeAfter(events, atMs - 1), placeAfter(events, atMs + 1000));
-  return !soon.some(
-    (other) => other.sign.type === 'voters' && other.line.line > line.line && /voters=/.test(other.line.text),
-  );
 }
 
 function stallsIn(

@@ -3,6 +3,7 @@ import type { Cause } from '../../../shared/diagnosis/findings';
 import { TRAITS } from '../systemTraits';
 import { NEARBY_MS, SLACK_MS, type Episode } from './episode';
 import { preVoteCheck } from './checks';
+import { mayHideHandover } from './handover';
 import type { Exit } from './leaderExit';
 import {
   eventsBetween,
@@ -32,8 +33,7 @@ export function quorumVerdict(episode: Episode, { leader, event, before, after }
     (member) => !faults.some((fault) => fault.member === member) && wasRunning(episode, member, stood),
   );
   const [latest] = faults.sort((a, b) => (b.lostAtMs ?? 0) - (a.lostAtMs ?? 0));
-  const voters = episode.voters ?? episode.cluster.members.length;
-  if (latest !== undefined && voters - faults.length < episode.majority) {
+  if (latest !== undefined && episode.voters - faults.length < episode.majority) {
     const names = inSeries(faults.map(({ member }) => member?.name ?? ''));
     const explanation = `The leader ${leader.name} lost its majority, because ${names} did not respond. ${latest.explanation}`;
     return {
@@ -136,7 +136,7 @@ export function disruptionVerdict(episode: Episode, exit: Exit): Verdict | null 
   const { leader, event } = exit;
   if (event === undefined || !is('higherTerm')(event) || event.peer === null) return null;
   const { peer, sign } = event;
-  if (sign.isLeader === true || event.atMs > episode.atMs + SLACK_MS) return null;
+  if (sign.isLeader === true || event.atMs > episode.atMs + SLACK_MS || mayHideHandover(episode, exit)) return null;
   // If another follower timed out before the leader stepped down, the fault was not limited to one follower.
   const others = episode.followers.filter((member) => member !== peer);
   if (others.some((member) => (episode.timeouts(member)[0]?.atMs ?? Infinity) < event.atMs - 100))
@@ -158,7 +158,7 @@ function disruptorVerdict(
   const [first] = timeouts;
   const campaign = episode.campaign(member);
   const start = campaign.findLast(is('started'));
-  if (start !== undefined && campaign.some(is('bootstrapping')) && episode.hasLogOf(member)) {
+  if (start !== undefined && campaign.some(is('bootstrapping')) && episode.isLoggedToEnd(member)) {
     const explanation = `${name} started for the first time, and started an election before it heard from the leader.`;
     return { cause: 'startup', member: null, explanation, evidence: [start, first] };
   }

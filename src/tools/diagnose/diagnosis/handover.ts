@@ -1,5 +1,6 @@
 import type { Episode } from './episode';
-import { is, isTimeout, type LogEvent } from './member';
+import type { Exit } from './leaderExit';
+import { is, isTimeout, isTransferCandidacy, stretchAt, type LogEvent } from './member';
 
 export function handoverIn(episode: Episode): LogEvent | undefined {
   const { leader } = episode.won;
@@ -11,8 +12,17 @@ export function handoverIn(episode: Episode): LogEvent | undefined {
   return last !== undefined && !isTimeout(last) && leader.log?.isPartial === false ? last : undefined;
 }
 
-function isTransferCandidacy({ sign }: LogEvent): boolean {
-  return (
-    sign.type === 'fact' && sign.fact.type === 'roleChanged' && sign.fact.reason === 'leadershipTransfer'
-  );
+/** Time before a leader's last act in which it logs a stop signal or a handover that leads to that act. */
+export const HANDOVER_MS = 1000;
+
+/** Whether the logs of the old leader and the winner both begin too late to show a handover. */
+export function mayHideHandover(episode: Episode, { event }: Exit): boolean {
+  const timeouts = episode.timeouts(episode.won.leader);
+  const covers = (one: LogEvent | undefined): boolean =>
+    one !== undefined && (stretchAt(one.member, one.atMs)?.fromMs ?? Infinity) <= one.atMs - HANDOVER_MS;
+  return timeouts.length <= 1 && !covers(event) && !covers(timeouts[0]) && !hasJumped(episode);
 }
+
+/** A handover uses the next term. */
+const hasJumped = ({ won, previous }: Episode): boolean => (won.term ?? 0) > (previous?.term ?? Infinity) + 1;
+

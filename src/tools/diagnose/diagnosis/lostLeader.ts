@@ -1,10 +1,12 @@
 import { duration, inSeries } from '../../../shared/basics/format';
 import { majorityOf } from '../../../shared/basics/ids';
-import type { Cause } from '../../../shared/diagnosis/findings';
+import { CAUSES, type Cause } from '../../../shared/diagnosis/findings';
+import { TRAITS } from '../systemTraits';
 import { awayRemedy, crashRemedy, diskRemedy, downRemedy, pauseRemedy, preVoteCheck } from './checks';
 import { NEARBY_MS, SLACK_MS, type Cluster } from './episode';
-import { eventsBetween, is, isTimeout, termOf, type LogEvent, type Member } from './member';
-import { unbrokenMs } from './outage';
+import { HANDOVER_MS } from './handover';
+import { eventsBetween, is, isCompleteSince, isTimeout, mayHaveLog, termOf, type LogEvent, type Member } from './member';
+import { outageOf, unbrokenMs } from './outage';
 import { byPeer, isRefused } from './unreachable';
 import { ANY_FAULT } from './verdict';
 
@@ -32,6 +34,8 @@ export interface Loss {
   readonly reportedBy?: Member;
   /** Duration of a stall or loss of contact that a longer election timeout might have outlasted. */
   readonly pauseMs?: number;
+  /** Length of the time without a majority or leader, if the summary begins with one. */
+  readonly outageMs?: number;
   readonly evidence?: readonly (LogEvent | undefined)[];
 }
 
@@ -41,6 +45,7 @@ const CHURN_TERMS = 3;
 const LEAST_STALL_MS = 800;
 /** Assumed ratio of a real loss of contact to the logged one: a leader stops reporting it when it steps down. */
 const ASSUMED_GAP_FACTOR = 2;
+const PLANNED: readonly Cause[] = ['shutdown', 'transfer'];
 const NETWORK_OR_STALL: readonly Cause[] = ['partition', 'leader-stall', 'follower-stall'];
 
 /**
@@ -51,10 +56,11 @@ const NETWORK_OR_STALL: readonly Cause[] = ['partition', 'leader-stall', 'follow
  */
 export function lossIn(cluster: Cluster, troubles: readonly Trouble[], untilMs: number): Loss {
   const leader = troubles.find(({ exit }) => exit !== undefined);
-  const loss =
+  const found =
     lostQuorum(cluster, troubles, leader?.exit, untilMs) ??
     (leader?.exit && byExit(cluster, leader, leader.exit, untilMs)) ??
     byTimeouts(cluster, troubles, untilMs);
+  const loss = untilMs < Infinity || found.outageMs !== undefined ? found : withOutage(cluster, troubles, found);
   const churn = churnIn(troubles);
   if (churn === null || untilMs < Infinity) return loss;
   return {
@@ -63,9 +69,26 @@ export function lossIn(cluster: Cluster, troubles: readonly Trouble[], untilMs: 
   };
 }
 
+/** Puts the longest lasting time without a leader before the explanation, or in the place of a vague one. */
+function withOutage({ system }: Cluster, troubles: readonly Trouble[], loss: Loss): Loss {
+  const [outage] = troubles.flatMap(({ events }) => outageOf(system, events) ?? []).sort((a, b) => b.ms - a.ms);
+  if (outage === undefined) return loss;
+  const { since, ms: outageMs, summary } = outage;
+  const { candidates, reportedBy, evidence = [] } = loss;
+  return {
+    summary: loss.what === null ? summary : `${summary}; ${loss.summary}`,
+    what: loss.what ?? 'a long time without a majority',
+    candidates: CAUSES.filter((cause) => ANY_FAULT.includes(cause) || candidates.includes(cause)),
+    wouldDecide: `Check that a majority of the members is running, and that ${since.member.name} can reach them over the network. No timeout helps while a majority is missing.`,
+    ...(reportedBy && { reportedBy }),
+    outageMs,
+    evidence: [...evidence, since, troubles.find(({ member }) => member === since.member)?.events.findLast(is('leaderLost'))],
+  };
+}
+
 /** Returns a loss of quorum if so many peers stayed unreachable that no majority remained, otherwise null. */
 function lostQuorum(
-  { members, sizes, system }: Cluster,
+  { members, size, system }: Cluster,
   troubles: readonly Trouble[],
   exit: LogEvent | undefined,
   untilMs: number,
@@ -76,12 +99,12 @@ function lostQuorum(
   if (witness === undefined || first === undefined || lastMs === undefined) return null;
   const wasAway = (peer: Member | null | undefined): boolean =>
     !peer ||
-    (peer.log?.span?.toMs ?? -Infinity) < lastMs ||
+    members.every((other) => !other.mayBe(peer) || (other.log?.span?.toMs ?? -Infinity) < lastMs) ||
     eventsBetween(peer, first.atMs + SLACK_MS, untilMs)[0]?.sign.type === 'started';
   const reports = [...byPeer(eventsBetween(witness.member, first.atMs - NEARBY_MS, untilMs))].filter(
     ([, own]) => wasAway(own[0]?.peer),
   );
-  const voters = sizes.at(-1)?.sign.count ?? Math.max(3, members.length, reports.length + 1);
+  const voters = size.statedAt(first.atMs) ?? Math.max(size.at(lastMs), reports.length + 1);
   const areDown = reports.every(([, own]) => isRefused(own));
   // One timeout does not show a lasting loss of quorum: the first election after a brief outage may succeed.
   const isLasting =
@@ -101,6 +124,7 @@ function lostQuorum(
     what: `a loss of quorum in which members ${areDown ? 'refused connections' : 'did not respond'}`,
     candidates: areDown ? ['crash', 'shutdown', 'partition'] : ANY_FAULT,
     wouldDecide: `${step} No timeout helps while a majority is missing.`,
+    outageMs: ms,
     evidence: reports.map(([, own]) => own[0]),
   };
 }
@@ -168,7 +192,7 @@ function afterStall(
 function deposed(cluster: Cluster, exit: LogEvent, before: readonly LogEvent[]): Loss {
   const { member, peer, atMs } = exit;
   const name = peer?.name ?? 'a follower';
-  const missed = byPeer(before).get(name) ?? [];
+  const missed = before.filter(is('peerLost')).filter((report) => report.peer === peer);
   const refusal = before.find(isRefusalForLeader);
   const what = `a newer term from ${name}, which deposed the leader`;
   if (missed.length > 0 || refusal !== undefined || isJump(exit)) {
@@ -184,7 +208,7 @@ function deposed(cluster: Cluster, exit: LogEvent, before: readonly LogEvent[]):
   return {
     summary: `the leader ${member.name} learned of a newer term from ${name} and stepped down`,
     what,
-    candidates: [...NETWORK_OR_STALL, ...(member.log?.isPartial === false ? [] : (['transfer'] as const))],
+    candidates: [...NETWORK_OR_STALL, ...(isCompleteSince(exit, atMs - HANDOVER_MS) ? [] : PLANNED)],
     wouldDecide: `Look for a stall of ${member.name} (CPU, memory, disk latency) and for packet loss. If only ${name} timed out, it is the one at fault.${preVoteCheck(cluster, atMs)}`,
   };
 }
@@ -199,7 +223,7 @@ function cutOff({ system }: Cluster, { timeouts }: Trouble, exit: LogEvent, unti
     return {
       summary: stepped,
       what: null,
-      candidates: [...NETWORK_OR_STALL, 'transfer'],
+      candidates: [...NETWORK_OR_STALL, ...PLANNED],
       wouldDecide: check,
       evidence,
     };
@@ -237,7 +261,7 @@ function cutOff({ system }: Cluster, { timeouts }: Trouble, exit: LogEvent, unti
 function byTimeouts(cluster: Cluster, troubles: readonly Trouble[], untilMs: number): Loss {
   const events = troubles.flatMap((trouble) => trouble.events);
   const leader = events.find((event) => is('leaderLost')(event) && event.peer !== null)?.peer ?? null;
-  const reports = leader === null ? [] : (byPeer(events).get(leader.name) ?? []);
+  const reports = leader === null ? [] : events.filter(is('peerLost')).filter(({ peer }) => peer === leader);
   if (leader !== null && isRefused(reports)) {
     return {
       summary: `the leader ${leader.name} refused connections`,
@@ -263,14 +287,24 @@ function byTimeouts(cluster: Cluster, troubles: readonly Trouble[], untilMs: num
       evidence: [jump],
     };
   }
-  const hasTimedOut = troubles.some(({ timeouts }) => timeouts.length > 0);
-  const names = inSeries(troubles.map(({ member }) => member.name));
-  const alone = troubles.length === 1 ? ` If the leader kept running, check the network of ${names}.` : '';
+  // etcd logs the election after a handover like a timeout, so the lines before it must be there.
+  const hasTimedOut = troubles.some(
+    ({ timeouts: [first, second] }) =>
+      second !== undefined ||
+      (first !== undefined && (!TRAITS[cluster.system].runsEtcd || isCompleteSince(first, first.atMs - HANDOVER_MS))),
+  );
+  const followers = troubles.filter(({ member }) => member !== leader);
+  const names = inSeries(followers.map(({ member }) => member.name));
+  const alone = followers.length === 1 ? ` If the leader kept running, check the network of ${names}.` : '';
+  const isThere = leader !== null && mayHaveLog(leader, cluster.members);
   return {
-    summary: `the ${troubles.length === 1 ? 'member' : 'members'} ${names} stopped hearing from the leader`,
+    summary:
+      followers.length === 0
+        ? `the leader ${leader?.name ?? ''} stepped down`
+        : `the ${followers.length === 1 ? 'member' : 'members'} ${names} stopped hearing from the leader`,
     what: null,
     candidates: [...ANY_FAULT, ...(hasTimedOut ? [] : (['transfer'] as const))],
-    wouldDecide: `Add the log of ${leader === null ? 'the leader' : `the leader ${leader.name}`} from a minute before that time: it shows whether the leader stalled, restarted or lost its peers.${alone}`,
+    wouldDecide: `Add ${isThere ? 'more of ' : ''}the log of ${leader === null ? 'the leader' : `the leader ${leader.name}`}, from a minute before that time: it shows whether the leader stalled, restarted or lost its peers.${alone}`,
   };
 }
 

@@ -60,6 +60,10 @@ export function isTimeout({ sign }: LogEvent): boolean {
   return sign.type === 'fact' && sign.fact.type === 'timerFired';
 }
 
+export function isTransferCandidacy({ sign }: LogEvent): boolean {
+  return sign.type === 'fact' && sign.fact.type === 'roleChanged' && sign.fact.reason === 'leadershipTransfer';
+}
+
 export function termOf({ sign }: LogEvent): number | null {
   if (sign.type === 'fact') return 'term' in sign.fact ? sign.fact.term : null;
   return 'term' in sign ? (sign.term ?? null) : null;
@@ -73,6 +77,20 @@ export function leaderIn(event: LogEvent): Member | null {
   const { fact } = sign;
   if (fact.type === 'leaderRecognised') return peer;
   return fact.type === 'roleChanged' && fact.role === 'leader' ? member : null;
+}
+
+/** Returns the events after the last one that shows that the member had a leader. */
+export function sinceLastLeader(events: readonly LogEvent[]): readonly LogEvent[] {
+  const named = events.findLastIndex((event) => leaderIn(event) !== null);
+  const lost = events.findLastIndex(
+    (event) => (event.sign.type === 'leaderLost' && event.sign.timedOut === true) || isTransferCandidacy(event),
+  );
+  return events.slice(Math.max(named + 1, lost));
+}
+
+/** Whether the member's log is among `members`, or may be there under another name. */
+export function mayHaveLog(member: Member, members: readonly Member[]): boolean {
+  return members.some((other) => other.log !== null && other.mayBe(member));
 }
 
 /** Whether the event is one that only a current or just-deposed leader logs. */

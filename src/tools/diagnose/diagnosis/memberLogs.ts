@@ -3,7 +3,7 @@ import { plainLine } from '../../../shared/basics/plainLine';
 import type { Fact } from '../../../shared/cluster/facts';
 import type { Dialect, Sign } from '../logs/dialect';
 import type { LogStream } from '../logs/logStream';
-import type { AliasGroup } from './aliases';
+import { isAnonymous, type AliasGroup } from './aliases';
 import { gapsIn } from './gaps';
 import { Identity } from './identity';
 import type { LogEvent, Member, MemberLog } from './member';
@@ -20,7 +20,10 @@ export function membersIn(streams: readonly LogStream[], dialect: Dialect, nearM
   for (const [group, own] of logs) refuseNamesakes(group, own);
   const names = namesOf(new Map([...voters.keys()].map((group) => [group, logs.get(group) ?? []])));
   const counted: AliasGroup[] = [];
-  for (const group of voters.keys())
+  // Of several names that may be one server, count the one with a log, or else a logged name before a made-up one.
+  const isNameless = (group: AliasGroup): number => Number(group.aliases.every(isAnonymous));
+  const logged = [...logs.keys()].sort((a, b) => isNameless(a) - isNameless(b));
+  for (const group of new Set([...logged, ...voters.keys()]))
     if (counted.every((other) => identity.areDistinct(group, other))) counted.push(group);
 
   const byGroup = new Map<AliasGroup, Member>();
@@ -38,7 +41,9 @@ export function membersIn(streams: readonly LogStream[], dialect: Dialect, nearM
     groups.set(member, group);
     return member;
   };
-  const all = [...new Set([...counted, ...voters.keys()])].map((group, place) => add(group, place + 1));
+  const all = [...voters.keys()]
+    .sort((a, b) => Number(counted.includes(b)) - Number(counted.includes(a)))
+    .map((group, place) => add(group, place + 1));
   const lookup: Lookup = { all, of: (alias) => byGroup.get(identity.of(alias)) ?? add(identity.of(alias), 0) };
   for (const [group, own] of logs) {
     const member = lookup.of(group.aliases[0] ?? '');

@@ -9,6 +9,8 @@ import type { ClockOffset } from './clocks';
 import type { LogEvent, Member } from './member';
 import type { Sighting } from './sightings';
 
+const MOST_UNLINKED = 3;
+
 interface Reading {
   readonly system: LoggedSystem;
   readonly members: readonly Member[];
@@ -71,6 +73,7 @@ export function notesOn(reading: Reading): string[] {
   ];
   return [
     ...missingLogs(reading),
+    ...members.filter(({ isCounted }) => !isCounted).slice(0, MOST_UNLINKED).map((member) => unlinkedNote(member, members)),
     ...members
       .flatMap(({ log }) => log?.gaps ?? [])
       .flatMap(({ missingBetween: files }) =>
@@ -101,7 +104,7 @@ export function hasRaftLines(members: readonly Member[]): boolean {
 }
 
 function missingLogs({ system, members: ever, clusterSize }: Reading): string[] {
-  const members = ever.filter(({ isRemoved }) => isRemoved !== true);
+  const members = ever.filter(({ isRemoved, isCounted }) => isCounted && isRemoved !== true);
   const logged = members.filter(({ log }) => log !== null).length;
   const missing = members.filter(({ log }) => log === null).map(({ name }) => name);
   const unnamed = Math.max(0, (clusterSize ?? 0) - members.length);
@@ -115,6 +118,11 @@ function missingLogs({ system, members: ever, clusterSize }: Reading): string[] 
       : 'Some causes and elections appear only in the missing logs.';
   if (all.length > 0) return [`There is no log of ${inSeries(all)}. ${consequence}`];
   return clusterSize === null && logged === 1 ? [`This is the log of only one member. ${consequence}`] : [];
+}
+
+function unlinkedNote(member: Member, members: readonly Member[]): string {
+  const others = members.filter((other) => other.isCounted && other.mayBe(member)).map(({ name }) => name);
+  return `No line shows whether ${member.name} is another name for ${inSeries(others, 'or')}, so it is not counted as a further member.`;
 }
 
 function offsetNote({ member, reference, aheadMs }: ClockOffset): string {

@@ -1,42 +1,76 @@
 import { duration, inSeries } from '../../../shared/basics/format';
+import type { LoggedSystem } from '../../../shared/diagnosis/findings';
 import { KEPT_OF_CAMPAIGNS } from '../logs/dialect';
 import { CAMPAIGN_GAP_MS, NEARBY_MS, SLACK_MS, type Episode } from './episode';
-import { eventsBetween, is, isTimeout, leaderIn, type LogEvent, type Member } from './member';
+import { eventsBetween, is, isTimeout, sinceLastLeader, type LogEvent, type Member } from './member';
 import { isRefused } from './unreachable';
 
-/** A period in which too many members were down for any election to succeed. */
+/** A period in which no election could succeed. */
 export interface Outage {
-  /** The event that marks the outage's start: the first timeout of a member that kept running. */
+  /** The first sign that a running member had no leader. */
   readonly since: LogEvent;
-  readonly sentence: string;
+  readonly ms: number;
+  /** False if the logs show only that one member had no leader. */
+  readonly isOfCluster: boolean;
+  /** A clause with the length. It does not begin with a member's name, so it can be capitalized. */
+  readonly summary: string;
 }
 
-const FEWEST_TIMEOUTS = 3;
+const FEWEST_SIGNS = 3;
+/** Shortest time without a leader that counts as an outage if no member is known to be down. */
+const LASTING_MS = 10_000;
 
 /** Returns the loss of quorum that this election ended, or null if the logs show none. */
 export function outageBefore(episode: Episode): Outage | null {
-  const { members } = episode.cluster;
+  const { members, system } = episode.cluster;
   for (const witness of members) {
-    const before = episode.before(witness);
-    const alone = before.slice(
-      before.findLastIndex((event) => is('started')(event) || leaderIn(event) !== null) + 1,
-    );
+    const before = sinceLastLeader(episode.before(witness));
+    const alone = before.slice(before.findLastIndex(is('started')) + 1);
     const timeouts = lastRunOf(alone.filter(isTimeout), episode.atMs);
     const [since] = timeouts;
-    if (since === undefined || timeouts.length < FEWEST_TIMEOUTS) continue;
+    if (since === undefined || timeouts.length < FEWEST_SIGNS) continue;
     const wasDown = (member: Member): boolean =>
       member.log === null
         ? isRefused(alone.filter(is('peerLost')).filter(({ peer }) => peer === member))
         : eventsBetween(member, since.atMs + SLACK_MS, episode.atMs)[0]?.sign.type === 'started';
-    const down = members.filter((member) => member !== witness && wasDown(member));
-    if ((episode.voters ?? Math.max(3, members.length)) - down.length >= episode.majority) continue;
+    const down = members.filter((member) => member !== witness && member.isCounted && wasDown(member));
+    if (episode.voters - down.length >= episode.majority) continue;
     const names = inSeries(down.map(({ name }) => name));
-    return {
-      since,
-      sentence: `There was no quorum for at least ${duration(episode.atMs - since.atMs, 'rough')}, while ${names} were down.`,
-    };
+    const ms = Math.round(episode.atMs - since.atMs);
+    return { since, ms, isOfCluster: true, summary: `there was no quorum for at least ${duration(ms, 'rough')}, while ${names} ${down.length > 1 ? 'were' : 'was'} down` };
   }
-  return null;
+  // Without the reason, rely on the winner, which was not cut off, or else on a log that is the only one.
+  const logged = members.filter(({ log }) => log !== null);
+  const witness = logged.length === 1 ? logged[0] : episode.won.leader;
+  if (witness === undefined) return null;
+  const end = episode.won.sightings.get(witness)?.event;
+  return end === undefined ? null : outageOf(system, sinceLastLeader(episode.before(witness)), end);
+}
+
+/**
+ * Returns the time for which a member kept logging that it had no leader, or null if that was brief.
+ *
+ * @param events the member's events since it last had a leader
+ * @param end the event in which the member learned of the next leader
+ */
+export function outageOf(system: LoggedSystem, events: readonly LogEvent[], end?: LogEvent): Outage | null {
+  const all = events.filter((event) => isTimeout(event) || (is('leaderLost')(event) && event.peer === null));
+  const last = end ?? all.at(-1);
+  const signs = lastRunOf(all, last?.atMs ?? 0);
+  const [since] = signs;
+  if (since === undefined || last === undefined || signs.length < FEWEST_SIGNS) return null;
+  const ms = Math.round(last.atMs - since.atMs);
+  if (ms < LASTING_MS) return null;
+  const { member } = since;
+  const votes = events.filter(({ sign }) => sign.type === 'fact' && sign.fact.type === 'voteCounted');
+  const isUnanswered = end === undefined && votes.length > 0 && votes.every(({ peer }) => peer === member);
+  const lack = system === 'nats' ? 'no metadata leader' : 'no leader and won no majority';
+  return {
+    since,
+    ms,
+    isOfCluster: false,
+    summary: `the member ${member.name} had ${lack} for at least ${duration(ms, 'rough')}${isUnanswered ? ': no other member answered its vote requests' : ''}`,
+  };
 }
 
 /** Whether no leader existed from `ms` until this election: no term was skipped, or members kept timing out. */

@@ -1,6 +1,6 @@
 import { TRAITS } from '../systemTraits';
 import { SLACK_MS, type Episode } from './episode';
-import { is, isTimeout, type LogEvent, type Member } from './member';
+import { is, isTimeout, isTransferCandidacy, leaderIn, type LogEvent, type Member } from './member';
 import { unknown, type Verdict } from './verdict';
 
 /**
@@ -11,7 +11,7 @@ const RECENT_MS = 60_000;
 
 export function startupVerdict(episode: Episode): Verdict | null {
   const { cluster, won, oldLeader } = episode;
-  const logged = cluster.members.filter((member) => episode.hasLogOf(member) || won.sightings.has(member));
+  const logged = cluster.members.filter((member) => episode.isLoggedToEnd(member) || won.sightings.has(member));
   const starts = logged
     .flatMap((member) => startOf(episode, member) ?? [])
     .filter(({ atMs }) => atMs <= episode.atMs + SLACK_MS);
@@ -57,7 +57,8 @@ function isFirstStart(episode: Episode, { member, atMs }: LogEvent): boolean {
 }
 
 function isInitializingVault(episode: Episode): boolean {
-  const { cluster, voters, previous, atMs, won } = episode;
+  const { cluster, previous, atMs, won } = episode;
+  const voters = cluster.size.statedAt(atMs);
   const isSameProcess = !episode.before(won.leader).some(({ line }) => line.text.startsWith('==>'));
   const isSoon = atMs - (previous?.first.event.atMs ?? -Infinity) < RECENT_MS;
   return TRAITS[cluster.system].startsSealed && voters === 1 && isSoon && isSameProcess;
@@ -82,10 +83,6 @@ function startOf(episode: Episode, member: Member): LogEvent | undefined {
   return (timeout?.atMs ?? episode.atMs) - start.atMs > patienceMs ? undefined : start;
 }
 
-function showsLeader({ sign, peer }: LogEvent): boolean {
-  if (sign.type !== 'fact') return sign.type === 'follows' || (sign.type === 'leaderLost' && peer !== null);
-  const { fact } = sign;
-  return (
-    fact.type === 'leaderRecognised' || (fact.type === 'roleChanged' && fact.reason === 'leadershipTransfer')
-  );
+function showsLeader(event: LogEvent): boolean {
+  return leaderIn(event) !== null || isTransferCandidacy(event) || (is('leaderLost')(event) && event.peer !== null);
 }

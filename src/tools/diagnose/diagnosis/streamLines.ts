@@ -38,7 +38,7 @@ export function linesOf(stream: LogStream, nearMs: number): StreamLines {
   const times = [stream.firstTime, ...stream.kept.map(({ time }) => time), stream.lastTime]
     .map(msOf)
     .filter((ms) => ms !== null);
-  const isReversed = isNewestFirst(times);
+  const isReversed = stream.forwardSteps < 0;
   const kept = isReversed ? stream.kept.toReversed() : stream.kept;
   const span =
     times.length === 0
@@ -47,7 +47,8 @@ export function linesOf(stream: LogStream, nearMs: number): StreamLines {
   let latestMs = span?.fromMs ?? 0;
   const lines = kept.map((line, at): ReadLine => {
     const ms = msOf(line.time) ?? latestMs;
-    if (ms > latestMs || ms < latestMs - DISORDER_MS || line.excerpt !== kept[at - 1]?.excerpt) latestMs = ms;
+    const mayBeLate = line.excerpt === kept[at - 1]?.excerpt || line.time?.isWholeSecond === true;
+    if (ms > latestMs || ms < latestMs - (mayBeLate ? DISORDER_MS : 0)) latestMs = ms;
     const message = line.text.slice(line.messageStart);
     return { kept: line, message, signs: line.signs ?? signsOf(stream, line, message), atMs: latestMs };
   });
@@ -62,16 +63,6 @@ function signsOf({ dialect }: LogStream, { text, messageStart }: KeptLine, messa
   const signs = match?.message.read?.(match.found, text) ?? [];
   const alias = dialect.writerOf?.(message);
   return alias === undefined ? signs : [...signs, { type: 'self', kind: 'id', alias }];
-}
-
-/** Whether the timestamps run backwards. Small steps weigh less, because whole-second timestamps can look older. */
-function isNewestFirst(times: readonly number[]): boolean {
-  let forward = 0;
-  for (const [at, ms] of times.entries()) {
-    const stepMs = ms - (times[at - 1] ?? ms);
-    forward += Math.max(-DISORDER_MS, Math.min(DISORDER_MS, stepMs));
-  }
-  return forward < -DISORDER_MS || (forward < 0 && times.every((ms, at) => ms <= (times[at - 1] ?? ms)));
 }
 
 export function inYearNear(ms: number, nearMs: number): number {

@@ -3,10 +3,12 @@ import type { Findings } from '../../../shared/diagnosis/findings';
 import type { Sign } from '../logs/dialect';
 import { accountOf, openPeriodOf } from './account';
 import type { Complaints, Period } from './complaints';
-import type { Cluster } from './episode';
+import { SLACK_MS, type Cluster } from './episode';
+import { selfReferenceIn, WHOLE_LOGS, withheld } from './invariants';
 import { endsTerm } from './leaderExit';
 import { isRefusalForLeader, lossIn, type Loss, type Trouble } from './lostLeader';
-import { is, isTimeout, leaderIn, quoted, showsLeading, termOf, type LogEvent, type Member } from './member';
+import { eventsBetween, stretchAt, is, isTimeout, quoted, showsLeading, sinceLastLeader, termOf, type LogEvent, type Member } from './member';
+import { ANY_FAULT } from './verdict';
 import type { WonTerm } from './wonTerms';
 
 const EXITS: Partial<Record<Sign['type'], string>> = {
@@ -17,6 +19,13 @@ const EXITS: Partial<Record<Sign['type'], string>> = {
   handingOver: 'began a leadership transfer',
 };
 
+const UNTOLD: Loss = {
+  summary: 'a leader was lost, but the lines cannot be attributed to members',
+  what: null,
+  candidates: [...ANY_FAULT, 'transfer'],
+  wouldDecide: WHOLE_LOGS,
+};
+
 /** Describes a loss of the last known leader that no later election resolves, or returns null if there is none. */
 export function unresolvedIn(
   cluster: Cluster,
@@ -25,8 +34,11 @@ export function unresolvedIn(
 ): { readonly unresolved: NonNullable<Findings['unresolved']>; readonly period: Period } | null {
   const { members } = cluster;
   const isPartial = members.length < 2 || members.some(({ log }) => log?.isPartial !== false);
+  const missed = members
+    .flatMap((member) => sinceLastLeader(member.log?.events ?? []).filter(is('leaderLost')))
+    .find(({ member, peer }) => peer !== null && peer !== member)?.peer;
   const troubles = members
-    .map((member) => troubleOf(member, last, isPartial))
+    .map((member) => troubleOf(member, last, isPartial, member === missed))
     .filter(({ exit, timeouts, other }) => exit !== undefined || timeouts.length > 0 || other !== undefined);
   if (troubles.length === 0) return null;
   const standing = troubles.flatMap(({ timeouts }) => timeouts.slice(1, 2));
@@ -36,14 +48,20 @@ export function unresolvedIn(
     .flatMap(({ log }) => log?.events.findLast(isRefusalForLeader) ?? [])
     .find(({ atMs }) => isAfterStanding(atMs));
   // Find members that still had a leader: their complete logs continue without a timeout.
-  const witnesses = calm.filter(
-    ({ log }) => log?.isPartial === false && isAfterStanding(log.span?.toMs ?? 0),
+  const witnesses = calm.filter((member) =>
+    standing.some(({ atMs }) => {
+      const stretch = member.log?.isPartial === false ? stretchAt(member, atMs) : null;
+      const hasRestarted = eventsBetween(member, atMs, Infinity)[0]?.sign.type === 'started';
+      return stretch !== null && stretch.fromMs <= atMs && stretch.toMs >= atMs && !hasRestarted;
+    }),
   );
   const content = refusal?.member ?? (witnesses.length > troubles.length ? witnesses[0] : undefined);
   const isCutOff = content !== undefined && troubles.every(({ exit }) => exit === undefined);
   const happened = inSeries(troubles.map(inWords));
-  const loss = isCutOff ? isolation(troubles) : lossIn(cluster, troubles, Infinity);
-  const { summary, candidates, wouldDecide, evidence = [] } = loss;
+  const contradiction = selfReferenceIn(troubles.flatMap(({ events }) => events));
+  const loss =
+    contradiction === null ? (isCutOff ? isolation(troubles) : lossIn(cluster, troubles, Infinity)) : UNTOLD;
+  const { summary, candidates, wouldDecide, outageMs, evidence = [] } = loss;
   const period = openPeriodOf(troubles);
   const account = accountOf(loss, complaints.statedFor(period, Infinity, loss.reportedBy?.name));
   const unresolved = {
@@ -51,9 +69,13 @@ export function unresolvedIn(
     candidates,
     wouldDecide: account?.nextStep ?? wouldDecide,
     account,
-    explanation: isCutOff
-      ? `${happened}, while ${content.name} still had a leader.`
-      : `The logs name no leader after ${happened}.`,
+    ...(outageMs !== undefined && { outageMs }),
+    explanation:
+      contradiction !== null
+        ? withheld(contradiction)
+        : isCutOff
+          ? `${happened}, while ${content.name} still had a leader.`
+          : `The logs name no leader after ${happened}.`,
     evidence: quoted([
       ...troubles.flatMap(({ member, exit, timeouts, other }) => [
         exit,
@@ -81,14 +103,17 @@ function isolation(troubles: readonly Trouble[]): Loss {
   };
 }
 
-function troubleOf(member: Member, last: WonTerm | undefined, isPartial: boolean): Trouble {
-  const events = member.log?.events ?? [];
-  const known = events.findLastIndex((event) => leaderIn(event) !== null);
-  const since = events.slice(known + 1).filter(({ atMs }) => atMs >= (last?.first.event.atMs ?? -Infinity));
+/** @param isMissed whether another member logged the loss of this one as its leader */
+function troubleOf(member: Member, last: WonTerm | undefined, isPartial: boolean, isMissed: boolean): Trouble {
+  // A log that ends before the last win can show that win's campaign in the same whole second.
+  const isAfterWin = ({ atMs, line }: LogEvent): boolean =>
+    last === undefined ||
+    atMs >= last.first.event.atMs + (line.time?.isWholeSecond === true && !last.sightings.has(member) ? SLACK_MS : 0);
+  const since = sinceLastLeader(member.log?.events ?? []).filter(isAfterWin);
   // Only the last leader's exit counts: an earlier leader may learn late that it was replaced.
   const exit =
     last === undefined
-      ? since.find(showsLeading)
+      ? since.find((event) => showsLeading(event) || (isMissed && event.sign.type === 'higherTerm'))
       : since.find((event) => member === last.leader && endsTerm(event, null));
   // hashicorp/raft does not name the leader that ends a candidacy, so if all logs are complete, a return to follower
   // ends the loss.
@@ -113,8 +138,20 @@ function showsElection({ sign }: LogEvent): boolean {
   );
 }
 
+/** Returns the term that the event moved its member to, or null if the member may have been in that term already. */
+function newTermIn(event: LogEvent | undefined): number | null {
+  if (event === undefined || event.sign.type === 'rival') return null;
+  const { sign, member, atMs } = event;
+  const term = termOf(event);
+  if (sign.type !== 'fact' || sign.fact.type === 'roleChanged')
+    return sign.type === 'fact' && 'role' in sign.fact && sign.fact.role === 'preCandidate' ? null : term;
+  const isLower = (earlier: LogEvent): boolean =>
+    earlier.atMs <= atMs && (earlier.sign.type === 'higherTerm' || (termOf(earlier) || Infinity) < (term ?? 0));
+  return member.log?.events.some(isLower) === true ? term : null;
+}
+
 function inWords({ member, exit, timeouts, other }: Trouble): string {
-  const term = other === undefined ? null : termOf(other);
+  const term = newTermIn(other);
   const deeds = [
     ...(exit === undefined ? [] : [EXITS[exit.sign.type] ?? 'stepped down']),
     ...(timeouts.length === 0 ? [] : [`timed out at least ${plural(timeouts.length, 'time')}`]),

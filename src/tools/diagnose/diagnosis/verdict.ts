@@ -11,6 +11,8 @@ export interface Verdict {
   readonly lostAtMs?: number;
   readonly candidates?: readonly Cause[];
   readonly wouldDecide?: string;
+  /** True if the evidence is contradictory, so that nothing else may be derived from it either. */
+  readonly isWithheld?: true;
 }
 
 export function unknown(

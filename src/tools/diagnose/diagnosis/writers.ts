@@ -37,7 +37,11 @@ export function partsOf(whole: StreamLines, aliases: Aliases): Part[] {
       const byWriter = groupBy(run, (line) => selvesIn(line).map(({ alias }) => aliases.of(alias))[0]);
       for (const [group, own] of byWriter) if (group) parts.push(part(own, group.aliases[0] ?? '', true));
     } else {
-      const goesOn = last?.isMixed === false && (last.span?.toMs ?? 0) <= (run[0]?.atMs ?? 0);
+      // Where omissions separate members, the lines after one may be another member's.
+      const goesOn =
+        last?.isMixed === false &&
+        last.lines.at(-1)?.kept.excerpt === run[0]?.kept.excerpt &&
+        !stepsBack(last.lines.at(-1), run[0]);
       const writer = joinWriters(run, aliases) ?? (goesOn ? last.writer : `${streamName}, part ${place + 1}`);
       parts.push(part(run, writer, false));
     }

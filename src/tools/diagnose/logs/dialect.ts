@@ -41,7 +41,8 @@ export type Sign =
       readonly term?: number;
       readonly isLeader?: boolean;
     }
-  | { readonly type: 'leaderLost'; readonly peer?: string }
+  /** `timedOut` marks an election timeout that names the leader, which the member therefore had until then. */
+  | { readonly type: 'leaderLost'; readonly peer?: string; readonly timedOut?: true }
   /** The member cannot reach a peer. `forMs` is how long the peer has been silent. */
   | {
       readonly type: 'peerLost';

@@ -60,7 +60,7 @@ const RAFT: readonly Message[] = [
     words: 'heartbeat timeout (?:from "([^"]+)" |from "" )?reached, starting election',
     kept: KEPT_OF_CAMPAIGNS,
     read: ([from], line) =>
-      ifKnown(from ?? fieldOf(line, 'last-leader(?:-addr)?'), (peer) => ({ type: 'leaderLost', peer })),
+      ifKnown(from ?? fieldOf(line, 'last-leader(?:-addr)?'), (peer) => ({ type: 'leaderLost', peer, timedOut: true })),
   },
   { words: 'election timeout reached', kept: KEPT_OF_CAMPAIGNS },
   {
@@ -213,7 +213,11 @@ export const hashicorp: Dialect = {
     read: (found, line) => [...aliasesIn(line), ...(message.read?.(found, line) ?? [])],
   })),
   readerFor(_self, _nodeOf, messages) {
-    const hasPreVote = messages.some((message) => /^pre-vote |PreVoteDisabled:false/.test(message));
+    const terms = messages.flatMap((message) => CANDIDACY.exec(message)?.[1] ?? []);
+    // Only a pre-vote leaves the term unchanged for the next candidacy.
+    const hasPreVote =
+      terms.some((term, at) => term === terms[at - 1]) ||
+      messages.some((message) => /^pre-vote |PreVoteDisabled:false/.test(message));
     return () => roleReader(hasPreVote);
   },
 };
@@ -267,6 +271,7 @@ function peerIn(line: string): string | undefined {
 }
 
 const ROLE = new RegExp(`^${NODE}entering (follower|candidate|leader) state`, 'i');
+const CANDIDACY = /^entering candidate state.*\bterm(?:=|":)(\d+)/i;
 const TIMEOUT = /^(?:heartbeat|election) timeout /i;
 
 /**

@@ -173,7 +173,8 @@ class Streams {
   }
 
   end(): LogStream[] {
-    for (const stream of this.#all) stream.end();
+    const steps = this.#all.reduce((sum, { forwardSteps }) => sum + forwardSteps, 0);
+    for (const stream of this.#all) stream.end(steps);
     this.#allowance.events -= this.#events;
     // Keep an unidentified stream if another of its dialect was identified: a short excerpt may lack identifying lines.
     const dialects = new Set(this.#all.flatMap(({ system, dialect }) => (system === null ? [] : [dialect])));

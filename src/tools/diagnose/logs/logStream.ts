@@ -9,6 +9,9 @@ import { timeOfLine } from './lineTime';
 
 const MAX_BANNER_LINES = 40;
 const MAX_KEPT_LENGTH = 4000;
+/** Number of steps in time, in one direction more than in the other, that settles the order of a log. */
+const DECISIVE_STEPS = 20;
+const MAX_ORDERED_LINES = 2000;
 /** Typical grep patterns. A log in which every line matches the same one is assumed to be filtered. */
 const SEARCHES = [
   /raft|lead|elect|term|vote|candidate|heartbeat|state|sync|became|entering/i,
@@ -24,7 +27,7 @@ export interface KeptLine {
    */
   readonly text: string;
   readonly messageStart: number;
-  /** The line's timestamp, or null. A startup banner line takes the time of the next timestamped line. */
+  /** The line's timestamp, or null. A startup banner line takes the time of the next later line. */
   time: LogTime | null;
   /** Number of captions and marks of omission before the line. */
   readonly excerpt: number;
@@ -50,6 +53,8 @@ export class LogStream {
   isCut = false;
   readonly complaints = new ComplaintTally();
   understood = 0;
+  /** Steps forward in time minus steps back, from the first lines. Negative if the log is newest first. */
+  forwardSteps = 0;
   firstTime: LogTime | null = null;
   lastTime: LogTime | null = null;
   /** Index in `dialect.marks` of the best match so far, or the list's length if none has matched. */
@@ -57,6 +62,12 @@ export class LogStream {
   #searches = SEARCHES;
   #last: LogLine | null = null;
   #undated: KeptLine[] = [];
+  #hasWriter = false;
+  #previousTerm: number | undefined;
+  /** The lines without a timestamp, each with the time of the last line before it that has one. */
+  readonly #timesBefore = new Map<KeptLine, LogTime | null>();
+  /** The previous times with and without a fraction. Only like times are compared: rounding makes a time look older. */
+  readonly #previousMs = new Map<boolean, number>();
   readonly #repeats = new Map<Message, Repeats>();
 
   constructor(file: string, source: string, dialect: Dialect) {
@@ -80,30 +91,43 @@ export class LogStream {
   add(parsed: LogLine, line: number): void {
     const { text, messageStart } = parsed;
     this.understood += 1;
-    if (this.isCut && this.#last !== null) {
+    const last = this.#last;
+    if (this.isCut && last !== null) {
       this.#flush();
-      this.cuts.push([this.#last, parsed].map(timeOfLine));
+      this.cuts.push([timeOfLine(last) ?? this.kept.findLast(({ time }) => time !== null)?.time ?? null]);
+      this.#undated = [];
     }
+    if (this.isCut) {
+      this.#previousMs.clear();
+      [this.#previousTerm, this.#hasWriter] = [undefined, false];
+    }
+    if (Math.abs(this.forwardSteps) < DECISIVE_STEPS && this.understood <= MAX_ORDERED_LINES)
+      this.#step(parsed);
     this.isCut = false;
     this.#last = parsed;
     if (this.#mark > 0 && (this.understood <= 1000 || this.system === null)) this.#identify(text);
     if (this.isFiltered)
       this.#searches = this.#searches.filter((search) => search.test(text.slice(parsed.start)));
-    if (this.firstTime === null || this.#undated.length > 0) this.#date(timeOfLine(parsed));
+    if (this.firstTime === null || this.#undated.length > 0 || this.cuts.at(-1)?.length === 1) this.#date(timeOfLine(parsed));
     // Skip rule matching for a warning pattern known to have no rule, which offsets the cost of counting it.
     const hasNoRule = this.complaints.add(parsed, line)?.isModelled === false;
     const message = hasNoRule ? undefined : messageAt(this.dialect, text, messageStart)?.message;
+    // Keep one line that identifies the writer, in case the log contains only warnings.
+    const namesWriter =
+      !this.#hasWriter && this.understood <= 1000 && this.dialect.writerOf?.(text.slice(messageStart)) !== undefined;
+    this.#hasWriter ||= namesWriter;
     if (message === undefined) {
-      // Keep one line that identifies the writer, in case the log contains only warnings.
-      const isWanted = this.kept.length === 0 && this.understood <= 1000;
-      if (isWanted && this.dialect.writerOf?.(text.slice(messageStart)) !== undefined)
-        this.#keep(parsed, line);
+      if (namesWriter) this.#keep(parsed, line);
       return;
     }
     if (message.kept === undefined) this.#flush();
     else if (this.#isHeldBack(message, message.kept, parsed, line)) return;
     const kept = this.#keep(parsed, line);
-    if (kept.time === null && this.#undated.length < MAX_BANNER_LINES) this.#undated.push(kept);
+    if (kept.time !== null || this.#undated.length >= MAX_BANNER_LINES) return;
+    const sibling = this.#undated.at(-1);
+    const before = sibling === undefined ? last && timeOfLine(last) : this.#timesBefore.get(sibling);
+    this.#timesBefore.set(kept, before ?? null);
+    this.#undated.push(kept);
   }
 
   /** Adds a line about the end of the process. Without a timestamp, the line takes the time of the previous one. */
@@ -125,7 +149,10 @@ export class LogStream {
     });
   }
 
-  end(): void {
+  /** @param fileSteps the `forwardSteps` of the whole file, which decide if this log's own lines show no order */
+  end(fileSteps: number): void {
+    this.forwardSteps ||= fileSteps;
+    if (this.forwardSteps < 0) for (const [kept, time] of this.#timesBefore) kept.time = time ?? kept.time;
     this.complaints.settle();
     this.#flush();
     this.kept.sort((a, b) => a.line - b.line);
@@ -138,9 +165,21 @@ export class LogStream {
     if (place >= 0) this.#mark = place;
   }
 
+  #step(parsed: LogLine): void {
+    const time = timeOfLine(parsed);
+    if (time === null) return;
+    const term = Number(/ at term (\d+)/.exec(parsed.text)?.[1] ?? this.#previousTerm ?? NaN);
+    const stepMs = time.ms - (this.#previousMs.get(time.isWholeSecond) ?? time.ms);
+    // A whole election can fit into one second, so the terms decide between equal times.
+    this.forwardSteps += Math.sign(stepMs || term - (this.#previousTerm ?? term)) || 0;
+    this.#previousMs.set(time.isWholeSecond, time.ms);
+    if (!Number.isNaN(term)) this.#previousTerm = term;
+  }
+
   #date(time: LogTime | null): void {
     if (time === null) return;
     this.firstTime ??= time;
+    if (this.cuts.at(-1)?.length === 1) this.cuts.at(-1)?.push(time);
     for (const kept of this.#undated) kept.time = time;
     this.#undated = [];
   }

@@ -38,7 +38,11 @@ export const nats: Dialect = {
       words: "JetStream cluster new (?:stream|consumer) leader for '([^']+)'",
       read: ([group = '']) => [{ type: 'leadsGroup', group }],
     },
-    { words: 'JetStream cluster no metadata leader', read: () => [{ type: 'leaderLost' }] },
+    {
+      words: 'JetStream (?:cluster no metadata leader|has not established contact with a meta leader)',
+      kept: KEPT_OF_CAMPAIGNS,
+      read: () => [{ type: 'leaderLost' }],
+    },
     {
       words: 'Selected .* for new leader|Being asked to stepdown|JetStream initiating meta leader transfer',
       read: () => [{ type: 'handingOver' }],

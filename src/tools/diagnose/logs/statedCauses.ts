@@ -31,6 +31,8 @@ export interface StatedCause {
   /** Noun phrase that completes "m1 reports …" and "the election followed …". */
   readonly what: string;
   readonly harms: Harm;
+  /** True if the message ends the process. The election analysis sees the death, so the cause explains no election. */
+  readonly isFatal?: true;
   /** Pattern searched for in the message text of warnings and errors. */
   readonly words: RegExp;
   /**
@@ -65,7 +67,7 @@ const replace = (system: LoggedSystem): string =>
 type Entry = (
   id: string,
   what: string,
-  rest: Pick<StatedCause, 'words' | 'notice' | 'remedy'>,
+  rest: Pick<StatedCause, 'words' | 'notice' | 'remedy' | 'isFatal'>,
 ) => StatedCause;
 function entries(harms: Harm): Entry {
   return (id, what, rest) => ({ id, what, harms, ...rest });
@@ -230,6 +232,28 @@ export const STATED_CAUSES: readonly StatedCause[] = [
     remedy: ({ members }) =>
       `Check with ss -ltnp on ${members} whether another process holds the port, and with ip address that the host has the listen address.`,
   }),
+  fault('out-of-memory', 'an out-of-memory error', {
+    words:
+      /^(?:fatal error: |Memory cgroup )?(?:runtime: )?(?:out of memory|cannot allocate memory)|\.service: .{0,99}(?:OOM killer|oom-kill)/i,
+    notice: String.raw`(?:Memory cgroup )?out of memory: Kill|\S+\.service: `,
+    isFatal: true,
+    remedy: ({ members }) =>
+      `Compare the memory use of ${members} before the crash with the limit of its host or container. Raise the limit, or reduce the data and the large reads that fill it.`,
+  }),
+  fault('panic', 'a panic', {
+    words: /^panic: |^fatal error: (?!fault|unexpected signal)/,
+    isFatal: true,
+    remedy: ({ members }) =>
+      `Look up the panic of ${members}, with the top of its stack trace, in the issues and release notes for your version. No timeout prevents a crash.`,
+  }),
+  fault('fatal-signal', 'a fatal signal', {
+    words:
+      /^(?:\[signal )?SIG(?:SEGV|BUS|ABRT|ILL|FPE)\b|^fatal error: |Main process exited, code=(?:killed|dumped)|^terminating with signal (?!(?:1|2|15)\b)/,
+    notice: String.raw`(?:\[signal )?SIG[A-Z]+: |\S+\.service: `,
+    isFatal: true,
+    remedy: ({ members }) =>
+      `Read the kernel log of ${members} (journalctl -k) at that time. SIGKILL usually comes from the OOM killer or a supervisor, SIGBUS from a damaged database file or disk, and other signals from a bug.`,
+  }),
   serviceFault('unjoined', 'a Vault server that has not finished joining', {
     words:
       /ALPN.{0,150}raft_storage|waiting for unseal keys|failed to (?:get raft challenge|retry join raft)|unseal keys are supported, but none were found/,
@@ -238,13 +262,13 @@ export const STATED_CAUSES: readonly StatedCause[] = [
   }),
   serviceFault('quota', 'an exhausted storage quota', {
     words:
-      /NOSPACE|database space exceeded|exceeded backend quota|etcdserver: no space|(?:resource|account) limits exceeded/,
+      /^(?!alarm disarmed).{0,300}NOSPACE|database space exceeded|exceeded backend quota|etcdserver: no space|(?:resource|account) limits exceeded/,
     remedy: ({ system, members }) =>
       `${system === 'nats' ? `Raise max_file_store, max_memory_store or the account’s limits on ${members}, or limit the streams` : 'Run etcdctl compaction, then etcdctl defrag on one member at a time, or raise --quota-backend-bytes. Then run etcdctl alarm disarm'}.`,
   }),
   serviceFault('inconsistent', 'damaged or inconsistent data', {
     words:
-      /alarm.{0,20}CORRUPT|corrupt cluster|(?:found|compaction) hash mismatch|Corrupt WAL|Snapshot corrupt|CRC checksum failed/,
+      /^(?!alarm disarmed).{0,300}alarm.{0,20}CORRUPT|corrupt cluster|(?:found|compaction) hash mismatch|Corrupt WAL|Snapshot corrupt|CRC checksum failed/,
     remedy: ({ system }) =>
       `Take a backup, and find the member with the damaged data${system === 'etcd' ? ' with etcdctl endpoint hashkv --cluster' : ''}. Check its disk, and replace that member only while a healthy majority remains.`,
   }),
@@ -314,7 +338,7 @@ export const STATED_CAUSES: readonly StatedCause[] = [
         anyOf(TO_PEER, RELAYED, /computing next state/),
         anyOf(BROKEN, /connection refused/, NO_ROUTE, NO_NAME),
       ),
-      /failed to contact|TCP streaming connection|unhealthy status(?!.{0,300}error)|buffer is full|failed to find (?:member|remote peer)/,
+      /failed to contact|lost (?:the )?TCP streaming connection|unhealthy status(?!.{0,300}error)|buffer is full|failed to find (?:member|remote peer)/,
       /inactivity probe|connection dropped|(?:send|receive) error: |SSL_write: |Error flushing|retrieving server health|Refuting a/,
       /failed to (?:flush response|decode incoming command)|unable to get address for se|Waiting for routing|ALPN.{0,150}req_fw|forward request error/,
     ),
@@ -324,6 +348,7 @@ export const STATED_CAUSES: readonly StatedCause[] = [
       /deprecat|not cryptographically signed|grpc server on single port|Plaintext passwords|NOT support TLSSkipVerify|bootstrap(?:_expect)? [=>] /,
       /listener is already started|already part of the cluster|get previous log|appendEntries rejected|clearing log suffix|application of old log/,
       /terminating with signal|received signal|Shutdown without a Leave|closed network connection|RPC layer closed|stopped publish/,
+      /(?:established|closed|stopped) (?:an? (?:existing )?|the )?TCP streaming connection|alarm disarmed/,
       within(/rejected connection(?! from)|TLS handshake error/, /\bEOF\b/),
     ),
   }),

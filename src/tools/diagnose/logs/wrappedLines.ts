@@ -11,6 +11,8 @@ const OPENING = new RegExp(
   String.raw`^.{0,90}?${JSON_START.source}|^\W*[A-Z][a-z]{2} +\d+ \d\d:\d\d:\d\d \S+ \S+: `,
 );
 const LEADING_TIME = /^[^"=]{0,60}?\d{4}[-/]\d\d[-/]\d\d?[T ]\d\d:\d\d:\d\d/;
+/** Matches a collector's prefix that was left alone on a line, because the first word after it did not fit. */
+const LONE_PREFIX = /^[^{]{1,80}(?:\]:?| \|) ?$/;
 const MARGIN = /^[>\s]*/;
 const SENTENCE = /^[>\s]*[A-Z][a-z]* [a-z]/;
 
@@ -116,6 +118,7 @@ const isOpenJson = (text: string): boolean =>
 
 /** Whether `next` can be the rest of `record`, as opposed to another log line, a caption or a mark of omission. */
 function mayContinue(record: string, next: string): boolean {
+  if (LONE_PREFIX.test(record) && !LEADING_TIME.test(record) && /^[>\s]*\{"/.test(next)) return true;
   if (next.trim() === '' || OPENING.test(next) || isOmission(next)) return false;
   if (captionIn(next) !== null && !isBareName(next)) return false;
   if (JSON_START.test(record)) return isOpenJson(record);
@@ -126,7 +129,7 @@ function mayContinue(record: string, next: string): boolean {
 /** Whether the first word of `next` would not have fitted on `piece`. */
 function isBroken(piece: string, next: string, width: number): boolean {
   const word = /^[>\s]*(\S*)/.exec(next)?.[1] ?? '';
-  return piece.length <= width && piece.length + 1 + word.length >= width;
+  return piece.length + 1 + word.length >= width;
 }
 
 function separatorAfter(piece: string, { width, margin, dropsSpaces }: Wrapping): string {

@@ -35,6 +35,10 @@ export function nextStep(
     return stated.text;
   const lasting = lastingComplaint(findings)?.cause;
   const isBroken = lasting?.harms === 'elections' && lasting.id !== 'refused';
+  const fatal = findings.complaints.find(({ role }) => role === 'fatal')?.cause?.remedy;
+  // A stated fault, such as a damaged log, is more specific than the panic that it causes.
+  if (fatal) return stated?.text ?? (isBroken ? lasting.remedy : null) ?? fatal;
+  if (unresolved?.outageMs !== undefined) return unresolved.wouldDecide;
   if (isBroken && lasting.remedy !== null && !change?.prevented.length && !unresolved?.account)
     return lasting.remedy;
   if (change !== null) return changeStep(situation, current, change);
@@ -57,6 +61,12 @@ function changeStep({ findings, stalls }: Situation, current: CurrentSetting, ch
   const prevented = change.prevented.length;
   const cost = costOf(current, change);
   const settings = changeInWords(current, change);
+  const stall = change.isFallback ? findings.stalls.toSorted((a, b) => b.ms - a.ms)[0] : undefined;
+  if (stall !== undefined) {
+    const step = stall.kind === 'disk' ? diskRemedy(stall.member, [stall.ms]) : pauseRemedy(stall.member);
+    const gain = prevented > 0 ? `with them, ${shareOf(prevented, total)} would not have happened` : 'they outlast such a stall';
+    return `${step} Change to the advised timeouts only if stalls recur: ${gain}${cost.replace(';', ', but')}.`;
+  }
   if (prevented > 0) return `With ${settings}, ${shareOf(prevented, total)} would not have happened${cost}.`;
   const pause = `${NO_LOST_HEARTBEAT}, the leader then survives a stall of ${duration(change.survivesPauseMs, 'rough')}`;
   if (stalls.otherPausesMs.length > 0)

@@ -24,6 +24,8 @@ import { adviceNotes, stallNotes } from './remedyWords';
 import { ofKind, pauseToSurviveMs, stallElections } from './stallElections';
 
 const MIN_NODES = 3;
+/** Factor by which a single stall may raise the cost of a crash before finding the stall becomes the first step. */
+const MOST_COST_FOR_ONE_STALL = 3;
 const MOST_REPLAYED_STALLS = 20;
 
 /**
@@ -125,7 +127,7 @@ function rated({ setting, point: { outlook } }: JudgedSetting): RatedSetting {
 }
 
 /** Returns the recommended setting change, or null if there is none or it rests only on the advisor's assumptions. */
-function changeOf({ stalls }: Situation, { advice, hasMeasurements }: Answer): SettingChange | null {
+function changeOf({ stalls, findings }: Situation, { advice, hasMeasurements }: Answer): SettingChange | null {
   const advised = rated(advice.advised);
   const prevented = ofKind(stalls, 'timeout', 'earlier', 'too-long')
     .filter(({ pauseMs }) => pauseMs !== null && pauseMs <= advised.survivesPauseMs)
@@ -134,7 +136,13 @@ function changeOf({ stalls }: Situation, { advice, hasMeasurements }: Answer): S
   const isUnstable = hasMeasurements && advice.present.point.outlook.spurious.perDay > goal.spuriousPerDay;
   if (advice.change.length === 0 || !(isUnstable || pauseToSurviveMs(stalls) > 0)) return null;
   const { place, rollout } = advice.description;
-  return { ...advised, prevented, place, rollout, steps: advice.change.map(({ setting }) => setting.text) };
+  const present = rated(advice.present);
+  const [from, to] = [present.crashDowntimeMs.p50, advised.crashDowntimeMs.p50];
+  const isFallback =
+    !isUnstable &&
+    findings.stalls.filter(({ ms }) => ms > present.survivesPauseMs).length === 1 &&
+    (to ?? 0) > MOST_COST_FOR_ONE_STALL * (from ?? Infinity);
+  return { ...advised, prevented, isFallback, place, rollout, steps: advice.change.map(({ setting }) => setting.text) };
 }
 
 function replayOf({ findings, nodes }: Situation): Replay | null {

@@ -1,0 +1,72 @@
+import { SLACK_MS } from './episode';
+import { is, leaderIn, placeAfter, stretchAt, type EventOf, type Member } from './member';
+
+/** Time after a member's start in which a logged configuration may be an old one from its stored log. */
+const REPLAY_MS = 60_000;
+/** Time for which a log must continue without another configuration to show that a replay has ended. */
+const SETTLED_MS = 1000;
+/** The smallest cluster that survives a fault, which is assumed if the logs show no more. */
+const USUAL_SIZE = 3;
+
+type Statement = EventOf<'voters'>;
+
+/** The number of voters over time. A logged number holds from its line on, never for earlier times. */
+export class ClusterSize {
+  readonly #members: readonly Member[];
+  readonly #statements: Statement[] = [];
+
+  constructor(members: readonly Member[]) {
+    this.#members = members.filter(({ isCounted }) => isCounted);
+    for (const { event, isReplayed } of members.flatMap(settledIn).sort((a, b) => a.event.atMs - b.event.atMs)) {
+      const last = this.#statements.at(-1);
+      // A member that was down may have missed a change that a running member has logged.
+      const isOutdated =
+        isReplayed && last !== undefined && last.member !== event.member && isRunningSince(last, event.atMs);
+      if (!isOutdated || event.sign.count > last.sign.count) this.#statements.push(event);
+    }
+  }
+
+  /** Returns the logged number of voters at `ms`, or null if there is none or more members had appeared by then. */
+  statedAt(ms: number): number | null {
+    const count = this.#statements[placeAfter(this.#statements, ms) - 1]?.sign.count ?? null;
+    return count !== null && count >= this.#seenBy(ms) ? count : null;
+  }
+
+  /** Returns the logged number of voters at `ms`, or else an estimate from the members that had appeared by then. */
+  at(ms: number): number {
+    return this.statedAt(ms) ?? Math.max(USUAL_SIZE, this.#seenBy(ms + SLACK_MS));
+  }
+
+  #seenBy(ms: number): number {
+    const since = this.#statements[placeAfter(this.#statements, ms) - 1]?.atMs ?? -Infinity;
+    const wasReplaced = ({ isRemoved, log }: Member): boolean =>
+      isRemoved === true || (log?.span?.toMs ?? Infinity) < since;
+    return this.#members.filter((member) => member.sinceMs <= ms && !wasReplaced(member)).length;
+  }
+}
+
+function isRunningSince({ member, atMs }: Statement, untilMs: number): boolean {
+  return (stretchAt(member, atMs)?.toMs ?? -Infinity) >= untilMs;
+}
+
+/** Lists a member's statements of the cluster's size, without the interim ones that etcd logs as it replays its log. */
+function settledIn(member: Member): { event: Statement; isReplayed: boolean }[] {
+  const events = member.log?.events ?? [];
+  const statements: { event: Statement; isReplayed: boolean }[] = [];
+  let startMs = -Infinity;
+  let leaderMs = -Infinity;
+  for (const event of events) {
+    if (event.sign.type === 'started') [startMs, leaderMs] = [event.atMs, -Infinity];
+    if (leaderIn(event) !== null) leaderMs = event.atMs;
+    if (!is('voters')(event)) continue;
+    const fromMs = stretchAt(member, event.atMs)?.fromMs ?? 0;
+    statements.push({ event, isReplayed: leaderMs < fromMs && event.atMs < Math.max(startMs, fromMs) + REPLAY_MS });
+  }
+  return statements.filter(({ event, isReplayed }, at) => {
+    if (!event.line.text.includes('voters=')) return true;
+    const next = statements[at + 1];
+    if (next !== undefined && next.event.atMs - event.atMs < (isReplayed && next.isReplayed ? REPLAY_MS : SETTLED_MS))
+      return false;
+    return !isReplayed || member.log?.span === null || isRunningSince(event, event.atMs + SETTLED_MS);
+  });
+}
