@@ -35,7 +35,9 @@ export function incidentsOf({ elections }: Pick<Findings, 'elections'>): readonl
 export function headlineOf(findings: Findings): string {
   const { unresolved, complaints } = findings;
   const [fatal] = complaints.filter(({ role }) => role === 'fatal');
-  const [outage] = findings.elections.flatMap((election) => election.outage ?? []).sort((a, b) => b.ms - a.ms);
+  const [outage] = findings.elections
+    .flatMap((election) => election.outage ?? [])
+    .sort((a, b) => b.ms - a.ms);
   const isOpen = unresolved?.outageMs !== undefined;
   const gravest = [
     ...(fatal === undefined ? [] : [crashInWords(fatal)]),
@@ -43,13 +45,20 @@ export function headlineOf(findings: Findings): string {
     ...(outage === undefined ? [] : [outage.summary]),
   ];
   const isSaid = isOpen || (fatal !== undefined && unresolved?.summary.endsWith(' died') === true);
-  const rest = clausesOf(findings, isSaid || unresolved === null ? [] : [unresolved.summary], gravest.length > 0);
+  const rest = clausesOf(
+    findings,
+    isSaid || unresolved === null ? [] : [unresolved.summary],
+    gravest.length > 0,
+  );
   return capitalised([...gravest, ...rest].join('; '));
 }
 
 function crashInWords({ members, cause, span }: Complaint): string {
   const names = inSeries(members.map(({ name }) => name).sort());
-  const when = span === null ? '' : `, ${span.toMs - span.fromMs > 1000 ? 'last ' : ''}at about ${timeInWords(span.toMs).slice(0, -4)}`;
+  const when =
+    span === null
+      ? ''
+      : `, ${span.toMs - span.fromMs > 1000 ? 'last ' : ''}at about ${timeInWords(span.toMs).slice(0, -4)}`;
   return `the ${members.length > 1 ? 'members' : 'member'} ${names} crashed with ${cause?.what ?? 'an error'}${when}`;
 }
 

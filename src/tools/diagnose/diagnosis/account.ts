@@ -19,7 +19,9 @@ export function accountOf(loss: Loss | null, stated: Stated | null): Account | n
     const { cause, members, remedy } = stated;
     const clauses = [`${logsReport(members)} ${cause.what}`, ...(loss?.what ? [loss.summary] : [])];
     // An absent peer is more often the reason for these faults than their result.
-    const summary = (loss?.outageMs !== undefined && ABSENT_PEER.includes(cause.id) ? clauses.reverse() : clauses).join('; ');
+    const summary = (
+      loss?.outageMs !== undefined && ABSENT_PEER.includes(cause.id) ? clauses.reverse() : clauses
+    ).join('; ');
     return { summary, what: cause.what, nextStep: remedy, statedCause: cause.id, pauseMs: null };
   }
   if (loss === null || loss.what === null) return null;

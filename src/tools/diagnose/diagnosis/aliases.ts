@@ -2,6 +2,7 @@ import { groupBy } from './groupBy';
 
 /** Matches aliases that identify no member: redacted values and wildcard addresses. */
 const NOT_UNIQUE = /xx|x\.x|\*|<|0\.0\.0\.0|\[::\]|redacted/i;
+export const UUID = /^[\da-f]{8}-[\da-f-]{27}$/;
 const ADDRESS = /^(?:\w+:\/\/|tcp:|ssl:)?(.*?)(?::(\d+))?$/;
 
 const hostOf = (alias: string): string => ADDRESS.exec(alias)?.[1] ?? alias;
@@ -24,7 +25,7 @@ export function kindsOf({ aliases, name }: AliasGroup): string[] {
   return aliases.flatMap((alias) => {
     if (isAnonymous(alias) || NOT_UNIQUE.test(alias)) return [];
     const port = ADDRESS.exec(alias)?.[2];
-    if (port === undefined) return alias === name ? 'name' : 'id';
+    if (port === undefined) return alias === name ? 'name' : UUID.test(alias) ? 'uuid' : 'id';
     if (Number(port) >= FIRST_EPHEMERAL_PORT && /^(?:tcp|ssl):/.test(alias)) return [];
     return /^[\d.]+$|:/.test(hostOf(alias)) ? 'ip' : 'host';
   });

@@ -3,7 +3,7 @@ import { CAUSES, type Cause } from '../../../shared/diagnosis/findings';
 import { TRAITS } from '../systemTraits';
 import { SLACK_MS, type Episode } from './episode';
 import { disruptionVerdict, isolationVerdict, quorumVerdict } from './followerVerdicts';
-import { handoverIn, mayHideHandover } from './handover';
+import { handoverIn, hasTimedOut, mayHideHandover } from './handover';
 import { checked } from './invariants';
 import { exitOf, type Exit } from './leaderExit';
 import { mayHaveLog, placeAfter, timeOf } from './member';
@@ -26,14 +26,19 @@ export function verdictOn(episode: Episode): Verdict {
   const verdict =
     startupVerdict(episode) ?? (exit === null ? byFollowers(episode) : byOldLeader(episode, exit));
   if (verdict.cause !== 'unknown') return checked(verdict, episode);
-  return checked(afterOmission(episode, exit) ?? withStall(widened(verdict, episode, exit), episode), episode);
+  return checked(
+    afterOmission(episode, exit) ?? withStall(widened(verdict, episode, exit), episode),
+    episode,
+  );
 }
 
 /** Returns `unknown` if the logs omit several terms between the last known leader and the winner, else null. */
 function afterOmission(episode: Episode, exit: Exit | null): Verdict | null {
   const { won, previous, firstTimeout, atMs } = episode;
   const skipped = (won.term ?? 0) - (previous?.term ?? Infinity) - 1;
-  if (skipped < 2 || isWithoutLeaderSince(episode, Math.min(atMs, exit?.event?.atMs ?? atMs))) return null;
+  const isUnbroken =
+    episode.oldLeader !== null && isWithoutLeaderSince(episode, Math.min(atMs, exit?.event?.atMs ?? atMs));
+  if (skipped < 2 || isUnbroken) return null;
   const explanation = `The logs leave out the ${skipped} terms before this one.`;
   return unknown(ANY_CAUSE, explanation, 'The unfiltered logs of the minutes before would settle this.', [
     firstTimeout,
@@ -80,7 +85,9 @@ function widened(verdict: Verdict, episode: Episode, exit: Exit | null): Verdict
   if (exit === null || exit.coversLoss) return verdict;
   if (wasRunning) {
     const mayBePlanned = exit.event?.sign.type !== 'quorumLost' && mayHideHandover(episode, exit);
-    return mayBePlanned ? adding(['shutdown', 'transfer'], `${logOf(exit.leader)} would show more.`) : verdict;
+    return mayBePlanned
+      ? adding(['shutdown', 'transfer'], `${logOf(exit.leader)} would show more.`)
+      : verdict;
   }
   return adding(['crash', 'shutdown'], `${logOf(exit.leader)} would show more.`);
 }
@@ -122,8 +129,8 @@ function byFollowers(episode: Episode): Verdict {
     return handedOverUnseen(episode, oldLeader, [handover], `${wanted} would show a signal.`);
   const verdict = oldLeader === null ? null : (goneVerdict(episode, oldLeader) ?? isolationVerdict(episode));
   if (verdict !== null) return verdict;
-  const hasTimedOut = episode.timeouts(won.leader).length > 0;
-  const candidates: Cause[] = [...ANY_FAULT, ...(hasTimedOut ? [] : ['transfer' as const])];
+  const isUnplanned = hasTimedOut(episode.cluster.system, episode.timeouts(won.leader));
+  const candidates: Cause[] = [...ANY_FAULT, ...(isUnplanned ? [] : ['transfer' as const])];
   if (oldLeader === null) {
     const explanation = 'The logs do not show the previous leader, or what happened to it.';
     return unknown([...candidates, 'startup'], explanation, `${wanted} would settle this.`, [firstTimeout]);
@@ -139,10 +146,8 @@ function byFollowers(episode: Episode): Verdict {
       : mayHaveLog(oldLeader, episode.cluster.members)
         ? `No log is recognizable as that of ${name}`
         : `The log of ${name} is missing`;
-  return unknown(
-    candidates,
-    `${deed}. ${lack}.`,
-    `${wanted} would settle this.`,
-    [firstTimeout, episode.reportsOf(oldLeader)[0]],
-  );
+  return unknown(candidates, `${deed}. ${lack}.`, `${wanted} would settle this.`, [
+    firstTimeout,
+    episode.reportsOf(oldLeader)[0],
+  ]);
 }

@@ -5,6 +5,8 @@ import type { Sighting } from './sightings';
 const AGREEMENT_MS = 1100;
 /** Time that a new member may need to connect and learn of the leader. */
 const CONNECTING_MS = 10_000;
+/** Time for which a member may have been cut off or down before an excerpt of its log begins. */
+const AWAY_MS = 600_000;
 const ZONE_STEP_MS = 1_800_000;
 /** A clock difference within this margin of a multiple of 30 minutes is attributed to time zones. */
 const ZONE_SLACK_MS = 60_000;
@@ -70,7 +72,8 @@ function aheadOf(own: readonly Sighting[], others: readonly Sighting[]): number 
       .flatMap((theirs) => {
         const ms = differenceOf(mine, theirs);
         if (ms === null) return [];
-        const mayBeDelay = (ms > 0 ? mine : theirs).isFirst && Math.abs(ms) < CONNECTING_MS;
+        const { isFirst, mayBeLate } = ms > 0 ? mine : theirs;
+        const mayBeDelay = Math.abs(ms) < (mayBeLate ? AWAY_MS : isFirst ? CONNECTING_MS : 0);
         return [{ ms, mine, mayBeDelay, isCertain: mine.term !== null && theirs.term !== null }];
       }),
   );

@@ -1,5 +1,5 @@
 import { SLACK_MS } from './episode';
-import { is, leaderIn, placeAfter, stretchAt, type EventOf, type Member } from './member';
+import { eventsBetween, is, leaderIn, placeAfter, stretchAt, type EventOf, type Member } from './member';
 
 /** Time after a member's start in which a logged configuration may be an old one from its stored log. */
 const REPLAY_MS = 60_000;
@@ -17,7 +17,9 @@ export class ClusterSize {
 
   constructor(members: readonly Member[]) {
     this.#members = members.filter(({ isCounted }) => isCounted);
-    for (const { event, isReplayed } of members.flatMap(settledIn).sort((a, b) => a.event.atMs - b.event.atMs)) {
+    for (const { event, isReplayed } of members
+      .flatMap(settledIn)
+      .sort((a, b) => a.event.atMs - b.event.atMs)) {
       const last = this.#statements.at(-1);
       // A member that was down may have missed a change that a running member has logged.
       const isOutdated =
@@ -26,9 +28,14 @@ export class ClusterSize {
     }
   }
 
+  /** Returns the last number of voters that was logged by `ms`, or null. */
+  loggedAt(ms: number): number | null {
+    return this.#statements[placeAfter(this.#statements, ms) - 1]?.sign.count ?? null;
+  }
+
   /** Returns the logged number of voters at `ms`, or null if there is none or more members had appeared by then. */
   statedAt(ms: number): number | null {
-    const count = this.#statements[placeAfter(this.#statements, ms) - 1]?.sign.count ?? null;
+    const count = this.loggedAt(ms);
     return count !== null && count >= this.#seenBy(ms) ? count : null;
   }
 
@@ -60,13 +67,22 @@ function settledIn(member: Member): { event: Statement; isReplayed: boolean }[] 
     if (leaderIn(event) !== null) leaderMs = event.atMs;
     if (!is('voters')(event)) continue;
     const fromMs = stretchAt(member, event.atMs)?.fromMs ?? 0;
-    statements.push({ event, isReplayed: leaderMs < fromMs && event.atMs < Math.max(startMs, fromMs) + REPLAY_MS });
+    statements.push({
+      event,
+      isReplayed: leaderMs < fromMs && event.atMs < Math.max(startMs, fromMs) + REPLAY_MS,
+    });
   }
   return statements.filter(({ event, isReplayed }, at) => {
     if (!event.line.text.includes('voters=')) return true;
     const next = statements[at + 1];
-    if (next !== undefined && next.event.atMs - event.atMs < (isReplayed && next.isReplayed ? REPLAY_MS : SETTLED_MS))
+    if (
+      next !== undefined &&
+      next.event.atMs - event.atMs < (isReplayed && next.isReplayed ? REPLAY_MS : SETTLED_MS)
+    )
       return false;
-    return !isReplayed || member.log?.span === null || isRunningSince(event, event.atMs + SETTLED_MS);
+    if (!isReplayed || member.log?.span === null || isRunningSince(event, event.atMs + SETTLED_MS))
+      return true;
+    const rest = eventsBetween(member, event.atMs, stretchAt(member, event.atMs)?.toMs ?? 0);
+    return rest.some((later) => leaderIn(later) !== null);
   });
 }

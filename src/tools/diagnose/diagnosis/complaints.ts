@@ -202,7 +202,13 @@ export class Complaints {
       .flatMap(({ group, role }) => this.#complaint(group, role, group.bursts.filter(isCurrent)));
   }
 
-  #add(counted: PatternCount, member: string, writers: readonly Member[], file: string, msOf: (ms: number) => number): void {
+  #add(
+    counted: PatternCount,
+    member: string,
+    writers: readonly Member[],
+    file: string,
+    msOf: (ms: number) => number,
+  ): void {
     const { cause, pattern, example, bursts, isModelled } = counted;
     // Skip a line that a log rule already handles, unless it has a remedy or is a failed call with an unknown error.
     const isAccountedFor =
@@ -220,7 +226,9 @@ export class Complaints {
         fromMs: msOf(fromMs),
         toMs: msOf(toMs),
         isConsequence: writers.some((writer) =>
-          followsLostPeer(cause, writer, { fromMs: msOf(fromMs), toMs: msOf(toMs) }, [...(peers?.keys() ?? [])]),
+          followsLostPeer(cause, writer, { fromMs: msOf(fromMs), toMs: msOf(toMs) }, [
+            ...(peers?.keys() ?? []),
+          ]),
         ),
       });
   }
@@ -286,12 +294,17 @@ function followsLostPeer(
 ): boolean {
   if (cause?.id !== 'clock' && cause?.id !== 'name-resolution') return false;
   const isClock = cause.id === 'clock';
-  const events = eventsBetween(writer, fromMs - (isClock ? RETRY_MS : LEAD_MS), isClock ? toMs + RETRY_MS : fromMs);
+  const events = eventsBetween(
+    writer,
+    fromMs - (isClock ? RETRY_MS : LEAD_MS),
+    isClock ? toMs + RETRY_MS : fromMs,
+  );
   const ids = aliases.filter((alias) => /^[\da-f]+$/.test(alias));
   const lost = new Set<string | undefined>();
   for (const { sign, line, atMs } of events) {
     if (sign.type === 'peerBack' && atMs < fromMs - (isClock ? RETRY_MS / 3 : 0)) lost.delete(sign.peer);
-    else if (sign.type === 'peerLost' && sign.forMs === undefined && !NO_NAME.test(line.text)) lost.add(sign.peer);
+    else if (sign.type === 'peerLost' && sign.forMs === undefined && !NO_NAME.test(line.text))
+      lost.add(sign.peer);
   }
   return lost.size > 0 && ids.every((id) => lost.has(id));
 }

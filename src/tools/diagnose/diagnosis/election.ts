@@ -32,7 +32,7 @@ export function electionIn(episode: Episode, complaints: Complaints, hasTimeline
     term: won.term,
     leader: won.leader.name,
     atMs,
-    previousLeader: oldLeader?.name ?? null,
+    previousLeader: verdict.isWithheld === true ? null : (oldLeader?.name ?? null),
     leaderless: outageMs > (leaderless?.ms ?? 0) ? { ms: outageMs, isLowerBound: true } : leaderless,
     ...(outage !== null && { outage: { ms: outage.ms, summary: outage.summary } }),
     failedTermCount: failed.length,
@@ -59,9 +59,9 @@ export function electionIn(episode: Episode, complaints: Complaints, hasTimeline
   };
 }
 
-function leaderlessIn(episode: Episode, { lostAtMs }: Verdict): Election['leaderless'] {
+function leaderlessIn(episode: Episode, { lostAtMs, evidence }: Verdict): Election['leaderless'] {
   const { won, atMs, firstTimeout, waits, oldLeader } = episode;
-  if (!won.first.isPrompt) return null;
+  if (!won.first.isPrompt || won.first.mayBeLate) return null;
   const sinceLossMs = isWithoutLeaderSince(episode, lostAtMs) ? Math.round(atMs - lostAtMs) : null;
   const isRounded = won.first.event.line.time?.isWholeSecond === true;
   if (sinceLossMs !== null && !isRounded) return { ms: sinceLossMs, isLowerBound: false };
@@ -74,7 +74,11 @@ function leaderlessIn(episode: Episode, { lostAtMs }: Verdict): Election['leader
   if (sinceLossMs === null && mayBeCutOff) return null;
   const logged = oldLeader === null ? undefined : episode.campaign(won.leader).find(is('waited'));
   const waitedMs = logged?.sign.ms ?? waits?.shortestMs ?? 0;
-  const ms = sinceLossMs ?? Math.max(0, atMs - (firstTimeout?.atMs ?? atMs)) + waitedMs;
+  const start = sinceLossMs === null ? firstTimeout : evidence.find((event) => event?.atMs === lostAtMs);
+  // A start in whole seconds may have been up to a second later.
+  const roundingMs = start?.line.time?.isWholeSecond === true ? 1000 : 0;
+  const loggedMs = Math.max(0, (sinceLossMs ?? atMs - (firstTimeout?.atMs ?? atMs)) - roundingMs);
+  const ms = sinceLossMs === null ? loggedMs + waitedMs : loggedMs;
   return ms === 0 ? null : { ms, isLowerBound: true };
 }
 

@@ -6,6 +6,7 @@ import {
   eventsBetween,
   is,
   isTimeout,
+  isTransferCandidacy,
   placeAfter,
   showsLeading,
   sinceLastLeader,
@@ -62,33 +63,14 @@ export class Episode {
     for (const member of cluster.members) {
       const before = this.#eventsBefore(member);
       this.#before.set(member, before);
-      this.#campaigns.set(member, campaignIn(before, won.sightings.get(member)?.event.atMs ?? this.atMs));
+      this.#campaigns.set(
+        member,
+        this.#mayBeOfEarlierElection(member)
+          ? []
+          : campaignIn(before, won.sightings.get(member)?.event.atMs ?? this.atMs),
+      );
     }
-    const witnesses = [...won.sightings]
-      .filter(
-        ([member, { isPrompt, event }]) =>
-          member !== won.leader && isPrompt && event.atMs < this.atMs + SLACK_MS,
-      )
-      .map(([member]) => member);
-    witnesses.unshift(won.leader);
-    // Without the winner's own record, fall back to all members, whose lines match only by time and are less certain.
-    if (!won.sightings.has(won.leader)) witnesses.push(...cluster.members);
-    const lost = witnesses.map(
-      (member) =>
-        this.campaign(member).findLast(
-          (event) => namesLostLeader(event) && event.atMs <= this.atMs + SLACK_MS,
-        )?.peer,
-    );
-    // A member that finds the leader that others have lost does not show that this leader was elected again.
-    const isFoundLate = is('follows')(won.first.event) && won.first.event.sign.isNews !== true;
-    this.oldLeader =
-      lost.find((leader) => leader !== undefined && !(isFoundLate && leader === won.leader)) ??
-      (previous === undefined
-        ? cluster.members.find((member) => this.before(member).some(showsLeading))
-        : this.#mayHideElection(previous)
-          ? undefined
-          : previous.leader) ??
-      null;
+    this.oldLeader = this.#lostLeader();
     // OVSDB does not log its election timer, so use the winner's logged wait as an upper bound.
     const waitedMs = this.campaign(won.leader).find(is('waited'))?.sign.ms;
     const atMost = waitedMs === undefined ? null : cluster.timing.waitsWith({ electionTimeoutMs: waitedMs });
@@ -181,13 +163,60 @@ export class Episode {
     return this.hasLogOf(member) && (member.log?.span?.toMs ?? 0) >= this.earliestLossMs - SLACK_MS;
   }
 
+  /** Longest time from a leader's loss to the first timeout, with a margin. */
+  get patienceMs(): number {
+    const { timing } = this.cluster;
+    return (timing.waitsAt(this.atMs) ?? timing.defaultWaits).longestMs + SLACK_MS;
+  }
+
+  get isNextTerm(): boolean {
+    return this.won.term !== null && this.previous?.term === this.won.term - 1;
+  }
+
+  /** Whether the member's log ends so long before the win that its last campaign may have ended in another. */
+  #mayBeOfEarlierElection(member: Member): boolean {
+    const endMs = stretchAt(member, this.atMs)?.toMs ?? Infinity;
+    return !this.isNextTerm && !this.won.sightings.has(member) && endMs < this.atMs - this.patienceMs;
+  }
+
+  /** Finds the old leader: the one that the winner or its voters lost, the previous winner, or one that was leading. */
+  #lostLeader(): Member | null {
+    const { cluster, won, previous, atMs } = this;
+    const first = won.first.event;
+    // A member that finds the leader which others have lost does not show that this leader was elected again.
+    const mayHaveLed = (member: Member | null): boolean =>
+      member !== won.leader || !is('follows')(first) || first.sign.isNews === true;
+    const lossOf = (member: Member): LogEvent[] =>
+      this.campaign(member)
+        .filter((event) => namesLostLeader(event) && event.atMs <= atMs + SLACK_MS && mayHaveLed(event.peer))
+        .slice(-1);
+    // Without the winner's own record, fall back to all members, whose lines match only by time and are less certain.
+    const witnesses = won.sightings.has(won.leader)
+      ? [...won.sightings].flatMap(([member, { isPrompt, event }]) =>
+          isPrompt && event.atMs < atMs + SLACK_MS ? member : [],
+        )
+      : cluster.members.filter((member) => won.sightings.get(member)?.isFoundAgain !== true);
+    const [lost] = [...lossOf(won.leader), ...witnesses.flatMap(lossOf).sort((a, b) => b.atMs - a.atMs)];
+    if (lost !== undefined) return lost.peer;
+    if (previous !== undefined) return this.#mayHideElection(previous) ? null : previous.leader;
+    const campaign = this.campaign(won.leader);
+    const sinceMs = campaign.some(isTransferCandidacy)
+      ? atMs - SLACK_MS
+      : (campaign.find(isTimeout)?.atMs ?? atMs) - this.patienceMs - NEARBY_MS;
+    const wasLeading = (member: Member): boolean =>
+      this.before(member).some((event) => showsLeading(event) && event.atMs >= sinceMs);
+    return cluster.members.find((member) => mayHaveLed(member) && wasLeading(member)) ?? null;
+  }
+
   /** Whether another leader may have come between `previous` and this one without a line in the logs. */
   #mayHideElection({ term, first, leader }: WonTerm): boolean {
     const { cluster, won, atMs } = this;
-    if (term !== null && won.term === term + 1) return false;
+    if (this.isNextTerm) return false;
     const isCovered = (member: Member): boolean => {
       const stretch = stretchAt(member, first.event.atMs + SLACK_MS);
-      return stretch !== null && stretch.fromMs <= first.event.atMs + SLACK_MS && stretch.toMs >= atMs - SLACK_MS;
+      return (
+        stretch !== null && stretch.fromMs <= first.event.atMs + SLACK_MS && stretch.toMs >= atMs - SLACK_MS
+      );
     };
     const covering = cluster.members.filter(isCovered);
     // A leader that is replaced says so in its log, even where only winners log an election.

@@ -120,11 +120,13 @@ function findingsOf(
     system,
     version: all(is('version')).at(-1)?.sign.version ?? null,
     clusterSize,
-    members: members.filter(({ isCounted }) => isCounted).map(({ name, log, isRemoved }) => ({
-      name,
-      hasLog: log !== null,
-      ...(isRemoved === true && { isRemoved }),
-    })),
+    members: members
+      .filter(({ isCounted }) => isCounted)
+      .map(({ name, log, isRemoved }) => ({
+        name,
+        hasLog: log !== null,
+        ...(isRemoved === true && { isRemoved }),
+      })),
     span: times.length === 0 ? null : { fromMs: Math.min(...times), toMs: Math.max(...times) },
     settings: { ...cluster.timing.latest, ...timeoutBoundsIn(cluster) },
     ...(streams.some(({ kept }) => /^\[\d{4}\/.*\.go:\d+\]/.test(kept[0]?.text ?? '')) && { isPd: true }),

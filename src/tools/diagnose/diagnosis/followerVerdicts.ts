@@ -10,6 +10,7 @@ import {
   is,
   isCompleteSince,
   isTimeout,
+  stretchAt,
   type EventOf,
   type LogEvent,
   type Member,
@@ -71,6 +72,10 @@ export function quorumVerdict(episode: Episode, { leader, event, before, after }
             'leader-stall',
             'follower-stall',
             ...faults.map(({ cause }) => cause),
+            // A follower that ends closes its connections, which the leader's log shows only if it begins in time.
+            ...(isCompleteSince(event, event.atMs - episode.patienceMs)
+              ? []
+              : (['crash', 'shutdown'] as const)),
           ]),
         ],
         explanation,
@@ -136,7 +141,8 @@ export function disruptionVerdict(episode: Episode, exit: Exit): Verdict | null 
   const { leader, event } = exit;
   if (event === undefined || !is('higherTerm')(event) || event.peer === null) return null;
   const { peer, sign } = event;
-  if (sign.isLeader === true || event.atMs > episode.atMs + SLACK_MS || mayHideHandover(episode, exit)) return null;
+  if (sign.isLeader === true || event.atMs > episode.atMs + SLACK_MS || mayHideHandover(episode, exit))
+    return null;
   // If another follower timed out before the leader stepped down, the fault was not limited to one follower.
   const others = episode.followers.filter((member) => member !== peer);
   if (others.some((member) => (episode.timeouts(member)[0]?.atMs ?? Infinity) < event.atMs - 100))
@@ -158,7 +164,11 @@ function disruptorVerdict(
   const [first] = timeouts;
   const campaign = episode.campaign(member);
   const start = campaign.findLast(is('started'));
-  if (start !== undefined && campaign.some(is('bootstrapping')) && episode.isLoggedToEnd(member)) {
+  if (
+    start !== undefined &&
+    campaign.some(is('bootstrapping')) &&
+    (stretchAt(member, start.atMs)?.toMs ?? 0) >= event.atMs - SLACK_MS
+  ) {
     const explanation = `${name} started for the first time, and started an election before it heard from the leader.`;
     return { cause: 'startup', member: null, explanation, evidence: [start, first] };
   }

@@ -1,3 +1,5 @@
+import type { LoggedSystem } from '../../../shared/diagnosis/findings';
+import { TRAITS } from '../systemTraits';
 import type { Episode } from './episode';
 import type { Exit } from './leaderExit';
 import { is, isTimeout, isTransferCandidacy, stretchAt, type LogEvent } from './member';
@@ -23,6 +25,11 @@ export function mayHideHandover(episode: Episode, { event }: Exit): boolean {
   return timeouts.length <= 1 && !covers(event) && !covers(timeouts[0]) && !hasJumped(episode);
 }
 
+/** Whether a member's timeouts are real. etcd logs the election after a handover alike, just after the handover. */
+export function hasTimedOut(system: LoggedSystem, [first, second]: readonly LogEvent[]): boolean {
+  if (first === undefined || second !== undefined || !TRAITS[system].runsEtcd) return first !== undefined;
+  return (stretchAt(first.member, first.atMs)?.fromMs ?? Infinity) < first.atMs;
+}
+
 /** A handover uses the next term. */
 const hasJumped = ({ won, previous }: Episode): boolean => (won.term ?? 0) > (previous?.term ?? Infinity) + 1;
-

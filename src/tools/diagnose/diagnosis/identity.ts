@@ -57,7 +57,9 @@ export class Identity {
     const add = (group: AliasGroup, ms: number): void => {
       since.set(group, Math.min(ms, since.get(group) ?? Infinity));
     };
-    for (const { writer, span } of this.#parts) add(this.of(writer), span?.fromMs ?? 0);
+    // A server may run for a while before it joins, so its log counts from its first line about any server.
+    for (const [{ writer, span }, own] of this.#mentions)
+      add(this.of(writer), own[0]?.atMs ?? span?.toMs ?? 0);
     const mentions = [...this.#mentions.values()].flat();
     const voting = new Set(mentions.flatMap(({ alias, isVoter }) => (isVoter ? this.of(alias) : [])));
     for (const { alias, atMs } of mentions) {
@@ -116,7 +118,9 @@ export class Identity {
       .flatMap(([{ span }, mentions]) => (span === null ? [] : mentions))
       .filter(({ leadsTerm }) => leadsTerm !== undefined)
       .sort((a, b) => a.atMs - b.atMs);
-    const hasTerms = this.#parts.every(({ stream }) => TRAITS[stream.dialect.system].leaderLoggedBy === 'all');
+    const hasTerms = this.#parts.every(
+      ({ stream }) => TRAITS[stream.dialect.system].leaderLoggedBy === 'all',
+    );
     if (hasTerms) claims.sort((a, b) => (a.leadsTerm ?? 0) - (b.leadsTerm ?? 0));
     const tried = new Set<string>();
     for (const [at, { alias, atMs, leadsTerm }] of claims.entries()) {
@@ -131,7 +135,8 @@ export class Identity {
 
   /** Joins an anonymous leader that steps down to the peer whose loss the followers log at about the same time. */
   #joinLostLeaders(): void {
-    const signs = ({ lines }: Part) => lines.flatMap(({ signs: own, atMs }) => own.map((sign) => ({ sign, atMs })));
+    const signs = ({ lines }: Part) =>
+      lines.flatMap(({ signs: own, atMs }) => own.map((sign) => ({ sign, atMs })));
     for (const part of this.#parts) {
       if (part.span === null || !this.of(part.writer).aliases.every(isAnonymous)) continue;
       const exit = signs(part).find(({ sign }) => sign.type === 'quorumLost' || sign.type === 'deposed');

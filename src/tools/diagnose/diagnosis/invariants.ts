@@ -1,4 +1,5 @@
 import { CAUSES } from '../../../shared/diagnosis/findings';
+import { isAboutOther } from '../logs/dialect';
 import { SLACK_MS, type Episode } from './episode';
 import type { LogEvent } from './member';
 import { unknown, type Verdict } from './verdict';
@@ -20,13 +21,7 @@ export const withheld = (reason: string): string => `No cause is given, because 
 
 /** Describes a line that names its own writer as a peer, which shows that lines were attributed to the wrong member. */
 export function selfReferenceIn(events: readonly LogEvent[]): string | null {
-  const event = events.find(
-    ({ sign, member, peer }) =>
-      peer === member &&
-      (sign.type === 'peerLost' ||
-        sign.type === 'higherTerm' ||
-        (sign.type === 'leaderLost' && sign.timedOut === true)),
-  );
+  const event = events.find(({ sign, member, peer }) => peer === member && isAboutOther(sign));
   return event === undefined
     ? null
     : `${event.line.file}:${event.line.line} seems to be from ${event.member.name}, but names it as a peer`;
@@ -35,7 +30,8 @@ export function selfReferenceIn(events: readonly LogEvent[]): string | null {
 function impossibilityOf({ cause, member, lostAtMs, stall }: Verdict, episode: Episode): string | null {
   const { won, previous, oldLeader, atMs } = episode;
   const previousMs = previous?.first.isPrompt === true ? previous.first.event.atMs : -Infinity;
-  if (won.first.isPrompt && previousMs > atMs + SLACK_MS) return 'the logs date this election before the previous one';
+  if (won.first.isPrompt && previousMs > atMs + SLACK_MS)
+    return 'the logs date this election before the previous one';
   if (cause === 'transfer' && member?.mayBe(won.leader) === true)
     return `${member.name} would have transferred leadership to itself`;
   // A follower's fault can begin under an earlier leader.

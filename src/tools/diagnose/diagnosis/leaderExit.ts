@@ -1,5 +1,6 @@
 import { NEARBY_MS, SLACK_MS, type Episode } from './episode';
 import {
+  eventsBetween,
   is,
   leaderIn,
   placeAfter,
@@ -55,6 +56,8 @@ export function exitOf(episode: Episode): Exit | null {
   )
     return null;
   if (event?.sign.type === 'started' && event.atMs - span.fromMs < 1000 && win === undefined) return null;
+  // After a log has ended, its member may have won and lost again.
+  if (!episode.isNextTerm && span.toMs < episode.troubleMs - episode.patienceMs - NEARBY_MS) return null;
   const endMs = event?.atMs ?? span.toMs;
   const before = events.slice(Math.max(from, placeAfter(events, endMs - NEARBY_MS)), place);
   let end = place;
@@ -77,7 +80,10 @@ export function exitOf(episode: Episode): Exit | null {
     event,
     before,
     after,
-    handingOver: before.find(is('handingOver')),
+    handingOver: [
+      ...before,
+      ...eventsBetween(leader, episode.atMs - NEARBY_MS, Math.min(endMs, episode.atMs)),
+    ].find((one) => is('handingOver')(one) && one.atMs >= (previous?.first.event.atMs ?? -Infinity)),
     isOfThisTerm: hasBegunInTime || wasLeading,
     wasLeading,
     coversLoss: win !== undefined || span.fromMs < episode.earliestLossMs,
@@ -88,7 +94,9 @@ export function exitOf(episode: Episode): Exit | null {
 export function endsTerm(event: LogEvent | undefined, term: number | null): boolean {
   if (event === undefined) return true;
   const { sign, member } = event;
-  if (['stopping', 'died', 'started', 'quorumLost', 'higherTerm', 'leaderLost'].includes(sign.type))
+  if (
+    ['stopping', 'died', 'started', 'quorumLost', 'higherTerm', 'leaderLost', 'deposed'].includes(sign.type)
+  )
     return true;
   const leader = leaderIn(event);
   if (leader !== null) return leader !== member || (term !== null && (termOf(event) ?? term) > term);

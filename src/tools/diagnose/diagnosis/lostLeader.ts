@@ -1,11 +1,19 @@
 import { duration, inSeries } from '../../../shared/basics/format';
 import { majorityOf } from '../../../shared/basics/ids';
 import { CAUSES, type Cause } from '../../../shared/diagnosis/findings';
-import { TRAITS } from '../systemTraits';
 import { awayRemedy, crashRemedy, diskRemedy, downRemedy, pauseRemedy, preVoteCheck } from './checks';
 import { NEARBY_MS, SLACK_MS, type Cluster } from './episode';
-import { HANDOVER_MS } from './handover';
-import { eventsBetween, is, isCompleteSince, isTimeout, mayHaveLog, termOf, type LogEvent, type Member } from './member';
+import { HANDOVER_MS, hasTimedOut } from './handover';
+import {
+  eventsBetween,
+  is,
+  isCompleteSince,
+  isTimeout,
+  mayHaveLog,
+  termOf,
+  type LogEvent,
+  type Member,
+} from './member';
 import { outageOf, unbrokenMs } from './outage';
 import { byPeer, isRefused } from './unreachable';
 import { ANY_FAULT } from './verdict';
@@ -45,6 +53,7 @@ const CHURN_TERMS = 3;
 const LEAST_STALL_MS = 800;
 /** Assumed ratio of a real loss of contact to the logged one: a leader stops reporting it when it steps down. */
 const ASSUMED_GAP_FACTOR = 2;
+const HANDOVER_STEP = 'No change is needed: a handover is planned.';
 const PLANNED: readonly Cause[] = ['shutdown', 'transfer'];
 const NETWORK_OR_STALL: readonly Cause[] = ['partition', 'leader-stall', 'follower-stall'];
 
@@ -60,7 +69,8 @@ export function lossIn(cluster: Cluster, troubles: readonly Trouble[], untilMs: 
     lostQuorum(cluster, troubles, leader?.exit, untilMs) ??
     (leader?.exit && byExit(cluster, leader, leader.exit, untilMs)) ??
     byTimeouts(cluster, troubles, untilMs);
-  const loss = untilMs < Infinity || found.outageMs !== undefined ? found : withOutage(cluster, troubles, found);
+  const loss =
+    untilMs < Infinity || found.outageMs !== undefined ? found : withOutage(cluster, troubles, found);
   const churn = churnIn(troubles);
   if (churn === null || untilMs < Infinity) return loss;
   return {
@@ -71,7 +81,9 @@ export function lossIn(cluster: Cluster, troubles: readonly Trouble[], untilMs: 
 
 /** Puts the longest lasting time without a leader before the explanation, or in the place of a vague one. */
 function withOutage({ system }: Cluster, troubles: readonly Trouble[], loss: Loss): Loss {
-  const [outage] = troubles.flatMap(({ events }) => outageOf(system, events) ?? []).sort((a, b) => b.ms - a.ms);
+  const [outage] = troubles
+    .flatMap(({ events }) => outageOf(system, events) ?? [])
+    .sort((a, b) => b.ms - a.ms);
   if (outage === undefined) return loss;
   const { since, ms: outageMs, summary } = outage;
   const { candidates, reportedBy, evidence = [] } = loss;
@@ -82,7 +94,11 @@ function withOutage({ system }: Cluster, troubles: readonly Trouble[], loss: Los
     wouldDecide: `Check that a majority of the members is running, and that ${since.member.name} can reach them over the network. No timeout helps while a majority is missing.`,
     ...(reportedBy && { reportedBy }),
     outageMs,
-    evidence: [...evidence, since, troubles.find(({ member }) => member === since.member)?.events.findLast(is('leaderLost'))],
+    evidence: [
+      ...evidence,
+      since,
+      troubles.find(({ member }) => member === since.member)?.events.findLast(is('leaderLost')),
+    ],
   };
 }
 
@@ -144,12 +160,7 @@ function byExit(cluster: Cluster, trouble: Trouble, exit: LogEvent, untilMs: num
     return ending('was told to stop', 'a stop signal to the leader', ['shutdown'], step);
   }
   if (before.some((event) => is('handingOver')(event) && event.atMs > atMs - NEARBY_MS))
-    return ending(
-      'handed over',
-      'a handover',
-      ['shutdown', 'transfer'],
-      'No change is needed: a handover is planned.',
-    );
+    return ending('handed over', 'a handover', [...PLANNED], HANDOVER_STEP);
   if (sign.type === 'died')
     return ending('died', 'the death of the leader', ['crash', 'leader-stall'], crashRemedy(member.name));
   if (sign.type === 'started')
@@ -195,7 +206,8 @@ function deposed(cluster: Cluster, exit: LogEvent, before: readonly LogEvent[]):
   const missed = before.filter(is('peerLost')).filter((report) => report.peer === peer);
   const refusal = before.find(isRefusalForLeader);
   const what = `a newer term from ${name}, which deposed the leader`;
-  if (missed.length > 0 || refusal !== undefined || isJump(exit)) {
+  const isFromLeader = is('higherTerm')(exit) && exit.sign.isLeader === true;
+  if (!isFromLeader && (missed.length > 0 || refusal !== undefined || isJump(exit))) {
     const wasSilent = missed.length > 0 && missed.every(({ sign }) => sign.how === 'silent');
     return {
       summary: `a follower that had ${missed.length > 0 ? 'been unreachable' : 'lost contact'}, ${name}, returned with a newer term and deposed the leader ${member.name}`,
@@ -271,6 +283,17 @@ function byTimeouts(cluster: Cluster, troubles: readonly Trouble[], untilMs: num
       evidence: [reports[0]],
     };
   }
+  const handover = events.findLast(is('handedOver'));
+  if (handover !== undefined && troubles.every(({ timeouts }) => timeouts.length <= 1)) {
+    const summary = `the leader handed over to ${handover.member.name}`;
+    return {
+      summary,
+      what: 'a handover',
+      candidates: PLANNED,
+      wouldDecide: HANDOVER_STEP,
+      evidence: [handover],
+    };
+  }
   const [stalled] = troubles.flatMap(
     ({ timeouts }) => (timeouts[0] && afterStall(cluster, timeouts[0], 'follower')) ?? [],
   );
@@ -287,12 +310,7 @@ function byTimeouts(cluster: Cluster, troubles: readonly Trouble[], untilMs: num
       evidence: [jump],
     };
   }
-  // etcd logs the election after a handover like a timeout, so the lines before it must be there.
-  const hasTimedOut = troubles.some(
-    ({ timeouts: [first, second] }) =>
-      second !== undefined ||
-      (first !== undefined && (!TRAITS[cluster.system].runsEtcd || isCompleteSince(first, first.atMs - HANDOVER_MS))),
-  );
+  const isUnplanned = troubles.some(({ timeouts }) => hasTimedOut(cluster.system, timeouts));
   const followers = troubles.filter(({ member }) => member !== leader);
   const names = inSeries(followers.map(({ member }) => member.name));
   const alone = followers.length === 1 ? ` If the leader kept running, check the network of ${names}.` : '';
@@ -303,7 +321,7 @@ function byTimeouts(cluster: Cluster, troubles: readonly Trouble[], untilMs: num
         ? `the leader ${leader?.name ?? ''} stepped down`
         : `the ${followers.length === 1 ? 'member' : 'members'} ${names} stopped hearing from the leader`,
     what: null,
-    candidates: [...ANY_FAULT, ...(hasTimedOut ? [] : (['transfer'] as const))],
+    candidates: [...ANY_FAULT, ...(isUnplanned ? [] : (['transfer'] as const))],
     wouldDecide: `Add ${isThere ? 'more of ' : ''}the log of ${leader === null ? 'the leader' : `the leader ${leader.name}`}, from a minute before that time: it shows whether the leader stalled, restarted or lost its peers.${alone}`,
   };
 }

@@ -61,7 +61,9 @@ export function isTimeout({ sign }: LogEvent): boolean {
 }
 
 export function isTransferCandidacy({ sign }: LogEvent): boolean {
-  return sign.type === 'fact' && sign.fact.type === 'roleChanged' && sign.fact.reason === 'leadershipTransfer';
+  return (
+    sign.type === 'fact' && sign.fact.type === 'roleChanged' && sign.fact.reason === 'leadershipTransfer'
+  );
 }
 
 export function termOf({ sign }: LogEvent): number | null {
@@ -83,7 +85,8 @@ export function leaderIn(event: LogEvent): Member | null {
 export function sinceLastLeader(events: readonly LogEvent[]): readonly LogEvent[] {
   const named = events.findLastIndex((event) => leaderIn(event) !== null);
   const lost = events.findLastIndex(
-    (event) => (event.sign.type === 'leaderLost' && event.sign.timedOut === true) || isTransferCandidacy(event),
+    (event) =>
+      (event.sign.type === 'leaderLost' && event.sign.timedOut === true) || isTransferCandidacy(event),
   );
   return events.slice(Math.max(named + 1, lost));
 }

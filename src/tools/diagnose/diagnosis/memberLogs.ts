@@ -44,7 +44,10 @@ export function membersIn(streams: readonly LogStream[], dialect: Dialect, nearM
   const all = [...voters.keys()]
     .sort((a, b) => Number(counted.includes(b)) - Number(counted.includes(a)))
     .map((group, place) => add(group, place + 1));
-  const lookup: Lookup = { all, of: (alias) => byGroup.get(identity.of(alias)) ?? add(identity.of(alias), 0) };
+  const lookup: Lookup = {
+    all,
+    of: (alias) => byGroup.get(identity.of(alias)) ?? add(identity.of(alias), 0),
+  };
   for (const [group, own] of logs) {
     const member = lookup.of(group.aliases[0] ?? '');
     member.log = logOf(member, own, dialect, lookup);

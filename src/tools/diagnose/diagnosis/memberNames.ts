@@ -1,8 +1,7 @@
-import { isAnonymous, type AliasGroup } from './aliases';
+import { isAnonymous, UUID, type AliasGroup } from './aliases';
 import { namesInPath, namesInSource } from './streamNames';
 import type { Part } from './writers';
 
-const UUID = /^[\da-f]{8}-[\da-f-]{27}$/;
 const ADDRESS = /:\d+$/;
 const GENERATED_ID = /^(?:[\da-f]{4}|[\da-f]{14,16})$/;
 

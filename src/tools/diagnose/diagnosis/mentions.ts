@@ -29,7 +29,9 @@ export function mentionsIn({ stream, lines, writer }: Part): Mention[] {
     if (fact.type === 'roleChanged' && fact.role === 'leader')
       return [{ alias: writer, atMs, isVoter: true, isOther: false, leadsTerm: fact.term }];
     if (fact.type !== 'leaderRecognised') return [];
-    return [{ alias: named[fact.leader - 1] ?? '', atMs, isVoter: true, isOther: true, leadsTerm: fact.term }];
+    return [
+      { alias: named[fact.leader - 1] ?? '', atMs, isVoter: true, isOther: true, leadsTerm: fact.term },
+    ];
   };
   for (const line of lines) {
     ({ atMs } = line);
@@ -43,6 +45,7 @@ function inSign(sign: Sign, writer: string, atMs: number): Mention[] {
   if (sign.type === 'won') return [{ alias: writer, atMs, isVoter: true, isOther: false, leadsTerm: 0 }];
   if (!('peer' in sign) || sign.peer === undefined) return [];
   const { type, peer: alias } = sign;
-  if (type === 'follows') return [{ alias, atMs, isVoter: true, isOther: sign.isNews !== true, leadsTerm: 0 }];
+  if (type === 'follows')
+    return [{ alias, atMs, isVoter: true, isOther: sign.isNews !== true, leadsTerm: 0 }];
   return [{ alias, atMs, isVoter: type !== 'peerLost' && type !== 'peerBack', isOther: type !== 'removed' }];
 }

@@ -25,7 +25,7 @@ interface Reading {
 export function notesOn(reading: Reading): string[] {
   const { system, members, streams, offsets, elections } = reading;
   const names = (isWanted: (member: Member) => boolean): string =>
-    inSeries(members.filter(isWanted).map(({ name }) => name));
+    inSeries(members.filter((member) => member.isCounted && isWanted(member)).map(({ name }) => name));
   const mixed = names(({ log }) => log?.isMixed === true);
   const filtered = names(({ log }) => log?.isPartial === true && !log.isMixed);
   const excerpted = names(({ log }) => log?.gaps.some((gap) => gap.missingBetween === undefined) === true);
@@ -73,7 +73,10 @@ export function notesOn(reading: Reading): string[] {
   ];
   return [
     ...missingLogs(reading),
-    ...members.filter(({ isCounted }) => !isCounted).slice(0, MOST_UNLINKED).map((member) => unlinkedNote(member, members)),
+    ...members
+      .filter(({ isCounted }) => !isCounted)
+      .slice(0, MOST_UNLINKED)
+      .map((member) => unlinkedNote(member, members)),
     ...members
       .flatMap(({ log }) => log?.gaps ?? [])
       .flatMap(({ missingBetween: files }) =>

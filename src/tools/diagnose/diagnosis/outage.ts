@@ -2,7 +2,15 @@ import { duration, inSeries } from '../../../shared/basics/format';
 import type { LoggedSystem } from '../../../shared/diagnosis/findings';
 import { KEPT_OF_CAMPAIGNS } from '../logs/dialect';
 import { CAMPAIGN_GAP_MS, NEARBY_MS, SLACK_MS, type Episode } from './episode';
-import { eventsBetween, is, isTimeout, sinceLastLeader, type LogEvent, type Member } from './member';
+import {
+  eventsBetween,
+  is,
+  isTimeout,
+  sinceLastLeader,
+  stretchAt,
+  type LogEvent,
+  type Member,
+} from './member';
 import { isRefused } from './unreachable';
 
 /** A period in which no election could succeed. */
@@ -37,7 +45,12 @@ export function outageBefore(episode: Episode): Outage | null {
     if (episode.voters - down.length >= episode.majority) continue;
     const names = inSeries(down.map(({ name }) => name));
     const ms = Math.round(episode.atMs - since.atMs);
-    return { since, ms, isOfCluster: true, summary: `there was no quorum for at least ${duration(ms, 'rough')}, while ${names} ${down.length > 1 ? 'were' : 'was'} down` };
+    return {
+      since,
+      ms,
+      isOfCluster: true,
+      summary: `there was no quorum for at least ${duration(ms, 'rough')}, while ${names} ${down.length > 1 ? 'were' : 'was'} down`,
+    };
   }
   // Without the reason, rely on the winner, which was not cut off, or else on a log that is the only one.
   const logged = members.filter(({ log }) => log !== null);
@@ -54,7 +67,10 @@ export function outageBefore(episode: Episode): Outage | null {
  * @param end the event in which the member learned of the next leader
  */
 export function outageOf(system: LoggedSystem, events: readonly LogEvent[], end?: LogEvent): Outage | null {
-  const all = events.filter((event) => isTimeout(event) || (is('leaderLost')(event) && event.peer === null));
+  const all = events.filter(
+    (event) =>
+      isTimeout(event) || is('quorumLost')(event) || (is('leaderLost')(event) && event.peer === null),
+  );
   const last = end ?? all.at(-1);
   const signs = lastRunOf(all, last?.atMs ?? 0);
   const [since] = signs;
@@ -75,9 +91,9 @@ export function outageOf(system: LoggedSystem, events: readonly LogEvent[], end?
 
 /** Whether no leader existed from `ms` until this election: no term was skipped, or members kept timing out. */
 export function isWithoutLeaderSince(episode: Episode, ms: number | undefined): ms is number {
-  const { won, previous, cluster, atMs, waits } = episode;
+  const { cluster, atMs, waits } = episode;
   if (ms === undefined || ms > atMs) return false;
-  if (won.term !== null && previous?.term === won.term - 1) return true;
+  if (episode.isNextTerm) return true;
   const startsMs = cluster.members.flatMap(
     (member) => lastRunOf(episode.before(member).filter(isTimeout), atMs)[0]?.atMs ?? [],
   );
@@ -92,14 +108,15 @@ export function unbrokenMs(events: readonly LogEvent[]): number {
 }
 
 /**
- * Returns the events that lead up to `endMs` without a long silence. Members without a leader keep timing out, so a
+ * Returns the events that lead up to `endMs` without a gap in the log or a long silence. Members without a leader keep timing out, so a
  * long silence separates two excerpts or two incidents.
  *
  * @param events in time order
  */
 function lastRunOf(events: readonly LogEvent[], endMs: number): readonly LogEvent[] {
-  const before = events.findLastIndex(({ atMs, line }, place) => {
+  const before = events.findLastIndex(({ atMs, line, member }, place) => {
     const next = events[place + 1];
+    if ((stretchAt(member, next?.atMs ?? endMs)?.fromMs ?? -Infinity) > atMs) return true;
     const silences = ((next?.atMs ?? endMs) - atMs) / CAMPAIGN_GAP_MS;
     // The log reader drops the middle of a long series of timeouts, which leaves a jump in the line numbers.
     const isThinned =

@@ -1,4 +1,4 @@
-import { isTimeout, leaderIn, showsLeading, termOf, type LogEvent, type Member } from './member';
+import { isTimeout, leaderIn, showsLeading, stretchAt, termOf, type LogEvent, type Member } from './member';
 
 /** Window in which two log lines describe the same win. A win can be logged both with and without its term. */
 const SAME_WIN_MS = 1500;
@@ -18,6 +18,8 @@ export interface Sighting {
   readonly isPrompt: boolean;
   /** True if this is the first leader that the member saw after starting; connecting may have delayed it by seconds. */
   readonly isFirst: boolean;
+  /** True if the log does not show since when the member had no leader, so that it may have learned of this one late. */
+  readonly mayBeLate: boolean;
   /** True if the member rediscovered the leader that it had lost, as after a short partition. */
   readonly isFoundAgain: boolean;
   /** True if this is the member's first win in a log that begins at its startup, so it cannot have led earlier. */
@@ -39,7 +41,10 @@ export function sightingsOf(member: Member): Sighting[] {
     from = place + 1;
     if (last?.leader === leader && isRepeated(last, event, term, since)) last.term ??= term;
     else if (!isCutShort(term, last, place === events.length - 1)) {
-      const isFirstWin = leader === member && !mayHaveLed;
+      const isFirstWin =
+        leader === member &&
+        !mayHaveLed &&
+        stretchAt(member, event.atMs)?.fromMs === member.log?.span?.fromMs;
       mayHaveLed ||= leader === member;
       sightings.push({ event, place, leader, term, isFirstWin, ...circumstances(event, since, last) });
     }
@@ -74,7 +79,7 @@ function circumstances(
   event: LogEvent,
   since: readonly LogEvent[],
   last: Sighting | undefined,
-): Pick<Sighting, 'isWitnessed' | 'isPrompt' | 'isFirst' | 'isFoundAgain'> {
+): Pick<Sighting, 'isWitnessed' | 'isPrompt' | 'isFirst' | 'mayBeLate' | 'isFoundAgain'> {
   const leader = leaderIn(event);
   const term = termOf(event);
   const hasVoted = since.some(
@@ -86,7 +91,7 @@ function circumstances(
       peer === leader,
   );
   if (hasVoted || (leader === event.member && event.sign.type !== 'follows'))
-    return { isWitnessed: true, isPrompt: true, isFirst: false, isFoundAgain: false };
+    return { isWitnessed: true, isPrompt: true, isFirst: false, mayBeLate: false, isFoundAgain: false };
   const start = since.findLast(({ sign }) => sign.type === 'started');
   const isNew = since.some(({ sign }) => sign.type === 'bootstrapping');
   const lost = since.findLast(({ sign }) => sign.type === 'leaderLost');
@@ -102,6 +107,8 @@ function circumstances(
     isWitnessed: !isFoundAgain && (start === undefined || isNew),
     isPrompt: !isFoundAgain && !isJoining && !wasAway,
     isFirst: start !== undefined,
+    mayBeLate:
+      ((start ?? last?.event)?.atMs ?? -Infinity) < (stretchAt(event.member, event.atMs)?.fromMs ?? 0),
     isFoundAgain,
   };
 }

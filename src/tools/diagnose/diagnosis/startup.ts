@@ -11,7 +11,9 @@ const RECENT_MS = 60_000;
 
 export function startupVerdict(episode: Episode): Verdict | null {
   const { cluster, won, oldLeader } = episode;
-  const logged = cluster.members.filter((member) => episode.isLoggedToEnd(member) || won.sightings.has(member));
+  const logged = cluster.members.filter(
+    (member) => episode.isLoggedToEnd(member) || won.sightings.has(member),
+  );
   const starts = logged
     .flatMap((member) => startOf(episode, member) ?? [])
     .filter(({ atMs }) => atMs <= episode.atMs + SLACK_MS);
@@ -58,7 +60,7 @@ function isFirstStart(episode: Episode, { member, atMs }: LogEvent): boolean {
 
 function isInitializingVault(episode: Episode): boolean {
   const { cluster, previous, atMs, won } = episode;
-  const voters = cluster.size.statedAt(atMs);
+  const voters = cluster.size.loggedAt(atMs);
   const isSameProcess = !episode.before(won.leader).some(({ line }) => line.text.startsWith('==>'));
   const isSoon = atMs - (previous?.first.event.atMs ?? -Infinity) < RECENT_MS;
   return TRAITS[cluster.system].startsSealed && voters === 1 && isSoon && isSameProcess;
@@ -70,19 +72,20 @@ function startOf(episode: Episode, member: Member): LogEvent | undefined {
   const place = events.findLastIndex(({ sign }) => sign.type === 'started' || sign.type === 'bootstrapping');
   const start = events[place];
   if (start === undefined || events.slice(place + 1).some(showsLeader)) return undefined;
-  const { system, timing } = episode.cluster;
+  const { system } = episode.cluster;
   if (TRAITS[system].leaderLoggedBy !== 'winner') return start;
   const timeout = events.slice(place + 1).find(isTimeout);
   // In this system, followers do not log their leader. A follower that ran past its timeout must have had one.
-  const longestMs = (episode.waits ?? timing.defaultWaits).longestMs + SLACK_MS;
   const patienceMs = isFirstStart(episode, start)
     ? timeout === undefined
       ? RECENT_MS
       : Infinity
-    : longestMs;
+    : episode.patienceMs;
   return (timeout?.atMs ?? episode.atMs) - start.atMs > patienceMs ? undefined : start;
 }
 
 function showsLeader(event: LogEvent): boolean {
-  return leaderIn(event) !== null || isTransferCandidacy(event) || (is('leaderLost')(event) && event.peer !== null);
+  return (
+    leaderIn(event) !== null || isTransferCandidacy(event) || (is('leaderLost')(event) && event.peer !== null)
+  );
 }

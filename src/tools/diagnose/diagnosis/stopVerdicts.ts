@@ -20,7 +20,9 @@ export function stopVerdict(episode: Episode, exit: Exit): Verdict | null {
   )
     return transfer(episode, exit, handover);
   if (event === undefined) return vanished(episode, leader);
-  return event.sign.type === 'died' || event.sign.type === 'started' ? died(episode, event) : null;
+  return event.sign.type === 'died' || event.sign.type === 'started'
+    ? died(episode, event, exit.coversLoss)
+    : null;
 }
 
 function shutdown(episode: Episode, signal: LogEvent, handover: LogEvent | undefined): Verdict {
@@ -80,11 +82,12 @@ export function handedOverUnseen(
   return { ...unknown(['shutdown', 'transfer'], explanation, wouldDecide, [...evidence, gone]), lostAtMs };
 }
 
-function died(episode: Episode, event: LogEvent): Verdict {
+function died(episode: Episode, event: LogEvent, coversLoss: boolean): Verdict {
   const { member, sign } = event;
   const closed = episode.reportsOf(member).find((report) => report.sign.how !== 'silent');
   const evidence = [event, closed, episode.firstTimeout];
-  const mayHideSignal = member.log?.isPartial !== false || !TRAITS[episode.cluster.system].logsSignals;
+  const mayHideSignal =
+    !coversLoss || member.log?.isPartial !== false || !TRAITS[episode.cluster.system].logsSignals;
   if (sign.type === 'started' && mayHideSignal) {
     const explanation = `The leader ${member.name} was restarted, and its log does not say why.`;
     return unknown(['crash', 'shutdown'], explanation, wholeLogOf(member), evidence);

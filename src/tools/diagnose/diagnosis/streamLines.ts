@@ -47,8 +47,9 @@ export function linesOf(stream: LogStream, nearMs: number): StreamLines {
   let latestMs = span?.fromMs ?? 0;
   const lines = kept.map((line, at): ReadLine => {
     const ms = msOf(line.time) ?? latestMs;
-    const mayBeLate = line.excerpt === kept[at - 1]?.excerpt || line.time?.isWholeSecond === true;
-    if (ms > latestMs || ms < latestMs - (mayBeLate ? DISORDER_MS : 0)) latestMs = ms;
+    const roundingMs = line.time?.isWholeSecond === true ? 1000 : 0;
+    const disorderMs = line.excerpt === kept[at - 1]?.excerpt ? DISORDER_MS : roundingMs;
+    if (ms > latestMs || ms < latestMs - disorderMs) latestMs = ms;
     const message = line.text.slice(line.messageStart);
     return { kept: line, message, signs: line.signs ?? signsOf(stream, line, message), atMs: latestMs };
   });

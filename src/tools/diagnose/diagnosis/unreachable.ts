@@ -15,7 +15,9 @@ export function byPeer(events: readonly LogEvent[]): Map<string, Report[]> {
   const kept: Member[] = [];
   for (const [peer] of groups.toSorted(([, a], [, b]) => Number(isRefused(b)) - Number(isRefused(a))))
     if (peer !== null && !kept.some(peer.mayBe)) kept.push(peer);
-  return new Map(groups.flatMap(([peer, own]) => (peer !== null && kept.includes(peer) ? [[peer.name, own]] : [])));
+  return new Map(
+    groups.flatMap(([peer, own]) => (peer !== null && kept.includes(peer) ? [[peer.name, own]] : [])),
+  );
 }
 
 export const isRefused = (reports: readonly Report[]): boolean =>

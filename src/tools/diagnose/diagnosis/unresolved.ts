@@ -3,11 +3,22 @@ import type { Findings } from '../../../shared/diagnosis/findings';
 import type { Sign } from '../logs/dialect';
 import { accountOf, openPeriodOf } from './account';
 import type { Complaints, Period } from './complaints';
-import { SLACK_MS, type Cluster } from './episode';
+import { NEARBY_MS, SLACK_MS, type Cluster } from './episode';
 import { selfReferenceIn, WHOLE_LOGS, withheld } from './invariants';
 import { endsTerm } from './leaderExit';
 import { isRefusalForLeader, lossIn, type Loss, type Trouble } from './lostLeader';
-import { eventsBetween, stretchAt, is, isTimeout, quoted, showsLeading, sinceLastLeader, termOf, type LogEvent, type Member } from './member';
+import {
+  eventsBetween,
+  stretchAt,
+  is,
+  isTimeout,
+  quoted,
+  showsLeading,
+  sinceLastLeader,
+  termOf,
+  type LogEvent,
+  type Member,
+} from './member';
 import { ANY_FAULT } from './verdict';
 import type { WonTerm } from './wonTerms';
 
@@ -43,10 +54,14 @@ export function unresolvedIn(
   if (troubles.length === 0) return null;
   const standing = troubles.flatMap(({ timeouts }) => timeouts.slice(1, 2));
   const calm = members.filter((member) => !troubles.some((trouble) => trouble.member === member));
-  const isAfterStanding = (ms: number): boolean => standing.some((second) => ms >= second.atMs);
+  const isWhileStanding = (ms: number): boolean =>
+    troubles.some(
+      ({ timeouts }) =>
+        ms >= (timeouts[1]?.atMs ?? Infinity) && ms <= (timeouts.at(-1)?.atMs ?? 0) + SLACK_MS,
+    );
   const refusal = calm
-    .flatMap(({ log }) => log?.events.findLast(isRefusalForLeader) ?? [])
-    .find(({ atMs }) => isAfterStanding(atMs));
+    .flatMap(({ log }) => log?.events.filter(isRefusalForLeader) ?? [])
+    .findLast(({ atMs }) => isWhileStanding(atMs));
   // Find members that still had a leader: their complete logs continue without a timeout.
   const witnesses = calm.filter((member) =>
     standing.some(({ atMs }) => {
@@ -104,16 +119,23 @@ function isolation(troubles: readonly Trouble[]): Loss {
 }
 
 /** @param isMissed whether another member logged the loss of this one as its leader */
-function troubleOf(member: Member, last: WonTerm | undefined, isPartial: boolean, isMissed: boolean): Trouble {
+function troubleOf(
+  member: Member,
+  last: WonTerm | undefined,
+  isPartial: boolean,
+  isMissed: boolean,
+): Trouble {
   // A log that ends before the last win can show that win's campaign in the same whole second.
   const isAfterWin = ({ atMs, line }: LogEvent): boolean =>
     last === undefined ||
-    atMs >= last.first.event.atMs + (line.time?.isWholeSecond === true && !last.sightings.has(member) ? SLACK_MS : 0);
+    atMs >=
+      last.first.event.atMs +
+        (line.time?.isWholeSecond === true && !last.sightings.has(member) ? SLACK_MS : 0);
   const since = sinceLastLeader(member.log?.events ?? []).filter(isAfterWin);
   // Only the last leader's exit counts: an earlier leader may learn late that it was replaced.
   const exit =
     last === undefined
-      ? since.find((event) => showsLeading(event) || (isMissed && event.sign.type === 'higherTerm'))
+      ? exitIn(since, isMissed)
       : since.find((event) => member === last.leader && endsTerm(event, null));
   // hashicorp/raft does not name the leader that ends a candidacy, so if all logs are complete, a return to follower
   // ends the loss.
@@ -131,6 +153,17 @@ function troubleOf(member: Member, last: WonTerm | undefined, isPartial: boolean
   return { member, exit, timeouts: open.filter(isTimeout), other, events: since };
 }
 
+/** Finds the end of a leadership that no line announced: a line that only a leader logs, or the stop signal before it. */
+function exitIn(events: readonly LogEvent[], isMissed: boolean): LogEvent | undefined {
+  const led = events.find((event) => showsLeading(event) || (isMissed && event.sign.type === 'higherTerm'));
+  if (led === undefined) return undefined;
+  return (
+    events.find(
+      (event) => is('stopping')(event) && event.atMs <= led.atMs && event.atMs > led.atMs - NEARBY_MS,
+    ) ?? led
+  );
+}
+
 function showsElection({ sign }: LogEvent): boolean {
   if (sign.type !== 'fact') return sign.type === 'higherTerm' || sign.type === 'rival';
   return (
@@ -146,7 +179,8 @@ function newTermIn(event: LogEvent | undefined): number | null {
   if (sign.type !== 'fact' || sign.fact.type === 'roleChanged')
     return sign.type === 'fact' && 'role' in sign.fact && sign.fact.role === 'preCandidate' ? null : term;
   const isLower = (earlier: LogEvent): boolean =>
-    earlier.atMs <= atMs && (earlier.sign.type === 'higherTerm' || (termOf(earlier) || Infinity) < (term ?? 0));
+    earlier.atMs <= atMs &&
+    (earlier.sign.type === 'higherTerm' || (termOf(earlier) || Infinity) < (term ?? 0));
   return member.log?.events.some(isLower) === true ? term : null;
 }
 
@@ -157,5 +191,7 @@ function inWords({ member, exit, timeouts, other }: Trouble): string {
     ...(timeouts.length === 0 ? [] : [`timed out at least ${plural(timeouts.length, 'time')}`]),
     ...(term === null ? [] : [`moved to term ${term}`]),
   ];
-  return `${exit === undefined ? '' : 'the leader '}${member.name} ${deeds.length === 0 ? 'lost its leader' : inSeries(deeds)}`;
+  const last = other === undefined ? null : termOf(other);
+  const state = last === null ? 'lost its leader' : `was without one in term ${last}`;
+  return `${exit === undefined ? '' : 'the leader '}${member.name} ${deeds.length === 0 ? state : inSeries(deeds)}`;
 }

@@ -88,7 +88,14 @@ function electionSeenIn(
   const span = leader.log?.span ?? null;
   // Accept a sighting from before the leader's log only if that log begins at startup; otherwise it may lack a win.
   const earlyMs = leader.log?.events[0]?.sign.type === 'started' ? MAX_SKEW_MS : 0;
-  if (span !== null && span.fromMs - earlyMs < event.atMs && event.atMs < span.toMs + MAX_SKEW_MS) {
+  const isInGap =
+    leader.log?.gaps.some(({ fromMs, toMs }) => fromMs < event.atMs && event.atMs < toMs) === true;
+  if (
+    span !== null &&
+    !isInGap &&
+    span.fromMs - earlyMs < event.atMs &&
+    event.atMs < span.toMs + MAX_SKEW_MS
+  ) {
     // Assume that the leader's log records all its wins, and that this is one of them, seen late or on a skewed clock.
     const isWin = (won: WonTerm): boolean => won.leader === leader && isOwnWin(won.first);
     const wins = [

@@ -1,4 +1,4 @@
-import type { Sign } from '../logs/dialect';
+import { isAboutOther, type Sign } from '../logs/dialect';
 import type { AliasGroup, Aliases } from './aliases';
 import { groupBy } from './groupBy';
 import { DISORDER_MS, type ReadLine, type StreamLines } from './streamLines';
@@ -21,7 +21,9 @@ export function partsOf(whole: StreamLines, aliases: Aliases): Part[] {
   const runs = runsOf(lines);
   // Without a host or caption, a step back in time begins the log of another member.
   const hasStepBack = stream.source === '' && runs.some((run, at) => stepsBack(runs[at - 1]?.at(-1), run[0]));
-  if (!hasStepBack && !hasSeveralWriters(lines, aliases))
+  const isJoined =
+    hasStepBack || (stream.source === '' && whole.cuts.length > 0 && namesItself(lines, aliases));
+  if (!isJoined && !hasSeveralWriters(lines, aliases))
     return [{ ...whole, writer: joinWriters(lines, aliases) ?? streamName, isShared: false, isMixed: false }];
   const part = (own: readonly ReadLine[], writer: string, isMixed: boolean): Part => {
     const span = whole.span === null ? null : { fromMs: own[0]?.atMs ?? 0, toMs: own.at(-1)?.atMs ?? 0 };
@@ -65,6 +67,14 @@ function hasSeveralWriters(lines: readonly ReadLine[], aliases: Aliases): boolea
   );
 }
 
+/** Whether one line's writer is another line's peer. */
+function namesItself(lines: readonly ReadLine[], aliases: Aliases): boolean {
+  const selves = new Set(lines.flatMap(selvesIn).map(({ alias }) => aliases.of(alias)));
+  return lines.some(({ signs }) =>
+    signs.some((sign) => isAboutOther(sign) && sign.peer !== undefined && selves.has(aliases.of(sign.peer))),
+  );
+}
+
 function joinWriters(lines: readonly ReadLine[], aliases: Aliases): string | undefined {
   const selves = new Map(lines.flatMap(selvesIn).map((self) => [self.kind, self.alias]));
   return aliases.join([...selves.values()], selves.get('name'))?.aliases[0];
@@ -78,7 +88,8 @@ function runsOf(lines: readonly ReadLine[]): ReadLine[][] {
   for (const line of lines) {
     const isStart = line.signs.some(({ type }) => type === 'started');
     const last = run.at(-1);
-    if (last?.kept.excerpt !== line.kept.excerpt || stepsBack(last, line) || (isStart && !isStarting)) runs.push((run = []));
+    if (last?.kept.excerpt !== line.kept.excerpt || stepsBack(last, line) || (isStart && !isStarting))
+      runs.push((run = []));
     // A startup logs several start messages, and lasts until the first message about a Raft role.
     isStarting =
       isStart ||

@@ -186,6 +186,7 @@ function extendBurst({ bursts }: PatternCount, parsed: LogLine): boolean {
   if (peers === null) return true;
   const message = parsed.text.slice(parsed.messageStart);
   const peer = PEERS.find((words) => words.test(message))?.exec(message)?.[1];
-  if (peer !== undefined && (peers.size < MAX_PEERS || peers.has(peer))) peers.set(copyOf(peer), ms);
+  if (peer !== undefined && (peers.size < MAX_PEERS || peers.has(peer)))
+    peers.set(copyOf(peer), Math.max(ms, peers.get(peer) ?? ms));
   return true;
 }

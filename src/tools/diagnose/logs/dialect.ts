@@ -65,6 +65,14 @@ export type Sign =
   | { readonly type: 'follows'; readonly peer: string; readonly isNews?: boolean }
   | { readonly type: 'fact'; readonly fact: Fact };
 
+/** Whether the sign's peer cannot be the member that logged it. A refusal can: NATS also dials its own route. */
+export function isAboutOther(
+  sign: Sign,
+): sign is Extract<Sign, { type: 'peerLost' | 'higherTerm' | 'leaderLost' }> {
+  if (sign.type === 'peerLost') return sign.how !== 'refused' && sign.isGossip !== true;
+  return sign.type === 'higherTerm' || (sign.type === 'leaderLost' && sign.timedOut === true);
+}
+
 export const KEPT_OF_CAMPAIGNS = 40;
 export const KEPT_OF_ERRORS = 10;
 

@@ -60,7 +60,11 @@ const RAFT: readonly Message[] = [
     words: 'heartbeat timeout (?:from "([^"]+)" |from "" )?reached, starting election',
     kept: KEPT_OF_CAMPAIGNS,
     read: ([from], line) =>
-      ifKnown(from ?? fieldOf(line, 'last-leader(?:-addr)?'), (peer) => ({ type: 'leaderLost', peer, timedOut: true })),
+      ifKnown(from ?? fieldOf(line, 'last-leader(?:-addr)?'), (peer) => ({
+        type: 'leaderLost',
+        peer,
+        timedOut: true,
+      })),
   },
   { words: 'election timeout reached', kept: KEPT_OF_CAMPAIGNS },
   {
@@ -151,13 +155,13 @@ const PRODUCTS: readonly Message[] = [
     ],
   },
   {
-    words: String.raw`adding (?:LAN )?server.*?[ "]([\w.-]+) \(Addr: (?:tcp/)?(${ADDRESS})\)`,
+    words: String.raw`(?:adding|removing) (?:LAN )?server.*?[ "]([\w.-]+) \(Addr: (?:tcp/)?(${ADDRESS})\)`,
     kept: KEPT_OF_ERRORS,
     read: ([name = '', address = ''], line) => [
       serverCalled(/nomad/.test(line) ? withoutRegion(name) : name, address),
     ],
   },
-  { words: 'adding server', kept: KEPT_OF_ERRORS, read: (_, line) => nomadServer(line) },
+  { words: '(?:adding|removing) server', kept: KEPT_OF_ERRORS, read: (_, line) => nomadServer(line) },
   {
     words: `found expected number of peers.*?((?:${ADDRESS},)+${ADDRESS})`,
     read: ([peers = '']) => [{ type: 'voters', count: peers.split(',').length }],
@@ -170,7 +174,7 @@ const PRODUCTS: readonly Message[] = [
     ],
   },
   {
-    words: String.raw`(?:==> )?caught\b.*(?:terminated|interrupt|"signal":(?:2|15)\b)|==> Vault shutdown triggered|marked as sealed|server starting leave|shutting down server|requesting shutdown|removed ourself`,
+    words: String.raw`(?:==> )?caught\b.*(?:terminated|interrupt|"signal":(?:2|15)\b)|==> Vault shutdown triggered|marked as sealed|server starting leave|shutting down server|requesting shutdown|consul server down|shutdown complete|endpoints down|removed ourself`,
     read: () => [{ type: 'stopping' }],
   },
   {

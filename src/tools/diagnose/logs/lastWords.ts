@@ -24,7 +24,13 @@ export function lastWordsIn(text: string): LastWords | null {
   if (!HINT.test(text)) return null;
   const report = REPORT.exec(text);
   if (report !== null)
-    return { start: report.index, sign: { type: report[1] === undefined ? 'died' : 'stopping' }, isReport: true };
+    return {
+      start: report.index,
+      sign: { type: report[1] === undefined ? 'died' : 'stopping' },
+      isReport: true,
+    };
   const own = OWN.exec(text);
-  return own && { start: own.index, sign: own[1] === undefined ? undefined : { type: 'died' }, isReport: false };
+  return (
+    own && { start: own.index, sign: own[1] === undefined ? undefined : { type: 'died' }, isReport: false }
+  );
 }

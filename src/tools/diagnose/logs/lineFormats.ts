@@ -67,6 +67,14 @@ export function parseLine(written: string): LogLine | null {
   return found === null ? (fromJson(text) ?? lineAt(text, headerIn(text))) : lineAt(text, found);
 }
 
+/** Length of a date and a time in whole seconds. */
+const SHORTEST_TIMESTAMP = 19;
+
+/** Whether the line has a full header, unlike a banner or a message from which a collector removed the time. */
+export function hasOwnHeader({ text, start, messageStart }: LogLine): boolean {
+  return messageStart - start > SHORTEST_TIMESTAMP || text[start] === '{';
+}
+
 function headerAt(text: string, start: number): RegExpExecArray | null {
   HEADER_HERE.lastIndex = start;
   return HEADER_HERE.exec(text);

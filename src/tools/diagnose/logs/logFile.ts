@@ -17,7 +17,7 @@ import { captionIn, isOmission } from './captions';
 import type { Dialect } from './dialect';
 import { lastWordsIn, type LastWords } from './lastWords';
 import { hasSpreadRecords, RecordSplitter } from './jsonRecords';
-import { copyOf, parseLine, sourceOf, type LogLine } from './lineFormats';
+import { copyOf, hasOwnHeader, parseLine, sourceOf } from './lineFormats';
 import { LogStream } from './logStream';
 import { UnreadableFile, type Chunks, type DamageKind } from './unreadableFile';
 import { LineJoiner } from './wrappedLines';
@@ -46,7 +46,8 @@ export class Allowance {
 
 /** Share of a file's lines that may be pieces of wrapped lines before the rest is too little to diagnose. */
 const MOST_UNJOINED = 0.2;
-const UNJOINED = 'wrapped at varying widths and could not be joined. Copy the log from its file, or from a wider terminal';
+const UNJOINED =
+  'wrapped at varying widths and could not be joined. Copy the log from its file, or from a wider terminal';
 
 /** Reads a file into log streams, charged to `allowance`. @throws LabError `bad-file` if a limit is exceeded */
 export async function readLogFile({ name, chunks }: PlainFile, allowance: Allowance): Promise<LogFile> {
@@ -83,7 +84,8 @@ export async function readLogFile({ name, chunks }: PlainFile, allowance: Allowa
   if (joiner.unjoined > 0)
     damage = isGarbled ? `was not read: its lines are ${UNJOINED}` : `has lines that are ${UNJOINED}`;
   if (damageKind === 'archive') damage = failure?.message ?? null;
-  else if (failure !== undefined) damage = `${lines() === 0 ? 'was not read' : 'was only partly read'}: ${failure.message}`;
+  else if (failure !== undefined)
+    damage = `${lines() === 0 ? 'was not read' : 'was only partly read'}: ${failure.message}`;
   if (longLines[0] !== undefined)
     damage ??= `has ${plural(longLines.length, 'line')} of more than ${sizeInWords(MAX_TRACE_LINE)}, which were skipped; the first is line ${longLines[0]}`;
   const known = damageKind === 'corrupt' || isGarbled ? [] : streams.end();
@@ -113,8 +115,6 @@ async function* withoutHole(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<U
   }
 }
 
-/** Length of a date and a time in whole seconds. */
-const SHORTEST_DATED_HEADER = 19;
 const MOST_WAITING = 10;
 
 interface Waiting {
@@ -156,7 +156,8 @@ class Streams {
     if (words !== null) this.#addLastWords({ text, line, words });
     else if (parsed !== null) {
       this.#streamOf(parsed.source === '' ? this.#caption : parsed.source, parsed.dialect).add(parsed, line);
-      if (this.#waiting.length > 0) for (const waiting of this.#waiting.splice(0)) this.#addLastWords(waiting, false);
+      if (this.#waiting.length > 0)
+        for (const waiting of this.#waiting.splice(0)) this.#addLastWords(waiting, false);
     } else {
       const caption = captionIn(text);
       this.#caption = caption ?? this.#caption;
@@ -219,10 +220,7 @@ class Streams {
     });
     const stream = streams.find((one) => one === this.#current) ?? streams[0];
     if (stream !== undefined) stream.addLastWords(text, line, words);
-    else if (mayWait && this.#waiting.length < MOST_WAITING) this.#waiting.push({ text: copyOf(text), line, words });
+    else if (mayWait && this.#waiting.length < MOST_WAITING)
+      this.#waiting.push({ text: copyOf(text), line, words });
   }
-}
-
-function hasOwnHeader({ text, start, messageStart }: LogLine): boolean {
-  return messageStart - start > SHORTEST_DATED_HEADER || text[start] === '{';
 }

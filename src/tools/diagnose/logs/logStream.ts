@@ -4,7 +4,7 @@ import type { LoggedSystem } from '../../../shared/diagnosis/findings';
 import { ComplaintTally } from './complaintTally';
 import type { Dialect, Message, Sign } from './dialect';
 import type { LastWords } from './lastWords';
-import { copyOf, messageAt, type LogLine } from './lineFormats';
+import { copyOf, hasOwnHeader, messageAt, type LogLine } from './lineFormats';
 import { timeOfLine } from './lineTime';
 
 const MAX_BANNER_LINES = 40;
@@ -61,6 +61,7 @@ export class LogStream {
   #mark: number;
   #searches = SEARCHES;
   #last: LogLine | null = null;
+  #lastDated: LogLine | null = null;
   #undated: KeptLine[] = [];
   #hasWriter = false;
   #previousTerm: number | undefined;
@@ -94,27 +95,28 @@ export class LogStream {
     const last = this.#last;
     if (this.isCut && last !== null) {
       this.#flush();
-      this.cuts.push([timeOfLine(last) ?? this.kept.findLast(({ time }) => time !== null)?.time ?? null]);
-      this.#undated = [];
-    }
-    if (this.isCut) {
+      this.cuts.push([timeOfLine(last) ?? (this.#lastDated && timeOfLine(this.#lastDated))]);
       this.#previousMs.clear();
-      [this.#previousTerm, this.#hasWriter] = [undefined, false];
+      [this.#undated, this.#lastDated, this.#previousTerm, this.#hasWriter] = [[], null, undefined, false];
     }
     if (Math.abs(this.forwardSteps) < DECISIVE_STEPS && this.understood <= MAX_ORDERED_LINES)
       this.#step(parsed);
     this.isCut = false;
     this.#last = parsed;
+    if (hasOwnHeader(parsed)) this.#lastDated = parsed;
     if (this.#mark > 0 && (this.understood <= 1000 || this.system === null)) this.#identify(text);
     if (this.isFiltered)
       this.#searches = this.#searches.filter((search) => search.test(text.slice(parsed.start)));
-    if (this.firstTime === null || this.#undated.length > 0 || this.cuts.at(-1)?.length === 1) this.#date(timeOfLine(parsed));
+    if (this.firstTime === null || this.#undated.length > 0 || this.cuts.at(-1)?.length === 1)
+      this.#date(timeOfLine(parsed));
     // Skip rule matching for a warning pattern known to have no rule, which offsets the cost of counting it.
     const hasNoRule = this.complaints.add(parsed, line)?.isModelled === false;
     const message = hasNoRule ? undefined : messageAt(this.dialect, text, messageStart)?.message;
     // Keep one line that identifies the writer, in case the log contains only warnings.
     const namesWriter =
-      !this.#hasWriter && this.understood <= 1000 && this.dialect.writerOf?.(text.slice(messageStart)) !== undefined;
+      !this.#hasWriter &&
+      this.understood <= 1000 &&
+      this.dialect.writerOf?.(text.slice(messageStart)) !== undefined;
     this.#hasWriter ||= namesWriter;
     if (message === undefined) {
       if (namesWriter) this.#keep(parsed, line);
@@ -124,9 +126,7 @@ export class LogStream {
     else if (this.#isHeldBack(message, message.kept, parsed, line)) return;
     const kept = this.#keep(parsed, line);
     if (kept.time !== null || this.#undated.length >= MAX_BANNER_LINES) return;
-    const sibling = this.#undated.at(-1);
-    const before = sibling === undefined ? last && timeOfLine(last) : this.#timesBefore.get(sibling);
-    this.#timesBefore.set(kept, before ?? null);
+    this.#timesBefore.set(kept, this.#lastDated && timeOfLine(this.#lastDated));
     this.#undated.push(kept);
   }
 
@@ -157,7 +157,7 @@ export class LogStream {
     this.#flush();
     this.kept.sort((a, b) => a.line - b.line);
     this.lastTime = (this.#last === null ? null : timeOfLine(this.#last)) ?? this.kept.at(-1)?.time ?? null;
-    this.#last = null;
+    this.#last = this.#lastDated = null;
   }
 
   #identify(text: string): void {
@@ -168,7 +168,7 @@ export class LogStream {
   #step(parsed: LogLine): void {
     const time = timeOfLine(parsed);
     if (time === null) return;
-    const term = Number(/ at term (\d+)/.exec(parsed.text)?.[1] ?? this.#previousTerm ?? NaN);
+    const term = Number(/(?:\[term:? | at term )(\d+)/.exec(parsed.text)?.[1] ?? this.#previousTerm ?? NaN);
     const stepMs = time.ms - (this.#previousMs.get(time.isWholeSecond) ?? time.ms);
     // A whole election can fit into one second, so the terms decide between equal times.
     this.forwardSteps += Math.sign(stepMs || term - (this.#previousTerm ?? term)) || 0;

@@ -8,7 +8,7 @@ export const nats: Dialect = {
   name: 'NATS JetStream',
   system: 'nats',
   headers: [
-    String.raw`(?:\[\d+\] )?\d{4}/\d\d/\d\d \d\d:\d\d:\d\d\S* \[(?:INF|WRN|DBG|TRC|FTL|ERR(?=\] (?![a-z]+[.:])))\] +(?:RAFT \[\w+ - _meta_\] )?`,
+    String.raw`(?:\[\d+\] |(?<!\[\d+\] ))\d{4}/\d\d/\d\d \d\d:\d\d:\d\d\S* \[(?:INF|WRN|DBG|TRC|FTL|ERR(?=\] (?![a-z]+[.:])))\] +(?:RAFT \[\w+ - _meta_\] )?`,
   ],
   hint: String.raw`\[[A-Z]{3,5}\] `,
   marks: [['nats', /JetStream|nats-server|_meta_|Readloop processing|connect to route| - [rc]id:\d+ - /]],

@@ -244,7 +244,7 @@ export const STATED_CAUSES: readonly StatedCause[] = [
     words: /^panic: |^fatal error: (?!fault|unexpected signal)/,
     isFatal: true,
     remedy: ({ members }) =>
-      `Look up the panic of ${members}, with the top of its stack trace, in the issues and release notes for your version. No timeout prevents a crash.`,
+      `Look up the panic of ${members}, with the top of its stack trace, in the issues and release notes for your version.`,
   }),
   fault('fatal-signal', 'a fatal signal', {
     words:

@@ -12,7 +12,7 @@ const OPENING = new RegExp(
 );
 const LEADING_TIME = /^[^"=]{0,60}?\d{4}[-/]\d\d[-/]\d\d?[T ]\d\d:\d\d:\d\d/;
 /** Matches a collector's prefix that was left alone on a line, because the first word after it did not fit. */
-const LONE_PREFIX = /^[^{]{1,80}(?:\]:?| \|) ?$/;
+const LONE_PREFIX = /^[^{]{1,80}(?:\]:?| \|) *$/;
 const MARGIN = /^[>\s]*/;
 const SENTENCE = /^[>\s]*[A-Z][a-z]* [a-z]/;
 
@@ -113,12 +113,22 @@ function isLogStart(text: string): boolean {
   return OPENING.test(text) || LEADING_TIME.test(text);
 }
 
-const isOpenJson = (text: string): boolean =>
-  JSON_START.test(text) && !/[^\\]"\}\s*$|[\]}\de]\}\s*$/.test(text);
+/** Whether a JSON log line lacks its end. */
+function isOpenJson(text: string): boolean {
+  const start = text.search(JSON_START);
+  if (start < 0) return false;
+  const outside = text.slice(start).replaceAll(/"(?:[^"\\]|\\.?)*(?:"|$)/g, '');
+  return outside.split('{').length > outside.split('}').length;
+}
 
 /** Whether `next` can be the rest of `record`, as opposed to another log line, a caption or a mark of omission. */
 function mayContinue(record: string, next: string): boolean {
-  if (LONE_PREFIX.test(record) && !LEADING_TIME.test(record) && /^[>\s]*\{"/.test(next)) return true;
+  if (
+    LONE_PREFIX.test(record) &&
+    !LEADING_TIME.test(record) &&
+    /^[>\s]*(?:\{"|(?:raft)?\d{4}[-/])/.test(next)
+  )
+    return true;
   if (next.trim() === '' || OPENING.test(next) || isOmission(next)) return false;
   if (captionIn(next) !== null && !isBareName(next)) return false;
   if (JSON_START.test(record)) return isOpenJson(record);

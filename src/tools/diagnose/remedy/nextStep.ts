@@ -64,7 +64,10 @@ function changeStep({ findings, stalls }: Situation, current: CurrentSetting, ch
   const stall = change.isFallback ? findings.stalls.toSorted((a, b) => b.ms - a.ms)[0] : undefined;
   if (stall !== undefined) {
     const step = stall.kind === 'disk' ? diskRemedy(stall.member, [stall.ms]) : pauseRemedy(stall.member);
-    const gain = prevented > 0 ? `with them, ${shareOf(prevented, total)} would not have happened` : 'they outlast such a stall';
+    const gain =
+      prevented > 0
+        ? `with them, ${shareOf(prevented, total)} would not have happened`
+        : 'they outlast such a stall';
     return `${step} Change to the advised timeouts only if stalls recur: ${gain}${cost.replace(';', ', but')}.`;
   }
   if (prevented > 0) return `With ${settings}, ${shareOf(prevented, total)} would not have happened${cost}.`;

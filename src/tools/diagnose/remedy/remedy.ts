@@ -127,7 +127,10 @@ function rated({ setting, point: { outlook } }: JudgedSetting): RatedSetting {
 }
 
 /** Returns the recommended setting change, or null if there is none or it rests only on the advisor's assumptions. */
-function changeOf({ stalls, findings }: Situation, { advice, hasMeasurements }: Answer): SettingChange | null {
+function changeOf(
+  { stalls, findings }: Situation,
+  { advice, hasMeasurements }: Answer,
+): SettingChange | null {
   const advised = rated(advice.advised);
   const prevented = ofKind(stalls, 'timeout', 'earlier', 'too-long')
     .filter(({ pauseMs }) => pauseMs !== null && pauseMs <= advised.survivesPauseMs)
@@ -142,7 +145,14 @@ function changeOf({ stalls, findings }: Situation, { advice, hasMeasurements }: 
     !isUnstable &&
     findings.stalls.filter(({ ms }) => ms > present.survivesPauseMs).length === 1 &&
     (to ?? 0) > MOST_COST_FOR_ONE_STALL * (from ?? Infinity);
-  return { ...advised, prevented, isFallback, place, rollout, steps: advice.change.map(({ setting }) => setting.text) };
+  return {
+    ...advised,
+    prevented,
+    isFallback,
+    place,
+    rollout,
+    steps: advice.change.map(({ setting }) => setting.text),
+  };
 }
 
 function replayOf({ findings, nodes }: Situation): Replay | null {
