@@ -13,7 +13,17 @@ const patterns = z.array(z.string().transform((text) => new RegExp(text, 'i'))).
 const outcome = z.strictObject({ code: z.int().default(0), shows: patterns, hides: patterns });
 /** In `args`, `{FILE}` stands for a file's path and `<FILE>` for its text. `or` is a second correct outcome. */
 const sampleCase = outcome.extend({ name: z.string(), args: z.array(z.string()), or: outcome.optional() });
-const SETS = ['inputs', 'traces', 'pastes', 'settings', 'answers', 'archives', 'causes', 'questions'];
+const SETS = [
+  'inputs',
+  'traces',
+  'pastes',
+  'settings',
+  'answers',
+  'archives',
+  'causes',
+  'questions',
+  'excerpts',
+];
 const CASES = SETS.flatMap((set) => {
   const cases = z.array(sampleCase).parse(JSON.parse(readFileSync(fixturePath(`${set}/cases.json`), 'utf8')));
   return cases.map((each) => ({ ...each, set }));

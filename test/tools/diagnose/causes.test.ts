@@ -150,7 +150,7 @@ it('a few pasted lines that end in a higher term are not taken for a quiet clust
   const read = (name: string) =>
     findingsOf({ [name]: readFileSync(join(import.meta.dirname, '../../fixtures/inputs', name)) });
   const k3s = await read('k3s-journal-log.txt');
-  expect(k3s.unresolved?.explanation).toMatch(/node-a moved to term 9/);
+  expect(k3s.unresolved?.explanation).toMatch(/node-a was without one in term 9/);
   expect(k3s.stalls).toMatchObject([{ kind: 'disk', ms: 6200 }]);
   const consul = await read('consul-log.txt');
   expect(consul.unresolved?.explanation).toMatch(/lost its majority/);

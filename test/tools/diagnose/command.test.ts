@@ -56,7 +56,7 @@ it('diagnose prints the answer, then the remedy, then the log lines with their l
   const { code, out } = await raftLab('diagnose', SLOW_DISK);
   expect(code).toBe(0);
   expect(out).toMatch(
-    /^\n1 election in \d+ s; it followed an fsync of 3 s on the leader\.\nWith election-timeout 5000 ms/,
+    /^\n1 election in \d+ s; it followed an fsync of 3 s on the leader\.\nFix the disk of m1/,
   );
   expect(out).toMatch(
     /What to do.*term 3: m3 won · leader stall \(disk\).*m1\.log:\d+ .*slow fdatasync.*Read \d+/s,

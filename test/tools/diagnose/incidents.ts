@@ -96,7 +96,7 @@ export function skewed(text: string, seconds: number): string {
 
 /** The time of each line, or of the last before it that has one. */
 export function timesOf(lines: readonly string[]): string[] {
-  const firstTime = new RegExp(TIME.source);
+  const firstTime = new RegExp(`(?<!built )${TIME.source}`);
   const own = lines.map((line) => firstTime.exec(line)?.slice(1));
   let last = own.find((found) => found !== undefined)!;
   return own.map((found) => {

@@ -11,17 +11,28 @@ const sample = (name: string): OtherFile => ({
 });
 
 describe('a longer timeout', () => {
-  it('is advised for one stall in a short log, with its cost and without a daily rate', () => {
+  it('comes second for one stall in a short log, with its cost and without a daily rate', () => {
     const { headline, change, advice, notes } = remedyFor(findingsOf([stalled(3000)]), []);
     expect(headline).toMatch(
-      /^With election-timeout 5000 ms and heartbeat-interval 500 ms, this election would not have happened; a real crash would cost about 4\.\d s more\.$/,
+      /^Fix the disk of m1: .* only if stalls recur: with them, this election would not have happened, but a real crash would cost about 4\.\d s more\.$/,
     );
-    expect(change).toMatchObject({ prevented: [1], survivesPauseMs: 4000 });
+    expect(change).toMatchObject({ prevented: [1], survivesPauseMs: 4000, isFallback: true });
     expect(change?.steps.at(-1)).toBe('--heartbeat-interval=500 --election-timeout=5000 --pre-vote=true');
     expect(advice?.request.evidence).toEqual({
       sources: expect.objectContaining({ stallRate: 'assumed' }) as object,
     });
     expect(notes.join()).toContain('no daily rate');
+  });
+
+  it.each([
+    ['one stall that less than triples the cost of a crash', [1200]],
+    ['two stalls', [2800, 3000]],
+  ])('comes first for %s', (_, lengthsMs) => {
+    const { headline, change } = remedyFor(findingsOf(lengthsMs.map((ms) => stalled(ms))), []);
+    expect(headline).toMatch(
+      /^With election-timeout \d+ ms .* would not have happened; a real crash would cost/,
+    );
+    expect(change?.isFallback).toBe(false);
   });
 
   it('counts only the elections that it rules out, and passes their rate to the advisor', () => {

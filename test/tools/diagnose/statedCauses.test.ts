@@ -181,6 +181,19 @@ const MESSAGES: Readonly<Record<string, readonly string[]>> = {
     'Error listening on router port: 6222 - listen tcp 192.0.2.1:6222: bind: address already in use',
     'ptcp:6643:192.0.2.1: listen failed (Address already in use)',
   ],
+  'out-of-memory': [
+    'fatal error: runtime: out of memory',
+    'Out of memory: Killed process 811 (etcd) total-vm:11214468kB',
+    'Memory cgroup out of memory: Killed process 811 (consul)',
+    "nomad.service: Failed with result 'oom-kill'.",
+  ],
+  panic: ['panic: runtime error: index out of range [3] with length 3', 'fatal error: concurrent map writes'],
+  'fatal-signal': [
+    'fatal error: fault',
+    '[signal SIGBUS: bus error code=0x2 addr=0x7f3c90a02000 pc=0x1c44e10]',
+    'etcd.service: Main process exited, code=dumped, status=11/SEGV',
+    'terminating with signal 6 (Aborted)',
+  ],
   unjoined: [
     'no TLS config found for ALPN: ALPN=["raft_storage_v1"]',
     'failed to retry join raft cluster: retry=2s err="waiting for unseal keys to be supplied"',
@@ -256,6 +269,9 @@ const MESSAGES: Readonly<Record<string, readonly string[]>> = {
     'ssl:192.0.2.2:6643: receive error: Input/output error',
   ],
   routine: [
+    'established TCP streaming connection with remote peer',
+    'closed an existing TCP streaming connection with peer 8e9e05c52164694d (stream Message writer)',
+    'alarm disarmed","alarm":"NOSPACE"}',
     "The 'ui' field is deprecated. Use the 'ui_config.enabled' field instead.",
     'bootstrap_expect > 0: expecting 3 servers',
     rejected(' on peer endpoint', 'EOF'),
