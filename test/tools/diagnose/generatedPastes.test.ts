@@ -9,7 +9,7 @@ it(
   'no diagnosis of a generated paste contradicts the recording or depends on the paste’s shape',
   { timeout: 60_000 + 100 * PASTES },
   async () => {
-    const results = [];
+    const results: Awaited<ReturnType<typeof judge>>[] = [];
     for (let seed = 0; seed < PASTES; seed += 1) results.push(await judge(seed));
     expect(results.flatMap(({ faults }) => faults)).toEqual([]);
     // Withholding everything would also contradict nothing.

@@ -44,13 +44,13 @@ const GROUPS = [
 /** Cuts some members' logs near a fault, and returns them pasted plainly and in a random shape. */
 export function pasteFor(seed: number) {
   const random = seededRandom(seed, 0);
-  const pick = (items) => items[Math.floor(random() * items.length)];
+  const pick = <T>(items: readonly T[]): T => items[Math.floor(random() * items.length)]!;
   const recording = pick(RECORDINGS);
   const all = Object.keys(recording.lines);
   const members = pick([[pick(all)], [pick(all)], all.toSpliced(all.indexOf(pick(all)), 1), all]);
-  const faultMs = pick(recording.faultsMs);
+  const faultMs = pick<number>(recording.faultsMs);
   const parts = members.map((member) => {
-    const lines = recording.lines[member];
+    const lines: { ms: number }[] = recording.lines[member];
     const fault = lines.findIndex(({ ms }) => ms >= faultMs - 1000);
     const from = Math.max(0, (fault < 0 ? lines.length - 5 : fault) + pick([-30, -10, -3, 0, 0, 5, 15, 40]));
     const [start, length] = [Math.min(from, lines.length - 3), pick([8, 15, 30, 60, 120])];

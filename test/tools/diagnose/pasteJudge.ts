@@ -70,7 +70,8 @@ function* aboutWin(paste, election, win) {
   const actors = truth.done?.flatMap((action) => action.member ?? []);
   if (member !== null && actors !== undefined && !actors.some((actor) => is(member, actor)))
     yield `blamed: ${member}`;
-  const faultMs = faultsMs.find((ms) => ms > (before?.ms ?? 0) + SLACK_MS) ?? before?.ms ?? 0;
+  const beforeMs: number = before?.ms ?? 0;
+  const faultMs: number = faultsMs.find((ms) => ms > beforeMs + SLACK_MS) ?? beforeMs;
   if (win.cause !== 'startup' && leaderless !== null && leaderless.ms > win.ms - faultMs + SLACK_MS)
     yield `leaderless: ${leaderless.ms} ms, but the fault came ${win.ms - faultMs} ms before the win`;
   const pauseMs = faultsMs.find((ms) => ms > faultMs + 100) - faultMs;
@@ -88,7 +89,7 @@ function* aboutElections(paste, { elections }) {
     const meant =
       term !== null && wins[0].term !== null
         ? [wins.find((one) => one.term === term)]
-        : [100, 200].map((ms) => wins.findLast((one) => one.ms <= (atMs ?? Infinity) + ms));
+        : [100, 200].map((ms) => wins.findLast((one) => one.ms - ms <= (atMs ?? Infinity)));
     const [{ win, faults }] = meant
       .map((one) => ({ win: one, faults: [...aboutWin(paste, election, one)] }))
       .sort((a, b) => a.faults.length - b.faults.length);

@@ -74,7 +74,9 @@ function recording(incident) {
   const stated = truth.done?.map(({ at }) => at) ?? [truth.at].filter(Boolean);
   // Without a recorded time, the fault came about 2.5 s before the last election.
   const faultsMs =
-    stated.length > 0 ? stated.map(Date.parse) : [found.at(-1).ms + (cause === 'none' ? 2000 : -2500)];
+    stated.length > 0
+      ? stated.map(Date.parse)
+      : [Number(found.at(-1).ms) + (cause === 'none' ? 2000 : -2500)];
   // A log that begins late lacks its member's first wins.
   const unlogged = truth.leaders?.slice(0, Math.max(0, truth.leaders.length - found.length)) ?? [];
   found.unshift(...unlogged.map((win) => ({ ...win, ms: 0 })));

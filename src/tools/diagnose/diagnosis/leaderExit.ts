@@ -70,7 +70,8 @@ export function exitOf(episode: Episode): Exit | null {
     event?.sign.type === 'quorumLost' ? atExit.map(termOf).find((term) => term !== null) : undefined;
   const isLaterTerm =
     (ledTerm ?? 0) >= (episode.won.term ?? Infinity) ||
-    (!hasBegunInTime && endMs > episode.atMs + 2 * NEARBY_MS);
+    (!hasBegunInTime &&
+      endMs > episode.atMs + (event?.sign.type === 'quorumLost' ? episode.patienceMs : 2 * NEARBY_MS));
   const wasLeading = !isLaterTerm && atExit.some(showsLeading);
   // A log that ends before the member is known to have led holds no evidence about this term.
   if (win === undefined && event !== undefined && !wasLeading && span.toMs < episode.earliestLossMs)

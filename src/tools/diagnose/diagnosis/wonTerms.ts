@@ -87,7 +87,7 @@ function electionSeenIn(
   if (same !== undefined) return same;
   const span = leader.log?.span ?? null;
   // Accept a sighting from before the leader's log only if that log begins at startup; otherwise it may lack a win.
-  const earlyMs = leader.log?.events[0]?.sign.type === 'started' ? MAX_SKEW_MS : 0;
+  const earlyMs = leader.log?.events[0]?.sign.type === 'started' ? MAX_SKEW_MS : -SAME_ELECTION_MS;
   const isInGap =
     leader.log?.gaps.some(({ fromMs, toMs }) => fromMs < event.atMs && event.atMs < toMs) === true;
   if (
