@@ -1,5 +1,5 @@
-import { SLACK_MS } from './episode';
 import { eventsBetween, is, leaderIn, placeAfter, stretchAt, type EventOf, type Member } from './member';
+import { DISORDER_MS } from './streamLines';
 
 /** Time after a member's start in which a logged configuration may be an old one from its stored log. */
 const REPLAY_MS = 60_000;
@@ -41,7 +41,7 @@ export class ClusterSize {
 
   /** Returns the logged number of voters at `ms`, or else an estimate from the members that had appeared by then. */
   at(ms: number): number {
-    return this.statedAt(ms) ?? Math.max(USUAL_SIZE, this.#seenBy(ms + SLACK_MS));
+    return this.statedAt(ms) ?? Math.max(USUAL_SIZE, this.#seenBy(ms + DISORDER_MS));
   }
 
   #seenBy(ms: number): number {

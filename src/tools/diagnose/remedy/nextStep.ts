@@ -38,7 +38,7 @@ export function nextStep(
   const fatal = findings.complaints.find(({ role }) => role === 'fatal')?.cause?.remedy;
   // A stated fault, such as a damaged log, is more specific than the panic that it causes.
   if (fatal) return stated?.text ?? (isBroken ? lasting.remedy : null) ?? fatal;
-  if (unresolved?.outageMs !== undefined) return unresolved.wouldDecide;
+  if (unresolved?.outageMs !== undefined) return lossStep(findings, unresolved);
   if (isBroken && lasting.remedy !== null && !change?.prevented.length && !unresolved?.account)
     return lasting.remedy;
   if (change !== null) return changeStep(situation, current, change);
@@ -46,10 +46,15 @@ export function nextStep(
   if (forStalls !== null) return forStalls;
   if (unresolved === null) return electionStep(findings, actions);
   if (unresolved.account === null) return faultStep(findings) ?? unresolved.wouldDecide;
-  return (
-    (unresolved.candidates.length >= ANY_FAULT.length ? complaintStep(findings) : null) ??
-    unresolved.wouldDecide
-  );
+  return lossStep(findings, unresolved);
+}
+
+/** If any fault could have caused the loss, a lasting error in the logs is the best lead. */
+function lossStep(
+  findings: Findings,
+  { candidates, wouldDecide }: NonNullable<Findings['unresolved']>,
+): string {
+  return (candidates.length >= ANY_FAULT.length ? complaintStep(findings) : null) ?? wouldDecide;
 }
 
 export function stepForOne(findings: Findings): string {
