@@ -173,3 +173,12 @@ it.each([
   const replay = [etcd(0, 'restarting local member'), etcd(0.1, `${A} switched to configuration voters=(1)`)];
   expect((await told([...replay, ...rest])).clusterSize).toBe(size);
 });
+
+it('a caption with trailing spaces is not joined to the line before it', async () => {
+  const lines = ['js-a', 'js-b'].flatMap((name, place) => [
+    `--- ${name}.log`,
+    nats(place, 'JetStream cluster new metadata leader: js-c/west'),
+  ]);
+  const { members } = await told(lines.map((line) => `${line}  `));
+  expect(members.map(({ name }) => name)).toEqual(['js-a', 'js-b', 'js-c']);
+});

@@ -129,8 +129,8 @@ function mayContinue(record: string, next: string): boolean {
     /^[>\s]*(?:\{"|(?:raft)?\d{4}[-/])/.test(next)
   )
     return true;
-  if (next.trim() === '' || OPENING.test(next) || isOmission(next)) return false;
-  if (captionIn(next) !== null && !isBareName(next)) return false;
+  if (next.trim() === '' || OPENING.test(next) || isOmission(next.trimEnd())) return false;
+  if (captionIn(next.trimEnd()) !== null && !isBareName(next)) return false;
   if (JSON_START.test(record)) return isOpenJson(record);
   const [start, nextStart] = [record, next].map((text) => text.replace(MARGIN, '').slice(0, 6));
   return start !== nextStart && !LEADING_TIME.test(next) && lastWordsIn(next) === null;
