@@ -44,7 +44,7 @@ export function headlineOf(findings: Findings): string {
     ...(isOpen ? [unresolved.summary] : []),
     ...(outage === undefined ? [] : [outage.summary]),
   ];
-  const isSaid = isOpen || (fatal !== undefined && unresolved?.summary.endsWith(' died') === true);
+  const isSaid = isOpen || (fatal !== undefined && unresolved?.account?.statedCause === fatal.cause?.id);
   const rest = clausesOf(
     findings,
     isSaid || unresolved === null ? [] : [unresolved.summary],
@@ -53,13 +53,9 @@ export function headlineOf(findings: Findings): string {
   return capitalised([...gravest, ...rest].join('; '));
 }
 
-function crashInWords({ members, cause, span }: Complaint): string {
+function crashInWords({ members, cause }: Complaint): string {
   const names = inSeries(members.map(({ name }) => name).sort());
-  const when =
-    span === null
-      ? ''
-      : `, ${span.toMs - span.fromMs > 1000 ? 'last ' : ''}at about ${timeInWords(span.toMs).slice(0, -4)}`;
-  return `the ${members.length > 1 ? 'members' : 'member'} ${names} crashed with ${cause?.what ?? 'an error'}${when}`;
+  return `the ${members.length > 1 ? 'members' : 'member'} ${names} crashed with ${cause?.what ?? 'an error'}`;
 }
 
 /** @param hasLead whether graver news precedes the clauses, so that the absence of elections needs no mention */

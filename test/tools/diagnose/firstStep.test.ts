@@ -40,6 +40,8 @@ describe('the end of a process', () => {
       const found = await told(lines);
       expect(found.headline).toMatch(new RegExp(`^The member \\S+ crashed with ${what}`));
       expect(found.step).toMatch(step);
+      expect(found.headline).not.toMatch(/died|reports/);
+      expect(found.unresolved).toMatchObject({ account: { what }, wouldDecide: found.step });
       expect(found.members).toHaveLength(1);
     });
   });

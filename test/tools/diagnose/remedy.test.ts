@@ -12,7 +12,8 @@ const sample = (name: string): OtherFile => ({
 
 describe('a longer timeout', () => {
   it('comes second for one stall in a short log, with its cost and without a daily rate', () => {
-    const { headline, change, advice, notes } = remedyFor(findingsOf([stalled(3000)]), []);
+    const { headline, change, advice, notes, actions } = remedyFor(findingsOf([stalled(3000)]), []);
+    expect(headline).toContain(actions[0]!.text);
     expect(headline).toMatch(
       /^Fix the disk of m1: .* only if stalls recur: with them, this election would not have happened, but a real crash would cost about 4\.\d s more\.$/,
     );

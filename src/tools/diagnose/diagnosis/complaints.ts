@@ -103,6 +103,11 @@ export class Complaints {
     );
   }
 
+  /** Returns the panic, fatal signal or out-of-memory error with which `member` died in the period, or null. */
+  deathIn(period: Period, member: string): Stated | null {
+    return this.#during(period, period.toMs, (cause) => cause?.isFatal === true, member);
+  }
+
   refusalsIn(period: Period): Stated | null {
     return this.#during(period, period.toMs, (cause) => cause?.id === 'refused');
   }

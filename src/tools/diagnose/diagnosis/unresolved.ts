@@ -78,7 +78,12 @@ export function unresolvedIn(
     contradiction === null ? (isCutOff ? isolation(troubles) : lossIn(cluster, troubles, Infinity)) : UNTOLD;
   const { summary, candidates, wouldDecide, outageMs, evidence = [] } = loss;
   const period = openPeriodOf(troubles);
-  const account = accountOf(loss, complaints.statedFor(period, Infinity, loss.reportedBy?.name));
+  const dead = troubles.find(({ exit }) => exit?.sign.type === 'died')?.member;
+  const stated = complaints.statedFor(period, Infinity, loss.reportedBy?.name);
+  const account = accountOf(
+    loss,
+    stated ?? (dead === undefined ? null : complaints.deathIn(period, dead.name)),
+  );
   const unresolved = {
     summary: account?.summary ?? summary,
     candidates,

@@ -41,7 +41,7 @@ export function nextStep(
   if (unresolved?.outageMs !== undefined) return lossStep(findings, unresolved);
   if (isBroken && lasting.remedy !== null && !change?.prevented.length && !unresolved?.account)
     return lasting.remedy;
-  if (change !== null) return changeStep(situation, current, change);
+  if (change !== null) return changeStep(situation, current, change, actions);
   const forStalls = stallStep(situation);
   if (forStalls !== null) return forStalls;
   if (unresolved === null) return electionStep(findings, actions);
@@ -61,14 +61,21 @@ export function stepForOne(findings: Findings): string {
   return `A single server cannot lose an election, so its timeouts do not matter. ${faultStep(findings) ?? ''}`.trim();
 }
 
-function changeStep({ findings, stalls }: Situation, current: CurrentSetting, change: SettingChange): string {
+function changeStep(
+  { findings, stalls }: Situation,
+  current: CurrentSetting,
+  change: SettingChange,
+  actions: readonly RemedyAction[],
+): string {
   const total = incidentsOf(findings).length;
   const prevented = change.prevented.length;
   const cost = costOf(current, change);
   const settings = changeInWords(current, change);
   const stall = change.isFallback ? findings.stalls.toSorted((a, b) => b.ms - a.ms)[0] : undefined;
   if (stall !== undefined) {
-    const step = stall.kind === 'disk' ? diskRemedy(stall.member, [stall.ms]) : pauseRemedy(stall.member);
+    const step =
+      actions.find(({ cause }) => cause === 'leader-stall')?.text ??
+      (stall.kind === 'disk' ? diskRemedy(stall.member, [stall.ms]) : pauseRemedy(stall.member));
     const gain =
       prevented > 0
         ? `with them, ${shareOf(prevented, total)} would not have happened`
