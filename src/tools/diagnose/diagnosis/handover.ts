@@ -15,13 +15,13 @@ export function handoverIn(episode: Episode): LogEvent | undefined {
 }
 
 /** Time before a leader's last act in which it logs a stop signal or a handover that leads to that act. */
-export const HANDOVER_MS = 1000;
+export const HANDOVER_LEAD_MS = 1000;
 
 /** Whether the logs of the old leader and the winner both begin too late to show a handover. */
 export function mayHideHandover(episode: Episode, { event }: Exit): boolean {
   const timeouts = episode.timeouts(episode.won.leader);
   const covers = (one: LogEvent | undefined): boolean =>
-    one !== undefined && (stretchAt(one.member, one.atMs)?.fromMs ?? Infinity) <= one.atMs - HANDOVER_MS;
+    one !== undefined && (stretchAt(one.member, one.atMs)?.fromMs ?? Infinity) <= one.atMs - HANDOVER_LEAD_MS;
   return timeouts.length <= 1 && !covers(event) && !covers(timeouts[0]) && !hasJumped(episode);
 }
 

@@ -3,18 +3,18 @@ import { majorityOf } from '../../../shared/basics/ids';
 import { CAUSES, type Cause } from '../../../shared/diagnosis/findings';
 import { awayRemedy, crashRemedy, diskRemedy, downRemedy, pauseRemedy, preVoteCheck } from './checks';
 import { NEARBY_MS, SLACK_MS, type Cluster } from './episode';
-import { HANDOVER_MS, hasTimedOut } from './handover';
+import { HANDOVER_LEAD_MS, hasTimedOut } from './handover';
 import {
   eventsBetween,
   is,
   isCompleteSince,
   isTimeout,
   mayHaveLog,
-  termOf,
   type LogEvent,
   type Member,
 } from './member';
 import { outageOf, unbrokenMs } from './outage';
+import { churnIn, isJump, jumpIn } from './termChurn';
 import { byPeer, isRefused } from './unreachable';
 import { ANY_FAULT } from './verdict';
 
@@ -47,8 +47,6 @@ export interface Loss {
   readonly evidence?: readonly (LogEvent | undefined)[];
 }
 
-/** Increase in the term number that counts as repeated elections. */
-const CHURN_TERMS = 3;
 /** Shortest stall that is blamed for a leader loss: slightly less than the shortest default election timeout. */
 const LEAST_STALL_MS = 800;
 /** Assumed ratio of a real loss of contact to the logged one: a leader stops reporting it when it steps down. */
@@ -71,7 +69,7 @@ export function lossIn(cluster: Cluster, troubles: readonly Trouble[], untilMs: 
     byTimeouts(cluster, troubles, untilMs);
   const loss =
     untilMs < Infinity || found.outageMs !== undefined ? found : withOutage(cluster, troubles, found);
-  const churn = churnIn(troubles);
+  const churn = churnIn(troubles.flatMap(({ events }) => events));
   if (churn === null || untilMs < Infinity) return loss;
   return {
     ...loss,
@@ -220,7 +218,7 @@ function deposed(cluster: Cluster, exit: LogEvent, before: readonly LogEvent[]):
   return {
     summary: `the leader ${member.name} learned of a newer term from ${name} and stepped down`,
     what,
-    candidates: [...NETWORK_OR_STALL, ...(isCompleteSince(exit, atMs - HANDOVER_MS) ? [] : PLANNED)],
+    candidates: [...NETWORK_OR_STALL, ...(isCompleteSince(exit, atMs - HANDOVER_LEAD_MS) ? [] : PLANNED)],
     wouldDecide: `Look for a stall of ${member.name} (CPU, memory, disk latency) and for packet loss. If only ${name} timed out, it is the one at fault.${preVoteCheck(cluster, atMs)}`,
   };
 }
@@ -329,35 +327,4 @@ function byTimeouts(cluster: Cluster, troubles: readonly Trouble[], untilMs: num
 export function isRefusalForLeader({ sign }: LogEvent): boolean {
   if (sign.type !== 'fact') return sign.type === 'hasLeader';
   return sign.fact.type === 'voteAnswered' && sign.fact.reason === 'leaderAlive';
-}
-
-/** Returns the number of terms by which a higher-term message advanced its receiver, or 0 if unknown. */
-function jumpIn({ sign, line }: LogEvent): number {
-  const own = /\[term: (\d+)\] received /.exec(line.text)?.[1];
-  return sign.type === 'higherTerm' && sign.term !== undefined && own !== undefined
-    ? sign.term - Number(own)
-    : 0;
-}
-
-const isJump = (event: LogEvent): boolean => jumpIn(event) >= CHURN_TERMS;
-
-/**
- * Describes repeated elections ("terms rose by 13 in 2 min, from 410 to 423"), or returns null if there were few. Large
- * term jumps caused by other members' messages are no evidence of repetition, because they span an unknown time.
- */
-function churnIn(troubles: readonly Trouble[]): string | null {
-  const termed = troubles
-    .flatMap(({ events }) => events)
-    .flatMap((event) => ((termOf(event) ?? 0) > 0 ? [{ term: termOf(event) ?? 0, event }] : []))
-    .sort((a, b) => a.term - b.term || a.event.atMs - b.event.atMs);
-  const [first, last] = [termed[0], termed.at(-1)];
-  if (first === undefined || last === undefined) return null;
-  const jumped = termed.reduce(
-    (terms, { term, event }, place) => terms + (isJump(event) ? term - (termed[place - 1]?.term ?? term) : 0),
-    0,
-  );
-  if (last.term - first.term - jumped < CHURN_TERMS) return null;
-  const ms = last.event.atMs - first.event.atMs;
-  const period = ms > 0 && jumped === 0 ? ` in ${duration(ms, 'coarse')}` : '';
-  return `terms rose by ${last.term - first.term}${period}, from ${first.term} to ${last.term}, so there were repeated elections`;
 }
