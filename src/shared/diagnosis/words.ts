@@ -58,7 +58,7 @@ function crashInWords({ members, cause }: Complaint): string {
   return `the ${members.length > 1 ? 'members' : 'member'} ${names} crashed with ${cause?.what ?? 'an error'}`;
 }
 
-/** @param hasLead whether graver news precedes the clauses, so that the absence of elections needs no mention */
+/** @param hasLead whether a crash or an outage precedes the clauses, so that the absence of elections needs no mention */
 function clausesOf(findings: Findings, loss: readonly string[], hasLead: boolean): string[] {
   const { span, elections, unresolved, cutOff } = findings;
   const incidents = incidentsOf(findings);

@@ -17,7 +17,7 @@ export interface AliasGroup {
 /** Whether the alias stands for a log that does not name its writer. */
 export const isAnonymous = (alias: string): boolean => alias.startsWith('\0');
 
-/** OVSDB logs a peer's outgoing connections too. Their ports usually start here, and identify no server. */
+/** Lowest usual port of an outgoing connection. OVSDB logs such ports too, but they identify no server. */
 const FIRST_EPHEMERAL_PORT = 32_768;
 
 /** Lists the kinds of alias that a group has. A server has one alias per kind, so two that differ are two servers. */

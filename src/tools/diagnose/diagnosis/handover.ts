@@ -25,11 +25,11 @@ export function mayHideHandover(episode: Episode, { event }: Exit): boolean {
   return timeouts.length <= 1 && !covers(event) && !covers(timeouts[0]) && !hasJumped(episode);
 }
 
-/** Whether a member's timeouts are real. etcd logs the election after a handover alike, just after the handover. */
+/** Whether a member really timed out. etcd logs the same line after a handover, so the preceding line must be there. */
 export function hasTimedOut(system: LoggedSystem, [first, second]: readonly LogEvent[]): boolean {
   if (first === undefined || second !== undefined || !TRAITS[system].runsEtcd) return first !== undefined;
   return (stretchAt(first.member, first.atMs)?.fromMs ?? Infinity) < first.atMs;
 }
 
-/** A handover uses the next term. */
+/** Whether the election skipped a term, which a handover does not. */
 const hasJumped = ({ won, previous }: Episode): boolean => (won.term ?? 0) > (previous?.term ?? Infinity) + 1;

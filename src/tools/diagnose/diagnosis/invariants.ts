@@ -4,8 +4,7 @@ import { SLACK_MS, type Episode } from './episode';
 import type { LogEvent } from './member';
 import { unknown, type Verdict } from './verdict';
 
-/** Conditions that every true story meets. A story that fails one is withheld, and its evidence is shown alone. */
-
+/** The next step when a diagnosis violates an invariant, and only its evidence is shown. */
 export const WHOLE_LOGS = 'Provide each member’s whole log in a file of its own.';
 
 /** Returns the verdict if it is possible, otherwise `unknown` with the same evidence and the reason. */

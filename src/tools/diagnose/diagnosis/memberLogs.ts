@@ -20,7 +20,7 @@ export function membersIn(streams: readonly LogStream[], dialect: Dialect, nearM
   for (const [group, own] of logs) refuseNamesakes(group, own);
   const names = namesOf(new Map([...voters.keys()].map((group) => [group, logs.get(group) ?? []])));
   const counted: AliasGroup[] = [];
-  // Of several names that may be one server, count the one with a log, or else a logged name before a made-up one.
+  // A server that may have several names is counted once. Groups with a log come first, and anonymous logs last.
   const isNameless = (group: AliasGroup): number => Number(group.aliases.every(isAnonymous));
   const logged = [...logs.keys()].sort((a, b) => isNameless(a) - isNameless(b));
   for (const group of new Set([...logged, ...voters.keys()]))

@@ -52,7 +52,7 @@ export function outageBefore(episode: Episode): Outage | null {
       summary: `there was no quorum for at least ${duration(ms, 'rough')}, while ${names} ${down.length > 1 ? 'were' : 'was'} down`,
     };
   }
-  // Without the reason, rely on the winner, which was not cut off, or else on a log that is the only one.
+  // The witness is the only member with a log, or else the winner, which is unlikely to have been cut off.
   const logged = members.filter(({ log }) => log !== null);
   const witness = logged.length === 1 ? logged[0] : episode.won.leader;
   if (witness === undefined) return null;
@@ -108,8 +108,8 @@ export function unbrokenMs(events: readonly LogEvent[]): number {
 }
 
 /**
- * Returns the events that lead up to `endMs` without a gap in the log or a long silence. Members without a leader keep timing out, so a
- * long silence separates two excerpts or two incidents.
+ * Returns the events that lead up to `endMs` without a gap in the log or a long silence. Members without a leader keep
+ * timing out, so a long silence separates two excerpts or two incidents.
  *
  * @param events in time order
  */

@@ -39,7 +39,7 @@ export function partsOf(whole: StreamLines, aliases: Aliases): Part[] {
       const byWriter = groupBy(run, (line) => selvesIn(line).map(({ alias }) => aliases.of(alias))[0]);
       for (const [group, own] of byWriter) if (group) parts.push(part(own, group.aliases[0] ?? '', true));
     } else {
-      // Where omissions separate members, the lines after one may be another member's.
+      // The lines after an omission may be another member's, so they do not inherit the previous writer.
       const goesOn =
         last?.isMixed === false &&
         last.lines.at(-1)?.kept.excerpt === run[0]?.kept.excerpt &&

@@ -65,7 +65,7 @@ export type Sign =
   | { readonly type: 'follows'; readonly peer: string; readonly isNews?: boolean }
   | { readonly type: 'fact'; readonly fact: Fact };
 
-/** Whether the sign's peer cannot be the member that logged it. A refusal can: NATS also dials its own route. */
+/** Whether the sign's peer must differ from its writer. Refusals are exempt, because NATS also dials its own route. */
 export function isAboutOther(
   sign: Sign,
 ): sign is Extract<Sign, { type: 'peerLost' | 'higherTerm' | 'leaderLost' }> {

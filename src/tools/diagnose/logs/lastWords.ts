@@ -1,6 +1,6 @@
 import type { Sign } from './dialect';
 
-/** What a process, the kernel or systemd writes about the end of the process, outside the format of its log. */
+/** A line outside the log's format that reports the end of a process, such as a panic or a systemd message. */
 export interface LastWords {
   /** Offset at which the message begins, after any prefix. */
   readonly start: number;

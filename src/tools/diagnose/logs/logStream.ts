@@ -23,7 +23,7 @@ export interface KeptLine {
   readonly file: string;
   readonly line: number;
   /**
-   * The line's text. Except in a line about the end of the process, a collector's additions are removed and the length is limited.
+   * The line's text, limited in length. A collector's additions are removed, except from a process's last words.
    */
   readonly text: string;
   readonly messageStart: number;
