@@ -31,6 +31,8 @@ describe('the end of a process', () => {
   ])('%s', (words, what, step) => {
     it.each([
       ['alone', [...won, words]],
+      ['in colour', [...won, `\x1b[31m${words}\x1b[0m`]],
+      ['with no-break spaces', [...won, words.replaceAll(' ', '\u00A0')]],
       ['quoted', [...won, words].map((line) => `> ${line}`)],
       ['in a journal', [...won, words].map((line) => journal(line))],
       ['in a journal that is newest first', [...won, words].map((line) => journal(line)).reverse()],
@@ -42,6 +44,7 @@ describe('the end of a process', () => {
       expect(found.step).toMatch(step);
       expect(found.headline).not.toMatch(/died|reports/);
       expect(found.unresolved).toMatchObject({ account: { what }, wouldDecide: found.step });
+      expect(new Date(found.complaints[0]!.span!.fromMs).getUTCFullYear()).toBe(2026);
       expect(found.members).toHaveLength(1);
     });
   });

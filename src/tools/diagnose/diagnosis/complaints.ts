@@ -103,9 +103,14 @@ export class Complaints {
     );
   }
 
-  /** Returns the panic, fatal signal or out-of-memory error with which `member` died in the period, or null. */
-  deathIn(period: Period, member: string): Stated | null {
-    return this.#during(period, period.toMs, (cause) => cause?.isFatal === true, member);
+  /** Returns the panic, fatal signal or out-of-memory error in the member's log, or null. Such lines rarely have a time. */
+  deathOf(member: string): Stated | null {
+    return this.#during(
+      { fromMs: -Infinity, toMs: Infinity },
+      Infinity,
+      (cause) => cause?.isFatal === true,
+      member,
+    );
   }
 
   refusalsIn(period: Period): Stated | null {
@@ -157,8 +162,8 @@ export class Complaints {
     };
     const roleOf = (group: Group): Complaint['role'] | null => {
       const { cause, bursts } = group;
-      if (cause !== undefined && explaining.includes(cause.id)) return 'explains';
       if (cause?.isFatal === true) return 'fatal';
+      if (cause !== undefined && explaining.includes(cause.id)) return 'explains';
       if (bursts.every(({ isConsequence }) => isConsequence)) return 'frequent';
       const dominates = (lines: number): boolean =>
         countOf(group) >= Math.max(FEWEST_REPEATS, DOMINANT_SHARE * lines);

@@ -80,10 +80,7 @@ export function unresolvedIn(
   const period = openPeriodOf(troubles);
   const dead = troubles.find(({ exit }) => exit?.sign.type === 'died')?.member;
   const stated = complaints.statedFor(period, Infinity, loss.reportedBy?.name);
-  const account = accountOf(
-    loss,
-    stated ?? (dead === undefined ? null : complaints.deathIn(period, dead.name)),
-  );
+  const account = accountOf(loss, stated ?? (dead === undefined ? null : complaints.deathOf(dead.name)));
   const unresolved = {
     summary: account?.summary ?? summary,
     candidates,

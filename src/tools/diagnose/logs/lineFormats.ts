@@ -1,5 +1,4 @@
 import { isRecord } from '../../../shared/basics/isRecord';
-import { COLOR_CODE } from '../../../shared/basics/plainLine';
 import { hasTimestamp, withoutTimestamps } from '../../../shared/delays/logTime';
 import type { Dialect, Message } from './dialect';
 import { etcd } from './etcd';
@@ -59,9 +58,7 @@ const OTHER_USERS = /\bdockerd\b|\blevel=\w+ msg="(?:raft\.node: )?[0-9a-f]{14,1
 const MAX_PREFIX = 300;
 
 /** Detects a line's log format and locates its message. Returns null if the format is unknown. */
-export function parseLine(written: string): LogLine | null {
-  const plain = written.includes('\x1b') ? written.replaceAll(COLOR_CODE, '') : written;
-  const text = plain.includes('\u00A0') ? plain.replaceAll('\u00A0', ' ') : plain;
+export function parseLine(text: string): LogLine | null {
   if (!isJsonRecord(text)) return lineAt(text, headerIn(text));
   const found = headerAt(text, 0);
   return found === null ? (fromJson(text) ?? lineAt(text, headerIn(text))) : lineAt(text, found);

@@ -8,7 +8,7 @@ import {
   sizeInWords,
 } from '../../../shared/basics/limits';
 import { plural } from '../../../shared/basics/format';
-import { plainLine } from '../../../shared/basics/plainLine';
+import { COLOR_CODE, plainLine } from '../../../shared/basics/plainLine';
 import { LineSplitter } from '../../check/lineSplitter';
 import { textChunks } from '../../check/textChunks';
 import { TRAITS } from '../systemTraits';
@@ -56,7 +56,7 @@ export async function readLogFile({ name, chunks }: PlainFile, allowance: Allowa
     streams.add(text, line);
   });
   const add = (text: string, line: number): void => {
-    joiner.add(text, line);
+    joiner.add(withoutStyling(text), line);
   };
   const longLines: number[] = [];
   let splitter: LineSplitter | RecordSplitter | undefined;
@@ -92,6 +92,12 @@ export async function readLogFile({ name, chunks }: PlainFile, allowance: Allowa
   if (known.length > 0 || damage !== null) text = null;
   allowance.otherText -= text?.length ?? 0;
   return { name, lines: lines(), streams: known, lookalike: streams.lookalike, text, damage, damageKind };
+}
+
+/** Removes colour codes and no-break spaces, which terminals and web pages add to a copied line. */
+function withoutStyling(written: string): string {
+  const plain = written.includes('\x1b') ? written.replaceAll(COLOR_CODE, '') : written;
+  return plain.includes('\u00A0') ? plain.replaceAll('\u00A0', ' ') : plain;
 }
 
 /** Ends the stream and records the error instead of throwing `UnreadableFile`, so that the decoder is still flushed. */

@@ -135,7 +135,8 @@ export class LogStream {
     const own = { dialect: this.dialect, source: this.source, text, start, messageStart: start };
     const time = timeOfLine(own);
     const dated = time === null ? (this.#last ?? own) : own;
-    if (sign?.type !== 'stopping') this.complaints.add(own, line, dated);
+    if (sign?.type !== 'stopping')
+      this.complaints.add(own, line, time?.hasYear === true ? own : (this.#last ?? own));
     if (sign === undefined) return;
     this.#flush();
     this.kept.push({
