@@ -34,6 +34,7 @@ export function expectedSpurious(
   const {
     timerNoise = NO_DELAY,
     timerQuantumMs,
+    persist,
     stalls: stated,
     down = downIn(running, settings.nodes),
   } = given;
@@ -44,7 +45,7 @@ export function expectedSpurious(
   if (own === null) {
     return { rate: null, basis: ['Too few heartbeats have been answered to estimate their delays yet.'] };
   }
-  const rate = spuriousRate(settings, elections, own, { stalls: stated ?? ASSUMED_STALLS });
+  const rate = spuriousRate(settings, elections, own, { stalls: stated ?? ASSUMED_STALLS, persist });
   if (rate === null) return { rate, basis: ['No leader can last when every message is lost.'] };
   const machine = running === null ? '' : ' and this cluster’s round trips';
   const stalls = running?.measured.stalls;
@@ -132,6 +133,7 @@ export function expectedSpuriousPerDay({
     spuriousRate(cluster, onTicks(setting.elections, environment.timerQuantumMs), environment.ownLatency, {
       stalls: ASSUMED_STALLS,
       syncs: { perDay, duration: environment.persist },
+      persist: environment.persist,
     })?.perDay ?? null
   );
 }
@@ -144,7 +146,7 @@ function spuriousRate(
   settings: ClusterSettings,
   elections: ElectionRules,
   added: Distribution,
-  pauses: Pick<SpuriousEnvironment, 'stalls' | 'syncs'>,
+  pauses: Pick<SpuriousEnvironment, 'stalls' | 'syncs' | 'persist'>,
 ): SpuriousRate | null {
   const { nodes, loss } = settings;
   if (loss === 1) return null;

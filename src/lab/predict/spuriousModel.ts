@@ -29,6 +29,8 @@ export interface SpuriousEnvironment extends Pick<
 > {
   /** Rate and duration of each server's log syncs. If undefined, syncs take no time. */
   readonly syncs?: Stalls | undefined;
+  /** Duration of the write that precedes a follower's first reply to a new leader. If undefined, it takes no time. */
+  readonly persist?: Distribution | undefined;
   /** Delay added to `latency` for every message. It makes no heartbeat late, but lengthens a pre-vote round. */
   readonly constantMs?: number;
 }
@@ -48,6 +50,7 @@ export class SpuriousModel {
   readonly #heartbeats: Paths;
   readonly #answers: Paths;
   readonly #preVoteRound = once(() => this.#timePreVotes());
+  readonly #writes = once(() => oneWay(this.#environment.persist ?? NO_DELAY, 0).arrivals);
 
   constructor(environment: SpuriousEnvironment) {
     this.#environment = environment;
@@ -172,18 +175,29 @@ export class SpuriousModel {
 
   /**
    * Adds to `perDay` the elections caused by new leaders failing their first quorum check. No replies are in flight
-   * when a term starts, so a built-in leader often fails that check if a round trip takes nearly the minimum timeout.
+   * when a term starts, and none is sent before the leader's first entry is written. So a built-in leader often fails
+   * that check if a round trip and a write take nearly the minimum timeout. Leaders that follow a restart count too.
    */
   #withFailedStarts({ heartbeatMs, stepsDown, retransmits }: ElectionRules, perDay: number): number {
     if (stepsDown === null || retransmits) return perDay;
     const { loss, longerThan } = this.#answers.datagram();
     const patienceMs = waitQuantile(stepsDown, 0);
-    let unanswered = 1;
-    for (let leftMs = patienceMs; leftMs >= 0 && unanswered > NEGLIGIBLE; leftMs -= heartbeatMs)
-      unanswered *= loss + (1 - loss) * longerThan(leftMs);
+    const unansweredAfter = (writeMs: number): number => {
+      let chance = 1;
+      for (let sentMs = 0; sentMs <= patienceMs && chance > NEGLIGIBLE; sentMs += heartbeatMs)
+        chance *= loss + (1 - loss) * longerThan(patienceMs - Math.max(sentMs, writeMs));
+      return chance;
+    };
+    const writes = this.#writes();
+    const unanswered =
+      sum(writes.map(({ ms, weight }) => weight * unansweredAfter(ms))) /
+      sum(writes.map(({ weight }) => weight));
     const fails = atLeast(this.#tooMany, this.#followers, unanswered);
-    const meanTermDays = (fails * patienceMs) / MS_PER_DAY + (fails === 1 ? 0 : (1 - fails) / perDay);
-    return Math.max(perDay, 1 / meanTermDays);
+    if (fails === 0) return perDay;
+    const endsPerDay = perDay + NEW_TERMS_PER_DAY;
+    const meanTermDays = (fails * patienceMs) / MS_PER_DAY + (1 - fails) / endsPerDay;
+    const spuriousShare = fails + ((1 - fails) * perDay) / endsPerDay;
+    return Math.max(perDay, spuriousShare / meanTermDays);
   }
 }
 
