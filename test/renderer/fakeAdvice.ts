@@ -10,7 +10,13 @@ import {
 } from '../../src/shared/predict/advice';
 import { wilson } from '../../src/shared/basics/proportion';
 
-const BAD_DAY = { writeMs: 10, splitVotes: 0.07, p50DowntimeMs: 300, p99DowntimeMs: 730 };
+const BAD_DAY = {
+  writeMs: 10,
+  splitVotes: 0.07,
+  p50DowntimeMs: 300,
+  p99DowntimeMs: 730,
+  spuriousPerDay: 0.04,
+};
 const MINS_MS = [50, 100, 200, 400];
 const WIDTHS_MS = [20, 50, 100, 200];
 

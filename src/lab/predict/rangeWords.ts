@@ -49,13 +49,15 @@ interface Finding
   readonly badDay: BadDay;
   /** The preferred range on a bad day, if a narrower one is kept; otherwise null. */
   readonly widerOnBadDay: BadDay | null;
+  /** The minimum timeout that keeps healthy leaders on a bad day, if the recommended one does not; otherwise null. */
+  readonly badDayMinMs: number | null;
 }
 
 export function recommendationInWords(finding: Finding): Pick<Recommendation, 'trade' | 'warnings' | 'why'> {
   return {
     trade: trade(finding),
     warnings: warnings(finding),
-    why: [...whyPace(finding), whyWidth(finding)],
+    why: [...whyPace(finding), whyWidth(finding), ...badDayRemedy(finding)],
   };
 }
 
@@ -157,10 +159,18 @@ function whyPace({ goal, current, recommended, shortestMinMs, lacksHeadroom }: F
   ];
 }
 
+function badDayRemedy({ badDayMinMs }: Finding): string[] {
+  return badDayMinMs === null
+    ? []
+    : [
+        `To keep healthy leaders on a bad day too, use a minimum of ${badDayMinMs} ms, which slows down failover.`,
+      ];
+}
+
 function whyWidth({ goal, current, recommended, point, preferred, badDay, widerOnBadDay }: Finding): string {
   const widerMs = widerOnBadDay?.p99DowntimeMs ?? Infinity;
   if (WORSE_P99 * widerMs < (badDay.p99DowntimeMs ?? Infinity)) {
-    return `The range is fragile, because it ends below twice its minimum: on a bad day, ${rangeInWords(preferred)} has a p99 downtime of only ${duration(widerMs)}.`;
+    return `${rangeInWords(recommended)} is fragile, because it ends below twice its minimum: on a bad day, ${rangeInWords(preferred)} has a p99 downtime of only ${duration(widerMs)}.`;
   }
   if (point.maxMs > preferred.maxMs) {
     return `The range is wide enough for the limit of ${percentTick(goal.splitVotes)} split votes. Without that limit, ${rangeInWords(preferred)} would give a p99 downtime of ${duration(preferred.outlook.p99DowntimeMs)}.`;
@@ -170,7 +180,7 @@ function whyWidth({ goal, current, recommended, point, preferred, badDay, widerO
   }
   if (point.maxMs < preferred.maxMs) {
     const isFragile = isNarrow(point.minMs, point.maxMs - point.minMs);
-    return `The range is narrowed for the downtime goal${isFragile ? ', and so has less margin on a bad day' : ''}.`;
+    return `${rangeInWords(recommended)} is narrowed for the downtime goal${isFragile ? ', and so has less margin on a bad day' : ''}.`;
   }
   return `Of the ranges that end at twice the minimum or later, this is the widest within about ${percentTick(SAME_P99 - 1)} of the lowest p99 downtime.`;
 }

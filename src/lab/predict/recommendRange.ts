@@ -2,6 +2,7 @@ import { LabError } from '../../shared/basics/errors';
 import { percentTick } from '../../shared/basics/format';
 import {
   DEFAULT_TIMEOUTS,
+  deposesLeaders,
   GOAL_NAMES,
   goalsInForce,
   MAX_LOSS,
@@ -16,7 +17,7 @@ import { FINE, RangeModel } from './rangeModel';
 import { RangeSearch, type Choice } from './rangeSearch';
 import { recommendationInWords } from './rangeWords';
 import type { SampleSize } from './sampleSize';
-import { badDayOf, withShownFigures } from './shownFigures';
+import { badDayOf, minimumForBadDay, withShownFigures } from './shownFigures';
 
 /** Maximum samples in the cached model, which bounds its memory to a few tens of MB. */
 const MOST_SAMPLES = 600;
@@ -110,6 +111,7 @@ export function recommendRange(question: RangeQuestion, size: SampleSize = USUAL
     point: choice.point,
     preferred: choice.point.maxMs > choice.preferred.maxMs ? shown(choice.preferred) : choice.preferred,
     widerOnBadDay: keepsNarrow ? badDayOf(choice.preferred, environment, limited) : null,
+    badDayMinMs: deposesLeaders(found.badDay) ? minimumForBadDay(recommended, environment) : null,
     goal: goalsInForce(question),
     shortestMinMs: rangeModel(environment).shortestMinMs,
     lacksHeadroom,

@@ -1,11 +1,20 @@
+import { roundBetween } from '../../shared/basics/roundNumbers';
+import { MAX_TIMEOUT_MS } from '../../shared/cluster/settings';
 import { splitProbability } from '../../shared/cluster/splitProbability';
 import { medianOf } from '../../shared/delays/delayTail';
 import { typicalLink } from '../../shared/delays/places';
-import type { AdvicePoint, BadDay, FailoverFigures, Timeouts } from '../../shared/predict/advice';
+import {
+  deposesLeaders,
+  type AdvicePoint,
+  type BadDay,
+  type FailoverFigures,
+  type Timeouts,
+} from '../../shared/predict/advice';
 import type { RangeEnvironment } from '../../shared/predict/adviceInputs';
 import { likelySplitShare } from '../../shared/predict/agreement';
 import { onBadDay } from '../../shared/results/rangeRule';
 import { crashesIfAny, USUAL_SAMPLE } from './predictedCrashes';
+import { RangeModel } from './rangeModel';
 import type { SampleSize } from './sampleSize';
 
 /** Returns the split votes and downtime that are shown for these timeouts. */
@@ -40,5 +49,24 @@ export function withShownFigures(
 /** Predicts these timeouts with slower messages and writes. */
 export function badDayOf(timeouts: Timeouts, environment: RangeEnvironment, size = USUAL_SAMPLE): BadDay {
   const slower = { ...environment, ...onBadDay(environment) };
-  return { writeMs: medianOf(slower.persist), ...shownFigures(timeouts, slower, size) };
+  return {
+    writeMs: medianOf(slower.persist),
+    ...shownFigures(timeouts, slower, size),
+    spuriousPerDay: new RangeModel(slower).spurious(timeouts).perDay,
+  };
+}
+
+/**
+ * Returns the lowest round minimum timeout above the given one at which, on a bad day, votes return in time and leaders
+ * last at the same heartbeat interval. It holds for any range that ends at twice that minimum or later. Null if none does.
+ */
+export function minimumForBadDay(
+  { minMs: fromMs, heartbeatMs }: Timeouts,
+  environment: RangeEnvironment,
+): number | null {
+  const model = new RangeModel({ ...environment, ...onBadDay(environment) });
+  const lasts = (minMs: number): boolean =>
+    !deposesLeaders({ spuriousPerDay: model.spurious({ minMs, maxMs: 2 * minMs, heartbeatMs }).perDay });
+  const minimums = roundBetween(Math.max(fromMs, model.shortestMinMs), MAX_TIMEOUT_MS / 2);
+  return minimums.find((minMs) => minMs > fromMs && lasts(minMs)) ?? null;
 }

@@ -48,7 +48,7 @@ function longDuration(ms: number): string {
   return rest === 0 ? `${hours} h` : `${hours} h ${String(rest).padStart(2, '0')} min`;
 }
 
-type RangeMs =
+export type RangeMs =
   | { readonly minMs: number; readonly maxMs: number }
   | { readonly electionTimeoutMinMs: number; readonly electionTimeoutMaxMs: number };
 

@@ -4,13 +4,16 @@ import {
   duration,
   interval,
   percent,
+  perDay,
   predictedPerDay,
   rangeInWords,
+  type RangeMs,
 } from '../basics/format';
 import { nodeLetter } from '../basics/ids';
 import { delayInWords } from '../delays/delayWords';
 import { placesInWords } from '../delays/placesText';
 import {
+  deposesLeaders,
   FAILOVER_GOALS,
   type Advice,
   type AdviceEnvironment,
@@ -109,8 +112,23 @@ export function recommendationLead(recommendation: Recommendation): Block[] {
   );
 }
 
-export function badDayInWords({ writeMs, splitVotes, p99DowntimeMs }: BadDay): string {
-  return `On a bad day (twice the latency, ${duration(writeMs)} writes): ${percent(splitVotes)} split votes, p99 ${duration(p99DowntimeMs)}.`;
+export function badDayInWords(range: RangeMs, badDay: BadDay): string {
+  const { writeMs, splitVotes, p99DowntimeMs, spuriousPerDay } = badDay;
+  const failover =
+    p99DowntimeMs === null
+      ? 'does not reliably elect a leader'
+      : `has ${percent(splitVotes)} split votes and a p99 downtime of ${duration(p99DowntimeMs)}`;
+  const deposes = deposesLeaders(badDay)
+    ? `, and deposes healthy leaders (spurious elections: ${perDay(spuriousPerDay)})`
+    : '';
+  return `On a bad day (twice the latency, ${duration(writeMs)} writes), ${rangeInWords(range)} ${failover}${deposes}.`;
+}
+
+/** Builds the sentence on a range's bad day, as a warning if the range then deposes or lacks a leader. */
+export function badDayBlocks(range: RangeMs, badDay: BadDay | null = null): Block[] {
+  if (badDay === null) return [];
+  const fails = deposesLeaders(badDay) || badDay.p99DowntimeMs === null;
+  return text(badDayInWords(range, badDay), fails ? 'warn' : undefined);
 }
 
 /** Compares the recommended range with the current one. @param currentName label of the current range's row */
@@ -134,7 +152,7 @@ export function tradeBlocks(
         forSplitLimit !== null && row('for the limit', forSplitLimit),
       ],
     ),
-    text(badDay && badDayInWords(badDay)),
+    badDayBlocks(recommended, badDay),
     text(why),
   );
 }

@@ -2,7 +2,7 @@ import { count, duration, percent, percentTick, rangeInWords, UNKNOWN } from '..
 import type { Metric, MetricId } from '../results/metrics';
 import { cellWords, metricTitle, readingParts } from '../results/metricWords';
 import type { BadDay } from '../predict/advice';
-import { badDayInWords } from './adviceBlocks';
+import { badDayBlocks } from './adviceBlocks';
 import { SAME_P99 } from '../results/rangeRule';
 import type { RunSummary } from '../results/runStatistics';
 import type { SettingId } from '../settings/settings';
@@ -118,10 +118,9 @@ export function recommendedSection(
     const { splitVoteRate, downtimeMs } = cells[cell]?.summary ?? {};
     const caveats = caveatsOf(preferred).join('; ');
     const range = `${rangeInWords({ minMs, maxMs })} with ${percent(splitVoteRate?.value ?? null)} split votes and a p99 downtime of ${duration(downtimeMs?.p99 ?? null)}`;
-    const badDay = badDays.get(cell);
     return [
-      `${others.length === 0 ? '' : `${others.join(', ')}: `}${range}${caveats && ` (${caveats})`}`,
-      ...(badDay ? [badDayInWords(badDay)] : []),
+      ...text(`${others.length === 0 ? '' : `${others.join(', ')}: `}${range}${caveats && ` (${caveats})`}`),
+      ...badDayBlocks(preferred, badDays.get(cell)),
     ];
   });
   return section(
@@ -129,7 +128,7 @@ export function recommendedSection(
       text: 'Recommended range',
       detail: `the widest within about ${percentTick(SAME_P99 - 1)} of the lowest p99 downtime, from twice the minimum`,
     },
-    text(found.length > 0 ? found : `None: ${whyNonePreferred(sweep)}`),
+    found.length > 0 ? found : text(`None: ${whyNonePreferred(sweep)}`),
   );
 }
 

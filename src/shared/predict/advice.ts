@@ -143,10 +143,17 @@ export interface FailoverFigures {
   readonly splitVotes: number;
 }
 
-/** A setting's failover with twice the latency and slower writes. See `onBadDay`. */
+/** A setting's failover and stability with twice the latency and slower writes. See `onBadDay`. */
 export interface BadDay extends FailoverFigures {
   /** Median duration of a durable write on that day. */
   readonly writeMs: number;
+  /** Calculated elections per day against a healthy leader, if every day were like that. */
+  readonly spuriousPerDay: number;
+}
+
+/** Whether a bad day has more spurious elections than the default goal allows. */
+export function deposesLeaders({ spuriousPerDay }: Pick<BadDay, 'spuriousPerDay'>): boolean {
+  return spuriousPerDay > DEFAULT_GOAL.spuriousPerDay;
 }
 
 export interface Outlook extends FailoverFigures {

@@ -124,7 +124,7 @@ describe('on a fast network', () => {
     expect(recommended.maxMs).toBe(200);
     expect(badDay!.p99DowntimeMs! / 529).toBeCloseTo(1, 1);
     expect(why).toEqual([
-      expect.stringMatching(/^The range is fragile.* 150–3\d\d ms has a p99 downtime of only 3\d\d ms/),
+      expect.stringMatching(/^150–200 ms is fragile.* 150–3\d\d ms has a p99 downtime of only 3\d\d ms/),
     ]);
   });
 
@@ -145,7 +145,7 @@ it.each([
   const { recommended, badDay } = ask({}, {}, persist(ms));
   const slower = { ...DEFAULT_SETTINGS, latency: { kind: 'fixed', ms: 30 } } as const;
   const figures = shownFigures(recommended, clusterEnvironment(slower, persist(badMs) as never));
-  expect(badDay).toEqual({ writeMs: badMs, ...figures });
+  expect(badDay).toEqual({ writeMs: badMs, ...figures, spuriousPerDay: expect.closeTo(0, 0) });
 });
 
 describe('a stated stall of 1 s', () => {

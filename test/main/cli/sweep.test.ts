@@ -87,11 +87,11 @@ it('a sweep over ranges marks the recommended one in its table, its lines and it
     /Recommended range.*\n *150–500 ms with .* p99 downtime of 455 ms \(more trials could/,
   );
   expect(table).toMatch(
-    /\n *On a bad day \(twice the latency, 10 ms writes\): [67]\.\d% split votes, p99 7\d\d ms\./,
+    /\n *On a bad day \(twice the latency, 10 ms writes\), 150–500 ms has [67]\.\d% split votes and a p99 downtime of 7\d\d ms\./,
   );
   expect(table).not.toContain('1% or less');
   expect(sweepAsLines(data).match(/^\S+(?=.*Recommended)/gm)).toEqual(['election-timeout=150-500']);
   expect(JSON.parse(sweepAsJson(data, 'folder')).recommended).toMatchObject([
-    { cell: 1, maxMs: 500, badDay: { writeMs: 10 } },
+    { cell: 1, maxMs: 500, badDay: { writeMs: 10, spuriousPerDay: expect.closeTo(0, 0) } },
   ]);
 });

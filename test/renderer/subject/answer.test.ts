@@ -60,7 +60,7 @@ it('Live names the write time, PreVote and CheckQuorum, and shows the recommenda
   await live({ preVote: true });
   expect(card()).toContain('write 1 ms · PreVote on · CheckQuorum off');
   expect(card()).toMatch(
-    /On a bad day \(twice the latency, 10 ms writes\): [\d.]+% split votes, p99 \d+ ms\./,
+    /On a bad day \(twice the latency, 10 ms writes\), \d+–\d+ ms has [\d.]+% split votes and a p99 downtime of \d+ ms\./,
   );
 });
 

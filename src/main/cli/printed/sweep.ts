@@ -82,7 +82,7 @@ export function sweepAsLines(data: SweepData): string {
     preferredCells(sweep, cells).map((preferred) => {
       const badDay = badDays.get(preferred.cell);
       const mark = ['Recommended', ...caveatsOf(preferred)].join('; ');
-      return [preferred.cell, `  ${mark}${badDay ? `. ${badDayInWords(badDay)}` : ''}`];
+      return [preferred.cell, `  ${mark}${badDay ? `. ${badDayInWords(preferred, badDay)}` : ''}`];
     }),
   );
   const hasNone = marks.size === 0 && rangeAxis(sweep) !== null;

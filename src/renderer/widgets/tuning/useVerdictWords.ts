@@ -93,8 +93,9 @@ export function useVerdictWords() {
       const taking = participationOf(measurement.options.kind, own, settings.nodes, votersOf(lab.running));
       return taking === null ? '' : `${taking.inShort}. ${taking.inFull}`;
     }
-    const { reason = null, badDay = null } = advised.value ?? {};
-    return [reason, badDay && badDayInWords(badDay)].filter(Boolean).join(' ');
+    if (advised.value === null) return '';
+    const { reason, badDay, settings } = advised.value;
+    return [reason, badDay && badDayInWords(settings, badDay)].filter(Boolean).join(' ');
   });
 
   return { verdict, warning, note };
