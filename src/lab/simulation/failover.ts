@@ -61,6 +61,8 @@ export class Failovers {
   readonly #queue = new EventQueue<Message>();
   /** The campaigns of each term, starting with term 1. */
   #campaigns: Campaign[][] = [];
+  /** Cached `#firstToStand`; null once a changed timer may have replaced it. */
+  #first: Server | null = null;
 
   constructor(
     rules: ElectionRules,
@@ -91,7 +93,7 @@ export class Failovers {
     if (stream !== undefined) this.#stream = seededRandom(this.#seed, stream);
     this.#crash();
     for (let events = 1; ; events++) {
-      const first = this.#firstToStand();
+      const first = (this.#first ??= this.#firstToStand());
       // On a tie, a message precedes a timeout, because it was sent earlier.
       const nowMs = Math.min(this.#queue.nextMs, first.standsMs);
       if (nowMs > this.#capMs) return this.#outcome(Infinity, first.term, events);
@@ -213,7 +215,12 @@ export class Failovers {
 
   #wait(server: Server, wait: Wait, fromMs: number): void {
     server.dueMs = this.#delays.firesMs(waitEndsMs(wait, fromMs, server.phase, this.#random));
-    server.standsMs = server.dueMs + this.#delays.reactionMs();
+    this.#standAt(server, server.dueMs + this.#delays.reactionMs());
+  }
+
+  #standAt(server: Server, atMs: number): void {
+    server.standsMs = atMs;
+    if (this.#first !== null && (server === this.#first || atMs <= this.#first.standsMs)) this.#first = null;
   }
 
   #receive(message: Message, nowMs: number): void {
@@ -324,8 +331,8 @@ export class Failovers {
   /** Sets a leader's timer to when it steps down unless a majority answers after `answeredMs`. */
   #awaitQuorum(leader: Server, answeredMs: number): void {
     const { stepsDown } = this.#rules;
-    leader.dueMs = leader.standsMs =
-      stepsDown === null ? Infinity : answeredMs + waitQuantile(stepsDown, 0.5);
+    leader.dueMs = stepsDown === null ? Infinity : answeredMs + waitQuantile(stepsDown, 0.5);
+    this.#standAt(leader, leader.dueMs);
   }
 
   #checkQuorum(leader: Server, nowMs: number): void {
