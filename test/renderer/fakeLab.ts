@@ -444,6 +444,7 @@ export class FakeLab implements LabApi {
         heartbeatMs,
         crashes: 16_000,
         splitVotes,
+        p50Ms: maxMs / 4 + 100,
         p99Ms: maxMs / 2 + 2000 * value + 150,
       };
     });

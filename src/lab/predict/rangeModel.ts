@@ -179,7 +179,7 @@ export class RangeModel {
     return {
       p50DowntimeMs: known(estimate?.p50Ms),
       p99DowntimeMs: known(estimate?.p99Ms),
-      splitVotes: estimate === null ? this.#formula(timeouts) : this.splitShare(timeouts, size),
+      splitVotes: estimate === null ? this.splitFormula(timeouts) : this.splitShare(timeouts, size),
       spurious: this.spurious(timeouts),
       survivesPauseMs: this.survivesPauseMs(timeouts),
       heartbeatsPerSecond: ((this.environment.nodes - 1) * 1000) / timeouts.heartbeatMs,
@@ -190,11 +190,12 @@ export class RangeModel {
     const { successes, n } = this.estimate(timeouts, size).splitVotes;
     return Math.max(
       successes / n,
-      successes < FEW_SPLITS ? Math.min(FEW_SPLITS / n, this.#formula(timeouts)) : 0,
+      successes < FEW_SPLITS ? Math.min(FEW_SPLITS / n, this.splitFormula(timeouts)) : 0,
     );
   }
 
-  #formula({ minMs, maxMs }: Timeouts): number {
+  /** Returns the split-vote rate that theory gives, for rates too low to simulate. */
+  splitFormula({ minMs, maxMs }: Timeouts): number {
     const { nodes, down = [] } = this.environment;
     const model = {
       servers: nodes,

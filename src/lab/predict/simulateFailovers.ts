@@ -8,6 +8,9 @@ import { SortedSamples } from '../statistics/sortedSamples';
 import { downtimeIntervals, downtimeQuantiles } from '../trial/downtimeQuantiles';
 import { LONGEST_IN_TIMEOUTS, stopRule, type SampleSize } from './sampleSize';
 
+/** In larger clusters an event counts as more work, because many events visit every server. */
+const CHEAP_EVENT_NODES = 10;
+
 export interface FailoverCounts {
   crashes: number;
   /** Number of crashes followed by a split vote. See `Failover.hasSplit`. */
@@ -78,7 +81,11 @@ export function modelledCrashes(
   environment: FailoverEnvironment,
   size: SampleSize,
 ): SimulatedCrashes {
-  const counts = simulateFailovers(rules, environment, size.seed, stopRule(size), LONGEST_IN_TIMEOUTS);
+  const isEnough = stopRule(size);
+  const eventCost = Math.max(1, environment.nodes / CHEAP_EVENT_NODES);
+  const isDone = ({ crashes, capped, events }: FailoverCounts): boolean =>
+    isEnough({ crashes, capped, events: eventCost * events });
+  const counts = simulateFailovers(rules, environment, size.seed, isDone, LONGEST_IN_TIMEOUTS);
   const { crashes, failedTerms, capped, downtimes } = counts;
   const statistics = {
     trials: crashes,

@@ -1,9 +1,10 @@
+// @module-tag slow
 import { expect, it } from 'vitest';
 import { predictCurve } from '../../../src/lab/predict/predictCurve';
 import { recommendRange } from '../../../src/lab/predict/recommendRange';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
-import { usualSettings } from '../../../src/shared/systems/measured';
+import { asSystemHasThem, usualSettings } from '../../../src/shared/systems/measured';
 
 const fixed = (ms) => ({ latency: { kind: 'fixed', ms } as const });
 const curveOf = (settings, more = {}) => predictCurve({ settings, target: null, untilMs: 300, ...more });
@@ -17,6 +18,7 @@ it.each([{}, { nodes: 3 }, fixed(1), { nodes: 3, ...fixed(80) }])(
     expect(lines.map(([first]) => first!.minMs)).toEqual([...new Set([150, minMs])]);
     const line = lines.at(-1)!;
     expect(line.find((sample) => sample.maxMs === maxMs)).toMatchObject({
+      p50Ms: outlook.p50DowntimeMs,
       p99Ms: outlook.p99DowntimeMs,
       splitVotes: { value: outlook.splitVotes },
     });
@@ -33,7 +35,31 @@ it.each([{}, { nodes: 3 }, fixed(1), { nodes: 3, ...fixed(80) }])(
 it('the curve reaches a long timeout with a bounded number of samples', () => {
   const line = curveOf(FIRST_SETTINGS, { untilMs: 15_000 })[0]!;
   expect(line.at(-1)!.maxMs).toBeGreaterThanOrEqual(15_000);
-  expect(line.length).toBeLessThanOrEqual(25);
+  expect(line.length).toBeLessThanOrEqual(24 + 2);
+});
+
+it.each([151, 333, 777])('the curve has a sample at the current range of 150–%i ms', (maxMs) => {
+  const settings = { ...FIRST_SETTINGS, electionTimeoutMaxMs: maxMs };
+  const { current, recommended } = recommendRange(clusterQuestion(settings, null));
+  const line = curveOf(settings, { untilMs: maxMs })[0]!;
+  const maximums = line.map((sample) => sample.maxMs);
+  expect(maximums).toEqual([...new Set(maximums)].sort((a, b) => a - b));
+  expect(maximums).toContain(recommended.maxMs);
+  expect(line[maximums.indexOf(maxMs)]).toMatchObject({ p99Ms: current.outlook.p99DowntimeMs });
+});
+
+it('the curve of 25 nodes simulates few crashes, and its split votes still fall', () => {
+  const line = curveOf({ ...FIRST_SETTINGS, nodes: 25 })[0]!;
+  expect(line.reduce((sum, { crashes }) => sum + crashes, 0)).toBeLessThan(25_000);
+  const rates = line.map(({ splitVotes }) => splitVotes.value).filter((rate) => rate > 0.001);
+  expect(rates.length).toBeGreaterThan(3);
+  expect(rates).toEqual(rates.toSorted((a, b) => b - a));
+});
+
+it('etcd’s curve has a sample at a current timeout that is not round', () => {
+  const settings = asSystemHasThem('etcd', { ...usualSettings('etcd'), electionTimeoutMinMs: 1300 });
+  const line = curveOf(settings, { system: 'etcd', untilMs: 1300 })[0]!;
+  expect(line.map(({ minMs }) => minMs)).toContain(1300);
 });
 
 it('etcd’s curve has only timeouts that etcd accepts', () => {
@@ -41,6 +67,8 @@ it('etcd’s curve has only timeouts that etcd accepts', () => {
   expect([line[0]!.minMs, line.at(-1)!.minMs]).toEqual([500, 2000]);
 });
 
-it('there is no line where the heartbeat interval exceeds the minimum timeout', () => {
-  expect(curveOf({ ...FIRST_SETTINGS, heartbeatMs: 200 })[0]).toEqual([]);
+it('no other range is sampled where the heartbeat interval exceeds the minimum timeout', () => {
+  expect(curveOf({ ...FIRST_SETTINGS, heartbeatMs: 200 })[0]!.filter(({ maxMs }) => maxMs !== 300)).toEqual(
+    [],
+  );
 });
