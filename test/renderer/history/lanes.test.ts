@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { electionTrace } from '../../../src/renderer/widgets/history/electionTrace';
 import { standstillsOf } from '../../../src/renderer/widgets/history/lagSvg';
+import { markWords } from '../../../src/renderer/widgets/history/markWords';
 import { failedTermsOf } from '../../../src/renderer/widgets/timeline/failedTerms';
 import { Script, splitVote } from './script';
 
@@ -171,4 +172,19 @@ describe('a standstill of the commit index', () => {
       .commit([2, 3], 30);
     expect(standstills(script.until(4000), 3)).toEqual([]);
   });
+});
+
+it('the steps of one change of a setting leave one marker, and other changes leave their own', () => {
+  const script = new Script();
+  let nowMs = 1000;
+  const retune = (marker, afterMs: number) =>
+    script.until((nowMs += afterMs)).fault(marker, { kind: 'retune' });
+  for (const maxMs of [301, 302, 303]) retune(`election timeout 150–${maxMs} ms`, 200);
+  retune('heartbeat 50 ms', 200);
+  retune('heartbeat 40 ms', 5000).until(nowMs + 100);
+  expect(script.buffers.sections[0]!.marks.map((mark) => markWords(mark)[0])).toEqual([
+    'timeout 150–303 ms',
+    'heartbeat 50 ms',
+    'heartbeat 40 ms',
+  ]);
 });

@@ -82,7 +82,10 @@ export class Section {
     this.#lastSequence = events.at(-1)?.sequence ?? this.#lastSequence;
     this.cluster = cluster;
     this.toMs = nowMs;
-    this.marks.push(...events);
+    for (const event of events) {
+      if (continues(this.marks.at(-1), event)) this.marks.pop();
+      this.marks.push(event);
+    }
     this.facts.push(...told.facts);
     this.messages.push(...messages);
     this.series.traceEvery.change(nowMs, traceEvery);
@@ -178,4 +181,13 @@ export function shownStretches(sections: readonly Section[]): readonly Stretch[]
     stretches.unshift({ section, fromMs: toMs - lengthMs, toMs });
   }
   return stretches;
+}
+
+/** Changes of one setting that are at most this far apart count as one, such as the steps of an arrow key, ms. */
+const ONE_CHANGE_MS = 1500;
+
+function continues(last: LabEvent | undefined, next: LabEvent): boolean {
+  if (last?.kind !== 'retune' || next.kind !== 'retune') return false;
+  const settingOf = ({ marker }: LabEvent) => /^(\D+)\d/.exec(marker ?? '')?.[1] ?? marker;
+  return next.atMs - last.atMs <= ONE_CHANGE_MS && settingOf(last) === settingOf(next);
 }
