@@ -5,8 +5,9 @@ import { runOnLiveCluster } from '../lab/processes/runOnLiveCluster';
 import { fillRun } from '../lab/processes/runOnNewClusters';
 import { compareRuns } from '../lab/compare/compareRuns';
 import { perform } from '../lab/faults/actions';
-import { curve, predict, recommend } from '../lab/predict/predict';
+import { curve, forecast, predict, recommend } from '../lab/predict/predict';
 import { agreementOnDisk } from '../lab/predict/runAgreement';
+import { experimentOf, NO_FAULTS } from '../shared/pools/setup';
 import { stabilityOf } from '../lab/predict/stability';
 import { runReportPage } from '../lab/report/runPage';
 import { exportComparison } from '../lab/report/comparisonReport';
@@ -197,6 +198,8 @@ export function labBackend({
       splitVoteTrials: (of) => splitVoteTrials({ runs: runsFolder, sweeps: sweepsFolder }, of),
       recommend: ({ settings, target }) => tracked(recommend(clusterQuestion(settings, target))),
       stability: (cluster) => Promise.resolve(stabilityOf(cluster)),
+      forecast: ({ settings, system, faults = NO_FAULTS }) =>
+        tracked(forecast(experimentOf({ settings, system, own: faults }))),
       predictCurve: (request) => tracked(curve(request)),
       agreement: (runId) => tracked(agreementOnDisk(runsFolder, runId, predict)),
       exportRun: async (request) => files.offer(await exportRun(runsFolder, request, makeReport)),

@@ -77,6 +77,7 @@ export type LabFeatures = Pick<
   | 'agreement'
   | 'recommend'
   | 'stability'
+  | 'forecast'
   | 'predictCurve'
   | 'exportRun'
   | 'exportPool'

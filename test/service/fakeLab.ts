@@ -149,6 +149,10 @@ export class FakeLab implements HostedLab, LabApi {
     return Promise.reject(new Error('not here'));
   }
 
+  async forecast(): Promise<never> {
+    return Promise.reject(new Error('not here'));
+  }
+
   async predictCurve(): Promise<never> {
     return Promise.reject(new Error('not here'));
   }

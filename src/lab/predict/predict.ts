@@ -1,7 +1,10 @@
 import type { Recommendation } from '../../shared/predict/advice';
 import type { RangeQuestion } from '../../shared/predict/adviceInputs';
 import type { PredictRequest, Prediction } from '../../shared/predict/prediction';
-import type { CurveLines, CurveRequest } from '../../shared/predict/curve';
+import type { CurveLine, CurveRequest } from '../../shared/predict/curve';
+import type { Experiment } from '../../shared/experiment/experiment';
+import type { Forecast } from '../../shared/predict/forecast';
+import { forecastOf } from './forecast';
 import { predictCurve } from './predictCurve';
 import type { RunningCluster } from './machineModel';
 import { computePrediction } from './computePrediction';
@@ -11,6 +14,7 @@ import { builtWorkerEntry, WorkerThread } from '../threads/workerThread';
 export interface PredictCalls {
   predict: typeof computePrediction;
   recommend: typeof recommendRange;
+  forecast: typeof forecastOf;
   curve: typeof predictCurve;
 }
 
@@ -39,7 +43,12 @@ export async function recommend(question: RangeQuestion): Promise<Recommendation
   return thread === null ? recommendRange(question) : thread.ask((calls) => calls.recommend(question));
 }
 
+/** Runs `forecastOf` in the same thread as `recommend`, so that it reuses that thread's cached samples. */
+export async function forecast(experiment: Experiment): Promise<Forecast> {
+  return thread === null ? forecastOf(experiment) : thread.ask((calls) => calls.forecast(experiment));
+}
+
 /** Runs `predictCurve` in the same thread as `recommend`, so that it reuses that thread's cached samples. */
-export async function curve(request: CurveRequest): Promise<CurveLines> {
+export async function curve(request: CurveRequest): Promise<CurveLine> {
   return thread === null ? predictCurve(request) : thread.ask((calls) => calls.curve(request));
 }

@@ -53,6 +53,7 @@ import {
 } from '../sweep/sweepData';
 import { sweepSchema } from '../sweep/sweep';
 import { chunkSchema, diagnosisRequestSchema, type ReadingStep } from './diagnosing';
+import { forecastRequestSchema, type Forecast } from '../predict/forecast';
 import type { Stability } from '../predict/stability';
 import { targetSchema } from '../results/target';
 import { measurementRequestSchema } from './measurement';
@@ -220,6 +221,8 @@ export const CALLS = {
   recommend: call(recommendRequestSchema).answers<Recommendation>(),
   /** Calculates the stability of a cluster's leader. Needs no simulation, so it may be called during a measurement. */
   stability: call(wantedClusterSchema).answers<Stability>(),
+  /** Predicts one row of the table of ranges. */
+  forecast: call(forecastRequestSchema).answers<Forecast>(),
   predictCurve: call(curveRequestSchema).answers<CurveLines>(),
   /** Runs the advisor in a worker thread, for a few seconds. A newer request cancels an older one, which fails. */
   advise: call(adviceRequestSchema).answers<MappedAdvice | SystemAdvice>(),
