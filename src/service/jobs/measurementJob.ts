@@ -21,7 +21,7 @@ import { ownConditionsOf, renumberingInWords } from '../../shared/experiment/own
 import type { RunSummary } from '../../shared/results/runStatistics';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import { DEFAULT_MAX_TRIALS } from '../../shared/experiment/precision';
-import { sameTimeouts } from '../../shared/pools/setup';
+import { NO_FAULTS, sameTimeouts } from '../../shared/pools/setup';
 import { timeoutsOf, timingAt, type Timeouts } from '../../shared/predict/advice';
 import type { ClusterHost } from '../cluster/clusterHost';
 import type { LiveCluster } from '../cluster/liveCluster';
@@ -142,7 +142,7 @@ export class MeasurementJob<C extends LiveCluster> {
     this.controls.requireNoScenario('compare ranges');
     await this.jobs.start('measurement', async (opening) => {
       const { cluster, snapshot } = await this.readyCluster(opening, true);
-      const request = { ...method, trials: DEFAULT_MAX_TRIALS };
+      const request = { ...method, trials: DEFAULT_MAX_TRIALS, withoutFaults: true };
       const withExperiments = ranges.map((range) => {
         const settings = { ...snapshot.settings, ...timingAt(range.timeouts, snapshot.settings) };
         return { ...range, experiment: experimentOn({ ...snapshot, settings }, request) };
@@ -260,12 +260,15 @@ function membershipNotes(cluster: ClusterSnapshot, isOnCopies: boolean): string[
  *
  * @throws LabError `bad-argument` if the request is inconsistent, or no node could become leader
  */
-function experimentOn(cluster: ClusterSnapshot, { flush, ...request }: MeasurementRequest): Experiment {
+function experimentOn(
+  cluster: ClusterSnapshot,
+  { flush, withoutFaults, ...request }: MeasurementRequest,
+): Experiment {
   const parsed = experimentSchema.safeParse({
     ...request,
     system: cluster.system,
     cluster: cluster.settings,
-    conditions: ownConditionsOf(cluster),
+    conditions: withoutFaults === true ? NO_FAULTS : ownConditionsOf(cluster),
     concurrency: request.fast === true ? 'auto' : 1,
     seed: request.seed ?? defaultSeed('processes'),
   });

@@ -35,6 +35,8 @@ export const measurementRequestSchema = z
     fast: z.boolean().optional(),
     /** Whether a fast run flushes writes to disk instead of using an artificial write time. Defaults to false. */
     flush: z.boolean().optional(),
+    /** Whether a fast run leaves out the live cluster's faults. Defaults to false. */
+    withoutFaults: z.boolean().optional(),
     /** Outage and observation times. They default to the kind's values, as in an experiment. */
     outageMs: z.number().optional(),
     observeMs: z.number().optional(),
@@ -46,6 +48,10 @@ export const measurementRequestSchema = z
   })
   .refine(({ fast, timeLimitMs }) => fast === true || timeLimitMs === undefined, {
     path: ['timeLimitMs'],
+    error: 'applies only to a fast measurement',
+  })
+  .refine(({ fast, withoutFaults }) => fast === true || withoutFaults !== true, {
+    path: ['withoutFaults'],
     error: 'applies only to a fast measurement',
   });
 export type MeasurementRequest = z.infer<typeof measurementRequestSchema>;
