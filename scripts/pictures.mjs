@@ -20,7 +20,11 @@ const PATIENCE_MS = 240_000;
 const PICTURES = {
   live: async (page) => {
     await page.getByRole('button', { name: /^Compare with 150/ }).click();
-    await page.getByRole('button', { name: 'Export comparison' }).waitFor();
+    const next = page.getByRole('button', { name: /^(Export comparison|Measure 30 s more)/ });
+    while ((await next.innerText()).startsWith('Measure')) {
+      await next.click();
+      await next.waitFor({ state: 'detached' });
+    }
     await page.waitForTimeout(4000);
     // Crash, restart, partition and heal, each with the seconds until the next.
     for (const [key, seconds] of Object.entries({ k: 4, r: 4, p: 5, h: 3 })) {

@@ -12,7 +12,7 @@ import type { TrialsOf } from '../shared/contract/calls';
 import type { MeasurementProgress } from '../shared/contract/measurement';
 import type { Experiment } from '../shared/experiment/experiment';
 import { clusterOf } from '../shared/pools/setup';
-import { comparisonLimits } from '../shared/results/comparisonLimits';
+import { timeLimitMs } from '../shared/results/timeLimits';
 
 interface NewRun {
   readonly recorder: RunRecorder;
@@ -61,11 +61,12 @@ export async function openComparison(
     compare: async ({ cluster, signal, onProgress, onCluster }) => {
       await untilQuiet();
       const [first] = runs;
+      const maximumsMs = ranges.map(({ timeouts }) => timeouts.maxMs);
       const sides = runs.map(({ recorder, traces, range }) => ({
         recorder,
         traces,
         experiment: range.experiment,
-        until: { timeLimitMs: comparisonLimits(range.experiment.fast).timeLimitMs },
+        until: { timeLimitMs: timeLimitMs(range.experiment.fast, maximumsMs) },
         onProgress: (progress: MeasurementProgress) => {
           contest.add(range, progress.newTrials);
           onProgress(progress);
@@ -76,7 +77,7 @@ export async function openComparison(
         first === undefined
           ? []
           : await cluster.frozenDuring(() => runSideBySide(sides, { ...options, spawner: first.spawner }));
-      return { summaries, better: contest.winner(contestants.find(({ winsTie }) => winsTie))?.experiment };
+      return { summaries, better: contest.winner?.experiment };
     },
   };
 }

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import type { Browser } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { FIRST_SETTINGS } from '../../src/shared/cluster/settings';
-import { LabWindow } from './labWindow';
+import { expectEvent, LabWindow } from './labWindow';
 import { ARTIFACTS, ENDED_WELL, launchChromium, serveLab, type ServedLab } from './support';
 
 /** A comparison on real nodes in the smallest common window. Each test continues from the one before. */
@@ -47,6 +47,7 @@ async function places() {
     measure: toolbar.locator('.control'),
     more: page.getByText('More settings'),
     verdict: window.verdict,
+    faults: window.field('Faults of the live cluster'),
     head: window.field('Ranges').locator('thead'),
   };
   const boxes = await Promise.all(Object.values(parts).map((part) => part.boundingBox()));
@@ -61,18 +62,42 @@ async function expectNothingMoved(verdict: RegExp): Promise<void> {
 it('nothing moves with a recommendation, a crash, a lost majority or a partition', async () => {
   const { keyboard } = window.page;
   await expectNothingMoved(/^Recommended 150–500 ms/);
+  const faults = window.field('Faults of the live cluster');
+  const expectFaults = async (words: RegExp): Promise<void> => {
+    await faults.getByText(words).waitFor();
+    await expectNothingMoved(/^Recommended 150–500 ms/);
+  };
   for (const down of [/[A-E] is down/, /[A-E] and [A-E] are down/]) {
     await window.page.getByText(/leads term/).waitFor();
     await window.button('Crash leader').click();
-    await expectNothingMoved(down);
+    await expectFaults(down);
   }
-  await keyboard.press('r');
-  await expectNothingMoved(/^Recommended/);
+  await faults.getByRole('button', { name: 'Restart all' }).click();
+  await expectFaults(/^No faults/);
   await window.page.getByText(/leads term/).waitFor();
   await keyboard.press('p');
-  await expectNothingMoved(/is isolated/);
-  await keyboard.press('h');
-  await expectNothingMoved(/^Recommended/);
+  await expectFaults(/is isolated/);
+  await faults.getByRole('button', { name: 'Heal' }).click();
+  await expectFaults(/^No faults/);
+});
+
+it('one drag reaches the recommended range and changes the cluster once, and a click on a curve applies a range', async () => {
+  const { mouse } = window.page;
+  const thumb = (await window.field('Longest election timeout').boundingBox())!;
+  const mark = (await window.page.locator('.slider .advised').boundingBox())!;
+  await mouse.move(thumb.x + thumb.width - 3, thumb.y + 8);
+  await mouse.down();
+  await mouse.move(mark.x + 6, thumb.y + 8, { steps: 10 });
+  await mouse.up();
+  await expectEvent(window.page, 'election timeout 150–190 ms → 150–500 ms');
+  const plot = (await window.field('Tuning curve').locator('.area').first().boundingBox())!;
+  await mouse.move(plot.x + 0.7 * plot.width, plot.y + plot.height / 2);
+  await window.field('Tuning curve').getByText('150–700 ms').waitFor();
+  await mouse.down();
+  await mouse.up();
+  await expectEvent(window.page, 'election timeout 150–500 ms → 150–700 ms');
+  await window.set('to', 190);
+  await expectNothingMoved(/^Recommended 150–500 ms/);
 });
 
 it('one click compares two ranges and applies the better, and a second saves the comparison', async () => {

@@ -105,18 +105,24 @@ it('a partition counts as a manual election, gets its own result rows, and stays
   expect(await window.exportItem(/^Manual elections/)).toMatchObject([
     { cause: 'partition', reachable: '4' },
   ]);
+  await window.measure(2);
+  const isolated = window.field('Ranges').getByRole('row', { name: /isolated/ });
+  await isolated.waitFor();
+  expect((await window.exportTrials())[0]).toMatchObject({ alive: '3' });
+});
+
+it('the curve is measured without the live cluster’s partition, which stays in place', async () => {
   await window.button('Options for Tuning curve').click();
   await window.choose(/^Measure the curve/);
-  const isolated = window.field('Ranges').getByRole('row', { name: /isolated/ });
-  await isolated.first().waitFor();
+  const cells = window.field('Ranges').getByRole('row', { name: /fast/ });
+  await cells.first().waitFor();
   await window.button('Stop').click();
   await window.page.getByText(/2 partitions/).waitFor();
-  await isolated.first().click();
-  await expect.poll(() => window.subject.textContent()).toMatch(/^Sweep cell\s.*150–\d+ ms, [A-E] isolated/);
-  const rows = await window.exportTrials();
-  expect(rows[0]).toMatchObject({
+  await cells.first().getByRole('button').click();
+  await expect.poll(() => window.subject.textContent()).toMatch(/^Sweep cell\s(?!.*isolated)/);
+  expect((await window.exportTrials())[0]).toMatchObject({
     election_timeout_max_ms: await window.field('to').inputValue(),
-    alive: '3',
+    alive: '4',
   });
 });
 

@@ -51,6 +51,8 @@ import { memoryStorage } from '../service/memoryStorage';
 import { systemAdvice } from '../../src/tools/advisor/systemAdvice';
 import type { SystemAdvice } from '../../src/shared/predict/systemAdvice';
 import { fakeAdvice, fakeRecommendation } from './fakeAdvice';
+import { forecastOf } from '../../src/lab/predict/forecast';
+import { experimentOf, NO_FAULTS } from '../../src/shared/pools/setup';
 import { stabilityOf } from '../../src/lab/predict/stability';
 import { FakeComparison } from './fakeComparison';
 import { FakeCluster } from './fakeCluster';
@@ -73,6 +75,9 @@ export interface FakeOptions {
   /** Replaces the made-up prediction. */
   readonly predict?: (request: PredictRequest) => Prediction;
 }
+
+/** Shared by all tests, most of which have the same settings. */
+const forecasts = new Map();
 
 interface Measuring {
   readonly runId: string;
@@ -410,9 +415,22 @@ export class FakeLab implements LabApi {
 
   readonly stability: LabApi['stability'] = (cluster) => Promise.resolve(stabilityOf(cluster));
 
+  readonly forecast: LabApi['forecast'] = (request) => {
+    this.calls.push({ name: 'forecast', argument: request });
+    const { settings, system, faults: own = NO_FAULTS } = request;
+    const key = JSON.stringify(request);
+    if (!forecasts.has(key))
+      forecasts.set(key, forecastOf(experimentOf({ settings, system, own }), { elections: 500, seed: 1 }));
+    return Promise.resolve(forecasts.get(key));
+  };
+
   stopMeasure(): Promise<void> {
     if (this.#measuring !== null) this.#finish(this.#measuring, 'stopped');
     return Promise.resolve();
+  }
+
+  runOutOfTime(): void {
+    if (this.#measuring !== null) this.#finish(this.#measuring, 'done');
   }
 
   /** What is measured ends at once; without trials it leaves no run. */
@@ -448,7 +466,7 @@ export class FakeLab implements LabApi {
         p99Ms: maxMs / 2 + 2000 * value + 150,
       };
     });
-    return Promise.resolve([line]);
+    return Promise.resolve(line);
   };
 
   advise(request: AdviceRequest): Promise<MappedAdvice | SystemAdvice> {

@@ -79,11 +79,11 @@ describe('the settings panel', () => {
     expect(field('to').value).toBe('301');
   });
 
-  it('keeps the bounds in order', async () => {
+  it('keeps the range’s proportion when a typed minimum passes the maximum', async () => {
     const { pass, field } = await start();
     await pass(1500);
     await type(field('from'), '400');
-    expect(lastCall('retune')).toEqual({ electionTimeoutMinMs: 400, electionTimeoutMaxMs: 400 });
+    expect(lastCall('retune')).toEqual({ electionTimeoutMinMs: 400, electionTimeoutMaxMs: 800 });
   });
 
   it('marks an invalid number, states the allowed range, and sends nothing', async () => {
@@ -494,9 +494,9 @@ describe('measuring in the window', () => {
     const before = asked();
     lab.cluster!.act({ type: 'crash', node: lab.cluster!.leader!.id });
     await pass(1500);
-    expect(text()).toContain('4 of 5 take part');
-    expect(text()).toMatch(/If the leader also fails while [A-E] is down/);
-    expect(text()).toContain('3 of 5 left to vote');
+    const cost = () => document.querySelector('[aria-label="Faults of the live cluster"] p')!;
+    expect(cost().textContent).toMatch(/[A-E] is down\. If the leader fails now/);
+    expect(cost().getAttribute('title')).toMatch(/^4 of 5 take part.*3 of 5 are left to vote/);
     await eventually(() => {
       expect(asked()).toBeGreaterThan(before);
     });
@@ -508,7 +508,7 @@ describe('measuring in the window', () => {
     await pass(5000);
     await press('r');
     await pass(500);
-    expect(text()).not.toContain('take part');
+    expect(cost().textContent).toContain('No faults');
     expect(text()).toContain('Not measured');
   });
 

@@ -1,12 +1,7 @@
-import { comparisonLimits } from '../../shared/results/comparisonLimits';
+import { comparedTrials } from '../../shared/results/timeLimits';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { timeoutsOf } from '../../shared/predict/advice';
-import {
-  bestMeasured,
-  chosenRange,
-  measuredFigures,
-  type RangesVerdict,
-} from '../../shared/pools/measuredRanges';
+import { bestMeasured, measuredFigures, type RangesVerdict } from '../../shared/pools/measuredRanges';
 import type { Stability } from '../../shared/predict/stability';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import { hasHigherRate, hasLongerP99, type Downtimes } from '../statistics/sequentialDifference';
@@ -46,11 +41,10 @@ export class RangeContest {
     this.#isDecided = this.#look();
   }
 
-  /** Returns the better range, `inTie` if they tie, or undefined if the trials are too few for a verdict. */
-  winner(inTie: Contestant | undefined): Contestant | undefined {
-    const verdict = this.#verdict();
-    const preferred = inTie && String(this.ranges.indexOf(inTie));
-    return verdict === null ? undefined : this.ranges[Number(chosenRange(verdict, [preferred])?.id)];
+  /** Returns the better range, or undefined if the ranges tie or the trials are too few for a verdict. */
+  get winner(): Contestant | undefined {
+    const [best, tied] = this.#verdict()?.best ?? [];
+    return best === undefined || tied !== undefined ? undefined : this.ranges[Number(best.id)];
   }
 
   #verdict(): RangesVerdict | null {
@@ -66,12 +60,14 @@ export class RangeContest {
 
   #look(): boolean {
     const isShort = ({ trials, experiment }: Contestant): boolean =>
-      trials.counted.trials < comparisonLimits(experiment.fast).minTrials;
+      trials.counted.trials < comparedTrials(experiment.fast);
     if (this.ranges.some(isShort)) return false;
     const [lost] = this.#verdict()?.losers ?? [];
     const loser = this.ranges[Number(lost?.range.id)];
     const winner = this.ranges.find((range) => range !== loser);
     if (lost === undefined || loser === undefined || winner === undefined) return false;
+    // A fragile range cannot become the best, whatever further trials show.
+    if (lost.range.isFragile && this.winner === winner) return true;
     switch (lost.loss) {
       case 'splits':
         return hasHigherRate(splitsOf(loser), splitsOf(winner));
@@ -81,6 +77,7 @@ export class RangeContest {
       case 'unstable':
       case 'unproven':
       case 'target':
+      case 'fragile':
         return true;
     }
   }

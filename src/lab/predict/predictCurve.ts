@@ -3,13 +3,13 @@ import { MAX_TIMEOUT_MS } from '../../shared/cluster/settings';
 import type { MeasuredSystem } from '../../shared/cluster/wantedCluster';
 import { MAX_LOSS, timeoutsOf, type Timeouts } from '../../shared/predict/advice';
 import { clusterQuestion } from '../../shared/predict/adviceInputs';
-import type { CurveLines, CurveRequest, CurveSample } from '../../shared/predict/curve';
+import type { CurveLine, CurveRequest, CurveSample } from '../../shared/predict/curve';
 import { likelySplitShare } from '../../shared/predict/agreement';
 import type { SimulatedCrashes } from '../../shared/predict/prediction';
 import { asSystemHasThem } from '../../shared/systems/measured';
 import { crashesIfAny, failoverEnvironment, rulesIn, USUAL_SAMPLE } from './predictedCrashes';
 import { predictSystem } from './predictSystem';
-import { ROUGH, withWidth, type Pace } from './rangeModel';
+import { ROUGH, withWidth } from './rangeModel';
 import { chooseRange, rangeModel } from './recommendRange';
 import type { SampleSize } from './sampleSize';
 import { shownFigures } from './shownFigures';
@@ -17,32 +17,32 @@ import { modelledCrashes } from './simulateFailovers';
 
 /** Split vote rate at which a tuning curve starts. The curve starts at the current range if that is narrower. */
 const MOST_SPLITS = 0.5;
-/**
- * A tuning curve aims to reach this multiple of the recommended timeout range's width (maximum − minimum), or of
- * another system's election timeout. The last sample may fall short, as only round values are sampled.
- */
+/** Another system's curve reaches this multiple of its election timeout, or the last round value below. */
 const BEYOND = 2;
 const MOST_SAMPLES = 24;
-/** Simulated crashes per point of a curve. With the least, ten crashes lie beyond the p99. */
-const CRASHES = { most: 10_000, least: 1000 };
+/** The fewest simulated crashes per point of a curve, of which ten lie beyond the p99. */
+const LEAST_CRASHES = 1000;
 /** Larger clusters get fewer crashes per point, because a crash's cost grows with about the square of the nodes. */
-const FULL_SAMPLE_NODES = 7;
+const FULL_SAMPLE_NODES = 5;
+
+/** The last curve's samples by maximum timeout. Most requests only move the current range along the same curve. */
+let remembered = { key: '', samples: new Map<number, CurveSample[]>() };
 
 /**
- * Predicts the tuning curve. All samples use the same random numbers, so the lines are smooth. The current and the
+ * Predicts the tuning curve. All samples use the same random numbers, so the curve is smooth. The current and the
  * recommended range are among them, with the figures that are shown for them elsewhere.
  */
-export function predictCurve(request: CurveRequest): CurveLines {
-  return request.system === undefined ? rangeLines(request) : [systemLine(request.system, request)];
+export function predictCurve(request: CurveRequest): CurveLine {
+  return request.system === undefined ? rangeLine(request) : systemLine(request.system, request);
 }
 
 /** Returns the sample behind a curve's points other than the current and the recommended setting. */
 function sampleBetween(nodes: number): SampleSize {
   const share = Math.min(1, (FULL_SAMPLE_NODES / nodes) ** 2);
-  return { ...USUAL_SAMPLE, elections: Math.max(CRASHES.least, Math.round(share * CRASHES.most)) };
+  return { ...USUAL_SAMPLE, elections: Math.max(LEAST_CRASHES, Math.round(share * USUAL_SAMPLE.elections)) };
 }
 
-function rangeLines({ settings, target, untilMs }: CurveRequest): CurveLines {
+function rangeLine({ settings, target, untilMs }: CurveRequest): CurveLine {
   const question = clusterQuestion(settings, target);
   const current = timeoutsOf(settings);
   const recommended: Timeouts = settings.loss > MAX_LOSS ? current : chooseRange(question).recommended;
@@ -56,29 +56,35 @@ function rangeLines({ settings, target, untilMs }: CurveRequest): CurveLines {
       shownFigures(timeouts, environment).splitVotes,
     );
   };
+  const pace = { minMs: recommended.minMs, heartbeatMs: recommended.heartbeatMs };
+  const key = JSON.stringify([environment, pace]);
+  if (remembered.key !== key) remembered = { key, samples: new Map() };
+  const { samples } = remembered;
   const otherSample = (timeouts: Timeouts): CurveSample[] => {
-    const size = sampleBetween(settings.nodes);
-    const crashes = modelledCrashes(rulesIn(timeouts, environment), failoverEnvironment(environment), size);
-    return sampleOf(timeouts, crashes, model.splitFormula(timeouts));
+    const simulate = (): SimulatedCrashes =>
+      modelledCrashes(
+        rulesIn(timeouts, environment),
+        failoverEnvironment(environment),
+        sampleBetween(settings.nodes),
+      );
+    const sample =
+      samples.get(timeouts.maxMs) ?? sampleOf(timeouts, simulate(), model.splitFormula(timeouts));
+    samples.set(timeouts.maxMs, sample);
+    return sample;
   };
-  const endMs = Math.max(untilMs, recommended.minMs + BEYOND * (recommended.maxMs - recommended.minMs));
-  const roundRanges = (pace: Pace): Timeouts[] => {
-    // The failover model needs a leader that lasts until its crash.
-    if (pace.heartbeatMs > pace.minMs) return [];
-    const all = model.widths(pace).map((widthMs) => withWidth(pace, widthMs));
-    const shown = all.slice(0, all.findIndex(({ maxMs }) => maxMs >= endMs) + 1 || all.length);
-    const from = shown.findLastIndex(
-      (one) => one.maxMs <= current.maxMs && model.estimate(one, ROUGH).splitVotes.low > MOST_SPLITS,
-    );
-    return thinned(shown.slice(Math.max(0, from)));
-  };
-  const lineThrough = (pace: Pace, marked: readonly Timeouts[]): CurveSample[] => {
-    const others = roundRanges(pace).filter((one) => marked.every(({ maxMs }) => maxMs !== one.maxMs));
-    return [...marked.flatMap(shownSample), ...others.flatMap(otherSample)].sort((a, b) => a.maxMs - b.maxMs);
-  };
-  if (recommended.minMs !== current.minMs || recommended.heartbeatMs !== current.heartbeatMs)
-    return [current, recommended].map((one) => lineThrough(one, [one]));
-  return [lineThrough(current, recommended.maxMs === current.maxMs ? [current] : [current, recommended])];
+
+  const isOnCurve = current.minMs === pace.minMs && current.heartbeatMs === pace.heartbeatMs;
+  const marked = isOnCurve && current.maxMs !== recommended.maxMs ? [current, recommended] : [recommended];
+  // The failover model needs a leader that lasts until its crash.
+  const all =
+    pace.heartbeatMs > pace.minMs ? [] : model.widths(pace).map((widthMs) => withWidth(pace, widthMs));
+  const endMs = Math.max(untilMs, recommended.maxMs);
+  const shown = all.slice(0, all.findIndex(({ maxMs }) => maxMs >= endMs) + 1 || all.length);
+  const from = shown.findLastIndex((one) => model.estimate(one, ROUGH).splitVotes.low > MOST_SPLITS);
+  const others = thinned(shown.slice(Math.max(0, from))).filter((one) =>
+    marked.every(({ maxMs }) => maxMs !== one.maxMs),
+  );
+  return [...marked.flatMap(shownSample), ...others.flatMap(otherSample)].sort((a, b) => a.maxMs - b.maxMs);
 }
 
 /** Thins the points to at most `MOST_SAMPLES`, always keeping the last. */
@@ -114,7 +120,6 @@ function sampleOf(timeouts: Timeouts, crashes: SimulatedCrashes | null, ifNone: 
       ...timeouts,
       crashes: trials,
       splitVotes: { value, low, high },
-      p50Ms: downtimeMs.p50,
       p99Ms: downtimeMs.p99,
     },
   ];

@@ -9,9 +9,11 @@ import { comparablePools, judgedRange, rangeRows, standingIn } from '../../share
 import { cellResults, whereMeasured, type Result } from '../../shared/pools/result';
 import { beyondSetup, clusterOf, sameButTimeouts, setupOf } from '../../shared/pools/setup';
 import { rangesTable } from '../../shared/pools/tables';
-import { bestMeasured } from '../../shared/pools/measuredRanges';
+import { bestMeasured, chosenRange, type JudgedRange } from '../../shared/pools/measuredRanges';
 import { damageInWords } from '../../shared/results/runs/comparison';
 import { hasUnknownSettings, type PooledTrials } from '../../shared/results/runs/run';
+import { competingCells } from '../../shared/sweep/preferredCells';
+import { forecastOf, sampleForEachOf } from '../predict/forecast';
 import { stabilityOf } from '../predict/stability';
 import { loadRun } from '../runs/library';
 import { openRun, type OpenRun } from '../runs/openRun';
@@ -28,11 +30,13 @@ interface Source {
 interface Stored extends Result {
   /** The runs or sweeps folder that holds the result. */
   readonly parent: string;
+  /** How a sweep over ranges judges this cell; null if the sweep leaves it out of its choice. */
+  readonly inSweep?: JudgedRange | null;
 }
 
 /**
  * Formats runs and sweeps as the Live screen's table of timeout ranges, in which equal results are pooled. Results with
- * other settings follow as groups of their own. No range is current or recommended.
+ * other settings follow as groups of their own. No range is current.
  *
  * @throws LabError `bad-argument` if a source cannot be in the table, `bad-file`
  */
@@ -48,16 +52,22 @@ export async function rangesCsv(
     .sort((a, b) => b.startedAt.localeCompare(a.startedAt));
   requireOneTable(results);
   const pools = await pooled(results);
+  const size = sampleForEachOf(pools.length);
   const groups = pools
     .filter((pool) => pools.find((other) => competes(pool, other)) === pool)
     .map((first) => {
       const rivals = pools.filter((pool) => competes(first, pool));
-      const verdict = bestMeasured(
-        comparablePools(rivals).map((pool) =>
-          judgedRange(pool, stabilityOf(clusterOf(pool.experiment)), null),
-        ),
-      );
-      return rangeRows(rivals).map((row) => ({ ...row, standing: standingIn(verdict, row.id) }));
+      const judged = comparablePools(rivals).flatMap((pool) => judgedOf(pool, results) ?? []);
+      const verdict = bestMeasured(judged);
+      const chosen = verdict && chosenRange(verdict);
+      return rangeRows(rivals).map(({ measured, ...row }) => ({
+        ...row,
+        measured,
+        standing: standingIn(verdict, row.id),
+        isRecommended: row.id === chosen?.id,
+        stability: measured ? stabilityOf(clusterOf(measured.experiment)) : undefined,
+        forecast: measured ? forecastOf(measured.experiment, size) : undefined,
+      }));
     });
   const { columns, rows } = rangesTable(groups.flat());
   const uncounted = pools.flatMap(({ ids, parts }) =>
@@ -89,7 +99,12 @@ async function readSource(
     const results = cellResults(info, cells, whereMeasured(here, info.origin, machines));
     if (results.length === 0) throw refusal('it has no trials');
     const damage = info.damage === null ? [] : [`Sweep ${id} is damaged: ${info.damage}`];
-    return { results: results.map((result) => ({ ...result, parent })), damage };
+    const competing = competingCells(info.sweep, cells).flat();
+    const stored = results.map((result): Stored => {
+      const inSweep = competing.find(({ cell }) => same(result.of, { sweepId: info.sweepId, cell })) ?? null;
+      return { ...result, parent, ...(competing.length > 0 && { inSweep }) };
+    });
+    return { results: stored, damage };
   }
   const run = await loadRun(parent, id);
   const { name, startedAt, experiment, summary, origin } = run;
@@ -97,6 +112,14 @@ async function readSource(
   if (hasUnknownSettings(run)) throw refusal('some of its settings are unknown. Use compare instead');
   const result = { id, of: { runId: id }, name, startedAt, experiment, summary, parent };
   return { results: [{ ...result, ...whereMeasured(here, origin) }], damage: damageInWords([run]) };
+}
+
+/** Returns a pool as a contestant. A sweep's cell takes part as in that sweep, so that both name the same range. */
+function judgedOf(pool: Pool, results: readonly Stored[]): JudgedRange | null {
+  const { inSweep } = results.find(({ id }) => id === pool.id) ?? {};
+  return inSweep === null
+    ? null
+    : judgedRange(pool, inSweep ?? stabilityOf(clusterOf(pool.experiment)), null);
 }
 
 /** Requires results to have distinct ids and the same task, whose trials involve an election. */

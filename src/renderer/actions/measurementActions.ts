@@ -19,9 +19,11 @@ import { useMeasurementStore } from '../state/measurement/measurementStore';
 import { useViewStore } from '../state/view/viewStore';
 import { slowestTrials, traced, useTimelineStore } from '../state/timeline/timelineStore';
 import { useTuningStore } from '../state/tuning/tuningStore';
-import { rangeInWords } from '../basics/format';
+import { duration, rangeInWords } from '../basics/format';
 import { useAnswerStore } from '../state/subject/answerStore';
-import { useVerdictStore, type Offer } from '../state/subject/verdictStore';
+import type { Offer } from '../state/subject/offer';
+import { useVerdictStore } from '../state/subject/verdictStore';
+import { asMeasured, taskInWords } from '../state/measurement/options';
 import { useApplying } from '../state/tuning/useApplying';
 import { useCurveStore } from '../state/subject/curveStore';
 import { useSubjectStore } from '../state/subject/subjectStore';
@@ -29,8 +31,10 @@ import type { LabAction } from './action';
 
 const ABOUT_OFFER: Readonly<Record<Offer['kind'], string>> = {
   compare:
-    'Crashes leaders on real nodes with the current range and another, side by side, and applies the better one. Ends when the verdict is decided, or at a time limit: 30 s in fast mode, otherwise 10 min.',
+    'Crashes leaders on real nodes with the current range and another, side by side and without faults. A range that is clearly better is applied.',
+  more: 'Adds trials to both tied ranges. A range that turns out clearly better is applied.',
   use: 'Applies the range that measured best.',
+  measure: 'Measures the current range on real nodes, without the live cluster’s faults.',
   settle:
     'Crashes leaders on real nodes with the recommended range: until your target is met or missed, or without a target until the split-vote rate is known to ± 1 point from at least 1,000 trials.',
 };
@@ -71,7 +75,8 @@ export function measurementActions() {
         return view.screen === 'live' ? 'Measure' : 'Measure on Live';
       },
       get about() {
-        return `Measures the settings on the Live screen: ${subject.settingsName}.`;
+        const task = taskInWords(asMeasured(measurement.options, tuning.system), tuning.settings);
+        return `Measures ${task} with the settings on the Live screen: ${subject.settingsName}.`;
       },
       group: 'Measure',
       keys: ['m'],
@@ -88,6 +93,9 @@ export function measurementActions() {
         const { offer } = verdicts;
         if (offer.kind === 'compare')
           return offer.rival ? `Compare with ${nameOf(offer.rival)}` : 'Compare ranges';
+        if (offer.kind === 'more') return `Measure ${duration(verdicts.limitMs ?? null, 'coarse')} more`;
+        if (offer.kind === 'measure')
+          return tuning.faults === null ? 'Measure this range' : 'Measure without faults';
         if (offer.kind === 'use') return `Use ${nameOf(offer.settings)}`;
         if (offer.settings !== null) return `Use ${nameOf(offer.settings)} and measure`;
         return measurement.target === null ? 'Confirm on real nodes' : 'Measure until decided';
@@ -100,7 +108,12 @@ export function measurementActions() {
       icon: Target,
       blocked: () => {
         const { offer } = verdicts;
-        const why = offer.kind === 'use' ? applying.blocked() : answers.blocked;
+        const why =
+          offer.kind === 'use'
+            ? applying.blocked()
+            : 'rival' in offer
+              ? answers.incomparable
+              : answers.blocked;
         if (why !== null) return why;
         if (view.screen !== 'live') return 'Open the Live screen to see the recommended range.';
         if (offer.kind === 'compare' && offer.rival === null)
@@ -196,7 +209,8 @@ export function measurementActions() {
       },
       get about() {
         const { primary, name } = exports;
-        return primary === null ? 'Saves the run or sweep on screen.' : `Saves “${name}”: ${primary.about}.`;
+        if (primary === null) return 'Saves the run or sweep on screen.';
+        return `Saves ${exports.ofSubject.length > 0 ? `“${name}”` : primary.title.toLowerCase()}: ${primary.about}.`;
       },
       group: 'Measure',
       keys: ['e', 'mod+e'],

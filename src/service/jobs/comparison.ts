@@ -19,7 +19,7 @@ export interface CompareTask<C> {
 export interface OpenedComparison<C> {
   /** A run for each range that is not measured yet. */
   readonly runs: readonly { readonly runId: string; readonly experiment: Experiment }[];
-  /** Resolves with the summaries of `runs`, and with the better range if the trials suffice for a verdict. */
+  /** Resolves with the summaries of `runs`, and with the better range unless the verdict is a tie or lacks trials. */
   readonly compare: (
     task: CompareTask<C>,
   ) => Promise<{ readonly summaries: readonly RunSummary[]; readonly better: Experiment | undefined }>;

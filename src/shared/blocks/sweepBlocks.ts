@@ -1,9 +1,8 @@
-import { count, duration, percent, percentTick, rangeInWords, UNKNOWN } from '../basics/format';
+import { count, duration, percent, rangeInWords, UNKNOWN } from '../basics/format';
 import type { Metric, MetricId } from '../results/metrics';
 import { cellWords, metricTitle, readingParts } from '../results/metricWords';
 import type { BadDay } from '../predict/advice';
 import { badDayBlocks } from './adviceBlocks';
-import { SAME_P99 } from '../results/rangeRule';
 import type { RunSummary } from '../results/runStatistics';
 import type { SettingId } from '../settings/settings';
 import { withUnit } from '../settings/valueForms';
@@ -126,7 +125,7 @@ export function recommendedSection(
   return section(
     {
       text: 'Recommended range',
-      detail: `the widest within about ${percentTick(SAME_P99 - 1)} of the lowest p99 downtime, from twice the minimum`,
+      detail: 'the best by p99 downtime and split votes, from twice the minimum',
     },
     found.length > 0 ? found : text(`None: ${whyNonePreferred(sweep)}`),
   );

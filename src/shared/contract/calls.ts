@@ -12,7 +12,7 @@ import {
   type MappedAdvice,
   type Recommendation,
 } from '../predict/advice';
-import { curveRequestSchema, type CurveLines } from '../predict/curve';
+import { curveRequestSchema, type CurveLine } from '../predict/curve';
 import type { SystemAdvice } from '../predict/systemAdvice';
 import type { RunAgreement } from '../predict/agreement';
 import { predictRequestSchema, recommendRequestSchema, type Prediction } from '../predict/prediction';
@@ -116,12 +116,10 @@ const comparedRangeSchema = z.strictObject({
   earlier: z.array(trialsOfSchema).readonly(),
   /** Whether the earlier trials suffice, so that the range is not measured again. */
   isMeasured: z.boolean(),
-  /** Whether to apply this range if the two tie. */
-  winsTie: z.boolean(),
 });
 const rangeComparisonSchema = z
   .strictObject({
-    /** The live cluster's range, and its rival. */
+    /** The live cluster's range, and its rival. Both are measured on new clusters, without the live one's faults. */
     ranges: z.array(comparedRangeSchema).length(2).readonly(),
     crash: measurementRequestSchema.shape.crash,
     fast: measurementRequestSchema.shape.fast,
@@ -223,7 +221,7 @@ export const CALLS = {
   stability: call(wantedClusterSchema).answers<Stability>(),
   /** Predicts one row of the table of ranges. */
   forecast: call(forecastRequestSchema).answers<Forecast>(),
-  predictCurve: call(curveRequestSchema).answers<CurveLines>(),
+  predictCurve: call(curveRequestSchema).answers<CurveLine>(),
   /** Runs the advisor in a worker thread, for a few seconds. A newer request cancels an older one, which fails. */
   advise: call(adviceRequestSchema).answers<MappedAdvice | SystemAdvice>(),
   /** Returns only the timeout range that `advise` recommends for built-in nodes: faster, but without the evidence. */

@@ -3,7 +3,7 @@ import { ecdf, niceStep, type Histogram, type Step } from '../basics/histogram';
 import type { DowntimeSpread } from '../results/spread';
 import { TAIL, timeAxis } from './distribution';
 import { distributionData, PREDICTED_STEPS } from './downtimeFigure';
-import { seriesLook } from './look';
+import { seriesLook, type ColourName } from './look';
 import type { Chart, Layer } from './plot';
 import type { Point } from './svg';
 
@@ -12,25 +12,32 @@ interface NamedSpread {
   readonly spread: DowntimeSpread;
 }
 
-export interface DowntimeShares extends NamedSpread {
+interface RangeSpread extends NamedSpread {
+  readonly colour: ColourName;
+}
+
+export interface DowntimeShares extends RangeSpread {
   /** The distribution that is compared with `spread`, or null. */
-  readonly rival: NamedSpread | null;
-  /** Predicted downtimes in ascending order. They are drawn unless two measured distributions are. */
+  readonly rival: RangeSpread | null;
+  /** Predicted downtimes of `name`, in ascending order. They are drawn unless two measured distributions are. */
   readonly predictedMs: readonly number[];
   readonly pinned: readonly NamedSpread[];
   /** Downtimes of manual elections, which are marked along the axis and not counted in the bars. */
   readonly manualMs: readonly number[];
+  /** The name of the range that the manual elections had. */
+  readonly manualRange: string;
 }
 
 const MOST_BINS = 28;
 /** Maximum factor by which a manual election may widen the axis. A user can leave a cluster leaderless for minutes. */
 const MANUAL_REACH = 3;
-/** Index of the first series style for pinned runs, chosen to differ from the colours of the compared ranges. */
-const FIRST_PINNED_LOOK = 2;
+/** Index of the first series style for pinned runs, the first with a dash pattern, which sets them apart from measured ranges. */
+const FIRST_PINNED_LOOK = 1;
 
 /** Overlays histograms of downtime with common bins, each as shares of its own trials. Also returns those bins. */
 export function downtimeShares(figure: DowntimeShares): { readonly chart: Chart; readonly bins: Histogram } {
-  const { name, spread, rival, pinned } = figure;
+  const { name, colour, spread, rival, pinned } = figure;
+  const predictedName = `${name}, predicted`;
   const manualMs = figure.manualMs.toSorted((a, b) => a - b);
   const rivalSteps = rival?.spread.steps ?? [];
   const isComparison = spread.steps.length > 0 && rivalSteps.length > 0;
@@ -38,7 +45,7 @@ export function downtimeShares(figure: DowntimeShares): { readonly chart: Chart;
   const series = [
     { name, steps: spread.steps },
     { name: rival?.name ?? '', steps: rivalSteps },
-    { name: 'predicted', steps: predicted },
+    { name: predictedName, steps: predicted },
     ...pinned.map((run) => ({ name: run.name, steps: run.spread.steps })),
   ];
   const all = series.map(({ steps }) => steps);
@@ -91,14 +98,14 @@ export function downtimeShares(figure: DowntimeShares): { readonly chart: Chart;
       words: percent,
     },
     layers: [
-      { kind: 'bars', name, points: bars, barWidth: width, colour: 'accent' },
-      outline(rivalSteps, { name: rival?.name ?? '', colour: 'warm' }),
-      outline(predicted, { name: 'predicted', colour: 'soft', dash: [4, 3] }),
+      { kind: 'bars', name, points: bars, barWidth: width, colour },
+      outline(rivalSteps, { name: rival?.name ?? '', colour: rival?.colour ?? colour }),
+      outline(predicted, { name: predictedName, colour, dash: [4, 3] }),
       ...pinned.map((run, i) =>
         outline(run.spread.steps, { name: run.name, ...seriesLook(FIRST_PINNED_LOOK + i) }),
       ),
       marks(
-        `${count(manualMs.length)} manual`,
+        `${count(manualMs.length)} manual at ${figure.manualRange}`,
         'diamond',
         manualMs.filter((ms) => ms <= axis.max),
       ),

@@ -1,8 +1,13 @@
 import type { Timeouts } from '../predict/advice';
 import type { Stability } from '../predict/stability';
-import { NEGLIGIBLE_SPLITS, SAME_P99 } from '../results/rangeRule';
+import { preferredRange, SAME_P99 } from '../results/rangeRule';
 import type { RunSummary } from '../results/runStatistics';
 import { verdictOn } from '../results/target';
+
+/**
+ * This file holds the rule that names the best of several measured ranges (docs/live.md), for the Live screen, its
+ * comparisons, sweeps and tables of ranges.
+ */
 
 /** An estimate with its 95% confidence interval. */
 interface Bounded {
@@ -12,27 +17,29 @@ interface Bounded {
 }
 
 /** A measured or predicted timeout range, with the figures by which it is judged. */
-export interface JudgedRange extends Stability {
+export interface JudgedRange extends Pick<Stability, 'risk' | 'isFragile'> {
   readonly id: string;
   readonly timeouts: Timeouts;
   readonly splits: Bounded;
+  /** The median downtime. Infinity if half of the trials hit their time cap. */
+  readonly p50Ms: number;
   /** The p99 downtime, ms. Its `value` is Infinity if the trials are too few or too slow to give one. */
   readonly p99: Bounded;
   /** Whether there is a split-vote target that the range is not known to meet. */
   readonly lacksTarget: boolean;
 }
 
-export type Loss = NonNullable<Stability['risk']> | 'target' | 'p99' | 'splits';
+export type Loss = NonNullable<Stability['risk']> | 'target' | 'p99' | 'splits' | 'fragile';
 
-export interface RangesVerdict {
-  /** The best range, or several that tie. */
-  readonly best: readonly JudgedRange[];
-  /** The other ranges, each with the reason why it loses to one of the best. */
-  readonly losers: readonly { readonly range: JudgedRange; readonly loss: Loss }[];
+export interface RangesVerdict<Range extends JudgedRange = JudgedRange> {
+  /** The best range, or several that tie. Empty if only fragile ranges are left. */
+  readonly best: readonly Range[];
+  /** The other ranges, each with the reason why it loses, in the order of the rule's steps. */
+  readonly losers: readonly { readonly range: Range; readonly loss: Loss }[];
 }
 
 export type RangeFigures = Pick<RunSummary, 'capped' | 'splitVoteRate' | 'downtimeIntervals'> & {
-  readonly downtimeMs: Pick<RunSummary['downtimeMs'], 'p99' | 'max'>;
+  readonly downtimeMs: Pick<RunSummary['downtimeMs'], 'p50' | 'p99' | 'max'>;
 };
 
 /**
@@ -40,16 +47,24 @@ export type RangeFigures = Pick<RunSummary, 'capped' | 'splitVoteRate' | 'downti
  * a range measured outside fast mode would tie with one that is ten times slower.
  */
 const BEYOND_LONGEST = 1.5;
+/** The factor by which the median downtime may grow for each halving of the split-vote rate. */
+const MEDIAN_PER_HALVING = 1.08;
+/** Split votes below this rate lie beyond the p99, so a further halving is worth nothing. */
+const BEYOND_P99 = 0.01;
+/** A range that ends at twice its minimum has less than this multiple of the p99 of any narrower one. */
+const BEYOND_FRAGILE = 2;
+const FEWER_POINTS = 0.02;
 
 /** @param target the highest acceptable split-vote rate, or null */
 export function measuredFigures(
   { capped, splitVoteRate, downtimeMs, downtimeIntervals }: RangeFigures,
   target: number | null,
-): Pick<JudgedRange, 'splits' | 'p99' | 'lacksTarget'> {
+): Pick<JudgedRange, 'splits' | 'p50Ms' | 'p99' | 'lacksTarget'> {
   const bounds = downtimeIntervals?.p99;
   const isBeyondCap = capped > 0 && bounds?.low === null;
   return {
     splits: { ...splitVoteRate, value: splitVoteRate.value ?? 1 },
+    p50Ms: downtimeMs.p50 ?? Infinity,
     p99: {
       value: downtimeMs.p99 ?? Infinity,
       low: isBeyondCap ? Infinity : (bounds?.low ?? 0),
@@ -59,68 +74,86 @@ export function measuredFigures(
   };
 }
 
-const isSlower = ({ p99: a }: JudgedRange, { p99: b }: JudgedRange): boolean =>
-  a.low > b.high && a.low > SAME_P99 * b.value;
+const hasP99 = ({ p99 }: JudgedRange): boolean => p99.value < Infinity;
+const RISKS = [null, 'unproven', 'unstable'];
 
-/** Whether the 95% confidence interval of the difference between two rates lies above 0 (Newcombe 1998). */
-const splitsMore = ({ splits: a }: JudgedRange, { splits: b }: JudgedRange): boolean =>
-  a.value - b.value > Math.hypot(a.value - a.low, b.high - b.value);
+/** A wider range is no remedy for an unstable leader, so risks count only between minimums or heartbeats. */
+const isRiskier = (range: JudgedRange, rival: JudgedRange): boolean =>
+  RISKS.indexOf(range.risk) > RISKS.indexOf(rival.risk) &&
+  (range.timeouts.minMs !== rival.timeouts.minMs ||
+    range.timeouts.heartbeatMs !== rival.timeouts.heartbeatMs);
 
-/** Ranks a range by the conditions that come before its figures. Lower is better. */
-const tierOf = ({ risk, lacksTarget }: JudgedRange): number =>
-  2 * [null, 'unproven', 'unstable'].indexOf(risk) + Number(lacksTarget);
+function isSlower({ p99, isFragile }: JudgedRange, rival: JudgedRange): boolean {
+  const allowed = rival.isFragile && !isFragile ? BEYOND_FRAGILE : SAME_P99;
+  return p99.low > rival.p99.high && p99.low > allowed * rival.p99.value;
+}
 
-/**
- * The p99 downtime, discounted by `SAME_P99` for each halving of the split votes. The lower bound stands in for the p99,
- * whose estimate jumps by a fifth if a few more trials happen to split.
- */
-const costOf = ({ p99, splits }: JudgedRange): number =>
-  (p99.low > 0 && p99.value < Infinity ? p99.low : p99.value) *
-  SAME_P99 ** Math.log2(splits.value + NEGLIGIBLE_SPLITS);
-
-/**
- * Returns why a range loses to a rival, or null if it does not: its p99 is clearly longer, or else it clearly splits
- * more votes. The winner must also have the lower cost. Without that condition, three ranges could beat each other in
- * a circle, and the verdict on two would depend on the third.
- */
-export function lossOf(range: JudgedRange, rival: JudgedRange): Loss | null {
-  if (rival.p99.value === Infinity) return null;
-  if (tierOf(range) < tierOf(rival)) return null;
-  if (range.risk !== null && range.risk !== rival.risk) return range.risk;
-  if (range.lacksTarget && !rival.lacksTarget && range.p99.value < Infinity) return 'target';
-  if (costOf(rival) >= costOf(range)) return null;
-  if (isSlower(range, rival)) return 'p99';
-  return splitsMore(range, rival) && range.p99.value < Infinity && !isSlower(rival, range) ? 'splits' : null;
+/** Whether a rate is two points above another, with the difference's 95% confidence interval (Newcombe) above 0. */
+export function splitsMore({ splits: a }: JudgedRange, { splits: b }: JudgedRange): boolean {
+  const difference = a.value - b.value;
+  return difference >= FEWER_POINTS && difference > Math.hypot(a.value - a.low, b.high - b.value);
 }
 
 /**
- * Picks the best of several ranges. No best range loses to another, and every other range loses to one of the best, so
- * a range that loses never changes the verdict on the others. A range without a p99 can lose, and is otherwise left
- * out. Returns null if fewer than two ranges can be judged.
+ * Whether a rival's fewer split votes are worth its median. A few hundred trials seldom show that a p99 is a fifth
+ * longer, but they give the median to about 2%.
  */
-export function bestMeasured(ranges: readonly JudgedRange[]): RangesVerdict | null {
-  const hasP99 = ({ p99 }: JudgedRange): boolean => p99.value < Infinity;
-  const lossAmong = (range: JudgedRange, rivals: readonly JudgedRange[]): Loss | undefined =>
-    rivals.flatMap((rival) => lossOf(range, rival) ?? [])[0];
-  const best: JudgedRange[] = [];
-  // In this order, a range can lose only to an earlier one.
-  for (const range of ranges.filter(hasP99).sort((a, b) => tierOf(a) - tierOf(b) || costOf(a) - costOf(b)))
-    if (lossAmong(range, best) === undefined) best.push(range);
-  const losers = ranges.flatMap((range) => {
-    const loss = lossAmong(range, best);
-    return loss === undefined ? [] : [{ range, loss }];
-  });
-  return best.length + losers.length < 2 ? null : { best, losers };
+function isWorthMedian(range: JudgedRange, rival: JudgedRange): boolean {
+  // Half the upper bound keeps a lucky rate in a small sample from counting as several halvings.
+  const ratio = range.splits.value / Math.max(rival.splits.value, rival.splits.high / 2, BEYOND_P99);
+  return rival.p50Ms <= range.p50Ms * MEDIAN_PER_HALVING ** Math.log2(ratio);
+}
+
+/** The steps of the rule. Each returns why a range loses to a rival, and orders ranges by one figure, so has no circles. */
+const STEPS: readonly ((range: JudgedRange, rival: JudgedRange) => Loss | null)[] = [
+  (range, rival) => (isRiskier(range, rival) ? range.risk : null),
+  (range, rival) => (hasP99(range) && range.lacksTarget && !rival.lacksTarget ? 'target' : null),
+  (range, rival) => (isSlower(range, rival) ? 'p99' : null),
+  (range, rival) => {
+    const mayLose = hasP99(range) && (range.isFragile || !rival.isFragile);
+    return mayLose && splitsMore(range, rival) && isWorthMedian(range, rival) ? 'splits' : null;
+  },
+  (range) => (hasP99(range) && range.isFragile ? 'fragile' : null),
+];
+
+/**
+ * Judges ranges by elimination: a range that loses at one step takes no part in the later ones. A range without a p99
+ * can lose, and is otherwise left out.
+ */
+export function judgeRanges<Range extends JudgedRange>(ranges: readonly Range[]): RangesVerdict<Range> {
+  const losers: { range: Range; loss: Loss }[] = [];
+  let left = ranges;
+  for (const step of STEPS) {
+    const rivals = left.filter(hasP99);
+    for (const range of left) {
+      const [loss] = rivals.flatMap((rival) => step(range, rival) ?? []);
+      if (loss !== undefined) losers.push({ range, loss });
+    }
+    left = left.filter((range) => !losers.some((loser) => loser.range === range));
+  }
+  return { best: left.filter(hasP99), losers };
+}
+
+/** Like `judgeRanges`, but returns null if fewer than two ranges can be judged. */
+export function bestMeasured<Range extends JudgedRange>(
+  ranges: readonly Range[],
+): RangesVerdict<Range> | null {
+  const verdict = judgeRanges(ranges);
+  return verdict.best.length + verdict.losers.length < 2 ? null : verdict;
 }
 
 /**
- * Returns the one range to use: of ranges that tie, the first that is `preferred`, or else the one whose split-vote
- * rate has the lowest upper bound, so that a range with few trials is not chosen by luck.
+ * Returns the one range to recommend: of ranges that tie, the first that is `preferred`, or else the widest with nearly
+ * the lowest p99, as a prediction would choose.
  */
-export function chosenRange(
-  { best }: RangesVerdict,
-  preferred: readonly (string | undefined)[],
-): JudgedRange | undefined {
+export function chosenRange<Range extends JudgedRange>(
+  { best }: RangesVerdict<Range>,
+  preferred: readonly (string | undefined)[] = [],
+): Range | undefined {
   const [favourite] = preferred.flatMap((id) => best.filter((range) => range.id === id));
-  return favourite ?? best.toSorted((a, b) => a.splits.high - b.splits.high)[0];
+  const results = best.map((range) => {
+    const { timeouts, p99, splits } = range;
+    return { range, widthMs: timeouts.maxMs - timeouts.minMs, p99Ms: p99.value, splitVotes: splits.value };
+  });
+  return favourite ?? preferredRange(results)?.range;
 }

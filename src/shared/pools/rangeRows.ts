@@ -2,10 +2,13 @@ import { rangeInWords } from '../basics/format';
 import type { ClusterSettings } from '../cluster/settings';
 import { timeoutsOf } from '../predict/advice';
 import { measuredFigures, type JudgedRange, type RangesVerdict } from './measuredRanges';
+import type { ColourName } from '../figures/look';
+import type { Forecast } from '../predict/forecast';
 import type { Stability } from '../predict/stability';
 import type { RunSummary } from '../results/runStatistics';
 import { wayOf, type Pool } from './pool';
 import type { Result } from './result';
+import { hasFaults, setupOf } from './setup';
 
 type Figures = Pick<
   RunSummary,
@@ -22,15 +25,19 @@ export interface RangeRow {
   readonly label: string;
   /** Differences that the label omits, such as faults or the heartbeat; may be empty. */
   readonly detail: string;
+  readonly hasFaults?: boolean;
   readonly isCurrent?: boolean;
   /** Whether this is the one range that the lab advises, by measurement or else by prediction. */
   readonly isRecommended?: boolean | undefined;
   /** Whether the row is still gaining trials. */
   readonly isRunning?: boolean;
+  /** Trials of earlier runs that a running row gains when it ends. */
+  readonly earlierTrials?: number | undefined;
   readonly standing?: Standing | undefined;
   readonly stability?: Stability | undefined;
-  /** The split-vote rate and p99 downtime of a row without trials, if they are known. */
-  readonly predicted?: { readonly rate: string; readonly p99Ms: number | null } | undefined;
+  readonly forecast?: Forecast | undefined;
+  /** The colour of the row's range in charts. */
+  readonly colour?: ColourName | undefined;
   /** The row's measured results, or null for a current or recommended range that has no trials yet. */
   readonly measured:
     | (Pick<Result, 'of' | 'name' | 'startedAt' | 'experiment'> & {
@@ -39,6 +46,8 @@ export interface RangeRow {
       })
     | null;
 }
+
+export const isDegraded = ({ experiment }: Pool): boolean => hasFaults(setupOf(experiment));
 
 /** Builds a row for each pool and each unmeasured range, ordered by their timeouts. */
 export function rangeRows(
@@ -88,10 +97,16 @@ export function comparablePools(
 /** @param target the highest acceptable split-vote rate, or null */
 export function judgedRange(
   { id, experiment, summary }: Pool,
-  stability: Stability,
+  { risk, isFragile }: Pick<Stability, 'risk' | 'isFragile'>,
   target: number | null,
 ): JudgedRange {
-  return { id, timeouts: timeoutsOf(experiment.cluster), ...stability, ...measuredFigures(summary, target) };
+  return {
+    id,
+    timeouts: timeoutsOf(experiment.cluster),
+    risk,
+    isFragile,
+    ...measuredFigures(summary, target),
+  };
 }
 
 export function standingIn(verdict: RangesVerdict | null, id: string): Standing | undefined {

@@ -1,72 +1,68 @@
-import { inSeries, plural, rangeInWords } from '../basics/format';
+import { duration, percent, plural, rangeInWords } from '../basics/format';
+import { same } from '../basics/same';
+import type { Timeouts } from '../predict/advice';
 import { settingInWords } from '../predict/adviceFigures';
-import type { JudgedRange, Loss, RangesVerdict } from './measuredRanges';
+import { splitsMore, type JudgedRange, type Loss, type RangesVerdict } from './measuredRanges';
 
 export interface VerdictWords {
   readonly headline: string;
   readonly why: string;
 }
 
-/** Maximum number of ranges to list by name in one clause. More are counted. */
-const MOST_NAMED = 2;
+/** A verdict's range to use, and the ranges that the user would compare it with. */
+export interface VerdictSubjects {
+  readonly chosen: JudgedRange;
+  readonly current: Timeouts;
+  /** The range that the prediction recommends, or null. */
+  readonly recommended: Timeouts | null;
+}
 
-/** Each loss as the predicate of one range and of several. */
-const LOSSES: Readonly<Record<Loss, readonly [string, string]>> = {
-  splits: ['splits more votes', 'split more votes'],
-  p99: ['has a longer p99 downtime', 'have a longer p99 downtime'],
-  target: ['has not met the target', 'have not met the target'],
-  unproven: [
-    'is under a second, which crashes cannot show to be stable',
-    'are under a second, which crashes cannot show to be stable',
-  ],
-  unstable: ['is predicted to depose healthy leaders', 'are predicted to depose healthy leaders'],
+/** Why a range loses, as the predicate of a sentence about that range. */
+const LOSSES: Readonly<Record<Loss, (range: JudgedRange, best: JudgedRange) => string>> = {
+  splits: (range, best) =>
+    `splits more votes: ${percent(range.splits.value)} against ${percent(best.splits.value)}`,
+  p99: ({ p99 }, best) =>
+    p99.value < Infinity
+      ? `has a longer p99 downtime: ${duration(p99.value)} against ${duration(best.p99.value)}`
+      : 'has a longer p99 downtime',
+  fragile: () => 'is fragile: it ends below twice its minimum, so slow writes would split many votes',
+  target: () => 'has not met the target',
+  unproven: () => 'is under a second, which crashes cannot show to be stable',
+  unstable: () => 'is predicted not to keep a stable leader',
 };
-const LONGER_PAUSE = [
-  'survives a longer pause of the leader',
-  'survive a longer pause of the leader',
-] as const;
-const ORDER: readonly Loss[] = ['splits', 'p99', 'target', 'unproven', 'unstable'];
 
-/** @param chosen the one of the best ranges to use */
-export function verdictInWords({ best, losers }: RangesVerdict, chosen: JudgedRange): VerdictWords {
+/** Words a verdict in at most three sentences: the result, its reason, and what else the user should weigh. */
+export function verdictInWords({ best, losers }: RangesVerdict, subjects: VerdictSubjects): VerdictWords {
+  const { chosen, current, recommended } = subjects;
   const all = [...best, ...losers.map(({ range }) => range)];
   const nameOf = ({ timeouts }: JudgedRange): string => {
     const isAmbiguous = all.filter((one) => rangeInWords(one.timeouts) === rangeInWords(timeouts)).length > 1;
     return (isAmbiguous ? settingInWords : rangeInWords)(timeouts);
   };
-  const namesOf = (some: readonly JudgedRange[]): string =>
-    some.length > MOST_NAMED ? plural(some.length, 'range') : inSeries(some.map(nameOf));
-  const clause = (some: readonly JudgedRange[], [ofOne, ofMany]: readonly [string, string]): string[] =>
-    some.length === 0 ? [] : [`${namesOf(some)} ${some.length === 1 ? ofOne : ofMany}`];
+  const lostAt = (timeouts: Timeouts | null) => losers.find(({ range }) => same(range.timeouts, timeouts));
+  const lost = lostAt(current) ?? lostAt(recommended) ?? losers.at(-1);
+  const reason = lost ? `${nameOf(lost.range)} ${LOSSES[lost.loss](lost.range, chosen)}.` : '';
 
-  const steadier = losers.flatMap(({ range, loss }) =>
-    loss !== range.risk && range.survivesPauseMs > chosen.survivesPauseMs ? [range] : [],
-  );
   const tied = best.filter((range) => range !== chosen);
-  const [only] = losers;
-  const isDuel = tied.length === 0 && losers.length === 1;
-  if (isDuel && only?.loss === 'splits' && steadier.length === 0) {
-    return {
-      headline: `${nameOf(chosen)} is best.`,
-      why: `It splits fewer votes than ${nameOf(only.range)}, and its p99 downtime is not clearly longer.`,
-    };
+  const [other] = tied;
+  if (other === undefined) {
+    const isSteadier = lost?.range.risk === null && pauseOf(lost.range) > pauseOf(chosen);
+    const caveat = isSteadier ? ' But it survives a longer pause of the leader.' : '';
+    return { headline: `${nameOf(chosen)} is best.`, why: reason + caveat };
   }
-  const findings = ORDER.flatMap((kind) => {
-    const some = losers.flatMap(({ range, loss }) => (loss === kind ? [range] : []));
-    const steady = some.filter((range) => steadier.includes(range));
-    const [pause] =
-      steady.length === some.length
-        ? [LONGER_PAUSE[Math.min(1, some.length - 1)]]
-        : clause(steady, LONGER_PAUSE);
-    return clause(some, LOSSES[kind]).map((finding) =>
-      pause === undefined ? finding : `${finding}, but ${pause}`,
-    );
-  });
-  const others = findings.length === 0 ? [] : [`${findings.join('; ')}.`];
-  return tied.length === 0
-    ? { headline: `${nameOf(chosen)} is best.`, why: others.join('') }
-    : {
-        headline: `${nameOf(chosen)} ties with ${namesOf(tied)}.`,
-        why: ['These trials show no clear winner.', ...others].join(' '),
-      };
+
+  const costly = best.find((range) => best.some((rival) => splitsMore(rival, range)));
+  const whyTied = costly
+    ? `${nameOf(costly)} splits fewer votes, but has a much longer median.`
+    : `${tied.length > 1 ? 'None' : 'Neither'} is clearly better.`;
+  const keeping = same(chosen.timeouts, current) ? 'keeping ' : '';
+  const favours = same(chosen.timeouts, recommended)
+    ? ` The prediction favours ${keeping}${nameOf(chosen)}.`
+    : '';
+  return {
+    headline: `${nameOf(chosen)} ties with ${tied.length === 1 ? nameOf(other) : plural(tied.length, 'range')}.`,
+    why: (lostAt(current) ? reason : whyTied) + favours,
+  };
 }
+
+const pauseOf = ({ timeouts }: JudgedRange): number => timeouts.minMs - timeouts.heartbeatMs;

@@ -4,7 +4,7 @@ import type { MeasuredSystem, WantedCluster } from '../cluster/wantedCluster';
 import { DEFAULT_CONDITIONS } from '../experiment/conditions';
 import { experimentSchema, type Experiment } from '../experiment/experiment';
 import { ownAmong, type OwnConditions } from '../experiment/ownConditions';
-import { timeoutsOf, timingAt } from '../predict/advice';
+import { timeoutsOf, timingAt, type Timeouts } from '../predict/advice';
 import { nonDefaultConditions, nonDefaults } from '../settings/describe';
 import { canonical, same } from '../basics/same';
 import { withFlushes } from '../experiment/chargedWrites';
@@ -68,9 +68,13 @@ export function sameTimeouts(a: ClusterSettings, b: ClusterSettings): boolean {
   return same(timeoutsOf(a), timeoutsOf(b));
 }
 
+export function withTimeouts(settings: ClusterSettings, timeouts: Timeouts): ClusterSettings {
+  return { ...settings, ...timingAt(timeouts, settings) };
+}
+
 /** Whether two setups are equal except for the election timeout range and the heartbeat interval. */
 export function sameButTimeouts(a: Setup, b: Setup): boolean {
-  return sameSetup({ ...a, settings: { ...a.settings, ...timingAt(timeoutsOf(b.settings), a.settings) } }, b);
+  return sameSetup({ ...a, settings: withTimeouts(a.settings, timeoutsOf(b.settings)) }, b);
 }
 
 /**

@@ -18,7 +18,8 @@ const IS_BEST: Readonly<Record<Standing, boolean | null>> = { best: true, tied: 
 export function rangesTable(rows: readonly RangeRow[]): CsvTable {
   const hasRecommended = rows.some(({ isRecommended, measured }) => isRecommended && measured !== null);
   return tableOf(
-    rows.flatMap(({ label, detail, isCurrent, isRecommended, isRunning, measured, standing }) => {
+    rows.flatMap((row) => {
+      const { label, detail, isCurrent, isRecommended, isRunning, measured, standing } = row;
       if (measured === null) return [];
       const { of, parts, name, startedAt, experiment, summary } = measured;
       const { cluster, system } = experiment;
@@ -51,9 +52,24 @@ export function rangesTable(rows: readonly RangeRow[]): CsvTable {
         name,
         started_at: startedAt,
         pooled_runs: parts.map((part) => part.id).join(' '),
+        ...predictedRow(row),
       };
     }),
   );
+}
+
+function predictedRow({ forecast, stability }: RangeRow): Row {
+  const { usual, badDay } = forecast ?? {};
+  return {
+    predicted_split_vote_rate: significant(usual?.splitVotes),
+    predicted_downtime_p50_ms: rounded(usual?.p50DowntimeMs ?? null),
+    predicted_downtime_p99_ms: rounded(usual?.p99DowntimeMs ?? null),
+    bad_day_split_vote_rate: significant(badDay?.splitVotes),
+    bad_day_downtime_p99_ms: rounded(badDay?.p99DowntimeMs ?? null),
+    bad_day_spurious_per_day: significant(badDay?.spuriousPerDay),
+    pause_survived_ms: rounded(stability?.survivesPauseMs ?? null),
+    fragile: stability?.isFragile ?? null,
+  };
 }
 
 export function manualTable(elections: readonly ManualElection[]): CsvTable {
@@ -88,6 +104,9 @@ function settingsRow(cluster: WantedCluster): Row {
 }
 
 const rounded = (ms: number | null): number | null => (ms === null ? null : Number(ms.toFixed(3)));
+
+const significant = (value: number | undefined): number | null =>
+  value === undefined ? null : Number(value.toPrecision(4));
 
 function tableOf(rows: readonly Row[]): CsvTable {
   return { columns: Object.keys(rows[0] ?? {}), rows: rows.map((row) => Object.values(row)) };

@@ -17,15 +17,12 @@ export interface CurveSample extends Timeouts {
   readonly crashes: number;
   /** Split-vote rate of the crashes, with its 95% CI. With very few split votes, `value` may come from a formula. */
   readonly splitVotes: { readonly value: number; readonly low: number; readonly high: number };
-  /** Median downtime. Null if it exceeds the trial time limit. */
-  readonly p50Ms: number | null;
   /** 99th percentile of downtime. Null if it exceeds the trial time limit. */
   readonly p99Ms: number | null;
 }
 
 /**
- * Curves of predicted failover after a leader crash, each ordered by ascending timeout. For built-in nodes, the first
- * uses the request's minimum timeout and heartbeat, and a second the recommended ones if they differ. The request's
- * setting has a sample, and for built-in nodes so has the recommended one, unless no leader lasts until its crash.
+ * Predicted failover after a leader crash, by ascending timeout. For built-in nodes, all samples have the recommended
+ * minimum and heartbeat. The recommended setting has a sample, and so has the request's if it lies on the curve.
  */
-export type CurveLines = readonly (readonly CurveSample[])[];
+export type CurveLine = readonly CurveSample[];

@@ -1,10 +1,37 @@
-/** A timeout range's stability under a live leader. It is calculated, because leader crashes cannot show it. */
+import type { WantedCluster } from '../cluster/wantedCluster';
+import type { Distribution } from '../delays/distribution';
+import { isNarrow, voteRoundTripMs } from '../results/rangeRule';
+import { SHORTEST_USUAL_TIMEOUT_MS } from '../systems/elections';
+import { DEFAULT_GOAL } from './advice';
+
+/** What leader crashes on a good day cannot show about a timeout range, and is therefore calculated. */
 export interface Stability {
   /** The longest pause of the leader that causes no election. */
   readonly survivesPauseMs: number;
   /**
-   * Why the lab would not recommend the range: it is predicted to depose healthy leaders, or it is shorter than the
-   * advisor accepts for another system without evidence from production. Null if neither holds.
+   * Why the lab would not recommend the range: it is predicted to depose healthy leaders or to time out before votes
+   * return, or it is shorter than the advisor accepts for another system without evidence from production.
    */
   readonly risk: 'unstable' | 'unproven' | null;
+  /** Whether the range ends below twice its minimum. Never true for another system, whose width is not a setting. */
+  readonly isFragile: boolean;
+}
+
+/**
+ * @param persist the duration of a durable write
+ * @param spuriousPerDay calculated elections against a healthy leader
+ */
+export function risksOf(
+  { system, ...settings }: WantedCluster,
+  persist: Distribution,
+  spuriousPerDay: number,
+): Pick<Stability, 'risk' | 'isFragile'> {
+  const { electionTimeoutMinMs: minMs, electionTimeoutMaxMs: maxMs } = settings;
+  const isUnstable =
+    spuriousPerDay > DEFAULT_GOAL.spuriousPerDay || minMs < voteRoundTripMs(settings, persist);
+  const isUnproven = system !== undefined && minMs < SHORTEST_USUAL_TIMEOUT_MS;
+  return {
+    risk: isUnstable ? 'unstable' : isUnproven ? 'unproven' : null,
+    isFragile: system === undefined && isNarrow(minMs, maxMs - minMs),
+  };
 }

@@ -6,8 +6,6 @@ import { SETTINGS } from '../settings/settings';
 import type { SweepAxis } from './axis';
 import type { Arrangement } from './arrangement';
 import type { Metric } from '../results/metrics';
-import { percentTick } from '../basics/format';
-import { SAME_P99 } from '../results/rangeRule';
 import { preferredCells, rangeAxis, whyNonePreferred } from './preferredCells';
 import type { Sweep } from './sweep';
 import { axisLook } from './readings';
@@ -81,7 +79,7 @@ function recommendedLook(sweep: Sweep, cells: readonly (SweepCell | null)[], alo
   return {
     cells: new Map(preferred.map(({ cell, isCertain }) => [cell, isCertain])),
     name: 'recommended range',
-    sentence: `${outlined(sweep.axes, along)}: the recommended range, the widest whose p99 downtime is within about ${percentTick(SAME_P99 - 1)} of the lowest, among those that end at twice their minimum or later${chance}.${unstable}`,
+    sentence: `${outlined(sweep.axes, along)}: the recommended range, the best by p99 downtime and split votes among those that end at twice their minimum or later${chance}.${unstable}`,
   };
 }
 

@@ -1,18 +1,13 @@
 import type { Experiment } from '../experiment/experiment';
-import {
-  isNarrow,
-  preferredRange,
-  SAME_P99,
-  voteRoundTripMs,
-  WORSE_P99,
-  type RangeResult,
-} from '../results/rangeRule';
+import { chosenRange, judgeRanges, measuredFigures, type JudgedRange } from '../pools/measuredRanges';
+import { timeoutsOf } from '../predict/advice';
+import { risksOf } from '../predict/stability';
+import { isNarrow, SAME_P99, WORSE_P99 } from '../results/rangeRule';
 import type { SettingId } from '../settings/settings';
 import { cellAt, experimentOfCell, gridSize, placesOf } from './grid';
 import { metricsOf } from './readings';
 import type { Sweep } from './sweep';
 import type { SweepCell } from './sweepData';
-import { DEFAULT_THRESHOLDS } from './thresholds';
 
 const RANGE_AXES: readonly SettingId[] = ['electionTimeout', 'timeoutWidth', 'electionTimeoutMax'];
 
@@ -21,7 +16,7 @@ export interface PreferredCell {
   readonly cell: number;
   readonly minMs: number;
   readonly maxMs: number;
-  /** Whether the confidence intervals of p99 downtime rule out a clearly better cell. */
+  /** Whether every other cell loses, or the confidence intervals of p99 downtime rule out a clearly better one. */
   readonly isCertain: boolean;
   /** Whether no wider timeout range with the same minimum was tried. */
   readonly isWidest: boolean;
@@ -29,9 +24,9 @@ export interface PreferredCell {
   readonly isStable: boolean;
 }
 
-interface Tried extends RangeResult, Omit<PreferredCell, 'isCertain' | 'isWidest'> {
-  readonly lowMs: number;
-  readonly highMs: number;
+/** A cell as a contestant in the choice of a range. */
+export interface JudgedCell extends JudgedRange {
+  readonly cell: number;
 }
 
 /** Returns the index of the axis that varies the timeout range. Null if none does or p99 downtime is not measured. */
@@ -42,69 +37,56 @@ export function rangeAxis(sweep: Sweep): number | null {
   return along >= 0 && metricsOf(sweep).some(({ id }) => id === 'p99') ? along : null;
 }
 
-/**
- * The preferred cell for each combination of the other axes' values, among the ranges that have a p99 downtime and end
- * at twice their minimum or later.
- */
+/** Returns the best range's cell for each combination of the other axes' values that has one. */
 export function preferredCells(sweep: Sweep, cells: readonly (SweepCell | null)[]): PreferredCell[] {
+  return competingCells(sweep, cells).flatMap((line) => preferredAmong(line) ?? []);
+}
+
+/**
+ * Returns the cells that differ only in their range, for each combination of the other axes' values. Lower minimum
+ * timeouts tend to win on failover time, so those below the base's minimum are left out if that minimum was tried.
+ */
+export function competingCells(sweep: Sweep, cells: readonly (SweepCell | null)[]): JudgedCell[][] {
   const { axes, base } = sweep;
   const along = rangeAxis(sweep);
   if (along === null) return [];
   const others = axes.map((axis, i) => (i === along ? { values: [''] } : axis));
+  const baseMinMs = base.cluster.electionTimeoutMinMs;
   return Array.from({ length: gridSize(others) }, (_, nth) => {
     const line = (axes[along]?.values ?? []).flatMap((_, place) => {
       const cell = cells[cellAt(axes, placesOf(others, nth).with(along, place))];
       const experiment = cell ? experimentOf(sweep, cell.cell) : null;
-      return cell && experiment ? tried(cell, experiment) : [];
+      return cell && experiment ? judged(cell, experiment) : [];
     });
-    const wide = line.filter(({ minMs, widthMs }) => !isNarrow(minMs, widthMs));
-    return preferredAmong(wide, base.cluster.electionTimeoutMinMs) ?? [];
-  }).flat();
+    const hasBase = line.some(({ timeouts, isFragile }) => timeouts.minMs === baseMinMs && !isFragile);
+    return line.filter(({ timeouts }) => !hasBase || timeouts.minMs >= baseMinMs);
+  });
 }
 
-/**
- * Picks the recommended cell among cells that differ in their timeout range. Lower minimum timeouts tend to win on
- * failover time, so those below the sweep's base minimum (`baseMinMs`) are excluded if that minimum was tried.
- */
-function preferredAmong(line: readonly Tried[], baseMinMs: number): PreferredCell | null {
-  const minimums = [...new Set(line.map(({ minMs }) => minMs))];
-  const floorMs = minimums.includes(baseMinMs) ? baseMinMs : 0;
-  const best = minimums
-    .filter((ms) => ms >= floorMs)
-    .flatMap((ms) => preferredRange(line.filter(({ minMs }) => minMs === ms)) ?? []);
-  const chosen = preferredRange(best.filter(({ isStable }) => isStable)) ?? preferredRange(best);
+function preferredAmong(line: readonly JudgedCell[]): PreferredCell | null {
+  const verdict = judgeRanges(line);
+  const chosen = chosenRange(verdict);
   if (chosen === undefined) return null;
-  const { cell, minMs, maxMs, isStable, widthMs, p99Ms, highMs } = chosen;
-  const rivals = line.filter((other) => other.minMs === minMs && other !== chosen);
-  const lowestMs = Math.min(p99Ms, ...rivals.map((rival) => rival.p99Ms));
+  const { minMs, maxMs } = chosen.timeouts;
+  const rivals = line.filter(
+    (other) => other.timeouts.minMs === minMs && !other.isFragile && other !== chosen,
+  );
+  const wider = rivals.filter(({ timeouts }) => timeouts.maxMs > maxMs);
+  const lowestMs = Math.min(...[chosen, ...rivals].map(({ p99 }) => p99.value));
   const isCertain =
-    highMs <= WORSE_P99 * lowestMs &&
-    rivals.every((rival) => rival.widthMs < widthMs || rival.lowMs > SAME_P99 * lowestMs);
-  return {
-    cell,
-    minMs,
-    maxMs,
-    isStable,
-    isCertain,
-    isWidest: rivals.every((rival) => rival.widthMs < widthMs),
-  };
+    (verdict.best.length === 1 && rivals.length > 0 && rivals.every(({ p99 }) => p99.value < Infinity)) ||
+    (chosen.p99.high <= WORSE_P99 * lowestMs && wider.every(({ p99 }) => p99.low > SAME_P99 * lowestMs));
+  const isStable = chosen.risk !== 'unstable';
+  return { cell: chosen.cell, minMs, maxMs, isStable, isCertain, isWidest: wider.length === 0 };
 }
 
-function tried({ cell, summary }: SweepCell, { cluster, environment }: Experiment): Tried {
-  const { electionTimeoutMinMs: minMs, electionTimeoutMaxMs: maxMs } = cluster;
-  const { low, high } = summary.downtimeIntervals?.p99 ?? {};
+function judged({ cell, summary }: SweepCell, { cluster, system, environment }: Experiment): JudgedCell {
   return {
+    id: String(cell),
     cell,
-    minMs,
-    maxMs,
-    widthMs: maxMs - minMs,
-    p99Ms: summary.downtimeMs.p99 ?? Infinity,
-    splitVotes: summary.splitVoteRate.value ?? 1,
-    lowMs: low ?? 0,
-    highMs: high ?? Infinity,
-    isStable:
-      minMs >= voteRoundTripMs(cluster, environment.persist) &&
-      (summary.calculatedSpuriousPerDay ?? 0) <= DEFAULT_THRESHOLDS.perDay,
+    timeouts: timeoutsOf(cluster),
+    ...risksOf({ ...cluster, system }, environment.persist, summary.calculatedSpuriousPerDay ?? 0),
+    ...measuredFigures(summary, null),
   };
 }
 
@@ -130,7 +112,7 @@ export function whyNonePreferred(sweep: Sweep): string {
     .every(({ electionTimeoutMinMs: minMs, electionTimeoutMaxMs: maxMs }) => isNarrow(minMs, maxMs - minMs));
   return areNarrow
     ? 'every range ends below twice its minimum, which is fragile on a bad day. Add wider ranges.'
-    : 'no range that ends at twice its minimum or later has a p99 downtime, which needs at least 100 trials.';
+    : 'no range that ends at twice its minimum or later has a p99 downtime near the lowest. Try one that ends at twice its minimum, with at least 100 trials.';
 }
 
 /** Reasons to doubt a preferred cell, one clause each. */

@@ -36,29 +36,29 @@ it.each([
 ])('a plain difference ends a comparison (fast: %s) only when each range has %i trials', (fast, trials) => {
   const ranges = pair(fast);
   const { contest, decidedAt } = play(ranges, [law(2), law(100)]);
-  expect([decidedAt, contest.winner(ranges[0])]).toEqual([trials, ranges[1]]);
+  expect([decidedAt, contest.winner]).toEqual([trials, ranges[1]]);
 });
 
 it('a clearly longer p99 decides against the range with fewer split votes', () => {
   const ranges = pair();
   const { contest, decidedAt } = play(ranges, [law(20), law(1000, 1200)]);
-  expect([decidedAt, contest.winner(ranges[1])]).toEqual([500, ranges[0]]);
+  expect([decidedAt, contest.winner]).toEqual([500, ranges[0]]);
 });
 
-it('equal ranges are never decided, and the tie goes to the given one', () => {
+it('equal ranges are never decided, and the tie has no winner to apply', () => {
   const ranges = pair();
   const { contest, decidedAt } = play(ranges, [law(50), law(50)]);
-  expect([decidedAt, contest.winner(ranges[0]), contest.winner(ranges[1])]).toEqual([null, ...ranges]);
+  expect([decidedAt, contest.winner]).toEqual([null, undefined]);
 });
 
 it('a range that deposes healthy leaders loses although it fails over sooner', () => {
   const ranges = [contestant({ electionTimeoutMinMs: 80 }), contestant({})];
-  expect(play(ranges, [law(100, 300), law(20)]).contest.winner(ranges[0])).toBe(ranges[1]);
+  expect(play(ranges, [law(100, 300), law(20)]).contest.winner).toBe(ranges[1]);
 });
 
 it('too few trials name no winner', () => {
   const ranges = pair();
-  expect(play(ranges, [law(2), law(100)], 30).contest.winner(ranges[1])).toBeUndefined();
+  expect(play(ranges, [law(2), law(100)], 30).contest.winner).toBeUndefined();
 });
 
 it.each([
@@ -67,14 +67,16 @@ it.each([
     { ...FIRST_SETTINGS, loss: 0.02 },
     { survivesPauseMs: 75, risk: 'unstable' },
   ],
+  [{ ...FIRST_SETTINGS, latency: { kind: 'fixed', ms: 80 } as const }, { risk: 'unstable' }],
+  [{ ...FIRST_SETTINGS, electionTimeoutMaxMs: 299 }, { isFragile: true }],
   [
     { ...usualSettings('etcd'), system: 'etcd' as const },
-    { survivesPauseMs: 800, risk: null },
+    { survivesPauseMs: 800, risk: null, isFragile: false },
   ],
   [
     { ...usualSettings('etcd'), system: 'etcd' as const, electionTimeoutMinMs: 500, heartbeatMs: 50 },
     { survivesPauseMs: 400, risk: 'unproven' },
   ],
 ])('the stability of cluster %# follows its own election rules', (cluster, expected) => {
-  expect(stabilityOf(cluster)).toEqual(expected);
+  expect(stabilityOf(cluster)).toMatchObject(expected);
 });

@@ -14,11 +14,9 @@ it.each([{}, { nodes: 3 }, fixed(1), { nodes: 3, ...fixed(80) }])(
   (changed) => {
     const settings = { ...FIRST_SETTINGS, ...changed };
     const { minMs, maxMs, outlook } = recommendRange(clusterQuestion(settings, null)).recommended;
-    const lines = curveOf(settings);
-    expect(lines.map(([first]) => first!.minMs)).toEqual([...new Set([150, minMs])]);
-    const line = lines.at(-1)!;
+    const line = curveOf(settings, { untilMs: 2 * maxMs });
+    expect(new Set(line.map((sample) => sample.minMs))).toEqual(new Set([minMs]));
     expect(line.find((sample) => sample.maxMs === maxMs)).toMatchObject({
-      p50Ms: outlook.p50DowntimeMs,
       p99Ms: outlook.p99DowntimeMs,
       splitVotes: { value: outlook.splitVotes },
     });
@@ -33,7 +31,7 @@ it.each([{}, { nodes: 3 }, fixed(1), { nodes: 3, ...fixed(80) }])(
 );
 
 it('the curve reaches a long timeout with a bounded number of samples', () => {
-  const line = curveOf(FIRST_SETTINGS, { untilMs: 15_000 })[0]!;
+  const line = curveOf(FIRST_SETTINGS, { untilMs: 15_000 });
   expect(line.at(-1)!.maxMs).toBeGreaterThanOrEqual(15_000);
   expect(line.length).toBeLessThanOrEqual(24 + 2);
 });
@@ -41,7 +39,7 @@ it('the curve reaches a long timeout with a bounded number of samples', () => {
 it.each([151, 333, 777])('the curve has a sample at the current range of 150–%i ms', (maxMs) => {
   const settings = { ...FIRST_SETTINGS, electionTimeoutMaxMs: maxMs };
   const { current, recommended } = recommendRange(clusterQuestion(settings, null));
-  const line = curveOf(settings, { untilMs: maxMs })[0]!;
+  const line = curveOf(settings, { untilMs: maxMs });
   const maximums = line.map((sample) => sample.maxMs);
   expect(maximums).toEqual([...new Set(maximums)].sort((a, b) => a - b));
   expect(maximums).toContain(recommended.maxMs);
@@ -49,7 +47,7 @@ it.each([151, 333, 777])('the curve has a sample at the current range of 150–%
 });
 
 it('the curve of 25 nodes simulates few crashes, and its split votes still fall', () => {
-  const line = curveOf({ ...FIRST_SETTINGS, nodes: 25 })[0]!;
+  const line = curveOf({ ...FIRST_SETTINGS, nodes: 25 });
   expect(line.reduce((sum, { crashes }) => sum + crashes, 0)).toBeLessThan(25_000);
   const rates = line.map(({ splitVotes }) => splitVotes.value).filter((rate) => rate > 0.001);
   expect(rates.length).toBeGreaterThan(3);
@@ -58,17 +56,24 @@ it('the curve of 25 nodes simulates few crashes, and its split votes still fall'
 
 it('etcd’s curve has a sample at a current timeout that is not round', () => {
   const settings = asSystemHasThem('etcd', { ...usualSettings('etcd'), electionTimeoutMinMs: 1300 });
-  const line = curveOf(settings, { system: 'etcd', untilMs: 1300 })[0]!;
+  const line = curveOf(settings, { system: 'etcd', untilMs: 1300 });
   expect(line.map(({ minMs }) => minMs)).toContain(1300);
 });
 
 it('etcd’s curve has only timeouts that etcd accepts', () => {
-  const line = curveOf(usualSettings('etcd'), { system: 'etcd', untilMs: 1000 })[0]!;
+  const line = curveOf(usualSettings('etcd'), { system: 'etcd', untilMs: 1000 });
   expect([line[0]!.minMs, line.at(-1)!.minMs]).toEqual([500, 2000]);
 });
 
-it('no other range is sampled where the heartbeat interval exceeds the minimum timeout', () => {
-  expect(curveOf({ ...FIRST_SETTINGS, heartbeatMs: 200 })[0]!.filter(({ maxMs }) => maxMs !== 300)).toEqual(
-    [],
-  );
+it('the curve has the recommended heartbeat where the current one exceeds the minimum timeout', () => {
+  const line = curveOf({ ...FIRST_SETTINGS, heartbeatMs: 200 });
+  expect(line.length).toBeGreaterThan(5);
+  expect(line.filter(({ minMs, heartbeatMs }) => heartbeatMs >= minMs)).toEqual([]);
+});
+
+it('moving the current range along the curve changes none of its other points', () => {
+  const at = (electionTimeoutMaxMs) =>
+    curveOf({ ...FIRST_SETTINGS, electionTimeoutMaxMs }, { untilMs: 1000 });
+  const usual = at(300);
+  for (const maxMs of [163, 625]) expect(at(maxMs).filter((sample) => sample.maxMs !== maxMs)).toEqual(usual);
 });

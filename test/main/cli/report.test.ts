@@ -124,6 +124,24 @@ describe('raft-lab report --csv ranges', () => {
     expect(err).toMatch(/^The rows form 2 groups that differ in more than their timeouts\./);
   });
 
+  it.each([
+    ['150-200..150-350/50', 1, '150-300 ms'],
+    ['100-300,150-300,150-500', 15, '150-500 ms'],
+    ['150-200,150-250', 1, undefined],
+  ])('names the range that a sweep of %s at %i ms recommends', async (ranges, latency, label) => {
+    const { out } = await raftLab(
+      `sweep --engine simulation --vary election-timeout=${ranges} --latency ${latency} --trials 3000 --json --out`,
+      folder,
+    );
+    const sweep = JSON.parse(out);
+    const { rows } = await table(sweep.folder);
+    const marked = (column) => rows.find((row) => row[column] === 'true')?.['label'];
+    const [recommended] = sweep.recommended.map(({ minMs, maxMs }) => `${minMs}-${maxMs} ms`);
+    expect([recommended, marked('recommended'), marked('best_measured')]).toEqual([label, label, label]);
+    for (const row of rows)
+      expect(Number(row['predicted_downtime_p50_ms']) / Number(row['downtime_p50_ms'])).toBeCloseTo(1, 1);
+  });
+
   it('warns of a damaged run, and counts the trials that are left', async () => {
     const cut = await run('cut', 5);
     const path = join(cut, 'trials.csv');

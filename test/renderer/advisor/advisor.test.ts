@@ -44,7 +44,7 @@ async function openAdvisor(): Promise<void> {
 }
 
 /** Live asks for predictions in the background. */
-const commands = ({ lab }: OpenWindow) => lab.calls.filter(({ name }) => !name.startsWith('predict'));
+const commands = ({ lab }: OpenWindow) => lab.calls.filter(({ name }) => !/^(predict|forecast)/.test(name));
 
 describe('the advisor screen', () => {
   it('shows a recommendation immediately, with each goal’s limit and verdict', async () => {

@@ -2,17 +2,21 @@ import { describe, expect, it } from 'vitest';
 import {
   asMeasured,
   restoredOptions,
-  requestOf,
-  taskInWords,
+  requestOf as requestFor,
+  taskInWords as taskFor,
   unfit,
   DEFAULT_OPTIONS,
 } from '../../../src/renderer/state/measurement/options';
+import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { measurementRequestSchema } from '../../../src/shared/contract/measurement';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { EXPERIMENT_KINDS } from '../../../src/shared/experiment/experimentKinds';
 import { DEFAULT_SETTINGS } from '../../../src/shared/cluster/settings';
 
 const LOADED = { ...DEFAULT_SETTINGS, clientLoadPerSecond: 100 };
+
+const requestOf = (options) => requestFor(options, FIRST_SETTINGS);
+const taskInWords = (options) => taskFor(options, FIRST_SETTINGS);
 
 describe('a measurement request', () => {
   it.each(EXPERIMENT_KINDS)('for %s has only the options of that kind', (kind) => {

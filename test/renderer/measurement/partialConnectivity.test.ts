@@ -60,7 +60,7 @@ it('who takes part, and whether a crash is survived, agree with a search of all 
 
     const survives = quorums.map(({ leader }) => quorums.some(({ voters }) => !voters.includes(leader)));
     let verdict = 'survives';
-    if (quorums.length === 0) verdict = 'has no node that reaches a majority';
+    if (quorums.length === 0) verdict = 'No node reaches a majority';
     else if (!survives.includes(true)) verdict = 'cannot survive';
     else if (survives.includes(false)) verdict = 'may not survive';
     expect(whyNoSurvival(nodes, conditions) ?? 'survives').toContain(verdict);

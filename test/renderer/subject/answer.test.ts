@@ -5,12 +5,13 @@ import { recommendRange } from '../../../src/lab/predict/recommendRange';
 import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
 import { usualSettings } from '../../../src/shared/systems/measured';
 import { faultsInWords, NO_FAULTS } from '../../../src/shared/pools/setup';
-import { whileInWords } from '../../../src/renderer/widgets/tuning/answerWords';
+import { faultsAsSentence } from '../../../src/renderer/screens/live/faultWords';
 import { memoryStorage } from '../../service/memoryStorage';
 import { storedRun } from './storedRun';
 import { click, oneWindow, type } from '../support';
 import { withFlushes } from '../../../src/shared/experiment/chargedWrites';
 import type { RangeComparison } from '../../../src/shared/contract/calls';
+import type { MeasurementRequest } from '../../../src/shared/contract/measurement';
 import type { PredictRequest } from '../../../src/shared/predict/prediction';
 
 const { start, lastCall } = oneWindow();
@@ -42,26 +43,31 @@ it('Live shows the recommended range as a trade-off, and one key compares it wit
   await press('u');
   await pass(100);
   expect(lab.cluster!.settings.electionTimeoutMaxMs).toBe(300);
-  const side = (maxMs, winsTie) => ({
+  const side = (maxMs) => ({
     timeouts: { minMs: 150, maxMs, heartbeatMs: 75 },
     earlier: [],
     isMeasured: false,
-    winsTie,
   });
   expect(lastCall('compareRanges')).toEqual({
-    ranges: [side(300, false), side(500, true)],
+    ranges: [side(300), side(500)],
     crash: 'kill',
     fast: true,
     target: null,
   });
 });
 
-it('Live names the write time, PreVote and CheckQuorum, and shows the recommendation on a bad day', async () => {
+it('Live names the write time, PreVote and CheckQuorum, and what a bad day is', async () => {
   await live({ preVote: true });
   expect(card()).toContain('write 1 ms · PreVote on · CheckQuorum off');
-  expect(card()).toMatch(
-    /On a bad day \(twice the latency, 10 ms writes\), \d+–\d+ ms has [\d.]+% split votes and a p99 downtime of \d+ ms\./,
+  expect(card()).toContain(
+    '5 nodes, no faults. Italics: predicted. Bad day: twice the latency, 10 ms writes.',
   );
+  expect(card()).not.toContain('deposed');
+});
+
+it('Live names the range that deposes healthy leaders only on a bad day', async () => {
+  await live({ nodes: 3, latency: { kind: 'fixed', ms: 70 }, preVote: true, checkQuorum: true });
+  expect(card()).toMatch(/On a bad day, healthy leaders are deposed at 150–300 ms \(/);
 });
 
 it.each([0, 100])(
@@ -182,7 +188,7 @@ it.each([
   expect(card()).toMatch(expected);
   await press('u');
   expect(lastCall('retune')).toBeUndefined();
-  expect(lastCall('measure')).toMatchObject({ precision: { minTrials: 1000 } });
+  expect(lastCall('measure')).toMatchObject({ kind: 'leader-crash', trials: 100 });
 });
 
 it('Live compares short etcd timeouts with those of the advisor', async () => {
@@ -211,44 +217,93 @@ it.each([1, 2])(
 );
 
 const primaries = () => [...document.querySelectorAll('.primary')].map((one) => one.textContent.trim());
-const degraded = () => document.querySelector('[aria-label="Comparison"] .faulty')?.textContent;
+const faults = () => textOf('Faults of the live cluster');
+const histogram = () => textOf('Downtime').replace(/\d manual.*/, '');
 
-it('Live warns that the cluster cannot survive another crash once only a majority is left', async () => {
-  const { press, pass } = await live({ nodes: 3 });
-  await press('k');
+it('the ring says what each further crash leaves, and the other panels stay as they are', async () => {
+  const { press, pass, button } = await live();
+  const before = [card(), histogram()];
+  expect(faults()).toMatch(/^No faults/);
+  for (const expected of [
+    /^([A-E]) is down\. If the leader fails now: .*% split votes.* at 150–300 ms \(predicted\)\. ?Restart \1.*Measure like this/,
+    /^[A-E] and [A-E] are down\. The cluster cannot survive a crash: only 3 of 5 nodes take part\. ?Restart allR$/,
+    /are down\. No node reaches a majority, so the cluster cannot elect a leader or commit\. ?Restart allR$/,
+  ]) {
+    await press('k');
+    await pass(1000);
+    expect(faults()).toMatch(expected);
+    expect([card(), histogram()]).toEqual(before);
+  }
+  await click(button('Restart all'));
   await pass(1000);
-  expect(degraded()).toContain('cannot survive a crash: only 2 of 3 nodes take part. Restart nodes');
-  expect(card()).toMatch(/without faults ?Predicted ?≈?1\d[.\d]*%/);
+  expect(faults()).toMatch(/^No faults/);
 });
 
 it.each([
-  ['k', 'down', 'Restart crashedR', 'r'],
-  ['p', 'isolated', 'HealH', 'h'],
-])('the fault on key %s keeps the healthy result and gets its own figure', async (key, state, main, undo) => {
-  const { press, pass } = await live({}, [storedRun(300, 51, 1000)]);
+  ['k', 'down', /^Restart [A-E]/],
+  ['p', 'isolated', /^Heal/],
+])('the fault on key %s keeps the healthy result and gets its own figure', async (key, state, undo) => {
+  const { press, pass, button } = await live({}, [storedRun(300, 51, 1000)]);
   await press(key);
   await pass(1000);
-  expect(card()).toMatch(/^Split votes without faults ?Measured ?5\.1%.*150–500 ms ?recommended/);
-  expect(degraded()).toMatch(
-    RegExp(`^If the leader also fails while [A-E] is ${state}.*% split votes.*predicted`),
+  expect(card()).toMatch(
+    /^Split votes at 150–300 ms ?Measured ?5\.1%.*5 nodes, no faults.*150–500 ms ?recommended/,
   );
+  expect(faults()).toMatch(RegExp(`^[A-E] is ${state}. If the leader fails now.*% split votes.*predicted`));
   expect((lastCall('predict') as PredictRequest).faults).not.toEqual(NO_FAULTS);
-  expect(primaries()).toEqual([main]);
+  expect(primaries()).toEqual(['Compare with 150–500 msU']);
   await press('e');
   expect(lastCall('exportRun')).toEqual({ runId: 'run-300', kind: 'trials' });
-  await press(undo);
+  await click(button(undo));
   await pass(1000);
-  expect([degraded(), primaries()]).toEqual([undefined, ['Compare with 150–500 msU']]);
+  expect(faults()).toMatch(/^No faults/);
 });
 
-it('a measurement under a fault changes only the degraded figure', async () => {
+it('Compare works although the live cluster could not survive a crash', async () => {
+  const { press, pass } = await live({ nodes: 3 });
+  await press('k');
+  await pass(1000);
+  await press('u');
+  expect(rival().maxMs).toBe(450);
+});
+
+it.each([
+  ['u', true],
+  ['m', undefined],
+])('under a fault, key %s measures without it: %s', async (key, withoutFaults) => {
+  const { press, pass } = await live({ electionTimeoutMaxMs: 500 });
+  await press('k');
+  await pass(1000);
+  expect(primaries()).toEqual(['Measure without faultsU']);
+  await press(key);
+  expect((lastCall('measure') as MeasurementRequest).withoutFaults).toBe(withoutFaults);
+});
+
+it('a measurement under a fault changes only the ring’s figure, and gets a labelled row', async () => {
   const { press, pass, lab } = await live({}, [storedRun(300, 51, 1000)]);
   await press('k');
   await pass(1000);
   await lab.measure({ trials: 100, crash: 'kill', seed: 1 });
   await pass(3000);
-  expect(card()).toMatch(/without faults ?Measured ?5\.1%/);
-  expect(card()).toMatch(/Measuring 150–300 ms while [A-E] is down.*150–300 ms ?measuring ?[A-E] down/);
+  expect(card()).toMatch(/^Split votes at 150–300 ms ?Measured ?5\.1%/);
+  expect(card()).toMatch(/Measuring 150–300 ms with [A-E] down.*150–300 ms ?measuring ?[A-E] down/);
+  expect(faults()).toMatch(/is down.*\(measuring, /);
+});
+
+it('the time limits of Measure and Compare grow with the timeouts, and are shown first', async () => {
+  const { press } = await live({ electionTimeoutMinMs: 10_000, electionTimeoutMaxMs: 20_000 });
+  expect(card()).toContain('takes up to 7 min');
+  await press('m');
+  expect(lastCall('measure')).toMatchObject({ timeLimitMs: 420_000 });
+});
+
+it('Live says so if no trial of a measurement counted', async () => {
+  const { press, pass, lab, text } = await live();
+  await press('m');
+  await pass(33);
+  lab.runOutOfTime();
+  await pass(100);
+  expect(text()).toContain('No trial finished within the time limit');
 });
 
 it('the export is the main action once the recommended range is confirmed', async () => {
@@ -257,12 +312,12 @@ it('the export is the main action once the recommended range is confirmed', asyn
 });
 
 it.each([
-  ['E down', 'while E is down'],
-  ['A isolated, B, C down', 'while A is isolated and B and C are down'],
-  ['partition AB / CDE', 'with partition AB / CDE'],
-  ['C 50–60 ms, E down', 'with C 50–60 ms, E down'],
-])('the faults "%s" are described as "%s"', (faults, words) => {
-  expect(whileInWords(faults)).toBe(words);
+  ['E down', 'E is down.'],
+  ['A isolated, B, C down', 'A is isolated and B and C are down.'],
+  ['partition AB / CDE', 'Faults: partition AB / CDE.'],
+  ['C 50–60 ms, E down', 'Faults: C 50–60 ms, E down.'],
+])('the faults "%s" are described as "%s"', (listed, words) => {
+  expect(faultsAsSentence(listed)).toBe(words);
 });
 
 it('faults have the letters of the live cluster after a node was removed', () => {

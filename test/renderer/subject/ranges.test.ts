@@ -3,12 +3,13 @@ import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { recommendRange } from '../../../src/lab/predict/recommendRange';
 import { useRunsStore } from '../../../src/renderer/state/runs/runsStore';
 import { useCurveStore } from '../../../src/renderer/state/subject/curveStore';
+import { useTableStore } from '../../../src/renderer/state/subject/tableStore';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import type { RangeComparison } from '../../../src/shared/contract/calls';
 import { withFlushes } from '../../../src/shared/experiment/chargedWrites';
 import { ownConditionsOf } from '../../../src/shared/experiment/ownConditions';
 import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
-import { click, oneWindow } from '../support';
+import { click, oneWindow, settle } from '../support';
 import { storedRun } from './storedRun';
 
 const { start, lastCall } = oneWindow();
@@ -57,21 +58,43 @@ describe('the table on Live', () => {
   it('starts with the current and the recommended range, and nothing to export', async () => {
     const { button } = await live([]);
     expect(table()).toEqual([
-      expect.stringMatching(/^150–300 ms current \| [\d.]+% \| \d+ \| 75 ms \| predicted$/),
-      expect.stringMatching(/^150–500 ms recommended \| 1\.\d% \| 4\d\d \| 75 ms \| predicted$/),
+      expect.stringMatching(/^150–300 ms current \| [\d.]+% \| 2\d\d \| \d+ \| \d+ \| 75 ms \| predicted$/),
+      expect.stringMatching(
+        /^150–500 ms recommended \| [\d.]+% \| 2\d\d \| \d+ \| \d+ \| 75 ms \| predicted$/,
+      ),
     ]);
     expect(button(/^Export$/).getAttribute('aria-disabled')).toBe('true');
   });
 
   it('lists ranges of every minimum, but not of other settings, and says which is best', async () => {
     const { text } = await live([...three(), storedRun(400, 1, 1000, 460, { nodes: 3 })]);
-    expect(table()).toEqual([
-      '150–300 ms current | 5.8% 4.5–7.4% | 460 440–480 | 75 ms | 1000',
-      '150–500 ms best | 1.2% 0.69–2.1% | 455 435–475 | 75 ms | 1000',
-      '300–700 ms | 0.80% 0.41–1.6% | 760 740–780 | 225 ms | 1000',
+    expect(table().map((row) => row.split(' | ').toSpliced(4, 1).join(' | '))).toEqual([
+      '150–300 ms current | 5.8% 4.5–7.4% | 232 | 460 440–480 | 75 ms | 1000',
+      '150–500 ms best | 1.2% 0.69–2.1% | 232 | 455 435–475 | 75 ms | 1000',
+      '300–700 ms | 0.80% 0.41–1.6% | 232 | 760 740–780 | 225 ms | 1000',
     ]);
-    expect(text()).toContain(
-      '150–500 ms is best. 150–300 ms splits more votes; 300–700 ms has a longer p99 downtime, but survives a longer pause of the leader.',
+    expect(text()).toContain('150–500 ms is best. 150–300 ms splits more votes: 5.8% against 1.2%.');
+  });
+
+  it('gives each range its own bad day', async () => {
+    await live([], { electionTimeoutMaxMs: 169 });
+    const [narrow, recommended] = table().map((row) => row.split(' | '));
+    expect([narrow![0], recommended![0]]).toEqual(['150–169 ms current fragile', '150–500 ms recommended']);
+    expect(Number(recommended![4])).toBeLessThan(1000);
+    expect(narrow![4]).toMatch(/^(\d{4}|n\/a)$/);
+  });
+
+  it('can be exported while only another range is measured, with predictions and the pause', async () => {
+    const { button } = await live([storedRun(200, 380, 1000, 870)]);
+    await click(button(/^Export$/));
+    const [row, ...others] = await lastCsv();
+    expect([row, others]).toMatchObject([
+      { label: '150-200 ms', pause_survived_ms: '75', fragile: 'true' },
+      [],
+    ]);
+    expect(Number(row!['predicted_split_vote_rate'])).toBeCloseTo(0.38, 1);
+    expect(Number(row!['bad_day_downtime_p99_ms'])).toBeGreaterThan(
+      Number(row!['predicted_downtime_p99_ms']),
     );
   });
 
@@ -129,9 +152,10 @@ describe('the table on Live', () => {
     const { lab, pass } = await live(three());
     await lab.measure({ trials: 100, crash: 'kill', fast: true, seed: 9 });
     await pass(2000);
-    expect(table()).toHaveLength(4);
+    expect(table()).toHaveLength(3);
+    expect(table()[0]).toMatch(/ \+1000$/);
     expect(table().join()).toMatch(/150–300 ms measuring.*150–500 ms recommended/);
-    expect(useCurveStore().lines[0]).toHaveLength(6);
+    expect(useCurveStore().line).toHaveLength(6);
   });
 });
 
@@ -170,8 +194,8 @@ describe('the verdict and the main action', () => {
       'the recommended range ties',
       [usual, storedRun(500, 50, 1000)],
       {},
-      /^150–500 ms ties with 150–300 ms/,
-      'Use 150–500 msU',
+      /^150–500 ms ties with 150–300 ms.*The prediction favours 150–500 ms/,
+      'Measure 30 s moreU',
     ],
     [
       'measured ranges are worse than the prediction for the recommended one',
@@ -184,14 +208,14 @@ describe('the verdict and the main action', () => {
       'a measured range is better than the prediction for a longer minimum',
       [wider, storedRun(400, 35, 1000, 600, { electionTimeoutMinMs: 200 })],
       { electionTimeoutMinMs: 200, electionTimeoutMaxMs: 400 },
-      /^150–500 ms is best. 200–400 ms has a longer p99 downtime, but survives a longer pause/,
+      /^150–500 ms is best. 200–400 ms has a longer p99 downtime.* But it survives a longer pause/,
       'Use 150–500 msU',
     ],
     [
       'a faster range would depose healthy leaders',
       [wider, storedRun(400, 12, 1000, 330, { electionTimeoutMinMs: 80 })],
       WIDER,
-      /^150–500 ms is best. 80–400 ms is predicted to depose healthy leaders/,
+      /^150–500 ms is best. 80–400 ms is predicted not to keep a stable leader/,
       'Export comparison',
     ],
   ])('agree when %s', async (_, runs, settings, words, action) => {
@@ -220,8 +244,10 @@ describe('the verdict and the main action', () => {
   it('ignore the second click of a double click, which would hit the next action', async () => {
     const { button } = await live([usual, wider], WIDER);
     button('Export comparison').dispatchEvent(new MouseEvent('click', { bubbles: true, detail: 2 }));
+    await settle();
     expect(saved).toHaveLength(0);
     button('Export comparison').dispatchEvent(new MouseEvent('click', { bubbles: true, detail: 1 }));
+    await settle();
     expect(saved).toHaveLength(1);
   });
 });
@@ -260,6 +286,8 @@ describe('a comparison on real nodes', () => {
     lab.comparison!.runs = [wider, usual];
     await pass(100);
     expect(verdict()).toMatch(/^Comparing 150–300 ms with 150–500 ms/);
+    const colours = () => useTableStore().rows.map(({ colour }) => colour);
+    const during = colours();
     expect(table()).toEqual([
       expect.stringMatching(/^150–300 ms measuring \| 5.8%/),
       expect.stringMatching(/^150–500 ms measuring \| 1.2%/),
@@ -274,6 +302,7 @@ describe('a comparison on real nodes', () => {
       ['Export comparison'],
       '500',
     ]);
+    expect([colours(), new Set(during).size]).toEqual([during, 2]);
   });
 });
 

@@ -86,7 +86,9 @@ describe('the table, charts and Export', () => {
     const wide = await measure(4);
     await retune(170);
     expect(rates()).toEqual(['n/a', undefined]);
-    expect(window.button(/^Export$/).getAttribute('aria-disabled')).toBe('true');
+    await window.press('e');
+    expect(lastCall('exportRun')).toBeUndefined();
+    expect(await saved.at(-1)!.text()).toContain('\n150-300 ms,');
     const narrow = await measure(5);
     expect(narrow.summary.splitVoteRate.value).not.toBe(wide.summary.splitVoteRate.value);
     await retune(300);
@@ -186,7 +188,7 @@ describe('the table, charts and Export', () => {
     const { lab, pass, text } = await live();
     await lab.act({ type: 'nodeTimeout', node: 3, range: { minMs: 500, maxMs: 600 } });
     await pass(500);
-    expect(text()).toMatch(/If the leader also fails with C 500–600 ms: No prediction with C 500–600 ms/);
+    expect(text()).toMatch(/Faults: C 500–600 ms\. The cost cannot be predicted, but it can be measured/);
   });
 });
 
@@ -300,7 +302,7 @@ it('manual elections with the settings on screen are marked in the histogram, an
     { ...election, cluster: { ...FIRST_SETTINGS, electionTimeoutMaxMs: 180 }, downtimeMs: 900 },
   );
   await window.pass(100);
-  expect(textOf('[aria-label="Downtime"] .key li:last-child')).toBe('1 manual');
+  expect(textOf('[aria-label="Downtime"] .key li:last-child')).toBe('1 manual at 150–300 ms');
   await window.press('e');
   expect((await saved[0]!.text()).match(/crash,[\d.]+,B/g)).toEqual(['crash,231.5,B']);
 });

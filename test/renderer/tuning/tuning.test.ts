@@ -4,8 +4,6 @@ import {
   ANSWER_WITHIN_MS,
   followCluster,
   retuneBetween,
-  sliderEnd,
-  sliderStep,
   withRange,
   type Draft,
 } from '../../../src/renderer/state/cluster/draft';
@@ -29,24 +27,17 @@ describe('edited settings', () => {
     });
   });
 
-  it('move one timeout bound along when the other passes it', () => {
-    expect(withRange(base, 'min', 400)).toMatchObject({
-      electionTimeoutMinMs: 400,
-      electionTimeoutMaxMs: 400,
-    });
-    expect(withRange(base, 'max', 100)).toMatchObject({
-      electionTimeoutMinMs: 100,
-      electionTimeoutMaxMs: 100,
-    });
-    expect(withRange(base, 'min', 200)).toMatchObject({
-      electionTimeoutMinMs: 200,
-      electionTimeoutMaxMs: 300,
-    });
-  });
-
-  it('give the slider a round maximum with headroom, and steps large enough to hit', () => {
-    expect([20, 155, 300, 600, 50_000].map(sliderEnd)).toEqual([50, 400, 400, 1000, 60_000]);
-    expect([50, 400, 10_000, 60_000].map(sliderStep)).toEqual([0.5, 1, 10, 100]);
+  it.each([
+    ['min', 200, [200, 300]],
+    ['min', 300, [300, 600]],
+    ['min', 400, [400, 800]],
+    ['min', 50_000, [50_000, 60_000]],
+    ['max', 150, [150, 150]],
+    ['max', 100, [50, 100]],
+    ['max', 1, [1, 1]],
+  ] as const)('with a %s of %i ms have the range %j', (bound, ms, expected) => {
+    const { electionTimeoutMinMs, electionTimeoutMaxMs } = withRange(base, bound, ms);
+    expect([electionTimeoutMinMs, electionTimeoutMaxMs]).toEqual(expected);
   });
 });
 

@@ -36,7 +36,6 @@ async function compare(measured = -1) {
     timeouts,
     earlier: [],
     isMeasured: at === measured,
-    winsTie: at === 1,
   }));
   await lab.api.compareRanges({ ranges, crash: 'kill', fast: true, target: null });
   await pass();
@@ -74,6 +73,29 @@ it.each([
   await pass();
   expect([frames.at(-1)!.measure!.state, maximum()]).toEqual([expect.not.stringMatching('running'), 300]);
   expect(backend.clusters[0]!.retunes).toEqual([]);
+});
+
+it('a comparison, and a fast measurement that asks for it, leave out the live cluster’s faults', async () => {
+  const cuts = () => frames.at(-1)!.measure!.experiment.conditions.links.length;
+  const cluster = backend.clusters[0]!;
+  cluster.nodes = [1, 2, 3, 4, 5].map((id) => ({
+    id,
+    process: 'running',
+    ownRange: null,
+    ownPersist: null,
+  })) as never;
+  cluster.links = [{ from: 1, to: 2, cut: true, conditions: {} }] as never;
+  await compare();
+  expect(cuts()).toBe(0);
+  for (const [withoutFaults, expected] of [
+    [false, 1],
+    [true, 0],
+  ]) {
+    await lab.api.stopMeasure();
+    await lab.api.measure({ trials: 10, crash: 'kill', fast: true, withoutFaults });
+    await pass();
+    expect(cuts()).toBe(expected);
+  }
 });
 
 it('a range that is measured already gets no run', async () => {

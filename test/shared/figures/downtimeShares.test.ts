@@ -7,6 +7,7 @@ import { spreadOf } from '../../../src/shared/results/spread';
 
 const named = (name, downtimesMs, trials = downtimesMs.length) => ({
   name,
+  colour: name === 'own' ? ('node4' as const) : ('warm' as const),
   spread: spreadOf(downtimesMs, trials),
 });
 const evenly = (n, fromMs: number, toMs) =>
@@ -18,6 +19,7 @@ const shares = (downtimesMs, more = {}) =>
     predictedMs: [],
     pinned: [],
     manualMs: [],
+    manualRange: 'own',
     ...more,
   });
 const namesIn = (chart) => keyOf(chart).map(({ name }) => name);
@@ -38,12 +40,20 @@ it('trials that hit their time cap are missing from the shares', () => {
 
 it('the prediction is drawn until there are two measured ranges', () => {
   const predictedMs = evenly(100, 150, 300);
-  expect(namesIn(shares([], { predictedMs }).chart)).toEqual(['predicted']);
-  expect(namesIn(shares([200], { predictedMs }).chart)).toEqual(['own', 'predicted']);
+  expect(namesIn(shares([], { predictedMs }).chart)).toEqual(['own, predicted']);
+  expect(namesIn(shares([200], { predictedMs }).chart)).toEqual(['own', 'own, predicted']);
   expect(namesIn(shares([200], { predictedMs, rival: named('rival', [250]) }).chart)).toEqual([
     'own',
     'rival',
   ]);
+});
+
+it('a range’s bars and its prediction have that range’s colour, and its rival has another', () => {
+  const coloursIn = ({ chart }) =>
+    chart.layers.flatMap(({ name, colour, points }) => (points.length === 0 ? [] : `${name}: ${colour}`));
+  const [predictedMs, rival] = [evenly(100, 150, 300), named('rival', [250])];
+  expect(coloursIn(shares([200], { predictedMs }))).toEqual(['own: node4', 'own, predicted: node4']);
+  expect(coloursIn(shares([], { predictedMs, rival }))).toEqual(['rival: warm', 'own, predicted: node4']);
 });
 
 it('the axis fits small samples whole, but not the extreme tail of a large one', () => {

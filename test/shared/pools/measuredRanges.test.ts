@@ -1,7 +1,12 @@
 import { expect, it } from 'vitest';
 import { wilson } from '../../../src/shared/basics/proportion';
 import { seededRandom } from '../../../src/node/random';
-import { bestMeasured, chosenRange, lossOf, measuredFigures } from '../../../src/shared/pools/measuredRanges';
+import {
+  bestMeasured,
+  chosenRange,
+  judgeRanges,
+  measuredFigures,
+} from '../../../src/shared/pools/measuredRanges';
 import type { Stability } from '../../../src/shared/predict/stability';
 import { verdictInWords } from '../../../src/shared/pools/rangeVerdictWords';
 
@@ -11,13 +16,13 @@ function range(
   maxMs,
   rate,
   p99,
-  { trials = 1000, risk = null as Stability['risk'], target = null as number | null } = {},
+  { trials = 1000, p50 = 230, risk = null as Stability['risk'], target = null as number | null } = {},
 ) {
   const half = 0.06 * Math.sqrt(1000 / trials);
   const summary = {
     capped: 0,
     splitVoteRate: wilson(Math.round(rate * trials), trials),
-    downtimeMs: { p99: trials < 100 ? null : p99, max: 1.1 * p99 },
+    downtimeMs: { p50, p99: trials < 100 ? null : p99, max: 1.1 * p99 },
     downtimeIntervals: {
       p50: { low: null, high: null },
       p99: { low: p99 * (1 - half), high: trials < 368 ? null : p99 * (1 + half) },
@@ -26,7 +31,7 @@ function range(
   return {
     id: `${minMs}-${maxMs}`,
     timeouts: { minMs, maxMs, heartbeatMs: 75 },
-    survivesPauseMs: minMs - 75,
+    isFragile: maxMs < 2 * minMs,
     risk,
     ...measuredFigures(summary, target),
   };
@@ -34,9 +39,11 @@ function range(
 const usual = range(150, 300, 0.058, 460);
 const wider = range(150, 500, 0.012, 455);
 const bestOf = (ranges) => bestMeasured(ranges)?.best.map(({ id }) => id);
-function words(ranges, preferred: string[] = []) {
+function words(ranges, current = usual, recommended = wider) {
   const verdict = bestMeasured(ranges)!;
-  const { headline, why } = verdictInWords(verdict, chosenRange(verdict, preferred)!);
+  const chosen = chosenRange(verdict, [recommended.id, current.id])!;
+  const subjects = { chosen, current: current.timeouts, recommended: recommended.timeouts };
+  const { headline, why } = verdictInWords(verdict, subjects);
   return `${headline} ${why}`;
 }
 
@@ -73,17 +80,33 @@ it('ranges without a clear difference tie', () => {
   expect(bestOf([wider, range(150, 450, 0.015, 450)])).toHaveLength(2);
 });
 
-it('fewer split votes do not win against a p99 that is probably much shorter', () => {
-  expect(bestOf([range(150, 450, 0.11, 780), range(150, 600, 0.05, 900, { trials: 400 })])).toHaveLength(2);
+it.each([
+  [245, ['150-600']],
+  [255, ['150-450', '150-600']],
+])('half the split votes are worth 8%% of a median of 230 ms: at %i ms, %j are best', (p50, best) => {
+  expect(bestOf([range(150, 450, 0.12, 780), range(150, 600, 0.06, 790, { p50 })])).toEqual(best);
 });
 
-it('a tie goes to the preferred range, or else not to a lucky one with few trials', () => {
-  const verdict = bestMeasured([
-    usual,
-    range(150, 450, 0.015, 450),
-    range(150, 550, 0, 470, { trials: 100 }),
-  ])!;
-  expect(chosenRange(verdict, ['150-300'])!.id).toBe('150-450');
+it('less than two points of split votes decide nothing, however many trials show them', () => {
+  const many = { trials: 100_000 };
+  expect(bestOf([range(150, 300, 0.017, 372, many), range(150, 400, 0.01, 372, many)])).toHaveLength(2);
+});
+
+it('a fragile range is not best although it is the fastest, nor is one that is far slower', () => {
+  const fragile = range(150, 200, 0.002, 176);
+  expect(bestOf([fragile, range(150, 300, 0, 231), range(150, 400, 0, 290)])).toEqual(['150-300']);
+  expect(bestOf([fragile, range(150, 5000, 0, 3400)])).toEqual([]);
+  expect(bestOf([fragile, range(150, 250, 0, 200)])).toEqual([]);
+});
+
+it('a wider range is no remedy for an unstable leader', () => {
+  const unstable = range(150, 500, 0.012, 455, { risk: 'unstable' });
+  expect(bestOf([unstable, range(150, 900, 0.002, 690)])).toEqual(['150-500']);
+});
+
+it('of ranges that tie, the preferred one is recommended, or else the widest with nearly the lowest p99', () => {
+  const verdict = bestMeasured([usual, range(150, 450, 0.015, 450), wider, range(150, 550, 0.01, 490)])!;
+  expect(chosenRange(verdict, ['150-300'])!.id).toBe('150-500');
   expect(chosenRange(verdict, ['150-300', '150-550'])!.id).toBe('150-550');
 });
 
@@ -97,7 +120,7 @@ it('a range whose trials all hit the time cap loses', () => {
   const summary = {
     capped: 30,
     splitVoteRate: wilson(30, 30),
-    downtimeMs: { p99: null, max: null },
+    downtimeMs: { p50: null, p99: null, max: null },
     downtimeIntervals: { p50: unknown, p99: unknown },
   };
   expect(bestOf([wider, { ...usual, ...measuredFigures(summary, null) }])).toEqual(['150-500']);
@@ -109,28 +132,28 @@ it('adding a losing range does not turn a tie into a winner', () => {
   expect(bestOf(tie)).toHaveLength(2);
 });
 
-it('in random tables, a range that is not best never changes the verdict on the others', () => {
+it('in random tables, the verdict has no circles and does not depend on the order of the ranges', () => {
   const random = seededRandom(1);
   let [removed, ties] = [0, 0];
+  const idsOf = (ranges) => judgeRanges(ranges).best.map(({ id }) => id);
   for (let table = 0; table < 3000; table++) {
     const target = random() < 0.2 ? 0.02 : null;
     const ranges = Array.from({ length: 3 + Math.floor(5 * random()) }, (_, i) =>
-      range(150, 300 + i, 0.3 * random() ** 3, 400 * 1.5 ** random(), {
-        trials: Math.round(40 * 150 ** random()),
+      range(150 - i, 300, 0.3 * random() ** 3, 400 * 1.5 ** random(), {
+        trials: Math.round(100 * 60 ** random()),
+        p50: 200 * 1.3 ** random(),
         risk: (['unstable', 'unproven'] as const)[Math.floor(12 * random())] ?? null,
         target,
       }),
     );
-    const verdict = bestMeasured(ranges);
-    if (verdict === null) continue;
-    if (verdict.best.length > 1) ties += 1;
-    expect(verdict.best.flatMap((a) => verdict.best.flatMap((b) => lossOf(a, b) ?? []))).toEqual([]);
-    for (const loser of ranges.filter((one) => !verdict.best.includes(one))) {
-      const without = bestMeasured(ranges.filter((one) => one !== loser));
-      const losers = verdict.losers.filter((one) => one.range !== loser);
-      expect(without).toEqual(
-        verdict.best.length + losers.length < 2 ? null : { best: verdict.best, losers },
-      );
+    const { best, losers } = judgeRanges(ranges);
+    if (best.length > 1) ties += 1;
+    expect(best.length).toBeGreaterThan(0);
+    expect(judgeRanges(best).losers).toEqual([]);
+    expect(idsOf(ranges.toReversed()).reverse()).toEqual(idsOf(ranges));
+    // A range that loses on split votes may still have the lowest p99, which the others must come near.
+    for (const loser of losers.filter(({ loss }) => loss !== 'splits')) {
+      expect(idsOf(ranges.filter((one) => one !== loser.range))).toEqual(idsOf(ranges));
       removed += 1;
     }
   }
@@ -138,30 +161,39 @@ it('in random tables, a range that is not best never changes the verdict on the 
 });
 
 it.each([
-  [
-    [usual, wider],
-    '150–500 ms is best. It splits fewer votes than 150–300 ms, and its p99 downtime is not clearly longer.',
-  ],
+  [[usual, wider], '150–500 ms is best. 150–300 ms splits more votes: 5.8% against 1.2%.'],
   [
     [wider, range(300, 700, 0.008, 760)],
-    '150–500 ms is best. 300–700 ms has a longer p99 downtime, but survives a longer pause of the leader.',
+    '150–500 ms is best. 300–700 ms has a longer p99 downtime: 760 ms against 455 ms. But it survives a longer pause of the leader.',
   ],
   [
-    [usual, wider, range(150, 900, 0.002, 690)],
-    '150–500 ms is best. 150–300 ms splits more votes; 150–900 ms has a longer p99 downtime.',
+    [range(150, 900, 0.002, 690), usual, wider, range(150, 200, 0.3, 800)],
+    '150–500 ms is best. 150–300 ms splits more votes: 5.8% against 1.2%.',
+  ],
+  [
+    [usual, range(150, 500, 0.05, 455)],
+    '150–500 ms ties with 150–300 ms. Neither is clearly better. The prediction favours 150–500 ms.',
+  ],
+  [
+    [usual, range(150, 500, 0.025, 455, { p50: 290 })],
+    '150–500 ms ties with 150–300 ms. 150–500 ms splits fewer votes, but has a much longer median. The prediction favours 150–500 ms.',
   ],
   [
     [usual, wider, range(150, 450, 0.015, 450)],
-    '150–500 ms ties with 150–450 ms. These trials show no clear winner. 150–300 ms splits more votes.',
+    '150–500 ms ties with 150–450 ms. 150–300 ms splits more votes: 5.8% against 1.2%. The prediction favours 150–500 ms.',
   ],
   [
     [wider, range(50, 300, 0.012, 300, { risk: 'unstable' })],
-    '150–500 ms is best. 50–300 ms is predicted to depose healthy leaders.',
+    '150–500 ms is best. 50–300 ms is predicted not to keep a stable leader.',
   ],
   [
-    [wider, ...[200, 220, 240].map((maxMs) => range(150, maxMs, 0.2, 470))],
-    '150–500 ms is best. 3 ranges split more votes.',
+    [wider, range(150, 250, 0.012, 400)],
+    '150–500 ms is best. 150–250 ms is fragile: it ends below twice its minimum, so slow writes would split many votes.',
   ],
-])('the verdict on table %# names the best range and says why', (ranges, expected) => {
+])('the verdict on table %# has at most three sentences', (ranges, expected) => {
   expect(words(ranges)).toBe(expected);
+});
+
+it('a tie says when the prediction favours keeping the current range', () => {
+  expect(words([usual, range(150, 500, 0.05, 455)], usual, usual)).toMatch(/favours keeping 150–300 ms\.$/);
 });

@@ -1,7 +1,10 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { useLabStore } from '../../state/cluster/labStore';
-import { rangeInWords } from '../../basics/format';
+import type { Pool } from '../../../shared/pools/pool';
+import { isDegraded } from '../../../shared/pools/rangeRows';
+import { timeoutsOf } from '../../../shared/predict/advice';
+import { plural, rangeInWords } from '../../basics/format';
 import { NO_SPREAD } from '../../../shared/results/spread';
 import { sameSetup, setupOf } from '../../../shared/pools/setup';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
@@ -10,7 +13,8 @@ import { usePinStore } from '../../state/runs/pinStore';
 import { usePredictionStore } from '../../state/subject/predictionStore';
 import { useSubjectStore } from '../../state/subject/subjectStore';
 import { usePoolRun } from '../../state/subject/usePoolRun';
-import { useVerdictStore } from '../../state/subject/verdictStore';
+import { useTableStore } from '../../state/subject/tableStore';
+import { clusterInWords } from '../../widgets/tuning/answerWords';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 import DowntimeChart from '../../widgets/charts/DowntimeChart.vue';
 
@@ -20,24 +24,40 @@ const pins = usePinStore();
 const prediction = usePredictionStore();
 const subject = useSubjectStore();
 const tuning = useTuningStore();
-const verdicts = useVerdictStore();
-const rival = usePoolRun(computed(() => verdicts.rivalPool));
+const table = useTableStore();
+const rival = usePoolRun(computed(() => table.rival));
 
 const kind = computed(() => measurement.options.kind);
-function nameOf(id: string | undefined): string {
-  const { label = rangeInWords(tuning.settings), detail } = verdicts.rows.find((row) => row.id === id) ?? {};
-  const isAmbiguous = verdicts.rows.filter((row) => row.label === label).length > 1;
+function nameOf(pool: Pool | null): string {
+  const { label = rangeInWords(tuning.settings), detail } =
+    table.rows.find(({ id }) => id === pool?.id) ?? {};
+  const isAmbiguous = table.rows.filter((row) => row.label === label).length > 1;
   return isAmbiguous && detail ? `${label}, ${detail}` : label;
 }
+const colourOf = (pool: Pool | null) =>
+  table.colourOf(timeoutsOf(pool?.experiment.cluster ?? tuning.settings));
 // Separate computeds keep the chart from being rebuilt by frames that change none of its parts.
-const name = computed(() => nameOf(subject.result?.id));
-const rivalName = computed(() => nameOf(verdicts.rivalPool?.id));
+const name = computed(() => nameOf(subject.result));
+const colour = computed(() => colourOf(subject.result));
+const rivalName = computed(() => nameOf(table.rival));
+const rivalColour = computed(() => colourOf(table.rival));
 const rivalSpread = computed(() => rival.run.value?.spread ?? NO_SPREAD);
+const cluster = computed(() =>
+  subject.result !== null && isDegraded(subject.result)
+    ? plural(tuning.settings.nodes, 'node')
+    : clusterInWords(tuning.settings),
+);
 const overlay = computed(() => ({
   name: name.value,
-  rival: rivalSpread.value.trials === 0 ? null : { name: rivalName.value, spread: rivalSpread.value },
+  colour: colour.value,
+  cluster: cluster.value,
+  rival:
+    rivalSpread.value.trials === 0
+      ? null
+      : { name: rivalName.value, colour: rivalColour.value, spread: rivalSpread.value },
   pinned: pins.pinned.filter(({ experiment }) => experiment.kind === kind.value),
   manualMs: subject.manual.map(({ downtimeMs }) => downtimeMs),
+  manualRange: rangeInWords(tuning.settings),
 }));
 const predictedMs = computed(() => prediction.shown.downtimesMs);
 /** Placeholder text for an empty downtime chart: why there is no data, or how to start a measurement. */
@@ -49,10 +69,10 @@ const invitation = computed(() => {
   }
   const hasChart = predictedMs.value.length > 0 || overlay.value.rival !== null;
   if (hasChart || measurement.running) return '';
-  if (tuning.unsurvivable !== null) return 'A further crash would leave no leader.';
+  if (tuning.settings.nodes < 3 && tuning.unsurvivable !== null) return 'A crash would leave no leader.';
   return (
-    (lab.running && tuning.unmeasurable) ??
-    `Press M to measure ${taskInWords(asMeasured(options, tuning.system))}.`
+    (lab.running && tuning.unmeasurableWithoutFaults) ??
+    `Press M to measure ${taskInWords(asMeasured(options, tuning.system), tuning.settings)}.`
   );
 });
 </script>

@@ -13,6 +13,7 @@ import ControlPanel from '../../widgets/tuning/ControlPanel.vue';
 import { useSize } from '../../widgets/ui/useSize';
 import { useViewStore } from '../../state/view/viewStore';
 import { useLabStore } from '../../state/cluster/labStore';
+import FaultCost from './FaultCost.vue';
 import LiveDowntime from './LiveDowntime.vue';
 import LowerRowSwitch from './LowerRowSwitch.vue';
 import NoCluster from './NoCluster.vue';
@@ -49,7 +50,9 @@ const style = computed(() =>
       </div>
       <ComparisonCard />
     </template>
-    <ClusterRing v-if="lab.cluster !== null" :class="ringClass" :cluster="lab.cluster" />
+    <ClusterRing v-if="lab.cluster !== null" :class="ringClass" :cluster="lab.cluster"
+      ><FaultCost v-if="lab.scenario === null"
+    /></ClusterRing>
     <NoCluster v-else :class="ringClass" />
     <PanelResizer
       class="edge"

@@ -242,6 +242,7 @@ export const useAdvisorStore = defineStore('advisor', () => {
           { ...DEFAULT_OPTIONS, kind: 'leader-crash', until: 'trials', trials: CHECK_TRIALS },
           wanted.system,
         ),
+        wanted,
       ),
     );
   }
@@ -283,6 +284,7 @@ export const useAdvisorStore = defineStore('advisor', () => {
     await measure.start(
       requestOf(
         asMeasured({ ...measure.options, kind: 'leader-crash', until: 'trials', trials, persist }, undefined),
+        tuning.settings,
       ),
     );
   }

@@ -1,4 +1,4 @@
-import { TUNABLE, type ClusterSettings, type Retune } from '../../../shared/cluster/settings';
+import { MAX_TIMEOUT_MS, TUNABLE, type ClusterSettings, type Retune } from '../../../shared/cluster/settings';
 import { same } from '../../../shared/basics/same';
 
 /** How long an edit is shown without the lab's confirmation, ms. After that the lab's settings are shown. */
@@ -23,19 +23,19 @@ export function retuneBetween(from: ClusterSettings, to: ClusterSettings): Retun
   return changed.length === 0 ? null : Object.fromEntries(changed.map((key) => [key, valueOf(to, key)]));
 }
 
-/** Sets one bound of the election timeout, and moves the other bound too if the two would cross. */
+/**
+ * Sets one bound of the election timeout. If a new minimum reaches the maximum, or a new maximum is below the minimum,
+ * the other bound moves in proportion, because a range without width splits every vote.
+ */
 export function withRange(s: ClusterSettings, bound: 'min' | 'max', valueMs: number): ClusterSettings {
-  return bound === 'min'
-    ? {
-        ...s,
-        electionTimeoutMinMs: valueMs,
-        electionTimeoutMaxMs: Math.max(valueMs, s.electionTimeoutMaxMs),
-      }
-    : {
-        ...s,
-        electionTimeoutMinMs: Math.min(valueMs, s.electionTimeoutMinMs),
-        electionTimeoutMaxMs: valueMs,
-      };
+  const { electionTimeoutMinMs: minMs, electionTimeoutMaxMs: maxMs } = s;
+  const scaled = (ms: number): number => Math.min(MAX_TIMEOUT_MS, Math.max(1, Math.round(ms)));
+  if (bound === 'min') {
+    const toMs = valueMs < maxMs ? maxMs : Math.max(valueMs, scaled((valueMs * maxMs) / minMs));
+    return { ...s, electionTimeoutMinMs: valueMs, electionTimeoutMaxMs: toMs };
+  }
+  const fromMs = valueMs >= minMs ? minMs : Math.min(valueMs, scaled((valueMs * minMs) / maxMs));
+  return { ...s, electionTimeoutMinMs: fromMs, electionTimeoutMaxMs: valueMs };
 }
 
 /** Cluster settings as the user is editing them, which may differ from those of the running cluster. */
@@ -65,15 +65,4 @@ export function followCluster(
       : { settings, editedAtMs: null };
   const waiting = draft.editedAtMs !== null && nowMs - draft.editedAtMs < ANSWER_WITHIN_MS;
   return waiting ? draft : { settings, editedAtMs: null };
-}
-
-/** Returns the slider's maximum, ms: a round number at least 30% above `maxMs`, capped at 60 s. */
-export function sliderEnd(maxMs: number): number {
-  const ends = [50, 100, 200, 400, 600, 1000, 2000, 4000, 6000, 10_000, 20_000, 40_000, 60_000];
-  return ends.find((end) => end >= maxMs * 1.3) ?? 60_000;
-}
-
-/** Returns the slider's step, ms, chosen so that it has at most about a thousand positions. */
-export function sliderStep(endMs: number): number {
-  return endMs <= 50 ? 0.5 : endMs <= 1000 ? 1 : endMs <= 10_000 ? 10 : 100;
 }

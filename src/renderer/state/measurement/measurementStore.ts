@@ -18,6 +18,9 @@ import { isRunning, NO_MEASUREMENTS, reduceMeasurements, type Measurements } fro
 /** Interval between updates of a fast measurement's figures, ms. Each update redraws most of the Live screen. */
 const FAST_FIGURES_MS = 950;
 
+const NOTHING_COUNTED =
+  'No trial finished within the time limit, so nothing was measured. Choose a number of trials in the measurement options.';
+
 export const useMeasurementStore = defineStore('measurement', () => {
   const lab = useLabStore();
   const scenarios = useScenarioStore();
@@ -61,6 +64,8 @@ export const useMeasurementStore = defineStore('measurement', () => {
     const isNews = isRunning(last) || (hasRequested && current?.runId !== last?.runId);
     if (isNews && current?.state === 'failed')
       toasts.problem(`The measurement stopped: ${current.problem ?? 'reason unknown'}`);
+    if (isNews && current?.state === 'done' && runs.value.every(({ summary }) => summary.trials === 0))
+      toasts.problem(NOTHING_COUNTED);
   });
 
   /** Each run's agreement with the model, by run ID; null while pending or if the run cannot be compared. */

@@ -8,7 +8,7 @@ import {
   type Experiment,
 } from '../../../shared/experiment/experiment';
 import { KIND_TRAITS, KIND_WORDS, type ExperimentKind } from '../../../shared/experiment/experimentKinds';
-import { plural } from '../../../shared/basics/format';
+import { duration, plural } from '../../../shared/basics/format';
 import type { Proportion } from '../../../shared/basics/estimates';
 import { majorityOf } from '../../../shared/basics/ids';
 import type { OwnConditions } from '../../../shared/experiment/ownConditions';
@@ -30,6 +30,7 @@ import type { MeasuredSystem } from '../../../shared/cluster/wantedCluster';
 import type { WindowPreferences } from '../../../shared/contract/preferences';
 import { hasClients } from '../../../shared/cluster/load';
 import { TRIALS_TO_DECIDE } from '../../../shared/results/target';
+import { timeLimitMs } from '../../../shared/results/timeLimits';
 import { taskOf } from '../../../shared/pools/method';
 import type { Result } from '../../../shared/pools/result';
 import { beyondSetup } from '../../../shared/pools/setup';
@@ -40,9 +41,13 @@ export type Until = 'quick' | 'trials' | PrecisionOf;
 
 /** Precision that confirms a timeout range if there is no target. `minTrials` is enough to bound the p99 downtime. */
 const TO_CONFIRM = { halfWidth: 0.01, minTrials: 1000 };
-/** Time limit of a `quick` measurement, ms. It ends earlier if it reaches the `TO_CONFIRM` precision. */
-const QUICK_MS = 30_000;
-export const QUICK_IN_WORDS = '± 1 point or 30 s';
+
+/** Returns the time limit of a `quick` measurement, ms. It ends earlier if it reaches the `TO_CONFIRM` precision. */
+const quickMs = ({ electionTimeoutMaxMs }: ClusterSettings): number =>
+  timeLimitMs(true, [electionTimeoutMaxMs]);
+
+export const quickInWords = (settings: ClusterSettings): string =>
+  `± 1 point or ${duration(quickMs(settings), 'coarse')}`;
 
 /** The measurement form's options. Values that the selected kind does not use are kept for switching back. */
 export interface MeasurementOptions {
@@ -109,7 +114,7 @@ export function asMeasured(
 }
 
 /** Builds a measurement request, ignoring options that do not apply to the kind. @param options from `asMeasured` */
-export function requestOf(options: MeasurementOptions): MeasurementRequest {
+export function requestOf(options: MeasurementOptions, settings: ClusterSettings): MeasurementRequest {
   const { kind, until, trials, mostTrials, crash, outageMs, observeMs, seed, persist } = options;
   const { outage, observes } = KIND_TRAITS[kind];
   const precision = precisionOf(options);
@@ -118,7 +123,7 @@ export function requestOf(options: MeasurementOptions): MeasurementRequest {
     ...(precision === null ? { trials } : { trials: mostTrials, precision }),
     crash: kind === 'leader-crash' ? crash : 'kill',
     ...modeOf(options),
-    ...(until === 'quick' && { trials: DEFAULT_MAX_TRIALS, timeLimitMs: QUICK_MS }),
+    ...(until === 'quick' && { trials: DEFAULT_MAX_TRIALS, timeLimitMs: quickMs(settings) }),
     ...(seed !== null && { seed }),
     ...(persist === undefined ? {} : { environment: { persist } }),
     ...(outage ? { outageMs } : {}),
@@ -154,10 +159,10 @@ export function precisionOf({ kind, until, halfWidth, halfWidthMs }: Measurement
 }
 
 /** Describes the measurement that the options request: "100 leader crashes", "leader crashes to ± 2.0%". */
-export function taskInWords(options: MeasurementOptions): string {
+export function taskInWords(options: MeasurementOptions, settings: ClusterSettings): string {
   const { trial } = KIND_WORDS[options.kind];
   const precision = precisionOf(options);
-  if (options.until === 'quick') return `${trial[1]} until ${QUICK_IN_WORDS}`;
+  if (options.until === 'quick') return `${trial[1]} until ${quickInWords(settings)}`;
   return precision === null
     ? plural(options.trials, ...trial)
     : `${trial[1]} to ${halfWidthInWords(precision)}`;
@@ -179,19 +184,21 @@ export function unfit(
 export function whyNoSurvival(nodes: number, own: OwnConditions): string | null {
   if (nodes < 3)
     return `A cluster of ${plural(nodes, 'node')} cannot survive a crash: no majority is left. Use at least 3 nodes.`;
+  const danger = dangerOf(nodes, own);
+  return danger && `${danger} Restart nodes (R) or heal the network (H).`;
+}
+
+/** Says how faults keep a cluster from having a leader, now or after a crash; null if they do not. */
+export function dangerOf(nodes: number, own: OwnConditions): string | null {
   const taking = participants(nodes, own).length;
-  const advise = (state: string): string =>
-    `This cluster ${state}. Restart nodes (R) or heal the network (H).`;
-  if (taking === 0) return advise('has no node that reaches a majority');
+  if (taking === 0) return 'No node reaches a majority, so the cluster cannot elect a leader or commit.';
   if (taking === majorityOf(nodes))
-    return advise(`cannot survive a crash: only ${taking} of ${nodes} nodes take part`);
+    return `The cluster cannot survive a crash: only ${taking} of ${nodes} nodes take part.`;
   const fatal = irreplaceableLeaders(nodes, own).length;
   if (fatal === 0) return null;
-  return advise(
-    fatal === possibleLeaders(nodes, own).length
-      ? 'cannot survive a crash: without the leader, no node reaches a majority'
-      : 'may not survive a crash: every majority depends on one node',
-  );
+  return fatal === possibleLeaders(nodes, own).length
+    ? 'The cluster cannot survive a crash: without the leader, no node reaches a majority.'
+    : 'The cluster may not survive a crash: every majority depends on one node.';
 }
 
 /**

@@ -8,7 +8,13 @@ import { verdictOn, type TargetVerdict } from '../../../shared/results/target';
 import { percent } from '../../basics/format';
 import { experimentOf, sameSetup } from '../../../shared/pools/setup';
 import { useMeasurementStore } from '../measurement/measurementStore';
-import { asMeasured, isConfirmed, requestToConfirm, requestToDecide } from '../measurement/options';
+import {
+  asMeasured,
+  isConfirmed,
+  requestOf,
+  requestToConfirm,
+  requestToDecide,
+} from '../measurement/options';
 import { useTuningStore } from '../tuning/tuningStore';
 import type { Pool } from '../../../shared/pools/pool';
 import { predictedRate, type Predicted } from './predicted';
@@ -83,19 +89,29 @@ export const useAnswerStore = defineStore('answer', () => {
   /** Whether more trials would add nothing: the target is decided, or without one the rate is precise. */
   const isEnough = (counts: Proportion): boolean =>
     measurement.target === null ? isConfirmed(counts) : verdictOn(counts, measurement.target) !== 'undecided';
-  const isSettled = computed(() => {
-    const pool = withTrials(tuning.faults === null ? subject.healthy : subject.degraded);
-    return pool !== null && isEnough(pool.summary.splitVoteRate);
-  });
+  const isSettled = computed(() => measured.value !== null && isEnough(measured.value.summary.splitVoteRate));
 
-  /** Why a range cannot be confirmed now, or null. */
-  const blocked = computed(
+  /** Why ranges cannot be compared now, or null. */
+  const incomparable = computed(
     () =>
-      tuning.unmeasurable ??
+      tuning.unmeasurableWithoutFaults ??
       (measurement.options.kind === 'leader-crash'
         ? null
         : 'A range is measured on leader crashes: choose them in the measurement options.'),
   );
+  /** Why the current range cannot be measured without faults now, or null. */
+  const blocked = computed(() => {
+    const needsLiveCluster = tuning.faults !== null && !asMeasured(measurement.options, tuning.system).fast;
+    const why = 'Outside fast mode, the live cluster itself is measured. Undo its faults first.';
+    return incomparable.value ?? (needsLiveCluster ? why : null);
+  });
+
+  /** Measures the tuning panel's range without the live cluster's faults, by default as Measure would. */
+  function measureHealthy(
+    request = requestOf(asMeasured(measurement.options, tuning.system), tuning.settings),
+  ): Promise<void> {
+    return tuning.measure({ ...request, ...(tuning.faults !== null && { withoutFaults: true }) });
+  }
 
   /**
    * Measures the tuning panel's range until the target is decided or the rate precise, unless earlier trials suffice.
@@ -107,7 +123,7 @@ export const useAnswerStore = defineStore('answer', () => {
     const counts = earlier?.summary.splitVoteRate;
     if (earlier !== undefined && counts !== undefined && isEnough(counts)) subject.selectedId = earlier.id;
     else
-      await tuning.measure(
+      await measureHealthy(
         target === null ? requestToConfirm(options) : requestToDecide(options, target, counts),
       );
   }
@@ -117,5 +133,5 @@ export const useAnswerStore = defineStore('answer', () => {
     if (settings === null || (await tuning.commit(settings))) await settle();
   }
 
-  return { answer, degraded, added, other, isSettled, blocked, applyAndSettle };
+  return { answer, degraded, added, other, isSettled, incomparable, blocked, measureHealthy, applyAndSettle };
 });

@@ -1,5 +1,6 @@
 import { defineStore } from 'pinia';
 import { computed } from 'vue';
+import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { withChargedWrites } from '../../../shared/experiment/chargedWrites';
 import { defaultSeed } from '../../../shared/experiment/seed';
 import { timeoutsOf, type Timeouts } from '../../../shared/predict/advice';
@@ -8,7 +9,7 @@ import { whyNotSet } from '../../../shared/systems/support';
 import { asSentence } from '../../basics/format';
 import { share } from '../../basics/share';
 import { useLabStore } from '../cluster/labStore';
-import { experimentOf, setupKey } from '../../../shared/pools/setup';
+import { experimentOf, NO_FAULTS, setupKey, withTimeouts } from '../../../shared/pools/setup';
 import { useSweepStore } from '../experiments/sweepStore';
 import { useMeasurementStore } from '../measurement/measurementStore';
 import { asMeasured, unfit, whyNoSurvival } from '../measurement/options';
@@ -18,7 +19,9 @@ import { useToastStore } from '../view/toastStore';
 import type { Pool } from '../../../shared/pools/pool';
 import { useRangesStore } from './rangesStore';
 import { useRecommendationStore } from './recommendationStore';
+import { scaleEndMs } from './timeoutScale';
 import { useLabAnswer } from './useLabAnswer';
+import { useVerdictStore } from './verdictStore';
 
 export interface CurveAxis {
   readonly label: string;
@@ -41,6 +44,7 @@ export const useCurveStore = defineStore('curve', () => {
   const measurement = useMeasurementStore();
   const ranges = useRangesStore();
   const recommendation = useRecommendationStore();
+  const verdicts = useVerdictStore();
   const sweeps = useSweepStore();
   const applying = useApplying();
   const toasts = useToastStore();
@@ -50,20 +54,23 @@ export const useCurveStore = defineStore('curve', () => {
     if (tuning.system === undefined) return MAXIMUM;
     return whyNotSet('electionTimeoutMinMs', tuning.system) === null ? TIMEOUT : null;
   });
-  const current = computed(() => timeoutsOf(tuning.settings));
-  const recommended = computed(() => recommendation.recent && timeoutsOf(recommendation.recent.settings));
-  const sharesLine = (a: Timeouts, b: Timeouts | null): boolean =>
-    a.heartbeatMs === b?.heartbeatMs && (tuning.system !== undefined || a.minMs === b.minMs);
-  const pointsOn = (line: Timeouts | null) =>
-    ranges.points.filter(({ experiment }) => sharesLine(timeoutsOf(experiment.cluster), line));
-  const points = computed<Pool[]>((last) =>
-    share(last, [...new Set([current.value, recommended.value].flatMap(pointsOn))]),
+  const current = computed<Timeouts>((last) => share(last, timeoutsOf(tuning.settings)));
+  const timeoutsOrNull = (last: Timeouts | null | undefined, settings: ClusterSettings | null | undefined) =>
+    share(last, settings ? timeoutsOf(settings) : null);
+  const recommended = computed<Timeouts | null>((last) =>
+    timeoutsOrNull(last, recommendation.recent?.settings),
   );
+  /** The range that the verdict advises, or null. */
+  const advised = computed<Timeouts | null>((last) => timeoutsOrNull(last, verdicts.judgement.advised));
 
-  const untilMs = computed(() => {
-    const measured = pointsOn(current.value).map(({ experiment }) => timeoutsOf(experiment.cluster));
-    return Math.max(...[current.value, ...measured].map((axis.value ?? MAXIMUM).of));
+  /** The end of the scale that the slider and the curves share, ms. A drag does not change it. */
+  const endMs = computed<number>((last) => {
+    if (tuning.dragging && last !== undefined) return last;
+    const marked = [current.value, recommended.value, advised.value].filter((range) => range !== null);
+    return scaleEndMs(marked, tuning.isKnown ? last : undefined);
   });
+
+  const untilMs = computed(() => (axis.value === MAXIMUM ? endMs.value : current.value.minMs));
   const predicted = useLabAnswer(
     computed(() => [setupKey(tuning.healthy), measurement.target, untilMs.value].join()),
     async () => {
@@ -72,24 +79,37 @@ export const useCurveStore = defineStore('curve', () => {
       return axis.value === null ? [] : await lab.lab().predictCurve(request);
     },
   );
-  const lines = computed(() =>
-    (predicted.recent.value ?? []).filter(
-      ([first]) => first && (sharesLine(first, current.value) || sharesLine(first, recommended.value)),
+  /** The predicted samples, which have the recommended minimum and heartbeat. */
+  const line = computed(() => predicted.recent.value ?? []);
+  /** The minimum and heartbeat of the curve. */
+  const pace = computed(() => line.value[0] ?? recommended.value ?? current.value);
+  const isOnCurve = ({ minMs, heartbeatMs }: Timeouts): boolean =>
+    heartbeatMs === pace.value.heartbeatMs && (tuning.system !== undefined || minMs === pace.value.minMs);
+  const points = computed<Pool[]>((last) =>
+    share(
+      last,
+      ranges.points.filter(({ experiment }) => isOnCurve(timeoutsOf(experiment.cluster))),
     ),
   );
 
   /** The timeouts, crash mode and trials per point of the curve's sweep. */
   const series = computed(() => {
     const { crash, fast } = asMeasured({ ...measurement.options, kind: 'leader-crash' }, tuning.system);
-    const line = lines.value.find(([first]) => first && sharesLine(first, current.value)) ?? [];
     const chosen: Timeouts[] = MEASURED_AT.flatMap(
-      (part) => line[Math.round(part * (line.length - 1))] ?? [],
+      (part) => line.value[Math.round(part * (line.value.length - 1))] ?? [],
     );
-    if (recommended.value && sharesLine(current.value, recommended.value) && line.length > 0)
+    if (recommended.value && isOnCurve(recommended.value) && chosen.length > 0)
       chosen.push(recommended.value);
     const values = [...new Set(chosen.map((axis.value ?? MAXIMUM).of))].sort((a, b) => a - b);
     return { crash, fast, values, trials: fast ? TRIALS.fast : TRIALS.other };
   });
+
+  /** Applies a point of the curve to the live cluster. */
+  async function apply(timeouts: Timeouts): Promise<void> {
+    const why = applying.blocked();
+    if (why === null) await tuning.commit(withTimeouts(tuning.settings, timeouts));
+    else toasts.problem(why);
+  }
 
   /** Why the curve cannot be measured now, or null. */
   const seriesBlocked = computed(() => {
@@ -103,7 +123,7 @@ export const useCurveStore = defineStore('curve', () => {
     return (
       applying.blocked() ??
       sweeps.blocked ??
-      whyNoSurvival(tuning.settings.nodes, tuning.setup.own) ??
+      whyNoSurvival(tuning.settings.nodes, NO_FAULTS) ??
       unfit({ kind: 'leader-crash' }, tuning.settings) ??
       (series.value.values.length === 0 ? unpredicted : null)
     );
@@ -111,14 +131,18 @@ export const useCurveStore = defineStore('curve', () => {
 
   async function measureSeries(): Promise<void> {
     const { crash, fast, values, trials } = series.value;
+    const { minMs, heartbeatMs } = pace.value;
+    const maxMs = Math.max(current.value.maxMs, minMs);
+    const own = tuning.healthy.settings;
+    const settings = axis.value === MAXIMUM ? withTimeouts(own, { minMs, maxMs, heartbeatMs }) : own;
     const base = {
-      ...experimentOf(tuning.setup),
+      ...experimentOf({ ...tuning.healthy, settings }),
       crash,
       seed: measurement.options.seed ?? defaultSeed('processes'),
       // Outside fast mode, run one cluster at a time: clusters with a process per node would slow each other down.
       ...(fast ? { fast } : { concurrency: 1 }),
     };
-    const widths = values.map((maxMs) => Number((maxMs - current.value.minMs).toPrecision(12)));
+    const widths = values.map((endMs) => Number((endMs - minMs).toPrecision(12)));
     const parameter = axis.value === MAXIMUM ? 'timeoutWidth' : 'electionTimeoutMin';
     const parsed = sweepSchema.safeParse({
       name: `Tuning curve: ${axis.value?.label ?? ''} ${values.join(', ')} ms`.slice(0, 80),
@@ -133,5 +157,19 @@ export const useCurveStore = defineStore('curve', () => {
 
   const isPending = computed(() => predicted.current.value === null && predicted.whyNone.value === null);
 
-  return { axis, isPending, current, recommended, lines, points, seriesBlocked, series, measureSeries };
+  return {
+    axis,
+    isPending,
+    current,
+    advised,
+    endMs,
+    line,
+    pace,
+    points,
+    isOnCurve,
+    seriesBlocked,
+    series,
+    apply,
+    measureSeries,
+  };
 });

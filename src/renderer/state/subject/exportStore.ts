@@ -21,7 +21,7 @@ import { useComparisonStore } from '../runs/comparisonStore';
 import { useViewStore } from '../view/viewStore';
 import type { RangeRow } from '../../../shared/pools/rangeRows';
 import { useSubjectStore } from './subjectStore';
-import { useVerdictStore } from './verdictStore';
+import { useTableStore } from './tableStore';
 import { manualTable, rangesTable } from '../../../shared/pools/tables';
 
 interface Described {
@@ -58,7 +58,7 @@ export const useExportStore = defineStore('export', () => {
   const lab = useLabStore();
   const view = useViewStore();
   const subject = useSubjectStore();
-  const verdicts = useVerdictStore();
+  const table = useTableStore();
   const comparison = useComparisonStore();
   const sweeps = useSweepStore();
   const watched = useWatchStore();
@@ -90,11 +90,15 @@ export const useExportStore = defineStore('export', () => {
   }
 
   /** Returns the exports of a table of timeout ranges and of its trials, or none if no row is measured. */
-  function ofRanges(fileName: string, rows: readonly RangeRow[]): Export[] {
+  function ofRanges(
+    fileName: string,
+    rows: readonly RangeRow[],
+    completeRows = () => Promise.resolve(rows),
+  ): Export[] {
     const parts = rows.flatMap(({ measured }) => measured?.parts.map(({ of }) => of) ?? []);
     if (parts.length === 0) return [];
-    const saveTable = () => {
-      saving.saveTable(fileName, rangesTable(rows));
+    const saveTable = async () => {
+      saving.saveTable(fileName, rangesTable(await completeRows()));
     };
     const saveTrials = () => saveOffer((api) => api.exportPool({ parts, kind: 'trials' }));
     return [
@@ -148,7 +152,9 @@ export const useExportStore = defineStore('export', () => {
     }
   });
 
-  const ofLiveRanges = computed(() => (view.screen === 'live' ? ofRanges('ranges', verdicts.rows) : []));
+  const ofLiveRanges = computed(() =>
+    view.screen === 'live' ? ofRanges('ranges', table.rows, table.withForecasts) : [],
+  );
   const manual = computed((): Export | null =>
     view.screen !== 'live' || subject.manual.length === 0
       ? null
@@ -162,12 +168,12 @@ export const useExportStore = defineStore('export', () => {
         },
   );
 
-  /** The export that the `E` shortcut saves, or null. Without a run, it is the manual elections in the histogram. */
+  /** The export that the `E` shortcut saves, or null. Without a run, it is Live's table, or else its manual elections. */
   const primary = computed(
     () =>
       ofSubject.value.find(({ isPrimary }) => isPrimary) ??
       ofSubject.value[0] ??
-      (subject.result === null ? manual.value : null),
+      (subject.result === null ? (ofLiveRanges.value[0] ?? manual.value) : null),
   );
   const name = computed(() =>
     subject.onScreen.type === 'none' ? subject.settingsName : subject.onScreen.name,
@@ -178,7 +184,7 @@ export const useExportStore = defineStore('export', () => {
 
   /** Whether the Live screen's table compares anything: it has at least two measured rows. */
   const hasComparison = computed(
-    () => view.screen === 'live' && verdicts.rows.filter(({ measured }) => measured !== null).length > 1,
+    () => view.screen === 'live' && table.rows.filter(({ measured }) => measured !== null).length > 1,
   );
 
   return { ofSubject, ofLiveRanges, hasComparison, manual, primary, name, blocked };

@@ -113,12 +113,12 @@ export const usePredictionStore = defineStore('prediction', () => {
   const degraded = computed(() =>
     predictionOf(tuning.setup, subject.degraded, estimates.value.get(setupKey(tuning.setup))),
   );
-  /** The prediction for the run in the charts, or without a run for the current setup. */
-  const shown = computed(() =>
-    hasFaults(subject.result ? setupOf(subject.result.experiment) : tuning.setup)
-      ? degraded.value
-      : healthy.value,
-  );
+  /** The prediction for the run in the charts, or without a run for the cluster without faults. */
+  const shown = computed(() => {
+    const { result } = subject;
+    if (result === null || !hasFaults(setupOf(result.experiment))) return healthy.value;
+    return result.id === subject.degraded?.id ? degraded.value : NOTHING_PREDICTED;
+  });
 
   return {
     healthy,

@@ -4,15 +4,16 @@ import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { KIND_TRAITS, type ExperimentKind } from '../../../shared/experiment/experimentKinds';
 import { taskOf } from '../../../shared/pools/method';
 import type { Pool } from '../../../shared/pools/pool';
+import { isDegraded } from '../../../shared/pools/rangeRows';
 import {
   clusterOf,
-  hasFaults,
   NO_FAULTS,
   sameButTimeouts,
   setupKey,
   setupOf,
+  withTimeouts,
 } from '../../../shared/pools/setup';
-import { timeoutsOf, timingAt } from '../../../shared/predict/advice';
+import { timeoutsOf } from '../../../shared/predict/advice';
 import { hasHeadlineRate } from '../../../shared/results/headlineRate';
 import type { Stability } from '../../../shared/predict/stability';
 import { share } from '../../basics/share';
@@ -24,8 +25,6 @@ import { useApplying } from '../tuning/useApplying';
 import { useRecommendationStore } from './recommendationStore';
 import { useResultsStore } from './resultsStore';
 import { useSubjectStore } from './subjectStore';
-
-export const isDegraded = ({ experiment }: Pool): boolean => hasFaults(setupOf(experiment));
 
 /** Store for the timeout ranges measured with the tuning panel's other settings, with or without faults. */
 export const useRangesStore = defineStore('ranges', () => {
@@ -55,19 +54,19 @@ export const useRangesStore = defineStore('ranges', () => {
   results.keepRead(() => [...pools.value, ...leaderCrashes.value]);
 
   const isRunning = (pool: Pool | null): boolean => pool !== null && results.runningIds.includes(pool.id);
-  /** Measured points of the tuning curve, excluding a running measurement so that the axes stay stable. */
+  /** Measured points of the tuning curve, without faults, and excluding a running measurement so that the axes stay stable. */
   const points = computed<Pool[]>((last) =>
     share(
       last,
-      leaderCrashes.value.filter((pool) => !isRunning(pool) && hasHeadlineRate(pool.summary)),
+      leaderCrashes.value.filter(
+        (pool) => !isRunning(pool) && !isDegraded(pool) && hasHeadlineRate(pool.summary),
+      ),
     ),
   );
 
   /** Returns the tuning panel's settings with the timeouts and heartbeat of other settings. */
-  const withTimeoutsOf = (other: ClusterSettings): ClusterSettings => ({
-    ...tuning.healthy.settings,
-    ...timingAt(timeoutsOf(other), tuning.settings),
-  });
+  const withTimeoutsOf = (other: ClusterSettings): ClusterSettings =>
+    withTimeouts(tuning.healthy.settings, timeoutsOf(other));
   const keyOf = (settings: ClusterSettings) =>
     setupKey({ ...tuning.healthy, settings: withTimeoutsOf(settings) });
 
@@ -99,5 +98,5 @@ export const useRangesStore = defineStore('ranges', () => {
     subject.selectedId = id;
   }
 
-  return { pools, points, isRunning, withTimeoutsOf, stabilityOf, select };
+  return { pools, points, isRunning, stabilityOf, select };
 });

@@ -2,13 +2,7 @@ import { NO_LOAD } from '../../../shared/cluster/load';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import type { MeasuredSystem } from '../../../shared/cluster/wantedCluster';
 import type { LabApi } from '../../../shared/contract/calls';
-import {
-  timeoutsOf,
-  timingAt,
-  type BadDay,
-  type Outlook,
-  type Timeouts,
-} from '../../../shared/predict/advice';
+import { timeoutsOf, timingAt, type Outlook, type Timeouts } from '../../../shared/predict/advice';
 import { ASSUMED_CONDITIONS, clusterQuestion } from '../../../shared/predict/adviceInputs';
 import type { JudgedRange } from '../../../shared/pools/measuredRanges';
 import { isNarrow } from '../../../shared/results/rangeRule';
@@ -22,8 +16,6 @@ export interface LiveRecommendation {
   readonly outlook: Outlook;
   /** Settings that would meet the split-vote target but cost too much downtime to be recommended; otherwise null. */
   readonly forTarget: ClusterSettings | null;
-  /** The recommended settings on a bad day. Null for another system, or if no range is recommended. */
-  readonly badDay: BadDay | null;
   readonly warnings: readonly string[];
   /** One-sentence summary of the recommendation and its trade-off. */
   readonly trade: string;
@@ -40,7 +32,7 @@ export async function builtInRecommendation(
   settings: ClusterSettings,
   target: number | null,
 ): Promise<LiveRecommendation> {
-  const { current, recommended, forSplitLimit, badDay, warnings, trade, why } = await lab.recommend({
+  const { current, recommended, forSplitLimit, warnings, trade, why } = await lab.recommend({
     settings,
     target,
   });
@@ -50,7 +42,6 @@ export async function builtInRecommendation(
     settings: settingsAt(recommended),
     outlook: recommended.outlook,
     forTarget: forSplitLimit && settingsAt(forSplitLimit),
-    badDay,
     warnings,
     trade,
     reason:
@@ -87,7 +78,6 @@ export async function systemRecommendation(
       : settings,
     outlook: point.outlook,
     forTarget: null,
-    badDay: null,
     warnings: [],
     trade: `${advice.description.name}: ${advice.headline}${changes ? ` (${setting.inShort})` : ''}.`,
     // The later sentences quote the advisor's downtimes, which assume another disk and load than the card's figure.
@@ -106,8 +96,10 @@ export function predictedRange(
     timeouts: timeoutsOf(settings),
     splits: exactly(outlook.splitVotes),
     p99: exactly(outlook.p99DowntimeMs ?? Infinity),
-    survivesPauseMs: outlook.survivesPauseMs,
+    p50Ms: outlook.p50DowntimeMs ?? Infinity,
     risk: null,
+    // A narrow range is recommended only if it is kept, and then takes part on its figures.
+    isFragile: false,
     lacksTarget: target !== null && outlook.splitVotes > target,
   };
 }

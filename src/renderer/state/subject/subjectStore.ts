@@ -14,7 +14,7 @@ import { useSweepStore } from '../experiments/sweepStore';
 import { measurementOf, type Measurement } from '../measurement/measurement';
 import { useMeasurementStore } from '../measurement/measurementStore';
 import { methodOf } from '../../../shared/pools/method';
-import { asMeasured, isShown } from '../measurement/options';
+import { asMeasured, isShown, whyNoSurvival } from '../measurement/options';
 import { usePreferencesStore } from '../preferences/preferencesStore';
 import { useComparisonStore } from '../runs/comparisonStore';
 import { useRunsStore } from '../runs/runsStore';
@@ -92,10 +92,8 @@ export const useSubjectStore = defineStore('subject', () => {
     selectedAmong(pools) ?? pools.find(isOwn) ?? pools.find(({ elsewhere }) => elsewhere === null) ?? null;
   const healthy = computed(() => answerAmong(healthyPools.value));
   const degraded = computed(() => answerAmong(degradedPools.value));
-  /** The pool that a new measurement would add to. */
-  const continued = computed(() =>
-    (tuning.faults === null ? healthyPools.value : degradedPools.value).find(isOwn),
-  );
+  /** The pool that a new measurement without faults would add to. */
+  const continued = computed(() => healthyPools.value.find(isOwn));
   /** The pool shown in charts and exported: the selected one, which may have faults, or else the fault-free one. */
   const result = computed(() => selectedAmong(candidates.value) ?? healthy.value);
   // When faults end or change, stop showing the trials that were measured with them.
@@ -110,15 +108,19 @@ export const useSubjectStore = defineStore('subject', () => {
   const absence = computed(() => {
     if (lab.scenario !== null) return 'A scenario is open: leave it to measure.';
     if (result.value === null)
-      return tuning.unsurvivable ?? 'These settings have not been measured: press M.';
+      return (
+        whyNoSurvival(tuning.settings.nodes, NO_FAULTS) ?? 'These settings have not been measured: press M.'
+      );
     if (run.value === null) return problem.value ?? 'Loading the run…';
     return run.value.done === 0 ? 'The first trial has not finished yet.' : null;
   });
-  /** The name that a run of the current settings would get. */
-  const settingsName = computed(() => {
+  function nameOf(setup: Setup): string {
     const { kind } = measurement.options;
-    return titleOfRun({ ...experimentOf(tuning.setup), kind, name: kind });
-  });
+    return titleOfRun({ ...experimentOf(setup), kind, name: kind });
+  }
+  /** The names that a run of the current settings would get, with the live cluster's faults and without. */
+  const settingsName = computed(() => nameOf(tuning.setup));
+  const healthyName = computed(() => nameOf(tuning.healthy));
 
   const allManual = shallowRef<readonly ManualElection[]>([]);
   let manualCount = 0;
@@ -207,6 +209,7 @@ export const useSubjectStore = defineStore('subject', () => {
     isOwn,
     absence,
     settingsName,
+    healthyName,
     manual,
     onScreen,
   };

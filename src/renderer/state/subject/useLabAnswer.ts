@@ -13,17 +13,34 @@ import { usePredictionStore } from './predictionStore';
 const KEPT = 40;
 
 /**
- * Requests and caches a simulation result for the Live screen's fault-free settings, one request at a time.
- *
- * @param key cache key, which must change whenever any input of `ask` does
+ * Whether a simulation may start. It would disturb a measurement, and delay the prediction for the current settings,
+ * which shares its thread.
  */
-export function useLabAnswer<Answer>(key: ComputedRef<string>, ask: () => Promise<Answer>) {
+export function useMaySimulate(): ComputedRef<boolean> {
   const lab = useLabStore();
   const view = useViewStore();
   const tuning = useTuningStore();
   const measurement = useMeasurementStore();
   const sweeps = useSweepStore();
   const prediction = usePredictionStore();
+  return computed(
+    () =>
+      lab.connection.kind === 'connected' &&
+      tuning.isKnown &&
+      view.screen === 'live' &&
+      (!prediction.lagging || prediction.healthy.whyNone !== null) &&
+      !(measurement.running || measurement.starting || sweeps.measuring || tuning.dragging),
+  );
+}
+
+/**
+ * Requests and caches a simulation result for the Live screen's fault-free settings, one request at a time.
+ *
+ * @param key cache key, which must change whenever any input of `ask` does
+ */
+export function useLabAnswer<Answer>(key: ComputedRef<string>, ask: () => Promise<Answer>) {
+  const lab = useLabStore();
+  const tuning = useTuningStore();
 
   const answers = shallowReactive(new Map<string, Answer>());
   const failure = shallowRef<{ readonly key: string; readonly message: string } | null>(null);
@@ -44,18 +61,7 @@ export function useLabAnswer<Answer>(key: ComputedRef<string>, ask: () => Promis
     return whyNoSurvival(tuning.settings.nodes, NO_FAULTS) ?? failed;
   });
 
-  /**
-   * Whether a simulation may start. It would disturb a measurement, and delay the prediction for the current settings,
-   * which shares its thread.
-   */
-  const mayAsk = computed(
-    () =>
-      lab.connection.kind === 'connected' &&
-      tuning.isKnown &&
-      view.screen === 'live' &&
-      (!prediction.lagging || prediction.healthy.whyNone !== null) &&
-      !(measurement.running || measurement.starting || sweeps.measuring || tuning.dragging),
-  );
+  const mayAsk = useMaySimulate();
 
   let isAsking = false;
   async function askUntilCurrent(): Promise<void> {

@@ -23,8 +23,6 @@ import { asMeasured, requestOf, unfit, whyNoSurvival } from '../measurement/opti
 import { usePreferencesStore } from '../preferences/preferencesStore';
 import { share } from '../../basics/share';
 
-/** Minimum interval between retunes of the cluster while a slider is dragged, ms. */
-const RETUNE_GAP_MS = 200;
 const UNDO_STEPS = 30;
 
 /** Store for the settings shown in the tuning panel and applied to the live cluster. Scenarios never change them. */
@@ -45,7 +43,6 @@ export const useTuningStore = defineStore('tuning', () => {
   const beforeDrag = shallowRef<ClusterSettings | null>(null);
   /** Whether a cluster of another size is starting. The panel stays editable meanwhile. */
   const resizing = ref(false);
-  let retuneTimer: ReturnType<typeof setTimeout> | null = null;
 
   const settings = computed(() => draft.value.settings);
   const running = computed(() => (lab.scenario === null ? (lab.running?.settings ?? null) : null));
@@ -128,16 +125,10 @@ export const useTuningStore = defineStore('tuning', () => {
     draft.value = { settings, editedAtMs: performance.now() };
   }
 
-  /** Updates the settings during a slider drag, and retunes the cluster at a throttled rate. */
+  /** Shows settings during a slider drag. The cluster gets only those of the `commit` that ends the drag. */
   function drag(next: ClusterSettings): void {
     beforeDrag.value ??= settings.value;
     set(next);
-    // Other systems restart their members on every timing change, so wait for the drag to end.
-    if (system.value !== undefined) return;
-    retuneTimer ??= setTimeout(() => {
-      retuneTimer = null;
-      void retune();
-    }, RETUNE_GAP_MS);
   }
 
   /**
@@ -146,8 +137,6 @@ export const useTuningStore = defineStore('tuning', () => {
   async function commit(next: ClusterSettings): Promise<boolean> {
     const before = beforeDrag.value ?? settings.value;
     beforeDrag.value = null;
-    if (retuneTimer !== null) clearTimeout(retuneTimer);
-    retuneTimer = null;
     if (planned.value === null && retuneBetween(before, next) !== null)
       past.value = [...past.value, before].slice(-UNDO_STEPS);
     set(next);
@@ -232,25 +221,32 @@ export const useTuningStore = defineStore('tuning', () => {
     return true;
   }
 
-  const unsurvivable = computed(() =>
-    KIND_TRAITS[measurement.options.kind].struck
-      ? whyNoSurvival(settings.value.nodes, setup.value.own)
-      : null,
-  );
+  const whyUnsurvivable = ({ own }: Setup): string | null =>
+    KIND_TRAITS[measurement.options.kind].struck ? whyNoSurvival(settings.value.nodes, own) : null;
+  const unsurvivable = computed(() => whyUnsurvivable(setup.value));
 
-  /** Why the settings in the panel cannot be measured now, or null. */
-  const unmeasurable = computed(() => {
+  function whyUnmeasurable(measured: Setup): string | null {
     if (measurement.running) return 'A measurement is running.';
     if (lab.restarting) return 'The cluster is starting.';
     const isNew = needsRestart.value && lab.connection.kind === 'connected';
-    return (isNew ? unfit(measurement.options, settings.value) : measurement.blocked) ?? unsurvivable.value;
-  });
+    return (
+      (isNew ? unfit(measurement.options, settings.value) : measurement.blocked) ?? whyUnsurvivable(measured)
+    );
+  }
+  /** Why the settings in the panel cannot be measured now, or null. */
+  const unmeasurable = computed(() => whyUnmeasurable(setup.value));
+  const unmeasurableWithoutFaults = computed(() => whyUnmeasurable(healthy.value));
 
   /** Measures the settings in the panel, on a new cluster if they need one. */
   async function measure(
-    request: MeasurementRequest | RangeComparison = requestOf(asMeasured(measurement.options, system.value)),
+    request: MeasurementRequest | RangeComparison = requestOf(
+      asMeasured(measurement.options, system.value),
+      settings.value,
+    ),
   ): Promise<void> {
-    if (unmeasurable.value !== null || (needsRestart.value && !(await restart()))) return;
+    const isHealthy = 'ranges' in request || request.withoutFaults === true;
+    const why = isHealthy ? unmeasurableWithoutFaults.value : unmeasurable.value;
+    if (why !== null || (needsRestart.value && !(await restart()))) return;
     await measurement.start(request);
   }
 
@@ -266,6 +262,7 @@ export const useTuningStore = defineStore('tuning', () => {
     isKnown,
     unsurvivable,
     unmeasurable,
+    unmeasurableWithoutFaults,
     dragging: computed(() => beforeDrag.value !== null),
     canUndo: computed(() => running.value !== null && planned.value === null && past.value.length > 0),
     drag,

@@ -19,7 +19,9 @@ import { trialsAt } from '../../state/measurement/downtime';
 import PlotCanvas from './PlotCanvas.vue';
 import PlotKey from './PlotKey.vue';
 
-interface Overlay extends Pick<DowntimeShares, 'name' | 'rival' | 'manualMs'> {
+interface Overlay extends Pick<DowntimeShares, 'name' | 'colour' | 'rival' | 'manualMs' | 'manualRange'> {
+  /** The cluster that the distributions describe, unless their names say otherwise. */
+  readonly cluster: string;
   readonly pinned: readonly PinnedRun[];
 }
 
@@ -80,11 +82,11 @@ const reading = computed(() => {
   const at = hoverMs.value;
   if (at === null) return null;
   const rival = props.overlay?.rival;
+  const predictedName = props.overlay && !hasTrials.value ? `${props.overlay.name} predicted` : 'predicted';
   const words = [
     [props.overlay?.name ?? name.value, shareAt(spread.value.steps, at)],
-    rival
-      ? ([rival.name, shareAt(rival.spread.steps, at)] as const)
-      : (['predicted', shareAt(predicted.value, at)] as const),
+    ...(rival && hasTrials.value ? [] : [[predictedName, shareAt(predicted.value, at)] as const]),
+    ...(rival ? [[rival.name, shareAt(rival.spread.steps, at)] as const] : []),
   ] as const;
   const known = words.flatMap(([name, share]) => (share === null ? [] : `${name} ${percent(share)}`));
   return `≤ ${duration(at)}: ${known.join(', ')}`;
@@ -128,7 +130,7 @@ function openTrials(atMs: number): void {
         <span>p50 <strong>{{ duration(quantiles?.p50 ?? null) }}</strong></span>
         <span class="more">p99 <strong>{{ duration(quantiles?.p99 ?? null) }}</strong></span>
       </template>
-      <template v-else>{{ overlay ? 'ms, share of trials' : 'ms' }}</template>
+      <template v-else>{{ overlay ? `ms · ${overlay.cluster}` : 'ms' }}</template>
       <UiTip v-if="verdict && hasTrials && !reading" :text="verdict.text">
         <span class="verdict" :class="verdict.look" role="img" tabindex="0" :aria-label="verdict.text">
           <component :is="verdict.icon" :size="13" aria-hidden="true" />

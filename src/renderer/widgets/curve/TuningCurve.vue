@@ -1,41 +1,81 @@
 <script setup lang="ts">
-import { computed } from 'vue';
-import { timeoutsOf, type Timeouts } from '../../../shared/predict/advice';
+import { computed, shallowRef, useTemplateRef } from 'vue';
+import { scaleOf } from '../../../shared/figures/axis';
+import type { Timeouts } from '../../../shared/predict/advice';
+import type { CurveSample } from '../../../shared/predict/curve';
 import { useActions } from '../../actions/useActions';
-import { count, duration } from '../../basics/format';
-import { share } from '../../basics/share';
+import { count, duration, percent, plural, rangeInWords } from '../../basics/format';
 import { useSweepStore } from '../../state/experiments/sweepStore';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { MAXIMUM, useCurveStore } from '../../state/subject/curveStore';
-import { useSubjectStore } from '../../state/subject/subjectStore';
-import { useVerdictStore } from '../../state/subject/verdictStore';
+import { useTableStore } from '../../state/subject/tableStore';
+import { useTuningStore } from '../../state/tuning/tuningStore';
 import ChartCard from '../charts/ChartCard.vue';
 import PlotCanvas from '../charts/PlotCanvas.vue';
 import PlotKey from '../charts/PlotKey.vue';
 import ActionButton from '../ui/ActionButton.vue';
 import ActionItem from '../ui/ActionItem.vue';
 import ProgressLine from '../ui/ProgressLine.vue';
+import { useSize } from '../ui/useSize';
 import { curveFigure } from './curveFigure';
 
 const curve = useCurveStore();
-const subject = useSubjectStore();
-const verdicts = useVerdictStore();
+const table = useTableStore();
+const tuning = useTuningStore();
 const measurement = useMeasurementStore();
 const sweeps = useSweepStore();
 const actions = useActions();
 
-const advised = computed<Timeouts | null>((last) =>
-  share(last, verdicts.advised && timeoutsOf(verdicts.advised)),
-);
+/** Lower plots give the room of their axis titles to the curves. */
+const TITLED_FROM_PX = 130;
+const size = useSize(useTemplateRef<HTMLElement>('plots'));
+
+const axis = computed(() => curve.axis ?? MAXIMUM);
 const chart = computed(() => {
-  const { axis, lines, points, current } = curve;
-  const marks = { current, recommended: advised.value, target: measurement.target };
-  return curveFigure({ axis: axis ?? MAXIMUM, lines, points, ...marks, about: subject.settingsName });
+  const { endMs, line, points, pace } = curve;
+  const onCurve = (range: Timeouts | null) => (range !== null && curve.isOnCurve(range) ? range : null);
+  return curveFigure({
+    ...{ axis: axis.value, endMs, minMs: pace.minMs, line, points },
+    ...{ current: onCurve(curve.current), recommended: onCurve(curve.advised) },
+    colourOf: table.colourOf,
+    target: measurement.target,
+    about: [plural(tuning.settings.nodes, 'node'), ...held.value].join(', '),
+  });
+});
+/** The settings that the curve holds constant, as far as a reader could mistake them. */
+const held = computed(() => {
+  const { minMs, heartbeatMs } = curve.pace;
+  return [
+    ...(axis.value.hasOwnMaximum ? [`minimum ${minMs} ms`] : []),
+    ...(heartbeatMs === curve.current.heartbeatMs ? [] : [`heartbeat ${heartbeatMs} ms`]),
+  ];
 });
 
 const empty = computed(() => {
   if (curve.axis === null) return curve.seriesBlocked ?? '';
-  return curve.lines.length + curve.points.length === 0 && curve.isPending ? 'Predicting…' : '';
+  if (curve.line.length > 0 || !curve.isPending) return '';
+  return measurement.running || sweeps.measuring
+    ? 'The curves follow when the measurement ends.'
+    : 'Predicting…';
+});
+
+function sampleNear(ms: number): CurveSample | undefined {
+  const distance = (sample: CurveSample): number => Math.abs(axis.value.of(sample) - ms);
+  const visible = curve.line.filter((sample) => axis.value.of(sample) <= chart.value.x.max);
+  return visible.toSorted((a, b) => distance(a) - distance(b))[0];
+}
+function choose(ms: number): void {
+  const sample = sampleNear(ms);
+  if (sample !== undefined) void curve.apply(sample);
+}
+
+const pointer = shallowRef<{ readonly ms: number; readonly panel: number } | null>(null);
+const pointed = computed(() => {
+  const sample = pointer.value && sampleNear(pointer.value.ms);
+  if (!sample) return null;
+  const place = scaleOf(chart.value.x, 0, 100)(axis.value.of(sample));
+  const figures = `${percent(sample.splitVotes.value)} split, p99 ${duration(sample.p99Ms)}`;
+  return { place, range: rangeInWords(sample), figures };
 });
 
 const progress = computed(() => {
@@ -52,10 +92,25 @@ const progress = computed(() => {
     <template #reading><PlotKey v-if="curve.axis !== null" :plot="chart" /></template>
     <template #menu><ActionItem :action="actions.measureSeries" /></template>
     <template #key><span></span></template>
-    <div v-show="curve.axis !== null" class="plots">
-      <div v-for="panel in [chart, chart.beneath]" :key="panel.y.label" class="one">
-        <span class="name">{{ panel.y.label }} <span class="by">by {{ panel.x.label }}</span></span>
-        <PlotCanvas :plot="panel" />
+    <div v-show="curve.axis !== null" ref="plots" class="plots">
+      <div v-for="(panel, at) in [chart, chart.beneath]" :key="at" class="one">
+        <span class="name"
+          >{{ panel.y.label }}<span v-if="held.length > 0" class="by"> at {{ held.join(', ') }}</span></span
+        >
+        <PlotCanvas
+          :plot="panel"
+          :class="{ clickable: curve.line.length > 0 }"
+          :titled="size.height >= TITLED_FROM_PX && 'x'"
+          @point="pointer = $event === null ? null : { ms: $event, panel: at }"
+          @choose="choose"
+        >
+          <template v-if="pointed">
+            <div class="rule" :style="{ left: `${pointed.place}%` }"></div>
+            <p v-if="pointer?.panel === at" class="pointed" :style="{ '--place': `${pointed.place}%` }">
+              <strong>{{ pointed.range }}</strong>, predicted<br />{{ pointed.figures }}<br />Click to apply
+            </p>
+          </template>
+        </PlotCanvas>
       </div>
     </div>
     <template #footer>
@@ -94,10 +149,38 @@ const progress = computed(() => {
 }
 
 @container chart (width < 340px) {
-  .by,
   .chart :deep(ul) {
     display: none;
   }
+}
+
+.one :deep(.area) {
+  pointer-events: none;
+}
+
+.clickable {
+  cursor: pointer;
+}
+
+.rule {
+  position: absolute;
+  inset-block: 0;
+  border-left: 1px solid var(--text);
+}
+
+/* The label slides along with the rule, so that it never leaves the plot. */
+.pointed {
+  position: absolute;
+  top: 0;
+  left: var(--place);
+  padding: 3px 7px;
+  border-radius: 5px;
+  background: var(--text);
+  color: var(--surface);
+  font-size: var(--size-small);
+  line-height: 1.3;
+  white-space: nowrap;
+  transform: translateX(calc(-1 * var(--place)));
 }
 
 .by {

@@ -1,21 +1,26 @@
 import { roundBetween } from '../../../shared/basics/roundNumbers';
 import { niceStep } from '../../../shared/basics/histogram';
 import type { Axis } from '../../../shared/figures/axis';
+import type { ColourName } from '../../../shared/figures/look';
 import type { Chart, Layer, Plot } from '../../../shared/figures/plot';
 import { timeoutsOf, type Timeouts } from '../../../shared/predict/advice';
-import type { CurveLines, CurveSample } from '../../../shared/predict/curve';
+import type { CurveSample } from '../../../shared/predict/curve';
 import { count, duration, percent, percentTick, plural, rangeInWords } from '../../basics/format';
-import { hasFaults, setupOf } from '../../../shared/pools/setup';
 import type { CurveAxis } from '../../state/subject/curveStore';
 import type { Pool } from '../../../shared/pools/pool';
 
 interface Curve {
   readonly axis: CurveAxis;
-  readonly lines: CurveLines;
+  /** The end of the slider's scale, which the axis of maximum timeouts shares. */
+  readonly endMs: number;
+  /** The minimum timeout that all samples, points and marks have, if the axis is the maximum. */
+  readonly minMs: number;
+  readonly line: readonly CurveSample[];
   readonly points: readonly Pick<Pool, 'experiment' | 'summary'>[];
-  readonly current: Timeouts;
-  /** The range that the verdict advises, or null. */
+  /** The current range and the advised one; null for a range that is not on this curve. */
+  readonly current: Timeouts | null;
   readonly recommended: Timeouts | null;
+  readonly colourOf: (timeouts: Timeouts) => ColourName;
   /** Highest acceptable split-vote rate, or null if there is no target. */
   readonly target: number | null;
   /** Description of the settings that the curve holds constant, shown as the chart's subtitle. */
@@ -25,13 +30,13 @@ interface Curve {
 /** Extracts a measured value and its 95% confidence interval from a run summary, or null if unavailable. */
 type Reading = (summary: Pool['summary']) => { y: number; low: number; high: number } | null;
 
-/** The downtime axis extends to this multiple of the lowest p99, or further to include marked and measured points. */
+/** The downtime axis extends to this multiple of the lowest p99, or further to include measured points. */
 const P99_HEADROOM = 1.5;
 /** An axis whose ends differ by more than this factor is logarithmic. */
 const LOGARITHMIC_FROM = 8;
 
 export function curveFigure(curve: Curve): Chart<Plot & { readonly beneath: Plot }> {
-  const { axis, lines, points, about } = curve;
+  const { axis, line, points, about } = curve;
   return {
     ...ratePanel(curve),
     beneath: p99Panel(curve),
@@ -65,21 +70,16 @@ export function curveFigure(curve: Curve): Chart<Plot & { readonly beneath: Plot
         rows: [
           ...points.map(({ experiment, summary: { splitVoteRate: rate, downtimeMs } }) => {
             const sample = { ...timeoutsOf(experiment.cluster), crashes: rate.n, p99Ms: downtimeMs.p99 };
-            return rowOf(sourceOf(experiment), sample, [rate.value, rate.low, rate.high]);
+            return rowOf('measured', sample, [rate.value, rate.low, rate.high]);
           }),
-          ...lines
-            .flat()
-            .map(({ splitVotes: { value, low, high }, ...one }) =>
-              rowOf('predicted', one, [value, low, high]),
-            ),
+          ...line.map(({ splitVotes: { value, low, high }, ...one }) =>
+            rowOf('predicted', one, [value, low, high]),
+          ),
         ],
       };
     },
   };
 }
-
-const sourceOf = (experiment: Pool['experiment']): string =>
-  hasFaults(setupOf(experiment)) ? 'measured with faults' : 'measured';
 
 function ratePanel(curve: Curve): Plot {
   const { target } = curve;
@@ -104,17 +104,15 @@ function ratePanel(curve: Curve): Plot {
 }
 
 function p99Panel(curve: Curve): Plot {
-  const { axis, lines, points, current, recommended } = curve;
-  const samples = lines.flat();
+  const { line, points } = curve;
   const known = (values: readonly (number | null)[]) => values.filter((ms) => ms !== null);
-  const predicted = known(samples.map(({ p99Ms }) => p99Ms));
   const measured = known(points.map(({ summary }) => summary.downtimeMs.p99));
-  const marked = [current, recommended ?? current].map(
-    (timeouts) => samples.find((sample) => axis.of(sample) >= axis.of(timeouts))?.p99Ms ?? null,
-  );
-  const lowestMs = Math.min(...predicted, ...measured);
+  const lowestMs = Math.min(...known(line.map(({ p99Ms }) => p99Ms)), ...measured);
+  // The current range does not widen the axis, which would make the curve jump at every change.
   const values =
-    lowestMs < Infinity ? [lowestMs, P99_HEADROOM * lowestMs, ...measured, ...known(marked)] : [0, 1000];
+    lowestMs < Infinity
+      ? [lowestMs, P99_HEADROOM * lowestMs, line.at(-1)?.p99Ms ?? lowestMs, ...measured]
+      : [0, 1000];
   const y = axisOver('downtime p99, ms', 0.93 * Math.min(...values), 1.03 * Math.max(...values));
   // A confidence interval without a bound extends to the edge of the plot.
   const reading: Reading = ({ downtimeMs: { p99 }, downtimeIntervals }) =>
@@ -144,42 +142,50 @@ function axisOver(label: string, from: number, to: number): Axis {
   };
 }
 
+function xAxisOf({ axis, endMs, line, points, current, recommended }: Curve): Axis {
+  const label = `${axis.label}, ms`;
+  if (axis.hasOwnMaximum) return { label, min: 0, max: endMs, tick: String, ticks: 5 };
+  const measured = points.map(({ experiment }) => timeoutsOf(experiment.cluster));
+  const xs = [current, recommended, ...line, ...measured].flatMap((range) => (range ? axis.of(range) : []));
+  return xs.length === 0
+    ? axisOver(label, 0, endMs)
+    : axisOver(label, 0.97 * Math.min(...xs), 1.03 * Math.max(...xs));
+}
+
 function panelOf(curve: Curve, y: Axis, predictedY: (sample: CurveSample) => number, reading: Reading): Plot {
-  const { axis, lines, points, current, recommended } = curve;
-  const xOf = ({ experiment }: Curve['points'][number]) => axis.of(timeoutsOf(experiment.cluster));
-  const xs = [...[current, recommended ?? current, ...lines.flat()].map(axis.of), ...points.map(xOf)];
-  const mark = (name: string, at: Timeouts | null, colour: 'good' | 'grey'): Layer => {
-    return { kind: 'marks', name, points: at === null ? [] : [{ x: axis.of(at), label: '' }], colour };
-  };
-  const predicted = lines.map((samples, i): Layer => {
-    const { minMs, heartbeatMs } = samples[0] ?? current;
-    const own = minMs === current.minMs ? `heartbeat ${heartbeatMs} ms` : `minimum ${minMs} ms`;
-    const name = i === 0 ? 'predicted' : `with ${own}`;
-    const line = samples.map((sample) => ({ x: axis.of(sample), y: predictedY(sample) }));
-    return { kind: 'line', name, points: line, colour: i === 0 ? 'soft' : 'good', dash: [4, 3], width: 1.6 };
+  const { axis, minMs, line, points, current, recommended, colourOf } = curve;
+  const x = xAxisOf(curve);
+  const fragileMs = axis.hasOwnMaximum ? [minMs, Math.min(x.max, 2 * minMs)] : [];
+  const fragile = fragileMs.map((ms) => ({ x: ms, low: y.min, high: y.max }));
+  const predicted = line.map((sample) => ({ x: axis.of(sample), y: predictedY(sample) }));
+  const mark = (name: string, at: Timeouts | null): Layer[] =>
+    at === null
+      ? []
+      : [{ kind: 'marks', name, points: [{ x: axis.of(at), label: '' }], colour: colourOf(at) }];
+  const dots = points.flatMap(({ experiment, summary }) => {
+    const timeouts = timeoutsOf(experiment.cluster);
+    const dot = reading(summary);
+    return dot === null || axis.of(timeouts) > x.max
+      ? []
+      : { ...dot, x: axis.of(timeouts), colour: colourOf(timeouts) };
   });
-  const measured = ['measured', 'measured with faults'].flatMap((name, i): Layer[] => {
-    const colour = i === 0 ? 'accent' : 'bad';
-    const dots = points
-      .filter(({ experiment }) => sourceOf(experiment) === name)
-      .flatMap((point) => [reading(point.summary) ?? []].flat().map((dot) => ({ ...dot, x: xOf(point) })))
-      .sort((a, b) => a.x - b.x);
-    return [
-      { kind: 'whiskers', points: dots, colour },
-      { kind: 'dots', name, points: dots, shape: 'dot', hollow: i > 0, size: 3.5, colour },
-    ];
-  });
-  const isKept = recommended !== null && axis.of(recommended) === axis.of(current);
+  const isKept = recommended !== null && current !== null && axis.of(recommended) === axis.of(current);
   return {
     description: y.label,
     height: 240,
-    x: axisOver(`${axis.label}, ms`, 0.97 * Math.min(...xs), 1.03 * Math.max(...xs)),
+    x,
     y,
     layers: [
-      ...predicted,
-      mark('current', isKept ? null : current, 'grey'),
-      mark('recommended', recommended, 'good'),
-      ...measured,
+      { kind: 'band', name: 'fragile', points: fragile, colour: 'bad' },
+      { kind: 'line', name: 'predicted', points: predicted, colour: 'soft', dash: [4, 3], width: 1.6 },
+      ...mark('current', current),
+      ...mark('recommended', isKept ? null : recommended),
+      // The dots in their ranges' colours cover this layer, which gives the legend one neutral entry.
+      { kind: 'dots', name: 'measured', points: dots, shape: 'dot', size: 3, colour: 'soft' },
+      ...dots.flatMap(({ colour, ...dot }): Layer[] => [
+        { kind: 'whiskers', points: [dot], colour },
+        { kind: 'dots', points: [dot], shape: 'dot', size: 3.5, colour },
+      ]),
     ],
   };
 }

@@ -21,7 +21,7 @@ import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import {
   asMeasured,
   precisionOf,
-  QUICK_IN_WORDS,
+  quickInWords,
   taskInWords,
   type Until,
 } from '../../state/measurement/options';
@@ -36,7 +36,6 @@ const open = ref(false);
 /** Maximum outage duration: the outage must end before the trial reaches its time cap. */
 const MAX_OUTAGE_MS = DEFAULT_TRIAL_CAP_MS - 1;
 const UNTIL = [
-  { value: 'quick', name: QUICK_IN_WORDS },
   { value: 'trials', name: 'number of trials' },
   { value: 'split', name: 'precise split rate' },
   { value: 'p50', name: 'precise median' },
@@ -48,7 +47,9 @@ const traits = computed(() => KIND_TRAITS[measurement.options.kind]);
 
 const applied = computed(() => asMeasured(measurement.options, tuning.system));
 const precision = computed(() => precisionOf(applied.value));
-const ends = computed(() => UNTIL.filter(({ value }) => value !== 'quick' || applied.value.fast));
+const ends = computed(() =>
+  applied.value.fast ? [{ value: 'quick' as const, name: quickInWords(tuning.settings) }, ...UNTIL] : UNTIL,
+);
 const mode = computed({
   get: () => (applied.value.fast ? 'fast' : applied.value.crash),
   set: (chosen) => {
@@ -185,7 +186,7 @@ function start(): void {
             <p v-if="tuning.unmeasurable" class="why">{{ tuning.unmeasurable }}</p>
             <button type="submit" class="button primary" :disabled="tuning.unmeasurable !== null">
               {{ tuning.needsRestart ? 'Restart and measure' : 'Measure' }}
-              {{ taskInWords(applied) }}
+              {{ taskInWords(applied, tuning.settings) }}
             </button>
           </form>
         </PopoverContent>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { sumSimple } from 'simple-statistics';
 import { computed } from 'vue';
-import { comparisonLimits } from '../../../shared/results/comparisonLimits';
+import { timeLimitMs } from '../../../shared/results/timeLimits';
 import { progressOf } from '../../../shared/results/progress';
 import { duration, plural } from '../../basics/format';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
@@ -16,12 +16,15 @@ const progress = computed(() => {
   if (first === undefined) return { share: 0, words: '' };
   if (compared === null) return progressOf(first);
   // A comparison has no trial count to reach: only its verdict or its time limit ends it.
-  const { timeLimitMs } = comparisonLimits(first.experiment.fast);
-  const elapsedMs = Math.min(timeLimitMs, Math.max(...runs.map((run) => run.elapsedMs)));
+  const limitMs = timeLimitMs(
+    first.experiment.fast,
+    compared.map(({ maxMs }) => maxMs),
+  );
+  const elapsedMs = Math.min(limitMs, Math.max(...runs.map((run) => run.elapsedMs)));
   const trials = plural(sumSimple(runs.map(({ done }) => done)), 'trial');
   const left =
-    first.endsBy === 'grace' ? 'finishing' : `up to ${duration(timeLimitMs - elapsedMs, 'coarse')} left`;
-  return { share: elapsedMs / timeLimitMs, words: `${trials} · ${left}` };
+    first.endsBy === 'grace' ? 'finishing' : `up to ${duration(limitMs - elapsedMs, 'coarse')} left`;
+  return { share: elapsedMs / limitMs, words: `${trials} · ${left}` };
 });
 </script>
 

@@ -171,6 +171,7 @@ function click(node: NodeId, event: MouseEvent): void {
 
     <RingNotes :cluster="cluster" :cuts="cuts" />
     <RingLegend v-if="view.legendShown || lab.scenario !== null" :complete="lab.scenario !== null" />
+    <slot />
     <TimeBar v-if="lab.viewPaused" />
     <PartitionDialog />
     <RingMenus

@@ -20,6 +20,7 @@ import UiTip from '../ui/UiTip.vue';
 import {
   answerWarnings,
   assumedInWords,
+  clusterInWords,
   interruptionInWords,
   isMachineNotable,
   machineInWords,
@@ -64,17 +65,17 @@ const arePartsNotable = computed(
   () => !measurement.running && isMachineNotable(answer.value?.splitVotes.value ?? null, answers.added),
 );
 const assumed = computed(() => assumedInWords(isMeasured.value ? subject.healthy : null, tuning.healthy));
-/** The trials on screen, or a run of these settings that was stopped before its first trial. */
+/** The trials on screen, or a run of these settings that ended before its first trial. */
 const stopped = computed(
   () =>
-    subject.result ??
+    subject.healthy ??
     measurement.runs.find(
-      ({ experiment, state }) => state === 'stopped' && sameSetup(setupOf(experiment), tuning.setup),
+      ({ experiment, state }) => state !== 'failed' && sameSetup(setupOf(experiment), tuning.healthy),
     ),
 );
 const violation = computed(() =>
   measurement.runs
-    .filter(({ experiment }) => sameSetup(setupOf(experiment), tuning.setup))
+    .filter(({ experiment }) => sameSetup({ ...setupOf(experiment), own: NO_FAULTS }, tuning.healthy))
     .map(({ summary }) => violationInWords(summary.safety))
     .find((words) => words !== null),
 );
@@ -92,9 +93,7 @@ const warnings = computed(() =>
         text="A split vote is an election in which no candidate gets a majority, so the cluster must wait for another timeout."
         side="right"
       >
-        <h2>
-          Split votes {{ tuning.faults === null ? `at ${rangeInWords(tuning.settings)}` : 'without faults' }}
-        </h2>
+        <h2>Split votes at {{ rangeInWords(tuning.settings) }}</h2>
       </UiTip>
       <span v-if="answer && !tooSmall" class="source" :class="{ measured: isMeasured }">{{
         capitalised(answer.source)
@@ -132,7 +131,7 @@ const warnings = computed(() =>
       >
         <p class="soft small" role="status">{{ interruption }}</p>
       </UiTip>
-      <p v-if="answer" class="faint small">{{ assumed }}</p>
+      <p v-if="answer" class="faint small">{{ clusterInWords(tuning.settings) }} · {{ assumed }}</p>
       <p v-if="answer && arePartsNotable" class="soft small">{{ parts }}</p>
       <TargetVerdict />
     </template>

@@ -2,15 +2,18 @@
 import { computed } from 'vue';
 import { isFirstClick, type LabAction } from '../../actions/action';
 import { useActions } from '../../actions/useActions';
+import { duration } from '../../basics/format';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { useExportStore } from '../../state/subject/exportStore';
 import { useRangesStore } from '../../state/subject/rangesStore';
 import { useSubjectStore } from '../../state/subject/subjectStore';
+import { useTableStore } from '../../state/subject/tableStore';
 import { useVerdictStore } from '../../state/subject/verdictStore';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 import TuningCurve from '../curve/TuningCurve.vue';
 import MeasurementProgress from '../measurement/MeasurementProgress.vue';
 import ActionButton from '../ui/ActionButton.vue';
+import { clusterInWords } from './answerWords';
 import RangeTable from './RangeTable.vue';
 import { useVerdictWords } from './useVerdictWords';
 
@@ -19,6 +22,7 @@ const tuning = useTuningStore();
 const measurement = useMeasurementStore();
 const ranges = useRangesStore();
 const verdicts = useVerdictStore();
+const table = useTableStore();
 const subject = useSubjectStore();
 const exports = useExportStore();
 const actions = useActions();
@@ -28,12 +32,22 @@ const { verdict, warning, note } = useVerdictWords();
 const why = computed(() => verdict.value.why.split(/([\d.]+–[\d.]+(?: ms|%))/));
 
 const main = computed((): LabAction => {
-  // Pauses, slow disks and per-node timeouts are undone in the node's menu instead.
-  if (tuning.faults !== null)
-    return [actions.restartAll, actions.heal].find((action) => action.blocked() === null) ?? actions.measure;
-  if (verdicts.step === 'measure') return actions.measure;
-  if (verdicts.step !== 'export') return actions.useRecommended;
+  const { step } = verdicts.judgement;
+  if (step === 'measure' && (tuning.faults === null || measurement.options.kind !== 'leader-crash'))
+    return actions.measure;
+  if (step !== 'export') return actions.useRecommended;
   return exports.hasComparison ? actions.exportRanges : actions.export;
+});
+const limit = computed(() =>
+  verdicts.limitMs === undefined || verdicts.offer.kind === 'more'
+    ? ''
+    : `takes up to ${duration(verdicts.limitMs, 'coarse')}`,
+);
+const footnote = computed(() => {
+  const writeMs = table.rows.find(({ forecast }) => forecast?.badDay)?.forecast?.badDay?.writeMs;
+  const badDay = writeMs === undefined ? '' : ` Bad day: twice the latency, ${duration(writeMs)} writes.`;
+  const except = table.rows.some(({ hasFaults }) => hasFaults) ? ' unless labelled' : '';
+  return `${clusterInWords(tuning.settings)}${except}. Italics: predicted.${badDay}`;
 });
 
 function ignoreSecondClick(event: MouseEvent): void {
@@ -43,7 +57,7 @@ function ignoreSecondClick(event: MouseEvent): void {
 
 <template>
   <section class="card comparison" aria-label="Comparison">
-    <header :class="{ faulty: tuning.faults !== null }">
+    <header>
       <p class="verdict selectable" role="status" tabindex="0">
         <span
           ><strong>{{ verdict.headline }}</strong>{{ ' '
@@ -52,20 +66,23 @@ function ignoreSecondClick(event: MouseEvent): void {
       </p>
       <div class="main" @click.capture="ignoreSecondClick">
         <MeasurementProgress v-if="measurement.running" />
-        <ActionButton v-else :action="main" :class="{ long: main.title.length > 24 }" look="primary" bare />
+        <template v-else>
+          <ActionButton :action="main" :class="{ long: main.title.length > 24 }" look="primary" bare />
+          <small class="limit faint">{{ limit }}</small>
+        </template>
       </div>
     </header>
     <div class="rows" tabindex="0" role="group" aria-label="Ranges">
       <RangeTable
         class="selectable"
-        :rows="verdicts.rows"
+        :rows="table.rows"
         heading="range, ms"
         :selected-id="subject.result?.id"
         @select="ranges.select"
       />
     </div>
-    <p v-if="warning || note" class="note small selectable" tabindex="0">
-      <span class="warning">{{ warning }}</span> {{ note }}
+    <p class="note small selectable" tabindex="0">
+      <span class="warning">{{ warning }}</span> {{ note }} {{ footnote }}
     </p>
     <TuningCurve class="curve" />
   </section>
@@ -107,7 +124,6 @@ header {
   white-space: nowrap;
 }
 
-.faulty strong,
 .warning {
   color: var(--warn);
 }
@@ -116,6 +132,14 @@ header {
   display: grid;
   flex: none;
   width: 15.4em;
+}
+
+.limit {
+  height: 1.2em;
+  margin-top: 2px;
+  font-size: 10px;
+  line-height: 1.2;
+  text-align: center;
 }
 
 .main :deep(.button) {

@@ -17,7 +17,7 @@ const prediction = usePredictionStore();
 const kind = computed(() => subject.result?.experiment.kind ?? 'leader-crash');
 const heading = computed(() =>
   kind.value === 'leader-crash'
-    ? occasion(subject.result?.experiment.conditions ?? tuning.setup.own, tuning.settings.nodes)
+    ? occasion(subject.result?.experiment.conditions ?? tuning.healthy.own, tuning.settings.nodes)
     : KIND_WORDS[kind.value].title,
 );
 const summary = computed(() => (KIND_TRAITS[kind.value].elects ? (subject.result?.summary ?? null) : null));

@@ -1,9 +1,12 @@
 <script setup lang="ts">
+import { TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
 import type { RangeRow } from '../../../shared/pools/rangeRows';
+import { deposesLeaders } from '../../../shared/predict/advice';
 import { NO_LOST_HEARTBEAT } from '../../../shared/predict/adviceFigures';
 import { hasHeadlineRate } from '../../../shared/results/headlineRate';
-import { count, duration, interval, percent } from '../../basics/format';
+import { count, duration, interval, percent, predictedPerDay } from '../../basics/format';
+import { colourStyle } from '../ui/colours';
 
 /** Table with a row per timeout range or compared run. With `onSelect`, each measured row is a button. */
 const props = defineProps<{
@@ -13,7 +16,7 @@ const props = defineProps<{
   onSelect?: (id: string) => unknown;
 }>();
 
-/** Whether the rows are timeout ranges, which show the pause that they survive in place of their median downtime. */
+/** Whether the rows are timeout ranges, which also show their bad day and the pause that they survive. */
 const areRanges = computed(() => props.onSelect !== undefined);
 const hasVerdict = computed(() => props.rows.some(({ standing }) => standing !== undefined));
 
@@ -31,6 +34,28 @@ function merit({ standing, isRecommended, isCurrent }: RangeRow): string {
   if (standing === 'best' || standing === 'tied') return standing;
   return isRecommended && !isCurrent && !hasVerdict.value ? 'recommended' : '';
 }
+
+const RISKS = {
+  unstable: 'Predicted to depose healthy leaders, or to time out before votes return.',
+  unproven: 'Under a second, which leader crashes cannot show to be stable.',
+  fragile: 'Ends below twice its minimum, so slow writes would split many votes.',
+};
+const riskOf = ({ stability, hasFaults }: RangeRow): keyof typeof RISKS | null =>
+  hasFaults ? null : (stability?.risk ?? (stability?.isFragile ? 'fragile' : null));
+
+function badDayOf({ label, forecast }: RangeRow): { text: string; tip: string; isUnstable: boolean } {
+  const { badDay } = forecast ?? {};
+  if (!badDay) return { text: '', tip: '', isUnstable: false };
+  const isUnstable = deposesLeaders(badDay);
+  const deposed = isUnstable
+    ? ` Healthy leaders are deposed: ${predictedPerDay(badDay.spuriousPerDay)}.`
+    : '';
+  return {
+    text: inMs(badDay.p99DowntimeMs),
+    tip: `${label} on a bad day, predicted: ${percent(badDay.splitVotes)} split votes, p99 ${duration(badDay.p99DowntimeMs)}.${deposed}`,
+    isUnstable,
+  };
+}
 </script>
 
 <template>
@@ -39,9 +64,19 @@ function merit({ standing, isRecommended, isCurrent }: RangeRow): string {
       <tr>
         <th scope="col">{{ heading }}</th>
         <th scope="col" class="rate" title="With the 95% confidence interval.">split votes</th>
-        <th v-if="!areRanges" scope="col">p50 downtime, ms</th>
-        <th scope="col" class="p99" title="With the 95% confidence interval.">
-          p99<span class="long"> downtime</span>, ms
+        <th scope="col" class="median" title="Median downtime after a leader crash.">
+          {{ areRanges ? 'median' : 'p50 downtime' }}, ms
+        </th>
+        <th scope="col" class="p99" title="99th percentile of downtime, with the 95% confidence interval.">
+          p99<span v-if="!areRanges"> downtime</span>, ms
+        </th>
+        <th
+          v-if="areRanges"
+          scope="col"
+          class="bad"
+          title="Predicted p99 downtime with twice the latency and slow writes."
+        >
+          p99 on a bad day
         </th>
         <th
           v-if="areRanges"
@@ -57,6 +92,7 @@ function merit({ standing, isRecommended, isCurrent }: RangeRow): string {
     <tbody>
       <tr v-for="row in rows" :key="row.id" :class="{ current: row.isCurrent, predicted: !row.measured }">
         <th scope="row">
+          <span v-if="row.colour" class="swatch" :style="{ background: colourStyle(row.colour) }"></span>
           <button
             v-if="onSelect && row.measured"
             type="button"
@@ -69,14 +105,12 @@ function merit({ standing, isRecommended, isCurrent }: RangeRow): string {
           <small v-if="row.isRunning">measuring</small>
           <small v-else-if="merit(row)" class="merit">{{ merit(row) }}</small>
           <small v-if="row.isCurrent && !row.isRunning">current</small>
-          <small v-if="row.stability?.risk" class="risk">{{ row.stability.risk }}</small>
-          <small v-if="row.detail" class="detail">{{ row.detail }}</small>
+          <small v-if="riskOf(row)" class="risk" :title="RISKS[riskOf(row) ?? 'fragile']">{{
+            riskOf(row)
+          }}</small>
+          <small v-if="row.detail" class="detail" :class="{ faults: row.hasFaults }">{{ row.detail }}</small>
         </th>
-        <td
-          v-if="row.measured && !hasHeadlineRate(row.measured.summary)"
-          :colspan="areRanges ? 2 : 3"
-          class="soft"
-        >
+        <td v-if="row.measured && !hasHeadlineRate(row.measured.summary)" colspan="3" class="soft">
           stopped too early
         </td>
         <template v-else-if="row.measured">
@@ -86,19 +120,36 @@ function merit({ standing, isRecommended, isCurrent }: RangeRow): string {
               interval(row.measured.summary.splitVoteRate)
             }}</small>
           </td>
-          <td v-if="!areRanges">{{ inMs(row.measured.summary.downtimeMs.p50) }}</td>
-          <td>
+          <td>{{ inMs(row.measured.summary.downtimeMs.p50) }}</td>
+          <td :title="bounds(row.measured.summary) && `95% CI ${bounds(row.measured.summary)} ms`">
             <strong>{{ inMs(row.measured.summary.downtimeMs.p99) }}</strong>
-            <small class="bounds">{{ bounds(row.measured.summary) }}</small>
+            <small class="bounds of-p99">{{ bounds(row.measured.summary) }}</small>
           </td>
         </template>
         <template v-else>
-          <td>{{ row.predicted?.rate }}</td>
-          <td>{{ row.predicted?.p99Ms ? inMs(row.predicted.p99Ms) : '' }}</td>
+          <td>{{ row.forecast?.usual && percent(row.forecast.usual.splitVotes) }}</td>
+          <td>{{ row.forecast?.usual && inMs(row.forecast.usual.p50DowntimeMs) }}</td>
+          <td>{{ row.forecast?.usual && inMs(row.forecast.usual.p99DowntimeMs) }}</td>
         </template>
+        <td v-if="areRanges" class="bad" :class="{ risk: badDayOf(row).isUnstable }">
+          <span :title="badDayOf(row).tip"
+            >{{ badDayOf(row).text
+            }}<TriangleAlert
+              v-if="badDayOf(row).isUnstable"
+              :size="11"
+              role="img"
+              aria-label="Healthy leaders are deposed"
+          /></span>
+        </td>
         <td v-if="areRanges" class="pause">{{ row.stability && duration(row.stability.survivesPauseMs) }}</td>
-        <td>
-          {{ row.measured ? count(row.measured.summary.trials) : row.predicted ? 'predicted' : 'none' }}
+        <td class="trials">
+          {{ row.measured ? count(row.measured.summary.trials) : row.forecast?.usual ? 'predicted' : 'none'
+          }}<small
+            v-if="row.earlierTrials"
+            class="earlier"
+            title="Earlier trials, which count when the measurement ends."
+            >+{{ count(row.earlierTrials) }}</small
+          >
         </td>
       </tr>
     </tbody>
@@ -116,16 +167,26 @@ function merit({ standing, isRecommended, isCurrent }: RangeRow): string {
   width: 9.9em;
 }
 
-.steady thead .p99 {
-  width: 9.6em;
+.steady thead th {
+  line-height: 1.15;
+  vertical-align: bottom;
+  white-space: normal;
 }
 
-.steady thead .pause {
-  width: 8em;
+.steady thead .median {
+  width: 4.3em;
+}
+
+.steady thead .p99 {
+  width: 8.4em;
+}
+
+.steady thead :is(.bad, .pause) {
+  width: 4.7em;
 }
 
 .steady thead .trials {
-  width: 5.4em;
+  width: 4.9em;
 }
 
 tbody tr {
@@ -180,6 +241,17 @@ table:not(.steady) .detail {
   overflow-wrap: anywhere;
 }
 
+.faults {
+  padding: 0 4px;
+  border-radius: 4px;
+  background: var(--warn-soft);
+  color: var(--warn);
+}
+
+.earlier {
+  margin-left: 1px;
+}
+
 .merit {
   color: var(--good);
   font-weight: 560;
@@ -189,9 +261,38 @@ table:not(.steady) .detail {
   color: var(--warn);
 }
 
+.swatch {
+  display: inline-block;
+  width: 8px;
+  height: 8px;
+  margin-right: 5px;
+  border-radius: 2px;
+  forced-color-adjust: none;
+}
+
+/* Tooltips lie above the button that covers the row. */
+td[title] strong,
+td.bad span,
+small.risk {
+  position: relative;
+}
+
+td.bad svg {
+  margin: 0 0 -1px 3px;
+}
+
+td.bad.risk {
+  color: var(--warn);
+}
+
+td.bad,
 .predicted td {
   color: var(--text-soft);
   font-style: italic;
+}
+
+.predicted td.trials {
+  font-size: calc(var(--size-small) - 0.5px);
 }
 
 .current {
@@ -221,30 +322,39 @@ button::after {
   inset: 0;
 }
 
-@container ranges (width > 640px) {
-  .steady thead :is(.rate, .p99, .pause) {
-    width: 19%;
+@container ranges (width > 720px) {
+  .steady thead :is(.rate, .p99) {
+    width: 16%;
   }
 
-  .steady thead .trials {
-    width: 11%;
+  .steady thead :is(.median, .bad, .pause, .trials) {
+    width: 10%;
   }
 }
 
-@container ranges (width < 470px) {
+@container ranges (width < 600px) {
+  .steady .of-p99 {
+    display: none;
+  }
+
+  .steady thead .p99 {
+    width: 3.5em;
+  }
+}
+
+@container ranges (width < 490px) {
+  .bounds {
+    display: none;
+  }
+
+  .steady thead .rate {
+    width: 4.5em;
+  }
+}
+
+@container ranges (width < 420px) {
   .pause {
     display: none;
-  }
-}
-
-@container ranges (width < 390px) {
-  .bounds,
-  .long {
-    display: none;
-  }
-
-  .steady thead :is(.rate, .p99) {
-    width: 4.5em;
   }
 }
 </style>

@@ -28,11 +28,11 @@ const source = computed(() => (answers.answer?.source === 'measured' ? 'measured
 
 /** Label and settings of a button that measures against the target, unless the main action does. */
 const offer = computed(() => {
-  if (recommendation.current === null || answers.blocked !== null || tuning.faults !== null) return null;
+  if (recommendation.current === null || answers.blocked !== null) return null;
   const { forTarget } = recommendation.current;
   if (forTarget !== null && forTarget.electionTimeoutMaxMs !== tuning.settings.electionTimeoutMaxMs)
     return { label: `Use ${rangeInWords(forTarget)} for the target`, settings: forTarget };
-  const isMainAction = verdicts.step === 'decideTarget' && answers.other === null;
+  const isMainAction = verdicts.judgement.step === 'decideTarget' && answers.other === null;
   return verdict.value === 'missed' || answers.isSettled || isMainAction
     ? null
     : { label: 'Measure this range until decided', settings: null };

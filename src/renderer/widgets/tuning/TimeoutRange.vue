@@ -1,31 +1,43 @@
 <script setup lang="ts">
 import { SliderRange, SliderRoot, SliderThumb, SliderTrack } from 'reka-ui';
-import { computed, onBeforeUnmount, ref, watch } from 'vue';
+import { computed, onBeforeUnmount, ref } from 'vue';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { whyNotSet } from '../../../shared/systems/support';
 import NumberField from '../ui/NumberField.vue';
 import { numberLimits } from '../ui/settingField';
 import UiTip from '../ui/UiTip.vue';
-import { sliderEnd, sliderStep, withRange } from '../../state/cluster/draft';
+import { withRange } from '../../state/cluster/draft';
+import { useCurveStore } from '../../state/subject/curveStore';
+import { useTableStore } from '../../state/subject/tableStore';
+import { sliderStep, snapped } from '../../state/subject/timeoutScale';
+import { colourStyle } from '../ui/colours';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 
-/** Two-thumb slider and number fields for the election timeout range. Changes apply to the running cluster. */
+/** Two-thumb slider and number fields for the election timeout range. A drag applies to the running cluster when it ends. */
 const props = defineProps<{ disabled: boolean }>();
 
 const tuning = useTuningStore();
+const curve = useCurveStore();
+const table = useTableStore();
 const moving = ref(false);
+let isPointing = false;
 const minMs = computed(() => tuning.settings.electionTimeoutMinMs);
 const maxMs = computed(() => tuning.settings.electionTimeoutMaxMs);
 /** Reason why the selected system does not support setting the minimum timeout, or null if it does. */
 const fixedMin = computed(() => whyNotSet('electionTimeoutMinMs', tuning.system));
 const fixedMax = computed(() => whyNotSet('electionTimeoutMaxMs', tuning.system));
 
-/** Upper end of the slider's scale, ms. It is not rescaled during a drag. */
-const end = ref(sliderEnd(maxMs.value));
-watch([maxMs, moving], () => {
-  if (moving.value) return;
-  const fits = maxMs.value <= end.value && maxMs.value >= end.value / 4;
-  if (!fits || maxMs.value === end.value) end.value = sliderEnd(maxMs.value);
+const end = computed(() => curve.endMs);
+const placeOf = (ms: number): string => `${100 * Math.min(1, ms / end.value)}%`;
+const advised = computed(() => {
+  const range = curve.advised;
+  if (range === null) return null;
+  const words = range.minMs === minMs.value ? range.maxMs : `${range.minMs}–${range.maxMs}`;
+  return {
+    place: placeOf(range.maxMs),
+    colour: colourStyle(table.colourOf(range)),
+    label: `recommended ${words}`,
+  };
 });
 const step = computed(() => sliderStep(end.value));
 
@@ -33,8 +45,12 @@ const step = computed(() => sliderStep(end.value));
 function withValues(values: number[] | undefined): ClusterSettings | null {
   const [low, high] = values ?? [];
   if (low === undefined || high === undefined) return null;
-  const electionTimeoutMinMs = Math.max(1, low);
-  const electionTimeoutMaxMs = Math.max(1, high);
+  const valueOf = (ms: number, markedMs: number | undefined): number =>
+    isPointing && ms !== minMs.value && ms !== maxMs.value
+      ? snapped(ms, end.value, markedMs)
+      : Math.max(1, ms);
+  const bounds = [valueOf(low, curve.advised?.minMs), valueOf(high, curve.advised?.maxMs)];
+  const [electionTimeoutMinMs, electionTimeoutMaxMs] = [Math.min(...bounds), Math.max(...bounds)];
   const same = electionTimeoutMinMs === minMs.value && electionTimeoutMaxMs === maxMs.value;
   return same ? null : { ...tuning.settings, electionTimeoutMinMs, electionTimeoutMaxMs };
 }
@@ -54,6 +70,7 @@ function released(values: number[]): void {
 
 /** Ends a drag that returned to its start or was cancelled, since the slider emits no commit event for either. */
 function letGo(): void {
+  isPointing = false;
   if (moving.value) released([minMs.value, maxMs.value]);
 }
 onBeforeUnmount(letGo);
@@ -86,9 +103,20 @@ const max = computed({
       aria-label="Election timeout range"
       @update:model-value="moved"
       @value-commit="released"
+      @pointerdown.capture="isPointing = true"
       @lostpointercapture="letGo"
     >
-      <SliderTrack class="track"><SliderRange class="filled" /></SliderTrack>
+      <SliderTrack class="track">
+        <span class="marks">
+          <span
+            v-if="fixedMax === null"
+            class="fragile"
+            :style="{ left: placeOf(minMs), right: `calc(100% - ${placeOf(2 * minMs)})` }"
+          ></span>
+          <span v-if="advised" class="advised" :style="{ left: advised.place, color: advised.colour }"></span>
+        </span>
+        <SliderRange class="filled" />
+      </SliderTrack>
       <SliderThumb
         class="thumb"
         aria-label="Shortest election timeout"
@@ -101,7 +129,13 @@ const max = computed({
       />
     </SliderRoot>
     <div class="scale faint" aria-hidden="true">
-      <span>0</span><span>{{ end / 2 }}</span><span>{{ end }} ms</span>
+      <span>0</span>
+      <span class="marks">
+        <span v-if="advised" class="label" :style="{ '--place': advised.place, color: advised.colour }">{{
+          advised.label
+        }}</span>
+      </span>
+      <span>{{ end }} ms</span>
     </div>
     <div class="fields">
       <NumberField
@@ -161,6 +195,7 @@ const max = computed({
 }
 
 .thumb {
+  z-index: 2;
   display: block;
   width: 16px;
   height: 16px;
@@ -176,14 +211,40 @@ const max = computed({
 }
 
 .scale {
-  display: grid;
-  grid-template-columns: 1fr auto 1fr;
+  position: relative;
+  display: flex;
+  justify-content: space-between;
   margin-top: -2px;
   font-size: 10px;
 }
 
-.scale :last-child {
-  text-align: right;
+/* The centre of a thumb stays half its width from the ends of the track. */
+.marks {
+  position: absolute;
+  inset: 0 8px;
+}
+
+.marks > * {
+  position: absolute;
+}
+
+.fragile {
+  inset-block: -4px;
+  background: color-mix(in srgb, var(--bad) 16%, transparent);
+}
+
+.advised {
+  inset-block: -6px;
+  z-index: 1;
+  margin-left: -1px;
+  border-left: 2px solid;
+}
+
+.label {
+  left: clamp(50px, var(--place), 100% - 88px);
+  font-weight: 560;
+  white-space: nowrap;
+  transform: translateX(-50%);
 }
 
 .fields {

@@ -1,3 +1,4 @@
+import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { withPredictedWrite } from '../../../shared/experiment/chargedWrites';
 import { experimentOf, type Setup } from '../../../shared/pools/setup';
 import { assumptionsInWords } from '../../../shared/settings/assumptions';
@@ -7,7 +8,7 @@ import { FEWER_SPLITS, NEGLIGIBLE_SPLITS, WORSE_P99 } from '../../../shared/resu
 import { DEFAULT_THRESHOLDS } from '../../../shared/sweep/thresholds';
 import { hasHeadlineRate, tooFewInWords } from '../../../shared/results/headlineRate';
 import type { RunSummary } from '../../../shared/results/runStatistics';
-import { asSentence, count, duration, inSeries, plural, predictedPerDay } from '../../basics/format';
+import { asSentence, count, duration, plural, predictedPerDay } from '../../basics/format';
 import type { Pool } from '../../../shared/pools/pool';
 import { predictedRate, type Predicted } from '../../state/subject/predicted';
 
@@ -89,17 +90,5 @@ export function confirmationInWords({ summary }: Pool, predicted: Predicted): st
     : 'Confirmed on real nodes.';
 }
 
-/**
- * Rephrases a fault list as a clause, e.g. "while E is down and A is isolated" or "with partition AB / CDE".
- *
- * @param faults the output of `faultsInWords`
- */
-export function whileInWords(faults: string): string {
-  const states = [...faults.matchAll(/\b([A-Z](?:, [A-Z])*) (down|isolated)(?:, |$)/g)];
-  if (states.map(([whole]) => whole).join('') !== faults) return `with ${faults}`;
-  const clauses = states.map(([, letters = '', state = '']) => {
-    const nodes = letters.split(', ');
-    return `${inSeries(nodes)} ${nodes.length === 1 ? 'is' : 'are'} ${state}`;
-  });
-  return `while ${inSeries(clauses)}`;
-}
+/** Names the cluster that the large figure, the verdict, the curves and the histogram describe. */
+export const clusterInWords = ({ nodes }: ClusterSettings): string => `${plural(nodes, 'node')}, no faults`;

@@ -1,24 +1,24 @@
 import { computed } from 'vue';
-import { badDayInWords } from '../../../shared/blocks/adviceBlocks';
-import { votersOf } from '../../../shared/cluster/clusterSnapshot';
-import { KIND_WORDS } from '../../../shared/experiment/experimentKinds';
-import { sameTimeouts } from '../../../shared/pools/setup';
+import type { RangeRow } from '../../../shared/pools/rangeRows';
 import { verdictInWords, type VerdictWords } from '../../../shared/pools/rangeVerdictWords';
-import { duration, interval, rangeInWords } from '../../basics/format';
-import { useLabStore } from '../../state/cluster/labStore';
+import { sameTimeouts } from '../../../shared/pools/setup';
+import { deposesLeaders, timeoutsOf } from '../../../shared/predict/advice';
+import { inSeries, predictedPerDay, rangeInWords } from '../../basics/format';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { useAnswerStore } from '../../state/subject/answerStore';
 import { usePredictionStore } from '../../state/subject/predictionStore';
 import { useRecommendationStore } from '../../state/subject/recommendationStore';
 import { useSubjectStore } from '../../state/subject/subjectStore';
+import { useTableStore } from '../../state/subject/tableStore';
 import { useVerdictStore } from '../../state/subject/verdictStore';
 import { useTuningStore } from '../../state/tuning/tuningStore';
-import { participationOf } from '../measurement/participation';
-import { confirmationInWords, whileInWords } from './answerWords';
+import { confirmationInWords } from './answerWords';
+
+const TRIALS_FOR_P99 = 100;
 
 /** Provides the text of the comparison card: its one verdict, and the warnings and notes under its table. */
 export function useVerdictWords() {
-  const lab = useLabStore();
+  const table = useTableStore();
   const tuning = useTuningStore();
   const measurement = useMeasurementStore();
   const recommendation = useRecommendationStore();
@@ -30,7 +30,7 @@ export function useVerdictWords() {
   function whileMeasuring(): VerdictWords {
     const [own, rival] = measurement.compared ?? [];
     if (own === undefined || rival === undefined) {
-      const faults = tuning.faults === null ? '' : ` ${whileInWords(tuning.faults)}`;
+      const faults = tuning.faults === null ? '' : ` with ${tuning.faults}`;
       return {
         headline: `Measuring ${rangeInWords(tuning.settings)}${faults}.`,
         why: 'The settings are locked meanwhile.',
@@ -38,65 +38,85 @@ export function useVerdictWords() {
     }
     return {
       headline: `Comparing ${rangeInWords(own)} with ${rangeInWords(rival)}.`,
-      why: 'Real nodes lose their leaders until one range is clearly better, which is then applied.',
-    };
-  }
-
-  function withFaults(faults: string): VerdictWords {
-    const { kind } = measurement.options;
-    const headline = `${kind === 'leader-crash' ? 'If the leader also fails' : KIND_WORDS[kind].title} ${whileInWords(faults)}:`;
-    if (tuning.unsurvivable !== null || answers.degraded === null)
-      return { headline, why: tuning.unsurvivable ?? prediction.degraded.whyNone ?? 'Predicting…' };
-    const { source, rate, splitVotes, p99Ms } = answers.degraded;
-    const bounds = source === 'predicted' ? '' : ` (${interval(splitVotes)})`;
-    return {
-      headline,
-      why: `${rate} split votes${bounds}${p99Ms === null ? '' : `, p99 ${duration(p99Ms)}`}, ${source}.`,
+      why: 'Real nodes lose their leaders. A clearly better range is applied.',
     };
   }
 
   function byPrediction(): VerdictWords {
     const { current, whyNone } = recommendation;
+    const { overruling, step } = verdicts.judgement;
     if (current === null) return { headline: '', why: whyNone ?? 'Looking for the best range…' };
-    if (verdicts.overruling !== undefined)
+    if (overruling !== undefined)
       return {
-        headline: `${rangeInWords(verdicts.overruling.timeouts)} is best so far.`,
+        headline: `${rangeInWords(overruling.timeouts)} is best so far.`,
         why: `It measured better than the prediction for ${rangeInWords(current.settings)}.`,
       };
     const [lead = '', rest = ''] = current.trade.split(/(?<=:) (.*)/);
     const isChange = answers.other !== null && tuning.system === undefined;
-    const isTried = answers.other === null && verdicts.step === 'export';
+    const isTried = answers.other === null && step === 'export';
     const confirmation =
       isTried && subject.healthy ? confirmationInWords(subject.healthy, prediction.healthy) : '';
-    const why = `${rest} ${confirmation}`.trim();
+    // The table has the median, which would take a fourth line here.
+    const why = isChange
+      ? rest.replace(/(; the median .*)?\.$/, ' (predicted).')
+      : `${rest} ${confirmation}`.trim();
     return { headline: isChange ? `Recommended ${lead}` : lead, why };
   }
 
   const verdict = computed((): VerdictWords => {
     if (measurement.running) return whileMeasuring();
-    if (tuning.faults !== null) return withFaults(tuning.faults);
-    return verdicts.verdict === null
-      ? byPrediction()
-      : verdictInWords(verdicts.verdict, verdicts.verdict.chosen);
+    const measured = verdicts.judgement.verdict;
+    if (measured === null) return byPrediction();
+    const recommended = recommendation.recent && timeoutsOf(recommendation.recent.settings);
+    return verdictInWords(measured, {
+      chosen: measured.chosen,
+      current: timeoutsOf(tuning.settings),
+      recommended,
+    });
   });
 
   /** The recommendation, if the verdict advises its range; the notes on another range would be a second verdict. */
   const advised = computed(() => {
     const { current } = recommendation;
-    const isShown = current !== null && !measurement.running && tuning.faults === null;
-    return isShown && sameTimeouts(current.settings, verdicts.advised ?? current.settings) ? current : null;
+    const isShown = current !== null && !measurement.running;
+    return isShown && sameTimeouts(current.settings, verdicts.judgement.advised ?? current.settings)
+      ? current
+      : null;
   });
-  const warning = computed(() => advised.value?.warnings.join(' ') ?? '');
-  const note = computed(() => {
-    if (tuning.faults !== null && lab.running !== null && tuning.unsurvivable === null) {
-      const { own, settings } = tuning.setup;
-      const taking = participationOf(measurement.options.kind, own, settings.nodes, votersOf(lab.running));
-      return taking === null ? '' : `${taking.inShort}. ${taking.inFull}`;
-    }
-    if (advised.value === null) return '';
-    const { reason, badDay, settings } = advised.value;
-    return [reason, badDay && badDayInWords(settings, badDay)].filter(Boolean).join(' ');
-  });
+  const warning = computed(() =>
+    [...(advised.value?.warnings ?? []), tooFewInWords(table.rows), deposedInWords(table.rows)]
+      .join(' ')
+      .trim(),
+  );
+  const note = computed(() => advised.value?.reason ?? '');
 
   return { verdict, warning, note };
+}
+
+/** Says that a finished measurement of the current or the advised range is too small for a verdict; '' if none is. */
+function tooFewInWords(rows: readonly RangeRow[]): string {
+  const short = rows.filter(
+    ({ measured, isCurrent, isRecommended, isRunning, standing }) =>
+      (isCurrent === true || isRecommended === true) &&
+      !isRunning &&
+      standing === undefined &&
+      (measured?.summary.trials ?? Infinity) < TRIALS_FOR_P99,
+  );
+  const names = inSeries(short.map(({ label }) => label));
+  return short.length === 0
+    ? ''
+    : `A verdict on ${names} needs ${TRIALS_FOR_P99} trials${short.length > 1 ? ' of each' : ''}.`;
+}
+
+/** Names the current or advised ranges that are predicted to lose healthy leaders only on a bad day; '' if none is. */
+function deposedInWords(rows: readonly RangeRow[]): string {
+  const clauses = rows.flatMap(({ label, forecast, isCurrent, isRecommended, stability }) => {
+    const isNews = (isCurrent === true || isRecommended === true) && stability?.risk !== 'unstable';
+    return isNews && forecast?.badDay && deposesLeaders(forecast.badDay)
+      ? `${label} (${predictedPerDay(forecast.badDay.spuriousPerDay)})`
+      : [];
+  });
+  return clauses.length === 0
+    ? ''
+    : `On a bad day, healthy leaders are deposed at ${inSeries([...new Set(clauses)])}.`;
 }

@@ -1,5 +1,5 @@
 import { onScopeDispose, shallowRef, watch, type ShallowRef } from 'vue';
-import { ink, type ColourName } from '../../../shared/figures/look';
+import { inBothThemes, ink, type ColourName } from '../../../shared/figures/look';
 import type { NodeId } from '../../../shared/basics/ids';
 import { useViewStore } from '../../state/view/viewStore';
 
@@ -33,6 +33,9 @@ export function paint({ isDark }: Colours, name: ColourName, opacity = 1): strin
     .padStart(2, '0');
   return `${ink(name, isDark)}${alpha}`;
 }
+
+/** Returns a named chart colour as a CSS value that follows the theme. */
+export const colourStyle = (name: ColourName): string => inBothThemes(ink(name));
 
 export function colourToken(id: NodeId): string {
   return `var(--node-${((id - 1) % NODE_COLOURS) + 1})`;

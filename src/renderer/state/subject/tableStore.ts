@@ -1,0 +1,97 @@
+import { defineStore } from 'pinia';
+import { computed } from 'vue';
+import { votersOf } from '../../../shared/cluster/clusterSnapshot';
+import type { ColourName } from '../../../shared/figures/look';
+import { isDegraded } from '../../../shared/pools/rangeRows';
+import { beyondSetup, sameTimeouts, setupOf, withTimeouts, type Setup } from '../../../shared/pools/setup';
+import { timeoutsOf, type Timeouts } from '../../../shared/predict/advice';
+import type { Forecast } from '../../../shared/predict/forecast';
+import { useLabStore } from '../cluster/labStore';
+import { useMeasurementStore } from '../measurement/measurementStore';
+import { useTuningStore } from '../tuning/tuningStore';
+import { usePredictionStore } from './predictionStore';
+import { colourKey, rangeColours, type RangeColours } from './rangeColours';
+import { useRangesStore } from './rangesStore';
+import { useRecommendationStore } from './recommendationStore';
+import { useSubjectStore } from './subjectStore';
+import { rivalPool, tableRows, type TableContent, type TableRow } from './tableRows';
+import { useForecasts } from './useForecasts';
+import { useVerdictStore } from './verdictStore';
+
+/** Store for the Live screen's table of timeout ranges, with each row's predictions and colour. */
+export const useTableStore = defineStore('table', () => {
+  const lab = useLabStore();
+  const tuning = useTuningStore();
+  const measurement = useMeasurementStore();
+  const ranges = useRangesStore();
+  const subject = useSubjectStore();
+  const verdicts = useVerdictStore();
+  const prediction = usePredictionStore();
+  const recommendation = useRecommendationStore();
+
+  const voters = computed(() => (lab.running === null ? '' : votersOf(lab.running).join()));
+  const content = computed((): TableContent => ({
+    current: tuning.healthy.settings,
+    pools: ranges.pools,
+    isRunning: ranges.isRunning,
+    judgement: verdicts.judgement,
+    voters: voters.value.split(',').filter(Boolean).map(Number),
+  }));
+  const bare = computed(() => (lab.scenario !== null || !tuning.isKnown ? [] : tableRows(content.value)));
+
+  const colours = computed<RangeColours>((last = new Map<string, ColourName>()) => {
+    // The oldest ranges come first, so that a reloaded window gives most of them the same colours.
+    const measured = ranges.pools.toReversed().map(({ experiment }) => experiment.cluster);
+    const all = [...measured, tuning.settings, ...bare.value.map(({ settings }) => settings)];
+    return rangeColours(last, all.map(timeoutsOf));
+  });
+  const colourOf = (timeouts: Timeouts): ColourName => colours.value.get(colourKey(timeouts)) ?? 'grey';
+
+  /** Returns the cluster that a row describes, or null if its trials are not leader crashes that a setup describes. */
+  function setupOfRow({ settings, measured }: TableRow): Setup | null {
+    if (measurement.options.kind !== 'leader-crash') return null;
+    if (measured === null)
+      return { ...tuning.healthy, settings: withTimeouts(tuning.healthy.settings, timeoutsOf(settings)) };
+    return beyondSetup(measured.experiment).length === 0 ? setupOf(measured.experiment) : null;
+  }
+
+  const { forecastOf, whenComplete } = useForecasts(
+    computed(() => bare.value.flatMap((row) => setupOfRow(row) ?? [])),
+  );
+
+  /** Returns the figures of the large figure or the verdict for their range, which arrive before its forecast. */
+  function earlyForecast({ isCurrent, settings }: TableRow): Forecast | undefined {
+    const { splitShare: splitVotes, p50Ms: p50DowntimeMs, p99Ms: p99DowntimeMs } = prediction.healthy;
+    if (isCurrent === true && !prediction.lagging && splitVotes !== null && p50DowntimeMs !== null)
+      return { usual: { splitVotes, p50DowntimeMs, p99DowntimeMs }, badDay: null };
+    const { recent } = recommendation;
+    return recent !== null && tuning.system === undefined && sameTimeouts(recent.settings, settings)
+      ? { usual: recent.outlook, badDay: null }
+      : undefined;
+  }
+
+  const rows = computed(() =>
+    bare.value.map((row): TableRow => {
+      const setup = setupOfRow(row);
+      const early = setup === null || row.hasFaults === true ? undefined : earlyForecast(row);
+      return {
+        ...row,
+        stability: ranges.stabilityOf(row.settings),
+        forecast: (setup && forecastOf(setup)) ?? early,
+        colour: colourOf(timeoutsOf(row.settings)),
+      };
+    }),
+  );
+
+  /** Resolves with the rows once they have all the predictions that the lab can make now. */
+  const withForecasts = (): Promise<readonly TableRow[]> => whenComplete().then(() => rows.value);
+
+  /** The trials that the histogram draws beside those on screen. Beside trials with faults, those without. */
+  const rival = computed(() =>
+    subject.result !== null && isDegraded(subject.result)
+      ? subject.healthy
+      : rivalPool(content.value, measurement.compared),
+  );
+
+  return { rows, rival, colourOf, withForecasts };
+});

@@ -1,0 +1,109 @@
+import { expect, it } from 'vitest';
+import { stabilityOf } from '../../../src/lab/predict/stability';
+import { DEFAULT_OPTIONS } from '../../../src/renderer/state/measurement/options';
+import { comparisonOf, offerOf } from '../../../src/renderer/state/subject/offer';
+import { colourKey, rangeColours } from '../../../src/renderer/state/subject/rangeColours';
+import { rivalPool, tableRows } from '../../../src/renderer/state/subject/tableRows';
+import { judge, type Evidence } from '../../../src/renderer/state/subject/verdict';
+import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
+import { poolsOf } from '../../../src/shared/pools/pool';
+import { fakeRecommendation } from '../fakeAdvice';
+import { storedRun } from './storedRun';
+
+const upTo = (electionTimeoutMaxMs) => ({ ...FIRST_SETTINGS, electionTimeoutMaxMs });
+function poolsFrom(runs, runningIds: string[] = []) {
+  const where = { elsewhere: null, systemVersion: undefined };
+  const results = runs.map((run) => ({ ...run, ...where, id: run.runId, of: { runId: run.runId } }));
+  return poolsOf(results, runningIds, new Map());
+}
+
+/** The prediction recommends `recommendedMs`, with 1% split votes and a p99 of 450 ms. */
+function evidenceOf(runs, currentMs = 300, recommendedMs = 500): Evidence {
+  const settings = upTo(recommendedMs);
+  const { outlook } = fakeRecommendation({ settings }).recommended;
+  return {
+    current: upTo(currentMs),
+    kind: 'leader-crash',
+    target: null,
+    recommendation: { settings, outlook, forTarget: null, warnings: [], trade: '', reason: null },
+    isPending: false,
+    recommended: settings,
+    pools: poolsFrom(runs),
+    isOwn: () => true,
+    stabilityOf,
+  };
+}
+const [usual, wider] = [storedRun(300, 58, 1000), storedRun(500, 12, 1000, 455)];
+const tying = storedRun(500, 50, 1000);
+
+it.each([
+  ['nothing is measured', evidenceOf([]), 'compare', 'compare', 500],
+  ['only the recommended range is measured', evidenceOf([wider]), 'measure', 'measure', 500],
+  ['the recommended range is best', evidenceOf([usual, wider]), 'use', 'use', 500],
+  ['the current range is best', evidenceOf([usual, wider], 500), 'export', 'settle', 500],
+  ['the current range ties with the recommended one', evidenceOf([usual, tying]), 'measureMore', 'more', 500],
+  ['the recommended range is current and ties', evidenceOf([usual, tying], 500), 'measureMore', 'more', 500],
+  [
+    'a measured range beats the prediction',
+    evidenceOf([storedRun(300, 5, 1000, 300)]),
+    'export',
+    'settle',
+    300,
+  ],
+  [
+    'a faster range is fragile',
+    evidenceOf([storedRun(200, 2, 1000, 176), storedRun(300, 0, 1000, 231)], 200, 200),
+    'use',
+    'use',
+    300,
+  ],
+  [
+    'the only other range is far slower than a kept, fragile one',
+    evidenceOf([storedRun(200, 2, 1000, 176), storedRun(5000, 0, 1000, 3400)], 200, 200),
+    'export',
+    'settle',
+    200,
+  ],
+])('if %s, the verdict leads to one action and advises one range', (_, evidence, step, kind, advisedMs) => {
+  const judgement = judge(evidence);
+  expect([judgement.step, offerOf(evidence, judgement).kind]).toEqual([step, kind]);
+  expect(judgement.advised!.electionTimeoutMaxMs).toBe(advisedMs);
+});
+
+it.each([
+  [[usual], [true, false]],
+  [[storedRun(300, 9, 150)], [false, false]],
+  [
+    [usual, tying],
+    [false, false],
+  ],
+])('a comparison %# skips a range with enough trials, unless both have them', (runs, skipped) => {
+  const { ranges } = comparisonOf(evidenceOf(runs), upTo(500), DEFAULT_OPTIONS);
+  expect(ranges.map(({ isMeasured }) => isMeasured)).toEqual(skipped);
+});
+
+it('a comparison that continues a stopped one has one row per range', () => {
+  const stopped = [storedRun(300, 3, 34), storedRun(500, 0, 30)];
+  const running = [storedRun(300, 6, 91, 460, { seed: 2 }), storedRun(500, 2, 89, 460, { seed: 2 })];
+  const ids = running.map(({ runId }) => runId);
+  const content = {
+    current: upTo(300),
+    pools: poolsFrom([...running, ...stopped], ids),
+    isRunning: (pool) => ids.includes(pool?.id),
+    judgement: judge(evidenceOf(stopped)),
+    voters: [],
+  };
+  expect(tableRows(content)).toMatchObject([
+    { id: 'run-300-2', isRunning: true, isCurrent: true, earlierTrials: 34 },
+    { id: 'run-500-2', isRunning: true, isRecommended: true, earlierTrials: 30 },
+  ]);
+  expect(rivalPool(content, null)!.id).toBe('run-500-2');
+});
+
+it('a range keeps its colour while others come and go', () => {
+  const [a, b, c] = [300, 500, 700].map((maxMs) => ({ minMs: 150, maxMs, heartbeatMs: 75 }));
+  const first = rangeColours(new Map(), [a!, b!]);
+  const later = rangeColours(first, [c!, b!]);
+  expect(later.get(colourKey(b!))).toBe(first.get(colourKey(b!)));
+  expect(new Set(rangeColours(later, [a!, b!, c!]).values()).size).toBe(3);
+});

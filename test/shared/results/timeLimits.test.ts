@@ -1,0 +1,13 @@
+import { expect, it } from 'vitest';
+import { timeLimitMs } from '../../../src/shared/results/timeLimits';
+
+it.each([
+  [true, [300, 1500], 0.5],
+  [true, [2000], 1],
+  [true, [300, 20_000], 7],
+  [true, [60_000], 20],
+  [false, [300], 10],
+  [false, [2000], 15],
+])('a measurement (fast: %s) of maximums %j ends after %f minutes', (fast, maximumsMs, minutes) => {
+  expect(timeLimitMs(fast, maximumsMs)).toBe(60_000 * minutes);
+});
