@@ -29,7 +29,7 @@ it('the curves have the slider’s scale, shade the fragile ranges, and mark two
   const figure = figureAt(300);
   for (const panel of [figure, figure.beneath]) {
     expect(panel.x).toMatchObject({ label: 'maximum timeout, ms', min: 0, max: 1000 });
-    expect(['fragile', 'current', 'recommended'].map((name) => layerOf(panel, name))).toMatchObject([
+    expect(['fragile', '150–300 ms', '150–500 ms'].map((name) => layerOf(panel, name))).toMatchObject([
       { points: [{ x: 150 }, { x: 300 }] },
       { points: [{ x: 300 }], colour: 'accent' },
       { points: [{ x: 500 }], colour: 'node3' },

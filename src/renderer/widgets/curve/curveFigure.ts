@@ -158,10 +158,13 @@ function panelOf(curve: Curve, y: Axis, predictedY: (sample: CurveSample) => num
   const fragileMs = axis.hasOwnMaximum ? [minMs, Math.min(x.max, 2 * minMs)] : [];
   const fragile = fragileMs.map((ms) => ({ x: ms, low: y.min, high: y.max }));
   const predicted = line.map((sample) => ({ x: axis.of(sample), y: predictedY(sample) }));
-  const mark = (name: string, at: Timeouts | null): Layer[] =>
-    at === null
-      ? []
-      : [{ kind: 'marks', name, points: [{ x: axis.of(at), label: '' }], colour: colourOf(at) }];
+  const marked = [current, recommended].filter((range) => range !== null);
+  const marks = marked.map((range): Layer => ({
+    kind: 'marks',
+    name: rangeInWords(range),
+    points: [{ x: axis.of(range), label: '' }],
+    colour: colourOf(range),
+  }));
   const dots = points.flatMap(({ experiment, summary }) => {
     const timeouts = timeoutsOf(experiment.cluster);
     const dot = reading(summary);
@@ -169,7 +172,6 @@ function panelOf(curve: Curve, y: Axis, predictedY: (sample: CurveSample) => num
       ? []
       : { ...dot, x: axis.of(timeouts), colour: colourOf(timeouts) };
   });
-  const isKept = recommended !== null && current !== null && axis.of(recommended) === axis.of(current);
   return {
     description: y.label,
     height: 240,
@@ -178,8 +180,7 @@ function panelOf(curve: Curve, y: Axis, predictedY: (sample: CurveSample) => num
     layers: [
       { kind: 'band', name: 'fragile', points: fragile, colour: 'bad' },
       { kind: 'line', name: 'predicted', points: predicted, colour: 'soft', dash: [4, 3], width: 1.6 },
-      ...mark('current', current),
-      ...mark('recommended', isKept ? null : recommended),
+      ...marks,
       // The dots in their ranges' colours cover this layer, which gives the legend one neutral entry.
       { kind: 'dots', name: 'measured', points: dots, shape: 'dot', size: 3, colour: 'soft' },
       ...dots.flatMap(({ colour, ...dot }): Layer[] => [
