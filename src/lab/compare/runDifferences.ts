@@ -6,7 +6,7 @@ import {
   type RunDifference,
 } from '../../shared/results/runs/comparison';
 import { exactProportion } from '../statistics/binomial';
-import { proportionDifference, quantileDifference, type CensoredSamples } from '../statistics/difference';
+import { quantileDifference, rateDifference, type CensoredSamples } from '../statistics/difference';
 import { kolmogorovSmirnov } from '../statistics/kolmogorovSmirnov';
 import { rateRatio } from '../statistics/rateRatio';
 import { differenceInWords, haveLikeDowntimes, whyDowntimeIsNotCompared } from './differenceInWords';
@@ -39,7 +39,7 @@ function countTests(a: ComparedRun, b: ComparedRun): number {
   const isKnownIn: Record<ComparedMetric, (run: ComparedRun) => boolean> = {
     medianMs: ({ downtimeMs }) => hasDowntime && downtimeMs.p50.value !== null,
     p99Ms: ({ downtimeMs }) => hasDowntime && downtimeMs.p99.value !== null,
-    splitVoteRate: ({ splitVoteRate }) => splitVoteRate.n > 0,
+    splitVoteRate: ({ splitVoteRate }) => splitVoteRate.value !== null,
     ks: ({ trials }) => hasDowntime && trials > 0,
     spuriousRatio: ({ spurious }) => spurious !== null,
   };
@@ -51,12 +51,14 @@ function differenceOf(run: SampledRun, base: SampledRun, confidence: number): Ru
   const b = base.samples;
   const alike = haveLikeDowntimes(run.compared, base.compared);
   const at = (p: number) => (alike ? quantileDifference(a, b, p, confidence) : NOT_COMPARED);
-  const splits = ({ compared: { splitVoteRate } }: SampledRun) =>
-    exactProportion(splitVoteRate.successes, splitVoteRate.n, confidence);
   const estimates = {
     medianMs: at(COMPARED_QUANTILES.p50),
     p99Ms: at(COMPARED_QUANTILES.p99),
-    splitVoteRate: proportionDifference(splits(run), splits(base)),
+    splitVoteRate: rateDifference(
+      run.compared.splitVoteRate,
+      base.compared.splitVoteRate,
+      ({ successes, n }) => exactProportion(successes, n, confidence),
+    ),
     spuriousRatio: spuriousRatio(run.compared, base.compared, confidence),
     ks: alike ? kolmogorovSmirnov(a.sorted, b.sorted, { a: a.censored, b: b.censored }, confidence) : null,
   };

@@ -38,7 +38,10 @@ function inASentence({ summary: { trials, splitVoteRate }, file: { experiment } 
   const many = trialsInWords(experiment.kind, trials);
   if (trials === 0) return 'This run has no completed trials.';
   if (!KIND_TRAITS[experiment.kind].elects) return `The run has ${many}.`;
-  return splitVoteRate.successes === 0
+  const { successes, unknown = 0 } = splitVoteRate;
+  if (unknown > 0)
+    return `A split vote occurred in ${count(successes)} of ${many}, and the outcome of ${count(unknown)} is unknown.`;
+  return successes === 0
     ? `In ${many} there was no split vote: the rate is at most ${percent(splitVoteRate.high)}, with 95% confidence.`
-    : `A split vote occurred in ${count(splitVoteRate.successes)} of ${many}.`;
+    : `A split vote occurred in ${count(successes)} of ${many}.`;
 }

@@ -19,6 +19,7 @@ import type { ExperimentFile } from '../runs/runFiles';
 import { bootstrapMean } from '../statistics/bootstrap';
 import { dkwHalfWidth } from '../statistics/ecdf';
 import { ascending, quantileInterval } from '../../shared/basics/quantile';
+import { splitVoteRateOf } from '../../shared/results/unknownOutcomes';
 import { summarise } from '../trial/summary';
 
 export interface RunReport extends Pick<RunInfo, 'name' | 'tags' | 'note' | 'imported' | 'damage'> {
@@ -147,13 +148,11 @@ function intervalsOf(sortedMs: readonly number[], capped: number, seed: number) 
 
 /** Returns the cumulative split vote rate at evenly spaced trials, including the last. */
 function ratesOf(trials: readonly TrialRecord[]): Proportion[] {
-  const wanted = new Set(thinned(trials.length, MOST_RATES));
   const rates: Proportion[] = [];
-  let splits = 0;
-  trials.forEach(({ splitTerms }, i) => {
-    if (splitTerms > 0) splits += 1;
-    if (wanted.has(i)) rates.push(wilson(splits, i + 1));
-  });
+  for (const last of thinned(trials.length, MOST_RATES)) {
+    const earlier = rates.at(-1);
+    rates.push(splitVoteRateOf(trials.slice(earlier?.n ?? 0, last + 1), earlier));
+  }
   return rates;
 }
 

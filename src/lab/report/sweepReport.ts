@@ -9,6 +9,7 @@ import { summaryWords } from '../../shared/results/metricWords';
 import { code, facts, figure, folded, lead, section, text, type Block } from '../../shared/blocks/blocks';
 import { cellsTable, failureBlocks } from '../../shared/blocks/sweepBlocks';
 import { remarksOnSweep } from '../../shared/predict/machineRemarks';
+import { unknownOutcomesInSweep } from '../../shared/results/unknownOutcomes';
 import { skippedInSweep } from '../../shared/experiment/skippedFaults';
 import { axisLook, axisTitle, headlinesOf, settingsOf } from '../../shared/sweep/readings';
 import { DEFAULT_THRESHOLDS } from '../../shared/sweep/thresholds';
@@ -61,7 +62,12 @@ export function sweepReportPage({ name, tags, note, damage, file, data }: SweepR
     note,
     blocks: [
       found.slice(0, 1).map(({ metric, knee }) => lead(metricSpread(data, metric, knee))),
-      text([...skippedInSweep(cells), ...remarksOnSweep(data), ...machinesInWords(machines)]),
+      text([
+        unknownOutcomesInSweep(cells),
+        ...skippedInSweep(cells),
+        ...remarksOnSweep(data),
+        ...machinesInWords(machines),
+      ]),
       found.map(({ metric, knee }) =>
         section(
           capitalised(metric.name),

@@ -5,7 +5,11 @@ import { LabError } from '../../shared/basics/errors';
 import { asClause, count, plural } from '../../shared/basics/format';
 import { leaderReturns } from '../../shared/experiment/experimentKinds';
 import type { Damage } from '../../shared/results/runs/run';
-import type { RunSummary } from '../../shared/results/runStatistics';
+import {
+  lacksUnknownOutcomes,
+  type RunSummary,
+  type TrialStatistics,
+} from '../../shared/results/runStatistics';
 import { digestOfRun } from './digestFile';
 import { RUN_FILES } from './folder';
 import type { OpenRun } from './openRun';
@@ -25,7 +29,7 @@ export async function stateOfRun(run: OpenRun): Promise<RunState> {
   const stored = await readSummary(folder, kind);
   const known = typeof stored === 'string' ? null : stored;
   if (known !== null && (await hasAllTrials(folder, known))) {
-    const summary = await withOldLeader(known.summary, run);
+    const summary = await withOldLeader(await withUnknownOutcomes(known.summary, folder), run);
     return { summary, damage: damageOf(settings, summary.trials, null) };
   }
   const { summary, problem } = await summaryOfTrials(folder);
@@ -45,6 +49,19 @@ export async function stateOfRun(run: OpenRun): Promise<RunState> {
       left === 0 ? (known?.summary ?? null) : summary && withStoredFacts(summary, known?.summary ?? null),
     damage: damageOf(settings, left, lost ?? surplus),
   };
+}
+
+/** Counts the split-vote rates from the trials, if the summary was written before they allowed for capped trials. */
+async function withUnknownOutcomes(summary: RunSummary, folder: string): Promise<RunSummary> {
+  if (!lacksUnknownOutcomes(summary)) return summary;
+  const recounted = (await summaryOfTrials(folder)).summary;
+  if (recounted === null) return summary;
+  const ratesOf = ({ splitVoteRate, firstTermSplitRate }: TrialStatistics) => ({
+    splitVoteRate,
+    firstTermSplitRate,
+  });
+  const cleanOnly = { ...summary.cleanOnly, ...ratesOf(recounted.cleanOnly) };
+  return { ...summary, ...ratesOf(recounted), cleanOnly };
 }
 
 /** Counts the replaced leaders from the trials, if the summary was written before it had that figure. */

@@ -7,7 +7,7 @@ import { SummaryBuilder, type RunDigest } from '../trial/summary';
 import { isSystemError, RUN_FILES, withoutTrials } from './folder';
 import { parseJson } from './jsonFile';
 import { readTrials } from './readTrials';
-import { proportionSchema, runSummarySchema } from '../../shared/results/runStatistics';
+import { lacksUnknownOutcomes, proportionSchema, runSummarySchema } from '../../shared/results/runStatistics';
 import { writeWhole } from './wholeFile';
 
 /**
@@ -84,7 +84,7 @@ async function keepDigestOf(folder: string, csv: Stamp, digest: RunDigest): Prom
   ]);
 }
 
-/** Reads the cached digest. Returns null if it is missing, damaged or built from another version of the CSV. */
+/** Reads the cached digest. Returns null if it is missing, damaged, outdated or built from another CSV. */
 async function keptDigest(folder: string, csv: Stamp): Promise<RunDigest | null> {
   const path = join(folder, RUN_FILES.digest);
   // A valid digest is much smaller than its CSV, so a larger file is not read.
@@ -94,7 +94,7 @@ async function keptDigest(folder: string, csv: Stamp): Promise<RunDigest | null>
   if (bytes === null) return null;
   const headEnd = bytes.indexOf('\n');
   const head = parseJson(bytes.toString('utf8', 0, headEnd), headSchema);
-  if (head === null) return null;
+  if (head === null || lacksUnknownOutcomes(head.summary)) return null;
   const { csv: of, summary, rates, trials, downtimes, cleanDowntimes } = head;
   const numbers = bytes.subarray(headEnd + 1);
   if (of.bytes !== csv.bytes || of.modifiedMs !== csv.modifiedMs) return null;

@@ -1,9 +1,10 @@
 import type { EarlyEnd, MeasurementProgress } from '../../shared/contract/measurement';
+import type { Counts } from '../../shared/basics/estimates';
 import { messageOf } from '../../shared/basics/errors';
 import type { Experiment } from '../../shared/experiment/experiment';
 import type { EndsBy } from '../../shared/results/progress';
 import type { RunSummary } from '../../shared/results/runStatistics';
-import { TRIALS_TO_DECIDE, trialsToSettle, verdictOn } from '../../shared/results/target';
+import { endsTest, TRIALS_TO_DECIDE, trialsToSettle } from '../../shared/results/target';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import { monotonicMs } from '../../shared/basics/time';
 import { Grace } from './grace';
@@ -95,12 +96,16 @@ export class RunLog {
   get #isDecided(): boolean {
     if (this.#target === undefined || this.#builder.counted.trials === 0) return false;
     const counts = this.#countsWith(this.#target);
-    return counts.n >= TRIALS_TO_DECIDE.min && verdictOn(counts, this.#target.rate) !== 'undecided';
+    return counts.n >= TRIALS_TO_DECIDE.min && endsTest(counts, this.#target.rate);
   }
 
-  #countsWith(earlier: NonNullable<EarlyEnd['target']>): { readonly successes: number; readonly n: number } {
-    const { splits, trials } = this.#builder.counted;
-    return { successes: earlier.splits + splits, n: earlier.trials + trials };
+  #countsWith(earlier: NonNullable<EarlyEnd['target']>): Counts {
+    const { splits, trials, unknown = 0 } = this.#builder.counted;
+    return {
+      successes: earlier.splits + splits,
+      n: earlier.trials + trials,
+      unknown: (earlier.unknown ?? 0) + unknown,
+    };
   }
 
   get #timeLeftMs(): number {

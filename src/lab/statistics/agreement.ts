@@ -81,10 +81,10 @@ function compareRates(measured: Proportion, prediction: PredictedTrials): RateCo
 
 /** Widens a Wilson interval, which is too narrow for a few split votes and gives false alarms in short runs. */
 function withContinuityCorrection(rate: Proportion): Proportion {
-  const { successes, n } = rate;
+  const { successes, n, unknown = 0 } = rate;
   return {
     ...rate,
     low: wilson(Math.max(0, successes - 0.5), n).low,
-    high: wilson(Math.min(n, successes + 0.5), n).high,
+    high: wilson(Math.min(n, successes + unknown + 0.5), n).high,
   };
 }

@@ -1,4 +1,5 @@
-import type { Proportion } from '../../shared/basics/estimates';
+import type { Counts, Proportion } from '../../shared/basics/estimates';
+import { extremesOf } from '../../shared/basics/proportion';
 import { ascending, innerQuantile, quantileInterval } from '../../shared/basics/quantile';
 import type { Estimate } from '../../shared/results/runs/comparison';
 
@@ -14,6 +15,25 @@ export interface CensoredSamples {
  */
 export function proportionDifference(a: Proportion, b: Proportion): Estimate {
   return differenceOf(a, b);
+}
+
+/**
+ * The difference of two rates, a − b, with an interval that holds however their unknown outcomes would have ended.
+ *
+ * @param estimate gives known counts their interval
+ */
+export function rateDifference(
+  a: Proportion,
+  b: Proportion,
+  estimate: (counts: Counts) => Proportion,
+): Estimate {
+  if (a.value === null || b.value === null) return { value: null, low: null, high: null };
+  const [ofA, ofB] = [extremesOf(a), extremesOf(b)];
+  return {
+    value: a.value - b.value,
+    low: proportionDifference(estimate(ofA.least), estimate(ofB.most)).low,
+    high: proportionDifference(estimate(ofA.most), estimate(ofB.least)).high,
+  };
 }
 
 /**

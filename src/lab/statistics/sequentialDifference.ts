@@ -1,13 +1,12 @@
 import { gammaln } from 'simple-statistics';
-import type { Proportion } from '../../shared/basics/estimates';
+import type { Counts } from '../../shared/basics/estimates';
+import { extremesOf } from '../../shared/basics/proportion';
 import { TARGET_CONFIDENCE, verdictOn } from '../../shared/results/target';
 
 /**
  * This file holds two-sample tests that may be repeated after every trial. If the samples do not differ, each test ever
  * reports a given one as higher with a probability of at most 5%.
  */
-
-type Counts = Pick<Proportion, 'successes' | 'n'>;
 
 /** The Beta prior of a split-vote rate. Any prior keeps the test valid; this one is sensitive from 0.1% to 30%. */
 const PRIOR = { a: 0.5, b: 6 };
@@ -17,11 +16,12 @@ const logMixture = ({ successes, n }: Counts): number =>
   logBeta(PRIOR.a + successes, PRIOR.b + n - successes) - logBeta(PRIOR.a, PRIOR.b);
 
 /**
- * Whether the rate of `a` is higher than that of `b`. The likelihood of two free rates, averaged over the prior, must be
+ * Whether `higher` has a higher rate than `lower`. The likelihood of two free rates, averaged over the prior, must be
  * 20 times the highest likelihood of one common rate. That ratio never exceeds the martingale of the true common rate,
- * to which Ville's inequality applies.
+ * to which Ville's inequality applies. Unknown outcomes count against the claim.
  */
-export function hasHigherRate(a: Counts, b: Counts): boolean {
+export function hasHigherRate(higher: Counts, lower: Counts): boolean {
+  const [a, b] = [extremesOf(higher).least, extremesOf(lower).most];
   if (a.successes * b.n <= b.successes * a.n) return false;
   const [successes, n] = [a.successes + b.successes, a.n + b.n];
   const logCommon = successes * Math.log(successes / n) + (n - successes) * Math.log1p(-successes / n);

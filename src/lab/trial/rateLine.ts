@@ -1,5 +1,5 @@
 import type { Proportion } from '../../shared/basics/estimates';
-import { wilson } from '../../shared/basics/proportion';
+import { proportionOf } from '../../shared/basics/proportion';
 
 /** Maximum number of points in a rate curve. On reaching it, every second point is dropped. */
 const MOST_POINTS = 400;
@@ -13,12 +13,15 @@ export class RateLine {
   #every = 1;
   #n = 0;
   #successes = 0;
+  #unknown = 0;
 
-  add(success: boolean): void {
+  /** @param success null if the trial's outcome is unknown */
+  add(success: boolean | null): void {
     this.#n += 1;
-    if (success) this.#successes += 1;
+    if (success === null) this.#unknown += 1;
+    else if (success) this.#successes += 1;
     if (this.#n % this.#every !== 0) return;
-    this.#points.push(wilson(this.#successes, this.#n));
+    this.#points.push(this.#latest);
     if (this.#points.length < MOST_POINTS) return;
     this.#every *= 2;
     this.#points = this.#points.filter(({ n }) => n % this.#every === 0);
@@ -26,8 +29,11 @@ export class RateLine {
 
   /** The running proportion by ascending trial count. The last point covers all trials. */
   get points(): readonly Proportion[] {
-    return this.#n % this.#every === 0
-      ? [...this.#points]
-      : [...this.#points, wilson(this.#successes, this.#n)];
+    return this.#n % this.#every === 0 ? [...this.#points] : [...this.#points, this.#latest];
+  }
+
+  get #latest(): Proportion {
+    const unknown = this.#unknown;
+    return proportionOf({ successes: this.#successes, n: this.#n, ...(unknown > 0 && { unknown }) });
   }
 }

@@ -3,7 +3,8 @@ import type { DowntimeIntervals, Proportion } from '../../shared/basics/estimate
 import type { FailedTermClass, TrialPoint, TrialRecord } from '../../shared/results/trialRecord';
 import { KIND_TRAITS } from '../../shared/experiment/experimentKinds';
 import { SkippedFaultTally } from '../../shared/experiment/skippedFaults';
-import { wilson } from '../../shared/basics/proportion';
+import { proportionOf } from '../../shared/basics/proportion';
+import { isFirstTermUnknown, isOutcomeUnknown } from '../../shared/results/unknownOutcomes';
 import { RateLine } from './rateLine';
 import { SortedSamples } from '../statistics/sortedSamples';
 import type { TrialCounts } from '../../shared/results/stopRule';
@@ -40,6 +41,8 @@ class TrialTally {
   #capped = 0;
   #withSplit = 0;
   #firstTermSplit = 0;
+  #unknown = 0;
+  #firstTermUnknown = 0;
   #termsUsed = 0;
   #mostTermsUsed: number | null = null;
   readonly #spurious = new SpuriousTally();
@@ -55,6 +58,8 @@ class TrialTally {
       this.#electing += 1;
       if (trial.splitTerms > 0) this.#withSplit += 1;
       if (trial.firstTermSplit) this.#firstTermSplit += 1;
+      if (isOutcomeUnknown(trial)) this.#unknown += 1;
+      if (isFirstTermUnknown(trial)) this.#firstTermUnknown += 1;
     }
     if (trial.termsUsed !== null) {
       this.#termsUsed += trial.termsUsed;
@@ -85,6 +90,7 @@ class TrialTally {
     return {
       trials: this.#trials,
       splits: this.#withSplit,
+      unknown: this.#unknown,
       interval: (quantile) => downtimeInterval(this.#downtimesMs, quantile, this.#capped),
     };
   }
@@ -93,10 +99,14 @@ class TrialTally {
     const samples = this.#downtimesMs;
     const capped = this.#capped;
     const recovered = this.#trials - capped;
+    const n = this.#electing;
+    // With capped trials, even 0 unknown outcomes are stored: `lacksUnknownOutcomes` recognises old summaries by the key.
+    const rateOf = (successes: number, unknown: number): Proportion =>
+      proportionOf({ successes, n, ...(capped > 0 && n > 0 && { unknown }) });
     return {
       trials: this.#trials,
-      splitVoteRate: wilson(this.#withSplit, this.#electing),
-      firstTermSplitRate: wilson(this.#firstTermSplit, this.#electing),
+      splitVoteRate: rateOf(this.#withSplit, this.#unknown),
+      firstTermSplitRate: rateOf(this.#firstTermSplit, this.#firstTermUnknown),
       downtimeMs: downtimeQuantiles(samples, capped),
       termsUsed: {
         mean: recovered === 0 ? null : this.#termsUsed / recovered,
@@ -129,7 +139,8 @@ export class SummaryBuilder {
     if (trial.skippedFaults !== null) this.#skipped.add(trial.skippedFaults);
     if (trial.addedDelayMs !== null) this.#addedDelay.add(trial.addedDelayMs);
     this.#sample.add(trial);
-    if (KIND_TRAITS[trial.kind].elects) this.#rates.add(trial.splitTerms > 0);
+    if (KIND_TRAITS[trial.kind].elects)
+      this.#rates.add(isOutcomeUnknown(trial) ? null : trial.splitTerms > 0);
     if (trial.clean) this.#clean.add(trial);
   }
 

@@ -1,4 +1,4 @@
-import type { Proportion } from './estimates';
+import type { Counts, Proportion } from './estimates';
 
 /** The 97.5th percentile of the standard normal distribution: two-sided 95%. */
 export const Z_95 = 1.959963984540054;
@@ -20,6 +20,26 @@ export function wilson(successes: number, n: number, z = Z_95): Proportion {
     successes,
     n,
   };
+}
+
+/**
+ * A proportion whose interval holds however its unknown outcomes would have ended. It has no value if they could lift
+ * the proportion above the interval that sampling error alone gives it.
+ */
+export function proportionOf({ successes, n, unknown }: Counts): Proportion {
+  const least = wilson(successes, n);
+  if (unknown === undefined) return least;
+  const { value: most, high } = wilson(successes + unknown, n);
+  return { ...least, value: (most ?? 0) > least.high ? null : least.value, high, unknown };
+}
+
+/** Returns the counts if every unknown outcome is a failure (`least`), and if every one is a success (`most`). */
+export function extremesOf({
+  successes,
+  n,
+  unknown = 0,
+}: Counts): Readonly<Record<'least' | 'most', Counts>> {
+  return { least: { successes, n }, most: { successes: successes + unknown, n } };
 }
 
 /**

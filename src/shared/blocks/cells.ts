@@ -8,9 +8,15 @@ export const NOT_KNOWN: Value = { text: UNKNOWN, tone: 'soft' };
 
 /** Formats a rate with its 95% confidence interval and counts. @param more extra details to append */
 export function rateCell(rate: Proportion, ...more: readonly string[]): Value {
-  if (rate.value === null) return NOT_KNOWN;
-  const details = [`95% CI ${interval(rate)}`, `${count(rate.successes)} of ${count(rate.n)}`, ...more];
-  return { text: percent(rate.value), tone: 'strong', detail: details.join(' · ') };
+  if (rate.n === 0) return NOT_KNOWN;
+  const { successes, n, unknown = 0 } = rate;
+  const counts = `${count(successes)} of ${count(n)}${unknown === 0 ? '' : `, ${count(unknown)} unknown`}`;
+  const details = [`95% CI ${interval(rate)}`, counts, ...more];
+  return {
+    text: percent(rate.value),
+    tone: rate.value === null ? 'soft' : 'strong',
+    detail: details.join(' · '),
+  };
 }
 
 export function readingCell(metric: Pick<Metric, 'unit'>, reading: Reading | null): Value {

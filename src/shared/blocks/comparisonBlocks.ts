@@ -8,6 +8,7 @@ import {
   type Comparison,
   type RunDifference,
 } from '../results/runs/comparison';
+import { unknownOutcomesInWords } from '../results/unknownOutcomes';
 import { blocksOf, folded, lead, section, table, text, type Block, type Cell } from './blocks';
 import { decimal, estimateCell, NOT_KNOWN, rateCell, readingCell, signed } from './cells';
 
@@ -86,6 +87,10 @@ export function comparedNumbers({ runs, settings }: Comparison): Block[] {
   return blocksOf(
     tables,
     settings.length === 0 && text('All runs have the same settings, as far as they are known.', 'soft'),
+    runs.flatMap(({ label, splitVoteRate }) => {
+      const unknown = unknownOutcomesInWords(splitVoteRate);
+      return text(unknown && `${label}: ${unknown}`, 'warn');
+    }),
     text([...new Set(runs.map(({ kind }) => whyNoSplitRate(kind)))], 'soft'),
   );
 }

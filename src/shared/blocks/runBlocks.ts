@@ -19,6 +19,7 @@ import {
   type DowntimeQuantiles,
   type RunSummary,
 } from '../results/runStatistics';
+import { unknownOutcomesInWords } from '../results/unknownOutcomes';
 import { runSafetyInWords, violationInWords } from '../safety/safetyReport';
 import {
   blocksOf,
@@ -72,9 +73,10 @@ export function runBlocks(run: RunResult): Block[] {
   );
 }
 
-/** Builds caveats on a result: scheduled faults that were skipped, and effects of the machine or of fast mode. */
+/** Builds caveats on a result: unknown outcomes, skipped faults, and effects of the machine or of fast mode. */
 export function caveatBlocks(experiment: Experiment | null, summary: RunSummary): Block[] {
   return blocksOf(
+    text(unknownOutcomesInWords(summary.splitVoteRate), 'warn'),
     text(skippedFaultsInWords(summary), 'warn'),
     experiment && text(remarksOnRun(experiment, summary)),
   );

@@ -14,10 +14,17 @@ const earlyEndSchema = z.object({
   /** Time limit for a fast run, start-up included, after which no new trial starts. Defaults to no limit. */
   timeLimitMs: z.number().min(1000).optional(),
   /**
-   * Ends the run once this split-vote rate is known to be met or missed, and any precision is reached. `splits` and
-   * `trials` come from earlier runs with the same settings, and count towards the verdict.
+   * Ends the run once this split-vote rate is known to be met or missed, and any precision is reached. The counts come
+   * from earlier runs with the same settings, and count towards the verdict.
    */
-  target: z.strictObject({ rate: targetSchema, splits: z.int().min(0), trials: z.int().min(0) }).optional(),
+  target: z
+    .strictObject({
+      rate: targetSchema,
+      splits: z.int().min(0),
+      unknown: z.int().min(0).optional(),
+      trials: z.int().min(0),
+    })
+    .optional(),
 });
 export type EarlyEnd = z.infer<typeof earlyEndSchema>;
 

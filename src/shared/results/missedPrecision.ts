@@ -2,7 +2,7 @@ import { count, percentTick, plural, threeDigits } from '../basics/format';
 import { MAX_TRIALS } from '../experiment/experiment';
 import type { Precision } from '../experiment/precision';
 import type { RunSummary } from './runStatistics';
-import { countsOf, halfWidthOf, trialsForPrecision, wantedHalfWidth } from './stopRule';
+import { countsOf, halfWidthOf, isTooUncertain, trialsForPrecision, wantedHalfWidth } from './stopRule';
 
 /** Returns a message on how far a run fell short of the requested precision and what to do, or null if it did not. */
 export function missedPrecisionInWords(precision: Precision | null, summary: RunSummary): string | null {
@@ -21,6 +21,9 @@ export function missedPrecisionInWords(precision: Precision | null, summary: Run
   if (reached === Infinity) {
     const cap = summary.capped > 0 ? ', or raise the trial cap' : '';
     return `${missed}, the interval of ${subject} is still unbounded. Allow more trials${cap}.`;
+  }
+  if (isTooUncertain(precision, counted)) {
+    return `${missed}, ${subject} is known to ${inWords(reached)}. Too many outcomes are unknown for more trials to help.`;
   }
   const needed = trialsForPrecision(precision, counted);
   const remedy =

@@ -10,6 +10,7 @@ export const proportionSchema = z.object({
   high: unit,
   successes: z.int(),
   n: z.int(),
+  unknown: z.int().optional(),
 });
 const ms = z.number().nullable();
 /** A distribution summarised by its values at evenly spaced ranks, ascending, ms. */
@@ -134,6 +135,11 @@ export interface RunSummary extends Readonly<z.infer<typeof runSummarySchema>> {
   readonly calculatedSpuriousPerDay?: number | null;
   /** How long the stalls behind `calculatedSpuriousPerDay` were measured, ms. Undefined if they are only assumed. */
   readonly stallsObservedMs?: number;
+}
+
+/** Whether a stored summary counts capped trials as "no split vote", as versions up to 0.3.0 did. */
+export function lacksUnknownOutcomes({ capped, splitVoteRate }: TrialStatistics): boolean {
+  return capped > 0 && splitVoteRate.n > 0 && splitVoteRate.unknown === undefined;
 }
 
 /** Returns a sentence on how many trial attempts were invalidated and retried, or null if none were. */

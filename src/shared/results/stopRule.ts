@@ -1,12 +1,14 @@
 import type { Experiment } from '../experiment/experiment';
 import type { Precision, StopRule } from '../experiment/precision';
-import { trialsForHalfWidth, wilson } from '../basics/proportion';
+import { proportionOf, trialsForHalfWidth } from '../basics/proportion';
 import type { RunSummary } from './runStatistics';
 import type { DowntimeIntervals, QuantileInterval } from '../basics/estimates';
 
 export interface TrialCounts {
   readonly trials: number;
   readonly splits: number;
+  /** Number of trials that were capped before a split vote was seen. Defaults to 0. */
+  readonly unknown?: number | undefined;
   /** Returns the 95% confidence interval of a downtime quantile, ms, or null if it was not recorded. */
   readonly interval: (quantile: keyof DowntimeIntervals) => QuantileInterval | null;
 }
@@ -19,6 +21,7 @@ export function countsOf({ trials, splitVoteRate, downtimeIntervals }: RunSummar
   return {
     trials,
     splits: splitVoteRate.successes,
+    unknown: splitVoteRate.unknown,
     interval: (quantile) => downtimeIntervals?.[quantile] ?? null,
   };
 }
@@ -31,7 +34,14 @@ export function mostTrials(stop: StopRule): number {
 export function isEnough(stop: StopRule, counted: TrialCounts): boolean {
   if (counted.trials >= mostTrials(stop)) return true;
   if ('trials' in stop || counted.trials < stop.minTrials) return false;
-  return halfWidthOf(stop, counted) <= wantedHalfWidth(stop);
+  // A run that cannot become precise ends when it would have been, had its outcomes been known.
+  const judged = isTooUncertain(stop, counted) ? { ...counted, unknown: 0 } : counted;
+  return halfWidthOf(stop, judged) <= wantedHalfWidth(stop);
+}
+
+/** Whether unknown outcomes take up half of the rate's permitted interval. More trials do not narrow that part. */
+export function isTooUncertain(precision: Precision, { trials, unknown = 0 }: TrialCounts): boolean {
+  return 'halfWidth' in precision && unknown > 0 && unknown >= precision.halfWidth * trials;
 }
 
 export function expectedTrials(stop: StopRule, counted: TrialCounts): number {
@@ -42,16 +52,21 @@ export function expectedTrials(stop: StopRule, counted: TrialCounts): number {
 
 /** Estimates the total trials needed to reach a precision. Infinity while the confidence interval is unbounded. */
 export function trialsForPrecision(precision: Precision, counted: TrialCounts): number {
-  const { trials, splits } = counted;
-  // Add one success and one failure, because no split votes in a few trials does not imply a rate of 0.
-  if ('halfWidth' in precision) return trialsForHalfWidth((splits + 1) / (trials + 2), precision.halfWidth);
+  const { trials, splits, unknown = 0 } = counted;
+  if ('halfWidth' in precision) {
+    const taken = unknown === 0 || isTooUncertain(precision, counted) ? 0 : unknown / trials / 2;
+    // Add one success and one failure, because no split votes in a few trials does not imply a rate of 0.
+    return trialsForHalfWidth((splits + 1) / (trials + 2), precision.halfWidth - taken);
+  }
   // The interval narrows with the square root of the number of trials.
   return Math.ceil(Math.max(1, trials) * (halfWidthOf(precision, counted) / precision.halfWidthMs) ** 2);
 }
 
 /** Returns the confidence interval's current half-width (fraction or ms), or Infinity if it is unbounded. */
-export function halfWidthOf(precision: Precision, { splits, trials, interval }: TrialCounts): number {
-  const bounds = 'halfWidth' in precision ? wilson(splits, trials) : interval(precision.downtime);
+export function halfWidthOf(precision: Precision, counted: TrialCounts): number {
+  const { splits: successes, trials: n, unknown, interval } = counted;
+  const bounds =
+    'halfWidth' in precision ? proportionOf({ successes, n, unknown }) : interval(precision.downtime);
   const { low = null, high = null } = bounds ?? {};
   return low === null || high === null ? Infinity : (high - low) / 2;
 }

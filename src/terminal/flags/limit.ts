@@ -1,5 +1,5 @@
 import { LabError } from '../../shared/basics/errors';
-import { boundsInWords, count, percent, percentTick } from '../../shared/basics/format';
+import { boundsInWords, count, percent, percentTick, plural } from '../../shared/basics/format';
 import { fewestTrials } from '../../shared/basics/proportion';
 import { isInnerQuantile } from '../../shared/basics/quantile';
 import { durationMs, shareIn } from '../../shared/basics/quantity';
@@ -83,15 +83,17 @@ export function parseLimit(text: string): Limit {
       name !== null && isQuantile(name) ? fewestTrials((n) => isInnerQuantile(n, QUANTILES[name])) : 1,
     ofClients,
     check(summary, trials, target) {
-      const { value, interval, isDecidedAfter } = read(summary, trials);
+      const { value, bound, interval, isDecidedAfter } = read(summary, trials);
       const subject =
         name === null ? 'the split-vote rate' : `${ofClients ? 'clients’ downtime' : 'downtime'} ${name}`;
       const undecided = value === null || interval === null ? null : containsLimit(interval, isBroken);
       const bounds = (interval && boundsInWords(interval, amountInWords)) ?? 'unbounded';
+      const unknown =
+        summary.capped > 0 ? `unknown, with ${plural(summary.capped, 'capped trial')}` : 'unknown';
       return {
         failed: value === null || isBroken(value),
         value,
-        inWords: `${subject} is ${value === null ? 'unknown' : amountInWords(value)}`,
+        inWords: `${subject} is ${value === null ? unknown : [bound, amountInWords(value)].join(' ').trim()}`,
         undecided,
         advice:
           undecided === true

@@ -1,6 +1,6 @@
 import { sampleStandardDeviation } from 'simple-statistics';
 import type { Proportion, QuantileInterval } from '../../shared/basics/estimates';
-import { wilson, Z_95 } from '../../shared/basics/proportion';
+import { proportionOf, Z_95 } from '../../shared/basics/proportion';
 import { ascending, innerQuantile, quantileInterval, quantileRanks } from '../../shared/basics/quantile';
 
 /** This file estimates the statistics that `--fail-if` tests, and how their intervals narrow with more trials. */
@@ -8,6 +8,8 @@ import { ascending, innerQuantile, quantileInterval, quantileRanks } from '../..
 export interface LimitReading {
   /** The value in ms or as a fraction. Null if it is unknown. */
   readonly value: number | null;
+  /** Set if the value is only a bound, because some outcomes are unknown. */
+  readonly bound?: 'at least' | 'at most';
   /** The value's 95% confidence interval. Null for a minimum or maximum, which describes only the trials that ran. */
   readonly interval: QuantileInterval | null;
   /** Whether the interval would exclude the limit after this many trials in all, if further trials were like these. */
@@ -24,11 +26,20 @@ export function containsLimit({ low, high }: QuantileInterval, isBroken: IsBroke
   return !isBroken(low ?? 0) && isBroken(high ?? Infinity);
 }
 
+/**
+ * Reads a rate at its lowest if that breaks the limit, and at its highest if that keeps it. The value is null if the
+ * trials of unknown outcome decide.
+ */
 export function rateReading(rate: Proportion, isBroken: IsBroken): LimitReading {
+  const { successes, n, unknown = 0 } = rate;
+  const [least, most] = [successes / n, (successes + unknown) / n];
+  const after = (trials: number): Proportion =>
+    proportionOf({ successes: least * trials, n: trials, unknown: (most - least) * trials });
   return {
-    value: rate.value,
+    value: n === 0 || isBroken(least) !== isBroken(most) ? null : isBroken(least) ? least : most,
+    ...(unknown > 0 && { bound: isBroken(least) ? 'at least' : 'at most' }),
     interval: rate,
-    isDecidedAfter: (trials) => !containsLimit(wilson((rate.value ?? 0) * trials, trials), isBroken),
+    isDecidedAfter: (trials) => !containsLimit(after(trials), isBroken),
   };
 }
 

@@ -104,9 +104,11 @@ describe('the report of a run', () => {
 
   it('leads with the rate, its n and interval, and the downtime, beside the predictions', async () => {
     const words = wordsOf(await pageOf());
-    expect(words).toMatch(/Split-vote rate 5\.0% 95% CI 2\.7–9\.0% · 10 of 200 · predicted \d/);
+    expect(words).toMatch(/Split-vote rate 5\.0% 95% CI 2\.7–9\.6% · 10 of 200, 1 unknown · predicted \d/);
     expect(words).toMatch(/Median downtime 250 ms 95% CI 235–265 ms · predicted \d/);
-    expect(words).toContain('A split vote occurred in 10 of 200 leader crashes.');
+    expect(words).toContain(
+      'A split vote occurred in 10 of 200 leader crashes, and the outcome of 1 is unknown.',
+    );
     expect(words.indexOf('Split-vote rate')).toBeLessThan(words.indexOf('Settings'));
   });
 
@@ -222,7 +224,7 @@ describe('the report of a run', () => {
   });
 
   it('gives an upper bound instead of a bare 0% if no vote was split', async () => {
-    const trials = TRIALS.map((trial) => ({ ...trial, splitTerms: 0, firstTermSplit: false }));
+    const trials = TRIALS.map(({ trial }) => trialWith({ trial, splitTerms: 0, firstTermSplit: false }));
     expect(wordsOf(await pageOf({}, trials))).toContain('there was no split vote: the rate is at most 1.9%');
   });
 

@@ -11,6 +11,7 @@ import { instantWritesRemark } from '../printed/instantWrites';
 import { DEFAULT_MIN_TRIALS } from '../../../shared/experiment/precision';
 import { missedPrecisionInWords } from '../../../shared/results/missedPrecision';
 import { TRIALS_TO_DECIDE } from '../../../shared/results/target';
+import { unknownOutcomesInWords } from '../../../shared/results/unknownOutcomes';
 import { requireLeader } from '../../../lab/trial/requireQuorum';
 import { remarksOn } from '../../../shared/cluster/remarks';
 import { defaultRunsFolder, writableFolder } from '../../../service/folders';
@@ -139,7 +140,8 @@ export async function measureAndPrint(
         ),
       );
       const imprecise = missedPrecisionInWords(experiment.precision, summary);
-      for (const remark of [imprecise, onWrites]) if (remark !== null) note(remark);
+      const unknown = unknownOutcomesInWords(summary.splitVoteRate);
+      for (const remark of [imprecise, unknown, onWrites]) if (remark !== null) note(remark);
     } else {
       print(summaryAsText(summary, experiment, agreement, decision, onWrites));
     }

@@ -12,6 +12,7 @@ import { count, plural } from '../../../shared/basics/format';
 import { LabError } from '../../../shared/basics/errors';
 import { missedPrecisionInWords } from '../../../shared/results/missedPrecision';
 import { countsOf, halfWidthOf, wantedHalfWidth } from '../../../shared/results/stopRule';
+import { unknownOutcomesInSweep } from '../../../shared/results/unknownOutcomes';
 import { parseSweep, statesWriteTime } from '../../../shared/sweep/experimentFile';
 import { mostClientLoad } from '../../../shared/sweep/grid';
 import type { Sweep } from '../../../shared/sweep/sweep';
@@ -136,7 +137,8 @@ async function runAndPrint(
     // Piped output leaves out the folder, so it is reported on stderr.
     if (!asJson && !process.stdout.isTTY) note(`Saved to ${log.folder}`);
     for (const sentence of [...skippedInSweep(log.data.cells), ...remarksOnSweep(log.data)]) note(sentence);
-    if (remark !== null) note(remark);
+    for (const sentence of [unknownOutcomesInSweep(log.data.cells), remark])
+      if (sentence !== null) note(sentence);
     noteMissedPrecision(log.data);
     if (log.isComplete) return exitCodeOf(log);
     const { trialsDone, trialsTotal } = log.progress;
@@ -160,8 +162,10 @@ function noteMissedPrecision({ sweep: { stop }, cells }: SweepData): void {
     .filter(({ halfWidth }) => halfWidth > wantedHalfWidth(stop));
   if (missed.length === 0) return;
   const worst = missed.reduce((most, cell) => (cell.halfWidth > most.halfWidth ? cell : most));
+  const isEarly = missed.some(({ summary }) => summary.trials < stop.maxTrials);
+  const ended = isEarly ? 'missed the precision' : 'ended at the trial limit';
   note(
-    `${count(missed.length)} of ${plural(cells.length, 'cell')} ended at the trial limit. The least precise is cell ${worst.cell} (${worst.values.join(', ')}). ${missedPrecisionInWords(stop, worst.summary) ?? ''}`,
+    `${count(missed.length)} of ${plural(cells.length, 'cell')} ${ended}. The least precise is cell ${worst.cell} (${worst.values.join(', ')}). ${missedPrecisionInWords(stop, worst.summary) ?? ''}`,
   );
 }
 

@@ -12,6 +12,7 @@ import { addedDelayOf } from '../../../shared/predict/addedDelay';
 import type { RunAgreement } from '../../../shared/predict/agreement';
 import type { RunSummary } from '../../../shared/results/runStatistics';
 import {
+  isUndecidable,
   TARGET_CONFIDENCE,
   trialsToSettle,
   verdictOn,
@@ -85,6 +86,7 @@ export function decisionOn(splitVotes: Proportion, rate: number): Decision {
 }
 
 function howToDecide(splitVotes: Proportion, rate: number): string {
+  if (isUndecidable(splitVotes, rate)) return 'Too many outcomes are unknown for more trials to help.';
   const needed = trialsToSettle(splitVotes, rate);
   return needed === Infinity
     ? 'The rate is too close to the target: change the settings or the target.'
@@ -143,6 +145,11 @@ export function clusterInWords(cluster: ClusterSettings, assumptions = switchesI
   ];
 }
 
-export function rateAsJson({ value, low, high }: Proportion): Pick<Proportion, 'value' | 'low' | 'high'> {
-  return { value, low, high };
+export function rateAsJson({
+  value,
+  low,
+  high,
+  unknown = 0,
+}: Proportion): Omit<Proportion, 'successes' | 'n'> {
+  return { value, low, high, ...(unknown > 0 && { unknown }) };
 }
