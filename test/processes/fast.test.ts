@@ -355,7 +355,7 @@ it.runIf(CAN_SIGNAL)(
     };
     const summary = await runOnNewClusters({
       experiment: parseExperiment(
-        'trials: 1\ntrialCapMs: 500\ncluster: { nodes: 3, latency: 15, electionTimeout: 1200-1600, heartbeatMs: 75 }',
+        'trials: 1\ntrialCapMs: 1700\ncluster: { nodes: 3, latency: 15, electionTimeout: 1200-1600, heartbeatMs: 75 }',
         'test.yaml',
       ),
       spawner: stopping,

@@ -5,6 +5,7 @@ import { distributionLabel, formatDistribution, type Distribution } from '../../
 import { IDEAL } from '../../shared/experiment/environment';
 import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
 import { precisionWord, DEFAULT_MIN_TRIALS } from '../../shared/experiment/precision';
+import { defaultCapMs } from '../../shared/experiment/trialCap';
 import { usualSettings } from '../../shared/systems/measured';
 
 const DEFAULTS = experimentSchema.parse({});
@@ -58,7 +59,8 @@ export function measureWords(experiment: Experiment): readonly string[] | null {
 
 function flagWords(id: SettingId, experiment: Experiment): string[] {
   const { system } = experiment;
-  const usual = system === undefined ? DEFAULTS : { ...DEFAULTS, cluster: usualSettings(system) };
+  const cluster = system === undefined ? DEFAULTS.cluster : usualSettings(system);
+  const usual = { ...DEFAULTS, cluster, trialCapMs: defaultCapMs(experiment) };
   // Other systems take a single election timeout and derive the range from it.
   const { read } = SETTINGS[id === 'electionTimeout' && system !== undefined ? 'electionTimeoutMin' : id];
   const value = read(experiment);

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { LabError } from '../../shared/basics/errors';
 import type { Experiment } from '../../shared/experiment/experiment';
+import { whyCapIsTooShort } from '../../shared/experiment/trialCap';
 import { cellInWords, cellOf, gridSize, valuesOf } from '../../shared/sweep/grid';
 import type { Sweep } from '../../shared/sweep/sweep';
 import { SETTINGS } from '../../shared/settings/settings';
@@ -38,7 +39,7 @@ export function planCells(sweep: Sweep): PlannedCell[] {
 /**
  * Like `planCells`, with additional checks for a new sweep. Stored sweeps skip them so that they can still be opened.
  * @throws LabError as `planCells` does, and `bad-argument` for an axis or load that the measured system does not
- * support
+ * support, or a time cap that is too short
  */
 export function planNewSweep(sweep: Sweep): PlannedCell[] {
   for (const { parameter } of sweep.axes) {
@@ -47,7 +48,12 @@ export function planNewSweep(sweep: Sweep): PlannedCell[] {
     if (why !== null) throw new LabError('bad-argument', `${label} cannot be varied: ${why}`);
   }
   const cells = planCells(sweep);
-  for (const { experiment } of cells) requireBearableLoad(experiment);
+  for (const { cell, experiment } of cells) {
+    requireBearableLoad(experiment);
+    const why = whyCapIsTooShort(experiment);
+    if (why !== null)
+      throw new LabError('bad-argument', `The cell with ${cellInWords(sweep.axes, cell)} is invalid: ${why}`);
+  }
   return cells;
 }
 

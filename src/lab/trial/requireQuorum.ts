@@ -3,6 +3,7 @@ import type { Experiment } from '../../shared/experiment/experiment';
 import type { ExperimentKind } from '../../shared/experiment/experimentKinds';
 import { majorityOf } from '../../shared/basics/ids';
 import { participants, possibleLeaders, whyNoLeader } from '../../shared/experiment/participants';
+import { whyCapIsTooShort } from '../../shared/experiment/trialCap';
 import { whyOverloaded } from '../../shared/systems/support';
 
 /** Error message parts for each experiment kind that takes one node out of the cluster. Null for the other kinds. */
@@ -62,14 +63,14 @@ export function requireQuorum({ kind, cluster, conditions }: Experiment): void {
 }
 
 /**
- * Checks that a leader can be elected and can keep up: enough nodes, deliverable messages and a bearable load. Runs
- * require this check, but a sweep may include cells that fail it.
+ * Checks that a leader can be elected and can keep up: enough nodes, deliverable messages, a bearable load and time
+ * for an election. Runs require this check, but a sweep may include cells that fail it.
  * @throws LabError `bad-argument` if the check fails
  */
 export function requireLeader(experiment: Experiment): void {
   requireQuorum(experiment);
   requireBearableLoad(experiment);
-  const why = whyNoLeader(experiment.kind, experiment.cluster);
+  const why = whyNoLeader(experiment.kind, experiment.cluster) ?? whyCapIsTooShort(experiment);
   if (why !== null) throw new LabError('bad-argument', why);
 }
 

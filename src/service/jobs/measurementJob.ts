@@ -17,6 +17,7 @@ import {
 } from '../../shared/contract/measurement';
 import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
 import { defaultSeed } from '../../shared/experiment/seed';
+import { withDefaultCap } from '../../shared/experiment/trialCap';
 import { ownConditionsOf, renumberingInWords } from '../../shared/experiment/ownConditions';
 import type { RunSummary } from '../../shared/results/runStatistics';
 import type { TrialRecord } from '../../shared/results/trialRecord';
@@ -273,8 +274,11 @@ function experimentOn(
     seed: request.seed ?? defaultSeed('processes'),
   });
   if (parsed.success) {
-    requireLeader(parsed.data);
-    return flush === true ? parsed.data : withChargedWrites(parsed.data, request.environment !== undefined);
+    const experiment = withDefaultCap(
+      flush === true ? parsed.data : withChargedWrites(parsed.data, request.environment !== undefined),
+    );
+    requireLeader(experiment);
+    return experiment;
   }
   const reasons = parsed.error.issues.map((issue) => {
     const label = labelAt(issue.path.slice(0, 2).join('.'));

@@ -198,7 +198,8 @@ export const TRIAL_SETTINGS = {
   }),
   trialCap: setting('trialCap', {
     label: 'Time cap',
-    about: 'A trial is stopped at this limit and counts as longer than all others.',
+    about:
+      'A trial is stopped at this limit and counts as longer than all others. The first election must fit in it.',
     path: 'trialCapMs',
     flag: { group: 'Trial', takes: '<ms>' },
     listed: 'inFull',

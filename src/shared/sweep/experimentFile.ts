@@ -10,8 +10,9 @@ import { SETTING_IDS, SETTINGS } from '../settings/settings';
 import { measuredSystemSchema } from '../cluster/wantedCluster';
 import { systemCluster, systemParameter, wholeCluster } from '../files/clusterFields';
 import { withFieldsRead } from '../files/fieldForms';
-import { sweepSchema, type Sweep } from './sweep';
+import { sweepSchema, withDefaultCapOfCells, type Sweep } from './sweep';
 import { parseFile, type FileForm, type Ignored, type Warn } from '../files/parseFile';
+import { withDefaultCap } from '../experiment/trialCap';
 import { withChargedWrites } from '../experiment/chargedWrites';
 
 /** This file parses experiment and sweep files in YAML or JSON. Errors give the file's name, line and column. */
@@ -54,8 +55,8 @@ export function parseExperiment(text: string, name: string, warn?: Warn, trials?
     const fields = withDefaults(given);
     return isRecord(fields) ? { trials, ...fields } : fields;
   };
-  const experiment = parseFile(text, name, { ...EXPERIMENT, complete }, warn);
-  return withDefaultDisk(experiment, written);
+  const experiment = withDefaultDisk(parseFile(text, name, { ...EXPERIMENT, complete }, warn), written);
+  return hasCap(written) ? experiment : withDefaultCap(experiment);
 }
 
 /**
@@ -79,7 +80,8 @@ export function parseSweep(
       isRecord(given) && isRecord(base) ? { ...given, base: { ...base, ...instead } } : given,
     );
   };
-  const sweep = parseFile(text, name, { ...SWEEP, complete }, warn);
+  const parsed = parseFile(text, name, { ...SWEEP, complete }, warn);
+  const sweep = hasCap(base) ? parsed : withDefaultCapOfCells(parsed);
   if (later.durability !== undefined || sweep.axes.some(({ parameter }) => parameter === 'durability'))
     return sweep;
   const fast = (later.fast ?? sweep.base.fast) === true && sweep.base.system === undefined;
@@ -100,8 +102,22 @@ function states(written: unknown, group: string, key: string): boolean {
 
 /** Whether a valid experiment or sweep file sets the write time. Once parsed, a stated 0 equals the default. */
 export function statesWriteTime(text: string, name: string): boolean {
+  return states(experimentIn(text, name), 'environment', 'persist');
+}
+
+/** Whether a valid experiment or sweep file sets the time cap. */
+export function statesCap(text: string, name: string): boolean {
+  return hasCap(experimentIn(text, name));
+}
+
+function hasCap(written: unknown): boolean {
+  return isRecord(written) && 'trialCapMs' in written;
+}
+
+/** Returns the raw fields of an experiment file, or of a sweep file's `base`. */
+function experimentIn(text: string, name: string): unknown {
   const { given } = readYaml(text, { name, empty: EMPTY, prepare });
-  return states(isRecord(given) ? (given['base'] ?? given) : null, 'environment', 'persist');
+  return isRecord(given) ? (given['base'] ?? given) : null;
 }
 
 function completeSweep(given: unknown): unknown {

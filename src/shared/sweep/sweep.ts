@@ -7,9 +7,10 @@ import {
   type StopRule,
 } from '../experiment/precision';
 import { KIND_TRAITS } from '../experiment/experimentKinds';
+import { defaultCapMs } from '../experiment/trialCap';
 import { sweepAxisSchema, type SweepAxis } from './axis';
 import { SETTINGS } from '../settings/settings';
-import { cellOf, gridSize, kindsOf } from './grid';
+import { cellOf, experimentOfCell, gridSize, kindsOf } from './grid';
 import { MAX_CELLS } from './values';
 
 /** This file defines a sweep: a grid of experiments, with one cell for each combination of the axes' values. */
@@ -72,6 +73,14 @@ export const sweepSchema = z
 export type Sweep = z.infer<typeof sweepSchema>;
 /** A sweep before parsing: defaults may be omitted, and values may use range shorthand. */
 export type SweepInput = z.input<typeof sweepSchema>;
+
+/** Gives a sweep for which nobody entered a time cap the longest default cap of its cells. */
+export function withDefaultCapOfCells(sweep: Sweep): Sweep {
+  const cells = Array.from({ length: gridSize(sweep.axes) }, (_, cell) => experimentOfCell(sweep, cell));
+  // The base must stay valid too, so its own outage must fit.
+  const trialCapMs = Math.max(...[sweep.base, ...cells].flatMap((one) => (one ? defaultCapMs(one) : [])));
+  return { ...sweep, base: { ...sweep.base, trialCapMs } };
+}
 
 function conflictOf(axes: readonly SweepAxis[]): string | null {
   const decided = new Map<string, string>();

@@ -13,6 +13,7 @@ import { clusterSettingsSchema, type ClusterSettings } from '../../shared/cluste
 import { measuredSystemSchema } from '../../shared/cluster/wantedCluster';
 import { DEFAULT_MAX_TRIALS } from '../../shared/experiment/precision';
 import { defaultSeed } from '../../shared/experiment/seed';
+import { withDefaultCap } from '../../shared/experiment/trialCap';
 import { SETTING_IDS, SETTINGS } from '../../shared/settings/settings';
 import { overruledSettings } from '../../shared/settings/overruled';
 import { systemIdSchema } from '../../shared/systems';
@@ -156,8 +157,11 @@ export function experimentOf(
   });
   if (!parsed.success) throw refusal(parsed.error.issues, given);
   requireTaken(settings, given, parsed.data);
-  if (flags.durability !== undefined || isDurabilityVaried) return parsed.data;
-  return withChargedWrites(parsed.data, flags.persist !== undefined);
+  const isFlushChosen = flags.durability !== undefined || isDurabilityVaried;
+  const experiment = isFlushChosen
+    ? parsed.data
+    : withChargedWrites(parsed.data, flags.persist !== undefined);
+  return flags.trialCap === undefined ? withDefaultCap(experiment) : experiment;
 }
 
 /** Applies flags as overrides to an experiment loaded from a file. @throws LabError `bad-argument` */

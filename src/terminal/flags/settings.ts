@@ -94,7 +94,9 @@ function sitesIn(places: string | undefined): string | undefined {
 }
 
 function usualOf(id: SettingId): string {
-  return id === 'heartbeat' ? HALF : SETTINGS[id].read(DEFAULTS);
+  if (id === 'heartbeat') return HALF;
+  const usual = SETTINGS[id].read(DEFAULTS);
+  return id === 'trialCap' ? `${usual}, or ten elections if two do not fit` : usual;
 }
 
 /** Returns a setting's help text, followed by its allowed values unless the text already lists them. */

@@ -8,7 +8,7 @@ import { DEFAULT_MAX_TRIALS } from '../../shared/experiment/precision';
 import { flagOf, SETTING_IDS, SETTINGS, type SettingId } from '../../shared/settings/settings';
 import { systemParameter } from '../../shared/files/clusterFields';
 import { sweepAxisSchema } from '../../shared/sweep/axis';
-import { sweepSchema, type Sweep, type SweepInput } from '../../shared/sweep/sweep';
+import { sweepSchema, withDefaultCapOfCells, type Sweep, type SweepInput } from '../../shared/sweep/sweep';
 import { grouped, integer, text, texts, describeDefault, type Flags, type Values } from '../commandLine/flag';
 import { CELL_FLAGS, experimentOf, overridden, withFlagNames } from './experiment';
 import { precision, within } from './precision';
@@ -57,7 +57,7 @@ export function sweepOf(flags: SweepValues): Sweep {
     stop: stopOf(flags, base.engine),
     heartbeat: heartbeat === undefined ? 'proportional' : 'fixed',
   };
-  return checked(given);
+  return flags.trialCap === undefined ? withDefaultCapOfCells(checked(given)) : checked(given);
 }
 
 /**

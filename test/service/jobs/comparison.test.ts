@@ -52,6 +52,20 @@ it('a comparison is one measurement with a run per range, each with its own seed
   await expect(lab.api.measure({ trials: 1, crash: 'kill' })).rejects.toMatchObject({ code: 'busy' });
 });
 
+it('a range with long timeouts is measured with a time cap that fits them', async () => {
+  const ranges = [300, 60_000].map((maxMs) => ({
+    timeouts: { minMs: 150, maxMs, heartbeatMs: 75 },
+    earlier: [],
+    isMeasured: false,
+    winsTie: false,
+  }));
+  await lab.api.compareRanges({ ranges, crash: 'kill', fast: true, target: null });
+  await pass();
+  const { experiment, comparison } = frames.at(-1)!.measure!;
+  expect(experiment.trialCapMs).toBe(30_000);
+  expect(comparison!.second!.experiment.trialCapMs).toBeGreaterThan(600_000);
+});
+
 it('no frame shows a finished comparison before the better range is applied and remembered', async () => {
   await compare();
   backend.finishComparison(1);

@@ -13,9 +13,9 @@ import { LabError } from '../../../shared/basics/errors';
 import { missedPrecisionInWords } from '../../../shared/results/missedPrecision';
 import { countsOf, halfWidthOf, wantedHalfWidth } from '../../../shared/results/stopRule';
 import { unknownOutcomesInSweep } from '../../../shared/results/unknownOutcomes';
-import { parseSweep, statesWriteTime } from '../../../shared/sweep/experimentFile';
+import { parseSweep, statesCap, statesWriteTime } from '../../../shared/sweep/experimentFile';
 import { mostClientLoad } from '../../../shared/sweep/grid';
-import type { Sweep } from '../../../shared/sweep/sweep';
+import { withDefaultCapOfCells, type Sweep } from '../../../shared/sweep/sweep';
 import type { SweepData } from '../../../shared/sweep/sweepData';
 import { cleanUpAfterKilledLabs, defaultRunsFolder, writableFolder } from '../../../service/folders';
 import type { RunSweep } from '../../../service/jobs/sweepMachines';
@@ -34,6 +34,11 @@ import { ProgressDisplay } from '../../../terminal/io/progress';
 import { openQueue } from '../../toolList';
 
 const REDRAW_MS = 200;
+
+interface SweepSource {
+  readonly path: string;
+  readonly text: string;
+}
 
 const FLAGS = {
   ...SWEEP_FLAGS,
@@ -182,12 +187,12 @@ function exitCodeOf({ data: { cells } }: SweepLog): number {
 
 /** Resumes a sweep (`--resume`), or creates one from the flags or from a file that the flags override. */
 async function openSweep(
-  file: { readonly path: string; readonly text: string } | null,
+  file: SweepSource | null,
   flags: Values<typeof FLAGS>,
   typed: readonly string[],
   membersOf: (sweep: Sweep) => Promise<Members>,
 ): Promise<SweepLog> {
-  const { resume, engine, system } = flags;
+  const { resume } = flags;
   const given: Partial<Values<typeof SWEEP_FLAGS>> = Object.fromEntries(
     Object.entries(flags).filter(([key]) => typed.includes(key) && key in SWEEP_FLAGS && key !== 'resume'),
   );
@@ -208,25 +213,18 @@ async function openSweep(
     await cleanUpAfterKilledLabs(dirname(folder));
     return log;
   }
-  const wanted =
-    file === null
-      ? sweepOf(flags)
-      : withFlags(
-          parseSweep(
-            file.text,
-            file.path,
-            note,
-            {
-              ...(engine && { engine }),
-              ...(system && { system }),
-            },
-            given,
-          ),
-          given,
-        );
+  const wanted = file === null ? sweepOf(flags) : sweepOfFile(file, given);
   const folder = flags.out ?? sweepsFolderFor(defaultRunsFolder());
   const { systemVersion } = await membersOf(wanted);
   return SweepLog.create(await writableFolder(folder), wanted, VERSION, systemVersion);
+}
+
+/** @param given only the flags given on the command line, which override the file */
+function sweepOfFile({ path, text }: SweepSource, given: Partial<Values<typeof SWEEP_FLAGS>>): Sweep {
+  const { engine, system, trialCap } = given;
+  const instead = { ...(engine && { engine }), ...(system && { system }) };
+  const wanted = withFlags(parseSweep(text, path, note, instead, given), given);
+  return trialCap !== undefined || statesCap(text, path) ? wanted : withDefaultCapOfCells(wanted);
 }
 
 function report(log: SweepLog, asJson: boolean): string {
