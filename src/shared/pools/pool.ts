@@ -1,5 +1,7 @@
 import type { PooledTrials } from '../results/runs/run';
 import { canonical } from '../basics/same';
+import { KIND_TRAITS } from '../experiment/experimentKinds';
+import { defaultCapMs } from '../experiment/trialCap';
 import { beyondSetup, setupKey, setupOf } from './setup';
 import { methodOf, taskOf } from './method';
 import type { Result } from './result';
@@ -56,10 +58,23 @@ export function poolsOf(
   });
 }
 
-export function wayOf({ experiment, elsewhere, systemVersion }: Result): string {
-  if (experiment.engine === 'simulation') return ['simulated', ...beyondSetup(experiment)].join(', ');
+export function wayOf(result: Result): string {
+  const { experiment, elsewhere, systemVersion } = result;
+  const unusual = [...beyondSetup(experiment), ...capThatMatters(result)];
+  if (experiment.engine === 'simulation') return ['simulated', ...unusual].join(', ');
   const where = elsewhere && `on ${elsewhere}`;
-  return [methodOf(experiment), ...beyondSetup(experiment), systemVersion, where].filter(Boolean).join(', ');
+  return [methodOf(experiment), ...unusual, systemVersion, where].filter(Boolean).join(', ');
+}
+
+/**
+ * Names a result's time cap if the default cap would have given other trials. A capped trial ranks above all others,
+ * which is true only among trials with the same cap.
+ */
+function capThatMatters({ experiment, summary }: Result): string[] {
+  const usualMs = defaultCapMs(experiment);
+  if (experiment.trialCapMs === usualMs || KIND_TRAITS[experiment.kind].observes) return [];
+  const matters = summary.capped > 0 || (summary.downtimeMs.max ?? 0) > usualMs;
+  return matters ? [`time cap ${experiment.trialCapMs} ms`] : [];
 }
 
 export const isAlike = (a: Result, b: Result): boolean => groupOf(a) === groupOf(b);
