@@ -6,7 +6,6 @@ import type { ClusterSettings } from '../../shared/cluster/settings';
 import type { Experiment } from '../../shared/experiment/experiment';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import type { Cluster } from '../cluster/cluster';
-import { Grace } from '../runs/grace';
 import type { SetAlarm } from './alarmClock';
 import { warningBeforeTrials } from './narrowRanges';
 import { placementOf, type PlacementOptions } from './placement';
@@ -21,8 +20,6 @@ export interface ClusterWorker {
   readonly number: number;
   /** The signal that aborts on a stop or when another worker fails. No trial may start after it. */
   readonly signal: AbortSignal;
-  /** The signal that aborts one grace period after `signal`, to end the trials that are still running. */
-  readonly cutOff: AbortSignal;
   readonly setAlarm: SetAlarm;
   /** Starts a cluster. @param generation sequence number among this worker's clusters, used as the folder name */
   start(settings: ClusterSettings, seed: number, generation?: number): Promise<Cluster>;
@@ -50,8 +47,6 @@ export async function onParallelClusters(
   const stop = new AbortController();
   const signal = AbortSignal.any([options.signal, stop.signal]);
   setMaxListeners(0, signal);
-  const grace = new Grace();
-  grace.beginOn(signal);
   const running = new Set<Promise<void>>();
   /** Numbers of the workers that have not been asked to exit. */
   const staying = new Set<number>();
@@ -64,7 +59,6 @@ export async function onParallelClusters(
     return {
       number,
       signal,
-      cutOff: grace.cutOff,
       setAlarm: options.setAlarm ?? placement.setAlarm,
       start: (settings, seed, generation = 1) =>
         placement.start(settings, seed, join(folderOf(number), String(generation))),
@@ -102,7 +96,6 @@ export async function onParallelClusters(
 
   for (let left = wanted(); left > 0; left -= 1) addWorker();
   while (running.size > 0) await Promise.all(running);
-  grace.close();
   await placement.close();
   if (failures.length > 0) throw failures[0];
 }

@@ -39,10 +39,15 @@ export class Grace {
     else stop.addEventListener('abort', this.#begin, { once: true });
   }
 
-  /** Cancels the cut-off. Call it when no trial is running any more. */
-  close(): void {
+  /**
+   * Cancels the cut-off. Call it when no trial is running any more.
+   *
+   * @returns the end of the grace period, monotonic ms, or Infinity if it has not begun
+   */
+  close(): number {
     this.#isClosed = true;
     clearTimeout(this.#timer);
+    return this.hasBegun ? this.earliestEndMs : Infinity;
   }
 
   readonly #begin = (): void => {

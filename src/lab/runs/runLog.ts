@@ -119,12 +119,7 @@ export class RunLog {
    * @throws any error of `run`, or LabError `io` if the trials cannot be written
    */
   async runTrial(run: (cutOff: AbortSignal) => Promise<TrialEnding>): Promise<void> {
-    const ended = this.#order.start(monotonicMs());
-    const ending = await run(this.#grace.cutOff).catch((error: unknown) => {
-      ended(null);
-      throw error;
-    });
-    ended(ending);
+    await this.#order.track(() => run(this.#grace.cutOff));
     await this.#release(this.#grace.earliestEndMs);
   }
 
@@ -136,8 +131,7 @@ export class RunLog {
   /** Records the last trials that count. Call it when no trial is running any more. */
   async #close(): Promise<void> {
     clearInterval(this.#ticker);
-    this.#grace.close();
-    await this.#release(this.#grace.hasBegun ? this.#grace.earliestEndMs : Infinity);
+    await this.#release(this.#grace.close());
   }
 
   /**

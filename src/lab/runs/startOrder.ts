@@ -1,3 +1,4 @@
+import { monotonicMs } from '../../shared/basics/time';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { KIND_TRAITS } from '../../shared/experiment/experimentKinds';
 import type { FinishedTrial, TrialEnding } from '../trial/finishedTrial';
@@ -54,6 +55,16 @@ export class StartOrder {
       trial.ending = ending;
       if (ending?.isCutOff === true) this.#unfinished += 1;
     };
+  }
+
+  /** Runs a trial now, and holds its records. @throws any error of `run` */
+  async track(run: () => Promise<TrialEnding>): Promise<void> {
+    const ended = this.start(monotonicMs());
+    const ending = await run().catch((error: unknown) => {
+      ended(null);
+      throw error;
+    });
+    ended(ending);
   }
 
   /**

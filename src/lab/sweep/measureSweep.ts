@@ -1,3 +1,4 @@
+import { unfinishedInWords } from '../../shared/results/runStatistics';
 import { derivedSeed } from '../basics/seeds';
 import { removeDataFolder } from '../cluster/dataFolder';
 import type { SetAlarm } from '../processes/alarmClock';
@@ -5,6 +6,7 @@ import type { PlacementOptions, RunEvent } from '../processes/placement';
 import { makeNodeData } from '../runs/nodeData';
 import type { Spawner } from '../spawn/spawner';
 import { CellTraces } from './cellTraces';
+import { CountedTrials } from './countedTrials';
 import type { SweepLog } from './sweepLog';
 import { Turns } from './turns';
 import { measureVisits, processesOf, VISIT_TRIALS, type VisitPlan } from './visits';
@@ -30,6 +32,7 @@ export async function measureSweep(log: SweepLog, options: MeasureSweepOptions):
   const { trialsDone } = log.progress;
   const traces = options.keepTraces === true ? new CellTraces(log) : null;
   const turns = turnsOfClusters(log);
+  const counted = new CountedTrials(log);
   const plan: VisitPlan = {
     // Derive a new seed on resume, so that the sweep does not repeat the timeouts of its first trials.
     seed: trialsDone === 0 ? base.seed : derivedSeed(base.seed, trialsDone),
@@ -42,9 +45,8 @@ export async function measureSweep(log: SweepLog, options: MeasureSweepOptions):
       const { from, to } = log.handOut(cell, VISIT_TRIALS);
       return { cell, experiment: log.experimentOf(cell), runId: log.runIdOf(cell), from, to };
     },
-    hasGrace: true,
     isOver: (cell) => log.isOver(cell),
-    record: (cell, finished) => log.record(cell, finished.trial.trial, [finished]),
+    runTrial: ({ cell }, run, stop) => counted.run(cell, run, stop),
     fail: (cell, problem) => {
       log.fail(cell, problem);
     },
@@ -57,7 +59,14 @@ export async function measureSweep(log: SweepLog, options: MeasureSweepOptions):
       dataFolder,
       experiments: log.experiments,
       maxClusters: Math.ceil(log.progress.trialsTotal / VISIT_TRIALS),
+    }).catch(async (error: unknown) => {
+      // Keep the finished trials if possible, but report the error that ended the sweep.
+      await counted.close().catch(() => undefined);
+      throw error;
     });
+    await counted.close();
+    const text = unfinishedInWords(counted);
+    if (text !== null) options.onEvent?.({ kind: 'measure', text });
   } finally {
     await removeDataFolder(dataFolder);
   }

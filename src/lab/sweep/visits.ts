@@ -1,7 +1,6 @@
 import type { Retune } from '../../shared/cluster/settings';
 import type { StallTally } from '../../shared/delays/measuredStalls';
 import type { Experiment } from '../../shared/experiment/experiment';
-import { unfinishedInWords } from '../../shared/results/runStatistics';
 import { violationInWords } from '../../shared/safety/safetyReport';
 import { derivedSeed } from '../basics/seeds';
 import type { Cluster } from '../cluster/cluster';
@@ -11,7 +10,7 @@ import type { ParallelClustersOptions } from '../processes/parallelClusters';
 import { SafetyOfRun } from '../processes/runSafety';
 import { isCausedBySettings, TrialRunner } from '../processes/trialRunner';
 import type { Tracing } from '../processes/trialTracing';
-import type { FinishedTrial } from '../trial/finishedTrial';
+import type { TrialEnding } from '../trial/finishedTrial';
 import { loadOf } from '../../shared/cluster/load';
 
 /**
@@ -29,6 +28,9 @@ export interface Visit {
   readonly to: number;
 }
 
+/** Runs one trial under the given number, until it finishes or `cutOff` aborts. */
+export type RunTrial = (trial: number, cutOff: AbortSignal) => Promise<TrialEnding>;
+
 /** Supplies batches of trials to measure and receives their results, for a local sweep or part of a remote one. */
 export interface VisitPlan {
   readonly seed: number;
@@ -36,14 +38,17 @@ export interface VisitPlan {
   readonly originMs: number;
   /** Returns the next batch of trials, or null if none is left. */
   next(): Visit | null;
-  /**
-   * Whether running trials get a grace period after a stop, and are recorded as censored if they outlast it. By default
-   * they are abandoned at once, which suits a plan whose trials another machine repeats.
-   */
-  readonly hasGrace?: boolean;
   isOver(cell: number): boolean;
-  /** Records a finished trial. A rejection ends the whole measurement. */
-  record(cell: number, finished: FinishedTrial): Promise<void>;
+  /**
+   * Runs one of a visit's trials through `run`, and records it. A rejection ends the visit.
+   *
+   * @param stop the signal after which no further trial starts
+   */
+  runTrial(
+    planned: { readonly cell: number; readonly trial: number },
+    run: RunTrial,
+    stop: AbortSignal,
+  ): Promise<void>;
   /** Marks a cell as failed because no trial can be run with its settings. */
   fail(cell: number, problem: string): Promise<void> | void;
   /** Collects the stalls that the nodes measure. */
@@ -59,17 +64,11 @@ export interface VisitPlan {
  * replaced if the number of nodes or the durability differs. A cell whose settings allow no trial is marked as failed,
  * and the other cells continue.
  *
- * @throws LabError if clusters cannot be started; also rethrows errors from `record`
+ * @throws LabError if clusters cannot be started; also rethrows errors from `runTrial`
  */
 export async function measureVisits(plan: VisitPlan, options: ParallelClustersOptions): Promise<void> {
-  let unfinished = 0;
-  const listener: ShareListener = {
-    cutOff: () => (unfinished += 1),
-    violated: (text) => options.onEvent?.({ kind: 'warning', text }),
-  };
-  await onParallelClusters(options, (member) => new Share(plan, member, listener).work());
-  const text = plan.hasGrace === true ? unfinishedInWords({ unfinished }) : null;
-  if (text !== null) options.onEvent?.({ kind: 'measure', text });
+  const warn = (text: string): void => options.onEvent?.({ kind: 'warning', text });
+  await onParallelClusters(options, (member) => new Share(plan, member, warn).work());
 }
 
 /** Returns a key that is equal for experiments that can run on the same cluster. */
@@ -77,22 +76,17 @@ export function processesOf({ cluster: { nodes, durability } }: Experiment): str
   return `${nodes} ${durability}`;
 }
 
-interface ShareListener {
-  readonly cutOff: () => void;
-  /** Called after a visit that violated a safety property. A sweep's files have no place for safety checks. */
-  readonly violated: (text: string) => void;
-}
-
 /** One worker's share of a sweep. It runs batches of trials, reusing its cluster for as long as retuning suffices. */
 class Share {
   readonly #plan: VisitPlan;
   readonly #member: ClusterWorker;
-  readonly #listener: ShareListener;
+  /** Called after a visit that violated a safety property. A sweep's files have no place for safety checks. */
+  readonly #warn: (text: string) => void;
   #cluster: Cluster | null = null;
   #generation = 0;
 
-  constructor(plan: VisitPlan, member: ClusterWorker, listener: ShareListener) {
-    this.#listener = listener;
+  constructor(plan: VisitPlan, member: ClusterWorker, warn: (text: string) => void) {
+    this.#warn = warn;
     this.#plan = plan;
     this.#member = member;
   }
@@ -111,7 +105,7 @@ class Share {
 
   async #make({ cell, experiment, runId, from, to }: Visit): Promise<void> {
     const plan = this.#plan;
-    const { signal, cutOff, setAlarm } = this.#member;
+    const { signal, setAlarm } = this.#member;
     signal.throwIfAborted();
     const cluster = await this.#clusterFor(experiment);
     const safety = new SafetyOfRun();
@@ -120,18 +114,19 @@ class Share {
     try {
       const { originMs } = plan;
       const runner = new TrialRunner({ cluster, experiment, runId, originMs, setAlarm });
-      for (let trial = from; trial < to && !plan.isOver(cell); trial += 1) {
-        signal.throwIfAborted();
-        const ending = await runner.run(trial, plan.hasGrace === true ? cutOff : signal);
-        if (ending.isCutOff) this.#listener.cutOff();
-        const finished = ending.records;
-        if (finished === null || (ending.isCutOff && plan.hasGrace !== true)) throw signal.reason;
-        tracing?.add(finished.trial);
-        this.#member.observe(finished.trial, experiment);
+      const run: RunTrial = async (trial, cutOff) => {
+        const ending = await runner.run(trial, cutOff);
+        if (ending.records === null) return ending;
+        tracing?.add(ending.records.trial);
+        this.#member.observe(ending.records.trial, experiment);
         const stalls = cluster.takeStalls();
         // Ignore the stalls of nodes that share a process, because the other nodes in that process cause them.
         if (stalls !== undefined && cluster.hosting === undefined) plan.stalls?.add(stalls);
-        await plan.record(cell, finished);
+        return ending;
+      };
+      for (let trial = from; trial < to && !plan.isOver(cell); trial += 1) {
+        signal.throwIfAborted();
+        await plan.runTrial({ cell, trial }, run, signal);
       }
       if (!signal.aborted) await runner.restore();
       await tracing?.end();
@@ -143,7 +138,7 @@ class Share {
       await this.#end();
     } finally {
       const violation = violationInWords(safety.result);
-      if (violation !== null) this.#listener.violated(`${violation} It occurred in cell ${cell}.`);
+      if (violation !== null) this.#warn(`${violation} It occurred in cell ${cell}.`);
     }
   }
 

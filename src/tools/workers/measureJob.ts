@@ -63,8 +63,10 @@ export async function measureJob(work: SharedWork, options: MeasureJobOptions): 
           return visit;
         },
         isOver: (cell) => failed.has(cell),
-        record: async (cell, finished) => {
-          const from = finished.trial.trial;
+        // A stop abandons the running trials at once, because another machine repeats them.
+        runTrial: async ({ cell, trial: from }, run, stop) => {
+          const { isCutOff, records: finished } = await run(from, stop);
+          if (isCutOff) throw stop.reason;
           await answer(
             writeTrials({ job, machine, cell, from, tookMs: null, problem: null }, packTrials([finished])),
           );
