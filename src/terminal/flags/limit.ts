@@ -2,7 +2,7 @@ import { LabError } from '../../shared/basics/errors';
 import { boundsInWords, count, percent, percentTick, plural } from '../../shared/basics/format';
 import { fewestTrials } from '../../shared/basics/proportion';
 import { isInnerQuantile } from '../../shared/basics/quantile';
-import { durationMs, shareIn } from '../../shared/basics/quantity';
+import { durationMs, plainNumber, shareIn } from '../../shared/basics/quantity';
 import { MAX_TRIALS } from '../../shared/experiment/experiment';
 import { PRECISE_QUANTILES } from '../../shared/experiment/precision';
 import type { RunSummary } from '../../shared/results/runStatistics';
@@ -20,6 +20,10 @@ export interface Limit {
   /** Minimum number of trials needed to estimate the statistic that the threshold tests. */
   readonly fewestTrials: number;
   readonly ofClients: boolean;
+  /** A sentence on how a rate without a percent sign was read, or null if there is none. */
+  readonly remark: string | null;
+  /** Whether the threshold tests the cluster's downtime, and no value up to this many ms breaks it. */
+  readonly allowsAllUpTo: (downtimeMs: number) => boolean;
   /** Checks a run against the threshold. @param target the run's `--target`, so the advice does not repeat it */
   check(summary: RunSummary, trials: readonly TrialTimes[], target?: number): LimitCheck;
 }
@@ -46,13 +50,21 @@ const HELP =
   'a threshold such as "downtime p99 > 2000", "clients p90 > 1.5s" or "split votes > 10%"; downtime and clients accept ' +
   STATISTICS.join(', ');
 
-/** Parses a threshold such as `downtime p99 > 2000`. @throws LabError `bad-argument` with the expected syntax */
+/** The highest rate that may be written as a fraction. Above it, the number more likely lacks its percent sign. */
+const MOST_AS_FRACTION = 0.1;
+
+/**
+ * Parses a threshold such as `downtime p99 > 2000`.
+ *
+ * @throws LabError `bad-argument` if it is invalid, ambiguous or can never be exceeded
+ */
 export function parseLimit(text: string): Limit {
   const [, what = '', statistic, comparison, amount = ''] = FORM.exec(text.trim()) ?? [];
   const isSplit = what.toLowerCase().startsWith('split');
   const limit = isSplit ? shareIn(amount) : durationMs(amount);
   const name = STATISTICS.find((each) => each === statistic?.toLowerCase()) ?? null;
-  if (limit === null || (isSplit ? statistic !== undefined : name === null)) {
+  if (isSplit && statistic === undefined) requireClearRate(text.trim(), amount, comparison === '>=');
+  if (limit === null || limit === Infinity || (isSplit ? statistic !== undefined : name === null)) {
     throw new LabError('bad-argument', `Invalid threshold "${text}". Use ${HELP}.`);
   }
   const isBroken = (value: number): boolean => (comparison === '>=' ? value >= limit : value > limit);
@@ -82,6 +94,11 @@ export function parseLimit(text: string): Limit {
     fewestTrials:
       name !== null && isQuantile(name) ? fewestTrials((n) => isInnerQuantile(n, QUANTILES[name])) : 1,
     ofClients,
+    remark:
+      isSplit && limit > 0 && plainNumber(amount) !== null
+        ? `--fail-if "${text.trim()}" is read as ${percentTick(limit)}, not ${amount}%.`
+        : null,
+    allowsAllUpTo: (downtimeMs) => !isSplit && !ofClients && !isBroken(downtimeMs),
     check(summary, trials, target) {
       const { value, bound, interval, isDecidedAfter } = read(summary, trials);
       const subject =
@@ -106,6 +123,23 @@ export function parseLimit(text: string): Limit {
       };
     },
   };
+}
+
+/** @throws LabError `bad-argument` if a limit on the split-vote rate is ambiguous or can never be exceeded */
+function requireClearRate(text: string, amount: string, failsAtLimit: boolean): void {
+  const bare = plainNumber(amount);
+  const percentage = plainNumber(amount.replace(/%$/, ''));
+  if (percentage === null) return;
+  const canFail = (points: number): boolean => points < 100 || (failsAtLimit && points === 100);
+  const refusal = (why: string): LabError => new LabError('bad-argument', `The threshold "${text}" ${why}.`);
+  if (!canFail(percentage))
+    throw refusal('can never fail, because no rate exceeds 100%: use a lower limit, such as 1%');
+  if (bare === null || bare <= MOST_AS_FRACTION) return;
+  throw refusal(
+    canFail(100 * bare)
+      ? `is ambiguous: write ${amount}% or ${percentTick(bare)}`
+      : `means ${percentTick(bare)} and can never fail: for ${amount}%, write "${text}%"`,
+  );
 }
 
 function isQuantile(name: Statistic): name is keyof typeof QUANTILES {

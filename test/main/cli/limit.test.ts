@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { summarise } from '../../../src/lab/trial/summary';
 import { parseLimit } from '../../../src/terminal/flags/limit';
 import { trialWith } from '../../lab/trial/trials';
+import { raftLab } from './raftLab';
 
 const DOWNTIMES_MS = Array.from({ length: 100 }, (_, i) => (i + 1) * 10);
 const trials = DOWNTIMES_MS.map((downtimeMs) => trialWith({ downtimeMs }));
@@ -81,6 +82,34 @@ describe('a limit on a run', () => {
     ['clients', 1000, 0, { failed: false, undecided: true }],
   ])('on %s p99.9 has an exact interval: %i trials, %i of them slow', (what, all, slow, check) => {
     expect(checkOf(`${what} p99.9 > 5s`, all, slow)).toMatchObject(check);
+  });
+
+  it.each([
+    ['split votes > 1', 'means 100% and can never fail: for 1%, write "split votes > 1%"'],
+    ['split votes > 1.0', 'for 1.0%'],
+    ['split votes > 5', 'for 5%'],
+    ['split votes >= 1', 'is ambiguous: write 1% or 100%'],
+    ['split votes > 0.5', 'is ambiguous: write 0.5% or 50%'],
+    ['split votes > 100%', 'can never fail'],
+    ['split votes >= 101%', 'can never fail'],
+    ['split votes > 200', 'can never fail'],
+    ['downtime max > 1e999', 'Invalid threshold'],
+  ])('that is ambiguous or can never fail is refused: %s', (text, why) => {
+    expect(() => parseLimit(text)).toThrow(why);
+  });
+
+  it.each([
+    ['split votes > 0.05', '--fail-if "split votes > 0.05" is read as 5%, not 0.05%.'],
+    ['split votes > 0', null],
+    ['split votes >= 100%', null],
+    ['downtime p50 > 1', null],
+  ])('says how it reads a fraction: %s', (text, remark) => {
+    expect(parseLimit(text).remark).toBe(remark);
+  });
+
+  it('that is longer than the observation is refused', async () => {
+    const said = await raftLab('measure --engine simulation --kind steady --fail-if', 'downtime max > 10s');
+    expect(said).toMatchObject({ code: 2, err: expect.stringMatching(/can never fail.*--observe/) });
   });
 
   it('does not suggest the target that the run already has', () => {

@@ -72,6 +72,7 @@ export async function measureAndPrint(
   requireSystemFor(program, experiment);
   requireCheckable(flags, experiment);
   if (rate !== undefined) requireMeetable(rate, experiment);
+  for (const { remark } of limits) if (remark !== null) note(remark);
   const runsFolder = await writableFolder(folder ?? defaultRunsFolder());
   if (experiment.system === undefined) {
     for (const { level, text } of remarksOn(experiment.cluster)) if (level === 'warning') note(text);
@@ -167,10 +168,10 @@ export async function measureAndPrint(
   }
 }
 
-/** @throws LabError `bad-argument` if `--strict` has no limit, or a limit needs more trials or clients */
+/** @throws LabError `bad-argument` if `--strict` has no limit, or a limit needs more trials or clients, or cannot fail */
 function requireCheckable(
   { failIf: limits, strict: isStrict, target: rate }: Values<typeof RESULT_FLAGS>,
-  { trials, precision, cluster }: Experiment,
+  { trials, precision, cluster, observeMs }: Experiment,
 ): void {
   if (isStrict && limits.length === 0) {
     throw new LabError(
@@ -180,7 +181,7 @@ function requireCheckable(
   }
   const earliestEnd =
     Math.max(precision?.minTrials ?? 0, rate === undefined ? 0 : TRIALS_TO_DECIDE.min) || trials;
-  for (const { text, fewestTrials, ofClients } of limits) {
+  for (const { text, fewestTrials, ofClients, allowsAllUpTo } of limits) {
     if (trials < fewestTrials) {
       throw new LabError('bad-argument', `"${text}" needs at least ${fewestTrials} trials, not ${trials}.`);
     }
@@ -189,6 +190,12 @@ function requireCheckable(
       throw new LabError(
         'bad-argument',
         `"${text}" needs at least ${fewestTrials} trials, but a precision or target can end the run after ${earliestEnd}. Use only --trials.`,
+      );
+    }
+    if (observeMs !== null && allowsAllUpTo(observeMs)) {
+      throw new LabError(
+        'bad-argument',
+        `"${text}" can never fail, because a trial observes only ${observeMs} ms: lower the limit, or raise --observe.`,
       );
     }
     if (ofClients && !hasClients(cluster)) {
