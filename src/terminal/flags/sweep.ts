@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { durationMs } from '../../shared/basics/quantity';
+import { durationMs, plainNumber } from '../../shared/basics/quantity';
 import { withProportionalHeartbeat } from '../../shared/sweep/grid';
 import { typedName } from '../commandLine/words';
 import { LabError } from '../../shared/basics/errors';
@@ -53,7 +53,7 @@ export function sweepOf(flags: SweepValues): Sweep {
   const given: SweepInput = {
     name: name ?? axes.map(({ parameter }) => flagOf(parameter)).join(' by '),
     base,
-    axes,
+    axes: [...axes, ...downPerLeader(flags, base, axes)],
     stop: stopOf(flags, base.engine),
     heartbeat: heartbeat === undefined ? 'proportional' : 'fixed',
   };
@@ -86,7 +86,8 @@ export function withFlags(sweep: Sweep, flags: Partial<SweepValues>): Sweep {
       : trials === undefined || 'trials' in sweep.stop
         ? sweep.stop
         : { ...sweep.stop, minTrials: Math.min(sweep.stop.minTrials, trials), maxTrials: trials };
-  return checked({ ...sweep, name, base, stop, heartbeat: keepsShare ? 'proportional' : 'fixed' });
+  const axes = [...sweep.axes, ...downPerLeader(flags, base, sweep.axes)];
+  return checked({ ...sweep, name, base, axes, stop, heartbeat: keepsShare ? 'proportional' : 'fixed' });
 }
 
 /**
@@ -123,6 +124,22 @@ function refuseVaried(flags: Partial<SweepValues>, axes: readonly Pick<GivenAxis
     'bad-argument',
     `${name}: the sweep varies this setting. Remove ${name}, or change the varied values.`,
   );
+}
+
+/**
+ * Returns an axis with the number of `--down` as its only value, if some cell's leader is down in the base. The base
+ * can only name nodes, whereas an axis is counted anew in each cell, and skips that cell's leader.
+ */
+function downPerLeader(
+  { down }: Partial<SweepValues>,
+  { conditions }: Experiment,
+  axes: SweepInput['axes'],
+): GivenAxis[] {
+  if (down === undefined || plainNumber(down) === null) return [];
+  const leaders = sweepAxisSchema.safeParse(axes.find(({ parameter }) => parameter === 'leader')).data
+    ?.values;
+  const isLeaderDown = conditions.down.some((node) => leaders?.includes(String(node)));
+  return isLeaderDown ? [{ parameter: 'down', values: down }] : [];
 }
 
 function checked(given: SweepInput): Sweep {
