@@ -23,6 +23,7 @@ const SETS = [
   'causes',
   'questions',
   'excerpts',
+  'verdicts',
 ];
 const CASES = SETS.flatMap((set) => {
   const cases = z.array(sampleCase).parse(JSON.parse(readFileSync(fixturePath(`${set}/cases.json`), 'utf8')));
