@@ -50,20 +50,17 @@ const HELP =
   'a threshold such as "downtime p99 > 2000", "clients p90 > 1.5s" or "split votes > 10%"; downtime and clients accept ' +
   STATISTICS.join(', ');
 
-/** The highest rate that may be written as a fraction. Above it, the number more likely lacks its percent sign. */
-const MOST_AS_FRACTION = 0.1;
-
 /**
  * Parses a threshold such as `downtime p99 > 2000`.
  *
- * @throws LabError `bad-argument` if it is invalid, ambiguous or can never be exceeded
+ * @throws LabError `bad-argument` if it is invalid or can never be exceeded
  */
 export function parseLimit(text: string): Limit {
   const [, what = '', statistic, comparison, amount = ''] = FORM.exec(text.trim()) ?? [];
   const isSplit = what.toLowerCase().startsWith('split');
   const limit = isSplit ? shareIn(amount) : durationMs(amount);
   const name = STATISTICS.find((each) => each === statistic?.toLowerCase()) ?? null;
-  if (isSplit && statistic === undefined) requireClearRate(text.trim(), amount, comparison === '>=');
+  if (isSplit && statistic === undefined) requireExceedable(text.trim(), amount, comparison === '>=');
   if (limit === null || limit === Infinity || (isSplit ? statistic !== undefined : name === null)) {
     throw new LabError('bad-argument', `Invalid threshold "${text}". Use ${HELP}.`);
   }
@@ -125,8 +122,8 @@ export function parseLimit(text: string): Limit {
   };
 }
 
-/** @throws LabError `bad-argument` if a limit on the split-vote rate is ambiguous or can never be exceeded */
-function requireClearRate(text: string, amount: string, failsAtLimit: boolean): void {
+/** @throws LabError `bad-argument` if a limit on the split-vote rate can never be exceeded */
+function requireExceedable(text: string, amount: string, failsAtLimit: boolean): void {
   const bare = plainNumber(amount);
   const percentage = plainNumber(amount.replace(/%$/, ''));
   if (percentage === null) return;
@@ -134,12 +131,8 @@ function requireClearRate(text: string, amount: string, failsAtLimit: boolean): 
   const refusal = (why: string): LabError => new LabError('bad-argument', `The threshold "${text}" ${why}.`);
   if (!canFail(percentage))
     throw refusal('can never fail, because no rate exceeds 100%: use a lower limit, such as 1%');
-  if (bare === null || bare <= MOST_AS_FRACTION) return;
-  throw refusal(
-    canFail(100 * bare)
-      ? `is ambiguous: write ${amount}% or ${percentTick(bare)}`
-      : `means ${percentTick(bare)} and can never fail: for ${amount}%, write "${text}%"`,
-  );
+  if (bare !== null && !canFail(100 * bare))
+    throw refusal(`means ${percentTick(bare)} and can never fail: for ${amount}%, write "${text}%"`);
 }
 
 function isQuantile(name: Statistic): name is keyof typeof QUANTILES {

@@ -88,18 +88,18 @@ describe('a limit on a run', () => {
     ['split votes > 1', 'means 100% and can never fail: for 1%, write "split votes > 1%"'],
     ['split votes > 1.0', 'for 1.0%'],
     ['split votes > 5', 'for 5%'],
-    ['split votes >= 1', 'is ambiguous: write 1% or 100%'],
-    ['split votes > 0.5', 'is ambiguous: write 0.5% or 50%'],
     ['split votes > 100%', 'can never fail'],
     ['split votes >= 101%', 'can never fail'],
     ['split votes > 200', 'can never fail'],
     ['downtime max > 1e999', 'Invalid threshold'],
-  ])('that is ambiguous or can never fail is refused: %s', (text, why) => {
+  ])('that can never fail is refused: %s', (text, why) => {
     expect(() => parseLimit(text)).toThrow(why);
   });
 
   it.each([
     ['split votes > 0.05', '--fail-if "split votes > 0.05" is read as 5%, not 0.05%.'],
+    ['split votes > 0.5', '--fail-if "split votes > 0.5" is read as 50%, not 0.5%.'],
+    ['split votes >= 1', '--fail-if "split votes >= 1" is read as 100%, not 1%.'],
     ['split votes > 0', null],
     ['split votes >= 100%', null],
     ['downtime p50 > 1', null],
