@@ -1,4 +1,5 @@
 import { comparedTrials } from '../../shared/results/timeLimits';
+import type { Counts } from '../../shared/basics/estimates';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { timeoutsOf } from '../../shared/predict/advice';
 import { bestMeasured, measuredFigures, type RangesVerdict } from '../../shared/pools/measuredRanges';
@@ -83,8 +84,8 @@ export class RangeContest {
   }
 }
 
-function splitsOf({ trials: { counted } }: Contestant): { successes: number; n: number } {
-  return { successes: counted.splits, n: counted.trials };
+function splitsOf({ trials: { counted } }: Contestant): Counts {
+  return { successes: counted.splits, n: counted.trials, unknown: counted.unknown };
 }
 
 function downtimesOf({ trials }: Contestant): Downtimes {

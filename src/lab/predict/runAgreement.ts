@@ -1,7 +1,7 @@
 import { predictedSplitShare, type RunAgreement } from '../../shared/predict/agreement';
 import type { MachineDelays } from '../../shared/delays/machineDelays';
 import type { PredictRequest, Prediction } from '../../shared/predict/prediction';
-import { wilson } from '../../shared/basics/proportion';
+import { splitVoteRateOf } from '../../shared/results/unknownOutcomes';
 import { thin } from '../../shared/basics/histogram';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { nonParticipants } from '../../shared/experiment/participants';
@@ -118,7 +118,7 @@ export function absentFrom(trials: readonly ComparedTrial[]): number {
 }
 
 function measuredTrials(trials: readonly ComparedTrial[]) {
-  const splitVoteRate = wilson(trials.filter(({ splitTerms }) => splitTerms > 0).length, trials.length);
+  const splitVoteRate = splitVoteRateOf(trials);
   const downtimesMs = Float64Array.from(trials.flatMap(({ downtimeMs }) => downtimeMs ?? [])).sort();
   return { downtimesMs, capped: trials.length - downtimesMs.length, splitVoteRate };
 }

@@ -63,7 +63,8 @@ export function measuredFigures(
   const bounds = downtimeIntervals?.p99;
   const isBeyondCap = capped > 0 && bounds?.low === null;
   return {
-    splits: { ...splitVoteRate, value: splitVoteRate.value ?? 1 },
+    // With many unknown outcomes the rate has no value, and its wide interval keeps the range from winning on it.
+    splits: { ...splitVoteRate, value: splitVoteRate.successes / Math.max(1, splitVoteRate.n) },
     p50Ms: downtimeMs.p50 ?? Infinity,
     p99: {
       value: downtimeMs.p99 ?? Infinity,

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { wilson } from '../../../src/shared/basics/proportion';
+import { proportionOf, wilson } from '../../../src/shared/basics/proportion';
 import { seededRandom } from '../../../src/node/random';
 import {
   bestMeasured,
@@ -97,6 +97,12 @@ it('a fragile range is not best although it is the fastest, nor is one that is f
   expect(bestOf([fragile, range(150, 300, 0, 231), range(150, 400, 0, 290)])).toEqual(['150-300']);
   expect(bestOf([fragile, range(150, 5000, 0, 3400)])).toEqual([]);
   expect(bestOf([fragile, range(150, 250, 0, 200)])).toEqual([]);
+});
+
+it('trials of unknown outcome do not win on split votes', () => {
+  const splitVoteRate = proportionOf({ successes: 0, n: 1000, unknown: 70 });
+  const summary = { capped: 70, splitVoteRate, downtimeMs: { p50: 230, p99: 455, max: 500 } };
+  expect(bestOf([usual, { ...wider, ...measuredFigures(summary, null) }])).toHaveLength(2);
 });
 
 it('a wider range is no remedy for an unstable leader', () => {

@@ -5,7 +5,7 @@ import type { Experiment } from '../../../shared/experiment/experiment';
 import type { RunSummary } from '../../../shared/results/runStatistics';
 import type { Proportion } from '../../../shared/basics/estimates';
 import type { TrialPoint, TrialRecord } from '../../../shared/results/trialRecord';
-import { wilson } from '../../../shared/basics/proportion';
+import { splitVoteRateOf } from '../../../shared/results/unknownOutcomes';
 import { NO_SPREAD, spreadOf, type DowntimeSpread } from '../../../shared/results/spread';
 import { share } from '../../basics/share';
 
@@ -118,10 +118,7 @@ function advance(known: LiveMeasurement | null, progress: MeasurementProgress): 
 function ratesAfter(known: readonly Proportion[], fresh: readonly TrialRecord[]): readonly Proportion[] {
   if (fresh.length === 0) return known;
   const rates = [...known];
-  for (const trial of fresh) {
-    const last = rates.at(-1);
-    rates.push(wilson((last?.successes ?? 0) + (trial.splitTerms > 0 ? 1 : 0), (last?.n ?? 0) + 1));
-  }
+  for (const trial of fresh) rates.push(splitVoteRateOf([trial], rates.at(-1)));
   return rates;
 }
 

@@ -215,7 +215,7 @@ export function requestToDecide(
   return {
     kind: 'leader-crash',
     trials: TRIALS_TO_DECIDE.max,
-    target: { rate, splits: earlier?.successes ?? 0, trials: earlier?.n ?? 0 },
+    target: { rate, splits: earlier?.successes ?? 0, trials: earlier?.n ?? 0, unknown: earlier?.unknown },
     crash: options.crash,
     ...modeOf(options),
   };

@@ -4,7 +4,7 @@ import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { withChargedWrites } from '../../../shared/experiment/chargedWrites';
 import { defaultSeed } from '../../../shared/experiment/seed';
 import { timeoutsOf, type Timeouts } from '../../../shared/predict/advice';
-import { sweepSchema } from '../../../shared/sweep/sweep';
+import { sweepSchema, withDefaultCapOfCells } from '../../../shared/sweep/sweep';
 import { whyNotSet } from '../../../shared/systems/support';
 import { asSentence } from '../../basics/format';
 import { share } from '../../basics/share';
@@ -151,7 +151,7 @@ export const useCurveStore = defineStore('curve', () => {
       stop: { trials },
       heartbeat: 'fixed',
     });
-    if (parsed.success) await sweeps.start(parsed.data);
+    if (parsed.success) await sweeps.start(withDefaultCapOfCells(parsed.data));
     else toasts.problem(asSentence(parsed.error.issues[0]?.message ?? ''));
   }
 

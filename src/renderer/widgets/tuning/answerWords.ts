@@ -8,6 +8,7 @@ import { FEWER_SPLITS, NEGLIGIBLE_SPLITS, WORSE_P99 } from '../../../shared/resu
 import { DEFAULT_THRESHOLDS } from '../../../shared/sweep/thresholds';
 import { hasHeadlineRate, tooFewInWords } from '../../../shared/results/headlineRate';
 import type { RunSummary } from '../../../shared/results/runStatistics';
+import { unknownOutcomesInWords } from '../../../shared/results/unknownOutcomes';
 import { asSentence, count, duration, plural, predictedPerDay } from '../../basics/format';
 import type { Pool } from '../../../shared/pools/pool';
 import { predictedRate, type Predicted } from '../../state/subject/predicted';
@@ -68,7 +69,8 @@ export function answerWarnings(result: Pool | null, spurious: ExpectedSpurious |
     perDay > DEFAULT_THRESHOLDS.perDay
       ? `Healthy leaders are predicted to be deposed (${predictedPerDay(perDay)}, including assumed stalls and any delays measured on this machine, which the recommendation leaves out). Raise the minimum timeout, or shorten the heartbeat.`
       : null;
-  return [result && (narrowRangesWarning([result]) ?? contamination(result)), deposed].filter(
+  const unknown = result && unknownOutcomesInWords(result.summary.splitVoteRate);
+  return [unknown, result && (narrowRangesWarning([result]) ?? contamination(result)), deposed].filter(
     (text) => text !== null,
   );
 }
