@@ -4,7 +4,7 @@ import type { MeasuredSystem } from '../../shared/cluster/wantedCluster';
 import { NO_DELAY, type Distribution } from '../../shared/delays/distribution';
 import type { Prediction, PredictRequest, SimulatedSettings } from '../../shared/predict/prediction';
 import { SYSTEMS, type SystemId } from '../../shared/systems';
-import type { SystemSetting } from '../../shared/systems/system';
+import { crashCaveat, type SystemSetting } from '../../shared/systems/system';
 import { systemSetting } from '../../shared/systems/measured';
 import { expectedSpuriousOf } from './expectedSpurious';
 import { conditionsIn, downIn, systemAssumptions, timedCluster, type RunningCluster } from './machineModel';
@@ -72,6 +72,7 @@ export function predictSetting(
   const assumptions = [
     `${setting.inShort}, with ${SYSTEMS[system].name}’s election behaviour`,
     ...systemAssumptions(timedCluster(running)),
+    ...crashCaveat(SYSTEMS[system]),
   ];
   if (elections === 0) return { theory, assumptions, spurious, simulated: null };
   const simulated = modelledCrashes(setting.elections, environment, { elections, seed, budgetMs });

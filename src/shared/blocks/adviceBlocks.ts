@@ -25,7 +25,14 @@ import {
   type Recommendation,
   type Verification,
 } from '../predict/advice';
-import { adviceFigures, settingInWords, systemFigures, type AdviceFigure } from '../predict/adviceFigures';
+import {
+  adviceFigures,
+  isAssumedHeartbeat,
+  settingInWords,
+  systemFigures,
+  type AdviceFigure,
+} from '../predict/adviceFigures';
+import { sourceOf } from '../predict/evidence';
 import { spuriousWhileChanging, type JudgedSetting, type SystemAdvice } from '../predict/systemAdvice';
 import { switchesInWords } from '../settings/assumptions';
 import {
@@ -85,12 +92,12 @@ export function checkedFacts(
 }
 
 /** Shows the recommended timeout range, heartbeat and median downtime as prominent facts. */
-export function recommendationFacts({ recommended }: Advice): Block | null {
+export function recommendationFacts({ recommended, request }: Advice): Block | null {
   const { heartbeatMs, outlook } = recommended;
   return facts(
     [
       ['election timeout', rangeInWords(recommended)],
-      ['heartbeat', `${heartbeatMs} ms`],
+      [isAssumedHeartbeat(request, heartbeatMs) ? 'heartbeat (assumed)' : 'heartbeat', `${heartbeatMs} ms`],
       ['median downtime', duration(outlook.p50DowntimeMs)],
     ],
     true,
@@ -102,13 +109,20 @@ export function isNearest({ recommended, forSplitLimit }: Recommendation): boole
   return !recommended.feasible && forSplitLimit === null;
 }
 
-/** Builds the one-line recommendation for the terminal, preceded by any warnings. */
-export function recommendationLead(recommendation: Recommendation): Block[] {
+/**
+ * Builds the one-line recommendation for the terminal, preceded by any warnings.
+ *
+ * @param isAssumed whether the recommended heartbeat interval is a default that nobody entered
+ */
+export function recommendationLead(recommendation: Recommendation, isAssumed: boolean): Block[] {
   const { recommended, warnings } = recommendation;
   const title = isNearest(recommendation) ? 'Nearest' : 'Recommended';
   return blocksOf(
     text(warnings, 'warn'),
-    lead({ text: `${title}  ${settingInWords(recommended)}`, tone: recommended.feasible ? 'good' : 'warn' }),
+    lead({
+      text: `${title}  ${settingInWords(recommended)}${isAssumed ? ' (assumed)' : ''}`,
+      tone: recommended.feasible ? 'good' : 'warn',
+    }),
   );
 }
 
@@ -183,10 +197,10 @@ export function adviceBlocks(advice: Advice): Block[] {
     ({ point }) => point === null || settingInWords(point) !== settingInWords(recommended),
   );
   return blocksOf(
-    tradeBlocks(advice, request.current === undefined ? 'default' : 'current'),
+    tradeBlocks(advice, sourceOf(request.evidence, 'range') === 'assumed' ? 'default' : 'current'),
     section(
       { text: 'Predicted', detail: `from ${count(verified.elections)} simulated crashes` },
-      facts(adviceFigures(request, recommended.outlook).map((figure) => predictedRow(figure, verified))),
+      facts(adviceFigures(request, recommended).map((figure) => predictedRow(figure, verified))),
     ),
     leaderSection(leaders),
     others.length > 0 &&

@@ -7,19 +7,29 @@ import {
   threeDigits,
   UNKNOWN,
 } from '../basics/format';
+import { SYSTEMS } from '../systems';
+import { timedFailureOf } from '../systems/system';
 import {
+  DEFAULT_TIMEOUTS,
   GOAL_NAMES,
   goalsInForce,
   meets,
   valueOf,
   type AdviceGoal,
+  type AdvicePoint,
   type AdviceRequest,
   type GoalName,
   type GoalVerdict,
-  type Outlook,
   type Timeouts,
 } from './advice';
-import { basisOf, FAILOVER_INPUTS, INPUT_NAMES, STABILITY_INPUTS, type Observation } from './evidence';
+import {
+  basisOf,
+  ENVIRONMENT_INPUTS,
+  FAILOVER_INPUTS,
+  sourceOf,
+  STABILITY_INPUTS,
+  type Observation,
+} from './evidence';
 import { verdictOn, type JudgedSetting, type SystemAdvice } from './systemAdvice';
 
 export interface AdviceFigure {
@@ -38,12 +48,23 @@ const LABELS: Readonly<Record<GoalName, string>> = {
   splitVotes: 'Split votes',
   heartbeatsPerSecond: 'Heartbeats',
 };
-const FROM_SETTINGS = 'from the settings';
 /** The condition on every statement that a leader survives a pause. */
 export const NO_LOST_HEARTBEAT = 'if no heartbeat is lost';
 
 export function settingInWords(point: Timeouts): string {
   return `${rangeInWords(point)}, heartbeat ${point.heartbeatMs} ms`;
+}
+
+/** Whether a heartbeat interval is the current one of a generic implementation, and nobody entered it. */
+export function isAssumedHeartbeat(
+  { system, current = DEFAULT_TIMEOUTS, evidence }: AdviceRequest,
+  heartbeatMs: number,
+): boolean {
+  return (
+    system === undefined &&
+    heartbeatMs === current.heartbeatMs &&
+    sourceOf(evidence, 'heartbeat') === 'assumed'
+  );
 }
 
 /** Formats a goal, such as "p99 downtime up to 500 ms". */
@@ -74,14 +95,20 @@ export function inUnit(name: GoalName, value: number | null): string {
   }
 }
 
-export function adviceFigures(request: AdviceRequest, outlook: Outlook): readonly AdviceFigure[] {
+export function adviceFigures(
+  request: AdviceRequest,
+  { outlook, heartbeatMs }: AdvicePoint,
+): readonly AdviceFigure[] {
+  const settings = isAssumedHeartbeat(request, heartbeatMs)
+    ? 'from the assumed heartbeat'
+    : 'from the settings';
   const goal = goalsInForce(request);
   const failover = basisOf(request.evidence, FAILOVER_INPUTS);
   const bases: Record<GoalName, string> = {
     p99DowntimeMs: failover,
     spuriousPerDay: basisOf(request.evidence, STABILITY_INPUTS),
     splitVotes: failover,
-    heartbeatsPerSecond: FROM_SETTINGS,
+    heartbeatsPerSecond: settings,
   };
   const figures = GOAL_NAMES.flatMap((name): AdviceFigure[] => {
     const most = goal[name];
@@ -104,7 +131,7 @@ export function adviceFigures(request: AdviceRequest, outlook: Outlook): readonl
       label: 'Leader pause survived',
       value,
       goal: null,
-      basis: `${FROM_SETTINGS}, ${NO_LOST_HEARTBEAT}`,
+      basis: `${settings}, ${NO_LOST_HEARTBEAT}`,
     },
     ...figures,
   ];
@@ -112,20 +139,27 @@ export function adviceFigures(request: AdviceRequest, outlook: Outlook): readonl
 
 /** Like `adviceFigures`, for a specific system, whose stability also depends on the disk and on observed elections. */
 export function systemFigures(
-  { request, present }: Pick<SystemAdvice, 'request' | 'present'>,
-  { setting, point: { outlook }, verified }: JudgedSetting,
+  { request, system, present }: Pick<SystemAdvice, 'request' | 'system' | 'present'>,
+  { setting, point, verified }: JudgedSetting,
 ): readonly AdviceFigure[] {
+  const { outlook } = point;
   const { evidence } = request;
   const observed = evidence?.observed;
-  const inputs = basisOf(evidence, setting.elections.diskStallsLeader ? INPUT_NAMES : STABILITY_INPUTS);
+  const inputs = basisOf(
+    evidence,
+    setting.elections.diskStallsLeader ? ENVIRONMENT_INPUTS : STABILITY_INPUTS,
+  );
   const judged = ({ name, goal }: AdviceFigure): AdviceFigure['goal'] =>
     goal && name !== 'pause'
       ? { ...goal, verdict: verdictOn(goalsInForce(request), name, outlook, verified) }
       : null;
-  return adviceFigures(request, outlook).map((unjudged) => {
+  return adviceFigures(request, point).map((unjudged) => {
     const figure = { ...unjudged, goal: judged(unjudged) };
     if (figure.name === 'splitVotes' && outlook.splitVotes === 0) {
       return { ...figure, value: `< ${percent(verified.splitVotes.high)}` };
+    }
+    if (figure.name === 'p99DowntimeMs' && SYSTEMS[system].noticesCrash) {
+      return { ...figure, basis: `after a ${timedFailureOf(SYSTEMS[system])} · ${figure.basis}` };
     }
     if (figure.name !== 'spuriousPerDay') return figure;
     if (setting.text === present.setting.text && outlook.spurious.perDay === observed?.perDay) {

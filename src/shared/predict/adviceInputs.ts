@@ -16,7 +16,13 @@ import {
   type AdviceEnvironment,
   type AdviceRequest,
 } from './advice';
-import { MAX_ELECTIONS_PER_DAY, type Evidence, type Observation, type Source } from './evidence';
+import {
+  MAX_ELECTIONS_PER_DAY,
+  type Evidence,
+  type Observation,
+  type Source,
+  type TimingInput,
+} from './evidence';
 import type { SimulatedSettings } from './prediction';
 import { assumedWrite } from '../experiment/chargedWrites';
 
@@ -35,6 +41,8 @@ export interface AdviceInputs {
   readonly writesPerSecond?: number | undefined;
   readonly stallsPerDay?: number | undefined;
   readonly observed?: Observation | undefined;
+  /** The parts of the current timeouts that the user entered. */
+  readonly timing?: readonly TimingInput[];
 }
 
 type Assumed = Pick<AdviceEnvironment, 'latency' | 'persist' | 'loss' | 'stalls'>;
@@ -121,7 +129,7 @@ export function resolveInputs(
   readonly conditions: Assumed & Pick<AdviceEnvironment, 'writesPerSecond'>;
   readonly evidence: Evidence;
 } {
-  const { latency, persist, stall } = given;
+  const { latency, persist, stall, timing = [] } = given;
   const loss = numberInput(given.loss, latency?.facts?.loss);
   const writeRate = numberInput(given.writesPerSecond, rateIn(persist, 'count', 1000, MAX_WRITES_PER_SECOND));
   const stallRate = numberInput(given.stallsPerDay, rateIn(stall, 'count', MS_PER_DAY, MAX_STALLS_PER_DAY));
@@ -146,6 +154,7 @@ export function resolveInputs(
         writeRate: writeRate.source,
         stalls: delaySource(stall),
         stallRate: stallRate.source,
+        ...Object.fromEntries(timing.map((input) => [input, 'entered'] as const)),
       },
       ...(syncs != null && { syncs }),
       ...(2 * (stall?.facts?.syncs ?? 0) > (stall?.facts?.count ?? Infinity) && { stallsAreSyncs: true }),

@@ -1,7 +1,11 @@
 import { z } from 'zod';
 import { inSeries } from '../basics/format';
 
-export const INPUT_NAMES = ['latency', 'loss', 'persist', 'writeRate', 'stalls', 'stallRate'] as const;
+export const ENVIRONMENT_INPUTS = ['latency', 'loss', 'persist', 'writeRate', 'stalls', 'stallRate'] as const;
+/** The current timeouts of a generic implementation. A system's come from its configuration. */
+export const TIMING_INPUTS = ['range', 'heartbeat'] as const;
+export type TimingInput = (typeof TIMING_INPUTS)[number];
+export const INPUT_NAMES = [...ENVIRONMENT_INPUTS, ...TIMING_INPUTS] as const;
 export type InputName = (typeof INPUT_NAMES)[number];
 
 /** Sources of an advisor input: `measured` from samples or a histogram, `entered` by the user, or `assumed`. */
@@ -43,6 +47,8 @@ const LABELS: Readonly<Record<InputName, string>> = {
   writeRate: 'write rate',
   stalls: 'stall length',
   stallRate: 'stall rate',
+  range: 'range',
+  heartbeat: 'heartbeat',
 };
 
 /** Summarizes the sources of the given inputs, such as "measured disk; assumed latency and loss". */

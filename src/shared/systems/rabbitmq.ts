@@ -45,6 +45,7 @@ export const rabbitmq = defineSystem<{ readonly pollIntervalMs: number }>({
   needs: 'a poll_interval above 0 ms',
   place: 'rabbitmq.conf',
   rollout: 'Drain and restart one node at a time (rabbitmq-upgrade drain).',
+  noticesCrash: true,
   defaultKeys: { pollIntervalMs: DEFAULT_POLL_MS },
   elections: ({ pollIntervalMs }) => ({
     heartbeatMs: BEAT_MS,

@@ -31,6 +31,8 @@ export interface RaftSystem {
   readonly slowDisk: string;
   /** The largest factor by which one change may raise the election timeout. Undefined if there is no limit. */
   readonly maxGrowth?: number;
+  /** Set if followers notice a crashed process at once, so that the timeout applies only to a leader that goes silent. */
+  readonly noticesCrash?: true;
   readonly installed: SystemSetting;
   /** Returns the valid setting closest to the wanted timing. */
   nearest(wanted: WantedTiming): SystemSetting;
@@ -113,6 +115,20 @@ export interface Variant<Keys> extends Partial<SystemDefinition<Keys>> {
   readonly origin: readonly string[];
 }
 
+/** Names the failure of a leader whose downtime the system's timeout sets. */
+export function timedFailureOf({ noticesCrash }: Pick<RaftSystem, 'noticesCrash'>): string {
+  return noticesCrash ? 'hang or partition' : 'crash';
+}
+
+/** Returns a sentence on the failures that a system's downtime figures cover, if they do not cover a crash. */
+export function crashCaveat(system: RaftSystem): string[] {
+  return system.noticesCrash
+    ? [
+        `The timeout sets the downtime only after a ${timedFailureOf(system)}: ${system.name} notices a crashed process at once.`,
+      ]
+    : [];
+}
+
 export function notValidated(name: string): string {
   return `Neither the failover model nor the stability model was compared with real ${name}. Both follow its source code.`;
 }
@@ -131,6 +147,7 @@ export function defineSystem<Keys>(definition: SystemDefinition<Keys>): RaftSyst
     validation,
     slowDisk,
     maxGrowth,
+    noticesCrash,
     guidelines = [],
     preVoteOff,
   } = definition;
@@ -149,6 +166,7 @@ export function defineSystem<Keys>(definition: SystemDefinition<Keys>): RaftSyst
     validation,
     slowDisk,
     ...(maxGrowth !== undefined && { maxGrowth }),
+    ...(noticesCrash && { noticesCrash }),
     ...(preVoteOff !== undefined && { preVoteOff }),
     installed: settingOf(definition, definition.defaultKeys),
     nearest: (wanted) => settingOf(definition, definition.nearest(withoutRoundingErrors(wanted))),

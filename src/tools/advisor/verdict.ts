@@ -18,6 +18,7 @@ import {
 } from '../../shared/predict/advice';
 import { goalInWords, NO_LOST_HEARTBEAT, periodOf } from '../../shared/predict/adviceFigures';
 import type { SystemAdvice, Verdict } from '../../shared/predict/systemAdvice';
+import { crashCaveat, timedFailureOf } from '../../shared/systems/system';
 import { candidatesFor, DEFAULT_SHAPE, timeoutOf } from './candidates';
 import { slowDiskWarning } from './slowDisk';
 import { hasUnmodeledSlowDisk, type Finding } from './warnings';
@@ -67,6 +68,11 @@ function mainCause({ present, judge }: Finding): (typeof CAUSES)[keyof typeof CA
 }
 
 export function verdictOf(finding: Finding): Explained {
+  const explained = explain(finding);
+  return { ...explained, why: [...explained.why, ...crashCaveat(finding.system)] };
+}
+
+function explain(finding: Finding): Explained {
   if (!finding.advised.point.feasible) return infeasible(finding);
   if (finding.advised.setting.text === finding.present.setting.text) return kept(finding);
   const change = changed(finding);
@@ -156,7 +162,7 @@ function changed(finding: Finding): Explained {
   const { system, present, advised, judge } = finding;
   const [from, to] = [present.point.outlook, advised.point.outlook];
   const pause = `the leader survives a pause of ${duration(to.survivesPauseMs)} instead of ${duration(from.survivesPauseMs)}, ${NO_LOST_HEARTBEAT}`;
-  const downtime = `the p99 downtime after a crash is ${duration(to.p99DowntimeMs)}${from.p99DowntimeMs === null ? '' : ` instead of ${duration(from.p99DowntimeMs)}`}`;
+  const downtime = `the p99 downtime after a ${timedFailureOf(system)} is ${duration(to.p99DowntimeMs)}${from.p99DowntimeMs === null ? '' : ` instead of ${duration(from.p99DowntimeMs)}`}`;
   const problems = problemsOf(finding);
   const growth = timeoutOf(advised.setting) / timeoutOf(present.setting);
   if (growth < 1) {
@@ -165,7 +171,12 @@ function changed(finding: Finding): Explained {
       `The recommended timeout is the longest that ${judge.goalsWith('unclear', advised).length > 0 ? 'may meet' : 'clearly meets'} the goals: ${downtime}.`,
       `The cost: ${pause}.`,
     ];
-    return { verdict: 'lower', headline: 'You can lower the timeouts to meet your downtime goal', why };
+    const when = system.noticesCrash ? ` after a ${timedFailureOf(system)}` : '';
+    return {
+      verdict: 'lower',
+      headline: `You can lower the timeouts to meet your downtime goal${when}`,
+      why,
+    };
   }
   if (growth === 1) {
     const enables = advised.setting.elections.preVote && !present.setting.elections.preVote;

@@ -1,5 +1,5 @@
-import { ASSUMED_WRITES_PER_SECOND, type AdviceRequest } from '../../shared/predict/advice';
-import { plural, threeDigits } from '../../shared/basics/format';
+import { ASSUMED_WRITES_PER_SECOND, DEFAULT_TIMEOUTS, type AdviceRequest } from '../../shared/predict/advice';
+import { plural, rangeInWords, threeDigits } from '../../shared/basics/format';
 import { delayInWords } from '../../shared/delays/delayWords';
 import { sourceOf, type InputName } from '../../shared/predict/evidence';
 import type { ElectionRules } from '../../shared/systems/elections';
@@ -21,8 +21,10 @@ function inputsOf({ environment, evidence }: AdviceRequest): readonly string[] {
 }
 
 const INDEPENDENT = 'Delays, losses and stalls are independent of each other: there are no bursts.';
-const CRASHES =
-  'The leader crashes at a random moment. Logs are equal. No client commands reset the followers’ timers.';
+
+function failureInWords(noticesCrash = false): string {
+  return `The leader ${noticesCrash ? 'goes silent' : 'crashes'} at a random moment. Logs are equal. No client commands reset the followers’ timers.`;
+}
 
 export function systemAssumptions(
   request: AdviceRequest,
@@ -39,20 +41,22 @@ export function systemAssumptions(
         ]
       : []),
     `${INDEPENDENT}${retransmits ? ' TCP retransmits a lost message after 200 ms, and later ones wait for it; real TCP often recovers sooner.' : ''}`,
-    CRASHES,
+    failureInWords(system.noticesCrash),
   ];
 }
 
 export function assumptionsOf(request: AdviceRequest): readonly string[] {
   const { preVote, checkQuorum } = request.environment;
+  const { current = DEFAULT_TIMEOUTS, evidence } = request;
   return [
+    `Current range: ${rangeInWords(current)} (${sourceOf(evidence, 'range')}). Current heartbeat interval: ${current.heartbeatMs} ms (${sourceOf(evidence, 'heartbeat')}).`,
     ...inputsOf(request),
     INDEPENDENT,
     'Heartbeats do not wait for the disk. If they do in your implementation, enter slow syncs as stalls.',
     preVote && checkQuorum
       ? 'PreVote and CheckQuorum protect the leader: a single follower that stops hearing from it cannot depose it.'
       : 'The leader is unprotected: a single follower that misses heartbeats for one timeout deposes it. Enabling both PreVote and CheckQuorum would prevent that.',
-    CRASHES,
+    failureInWords(),
     'Downtime and split votes come from simulated crashes; spurious elections are calculated.',
   ];
 }

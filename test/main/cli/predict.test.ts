@@ -26,6 +26,19 @@ async function asJson(flags: string): Promise<Predicted> {
 
 describe('predict', () => {
   it.each([
+    ['', 'heartbeat 500 ms (assumed) ·'],
+    [' --heartbeat 500', 'heartbeat 500 ms ·'],
+    [' --system etcd', 'heartbeat 100 ms ·'],
+  ])('marks a heartbeat as assumed only if nothing sets it: "%s"', async (flags, words) => {
+    const timeout = flags.includes('system') ? '1000' : '1000-2000';
+    expect(await asText(`--trials 0 --election-timeout ${timeout}${flags}`)).toContain(words);
+  });
+
+  it('does not present RabbitMQ’s failover as that after a crash', async () => {
+    expect(await asText('--system rabbitmq --trials 100')).toMatch(/^\s*Leader hang or partition /);
+  });
+
+  it.each([
     ['--persist 10', 0.1, 0.16],
     ['--timer-noise exponential:100', 0.01, 0.04],
   ])('simulates with %s as measure does', async (flags, low, high) => {
@@ -83,7 +96,7 @@ describe('predict', () => {
   it('leads with the recommendation, gives one figure per setting, and fits a terminal of 80 × 24', async () => {
     const out = await asText('--latency 15');
     const lines = out.split('\n');
-    expect(lines[1]).toBe('Recommended  150–500 ms, heartbeat 75 ms');
+    expect(lines[1]).toBe('Recommended  150–500 ms, heartbeat 75 ms (assumed)');
     expect(lines[2]).toContain('write 1 ms · PreVote off · CheckQuorum off');
     expect(lines.flatMap((line) => wrap(line, 79)).length).toBeLessThanOrEqual(24);
     expect(out).toMatch(

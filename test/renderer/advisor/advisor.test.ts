@@ -74,6 +74,22 @@ describe('the advisor screen', () => {
     });
   });
 
+  it('marks the heartbeat as assumed until it is entered', async () => {
+    const advisor = useAdvisorStore();
+    advisor.inputs = { ...advisor.defaults, system: 'own' };
+    await openAdvisor();
+    const enter = async (field, text) => {
+      await type(open.field(field), text);
+      vi.advanceTimersByTime(400);
+      await settle();
+    };
+    await enter('Current maximum timeout', '400');
+    expect(open.text()).toContain('heartbeat (assumed)');
+    await enter('Current heartbeat', '50');
+    await enter('Current heartbeat', '75');
+    expect(open.text()).not.toContain('heartbeat (assumed)');
+  });
+
   it('waits for a running measurement to end, unless the user asks for advice now', async () => {
     await open.press('m');
     await open.pass(300);

@@ -20,6 +20,39 @@ describe('advise', () => {
     expect(out).toMatch(/Leader pause survived +up to \d+ ms/);
   });
 
+  it.each([
+    ['--election-timeout 1000-2000', '500 ms (assumed)', '1000–2000 ms (current)'],
+    ['--election-timeout 1000-2000 --heartbeat 500', '500 ms', '1000–2000 ms (current)'],
+    ['--heartbeat 50', '50 ms', '150–300 ms (default)'],
+  ])('marks the timing that nobody entered: %s', async (flags, heartbeat, row) => {
+    const { out } = await raftLab(`advise --nodes 3 ${flags}`);
+    expect(/Recommended .*, heartbeat (.*)/.exec(out)?.[1]).toBe(heartbeat);
+    expect(out).toContain(row);
+    expect(/Current heartbeat interval: \d+ ms \(assumed/.test(out)).toBe(heartbeat.includes('assumed'));
+  });
+
+  it('does not call a heartbeat assumed that the advice chose', async () => {
+    const { out } = await raftLab('advise --nodes 3 --loss 5%');
+    expect(out).toMatch(/Recommended .*, heartbeat [1-6]\d ms\n/);
+    expect(out).toContain('Current heartbeat interval: 75 ms (assumed)');
+  });
+
+  it('says when the recommended range deposes healthy leaders on a bad day', async () => {
+    expect((await raftLab('advise --nodes 3 --round-trip 150')).out).toMatch(
+      /On a bad day .*, 250–1000 ms .* deposes healthy leaders/,
+    );
+  });
+
+  it.each(['--goal-p99 3000', '--stall 8000'])(
+    'promises RabbitMQ no other downtime after a crash, which it notices at once: %s',
+    async (flags) => {
+      const { out } = await raftLab(`advise --for rabbitmq --nodes 3 ${flags}`);
+      expect(out).toMatch(/the p99 downtime after a hang or partition is .* instead of/);
+      expect(out).toMatch(/Downtime p99 .* after a hang or partition/);
+      expect(out).not.toMatch(/after a crash|The leader crashes/);
+    },
+  );
+
   it('reports a slow disk even without a system', async () => {
     expect((await raftLab('advise --nodes 3 --persist 200')).out).toMatch(
       /disk is slow: its syncs take 200 ms/,

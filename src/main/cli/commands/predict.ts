@@ -142,7 +142,7 @@ export const predict = command({
     print(
       (flags.json ? predictionAsJson : predictionAsText)(
         flags.json && id === undefined ? withClients(prediction, request) : prediction,
-        { ...request, system: id },
+        { ...request, system: id, assumesHeartbeat: id === undefined && flags.heartbeat === undefined },
         recommendation,
       ),
     );

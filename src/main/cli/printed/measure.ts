@@ -132,11 +132,15 @@ export function settingsLine(
 }
 
 /** @param assumptions phrases from `assumptionsInWords`; by default, only those for PreVote and CheckQuorum */
-export function clusterInWords(cluster: ClusterSettings, assumptions = switchesInWords(cluster)): string[] {
+export function clusterInWords(
+  cluster: ClusterSettings,
+  assumptions = switchesInWords(cluster),
+  assumesHeartbeat = false,
+): string[] {
   return [
     plural(cluster.nodes, 'node'),
     rangeInWords(cluster),
-    `heartbeat ${cluster.heartbeatMs} ms`,
+    `heartbeat ${cluster.heartbeatMs} ms${assumesHeartbeat ? ' (assumed)' : ''}`,
     `latency ${delayInWords(cluster.latency)}`,
     ...(cluster.places ? [placesInWords(cluster.places)] : []),
     ...(cluster.loss > 0 ? [`loss ${percent(cluster.loss)}`] : []),

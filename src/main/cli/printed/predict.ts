@@ -29,11 +29,16 @@ import {
 } from '../../../shared/predict/prediction';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { LOOPBACK_ONE_WAY_MS } from '../../../shared/cluster/remarks';
-import type { SystemId } from '../../../shared/systems';
+import { SYSTEMS, type SystemId } from '../../../shared/systems';
+import { timedFailureOf } from '../../../shared/systems/system';
 import { clusterInWords, rateAsJson, summaryAsJson } from './measure';
 import { blocksAsText } from '../../../terminal/io/blockLines';
 
-type Asked = Omit<PredictRequest, 'system'> & SimulatedSettings & { readonly system?: SystemId | undefined };
+interface Asked extends Omit<PredictRequest, 'system'>, SimulatedSettings {
+  readonly system?: SystemId | undefined;
+  /** Whether the heartbeat interval is a default of the built-in nodes that nobody entered. */
+  readonly assumesHeartbeat: boolean;
+}
 
 /** Formats a prediction: the recommendation with its table if there is one, or else the figures of these settings. */
 export function predictionAsText(
@@ -41,12 +46,17 @@ export function predictionAsText(
   asked: Asked,
   recommendation: Recommendation | null,
 ): string {
-  const setting = clusterInWords(asked.settings, assumedInWords(asked)).join(' · ');
+  const { settings, system, assumesHeartbeat } = asked;
+  const setting = clusterInWords(settings, assumedInWords(asked), assumesHeartbeat).join(' · ');
+  const failure = timedFailureOf(system === undefined ? {} : SYSTEMS[system]);
   return blocksAsText(
     recommendation === null
-      ? [lead({ text: 'Leader crash', detail: setting }), figureBlocks(prediction, asked)]
+      ? [lead({ text: `Leader ${failure}`, detail: setting }), figureBlocks(prediction, asked)]
       : [
-          recommendationLead(recommendation),
+          recommendationLead(
+            recommendation,
+            assumesHeartbeat && recommendation.recommended.heartbeatMs === settings.heartbeatMs,
+          ),
           text(`Now: ${setting}`, 'soft'),
           tradeBlocks(recommendation, 'current'),
           text(basisOf(prediction, asked, recommendation), 'soft'),

@@ -2,14 +2,15 @@
 import { computed } from 'vue';
 import { MAX_TIMEOUT_MS } from '../../../shared/cluster/settings';
 import { DEFAULT_TIMEOUTS, type Timeouts } from '../../../shared/predict/advice';
-import type { EnvironmentForm } from '../../state/advisor/environment';
+import type { TimingInput } from '../../../shared/predict/evidence';
+import { withEntered, type EnvironmentForm } from '../../state/advisor/environment';
 import NumberField from '../../widgets/ui/NumberField.vue';
 
 const form = defineModel<EnvironmentForm>({ required: true });
 const current = computed(() => form.value.current ?? DEFAULT_TIMEOUTS);
 
-function change(part: Partial<Timeouts>): void {
-  form.value = { ...form.value, current: { ...current.value, ...part } };
+function change(input: TimingInput, part: Partial<Timeouts>): void {
+  form.value = { ...withEntered(form.value, input), current: { ...current.value, ...part } };
 }
 </script>
 
@@ -25,7 +26,7 @@ function change(part: Partial<Timeouts>): void {
       :max="MAX_TIMEOUT_MS"
       :step="10"
       tip="The minimum is kept, unless votes or stability need a longer one, or your downtime goal a shorter one."
-      @update:model-value="change({ minMs: $event, maxMs: Math.max($event, current.maxMs) })"
+      @update:model-value="change('range', { minMs: $event, maxMs: Math.max($event, current.maxMs) })"
     />
     <NumberField
       :model-value="current.maxMs"
@@ -36,7 +37,7 @@ function change(part: Partial<Timeouts>): void {
       :max="MAX_TIMEOUT_MS"
       :step="10"
       tip="The recommendation is compared with your current range."
-      @update:model-value="change({ maxMs: $event, minMs: Math.min($event, current.minMs) })"
+      @update:model-value="change('range', { maxMs: $event, minMs: Math.min($event, current.minMs) })"
     />
     <NumberField
       :model-value="current.heartbeatMs"
@@ -47,7 +48,7 @@ function change(part: Partial<Timeouts>): void {
       :max="MAX_TIMEOUT_MS"
       :step="5"
       tip="The heartbeat interval is kept, unless healthy leaders would be deposed too often."
-      @update:model-value="change({ heartbeatMs: $event })"
+      @update:model-value="change('heartbeat', { heartbeatMs: $event })"
     />
   </div>
 </template>

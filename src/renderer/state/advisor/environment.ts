@@ -1,11 +1,17 @@
 import {
   ASSUMED_STALLS,
+  DEFAULT_TIMEOUTS,
   timeoutsOf,
   type AdviceEnvironment,
   type Timeouts,
 } from '../../../shared/predict/advice';
 import { resolveInputs } from '../../../shared/predict/adviceInputs';
-import type { Evidence, InputName, Observation } from '../../../shared/predict/evidence';
+import {
+  TIMING_INPUTS,
+  type Evidence,
+  type InputName,
+  type Observation,
+} from '../../../shared/predict/evidence';
 import type { DelayFile, DelayRole } from '../../../shared/delays/delayFile';
 import type { ClusterSnapshot } from '../../../shared/cluster/clusterSnapshot';
 import { placesFor, type Places } from '../../../shared/delays/places';
@@ -93,6 +99,12 @@ export function inputsOf(
     loss: form.lossPercent / 100,
     stalls: { perDay: form.stallsPerDay, duration: { kind: 'exponential', meanMs: form.stallMs } },
   } as const;
+  // Preferences of earlier versions store the timeouts without saying which of them were entered.
+  const { minMs, maxMs, heartbeatMs } = form.current ?? DEFAULT_TIMEOUTS;
+  const differsFromDefault = {
+    range: minMs !== DEFAULT_TIMEOUTS.minMs || maxMs !== DEFAULT_TIMEOUTS.maxMs,
+    heartbeat: heartbeatMs !== DEFAULT_TIMEOUTS.heartbeatMs,
+  };
   const ifEntered = <T>(input: InputName, value: T): T | undefined =>
     entered.includes(input) ? value : undefined;
   const { conditions, evidence } = resolveInputs(
@@ -104,6 +116,7 @@ export function inputsOf(
       writesPerSecond: ifEntered('writeRate', form.writesPerSecond),
       stallsPerDay: ifEntered('stallRate', form.stallsPerDay),
       observed,
+      timing: TIMING_INPUTS.filter((input) => entered.includes(input) || differsFromDefault[input]),
     },
     typed,
   );
@@ -151,6 +164,7 @@ export function environmentOfCluster(cluster: Cluster, form: EnvironmentForm): E
       form,
       'latency',
       'loss',
+      ...TIMING_INPUTS,
       ...(cluster.measured.persistP99Ms === null ? [] : ['persist' as const]),
     ),
     ...roundTripsOf(cluster),

@@ -21,7 +21,7 @@ import {
   resolveInputs,
   type DelayInput,
 } from '../../../shared/predict/adviceInputs';
-import { MAX_ELECTIONS_PER_DAY, type Observation } from '../../../shared/predict/evidence';
+import { MAX_ELECTIONS_PER_DAY, TIMING_INPUTS, type Observation } from '../../../shared/predict/evidence';
 import { formatDistribution } from '../../../shared/delays/distribution';
 import { parsePlaces } from '../../../shared/delays/placesText';
 import { LabError } from '../../../shared/basics/errors';
@@ -275,6 +275,9 @@ function requestOf(flags: Values<typeof FLAGS>, assumed = ASSUMED_CONDITIONS): A
       stallsPerDay,
       writesPerSecond: flags.writeRate,
       observed: observationOf(flags),
+      timing: TIMING_INPUTS.filter(
+        (input) => flags[input === 'range' ? 'electionTimeout' : input] !== undefined,
+      ),
     },
     assumed,
   );

@@ -11,12 +11,13 @@ import {
 } from '../../../shared/blocks/adviceBlocks';
 import { text } from '../../../shared/blocks/blocks';
 import type { Advice } from '../../../shared/predict/advice';
+import { isAssumedHeartbeat } from '../../../shared/predict/adviceFigures';
 import type { SystemAdvice } from '../../../shared/predict/systemAdvice';
 import { blocksAsText } from '../../../terminal/io/blockLines';
 
 export function adviceAsText(advice: Advice): string {
   return blocksAsText([
-    recommendationLead(advice),
+    recommendationLead(advice, isAssumedHeartbeat(advice.request, advice.recommended.heartbeatMs)),
     text(environmentInWords(advice.request.environment), 'soft'),
     text(
       'This range is for your own implementation. For etcd, Consul or another system, add --for <system>.',
