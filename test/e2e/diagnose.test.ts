@@ -67,6 +67,16 @@ it('the window diagnoses a folder that is dropped on Live', async () => {
   await page.screenshot({ path: join(ARTIFACTS, 'diagnose.png') });
 });
 
+it('the terms chart labels the incident, and names the leader under the pointer', async () => {
+  await region('Terms').getByText('leader stall').waitFor();
+  await region('Terms').locator('canvas').hover();
+  await region('Terms')
+    .getByText(/term 2, won by m1$/)
+    .waitFor();
+  await page.mouse.move(0, 0);
+  await expect.poll(() => region('Terms').innerText()).toContain('by winner');
+});
+
 it('a diagnosis exports its elections, report and replay', async () => {
   expect(await window.export('Export CSV')).toMatchObject([
     { term: '2', leader: 'm1', cause: 'startup' },

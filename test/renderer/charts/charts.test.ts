@@ -5,7 +5,7 @@ import { lagOf } from '../../../src/renderer/widgets/history/commitLines';
 import { valuesAt } from '../../../src/renderer/widgets/history/readings';
 import { secondsAgo } from '../../../src/renderer/widgets/history/timeAxis';
 import { termGroups } from '../../../src/renderer/widgets/history/termGroups';
-import { labelled } from '../../../src/renderer/widgets/charts/timePlot';
+import { labelled } from '../../../src/renderer/widgets/charts/markLabels';
 import type { NodeSeries } from '../../../src/renderer/state/cluster/section';
 import { Series } from '../../../src/renderer/state/cluster/series';
 

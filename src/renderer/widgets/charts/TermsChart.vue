@@ -1,13 +1,22 @@
 <script setup lang="ts">
-import { computed } from 'vue';
+import { computed, ref } from 'vue';
 import ChartCard from './ChartCard.vue';
+import PlotCanvas from './PlotCanvas.vue';
 import PlotKey from './PlotKey.vue';
-import { timeCursor } from './timePlot';
-import TimePlot from './TimePlot.vue';
+import PlotMarks from './PlotMarks.vue';
 import type { TermsSource } from './wonTerms';
 
 const props = defineProps<{ source: TermsSource }>();
-const reading = computed(() => (timeCursor.value === null ? null : props.source.reading(timeCursor.value)));
+
+/** The pointer's position, in seconds relative to the end of the axis (≤ 0); null if it is elsewhere. */
+const cursor = ref<number | null>(null);
+const reading = computed(() => (cursor.value === null ? null : props.source.reading(cursor.value)));
+const layers = computed(() => props.source.chart.layers);
+const marks = computed(() => layers.value.flatMap((layer) => (layer.kind === 'marks' ? layer.points : [])));
+const lines = computed(() => ({
+  ...props.source.chart,
+  layers: layers.value.filter(({ kind }) => kind !== 'marks'),
+}));
 </script>
 
 <template>
@@ -24,6 +33,18 @@ const reading = computed(() => (timeCursor.value === null ? null : props.source.
     <template #key>
       <div><PlotKey v-if="source.hasKey" :plot="source.chart" /></div>
     </template>
-    <TimePlot v-show="source.empty === ''" :plot="source.chart" />
+    <PlotCanvas v-show="source.empty === ''" :plot="lines" class="terms" @point="cursor = $event">
+      <PlotMarks :marks="marks" :axis="lines.x" :cursor="cursor" />
+    </PlotCanvas>
   </ChartCard>
 </template>
+
+<style scoped>
+.terms {
+  margin-top: 8px;
+}
+
+.terms :deep(.area) {
+  pointer-events: none;
+}
+</style>
