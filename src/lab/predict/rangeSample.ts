@@ -1,6 +1,7 @@
 import type { Proportion } from '../../shared/basics/estimates';
 import { wilson } from '../../shared/basics/proportion';
 import { ascending, quantile } from '../../shared/basics/quantile';
+import { TAIL_SHARE } from '../../shared/results/rangeRule';
 import type { ElectionRules } from '../../shared/systems/elections';
 import { Failovers } from '../simulation/failover';
 import type { FailoverEnvironment } from '../simulation/failoverDelays';
@@ -17,6 +18,8 @@ const HOPELESS = 10;
 export interface RangeEstimate {
   readonly p50Ms: number;
   readonly p99Ms: number;
+  /** The mean of the slowest `TAIL_SHARE` of the downtimes. */
+  readonly tailMs: number;
   readonly splitVotes: Proportion;
   /** Returns the p99 downtime with its rank shifted by `errors` standard errors. */
   readonly p99AtMs: (errors: number) => number;
@@ -75,9 +78,11 @@ export class RangeSample {
     const samples = ascending(ended);
     const at = (p: number): number => quantile(samples, Math.min(1, p), crashes - ended.length) ?? Infinity;
     const p99AtMs = (errors: number): number => at(0.99 + errors * Math.sqrt((0.99 * 0.01) / crashes));
+    const tail = sorted.subarray(-Math.ceil(TAIL_SHARE * crashes));
     return {
       p50Ms: at(0.5),
       p99Ms: at(0.99),
+      tailMs: tail.reduce((sum, ms) => sum + ms, 0) / tail.length,
       splitVotes: wilson(this.#splits[crashes - 1] ?? 0, crashes),
       p99AtMs,
     };

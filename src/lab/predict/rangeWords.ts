@@ -19,10 +19,10 @@ import {
 } from '../../shared/predict/advice';
 import { goalInWords, NO_LOST_HEARTBEAT, settingInWords } from '../../shared/predict/adviceFigures';
 import {
-  FEWER_SPLITS,
   isNarrow,
   NEGLIGIBLE_SPLITS,
   SAME_P99,
+  splitsClearlyLess,
   WORSE_P99,
 } from '../../shared/results/rangeRule';
 import type { Choice } from './rangeSearch';
@@ -61,11 +61,19 @@ export function recommendationInWords(finding: Finding): Pick<Recommendation, 't
   };
 }
 
-function trade({ current, recommended, point, preferred }: Finding): string {
-  if (recommended === current) {
-    const among = point.maxMs > preferred.maxMs ? ' within your limit' : '';
-    return `Keep ${rangeInWords(current)}: no other range${among} is clearly better at this minimum.`;
-  }
+/** Says what speaks against the ranges on both sides, as a tuning curve shows that each side wins on one figure. */
+function keepInWords({ current, point, preferred }: Finding): string {
+  const keep = `Keep ${rangeInWords(current)}: a wider range splits fewer votes but detects a crash later`;
+  if (point.maxMs > preferred.maxMs) return `${keep}, and a narrower one has less margin for your limit.`;
+  const { minMs, maxMs } = current;
+  return isNarrow(minMs, maxMs - minMs)
+    ? `${keep}.`
+    : `${keep}, and a maximum below ${2 * minMs} ms is fragile.`;
+}
+
+function trade(finding: Finding): string {
+  const { current, recommended } = finding;
+  if (recommended === current) return keepInWords(finding);
   const [from, to] = [current.outlook, recommended.outlook];
   const setting = (recommended.heartbeatMs === current.heartbeatMs ? rangeInWords : settingInWords)(
     recommended,
@@ -77,7 +85,7 @@ function trade({ current, recommended, point, preferred }: Finding): string {
   const ratio = to.p99DowntimeMs / from.p99DowntimeMs;
   // Report even a small p99 gain if it, rather than fewer split votes, is the reason for the change.
   const isSame =
-    ratio <= SAME_P99 && ratio >= (to.splitVotes <= FEWER_SPLITS * from.splitVotes ? 1 / SAME_P99 : 0.995);
+    ratio <= SAME_P99 && ratio >= (splitsClearlyLess(from.splitVotes, to.splitVotes) ? 1 / SAME_P99 : 0.995);
   const p99 = isSame
     ? 'the same p99 downtime'
     : `a p99 downtime of ${duration(to.p99DowntimeMs)} instead of ${duration(from.p99DowntimeMs)}`;
@@ -175,8 +183,8 @@ function whyWidth({ goal, current, recommended, point, preferred, badDay, widerO
   if (point.maxMs > preferred.maxMs) {
     return `The range is wide enough for the limit of ${percentTick(goal.splitVotes)} split votes. Without that limit, ${rangeInWords(preferred)} would give a p99 downtime of ${duration(preferred.outlook.p99DowntimeMs)}.`;
   }
-  if (recommended === current) {
-    return 'No range that ends at twice the minimum or later lowers p99 downtime by 10%, or cuts split votes by a third at the same p99.';
+  if (recommended === current && rangeInWords(point) !== rangeInWords(current)) {
+    return `The best alternative, ${rangeInWords(point)}, neither lowers p99 downtime by 10%, nor cuts split votes by a third and by two points without prolonging the slowest failovers.`;
   }
   if (point.maxMs < preferred.maxMs) {
     const isFragile = isNarrow(point.minMs, point.maxMs - point.minMs);

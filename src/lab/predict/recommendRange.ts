@@ -11,7 +11,7 @@ import {
   type Recommendation,
 } from '../../shared/predict/advice';
 import type { RangeEnvironment, RangeQuestion } from '../../shared/predict/adviceInputs';
-import { isNarrow, isWorthChanging } from '../../shared/results/rangeRule';
+import { isNarrow, isWorthChanging, type ComparedRange } from '../../shared/results/rangeRule';
 import { USUAL_SAMPLE } from './predictedCrashes';
 import { FINE, RangeModel } from './rangeModel';
 import { RangeSearch, type Choice } from './rangeSearch';
@@ -68,7 +68,7 @@ export function chooseRange(question: RangeQuestion): Chosen {
     current.minMs >= model.shortestMinMs &&
     !lacksHeadroom &&
     GOAL_NAMES.every((name) => meets(goal, name, current.outlook) || !meets(goal, name, point.outlook));
-  const keeps = isAllowed && !isWorthChanging(resultOf(current), resultOf(point));
+  const keeps = isAllowed && !isWorthChanging(resultOf(current, model), resultOf(point, model));
   return { current, recommended: keeps ? current : point, choice, lacksHeadroom };
 }
 
@@ -119,8 +119,11 @@ export function recommendRange(question: RangeQuestion, size: SampleSize = USUAL
   return { ...found, ...words };
 }
 
-function resultOf({ outlook }: AdvicePoint): { p99Ms: number; splitVotes: number } {
-  return { p99Ms: outlook.p99DowntimeMs ?? Infinity, splitVotes: outlook.splitVotes };
+function resultOf(point: AdvicePoint, model: RangeModel): ComparedRange {
+  const { p99DowntimeMs, splitVotes } = point.outlook;
+  return p99DowntimeMs === null
+    ? { p99Ms: Infinity, splitVotes }
+    : { p99Ms: p99DowntimeMs, tailMs: model.estimate(point, FINE).tailMs, splitVotes };
 }
 
 function noRange(reason: string): string {

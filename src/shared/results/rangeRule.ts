@@ -15,10 +15,16 @@ export const SAME_P99 = 1.05;
 export const WORSE_P99 = 1.1;
 /** A p99 downtime up to this multiple of the current one justifies a change. */
 const BETTER_P99 = 0.9;
-/** Split-vote rate below which a further reduction does not justify changing the timeout range. */
+/** Split-vote rate below which differences are not worth mentioning. */
 export const NEGLIGIBLE_SPLITS = 0.001;
 /** A range has clearly fewer split votes if its rate is at most this fraction of the current range's rate. */
 export const FEWER_SPLITS = 2 / 3;
+/** The least fall in the split-vote rate that justifies a change. */
+const LEAST_SPLIT_GAIN = 0.02;
+/** The fraction of downtimes that make up the tail. Unlike a quantile, their mean varies smoothly with the width. */
+export const TAIL_SHARE = 0.05;
+/** A tail up to this multiple of the current one counts as equal to it: a tenth longer, less the sampling error. */
+const SAME_TAIL = 1.07;
 
 /**
  * Split-vote rate above which repeated elections make p99 downtime flat and noisy across widths. A range with half the
@@ -43,13 +49,25 @@ export function isNarrow(minMs: number, widthMs: number): boolean {
   return widthMs < minMs;
 }
 
-/** Whether a range is worth changing to: it lowers p99 by 10%, or cuts split votes by a third at about the same p99. */
-export function isWorthChanging(
-  from: Omit<RangeResult, 'widthMs'>,
-  to: Omit<RangeResult, 'widthMs'>,
-): boolean {
-  const splitsLess = from.splitVotes >= NEGLIGIBLE_SPLITS && to.splitVotes <= FEWER_SPLITS * from.splitVotes;
-  return to.p99Ms <= (splitsLess ? SAME_P99 : BETTER_P99) * from.p99Ms;
+/** Whether a split-vote rate is lower by a third and by two points, which is enough to change a range for. */
+export function splitsClearlyLess(from: number, to: number): boolean {
+  return to <= FEWER_SPLITS * from && from - to >= LEAST_SPLIT_GAIN;
+}
+
+export interface ComparedRange extends Omit<RangeResult, 'widthMs'> {
+  /** The mean of the slowest `TAIL_SHARE` of the downtimes. It is not compared if either range lacks it. */
+  readonly tailMs?: number;
+}
+
+/**
+ * Whether a range is worth changing to: it lowers p99 by 10%, or it clearly cuts split votes at about the same p99 and
+ * tail. The p99 alone does not suffice: it jumps where the split-vote rate crosses 1%, so a range can have the same p99
+ * and be slower at nearly every other quantile.
+ */
+export function isWorthChanging(from: ComparedRange, to: ComparedRange): boolean {
+  const keepsTail = (to.tailMs ?? 0) <= SAME_TAIL * (from.tailMs ?? Infinity);
+  const isForSplits = keepsTail && splitsClearlyLess(from.splitVotes, to.splitVotes);
+  return to.p99Ms <= (isForSplits ? SAME_P99 : BETTER_P99) * from.p99Ms;
 }
 
 /** Returns the widest range with nearly the lowest p99 downtime, which minimises split votes at no cost in downtime. */

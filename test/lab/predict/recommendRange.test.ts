@@ -44,6 +44,15 @@ describe('five nodes at 15 ms', () => {
     expect([recommended.maxMs, trade]).toEqual([maxMs, expect.stringMatching(/^Keep /)]);
   });
 
+  it('are told what speaks against both a wider range and the faster, fragile ones', () => {
+    expect(choose({ ...range(900, 1900), heartbeatMs: 100, preVote: true, checkQuorum: true }).trade).toBe(
+      'Keep 900–1900 ms: a wider range splits fewer votes but detects a crash later, and a maximum below 1800 ms is fragile.',
+    );
+    expect(choose(range(150, 700), { splitVotes: 0.01 }).trade).toMatch(
+      /^Keep .* less margin for your limit\.$/,
+    );
+  });
+
   it.each([150, 250, 600, 950, 15_150])('are moved from 150–%i ms to the same range', (maxMs) => {
     expect(choose(range(150, maxMs)).recommended).toMatchObject({ minMs: 150, maxMs: 500, heartbeatMs: 75 });
   });
@@ -113,6 +122,22 @@ describe('on a fast network', () => {
     expect(recommended.minMs).toBe(minMs);
     expect(recommended.maxMs).toBeGreaterThanOrEqual(2 * minMs);
   });
+
+  it.each([
+    ['150–300 ms at 0.25 ms', { ...fast }, {}],
+    [
+      '1000–2000 ms at 12 ms',
+      { nodes: 3, latencyMs: 12, ...range(1000, 2000), heartbeatMs: 100, preVote: true, checkQuorum: true },
+      { persist: { kind: 'fixed', ms: 2 } },
+    ],
+  ])(
+    'three nodes keep %s, although a wider range has the same p99 and fewer split votes',
+    (_, settings, given) => {
+      const { current, recommended, why } = choose(settings, {}, given);
+      expect(recommended).toEqual(current);
+      expect(why).toEqual([expect.stringMatching(/^The best alternative, \d+–\d+ ms, neither/)]);
+    },
+  );
 
   it('a range far too wide is narrowed to about twice its minimum, and no further', () => {
     const { recommended } = choose({ ...fast, ...range(1000, 5000), heartbeatMs: 100 });

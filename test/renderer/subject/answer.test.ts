@@ -85,7 +85,7 @@ it.each([
   [10, 1000, 460, /Keep 150–500 ms.*Confirmed on real nodes/],
   [10, 1000, 700, /Real nodes were slower than the predicted p99 of 45\d ms/],
   [100, 1000, 460, /Real nodes split more votes than the predicted 1\.\d%/],
-  [0, 50, null, /Keep 150–500 ms: no other range is clearly better at this minimum. ?Measure/],
+  [0, 50, null, /Keep 150–500 ms: a wider range splits fewer votes .* is fragile. ?Measure/],
 ])('Live judges %i split votes in %i trials with a p99 of %i ms', async (splits, trials, p99Ms, expected) => {
   await live({ electionTimeoutMaxMs: 500 }, [storedRun(500, splits, trials, p99Ms)]);
   expect(card()).toMatch(expected);
