@@ -51,7 +51,7 @@ const clusters = fc
 
 it('no change for the sake of split votes lengthens the mean of the slowest 5% by more than a tenth', () => {
   const slowdowns = fc
-    .sample(clusters, { seed: 1, numRuns: 16, unbiased: true })
+    .sample(clusters, { seed: 1, numRuns: 16 })
     .map((cluster) => ({ cluster, factor: slowdownOf(cluster) }))
     .filter(({ factor }) => factor !== null);
   expect(slowdowns.length).toBeGreaterThanOrEqual(3);

@@ -14,6 +14,7 @@ import { checkedBy } from '../../../src/renderer/state/advisor/liveCheck';
 import type { Measurement } from '../../../src/renderer/state/measurement/measurement';
 import type { Environment } from '../../../src/shared/experiment/environment';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
+import { recommendationFacts } from '../../../src/shared/blocks/adviceBlocks';
 import { fakeAdvice } from '../fakeAdvice';
 import { choose, click, openWindow, settle, stubBrowser, type, type OpenWindow } from '../support';
 
@@ -83,11 +84,15 @@ describe('the advisor screen', () => {
       vi.advanceTimersByTime(400);
       await settle();
     };
+    const labelOfKept = () => {
+      const advice = fakeAdvice(questions().at(-1)!);
+      return JSON.stringify(recommendationFacts({ ...advice, recommended: advice.current }));
+    };
     await enter('Current maximum timeout', '400');
-    expect(open.text()).toContain('heartbeat (assumed)');
+    expect(labelOfKept()).toContain('heartbeat (assumed)');
     await enter('Current heartbeat', '50');
     await enter('Current heartbeat', '75');
-    expect(open.text()).not.toContain('heartbeat (assumed)');
+    expect(labelOfKept()).not.toContain('heartbeat (assumed)');
   });
 
   it('waits for a running measurement to end, unless the user asks for advice now', async () => {
