@@ -1,6 +1,6 @@
 import type { Timeouts } from '../predict/advice';
 import type { Stability } from '../predict/stability';
-import { preferredRange, SAME_P99 } from '../results/rangeRule';
+import { preferredRange, SAME_P99, splitsClearlyLess } from '../results/rangeRule';
 import type { RunSummary } from '../results/runStatistics';
 import { verdictOn } from '../results/target';
 
@@ -53,7 +53,6 @@ const MEDIAN_PER_HALVING = 1.08;
 const BEYOND_P99 = 0.01;
 /** A range that ends at twice its minimum has less than this multiple of the p99 of any narrower one. */
 const BEYOND_FRAGILE = 2;
-const FEWER_POINTS = 0.02;
 
 /** @param target the highest acceptable split-vote rate, or null */
 export function measuredFigures(
@@ -89,10 +88,11 @@ function isSlower({ p99, isFragile }: JudgedRange, rival: JudgedRange): boolean 
   return p99.low > rival.p99.high && p99.low > allowed * rival.p99.value;
 }
 
-/** Whether a rate is two points above another, with the difference's 95% confidence interval (Newcombe) above 0. */
+/** Whether a rate is enough above another to change a range for, with the difference's 95% confidence interval (Newcombe) above 0. */
 export function splitsMore({ splits: a }: JudgedRange, { splits: b }: JudgedRange): boolean {
-  const difference = a.value - b.value;
-  return difference >= FEWER_POINTS && difference > Math.hypot(a.value - a.low, b.high - b.value);
+  return (
+    splitsClearlyLess(a.value, b.value) && a.value - b.value > Math.hypot(a.value - a.low, b.high - b.value)
+  );
 }
 
 /**
