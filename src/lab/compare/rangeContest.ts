@@ -2,7 +2,7 @@ import { comparedTrials } from '../../shared/results/timeLimits';
 import type { Counts } from '../../shared/basics/estimates';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { timeoutsOf } from '../../shared/predict/advice';
-import { bestMeasured, measuredFigures, type RangesVerdict } from '../../shared/pools/measuredRanges';
+import { bestMeasured, measuredFigures, type RangesVerdict } from '../../shared/predict/measuredRanges';
 import type { Stability } from '../../shared/predict/stability';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import { hasHigherRate, hasLongerP99, type Downtimes } from '../statistics/sequentialDifference';

@@ -9,7 +9,7 @@ import { comparablePools, judgedRange, rangeRows, standingIn } from '../../share
 import { cellResults, whereMeasured, type Result } from '../../shared/pools/result';
 import { beyondSetup, clusterOf, sameButTimeouts, setupOf } from '../../shared/pools/setup';
 import { rangesTable } from '../../shared/pools/tables';
-import { bestMeasured, chosenRange, type JudgedRange } from '../../shared/pools/measuredRanges';
+import { bestMeasured, chosenRange, type JudgedRange } from '../../shared/predict/measuredRanges';
 import { damageInWords } from '../../shared/results/runs/comparison';
 import { hasUnknownSettings, type PooledTrials } from '../../shared/results/runs/run';
 import { competingCells } from '../../shared/sweep/preferredCells';

@@ -8,7 +8,7 @@ import type { Metric } from '../../shared/results/metrics';
 import { summaryWords } from '../../shared/results/metricWords';
 import { code, facts, figure, folded, lead, section, text, type Block } from '../../shared/blocks/blocks';
 import { cellsTable, failureBlocks } from '../../shared/blocks/sweepBlocks';
-import { remarksOnSweep } from '../../shared/predict/machineRemarks';
+import { remarksOnSweep } from '../../shared/blocks/machineRemarks';
 import { unknownOutcomesInSweep } from '../../shared/results/unknownOutcomes';
 import { skippedInSweep } from '../../shared/experiment/skippedFaults';
 import { axisLook, axisTitle, headlinesOf, settingsOf } from '../../shared/sweep/readings';

@@ -3,7 +3,7 @@ import { TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
 import { contaminationThresholdMs } from '../../shared/cluster/contamination';
 import { addedDelayInWords, addedDelayOf } from '../../shared/predict/addedDelay';
-import { remarksOnRun } from '../../shared/predict/machineRemarks';
+import { remarksOnRun } from '../../shared/blocks/machineRemarks';
 import { count, duration } from '../basics/format';
 import { useLabStore } from '../state/cluster/labStore';
 import { useSubjectStore } from '../state/subject/subjectStore';

@@ -6,7 +6,7 @@ import { whyNoSplitRate } from '../experiment/experimentKinds';
 import { skippedFaultsInWords } from '../experiment/skippedFaults';
 import { addedDelayInWords, addedDelayOf } from '../predict/addedDelay';
 import { adviceOnDifference, type Agreement, type RunAgreement, type Verdict } from '../predict/agreement';
-import { remarksOnRun } from '../predict/machineRemarks';
+import { remarksOnRun } from './machineRemarks';
 import { whyNotCompared } from '../predict/unpredicted';
 import { FAILED_TERM_IN_WORDS, FAILED_TERM_CLASSES } from '../results/failedTerms';
 import { hasHeadlineRate, tooFewInWords } from '../results/headlineRate';

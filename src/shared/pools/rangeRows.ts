@@ -1,7 +1,7 @@
 import { rangeInWords } from '../basics/format';
 import type { ClusterSettings } from '../cluster/settings';
 import { timeoutsOf } from '../predict/advice';
-import { measuredFigures, type JudgedRange, type RangesVerdict } from './measuredRanges';
+import { measuredFigures, type JudgedRange, type RangesVerdict } from '../predict/measuredRanges';
 import type { ColourName } from '../figures/look';
 import type { Forecast } from '../predict/forecast';
 import type { Stability } from '../predict/stability';

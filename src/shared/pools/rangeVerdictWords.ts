@@ -2,7 +2,7 @@ import { duration, percent, plural, rangeInWords } from '../basics/format';
 import { same } from '../basics/same';
 import type { Timeouts } from '../predict/advice';
 import { settingInWords } from '../predict/adviceFigures';
-import { splitsMore, type JudgedRange, type Loss, type RangesVerdict } from './measuredRanges';
+import { splitsMore, type JudgedRange, type Loss, type RangesVerdict } from '../predict/measuredRanges';
 
 export interface VerdictWords {
   readonly headline: string;

@@ -1,5 +1,5 @@
 import type { Experiment } from '../experiment/experiment';
-import { chosenRange, judgeRanges, measuredFigures, type JudgedRange } from '../pools/measuredRanges';
+import { chosenRange, judgeRanges, measuredFigures, type JudgedRange } from '../predict/measuredRanges';
 import { timeoutsOf } from '../predict/advice';
 import { risksOf } from '../predict/stability';
 import { isNarrow, SAME_P99, WORSE_P99 } from '../results/rangeRule';

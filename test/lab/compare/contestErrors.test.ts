@@ -3,13 +3,13 @@ import { expect, it } from 'vitest';
 import { failoverEnvironment, rulesIn } from '../../../src/lab/predict/predictedCrashes';
 import { modelledCrashes } from '../../../src/lab/predict/simulateFailovers';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
-import { judgeRanges, measuredFigures } from '../../../src/shared/pools/measuredRanges';
+import { judgeRanges, measuredFigures } from '../../../src/shared/predict/measuredRanges';
 import { clusterEnvironment } from '../../../src/shared/predict/adviceInputs';
 
 const CONTESTS = 400;
 
 /** Returns the share of contests that each range wins alone, on 500 simulated crashes of each. */
-function winShares(nodes, latencyMs, minMs, maximumsMs) {
+function winShares(nodes, latencyMs, minMs, maximumsMs: number[]) {
   const latency = { kind: 'fixed', ms: latencyMs } as const;
   const environment = clusterEnvironment({ ...FIRST_SETTINGS, nodes, latency });
   const wins = maximumsMs.map(() => 0);
@@ -25,9 +25,9 @@ function winShares(nodes, latencyMs, minMs, maximumsMs) {
       return { id: String(at), timeouts, risk: null, isFragile: false, ...measuredFigures(summary, null) };
     });
     const { best } = judgeRanges(ranges);
-    if (best.length === 1) wins[Number(best[0]!.id)] += 1 / CONTESTS;
+    if (best.length === 1) wins[Number(best[0]!.id)]! += 1;
   }
-  return wins;
+  return wins.map((count) => count / CONTESTS);
 }
 
 it.each([

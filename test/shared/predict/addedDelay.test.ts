@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { wilson } from '../../../src/shared/basics/proportion';
 import { addedDelayInWords, addedDelayOf } from '../../../src/shared/predict/addedDelay';
-import { remarksOnRun } from '../../../src/shared/predict/machineRemarks';
+import { remarksOnRun } from '../../../src/shared/blocks/machineRemarks';
 import { parseExperiment, parseSweep } from '../../../src/shared/sweep/experimentFile';
 
 const parse = (text: string) => parseExperiment(text, 'test.yaml');

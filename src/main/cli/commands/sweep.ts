@@ -26,7 +26,7 @@ import { binary, json, out, requireSystemFor } from '../../../terminal/flags/out
 import { cacert, on } from '../../../terminal/flags/queue';
 import { requireUnchanged, SWEEP_FLAGS, sweepOf, withFlags } from '../../../terminal/flags/sweep';
 import { skippedInSweep } from '../../../shared/experiment/skippedFaults';
-import { remarksOnSweep } from '../../../shared/predict/machineRemarks';
+import { remarksOnSweep } from '../../../shared/blocks/machineRemarks';
 import { progressInWords, sweepAsJson, sweepAsLines, sweepAsMap } from '../printed/sweep';
 import { EXIT_INTERRUPTED, onInterrupt } from '../../../terminal/io/interrupt';
 import { EXIT_FAILED, note, print } from '../../../terminal/io/output';

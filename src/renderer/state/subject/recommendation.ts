@@ -4,7 +4,7 @@ import type { MeasuredSystem } from '../../../shared/cluster/wantedCluster';
 import type { LabApi } from '../../../shared/contract/calls';
 import { timeoutsOf, timingAt, type Outlook, type Timeouts } from '../../../shared/predict/advice';
 import { ASSUMED_CONDITIONS, clusterQuestion } from '../../../shared/predict/adviceInputs';
-import type { JudgedRange } from '../../../shared/pools/measuredRanges';
+import type { JudgedRange } from '../../../shared/predict/measuredRanges';
 import { isNarrow } from '../../../shared/results/rangeRule';
 import { SYSTEMS } from '../../../shared/systems';
 import { configuredTimeoutMs } from '../../../shared/systems/elections';

@@ -6,7 +6,7 @@ import {
   judgeRanges,
   type JudgedRange,
   type RangesVerdict,
-} from '../../../shared/pools/measuredRanges';
+} from '../../../shared/predict/measuredRanges';
 import type { Pool } from '../../../shared/pools/pool';
 import { comparablePools, judgedRange, standingIn } from '../../../shared/pools/rangeRows';
 import { sameTimeouts, withTimeouts } from '../../../shared/pools/setup';

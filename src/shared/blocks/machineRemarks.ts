@@ -2,7 +2,12 @@ import type { Experiment } from '../experiment/experiment';
 import type { RunSummary } from '../results/runStatistics';
 import { experimentOfCell } from '../sweep/grid';
 import type { SweepData } from '../sweep/sweepData';
-import { addedDelayInWords, addedDelayOf, narrowRangesWarning, type DelayedExperiment } from './addedDelay';
+import {
+  addedDelayInWords,
+  addedDelayOf,
+  narrowRangesWarning,
+  type DelayedExperiment,
+} from '../predict/addedDelay';
 import { delayInWords } from '../delays/delayWords';
 import { isNone } from '../delays/distribution';
 

@@ -1,5 +1,5 @@
-import type { Timeouts } from '../predict/advice';
-import type { Stability } from '../predict/stability';
+import type { Timeouts } from './advice';
+import type { Stability } from './stability';
 import { preferredRange, SAME_P99, splitsClearlyLess } from '../results/rangeRule';
 import type { RunSummary } from '../results/runStatistics';
 import { verdictOn } from '../results/target';

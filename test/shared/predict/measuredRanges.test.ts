@@ -6,7 +6,7 @@ import {
   chosenRange,
   judgeRanges,
   measuredFigures,
-} from '../../../src/shared/pools/measuredRanges';
+} from '../../../src/shared/predict/measuredRanges';
 import type { Stability } from '../../../src/shared/predict/stability';
 import { verdictInWords } from '../../../src/shared/pools/rangeVerdictWords';
 
