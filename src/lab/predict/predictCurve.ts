@@ -9,7 +9,7 @@ import type { SimulatedCrashes } from '../../shared/predict/prediction';
 import { asSystemHasThem } from '../../shared/systems/measured';
 import { crashesIfAny, failoverEnvironment, rulesIn, USUAL_SAMPLE } from './predictedCrashes';
 import { predictSystem } from './predictSystem';
-import { ROUGH, withWidth } from './rangeModel';
+import { withWidth } from './rangeModel';
 import { chooseRange, rangeModel } from './recommendRange';
 import type { SampleSize } from './sampleSize';
 import { shownFigures } from './shownFigures';
@@ -19,7 +19,10 @@ import { modelledCrashes } from './simulateFailovers';
 const MOST_SPLITS = 0.5;
 /** Another system's curve reaches this multiple of its election timeout, or the last round value below. */
 const BEYOND = 2;
-const MOST_SAMPLES = 24;
+/** The narrowest range on a curve, as a share of its scale. A narrower one could not be told from the minimum. */
+const NARROWEST = 0.01;
+const MOST_SAMPLES = { usual: 24, large: 9 };
+const LARGE_NODES = 12;
 /** The fewest simulated crashes per point of a curve, of which ten lie beyond the p99. */
 const LEAST_CRASHES = 1000;
 /** Larger clusters get fewer crashes per point, because a crash's cost grows with about the square of the nodes. */
@@ -79,17 +82,22 @@ function rangeLine({ settings, target, untilMs }: CurveRequest): CurveLine {
   const all =
     pace.heartbeatMs > pace.minMs ? [] : model.widths(pace).map((widthMs) => withWidth(pace, widthMs));
   const endMs = Math.max(untilMs, recommended.maxMs);
-  const shown = all.slice(0, all.findIndex(({ maxMs }) => maxMs >= endMs) + 1 || all.length);
-  const from = shown.findLastIndex((one) => model.estimate(one, ROUGH).splitVotes.low > MOST_SPLITS);
-  const others = thinned(shown.slice(Math.max(0, from))).filter((one) =>
-    marked.every(({ maxMs }) => maxMs !== one.maxMs),
-  );
-  return [...marked.flatMap(shownSample), ...others.flatMap(otherSample)].sort((a, b) => a.maxMs - b.maxMs);
+  const shown = all
+    .slice(0, all.findIndex(({ maxMs }) => maxMs >= endMs) + 1 || all.length)
+    .filter(({ minMs, maxMs }) => maxMs - minMs >= NARROWEST * endMs);
+  const line = marked.flatMap(shownSample);
+  // Going from wide to narrow spares the costliest ranges, in which most votes split.
+  for (const timeouts of thinned(shown, settings.nodes).reverse()) {
+    const sample = line.find(({ maxMs }) => maxMs === timeouts.maxMs) ?? otherSample(timeouts)[0];
+    if (sample !== undefined && !line.includes(sample)) line.push(sample);
+    if (sample === undefined || sample.splitVotes.low > MOST_SPLITS) break;
+  }
+  return line.sort((a, b) => a.maxMs - b.maxMs);
 }
 
 /** Thins the points to at most `MOST_SAMPLES`, always keeping the last. */
-function thinned(all: readonly Timeouts[]): Timeouts[] {
-  const every = Math.ceil(all.length / MOST_SAMPLES);
+function thinned(all: readonly Timeouts[], nodes: number): Timeouts[] {
+  const every = Math.ceil(all.length / MOST_SAMPLES[nodes >= LARGE_NODES ? 'large' : 'usual']);
   return all.filter((_, i) => (all.length - 1 - i) % every === 0);
 }
 
