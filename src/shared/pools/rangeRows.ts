@@ -25,6 +25,8 @@ export interface RangeRow {
   readonly label: string;
   /** Differences that the label omits, such as faults or the heartbeat; may be empty. */
   readonly detail: string;
+  /** Undefined for a row that stands for a run rather than a range. */
+  readonly settings?: ClusterSettings;
   readonly hasFaults?: boolean;
   readonly isCurrent?: boolean;
   /** Whether this is the one range that the lab advises, by measurement or else by prediction. */

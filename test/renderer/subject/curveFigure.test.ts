@@ -56,6 +56,7 @@ it.each([
   ['a narrow range', [range(151), range(500)], 1000, 1000],
   ['a wide range', [range(950), range(500)], 1000, 1000],
   ['a range at its end', [range(1000), range(500)], 1000, 1600],
+  ['a recommendation near its end', [range(300), range(900, 200)], 1000, 1600],
   ['a recommendation beyond it', [range(300), range(1200, 200)], 1000, 2000],
   ['far shorter ranges', [range(30, 15)], 1000, 100],
   ['the longest range', [range(60_000, 30_000)], 1000, 60_000],

@@ -81,7 +81,7 @@ describe('the table on Live', () => {
     const [narrow, recommended] = table().map((row) => row.split(' | '));
     expect([narrow![0], recommended![0]]).toEqual(['150–169 ms current fragile', '150–500 ms recommended']);
     expect(Number(recommended![4])).toBeLessThan(1000);
-    expect(narrow![4]).toMatch(/^(\d{4}|n\/a)$/);
+    expect(narrow![4]).toMatch(/^(\d{4}|fails)$/);
   });
 
   it('can be exported while only another range is measured, with predictions and the pause', async () => {

@@ -299,12 +299,13 @@ it('manual elections with the settings on screen are marked in the histogram, an
   const election = { at: '2026-11-21T08:00:00.000Z', cause: 'crash', reachable: 4, leader: 2, term: 2 };
   window.lab.manual.push(
     { ...election, cluster: FIRST_SETTINGS, downtimeMs: 231.5 },
+    { ...election, cluster: FIRST_SETTINGS, downtimeMs: 500, reachable: 3 },
     { ...election, cluster: { ...FIRST_SETTINGS, electionTimeoutMaxMs: 180 }, downtimeMs: 900 },
   );
   await window.pass(100);
   expect(textOf('[aria-label="Downtime"] .key li:last-child')).toBe('1 manual at 150–300 ms');
   await window.press('e');
-  expect((await saved[0]!.text()).match(/crash,[\d.]+,B/g)).toEqual(['crash,231.5,B']);
+  expect((await saved[0]!.text()).match(/crash,[\d.]+,B/g)).toEqual(['crash,231.5,B', 'crash,500,B']);
 });
 
 describe('after a restart', () => {

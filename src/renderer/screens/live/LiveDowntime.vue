@@ -56,7 +56,10 @@ const overlay = computed(() => ({
       ? null
       : { name: rivalName.value, colour: rivalColour.value, spread: rivalSpread.value },
   pinned: pins.pinned.filter(({ experiment }) => experiment.kind === kind.value),
-  manualMs: subject.manual.map(({ downtimeMs }) => downtimeMs),
+  // An election in which more than the old leader was missing belongs to a smaller cluster.
+  manualMs: subject.manual.flatMap(({ downtimeMs, reachable, cluster: { nodes } }) =>
+    reachable >= nodes - 1 ? downtimeMs : [],
+  ),
   manualRange: rangeInWords(tuning.settings),
 }));
 const predictedMs = computed(() => prediction.shown.downtimesMs);

@@ -6,8 +6,8 @@ import type { Timeouts } from '../../../shared/predict/advice';
 const ENDS_MS = [50, 100, 200, 400, 600, 1000, 1600, 2000, 4000, 6000, 10_000, 16_000, 20_000, 40_000];
 /** A new scale reaches this multiple of the longest maximum, and of the minimum, which covers most recommendations. */
 const REACH = { ofMaximum: 1.5, ofMinimum: 5 };
-/** A scale is kept while the longest maximum lies within these shares of it. */
-const KEPT = { from: 0.2, to: 0.98 };
+/** A scale is kept while the longest maximum lies within these shares of it, and the curve goes on beyond advice. */
+const KEPT = { from: 0.2, to: 0.98, adviceTo: 0.8 };
 
 /**
  * Returns the end of the scale, ms: the previous one if it still suits the ranges, so that the curves stay in place.
@@ -16,7 +16,8 @@ const KEPT = { from: 0.2, to: 0.98 };
  */
 export function scaleEndMs(ranges: readonly Timeouts[], previousMs = 0): number {
   const maxMs = Math.max(...ranges.map((range) => range.maxMs));
-  if (maxMs >= KEPT.from * previousMs && maxMs <= KEPT.to * previousMs) return previousMs;
+  const toShare = maxMs === ranges[0]?.maxMs ? KEPT.to : KEPT.adviceTo;
+  if (maxMs >= KEPT.from * previousMs && maxMs <= toShare * previousMs) return previousMs;
   const wantedMs = Math.max(REACH.ofMaximum * maxMs, ...ranges.map(({ minMs }) => REACH.ofMinimum * minMs));
   return ENDS_MS.find((ms) => ms >= wantedMs) ?? MAX_TIMEOUT_MS;
 }

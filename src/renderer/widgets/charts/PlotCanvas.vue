@@ -29,7 +29,7 @@ const canvas = useTemplateRef<HTMLCanvasElement>('canvas');
 const inset = shallowRef('0');
 let chart: Chart<'line', Point[]> | null = null;
 let isDrawn = false;
-watch([() => props.plot, () => props.highlighted, colours], () => (isDrawn = false));
+watch([() => props.plot, () => props.highlighted, () => props.titled, colours], () => (isDrawn = false));
 
 function draw(): void {
   if (chart === null || isDrawn) return;

@@ -148,6 +148,13 @@ const progress = computed(() => {
   gap: 6px;
 }
 
+/* The legend's second entry explains the dashed line, which needs it least. */
+@container chart (width < 480px) {
+  .chart :deep(li:nth-child(2)) {
+    display: none;
+  }
+}
+
 @container chart (width < 340px) {
   .chart :deep(ul) {
     display: none;

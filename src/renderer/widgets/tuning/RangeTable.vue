@@ -1,11 +1,12 @@
 <script setup lang="ts">
 import { TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
+import { badDayInWords } from '../../../shared/blocks/adviceBlocks';
 import type { RangeRow } from '../../../shared/pools/rangeRows';
-import { deposesLeaders } from '../../../shared/predict/advice';
+import { deposesLeaders, timeoutsOf } from '../../../shared/predict/advice';
 import { NO_LOST_HEARTBEAT } from '../../../shared/predict/adviceFigures';
 import { hasHeadlineRate } from '../../../shared/results/headlineRate';
-import { count, duration, interval, percent, predictedPerDay } from '../../basics/format';
+import { count, duration, interval, percent } from '../../basics/format';
 import { colourStyle } from '../ui/colours';
 
 /** Table with a row per timeout range or compared run. With `onSelect`, each measured row is a button. */
@@ -43,17 +44,13 @@ const RISKS = {
 const riskOf = ({ stability, hasFaults }: RangeRow): keyof typeof RISKS | null =>
   hasFaults ? null : (stability?.risk ?? (stability?.isFragile ? 'fragile' : null));
 
-function badDayOf({ label, forecast }: RangeRow): { text: string; tip: string; isUnstable: boolean } {
+function badDayOf({ settings, forecast }: RangeRow): { text: string; tip: string; isUnstable: boolean } {
   const { badDay } = forecast ?? {};
-  if (!badDay) return { text: '', tip: '', isUnstable: false };
-  const isUnstable = deposesLeaders(badDay);
-  const deposed = isUnstable
-    ? ` Healthy leaders are deposed: ${predictedPerDay(badDay.spuriousPerDay)}.`
-    : '';
+  if (!badDay || settings === undefined) return { text: '', tip: '', isUnstable: false };
   return {
-    text: inMs(badDay.p99DowntimeMs),
-    tip: `${label} on a bad day, predicted: ${percent(badDay.splitVotes)} split votes, p99 ${duration(badDay.p99DowntimeMs)}.${deposed}`,
-    isUnstable,
+    text: badDay.p99DowntimeMs === null ? 'fails' : inMs(badDay.p99DowntimeMs),
+    tip: badDayInWords(timeoutsOf(settings), badDay),
+    isUnstable: deposesLeaders(badDay),
   };
 }
 </script>
@@ -76,7 +73,7 @@ function badDayOf({ label, forecast }: RangeRow): { text: string; tip: string; i
           class="bad"
           title="Predicted p99 downtime with twice the latency and slow writes."
         >
-          p99 on a bad day
+          p99, bad&nbsp;day
         </th>
         <th
           v-if="areRanges"

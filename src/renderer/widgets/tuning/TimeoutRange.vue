@@ -241,7 +241,7 @@ const max = computed({
 }
 
 .label {
-  left: clamp(50px, var(--place), 100% - 88px);
+  left: clamp(62px, var(--place), 100% - 108px);
   font-weight: 560;
   white-space: nowrap;
   transform: translateX(-50%);
