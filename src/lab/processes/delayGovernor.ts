@@ -17,6 +17,11 @@ const QUICK_START = { clusters: 24, mostNodes: 5, leastAbsorbedMs: 10, leastHear
 const FIRST_LOAD_PER_SECOND = 200;
 /** Maximum number of parallel clusters. Each cluster uses a file descriptor in every host process. */
 const MOST_CLUSTERS = 256;
+/**
+ * From this minimum timeout on, trials report too late for the count to fall before saturated hosts split votes. The
+ * count is then limited so that all leaders together send at most this many heartbeats and entries per second.
+ */
+const SLOW_TRIALS = { fromMs: 2000, messagesPerSecond: 6000 };
 const FEWEST_TRIALS = 10;
 /** Cap on one trial's added delay when averaging, ms, so that a single long stall does not dominate the mean. */
 const MOST_EXCESS_MS = 4;
@@ -73,7 +78,7 @@ export class DelayGovernor implements Governor {
   ) {
     const perSecond = Math.max(...experiments.map(({ cluster }) => mostPerSecond(cluster)));
     // Closed-loop clients use all the processor time that they can get.
-    this.#mostClusters = perSecond === Infinity ? 1 : MOST_CLUSTERS;
+    this.#mostClusters = perSecond === Infinity ? 1 : Math.min(...experiments.map(mostClustersOf));
     const largest = Math.max(...experiments.map(({ cluster }) => cluster.nodes));
     const { clusters, mostNodes, leastAbsorbedMs, leastHeartbeatMs } = QUICK_START;
     const startsQuickly =
@@ -85,6 +90,7 @@ export class DelayGovernor implements Governor {
     this.#clusters = Math.max(
       1,
       Math.min(
+        this.#mostClusters,
         startsQuickly ? clusters : Math.min(FIRST_CLUSTERS, FIRST_NODES / largest),
         FIRST_LOAD_PER_SECOND / perSecond,
       ),
@@ -138,6 +144,12 @@ export class DelayGovernor implements Governor {
       : '';
     return `Only ${plural(this.clusters, 'cluster')} can run at once without delaying elections, so trials are slow. Close other programs, or lower the load. A low latency or a narrow range can also be the cause.${disk}`;
   }
+}
+
+function mostClustersOf({ cluster }: Experiment): number {
+  if (cluster.electionTimeoutMinMs < SLOW_TRIALS.fromMs) return MOST_CLUSTERS;
+  const perSecond = (cluster.nodes - 1) * (1000 / cluster.heartbeatMs + mostPerSecond(cluster));
+  return Math.min(MOST_CLUSTERS, Math.max(1, SLOW_TRIALS.messagesPerSecond / perSecond));
 }
 
 /** Returns the scale factor for the cluster count. Steps are small near the delay limit, as the input is noisy. */

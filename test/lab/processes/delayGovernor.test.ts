@@ -45,6 +45,21 @@ describe('the number of hosted clusters', () => {
     expect(governor.clusters).toBe(12);
   });
 
+  it.each([
+    [150, 75, 256],
+    [10_000, 75, 113],
+    [10_000, 1000, 256],
+    [10_000, 1, 2],
+  ])(
+    'with a minimum of %i ms and a heartbeat of %i ms, is at most %i on a calm machine',
+    (minMs, heartbeatMs, most) => {
+      const timing = `electionTimeoutMinMs: ${minMs}, electionTimeoutMaxMs: ${2 * minMs}, heartbeatMs: ${heartbeatMs}`;
+      const governor = new DelayGovernor([fast(timing)], 15, () => 0.1);
+      run(governor, Infinity);
+      expect(governor.clusters).toBe(most);
+    },
+  );
+
   it('starts low with flushes, little latency or large clusters', () => {
     const first = (cluster: string, absorbedMs = 15) =>
       new DelayGovernor([fast(cluster)], absorbedMs).clusters;
