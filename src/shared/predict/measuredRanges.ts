@@ -48,9 +48,11 @@ export type RangeFigures = Pick<RunSummary, 'capped' | 'splitVoteRate' | 'downti
  */
 const BEYOND_LONGEST = 1.5;
 /** The factor by which the median downtime may grow for each halving of the split-vote rate. */
-const MEDIAN_PER_HALVING = 1.08;
+const MEDIAN_PER_HALVING = 1.075;
 /** Split votes below this rate lie beyond the p99, so a further halving is worth nothing. */
 const BEYOND_P99 = 0.01;
+/** A rate counts as at least this share of its upper bound, or luck in a small sample would pass for several halvings. */
+const OF_UPPER_BOUND = 0.4;
 /** A range that ends at twice its minimum has less than this multiple of the p99 of any narrower one. */
 const BEYOND_FRAGILE = 2;
 
@@ -100,8 +102,8 @@ export function splitsMore({ splits: a }: JudgedRange, { splits: b }: JudgedRang
  * longer, but they give the median to about 2%.
  */
 function isWorthMedian(range: JudgedRange, rival: JudgedRange): boolean {
-  // Half the upper bound keeps a lucky rate in a small sample from counting as several halvings.
-  const ratio = range.splits.value / Math.max(rival.splits.value, rival.splits.high / 2, BEYOND_P99);
+  const ratio =
+    range.splits.value / Math.max(rival.splits.value, OF_UPPER_BOUND * rival.splits.high, BEYOND_P99);
   return rival.p50Ms <= range.p50Ms * MEDIAN_PER_HALVING ** Math.log2(ratio);
 }
 
