@@ -1,4 +1,4 @@
-import { count, duration, percent, percentTick, plural } from '../basics/format';
+import { duration, percent, percentTick, plural } from '../basics/format';
 import { ecdf, niceStep, type Histogram, type Step } from '../basics/histogram';
 import type { DowntimeSpread } from '../results/spread';
 import { TAIL, timeAxis } from './distribution';
@@ -98,14 +98,14 @@ export function downtimeShares(figure: DowntimeShares): { readonly chart: Chart;
       words: percent,
     },
     layers: [
-      { kind: 'bars', name, points: bars, barWidth: width, colour },
-      outline(rivalSteps, { name: rival?.name ?? '', colour: rival?.colour ?? colour }),
+      { kind: 'bars', name: `${name}, measured`, points: bars, barWidth: width, colour },
+      outline(rivalSteps, { name: `${rival?.name ?? ''}, measured`, colour: rival?.colour ?? colour }),
       outline(predicted, { name: predictedName, colour, dash: [4, 3] }),
       ...pinned.map((run, i) =>
         outline(run.spread.steps, { name: run.name, ...seriesLook(FIRST_PINNED_LOOK + i) }),
       ),
       marks(
-        `${count(manualMs.length)} manual at ${figure.manualRange}`,
+        `${figure.manualRange}, ${plural(manualMs.length, 'manual election')}`,
         'diamond',
         manualMs.filter((ms) => ms <= axis.max),
       ),

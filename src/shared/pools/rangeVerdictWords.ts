@@ -54,7 +54,7 @@ export function verdictInWords({ best, losers }: RangesVerdict, subjects: Verdic
   const costly = best.find((range) => best.some((rival) => splitsMore(rival, range)));
   const whyTied = costly
     ? `${nameOf(costly)} splits fewer votes, but has a much longer median.`
-    : `${tied.length > 1 ? 'None' : 'Neither'} is clearly better.`;
+    : `${tied.length > 1 ? 'None' : 'Neither'} measured clearly better.`;
   const keeping = same(chosen.timeouts, current) ? 'keeping ' : '';
   const favours = same(chosen.timeouts, recommended)
     ? ` The prediction favours ${keeping}${nameOf(chosen)}.`

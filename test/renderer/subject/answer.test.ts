@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { wilson } from '../../../src/shared/basics/proportion';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { computePrediction } from '../../../src/lab/predict/computePrediction';
 import { recommendRange } from '../../../src/lab/predict/recommendRange';
@@ -59,9 +60,7 @@ it('Live shows the recommended range as a trade-off, and one key compares it wit
 it('Live names the write time, PreVote and CheckQuorum, and what a bad day is', async () => {
   await live({ preVote: true });
   expect(card()).toContain('write 1 ms · PreVote on · CheckQuorum off');
-  expect(card()).toContain(
-    '5 nodes, no faults. Italics: predicted. Bad day: twice the latency, 10 ms writes.',
-  );
+  expect(card()).toContain('Italics: predicted. Bad day: 2 × latency, 10 ms writes.');
   expect(card()).not.toContain('deposed');
 });
 
@@ -218,7 +217,7 @@ it.each([1, 2])(
 
 const primaries = () => [...document.querySelectorAll('.primary')].map((one) => one.textContent.trim());
 const faults = () => textOf('Faults of the live cluster');
-const histogram = () => textOf('Downtime').replace(/\d manual.*/, '');
+const histogram = () => textOf('Downtime').replace(/150–300 ms, \d manual.*/, '');
 
 it('the ring says what each further crash leaves, and the other panels stay as they are', async () => {
   const { press, pass, button } = await live();
@@ -388,6 +387,16 @@ it.each([
     one.textContent.includes('This machine adds'),
   )!;
   expect(line.closest('details') === null).toBe(isOutside);
+});
+
+it.each([
+  [0, true],
+  [12, false],
+])('with %i of 13 split votes in clean trials, Live warns of the machine: %s', async (splits, isWarned) => {
+  const run = storedRun(300, 13, 1741);
+  const cleanOnly = { ...run.summary.cleanOnly, splitVoteRate: wilson(splits, 1673) };
+  await live({}, [{ ...run, summary: { ...run.summary, clean: 1673, cleanOnly } }]);
+  expect(card().includes('affected 68 of 1741 trials')).toBe(isWarned);
 });
 
 it('Live leaves advice on the width of the range to the recommendation', async () => {

@@ -303,7 +303,7 @@ it('manual elections with the settings on screen are marked in the histogram, an
     { ...election, cluster: { ...FIRST_SETTINGS, electionTimeoutMaxMs: 180 }, downtimeMs: 900 },
   );
   await window.pass(100);
-  expect(textOf('[aria-label="Downtime"] .key li:last-child')).toBe('1 manual at 150–300 ms');
+  expect(textOf('[aria-label="Downtime"] .key li:last-child')).toBe('150–300 ms, 1 manual election');
   await window.press('e');
   expect((await saved[0]!.text()).match(/crash,[\d.]+,B/g)).toEqual(['crash,231.5,B', 'crash,500,B']);
 });

@@ -41,10 +41,10 @@ it('trials that hit their time cap are missing from the shares', () => {
 it('the prediction is drawn until there are two measured ranges', () => {
   const predictedMs = evenly(100, 150, 300);
   expect(namesIn(shares([], { predictedMs }).chart)).toEqual(['own, predicted']);
-  expect(namesIn(shares([200], { predictedMs }).chart)).toEqual(['own', 'own, predicted']);
+  expect(namesIn(shares([200], { predictedMs }).chart)).toEqual(['own, measured', 'own, predicted']);
   expect(namesIn(shares([200], { predictedMs, rival: named('rival', [250]) }).chart)).toEqual([
-    'own',
-    'rival',
+    'own, measured',
+    'rival, measured',
   ]);
 });
 
@@ -52,15 +52,21 @@ it('a range’s bars and its prediction have that range’s colour, and its riva
   const coloursIn = ({ chart }) =>
     chart.layers.flatMap(({ name, colour, points }) => (points.length === 0 ? [] : `${name}: ${colour}`));
   const [predictedMs, rival] = [evenly(100, 150, 300), named('rival', [250])];
-  expect(coloursIn(shares([200], { predictedMs }))).toEqual(['own: node4', 'own, predicted: node4']);
-  expect(coloursIn(shares([], { predictedMs, rival }))).toEqual(['rival: warm', 'own, predicted: node4']);
+  expect(coloursIn(shares([200], { predictedMs }))).toEqual([
+    'own, measured: node4',
+    'own, predicted: node4',
+  ]);
+  expect(coloursIn(shares([], { predictedMs, rival }))).toEqual([
+    'rival, measured: warm',
+    'own, predicted: node4',
+  ]);
 });
 
 it('the axis fits small samples whole, but not the extreme tail of a large one', () => {
   const { x } = shares([400], { predictedMs: [...evenly(999, 150, 250), 9000] }).chart;
   expect([x.min, x.max]).toEqual([150, 400]);
   const { chart } = shares([150, 200], { pinned: [named('WAN', [800, 900, 1000])] });
-  expect([chart.x.max, namesIn(chart)]).toEqual([1000, ['own', 'WAN']]);
+  expect([chart.x.max, namesIn(chart)]).toEqual([1000, ['own, measured', 'WAN']]);
 });
 
 it('a manual election that is far longer than the others is marked at the end of the axis', () => {

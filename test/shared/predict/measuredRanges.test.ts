@@ -83,7 +83,7 @@ it('ranges without a clear difference tie', () => {
 it.each([
   [245, ['150-600']],
   [255, ['150-450', '150-600']],
-])('half the split votes are worth 8%% of a median of 230 ms: at %i ms, %j are best', (p50, best) => {
+])('half the split votes are worth 7.5%% of a median of 230 ms: at %i ms, %j are best', (p50, best) => {
   expect(bestOf([range(150, 450, 0.12, 780), range(150, 600, 0.06, 790, { p50 })])).toEqual(best);
 });
 
@@ -178,7 +178,7 @@ it.each([
   ],
   [
     [usual, range(150, 500, 0.05, 455)],
-    '150–500 ms ties with 150–300 ms. Neither is clearly better. The prediction favours 150–500 ms.',
+    '150–500 ms ties with 150–300 ms. Neither measured clearly better. The prediction favours 150–500 ms.',
   ],
   [
     [usual, range(150, 500, 0.025, 455, { p50: 290 })],

@@ -60,8 +60,8 @@ const mayHeal = computed(() => actions.heal.blocked() === null);
     <p v-else class="calm faint">
       {{
         measurement.running
-          ? 'Measuring without faults.'
-          : 'No faults. Crash or partition the leader to see what a fault costs.'
+          ? 'Each trial starts from a cluster without faults.'
+          : 'No faults. Crash the leader to see what one costs.'
       }}
     </p>
     <div v-if="tuning.faults !== null && !measurement.running" class="actions">

@@ -4,7 +4,7 @@ import { scaleOf } from '../../../shared/figures/axis';
 import type { Timeouts } from '../../../shared/predict/advice';
 import type { CurveSample } from '../../../shared/predict/curve';
 import { useActions } from '../../actions/useActions';
-import { count, duration, percent, plural, rangeInWords } from '../../basics/format';
+import { count, duration, percent, rangeInWords } from '../../basics/format';
 import { useSweepStore } from '../../state/experiments/sweepStore';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { MAXIMUM, useCurveStore } from '../../state/subject/curveStore';
@@ -16,6 +16,7 @@ import PlotKey from '../charts/PlotKey.vue';
 import ActionButton from '../ui/ActionButton.vue';
 import ActionItem from '../ui/ActionItem.vue';
 import ProgressLine from '../ui/ProgressLine.vue';
+import { clusterInWords } from '../tuning/answerWords';
 import { useSize } from '../ui/useSize';
 import { curveFigure } from './curveFigure';
 
@@ -39,7 +40,7 @@ const chart = computed(() => {
     ...{ current: onCurve(curve.current), recommended: onCurve(curve.advised) },
     colourOf: table.colourOf,
     target: measurement.target,
-    about: [plural(tuning.settings.nodes, 'node'), ...held.value].join(', '),
+    about: [clusterInWords(tuning.settings), ...held.value].join(', '),
   });
 });
 /** The settings that the curve holds constant, as far as a reader could mistake them. */
@@ -94,8 +95,8 @@ const progress = computed(() => {
     <template #key><span></span></template>
     <div v-show="curve.axis !== null" ref="plots" class="plots">
       <div v-for="(panel, at) in [chart, chart.beneath]" :key="at" class="one">
-        <span class="name"
-          >{{ panel.y.label }}<span v-if="held.length > 0" class="by"> at {{ held.join(', ') }}</span></span
+        <span class="name" :title="chart.about"
+          >{{ panel.y.label }} <span class="by">· {{ [...held, 'no faults'].join(', ') }}</span></span
         >
         <PlotCanvas
           :plot="panel"

@@ -45,9 +45,8 @@ const limit = computed(() =>
 );
 const footnote = computed(() => {
   const writeMs = table.rows.find(({ forecast }) => forecast?.badDay)?.forecast?.badDay?.writeMs;
-  const badDay = writeMs === undefined ? '' : ` Bad day: twice the latency, ${duration(writeMs)} writes.`;
-  const except = table.rows.some(({ hasFaults }) => hasFaults) ? ' unless labelled' : '';
-  return `${clusterInWords(tuning.settings)}${except}. Italics: predicted.${badDay}`;
+  const badDay = writeMs === undefined ? '' : ` Bad day: 2 × latency, ${duration(writeMs)} writes.`;
+  return `Median and p99 are downtime. Italics: predicted.${badDay}`;
 });
 
 function ignoreSecondClick(event: MouseEvent): void {
@@ -57,6 +56,7 @@ function ignoreSecondClick(event: MouseEvent): void {
 
 <template>
   <section class="card comparison" aria-label="Comparison">
+    <h2>Which range? <span class="faint">{{ clusterInWords(tuning.settings) }}</span></h2>
     <header>
       <p class="verdict selectable" role="status" tabindex="0">
         <span
@@ -95,6 +95,17 @@ function ignoreSecondClick(event: MouseEvent): void {
   padding: 6px 8px 4px 12px;
   /* Containment would trap the enlarged curve inside this card. */
   contain: none;
+}
+
+h2 {
+  flex: none;
+  font-size: var(--size-small);
+  line-height: 1.25;
+}
+
+h2 span {
+  margin-left: 4px;
+  font-weight: 450;
 }
 
 /* The header has one height for every verdict, so that the table keeps its place. */
@@ -178,7 +189,7 @@ header {
 
 @media (height >= 720px) {
   header {
-    margin-block: 4px;
+    margin-block: 2px;
   }
 }
 

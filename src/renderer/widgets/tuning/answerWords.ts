@@ -75,8 +75,10 @@ export function answerWarnings(result: Pool | null, spurious: ExpectedSpurious |
   );
 }
 
-function contamination({ summary: { trials, clean } }: Pool): string | null {
-  if (trials < FEWEST_TRIALS || trials - clean <= TOO_CONTAMINATED * trials) return null;
+function contamination({ summary: { trials, clean, splitVoteRate, cleanOnly } }: Pool): string | null {
+  // With a low rate, a few contaminated trials can hold all the split votes.
+  const raisesRate = clean < trials && cleanOnly.splitVoteRate.high < splitVoteRate.low;
+  if (trials < FEWEST_TRIALS || (trials - clean <= TOO_CONTAMINATED * trials && !raisesRate)) return null;
   return `Late timers, writes or messages affected ${count(trials - clean)} of ${count(trials)} trials, which can raise the rate. Close other programs, delete the run under Runs and measure again.`;
 }
 

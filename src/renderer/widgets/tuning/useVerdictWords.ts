@@ -38,7 +38,7 @@ export function useVerdictWords() {
     }
     return {
       headline: `Comparing ${rangeInWords(own)} with ${rangeInWords(rival)}.`,
-      why: 'Real nodes lose their leaders. A clearly better range is applied.',
+      why: 'If one range is clearly better, it will be applied.',
     };
   }
 
@@ -57,10 +57,9 @@ export function useVerdictWords() {
     const confirmation =
       isTried && subject.healthy ? confirmationInWords(subject.healthy, prediction.healthy) : '';
     // The table has the median, which would take a fourth line here.
-    const why = isChange
-      ? rest.replace(/(; the median .*)?\.$/, ' (predicted).')
-      : `${rest} ${confirmation}`.trim();
-    return { headline: isChange ? `Recommended ${lead}` : lead, why };
+    const why = isChange ? rest.replace(/(; the median .*)?\.$/, ' (predicted).') : confirmation || rest;
+    const headline = confirmation === '' ? lead : lead.replace(/:$/, '.');
+    return { headline: isChange ? `Recommended ${lead}` : headline, why };
   }
 
   const verdict = computed((): VerdictWords => {
