@@ -85,9 +85,10 @@ it('one drag reaches the recommended range and changes the cluster once, and a c
   const { mouse } = window.page;
   const thumb = (await window.field('Longest election timeout').boundingBox())!;
   const mark = (await window.page.locator('.slider .advised').boundingBox())!;
-  await mouse.move(thumb.x + thumb.width - 3, thumb.y + 8);
+  await mouse.move(thumb.x + 8, thumb.y + 8);
   await mouse.down();
-  await mouse.move(mark.x + 6, thumb.y + 8, { steps: 10 });
+  // The slider takes the pointer's place on the thumb from the first movement, so the steps are about a pixel.
+  await mouse.move(mark.x + 1, thumb.y + 8, { steps: 40 });
   await mouse.up();
   await expectEvent(window.page, 'election timeout 150–190 ms → 150–500 ms');
   const plot = (await window.field('Tuning curve').locator('.area').first().boundingBox())!;

@@ -106,6 +106,7 @@ class Walk {
 
   async check(): Promise<void> {
     const { window, setup } = this;
+    const faults = window.field('Faults of the live cluster');
     const healthy = { ...setup, fault: null };
     const isSelectedShown =
       this.selected !== null && keyOf({ ...this.selected, fault: null }) === keyOf(healthy);
@@ -113,13 +114,13 @@ class Walk {
     const idsOf = (of: Setup) =>
       this.runs.filter((run) => keyOf(run) === keyOf(of)).map(({ runId }) => runId);
     const matching = idsOf(shown);
-    const { fault: named } = matching.length === 0 ? setup : shown;
+    const { fault: named } = matching.length === 0 ? healthy : shown;
     const fault = named === null ? '' : `A ${named}, `;
     const state =
       matching.length === 0 ? 'Not measured' : matching.length === 1 ? 'Run' : `${matching.length} runs`;
     await expect
-      .poll(() => window.verdict.filter({ hasText: 'also fails' }).allInnerTexts())
-      .toEqual(setup.fault === null ? [] : [expect.stringContaining(`while A is ${setup.fault}`)]);
+      .poll(() => faults.getByRole('status').allInnerTexts())
+      .toEqual(setup.fault === null ? [] : [expect.stringContaining(`A is ${setup.fault}.`)]);
     await expect.poll(() => window.page.locator('[data-node]').count()).toBe(setup.nodes);
     await expect
       .poll(() => window.subject.textContent())
@@ -142,7 +143,7 @@ class Walk {
       const chart = window.field('Downtime').getByRole('img', { name: /^Downtime after/ });
       expect(await chart.getAttribute('aria-label')).toContain(`median ${p50}`);
       if (shown.fault !== null && shown.fault === setup.fault)
-        expect(await window.verdict.innerText()).toContain(`: ${rate} split votes`);
+        expect(await faults.innerText()).toContain(`: ${rate} (`);
       expect(await this.rowOf(shown).locator('strong').first().innerText()).toBe(rate);
       const table = await window.exportTable();
       expect(table).toHaveLength(await window.ranges.count());

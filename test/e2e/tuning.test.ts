@@ -114,11 +114,14 @@ it('a partition counts as a manual election, gets its own result rows, and stays
 it('the curve is measured without the live cluster’s partition, which stays in place', async () => {
   await window.button('Options for Tuning curve').click();
   await window.choose(/^Measure the curve/);
-  const cells = window.field('Ranges').getByRole('row', { name: /fast/ });
-  await cells.first().waitFor();
+  const cell = window
+    .field('Ranges')
+    .getByRole('button', { name: /^150–(?!220|260|300)/ })
+    .first();
+  await cell.waitFor();
   await window.button('Stop').click();
   await window.page.getByText(/2 partitions/).waitFor();
-  await cells.first().getByRole('button').click();
+  await cell.click();
   await expect.poll(() => window.subject.textContent()).toMatch(/^Sweep cell\s(?!.*isolated)/);
   expect((await window.exportTrials())[0]).toMatchObject({
     election_timeout_max_ms: await window.field('to').inputValue(),
@@ -143,7 +146,7 @@ it('a damaged settings file is set aside with a message, and the runs are still 
     .poll(() =>
       window
         .field('Ranges')
-        .getByRole('row', { name: /^150–\d+ ms(?!.*(isolated|predicted))/ })
+        .getByRole('row', { name: /^150–(220|260|300) ms(?!.*(isolated|predicted))/ })
         .count(),
     )
     .toBe(3);

@@ -84,10 +84,10 @@ describe('the ring', () => {
 });
 
 describe('the slider', () => {
-  it('retunes the cluster while it is dragged, and undoes it in one step', async () => {
+  it('retunes the cluster when a drag ends, and undoes it in one step', async () => {
     const to = page.getByLabel('to', { exact: true });
     const [x, y] = await centre(page.getByRole('slider', { name: 'Longest election timeout' }));
-    await drag([x, y], [x - 60, y]);
+    await drag([x, y], [x - 20, y]);
     await expect.poll(async () => Number(await to.inputValue())).toBeLessThan(260);
     const tuned = await to.inputValue();
     await expectEvent(page, `→ 150–${tuned} ms`);

@@ -607,7 +607,9 @@ describe('measuring in the window', () => {
     await type(opened().field('to'), '320');
     await press('m');
     await pass(4000);
-    expect(document.querySelector('[aria-label="Downtime"] .key')!.textContent).toBe('150–320 ms150–300 ms');
+    expect(document.querySelector('[aria-label="Downtime"] .key')!.textContent).toBe(
+      '150–320 ms, measured150–300 ms, measured',
+    );
     await click(button('Runs'));
     await settle();
     expect(document.querySelectorAll('tbody tr')).toHaveLength(2);

@@ -1,3 +1,5 @@
+import { plural } from '../../shared/basics/format';
+
 export * from '../../shared/basics/format';
 
 /** The time of day with milliseconds, local: "12:04:31.204". */
@@ -35,3 +37,7 @@ export function shortNames(names: readonly string[]): string[] {
     .map((name) => name.slice(0, name.length - domain.length))
     .map((name) => (name.length > LONGEST_NAME ? `…${name.slice(1 - LONGEST_NAME)}` : name));
 }
+
+/** Names the cluster that Live's large figure, verdict, curves and histogram describe. */
+export const clusterInWords = ({ nodes }: { readonly nodes: number }): string =>
+  `${plural(nodes, 'node')}, no faults`;

@@ -286,7 +286,7 @@ it('a measurement under a fault changes only the ring’s figure, and gets a lab
   await pass(3000);
   expect(card()).toMatch(/^Split votes at 150–300 ms ?Measured ?5\.1%/);
   expect(card()).toMatch(/Measuring 150–300 ms with [A-E] down.*150–300 ms ?measuring ?[A-E] down/);
-  expect(faults()).toMatch(/is down.*\(measuring, /);
+  expect(faults()).toMatch(/is down.*\(measuring\)/);
 });
 
 it('the time limits of Measure and Compare grow with the timeouts, and are shown first', async () => {

@@ -65,5 +65,5 @@ it.each([
 });
 
 it('a dragged thumb takes the recommended value nearby, and a round one elsewhere', () => {
-  expect([489, 512, 523, 0].map((ms) => snapped(ms, 1000, 500))).toEqual([500, 500, 525, 1]);
+  expect([479, 522, 533, 0].map((ms) => snapped(ms, 1000, 500))).toEqual([500, 500, 535, 1]);
 });

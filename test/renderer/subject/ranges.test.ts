@@ -340,7 +340,7 @@ it('a row measured under a fault stays after Heal, labelled, and out of the verd
   await useRunsStore().list();
   await press('h');
   await pass(1000);
-  expect(table().at(-1)).toMatch(/^150–300 ms [A-E] isolated \| 28.0%/);
+  expect(table().at(-1)).toMatch(/^150–300 ms [A-E] isolated, measured \| 28.0%/);
   expect([verdict(), text()]).toEqual([
     expect.stringMatching(/^150–500 ms is best/),
     expect.stringContaining('58 of 1000'),

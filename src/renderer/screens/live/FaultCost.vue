@@ -4,6 +4,7 @@ import { nodeLetter } from '../../../shared/basics/ids';
 import { votersOf } from '../../../shared/cluster/clusterSnapshot';
 import { KIND_TRAITS } from '../../../shared/experiment/experimentKinds';
 import { useActions } from '../../actions/useActions';
+import { rangeInWords } from '../../basics/format';
 import { useLabStore } from '../../state/cluster/labStore';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { dangerOf } from '../../state/measurement/options';
@@ -39,6 +40,12 @@ const participation = computed(() => {
   return taking === null ? undefined : `${taking.inShort}. ${taking.inFull}`;
 });
 
+const calm = computed(() =>
+  measurement.running && lab.cluster !== null
+    ? `Measuring ${rangeInWords(lab.cluster.settings)} here. Each trial starts without faults.`
+    : 'No faults. Crash the leader to see what one costs.',
+);
+
 const restartLabel = computed(() => {
   const [only, ...more] = lab.running?.nodes.filter(({ process }) => process === 'crashed') ?? [];
   if (only === undefined) return null;
@@ -58,11 +65,7 @@ const mayHeal = computed(() => actions.heal.blocked() === null);
       <strong>{{ faultsAsSentence(tuning.faults) }}</strong> {{ cost }}
     </p>
     <p v-else class="calm faint">
-      {{
-        measurement.running
-          ? 'Each trial starts from a cluster without faults.'
-          : 'No faults. Crash the leader to see what one costs.'
-      }}
+      {{ calm }}
     </p>
     <div v-if="tuning.faults !== null && !measurement.running" class="actions">
       <ActionButton v-if="restartLabel" :action="actions.restartAll" :label="restartLabel" small bare />

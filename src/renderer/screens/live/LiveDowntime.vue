@@ -4,7 +4,7 @@ import { useLabStore } from '../../state/cluster/labStore';
 import type { Pool } from '../../../shared/pools/pool';
 import { isDegraded } from '../../../shared/pools/rangeRows';
 import { timeoutsOf } from '../../../shared/predict/advice';
-import { plural, rangeInWords } from '../../basics/format';
+import { clusterInWords, plural, rangeInWords } from '../../basics/format';
 import { NO_SPREAD } from '../../../shared/results/spread';
 import { sameSetup, setupOf } from '../../../shared/pools/setup';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
@@ -14,7 +14,6 @@ import { usePredictionStore } from '../../state/subject/predictionStore';
 import { useSubjectStore } from '../../state/subject/subjectStore';
 import { usePoolRun } from '../../state/subject/usePoolRun';
 import { useTableStore } from '../../state/subject/tableStore';
-import { clusterInWords } from '../../widgets/tuning/answerWords';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 import DowntimeChart from '../../widgets/charts/DowntimeChart.vue';
 

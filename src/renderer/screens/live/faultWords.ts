@@ -23,6 +23,6 @@ export function costInWords(kind: ExperimentKind, settings: ClusterSettings, ans
   const { source, rate, splitVotes, p99Ms } = answer;
   const occasion = kind === 'leader-crash' ? 'If the leader fails now' : KIND_WORDS[kind].title;
   const p99 = p99Ms === null ? '' : `, p99 ${duration(p99Ms)}`;
-  const basis = source === 'predicted' ? source : `${source}, ${interval(splitVotes)}`;
-  return `${occasion}: ${rate} split votes${p99} at ${rangeInWords(settings)} (${basis}).`;
+  const bounds = source === 'predicted' ? '' : ` (${interval(splitVotes)})`;
+  return `${occasion}: ${rate}${bounds} split votes${p99} at ${rangeInWords(settings)} (${source}).`;
 }

@@ -28,7 +28,7 @@ export function sliderStep(endMs: number): number {
 }
 
 /** Distance from a marked value within which a dragged thumb takes that value, as a share of the scale. */
-const MAGNET = 0.015;
+const MAGNET = 0.025;
 
 /** Returns the value for a dragged thumb: the marked one if it is near, or else a round one. A pixel is several ms. */
 export function snapped(ms: number, endMs: number, markedMs: number | undefined): number {

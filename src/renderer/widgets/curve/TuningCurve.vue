@@ -4,7 +4,7 @@ import { scaleOf } from '../../../shared/figures/axis';
 import type { Timeouts } from '../../../shared/predict/advice';
 import type { CurveSample } from '../../../shared/predict/curve';
 import { useActions } from '../../actions/useActions';
-import { count, duration, percent, rangeInWords } from '../../basics/format';
+import { clusterInWords, count, duration, percent, rangeInWords } from '../../basics/format';
 import { useSweepStore } from '../../state/experiments/sweepStore';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { MAXIMUM, useCurveStore } from '../../state/subject/curveStore';
@@ -16,7 +16,6 @@ import PlotKey from '../charts/PlotKey.vue';
 import ActionButton from '../ui/ActionButton.vue';
 import ActionItem from '../ui/ActionItem.vue';
 import ProgressLine from '../ui/ProgressLine.vue';
-import { clusterInWords } from '../tuning/answerWords';
 import { useSize } from '../ui/useSize';
 import { curveFigure } from './curveFigure';
 

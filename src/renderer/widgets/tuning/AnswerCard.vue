@@ -5,7 +5,15 @@ import { KIND_TRAITS, KIND_WORDS } from '../../../shared/experiment/experimentKi
 import { unfinishedInWords } from '../../../shared/results/runStatistics';
 import { TARGET_LIMITS } from '../../../shared/results/target';
 import { violationInWords } from '../../../shared/safety/safetyReport';
-import { capitalised, count, duration, interval, plural, rangeInWords } from '../../basics/format';
+import {
+  capitalised,
+  clusterInWords,
+  count,
+  duration,
+  interval,
+  plural,
+  rangeInWords,
+} from '../../basics/format';
 import { useActions } from '../../actions/useActions';
 import { NO_FAULTS, sameSetup, setupOf } from '../../../shared/pools/setup';
 import { whyNoSurvival } from '../../state/measurement/options';
@@ -20,7 +28,6 @@ import UiTip from '../ui/UiTip.vue';
 import {
   answerWarnings,
   assumedInWords,
-  clusterInWords,
   interruptionInWords,
   isMachineNotable,
   machineInWords,

@@ -2,7 +2,7 @@
 import { computed } from 'vue';
 import { isFirstClick, type LabAction } from '../../actions/action';
 import { useActions } from '../../actions/useActions';
-import { duration } from '../../basics/format';
+import { clusterInWords, duration } from '../../basics/format';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { useExportStore } from '../../state/subject/exportStore';
 import { useRangesStore } from '../../state/subject/rangesStore';
@@ -13,7 +13,6 @@ import { useTuningStore } from '../../state/tuning/tuningStore';
 import TuningCurve from '../curve/TuningCurve.vue';
 import MeasurementProgress from '../measurement/MeasurementProgress.vue';
 import ActionButton from '../ui/ActionButton.vue';
-import { clusterInWords } from './answerWords';
 import RangeTable from './RangeTable.vue';
 import { useVerdictWords } from './useVerdictWords';
 

@@ -105,7 +105,9 @@ function badDayOf({ settings, forecast }: RangeRow): { text: string; tip: string
           <small v-if="riskOf(row)" class="risk" :title="RISKS[riskOf(row) ?? 'fragile']">{{
             riskOf(row)
           }}</small>
-          <small v-if="row.detail" class="detail" :class="{ faults: row.hasFaults }">{{ row.detail }}</small>
+          <small v-if="row.detail" class="detail" :class="{ faults: row.hasFaults }"
+            >{{ row.detail }}{{ row.hasFaults && !row.isRunning ? ', measured' : '' }}</small
+          >
         </th>
         <td v-if="row.measured && !hasHeadlineRate(row.measured.summary)" colspan="3" class="soft">
           stopped too early
@@ -283,6 +285,7 @@ td.bad.risk {
 }
 
 td.bad,
+td.pause,
 .predicted td {
   color: var(--text-soft);
   font-style: italic;

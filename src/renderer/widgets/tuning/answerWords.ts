@@ -1,4 +1,3 @@
-import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { withPredictedWrite } from '../../../shared/experiment/chargedWrites';
 import { experimentOf, type Setup } from '../../../shared/pools/setup';
 import { assumptionsInWords } from '../../../shared/settings/assumptions';
@@ -93,6 +92,3 @@ export function confirmationInWords({ summary }: Pool, predicted: Predicted): st
     ? `Real nodes split more votes than the predicted ${predictedRate(predicted)}. ${advice}`
     : 'Confirmed on real nodes.';
 }
-
-/** Names the cluster that the large figure, the verdict, the curves and the histogram describe. */
-export const clusterInWords = ({ nodes }: ClusterSettings): string => `${plural(nodes, 'node')}, no faults`;
