@@ -358,9 +358,10 @@ describe('the matcher for stated causes', () => {
     'a',
   ])('searches 20 kB of "%s" without catastrophic backtracking', (part) => {
     const line = part.repeat(20_000 / part.length);
-    const start = performance.now();
+    // Processor time, because this test runs at a low priority and can wait for seconds.
+    const start = process.cpuUsage();
     for (const { words } of STATED_CAUSES) words.test(line);
-    expect(performance.now() - start).toBeLessThan(3000);
+    expect(process.cpuUsage(start).user / 1000).toBeLessThan(3000);
   });
 });
 
