@@ -4,7 +4,7 @@ import { isNarrow, voteRoundTripMs } from '../results/rangeRule';
 import { SHORTEST_USUAL_TIMEOUT_MS } from '../systems/elections';
 import { DEFAULT_GOAL } from './advice';
 
-/** What leader crashes on a good day cannot show about a timeout range, and is therefore calculated. */
+/** A timeout range's tolerance of pauses and slow writes. It is calculated, because leader crashes cannot show it. */
 export interface Stability {
   /** The longest pause of the leader that causes no election. */
   readonly survivesPauseMs: number;

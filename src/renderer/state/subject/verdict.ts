@@ -14,7 +14,7 @@ import type { Stability } from '../../../shared/predict/stability';
 import { verdictOn } from '../../../shared/results/target';
 import { predictedRange, type LiveRecommendation } from './recommendation';
 
-/** What the Live screen knows about the timeout ranges of its cluster without faults. */
+/** The inputs of the Live screen's verdict: the settings, recommendation and trials of its cluster without faults. */
 export interface Evidence {
   readonly current: ClusterSettings;
   readonly kind: ExperimentKind;
