@@ -130,16 +130,29 @@ export function linkDelay(
   return roundTrip === null ? latency : scaledDelay(roundTrip, 0.5);
 }
 
-/** Returns the same servers with every link's delay multiplied by `times`. */
-export function scaledLinks({ nodes, latency, places }: LinkedServers, times: number): LinkedServers {
+/**
+ * Returns a copy with the latency and every round trip replaced.
+ *
+ * @param change receives each delay with the number of messages that it spans: 1 for the latency, 2 for a round trip
+ */
+export function withLinkDelays<T extends Pick<LinkedServers, 'latency' | 'places'>>(
+  links: T,
+  change: (delay: Distribution, messages: 1 | 2) => Distribution,
+): T {
+  const { latency, places } = links;
   const roundTrips = Object.entries(places?.roundTrips ?? {}).flatMap(([a, row]) =>
-    Object.entries(row).map(([b, delay]): RoundTrip => [a, b, scaledDelay(delay, times)]),
+    Object.entries(row).map(([b, delay]): RoundTrip => [a, b, change(delay, 2)]),
   );
   return {
-    nodes,
-    latency: scaledDelay(latency, times),
+    ...links,
+    latency: change(latency, 1),
     ...(places && { places: { ...places, roundTrips: tableOf(roundTrips) } }),
   };
+}
+
+/** Returns the same servers with every link's delay multiplied by `times`. */
+export function scaledLinks({ nodes, latency, places }: LinkedServers, times: number): LinkedServers {
+  return withLinkDelays({ nodes, latency, ...(places && { places }) }, (delay) => scaledDelay(delay, times));
 }
 
 /** Precomputes `valueOf` for every link's delay and returns a lookup function fast enough to call per message. */
