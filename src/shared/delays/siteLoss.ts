@@ -1,0 +1,44 @@
+import { inSeries, plural } from '../basics/format';
+import { majorityOf, serverIds, type NodeId } from '../basics/ids';
+import { siteOf, type LinkedServers } from './places';
+
+/** This file decides whether a cluster keeps its majority when a whole site is lost. */
+
+type Sited = Pick<LinkedServers, 'nodes' | 'places'>;
+
+export interface SiteLoss {
+  readonly site: string;
+  readonly nodes: readonly NodeId[];
+  /** The number of further nodes that may fail once the site is lost. Negative if the majority is gone already. */
+  readonly spareNodes: number;
+}
+
+/** Returns every site that holds a node, in the order of the nodes. Empty without sites. */
+export function siteLosses({ nodes, places }: Sited): readonly SiteLoss[] {
+  if (!places) return [];
+  const servers = serverIds(nodes);
+  return [...new Set(servers.map((node) => siteOf(places, node)))].map((site) => {
+    const there = servers.filter((node) => siteOf(places, node) === site);
+    return { site, nodes: there, spareNodes: nodes - there.length - majorityOf(nodes) };
+  });
+}
+
+/** Returns a warning that names the sites whose loss takes the majority, or null if there is none. */
+export function siteLossWarning(cluster: Sited): string | null {
+  const fatal = siteLosses(cluster).filter(({ spareNodes }) => spareNodes < 0);
+  const [first] = fatal;
+  if (first === undefined) return null;
+  const { nodes } = cluster;
+  const majority = majorityOf(nodes);
+  const sites = inSeries(
+    fatal.map(({ site }) => site),
+    'or',
+  );
+  const most = nodes - majority;
+  const remedy =
+    most === 0
+      ? 'Use at least 3 nodes in 3 sites.'
+      : `Use at least ${Math.ceil(nodes / most)} sites, with at most ${plural(most, 'node')} in each.`;
+  // Two sites can both be fatal only if each holds half of the nodes, so the first one stands for both.
+  return `Losing the site ${sites} loses the majority: ${nodes - first.nodes.length} of ${nodes} nodes would remain, and ${majority} are needed. No timeout helps with that. ${remedy}`;
+}
