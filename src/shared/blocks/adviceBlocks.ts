@@ -11,6 +11,7 @@ import {
 } from '../basics/format';
 import { nodeLetter } from '../basics/ids';
 import { delayInWords } from '../delays/delayWords';
+import { hasLatencyLink } from '../delays/places';
 import { placesInWords } from '../delays/placesText';
 import {
   deposesLeaders,
@@ -173,7 +174,10 @@ export function tradeBlocks(
 
 export function environmentInWords(environment: AdviceEnvironment): string {
   const { nodes, latency, places, persist, loss } = environment;
-  const network = [`one way ${delayInWords(latency)}`, ...(places ? [placesInWords(places)] : [])];
+  const oneWay = `one way ${delayInWords(latency)}`;
+  const network = places
+    ? [placesInWords(places), ...(hasLatencyLink(environment) ? [`within a site, ${oneWay}`] : [])]
+    : [oneWay];
   const assumed = [`write ${delayInWords(persist)}`, ...switchesInWords(environment)];
   return [`${nodes} nodes`, ...network, `loss ${percent(loss)}`, ...assumed].join(' · ');
 }

@@ -67,6 +67,7 @@ const advisorSchema = z.object({
     places: z.nullable(placesSchema),
     roundTripMs: amount,
     roundTripP99Ms: amount,
+    assumesTail: z.boolean().optional(),
     persistMs: amount,
     persistP99Ms: amount,
     lossPercent: amount,

@@ -93,7 +93,10 @@ export function longestDelayMs(d: Distribution): number {
  * Returns a lognormal delay, the usual shape for networks and disks, with the given median and 99th percentile. Returns
  * a fixed delay if `p99Ms` does not exceed the median.
  */
-export function delayWithTail(medianMs: number, p99Ms: number): Distribution {
+export function delayWithTail(
+  medianMs: number,
+  p99Ms: number,
+): Extract<Distribution, { kind: 'fixed' | 'lognormal' }> {
   if (medianMs <= 0 || p99Ms <= medianMs) return { kind: 'fixed', ms: medianMs };
   const sigma = Math.log(p99Ms / medianMs) / normalQuantile(0.99);
   return { kind: 'lognormal', medianMs, sigma: Math.min(10, Number(sigma.toFixed(4))) };

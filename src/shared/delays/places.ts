@@ -130,6 +130,24 @@ export function linkDelay(
   return roundTrip === null ? latency : scaledDelay(roundTrip, 0.5);
 }
 
+/** Whether any link has the cluster's latency. With sites, only nodes in the same site can have such a link. */
+export function hasLatencyLink({ nodes, places }: Pick<LinkedServers, 'nodes' | 'places'>): boolean {
+  if (!places) return true;
+  const sites = serverIds(nodes).map((node) => siteOf(places, node));
+  return sites.some((site, at) => sites.indexOf(site) < at && roundTripOf(places, site, site) === null);
+}
+
+export function pairsBetweenSites({ places }: Pick<LinkedServers, 'places'>): (readonly [string, string])[] {
+  return pairsOf(places?.sites ?? []).filter(([a, b]) => a !== b);
+}
+
+/** Returns the pairs of different sites whose round trip never varies. */
+export function constantPairs({ places }: Pick<LinkedServers, 'places'>): (readonly [string, string])[] {
+  return places
+    ? pairsBetweenSites({ places }).filter(([a, b]) => roundTripOf(places, a, b)?.kind === 'fixed')
+    : [];
+}
+
 /**
  * Returns a copy with the latency and every round trip replaced.
  *

@@ -30,6 +30,7 @@ export interface DelayInput {
   readonly delay: Distribution;
   /** Statistics of the file that the delay was read from, if any. */
   readonly facts?: DelayFacts | null | undefined;
+  readonly assumedPart?: Evidence['assumedPart'];
 }
 
 /** The advisor inputs that the user supplied. Missing inputs are assumed. */
@@ -159,6 +160,7 @@ export function resolveInputs(
       ...(syncs != null && { syncs }),
       ...(2 * (stall?.facts?.syncs ?? 0) > (stall?.facts?.count ?? Infinity) && { stallsAreSyncs: true }),
       ...(observed && { observed }),
+      ...(latency?.assumedPart && { assumedPart: latency.assumedPart }),
     },
   };
 }

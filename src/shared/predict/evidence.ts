@@ -29,6 +29,12 @@ export const evidenceSchema = z.strictObject({
   /** Set if most of the measured stalls were slow disk syncs. */
   stallsAreSyncs: z.literal(true).optional(),
   observed: observationSchema.optional(),
+  /** The part of an entered latency that is assumed, if the user gave only the median or only the p99. */
+  assumedPart: z.enum(['median', 'tail']).optional(),
+  /** Set if round trips between sites took the spread of the latency. */
+  spreadsBetweenSites: z.literal(true).optional(),
+  /** Set if the user gave a latency that affects no link. Its source then counts as assumed. */
+  latencyIsUnused: z.literal(true).optional(),
 });
 export type Evidence = z.infer<typeof evidenceSchema>;
 

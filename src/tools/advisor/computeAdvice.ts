@@ -14,6 +14,7 @@ import { chooseRange, recommendRange } from '../../lab/predict/recommendRange';
 import { withShownFigures } from '../../lab/predict/shownFigures';
 import { binding, otherGoals } from './goals';
 import { leadersAdvice } from './leaders';
+import { linkWarnings } from './linkWords';
 import { slowDiskWarning } from './slowDisk';
 import { verificationOf } from './verify';
 import { assumptionsOf } from './words';
@@ -49,6 +50,7 @@ export function computeAdvice(request: AdviceRequest): Advice {
       ...refuted.map((name) => `The simulated crashes miss the goal of ${goalInWords(name, goal)}.`),
       ...(forSplitLimit === null ? [] : ['If that is acceptable, state a downtime goal that allows it.']),
       slowDiskWarning(request),
+      ...linkWarnings(request),
     ].filter((warning) => warning !== null),
     why: feasible || forSplitLimit !== null ? why : [...why, wayOut(alternatives)],
     alternatives,

@@ -8,6 +8,7 @@ import type { JudgedSetting } from '../../shared/predict/systemAdvice';
 import type { RaftSystem } from '../../shared/systems/system';
 import { poissonInterval } from '../../lab/statistics/poisson';
 import { timeoutOf } from './candidates';
+import { linkWarnings } from './linkWords';
 import { RARER_PER_TIMEOUT } from './observation';
 import { slowDiskWarning } from './slowDisk';
 import type { SystemJudge } from './systemJudge';
@@ -32,15 +33,14 @@ export function warningsOf(found: Finding): readonly string[] {
     assumedTimeouts,
     belowDefault,
     ({ judge }: Finding) => slowDiskWarning(judge.request),
+    ({ judge }: Finding) => linkWarnings(judge.request),
     unmodeledDisk,
     bursts,
     observation,
     extrapolation,
     thinEvidence,
     lostTerms,
-  ]
-    .map((warning) => warning(finding))
-    .filter((sentence) => sentence !== null);
+  ].flatMap((warning) => warning(finding) ?? []);
 }
 
 function assumedTimeouts({ isAssumed, present, advised }: Finding): string | null {

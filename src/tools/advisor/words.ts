@@ -5,13 +5,15 @@ import { sourceOf, type InputName } from '../../shared/predict/evidence';
 import type { ElectionRules } from '../../shared/systems/elections';
 import type { RaftSystem } from '../../shared/systems/system';
 import { NEW_TERMS_PER_DAY } from '../../lab/predict/stallModel';
+import { linkAssumptions } from './linkWords';
 
 /** Describes each environment input and its source, such as measured or assumed. */
-function inputsOf({ environment, evidence }: AdviceRequest): readonly string[] {
-  const { nodes, latency, places, persist, loss, stalls } = environment;
+function inputsOf(request: AdviceRequest): readonly string[] {
+  const { environment, evidence } = request;
+  const { persist, loss, stalls } = environment;
   const source = (input: InputName): string => `(${sourceOf(evidence, input)})`;
   return [
-    `One-way latency between ${nodes} nodes: ${places ? 'half the round trip between sites; within a site, ' : ''}${delayInWords(latency)} ${source('latency')}.`,
+    ...linkAssumptions(request),
     `Loss: ${threeDigits(100 * loss)}% ${source('loss')}.`,
     `Durable write: ${delayInWords(persist)} ${source('persist')}.`,
     stalls.perDay === 0

@@ -3,6 +3,7 @@ import { Radio } from '@lucide/vue';
 import { computed, shallowRef } from 'vue';
 import { MAX_NODES } from '../../../shared/basics/ids';
 import { medianOf, p99Of } from '../../../shared/delays/delayTail';
+import { hasLatencyLink } from '../../../shared/delays/places';
 import { ASSUMED_WRITES_PER_SECOND, MAX_WRITES_PER_SECOND } from '../../../shared/predict/advice';
 import type { InputName } from '../../../shared/predict/evidence';
 import { useLabStore } from '../../state/cluster/labStore';
@@ -17,6 +18,8 @@ import {
   unmeasuredTails,
   withEntered,
   withPreset,
+  withRoundTrip,
+  withRoundTripP99,
   type EnvironmentForm,
 } from '../../state/advisor/environment';
 import MeasurementFiles from './MeasurementFiles.vue';
@@ -54,9 +57,16 @@ function input(key: keyof EnvironmentForm, name: InputName, get: () => number) {
     },
   });
 }
-const roundTrip = input('roundTripMs', 'latency', () => 2 * medianOf(used.value.latency));
-const roundTripP99 = input('roundTripP99Ms', 'latency', () =>
-  files.value.latency ? 2 * p99Of(used.value.latency) : form.value.roundTripP99Ms,
+const roundTrip = computed({
+  get: () => 2 * medianOf(used.value.latency),
+  set: (ms) => (form.value = withRoundTrip(form.value, ms)),
+});
+const roundTripP99 = computed({
+  get: () => (files.value.latency ? 2 * p99Of(used.value.latency) : form.value.roundTripP99Ms),
+  set: (ms) => (form.value = withRoundTripP99(form.value, ms)),
+});
+const roundTripLabel = computed(() =>
+  form.value.places !== null && hasLatencyLink(used.value) ? 'Within a site' : 'Round trip',
 );
 const persist = input('persistMs', 'persist', () => medianOf(used.value.persist));
 const persistP99 = input('persistP99Ms', 'persist', () =>
@@ -121,7 +131,7 @@ function takeCluster(): void {
   <MeasurementFiles v-model="form" />
   <div class="pairs">
     <span></span><span class="head">median</span><span class="head">p99</span>
-    <span class="label">{{ form.places === null ? 'Round trip' : 'Within a site' }}</span>
+    <span class="label">{{ roundTripLabel }}</span>
     <NumberField
       v-model="roundTrip"
       :disabled="Boolean(files.latency)"
@@ -142,7 +152,7 @@ function takeCluster(): void {
       :min="0"
       :max="20000"
       :step="1"
-      tip="1% of round trips take longer. The tail is modelled as lognormal."
+      tip="1% of round trips take longer. The tail is modelled as lognormal. Once you enter it, round trips between sites get the same excess over their own medians."
     />
     <span class="label">Durable write</span>
     <NumberField

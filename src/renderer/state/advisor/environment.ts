@@ -6,6 +6,7 @@ import {
   type Timeouts,
 } from '../../../shared/predict/advice';
 import { resolveInputs } from '../../../shared/predict/adviceInputs';
+import { withSiteLinks } from '../../../shared/predict/adviceLinks';
 import {
   TIMING_INPUTS,
   type Evidence,
@@ -24,7 +25,10 @@ export interface EnvironmentForm {
   readonly places: Places | null;
   /** Median round-trip time, ms. If `places` is set, this applies to links within a site. */
   readonly roundTripMs: number;
+  /** If `places` is set, an entered p99 also gives the round trips between sites their spread. */
   readonly roundTripP99Ms: number;
+  /** True if the user entered the median round trip and left the p99 as a preset had it. */
+  readonly assumesTail?: boolean | undefined;
   readonly persistMs: number;
   readonly persistP99Ms: number;
   readonly lossPercent: number;
@@ -109,7 +113,9 @@ export function inputsOf(
     entered.includes(input) ? value : undefined;
   const { conditions, evidence } = resolveInputs(
     {
-      latency: files.latency ?? ifEntered('latency', { delay: typed.latency }),
+      latency:
+        files.latency ??
+        ifEntered('latency', { delay: typed.latency, assumedPart: form.assumesTail ? 'tail' : undefined }),
       persist: files.write ?? ifEntered('persist', { delay: typed.persist }),
       stall: files.stall ?? ifEntered('stalls', { delay: typed.stalls.duration }),
       loss: ifEntered('loss', typed.loss),
@@ -120,7 +126,7 @@ export function inputsOf(
     },
     typed,
   );
-  return {
+  return withSiteLinks({
     environment: {
       nodes,
       ...(places && { places: placesFor(places, nodes) }),
@@ -129,7 +135,17 @@ export function inputsOf(
       checkQuorum,
     },
     evidence,
-  };
+  });
+}
+
+/** Enters the median round trip. The p99 counts as entered only if it was before. */
+export function withRoundTrip(form: EnvironmentForm, roundTripMs: number): EnvironmentForm {
+  const assumesTail = form.assumesTail === true || !form.entered?.includes('latency');
+  return withEntered({ ...form, roundTripMs, assumesTail }, 'latency');
+}
+
+export function withRoundTripP99(form: EnvironmentForm, roundTripP99Ms: number): EnvironmentForm {
+  return withEntered({ ...form, roundTripP99Ms, assumesTail: false }, 'latency');
 }
 
 export function withEntered(form: EnvironmentForm, ...inputs: InputName[]): EnvironmentForm {
@@ -168,6 +184,7 @@ export function environmentOfCluster(cluster: Cluster, form: EnvironmentForm): E
       ...(cluster.measured.persistP99Ms === null ? [] : ['persist' as const]),
     ),
     ...roundTripsOf(cluster),
+    assumesTail: false,
     ...writesOf(cluster, form),
     current: timeoutsOf(cluster.settings),
     nodes: Math.max(3, nodes),

@@ -13,14 +13,8 @@ import {
   timeoutsOf,
   type AdviceRequest,
 } from '../../../shared/predict/advice';
-import {
-  ASSUMED_CONDITIONS,
-  ASSUMED_ROUND_TRIP_MS,
-  checkMeasuredLoss,
-  oneWay,
-  resolveInputs,
-  type DelayInput,
-} from '../../../shared/predict/adviceInputs';
+import { ASSUMED_CONDITIONS, checkMeasuredLoss, resolveInputs } from '../../../shared/predict/adviceInputs';
+import { withSiteLinks } from '../../../shared/predict/adviceLinks';
 import { MAX_ELECTIONS_PER_DAY, TIMING_INPUTS, type Observation } from '../../../shared/predict/evidence';
 import { formatDistribution } from '../../../shared/delays/distribution';
 import { parsePlaces } from '../../../shared/delays/placesText';
@@ -50,14 +44,13 @@ import { CLUSTER_FLAGS } from '../../../terminal/flags/cluster';
 import { clusterOf, seed } from '../../../terminal/flags/experiment';
 import { requireSwitch, SWITCHES } from '../../../terminal/flags/systemSwitches';
 import { typedName } from '../../../terminal/commandLine/words';
-import { PLACES_FLAG } from '../../../terminal/flags/places';
 import { json } from '../../../terminal/flags/output';
 import { adviceAsJson, systemAdviceAsJson } from './adviceJson';
+import { jittered, latencyOf, LINK_FLAGS } from './linkFlags';
 import { adviceAsText, systemAdviceAsText } from './printedAdvice';
 import { note, print } from '../../../terminal/io/output';
 import { ASSUMED_WRITE } from '../../../shared/experiment/chargedWrites';
 
-const LONGEST_MS = 60_000;
 const EXIT_INFEASIBLE = 1;
 
 const FLAGS = {
@@ -113,21 +106,7 @@ const FLAGS = {
       about: 'Without --for: the heartbeat interval in use, in ms or as a percentage of the minimum timeout',
     },
   }),
-  ...grouped('Network', {
-    places: PLACES_FLAG,
-    roundTrip: describeDefault(
-      String(ASSUMED_ROUND_TRIP_MS),
-      milliseconds({ min: 0, max: LONGEST_MS }, 'Median round trip between servers, ms'),
-    ),
-    roundTripP99: describeDefault(
-      'twice the median',
-      milliseconds({ min: 0, max: LONGEST_MS }, '99th percentile of the round trip, ms'),
-    ),
-    latency: delayWithFacts(
-      'latency',
-      'One-way delay instead of a round trip: lognormal:5:0.5, or empirical:FILE with ping output',
-    ),
-  }),
+  ...LINK_FLAGS,
   ...grouped('Disk and timing', {
     persist: describeDefault(
       `${formatDistribution(ASSUMED_WRITE)}; with --for ${formatDistribution(ASSUMED_CONDITIONS.persist)}`,
@@ -281,14 +260,7 @@ function requestOf(flags: Values<typeof FLAGS>, assumed = ASSUMED_CONDITIONS): A
     },
     assumed,
   );
-  return {
-    goal: {
-      p99DowntimeMs: stated.p99DowntimeMs ?? DEFAULT_GOAL.p99DowntimeMs,
-      spuriousPerDay: flags.maxSpuriousPerDay,
-      splitVotes: stated.splitVotes ?? DEFAULT_GOAL.splitVotes,
-      heartbeatsPerSecond: flags.maxHeartbeats ?? null,
-    },
-    statedGoals: FAILOVER_GOALS.filter((name) => stated[name] !== undefined),
+  const linked = withSiteLinks({
     environment: checked(adviceEnvironmentSchema, {
       nodes: flags.nodes ?? places?.sites.length ?? 5,
       ...(places && { places }),
@@ -297,6 +269,17 @@ function requestOf(flags: Values<typeof FLAGS>, assumed = ASSUMED_CONDITIONS): A
       checkQuorum,
     }),
     evidence,
+  });
+  return {
+    goal: {
+      p99DowntimeMs: stated.p99DowntimeMs ?? DEFAULT_GOAL.p99DowntimeMs,
+      spuriousPerDay: flags.maxSpuriousPerDay,
+      splitVotes: stated.splitVotes ?? DEFAULT_GOAL.splitVotes,
+      heartbeatsPerSecond: flags.maxHeartbeats ?? null,
+    },
+    statedGoals: FAILOVER_GOALS.filter((name) => stated[name] !== undefined),
+    environment: jittered(linked.environment, flags),
+    evidence: linked.evidence,
     seed: flags.seed,
   };
 }
@@ -305,13 +288,4 @@ function observationOf({ electionsPerDay, observedFor }: Values<typeof FLAGS>): 
   if (electionsPerDay !== undefined) return { perDay: electionsPerDay, forMs: observedFor };
   if (observedFor === undefined) return undefined;
   throw new LabError('bad-argument', '--observed-for needs --elections-per-day, which may be 0.');
-}
-
-function latencyOf({ latency, roundTrip, roundTripP99 }: Values<typeof FLAGS>): DelayInput | undefined {
-  if (roundTrip === undefined && roundTripP99 === undefined) return latency;
-  if (latency === undefined) return { delay: oneWay(roundTrip, roundTripP99) };
-  throw new LabError(
-    'bad-argument',
-    '--latency (one way) and --round-trip both set the delay: use only one. For a tail, add --round-trip-p99 to --round-trip.',
-  );
 }

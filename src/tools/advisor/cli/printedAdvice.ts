@@ -10,7 +10,8 @@ import {
   verdictBlocks,
 } from '../../../shared/blocks/adviceBlocks';
 import { text } from '../../../shared/blocks/blocks';
-import type { Advice } from '../../../shared/predict/advice';
+import { constantPairs } from '../../../shared/delays/places';
+import type { Advice, AdviceBase } from '../../../shared/predict/advice';
 import { isAssumedHeartbeat } from '../../../shared/predict/adviceFigures';
 import type { SystemAdvice } from '../../../shared/predict/systemAdvice';
 import { blocksAsText } from '../../../terminal/io/blockLines';
@@ -23,7 +24,7 @@ export function adviceAsText(advice: Advice): string {
       'This range is for your own implementation. For etcd, Consul or another system, add --for <system>.',
     ),
     adviceBlocks(advice),
-    assumptionSection(advice),
+    assumptionSection({ assumptions: [...advice.assumptions, ...spreadHint(advice)] }),
   ]);
 }
 
@@ -46,7 +47,15 @@ export function systemAdviceAsText(advice: SystemAdvice): string {
     judgedSettings(advice).map(({ block }) => block),
     changeSection(advice),
     leaderSection(advice.leaders),
-    assumptionSection({ assumptions: [...advice.assumptions, ...hint] }),
+    assumptionSection({ assumptions: [...advice.assumptions, ...hint, ...spreadHint(advice)] }),
     systemSection(advice),
   ]);
+}
+
+function spreadHint({ request }: AdviceBase): string[] {
+  return constantPairs(request.environment).length === 0
+    ? []
+    : [
+        'For a spread between sites, add --round-trip MS with --round-trip-p99 MS, --latency empirical:FILE or --jitter MS.',
+      ];
 }

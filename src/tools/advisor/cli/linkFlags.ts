@@ -1,0 +1,71 @@
+import { LabError } from '../../../shared/basics/errors';
+import { LONGEST_DELAY_MS } from '../../../shared/delays/distribution';
+import { whyNoJitter, withJitter } from '../../../shared/delays/jitter';
+import type { LinkedServers } from '../../../shared/delays/places';
+import { ASSUMED_ROUND_TRIP_MS, oneWay, type DelayInput } from '../../../shared/predict/adviceInputs';
+import { describeDefault, grouped, milliseconds, type Values } from '../../../terminal/commandLine/flag';
+import { delayWithFacts } from '../../../terminal/flags/delay';
+import { PLACES_FLAG } from '../../../terminal/flags/places';
+
+const DELAYS = { min: 0, max: LONGEST_DELAY_MS };
+
+/** The flags of `advise` that set the delay of the links. */
+export const LINK_FLAGS = grouped('Network', {
+  places: PLACES_FLAG,
+  roundTrip: describeDefault(
+    String(ASSUMED_ROUND_TRIP_MS),
+    milliseconds(DELAYS, 'Median round trip between servers (with --places, within a site), ms'),
+  ),
+  roundTripP99: describeDefault(
+    'twice the median',
+    milliseconds(
+      DELAYS,
+      '99th percentile of the round trip, ms. Links between sites get the same excess over their median',
+    ),
+  ),
+  latency: delayWithFacts(
+    'latency',
+    'One-way delay instead of a round trip: lognormal:5:0.5, or empirical:FILE with ping output',
+  ),
+  jitter: milliseconds(DELAYS, 'Vary the one-way delay of each constant link uniformly by ± this much, ms'),
+});
+
+type LinkValues = Values<typeof LINK_FLAGS>;
+
+/** @throws LabError `bad-argument` if the flags contradict each other */
+export function latencyOf({ latency, roundTrip, roundTripP99, jitter }: LinkValues): DelayInput | undefined {
+  if (roundTrip === undefined && roundTripP99 === undefined) return latency;
+  if (latency !== undefined) {
+    throw new LabError(
+      'bad-argument',
+      '--latency (one way) and --round-trip both set the delay: use only one. For a tail, add --round-trip-p99 to --round-trip.',
+    );
+  }
+  if (roundTripP99 === undefined) {
+    return jitter === undefined
+      ? { delay: oneWay(roundTrip), assumedPart: 'tail' }
+      : { delay: oneWay(roundTrip, roundTrip) };
+  }
+  if (jitter !== undefined)
+    throw new LabError('bad-argument', '--jitter and --round-trip-p99 both set the spread: use only one.');
+  return {
+    delay: oneWay(roundTrip, roundTripP99),
+    assumedPart: roundTrip === undefined ? 'median' : undefined,
+  };
+}
+
+/** Applies `--jitter`. @throws LabError `bad-argument` if no link can take it */
+export function jittered<T extends LinkedServers>(
+  links: T,
+  { jitter, latency, roundTrip, places }: LinkValues,
+): T {
+  if (jitter === undefined) return links;
+  if ((latency ?? roundTrip ?? places) === undefined)
+    throw new LabError(
+      'bad-argument',
+      '--jitter varies a constant latency: add --latency, --round-trip or --places.',
+    );
+  const reason = whyNoJitter(links, jitter);
+  if (reason !== null) throw new LabError('bad-argument', `--jitter: ${reason}.`);
+  return withJitter(links, jitter);
+}
