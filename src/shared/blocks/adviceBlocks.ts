@@ -9,10 +9,10 @@ import {
   rangeInWords,
   type RangeMs,
 } from '../basics/format';
-import { nodeLetter } from '../basics/ids';
 import { delayInWords } from '../delays/delayWords';
 import { hasLatencyLink } from '../delays/places';
 import { placesInWords } from '../delays/placesText';
+import { siteLossWarning } from '../delays/siteLoss';
 import {
   deposesLeaders,
   FAILOVER_GOALS,
@@ -22,7 +22,6 @@ import {
   type BadDay,
   type GoalName,
   type GoalVerdict,
-  type LeaderOutlook,
   type Recommendation,
   type Verification,
 } from '../predict/advice';
@@ -50,6 +49,7 @@ import {
   type Value,
 } from './blocks';
 import { estimateCell, rateCell } from './cells';
+import { siteSections } from './siteBlocks';
 
 const VERDICTS: Readonly<Record<GoalVerdict, Value>> = {
   holds: { text: 'met', tone: 'good' },
@@ -206,7 +206,7 @@ export function adviceBlocks(advice: Advice): Block[] {
       { text: 'Predicted', detail: `from ${count(verified.elections)} simulated crashes` },
       facts(adviceFigures(request, recommended).map((figure) => predictedRow(figure, verified))),
     ),
-    leaderSection(leaders),
+    siteSections(leaders),
     others.length > 0 &&
       section(
         'With other goals',
@@ -221,45 +221,29 @@ export function adviceBlocks(advice: Advice): Block[] {
   );
 }
 
-/** Builds a table of the predicted performance for each site as leader. Returns null if `leaders` is empty. */
-export function leaderSection(leaders: readonly LeaderOutlook[]): Block | null {
-  if (leaders.length === 0) return null;
-  const tip =
-    'The best site has the lowest commit latency. Ties go to the site with the shortest downtime after a leader crash.';
-  return section(
-    { text: 'Leader placement', detail: 'best first', tip },
-    numbers(
-      ['site', 'commit', 'downtime p50', 'p99', 'split votes'],
-      leaders.map(({ site, nodes, commitMs, p50DowntimeMs, p99DowntimeMs, splitVotes }) => [
-        `${site} (${nodes.map(nodeLetter).join(', ')})`,
-        ...[commitMs, p50DowntimeMs, p99DowntimeMs].map((ms) => duration(ms)),
-        percent(splitVotes),
-      ]),
-    ),
-  );
-}
-
 export function assumptionSection({ assumptions }: Pick<Advice, 'assumptions'>): Block | null {
   return section('Assumptions', text(assumptions, 'soft'));
 }
 
-/** Builds the blocks for a system's verdict, reasons and warnings. */
-export function verdictBlocks({
-  description,
-  verdict,
-  headline,
-  why,
-  guidance,
-  warnings,
-  advised,
-}: SystemAdvice): Block[] {
+/**
+ * Builds the blocks for a system's verdict, reasons and warnings. The loss of a majority comes before the verdict.
+ *
+ * @param subtitle the blocks that follow the headline
+ */
+export function verdictBlocks(
+  { request, description, verdict, headline, why, guidance, warnings, advised }: SystemAdvice,
+  subtitle: readonly Block[] = [],
+): Block[] {
+  const siteLoss = siteLossWarning(request.environment);
   const tone = verdict === 'keep' ? 'good' : advised.point.feasible ? 'warn' : 'bad';
   return blocksOf(
+    text(siteLoss, 'warn'),
     lead({ text: `${description.name}: ${headline}.`, tone }),
+    subtitle,
     text(why),
     text(guidance),
     text(
-      warnings.map((warning) => `Note: ${warning}`),
+      warnings.filter((warning) => warning !== siteLoss).map((warning) => `Note: ${warning}`),
       'warn',
     ),
   );

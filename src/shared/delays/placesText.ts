@@ -1,6 +1,7 @@
 import { MAX_NODES } from '../basics/ids';
 import { LabError } from '../basics/errors';
 import { isRecord } from '../basics/isRecord';
+import { p99Of } from './delayTail';
 import { delayInWords } from './delayWords';
 import { formatDistribution, parseDistribution, type Distribution } from './distribution';
 import {
@@ -60,9 +61,16 @@ export function placesInWords(places: Places): string {
   if (first === undefined) return sites;
   const apart =
     new Set(pairs.map(([, , delay]) => formatDistribution(delay))).size === 1
-      ? `${delayInWords(first[2])} apart`
-      : pairs.map(([a, b, delay]) => `${a}–${b} ${delayInWords(delay)}`).join(', ');
+      ? `${roundTripInWords(first[2])} apart`
+      : pairs.map(([a, b, delay]) => `${a}–${b} ${roundTripInWords(delay)}`).join(', ');
   return `${sites} (${apart})`;
+}
+
+/** Gives a lognormal round trip by its p99, which is shorter and easier to check than its σ. */
+function roundTripInWords(delay: Distribution): string {
+  if (delay.kind !== 'lognormal') return delayInWords(delay);
+  const [median, p99] = [delay.medianMs, p99Of(delay)].map((ms) => delayInWords({ kind: 'fixed', ms }));
+  return `${median} with p99 ${p99}`;
 }
 
 /** Describes a cluster's link delays: its sites if it has any, otherwise its latency, such as "15 ms". */

@@ -220,6 +220,18 @@ export interface LeaderOutlook {
   readonly p99DowntimeMs: number | null;
   /** Fraction of leader crashes in this site that lead to a split vote. */
   readonly splitVotes: number;
+  /** The outlook if the whole site is lost. Null if the other sites have no majority. */
+  readonly ifLost: SiteLossOutlook | null;
+}
+
+/** The failover when a site is lost together with the leader, and the state of the remaining cluster. */
+export interface SiteLossOutlook extends FailoverFigures {
+  /** The number of further nodes that may fail. */
+  readonly spareNodes: number;
+  /** The remaining site that is closest to a majority. */
+  readonly bestSite: string;
+  /** Median commit latency with the leader in `bestSite`. */
+  readonly commitMs: number | null;
 }
 
 export interface AdviceBase {

@@ -1,5 +1,6 @@
 import { inSeries } from '../../shared/basics/format';
 import { ascending } from '../../shared/basics/quantile';
+import { siteLossWarning } from '../../shared/delays/siteLoss';
 import {
   FAILOVER_GOALS,
   goalsInForce,
@@ -46,6 +47,7 @@ export function computeAdvice(request: AdviceRequest): Advice {
     timing,
     binds: binding(goal, recommended),
     warnings: [
+      siteLossWarning(environment),
       ...warnings,
       ...refuted.map((name) => `The simulated crashes miss the goal of ${goalInWords(name, goal)}.`),
       ...(forSplitLimit === null ? [] : ['If that is acceptable, state a downtime goal that allows it.']),

@@ -1,9 +1,13 @@
-import { serverIds, type NodeId } from '../../shared/basics/ids';
+import { majorityOf, serverIds, type NodeId } from '../../shared/basics/ids';
+import { ascending } from '../../shared/basics/quantile';
 import type { Timing } from '../../shared/cluster/settings';
-import { siteOf } from '../../shared/delays/places';
+import { medianOf } from '../../shared/delays/delayTail';
+import { linkDelay, siteOf, type LinkedServers } from '../../shared/delays/places';
+import { siteLosses } from '../../shared/delays/siteLoss';
 import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
-import type { AdviceRequest, LeaderOutlook } from '../../shared/predict/advice';
+import type { AdviceRequest, FailoverFigures, LeaderOutlook } from '../../shared/predict/advice';
 import { crashExperiment } from '../../lab/predict/crashExperiment';
+import type { FailoverEnvironment } from '../../lab/simulation/failoverDelays';
 import { simulateTrials } from '../../lab/simulation/simulateTrials';
 import { SummaryBuilder } from '../../lab/trial/summary';
 import type { RunSummary } from '../../shared/results/runStatistics';
@@ -16,35 +20,41 @@ const AS_QUICK_MS = 1;
 
 const CRASHES_A_SITE = 2000;
 
-type AfterCrash = Pick<LeaderOutlook, 'p50DowntimeMs' | 'p99DowntimeMs' | 'splitVotes'>;
+type Crash = Pick<FailoverEnvironment, 'leader' | 'down'>;
 
 /**
- * Predicts commit latency and failover downtime with the leader at each site, best first. Empty without sites.
+ * Predicts commit latency and failover downtime with the leader at each site, best first, and what the loss of that
+ * site does. Empty without sites.
  *
  * @param afterCrashOf predicts a failover by a system's own election rules; defaults to the built-in Raft core
  */
 export function leadersAdvice(
   { environment, seed }: AdviceRequest,
   timing: Timing,
-  afterCrashOf?: (leader: NodeId | undefined) => AfterCrash,
+  afterCrashOf?: (crash: Crash) => FailoverFigures,
 ): readonly LeaderOutlook[] {
-  const { nodes, places, preVote, checkQuorum } = environment;
+  const { places, preVote, checkQuorum } = environment;
   if (!places) return [];
-  const servers = serverIds(nodes);
-  const outlooks = [...new Set(servers.map((node) => siteOf(places, node)))].map((site) => {
-    const there = servers.filter((node) => siteOf(places, node) === site);
-    const [leader] = there;
-    const crashes = crashExperiment(
+  const experimentOf = (crash: Crash): Experiment =>
+    crashExperiment(
       { ...timing, preVote, checkQuorum },
-      { ...environment, leader },
+      { ...environment, ...crash },
       { trials: CRASHES_A_SITE, seed },
     );
-    return {
-      site,
-      nodes: there,
-      commitMs: commitMsOf(crashes),
-      ...(afterCrashOf?.(leader) ?? afterCrash(crashes)),
+  const failoverOf = afterCrashOf ?? ((crash: Crash) => afterCrash(experimentOf(crash)));
+  const outlooks = siteLosses(environment).map(({ site, nodes, spareNodes }): LeaderOutlook => {
+    const [leader, ...others] = nodes;
+    const failover = failoverOf({ leader });
+    const outlook = { site, nodes, commitMs: commitMsOf(experimentOf({ leader })), ...failover };
+    if (spareNodes < 0) return { ...outlook, ifLost: null };
+    const successor = closestToMajority(environment, nodes);
+    const ifLost = {
+      ...(others.length === 0 ? failover : failoverOf({ leader, down: others })),
+      spareNodes,
+      bestSite: siteOf(places, successor),
+      commitMs: commitMsOf(experimentOf({ leader: successor, down: nodes })),
     };
+    return { ...outlook, ifLost };
   });
   const quickestMs = Math.min(...outlooks.map(({ commitMs }) => commitMs ?? Infinity));
   const isQuick = ({ commitMs }: LeaderOutlook): boolean =>
@@ -56,7 +66,17 @@ export function leadersAdvice(
   );
 }
 
-function afterCrash(crashes: Experiment): AfterCrash {
+/** Returns the node that has the shortest median round trip to a majority, which must exist without `down`. */
+function closestToMajority(servers: LinkedServers, down: readonly NodeId[]): NodeId {
+  const up = serverIds(servers.nodes).filter((node) => !down.includes(node));
+  const roundTripMs = (a: NodeId, b: NodeId): number =>
+    a === b ? 0 : medianOf(linkDelay(servers, a, b)) + medianOf(linkDelay(servers, b, a));
+  const majorityMs = (node: NodeId): number =>
+    ascending(up.map((other) => roundTripMs(node, other)))[majorityOf(servers.nodes) - 1] ?? Infinity;
+  return up.reduce((best, node) => (majorityMs(node) < majorityMs(best) ? node : best));
+}
+
+function afterCrash(crashes: Experiment): FailoverFigures {
   const { downtimeMs, splitVoteRate } = summaryOf(crashes);
   return {
     p50DowntimeMs: downtimeMs.p50,

@@ -35,8 +35,8 @@ export function systemAdvice(request: SystemRequest): SystemAdvice {
     advised,
     check,
     change: advised.point.feasible ? changePlan(system, present.setting, advised.setting, judge) : [],
-    leaders: leadersAdvice(request, timing, (leader) => {
-      const { p50DowntimeMs, p99DowntimeMs, splitVotes } = judge.crash(elections, { leader });
+    leaders: leadersAdvice(request, timing, (crash) => {
+      const { p50DowntimeMs, p99DowntimeMs, splitVotes } = judge.crash(elections, crash);
       return { p50DowntimeMs, p99DowntimeMs: p99DowntimeMs.value, splitVotes: splitVotes.value ?? 0 };
     }),
     assumptions: [

@@ -38,6 +38,7 @@ const CLEAR_EXCESS = 1.25;
 
 interface Run {
   readonly leader?: NodeId | undefined;
+  readonly down?: readonly NodeId[] | undefined;
   /** Whether to stop once a goal is clearly missed. */
   readonly screens?: boolean;
   readonly seed?: number;
@@ -132,12 +133,12 @@ export class SystemJudge {
     return this.crash(elections, { seed: FIXED_SEED + 1 + this.request.seed });
   }
 
-  #simulate(rules: ElectionRules, { leader, screens = false, seed = FIXED_SEED }: Run): FailoverCounts {
+  #simulate(rules: ElectionRules, { leader, down, screens = false, seed = FIXED_SEED }: Run): FailoverCounts {
     const { p99DowntimeMs, splitVotes } = this.goal;
     let slow = 0;
     return simulateFailovers(
       rules,
-      { ...this.request.environment, leader },
+      { ...this.request.environment, leader, down },
       seed,
       ({ crashes, split, capped }, last) => {
         if (crashes >= this.#crashes || capped >= MOST_GIVEN_UP) return true;

@@ -1,6 +1,7 @@
 import { count, duration, percent, perDay } from '../../shared/basics/format';
 import { MS_PER_DAY } from '../../shared/basics/quantity';
 import { longerThan } from '../../shared/delays/delayTail';
+import { siteLossWarning } from '../../shared/delays/siteLoss';
 import { syncsPerDay } from '../../shared/predict/advice';
 import { NO_LOST_HEARTBEAT, periodOf } from '../../shared/predict/adviceFigures';
 import { sourceOf } from '../../shared/predict/evidence';
@@ -30,6 +31,7 @@ const NOTABLE_LOST_TERMS = 0.05;
 export function warningsOf(found: Finding): readonly string[] {
   const finding = found.advised.point.feasible ? found : { ...found, advised: found.present };
   return [
+    ({ judge }: Finding) => siteLossWarning(judge.request.environment),
     assumedTimeouts,
     belowDefault,
     ({ judge }: Finding) => slowDiskWarning(judge.request),

@@ -4,11 +4,11 @@ import {
   assumptionSection,
   changeSection,
   judgedSettings,
-  leaderSection,
   systemSection,
   verdictBlocks,
 } from '../../../shared/blocks/adviceBlocks';
 import { folded, text } from '../../../shared/blocks/blocks';
+import { siteSections } from '../../../shared/blocks/siteBlocks';
 import type { SystemAdvice } from '../../../shared/predict/systemAdvice';
 import { SYSTEMS } from '../../../shared/systems';
 import { useAdvisorStore } from '../../state/advisor/advisorStore';
@@ -55,7 +55,7 @@ const about = computed(() => {
       <BlockList :blocks="[changeSection(advice)]" :stale="advisor.stale" />
     </section>
     <section v-if="advice.leaders.length > 0" class="card sheet full-row" aria-label="Leader placement">
-      <BlockList :blocks="[leaderSection(advice.leaders)]" />
+      <BlockList :blocks="siteSections(advice.leaders)" />
     </section>
     <section class="card sheet" aria-label="Assumptions">
       <BlockList :blocks="[assumptionSection(advice)]" />

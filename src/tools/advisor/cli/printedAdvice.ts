@@ -4,12 +4,12 @@ import {
   changeSection,
   environmentInWords,
   judgedSettings,
-  leaderSection,
   recommendationLead,
   systemSection,
   verdictBlocks,
 } from '../../../shared/blocks/adviceBlocks';
 import { text } from '../../../shared/blocks/blocks';
+import { siteSections } from '../../../shared/blocks/siteBlocks';
 import { constantPairs } from '../../../shared/delays/places';
 import type { Advice, AdviceBase } from '../../../shared/predict/advice';
 import { isAssumedHeartbeat } from '../../../shared/predict/adviceFigures';
@@ -39,14 +39,11 @@ export function systemAdviceAsText(advice: SystemAdvice): string {
   const hint = missing.length === 0 ? [] : [`To replace assumptions, add ${missing.join(', ')}.`];
   const { preVote, checkQuorum } = advice.present.setting.timing;
   const assumed = environmentInWords({ ...advice.request.environment, preVote, checkQuorum });
-  const verdict = verdictBlocks(advice);
   return blocksAsText([
-    verdict.slice(0, 1),
-    text(assumed, 'soft'),
-    verdict.slice(1),
+    verdictBlocks(advice, text(assumed, 'soft')),
     judgedSettings(advice).map(({ block }) => block),
     changeSection(advice),
-    leaderSection(advice.leaders),
+    siteSections(advice.leaders),
     assumptionSection({ assumptions: [...advice.assumptions, ...hint, ...spreadHint(advice)] }),
     systemSection(advice),
   ]);
