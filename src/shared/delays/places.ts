@@ -31,6 +31,8 @@ const placesFields = z.strictObject({
 });
 export type Places = z.infer<typeof placesFields>;
 
+export const PAIRS_EXAMPLE = 'a+b+c@a:b=45,a:c=25,b:c=50';
+
 export const placesSchema = placesFields.check((context) => {
   const missing = missingRoundTrip(context.value);
   if (missing === null) return;
@@ -39,7 +41,7 @@ export const placesSchema = placesFields.check((context) => {
     code: 'custom',
     input: context.value,
     path: ['roundTrips'],
-    message: `there is no round trip between ${a} and ${b}: specify one in ms; round trips are built in for ${inSeries(REGIONS.map(({ site }) => site))}`,
+    message: `there is no round trip between ${a} and ${b}: specify one in ms for each pair, as in ${PAIRS_EXAMPLE}; round trips are built in for ${inSeries(REGIONS.map(({ site }) => site))}`,
   });
 });
 

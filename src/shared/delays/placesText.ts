@@ -6,6 +6,7 @@ import { delayInWords } from './delayWords';
 import { formatDistribution, parseDistribution, type Distribution } from './distribution';
 import {
   isSite,
+  PAIRS_EXAMPLE,
   pairsOf,
   roundTripOf,
   tableOf,
@@ -17,30 +18,54 @@ import { knownRoundTripMs } from './regions';
 
 /** This file parses and formats site assignments (`places`) in flags and files. */
 
-export const PLACES_HELP =
-  'the site of each node, such as us-east+us-east+london, plus any round trips that are not built in, in ms: a+a+b@a:b=70, or a+b+c@1 for all';
+export const PLACES_HELP = `the site of each node, such as us-east+us-east+london, plus any round trips that are not built in, in ms: ${PAIRS_EXAMPLE} for each pair, or a+b+c@1 for all`;
+
+/** Matches the start of a pair's round trip, such as `a:b=`. A comma before it continues the site assignment. */
+export const PAIR_START = '[^,@:=]+:[^,@:=]+=';
+const COMMA_BEFORE_PAIR = new RegExp(`,(?=${PAIR_START})`);
 
 /** Round-trip times supplied by the user: one delay for all pairs of sites, or a table for some pairs. */
 type Given = Distribution | Places['roundTrips'];
 
 /**
- * Parses a site assignment such as `us-east+us-east+london`, `a+a+b@a:b=70` or `a+b+c@1`.
+ * Parses a site assignment such as `us-east+us-east+london`, `a+a+b@a:b=70` or `a+b+c@1`. A comma or `@`
+ * separates pairs.
  * @returns null if the syntax is wrong. Round trips that are neither given nor built in are left out of the result.
  * @throws LabError `bad-argument` for a round trip that is not a valid delay
  */
 export function parsePlaces(text: string): Places | null {
-  const [names = '', ...pairs] = text.split('@').map((part) => part.trim());
+  const typed = typedPlaces(text);
+  if (typed === null) return null;
+  const { sites, given } = typed;
+  return completedPlaces(sites, 'kind' in given ? given : tableOf(given));
+}
+
+/** Returns a sentence for each round trip in a site assignment that no link gets. The text must be valid. */
+export function unusedRoundTrips(text: string): readonly string[] {
+  const { sites = [], given = [] } = typedPlaces(text) ?? {};
+  if ('kind' in given)
+    return new Set(sites).size > 1 ? [] : ['The round trip has no effect: all nodes are in one site.'];
+  return given.flatMap(([a, b], at) => {
+    const unknown = [a, b].find((site) => !sites.includes(site));
+    if (unknown !== undefined) return `The round trip ${a}:${b} has no effect: no node is in ${unknown}.`;
+    const isRepeated = given.slice(at + 1).some(([from, to]) => from === a && to === b);
+    return isRepeated ? `The round trip ${a}:${b} is given again, and only the last one applies.` : [];
+  });
+}
+
+function typedPlaces(text: string): { sites: string[]; given: Distribution | RoundTrip[] } | null {
+  const [names = '', ...lists] = text.split('@').map((part) => part.trim());
   const sites = names.split(/[+,]/).map((site) => site.trim());
   if (sites.length < 2 || !sites.every(isSite)) return null;
-  const [only = ''] = pairs;
-  if (pairs.length === 1 && !only.includes('=')) return completedPlaces(sites, parseDistribution(only));
+  const [only = ''] = lists;
+  if (lists.length === 1 && !only.includes('=')) return { sites, given: parseDistribution(only) };
   const given: RoundTrip[] = [];
-  for (const pair of pairs) {
+  for (const pair of lists.flatMap((list) => list.split(COMMA_BEFORE_PAIR))) {
     const { a, b, delay } = /^(?<a>[^:=]+):(?<b>[^:=]+)=(?<delay>.+)$/.exec(pair)?.groups ?? {};
     if (a === undefined || b === undefined || delay === undefined) return null;
     given.push([a.trim(), b.trim(), parseDistribution(delay)]);
   }
-  return completedPlaces(sites, tableOf(given));
+  return { sites, given };
 }
 
 /** Formats places in the canonical form stored in results, which `parsePlaces` accepts. */

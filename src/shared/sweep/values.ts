@@ -1,4 +1,5 @@
 import { LabError } from '../basics/errors';
+import { PAIR_START } from '../delays/placesText';
 
 /** Maximum number of cells in a sweep, and of values on one axis. */
 export const MAX_CELLS = 2500;
@@ -6,6 +7,7 @@ export const MAX_CELLS = 2500;
 const VALUES_HELP =
   'values must be a list such as 0,5,10, or a range with a step such as 0..30/5 (or a factor: 1..64x2)';
 
+const COMMA_BETWEEN_VALUES = new RegExp(`,(?!${PAIR_START})`);
 const MAX_RANGE_LENGTH = 500;
 const NUMBER = /\d+(?:\.\d+)?/g;
 /** Matches a range with a step (`0..30/5`) or a factor (`1..64x2`). The step may repeat the values' unit. */
@@ -20,7 +22,7 @@ const RANGE = /^(.+?)\.\.(.+?)\s*([/x])\s*(\d+(?:\.\d+)?)\s*(%|[a-zµμ]*)$/;
  */
 export function expandValues(text: string, isValue: (part: string) => boolean = () => false): string[] {
   const values: string[] = [];
-  for (const part of text.split(',')) {
+  for (const part of text.split(COMMA_BETWEEN_VALUES)) {
     values.push(...expandRange(part.trim(), isValue));
     if (values.length > MAX_CELLS) throw tooMany(text);
   }

@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs';
 import { readPlacesMatrix } from '../../shared/delays/placesMatrix';
-import { formatPlaces } from '../../shared/delays/placesText';
+import { formatPlaces, unusedRoundTrips } from '../../shared/delays/placesText';
 import { SETTINGS } from '../../shared/settings/settings';
+import { note } from '../io/output';
 import { readFlagFile } from './flagFile';
 import { settingFlags, type SettingFlag } from './settings';
 
@@ -14,8 +15,12 @@ const TABLE_FILE = /\.(?:csv|tsv|txt|md)$/i;
 export const PLACES_FLAG: SettingFlag = {
   ...TYPED,
   about: `${TYPED.about}; or a CSV matrix of round trips: FILE, or a+a+b@FILE`,
-  read: (texts, name) =>
-    TYPED.read(texts.length === 1 ? texts.map((text) => asTyped(text.trim())) : texts, name),
+  read: (texts, name) => {
+    const typed = texts.length === 1 ? texts.map((text) => asTyped(text.trim())) : texts;
+    const places = TYPED.read(typed, name);
+    for (const sentence of typed.flatMap(unusedRoundTrips)) note(`${name}: ${sentence}`);
+    return places;
+  },
 };
 
 function asTyped(text: string): string {
