@@ -48,21 +48,29 @@ export class SpuriousCauses {
     return traffic.isComplete || cause === 'paused' || cutFromLeader ? cause : null;
   };
 
-  /** Returns why `leader` got no responses from a majority in time (CheckQuorum), or null if unknown. */
-  readonly ofQuorumLoss = (leader: NodeId, steppedDownMs: number): SpuriousCause | null => {
+  /**
+   * Returns why `leader` got no responses from a majority in time (CheckQuorum), or null if unknown.
+   *
+   * @param electedMs the start of this leadership. The gap since the heartbeats of an earlier one is not a stall.
+   */
+  readonly ofQuorumLoss = (
+    leader: NodeId,
+    steppedDownMs: number,
+    electedMs = -Infinity,
+  ): SpuriousCause | null => {
     const exchanges = this.#votersAt(steppedDownMs)
       .filter((server) => server !== leader)
-      .map((follower) => this.#exchange(leader, follower, steppedDownMs));
+      .map((follower) => this.#exchange(leader, follower, electedMs, steppedDownMs));
     const cause = causeOfQuorumLoss(exchanges, steppedDownMs, this.#heartbeatMs);
     return this.#traffic.isComplete || cause !== 'lateHeartbeat' ? cause : null;
   };
 
-  #exchange(leader: NodeId, follower: NodeId, untilMs: number): Exchange {
+  #exchange(leader: NodeId, follower: NodeId, electedMs: number, untilMs: number): Exchange {
     const traffic = this.#traffic;
     const pausedSince = (atMs: number): boolean => traffic.wasPaused([leader, follower], atMs, untilMs);
     const cutTo = traffic.isCut(leader, follower, untilMs);
     const cutFrom = traffic.isCut(follower, leader, untilMs);
-    const requests = traffic.requests(leader, follower, untilMs);
+    const requests = traffic.requests(leader, follower, untilMs).filter(({ atMs }) => atMs >= electedMs);
     if (traffic.isComplete) {
       const answers = traffic.answers(follower, leader, untilMs);
       return { requests, answers, pausedSince, cutTo, cutFrom };

@@ -13,7 +13,7 @@ export interface ObservedCluster {
   /** Returns why the candidate received no heartbeat from the leader in time, or null if unknown. */
   readonly causeOfMissedHeartbeat: (candidate: NodeId, leader: NodeId, atMs: number) => SpuriousCause | null;
   /** Returns why the leader got no responses from a majority in time (CheckQuorum), or null if unknown. */
-  readonly causeOfQuorumLoss: (leader: NodeId, atMs: number) => SpuriousCause | null;
+  readonly causeOfQuorumLoss: (leader: NodeId, atMs: number, electedMs?: number) => SpuriousCause | null;
 }
 
 export interface SteadyObservation {
@@ -39,6 +39,8 @@ export class SteadyObserver {
   readonly #surroundings: ObservedCluster;
   readonly #tracker = new LeadershipTracker();
   readonly #causes: Record<SpuriousCause, number>;
+  /** The time of each node's latest election win. */
+  readonly #electedMs = new Map<NodeId, number>();
   #fromMs = Infinity;
   #leaderlessMs = 0;
   /** Start of the current period in which no majority follows one leader. Null while there is such a leader. */
@@ -77,11 +79,12 @@ export class SteadyObserver {
       if (byItself && atMs >= this.#fromMs) this.#countIfSpurious(node, fact.term, atMs);
     }
     if (fact.type === 'roleChanged' && fact.reason === 'quorumLost') {
-      const cause = this.#surroundings.causeOfQuorumLoss(node, atMs);
+      const cause = this.#surroundings.causeOfQuorumLoss(node, atMs, this.#electedMs.get(node));
       this.#quorumLoss = { leader: node, term: fact.term, cause };
     }
-    if (fact.type === 'roleChanged' && fact.role === 'leader' && fact.term > (this.#quorumLoss?.term ?? 0)) {
-      this.#quorumLoss = null;
+    if (fact.type === 'roleChanged' && fact.role === 'leader') {
+      this.#electedMs.set(node, atMs);
+      if (fact.term > (this.#quorumLoss?.term ?? 0)) this.#quorumLoss = null;
     }
     this.#tracker.observe(stamped);
     if (fact.type === 'roleChanged' || fact.type === 'leaderRecognised' || fact.type === 'termAdvanced') {

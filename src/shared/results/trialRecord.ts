@@ -18,7 +18,8 @@ export const SPURIOUS_CAUSES = [
 ] as const;
 /**
  * Why a server campaigned although its leader was alive and connected to a majority: the heartbeat was late or lost,
- * the leader stalled when it was due, either node was paused, or only the link from the leader was cut. If the leader
+ * the leader sent it late (`stall`: a late timer, a slow write or a stalled process, which the messages do not tell
+ * apart), either node was paused, or only the link from the leader was cut. If the leader
  * had stepped down (CheckQuorum), the causes refer to a follower's replies instead.
  */
 export type SpuriousCause = (typeof SPURIOUS_CAUSES)[number];
@@ -29,7 +30,7 @@ export type TrialPoint = Pick<TrialRecord, 'trial' | 'downtimeMs'>;
 export const SPURIOUS_CAUSE_IN_WORDS: Readonly<Record<SpuriousCause | 'unknown', string>> = {
   lateHeartbeat: 'late heartbeat',
   lostDatagrams: 'lost messages',
-  stall: 'stalled process',
+  stall: 'sent late (timer, disk or CPU)',
   paused: 'paused process',
   asymmetricLink: 'one-way link',
   unknown: 'unknown',
