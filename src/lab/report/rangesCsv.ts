@@ -134,7 +134,7 @@ function requireOneTable(results: readonly Result[]): void {
       const many = KIND_WORDS[experiment.kind].trial[1];
       throw new LabError(
         'bad-argument',
-        `${id} cannot be in a table of ranges: ${many} involve no election.`,
+        `${id} cannot be in a table of ranges: ${many} do not force an election.`,
       );
     }
     if (first !== undefined && !same(taskOf(experiment), taskOf(first.experiment))) {

@@ -212,7 +212,7 @@ function* imprecisionIn({ kind, trials = DEFAULT_MAX_TRIALS, precision }: Fields
   if (!KIND_TRAITS[kind].elects) {
     yield {
       path: ['precision'],
-      message: `${kind} involves no election, so it cannot stop at a precision: specify a number of trials`,
+      message: `${kind} does not force an election, so it cannot stop at a precision: specify a number of trials`,
     };
   }
   if (precision.minTrials > trials) {

@@ -115,7 +115,7 @@ export function trialsInWords(kind: ExperimentKind, trials: number): string {
 export function whyNoSplitRate(kind: ExperimentKind): string | null {
   if (KIND_TRAITS[kind].elects) return null;
   const many = KIND_WORDS[kind].trial[1];
-  return `There is no split-vote rate: ${many} involve no election.`;
+  return `There is no split-vote rate: ${many} do not force an election.`;
 }
 
 /** Lists the kinds that have a trait as a phrase: "steady and workload". */

@@ -59,7 +59,7 @@ export const sweepSchema = z
     }
     const without = kindsOf(sweep).find((kind) => !KIND_TRAITS[kind].elects);
     if (!('trials' in sweep.stop) && without !== undefined) {
-      const message = `${without} has no elections, so its cells need a fixed number of trials`;
+      const message = `${without} does not force an election, so its cells need a fixed number of trials`;
       context.addIssue({ code: 'custom', path: ['stop'], message });
     }
     for (let cell = 0; cell < gridSize(sweep.axes); cell += 1) {

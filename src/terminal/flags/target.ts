@@ -35,7 +35,7 @@ export function requireMeetable(rate: number, { kind, trials }: Experiment): voi
   if (!KIND_TRAITS[kind].elects) {
     throw new LabError(
       'bad-argument',
-      `--target: ${kind} involves no election, so it has no split-vote rate. Choose another kind, or remove --target.`,
+      `--target: ${kind} does not force an election, so it has no split-vote rate. Choose another kind, or remove --target.`,
     );
   }
   const fewest = fewestTrialsToMeet(rate);

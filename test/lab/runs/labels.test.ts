@@ -276,7 +276,7 @@ describe('run comparisons', () => {
       value: { text: 'The runs have no result that can be compared.' },
     });
     expect(difference?.splitVoteRate.value).toBeNull();
-    expect(difference?.words[1]).toMatch(/steady-state observations involve no election\.$/);
+    expect(difference?.words[1]).toMatch(/steady-state observations do not force an election\.$/);
   });
 
   it('do not compare a steady run’s downtime with a crash’s, and note when there was none', async () => {

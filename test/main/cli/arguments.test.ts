@@ -210,7 +210,7 @@ describe('a wrong argument gets one sentence with what is allowed', () => {
     ['measure --precision 0.7', 'must be the CI half-width of the split-vote rate (0.0001 to 0.5'],
     ['measure --precision p90:5', 'p50 or p99 downtime in ms'],
     ['measure --precision 5ms', 'got "5ms"'],
-    ['measure --kind steady --precision 0.01 --engine simulation', 'steady involves no election'],
+    ['measure --kind steady --precision 0.01 --engine simulation', 'steady does not force an election'],
     [
       'launch',
       'Unknown command "launch". Available commands: up, measure, sweep, run, schema, predict, runs, sweeps, label, compare, import, report, serve, advise, diagnose, watch, check, scenario, reproduce, worker.',

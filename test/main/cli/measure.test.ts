@@ -109,7 +109,7 @@ describe('--target', () => {
     ['--target 0.01%', 'from 0.05% to 50%'],
     ['--target low', 'got "low"'],
     ['--target 0.5', 'ambiguous: write 0.5% or 50%'],
-    ['--target 1% --kind steady', 'steady involves no election'],
+    ['--target 1% --kind steady', 'steady does not force an election'],
     ['--target 1% --trials 472', 'needs at least 473 trials'],
   ])('is refused in %s', async (line, words) => {
     expect(await measure(line)).toMatchObject({ code: 2, out: '', err: expect.stringContaining(words) });

@@ -140,7 +140,9 @@ describe('the summary', () => {
       const text = stripVTControlCharacters(
         summaryAsText(SUMMARY, experimentSchema.parse({ kind, cluster })),
       );
-      expect(text).toMatch(/Split-vote rate +n\/a +There is no split-vote rate: .* involve no election\./);
+      expect(text).toMatch(
+        /Split-vote rate +n\/a +There is no split-vote rate: .* do not force an election\./,
+      );
       expect(text).not.toContain('First-term split rate');
     }
   });

@@ -160,7 +160,7 @@ describe('raft-lab report --csv ranges', () => {
     const imported = join(folder, await importRun(folder, { fileName: 'a.csv', text }, { version: '1.2.3' }));
     const refused: [string[], RegExp][] = [
       [[await run('empty', 0, {}, 0)], /empty cannot be in a table of ranges: it has no trials/],
-      [[await run('calm', 0, { kind: 'steady' }, 1)], /calm cannot be .* involve no election/],
+      [[await run('calm', 0, { kind: 'steady' }, 1)], /calm cannot be .* do not force an election/],
       [[crash, await run('cold', 0, { kind: 'cold-start' }, 1)], /needs one kind of trial/],
       [[imported], /some of its settings are unknown/],
       [[crash, copy], /Two folders have the id .*crash/],

@@ -128,7 +128,7 @@ describe('a sweep that ends its cells by precision', () => {
     const stop = { halfWidth: 0.01 };
     const axes = [{ parameter: 'latency', values: '1,2' }];
     expect(() => sweepSchema.parse({ base: { kind: 'steady' }, axes, stop })).toThrow(
-      /has no elections, so its cells need a fixed number of trials/,
+      /does not force an election, so its cells need a fixed number of trials/,
     );
     expect(sweepSchema.safeParse({ base: { kind: 'cold-start' }, axes, stop }).success).toBe(true);
   });
