@@ -17,9 +17,10 @@ const MOST_MESSAGES = 20_000;
 /**
  * Repeats one trial of a simulated run exactly, and returns its events from just before the disturbance.
  *
+ * @param leader replaces the leader that the run would give the trial
  * @throws LabError `bad-argument` when the experiment has no such trial
  */
-export function replayTrial(simulation: Simulation, trial: number): TrialTrace {
+export function replayTrial(simulation: Simulation, trial: number, leader?: NodeId): TrialTrace {
   const { experiment, runId = '' } = simulation;
   if (trial >= experiment.trials) {
     throw new LabError(
@@ -28,7 +29,12 @@ export function replayTrial(simulation: Simulation, trial: number): TrialTrace {
     );
   }
   const collector = new Collector();
-  const { trial: record } = simulateTrial(simulation, trial, collector);
+  const { trial: record } = simulateTrial(
+    simulation,
+    trial,
+    collector,
+    leader === undefined ? undefined : { leader },
+  );
   const { heartbeatMs, scheduledCrashMs, oldLeader, oldTerm } = record;
   const fromMs = Math.max(0, scheduledCrashMs - HEARTBEATS_BEFORE * heartbeatMs);
   const toMs = endOf(record, collector.lastMs);

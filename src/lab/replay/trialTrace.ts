@@ -11,6 +11,8 @@ import { findTrial, readTrials } from '../runs/readTrials';
 import type { ExperimentFile } from '../runs/runFiles';
 import { listTraces, loadTrace } from '../runs/traces';
 import { asWritten } from '../runs/trialsCsv';
+import { possibleLeaders } from '../../shared/experiment/participants';
+import { electsLeaders } from '../simulation/leaders';
 import { replayTrial } from './replayTrial';
 import { cellRunId, CELLS_FOLDER, sweepFolderOf } from '../sweep/sweepFiles';
 import { hasUnknownSettings } from '../../shared/results/runs/run';
@@ -38,8 +40,14 @@ export async function traceTrial(folders: TraceFolders, request: TraceRequest): 
   if (written === null) {
     throw new LabError('bad-argument', `There is no trial ${trial} in this run: the run ended earlier.`);
   }
-  if (!isAsWritten(trace.record, written)) throw await anotherTrial(trial, folder, file);
-  return trace;
+  if (isAsWritten(trace.record, written)) return trace;
+  // Up to version 0.3.0, the previous winner was not the leader.
+  const { cluster, conditions } = experiment;
+  for (const leader of electsLeaders(experiment) ? possibleLeaders(cluster.nodes, conditions) : []) {
+    const earlier = replayTrial({ experiment, runId }, trial, leader);
+    if (isAsWritten(earlier.record, written)) return earlier;
+  }
+  throw await anotherTrial(trial, folder, file);
 }
 
 export async function tracedTrials(folders: TraceFolders, of: TrialsOf): Promise<number[]> {

@@ -3,13 +3,14 @@ import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { LabError } from '../../shared/basics/errors';
 import { asClause, count, plural } from '../../shared/basics/format';
-import { leaderReturns } from '../../shared/experiment/experimentKinds';
+import { KIND_TRAITS, leaderReturns } from '../../shared/experiment/experimentKinds';
 import type { Damage } from '../../shared/results/runs/run';
 import {
   lacksUnknownOutcomes,
   type RunSummary,
   type TrialStatistics,
 } from '../../shared/results/runStatistics';
+import { nodesDiffer } from '../../shared/results/wins';
 import { digestOfRun } from './digestFile';
 import { RUN_FILES } from './folder';
 import type { OpenRun } from './openRun';
@@ -29,7 +30,7 @@ export async function stateOfRun(run: OpenRun): Promise<RunState> {
   const stored = await readSummary(folder, kind);
   const known = typeof stored === 'string' ? null : stored;
   if (known !== null && (await hasAllTrials(folder, known))) {
-    const summary = await withOldLeader(await withUnknownOutcomes(known.summary, folder), run);
+    const summary = await withLeaders(await withUnknownOutcomes(known.summary, folder), run);
     return { summary, damage: damageOf(settings, summary.trials, null) };
   }
   const { summary, problem } = await summaryOfTrials(folder);
@@ -64,11 +65,14 @@ async function withUnknownOutcomes(summary: RunSummary, folder: string): Promise
   return { ...summary, ...ratesOf(recounted), cleanOnly };
 }
 
-/** Counts the replaced leaders from the trials, if the summary was written before it had that figure. */
-async function withOldLeader(summary: RunSummary, { folder, file }: OpenRun): Promise<RunSummary> {
-  if (summary.oldLeader !== undefined || !leaderReturns(file.experiment.kind)) return summary;
-  const oldLeader = (await summaryOfTrials(folder)).summary?.oldLeader;
-  return { ...summary, ...(oldLeader && { oldLeader }) };
+/** Counts replaced leaders and winners from the trials, if the summary was written before it had those figures. */
+async function withLeaders(summary: RunSummary, { folder, file }: OpenRun): Promise<RunSummary> {
+  const { kind } = file.experiment;
+  const lacksOldLeader = summary.oldLeader === undefined && leaderReturns(kind);
+  const lacksWins = summary.wins === undefined && KIND_TRAITS[kind].elects && nodesDiffer(file.experiment);
+  if (!lacksOldLeader && !lacksWins) return summary;
+  const { oldLeader, wins } = (await summaryOfTrials(folder)).summary ?? {};
+  return { ...summary, ...(oldLeader && { oldLeader }), ...(wins && { wins }) };
 }
 
 function leftOf(left: number, were: number): string {

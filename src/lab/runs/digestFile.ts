@@ -27,7 +27,7 @@ const stampSchema = z.object({ bytes: z.int(), modifiedMs: z.number() });
 type Stamp = z.infer<typeof stampSchema>;
 
 const headSchema = z.object({
-  format: z.literal(4),
+  format: z.literal(5),
   csv: stampSchema,
   summary: runSummarySchema,
   rates: z.array(proportionSchema),
@@ -69,7 +69,7 @@ async function keepDigestOf(folder: string, csv: Stamp, digest: RunDigest): Prom
   const { summary, rates, trials, downtimesMs, cleanDowntimesMs } = digest;
   if (summary.trials < LONG_RUN) return;
   const head: z.infer<typeof headSchema> = {
-    format: 4,
+    format: 5,
     csv,
     summary,
     rates: [...rates],

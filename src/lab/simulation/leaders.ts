@@ -1,55 +1,59 @@
+import type { NodeId } from '../../shared/basics/ids';
 import { possibleLeaders } from '../../shared/experiment/participants';
 import { IDEAL } from '../../shared/experiment/environment';
 import type { Experiment } from '../../shared/experiment/experiment';
-import type { FinishedTrial } from '../trial/finishedTrial';
-import { fastLeaderCrash, isSimpleLeaderCrash } from './fastLeaderCrash';
-import { leaderCrashWithCores } from './kinds';
-import { TrialSimulator, type Leaders } from './trialSimulator';
+import { KIND_TRAITS } from '../../shared/experiment/experimentKinds';
+import { nodesDiffer } from '../../shared/results/wins';
+import { coldStart } from './kinds';
+import { TrialSimulator, type FirstLeader } from './trialSimulator';
 
-/**
- * Number of crashes simulated to sample initial leaders, times the cluster size. With three servers, the sampling error
- * of each server's share is at most about 0.05.
- */
-const EARLIER_VOTES = 900;
+/** Trials per chain. The number is even, so that two nodes that take turns lead equally often. */
+const CHAIN_TRIALS = 100;
+/** Separates the random numbers of a chain's cold start from those of its first trial. */
+const COLD_START_SALT = 0x5bd1_e995;
 
-export function leaderCrash(simulator: TrialSimulator, trial: number): FinishedTrial {
-  return isSimpleLeaderCrash(simulator)
-    ? fastLeaderCrash(simulator, trial)
-    : leaderCrashWithCores(simulator, trial);
+/** Whether a trial's leader is elected. Where all nodes are alike, the first can stand for any of them. */
+export function electsLeaders(experiment: Experiment): boolean {
+  const { kind, conditions } = experiment;
+  return kind !== 'cold-start' && conditions.leader === undefined && nodesDiffer(experiment);
 }
 
 /**
- * Returns the sample from which each simulated trial's initial leader is drawn. With a named leader, a cold start, or
- * equal links and disks, the sample is a single server. Otherwise some servers win more elections, so the sample is the
- * winners of consecutive simulated crashes, as on real nodes, where a trial's leader won an earlier trial.
- *
- * @throws LabError `bad-argument` if no leader lasts until its crash
+ * Returns the number of consecutive trials in which the previous winner leads. As on a real cluster, such a chain
+ * begins with a cold start. Chains are independent, so that threads can share a run.
  */
-export function leadersOf(experiment: Experiment): Leaders {
-  const { kind, cluster, conditions } = experiment;
-  const { leader, links, slowDisks } = conditions;
-  const [first = 1] = possibleLeaders(cluster.nodes, conditions);
-  if (leader !== undefined) return [leader];
-  const areAlike = !cluster.places && links.length + slowDisks.length === 0;
-  if (areAlike || kind === 'cold-start') return [first];
-  const simulator = new TrialSimulator(
-    {
-      experiment: {
-        ...experiment,
-        kind: 'leader-crash',
-        cluster: { ...cluster, clientLoadPerSecond: 0 },
-        environment: { ...experiment.environment, extraEntries: IDEAL.extraEntries },
-        conditions: { ...conditions, timeline: [] },
-      },
-    },
-    [first],
-  );
-  const leaders: [number, ...number[]] = [first];
-  for (let crash = 0; crash < EARLIER_VOTES / cluster.nodes; crash += 1) {
-    simulator.begin(crash);
-    simulator.leader = leaders[crash] ?? first;
-    const { newLeader } = leaderCrash(simulator, crash).trial;
-    leaders.push(newLeader ?? first);
+export function chainLength(experiment: Experiment): number {
+  return electsLeaders(experiment) && KIND_TRAITS[experiment.kind].elects ? CHAIN_TRIALS : 1;
+}
+
+/** Chooses the leader with which each simulated trial begins. */
+export class Leaders {
+  readonly #possible: readonly NodeId[];
+  readonly #fixed: NodeId;
+  /** The simulator of cold starts, or null if `#fixed` leads every trial. */
+  readonly #coldStarts: TrialSimulator | null;
+
+  constructor(experiment: Experiment) {
+    const { cluster, environment, conditions, seed } = experiment;
+    this.#possible = possibleLeaders(cluster.nodes, conditions);
+    this.#fixed = conditions.leader ?? this.#possible[0] ?? 1;
+    const cold: Experiment = {
+      ...experiment,
+      kind: 'cold-start',
+      cluster: { ...cluster, clientLoadPerSecond: 0 },
+      environment: { ...environment, extraEntries: IDEAL.extraEntries },
+      conditions: { ...conditions, timeline: [] },
+      seed: (seed ^ COLD_START_SALT) >>> 0,
+    };
+    this.#coldStarts = electsLeaders(experiment) ? new TrialSimulator({ experiment: cold }) : null;
   }
-  return leaders;
+
+  /** @param winner the previous trial's winner, or null if it had none or belongs to another chain */
+  of(trial: number, winner: NodeId | null): FirstLeader {
+    if (this.#coldStarts === null) return { leader: this.#fixed };
+    // A fault schedule can elect a node that is down or cut off again when the next trial begins.
+    if (winner !== null && this.#possible.includes(winner)) return { leader: winner, isPreviousWinner: true };
+    this.#coldStarts.begin(trial, { leader: this.#fixed });
+    return { leader: coldStart(this.#coldStarts, trial).trial.newLeader ?? this.#fixed };
+  }
 }

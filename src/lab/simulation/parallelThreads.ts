@@ -1,6 +1,7 @@
 import { LabError } from '../../shared/basics/errors';
 import type { FinishedTrial } from '../trial/finishedTrial';
 import { unpackTrials } from '../trial/packedTrials';
+import { chainLength } from './leaders';
 import type { Simulation } from './simulateTrials';
 import { SIMULATOR_POOL, type Simulator, type SimulatorPool } from './simulatorPool';
 
@@ -31,7 +32,10 @@ const LANES_PER_THREAD = 2;
 export async function simulateInParallel(simulation: Simulation, options: InParallelOptions): Promise<void> {
   const { signal, take } = options;
   const { trials } = simulation.experiment;
-  const atOnce = Math.min(MOST_AT_ONCE, Math.ceil(trials / (options.threads * PARTS_PER_THREAD)));
+  const share = Math.min(MOST_AT_ONCE, trials / (options.threads * PARTS_PER_THREAD));
+  // A batch that began within a chain would simulate the chain's earlier trials again.
+  const chain = chainLength(simulation.experiment);
+  const atOnce = chain * Math.ceil(share / chain);
   const threads = Math.min(options.threads, Math.ceil(trials / atOnce));
   let next = 0;
   let taken: Promise<void> = Promise.resolve();

@@ -1,21 +1,25 @@
 import { isDeepStrictEqual } from 'node:util';
+import type { NodeId } from '../../shared/basics/ids';
 import type { ExperimentKind } from '../../shared/experiment/experimentKinds';
 import type { FinishedTrial } from '../trial/finishedTrial';
+import { fastLeaderCrash, isSimpleLeaderCrash } from './fastLeaderCrash';
 import {
   coldStart,
+  leaderCrashWithCores,
   leaderPartition,
   leaderPause,
   leaderRemoval,
   observation,
   rejoinAfterPartition,
 } from './kinds';
-import { leaderCrash, leadersOf } from './leaders';
-import { TrialSimulator, type Simulation, type Tracer } from './trialSimulator';
+import { chainLength, Leaders } from './leaders';
+import { TrialSimulator, type FirstLeader, type Simulation, type Tracer } from './trialSimulator';
 
 export type { Simulation } from './trialSimulator';
 
 const KINDS: Readonly<Record<ExperimentKind, (simulator: TrialSimulator, trial: number) => FinishedTrial>> = {
-  'leader-crash': leaderCrash,
+  'leader-crash': (simulator, trial) =>
+    (isSimpleLeaderCrash(simulator) ? fastLeaderCrash : leaderCrashWithCores)(simulator, trial),
   'cold-start': coldStart,
   'leader-partition': leaderPartition,
   'leader-pause': leaderPause,
@@ -36,43 +40,77 @@ export function simulateTrials(
   from = 0,
   to = simulation.experiment.trials,
 ): Generator<FinishedTrial, void> {
-  return trialsOf(simulatorOf(simulation), from, to);
+  return new TrialChains(simulation).trials(from, to);
 }
 
 /**
- * Runs a long simulation in batches that reuse one `TrialSimulator`. A new simulator per batch would sample the leaders
- * again, and V8 would discard the code optimised for the previous simulator's closures and objects.
+ * Runs a long simulation in batches that reuse one `TrialSimulator`. With a new simulator per batch, V8 would discard
+ * the code optimised for the previous simulator's closures and objects.
  */
 export class PartSimulator {
-  #last: { readonly simulation: Simulation; readonly simulator: TrialSimulator } | null = null;
+  #last: { readonly simulation: Simulation; readonly chains: TrialChains } | null = null;
 
   /** Like `simulateTrials`, but reuses the simulator. @param simulation must not be mutated afterwards */
   trials(simulation: Simulation, from: number, to: number): Generator<FinishedTrial, void> {
     // Compare by value: each batch sent to a thread carries its own copy of the simulation.
     if (this.#last === null || !isDeepStrictEqual(simulation, this.#last.simulation)) {
-      this.#last = { simulation, simulator: simulatorOf(simulation) };
+      this.#last = { simulation, chains: new TrialChains(simulation) };
     }
-    return trialsOf(this.#last.simulator, from, to);
+    return this.#last.chains.trials(from, to);
   }
 }
 
-function simulatorOf(simulation: Simulation, tracer?: Tracer): TrialSimulator {
-  return new TrialSimulator(simulation, leadersOf(simulation.experiment), tracer);
-}
+/** Simulates any trials of a run, and before them as many of their chain as it takes to know their leader. */
+class TrialChains {
+  readonly #simulator: TrialSimulator;
+  readonly #leaders: Leaders;
+  readonly #length: number;
+  /** The number of the trial that follows the last one simulated, and the last one's winner. */
+  #next = 0;
+  #winner: NodeId | null = null;
 
-function* trialsOf(simulator: TrialSimulator, from: number, to: number): Generator<FinishedTrial, void> {
-  for (let trial = from; trial < to; trial++) yield simulate(simulator, trial);
+  constructor(simulation: Simulation) {
+    this.#simulator = new TrialSimulator(simulation);
+    this.#leaders = new Leaders(simulation.experiment);
+    this.#length = chainLength(simulation.experiment);
+  }
+
+  *trials(from: number, to: number): Generator<FinishedTrial, void> {
+    for (let trial = from; trial < to; trial++) yield this.#simulate(trial);
+  }
+
+  leaderOf(trial: number): FirstLeader {
+    const first = trial - (trial % this.#length);
+    if (trial === first) return this.#leaders.of(trial, null);
+    if (this.#next <= first || this.#next > trial) this.#next = first;
+    while (this.#next < trial) this.#simulate(this.#next);
+    return this.#leaders.of(trial, this.#winner);
+  }
+
+  #simulate(trial: number): FinishedTrial {
+    const finished = simulate(this.#simulator, trial, this.leaderOf(trial));
+    this.#next = trial + 1;
+    this.#winner = finished.trial.newLeader;
+    return finished;
+  }
 }
 
 /**
  * Simulates a single trial, with the same result as in a full run.
+ *
  * @param tracer receives the facts, messages and faults, including those of abandoned attempts
+ * @param leader replaces the leader that the run would give the trial
  */
-export function simulateTrial(simulation: Simulation, trial: number, tracer?: Tracer): FinishedTrial {
-  return simulate(simulatorOf(simulation, tracer), trial);
+export function simulateTrial(
+  simulation: Simulation,
+  trial: number,
+  tracer?: Tracer,
+  leader = new TrialChains(simulation).leaderOf(trial),
+): FinishedTrial {
+  return simulate(new TrialSimulator(simulation, tracer), trial, leader);
 }
 
-function simulate(simulator: TrialSimulator, trial: number): FinishedTrial {
-  simulator.begin(trial);
+function simulate(simulator: TrialSimulator, trial: number, leader: FirstLeader): FinishedTrial {
+  simulator.begin(trial, leader);
   return KINDS[simulator.experiment.kind](simulator, trial);
 }

@@ -78,7 +78,7 @@ export class TrialAttempt {
 
   /**
    * Starts the cluster, elects the trial's leader and runs for a few heartbeats, stopping at a random time between two.
-   * Returns null if the cluster does not become stable, or if its leader is not the one the experiment names.
+   * Returns null if the cluster does not become stable, or if its leader is not the required one.
    */
   stabilise(): Leadership | null {
     const { cluster, observer, experiment, leader, random } = this.simulator;
@@ -91,7 +91,7 @@ export class TrialAttempt {
     this.advanceTo(cluster.nowMs + heartbeats * heartbeatMs);
     this.advanceTo(cluster.nowMs + random() * heartbeatMs);
     const { stability } = observer;
-    const wanted = experiment.conditions.leader ?? stability?.leader;
+    const wanted = this.simulator.requiredLeader ?? stability?.leader;
     return stability?.leader === wanted ? stability : null;
   }
 

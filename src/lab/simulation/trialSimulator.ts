@@ -21,9 +21,14 @@ export interface Simulation {
   readonly runId?: string;
 }
 
-/** A sample of initial leaders, from which each trial draws one uniformly. Nodes may repeat. */
-export type Leaders = readonly [NodeId, ...NodeId[]];
+/** The node that stands first when a trial's cluster starts. */
+export interface FirstLeader {
+  readonly leader: NodeId;
+  /** Whether the node won the previous trial, so that an attempt in which another node beats it is repeated. */
+  readonly isPreviousWinner?: boolean;
+}
 
+const ATTEMPTS_FOR_WINNER = 100;
 const MAX_APPEND_BYTES = 1200;
 /** Maximum attempts per trial. An attempt is abandoned if its leader does not last until the disturbance. */
 export const MAX_ATTEMPTS = 1000;
@@ -46,7 +51,7 @@ export class TrialSimulator {
   /** The trial's only random number generator. One suffices, as the order of draws is deterministic in virtual time. */
   random: Random = seededRandom(0);
   observer = new TrialObserver();
-  leader: NodeId;
+  leader: NodeId = 1;
   /** An additional observer for the current attempt. Reset by `clear`. */
   attemptObserver: ClusterObserver | null = null;
   readonly #runId: string;
@@ -54,15 +59,17 @@ export class TrialSimulator {
   readonly #setup: ExperimentSetup;
   readonly #timings: readonly Timing[];
   readonly #delays: SimulatedDelays;
-  readonly #leaders: Leaders;
+  /** Whether trials skip a random number. Version 0.3.0 drew the leader with it, and its trials must still replay. */
+  readonly #skipsDraw: boolean;
   /** Cached initial states, indexed by the leader's node id. */
   readonly #initialStates: (InitialState | undefined)[] = [];
   readonly #initialFaults: LinkFaults;
   #clocks: readonly ServerClock[] = [];
   /** Number of attempts at the current trial, including the current attempt. */
   #attempts = 0;
+  #isPreviousWinner = false;
 
-  constructor({ experiment, runId = '' }: Simulation, leaders: Leaders, tracer: Tracer | null = null) {
+  constructor({ experiment, runId = '' }: Simulation, tracer: Tracer | null = null) {
     const { cluster: settings, conditions, kind } = experiment;
     this.experiment = experiment;
     this.#runId = runId;
@@ -72,8 +79,8 @@ export class TrialSimulator {
     this.present = this.servers.filter((id) => !conditions.down.includes(id));
     this.#timings = this.servers.map((id) => timingIn(experiment, id));
     this.#delays = new SimulatedDelays(experiment, this);
-    this.#leaders = leaders;
-    [this.leader] = leaders;
+    const linksDiffer = Boolean(settings.places) || conditions.links.length + conditions.slowDisks.length > 0;
+    this.#skipsDraw = linksDiffer && conditions.leader === undefined && kind !== 'cold-start';
     this.#initialFaults = withLinks(NO_FAULTS, conditions.links);
     const mayRestart = conditions.timeline.some(({ action }) =>
       ['restart', 'add', 'remove'].includes(action.type),
@@ -100,13 +107,19 @@ export class TrialSimulator {
     );
   }
 
-  /** Begins a trial. All later random draws depend only on the trial number and the seed. */
-  begin(trial: number): void {
+  /** Begins a trial. All later random draws depend only on the trial number, the leader and the seed. */
+  begin(trial: number, { leader, isPreviousWinner = false }: FirstLeader): void {
     this.random = seededRandom(this.experiment.seed, trial);
-    const leaders = this.#leaders;
-    const drawn = leaders.length === 1 ? 0 : Math.floor(this.random() * leaders.length);
-    this.leader = leaders[drawn] ?? leaders[0];
+    if (this.#skipsDraw) this.random();
+    this.leader = leader;
+    this.#isPreviousWinner = isPreviousWinner;
     this.#attempts = 0;
+  }
+
+  /** The node that must lead for the current attempt to count, or undefined if any may. */
+  get requiredLeader(): NodeId | undefined {
+    const insists = this.#isPreviousWinner && this.#attempts <= ATTEMPTS_FOR_WINNER;
+    return this.experiment.conditions.leader ?? (insists ? this.leader : undefined);
   }
 
   context(trial: number): TrialContext {

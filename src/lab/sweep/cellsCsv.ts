@@ -6,6 +6,7 @@ import type { SweepCell } from '../../shared/sweep/sweepData';
 import type { SweepAxis } from '../../shared/sweep/axis';
 import { METRICS, metricOf, type Metric, type MetricId } from '../../shared/results/metrics';
 import { formatPlaces } from '../../shared/delays/placesText';
+import { winnersInCsv, winnersOf } from '../../shared/results/wins';
 import { APPENDED_COLUMNS, REPEATED_COLUMNS, type SettingColumn } from '../runs/settingColumns';
 
 /** The data of one cell that its row in cells.csv is built from. */
@@ -42,6 +43,7 @@ function trailingColumns({ experiment, summary }: CellRow): Columns {
     ['added_delay_ms', summary.addedDelayMs ?? null],
     ...metricColumns(metricOf('replaced', METRICS), summary),
     ...APPENDED_COLUMNS.map(valueOf),
+    ['wins', winnersInCsv(winnersOf(experiment, summary))],
   ];
 }
 

@@ -5,6 +5,7 @@ import { KIND_TRAITS } from '../../shared/experiment/experimentKinds';
 import { SkippedFaultTally } from '../../shared/experiment/skippedFaults';
 import { proportionOf } from '../../shared/basics/proportion';
 import { isFirstTermUnknown, isOutcomeUnknown } from '../../shared/results/unknownOutcomes';
+import { WinTally } from '../../shared/results/wins';
 import { RateLine } from './rateLine';
 import { SortedSamples } from '../statistics/sortedSamples';
 import type { TrialCounts } from '../../shared/results/stopRule';
@@ -132,6 +133,7 @@ export class SummaryBuilder {
   #startedOver: number | undefined;
   readonly #addedDelay = new BoundedMean();
   readonly #skipped = new SkippedFaultTally();
+  readonly #wins = new WinTally();
 
   add(trial: TrialRecord): void {
     this.#all.add(trial);
@@ -139,8 +141,10 @@ export class SummaryBuilder {
     if (trial.skippedFaults !== null) this.#skipped.add(trial.skippedFaults);
     if (trial.addedDelayMs !== null) this.#addedDelay.add(trial.addedDelayMs);
     this.#sample.add(trial);
-    if (KIND_TRAITS[trial.kind].elects)
+    if (KIND_TRAITS[trial.kind].elects) {
       this.#rates.add(isOutcomeUnknown(trial) ? null : trial.splitTerms > 0);
+      this.#wins.add(trial.nodes, trial.oldLeader, trial.newLeader);
+    }
     if (trial.clean) this.#clean.add(trial);
   }
 
@@ -158,6 +162,7 @@ export class SummaryBuilder {
       ...this.#all.statistics(),
       clean: cleanOnly.trials,
       cleanOnly,
+      ...this.#wins.statistics(),
       startedOver: this.#startedOver,
       ...(skipped.length > 0 && { skippedFaults: skipped }),
       ...(addedDelayMs !== null && { addedDelayMs }),

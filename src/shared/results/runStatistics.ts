@@ -81,6 +81,14 @@ export const runSummarySchema = z.object({
   ...statisticsShape,
   clean: z.int(),
   cleanOnly: statisticsSchema,
+  /**
+   * Per node, starting with node 1: the trials that began with another leader, and how many of them the node won.
+   * Undefined if no trial elected a new leader.
+   */
+  wins: z
+    .array(z.object({ won: z.int(), trials: z.int() }))
+    .readonly()
+    .optional(),
   /** Number of trial attempts that were invalidated and retried. */
   startedOver: z.int().optional(),
   /**

@@ -1,0 +1,81 @@
+import type { Proportion } from '../basics/estimates';
+import { percent } from '../basics/format';
+import { nodeLetter, type NodeId } from '../basics/ids';
+import { wilson } from '../basics/proportion';
+import type { Experiment } from '../experiment/experiment';
+import type { RunSummary } from './runStatistics';
+
+/**
+ * This file says who wins elections. A node cannot win the election after its own crash, and a preferred node crashes
+ * most, so each node's wins are a share of the trials in which another node was the leader.
+ */
+
+export const WINS_BASIS = 'when another node was the leader';
+export const WINS_ABOUT =
+  'Each node’s wins as a share of the trials that began with another leader. A node cannot succeed itself after a crash, so the shares do not add up to 100%.';
+
+type Wins = NonNullable<RunSummary['wins']>;
+
+/** The settings and conditions that can give one node an advantage over another. */
+export interface NodeDifferences {
+  readonly cluster: Pick<Experiment['cluster'], 'places'>;
+  readonly conditions: Pick<Experiment['conditions'], 'nodeTimeouts' | 'slowDisks' | 'links' | 'down'>;
+}
+
+export function nodesDiffer({ cluster, conditions }: NodeDifferences): boolean {
+  const { nodeTimeouts, slowDisks, links } = conditions;
+  return Boolean(cluster.places) || nodeTimeouts.length + slowDisks.length + links.length > 0;
+}
+
+export class WinTally {
+  #trials = 0;
+  // Both lists are indexed by node id − 1.
+  readonly #led: number[] = [];
+  readonly #won: number[] = [];
+
+  /** @param newLeader null if the trial elected nobody, as `oldLeader` is in a cold start */
+  add(nodes: number, oldLeader: NodeId | null, newLeader: NodeId | null): void {
+    while (this.#won.length < nodes) this.#won.push(0);
+    this.#trials += 1;
+    if (oldLeader !== null) this.#led[oldLeader - 1] = (this.#led[oldLeader - 1] ?? 0) + 1;
+    if (newLeader !== null && newLeader !== oldLeader && newLeader <= nodes)
+      this.#won[newLeader - 1] = (this.#won[newLeader - 1] ?? 0) + 1;
+  }
+
+  statistics(): { readonly wins?: Wins } {
+    if (this.#won.every((won) => won === 0)) return {};
+    const wins = this.#won.map((won, at) => ({ won, trials: this.#trials - (this.#led[at] ?? 0) }));
+    return { wins };
+  }
+}
+
+export interface Winner {
+  readonly node: NodeId;
+  readonly share: Proportion;
+}
+
+/** Returns the share of each node that could win a trial. Empty if all nodes and links are alike. */
+export function winnersOf(of: NodeDifferences, { wins = [] }: Pick<RunSummary, 'wins'>): Winner[] {
+  if (!nodesDiffer(of)) return [];
+  return wins
+    .map(({ won, trials }, at) => ({ node: at + 1, share: wilson(won, trials) }))
+    .filter(({ node, share }) => share.n > 0 && (share.successes > 0 || !of.conditions.down.includes(node)));
+}
+
+/** Formats a share of wins. Only a share without exception reads 100%. */
+export function shareInWords({ value, successes, n }: Proportion): string {
+  return successes < n && percent(value) === '100%' ? '>99.9%' : percent(value);
+}
+
+/** Formats winners as `A 100% · B 12.5%`. */
+export function winnersInWords(winners: readonly Winner[]): string {
+  return winners.map(({ node, share }) => `${nodeLetter(node)} ${shareInWords(share)}`).join(' · ');
+}
+
+/** Formats winners for a CSV field, as `A=1 B=0.125`. */
+export function winnersInCsv(winners: readonly Winner[]): string | null {
+  const shares = winners.map(
+    ({ node, share }) => `${nodeLetter(node)}=${Number(share.value?.toPrecision(4))}`,
+  );
+  return shares.join(' ') || null;
+}
