@@ -5,7 +5,7 @@ import { runOnLiveCluster } from '../lab/processes/runOnLiveCluster';
 import { fillRun } from '../lab/processes/runOnNewClusters';
 import { compareRuns } from '../lab/compare/compareRuns';
 import { perform } from '../lab/faults/actions';
-import { curve, forecast, predict, recommend } from '../lab/predict/predict';
+import { caveats, curve, forecast, predict, recommend } from '../lab/predict/predict';
 import { agreementOnDisk } from '../lab/predict/runAgreement';
 import { experimentOf, NO_FAULTS } from '../shared/pools/setup';
 import { stabilityOf } from '../lab/predict/stability';
@@ -60,12 +60,17 @@ import { openQueue } from './toolList';
 import { withWarmHosts } from '../lab/spawn/warmHosts';
 
 const makeReport: MakeReport = async (folder, runId) =>
-  runReportPage(await readRunReport(folder, runId, predict));
+  runReportPage(await readRunReport(folder, runId, predict, caveats));
 
 /** Renders the report of a sweep cell without a simulated comparison: cells do not record the machine's delays. */
 const makeCellReport: MakeReport = async (folder, runId) =>
   runReportPage(
-    await readRunReport(folder, runId, (request, running) => predict({ ...request, elections: 0 }, running)),
+    await readRunReport(
+      folder,
+      runId,
+      (request, running) => predict({ ...request, elections: 0 }, running),
+      caveats,
+    ),
   );
 
 const makeSweepReport: MakeSweepReport = async (folder, sweepId) =>
@@ -198,8 +203,10 @@ export function labBackend({
       splitVoteTrials: (of) => splitVoteTrials({ runs: runsFolder, sweeps: sweepsFolder }, of),
       recommend: ({ settings, target }) => tracked(recommend(clusterQuestion(settings, target))),
       stability: (cluster) => Promise.resolve(stabilityOf(cluster)),
-      forecast: ({ settings, system, faults = NO_FAULTS }) =>
-        tracked(forecast(experimentOf({ settings, system, own: faults }))),
+      forecast: async ({ settings, system, faults = NO_FAULTS }) => {
+        const experiment = experimentOf({ settings, system, own: faults });
+        return { ...(await tracked(forecast(experiment))), caveats: await tracked(caveats(experiment)) };
+      },
       predictCurve: (request) => tracked(curve(request)),
       agreement: (runId) => tracked(agreementOnDisk(runsFolder, runId, predict)),
       exportRun: async (request) => files.offer(await exportRun(runsFolder, request, makeReport)),

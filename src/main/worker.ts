@@ -14,6 +14,7 @@ const answers: ThreadAnswers<PredictCalls & SimulateCalls> = {
   predict: async (...args) => (await import('../lab/predict/computePrediction')).computePrediction(...args),
   recommend: async (question) => (await import('../lab/predict/recommendRange')).recommendRange(question),
   forecast: async (experiment) => (await import('../lab/predict/forecast')).forecastOf(experiment),
+  caveats: async (experiment) => (await import('../lab/predict/forecast')).rateCaveatsIn(experiment),
   curve: async (request) => (await import('../lab/predict/predictCurve')).predictCurve(request),
   simulate: simulatePacked,
 };

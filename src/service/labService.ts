@@ -278,7 +278,8 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
     if (this.scenarioState !== null) await this.scenario?.beforeAction(action);
     const nodes = this.live.cluster?.snapshot().nodes.length;
     await this.live.change((cluster) => this.backend.act(cluster, action));
-    if (this.live.cluster?.snapshot().nodes.length !== nodes) this.rememberCluster();
+    if (action.type === 'nodeTimeout' || this.live.cluster?.snapshot().nodes.length !== nodes)
+      this.rememberCluster();
   }
 
   async manualElections(): Promise<ManualElections['list']> {

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { percentTick, rangeInWords } from '../../shared/basics/format';
 import { isSameLoad, loadInFull, loadShape } from '../../shared/cluster/load';
+import { nodeTimeoutsInShort } from '../../shared/cluster/nodeTimeouts';
 import { TUNABLE, type ClusterSettings, type TunableKey } from '../../shared/cluster/settings';
 import { delayInWords } from '../../shared/delays/delayWords';
 import { placesInWords } from '../../shared/delays/placesText';
@@ -25,6 +26,10 @@ const LOAD: Tunable = { name: 'client load', inWords: loadInFull };
 const TUNABLES: Readonly<Record<TunableKey, Tunable>> = {
   electionTimeoutMinMs: TIMEOUT,
   electionTimeoutMaxMs: TIMEOUT,
+  nodeTimeouts: {
+    name: 'ranges per node',
+    inWords: ({ nodeTimeouts }) => nodeTimeoutsInShort(nodeTimeouts ?? []) || 'none',
+  },
   heartbeatMs: { name: 'heartbeat', inWords: ({ heartbeatMs }) => `${heartbeatMs} ms` },
   latency: { name: 'latency', inWords: ({ latency }) => delayInWords(latency) },
   places: { name: 'places', inWords: ({ places }) => (places ? placesInWords(places) : 'one site') },

@@ -4,7 +4,7 @@ import { LabError } from '../../shared/basics/errors';
 import { duration, rangeInWords } from '../../shared/basics/format';
 import { nodeLetter, serverIds, type NodeId } from '../../shared/basics/ids';
 import {
-  clusterSettingsSchema,
+  liveSettingsSchema,
   nodeTiming,
   type ClusterSettings,
   type Retune,
@@ -12,6 +12,7 @@ import {
   type Timing,
   withTimersHeld,
 } from '../../shared/cluster/settings';
+import { withNodeTimeouts } from '../../shared/cluster/nodeTimeouts';
 import type { MeasuredSystem } from '../../shared/cluster/wantedCluster';
 import { requireSystemHas } from '../../shared/systems/measured';
 import { leastSlowLinkMs, type SlowMotion } from '../../shared/cluster/slowMotion';
@@ -37,6 +38,7 @@ export class Tuning {
     this.#voters = serverIds(settings.nodes);
     this.#placesById = settings.places;
     this.#system = system;
+    this.#assignRanges(settings);
   }
 
   get settings(): ClusterSettings {
@@ -59,11 +61,24 @@ export class Tuning {
 
   #forVoters(settings: ClusterSettings): ClusterSettings {
     const places = this.#placesById;
-    return {
-      ...settings,
-      nodes: this.#voters.length,
-      ...(places && { places: placesAmong(places, this.#voters) }),
-    };
+    const ranges = this.#voters.flatMap((id, at) => {
+      const range = this.ownRange(id);
+      return range === null ? [] : [{ node: at + 1, range }];
+    });
+    const nodes = this.#voters.length;
+    return withNodeTimeouts(
+      { ...settings, nodes, ...(places && { places: placesAmong(places, this.#voters) }) },
+      ranges,
+    );
+  }
+
+  /** Gives the voters the ranges per node of the settings, which number them from 1 without gaps. */
+  #assignRanges({ nodeTimeouts }: ClusterSettings): void {
+    for (const [at, id] of this.#voters.entries()) {
+      const range = nodeTimeouts?.find(({ node }) => node === at + 1)?.range;
+      if (range === undefined) this.#ownRanges.delete(id);
+      else this.#ownRanges.set(id, range);
+    }
   }
 
   ownRange(id: NodeId): TimeoutRange | null {
@@ -148,7 +163,7 @@ export class Tuning {
    */
   change(retune: Retune): Change | null {
     const before = this.#settings;
-    const parsed = clusterSettingsSchema.safeParse({ ...before, ...retune });
+    const parsed = liveSettingsSchema.safeParse({ ...before, ...retune });
     if (!parsed.success) {
       throw new LabError(
         'bad-argument',
@@ -159,6 +174,7 @@ export class Tuning {
     if (!isDeepStrictEqual(settings.places, before.places)) {
       this.#placesById = settings.places && placesAssignedTo(settings.places, this.#voters);
     }
+    this.#assignRanges(settings);
     this.#settings = this.#forVoters(settings);
     return changeBetween(before, this.#settings);
   }
@@ -171,12 +187,14 @@ export class Tuning {
     const who = nodeLetter(id);
     if (range === null) {
       this.#ownRanges.delete(id);
+      this.#settings = this.#forVoters(this.#settings);
       return { text: `${who} uses the cluster's election timeout again`, marker: `${who} default timeout` };
     }
     if (range.minMs > range.maxMs) {
       throw new LabError('bad-argument', 'The minimum timeout must not exceed the maximum, e.g. 150-300.');
     }
     this.#ownRanges.set(id, range);
+    this.#settings = this.#forVoters(this.#settings);
     const words = rangeInWords(range);
     return { text: `${who} has its own election timeout, ${words}`, marker: `${who} ${words}` };
   }

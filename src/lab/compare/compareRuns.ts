@@ -15,6 +15,7 @@ import { runInfo } from '../runs/library';
 import { pooledDigest } from '../runs/pool';
 import { runFolderOf } from '../runs/folder';
 import { quantileEstimate } from '../statistics/difference';
+import { winnersOf, type NodeDifferences } from '../../shared/results/wins';
 import { dkwHalfWidth } from '../statistics/ecdf';
 import { runDifferences, type SampledRun } from './runDifferences';
 
@@ -30,9 +31,15 @@ export async function compareRuns(runsFolder: string, request: ComparisonRequest
   const infos = await Promise.all(request.runIds.map((runId) => runInfo(runsFolder, runId)));
   const labels = comparedLabels(infos);
   const loaded = await Promise.all(
-    infos.map(({ runId, name, damage, experiment: { kind } }, i) => {
+    infos.map(({ runId, name, damage, experiment }, i) => {
+      const { kind } = experiment;
       const runIds = pooled.find(([first]) => first === runId) ?? [runId];
-      return load(runsFolder, { runId, runIds, name, label: labels[i] ?? name, kind, damage }, trials);
+      return load(
+        runsFolder,
+        { runId, runIds, name, label: labels[i] ?? name, kind, damage },
+        experiment,
+        trials,
+      );
     }),
   );
   const base = loaded.find(({ compared }) => compared.runId === baseline);
@@ -51,6 +58,7 @@ export async function compareRuns(runsFolder: string, request: ComparisonRequest
 async function load(
   runsFolder: string,
   run: Pick<ComparedRun, 'runId' | 'runIds' | 'name' | 'label' | 'kind' | 'damage'>,
+  nodes: NodeDifferences,
   wanted: ComparisonRequest['trials'],
 ): Promise<SampledRun> {
   const folders = run.runIds.map((runId) => runFolderOf(runsFolder, runId));
@@ -77,6 +85,7 @@ async function load(
       capped,
       splitVoteRate,
       firstTermSplitRate,
+      winners: winnersOf(nodes, digest.summary),
       spurious: statistics.spurious ?? null,
       downtimeMs: { p50: at('p50'), p90: at('p90'), p95: at('p95'), p99: at('p99') },
       steps: ecdf(sorted, STEPS, trials),

@@ -7,6 +7,7 @@ import type {
 import { medianOf } from '../../shared/delays/delayTail';
 import { IDEAL } from '../../shared/experiment/environment';
 import { LabError } from '../../shared/basics/errors';
+import { hasNodeTimeouts } from '../../shared/cluster/nodeTimeouts';
 import { timeoutsOf } from '../../shared/predict/advice';
 import { clusterEnvironment } from '../../shared/predict/adviceInputs';
 import { requireEnoughNodes } from '../trial/requireQuorum';
@@ -22,12 +23,13 @@ import {
   timedCluster,
   type RunningCluster,
 } from './machineModel';
-import { failoverEnvironment, predictedCrashes, rulesIn, timingIn } from './predictedCrashes';
+import { failoverEnvironment, predictedCrashes, stabilityRulesIn, timingIn } from './predictedCrashes';
 import { predictSystem } from './predictSystem';
 import { whyTooFew } from './sampleSize';
 import { electionModel, floorDowntimeMs, meanDowntimeMs, theoryAssumptions } from '../statistics/theory';
 import { splitProbability } from '../../shared/cluster/splitProbability';
 
+const ONE_RANGE = 'ranges per node, to which the formulas do not apply';
 const NO_THEORY: Prediction['theory'] = { splitProbability: null, meanDowntimeMs: null, floorMs: null };
 
 /**
@@ -55,17 +57,19 @@ export function computePrediction(
   const assumptions = [
     ...(down.length === 0 ? [] : [`${Math.max(0, model.alive)} of ${settings.nodes} servers left to vote`]),
     ...(leftOut.length === 0 ? [] : [`identical servers and links, although ${leftOut.join(' and ')}`]),
-    ...theoryAssumptions(settings),
+    ...(hasNodeTimeouts(settings) ? [ONE_RANGE] : theoryAssumptions(settings)),
     ...(timerNoise || timerQuantumMs ? ['punctual timers'] : []),
     ...(candidateTimeout ? ['the same range for candidates as for followers'] : []),
     ...machineAssumptions(settings, timedCluster(running)),
   ];
-  const theory = {
-    splitProbability: splitProbability(model),
-    meanDowntimeMs: meanDowntimeMs(model),
-    floorMs: floorDowntimeMs(model),
-  };
-  const rules = rulesIn(timeoutsOf(settings), clusterEnvironment(settings, request));
+  const theory = hasNodeTimeouts(settings)
+    ? NO_THEORY
+    : {
+        splitProbability: splitProbability(model),
+        meanDowntimeMs: meanDowntimeMs(model),
+        floorMs: floorDowntimeMs(model),
+      };
+  const rules = stabilityRulesIn(timeoutsOf(settings), clusterEnvironment(settings, request));
   const calculated = {
     theory,
     spurious: expectedSpurious(settings, running, rules, request),

@@ -1,10 +1,11 @@
 import { majorityOf } from '../../shared/basics/ids';
-import type { Timing } from '../../shared/cluster/settings';
+import { shortestRange } from '../../shared/cluster/nodeTimeouts';
 import { medianOf, p99Of } from '../../shared/delays/delayTail';
 import { linkDelays, slowestLink } from '../../shared/delays/places';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { MAX_LOSS } from '../../shared/predict/advice';
 import type { SimulatedCrashes } from '../../shared/predict/prediction';
+import type { ClusterTiming } from '../../shared/systems/elections';
 import type { FailoverEnvironment } from '../simulation/failoverDelays';
 import { simulateTrials } from '../simulation/simulateTrials';
 import { SummaryBuilder } from '../trial/summary';
@@ -20,13 +21,12 @@ const MOST_OVERTAKEN_COMMANDS = 15;
 const EVENTS_PER_NODE = 300;
 
 /** Whether the failover model departs from the Raft core with these settings, or cannot simulate them. */
-export function needsCore(
-  { heartbeatMs, electionTimeoutMinMs }: Timing,
-  environment: FailoverEnvironment,
-): boolean {
-  const { nodes, down = [], loss, clientLoadPerSecond = 0 } = environment;
+export function needsCore(timing: Omit<ClusterTiming, 'nodes'>, environment: FailoverEnvironment): boolean {
+  const { heartbeatMs } = timing;
+  const { nodes, down = [], loss, clientLoadPerSecond = 0, timerPhase } = environment;
+  if (typeof timerPhase === 'number') return true;
   const canElect = nodes - 1 - down.length >= majorityOf(nodes);
-  if (!canElect || heartbeatMs > electionTimeoutMinMs || loss > MAX_LOSS) return true;
+  if (!canElect || heartbeatMs > shortestRange({ ...timing, nodes }).minMs || loss > MAX_LOSS) return true;
   const commandsIn = (ms: number): number => (clientLoadPerSecond * ms) / 1000;
   const slowest = slowestLink(environment);
   const repairMs = heartbeatMs + medianOf(slowest) + p99Of(slowest);
@@ -40,7 +40,6 @@ export function needsCore(
  * @throws LabError `bad-argument` if no leader lasts until its crash
  */
 export function coreCrashes(experiment: Experiment, size: SampleSize): SimulatedCrashes {
-  // Sampling the initial leaders happens here, before the clock starts, so it does not use up the time budget.
   const trials = simulateTrials({ experiment });
   const isDone = stopRule(size);
   const builder = new SummaryBuilder();

@@ -4,9 +4,11 @@ import { NO_LOST_HEARTBEAT } from '../../shared/predict/adviceFigures';
 import { NO_DELAY, type Distribution } from '../../shared/delays/distribution';
 import { distinctLinkDelays } from '../../shared/delays/places';
 import type { Experiment } from '../../shared/experiment/experiment';
+import { settingsOf } from '../../shared/experiment/liveSettings';
 import { STALL_FROM_MS, type MeasuredStalls } from '../../shared/delays/measuredStalls';
 import { duration, plural, predictedPerDay, threeDigits } from '../../shared/basics/format';
 import type { ExpectedSpurious, SimulatedSettings } from '../../shared/predict/prediction';
+import { atShortestRange, hasNodeTimeouts } from '../../shared/cluster/nodeTimeouts';
 import type { ClusterSettings } from '../../shared/cluster/settings';
 import { labElections, onTicks, type ElectionRules } from '../../shared/systems/elections';
 import type { MeasuredSystem } from '../../shared/cluster/wantedCluster';
@@ -28,7 +30,7 @@ const STALLS = `${ASSUMED_STALLS.perDay} per day per node, ${ASSUMED_STALLS.dura
 export function expectedSpurious(
   settings: ClusterSettings,
   running: RunningCluster | null,
-  rules: ElectionRules = labElections(settings),
+  rules: ElectionRules = labElections(atShortestRange(settings)),
   given: SimulatedSettings = {},
 ): ExpectedSpurious {
   const {
@@ -68,6 +70,9 @@ export function expectedSpurious(
             `Stalls too rare to be seen in that time (assumed: ${STALLS}): ${predictedPerDay(rate.stalls)}.`,
             survives,
           ]),
+      ...(hasNodeTimeouts(settings)
+        ? ['This is an upper estimate: it gives every follower the shortest of the ranges per node.']
+        : []),
       ...(down.length > 0 ? ['This assumes that all servers are running.'] : []),
     ],
     ...(stalls !== undefined && { stallsObservedMs: stalls.observedMs }),
@@ -77,7 +82,9 @@ export function expectedSpurious(
 /** Returns the spurious elections per day that the measured stalls cause for built-in nodes with these settings. */
 export function measuredStallsPerDay(settings: ClusterSettings, stalls: MeasuredStalls): number {
   const followers = settings.nodes - 1;
-  return followers === 0 ? 0 : measuredElectionsPerDay(labElections(settings), followers, stalls);
+  return followers === 0
+    ? 0
+    : measuredElectionsPerDay(labElections(atShortestRange(settings)), followers, stalls);
 }
 
 function stallsInWords({ observedMs, lateHeartbeats }: MeasuredStalls): string {
@@ -112,19 +119,14 @@ export function expectedSpuriousOf(
 }
 
 /**
- * Predicts the spurious elections per day for an experiment's settings, excluding a real machine's delays. Returns null
- * if the rate cannot be calculated, as with per-node timeouts, per-link conditions, nodes that are down, or bursty
- * loss.
+ * Predicts the spurious elections per day for an experiment's settings, excluding a real machine's delays. With ranges
+ * per node, every follower counts as having the shortest. Returns null if the rate cannot be calculated, as with
+ * per-link conditions, nodes that are down, or bursty loss.
  */
-export function expectedSpuriousPerDay({
-  system,
-  cluster,
-  environment,
-  conditions,
-}: Experiment): number | null {
-  const { nodeTimeouts, links, down } = conditions;
-  const alike = nodeTimeouts.length + links.length + down.length === 0;
-  if (!alike || environment.lossBursts !== null) return null;
+export function expectedSpuriousPerDay(experiment: Experiment): number | null {
+  const { system, environment, conditions } = experiment;
+  const cluster = atShortestRange(settingsOf(experiment));
+  if (conditions.links.length + conditions.down.length > 0 || environment.lossBursts !== null) return null;
   const setting =
     system === undefined ? { elections: labElections(cluster) } : systemSetting(system, cluster);
   if ('problem' in setting) return null;

@@ -2,15 +2,19 @@ import { isDeepStrictEqual } from 'node:util';
 import { isNone } from '../../shared/delays/distribution';
 import { IDEAL } from '../../shared/experiment/environment';
 import type { Experiment } from '../../shared/experiment/experiment';
+import { KIND_TRAITS } from '../../shared/experiment/experimentKinds';
+import { settingsOf } from '../../shared/experiment/liveSettings';
 import { nonParticipants } from '../../shared/experiment/participants';
 import { timeoutsOf, type FailoverFigures } from '../../shared/predict/advice';
-import { clusterEnvironment } from '../../shared/predict/adviceInputs';
+import { clusterEnvironment, type RangeEnvironment } from '../../shared/predict/adviceInputs';
 import type { Forecast } from '../../shared/predict/forecast';
 import type { Prediction } from '../../shared/predict/prediction';
+import type { RateCaveats } from '../../shared/predict/rateCaveats';
 import { unpredicted } from '../../shared/predict/unpredicted';
 import { majorityOf } from '../../shared/basics/ids';
 import { USUAL_SAMPLE } from './predictedCrashes';
 import { predictSystem } from './predictSystem';
+import { jitterCaveat, rateCaveatsOf, ticksTogether } from './rateCaveats';
 import type { SampleSize } from './sampleSize';
 import { badDayOf, shownFigures } from './shownFigures';
 
@@ -24,42 +28,59 @@ export function sampleForEachOf(rows: number): SampleSize {
 
 /** Predicts an experiment's leader crashes, on a usual day and on a bad one. */
 export function forecastOf(experiment: Experiment, size = USUAL_SAMPLE): Forecast {
-  const { engine, system, cluster, environment, conditions } = experiment;
-  const down = [...nonParticipants(cluster.nodes, conditions)];
-  if (!isPredicted(experiment) || cluster.nodes - 1 - down.length < majorityOf(cluster.nodes))
-    return { usual: null, badDay: null };
+  const { system, cluster } = experiment;
+  const modelled = modelOf(experiment);
+  if (modelled === null) return { usual: null, badDay: null };
   if (system !== undefined)
     return {
-      usual: figuresOf(predictSystem(system, { settings: cluster, down, ...size }, null)),
+      usual: figuresOf(predictSystem(system, { settings: cluster, down: modelled.down, ...size }, null)),
       badDay: null,
     };
-  const { persist, timerNoise, timerQuantumMs } = environment;
-  const modelled = clusterEnvironment(cluster, {
+  const timeouts = timeoutsOf(cluster);
+  return { usual: shownFigures(timeouts, modelled, size), badDay: badDayOf(timeouts, modelled, size) };
+}
+
+/** Predicts an experiment's split-vote rate with jitter and on separate ticks, where either matters. */
+export function rateCaveatsIn(experiment: Experiment): RateCaveats {
+  const { kind, system, cluster, environment } = experiment;
+  const modelled = modelOf(experiment);
+  if (modelled === null)
+    return KIND_TRAITS[kind].elects && ticksTogether(environment) ? { onOwnTicks: null } : {};
+  if (system === undefined) return rateCaveatsOf(timeoutsOf(cluster), modelled);
+  return jitterCaveat(
+    cluster,
+    (settings, size) => predictSystem(system, { settings, down: modelled.down, ...size }, null).simulated,
+  );
+}
+
+/** Returns an experiment as the failover model takes it, or null if the model does not cover it. */
+function modelOf(experiment: Experiment): RangeEnvironment | null {
+  const { kind, engine, cluster, environment, conditions } = experiment;
+  const { persist, timerNoise, timerQuantumMs, timerPhase } = environment;
+  const down = [...nonParticipants(cluster.nodes, conditions)];
+  const isCovered =
+    kind === 'leader-crash' &&
+    unpredicted(conditions, cluster.nodes).length === 0 &&
+    isDeepStrictEqual(environment, { ...IDEAL, persist, timerNoise, timerQuantumMs, timerPhase }) &&
+    cluster.nodes - 1 - down.length >= majorityOf(cluster.nodes);
+  if (!isCovered) return null;
+  return clusterEnvironment(settingsOf(experiment), {
     timerQuantumMs,
+    timerPhase,
     down,
     leader: conditions.leader,
     // A real disk takes the assumed write time, unless the experiment states one.
     ...((engine === 'simulation' || !isNone(persist)) && { persist }),
     ...(!isNone(timerNoise) && { timerNoise }),
   });
-  const timeouts = timeoutsOf(cluster);
-  return { usual: shownFigures(timeouts, modelled, size), badDay: badDayOf(timeouts, modelled, size) };
-}
-
-function isPredicted({ kind, cluster, environment, conditions }: Experiment): boolean {
-  const { persist, timerNoise, timerQuantumMs } = environment;
-  return (
-    kind === 'leader-crash' &&
-    unpredicted(conditions, cluster.nodes).length === 0 &&
-    isDeepStrictEqual(environment, { ...IDEAL, persist, timerNoise, timerQuantumMs })
-  );
 }
 
 function figuresOf({ simulated }: Prediction): FailoverFigures | null {
   if (simulated === null) return null;
-  const { splitVoteRate, downtimeMs } = simulated.summary;
+  const { trials, splitVoteRate, downtimeMs } = simulated.summary;
   return {
     splitVotes: splitVoteRate.value ?? 1,
+    crashes: trials,
     p50DowntimeMs: downtimeMs.p50,
     p99DowntimeMs: downtimeMs.p99,
   };

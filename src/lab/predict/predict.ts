@@ -4,7 +4,8 @@ import type { PredictRequest, Prediction } from '../../shared/predict/prediction
 import type { CurveLine, CurveRequest } from '../../shared/predict/curve';
 import type { Experiment } from '../../shared/experiment/experiment';
 import type { Forecast } from '../../shared/predict/forecast';
-import { forecastOf } from './forecast';
+import type { RateCaveats } from '../../shared/predict/rateCaveats';
+import { forecastOf, rateCaveatsIn } from './forecast';
 import { predictCurve } from './predictCurve';
 import type { RunningCluster } from './machineModel';
 import { computePrediction } from './computePrediction';
@@ -15,6 +16,7 @@ export interface PredictCalls {
   predict: typeof computePrediction;
   recommend: typeof recommendRange;
   forecast: typeof forecastOf;
+  caveats: typeof rateCaveatsIn;
   curve: typeof predictCurve;
 }
 
@@ -46,6 +48,11 @@ export async function recommend(question: RangeQuestion): Promise<Recommendation
 /** Runs `forecastOf` in the same thread as `recommend`, so that it reuses that thread's cached samples. */
 export async function forecast(experiment: Experiment): Promise<Forecast> {
   return thread === null ? forecastOf(experiment) : thread.ask((calls) => calls.forecast(experiment));
+}
+
+/** Runs `rateCaveatsIn` in the same thread as `forecast`, so that it reuses that thread's cached samples. */
+export async function caveats(experiment: Experiment): Promise<RateCaveats> {
+  return thread === null ? rateCaveatsIn(experiment) : thread.ask((calls) => calls.caveats(experiment));
 }
 
 /** Runs `predictCurve` in the same thread as `recommend`, so that it reuses that thread's cached samples. */

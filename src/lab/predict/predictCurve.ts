@@ -1,10 +1,11 @@
 import { roundBetween } from '../../shared/basics/roundNumbers';
+import { hasNodeTimeouts, shortestRange } from '../../shared/cluster/nodeTimeouts';
 import { MAX_TIMEOUT_MS } from '../../shared/cluster/settings';
 import type { MeasuredSystem } from '../../shared/cluster/wantedCluster';
 import { MAX_LOSS, timeoutsOf, type Timeouts } from '../../shared/predict/advice';
 import { clusterQuestion } from '../../shared/predict/adviceInputs';
 import type { CurveLine, CurveRequest, CurveSample } from '../../shared/predict/curve';
-import { likelySplitShare } from '../../shared/predict/agreement';
+import { likelySplitShare } from '../../shared/predict/predictedRate';
 import type { SimulatedCrashes } from '../../shared/predict/prediction';
 import { asSystemHasThem } from '../../shared/systems/measured';
 import { crashesIfAny, failoverEnvironment, rulesIn, USUAL_SAMPLE } from './predictedCrashes';
@@ -48,7 +49,9 @@ function sampleBetween(nodes: number): SampleSize {
 function rangeLine({ settings, target, untilMs }: CurveRequest): CurveLine {
   const question = clusterQuestion(settings, target);
   const current = timeoutsOf(settings);
-  const recommended: Timeouts = settings.loss > MAX_LOSS ? current : chooseRange(question).recommended;
+  const isPerNode = hasNodeTimeouts(settings);
+  const recommended: Timeouts =
+    isPerNode || settings.loss > MAX_LOSS ? current : chooseRange(question).recommended;
   const { environment } = question;
   const model = rangeModel(environment);
   const shownSample = ({ minMs, maxMs, heartbeatMs }: Timeouts): CurveSample[] => {
@@ -71,7 +74,8 @@ function rangeLine({ settings, target, untilMs }: CurveRequest): CurveLine {
         sampleBetween(settings.nodes),
       );
     const sample =
-      samples.get(timeouts.maxMs) ?? sampleOf(timeouts, simulate(), model.splitFormula(timeouts));
+      samples.get(timeouts.maxMs) ??
+      sampleOf(timeouts, simulate(), isPerNode ? 0 : model.splitFormula(timeouts));
     samples.set(timeouts.maxMs, sample);
     return sample;
   };
@@ -80,7 +84,9 @@ function rangeLine({ settings, target, untilMs }: CurveRequest): CurveLine {
   const marked = isOnCurve && current.maxMs !== recommended.maxMs ? [current, recommended] : [recommended];
   // The failover model needs a leader that lasts until its crash.
   const all =
-    pace.heartbeatMs > pace.minMs ? [] : model.widths(pace).map((widthMs) => withWidth(pace, widthMs));
+    pace.heartbeatMs > (isPerNode ? shortestRange(settings) : pace).minMs
+      ? []
+      : model.widths(pace).map((widthMs) => withWidth(pace, widthMs));
   const endMs = Math.max(untilMs, recommended.maxMs);
   const shown = all
     .slice(0, all.findIndex(({ maxMs }) => maxMs >= endMs) + 1 || all.length)
@@ -117,12 +123,12 @@ function systemLine(system: MeasuredSystem, { settings, untilMs }: CurveRequest)
   });
 }
 
-/** @param ifNone the split-vote rate to show if the crashes had no split vote */
+/** @param ifNone the formula's split-vote rate; see `likelySplitShare` */
 function sampleOf(timeouts: Timeouts, crashes: SimulatedCrashes | null, ifNone: number): CurveSample[] {
   if (crashes === null) return [];
   const { trials, splitVoteRate, downtimeMs } = crashes.summary;
   const { low, high } = splitVoteRate;
-  const value = likelySplitShare(splitVoteRate, Math.min(high, ifNone)) ?? 0;
+  const value = likelySplitShare(splitVoteRate, ifNone) ?? 0;
   return [
     {
       ...timeouts,

@@ -1,9 +1,9 @@
 import { LabError } from '../../shared/basics/errors';
-import type { Timing } from '../../shared/cluster/settings';
+import { atShortestRange } from '../../shared/cluster/nodeTimeouts';
 import { timingAt, type Timeouts } from '../../shared/predict/advice';
 import type { RangeEnvironment } from '../../shared/predict/adviceInputs';
 import { PREDICTED_ELECTIONS, type SimulatedCrashes } from '../../shared/predict/prediction';
-import { labElections, type ElectionRules } from '../../shared/systems/elections';
+import { clusterElections, type ClusterTiming, type ElectionRules } from '../../shared/systems/elections';
 import type { FailoverEnvironment } from '../simulation/failoverDelays';
 import { coreCrashes, needsCore } from './coreCrashes';
 import { crashExperiment } from './crashExperiment';
@@ -18,21 +18,32 @@ export const USUAL_SAMPLE: SampleSize = { elections: PREDICTED_ELECTIONS, seed: 
 const KEPT = 8;
 const kept = new Map<string, SimulatedCrashes>();
 
-export function timingIn(timeouts: Timeouts, environment: RangeEnvironment): Timing {
-  const { candidateTimeout } = environment;
-  return { ...timingAt(timeouts, environment), ...(candidateTimeout && { candidateTimeout }) };
+export function timingIn(timeouts: Timeouts, environment: RangeEnvironment): ClusterTiming {
+  const { nodes, candidateTimeout, nodeTimeouts } = environment;
+  return {
+    nodes,
+    ...timingAt(timeouts, environment),
+    ...(candidateTimeout && { candidateTimeout }),
+    ...(nodeTimeouts && { nodeTimeouts }),
+  };
 }
 
 export function rulesIn(timeouts: Timeouts, environment: RangeEnvironment): ElectionRules {
-  return labElections(timingIn(timeouts, environment));
+  return clusterElections(timingIn(timeouts, environment));
+}
+
+/** Returns the rules by which to judge whether leaders last: with ranges per node, those of the shortest range. */
+export function stabilityRulesIn(timeouts: Timeouts, environment: RangeEnvironment): ElectionRules {
+  return clusterElections(atShortestRange(timingIn(timeouts, environment)));
 }
 
 /** Returns the parts of an environment that affect a failover, with the crash timed as in a measurement. */
 export function failoverEnvironment(environment: RangeEnvironment): FailoverEnvironment {
   const { nodes, latency, places = null, persist, loss, clientLoadPerSecond = 0 } = environment;
-  const { timerNoise, timerQuantumMs = 0, leader, down = [] } = environment;
+  const { timerNoise, timerQuantumMs = 0, timerPhase = 'shared', leader, down = [] } = environment;
   const links = { nodes, latency, places, loss, clientLoadPerSecond };
-  return { ...links, persist, timerNoise, timerQuantumMs, leader, down, synchronisedHeartbeat: true };
+  const timers = { timerNoise, timerQuantumMs, timerPhase };
+  return { ...links, ...timers, persist, leader, down, synchronisedHeartbeat: true };
 }
 
 /**
@@ -52,7 +63,7 @@ export function predictedCrashes(
     kept.get(key) ??
     (needsCore(timing, environment)
       ? coreCrashes(crashExperiment(timing, environment, { trials: elections, seed }), size)
-      : modelledCrashes(labElections(timing), environment, size));
+      : modelledCrashes(clusterElections(timing), environment, size));
   kept.delete(key);
   kept.set(key, crashes);
   for (const old of [...kept.keys()].slice(0, -KEPT)) kept.delete(old);

@@ -16,7 +16,7 @@ import {
   type RangeResult,
 } from '../../shared/results/rangeRule';
 import { onTicks, type ElectionRules } from '../../shared/systems/elections';
-import { failoverEnvironment, rulesIn } from './predictedCrashes';
+import { failoverEnvironment, rulesIn, stabilityRulesIn } from './predictedCrashes';
 import { RangeSample, type RangeEstimate } from './rangeSample';
 import { SpuriousRates } from './spuriousModel';
 import { survivesPauseMs } from './stallModel';
@@ -216,6 +216,6 @@ export class RangeModel {
   }
 
   #rules(timeouts: Timeouts): ElectionRules {
-    return onTicks(rulesIn(timeouts, this.environment), this.environment.timerQuantumMs);
+    return onTicks(stabilityRulesIn(timeouts, this.environment), this.environment.timerQuantumMs);
   }
 }

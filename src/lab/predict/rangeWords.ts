@@ -1,7 +1,6 @@
 import {
   duration,
   inSeries,
-  percent,
   percentTick,
   predictedPerDay,
   rangeInWords,
@@ -18,6 +17,7 @@ import {
   type Recommendation,
 } from '../../shared/predict/advice';
 import { goalInWords, NO_LOST_HEARTBEAT, settingInWords } from '../../shared/predict/adviceFigures';
+import { splitVotesInWords } from '../../shared/predict/predictedRate';
 import {
   isNarrow,
   NEGLIGIBLE_SPLITS,
@@ -80,7 +80,7 @@ function trade(finding: Finding): string {
   );
   if (to.p99DowntimeMs === null) return `${setting}: ${splitsInWords(from, to)}.`;
   if (from.p99DowntimeMs === null || from.p50DowntimeMs === null) {
-    return `${setting}: ${percent(to.splitVotes)} split votes and a p99 downtime of ${duration(to.p99DowntimeMs)}; ${rangeInWords(current)} does not reliably keep or elect a leader.`;
+    return `${setting}: ${splitVotesInWords(to)} split votes and a p99 downtime of ${duration(to.p99DowntimeMs)}; ${rangeInWords(current)} does not reliably keep or elect a leader.`;
   }
   const ratio = to.p99DowntimeMs / from.p99DowntimeMs;
   // Report even a small p99 gain if it, rather than fewer split votes, is the reason for the change.
@@ -97,7 +97,8 @@ function trade(finding: Finding): string {
   return `${setting}: ${splitsInWords(from, to)} and ${p99}${median}.`;
 }
 
-function splitsInWords({ splitVotes: from }: Outlook, { splitVotes: to }: Outlook): string {
+function splitsInWords(before: Outlook, after: Outlook): string {
+  const [from, to] = [before.splitVotes, after.splitVotes];
   if (Math.max(from, to) < NEGLIGIBLE_SPLITS) return 'almost no split votes';
   const times = from / to;
   if (Math.abs(times - 1) < 0.05) return 'as many split votes';
@@ -105,7 +106,7 @@ function splitsInWords({ splitVotes: from }: Outlook, { splitVotes: to }: Outloo
   const isFraction = fraction !== undefined && Math.abs(times / Math.round(times) - 1) < 0.15;
   return isFraction
     ? `${fraction} the split votes`
-    : `${percent(to)} split votes instead of ${percent(from)}`;
+    : `${splitVotesInWords(after)} split votes instead of ${splitVotesInWords(before)}`;
 }
 
 function warnings({ goal, recommended, forSplitLimit, shortestMinMs, missed: all }: Finding): string[] {

@@ -1,5 +1,6 @@
 import { LabError } from '../../shared/basics/errors';
 import { percentTick } from '../../shared/basics/format';
+import { hasNodeTimeouts, NO_RECOMMENDATION } from '../../shared/cluster/nodeTimeouts';
 import {
   DEFAULT_TIMEOUTS,
   deposesLeaders,
@@ -47,10 +48,11 @@ interface Chosen extends Pick<Recommendation, 'current' | 'recommended'> {
 /**
  * Chooses the timeouts for plain Raft on fixed random numbers, so that the choice depends only on the question.
  *
- * @throws LabError `bad-argument` for a loss above `MAX_LOSS`
+ * @throws LabError `bad-argument` for ranges per node, or a loss above `MAX_LOSS`
  */
 export function chooseRange(question: RangeQuestion): Chosen {
   const { environment, current: timeouts = DEFAULT_TIMEOUTS } = question;
+  if (hasNodeTimeouts(environment)) throw new LabError('bad-argument', NO_RECOMMENDATION);
   if (environment.loss > MAX_LOSS) {
     const reason = `timeouts do not compensate for more than ${percentTick(MAX_LOSS)} loss`;
     throw new LabError('bad-argument', noRange(reason));
@@ -77,7 +79,7 @@ export function chooseRange(question: RangeQuestion): Chosen {
  *
  * @param size the sample behind the current range's figures. Those of other ranges have no time budget, and so are
  * limited in work.
- * @throws LabError `bad-argument` for a loss above `MAX_LOSS`
+ * @throws LabError `bad-argument` for ranges per node, or a loss above `MAX_LOSS`
  */
 export function recommendRange(question: RangeQuestion, size: SampleSize = USUAL_SAMPLE): Recommendation {
   const { environment } = question;

@@ -1,9 +1,11 @@
-import { predictedSplitShare, type RunAgreement } from '../../shared/predict/agreement';
+import type { RunAgreement } from '../../shared/predict/agreement';
+import { predictedSplitShare } from '../../shared/predict/predictedRate';
 import type { MachineDelays } from '../../shared/delays/machineDelays';
 import type { PredictRequest, Prediction } from '../../shared/predict/prediction';
 import { splitVoteRateOf } from '../../shared/results/unknownOutcomes';
 import { thin } from '../../shared/basics/histogram';
 import type { Experiment } from '../../shared/experiment/experiment';
+import { settingsOf } from '../../shared/experiment/liveSettings';
 import { nonParticipants } from '../../shared/experiment/participants';
 import type { RunSummary } from '../../shared/results/runStatistics';
 import type { TrialRecord } from '../../shared/results/trialRecord';
@@ -56,7 +58,7 @@ export async function agreementOfRun(run: ComparableRun, predict: Predict): Prom
   const down = nonParticipants(cluster.nodes, conditions);
   const elections = Math.min(ELECTIONS.most, Math.max(ELECTIONS.least, trials.length));
   const prediction = await predict(
-    { settings: cluster, system, elections, seed: SEED },
+    { settings: settingsOf(experiment), system, elections, seed: SEED },
     {
       settings: cluster,
       measured: machine,
@@ -82,6 +84,7 @@ export async function agreementOfRun(run: ComparableRun, predict: Predict): Prom
     predicted: {
       elections: summary.trials,
       splitVoteRate,
+      wins: summary.wins,
       downtimeMs,
       downtimesMs: thin(downtimesMs, MOST_DOWNTIMES),
       assumptions: prediction.assumptions,

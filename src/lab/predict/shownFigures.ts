@@ -1,4 +1,5 @@
 import { roundBetween } from '../../shared/basics/roundNumbers';
+import { hasNodeTimeouts } from '../../shared/cluster/nodeTimeouts';
 import { MAX_TIMEOUT_MS } from '../../shared/cluster/settings';
 import { splitProbability } from '../../shared/cluster/splitProbability';
 import { medianOf } from '../../shared/delays/delayTail';
@@ -11,7 +12,7 @@ import {
   type Timeouts,
 } from '../../shared/predict/advice';
 import type { RangeEnvironment } from '../../shared/predict/adviceInputs';
-import { likelySplitShare } from '../../shared/predict/agreement';
+import { likelySplitShare } from '../../shared/predict/predictedRate';
 import { onBadDay } from '../../shared/results/rangeRule';
 import { crashesIfAny, USUAL_SAMPLE } from './predictedCrashes';
 import { RangeModel } from './rangeModel';
@@ -34,7 +35,8 @@ export function shownFigures(
   return {
     p50DowntimeMs: summary?.downtimeMs.p50 ?? null,
     p99DowntimeMs: summary?.downtimeMs.p99 ?? null,
-    splitVotes: likelySplitShare(summary?.splitVoteRate, formula) ?? 1,
+    splitVotes: likelySplitShare(summary?.splitVoteRate, hasNodeTimeouts(environment) ? null : formula) ?? 1,
+    ...(summary && { crashes: summary.trials }),
   };
 }
 
@@ -46,7 +48,7 @@ export function withShownFigures(
   return { ...point, outlook: { ...point.outlook, ...shownFigures(point, environment, size) } };
 }
 
-/** Predicts these timeouts with slower messages and writes. */
+/** Predicts these timeouts with jitter, and slower messages and writes. */
 export function badDayOf(timeouts: Timeouts, environment: RangeEnvironment, size = USUAL_SAMPLE): BadDay {
   const slower = { ...environment, ...onBadDay(environment) };
   return {

@@ -1,6 +1,7 @@
 import { wilson } from '../../shared/basics/proportion';
 import type { SimulatedCrashes } from '../../shared/predict/prediction';
 import type { FailedTermClass } from '../../shared/results/trialRecord';
+import { WinTally } from '../../shared/results/wins';
 import type { ElectionRules } from '../../shared/systems/elections';
 import { Failovers, type Failover } from '../simulation/failover';
 import type { FailoverEnvironment } from '../simulation/failoverDelays';
@@ -26,6 +27,7 @@ export interface FailoverCounts {
   capped: number;
   events: number;
   readonly downtimes: SortedSamples;
+  readonly wins: WinTally;
 }
 
 /**
@@ -51,10 +53,12 @@ export function simulateFailovers(
     capped: 0,
     events: 0,
     downtimes: new SortedSamples(),
+    wins: new WinTally(),
   };
   for (;;) {
     const failover = failovers.next(counts.crashes);
     add(counts, failover);
+    counts.wins.add(environment.nodes, failover.oldLeader, failover.newLeader);
     if (isDone(counts, failover)) return counts;
   }
 }
@@ -101,7 +105,13 @@ export function modelledCrashes(
     capped,
   };
   return {
-    summary: { ...statistics, clean: crashes, cleanOnly: statistics, runFolder: null },
+    summary: {
+      ...statistics,
+      clean: crashes,
+      cleanOnly: statistics,
+      ...counts.wins.statistics(),
+      runFolder: null,
+    },
     lostTermRate: wilson(counts.withLostTerm, crashes),
     downtimesMs: [...downtimes.toArray()],
   };

@@ -1,3 +1,4 @@
+import { atShortestRange } from '../../shared/cluster/nodeTimeouts';
 import type { WantedCluster } from '../../shared/cluster/wantedCluster';
 import { NO_DELAY } from '../../shared/delays/distribution';
 import { assumedWrite } from '../../shared/experiment/chargedWrites';
@@ -11,7 +12,8 @@ import { survivesPauseMs } from './stallModel';
 export function stabilityOf(cluster: WantedCluster): Stability {
   const { system, ...settings } = cluster;
   const setting = system === undefined ? null : systemSetting(system, settings);
-  const rules = setting === null || 'problem' in setting ? labElections(settings) : setting.elections;
+  const rules =
+    setting === null || 'problem' in setting ? labElections(atShortestRange(settings)) : setting.elections;
   const perDay = expectedSpurious(settings, null, rules).rate?.perDay ?? Infinity;
   return {
     survivesPauseMs: survivesPauseMs(rules),

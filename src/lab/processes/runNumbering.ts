@@ -22,7 +22,7 @@ export class RunNumbering {
   /** Returns the experiment with the node ids in its conditions translated to the live cluster's ids. */
   liveExperiment(experiment: Experiment): Experiment {
     const { conditions } = experiment;
-    return { ...experiment, conditions: { ...conditions, ...withLiveIds(conditions, this.#voters) } };
+    return { ...experiment, conditions: withLiveIds(conditions, this.#voters) };
   }
 
   /** @throws LabError `busy` if the voters have changed, as when a learner was being promoted as the run began */

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { flagOf, SETTING_IDS, SETTINGS, type SettingId } from '../../shared/settings/settings';
+import { nodeTimeoutWords } from '../../shared/cluster/nodeTimeouts';
 import { DEFAULT_CONDITIONS } from '../../shared/experiment/conditions';
 import { distributionLabel, formatDistribution, type Distribution } from '../../shared/delays/distribution';
 import { IDEAL } from '../../shared/experiment/environment';
@@ -19,6 +20,8 @@ const FLAGGED: readonly SettingId[] = [
   'persist',
   'timerNoise',
   'timerQuantum',
+  'timerPhase',
+  'leader',
   'crash',
   'trialCap',
 ];
@@ -29,15 +32,18 @@ const ALWAYS: readonly SettingId[] = ['nodes', 'electionTimeout', 'heartbeat'];
 export function measureWords(experiment: Experiment): readonly string[] | null {
   const { kind, name, engine, system, cluster, environment, conditions } = experiment;
   const { trials, precision, concurrency, seed } = experiment;
-  const { persist, timerNoise, timerQuantumMs } = environment;
+  const { persist, timerNoise, timerQuantumMs, timerPhase } = environment;
+  const { nodeTimeouts, leader } = conditions;
   const unsaid =
     kind !== 'leader-crash' ||
     (precision !== null && precision.minTrials !== Math.min(DEFAULT_MIN_TRIALS, trials)) ||
     !isDeepStrictEqual(conditions, {
       ...DEFAULT_CONDITIONS,
+      nodeTimeouts,
+      ...(leader !== undefined && { leader }),
       down: conditions.down.toSorted((a, b) => a - b),
     }) ||
-    !isDeepStrictEqual(environment, { ...IDEAL, persist, timerNoise, timerQuantumMs }) ||
+    !isDeepStrictEqual(environment, { ...IDEAL, persist, timerNoise, timerQuantumMs, timerPhase }) ||
     [cluster.latency, persist, timerNoise].some(isLong);
   if (unsaid) return null;
   const when = (differs: boolean, ...words: readonly string[]) => (differs ? words : []);
@@ -47,6 +53,7 @@ export function measureWords(experiment: Experiment): readonly string[] | null {
     ...when(engine !== DEFAULTS.engine, '--engine', engine),
     ...(system === undefined ? [] : ['--system', system]),
     ...FLAGGED.flatMap((id) => flagWords(id, experiment)),
+    ...nodeTimeoutWords(nodeTimeouts).flatMap((range) => ['--node-timeout', range]),
     ...when(experiment.fast === true, '--fast'),
     ...['--trials', String(trials)],
     ...(precision === null ? [] : ['--precision', precisionWord(precision)]),

@@ -1,3 +1,4 @@
+import { predictedPercent } from '../../shared/predict/predictedRate';
 import { count, percent, plural, threeDigits } from '../../shared/basics/format';
 import { figure, section, table, text, type Block, type Cell } from '../../shared/blocks/blocks';
 import { decimal, rateCell } from '../../shared/blocks/cells';
@@ -48,7 +49,7 @@ export function splitVotesSection({ summary, rates, theory }: RunReport): Block 
       }),
       'The split-vote rate after each trial, with its 95% CI.',
       predicted !== null &&
-        `Dashed: the theoretical probability of a split vote per term, ${percent(predicted)}. Compare it with the first-term split rate.`,
+        `Dashed: the theoretical probability of a split vote per term, ${predictedPercent(predicted)}. Compare it with the first-term split rate.`,
     ),
     theory && text(`Theory (Ongaro’s thesis, chapter 9) assumes ${theory.assumptions.join('; ')}.`, 'soft'),
   );

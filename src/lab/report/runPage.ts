@@ -36,7 +36,16 @@ export function runReportPage(report: RunReport): string {
     blocks: [
       violationBlocks(summary),
       headline(report),
-      section('Results', runBlocks({ experiment, summary, agreement, intervals: downtime.intervals })),
+      section(
+        'Results',
+        runBlocks({
+          experiment,
+          summary,
+          agreement,
+          caveats: report.caveats ?? {},
+          intervals: downtime.intervals,
+        }),
+      ),
       summary.trials > 0 && [
         !observes && [downtimeSection(report), elects && splitVotesSection(report), termsSection(report)],
         cleanTrialsSection(report),

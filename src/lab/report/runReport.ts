@@ -12,6 +12,8 @@ import type { DowntimeSpread } from '../../shared/results/spread';
 import type { ShownTrial } from '../../shared/figures/trialsFigure';
 import { wilson } from '../../shared/basics/proportion';
 import { unpredicted } from '../../shared/predict/unpredicted';
+import type { RateCaveats } from '../../shared/predict/rateCaveats';
+import { rateCaveatsIn } from '../predict/forecast';
 import { absentFrom, agreementOfRun, type Predict } from '../predict/runAgreement';
 import { loadWholeRun, type WholeRun } from '../runs/library';
 import { openRun } from '../runs/openRun';
@@ -47,6 +49,7 @@ export interface RunReport extends Pick<RunInfo, 'name' | 'tags' | 'note' | 'imp
   } | null;
   /** Comparison of the run with simulated elections, or null if the run is not comparable. */
   readonly agreement: RunAgreement | null;
+  readonly caveats?: RateCaveats;
 }
 
 const TAIL_REACH = 1.4;
@@ -57,13 +60,19 @@ const MOST_SHOWN_TRIALS = 1500;
 const MOST_TERMS = 16;
 
 /** @throws LabError `no-such-run`, or `bad-file` if the run's files cannot be read */
-export async function readRunReport(runsFolder: string, runId: string, predict: Predict): Promise<RunReport> {
+export async function readRunReport(
+  runsFolder: string,
+  runId: string,
+  predict: Predict,
+  caveats: (experiment: Experiment) => RateCaveats | Promise<RateCaveats> = rateCaveatsIn,
+): Promise<RunReport> {
   const { file } = await openRun(runsFolder, runId);
   const run = await loadWholeRun(runsFolder, runId);
-  return runReportOf(file, run, {
+  const report = runReportOf(file, run, {
     theory: await theoryOf(file.experiment, run, predict),
     agreement: await agreementOfRun(run, predict),
   });
+  return { ...report, caveats: await caveats(file.experiment) };
 }
 
 /**
@@ -75,8 +84,8 @@ async function theoryOf(
   { summary, trials }: Pick<WholeRun, 'summary' | 'trials'>,
   predict: Predict,
 ): Promise<RunReport['theory']> {
-  if (kind !== 'leader-crash' || system !== undefined || unpredicted(conditions, cluster.nodes).length > 0)
-    return null;
+  const areAlike = unpredicted(conditions, cluster.nodes).length + conditions.nodeTimeouts.length === 0;
+  if (kind !== 'leader-crash' || system !== undefined || !areAlike) return null;
   const simulatedRoundTripMs = 2 * (medianOf(slowestLink(cluster)) + medianOf(environment.ownLatency));
   const measured = summary.machine ?? { roundTripMs: simulatedRoundTripMs, persistMs: null };
   const { theory, assumptions } = await predict(

@@ -7,7 +7,7 @@ import { kneeLook, type KneeLook } from '../../shared/sweep/kneeLook';
 import type { Metric } from '../../shared/results/metrics';
 import { summaryWords } from '../../shared/results/metricWords';
 import { code, facts, figure, folded, lead, section, text, type Block } from '../../shared/blocks/blocks';
-import { cellsTable, failureBlocks } from '../../shared/blocks/sweepBlocks';
+import { cellsTable, failureBlocks, winnersSection } from '../../shared/blocks/sweepBlocks';
 import { remarksOnSweep } from '../../shared/blocks/machineRemarks';
 import { unknownOutcomesInSweep } from '../../shared/results/unknownOutcomes';
 import { skippedInSweep } from '../../shared/experiment/skippedFaults';
@@ -74,6 +74,7 @@ export function sweepReportPage({ name, tags, note, damage, file, data }: SweepR
           figure(sweepFigure({ name, sweep, cells, arrangement, metric, knee }), metric.about, knee.sentence),
         ),
       ),
+      winnersSection(data),
       settingsSection(file, data),
       section(
         'All cells',

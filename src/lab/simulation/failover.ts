@@ -11,6 +11,9 @@ import { LastMessages } from './lastMessages';
 export interface Failover {
   /** Time from the leader's crash until all others have heard the new leader, ms. Infinity if the cap was hit. */
   readonly downtimeMs: number;
+  readonly oldLeader: NodeId;
+  /** Null if the cap was hit. */
+  readonly newLeader: NodeId | null;
   /** Number of terms that had candidates but no leader that all servers followed. */
   readonly lostTerms: number;
   /** The outcome of each lost term. `won` means that its leader was deposed before all servers followed it. */
@@ -52,9 +55,9 @@ export class Failovers {
   readonly #delays: FailoverDelays;
   readonly #lastMessages: LastMessages;
   readonly #servers: readonly Server[];
-  readonly #anyServer = newServer(2);
+  readonly #anyServer: Server;
   /** The current leader, which crashes in the next failover. */
-  readonly #crashed = newServer(1);
+  readonly #crashed: Server;
   readonly #majority: number;
   readonly #capMs: number;
   readonly #fixedLeader: NodeId | undefined;
@@ -78,10 +81,13 @@ export class Failovers {
     this.#delays = new FailoverDelays(rules, environment, this.#random);
     this.#lastMessages = new LastMessages(rules, environment, this.#delays, this.#random);
     const { present } = this.#delays;
+    this.#crashed = newServer(1, rules);
+    this.#anyServer = newServer(2, rules);
     this.#crashed.node = environment.leader ?? present[0] ?? 1;
-    this.#servers = [this.#anyServer, ...present.slice(2).map((_, i) => newServer(i + 3))];
+    this.#servers = [this.#anyServer, ...present.slice(2).map((_, i) => newServer(i + 3, rules))];
     this.#majority = majorityOf(environment.nodes);
-    this.#capMs = longestInTimeouts * waitQuantile(rules.follower, 1);
+    const longestMs = (rules.ofNodes ?? [rules]).map(({ follower }) => waitQuantile(follower, 1));
+    this.#capMs = longestInTimeouts * Math.max(...longestMs);
   }
 
   /**
@@ -96,7 +102,7 @@ export class Failovers {
       const first = (this.#first ??= this.#firstToStand());
       // On a tie, a message precedes a timeout, because it was sent earlier.
       const nowMs = Math.min(this.#queue.nextMs, first.standsMs);
-      if (nowMs > this.#capMs) return this.#outcome(Infinity, first.term, events);
+      if (nowMs > this.#capMs) return this.#outcome(Infinity, null, first.term, events);
       if (nowMs < this.#queue.nextMs) {
         this.#timeOut(first, nowMs);
         continue;
@@ -106,14 +112,14 @@ export class Failovers {
       // A message wakes its receiver, which handles an overdue timer first.
       if (message.to.dueMs < nowMs) this.#timeOut(message.to, nowMs);
       this.#receive(message, nowMs);
-      if (message.to.follows === message.from && this.#allFollow(message.from)) {
-        this.#crashed.node = this.#fixedLeader ?? message.from.node;
-        return this.#outcome(nowMs, message.from.term - 1, events);
-      }
+      if (message.to.follows === message.from && this.#allFollow(message.from))
+        return this.#outcome(nowMs, message.from.node, message.from.term - 1, events);
     }
   }
 
-  #outcome(downtimeMs: number, lostTerms: number, events: number): Failover {
+  #outcome(downtimeMs: number, newLeader: NodeId | null, lostTerms: number, events: number): Failover {
+    const oldLeader = this.#crashed.node;
+    this.#crashed.node = this.#fixedLeader ?? newLeader ?? oldLeader;
     let outcomes = NO_OUTCOMES;
     if (lostTerms > 0) {
       const voters = this.#servers.reduce((all, { node }) => all | bitOf(node), 0);
@@ -121,7 +127,15 @@ export class Failovers {
         .slice(0, lostTerms)
         .map((ofTerm) => termOutcome(ofTerm, voters, this.#majority));
     }
-    return { downtimeMs, lostTerms, outcomes, hasSplit: outcomes.includes('split'), events };
+    return {
+      downtimeMs,
+      oldLeader,
+      newLeader,
+      lostTerms,
+      outcomes,
+      hasSplit: outcomes.includes('split'),
+      events,
+    };
   }
 
   /** Resets all servers to their state at the leader's crash, which is time 0. */
@@ -135,6 +149,7 @@ export class Failovers {
     this.#lastMessages.crash();
     for (const to of this.#servers) {
       to.node = present[to.rank - (to.rank - 2 < before ? 2 : 1)] ?? to.rank;
+      to.rules = this.#rules.ofNodes?.[to.node - 1] ?? this.#rules;
       to.phase = this.#random();
       to.term = to.behind = 0;
       to.durableMs = -Infinity;
@@ -152,7 +167,7 @@ export class Failovers {
   }
 
   #hearLeader(server: Server, leader: Server, atMs: number): void {
-    const { follower, refuses } = this.#rules;
+    const { follower, refuses } = server.rules;
     server.role = 'follower';
     server.campaign = null;
     server.follows = leader;
@@ -175,7 +190,7 @@ export class Failovers {
     server.target *= 1 - 1 / this.#nodes;
     server.follows = null;
     server.refusesUntilMs = -Infinity;
-    if (!mayStand) this.#wait(server, this.#rules.candidate, nowMs);
+    if (!mayStand) this.#wait(server, server.rules.candidate, nowMs);
     else if (this.#rules.preVote) this.#ask(server, null, nowMs);
     else this.#startTerm(server, nowMs);
   }
@@ -208,13 +223,13 @@ export class Failovers {
     server.role = campaign === null ? 'preCandidate' : 'candidate';
     server.campaign = campaign;
     server.votes = bitOf(server.node);
-    this.#wait(server, this.#rules.candidate, nowMs);
+    this.#wait(server, server.rules.candidate, nowMs);
     if (campaign === null) this.#sendToAll('preVoteRequest', server, server.term + 1, nowMs);
     else this.#sendToAll('voteRequest', server, server.term, server.durableMs);
   }
 
   #wait(server: Server, wait: Wait, fromMs: number): void {
-    server.dueMs = this.#delays.firesMs(waitEndsMs(wait, fromMs, server.phase, this.#random));
+    server.dueMs = this.#delays.firesMs(server.node, waitEndsMs(wait, fromMs, server.phase, this.#random));
     this.#standAt(server, server.dueMs + this.#delays.reactionMs());
   }
 
@@ -267,7 +282,7 @@ export class Failovers {
     if (isFree && log >= to.log) {
       if (campaign !== null) {
         this.#vote(to, campaign, nowMs);
-        this.#wait(to, this.#rules.voter ?? this.#rules.candidate, nowMs);
+        this.#wait(to, to.rules.voter ?? to.rules.candidate, nowMs);
       }
       this.#reply(campaign === null ? 'preVote' : 'vote', to, from, term, nowMs, campaign);
       return;
@@ -309,7 +324,7 @@ export class Failovers {
   }
 
   #stepDown(server: Server, nowMs: number): void {
-    if (server.role === 'leader') this.#wait(server, this.#rules.voter ?? this.#rules.candidate, nowMs);
+    if (server.role === 'leader') this.#wait(server, server.rules.voter ?? server.rules.candidate, nowMs);
     server.role = 'follower';
     server.campaign = null;
   }
@@ -330,7 +345,7 @@ export class Failovers {
 
   /** Sets a leader's timer to when it steps down unless a majority answers after `answeredMs`. */
   #awaitQuorum(leader: Server, answeredMs: number): void {
-    const { stepsDown } = this.#rules;
+    const { stepsDown } = leader.rules;
     leader.dueMs = stepsDown === null ? Infinity : answeredMs + waitQuantile(stepsDown, 0.5);
     this.#standAt(leader, leader.dueMs);
   }
@@ -347,7 +362,7 @@ export class Failovers {
     const { term, log } = leader;
     this.#sendToAll(type, leader, term, nowMs);
     const next = { type: 'interval', from: leader, to: leader, term, log, campaign: null } as const;
-    this.#queue.push(this.#delays.firesMs(nowMs + this.#rules.heartbeatMs), next);
+    this.#queue.push(this.#delays.firesMs(leader.node, nowMs + this.#rules.heartbeatMs), next);
   }
 
   #sendToAll(type: FailoverMessage, from: Server, term: number, atMs: number): void {

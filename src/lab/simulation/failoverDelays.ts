@@ -1,12 +1,13 @@
 import type { Distribution } from '../../shared/delays/distribution';
 import { linkTable, type Places } from '../../shared/delays/places';
 import { serverIds, type NodeId } from '../../shared/basics/ids';
+import type { Environment } from '../../shared/experiment/environment';
 import type { ElectionRules } from '../../shared/systems/elections';
 import type { Random } from '../../node/random';
 import { drawDelayMs } from '../../node/transport/delay';
 import { drawRetransmissionsMs } from '../basics/retransmission';
 import { SHORTEST_DELAY_MS } from './delayModel';
-import { seenMs } from './serverClock';
+import { seenMs, TRUE_CLOCK } from './serverClock';
 
 /** The cluster, network, disks and timers of a simulated failover, independent of the system's election rules. */
 export interface FailoverEnvironment {
@@ -20,8 +21,10 @@ export interface FailoverEnvironment {
   readonly reaction?: Distribution;
   /** Delay added to every timer, even if a message arrives in the meantime. Defaults to none. */
   readonly timerNoise?: Distribution | undefined;
-  /** Interval of a tick that all servers share, and on which alone their timers fire, ms. Defaults to none. */
+  /** Interval of the tick on which alone a server's timers fire, ms. Defaults to none. */
   readonly timerQuantumMs?: number | undefined;
+  /** Defaults to `shared`. The failover model does not take an offset. */
+  readonly timerPhase?: Environment['timerPhase'] | undefined;
   /** Processing time added to heartbeats and PreVote messages, which involve no disk write. Defaults to none. */
   readonly handling?: Distribution;
   /** Independent probability that a message is lost; less than 1. */
@@ -55,21 +58,23 @@ export class FailoverDelays {
   readonly #random: Random;
   readonly #retransmits: boolean;
   readonly #linkDelay: (from: NodeId, to: NodeId) => Distribution;
-  readonly #clock: { rate: 1; quantumMs: number; phaseMs: number };
+  /** The distinct clocks, starting with node 1's: one per server, one for all, or none if timers are exact. */
+  readonly #clocks: readonly { rate: 1; quantumMs: number; phaseMs: number }[];
 
   constructor({ retransmits = false }: ElectionRules, environment: FailoverEnvironment, random: Random) {
-    const { nodes, down = [], timerQuantumMs = 0 } = environment;
+    const { nodes, down = [], timerQuantumMs = 0, timerPhase } = environment;
     this.present = serverIds(nodes).filter((node) => !down.includes(node));
     this.#environment = environment;
     this.#random = random;
     this.#retransmits = retransmits;
     this.#linkDelay = linkTable(environment, (delay) => delay);
-    this.#clock = { rate: 1, quantumMs: timerQuantumMs, phaseMs: 0 };
+    const length = timerQuantumMs === 0 ? 0 : timerPhase === 'own' ? nodes : 1;
+    this.#clocks = Array.from({ length }, () => ({ rate: 1, quantumMs: timerQuantumMs, phaseMs: 0 }));
   }
 
   /** Draws where the crash (time 0) falls between two ticks. */
   crash(): void {
-    if (this.#clock.quantumMs > 0) this.#clock.phaseMs = this.#clock.quantumMs * this.#random();
+    for (const clock of this.#clocks) clock.phaseMs = clock.quantumMs * this.#random();
   }
 
   /** Draws the time from sending a message until its receiver handles it, or Infinity if it is lost. */
@@ -98,12 +103,13 @@ export class FailoverDelays {
     return drawDelayMs(this.#environment.persist, this.#random);
   }
 
-  /** Draws the time at which a timer with this deadline fires. */
-  firesMs(deadlineMs: number): number {
+  /** Draws the time at which a node's timer with this deadline fires. */
+  firesMs(node: NodeId, deadlineMs: number): number {
     const { timerNoise } = this.#environment;
-    return (
-      seenMs(deadlineMs, this.#clock) + (timerNoise === undefined ? 0 : drawDelayMs(timerNoise, this.#random))
-    );
+    const clocks = this.#clocks;
+    const tickMs =
+      clocks.length === 0 ? deadlineMs : seenMs(deadlineMs, clocks[(node - 1) % clocks.length] ?? TRUE_CLOCK);
+    return tickMs + (timerNoise === undefined ? 0 : drawDelayMs(timerNoise, this.#random));
   }
 
   reactionMs(): number {

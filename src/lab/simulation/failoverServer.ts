@@ -1,4 +1,5 @@
 import type { NodeId } from '../../shared/basics/ids';
+import type { ElectionRules } from '../../shared/systems/elections';
 import type { Campaign } from './failoverTerms';
 
 /** A server's state in a simulated failover. Times count from the leader's crash, and terms from the leader's term. */
@@ -7,6 +8,8 @@ export interface Server {
   readonly rank: number;
   /** The server's node id, which determines its site and link delays. */
   node: NodeId;
+  /** The rules that give this node's waits. */
+  rules: ElectionRules;
   /** Phase of the server's clock within a tick at the time of the crash, 0 to 1. */
   phase: number;
   term: number;
@@ -37,10 +40,11 @@ export interface Server {
   target: number;
 }
 
-export function newServer(rank: number): Server {
+export function newServer(rank: number, rules: ElectionRules): Server {
   return {
     rank,
     node: rank,
+    rules,
     phase: 0,
     term: 0,
     log: 0,

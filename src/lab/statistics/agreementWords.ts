@@ -1,6 +1,7 @@
 import type { Agreement, QuantileComparison, RateComparison } from '../../shared/predict/agreement';
 import { duration, percent } from '../../shared/basics/format';
 import { toleranceAt, type Excess } from './downtimeExcess';
+import { predictedPercent } from '../../shared/predict/predictedRate';
 
 /** Formats the verdict on downtimes, with the difference that decided it or else the difference of the medians. */
 export function downtimeInWords(
@@ -29,7 +30,7 @@ export function splitVotesInWords({ verdict, measured, predicted, difference }: 
   const points = (share: number): string => signed(100 * share, 1);
   const opening =
     verdict === 'differs' ? 'differ' : `agree${isWithin(tolerance, low, high) ? '' : WITHIN_ERROR}`;
-  return `${opening}: ${points(value)} points from ${percent(predicted)} (95% CI ${points(low)} to ${points(high)}, tolerance ±${(100 * tolerance).toFixed(1)})`;
+  return `${opening}: ${points(value)} points from ${predictedPercent(predicted)} (95% CI ${points(low)} to ${points(high)}, tolerance ±${(100 * tolerance).toFixed(1)})`;
 }
 
 /**

@@ -16,6 +16,7 @@ const EQUIVALENTS: readonly (readonly [refused: string, instead: string])[] = [
   ['--target', '--max-split RATE'],
   ['--fail-if', '--goal-p99 MS or --max-split RATE'],
   ['--round-trip', '--latency MS, with half the round trip'],
+  ['--node-timeouts', '--node-timeout NODE=MIN-MAX'],
   ['--write-rate', '--load N'],
   ['--election-timeout-min', '--election-timeout MIN-MAX'],
   ['--election-timeout-max', '--election-timeout MIN-MAX'],

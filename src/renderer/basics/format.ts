@@ -1,4 +1,5 @@
 import { plural } from '../../shared/basics/format';
+import type { ClusterSettings } from '../../shared/cluster/settings';
 
 export * from '../../shared/basics/format';
 
@@ -39,5 +40,7 @@ export function shortNames(names: readonly string[]): string[] {
 }
 
 /** Names the cluster that Live's large figure, verdict, curves and histogram describe. */
-export const clusterInWords = ({ nodes }: { readonly nodes: number }): string =>
-  `${plural(nodes, 'node')}, no faults`;
+export function clusterInWords({ nodes, places }: Pick<ClusterSettings, 'nodes' | 'places'>): string {
+  const sites = places ? ` in ${plural(new Set(places.sites.slice(0, nodes)).size, 'site')}` : '';
+  return `${plural(nodes, 'node')}${sites}, no faults`;
+}

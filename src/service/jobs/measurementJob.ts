@@ -16,6 +16,7 @@ import {
   type MeasurementRequest,
 } from '../../shared/contract/measurement';
 import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
+import { asExperimentFields } from '../../shared/experiment/liveSettings';
 import { defaultSeed } from '../../shared/experiment/seed';
 import { withDefaultCap } from '../../shared/experiment/trialCap';
 import { ownConditionsOf, renumberingInWords } from '../../shared/experiment/ownConditions';
@@ -268,8 +269,7 @@ function experimentOn(
   const parsed = experimentSchema.safeParse({
     ...request,
     system: cluster.system,
-    cluster: cluster.settings,
-    conditions: withoutFaults === true ? NO_FAULTS : ownConditionsOf(cluster),
+    ...asExperimentFields(cluster.settings, withoutFaults === true ? NO_FAULTS : ownConditionsOf(cluster)),
     concurrency: request.fast === true ? 'auto' : 1,
     seed: request.seed ?? defaultSeed('processes'),
   });

@@ -33,6 +33,8 @@ import {
   type AdviceFigure,
 } from '../predict/adviceFigures';
 import { sourceOf } from '../predict/evidence';
+import { splitVotesInWords } from '../predict/predictedRate';
+import { caveatsInWords } from '../predict/rateCaveats';
 import { spuriousWhileChanging, type JudgedSetting, type SystemAdvice } from '../predict/systemAdvice';
 import { switchesInWords } from '../settings/assumptions';
 import {
@@ -46,6 +48,7 @@ import {
   text,
   type Block,
   type Cell,
+  type Parts,
   type Value,
 } from './blocks';
 import { estimateCell, rateCell } from './cells';
@@ -128,15 +131,15 @@ export function recommendationLead(recommendation: Recommendation, isAssumed: bo
 }
 
 export function badDayInWords(range: RangeMs, badDay: BadDay): string {
-  const { writeMs, splitVotes, p99DowntimeMs, spuriousPerDay } = badDay;
+  const { writeMs, p99DowntimeMs, spuriousPerDay } = badDay;
   const failover =
     p99DowntimeMs === null
       ? 'does not reliably elect a leader'
-      : `has ${percent(splitVotes)} split votes and a p99 downtime of ${duration(p99DowntimeMs)}`;
+      : `has ${splitVotesInWords(badDay)} split votes and a p99 downtime of ${duration(p99DowntimeMs)}`;
   const deposes = deposesLeaders(badDay)
     ? `, and deposes healthy leaders (spurious elections: ${perDay(spuriousPerDay)})`
     : '';
-  return `On a bad day (twice the latency, ${duration(writeMs)} writes), ${rangeInWords(range)} ${failover}${deposes}.`;
+  return `On a bad day (twice the latency, jitter, ${duration(writeMs)} writes), ${rangeInWords(range)} ${failover}${deposes}.`;
 }
 
 /** Builds the sentence on a range's bad day, as a warning if the range then deposes or lacks a leader. */
@@ -146,14 +149,20 @@ export function badDayBlocks(range: RangeMs, badDay: BadDay | null = null): Bloc
   return text(badDayInWords(range, badDay), fails ? 'warn' : undefined);
 }
 
-/** Compares the recommended range with the current one. @param currentName label of the current range's row */
+/**
+ * Compares the recommended range with the current one.
+ *
+ * @param currentName label of the current range's row
+ * @param beside remarks on the table's figures
+ */
 export function tradeBlocks(
   { current, recommended, forSplitLimit, badDay, trade, why }: Recommendation,
   currentName: string,
+  beside: Parts<Block> = [],
 ): Block[] {
   const row = (name: string, point: AdvicePoint): Cell[] => [
     `${rangeInWords(point)} (${name})`,
-    percent(point.outlook.splitVotes),
+    splitVotesInWords(point.outlook),
     ...[point.outlook.p50DowntimeMs, point.outlook.p99DowntimeMs].map((ms) => duration(ms)),
     predictedPerDay(point.outlook.spurious.perDay),
   ];
@@ -167,6 +176,7 @@ export function tradeBlocks(
         forSplitLimit !== null && row('for the limit', forSplitLimit),
       ],
     ),
+    beside,
     badDayBlocks(recommended, badDay),
     text(why),
   );
@@ -201,7 +211,11 @@ export function adviceBlocks(advice: Advice): Block[] {
     ({ point }) => point === null || settingInWords(point) !== settingInWords(recommended),
   );
   return blocksOf(
-    tradeBlocks(advice, sourceOf(request.evidence, 'range') === 'assumed' ? 'default' : 'current'),
+    tradeBlocks(
+      advice,
+      sourceOf(request.evidence, 'range') === 'assumed' ? 'default' : 'current',
+      text(caveatsInWords(advice.caveats, recommended), 'warn'),
+    ),
     section(
       { text: 'Predicted', detail: `from ${count(verified.elections)} simulated crashes` },
       facts(adviceFigures(request, recommended).map((figure) => predictedRow(figure, verified))),

@@ -9,6 +9,7 @@ import {
   type RunDifference,
 } from '../results/runs/comparison';
 import { unknownOutcomesInWords } from '../results/unknownOutcomes';
+import { winnersInWords, WINS_BASIS } from '../results/wins';
 import { blocksOf, folded, lead, section, table, text, type Block, type Cell } from './blocks';
 import { decimal, estimateCell, NOT_KNOWN, rateCell, readingCell, signed } from './cells';
 
@@ -72,6 +73,7 @@ export function comparedNumbers({ runs, settings }: Comparison): Block[] {
     ),
     row('Split-vote rate', (run) => rateCell(run.splitVoteRate)),
     row('First-term split rate', (run) => rateCell(run.firstTermSplitRate)),
+    ...(runs.some(({ winners }) => winners.length > 0) ? [row('Who wins', winnersCell)] : []),
     ...(runs.some(({ spurious }) => spurious !== null) ? [row('Spurious elections', spuriousCell)] : []),
     ...QUANTILES.map((name) => row(`Downtime ${name}, ms`, (run) => estimateCell(run.downtimeMs[name]))),
     ...settings.map(({ name, values }) => [capitalised(name), ...values.map((value) => value ?? UNKNOWN)]),
@@ -110,6 +112,12 @@ export function differenceTable({ runs, differences }: Comparison): Block {
     differences.map(rowOf),
     'Each run minus the baseline. All intervals and limits hold together.',
   );
+}
+
+function winnersCell({ winners }: ComparedRun): Cell {
+  return winners.length === 0
+    ? { text: 'all nodes alike', tone: 'soft' }
+    : { text: winnersInWords(winners), detail: WINS_BASIS };
 }
 
 function spuriousCell({ spurious }: ComparedRun): Cell {

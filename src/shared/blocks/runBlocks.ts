@@ -1,5 +1,5 @@
 import type { QuantileInterval } from '../basics/estimates';
-import { boundsInWords, capitalised, count, percent, plural } from '../basics/format';
+import { boundsInWords, capitalised, count, plural } from '../basics/format';
 import { machineFacts } from '../delays/machineDelays';
 import type { Experiment } from '../experiment/experiment';
 import { whyNoSplitRate } from '../experiment/experimentKinds';
@@ -7,6 +7,8 @@ import { skippedFaultsInWords } from '../experiment/skippedFaults';
 import { addedDelayInWords, addedDelayOf } from '../predict/addedDelay';
 import { adviceOnDifference, type Agreement, type RunAgreement, type Verdict } from '../predict/agreement';
 import { remarksOnRun } from './machineRemarks';
+import { predictedPercent } from '../predict/predictedRate';
+import { caveatsInWords, type RateCaveats } from '../predict/rateCaveats';
 import { whyNotCompared } from '../predict/unpredicted';
 import { FAILED_TERM_IN_WORDS, FAILED_TERM_CLASSES } from '../results/failedTerms';
 import { hasHeadlineRate, tooFewInWords } from '../results/headlineRate';
@@ -20,6 +22,7 @@ import {
   type RunSummary,
 } from '../results/runStatistics';
 import { unknownOutcomesInWords } from '../results/unknownOutcomes';
+import { winnersInWords, winnersOf, WINS_ABOUT, WINS_BASIS, type Winner } from '../results/wins';
 import { runSafetyInWords, violationInWords } from '../safety/safetyReport';
 import {
   blocksOf,
@@ -38,6 +41,7 @@ export interface RunResult {
   readonly experiment: Experiment;
   readonly summary: RunSummary;
   readonly agreement: RunAgreement | null;
+  readonly caveats?: RateCaveats;
   /** The 95% confidence intervals of the downtime quantiles. Defaults to `summary.downtimeIntervals`. */
   readonly intervals?: Partial<Record<keyof DowntimeQuantiles, QuantileInterval | null>>;
 }
@@ -50,11 +54,12 @@ export function violationBlocks({ safety }: RunSummary): Block[] {
 }
 
 export function runBlocks(run: RunResult): Block[] {
-  const { experiment, summary, agreement } = run;
+  const { experiment, summary, agreement, caveats = {} } = run;
   const { trials, clean, capped, safety, unfinished = 0 } = summary;
   const of = (some: number) => `${count(some)} of ${plural(trials, 'trial')}`;
   return blocksOf(
     runFacts(run),
+    text(caveatsInWords(caveats, experiment.cluster), 'warn'),
     text(missedPrecisionInWords(experiment.precision, summary), 'warn'),
     text(unfinishedInWords(summary), 'warn'),
     caveatBlocks(experiment, summary),
@@ -88,7 +93,8 @@ function runFacts({ experiment, summary, agreement }: RunResult): Block | null {
     whyNoSplitRate(experiment.kind) ?? (hasHeadlineRate(summary) ? null : tooFewInWords(summary));
   const predicted = agreement?.predicted.splitVoteRate ?? null;
   const added = addedDelayOf(experiment, summary);
-  const beside = predicted === null ? [] : [`predicted ${percent(predicted)}`];
+  const beside =
+    predicted === null ? [] : [`predicted ${predictedPercent(predicted, agreement?.predicted.elections)}`];
   const failed = FAILED_TERM_CLASSES.map(
     (why) => `${count(failedTerms[why])} ${FAILED_TERM_IN_WORDS[why].name}`,
   );
@@ -106,11 +112,22 @@ function runFacts({ experiment, summary, agreement }: RunResult): Block | null {
       whyNot === null ? rateCell(splitVoteRate, ...beside) : { ...NOT_KNOWN, detail: whyNot },
     ],
     whyNot === null && ['First-term split rate', rateCell(firstTermSplitRate)],
+    whyNot === null && winnersRow(winnersOf(experiment, summary)),
+    agreement && winnersRow(winnersOf(experiment, agreement.predicted), 'Predicted to win'),
     added && ['Added by this machine', addedDelayInWords(added)],
     ['Failed terms', failed.join(' · ')],
     ['Terms used', `mean ${decimal(termsUsed.mean, 2)} · max ${decimal(termsUsed.max, 0)}`],
     ...further,
   ]);
+}
+
+/** Builds the fact that says who wins, or null if all nodes are alike. */
+export function winnersRow(winners: readonly Winner[], name = 'Who wins'): readonly [Cell, Cell] | null {
+  if (winners.length === 0) return null;
+  return [
+    { text: name, tip: WINS_ABOUT },
+    { text: winnersInWords(winners), detail: WINS_BASIS },
+  ];
 }
 
 /** The header of a table whose rows come from `quantileRow`. */

@@ -1,6 +1,7 @@
-import { duration, percent } from '../basics/format';
+import { duration } from '../basics/format';
 import { nodeLetter } from '../basics/ids';
 import type { LeaderOutlook } from '../predict/advice';
+import { splitVotesInWords } from '../predict/predictedRate';
 import { blocksOf, numbers, section, text, type Block, type Cell } from './blocks';
 
 /** Builds the advice's tables on where the leader should be and what the loss of a site does. Empty without sites. */
@@ -18,7 +19,7 @@ function leaderSection(leaders: readonly LeaderOutlook[]): Block | null {
       leaders.map((leader) => [
         siteWithNodes(leader),
         ...[leader.commitMs, leader.p50DowntimeMs, leader.p99DowntimeMs].map((ms) => duration(ms)),
-        percent(leader.splitVotes),
+        splitVotesInWords(leader),
       ]),
     ),
   );
@@ -46,11 +47,11 @@ function lossSection(leaders: readonly LeaderOutlook[]): Block | null {
 
 function lossCells({ ifLost }: LeaderOutlook): Cell[] {
   if (ifLost === null) return [{ text: 'lost', tone: 'bad' }, '', '', '', ''];
-  const { p99DowntimeMs, splitVotes, commitMs, bestSite, spareNodes } = ifLost;
+  const { p99DowntimeMs, commitMs, bestSite, spareNodes } = ifLost;
   return [
     'kept',
     duration(p99DowntimeMs),
-    percent(splitVotes),
+    splitVotesInWords(ifLost),
     `${duration(commitMs)} at ${bestSite}`,
     spareNodes > 0 ? 'survived' : { text: 'outage', tone: 'warn' },
   ];

@@ -4,16 +4,17 @@ import { cellWords, metricTitle, readingParts } from '../results/metricWords';
 import type { BadDay } from '../predict/advice';
 import { badDayBlocks } from './adviceBlocks';
 import type { RunSummary } from '../results/runStatistics';
+import { winnersInWords, winnersOf, WINS_ABOUT, WINS_BASIS, type Winner } from '../results/wins';
 import type { SettingId } from '../settings/settings';
 import { withUnit } from '../settings/valueForms';
 import type { SweepAxis } from '../sweep/axis';
-import { cellAt, gridSize, placesOf, valuesOf } from '../sweep/grid';
+import { cellAt, cellInWords, experimentOfCell, gridSize, placesOf, valuesOf } from '../sweep/grid';
 import { FEW_CALCULATED_SPURIOUS, FEW_SPURIOUS_ELECTIONS, kneesOf, type KneeCriterion } from '../sweep/knee';
 import { caveatsOf, preferredCells, rangeAxis, whyNonePreferred } from '../sweep/preferredCells';
 import { axisLook, axisTitle, headlinesOf } from '../sweep/readings';
 import type { Sweep } from '../sweep/sweep';
-import type { SweepData } from '../sweep/sweepData';
-import { blocksOf, numbers, section, text, type Block, type Cell } from './blocks';
+import type { SweepCell, SweepData } from '../sweep/sweepData';
+import { blocksOf, facts, numbers, section, text, type Block, type Cell } from './blocks';
 
 /** The axes to search for the smallest timeout that keeps spurious elections rare, in order of preference. */
 const TIMEOUT_AXES: readonly SettingId[] = [
@@ -176,4 +177,21 @@ function inWords(axis: SweepAxis, place: number): string {
 
 function titleOf(axis: SweepAxis): string {
   return axisTitle(axisLook(axis));
+}
+
+export function winnersOfCell(
+  sweep: Sweep,
+  { cell, summary }: Pick<SweepCell, 'cell' | 'summary'>,
+): Winner[] {
+  const experiment = experimentOfCell(sweep, cell);
+  return experiment === null ? [] : winnersOf(experiment, summary);
+}
+
+/** Builds a line for each cell whose nodes differ. Returns null if there is no such cell. */
+export function winnersSection({ sweep, cells }: SweepData): Block | null {
+  const rows = cells.map((cell) => {
+    const winners = winnersInWords(winnersOfCell(sweep, cell));
+    return winners !== '' && ([cellInWords(sweep.axes, cell.cell), winners] as const);
+  });
+  return section({ text: 'Who wins', detail: WINS_BASIS, tip: WINS_ABOUT }, facts(rows));
 }

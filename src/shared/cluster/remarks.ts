@@ -1,6 +1,7 @@
 import { medianOf } from '../delays/delayTail';
 import { slowestLink } from '../delays/places';
 import { majorityOf } from '../basics/ids';
+import { hasNodeTimeouts, shortestRange } from './nodeTimeouts';
 import type { ClusterSettings } from './settings';
 
 export interface Remark {
@@ -27,23 +28,26 @@ export function remarksOn(s: ClusterSettings, roundTripMs: number | null = null)
   const remarks: Remark[] = [];
   const warn = (text: string) => remarks.push({ level: 'warning', text });
   const width = s.electionTimeoutMaxMs - s.electionTimeoutMinMs;
+  const { minMs } = shortestRange(s);
+  // The width of one range says little about a cluster in which nodes have others.
+  const hasOneRange = !hasNodeTimeouts(s);
   const addedMs = Math.max(0, medianOf(slowestLink(s)));
   const oneWayMs = addedMs > 0 ? addedMs : Math.max((roundTripMs ?? 0) / 2, LOOPBACK_ONE_WAY_MS);
   const widthInDelays = width / oneWayMs;
 
   if (s.nodes > 1) {
     if (s.loss === 1) warn('At 100% loss no message arrives, so no leader can be elected. Lower the loss.');
-    if (s.heartbeatMs >= s.electionTimeoutMinMs)
+    if (s.heartbeatMs >= minMs)
       warn(
-        `Heartbeats every ${ms(s.heartbeatMs)} are too slow for a ${ms(s.electionTimeoutMinMs)} timeout: followers depose a live leader. Shorten the heartbeat.`,
+        `Heartbeats every ${ms(s.heartbeatMs)} are too slow for a ${ms(minMs)} timeout: followers depose a live leader. Shorten the heartbeat.`,
       );
-    if (2 * oneWayMs >= s.electionTimeoutMinMs)
+    if (2 * oneWayMs >= minMs)
       warn(
-        `A vote takes ${ms(2 * oneWayMs)}, longer than the ${ms(s.electionTimeoutMinMs)} timeout: candidates time out before they can win. Raise the timeouts.`,
+        `A vote takes ${ms(2 * oneWayMs)}, longer than the ${ms(minMs)} timeout: candidates time out before they can win. Raise the timeouts.`,
       );
-    if (width === 0)
+    if (hasOneRange && width === 0)
       warn('All timeouts are equal: elections end in split votes repeatedly. Widen the range.');
-    else if (widthInDelays <= 1)
+    else if (hasOneRange && widthInDelays <= 1)
       warn(
         `The range is no wider than the latency: nearly every election has a split vote. Widen the range.`,
       );
@@ -51,9 +55,9 @@ export function remarksOn(s: ClusterSettings, roundTripMs: number | null = null)
       warn(
         `At ${Number((s.loss * 100).toPrecision(3))}% loss, elections are won and lost by luck. Lower the loss.`,
       );
-    if (s.loss > 0 && 2 * s.heartbeatMs > s.electionTimeoutMinMs && s.heartbeatMs < s.electionTimeoutMinMs)
+    if (s.loss > 0 && 2 * s.heartbeatMs > minMs && s.heartbeatMs < minMs)
       warn('One lost heartbeat starts an election: fit at least two into the minimum timeout.');
-    if (width > 0 && widthInDelays > 1 && widthInDelays < RANGE_TOO_NARROW_IN_DELAYS && s.nodes > 2)
+    if (hasOneRange && widthInDelays > 1 && widthInDelays < RANGE_TOO_NARROW_IN_DELAYS && s.nodes > 2)
       remarks.push({
         level: 'warning',
         text: `The range is ${Number(widthInDelays.toPrecision(2))} × the latency: expect split votes. The thesis advises 10–20 ×.`,
@@ -64,7 +68,7 @@ export function remarksOn(s: ClusterSettings, roundTripMs: number | null = null)
         level: 'note',
         text: `${s.nodes} nodes tolerate ${s.nodes - majorityOf(s.nodes)} crash${s.nodes - majorityOf(s.nodes) === 1 ? '' : 'es'}, the same as ${s.nodes - 1}.`,
       });
-    if (widthInDelays >= RANGE_SHOWS_NO_SPLITS_IN_DELAYS)
+    if (hasOneRange && widthInDelays >= RANGE_SHOWS_NO_SPLITS_IN_DELAYS)
       remarks.push({
         level: 'note',
         text:
@@ -85,7 +89,7 @@ const TOO_LATE = 0.2;
 
 /** Warns if timers are so late that the machine cannot keep up. Returns null otherwise or for unknown lateness. */
 export function latenessRemark(s: ClusterSettings, timerLateP99Ms: number | null): Remark | null {
-  if (timerLateP99Ms === null || timerLateP99Ms < TOO_LATE * s.electionTimeoutMinMs) return null;
+  if (timerLateP99Ms === null || timerLateP99Ms < TOO_LATE * shortestRange(s).minMs) return null;
   const load = s.clientLoadPerSecond > 0 ? ' or less load' : '';
   return {
     level: 'warning',

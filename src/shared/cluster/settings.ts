@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { distributionSchema, NO_DELAY } from '../delays/distribution';
 import { hasNodeForEachSite, MORE_SITES_THAN_NODES, placesSchema } from '../delays/places';
-import { MAX_NODES } from '../basics/ids';
+import { MAX_NODES, nodeIdSchema } from '../basics/ids';
 import { isOpenOrClosed, loadShape, NOT_BOTH_LOADS } from './load';
 
 export const MAX_TIMEOUT_MS = 60_000;
@@ -15,6 +15,16 @@ export const timeoutRangeSchema = z.strictObject({ minMs: timeoutMs, maxMs: time
   }),
 );
 export type TimeoutRange = z.infer<typeof timeoutRangeSchema>;
+
+/** Nodes whose election timeout range differs from the cluster's. */
+export const nodeTimeoutsSchema = z
+  .array(z.strictObject({ node: nodeIdSchema, range: timeoutRangeSchema }))
+  .check(
+    z.refine((own) => new Set(own.map(({ node }) => node)).size === own.length, {
+      error: 'at most one range per node',
+    }),
+  );
+export type NodeTimeout = z.infer<typeof nodeTimeoutsSchema>[number];
 
 /** A node's election and heartbeat settings, all of which can change while it runs. */
 const timingShape = {
@@ -66,6 +76,7 @@ const clusterShape = {
   ...loadShape,
 };
 
+/** A cluster as experiments and scenarios store it. */
 export const clusterSettingsSchema = z
   .strictObject(clusterShape)
   .check(
@@ -73,17 +84,27 @@ export const clusterSettingsSchema = z
     z.refine(hasNodeForEachSite, MORE_SITES_THAN_NODES),
     z.refine(isOpenOrClosed, NOT_BOTH_LOADS),
   );
-export type ClusterSettings = z.infer<typeof clusterSettingsSchema>;
+
+const liveShape = { nodeTimeouts: z.optional(z.nullable(nodeTimeoutsSchema)) };
+
+/** A cluster that runs or is predicted. `settingsOf` and `asExperimentFields` convert from and to an experiment. */
+export const liveSettingsSchema = z.safeExtend(clusterSettingsSchema, liveShape).check(
+  z.refine(({ nodes, nodeTimeouts }) => (nodeTimeouts ?? []).every(({ node }) => node <= nodes), {
+    error: 'a node with a range of its own must be part of the cluster',
+    path: ['nodeTimeouts'],
+  }),
+);
+export type ClusterSettings = z.infer<typeof liveSettingsSchema>;
 
 /** Settings changes for a running cluster. The timeout range's min ≤ max check happens after merging. */
 export const retuneSchema = z.partial(
-  z.strictObject({ ...clusterShape, nodes: z.never(), durability: z.never() }),
+  z.strictObject({ ...clusterShape, ...liveShape, nodes: z.never(), durability: z.never() }),
 );
 export type Retune = z.infer<typeof retuneSchema>;
 export type TunableKey = Exclude<keyof Retune, 'nodes' | 'durability'>;
 
 /** Names of the settings that can change on a running cluster without a restart. */
-export const TUNABLE = Object.keys(clusterShape).filter(
+export const TUNABLE = Object.keys({ ...clusterShape, ...liveShape }).filter(
   (key): key is TunableKey => key !== 'nodes' && key !== 'durability',
 );
 

@@ -1,10 +1,9 @@
 import type { Action } from '../cluster/action';
 import type { OwnConditions } from './ownConditions';
 
-export function actionsFor({ nodeTimeouts, slowDisks, links, down }: OwnConditions): Action[] {
+export function actionsFor({ slowDisks, links, down }: OwnConditions): Action[] {
   const cuts = links.filter(({ cut }) => cut);
   return [
-    ...nodeTimeouts.map((own): Action => ({ type: 'nodeTimeout', ...own })),
     ...slowDisks.map((own): Action => ({ type: 'slowDisk', ...own })),
     ...links.flatMap(({ from, to, loss = null, delay = null, duplicate = null }): Action[] =>
       (loss ?? delay ?? duplicate) === null ? [] : [{ type: 'condition', from, to, loss, delay, duplicate }],

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { linkRuleSchema } from '../cluster/control/toNode';
 import { distributionSchema } from '../delays/distribution';
 import { nodeIdSchema, type NodeId } from '../basics/ids';
-import { timeoutRangeSchema } from '../cluster/settings';
+import { nodeTimeoutsSchema, timeoutRangeSchema } from '../cluster/settings';
 import { faultScheduleSchema } from './faultSchedule';
 
 /**
@@ -39,10 +39,7 @@ export const conditionsSchema = z.strictObject({
   candidateTimeout: z.nullable(timeoutRangeSchema).default(null),
   /** The node that leads at the start of each trial. Defaults to whichever node was elected. */
   leader: z.optional(nodeIdSchema),
-  nodeTimeouts: z
-    .array(z.strictObject({ node: nodeIdSchema, range: timeoutRangeSchema }))
-    .refine((own) => areDistinct(own.map(({ node }) => node)), { error: 'at most one range per node' })
-    .default([]),
+  nodeTimeouts: z._default(nodeTimeoutsSchema, []),
   /** Per-node minimum duration of durable writes, overriding `environment.persist`. */
   slowDisks: z
     .array(z.strictObject({ node: nodeIdSchema, delay: distributionSchema }))

@@ -3,7 +3,7 @@ import { conditionsSchema, DEFAULT_CONDITIONS } from './conditions';
 import { environmentSchema, IDEAL, suitsProcesses } from './environment';
 import { experimentKindSchema, KIND_TRAITS, kindsWith } from './experimentKinds';
 import { asClause } from '../basics/format';
-import type { NodeId } from '../basics/ids';
+import { nodeLetter, type NodeId } from '../basics/ids';
 import { possibleLeaders } from './participants';
 import { precisionSchema, DEFAULT_MAX_TRIALS } from './precision';
 import { clusterSettingsSchema, DEFAULT_SETTINGS } from '../cluster/settings';
@@ -319,7 +319,8 @@ function* unknownNodesIn({ kind, cluster, conditions, observeMs }: Fields): Gene
     ...down.map((node, i) => [node, 'down', i] as const),
   ];
   for (const [node, ...path] of named) {
-    if (node > cluster.nodes) yield { path: ['conditions', ...path], message };
+    if (node > cluster.nodes)
+      yield { path: ['conditions', ...path], message: `there is no node ${nodeLetter(node)}: ${message}` };
   }
   const endMs = KIND_TRAITS[kind].observes ? (observeMs ?? DEFAULT_OBSERVE_MS) : Infinity;
   for (const [i, { atMs, action }] of timeline.entries()) {

@@ -2,15 +2,13 @@ import { nodeLetter, type NodeId } from '../basics/ids';
 import { votersOf, type ClusterSnapshot } from '../cluster/clusterSnapshot';
 import type { Conditions } from './conditions';
 
-export type OwnConditions = Pick<Conditions, 'nodeTimeouts' | 'slowDisks' | 'links' | 'down'>;
+/** The faults of single nodes and links. Ranges per node are settings; see `settingsOf`. */
+export type OwnConditions = Pick<Conditions, 'slowDisks' | 'links' | 'down'>;
 
 /** Converts the live cluster's current conditions to an experiment's: voters only, renumbered from 1 without gaps. */
 export function ownConditionsOf({ nodes, links }: Pick<ClusterSnapshot, 'nodes' | 'links'>): OwnConditions {
   const voters = votersOf({ nodes });
   const live: OwnConditions = {
-    nodeTimeouts: nodes.flatMap(({ id, ownRange }) =>
-      ownRange === null ? [] : [{ node: id, range: ownRange }],
-    ),
     slowDisks: nodes.flatMap(({ id, ownPersist }) =>
       ownPersist === null ? [] : [{ node: id, delay: ownPersist }],
     ),
@@ -21,8 +19,10 @@ export function ownConditionsOf({ nodes, links }: Pick<ClusterSnapshot, 'nodes' 
 }
 
 /** Maps an experiment's node numbers back to the live cluster's ids, reversing `ownConditionsOf`. */
-export function withLiveIds(own: OwnConditions, voters: readonly NodeId[]): OwnConditions {
-  return renumbered(own, (node) => voters[node - 1]);
+export function withLiveIds(conditions: Conditions, voters: readonly NodeId[]): Conditions {
+  const idOf = (node: NodeId): NodeId | undefined => voters[node - 1];
+  const nodeTimeouts = renumberedEntries(conditions.nodeTimeouts, idOf);
+  return { ...conditions, ...renumbered(conditions, idOf), nodeTimeouts };
 }
 
 /** Describes how a run renumbers the live voters: `C, D are recorded as B, C`. Null if no node is renumbered. */
@@ -35,13 +35,8 @@ export function renumberingInWords(voters: readonly NodeId[]): string | null {
 
 /** Renumbers the nodes in conditions, dropping entries for which `numberOf` returns undefined. */
 function renumbered(own: OwnConditions, numberOf: (id: NodeId) => NodeId | undefined): OwnConditions {
-  const ofNode = <T extends { node: NodeId }>(entry: T): T[] => {
-    const node = numberOf(entry.node);
-    return node === undefined ? [] : [{ ...entry, node }];
-  };
   return {
-    nodeTimeouts: own.nodeTimeouts.flatMap(ofNode),
-    slowDisks: own.slowDisks.flatMap(ofNode),
+    slowDisks: renumberedEntries(own.slowDisks, numberOf),
     links: own.links.flatMap((link) => {
       const [from, to] = [numberOf(link.from), numberOf(link.to)];
       return from === undefined || to === undefined ? [] : [{ ...link, from, to }];
@@ -50,6 +45,16 @@ function renumbered(own: OwnConditions, numberOf: (id: NodeId) => NodeId | undef
   };
 }
 
-export function ownAmong({ nodeTimeouts, slowDisks, links, down }: Conditions): OwnConditions {
-  return { nodeTimeouts, slowDisks, links, down };
+function renumberedEntries<T extends { node: NodeId }>(
+  entries: readonly T[],
+  numberOf: (id: NodeId) => NodeId | undefined,
+): T[] {
+  return entries.flatMap((entry) => {
+    const node = numberOf(entry.node);
+    return node === undefined ? [] : [{ ...entry, node }];
+  });
+}
+
+export function ownAmong({ slowDisks, links, down }: Conditions): OwnConditions {
+  return { slowDisks, links, down };
 }

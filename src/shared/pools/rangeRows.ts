@@ -1,5 +1,6 @@
 import { rangeInWords } from '../basics/format';
 import type { ClusterSettings } from '../cluster/settings';
+import { settingsOf } from '../experiment/liveSettings';
 import { timeoutsOf } from '../predict/advice';
 import { measuredFigures, type JudgedRange, type RangesVerdict } from '../predict/measuredRanges';
 import type { ColourName } from '../figures/look';
@@ -12,7 +13,7 @@ import { hasFaults, setupOf } from './setup';
 
 type Figures = Pick<
   RunSummary,
-  'trials' | 'unfinished' | 'clean' | 'capped' | 'splitVoteRate' | 'downtimeIntervals'
+  'trials' | 'unfinished' | 'clean' | 'capped' | 'splitVoteRate' | 'downtimeIntervals' | 'wins'
 > & {
   readonly downtimeMs: Pick<RunSummary['downtimeMs'], 'p50' | 'p99'>;
 };
@@ -58,7 +59,7 @@ export function rangeRows(
 ): (RangeRow & { readonly settings: ClusterSettings; readonly measured: Pool | null })[] {
   const all = [
     ...unmeasured.map((settings) => ({ settings, pool: null })),
-    ...pools.map((pool) => ({ settings: pool.experiment.cluster, pool })),
+    ...pools.map((pool) => ({ settings: settingsOf(pool.experiment), pool })),
   ].sort((a, b) => byTimeouts(a.settings, b.settings));
   const hasOneHeartbeat = new Set(all.map(({ settings }) => settings.heartbeatMs)).size === 1;
   const isWayObvious =

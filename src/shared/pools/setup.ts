@@ -3,6 +3,7 @@ import type { ClusterSettings } from '../cluster/settings';
 import type { MeasuredSystem, WantedCluster } from '../cluster/wantedCluster';
 import { DEFAULT_CONDITIONS } from '../experiment/conditions';
 import { experimentSchema, type Experiment } from '../experiment/experiment';
+import { asExperimentFields, settingsOf } from '../experiment/liveSettings';
 import { ownAmong, type OwnConditions } from '../experiment/ownConditions';
 import { timeoutsOf, timingAt, type Timeouts } from '../predict/advice';
 import { nonDefaultConditions, nonDefaults } from '../settings/describe';
@@ -21,8 +22,8 @@ export const NO_FAULTS = ownAmong(DEFAULT_CONDITIONS);
 const DEFAULT_EXPERIMENT = experimentSchema.parse({});
 
 export function setupOf(experiment: Experiment): Setup {
-  const { cluster, system, conditions } = withFlushes(experiment);
-  return { settings: cluster, system, own: ownAmong(conditions) };
+  const { system, conditions } = experiment;
+  return { settings: settingsOf(withFlushes(experiment)), system, own: ownAmong(conditions) };
 }
 
 /** Returns the live cluster that an experiment measures, without its faults. */
@@ -32,12 +33,13 @@ export function clusterOf(experiment: Experiment): WantedCluster {
 }
 
 export function experimentOf({ settings, system, own }: Setup): Experiment {
-  return { ...DEFAULT_EXPERIMENT, cluster: settings, system, conditions: { ...DEFAULT_CONDITIONS, ...own } };
+  return { ...DEFAULT_EXPERIMENT, system, ...asExperimentFields(settings, own) };
 }
 
 /** Describes the non-default environment and conditions that a `Setup` cannot express, such as a fault schedule. */
 export function beyondSetup(experiment: Experiment): string[] {
-  return nonDefaults({ ...withFlushes(experiment), conditions: { ...experiment.conditions, ...NO_FAULTS } });
+  const conditions = { ...experiment.conditions, ...NO_FAULTS, nodeTimeouts: [] };
+  return nonDefaults({ ...withFlushes(experiment), conditions });
 }
 
 const keys = new WeakMap<Setup, string>();
@@ -52,8 +54,8 @@ export function setupKey(setup: Setup): string {
   return key;
 }
 
-export function faultsKey({ nodeTimeouts, slowDisks, links, down }: OwnConditions): string {
-  return [nodeTimeouts, slowDisks, links, down].map((list) => list.map(canonical).sort().join()).join('|');
+export function faultsKey({ slowDisks, links, down }: OwnConditions): string {
+  return [slowDisks, links, down].map((list) => list.map(canonical).sort().join()).join('|');
 }
 
 export function sameSetup(a: Setup, b: Setup): boolean {

@@ -2,12 +2,15 @@ import type { CsvTable, CsvValue } from '../basics/csv';
 import { nodeLetter } from '../basics/ids';
 import { loadInFull } from '../cluster/load';
 import type { ManualElection } from '../cluster/manualElection';
+import { nodeTimeoutWords } from '../cluster/nodeTimeouts';
 import type { WantedCluster } from '../cluster/wantedCluster';
 import { formatDistribution } from '../delays/distribution';
 import { formatPlaces } from '../delays/placesText';
 import { withFlushes } from '../experiment/chargedWrites';
 import { crashOf } from '../experiment/experiment';
+import { winnersInCsv, winnersOf } from '../results/wins';
 import { nonDefaults } from '../settings/describe';
+import { SETTINGS } from '../settings/settings';
 import type { RangeRow, Standing } from './rangeRows';
 
 type Row = Readonly<Record<string, CsvValue>>;
@@ -45,7 +48,7 @@ export function rangesTable(rows: readonly RangeRow[]): CsvTable {
         downtime_p99_high_95_ms: rounded(downtimeIntervals?.p99.high ?? null),
         ...settingsRow({ ...cluster, system }),
         crash_mode: crashOf(experiment),
-        faults: nonDefaults(withFlushes(experiment)).join(', '),
+        faults: nonDefaults(withFlushes(experiment), [SETTINGS.nodeTimeouts.path]).join(', '),
         run_id: 'runId' in of ? of.runId : null,
         sweep_id: 'runId' in of ? null : of.sweepId,
         cell: 'runId' in of ? null : of.cell,
@@ -53,6 +56,8 @@ export function rangesTable(rows: readonly RangeRow[]): CsvTable {
         started_at: startedAt,
         pooled_runs: parts.map((part) => part.id).join(' '),
         ...predictedRow(row),
+        node_timeouts: nodeTimeoutsField(experiment.conditions),
+        wins: winnersInCsv(winnersOf(experiment, summary)),
       };
     }),
   );
@@ -82,6 +87,7 @@ export function manualTable(elections: readonly ManualElection[]): CsvTable {
       new_term: term,
       reachable,
       ...settingsRow(cluster),
+      node_timeouts: nodeTimeoutsField(cluster),
     })),
   );
 }
@@ -101,6 +107,11 @@ function settingsRow(cluster: WantedCluster): Row {
     durability: cluster.durability,
     load: loadInFull(cluster),
   };
+}
+
+/** Formats ranges per node as `--node-timeout` takes them: `A=150-300 B=200-350`. */
+function nodeTimeoutsField({ nodeTimeouts }: Pick<WantedCluster, 'nodeTimeouts'>): string | null {
+  return nodeTimeoutWords(nodeTimeouts ?? []).join(' ') || null;
 }
 
 const rounded = (ms: number | null): number | null => (ms === null ? null : Number(ms.toFixed(3)));

@@ -63,7 +63,8 @@ export function addedDelayOf(
     Math.max(DISTORTING.absolute, DISTORTING.relative * idealRate);
   const addedRate = rateWithDelay(experiment, meanMs) - idealRate;
   // Discard an estimate above the measured rate's interval: a few long stalls raise the mean delay more than the rate.
-  const isCovered = unpredicted(conditions, cluster.nodes).length === 0 && addedRate <= (measured?.high ?? 1);
+  const areAlike = unpredicted(conditions, cluster.nodes).length + conditions.nodeTimeouts.length === 0;
+  const isCovered = areAlike && addedRate <= (measured?.high ?? 1);
   return {
     meanMs,
     splitVoteRate: isCovered ? addedRate : null,

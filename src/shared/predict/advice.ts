@@ -9,6 +9,7 @@ import { hasNodeForEachSite, MORE_SITES_THAN_NODES, placesSchema } from '../dela
 import { DEFAULT_SETTINGS, MAX_TIMEOUT_MS, type Timing } from '../cluster/settings';
 import { systemIdSchema } from '../systems';
 import { evidenceSchema } from './evidence';
+import type { RateCaveats } from './rateCaveats';
 
 /** The goals that recommended timeouts must meet. Each limit is the highest acceptable value. */
 export const adviceGoalSchema = z.strictObject({
@@ -141,9 +142,11 @@ export interface FailoverFigures {
   readonly p99DowntimeMs: number | null;
   /** Fraction of leader crashes that lead to a split vote. */
   readonly splitVotes: number;
+  /** Number of simulated crashes behind the figures. Undefined for those of a search. */
+  readonly crashes?: number;
 }
 
-/** A setting's failover and stability with twice the latency and slower writes. See `onBadDay`. */
+/** A setting's failover and stability with twice the latency, jitter and slower writes. See `onBadDay`. */
 export interface BadDay extends FailoverFigures {
   /** Median duration of a durable write on that day. */
   readonly writeMs: number;
@@ -266,6 +269,8 @@ export interface Advice extends AdviceBase, Recommendation {
   readonly timing: Timing;
   readonly alternatives: readonly Alternative[];
   readonly verified: Verification;
+  /** Caveats on the recommended range's split-vote rate. */
+  readonly caveats: RateCaveats;
 }
 
 export interface MappedAdvice extends Advice {

@@ -30,6 +30,7 @@ import {
   STABILITY_INPUTS,
   type Observation,
 } from './evidence';
+import { predictedPercent, splitVotesInWords } from './predictedRate';
 import { verdictOn, type JudgedSetting, type SystemAdvice } from './systemAdvice';
 
 export interface AdviceFigure {
@@ -89,7 +90,7 @@ export function inUnit(name: GoalName, value: number | null): string {
     case 'spuriousPerDay':
       return predictedPerDay(value);
     case 'splitVotes':
-      return percent(value);
+      return predictedPercent(value);
     case 'heartbeatsPerSecond':
       return `${threeDigits(value)} /s`;
   }
@@ -113,12 +114,17 @@ export function adviceFigures(
   const figures = GOAL_NAMES.flatMap((name): AdviceFigure[] => {
     const most = goal[name];
     if (most === null) return [];
-    const limit = name === 'spuriousPerDay' ? `${threeDigits(most)} per day` : inUnit(name, most);
+    const limit =
+      name === 'spuriousPerDay'
+        ? `${threeDigits(most)} per day`
+        : name === 'splitVotes'
+          ? percent(most)
+          : inUnit(name, most);
     return [
       {
         name,
         label: LABELS[name],
-        value: inUnit(name, valueOf(outlook, name)),
+        value: name === 'splitVotes' ? splitVotesInWords(outlook) : inUnit(name, valueOf(outlook, name)),
         goal: most === Infinity ? null : { limit, verdict: meets(goal, name, outlook) ? 'holds' : 'fails' },
         basis: bases[name],
       },

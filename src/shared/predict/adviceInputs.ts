@@ -2,6 +2,7 @@ import { LabError } from '../basics/errors';
 import { percent, percentTick } from '../basics/format';
 import { MS_PER_DAY } from '../basics/quantity';
 import { plainLoad } from '../cluster/load';
+import { hasNodeTimeouts } from '../cluster/nodeTimeouts';
 import type { ClusterSettings } from '../cluster/settings';
 import type { DelayFacts } from '../delays/delayFile';
 import { delayWithTail } from '../delays/delayTail';
@@ -69,7 +70,8 @@ export const ASSUMED_CONDITIONS: Assumed = {
 
 /** Everything but the timeouts that a prediction for the built-in nodes depends on. */
 export type RangeEnvironment = AdviceEnvironment &
-  Omit<SimulatedSettings, 'persist' | 'stalls'> & { readonly clientLoadPerSecond?: number };
+  Omit<SimulatedSettings, 'persist' | 'stalls'> &
+  Pick<ClusterSettings, 'nodeTimeouts'> & { readonly clientLoadPerSecond?: number };
 
 export interface RangeQuestion extends Pick<AdviceRequest, 'goal' | 'statedGoals' | 'current'> {
   readonly environment: RangeEnvironment;
@@ -85,9 +87,9 @@ export function clusterEnvironment(
   settings: ClusterSettings,
   given: SimulatedSettings = {},
 ): RangeEnvironment {
-  const { nodes, latency, places, loss, preVote, checkQuorum, leaseReads } = settings;
+  const { nodes, latency, places, loss, preVote, checkQuorum, leaseReads, nodeTimeouts } = settings;
   const { persist = assumedWrite(settings) ?? NO_DELAY, stalls = ASSUMED_STALLS } = given;
-  const { timerNoise, timerQuantumMs, candidateTimeout, leader, down } = given;
+  const { timerNoise, timerQuantumMs, timerPhase, candidateTimeout, leader, down } = given;
   const clientLoadPerSecond = Math.min(MOST_LOAD, plainLoad(settings).clientLoadPerSecond);
   return {
     nodes,
@@ -102,6 +104,8 @@ export function clusterEnvironment(
     ...(clientLoadPerSecond > 0 && { clientLoadPerSecond }),
     ...(timerNoise && { timerNoise }),
     ...(timerQuantumMs !== undefined && { timerQuantumMs }),
+    ...(timerPhase !== undefined && { timerPhase }),
+    ...(hasNodeTimeouts(settings) && { nodeTimeouts }),
     ...(candidateTimeout && { candidateTimeout }),
     ...(leader !== undefined && { leader }),
     ...(down && { down }),

@@ -1,23 +1,6 @@
 import type { MachineDelays } from '../delays/machineDelays';
-import type { Prediction } from './prediction';
-import type { DowntimeQuantiles } from '../results/runStatistics';
+import type { DowntimeQuantiles, RunSummary } from '../results/runStatistics';
 import type { Proportion } from '../basics/estimates';
-
-/**
- * Returns the predicted split-vote rate, 0 to 1, or null if unknown. Uses the simulated rate if the simulation saw a
- * split vote, and otherwise the formula, because a few thousand elections cannot resolve very low rates.
- */
-export function predictedSplitShare(prediction: Prediction | null): number | null {
-  return likelySplitShare(
-    prediction?.simulated?.summary.splitVoteRate,
-    prediction?.theory.splitProbability ?? null,
-  );
-}
-
-/** Returns the simulated split-vote rate if the simulation saw a split vote, otherwise the theoretical rate. */
-export function likelySplitShare(simulated: Proportion | undefined, theory: number | null): number | null {
-  return simulated !== undefined && simulated.successes > 0 ? simulated.value : theory;
-}
 
 /**
  * Differences up to these sizes count as agreement. The model is known to be off by about 2 ms of downtime and a few
@@ -97,8 +80,9 @@ export interface RunAgreement {
   readonly machine: MachineDelays;
   readonly predicted: {
     readonly elections: number;
-    /** Predicted split-vote rate, 0 to 1: simulated if the simulation saw a split vote, else from the formula. */
+    /** Predicted split-vote rate, 0 to 1. See `likelySplitShare`. */
     readonly splitVoteRate: number | null;
+    readonly wins?: RunSummary['wins'];
     readonly downtimeMs: DowntimeQuantiles;
     /** Up to 1000 evenly spaced quantiles of the simulated downtimes, in ascending order. */
     readonly downtimesMs: readonly number[];

@@ -2,12 +2,13 @@ import { z } from 'zod';
 import type { AdviceEnvironment, SpuriousRate } from './advice';
 import type { Proportion } from '../basics/estimates';
 import { conditionsSchema } from '../experiment/conditions';
+import type { Environment } from '../experiment/environment';
 import { seedSchema } from '../experiment/experiment';
 import type { RunSummary } from '../results/runStatistics';
 import { targetSchema } from '../results/target';
 import type { NodeId } from '../basics/ids';
 import type { Distribution } from '../delays/distribution';
-import { clusterSettingsSchema, type TimeoutRange } from '../cluster/settings';
+import { liveSettingsSchema, type TimeoutRange } from '../cluster/settings';
 import { measuredSystemSchema } from '../cluster/wantedCluster';
 
 /** Number of leader crashes behind a predicted figure, unless they are too costly or the user asks for another. */
@@ -15,11 +16,11 @@ export const PREDICTED_ELECTIONS = 20_000;
 
 /** A request to predict failover for cluster settings, which need not be applied to the live cluster. */
 export const predictRequestSchema = z.strictObject({
-  settings: clusterSettingsSchema,
+  settings: liveSettingsSchema,
   /** The system whose election rules apply. Defaults to the built-in nodes. */
   system: z.optional(measuredSystemSchema),
   /** Per-node and per-link conditions of the live cluster. Defaults to none. */
-  faults: z.optional(conditionsSchema.pick({ nodeTimeouts: true, slowDisks: true, links: true, down: true })),
+  faults: z.optional(conditionsSchema.pick({ slowDisks: true, links: true, down: true })),
   /** Number of elections to simulate. With 0, only the formulas are evaluated. */
   elections: z.int().min(0).max(100_000),
   seed: seedSchema,
@@ -35,12 +36,13 @@ export interface SimulatedSettings {
   readonly leader?: NodeId | undefined;
   readonly down?: readonly NodeId[] | undefined;
   readonly timerQuantumMs?: number | undefined;
+  readonly timerPhase?: Environment['timerPhase'] | undefined;
   /** Defaults to `ASSUMED_STALLS`. */
   readonly stalls?: AdviceEnvironment['stalls'] | undefined;
 }
 
 export const recommendRequestSchema = z.strictObject({
-  settings: clusterSettingsSchema.check(z.refine(({ nodes }) => nodes >= 3, 'needs at least 3 nodes')),
+  settings: liveSettingsSchema.check(z.refine(({ nodes }) => nodes >= 3, 'needs at least 3 nodes')),
   /** The highest acceptable split-vote rate; null for none. */
   target: targetSchema.nullable(),
 });

@@ -1,3 +1,4 @@
+import { shortestRange } from '../cluster/nodeTimeouts';
 import type { WantedCluster } from '../cluster/wantedCluster';
 import type { Distribution } from '../delays/distribution';
 import { isNarrow, voteRoundTripMs } from '../results/rangeRule';
@@ -13,7 +14,10 @@ export interface Stability {
    * return, or it is shorter than the advisor accepts for another system without evidence from production.
    */
   readonly risk: 'unstable' | 'unproven' | null;
-  /** Whether the range ends below twice its minimum. Never true for another system, whose width is not a setting. */
+  /**
+   * Whether the range is narrower than its minimum, or with ranges per node than the lowest minimum. Never true for
+   * another system, whose width is not a setting.
+   */
   readonly isFragile: boolean;
 }
 
@@ -26,12 +30,13 @@ export function risksOf(
   persist: Distribution,
   spuriousPerDay: number,
 ): Pick<Stability, 'risk' | 'isFragile'> {
-  const { electionTimeoutMinMs: minMs, electionTimeoutMaxMs: maxMs } = settings;
+  const { minMs } = shortestRange(settings);
+  const widthMs = settings.electionTimeoutMaxMs - settings.electionTimeoutMinMs;
   const isUnstable =
     spuriousPerDay > DEFAULT_GOAL.spuriousPerDay || minMs < voteRoundTripMs(settings, persist);
   const isUnproven = system !== undefined && minMs < SHORTEST_USUAL_TIMEOUT_MS;
   return {
     risk: isUnstable ? 'unstable' : isUnproven ? 'unproven' : null,
-    isFragile: system === undefined && isNarrow(minMs, maxMs - minMs),
+    isFragile: system === undefined && isNarrow(minMs, widthMs),
   };
 }

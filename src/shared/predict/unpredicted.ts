@@ -4,13 +4,14 @@ import { conditionsOfParticipants } from '../experiment/participants';
 import { nonDefaultConditions } from '../settings/describe';
 
 /**
- * Lists the conditions that a leader-crash prediction ignores, as short phrases. The model accounts for the number of
- * participating servers, but treats all servers and links as identical.
+ * Lists the conditions that a leader-crash prediction ignores, as short phrases. The model accounts for the participating
+ * servers, their sites and their ranges, but not for single disks or links.
  *
  * @param nodes the cluster size
  */
 export function unpredicted(conditions: Conditions, nodes: number): readonly string[] {
-  return nonDefaultConditions({ ...conditionsOfParticipants(nodes, conditions), leader: undefined }, nodes);
+  const ofParticipants = conditionsOfParticipants(nodes, conditions);
+  return nonDefaultConditions({ ...ofParticipants, leader: undefined, nodeTimeouts: [] }, nodes);
 }
 
 /** Explains why a leader-crash run on real nodes is not compared with a prediction. Null for all other runs. */

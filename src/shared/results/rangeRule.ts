@@ -1,5 +1,6 @@
 import { medianOf, p99Of } from '../delays/delayTail';
 import type { Distribution } from '../delays/distribution';
+import { withUsualJitter } from '../delays/jitter';
 import { scaledLinks, slowestLink, type LinkedServers } from '../delays/places';
 import { scaledDelay } from '../delays/scaledDelay';
 
@@ -95,7 +96,10 @@ export function voteRoundTripMs(servers: LinkedServers, persist: Distribution): 
 /** The shortest median write of a bad day, ms. */
 const BAD_WRITE_MS = 10;
 
-/** Returns the delays of a bad day: twice the latency, and writes of 10 ms or twice their usual time, if longer. */
+/**
+ * Returns the delays of a bad day: twice the latency, jitter on constant links, and writes of 10 ms or twice their
+ * usual time, if longer.
+ */
 export function onBadDay(
   usual: LinkedServers & { readonly persist: Distribution },
 ): LinkedServers & { readonly persist: Distribution } {
@@ -104,5 +108,5 @@ export function onBadDay(
     writeMs === 0
       ? { kind: 'fixed', ms: BAD_WRITE_MS }
       : scaledDelay(usual.persist, Math.max(2, BAD_WRITE_MS / writeMs));
-  return { ...scaledLinks(usual, 2), persist };
+  return { ...withUsualJitter(scaledLinks(usual, 2)), persist };
 }

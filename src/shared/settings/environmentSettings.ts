@@ -99,8 +99,9 @@ export const ENVIRONMENT_SETTINGS = {
   }),
   timerPhase: setting('timerPhase', {
     label: 'Timer phase',
-    about: 'Ticks coincide on all servers (shared, or at a given offset), or each server has its own phase.',
+    about: 'Whether all servers tick together, or each on its own, as separate hosts do.',
     path: 'environment.timerPhase',
+    flag: { group: 'Disk and timing', takes: '<phase>' },
     given: true,
     example: 'shared,own',
     ...TIMER_PHASES,

@@ -1,5 +1,6 @@
 import { rangeInWords } from '../basics/format';
 import { MAX_NODES, nodeLetter, serverIds, type NodeId } from '../basics/ids';
+import type { NodeTimeout } from '../cluster/settings';
 import type { Conditions } from '../experiment/conditions';
 import {
   crashModeSchema,
@@ -27,12 +28,10 @@ const inConditions = (experiment: Experiment, change: Partial<Conditions>): Expe
   conditions: { ...experiment.conditions, ...change },
 });
 
-type NodeTimeout = Conditions['nodeTimeouts'][number];
-
-/** Text form of per-node timeout ranges: `1:100-120+2:150-300`. */
+/** Text form of per-node timeout ranges: `1:100-120+2:150-300`. Letters and `=` are read too. */
 const NODE_TIMEOUTS: ValueForm<readonly NodeTimeout[]> = {
   unit: 'ms',
-  allowed: 'per-node ranges such as 1:100-120+2:150-300',
+  allowed: 'per-node ranges such as A=100-120+B=150-300',
   parse: (text) => {
     const own = text.split('+').map(nodeTimeout);
     return own.every((each) => each !== null) ? own : null;
@@ -43,16 +42,22 @@ const NODE_TIMEOUTS: ValueForm<readonly NodeTimeout[]> = {
 };
 
 function nodeTimeout(text: string): NodeTimeout | null {
-  const [number = '', written = '', ...rest] = text.split(':').map((part) => part.trim());
-  const node = wholeNumberIn(number, 1, MAX_NODES);
+  const [name = '', written = '', ...rest] = text.split(/[:=]/).map((part) => part.trim());
+  const node = nodeNamed(name);
   const range = TIMEOUT_RANGES.parse(written);
   return node === null || range === null || rest.length > 0 ? null : { node, range };
 }
 
+/** Reads a node's letter or number. */
+function nodeNamed(text: string): NodeId | null {
+  const byLetter = serverIds(MAX_NODES).find((id) => nodeLetter(id) === text.toUpperCase());
+  return byLetter ?? wholeNumberIn(text, 1, MAX_NODES);
+}
+
 const LEADERS: ValueForm<NodeId> = {
   unit: null,
-  allowed: 'a node number',
-  parse: (text) => wholeNumberIn(text, 1, MAX_NODES),
+  allowed: 'a node’s letter or number',
+  parse: nodeNamed,
   format: String,
   inWords: (node) => `${nodeLetter(node)} leads`,
   order: (node) => node,

@@ -1,4 +1,5 @@
 import type { Experiment } from '../experiment/experiment';
+import { settingsOf } from '../experiment/liveSettings';
 import { chosenRange, judgeRanges, measuredFigures, type JudgedRange } from '../predict/measuredRanges';
 import { timeoutsOf } from '../predict/advice';
 import { risksOf } from '../predict/stability';
@@ -80,12 +81,17 @@ function preferredAmong(line: readonly JudgedCell[]): PreferredCell | null {
   return { cell: chosen.cell, minMs, maxMs, isStable, isCertain, isWidest: wider.length === 0 };
 }
 
-function judged({ cell, summary }: SweepCell, { cluster, system, environment }: Experiment): JudgedCell {
+function judged({ cell, summary }: SweepCell, experiment: Experiment): JudgedCell {
+  const { cluster, system, environment } = experiment;
   return {
     id: String(cell),
     cell,
     timeouts: timeoutsOf(cluster),
-    ...risksOf({ ...cluster, system }, environment.persist, summary.calculatedSpuriousPerDay ?? 0),
+    ...risksOf(
+      { ...settingsOf(experiment), system },
+      environment.persist,
+      summary.calculatedSpuriousPerDay ?? 0,
+    ),
     ...measuredFigures(summary, null),
   };
 }

@@ -1,4 +1,6 @@
-import type { Timing } from '../cluster/settings';
+import { serverIds } from '../basics/ids';
+import { hasNodeTimeouts, rangeOfNode } from '../cluster/nodeTimeouts';
+import type { ClusterSettings, Timing } from '../cluster/settings';
 
 /**
  * A system's election behaviour as data: how long servers wait, when they refuse votes, and when a leader steps down.
@@ -43,6 +45,8 @@ export interface ElectionRules {
    * multiplied by (n − 1) ÷ n at each timeout.
    */
   readonly ranked?: boolean;
+  /** The waits of each server, starting with node 1, if they differ between servers. */
+  readonly ofNodes?: readonly ElectionRules[];
 }
 
 export type Wait =
@@ -116,6 +120,19 @@ export function labElections(timing: Timing): ElectionRules {
   return candidateTimeout
     ? { ...rules, candidate: { kind: 'timer', ...candidateTimeout }, voter: wait }
     : rules;
+}
+
+/** The timing of a whole cluster of built-in nodes. */
+export type ClusterTiming = Timing & Pick<ClusterSettings, 'nodes' | 'nodeTimeouts'>;
+
+/** Like `labElections`, with any ranges per node. */
+export function clusterElections(timing: ClusterTiming): ElectionRules {
+  if (!hasNodeTimeouts(timing)) return labElections(timing);
+  const ofNodes = serverIds(timing.nodes).map((node) => {
+    const { minMs, maxMs } = rangeOfNode(timing, node);
+    return labElections({ ...timing, electionTimeoutMinMs: minMs, electionTimeoutMaxMs: maxMs });
+  });
+  return { ...labElections(timing), ofNodes };
 }
 
 /**

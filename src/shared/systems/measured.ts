@@ -1,5 +1,6 @@
 import { SYSTEMS } from '.';
 import { LabError } from '../basics/errors';
+import { hasNodeTimeouts } from '../cluster/nodeTimeouts';
 import { DEFAULT_SETTINGS, type ClusterSettings } from '../cluster/settings';
 import type { MeasuredSystem } from '../cluster/wantedCluster';
 import { configuredTimeoutMs, waitQuantile, type ElectionRules } from './elections';
@@ -33,6 +34,7 @@ export function settingsWith(
 /** Translates cluster settings into the system's own configuration, or returns why the system rejects them. */
 export function systemSetting(system: MeasuredSystem, settings: ClusterSettings): SystemSetting | Problem {
   const known = SYSTEMS[system];
+  if (hasNodeTimeouts(settings)) return { problem: `Ranges per node are not available for ${known.name}.` };
   const { text, fixed } = LAB_PROFILES[system];
   const taken = (['heartbeatMs', 'electionTimeoutMinMs'] as const).filter((key) => !(key in fixed));
   if (!taken.every((key) => Number.isInteger(settings[key]))) {

@@ -11,6 +11,7 @@ import { durationMs } from '../../shared/basics/quantity';
 import { issueInWords, oneOf } from '../../shared/basics/issues';
 import { clusterSettingsSchema, type ClusterSettings } from '../../shared/cluster/settings';
 import { measuredSystemSchema } from '../../shared/cluster/wantedCluster';
+import { settingsOf } from '../../shared/experiment/liveSettings';
 import { DEFAULT_MAX_TRIALS } from '../../shared/experiment/precision';
 import { defaultSeed } from '../../shared/experiment/seed';
 import { withDefaultCap } from '../../shared/experiment/trialCap';
@@ -110,6 +111,8 @@ const measuredSystem: typeof SYSTEM_CHOICE = {
 export const CELL_FLAGS = {
   ...settingFlags(() => true),
   places: CLUSTER_FLAGS.places,
+  jitter: CLUSTER_FLAGS.jitter,
+  nodeTimeout: CLUSTER_FLAGS.nodeTimeout,
   electionTimeout: timeoutOrKey,
   ...grouped('Cluster', {
     engine,
@@ -209,7 +212,11 @@ export function clusterOf(
   if (flags.system !== undefined) return experimentOf(flags).cluster;
   const given = withSettings(withTimeout(flags));
   const parsed = clusterSettingsSchema.safeParse(given.cluster);
-  if (parsed.success) return parsed.data;
+  if (parsed.success && flags.nodeTimeout === undefined) return parsed.data;
+  if (parsed.success) {
+    const { conditions } = experimentOf({ nodes: String(parsed.data.nodes), nodeTimeout: flags.nodeTimeout });
+    return settingsOf({ cluster: parsed.data, conditions });
+  }
   const issues = parsed.error.issues.map((issue) => ({ ...issue, path: ['cluster', ...issue.path] }));
   throw refusal(issues, given);
 }
@@ -246,6 +253,8 @@ function remedyFor({ path }: z.core.$ZodIssue, { system }: Experiment): string[]
 function issueOfFlag(issue: z.core.$ZodIssue, given: Experiment): string {
   const place = issue.path.map(String).join('.');
   const flags = SETTING_IDS.filter((id) => id in EXPERIMENT_FLAGS);
+  if (place.startsWith(SETTINGS.nodeTimeouts.path))
+    return `${typedName('nodeTimeout')}: ${issueInWords({ ...issue, path: [] })}`;
   const name =
     flags.find((id) => `${place}.`.startsWith(`${SETTINGS[id].path}.`)) ??
     // The issue names a whole group of settings: blame the one that this experiment does not support.

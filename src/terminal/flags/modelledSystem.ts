@@ -13,7 +13,7 @@ import { requireSwitch, SWITCHES } from './systemSwitches';
 
 /** This file reads the cluster flags for a system that Raft Lab models but cannot run, such as Vault. */
 
-const NETWORK_FLAGS = ['nodes', 'latency', 'places', 'loss'];
+const NETWORK_FLAGS = ['nodes', 'latency', 'jitter', 'places', 'loss'];
 const TIMING_FLAGS = ['electionTimeout', 'heartbeat'];
 const MODELLED_FLAGS = [...NETWORK_FLAGS, ...TIMING_FLAGS, ...SWITCHES];
 const DEFAULT_NODES = '3';

@@ -1,5 +1,9 @@
 import { LabError } from '../../shared/basics/errors';
 import { asClause } from '../../shared/basics/format';
+import { shortestRange } from '../../shared/cluster/nodeTimeouts';
+import { usualHeartbeatMs } from '../../shared/cluster/settings';
+import { withJitter } from '../../shared/delays/jitter';
+import { settingsOf } from '../../shared/experiment/liveSettings';
 import { parsePlaces } from '../../shared/delays/placesText';
 import { formatDistribution } from '../../shared/delays/distribution';
 import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
@@ -9,10 +13,13 @@ import type { MeasuredSystem } from '../../shared/cluster/wantedCluster';
 import { usualSettings } from '../../shared/systems/measured';
 import { flag, describeDefault, type Flag } from '../commandLine/flag';
 import { delay, oneWayDelay } from './delay';
+import { requireJitterFits } from './jitter';
 
 /** A flag derived from an entry in `SETTINGS`. Its value is the setting as text, or undefined if not given. */
 export type SettingFlag = Flag<string | undefined>;
-export type SettingTexts = Partial<Readonly<Record<SettingId, string | undefined>>>;
+export type SettingTexts = Partial<Readonly<Record<SettingId | 'nodeTimeout', string | undefined>>> & {
+  readonly jitter?: number | undefined;
+};
 
 const DEFAULTS = experimentSchema.parse({});
 const HALF = '50%';
@@ -67,7 +74,7 @@ function settingDelay(id: SettingId): SettingFlag {
  *
  * @param system the system whose defaults apply; undefined for the built-in nodes
  * @param base an experiment from a file, used instead of the default experiment
- * @throws LabError `bad-argument` if both `--load` and `--clients` are positive
+ * @throws LabError `bad-argument` if both `--load` and `--clients` are positive, or no link can take `--jitter`
  */
 export function withSettings(flags: SettingTexts, system?: MeasuredSystem, base?: Experiment): Experiment {
   if (Number(flags.load ?? 0) > 0 && Number(flags.clients ?? 0) > 0)
@@ -76,15 +83,21 @@ export function withSettings(flags: SettingTexts, system?: MeasuredSystem, base?
   const texts = {
     ...flags,
     nodes: flags.nodes ?? sitesIn(flags.places),
-    ...(own && base === undefined && { heartbeat: flags.heartbeat ?? HALF }),
+    nodeTimeouts: flags.nodeTimeout,
   };
-  return SETTING_IDS.reduce<Experiment>(
+  const applied = SETTING_IDS.reduce<Experiment>(
     (experiment, id) => {
       const text = texts[id];
       return text === undefined ? experiment : SETTINGS[id].apply(text, experiment);
     },
     base ?? (own ? DEFAULTS : { ...DEFAULTS, cluster: usualSettings(system) }),
   );
+  const { jitter = 0 } = flags;
+  requireJitterFits([applied.cluster], jitter);
+  const cluster = withJitter(applied.cluster, jitter);
+  if (!own || base !== undefined || flags.heartbeat !== undefined) return { ...applied, cluster };
+  const heartbeatMs = usualHeartbeatMs(shortestRange(settingsOf(applied)).minMs);
+  return { ...applied, cluster: { ...cluster, heartbeatMs } };
 }
 
 /** Returns the node count implied by `--places`, which is the default for `--nodes`. */

@@ -1,6 +1,10 @@
 import { isDeepStrictEqual } from 'node:util';
 import { durationMs, plainNumber } from '../../shared/basics/quantity';
-import { withProportionalHeartbeat } from '../../shared/sweep/grid';
+import { shortestRange } from '../../shared/cluster/nodeTimeouts';
+import { usualHeartbeatMs } from '../../shared/cluster/settings';
+import { splitJitter, withJitter } from '../../shared/delays/jitter';
+import { settingsOf } from '../../shared/experiment/liveSettings';
+import { experimentOfCell, gridSize, withProportionalHeartbeat } from '../../shared/sweep/grid';
 import { typedName } from '../commandLine/words';
 import { LabError } from '../../shared/basics/errors';
 import { MAX_TRIALS, type Experiment } from '../../shared/experiment/experiment';
@@ -11,6 +15,8 @@ import { sweepAxisSchema } from '../../shared/sweep/axis';
 import { sweepSchema, withDefaultCapOfCells, type Sweep, type SweepInput } from '../../shared/sweep/sweep';
 import { grouped, integer, text, texts, describeDefault, type Flags, type Values } from '../commandLine/flag';
 import { CELL_FLAGS, experimentOf, overridden, withFlagNames } from './experiment';
+import { requireJitterFits } from './jitter';
+import { reportUnusedFlags } from './unusedFlags';
 import { precision, within } from './precision';
 
 const DEFAULT_TRIALS: Readonly<Record<Experiment['engine'], number>> = { simulation: 1000, processes: 100 };
@@ -43,10 +49,10 @@ export function sweepOf(flags: SweepValues): Sweep {
     values,
   }));
   const sizes = sweepAxisSchema.safeParse(axes.find(({ parameter }) => parameter === 'nodes')).data?.values;
-  // The base must have the nodes that are down, and may be smaller than every cell.
-  const nodes = flags.nodes ?? (flags.down === undefined ? undefined : sizes?.[0]);
+  // The base must have the nodes that flags name, and may be smaller than every cell.
+  const nodes = flags.nodes ?? ((flags.down ?? flags.nodeTimeout) === undefined ? undefined : sizes?.[0]);
   const base = experimentOf(
-    { ...flags, nodes, trials: undefined, precision: undefined },
+    { ...flags, nodes, jitter: undefined, trials: undefined, precision: undefined },
     axes.some(({ parameter }) => parameter === 'durability'),
   );
   refuseVaried(flags, axes);
@@ -57,7 +63,10 @@ export function sweepOf(flags: SweepValues): Sweep {
     stop: stopOf(flags, base.engine),
     heartbeat: heartbeat === undefined ? 'proportional' : 'fixed',
   };
-  return flags.trialCap === undefined ? withDefaultCapOfCells(checked(given)) : checked(given);
+  const isPaced = flags.nodeTimeout !== undefined && heartbeat === undefined;
+  const sweep = withJitterInCells(isPaced ? withHeartbeatForAllNodes(checked(given)) : checked(given), flags);
+  reportUnusedFlags(flags, experimentsOf(sweep));
+  return flags.trialCap === undefined ? withDefaultCapOfCells(sweep) : sweep;
 }
 
 /**
@@ -71,7 +80,7 @@ export function withFlags(sweep: Sweep, flags: Partial<SweepValues>): Sweep {
   const { name = sweep.name, heartbeat, trials, precision: wanted } = flags;
   refuseVaried(flags, sweep.axes);
   const keepsShare = heartbeat === undefined && sweep.heartbeat === 'proportional';
-  const base = overridden(sweep.base, flags, (changed) =>
+  const base = overridden(sweep.base, { ...flags, jitter: undefined }, (changed) =>
     keepsShare ? withProportionalHeartbeat(changed, sweep.base) : changed,
   );
   const stop =
@@ -87,7 +96,43 @@ export function withFlags(sweep: Sweep, flags: Partial<SweepValues>): Sweep {
         ? sweep.stop
         : { ...sweep.stop, minTrials: Math.min(sweep.stop.minTrials, trials), maxTrials: trials };
   const axes = [...sweep.axes, ...downPerLeader(flags, base, sweep.axes)];
-  return checked({ ...sweep, name, base, axes, stop, heartbeat: keepsShare ? 'proportional' : 'fixed' });
+  return withJitterInCells(
+    checked({ ...sweep, name, base, axes, stop, heartbeat: keepsShare ? 'proportional' : 'fixed' }),
+    flags,
+  );
+}
+
+function experimentsOf(sweep: Sweep): Experiment[] {
+  return Array.from(
+    { length: gridSize(sweep.axes) },
+    (_, cell) => experimentOfCell(sweep, cell) ?? [],
+  ).flat();
+}
+
+/** Fixes the heartbeat at half the lowest minimum of any node in any cell, since a node's own range does not scale. */
+function withHeartbeatForAllNodes(sweep: Sweep): Sweep {
+  const minimumsMs = experimentsOf(sweep).map((experiment) => shortestRange(settingsOf(experiment)).minMs);
+  const cluster = { ...sweep.base.cluster, heartbeatMs: usualHeartbeatMs(Math.min(...minimumsMs)) };
+  return { ...sweep, base: { ...sweep.base, cluster }, heartbeat: 'fixed' };
+}
+
+/** Applies `--jitter` to the base and to the varied latencies and sites. @throws LabError `bad-argument` */
+function withJitterInCells(sweep: Sweep, { jitter = 0 }: Partial<SweepValues>): Sweep {
+  if (jitter === 0) return sweep;
+  requireJitterFits(
+    experimentsOf(sweep).map(({ cluster }) => cluster),
+    jitter,
+  );
+  const jittered = (experiment: Experiment): Experiment => ({
+    ...experiment,
+    cluster: withJitter(experiment.cluster, jitter),
+  });
+  const axes = sweep.axes.map((axis) => {
+    if (axis.parameter !== 'latency' && axis.parameter !== 'places') return axis;
+    const { read, apply } = SETTINGS[axis.parameter];
+    return { ...axis, values: axis.values.map((value) => read(jittered(apply(value, sweep.base)))) };
+  });
+  return checked({ ...sweep, base: jittered(sweep.base), axes });
 }
 
 /**
@@ -100,7 +145,9 @@ export function requireUnchanged(sweep: Sweep, flags: Partial<SweepValues>): voi
     const isSame =
       key === 'engine' || key === 'system'
         ? value === sweep.base[key]
-        : isDeepStrictEqual(withFlags(sweep, { [key]: value }), withFlags(sweep, {}));
+        : key === 'jitter'
+          ? value === Math.max(...experimentsOf(sweep).map(({ cluster }) => splitJitter(cluster).jitterMs))
+          : isDeepStrictEqual(withFlags(sweep, { [key]: value }), withFlags(sweep, {}));
     if (isSame) continue;
     const name = typedName(key);
     throw new LabError(
@@ -114,12 +161,13 @@ export function requireUnchanged(sweep: Sweep, flags: Partial<SweepValues>): voi
 function refuseVaried(flags: Partial<SweepValues>, axes: readonly Pick<GivenAxis, 'parameter'>[]): void {
   const varied = new Set(axes.flatMap(({ parameter }) => SETTINGS[parameter].decides));
   const isKey = durationMs(flags.electionTimeout ?? '') !== null;
+  const given = { ...flags, nodeTimeouts: flags.nodeTimeout };
   const id = SETTING_IDS.find((each) => {
     const { decides } = SETTINGS[each === 'electionTimeout' && isKey ? 'electionTimeoutMin' : each];
-    return flags[each] !== undefined && decides.length > 0 && decides.every((what) => varied.has(what));
+    return given[each] !== undefined && decides.length > 0 && decides.every((what) => varied.has(what));
   });
   if (id === undefined) return;
-  const name = typedName(id);
+  const name = typedName(id === 'nodeTimeouts' ? 'nodeTimeout' : id);
   throw new LabError(
     'bad-argument',
     `${name}: the sweep varies this setting. Remove ${name}, or change the varied values.`,

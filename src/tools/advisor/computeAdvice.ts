@@ -11,6 +11,7 @@ import {
 } from '../../shared/predict/advice';
 import { goalInWords } from '../../shared/predict/adviceFigures';
 import { crashesIfAny, USUAL_SAMPLE } from '../../lab/predict/predictedCrashes';
+import { rateCaveatsOf } from '../../lab/predict/rateCaveats';
 import { chooseRange, recommendRange } from '../../lab/predict/recommendRange';
 import { withShownFigures } from '../../lab/predict/shownFigures';
 import { binding, otherGoals } from './goals';
@@ -57,6 +58,7 @@ export function computeAdvice(request: AdviceRequest): Advice {
     why: feasible || forSplitLimit !== null ? why : [...why, wayOut(alternatives)],
     alternatives,
     verified,
+    caveats: rateCaveatsOf(recommended, environment),
     leaders: leadersAdvice(request, timing),
     assumptions: assumptionsOf(request),
   };

@@ -24,6 +24,7 @@ const SETS = [
   'questions',
   'excerpts',
   'verdicts',
+  'clusters',
 ];
 const CASES = SETS.flatMap((set) => {
   const cases = z.array(sampleCase).parse(JSON.parse(readFileSync(fixturePath(`${set}/cases.json`), 'utf8')));

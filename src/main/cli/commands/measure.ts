@@ -2,11 +2,14 @@ import { childSpawner } from '../../../lab/spawn/childSpawner';
 import { runOnNewClusters } from '../../../lab/processes/runOnNewClusters';
 import { membersFor } from '../../../lab/systems/systemSpawner';
 import { computePrediction } from '../../../lab/predict/computePrediction';
+import { rateCaveatsIn } from '../../../lab/predict/forecast';
 import { agreementOfRun, comparedPart, type ComparedTrial } from '../../../lab/predict/runAgreement';
 import { runSimulation } from '../../../lab/simulation/runSimulation';
 import { crowdedRemark } from '../../../shared/experiment/concurrency';
 import type { MeasurementProgress } from '../../../shared/contract/measurement';
 import type { Experiment } from '../../../shared/experiment/experiment';
+import { settingsOf } from '../../../shared/experiment/liveSettings';
+import { caveatsInWords } from '../../../shared/predict/rateCaveats';
 import { instantWritesRemark } from '../printed/instantWrites';
 import { DEFAULT_MIN_TRIALS } from '../../../shared/experiment/precision';
 import { missedPrecisionInWords } from '../../../shared/results/missedPrecision';
@@ -21,6 +24,7 @@ import { grouped, type Values } from '../../../terminal/commandLine/flag';
 import { EXPERIMENT_FLAGS, experimentOf, noteDefaults } from '../../../terminal/flags/experiment';
 import { binary, failIf, json, out, requireSystemFor, strict } from '../../../terminal/flags/output';
 import { requireMeetable, target } from '../../../terminal/flags/target';
+import { reportUnusedFlags } from '../../../terminal/flags/unusedFlags';
 import { agreementAsJson } from '../printed/agreement';
 import { decisionOn, summaryAsJson, summaryAsText } from '../printed/measure';
 import { LabError } from '../../../shared/basics/errors';
@@ -50,6 +54,7 @@ export const measure = command({
   ],
   run(flags, _, context) {
     const experiment = experimentOf({ ...flags, trials: flags.trials ?? defaultTrialsFor(flags.target) });
+    reportUnusedFlags(flags, [experiment]);
     noteDefaults(flags);
     return measureAndPrint(experiment, flags, context, flags.persist !== undefined);
   },
@@ -75,7 +80,7 @@ export async function measureAndPrint(
   for (const { remark } of limits) if (remark !== null) note(remark);
   const runsFolder = await writableFolder(folder ?? defaultRunsFolder());
   if (experiment.system === undefined) {
-    for (const { level, text } of remarksOn(experiment.cluster)) if (level === 'warning') note(text);
+    for (const { level, text } of remarksOn(settingsOf(experiment))) if (level === 'warning') note(text);
   }
   const crowded = crowdedRemark(experiment, mostPerSecond(experiment.cluster));
   if (crowded !== null) note(crowded);
@@ -124,8 +129,9 @@ export async function measureAndPrint(
         ? null
         : await agreementOfRun({ experiment, trials, summary }, computePrediction);
     const onWrites = isWriteStated ? null : instantWritesRemark([experiment]);
+    const caveats = stop.signal.aborted ? {} : rateCaveatsIn(experiment);
     if (asJson) {
-      const compared = agreement === null ? {} : { agreement: agreementAsJson(agreement) };
+      const compared = agreement === null ? {} : { agreement: agreementAsJson(agreement, experiment) };
       const checked = checks.length === 0 ? {} : { checks };
       print(
         JSON.stringify(
@@ -133,6 +139,7 @@ export async function measureAndPrint(
             ...summaryAsJson(summary, experiment),
             seed: experiment.seed,
             ...compared,
+            ...caveats,
             ...checked,
             ...(decision && { target: decision }),
           },
@@ -142,9 +149,10 @@ export async function measureAndPrint(
       );
       const imprecise = missedPrecisionInWords(experiment.precision, summary);
       const unknown = unknownOutcomesInWords(summary.splitVoteRate);
-      for (const remark of [imprecise, unknown, onWrites]) if (remark !== null) note(remark);
+      for (const remark of [imprecise, unknown, onWrites, ...caveatsInWords(caveats, experiment.cluster)])
+        if (remark !== null) note(remark);
     } else {
-      print(summaryAsText(summary, experiment, agreement, decision, onWrites));
+      print(summaryAsText(summary, experiment, agreement, decision, onWrites, caveats));
     }
     if (stop.signal.aborted) {
       const atMost = rate === undefined && experiment.precision === null ? '' : 'at most ';

@@ -5,6 +5,7 @@ import { predictSetting } from '../../../lab/predict/predictSystem';
 import { coreCrashes } from '../../../lab/predict/coreCrashes';
 import { crashExperiment } from '../../../lab/predict/crashExperiment';
 import { failoverEnvironment, timingIn } from '../../../lab/predict/predictedCrashes';
+import { jitterCaveat, rateCaveatsOf } from '../../../lab/predict/rateCaveats';
 import { recommendRange } from '../../../lab/predict/recommendRange';
 import { LabError } from '../../../shared/basics/errors';
 import { ASSUMED_WRITE, assumedWrite } from '../../../shared/experiment/chargedWrites';
@@ -22,6 +23,7 @@ import {
   type SimulatedSettings,
 } from '../../../shared/predict/prediction';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
+import { hasNodeTimeouts } from '../../../shared/cluster/nodeTimeouts';
 import { hasClients } from '../../../shared/cluster/load';
 import { formatDistribution } from '../../../shared/delays/distribution';
 import { delayWithFacts } from '../../../terminal/flags/delay';
@@ -42,12 +44,13 @@ import {
 import { CLUSTER_FLAGS } from '../../../terminal/flags/cluster';
 import { CELL_FLAGS, clusterOf, experimentOf, noteDefaults, seed } from '../../../terminal/flags/experiment';
 import { json } from '../../../terminal/flags/output';
+import { reportUnusedFlags } from '../../../terminal/flags/unusedFlags';
 import { predictionAsJson, predictionAsText } from '../printed/predict';
 import { note, print } from '../../../terminal/io/output';
 
 const MOST_ELECTIONS = 100_000;
 
-const { timerNoise, timerQuantum, candidateTimeout, leader, down } = CELL_FLAGS;
+const { timerNoise, timerQuantum, timerPhase, candidateTimeout, nodeTimeout, leader, down } = CELL_FLAGS;
 const persist = describeDefault(`${ASSUMED_WRITE.ms} with durability fsync, else 0`, CELL_FLAGS.persist);
 const stall = describeDefault(
   formatDistribution(ASSUMED_STALLS.duration),
@@ -61,7 +64,8 @@ const BUILT_IN_FLAGS = {
   persist,
   timerNoise,
   timerQuantum,
-  ...grouped('Cluster', { candidateTimeout, leader }),
+  timerPhase,
+  ...grouped('Cluster', { nodeTimeout, candidateTimeout, leader }),
 };
 const SIMULATED_FLAGS = {
   ...BUILT_IN_FLAGS,
@@ -98,6 +102,8 @@ export const predict = command({
   },
   examples: [
     'predict --nodes 5 --election-timeout 150-300 --latency 15',
+    'predict --nodes 9 --latency 15 --jitter 3',
+    'predict --places us-east+london+india --election-timeout 600-1000 --node-timeout A=300-500',
     'predict --nodes 7 --down 2 --stall 400',
     'predict --system etcd --election-timeout 500 --latency 10',
   ],
@@ -121,20 +127,32 @@ export const predict = command({
     const request = { settings, system, elections: trials, seed: flags.seed, ...given };
     noteDefaults({ ...flags, system });
     // The CLI sets no time budget, so a slow simulation is not cut short.
-    const prediction =
+    const predictionOf = (asked: typeof request, budgetMs?: number): Prediction =>
       id === undefined || modelled === null
-        ? computePrediction(request, null, Infinity)
+        ? computePrediction(asked, null, budgetMs)
         : predictSetting(
             {
               system: id,
               setting: modelled.setting,
               spurious: expectedSpurious(settings, null, modelled.setting.elections, given),
             },
-            request,
+            asked,
             null,
-            Infinity,
+            budgetMs,
           );
-    const recommendation = id === undefined && trials > 0 ? recommendationFor(request) : null;
+    const prediction = predictionOf(request, Infinity);
+    const isRecommended = id === undefined && trials > 0 && !hasNodeTimeouts(settings);
+    const recommendation = isRecommended ? recommendationFor(request) : null;
+    const caveats =
+      prediction.simulated === null
+        ? {}
+        : id === undefined
+          ? rateCaveatsOf(timeoutsOf(settings), clusterEnvironment(settings, request))
+          : jitterCaveat(
+              settings,
+              (links, { elections, seed }) =>
+                predictionOf({ ...request, settings: links, elections, seed }).simulated,
+            );
     // A recommendation answers the warnings about these settings.
     if (id === undefined && !recommendation?.badDay) {
       for (const { level, text } of remarksOn(settings)) if (level === 'warning') note(text);
@@ -142,7 +160,12 @@ export const predict = command({
     print(
       (flags.json ? predictionAsJson : predictionAsText)(
         flags.json && id === undefined ? withClients(prediction, request) : prediction,
-        { ...request, system: id, assumesHeartbeat: id === undefined && flags.heartbeat === undefined },
+        {
+          ...request,
+          system: id,
+          assumesHeartbeat: id === undefined && flags.heartbeat === undefined,
+          caveats,
+        },
         recommendation,
       ),
     );
@@ -160,16 +183,20 @@ function simulatedSettings(
   isBuiltIn: boolean,
 ): SimulatedSettings {
   const assumed = isBuiltIn ? assumedWrite(settings) : undefined;
-  const { places, persist, timerNoise, timerQuantum, candidateTimeout, leader, down, stall } = flags;
-  const { environment, conditions } = experimentOf({
+  const { places, persist, timerNoise, timerQuantum, timerPhase, candidateTimeout, leader, down, stall } =
+    flags;
+  const experiment = experimentOf({
     engine: 'simulation',
     nodes: String(settings.nodes),
-    ...{ places, persist, timerNoise, timerQuantum, candidateTimeout, leader, down },
+    ...{ places, persist, timerNoise, timerQuantum, timerPhase, candidateTimeout, leader, down },
   });
+  reportUnusedFlags(flags, [experiment]);
+  const { environment, conditions } = experiment;
   return {
     ...(persist === undefined ? assumed && { persist: assumed } : { persist: environment.persist }),
     ...(timerNoise !== undefined && { timerNoise: environment.timerNoise }),
     ...(environment.timerQuantumMs > 0 && { timerQuantumMs: environment.timerQuantumMs }),
+    ...(timerPhase !== undefined && { timerPhase: environment.timerPhase }),
     ...(conditions.candidateTimeout && { candidateTimeout: conditions.candidateTimeout }),
     ...(conditions.leader !== undefined && { leader: conditions.leader }),
     ...(conditions.down.length > 0 && { down: conditions.down }),

@@ -5,6 +5,7 @@ import { childSpawner } from '../../../lab/spawn/childSpawner';
 import { membersFor, type Members } from '../../../lab/systems/systemSpawner';
 import { runSweep } from '../../../lab/sweep/runSweep';
 import { sweepsFolderFor } from '../../../lab/sweep/sweepFiles';
+import { sweepCaveats } from '../../../lab/sweep/sweepCaveats';
 import { SweepLog } from '../../../lab/sweep/sweepLog';
 import { crowdedRemark } from '../../../shared/experiment/concurrency';
 import { instantWritesRemark } from '../printed/instantWrites';
@@ -145,6 +146,7 @@ async function runAndPrint(
     for (const sentence of [unknownOutcomesInSweep(log.data.cells), remark])
       if (sentence !== null) note(sentence);
     noteMissedPrecision(log.data);
+    for (const sentence of log.isComplete ? sweepCaveats(log.data) : []) note(sentence);
     if (log.isComplete) return exitCodeOf(log);
     const { trialsDone, trialsTotal } = log.progress;
     note(

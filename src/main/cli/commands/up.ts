@@ -6,8 +6,10 @@ import type { Distribution } from '../../../shared/delays/distribution';
 import { siteOf } from '../../../shared/delays/places';
 import type { LabEvent } from '../../../shared/cluster/labEvent';
 import { messageOf } from '../../../shared/basics/errors';
+import { rangeInWords } from '../../../shared/basics/format';
 import { nodeLetter, type NodeId } from '../../../shared/basics/ids';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
+import { IDEAL } from '../../../shared/experiment/environment';
 import { monotonicMs } from '../../../shared/basics/time';
 import { remarksOn } from '../../../shared/cluster/remarks';
 import { startScratchCluster } from '../../../service/cluster/scratchCluster';
@@ -16,6 +18,7 @@ import { describeDefault, grouped, milliseconds } from '../../../terminal/comman
 import { CLUSTER_FLAGS } from '../../../terminal/flags/cluster';
 import { delay } from '../../../terminal/flags/delay';
 import { clusterOf, seed } from '../../../terminal/flags/experiment';
+import { reportUnusedFlags } from '../../../terminal/flags/unusedFlags';
 import { note, print } from '../../../terminal/io/output';
 import { untilInterrupted } from '../../../terminal/io/interrupt';
 import { inNodeColour } from '../../../terminal/io/nodeColours';
@@ -49,8 +52,11 @@ export const up = command({
     seed: describeDefault('random', seed),
   },
   examples: ['up --nodes 3 --election-timeout 150-300 --restart-after 2000'],
-  run: (flags, _, { nodeEntry }) =>
-    upUntilInterrupted(clusterOf({ ...flags, persist: undefined }), flags, nodeEntry),
+  run(flags, _, { nodeEntry }) {
+    const settings = clusterOf({ ...flags, persist: undefined });
+    reportUnusedFlags({ latency: flags.latency }, [{ cluster: settings, environment: IDEAL }]);
+    return upUntilInterrupted(settings, flags, nodeEntry);
+  },
 });
 
 interface Wishes {
@@ -97,9 +103,9 @@ async function upUntilInterrupted(
 
 function printNodes(cluster: Cluster): void {
   const { places } = cluster.settings;
-  for (const { id, pid, port } of cluster.snapshot().nodes) {
+  for (const { id, pid, port, ownRange } of cluster.snapshot().nodes) {
     const site = places ? ` in ${siteOf(places, id)}` : '';
-    const text = `${nodeLetter(id)}${site} is process ${pid ?? 'n/a'} on UDP port ${port ?? 'n/a'}`;
+    const text = `${nodeLetter(id)}${site} is process ${pid ?? 'n/a'} on UDP port ${port ?? 'n/a'}${ownRange ? `, with timeouts of ${rangeInWords(ownRange)}` : ''}`;
     print(eventLine(0, { kind: 'info', node: id, text }));
   }
   print(colors.dim('Ctrl+\\ kills the leader, Ctrl+C stops the cluster. Type set x 5, get x, or help.'));

@@ -4,14 +4,22 @@ import {
   type QuantileComparison,
   type RunAgreement,
 } from '../../../shared/predict/agreement';
+import type { Experiment } from '../../../shared/experiment/experiment';
+import { winnersOf } from '../../../shared/results/wins';
+import { winnersAsJson } from './measure';
 
-export function agreementAsJson(agreement: RunAgreement): object {
+export function agreementAsJson(agreement: RunAgreement, experiment: Experiment): object {
   const { all, clean, machine, predicted } = agreement;
   const { elections, splitVoteRate, downtimeMs } = predicted;
   const { p50, p90, p95, p99, mean } = downtimeMs;
   return {
     machine,
-    predicted: { elections, splitVoteRate, downtimeMs: { p50, p90, p95, p99, mean } },
+    predicted: {
+      elections,
+      splitVoteRate,
+      downtimeMs: { p50, p90, p95, p99, mean },
+      ...winnersAsJson(winnersOf(experiment, predicted)),
+    },
     all: verdictAsJson(all),
     clean: verdictAsJson(clean),
     advice: adviceOnDifference(agreement),

@@ -29,7 +29,7 @@ export function instantWritesRemark(experiments: readonly Experiment[]): string 
 
 /** Returns the name of the result that the assumed write would raise notably, or null if there is none. */
 function resultChangedIn(experiment: Experiment): string | null {
-  const { engine, kind, cluster, environment, outageMs } = experiment;
+  const { engine, kind, cluster, environment, conditions, outageMs } = experiment;
   if (engine !== 'simulation' || !isNone(environment.persist) || !assumedWrite(cluster)) return null;
   const linkMs = medianOf(typicalLink(cluster));
   const oneWayMs = linkMs + medianOf(environment.ownLatency) + medianOf(environment.reaction);
@@ -46,6 +46,8 @@ function resultChangedIn(experiment: Experiment): string | null {
     case 'leader-partition':
     case 'leader-crash':
     case 'cold-start': {
+      // The formula needs one range for all nodes.
+      if (conditions.nodeTimeouts.length > 0) return null;
       if ((outageMs ?? Infinity) + cluster.heartbeatMs < cluster.electionTimeoutMinMs) return null;
       const rate = (ms: number) => rateWithDelay(experiment, collisionWindowMs(experiment, ms) - linkMs);
       return rate(oneWayMs + ASSUMED_WRITE.ms) > NOTABLE * rate(oneWayMs) ? 'the split-vote rate' : null;

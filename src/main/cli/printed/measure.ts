@@ -1,15 +1,18 @@
 import type { Proportion } from '../../../shared/basics/estimates';
 import { count, percent, percentTick, plural, rangeInWords } from '../../../shared/basics/format';
+import { nodeLetter } from '../../../shared/basics/ids';
 import { lead, text, type Tone } from '../../../shared/blocks/blocks';
 import { runBlocks, violationBlocks } from '../../../shared/blocks/runBlocks';
 import { hasClients, loadInWords } from '../../../shared/cluster/load';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { delayInWords } from '../../../shared/delays/delayWords';
+import { hasLatencyLink } from '../../../shared/delays/places';
 import { placesInWords } from '../../../shared/delays/placesText';
 import { crashOf, type Experiment } from '../../../shared/experiment/experiment';
 import { trialsInWords } from '../../../shared/experiment/experimentKinds';
 import { addedDelayOf } from '../../../shared/predict/addedDelay';
 import type { RunAgreement } from '../../../shared/predict/agreement';
+import type { RateCaveats } from '../../../shared/predict/rateCaveats';
 import type { RunSummary } from '../../../shared/results/runStatistics';
 import {
   isUndecidable,
@@ -18,6 +21,7 @@ import {
   verdictOn,
   type TargetVerdict,
 } from '../../../shared/results/target';
+import { winnersOf, type Winner } from '../../../shared/results/wins';
 import { assumptionsInWords, switchesInWords } from '../../../shared/settings/assumptions';
 import { SYSTEMS } from '../../../shared/systems';
 import { blocksAsText } from '../../../terminal/io/blockLines';
@@ -26,7 +30,7 @@ import { distributionLabel } from '../../../shared/delays/distribution';
 /**
  * Returns a run summary as the object that `--json` prints, with its keys in a fixed order. Optional results, such as
  * `spurious`, `rejoin`, `clients` and `safety`, appear if the summary has them. Passing the experiment adds
- * `addedDelay` if measured, and `fast`, `crash`, `durability` and `persist` in fast mode.
+ * `wins` if the nodes differ, `addedDelay` if measured, and `fast`, `crash`, `durability` and `persist` in fast mode.
  */
 export function summaryAsJson(summary: RunSummary, experiment: Experiment | null = null): object {
   const addedDelay = experiment && addedDelayOf(experiment, summary);
@@ -41,6 +45,7 @@ export function summaryAsJson(summary: RunSummary, experiment: Experiment | null
     downtimeMs: { min, p50, p90, p95, p99, max, mean },
     termsUsed: { mean: summary.termsUsed.mean, max: summary.termsUsed.max },
     failedTerms: { split, preempted, refused, noQuorum, lost },
+    ...winnersAsJson(experiment ? winnersOf(experiment, summary) : []),
     ...(summary.spurious && { spurious: summary.spurious }),
     ...(summary.rejoin && { rejoin: summary.rejoin }),
     ...(summary.oldLeader && { oldLeader: summary.oldLeader }),
@@ -100,11 +105,12 @@ export function summaryAsText(
   agreement: RunAgreement | null = null,
   decision: Decision | null = null,
   remark: string | null = null,
+  caveats: RateCaveats = {},
 ): string {
   return blocksAsText([
     violationBlocks(summary),
     lead({ text: trialsInWords(experiment.kind, summary.trials), detail: settingsLine(experiment, summary) }),
-    runBlocks({ experiment, summary, agreement }),
+    runBlocks({ experiment, summary, agreement, caveats }),
     text(remark, 'warn'),
     decision && text(decision.inWords, VERDICT_TONES[decision.verdict]),
     text(summary.runFolder && `Saved to ${summary.runFolder}`),
@@ -141,12 +147,23 @@ export function clusterInWords(
     plural(cluster.nodes, 'node'),
     rangeInWords(cluster),
     `heartbeat ${cluster.heartbeatMs} ms${assumesHeartbeat ? ' (assumed)' : ''}`,
-    `latency ${delayInWords(cluster.latency)}`,
+    ...(hasLatencyLink(cluster)
+      ? [`latency ${delayInWords(cluster.latency)}${cluster.places ? ' within a site' : ''}`]
+      : []),
     ...(cluster.places ? [placesInWords(cluster.places)] : []),
     ...(cluster.loss > 0 ? [`loss ${percent(cluster.loss)}`] : []),
     ...(hasClients(cluster) ? [`load ${loadInWords(cluster)}`] : []),
     ...assumptions,
   ];
+}
+
+/** Returns the `wins` key of `--json`, by node letter, or no key if all nodes are alike. */
+export function winnersAsJson(winners: readonly Winner[]): object {
+  const shares = winners.map(({ node, share }) => [
+    nodeLetter(node),
+    { ...rateAsJson(share), won: share.successes, trials: share.n },
+  ]);
+  return winners.length === 0 ? {} : { wins: Object.fromEntries(shares) as object };
 }
 
 export function rateAsJson({

@@ -1,11 +1,22 @@
 import { recommendationLead, tradeBlocks } from '../../../shared/blocks/adviceBlocks';
 import { blocksOf, facts, lead, numbers, section, text, type Block } from '../../../shared/blocks/blocks';
 import { decimal, rateCell } from '../../../shared/blocks/cells';
-import { QUANTILE_HEAD, quantileRow } from '../../../shared/blocks/runBlocks';
+import { QUANTILE_HEAD, quantileRow, winnersRow } from '../../../shared/blocks/runBlocks';
 import { nodeLetter } from '../../../shared/basics/ids';
 import { delayInWords } from '../../../shared/delays/delayWords';
 import { ASSUMED_STALLS, type Recommendation } from '../../../shared/predict/advice';
 import { NO_LOST_HEARTBEAT } from '../../../shared/predict/adviceFigures';
+import {
+  hasNodeTimeouts,
+  NO_RECOMMENDATION,
+  nodeTimeoutsInShort,
+} from '../../../shared/cluster/nodeTimeouts';
+import { linkDelays } from '../../../shared/delays/places';
+import { siteLossWarning } from '../../../shared/delays/siteLoss';
+import { asExperimentFields } from '../../../shared/experiment/liveSettings';
+import { predictedPercent } from '../../../shared/predict/predictedRate';
+import { caveatsInWords, type RateCaveats } from '../../../shared/predict/rateCaveats';
+import { winnersOf, type Winner } from '../../../shared/results/wins';
 import { switchesInWords } from '../../../shared/settings/assumptions';
 import { isNone, NO_DELAY } from '../../../shared/delays/distribution';
 import {
@@ -14,7 +25,6 @@ import {
   count,
   duration,
   interval,
-  percent,
   predictedPerDay,
   rangeInWords,
   threeDigits,
@@ -31,13 +41,14 @@ import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { LOOPBACK_ONE_WAY_MS } from '../../../shared/cluster/remarks';
 import { SYSTEMS, type SystemId } from '../../../shared/systems';
 import { timedFailureOf } from '../../../shared/systems/system';
-import { clusterInWords, rateAsJson, summaryAsJson } from './measure';
+import { clusterInWords, rateAsJson, summaryAsJson, winnersAsJson } from './measure';
 import { blocksAsText } from '../../../terminal/io/blockLines';
 
 interface Asked extends Omit<PredictRequest, 'system'>, SimulatedSettings {
   readonly system?: SystemId | undefined;
   /** Whether the heartbeat interval is a default of the built-in nodes that nobody entered. */
   readonly assumesHeartbeat: boolean;
+  readonly caveats: RateCaveats;
 }
 
 /** Formats a prediction: the recommendation with its table if there is one, or else the figures of these settings. */
@@ -49,7 +60,8 @@ export function predictionAsText(
   const { settings, system, assumesHeartbeat } = asked;
   const setting = clusterInWords(settings, assumedInWords(asked), assumesHeartbeat).join(' · ');
   const failure = timedFailureOf(system === undefined ? {} : SYSTEMS[system]);
-  return blocksAsText(
+  return blocksAsText([
+    text(siteLossWarning(settings), 'warn'),
     recommendation === null
       ? [lead({ text: `Leader ${failure}`, detail: setting }), figureBlocks(prediction, asked)]
       : [
@@ -58,10 +70,18 @@ export function predictionAsText(
             assumesHeartbeat && recommendation.recommended.heartbeatMs === settings.heartbeatMs,
           ),
           text(`Now: ${setting}`, 'soft'),
-          tradeBlocks(recommendation, 'current'),
+          tradeBlocks(recommendation, 'current', [
+            facts([
+              winnersRow(
+                predictedWinners(prediction.simulated, asked),
+                `Who wins at ${rangeInWords(settings)}`,
+              ),
+            ]),
+            text(caveatsInWords(asked.caveats, settings), 'warn'),
+          ]),
           text(basisOf(prediction, asked, recommendation), 'soft'),
         ],
-  );
+  ]);
 }
 
 /** Returns the sentences that say what a recommendation's figures rest on. */
@@ -98,12 +118,13 @@ function figureBlocks({ theory, assumptions, simulated, spurious }: Prediction, 
   return blocksOf(
     system !== undefined && facts(notes('Assumes', assumptions)),
     simulated !== null && simulatedSection(simulated, asked),
+    text(caveatsInWords(asked.caveats, asked.settings), 'warn'),
     system === undefined &&
       simulated === null &&
       section(
         'Theory',
         facts([
-          ['Split votes per term', percent(splitProbability)],
+          ['Split votes per term', predictedPercent(splitProbability)],
           ['Downtime, ms', `mean ${decimal(meanDowntimeMs)} · at least ${decimal(floorMs)}`],
           ...notes('Assumes', assumptions),
         ]),
@@ -115,6 +136,7 @@ function figureBlocks({ theory, assumptions, simulated, spurious }: Prediction, 
         ...notes('', spurious.basis),
       ]),
     ),
+    hasNodeTimeouts(asked.settings) && text(NO_RECOMMENDATION, 'soft'),
     system !== undefined && text(`For recommended timeouts, run raft-lab advise --for ${system}.`, 'soft'),
   );
 }
@@ -130,6 +152,7 @@ function simulatedSection({ summary, lostTermRate }: SimulatedCrashes, asked: As
       ...notes('', ideals(asked.settings)),
       ['Split-vote rate', rateCell(summary.splitVoteRate)],
       lostTermRate !== undefined && ['Lost-term rate', rateCell(lostTermRate, 'any cause')],
+      winnersRow(predictedWinners({ summary }, asked)),
     ]),
     numbers(QUANTILE_HEAD, [quantileRow('', summary.downtimeMs)]),
     summary.capped > 0 &&
@@ -139,17 +162,26 @@ function simulatedSection({ summary, lostTermRate }: SimulatedCrashes, asked: As
   );
 }
 
+function predictedWinners(
+  simulated: Pick<SimulatedCrashes, 'summary'> | null,
+  { settings, down = [] }: Asked,
+): Winner[] {
+  return winnersOf(asExperimentFields(settings, { down: [...down] }), simulated?.summary ?? {});
+}
+
 function notes(title: string, sentences: readonly string[]) {
   return sentences.map((sentence, i) => [i === 0 ? title : '', { text: sentence, tone: 'soft' }] as const);
 }
 
 function assumedInWords(asked: Asked): string[] {
   const { settings, persist = NO_DELAY, timerNoise, timerQuantumMs, candidateTimeout, leader, down } = asked;
+  const ticks = asked.timerPhase === 'own' ? 'separately' : 'together';
   return [
+    ...(settings.nodeTimeouts ? [nodeTimeoutsInShort(settings.nodeTimeouts)] : []),
     `write ${delayInWords(persist)}`,
     ...switchesInWords(settings),
     ...(down ? [`${down.map(nodeLetter).join(', ')} down`] : []),
-    ...(timerQuantumMs ? [`timers tick every ${timerQuantumMs} ms`] : []),
+    ...(timerQuantumMs ? [`timers tick ${ticks} every ${timerQuantumMs} ms`] : []),
     ...(timerNoise ? [`timer noise ${delayInWords(timerNoise)}`] : []),
     ...(candidateTimeout ? [`candidates ${rangeInWords(candidateTimeout)}`] : []),
     ...(leader === undefined ? [] : [`leader ${nodeLetter(leader)}`]),
@@ -157,11 +189,13 @@ function assumedInWords(asked: Asked): string[] {
 }
 
 /** Returns caveats for settings under which the simulation's ideal machine differs notably from a real one. */
-function ideals({ electionTimeoutMinMs, electionTimeoutMaxMs, latency }: ClusterSettings): string[] {
-  if (electionTimeoutMinMs === electionTimeoutMaxMs) {
+function ideals(settings: ClusterSettings): string[] {
+  const { electionTimeoutMinMs, electionTimeoutMaxMs, places } = settings;
+  if (electionTimeoutMinMs === electionTimeoutMaxMs && !hasNodeTimeouts(settings)) {
     return ['Equal timeouts tie forever in a simulation; on a real machine, timer jitter breaks the tie.'];
   }
-  if (!isNone(latency)) return [];
+  if (!linkDelays(settings).some(isNone)) return [];
+  if (places) return ['Messages within a site are assumed to take no time (--latency).'];
   return [
     `Messages take no time in a simulation; on loopback they take about ${LOOPBACK_ONE_WAY_MS} ms (--latency ${LOOPBACK_ONE_WAY_MS}).`,
   ];
@@ -170,20 +204,11 @@ function ideals({ electionTimeoutMinMs, electionTimeoutMaxMs, latency }: Cluster
 /** Formats a prediction as JSON. The `simulated` part has the same keys as the summary of a measurement. */
 export function predictionAsJson(
   { theory, assumptions, simulated, spurious }: Prediction,
-  {
-    settings,
-    system,
-    seed,
-    persist,
-    timerNoise,
-    timerQuantumMs,
-    candidateTimeout,
-    leader,
-    down,
-    stalls,
-  }: Asked,
+  asked: Asked,
   recommendation: Recommendation | null,
 ): string {
+  const { settings, system, seed, persist, timerNoise, timerQuantumMs, timerPhase } = asked;
+  const { candidateTimeout, leader, down, stalls, caveats } = asked;
   const result = {
     system,
     cluster: settings,
@@ -193,14 +218,17 @@ export function predictionAsJson(
     leader,
     down,
     timerQuantumMs,
+    timerPhase,
     stalls,
     theory: { ...theory, assumptions },
     simulated: simulated && {
       seed,
       ...summaryAsJson(simulated.summary),
+      ...winnersAsJson(predictedWinners(simulated, asked)),
       capped: simulated.summary.capped,
       lostTermRate: simulated.lostTermRate && rateAsJson(simulated.lostTermRate),
     },
+    ...caveats,
     spurious: spurious.rate && { ...spurious.rate, basis: spurious.basis },
     recommendation,
   };

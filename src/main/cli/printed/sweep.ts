@@ -10,8 +10,11 @@ import {
   gridTables,
   kneeSections,
   recommendedSection,
+  winnersOfCell,
+  winnersSection,
 } from '../../../shared/blocks/sweepBlocks';
 import { summaryWords } from '../../../shared/results/metricWords';
+import { winnersInWords } from '../../../shared/results/wins';
 import { flagOf } from '../../../shared/settings/settings';
 import { sweepAssumptions } from '../../../shared/sweep/baseFacts';
 import { experimentOfCell } from '../../../shared/sweep/grid';
@@ -104,11 +107,17 @@ function lineOf(sweep: Sweep, cell: SweepCell): string {
     .map(({ parameter }, axis) => `${flagOf(parameter)}=${values[axis] ?? ''}`)
     .join(' ');
   if (problem !== null) return `${where}  ${problem}`;
+  const wins = winnersInWords(winnersOfCell(sweep, cell));
   const counted = countsElections(sweep) ? [`Elections ${electionCount(summary)}`] : [];
   const readings = headlinesOf(sweep).map(
     (metric) => `${capitalised(metric.name)} ${summaryWords(metric, summary)}`,
   );
-  return [`${where}  trials ${summary.trials}`, ...counted, ...readings].join('  ');
+  return [
+    `${where}  trials ${summary.trials}`,
+    ...counted,
+    ...readings,
+    ...(wins ? [`Wins ${wins}`] : []),
+  ].join('  ');
 }
 
 export function sweepAsMap(data: SweepData, folder: string, columns: number): string {
@@ -123,6 +132,7 @@ export function sweepAsMap(data: SweepData, folder: string, columns: number): st
     rows === undefined || across === undefined ? cellsTable(data) : gridTables(data, rows, across),
     recommendedSection(data, badDaysOf(data)),
     kneeSections(data),
+    winnersSection(data),
     failureBlocks(data),
     text([...machinesInWords(machines), `Saved to ${folder}`]),
   ];

@@ -2,7 +2,8 @@
 import { computed } from 'vue';
 import { facts, section, text } from '../../../shared/blocks/blocks';
 import { readingCell } from '../../../shared/blocks/cells';
-import { caveatBlocks } from '../../../shared/blocks/runBlocks';
+import { winnersOfCell } from '../../../shared/blocks/sweepBlocks';
+import { caveatBlocks, winnersRow } from '../../../shared/blocks/runBlocks';
 import { baseFacts } from '../../../shared/sweep/baseFacts';
 import { experimentOfCell } from '../../../shared/sweep/grid';
 import { count, plural, rangeInWords } from '../../basics/format';
@@ -47,7 +48,10 @@ const blocks = computed(() => {
   return [
     where,
     facts([rowOf(shown)], true),
-    facts(metrics.filter(({ id }) => id !== shown.id).map(rowOf)),
+    facts([
+      ...metrics.filter(({ id }) => id !== shown.id).map(rowOf),
+      winnersRow(winnersOfCell(view.sweep, { cell, summary })),
+    ]),
     text(
       `${plural(summary.trials, 'trial')}, ${count(summary.clean)} clean, ${count(summary.capped)} capped.`,
       'soft',

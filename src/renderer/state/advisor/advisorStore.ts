@@ -1,5 +1,6 @@
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
+import { withNodeTimeouts } from '../../../shared/cluster/nodeTimeouts';
 import {
   DEFAULT_GOAL,
   FAILOVER_GOALS,
@@ -258,7 +259,9 @@ export const useAdvisorStore = defineStore('advisor', () => {
   /** Returns the live cluster's settings with this timing and the request's size, sites, latency and loss. */
   function clusterWith(timing: Timing, { environment }: AdviceRequest): WantedCluster {
     const { latency, places = null, loss, nodes } = environment;
-    return { ...(tuning.running ?? tuning.settings), ...timing, latency, places, loss, nodes };
+    // The advice is for nodes that share one range.
+    const shared = withNodeTimeouts(tuning.running ?? tuning.settings, []);
+    return { ...shared, ...timing, latency, places, loss, nodes };
   }
 
   async function tryLive(timing: Timing): Promise<void> {

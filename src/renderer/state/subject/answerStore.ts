@@ -1,11 +1,14 @@
 import { defineStore } from 'pinia';
 import { computed } from 'vue';
 import type { Proportion } from '../../../shared/basics/estimates';
+import { votersOf } from '../../../shared/cluster/clusterSnapshot';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { addedDelayOf } from '../../../shared/predict/addedDelay';
 import { hasHeadlineRate } from '../../../shared/results/headlineRate';
 import { verdictOn, type TargetVerdict } from '../../../shared/results/target';
+import { winnersOf } from '../../../shared/results/wins';
 import { percent } from '../../basics/format';
+import { useLabStore } from '../cluster/labStore';
 import { experimentOf, sameSetup } from '../../../shared/pools/setup';
 import { useMeasurementStore } from '../measurement/measurementStore';
 import {
@@ -37,6 +40,7 @@ export interface Answer {
 
 /** Store for the Live screen's verdict on the current timeout range, and for confirming a recommended one. */
 export const useAnswerStore = defineStore('answer', () => {
+  const lab = useLabStore();
   const tuning = useTuningStore();
   const measurement = useMeasurementStore();
   const subject = useSubjectStore();
@@ -67,6 +71,14 @@ export const useAnswerStore = defineStore('answer', () => {
   const answer = computed(() => answerOf(measured.value, prediction.healthy));
   /** Split-vote rate and downtime with the current faults; null if neither measured nor predicted. */
   const degraded = computed(() => answerOf(withTrials(subject.degraded), prediction.degraded));
+
+  /** Each node's share of wins behind `answer`, by its ID in the live cluster. Empty if all nodes are alike. */
+  const winners = computed(() => {
+    const voters = lab.running === null || tuning.needsRestart ? [] : votersOf(lab.running);
+    return winnersOf(experimentOf(tuning.healthy), measured.value?.summary ?? prediction.healthy).map(
+      ({ node, share }) => ({ node: voters[node - 1] ?? node, share }),
+    );
+  });
 
   /**
    * Delay that this machine's timers and disk add, from the measured trials or else the live cluster; null if unknown.
@@ -133,5 +145,16 @@ export const useAnswerStore = defineStore('answer', () => {
     if (settings === null || (await tuning.commit(settings))) await settle();
   }
 
-  return { answer, degraded, added, other, isSettled, incomparable, blocked, measureHealthy, applyAndSettle };
+  return {
+    answer,
+    degraded,
+    winners,
+    added,
+    other,
+    isSettled,
+    incomparable,
+    blocked,
+    measureHealthy,
+    applyAndSettle,
+  };
 });

@@ -1,5 +1,6 @@
 import { defineStore } from 'pinia';
 import { computed } from 'vue';
+import { shortestRange } from '../../../shared/cluster/nodeTimeouts';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { withChargedWrites } from '../../../shared/experiment/chargedWrites';
 import { defaultSeed } from '../../../shared/experiment/seed';
@@ -83,6 +84,8 @@ export const useCurveStore = defineStore('curve', () => {
   const line = computed(() => predicted.recent.value ?? []);
   /** The minimum and heartbeat of the curve. */
   const pace = computed(() => line.value[0] ?? recommended.value ?? current.value);
+  const fragileUntilMs = (minMs: number): number =>
+    minMs + shortestRange({ ...tuning.settings, electionTimeoutMinMs: minMs }).minMs;
   const isOnCurve = ({ minMs, heartbeatMs }: Timeouts): boolean =>
     heartbeatMs === pace.value.heartbeatMs && (tuning.system !== undefined || minMs === pace.value.minMs);
   const points = computed<Pool[]>((last) =>
@@ -167,6 +170,7 @@ export const useCurveStore = defineStore('curve', () => {
     pace,
     points,
     isOnCurve,
+    fragileUntilMs,
     seriesBlocked,
     series,
     apply,

@@ -1,7 +1,8 @@
 import type { Proportion } from '../../../shared/basics/estimates';
 import { wilson } from '../../../shared/basics/proportion';
-import { likelySplitShare } from '../../../shared/predict/agreement';
+import { likelySplitShare, predictedPercent } from '../../../shared/predict/predictedRate';
 import type { Prediction } from '../../../shared/predict/prediction';
+import type { RunSummary } from '../../../shared/results/runStatistics';
 import { count, percent } from '../../basics/format';
 
 export interface Predicted {
@@ -11,6 +12,7 @@ export interface Predicted {
   readonly splitVotes: Proportion;
   readonly p50Ms: number | null;
   readonly p99Ms: number | null;
+  readonly wins?: RunSummary['wins'];
   /** Evenly spaced quantiles of the simulated downtimes, in ascending order, ms. */
   readonly downtimesMs: readonly number[];
   /** Explanation for the user of the prediction's basis and assumptions. */
@@ -36,6 +38,7 @@ export function predictedBy({ simulated, theory, assumptions }: Prediction): Pre
     splitVotes: splitVoteRate,
     p50Ms: downtimeMs?.p50 ?? null,
     p99Ms: downtimeMs?.p99 ?? null,
+    wins: simulated?.summary.wins,
     downtimesMs: simulated?.downtimesMs ?? [],
     source:
       simulated === null
@@ -48,8 +51,8 @@ export function predictedBy({ simulated, theory, assumptions }: Prediction): Pre
 /** Formats the predicted split-vote rate: "5.2%" if simulated, "≈5%" by formula alone, or an upper bound if unknown. */
 export function predictedRate({ splitShare, splitVotes }: Predicted): string {
   if (splitShare === null) return splitVotes.n === 0 ? percent(null) : `≤${percent(splitVotes.high)}`;
-  if (splitVotes.n > 0) return percent(splitShare);
+  if (splitVotes.n > 0) return predictedPercent(splitShare, splitVotes.n);
   if (splitShare >= 0.01) return `≈${Math.round(100 * splitShare)}%`;
-  const rounded = percent(Number(splitShare.toPrecision(1)));
+  const rounded = predictedPercent(Number(splitShare.toPrecision(1)));
   return rounded.startsWith('<') ? rounded : `≈${rounded}`;
 }

@@ -63,7 +63,10 @@ export const useTableStore = defineStore('table', () => {
   function earlyForecast({ isCurrent, settings }: TableRow): Forecast | undefined {
     const { splitShare: splitVotes, p50Ms: p50DowntimeMs, p99Ms: p99DowntimeMs } = prediction.healthy;
     if (isCurrent === true && !prediction.lagging && splitVotes !== null && p50DowntimeMs !== null)
-      return { usual: { splitVotes, p50DowntimeMs, p99DowntimeMs }, badDay: null };
+      return {
+        usual: { splitVotes, crashes: prediction.healthy.splitVotes.n, p50DowntimeMs, p99DowntimeMs },
+        badDay: null,
+      };
     const { recent } = recommendation;
     return recent !== null && tuning.system === undefined && sameTimeouts(recent.settings, settings)
       ? { usual: recent.outlook, badDay: null }

@@ -37,8 +37,13 @@ export function useMaySimulate(): ComputedRef<boolean> {
  * Requests and caches a simulation result for the Live screen's fault-free settings, one request at a time.
  *
  * @param key cache key, which must change whenever any input of `ask` does
+ * @param whyNot returns why the current settings have no answer, or null if they may have one
  */
-export function useLabAnswer<Answer>(key: ComputedRef<string>, ask: () => Promise<Answer>) {
+export function useLabAnswer<Answer>(
+  key: ComputedRef<string>,
+  ask: () => Promise<Answer>,
+  whyNot: () => string | null = () => null,
+) {
   const lab = useLabStore();
   const tuning = useTuningStore();
 
@@ -58,7 +63,7 @@ export function useLabAnswer<Answer>(key: ComputedRef<string>, ask: () => Promis
   const whyNone = computed(() => {
     if (lab.scenario !== null) return 'A scenario is open.';
     const failed = failure.value?.key === key.value ? failure.value.message : null;
-    return whyNoSurvival(tuning.settings.nodes, NO_FAULTS) ?? failed;
+    return whyNoSurvival(tuning.settings.nodes, NO_FAULTS) ?? whyNot() ?? failed;
   });
 
   const mayAsk = useMaySimulate();

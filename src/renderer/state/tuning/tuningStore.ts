@@ -9,6 +9,7 @@ import {
   type Retune,
 } from '../../../shared/cluster/settings';
 import { votersOf } from '../../../shared/cluster/clusterSnapshot';
+import { withNodeTimeouts } from '../../../shared/cluster/nodeTimeouts';
 import { placesFor } from '../../../shared/delays/places';
 import { latenessRemark, remarksOn, type Remark } from '../../../shared/cluster/remarks';
 import type { MeasuredSystem, WantedCluster } from '../../../shared/cluster/wantedCluster';
@@ -280,10 +281,11 @@ export const useTuningStore = defineStore('tuning', () => {
   };
 });
 
-/** Returns the settings with `places` fitted to the node count, since a smaller cluster may have fewer sites. */
+/** Returns the settings with their sites and ranges per node fitted to the node count, which may have fallen. */
 function startable(settings: ClusterSettings): ClusterSettings {
-  const { places, nodes } = settings;
-  return places ? { ...settings, places: placesFor(places, nodes) } : settings;
+  const { places, nodes, nodeTimeouts } = settings;
+  const placed = places ? { ...settings, places: placesFor(places, nodes) } : settings;
+  return nodeTimeouts === undefined ? placed : withNodeTimeouts(placed, nodeTimeouts ?? []);
 }
 
 /** Returns a note with the settings in the system's own terms, or a warning if the system rejects them. */

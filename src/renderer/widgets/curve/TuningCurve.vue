@@ -3,8 +3,9 @@ import { computed, shallowRef, useTemplateRef } from 'vue';
 import { scaleOf } from '../../../shared/figures/axis';
 import type { Timeouts } from '../../../shared/predict/advice';
 import type { CurveSample } from '../../../shared/predict/curve';
+import { predictedPercent } from '../../../shared/predict/predictedRate';
 import { useActions } from '../../actions/useActions';
-import { clusterInWords, count, duration, percent, rangeInWords } from '../../basics/format';
+import { clusterInWords, count, duration, rangeInWords } from '../../basics/format';
 import { useSweepStore } from '../../state/experiments/sweepStore';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { MAXIMUM, useCurveStore } from '../../state/subject/curveStore';
@@ -35,7 +36,14 @@ const chart = computed(() => {
   const { endMs, line, points, pace } = curve;
   const onCurve = (range: Timeouts | null) => (range !== null && curve.isOnCurve(range) ? range : null);
   return curveFigure({
-    ...{ axis: axis.value, endMs, minMs: pace.minMs, line, points },
+    ...{
+      axis: axis.value,
+      endMs,
+      minMs: pace.minMs,
+      fragileUntilMs: curve.fragileUntilMs(pace.minMs),
+      line,
+      points,
+    },
     ...{ current: onCurve(curve.current), recommended: onCurve(curve.advised) },
     colourOf: table.colourOf,
     target: measurement.target,
@@ -74,7 +82,7 @@ const pointed = computed(() => {
   const sample = pointer.value && sampleNear(pointer.value.ms);
   if (!sample) return null;
   const place = scaleOf(chart.value.x, 0, 100)(axis.value.of(sample));
-  const figures = `${percent(sample.splitVotes.value)} split, p99 ${duration(sample.p99Ms)}`;
+  const figures = `${predictedPercent(sample.splitVotes.value, sample.crashes)} split, p99 ${duration(sample.p99Ms)}`;
   return { place, range: rangeInWords(sample), figures };
 });
 

@@ -15,6 +15,8 @@ interface Curve {
   readonly endMs: number;
   /** The minimum timeout that all samples, points and marks have, if the axis is the maximum. */
   readonly minMs: number;
+  /** The lowest maximum that is not fragile. Defaults to twice the minimum. */
+  readonly fragileUntilMs?: number;
   readonly line: readonly CurveSample[];
   readonly points: readonly Pick<Pool, 'experiment' | 'summary'>[];
   /** The current range and the advised one; null for a range that is not on this curve. */
@@ -153,9 +155,9 @@ function xAxisOf({ axis, endMs, line, points, current, recommended }: Curve): Ax
 }
 
 function panelOf(curve: Curve, y: Axis, predictedY: (sample: CurveSample) => number, reading: Reading): Plot {
-  const { axis, minMs, line, points, current, recommended, colourOf } = curve;
+  const { axis, minMs, fragileUntilMs = 2 * minMs, line, points, current, recommended, colourOf } = curve;
   const x = xAxisOf(curve);
-  const fragileMs = axis.hasOwnMaximum ? [minMs, Math.min(x.max, 2 * minMs)] : [];
+  const fragileMs = axis.hasOwnMaximum ? [minMs, Math.min(x.max, fragileUntilMs)] : [];
   const fragile = fragileMs.map((ms) => ({ x: ms, low: y.min, high: y.max }));
   const predicted = line.map((sample) => ({ x: axis.of(sample), y: predictedY(sample) }));
   const marked = [current, recommended].filter((range) => range !== null);

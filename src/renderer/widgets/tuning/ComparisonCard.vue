@@ -44,7 +44,7 @@ const limit = computed(() =>
 );
 const footnote = computed(() => {
   const writeMs = table.rows.find(({ forecast }) => forecast?.badDay)?.forecast?.badDay?.writeMs;
-  const badDay = writeMs === undefined ? '' : ` Bad day: 2 × latency, ${duration(writeMs)} writes.`;
+  const badDay = writeMs === undefined ? '' : ` Bad day: 2 × latency, jitter, ${duration(writeMs)} writes.`;
   return `Median and p99 are downtime. Italics: predicted.${badDay}`;
 });
 

@@ -9,6 +9,7 @@ import { useApplying } from '../../state/tuning/useApplying';
 import MenuItem from '../ui/MenuItem.vue';
 import UiMenu from '../ui/UiMenu.vue';
 import SavePresetDialog from './SavePresetDialog.vue';
+import { hasNodeTimeouts } from '../../../shared/cluster/nodeTimeouts';
 import { medianOf } from '../../../shared/delays/delayTail';
 import { delayInWords } from '../../../shared/delays/delayWords';
 import { PRESETS, SYSTEM_PRESETS, type Preset } from '../../../shared/systems/presets';
@@ -44,6 +45,7 @@ function leftBy({ change }: Preset): readonly string[] {
   return [
     ...(change.latency === undefined && medianOf(latency) > 0 ? [`latency ${delayInWords(latency)}`] : []),
     ...(places ? ['sites'] : []),
+    ...(hasNodeTimeouts(tuning.settings) ? ['ranges per node'] : []),
     ...(change.loss === undefined && loss > 0 ? [`loss ${percent(loss)}`] : []),
     ...(hasClients(tuning.settings) ? [`load ${loadInWords(tuning.settings)}`] : []),
   ];

@@ -5,6 +5,7 @@ import { badDayInWords } from '../../../shared/blocks/adviceBlocks';
 import type { RangeRow } from '../../../shared/pools/rangeRows';
 import { deposesLeaders, timeoutsOf } from '../../../shared/predict/advice';
 import { NO_LOST_HEARTBEAT } from '../../../shared/predict/adviceFigures';
+import { splitVotesInWords } from '../../../shared/predict/predictedRate';
 import { hasHeadlineRate } from '../../../shared/results/headlineRate';
 import { count, duration, interval, percent } from '../../basics/format';
 import { colourStyle } from '../ui/colours';
@@ -71,7 +72,7 @@ function badDayOf({ settings, forecast }: RangeRow): { text: string; tip: string
           v-if="areRanges"
           scope="col"
           class="bad"
-          title="Predicted p99 downtime with twice the latency and slow writes."
+          title="Predicted p99 downtime with twice the latency, jitter and slow writes."
         >
           p99, bad&nbsp;day
         </th>
@@ -126,7 +127,7 @@ function badDayOf({ settings, forecast }: RangeRow): { text: string; tip: string
           </td>
         </template>
         <template v-else>
-          <td>{{ row.forecast?.usual && percent(row.forecast.usual.splitVotes) }}</td>
+          <td>{{ row.forecast?.usual && splitVotesInWords(row.forecast.usual) }}</td>
           <td>{{ row.forecast?.usual && inMs(row.forecast.usual.p50DowntimeMs) }}</td>
           <td>{{ row.forecast?.usual && inMs(row.forecast.usual.p99DowntimeMs) }}</td>
         </template>

@@ -1,6 +1,7 @@
 import { withPredictedWrite } from '../../../shared/experiment/chargedWrites';
 import { experimentOf, type Setup } from '../../../shared/pools/setup';
 import { assumptionsInWords } from '../../../shared/settings/assumptions';
+import { SETTINGS } from '../../../shared/settings/settings';
 import { narrowRangesWarning, type AddedDelay } from '../../../shared/predict/addedDelay';
 import type { ExpectedSpurious } from '../../../shared/predict/prediction';
 import { FEWER_SPLITS, NEGLIGIBLE_SPLITS, WORSE_P99 } from '../../../shared/results/rangeRule';
@@ -46,7 +47,7 @@ export function machineInWords(predicted: Predicted | null, added: AddedDelay | 
 /** Names the write time, PreVote and CheckQuorum behind the measured figures, or else behind the predicted ones. */
 export function assumedInWords(measured: Pool | null, healthy: Setup): string {
   const experiment = measured?.experiment ?? withPredictedWrite(experimentOf(healthy));
-  return assumptionsInWords(experiment, [], measured?.summary).join(' · ');
+  return assumptionsInWords(experiment, [SETTINGS.nodeTimeouts.path], measured?.summary).join(' · ');
 }
 
 /** Says how many trials a stop or a time limit cut off, and whether too few are left for a rate; '' if neither. */

@@ -1,4 +1,5 @@
 import { computed } from 'vue';
+import { NO_RECOMMENDATION } from '../../../shared/cluster/nodeTimeouts';
 import type { RangeRow } from '../../../shared/pools/rangeRows';
 import { verdictInWords, type VerdictWords } from '../../../shared/pools/rangeVerdictWords';
 import { sameTimeouts } from '../../../shared/pools/setup';
@@ -42,9 +43,19 @@ export function useVerdictWords() {
     };
   }
 
+  function withRangesPerNode(isMeasured: boolean): VerdictWords {
+    const confirmation =
+      isMeasured && subject.healthy ? confirmationInWords(subject.healthy, prediction.healthy) : '';
+    return {
+      headline: 'Ranges per node need no recommended range.',
+      why: confirmation || 'Measure them to see who wins on real nodes.',
+    };
+  }
+
   function byPrediction(): VerdictWords {
     const { current, whyNone } = recommendation;
     const { overruling, step } = verdicts.judgement;
+    if (whyNone === NO_RECOMMENDATION) return withRangesPerNode(step === 'export');
     if (current === null) return { headline: '', why: whyNone ?? 'Looking for the best range…' };
     if (overruling !== undefined)
       return {

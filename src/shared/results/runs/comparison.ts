@@ -4,6 +4,7 @@ import { runIdSchema, type Damage } from './run';
 import type { SpuriousStatistics } from '../runStatistics';
 import type { Proportion } from '../../basics/estimates';
 import type { Step } from '../../basics/histogram';
+import type { Winner } from '../wins';
 import type { DifferingSetting } from './differingSettings';
 
 export const MOST_COMPARED = 12;
@@ -51,6 +52,8 @@ export interface ComparedRun {
   /** The split-vote rate. For a kind without elections, this and the first-term rate have n = 0 and a null value. */
   readonly splitVoteRate: Proportion;
   readonly firstTermSplitRate: Proportion;
+  /** Each node's share of wins in all trials. Empty if the run's nodes are alike. */
+  readonly winners: readonly Winner[];
   /** Spurious-election statistics, or null if the run's kind does not measure them. */
   readonly spurious: SpuriousStatistics | null;
   /** Downtime quantiles in ms, each with a confidence interval from order statistics. */

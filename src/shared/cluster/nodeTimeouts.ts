@@ -1,0 +1,56 @@
+import { rangeInWords } from '../basics/format';
+import { nodeLetter, serverIds, type NodeId } from '../basics/ids';
+import type { ClusterSettings, NodeTimeout, TimeoutRange } from './settings';
+
+/** This file reads and writes ranges per node, with which a cluster prefers some nodes as its leader. */
+
+type Ranges = Pick<
+  ClusterSettings,
+  'nodes' | 'electionTimeoutMinMs' | 'electionTimeoutMaxMs' | 'nodeTimeouts'
+>;
+
+export const NO_RECOMMENDATION =
+  'No range is recommended for a cluster with ranges per node, because they express whom you want to lead.';
+
+export function hasNodeTimeouts({ nodeTimeouts }: Pick<Ranges, 'nodeTimeouts'>): boolean {
+  return (nodeTimeouts?.length ?? 0) > 0;
+}
+
+/** Returns settings with exactly these ranges per node, in node order and without those of nodes that do not exist. */
+export function withNodeTimeouts<T extends Ranges>(settings: T, wanted: readonly NodeTimeout[]): T {
+  const own = wanted.filter(({ node }) => node <= settings.nodes).sort((a, b) => a.node - b.node);
+  const changed = { ...settings, nodeTimeouts: own };
+  if (own.length === 0) Reflect.deleteProperty(changed, 'nodeTimeouts');
+  return changed;
+}
+
+export function rangeOfNode(settings: Ranges, node: NodeId): TimeoutRange {
+  const { electionTimeoutMinMs: minMs, electionTimeoutMaxMs: maxMs, nodeTimeouts } = settings;
+  return nodeTimeouts?.find((own) => own.node === node)?.range ?? { minMs, maxMs };
+}
+
+/** Returns the range with the lowest minimum, which decides how long a leader may be silent. */
+export function shortestRange(settings: Ranges): TimeoutRange {
+  return serverIds(settings.nodes)
+    .map((node) => rangeOfNode(settings, node))
+    .reduce((a, b) => ((b.minMs - a.minMs || b.maxMs - a.maxMs) < 0 ? b : a));
+}
+
+/** Returns the settings of a cluster in which every node has the shortest range. */
+export function atShortestRange<T extends Ranges>(settings: T): T {
+  const { minMs, maxMs } = shortestRange(settings);
+  return withNodeTimeouts({ ...settings, electionTimeoutMinMs: minMs, electionTimeoutMaxMs: maxMs }, []);
+}
+
+/** Formats ranges per node, naming nodes with the same range together: `A, B 150–300 ms; E 600–900 ms`. */
+export function nodeTimeoutsInShort(own: readonly NodeTimeout[]): string {
+  const letters = new Map<string, string[]>();
+  for (const { node, range } of own)
+    letters.set(rangeInWords(range), [...(letters.get(rangeInWords(range)) ?? []), nodeLetter(node)]);
+  return [...letters].map(([range, nodes]) => `${nodes.join(', ')} ${range}`).join('; ');
+}
+
+/** Formats each node's range as a value of `--node-timeout`: `A=150-300`. */
+export function nodeTimeoutWords(own: readonly NodeTimeout[]): string[] {
+  return own.map(({ node, range }) => `${nodeLetter(node)}=${range.minMs}-${range.maxMs}`);
+}

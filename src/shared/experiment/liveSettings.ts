@@ -1,0 +1,21 @@
+import { withNodeTimeouts } from '../cluster/nodeTimeouts';
+import type { ClusterSettings } from '../cluster/settings';
+import { DEFAULT_CONDITIONS, type Conditions } from './conditions';
+import type { Experiment } from './experiment';
+
+/** This file moves ranges per node between a cluster's settings and an experiment, which stores them as a condition. */
+
+export function settingsOf({
+  cluster,
+  conditions,
+}: Pick<Experiment, 'cluster' | 'conditions'>): ClusterSettings {
+  return withNodeTimeouts<ClusterSettings>(cluster, conditions.nodeTimeouts);
+}
+
+/** Returns the fields of an experiment that has these settings, and otherwise these conditions. */
+export function asExperimentFields(
+  { nodeTimeouts, ...cluster }: ClusterSettings,
+  conditions: Partial<Conditions> = {},
+): Pick<Experiment, 'cluster' | 'conditions'> {
+  return { cluster, conditions: { ...DEFAULT_CONDITIONS, ...conditions, nodeTimeouts: nodeTimeouts ?? [] } };
+}

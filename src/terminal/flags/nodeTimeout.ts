@@ -1,0 +1,26 @@
+import { LabError } from '../../shared/basics/errors';
+import { SETTINGS } from '../../shared/settings/settings';
+import type { SettingFlag } from './settings';
+
+const { accepts, canonical } = SETTINGS.nodeTimeouts;
+
+/** `--node-timeout`, which can be repeated. Its value is the text of the setting `nodeTimeouts`. */
+export const NODE_TIMEOUT_FLAG: SettingFlag = {
+  placeholder: '<node=min-max>',
+  about:
+    'Election timeout range of one node, such as A=150-300, or of several: A+B=150-300. The node with the shortest range usually leads. Can be repeated. The default heartbeat is then half of the lowest minimum',
+  group: 'Cluster',
+  absent: undefined,
+  read(texts, name) {
+    const ranges = texts.flatMap((text) => {
+      const [, nodes = '', range = ''] = /^([^=]+)=(.+)$/s.exec(text) ?? [];
+      const each = nodes.split(/[+,]/).map((node) => `${node}:${range}`);
+      if (each.every((one) => accepts(one))) return each;
+      throw new LabError(
+        'bad-argument',
+        `${name} must be a node’s letter and its range in ms, such as A=150-300; got "${text}".`,
+      );
+    });
+    return canonical(ranges.join('+'));
+  },
+};
