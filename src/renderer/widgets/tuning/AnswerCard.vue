@@ -2,6 +2,7 @@
 import { TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
 import { KIND_TRAITS, KIND_WORDS } from '../../../shared/experiment/experimentKinds';
+import { jitterInShort } from '../../../shared/predict/rateCaveats';
 import { unfinishedInWords } from '../../../shared/results/runStatistics';
 import { TARGET_LIMITS } from '../../../shared/results/target';
 import { violationInWords } from '../../../shared/safety/safetyReport';
@@ -21,6 +22,7 @@ import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { useAnswerStore } from '../../state/subject/answerStore';
 import { usePredictionStore } from '../../state/subject/predictionStore';
 import { useSubjectStore } from '../../state/subject/subjectStore';
+import { useTableStore } from '../../state/subject/tableStore';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 import ActionButton from '../ui/ActionButton.vue';
 import NumberField from '../ui/NumberField.vue';
@@ -35,12 +37,14 @@ import {
 import PredictionTable from './PredictionTable.vue';
 import SubjectLine from './SubjectLine.vue';
 import TargetVerdict from './TargetVerdict.vue';
+import WhoWins from './WhoWins.vue';
 
 const tuning = useTuningStore();
 const measurement = useMeasurementStore();
 const subject = useSubjectStore();
 const prediction = usePredictionStore();
 const answers = useAnswerStore();
+const table = useTableStore();
 const actions = useActions();
 
 /** The value from which the arrow keys step an empty Target field, %. */
@@ -51,6 +55,9 @@ function setTarget(percent: number | null): void {
 }
 
 const answer = computed(() => answers.answer);
+const jitter = computed(() =>
+  jitterInShort(table.rows.find(({ isCurrent }) => isCurrent)?.forecast?.caveats ?? {}),
+);
 const isMeasured = computed(() => answer.value !== null && answer.value.source !== 'predicted');
 const tooSmall = computed(() =>
   KIND_TRAITS[measurement.options.kind].struck ? whyNoSurvival(tuning.settings.nodes, NO_FAULTS) : null,
@@ -119,6 +126,13 @@ const warnings = computed(() =>
             <span>{{ sample }}</span>
           </span>
         </p>
+        <UiTip
+          v-if="jitter"
+          text="A constant latency is the best case: the first candidate’s request then reaches every voter first. Enter a jitter beside the latency."
+          side="right"
+        >
+          <p class="warn small">{{ jitter }}</p>
+        </UiTip>
         <p v-if="answer.p50Ms !== null" class="downtime selectable">
           Downtime <strong>{{ duration(answer.p50Ms) }}</strong> median<template v-if="answer.p99Ms !== null"
             >, <strong>{{ duration(answer.p99Ms) }}</strong> at p99</template
@@ -140,6 +154,7 @@ const warnings = computed(() =>
       </UiTip>
       <p v-if="answer" class="faint small">{{ clusterInWords(tuning.settings) }} · {{ assumed }}</p>
       <p v-if="answer && arePartsNotable" class="soft small">{{ parts }}</p>
+      <WhoWins v-if="answer && answers.winners.length > 0" :winners="answers.winners" />
       <TargetVerdict />
     </template>
     <p v-for="warning in warnings" :key="warning" class="warning small" role="status">

@@ -11,6 +11,7 @@ import { useCurveStore } from '../../state/subject/curveStore';
 import { useTableStore } from '../../state/subject/tableStore';
 import { sliderStep, snapped } from '../../state/subject/timeoutScale';
 import { colourStyle } from '../ui/colours';
+import PerNodeButton from './PerNodeButton.vue';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 
 /** Two-thumb slider and number fields for the election timeout range. A drag applies to the running cluster when it ends. */
@@ -93,6 +94,7 @@ const max = computed({
     >
       <h2>Election timeout</h2>
     </UiTip>
+    <PerNodeButton class="per-node" :disabled="props.disabled" />
     <SliderRoot
       class="slider"
       :model-value="[minMs, maxMs]"
@@ -111,7 +113,7 @@ const max = computed({
           <span
             v-if="fixedMax === null"
             class="fragile"
-            :style="{ left: placeOf(minMs), right: `calc(100% - ${placeOf(2 * minMs)})` }"
+            :style="{ left: placeOf(minMs), right: `calc(100% - ${placeOf(curve.fragileUntilMs(minMs))})` }"
           ></span>
           <span v-if="advised" class="advised" :style="{ left: advised.place, color: advised.colour }"></span>
         </span>
@@ -165,6 +167,19 @@ const max = computed({
 </template>
 
 <style scoped>
+.range {
+  display: grid;
+  grid-template-columns: auto minmax(0, 1fr);
+  align-items: center;
+  gap: 0 8px;
+}
+
+.slider,
+.scale,
+.fields {
+  grid-column: 1 / -1;
+}
+
 .slider {
   position: relative;
   display: flex;
@@ -258,10 +273,15 @@ const max = computed({
 /* In a short window, put the slider beside its title and hide its scale; the fields show the exact values. */
 @media (height < 720px) {
   .range {
-    display: grid;
-    grid-template-columns: auto 1fr;
-    align-items: center;
-    gap: 0 10px;
+    grid-template-columns: auto minmax(0, 1fr) auto;
+  }
+
+  .slider {
+    grid-area: 1 / 2;
+  }
+
+  .per-node {
+    grid-area: 1 / 3;
   }
 
   .scale {
@@ -269,7 +289,6 @@ const max = computed({
   }
 
   .fields {
-    grid-column: 1 / -1;
     margin-top: 3px;
   }
 }

@@ -1,0 +1,83 @@
+<script setup lang="ts">
+import { ChevronDown } from '@lucide/vue';
+import { computed, ref } from 'vue';
+import { nodeTimeoutsInShort } from '../../../shared/cluster/nodeTimeouts';
+import { whyNotSetAt } from '../../../shared/systems/support';
+import { SETTINGS } from '../../../shared/settings/settings';
+import { useTuningStore } from '../../state/tuning/tuningStore';
+import UiTip from '../ui/UiTip.vue';
+import PerNodeDialog from './PerNodeDialog.vue';
+
+/** Button that shows the ranges per node, and opens their dialog. */
+defineProps<{ disabled: boolean }>();
+
+const tuning = useTuningStore();
+const isOpen = ref(false);
+const own = computed(() => nodeTimeoutsInShort(tuning.healthy.settings.nodeTimeouts ?? []));
+const unsupported = computed(() => whyNotSetAt(SETTINGS.nodeTimeouts.path, tuning.system));
+const tip = computed(() =>
+  own.value === ''
+    ? 'Prefer a node or a site as the leader, or give nodes their own ranges.'
+    : `Ranges per node: ${own.value}. The slider sets the range of the other nodes.`,
+);
+</script>
+
+<template>
+  <span class="per-node">
+    <UiTip :text="unsupported ?? tip">
+      <button
+        type="button"
+        class="button quiet small-button"
+        :class="{ marked: own !== '' }"
+        :aria-label="own === '' ? 'Per node' : `Per node: ${own}`"
+        :disabled="disabled || unsupported !== null"
+        @click="isOpen = true"
+      >
+        <span class="long">{{ own || 'Per node' }}</span><span class="short">Per node</span>
+        <ChevronDown :size="13" aria-hidden="true" />
+      </button>
+    </UiTip>
+    <PerNodeDialog v-model:open="isOpen" />
+  </span>
+</template>
+
+<style scoped>
+.per-node {
+  display: flex;
+  justify-content: end;
+  min-width: 0;
+  margin: -4px -6px -4px 0;
+}
+
+.button {
+  min-width: 0;
+}
+
+.button:not(:disabled) {
+  color: var(--text-soft);
+}
+
+.button.marked:not(:disabled) {
+  color: var(--accent);
+}
+
+.long {
+  overflow: hidden;
+  text-overflow: ellipsis;
+}
+
+.short {
+  display: none;
+}
+
+/* In a short window, the button shares its row with the slider. */
+@media (height < 720px) {
+  .long {
+    display: none;
+  }
+
+  .short {
+    display: inline;
+  }
+}
+</style>

@@ -1,0 +1,138 @@
+<script setup lang="ts">
+import { computed, shallowRef, watch } from 'vue';
+import { nodeLetter, serverIds, type NodeId } from '../../../shared/basics/ids';
+import { rangeOfNode } from '../../../shared/cluster/nodeTimeouts';
+import { remarksOn } from '../../../shared/cluster/remarks';
+import { siteOf } from '../../../shared/delays/places';
+import { withRange } from '../../state/cluster/draft';
+import { useVerdictStore } from '../../state/subject/verdictStore';
+import { preferencesOf, preferredNodes, preferring, withRangeOfNode } from '../../state/tuning/preference';
+import { useTuningStore } from '../../state/tuning/tuningStore';
+import FormDialog from '../ui/FormDialog.vue';
+import NumberField from '../ui/NumberField.vue';
+import SelectField from '../ui/SelectField.vue';
+import { numberLimits } from '../ui/settingField';
+
+/** Dialog that gives nodes their own election timeout ranges. Choosing whom to prefer fills in all of them. */
+const open = defineModel<boolean>('open', { required: true });
+
+const tuning = useTuningStore();
+const verdicts = useVerdictStore();
+const draft = shallowRef(tuning.healthy.settings);
+watch(open, () => (draft.value = tuning.healthy.settings));
+
+const CUSTOM = 'as entered below';
+const preferences = computed(() => preferencesOf(draft.value));
+const preferred = computed({
+  get: () =>
+    preferences.value.find(({ nodes }) => nodes.join() === preferredNodes(draft.value).join())?.name ??
+    CUSTOM,
+  set: (name) => {
+    const nodes = preferences.value.find((preference) => preference.name === name)?.nodes;
+    if (nodes === undefined) return;
+    const { settings } = tuning.healthy;
+    draft.value = preferring(nodes.length === 0 ? settings : (verdicts.judgement.advised ?? settings), nodes);
+  },
+});
+const options = computed(() =>
+  [...new Set([...preferences.value.map(({ name }) => name), preferred.value])].map((name) => ({
+    value: name,
+    name,
+  })),
+);
+
+const rows = computed(() =>
+  serverIds(draft.value.nodes).map((node) => ({
+    node,
+    letter: nodeLetter(node),
+    site: draft.value.places ? siteOf(draft.value.places, node) : '',
+    isOwn: draft.value.nodeTimeouts?.some((own) => own.node === node) === true,
+    ...rangeOfNode(draft.value, node),
+  })),
+);
+
+function setBound(node: NodeId, bound: 'min' | 'max', ms: number): void {
+  const { minMs, maxMs } = rangeOfNode(draft.value, node);
+  const own = withRange(
+    { ...draft.value, electionTimeoutMinMs: minMs, electionTimeoutMaxMs: maxMs },
+    bound,
+    ms,
+  );
+  const range = { minMs: own.electionTimeoutMinMs, maxMs: own.electionTimeoutMaxMs };
+  draft.value = withRangeOfNode(draft.value, node, range);
+}
+
+const warning = computed(() => remarksOn(draft.value).find(({ level }) => level === 'warning')?.text);
+
+async function apply(): Promise<void> {
+  open.value = false;
+  await tuning.commit(draft.value);
+}
+</script>
+
+<template>
+  <FormDialog
+    v-model:open="open"
+    title="Election timeout per node"
+    about="The node with the shortest timeout stands first, and so usually wins. Its range also sets the longest pause that a leader survives."
+    action="Apply"
+    @submit="apply"
+  >
+    <SelectField
+      v-model="preferred"
+      label="Prefer as leader"
+      :options="options"
+      tip="Gives these nodes a short range, and all others a range that begins after their vote requests have arrived."
+    />
+    <div class="nodes">
+      <template v-for="{ node, letter, site, isOwn, minMs, maxMs } in rows" :key="node">
+        <span class="name" :class="{ soft: !isOwn }"><strong>{{ letter }}</strong> {{ site }}</span>
+        <NumberField
+          :model-value="minMs"
+          v-bind="numberLimits('electionTimeoutMin')"
+          :label="`Minimum of ${letter}`"
+          :step="10"
+          hide-label
+          tip=""
+          @enter="(ms) => ms !== null && setBound(node, 'min', ms)"
+        />
+        <span class="soft" aria-hidden="true">to</span>
+        <NumberField
+          :model-value="maxMs"
+          v-bind="numberLimits('electionTimeoutMax')"
+          :label="`Maximum of ${letter}`"
+          :step="10"
+          hide-label
+          tip=""
+          @enter="(ms) => ms !== null && setBound(node, 'max', ms)"
+        />
+        <small class="faint">{{ isOwn ? 'own range' : 'cluster’s' }}</small>
+      </template>
+    </div>
+    <p v-if="warning" class="warning small" role="status">{{ warning }}</p>
+  </FormDialog>
+</template>
+
+<style scoped>
+.nodes {
+  display: grid;
+  grid-column: 1 / -1;
+  grid-template-columns: minmax(0, 1fr) 88px auto 88px 5.2em;
+  align-items: center;
+  gap: 6px 8px;
+  max-height: 46vh;
+  padding: 2px;
+  overflow-y: auto;
+}
+
+.name {
+  overflow: hidden;
+  text-overflow: ellipsis;
+  white-space: nowrap;
+}
+
+.warning {
+  grid-column: 1 / -1;
+  color: var(--warn);
+}
+</style>
