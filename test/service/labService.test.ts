@@ -253,6 +253,7 @@ describe('a measurement', () => {
       as({ id: 3, ownRange: range }),
       as({ id: 5, process: 'crashed' }),
     ];
+    await lab.api.retune({ nodeTimeouts: [{ node: 3, range }] });
     const delay = { kind: 'fixed', ms: 40 } as const;
     cluster.links = [{ from: 2, to: 3, cut: false, conditions: { delay } }];
     await lab.api.measure(REQUEST);
@@ -267,7 +268,7 @@ describe('a measurement', () => {
     await lab.predict(request);
     // A prediction has the faults of its request, whatever happens to the cluster meanwhile.
     expect(backend.predictedFor.slice(-2)).toMatchObject([
-      { absent: 1, leftOut: ['C 50–60 ms', 'B→C delay 40 ms'], separatesMachine: true },
+      { absent: 1, leftOut: ['B→C delay 40 ms'], separatesMachine: true },
       { absent: 0, leftOut: [] },
     ]);
   });

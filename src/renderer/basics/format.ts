@@ -1,4 +1,5 @@
 import { plural } from '../../shared/basics/format';
+import { nodeTimeoutsInShort } from '../../shared/cluster/nodeTimeouts';
 import type { ClusterSettings } from '../../shared/cluster/settings';
 
 export * from '../../shared/basics/format';
@@ -40,7 +41,13 @@ export function shortNames(names: readonly string[]): string[] {
 }
 
 /** Names the cluster that Live's large figure, verdict, curves and histogram describe. */
-export function clusterInWords({ nodes, places }: Pick<ClusterSettings, 'nodes' | 'places'>): string {
+export function clusterInWords({
+  nodes,
+  places,
+  nodeTimeouts,
+}: Pick<ClusterSettings, 'nodes' | 'places' | 'nodeTimeouts'>): string {
   const sites = places ? ` in ${plural(new Set(places.sites.slice(0, nodes)).size, 'site')}` : '';
-  return `${plural(nodes, 'node')}${sites}, no faults`;
+  const own = nodeTimeoutsInShort(nodeTimeouts ?? []);
+  const ranges = own.length > LONGEST_NAME ? 'ranges per node' : own;
+  return [`${plural(nodes, 'node')}${sites}`, ranges, 'no faults'].filter(Boolean).join(', ');
 }

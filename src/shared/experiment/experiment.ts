@@ -320,7 +320,7 @@ function* unknownNodesIn({ kind, cluster, conditions, observeMs }: Fields): Gene
   ];
   for (const [node, ...path] of named) {
     if (node > cluster.nodes)
-      yield { path: ['conditions', ...path], message: `there is no node ${nodeLetter(node)}: ${message}` };
+      yield { path: ['conditions', ...path], message: `${message}, so there is no node ${nodeLetter(node)}` };
   }
   const endMs = KIND_TRAITS[kind].observes ? (observeMs ?? DEFAULT_OBSERVE_MS) : Infinity;
   for (const [i, { atMs, action }] of timeline.entries()) {

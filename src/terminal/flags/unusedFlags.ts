@@ -1,5 +1,6 @@
 import { LabError } from '../../shared/basics/errors';
 import { hasLatencyLink } from '../../shared/delays/places';
+import { IDEAL } from '../../shared/experiment/environment';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { note } from '../io/output';
 import type { SettingTexts } from './settings';
@@ -14,7 +15,7 @@ export function reportUnusedFlags(
   experiments: readonly Pick<Experiment, 'cluster' | 'environment'>[],
 ): void {
   if (
-    flags.timerPhase !== undefined &&
+    (flags.timerPhase ?? IDEAL.timerPhase) !== IDEAL.timerPhase &&
     experiments.every(({ environment }) => environment.timerQuantumMs === 0)
   )
     throw new LabError(

@@ -54,7 +54,8 @@ describe('on a bad day', () => {
     ['slow writes alone outlast the minimum', '15', { nodes: 5, writeMs: 50 }, true],
     ['slow replies meet no CheckQuorum', '36', { checkQuorum: false }, false],
   ])('the calculation and the Raft core agree if %s', (_, latency, more, deposes) => {
-    const cluster = clusterOf(latency, 150, 500, more);
+    // A distribution gets no jitter on a bad day, which would blur these limits.
+    const cluster = clusterOf(`uniform:${latency}:${latency}`, 150, 500, more);
     expect([deposesLeaders(cluster.badDay), simulated(cluster, 2, 20_000) > 0]).toEqual([deposes, deposes]);
   });
 

@@ -105,9 +105,13 @@ describe('the expected spurious elections of an experiment', () => {
     expect(perDayOf({ engine: 'simulation', cluster, environment: { ownLatency } })).toBeGreaterThan(calm!);
   });
 
-  it('are unknown if single nodes or links have their own settings, or loss is bursty', () => {
-    const nodeTimeouts = [{ node: 1, range: { minMs: 50, maxMs: 100 } }];
-    expect(perDayOf({ conditions: { nodeTimeouts } })).toBeNull();
+  it('are those of the shortest range if nodes have their own', () => {
+    const nodeTimeouts = [{ node: 1, range: { minMs: 100, maxMs: 200 } }];
+    const cluster = { ...DEFAULT_SETTINGS, electionTimeoutMinMs: 100, electionTimeoutMaxMs: 200 };
+    expect(perDayOf({ conditions: { nodeTimeouts } })).toBe(perDayOf({ cluster }));
+  });
+
+  it('are unknown if single links have their own settings, or loss is bursty', () => {
     expect(perDayOf({ conditions: { links: [{ from: 1, to: 2, loss: 0.5 }] } })).toBeNull();
     const lossBursts = { meanGapMs: 1000, meanLengthMs: 20 };
     expect(perDayOf({ engine: 'simulation', environment: { lossBursts } })).toBeNull();

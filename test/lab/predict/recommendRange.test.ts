@@ -165,10 +165,10 @@ describe('on a fast network', () => {
 it.each([
   [1, 10],
   [25, 50],
-])('a bad day with writes of %i ms has twice the latency and writes of %i ms', (ms, badMs) => {
+])('a bad day with writes of %i ms has twice the latency, jitter and writes of %i ms', (ms, badMs) => {
   const persist = (writeMs) => ({ persist: { kind: 'fixed', ms: writeMs } });
   const { recommended, badDay } = ask({}, {}, persist(ms));
-  const slower = { ...DEFAULT_SETTINGS, latency: { kind: 'fixed', ms: 30 } } as const;
+  const slower = { ...DEFAULT_SETTINGS, latency: { kind: 'uniform', minMs: 24, maxMs: 36 } } as const;
   const figures = shownFigures(recommended, clusterEnvironment(slower, persist(badMs) as never));
   expect(badDay).toEqual({ writeMs: badMs, ...figures, spuriousPerDay: expect.closeTo(0, 0) });
 });

@@ -101,11 +101,9 @@ describe('a run compared with its prediction', () => {
 
   it('is not compared when it was anything but leader crashes under the usual conditions', async () => {
     const run = runOf(5);
-    const nodeTimeouts = [{ node: 3, range: { minMs: 50, maxMs: 60 } }];
     const others = [
       { kind: 'cold-start' },
       { conditions: { synchronisedHeartbeat: false } },
-      { conditions: { nodeTimeouts } },
       { conditions: { slowDisks: [{ node: 3, delay: { kind: 'fixed', ms: 40 } }] } },
       { conditions: { links: [{ from: 2, to: 3, loss: 0.5 }] } },
     ];

@@ -80,7 +80,7 @@ describe('the report of a run', () => {
     };
     const words = wordsOf(await pageOf({ conditions }));
     expect(words).toContain(
-      'Not compared with a prediction, because the model does not cover these conditions: C 50–60 ms, B→C cut.',
+      'Not compared with a prediction, because the model does not cover these conditions: B→C cut.',
     );
     for (const row of ['Per-node timeouts C 50–60 ms', 'Per-link conditions B→C cut', 'Down E down'])
       expect(words).toContain(row);

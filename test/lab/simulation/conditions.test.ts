@@ -73,7 +73,9 @@ describe('a separate timeout range for candidates', () => {
 describe('per-server timeout ranges', () => {
   it('let the server with the shortest timeout win', () => {
     const nodeTimeouts = [{ node: 4, range: { minMs: 100, maxMs: 110 } }];
-    const winners = trialsOf(simulated({ conditions: { nodeTimeouts } })).map(({ newLeader }) => newLeader);
+    const winners = trialsOf(simulated({ conditions: { nodeTimeouts, leader: 1 } })).map(
+      ({ newLeader }) => newLeader,
+    );
     expect(new Set(winners)).toEqual(new Set([4]));
   });
 });

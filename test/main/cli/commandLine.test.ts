@@ -79,7 +79,7 @@ it('an experiment that flags cannot express has no command line', () => {
   expect(measureWords(experimentSchema.parse({ conditions: { crashOffset: 0.5 } }))).toBeNull();
   for (const environment of [
     { extraEntries: [0, 1] },
-    { timerQuantumMs: 4, timerPhase: 'own' },
+    { clockDriftPpm: 100 },
     { lossBursts: { meanGapMs: 1000, meanLengthMs: 20 } },
     { persist: { kind: 'empirical', samplesMs: Array.from({ length: 500 }, (_, i) => i) } },
   ]) {

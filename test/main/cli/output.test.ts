@@ -163,7 +163,7 @@ describe('the summary beside the prediction', () => {
   it('shows the predicted numbers under the measured ones, with the verdicts', async () => {
     const agreement = await agreementOfRun(run, withoutHurry);
     const text = stripVTControlCharacters(summaryAsText(SUMMARY, EXPERIMENT, agreement));
-    expect(text).toMatch(/Split-vote rate +10\.0% +95% .* · 1 of 10 · predicted (0|<?0\.0+\d*)%\n/);
+    expect(text).toMatch(/Split-vote rate +10\.0% +95% .* · 1 of 10 · predicted <0\.19%\n/);
     expect(text).toMatch(/ {2}predicted +1\d\d\.\d( +[12]\d\d\.\d){3} +1\d\d\.\d\n/);
     expect(text).toContain('Compared with the model  2000 simulated elections\n');
     expect(text).toMatch(/Downtime, clean 9 +differs, slower than the model: /);
@@ -181,7 +181,7 @@ describe('the summary beside the prediction', () => {
   });
 
   it('as JSON has verdicts, distances and differences', async () => {
-    const json = agreementAsJson((await agreementOfRun(run, withoutHurry))!);
+    const json = agreementAsJson((await agreementOfRun(run, withoutHurry))!, run.experiment);
     expect(json).toMatchObject({
       machine: { roundTripMs: null, persistMs: null },
       predicted: { elections: 2000, downtimeMs: { p50: expect.any(Number) as number } },

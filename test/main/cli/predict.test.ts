@@ -100,7 +100,7 @@ describe('predict', () => {
     expect(lines[2]).toContain('write 1 ms · PreVote off · CheckQuorum off');
     expect(lines.flatMap((line) => wrap(line, 79)).length).toBeLessThanOrEqual(24);
     expect(out).toMatch(
-      /\nOn a bad day \(twice the latency, 10 ms writes\), 150–500 ms has [67]\.\d% split votes and a p99 downtime of 7\d\d ms\.\n/,
+      /\nOn a bad day \(twice the latency, jitter, 10 ms writes\), 150–500 ms has [89]\.\d% split votes and a p99 downtime of 7\d\d ms\.\n/,
     );
     expect(out).not.toContain('Theory');
   });

@@ -14,7 +14,10 @@ describe('a refused flag names what answers the question', () => {
     ['advise --down 1', /--down is a flag of measure.* sweep/],
     ['advise --system etcd', /Use --for NAME\./],
     ['measure --heartbeat-ms 20', /Use --heartbeat\./],
-    ['measure --timer-phase own', /Set environment\.timerPhase in an experiment file .* --vary timer-phase=/],
+    [
+      'measure --clock-drift 100',
+      /Set environment\.clockDriftPpm in an experiment file .* --vary clock-drift=/,
+    ],
     ['measure --slow-disks 1', /Set conditions\.slowDisks in an experiment file/],
     ['run a.yaml --no-pre-vote', /--no-pre-vote is a flag of .*measure/],
     ['run a.yaml --latency 5', /Set cluster\.latency in an experiment file/],

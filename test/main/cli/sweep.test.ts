@@ -87,7 +87,7 @@ it('a sweep over ranges marks the recommended one in its table, its lines and it
     /Recommended range.*\n *150–500 ms with .* p99 downtime of 455 ms \(more trials could/,
   );
   expect(table).toMatch(
-    /\n *On a bad day \(twice the latency, 10 ms writes\), 150–500 ms has [67]\.\d% split votes and a p99 downtime of 7\d\d ms\./,
+    /\n *On a bad day \(twice the latency, jitter, 10 ms writes\), 150–500 ms has [89]\.\d% split votes and a p99 downtime of 7\d\d ms\./,
   );
   expect(table).not.toContain('1% or less');
   expect(sweepAsLines(data).match(/^\S+(?=.*Recommended)/gm)).toEqual(['election-timeout=150-500']);

@@ -31,12 +31,11 @@ describe('the participants of a trial', () => {
 });
 
 describe('the conditions that a prediction omits', () => {
-  it('are the per-node and per-link ones, except those of non-participants', () => {
-    const range = { minMs: 50, maxMs: 60 };
-    expect(unpredicted(conditions({ nodeTimeouts: [{ node: 3, range }], down: [4] }), 5)).toEqual([
-      'C 50–60 ms',
-    ]);
-    expect(unpredicted(conditions({ nodeTimeouts: [{ node: 3, range }], down: [3] }), 5)).toEqual([]);
+  it('are those of single disks and links, except those of non-participants', () => {
+    const slowDisks = [{ node: 3, delay: { kind: 'fixed', ms: 40 } }];
+    const nodeTimeouts = [{ node: 3, range: { minMs: 50, maxMs: 60 } }];
+    expect(unpredicted(conditions({ slowDisks, nodeTimeouts, down: [4] }), 5)).toEqual(['C writes in 40 ms']);
+    expect(unpredicted(conditions({ slowDisks, down: [3] }), 5)).toEqual([]);
     expect(unpredicted(conditions(apart(1)), 5)).toEqual([]);
   });
 

@@ -136,7 +136,7 @@ describe.each(SETTING_IDS)('the setting %s', (id) => {
   });
 
   it('refuses invalid values and states what is allowed', () => {
-    for (const text of ['', 'x', '-1', '1e99', 'NaN', '5 miles']) {
+    for (const text of ['', 'xy', '-1', '1e99', 'NaN', '5 miles']) {
       expect(() => parameter.canonical(text)).toThrow(/ (must be|is not a delay)/);
     }
   });

@@ -74,7 +74,7 @@ async function apply(): Promise<void> {
   <FormDialog
     v-model:open="open"
     title="Election timeout per node"
-    about="The node with the shortest timeout stands first, and so usually wins. Its range also sets the longest pause that a leader survives."
+    about="The node with the shortest timeout stands first, and so usually wins the next election. It does not depose a healthy leader, but its range sets the longest pause that a leader survives."
     action="Apply"
     @submit="apply"
   >

@@ -30,7 +30,7 @@ function shortShare({ share }: Winner): string {
           <span
             :style="{
               width: `${100 * (winner.share.value ?? 0)}%`,
-              background: `var(${colourToken(winner.node)})`,
+              background: colourToken(winner.node),
             }"
           ></span>
         </span>
