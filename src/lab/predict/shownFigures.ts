@@ -48,12 +48,15 @@ export function withShownFigures(
   return { ...point, outlook: { ...point.outlook, ...shownFigures(point, environment, size) } };
 }
 
+/** The most crashes of a bad day. Each costs more than one of a usual day, and more of them split. */
+const BAD_DAY_CRASHES = 10_000;
+
 /** Predicts these timeouts with jitter, and slower messages and writes. */
 export function badDayOf(timeouts: Timeouts, environment: RangeEnvironment, size = USUAL_SAMPLE): BadDay {
   const slower = { ...environment, ...onBadDay(environment) };
   return {
     writeMs: medianOf(slower.persist),
-    ...shownFigures(timeouts, slower, size),
+    ...shownFigures(timeouts, slower, { ...size, elections: Math.min(size.elections, BAD_DAY_CRASHES) }),
     spuriousPerDay: new RangeModel(slower).spurious(timeouts).perDay,
   };
 }

@@ -169,7 +169,10 @@ it.each([
   const persist = (writeMs) => ({ persist: { kind: 'fixed', ms: writeMs } });
   const { recommended, badDay } = ask({}, {}, persist(ms));
   const slower = { ...DEFAULT_SETTINGS, latency: { kind: 'uniform', minMs: 24, maxMs: 36 } } as const;
-  const figures = shownFigures(recommended, clusterEnvironment(slower, persist(badMs) as never));
+  const figures = shownFigures(recommended, clusterEnvironment(slower, persist(badMs) as never), {
+    elections: 10_000,
+    seed: 1,
+  });
   expect(badDay).toEqual({ writeMs: badMs, ...figures, spuriousPerDay: expect.closeTo(0, 0) });
 });
 
