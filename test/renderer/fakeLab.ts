@@ -11,6 +11,7 @@ import { type ExportRequest, type FileOffer, OFFER_PATH } from '../../src/shared
 import { medianOf } from '../../src/shared/delays/delayTail';
 import { formatDistribution } from '../../src/shared/delays/distribution';
 import type { RunAgreement } from '../../src/shared/predict/agreement';
+import { asExperimentFields } from '../../src/shared/experiment/liveSettings';
 import { ownConditionsOf } from '../../src/shared/experiment/ownConditions';
 import { experimentSchema, type Experiment } from '../../src/shared/experiment/experiment';
 import type { RunSummary, TrialStatistics } from '../../src/shared/results/runStatistics';
@@ -51,7 +52,7 @@ import { memoryStorage } from '../service/memoryStorage';
 import { systemAdvice } from '../../src/tools/advisor/systemAdvice';
 import type { SystemAdvice } from '../../src/shared/predict/systemAdvice';
 import { fakeAdvice, fakeRecommendation } from './fakeAdvice';
-import { forecastOf } from '../../src/lab/predict/forecast';
+import { forecastOf, rateCaveatsIn } from '../../src/lab/predict/forecast';
 import { experimentOf, NO_FAULTS } from '../../src/shared/pools/setup';
 import { stabilityOf } from '../../src/lab/predict/stability';
 import { FakeComparison } from './fakeComparison';
@@ -381,8 +382,7 @@ export class FakeLab implements LabApi {
         experimentSchema.parse({
           ...request,
           system: this.cluster.snapshot().system,
-          cluster: this.cluster.settings,
-          conditions: ownConditionsOf(this.cluster.snapshot()),
+          ...asExperimentFields(this.cluster.settings, ownConditionsOf(this.cluster.snapshot())),
           // A trial takes about 300 ms here.
           ...(timeLimitMs !== undefined && {
             trials: timeLimitMs / 300,
@@ -419,8 +419,12 @@ export class FakeLab implements LabApi {
     this.calls.push({ name: 'forecast', argument: request });
     const { settings, system, faults: own = NO_FAULTS } = request;
     const key = JSON.stringify(request);
-    if (!forecasts.has(key))
-      forecasts.set(key, forecastOf(experimentOf({ settings, system, own }), { elections: 500, seed: 1 }));
+    if (!forecasts.has(key)) {
+      const experiment = experimentOf({ settings, system, own });
+      // Few tests have nine nodes, and the others are spared these simulations.
+      const caveats = settings.nodes === 9 ? rateCaveatsIn(experiment) : {};
+      forecasts.set(key, { ...forecastOf(experiment, { elections: 500, seed: 1 }), caveats });
+    }
     return Promise.resolve(forecasts.get(key));
   };
 

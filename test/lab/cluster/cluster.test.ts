@@ -457,6 +457,22 @@ describe('retuning', () => {
       'must not exceed the maximum',
     );
   });
+
+  it('keeps ranges per node in its settings, whether an action or a change of settings gave them', async () => {
+    await startWithLeader();
+    const range = { minMs: 500, maxMs: 600 };
+    await act({ type: 'nodeTimeout', node: 2, range });
+    expect(cluster.settings.nodeTimeouts).toEqual([{ node: 2, range }]);
+    await passing(cluster.retune({ nodeTimeouts: [{ node: 3, range }] }));
+    expect(
+      cluster
+        .snapshot()
+        .nodes.slice(1, 3)
+        .map(({ ownRange }) => ownRange),
+    ).toEqual([null, range]);
+    await passing(cluster.retune({ nodeTimeouts: null }));
+    expect(cluster.settings).not.toHaveProperty('nodeTimeouts');
+  });
 });
 
 describe('election timers', () => {

@@ -1,0 +1,95 @@
+import { describe, expect, it } from 'vitest';
+import { computePrediction } from '../../../src/lab/predict/computePrediction';
+import { preferencesOf, preferring } from '../../../src/renderer/state/tuning/preference';
+import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
+import { parsePlaces } from '../../../src/shared/delays/placesText';
+import { choose, click, oneWindow, type } from '../support';
+
+const { start, lastCall } = oneWindow();
+const textOf = (label) =>
+  document.querySelector(`[aria-label="${label}"]`)?.textContent.replaceAll(/\s+/g, ' ').trim();
+const button = (name) =>
+  [...document.querySelectorAll('button')].find((one) =>
+    (one.getAttribute('aria-label') ?? one.textContent.trim()).startsWith(name),
+  );
+const field = (label) =>
+  [...document.querySelectorAll('label')].find(({ textContent }) => textContent.trim() === label).control;
+const predict = (request) =>
+  computePrediction({ ...request, elections: Math.min(2000, request.elections) }, null);
+const REGIONS = {
+  ...FIRST_SETTINGS,
+  latency: { kind: 'fixed', ms: 0.5 },
+  places: parsePlaces('us-east+us-east+london+london+singapore'),
+};
+
+async function live(settings = FIRST_SETTINGS) {
+  const open = await start({ settings, predict });
+  await open.pass(1500);
+  return open;
+}
+
+async function prefer(name, { pass }) {
+  await click(button('Per node'));
+  await choose('Prefer as leader', name);
+  await click(button('Apply'));
+  await pass(1500);
+}
+
+describe('ranges per node on Live', () => {
+  it('are a setting with a prediction, its winners and no recommendation', async () => {
+    const open = await live();
+    expect(textOf('Who wins')).toBeUndefined();
+    await prefer('node C', open);
+    expect(open.lab.cluster.settings.nodeTimeouts).toEqual([{ node: 3, range: { minMs: 150, maxMs: 250 } }]);
+    expect(textOf('Who wins')).toMatch(/^A 1\d% ?B 1\d% ?C 100%/);
+    expect(textOf('Split-vote rate')).toMatch(/Predicted.*C 150–250 ms, no faults/);
+    expect(textOf('Comparison')).toMatch(/need no recommended range.*Measure/);
+    expect(document.body.textContent).not.toMatch(/No prediction|Measure like this/);
+  });
+
+  it('are edited one by one, survive a new node count where the node does, and can be undone', async () => {
+    const open = await live();
+    await click(button('Per node'));
+    await type(field('Maximum of B'), '200');
+    await type(field('Minimum of E'), '250');
+    await click(button('Apply'));
+    await open.pass(500);
+    await type(field('Nodes'), '3');
+    await open.pass(1500);
+    expect(lastCall('startCluster').nodeTimeouts).toEqual([{ node: 2, range: { minMs: 150, maxMs: 200 } }]);
+    await click(button('Undo settings change'));
+    await open.pass(500);
+    expect(open.lab.cluster.settings.nodeTimeouts ?? null).toBeNull();
+  });
+});
+
+it('Live says beside the rate of nine nodes that jitter would multiply it', async () => {
+  await live({ ...FIRST_SETTINGS, nodes: 9 });
+  expect(textOf('Split-vote rate')).toMatch(/With ±20% of jitter: [56]\.\d% \(predicted\)/);
+});
+
+describe('a proposed preference', () => {
+  it.each([FIRST_SETTINGS, REGIONS, { ...FIRST_SETTINGS, nodes: 3, latency: { kind: 'fixed', ms: 0 } }])(
+    'lets a preferred node win whenever one can: cluster %#',
+    (settings) => {
+      for (const { name, nodes } of preferencesOf(settings).slice(1)) {
+        const leader = [1, 2, 3].find((node) => !nodes.includes(node));
+        const request = { settings: preferring(settings, nodes), leader, elections: 1000, seed: 1 };
+        const { wins } = computePrediction(request, null).simulated.summary;
+        expect(
+          nodes.reduce((sum, node) => sum + wins[node - 1].won, 0),
+          name,
+        ).toBeGreaterThanOrEqual(990);
+      }
+    },
+  );
+
+  it('can name a site, and is taken back by preferring no node', () => {
+    expect(
+      preferencesOf(REGIONS)
+        .map(({ name }) => name)
+        .slice(0, 5),
+    ).toEqual(['no node', 'us-east (A, B)', 'london (C, D)', 'singapore (E)', 'node A']);
+    expect(preferring(preferring(FIRST_SETTINGS, [2]), [])).toEqual(FIRST_SETTINGS);
+  });
+});
