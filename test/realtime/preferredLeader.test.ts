@@ -26,4 +26,4 @@ it('real nodes and the simulator both crash a preferred node in about every seco
   } finally {
     await folder.remove();
   }
-}, 120_000);
+});

@@ -1,5 +1,6 @@
 import type { EarlyEnd, MeasurementProgress } from '../../shared/contract/measurement';
-import type { Experiment } from '../../shared/experiment/experiment';
+import { MAX_TRIALS, type Experiment } from '../../shared/experiment/experiment';
+import { KIND_TRAITS } from '../../shared/experiment/experimentKinds';
 import type { RunSummary } from '../../shared/results/runStatistics';
 import { RunLog, type Recorder } from '../runs/runLog';
 import type { TraceRecorder } from '../runs/traces';
@@ -17,6 +18,16 @@ export interface ClusterRunOptions {
   /** Recorder for trial traces; a fast run traces only some clusters. If omitted, no traces are recorded. */
   readonly traces?: TraceRecorder;
   readonly until?: EarlyEnd | undefined;
+}
+
+/**
+ * Whether a new cluster discards its first trial. A preferred node leads every new cluster, and from then on every
+ * second trial. Its crash is also the slower one, and so the last of about two clusters in three. Without this rule, a
+ * short run on many clusters would crash that node far more often than a long run does.
+ */
+function warmsUp({ kind, conditions }: Experiment, number: number): boolean {
+  const takesTurns = conditions.nodeTimeouts.length > 0 && conditions.leader === undefined;
+  return takesTurns && KIND_TRAITS[kind].struck && KIND_TRAITS[kind].elects && number % 3 !== 0;
 }
 
 /** One run whose trials are spread over newly started clusters. */
@@ -73,6 +84,7 @@ export class ClusterRun {
           worker.observe(record, experiment);
           return ending;
         });
+      if (warmsUp(experiment, number) && this.wantsTrials) await runner.run(MAX_TRIALS + number, log.cutOff);
       while (!shouldEnd() && (await this.#numbers.withNext(runTrial)));
     } finally {
       clusterDelays.close();

@@ -76,6 +76,11 @@ export class RunLog {
     this.#grace.beginOn(stop);
   }
 
+  /** The signal that cuts running trials off, after a stop or the time limit. */
+  get cutOff(): AbortSignal {
+    return this.#grace.cutOff;
+  }
+
   /** Whether another trial may start: the run has not been stopped, and does not have enough. */
   get wantsTrials(): boolean {
     return !this.#grace.hasBegun && !this.isEnough;
