@@ -102,6 +102,12 @@ export function delayWithTail(
   return { kind: 'lognormal', medianMs, sigma: Math.min(10, Number(sigma.toFixed(4))) };
 }
 
+/** Returns a clause on why `delayWithTail` ignores this p99, or null if the delay has it. */
+export function whyNoTail(medianMs: number, p99Ms: number): string | null {
+  if (p99Ms < medianMs) return `it is below the median, so the delay is taken as constant`;
+  return medianMs === 0 && p99Ms > 0 ? 'a delay with a median of 0 is taken as constant' : null;
+}
+
 /** Returns `count` evenly spaced quantiles of a delay, in ms and ascending. A fixed delay gives one value. */
 export function typicalDelays(count: number, d: Distribution): readonly number[] {
   if (d.kind === 'fixed') return [d.ms];

@@ -17,7 +17,7 @@ function inputsOf(request: AdviceRequest): readonly string[] {
     `Loss: ${threeDigits(100 * loss)}% ${source('loss')}.`,
     `Durable write: ${delayInWords(persist)} ${source('persist')}.`,
     stalls.perDay === 0
-      ? `Nodes never stall ${source('stallRate')}. Real ones do: garbage collection and slow disks are a common cause of elections.`
+      ? `Nodes never stall ${source('stallRate')}${sourceOf(evidence, 'stalls') === 'assumed' ? '' : ', so the stall length has no effect'}. Real ones do: garbage collection and slow disks are a common cause of elections.`
       : `Stalls: ${threeDigits(stalls.perDay)} per day per node ${source('stallRate')}; length: ${delayInWords(stalls.duration)} ${source('stalls')}.`,
   ];
 }
@@ -31,12 +31,12 @@ function failureInWords(noticesCrash = false): string {
 export function systemAssumptions(
   request: AdviceRequest,
   system: RaftSystem,
-  { retransmits, keepsTimeout }: ElectionRules,
+  { retransmits, keepsTimeout, diskStallsLeader }: ElectionRules,
 ): readonly string[] {
   const { writesPerSecond = ASSUMED_WRITES_PER_SECOND } = request.environment;
   return [
     ...inputsOf(request),
-    `Write rate: ${threeDigits(writesPerSecond)} syncs per second (${sourceOf(request.evidence, 'writeRate')}). ${system.slowDisk}`,
+    `Write rate: ${threeDigits(writesPerSecond)} syncs per second (${sourceOf(request.evidence, 'writeRate')})${diskStallsLeader ? '' : ', which has no effect on the figures'}. ${system.slowDisk}`,
     ...(keepsTimeout
       ? [
           `Followers pick their timeouts once per term. Restarts and transfers are assumed to start ${plural(NEW_TERMS_PER_DAY, 'new term')} per day.`,

@@ -2,7 +2,7 @@
 import { Radio } from '@lucide/vue';
 import { computed, shallowRef } from 'vue';
 import { MAX_NODES } from '../../../shared/basics/ids';
-import { medianOf, p99Of } from '../../../shared/delays/delayTail';
+import { medianOf, p99Of, whyNoTail } from '../../../shared/delays/delayTail';
 import { hasLatencyLink } from '../../../shared/delays/places';
 import { ASSUMED_WRITES_PER_SECOND, MAX_WRITES_PER_SECOND } from '../../../shared/predict/advice';
 import type { InputName } from '../../../shared/predict/evidence';
@@ -91,6 +91,13 @@ const taken = shallowRef<{ readonly form: EnvironmentForm; readonly remarks: rea
 );
 const remarks = computed(() => (taken.value?.form === form.value ? taken.value.remarks : []));
 
+const unusedTails = computed(() =>
+  [
+    { name: 'round trip', reason: whyNoTail(roundTrip.value, roundTripP99.value) },
+    { name: 'durable write', reason: whyNoTail(persist.value, persistP99.value) },
+  ].flatMap(({ name, reason }) => (reason === null ? [] : `The p99 ${name} has no effect: ${reason}.`)),
+);
+
 function takeCluster(): void {
   if (lab.running === null) return;
   const filled = environmentOfCluster(lab.running, form.value);
@@ -178,6 +185,7 @@ function takeCluster(): void {
       tip="1% of writes take longer."
     />
   </div>
+  <p v-for="remark in unusedTails" :key="remark" class="remark" role="status">{{ remark }}</p>
   <div class="field-grid">
     <NumberField
       v-if="hasSystem"

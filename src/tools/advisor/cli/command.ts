@@ -46,7 +46,7 @@ import { requireSwitch, SWITCHES } from '../../../terminal/flags/systemSwitches'
 import { typedName } from '../../../terminal/commandLine/words';
 import { json } from '../../../terminal/flags/output';
 import { adviceAsJson, systemAdviceAsJson } from './adviceJson';
-import { jittered, latencyOf, LINK_FLAGS } from './linkFlags';
+import { jittered, latencyOf, LINK_FLAGS, noteUnusedP99 } from './linkFlags';
 import { adviceAsText, systemAdviceAsText } from './printedAdvice';
 import { note, print } from '../../../terminal/io/output';
 import { ASSUMED_WRITE } from '../../../shared/experiment/chargedWrites';
@@ -168,6 +168,7 @@ export const advise = command({
 });
 
 function printAdvice(flags: Values<typeof FLAGS>): number {
+  noteUnusedP99(flags);
   const isFeasible = flags.for === undefined ? printRange(flags) : printVerdict(flags, flags.for);
   return isFeasible ? 0 : EXIT_INFEASIBLE;
 }
@@ -220,13 +221,21 @@ function printVerdict(flags: Values<typeof FLAGS>, system: SystemId): boolean {
 }
 
 /**
- * Returns the number of voters in the `--present` configuration; undefined if unstated or `--places` is set.
+ * Returns the number of voters in the `--present` configuration; undefined if unstated or `--places` is set. Prints a
+ * note if the sites override a different number.
  *
  * @throws LabError `bad-argument` for fewer than 3 voters
  */
 function votersIn(present: string | undefined, { places }: Values<typeof FLAGS>): number | undefined {
-  const voters = places === undefined ? clusterSizeIn(present ?? '') : null;
-  if (voters === null || voters >= 3) return voters ?? undefined;
+  const voters = clusterSizeIn(present ?? '');
+  const sites = parsePlaces(places ?? '')?.sites.length;
+  if (voters !== null && sites !== undefined && voters !== sites) {
+    note(
+      `The cluster size of ${voters} in --present has no effect: --places lists ${sites} servers. List the site of each server, or add --nodes.`,
+    );
+  }
+  if (voters === null || places !== undefined) return undefined;
+  if (voters >= 3) return voters;
   throw new LabError(
     'bad-argument',
     `This configuration expects ${plural(voters, 'server')}. With fewer than 3, no other server can take over, so timeouts do not matter. If the cluster is larger, add --nodes.`,

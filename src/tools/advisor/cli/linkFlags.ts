@@ -1,4 +1,5 @@
 import { LabError } from '../../../shared/basics/errors';
+import { whyNoTail } from '../../../shared/delays/delayTail';
 import { LONGEST_DELAY_MS } from '../../../shared/delays/distribution';
 import { whyNoJitter, withJitter } from '../../../shared/delays/jitter';
 import type { LinkedServers } from '../../../shared/delays/places';
@@ -6,6 +7,7 @@ import { ASSUMED_ROUND_TRIP_MS, oneWay, type DelayInput } from '../../../shared/
 import { describeDefault, grouped, milliseconds, type Values } from '../../../terminal/commandLine/flag';
 import { delayWithFacts } from '../../../terminal/flags/delay';
 import { PLACES_FLAG } from '../../../terminal/flags/places';
+import { note } from '../../../terminal/io/output';
 
 const DELAYS = { min: 0, max: LONGEST_DELAY_MS };
 
@@ -52,6 +54,11 @@ export function latencyOf({ latency, roundTrip, roundTripP99, jitter }: LinkValu
     delay: oneWay(roundTrip, roundTripP99),
     assumedPart: roundTrip === undefined ? 'median' : undefined,
   };
+}
+
+export function noteUnusedP99({ roundTrip = ASSUMED_ROUND_TRIP_MS, roundTripP99 }: LinkValues): void {
+  const reason = roundTripP99 === undefined ? null : whyNoTail(roundTrip, roundTripP99);
+  if (reason !== null) note(`--round-trip-p99 has no effect: ${reason}.`);
 }
 
 /** Applies `--jitter`. @throws LabError `bad-argument` if no link can take it */
