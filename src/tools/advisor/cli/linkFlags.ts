@@ -1,11 +1,12 @@
 import { LabError } from '../../../shared/basics/errors';
 import { whyNoTail } from '../../../shared/delays/delayTail';
 import { LONGEST_DELAY_MS } from '../../../shared/delays/distribution';
-import { whyNoJitter, withJitter } from '../../../shared/delays/jitter';
+import { withJitter } from '../../../shared/delays/jitter';
 import type { LinkedServers } from '../../../shared/delays/places';
 import { ASSUMED_ROUND_TRIP_MS, oneWay, type DelayInput } from '../../../shared/predict/adviceInputs';
 import { describeDefault, grouped, milliseconds, type Values } from '../../../terminal/commandLine/flag';
 import { delayWithFacts } from '../../../terminal/flags/delay';
+import { JITTER_FLAG, requireJitterFits } from '../../../terminal/flags/jitter';
 import { PLACES_FLAG } from '../../../terminal/flags/places';
 import { note } from '../../../terminal/io/output';
 
@@ -29,7 +30,7 @@ export const LINK_FLAGS = grouped('Network', {
     'latency',
     'One-way delay instead of a round trip: lognormal:5:0.5, or empirical:FILE with ping output',
   ),
-  jitter: milliseconds(DELAYS, 'Vary the one-way delay of each constant link uniformly by ± this much, ms'),
+  jitter: JITTER_FLAG,
 });
 
 type LinkValues = Values<typeof LINK_FLAGS>;
@@ -72,7 +73,6 @@ export function jittered<T extends LinkedServers>(
       'bad-argument',
       '--jitter varies a constant latency: add --latency, --round-trip or --places.',
     );
-  const reason = whyNoJitter(links, jitter);
-  if (reason !== null) throw new LabError('bad-argument', `--jitter: ${reason}.`);
+  requireJitterFits([links], jitter);
   return withJitter(links, jitter);
 }
