@@ -1,5 +1,4 @@
 import { majorityOf, serverIds, type NodeId } from '../../shared/basics/ids';
-import { ascending } from '../../shared/basics/quantile';
 import type { Timing } from '../../shared/cluster/settings';
 import { medianOf } from '../../shared/delays/delayTail';
 import { linkDelay, siteOf, type LinkedServers } from '../../shared/delays/places';
@@ -72,7 +71,8 @@ function closestToMajority(servers: LinkedServers, down: readonly NodeId[]): Nod
   const roundTripMs = (a: NodeId, b: NodeId): number =>
     a === b ? 0 : medianOf(linkDelay(servers, a, b)) + medianOf(linkDelay(servers, b, a));
   const majorityMs = (node: NodeId): number =>
-    ascending(up.map((other) => roundTripMs(node, other)))[majorityOf(servers.nodes) - 1] ?? Infinity;
+    up.map((other) => roundTripMs(node, other)).toSorted((a, b) => a - b)[majorityOf(servers.nodes) - 1] ??
+    Infinity;
   return up.reduce((best, node) => (majorityMs(node) < majorityMs(best) ? node : best));
 }
 

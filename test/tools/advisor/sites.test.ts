@@ -88,4 +88,11 @@ describe('the loss of a site', () => {
     expect(b.ifLost.commitMs - 60).toBeLessThan(5);
     expect(c.ifLost.commitMs).toBeLessThan(25);
   });
+
+  it('leaves the commits to the remaining site that is closest to a majority', async () => {
+    const { leaders } = await json('advise --for etcd --places sydney+tokyo+london+paris+ireland');
+    const { ifLost } = leaders.find(({ site }) => site === 'tokyo');
+    expect(ifLost.bestSite).toBe('london');
+    expect(ifLost.commitMs).toBeLessThan(20);
+  });
 });
