@@ -18,6 +18,9 @@ export const LAB_PROFILES: Readonly<Record<MeasuredSystem, LabProfile>> = {
   ovsdb: OVSDB_IN_LAB,
 };
 
+/** The default size of another system's cluster. */
+export const SYSTEM_NODES = 3;
+
 export function usualSettings(system: MeasuredSystem): ClusterSettings {
   return settingsWith(system, required(SYSTEMS[system].read(LAB_PROFILES[system].defaults)));
 }
@@ -27,7 +30,11 @@ export function settingsWith(
   system: MeasuredSystem,
   { elections }: Pick<SystemSetting, 'elections'>,
 ): ClusterSettings {
-  const settings = { ...DEFAULT_SETTINGS, nodes: 3, clientLoadPerSecond: LAB_PROFILES[system].loadPerSecond };
+  const settings = {
+    ...DEFAULT_SETTINGS,
+    nodes: SYSTEM_NODES,
+    clientLoadPerSecond: LAB_PROFILES[system].loadPerSecond,
+  };
   return withElections(system, settings, elections);
 }
 

@@ -3,6 +3,7 @@ import { durationMs } from '../../shared/basics/quantity';
 import type { ClusterSettings } from '../../shared/cluster/settings';
 import { SYSTEMS, type SystemId } from '../../shared/systems';
 import { configuredTimeoutMs, waitQuantile } from '../../shared/systems/elections';
+import { SYSTEM_NODES } from '../../shared/systems/measured';
 import type { SystemSetting } from '../../shared/systems/system';
 import type { Values } from '../commandLine/flag';
 import { typedName } from '../commandLine/words';
@@ -16,7 +17,6 @@ import { requireSwitch, SWITCHES } from './systemSwitches';
 const NETWORK_FLAGS = ['nodes', 'latency', 'jitter', 'places', 'loss'];
 const TIMING_FLAGS = ['electionTimeout', 'heartbeat'];
 const MODELLED_FLAGS = [...NETWORK_FLAGS, ...TIMING_FLAGS, ...SWITCHES];
-const DEFAULT_NODES = '3';
 
 /**
  * Returns the cluster settings of a modelled system: its defaults, or the supported setting closest to
@@ -39,7 +39,7 @@ export function modelledCluster(
   const setting = settingOf(system, flags);
   const network = clusterOf({
     ...flags,
-    nodes: flags.nodes ?? (flags.places === undefined ? DEFAULT_NODES : undefined),
+    nodes: flags.nodes ?? (flags.places === undefined ? String(SYSTEM_NODES) : undefined),
     electionTimeout: undefined,
     heartbeat: undefined,
   });

@@ -30,6 +30,7 @@ import { decisionOn, summaryAsJson, summaryAsText } from '../printed/measure';
 import { LabError } from '../../../shared/basics/errors';
 import { percentTick } from '../../../shared/basics/format';
 import type { TrialTimes } from '../../../terminal/flags/limit';
+import { withSystemDefaults } from '../../../terminal/flags/systemDefaults';
 import { EXIT_INTERRUPTED, onInterrupt } from '../../../terminal/io/interrupt';
 import { EXIT_FAILED, EXIT_UNDECIDED, note, print, type CliContext } from '../../../terminal/io/output';
 import { ProgressDisplay } from '../../../terminal/io/progress';
@@ -39,12 +40,12 @@ export const RESULT_FLAGS = { binary, target, failIf, strict, out: out(), json }
 
 export const measure = command({
   takes: nothing,
-  flags: {
+  flags: withSystemDefaults({
     ...EXPERIMENT_FLAGS,
     ...grouped('Output', RESULT_FLAGS),
     ...grouped('Cluster', { binary }),
     ...grouped('Run', { target }),
-  },
+  }),
   examples: [
     'measure --fast --latency 15 --precision 1%',
     'measure --fast --latency 15 --election-timeout 150-700 --target 1%',

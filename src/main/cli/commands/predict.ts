@@ -45,6 +45,7 @@ import { CLUSTER_FLAGS } from '../../../terminal/flags/cluster';
 import { CELL_FLAGS, clusterOf, experimentOf, noteDefaults, seed } from '../../../terminal/flags/experiment';
 import { json } from '../../../terminal/flags/output';
 import { reportUnusedFlags } from '../../../terminal/flags/unusedFlags';
+import { withSystemDefaults } from '../../../terminal/flags/systemDefaults';
 import { predictionAsJson, predictionAsText } from '../printed/predict';
 import { note, print } from '../../../terminal/io/output';
 
@@ -75,7 +76,7 @@ const SIMULATED_FLAGS = {
 
 export const predict = command({
   takes: nothing,
-  flags: {
+  flags: withSystemDefaults({
     ...CLUSTER_FLAGS,
     electionTimeout: CELL_FLAGS.electionTimeout,
     ...SIMULATED_FLAGS,
@@ -99,7 +100,7 @@ export const predict = command({
     ...grouped('Output', {
       json,
     }),
-  },
+  }),
   examples: [
     'predict --nodes 5 --election-timeout 150-300 --latency 15',
     'predict --nodes 9 --latency 15 --jitter 3',
@@ -163,6 +164,7 @@ export const predict = command({
         {
           ...request,
           system: id,
+          rules: modelled?.setting.elections,
           assumesHeartbeat: id === undefined && flags.heartbeat === undefined,
           caveats,
         },

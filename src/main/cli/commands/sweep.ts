@@ -26,6 +26,7 @@ import { grouped, type Values } from '../../../terminal/commandLine/flag';
 import { binary, json, out, requireSystemFor } from '../../../terminal/flags/output';
 import { cacert, on } from '../../../terminal/flags/queue';
 import { requireUnchanged, SWEEP_FLAGS, sweepOf, withFlags } from '../../../terminal/flags/sweep';
+import { withSystemDefaults } from '../../../terminal/flags/systemDefaults';
 import { skippedInSweep } from '../../../shared/experiment/skippedFaults';
 import { remarksOnSweep } from '../../../shared/blocks/machineRemarks';
 import { progressInWords, sweepAsJson, sweepAsLines, sweepAsMap } from '../printed/sweep';
@@ -50,7 +51,7 @@ const FLAGS = {
 
 export const sweep = command({
   takes: atMostOne('file'),
-  flags: FLAGS,
+  flags: withSystemDefaults(FLAGS),
   examples: [
     'sweep --fast --latency 15 --vary election-timeout=150-300,150-450,150-600 --precision 1%',
     'sweep --engine simulation --vary election-timeout=150-155,150-200,150-300 --vary latency=1..21/5',

@@ -40,12 +40,15 @@ import {
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { LOOPBACK_ONE_WAY_MS } from '../../../shared/cluster/remarks';
 import { SYSTEMS, type SystemId } from '../../../shared/systems';
+import { waitQuantile, type ElectionRules } from '../../../shared/systems/elections';
 import { timedFailureOf } from '../../../shared/systems/system';
 import { clusterInWords, rateAsJson, summaryAsJson, winnersAsJson } from './measure';
 import { blocksAsText } from '../../../terminal/io/blockLines';
 
 interface Asked extends Omit<PredictRequest, 'system'>, SimulatedSettings {
   readonly system?: SystemId | undefined;
+  /** The rules of a system that is only modelled. The range in `settings` merely approximates them. */
+  readonly rules?: ElectionRules | undefined;
   /** Whether the heartbeat interval is a default of the built-in nodes that nobody entered. */
   readonly assumesHeartbeat: boolean;
   readonly caveats: RateCaveats;
@@ -57,8 +60,14 @@ export function predictionAsText(
   asked: Asked,
   recommendation: Recommendation | null,
 ): string {
-  const { settings, system, assumesHeartbeat } = asked;
-  const setting = clusterInWords(settings, assumedInWords(asked), assumesHeartbeat).join(' · ');
+  const { settings, system, rules, assumesHeartbeat } = asked;
+  const waits = rules && {
+    electionTimeoutMinMs: waitQuantile(rules.follower, 0),
+    electionTimeoutMaxMs: waitQuantile(rules.follower, 1),
+  };
+  const setting = clusterInWords({ ...settings, ...waits }, assumedInWords(asked), assumesHeartbeat).join(
+    ' · ',
+  );
   const failure = timedFailureOf(system === undefined ? {} : SYSTEMS[system]);
   return blocksAsText([
     text(siteLossWarning(settings), 'warn'),
@@ -180,6 +189,7 @@ function assumedInWords(asked: Asked): string[] {
     ...(settings.nodeTimeouts ? [nodeTimeoutsInShort(settings.nodeTimeouts)] : []),
     `write ${delayInWords(persist)}`,
     ...switchesInWords(settings),
+    ...(asked.rules?.ranked ? ['priorities delay a candidate by several timeouts'] : []),
     ...(down ? [`${down.map(nodeLetter).join(', ')} down`] : []),
     ...(timerQuantumMs ? [`timers tick ${ticks} every ${timerQuantumMs} ms`] : []),
     ...(timerNoise ? [`timer noise ${delayInWords(timerNoise)}`] : []),

@@ -1,0 +1,31 @@
+import { LAB_PROFILES, SYSTEM_NODES } from '../../shared/systems/measured';
+import { describeDefault, type Flag, type Flags } from '../commandLine/flag';
+
+const OWN = 'that system’s';
+const LOADS = Object.entries(LAB_PROFILES).flatMap(([id, { loadPerSecond }]) =>
+  loadPerSecond > 0 ? `${id} ${loadPerSecond}` : [],
+);
+
+/** The defaults that `--system` replaces, in words. */
+const WITH_SYSTEM: Readonly<Record<string, string>> = {
+  nodes: String(SYSTEM_NODES),
+  electionTimeout: OWN,
+  heartbeat: OWN,
+  preVote: OWN,
+  checkQuorum: OWN,
+  load: LOADS.join(', '),
+};
+
+/** Returns the flags of a command that takes `--system`, with the defaults that then apply added to their help. */
+export function withSystemDefaults<Of extends Flags>(flags: Of): Of {
+  const described = Object.entries(flags).map(([key, flag]): [string, Flag<unknown>] => {
+    const instead = WITH_SYSTEM[key];
+    if (instead === undefined) return [key, flag];
+    const { about, defaultInWords } = flag;
+    return defaultInWords === undefined
+      ? [key, { ...flag, about: `${about}. With --system, the default is ${instead}` }]
+      : [key, describeDefault(`${defaultInWords}; with --system, ${instead}`, flag)];
+  });
+  // The cast is safe: each flag keeps its key and its reader.
+  return Object.fromEntries(described) as Of;
+}
