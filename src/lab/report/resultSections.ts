@@ -1,5 +1,4 @@
-import { predictedPercent } from '../../shared/predict/predictedRate';
-import { count, percent, plural, threeDigits } from '../../shared/basics/format';
+import { count, plural, threeDigits } from '../../shared/basics/format';
 import { figure, section, table, text, type Block, type Cell } from '../../shared/blocks/blocks';
 import { decimal, rateCell } from '../../shared/blocks/cells';
 import type { Experiment } from '../../shared/experiment/experiment';
@@ -8,6 +7,7 @@ import { downtimeFigure } from '../../shared/figures/downtimeFigure';
 import { splitRateFigure } from '../../shared/figures/splitRateFigure';
 import { termsUsedFigure } from '../../shared/figures/termsUsedFigure';
 import { trialsFigure } from '../../shared/figures/trialsFigure';
+import { predictedPercent } from '../../shared/predict/predictedRate';
 import { FAILED_TERM_CLASSES, FAILED_TERM_IN_WORDS } from '../../shared/results/failedTerms';
 import type { TrialStatistics } from '../../shared/results/runStatistics';
 import { SYSTEMS } from '../../shared/systems';

@@ -102,7 +102,7 @@ export function withFlags(sweep: Sweep, flags: Partial<SweepValues>): Sweep {
   );
 }
 
-function experimentsOf(sweep: Sweep): Experiment[] {
+export function experimentsOf(sweep: Sweep): Experiment[] {
   return Array.from(
     { length: gridSize(sweep.axes) },
     (_, cell) => experimentOfCell(sweep, cell) ?? [],

@@ -4,10 +4,10 @@ import { splitJitter, whyNoJitter, withJitter, withUsualJitter } from '../../../
 import { linkDelay } from '../../../src/shared/delays/places';
 import { parsePlaces } from '../../../src/shared/delays/placesText';
 
-const links = (latency, places = null) => ({
+const links = (latency, places = '') => ({
   nodes: 3,
   latency: parseDistribution(latency),
-  ...(places && { places: parsePlaces(places) }),
+  ...(places !== '' && { places: parsePlaces(places) }),
 });
 const link = (servers, from, to) => formatDistribution(linkDelay(servers, from, to));
 

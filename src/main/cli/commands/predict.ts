@@ -44,7 +44,7 @@ import {
 import { CLUSTER_FLAGS } from '../../../terminal/flags/cluster';
 import { CELL_FLAGS, clusterOf, experimentOf, noteDefaults, seed } from '../../../terminal/flags/experiment';
 import { json } from '../../../terminal/flags/output';
-import { reportUnusedFlags } from '../../../terminal/flags/unusedFlags';
+import { reportUnpredictedFlags } from '../../../terminal/flags/unusedFlags';
 import { withSystemDefaults } from '../../../terminal/flags/systemDefaults';
 import { predictionAsJson, predictionAsText } from '../printed/predict';
 import { note, print } from '../../../terminal/io/output';
@@ -192,7 +192,7 @@ function simulatedSettings(
     nodes: String(settings.nodes),
     ...{ places, persist, timerNoise, timerQuantum, timerPhase, candidateTimeout, leader, down },
   });
-  reportUnusedFlags(flags, [experiment]);
+  reportUnpredictedFlags(flags, experiment);
   const { environment, conditions } = experiment;
   return {
     ...(persist === undefined ? assumed && { persist: assumed } : { persist: environment.persist }),

@@ -9,7 +9,7 @@ import { messageOf } from '../../../shared/basics/errors';
 import { rangeInWords } from '../../../shared/basics/format';
 import { nodeLetter, type NodeId } from '../../../shared/basics/ids';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
-import { IDEAL } from '../../../shared/experiment/environment';
+import { experimentOf, NO_FAULTS } from '../../../shared/pools/setup';
 import { monotonicMs } from '../../../shared/basics/time';
 import { remarksOn } from '../../../shared/cluster/remarks';
 import { startScratchCluster } from '../../../service/cluster/scratchCluster';
@@ -54,7 +54,9 @@ export const up = command({
   examples: ['up --nodes 3 --election-timeout 150-300 --restart-after 2000'],
   run(flags, _, { nodeEntry }) {
     const settings = clusterOf({ ...flags, persist: undefined });
-    reportUnusedFlags({ latency: flags.latency }, [{ cluster: settings, environment: IDEAL }]);
+    reportUnusedFlags({ ...flags, persist: undefined }, [
+      experimentOf({ settings, system: undefined, own: NO_FAULTS }),
+    ]);
     return upUntilInterrupted(settings, flags, nodeEntry);
   },
 });

@@ -11,7 +11,7 @@ import {
   NO_RECOMMENDATION,
   nodeTimeoutsInShort,
 } from '../../../shared/cluster/nodeTimeouts';
-import { linkDelays } from '../../../shared/delays/places';
+import { constantPairs, linkDelays } from '../../../shared/delays/places';
 import { siteLossWarning } from '../../../shared/delays/siteLoss';
 import { asExperimentFields } from '../../../shared/experiment/liveSettings';
 import { predictedPercent } from '../../../shared/predict/predictedRate';
@@ -204,8 +204,16 @@ function ideals(settings: ClusterSettings): string[] {
   if (electionTimeoutMinMs === electionTimeoutMaxMs && !hasNodeTimeouts(settings)) {
     return ['Equal timeouts tie forever in a simulation; on a real machine, timer jitter breaks the tie.'];
   }
-  if (!linkDelays(settings).some(isNone)) return [];
-  if (places) return ['Messages within a site are assumed to take no time (--latency).'];
+  const isInstant = linkDelays(settings).some(isNone);
+  if (places) {
+    return [
+      ...(constantPairs(settings).length > 0
+        ? ['Round trips between sites are assumed constant, which is the best case (--jitter).']
+        : []),
+      ...(isInstant ? ['Messages within a site are assumed to take no time (--latency).'] : []),
+    ];
+  }
+  if (!isInstant) return [];
   return [
     `Messages take no time in a simulation; on loopback they take about ${LOOPBACK_ONE_WAY_MS} ms (--latency ${LOOPBACK_ONE_WAY_MS}).`,
   ];
