@@ -8,7 +8,9 @@ import { typedName } from '../../../src/terminal/commandLine/words';
 import { raftLab } from './raftLab';
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-lab-figures-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+afterAll(() => {
+  rmSync(folder, { recursive: true });
+});
 
 /** Per flag, a value and any other flags without which that value cannot matter. */
 const TRIED = {

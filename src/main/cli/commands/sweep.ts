@@ -25,7 +25,14 @@ import { atMostOne, command } from '../../../terminal/commandLine/command';
 import { grouped, type Values } from '../../../terminal/commandLine/flag';
 import { binary, json, out, requireSystemFor } from '../../../terminal/flags/output';
 import { cacert, on } from '../../../terminal/flags/queue';
-import { requireUnchanged, SWEEP_FLAGS, sweepOf, withFlags } from '../../../terminal/flags/sweep';
+import {
+  experimentsOf,
+  requireUnchanged,
+  SWEEP_FLAGS,
+  sweepOf,
+  withFlags,
+} from '../../../terminal/flags/sweep';
+import { reportUnusedFlags } from '../../../terminal/flags/unusedFlags';
 import { withSystemDefaults } from '../../../terminal/flags/systemDefaults';
 import { skippedInSweep } from '../../../shared/experiment/skippedFaults';
 import { remarksOnSweep } from '../../../shared/blocks/machineRemarks';
@@ -227,6 +234,7 @@ function sweepOfFile({ path, text }: SweepSource, given: Partial<Values<typeof S
   const { engine, system, trialCap } = given;
   const instead = { ...(engine && { engine }), ...(system && { system }) };
   const wanted = withFlags(parseSweep(text, path, note, instead, given), given);
+  reportUnusedFlags(given, experimentsOf(wanted));
   return trialCap !== undefined || statesCap(text, path) ? wanted : withDefaultCapOfCells(wanted);
 }
 
