@@ -82,7 +82,12 @@ const latest = computed(() => lab.events.at(-1));
   color: var(--text-faint);
 }
 
+/* A change of many sites lists every round trip. The list of all events has the rest. */
 .event {
+  display: -webkit-box;
+  overflow: hidden;
+  -webkit-box-orient: vertical;
+  -webkit-line-clamp: 3;
   line-height: 12px;
   white-space: normal;
   overflow-wrap: anywhere;
