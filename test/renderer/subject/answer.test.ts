@@ -319,6 +319,23 @@ it.each([
   expect(faultsAsSentence(listed)).toBe(words);
 });
 
+it.each([
+  ['partition ACD / BE', 'Site london (B, E) is cut off.'],
+  ['C isolated', 'Site singapore (C) is cut off.'],
+  ['A down, partition AD / BCE', 'A is down and site us-east (A, D) is cut off.'],
+  ['C down', 'C is down.'],
+  ['B isolated', 'B is isolated.'],
+  ['partition AB / CDE', 'Faults: partition AB / CDE.'],
+  ['partition AD / BE / CF', 'Faults: partition AD / BE / CF.'],
+])('with sites, the faults "%s" are described as "%s"', (listed, words) => {
+  const sites = [
+    { name: 'us-east', nodes: [1, 4] },
+    { name: 'london', nodes: [2, 5] },
+    { name: 'singapore', nodes: [3] },
+  ];
+  expect(faultsAsSentence(listed, sites)).toBe(words);
+});
+
 it('faults have the letters of the live cluster after a node was removed', () => {
   const setup = {
     settings: { ...FIRST_SETTINGS, nodes: 4 },

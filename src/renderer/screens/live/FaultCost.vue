@@ -12,6 +12,7 @@ import { useAnswerStore } from '../../state/subject/answerStore';
 import { usePredictionStore } from '../../state/subject/predictionStore';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 import { participationOf } from '../../widgets/measurement/participation';
+import { sitesOf } from '../../widgets/ring/sites';
 import ActionButton from '../../widgets/ui/ActionButton.vue';
 import { costInWords, faultsAsSentence } from './faultWords';
 
@@ -23,6 +24,7 @@ const prediction = usePredictionStore();
 const answers = useAnswerStore();
 const actions = useActions();
 
+const sites = computed(() => (lab.running === null ? [] : sitesOf(lab.running)));
 const danger = computed(() => dangerOf(tuning.settings.nodes, tuning.setup.own));
 const cost = computed(() => {
   const { kind } = measurement.options;
@@ -62,7 +64,7 @@ const mayHeal = computed(() => actions.heal.blocked() === null);
     aria-label="Faults of the live cluster"
   >
     <p v-if="tuning.faults !== null" class="selectable" role="status" tabindex="0" :title="participation">
-      <strong>{{ faultsAsSentence(tuning.faults) }}</strong> {{ cost }}
+      <strong>{{ faultsAsSentence(tuning.faults, sites) }}</strong> {{ cost }}
     </p>
     <p v-else class="calm faint">
       {{ calm }}

@@ -2,18 +2,17 @@
 import { computed, useTemplateRef } from 'vue';
 import { type ClusterSnapshot, votersOf } from '../../../shared/cluster/clusterSnapshot';
 import { majorityOf, type NodeId } from '../../../shared/basics/ids';
-import { useActions } from '../../actions/useActions';
 import { useLabStore } from '../../state/cluster/labStore';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { useViewStore } from '../../state/view/viewStore';
-import ActionButton from '../ui/ActionButton.vue';
 import { useSize } from '../ui/useSize';
 import { groupsOf, isolatedNodes } from './linkFaults';
-import { inspectorCorner, inspectorPlace, isCrowded, ownRows } from './inspectorPlace';
-import { ARC_GAP_PX, ringBeside, ringLayout } from './layout';
+import { isCrowded } from './inspectorPlace';
+import { ARC_GAP_PX } from './layout';
 import LeaderlessTime from './LeaderlessTime.vue';
 import { cutSummary, linkLines } from './linkLines';
 import NodeInspector from './NodeInspector.vue';
+import PartitionButton from './PartitionButton.vue';
 import PartitionDialog from './PartitionDialog.vue';
 import PauseButton from './PauseButton.vue';
 import RingCanvas from './RingCanvas.vue';
@@ -26,9 +25,12 @@ import RingMenus from './RingMenus.vue';
 import RingNode from './RingNode.vue';
 import { ringNodes } from './ringNodes';
 import RingNotes from './RingNotes.vue';
+import RingSiteAreas from './RingSiteAreas.vue';
+import RingSiteLabels from './RingSiteLabels.vue';
 import SpeedMenu from './SpeedMenu.vue';
 import TimeBar from './TimeBar.vue';
 import { useLinkDrag } from './useLinkDrag';
+import { useRingLayout } from './useRingLayout';
 import { useRingMenu } from './useRingMenu';
 
 const props = defineProps<{ cluster: ClusterSnapshot }>();
@@ -36,28 +38,13 @@ const props = defineProps<{ cluster: ClusterSnapshot }>();
 const lab = useLabStore();
 const view = useViewStore();
 const measurement = useMeasurementStore();
-const actions = useActions();
 /** The cluster's current state. Menus and drags act on this state even while the view is paused. */
 const running = computed(() => lab.running ?? props.cluster);
 const stage = useTemplateRef<HTMLDivElement>('stage');
 const size = useSize(stage);
 
-/** Node ids joined into a string, so that dependants recompute only when membership changes, not on every frame. */
-const ids = computed(() => props.cluster.nodes.map((node) => node.id).join());
 const crowded = computed(() => isCrowded(props.cluster.nodes.length));
-const wholeRing = computed(() =>
-  ringLayout(ids.value.split(',').map(Number), size.value.width, size.value.height),
-);
-const place = computed(() => inspectorPlace(wholeRing.value.places, view.selectedNode));
-/** Number of extra inspector rows, or null if no node is selected. A primitive, to avoid a relayout on every frame. */
-const inspectorRows = computed(() => {
-  const node = props.cluster.nodes.find(({ id }) => id === view.selectedNode);
-  return node === undefined ? null : ownRows(node);
-});
-const corner = computed(() =>
-  inspectorRows.value === null ? null : inspectorCorner(place.value, inspectorRows.value),
-);
-const layout = computed(() => ringBeside(wholeRing.value, corner.value));
+const { layout, bySite, sited, place, inspectorRows } = useRingLayout(() => props.cluster, size);
 const voters = computed(() => votersOf(props.cluster).length);
 const isolated = computed(() => isolatedNodes(props.cluster.nodes, props.cluster.links));
 const groups = computed(() => groupsOf(props.cluster.nodes, props.cluster.links));
@@ -91,7 +78,7 @@ function click(node: NodeId, event: MouseEvent): void {
 <template>
   <section class="card ring" aria-label="The cluster">
     <header>
-      <ActionButton :action="actions.partitionLeader" label="Partition" small />
+      <PartitionButton />
       <PauseButton class="pushed" />
       <SpeedMenu />
     </header>
@@ -104,7 +91,22 @@ function click(node: NodeId, event: MouseEvent): void {
       @pointerup="release"
       @pointerleave="cancel"
     >
-      <svg v-if="layout.width > 0" :width="layout.width" :height="layout.height" aria-hidden="true">
+      <svg
+        v-if="bySite !== null"
+        :width="layout.width"
+        :height="layout.height"
+        role="group"
+        aria-label="Sites of the nodes"
+      >
+        <RingSiteAreas :areas="bySite.areas" :sited="sited" />
+      </svg>
+      <svg
+        v-if="layout.width > 0"
+        class="lines"
+        :width="layout.width"
+        :height="layout.height"
+        aria-hidden="true"
+      >
         <RingLinks :lines="lines" :leader="cluster.leader" :crowded="crowded" @open="menu.openLink" />
         <line
           v-if="drag !== null && dragStart !== undefined"
@@ -135,6 +137,7 @@ function click(node: NodeId, event: MouseEvent): void {
             <line class="hatch-line" x1="0" y1="0" x2="0" y2="6" />
           </pattern>
         </defs>
+        <RingSiteLabels v-if="bySite !== null" :layout="bySite" :lines="lines" />
         <RingLinkLabels :lines="lines" />
         <RingNode
           v-for="node in nodes"
@@ -169,7 +172,7 @@ function click(node: NodeId, event: MouseEvent): void {
       />
     </div>
 
-    <RingNotes :cluster="cluster" :cuts="cuts" />
+    <RingNotes :cluster="cluster" :cuts="cuts" :round-trips="bySite !== null" />
     <RingLegend v-if="view.legendShown || lab.scenario !== null" :complete="lab.scenario !== null" />
     <slot />
     <TimeBar v-if="lab.viewPaused" />
@@ -216,6 +219,8 @@ header {
 }
 
 .stage {
+  --site: color-mix(in srgb, var(--inset) 60%, var(--inset-strong));
+
   position: relative;
   flex: 1;
   min-height: 0;
@@ -240,6 +245,11 @@ svg {
   position: absolute;
   inset: 0;
   display: block;
+}
+
+/* Between the links, the pointer reaches the sites' backgrounds and their tooltips. */
+svg.lines {
+  pointer-events: none;
 }
 
 svg.above {

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, nextTick, shallowRef, useTemplateRef, watch } from 'vue';
-import { nodeLetter, type NodeId } from '../../../shared/basics/ids';
+import { majorityOf, nodeLetter, type NodeId } from '../../../shared/basics/ids';
 import { colourToken } from '../ui/colours';
 import { useLabStore } from '../../state/cluster/labStore';
 import { useViewStore } from '../../state/view/viewStore';
@@ -15,6 +15,7 @@ import {
   prospects,
   SIDES,
   sidesOf,
+  siteCuts,
   type Side,
   type Sides,
 } from './partition';
@@ -34,6 +35,10 @@ const columns = computed(() =>
   }),
 );
 const whole = computed(() => groupsFrom(sides.value).length < 2);
+const leaderless = computed(() =>
+  columns.value.every(({ members }) => members.length < majorityOf(sides.value.size)),
+);
+const cuts = computed(() => (view.partitionOpen && lab.running !== null ? siteCuts(lab.running) : []));
 const parted = shallowRef(false);
 
 watch(
@@ -74,6 +79,17 @@ function apply(): void {
     wide
   >
     <form @submit.prevent="apply">
+      <div v-if="cuts.length > 0" class="sites" role="group" aria-label="Sites to cut off">
+        <button
+          v-for="{ site, action } in cuts"
+          :key="site.name"
+          type="button"
+          class="button small-button"
+          @click="sides = sidesOf(action.groups)"
+        >
+          Cut off {{ site.name }}
+        </button>
+      </div>
       <div ref="board" class="board">
         <section
           v-for="column in columns"
@@ -110,6 +126,7 @@ function apply(): void {
       </div>
       <footer>
         <span class="soft words">{{ whole ? 'All nodes can reach each other.' : inWords(sides) }}</span>
+        <span v-if="leaderless" class="warning" role="status">No side has a majority.</span>
         <button type="button" class="button" @click="view.partitionOpen = false">Cancel</button>
         <button type="submit" class="button primary" :disabled="whole && !parted">
           {{ whole && parted ? 'Heal' : 'Partition' }}
@@ -120,6 +137,17 @@ function apply(): void {
 </template>
 
 <style scoped>
+.sites {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 5px;
+  margin-top: 12px;
+}
+
+.warning {
+  color: var(--warn);
+}
+
 .board {
   display: grid;
   grid-template-columns: repeat(3, 1fr);

@@ -1,25 +1,24 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import type { LinkLine } from './linkLines';
+import { labelBox, type LinkLine } from './linkLines';
 
 const props = defineProps<{ lines: readonly LinkLine[] }>();
 
-const LETTER_PX = 6.2;
 const labels = computed(() =>
-  props.lines.flatMap(({ a, b, label, state, x1, x2, y1, y2 }) =>
-    label === null
-      ? []
-      : [
-          {
-            key: `${a}-${b}`,
-            text: label,
-            cut: state !== 'whole',
-            width: label.length * LETTER_PX + 14,
-            x: (x1 + x2) / 2,
-            y: (y1 + y2) / 2,
-          },
-        ],
-  ),
+  props.lines.flatMap((line) => {
+    const box = labelBox(line);
+    if (box === null) return [];
+    return [
+      {
+        key: `${line.a}-${line.b}`,
+        text: line.label,
+        cut: line.state !== 'whole',
+        width: box.right - box.left,
+        x: (box.left + box.right) / 2,
+        y: (box.top + box.bottom) / 2,
+      },
+    ];
+  }),
 );
 </script>
 

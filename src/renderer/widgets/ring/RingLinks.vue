@@ -54,6 +54,7 @@ const middle = (from: number, to: number): number => (from + to) / 2;
   stroke: transparent;
   stroke-width: 14;
   cursor: pointer;
+  pointer-events: stroke;
 }
 
 .crowded .hit {

@@ -26,8 +26,6 @@ const props = defineProps<{
   target: boolean;
   term: number;
   commitIndex: number;
-  /** Name of the node's site, or '' if the cluster has no sites configured. */
-  site: string;
   /** Comma-separated ids of the nodes that have granted their vote, or null if this node is not a candidate. */
   votes: string | null;
   votesNeeded: number;
@@ -127,7 +125,6 @@ const icon = computed(() =>
       :isolated="isolated"
       :term="term"
       :commit-index="commitIndex"
-      :site="site"
     />
   </g>
 </template>

@@ -1,12 +1,11 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { inRoom } from '../../../shared/basics/characters';
 import { count } from '../../basics/format';
 import { useLabStore } from '../../state/cluster/labStore';
 import { TOP_WORDS_UP_PX, WORDS_GAP_PX } from './layout';
 import { stateName, type NodeState } from './nodeLook';
 
-/** Text labels beside a node, on the outer side of the ring: status or site, term and commit index. */
+/** Text labels beside a node, on the outer side of the ring: status, term and commit index. */
 const props = defineProps<{
   side: 'left' | 'right';
   top: boolean;
@@ -18,11 +17,7 @@ const props = defineProps<{
   isolated: boolean;
   term: number;
   commitIndex: number;
-  /** Name of the node's site, or '' if the cluster has no sites configured. */
-  site: string;
 }>();
-
-const MOST_SITE_CHARACTERS = 18;
 
 const lab = useLabStore();
 const x = computed(() => (props.side === 'right' ? 1 : -1) * (props.radius + WORDS_GAP_PX));
@@ -41,8 +36,6 @@ const gone = computed(() => props.state === 'crashed' || props.state === 'starti
       <tspan v-else-if="state === 'crashed'" class="strong bad">{{
         lab.following ? 'dropped' : 'SIGKILL'
       }}</tspan>
-      <!-- There is room for either the status or the site; the node inspector shows both. -->
-      <tspan v-else>{{ inRoom(site, MOST_SITE_CHARACTERS) }}</tspan>
     </text>
     <text y="3">term <tspan class="strong">{{ term }}</tspan></text>
     <!-- Hide a commit index of 0: members of other systems do not report theirs. -->

@@ -11,6 +11,8 @@ defineProps<{
   cluster: ClusterSnapshot;
   /** Summary of the cut links, or null if there are none. */
   cuts: string | null;
+  /** Whether the ring shows the round trips between sites. */
+  roundTrips: boolean;
 }>();
 
 const lab = useLabStore();
@@ -30,7 +32,7 @@ const drawnEvery = computed(() => {
     <p v-if="cuts !== null" class="badge cuts" :title="cuts">{{ cuts }}</p>
     <p v-if="cluster.timersHeld">election timers are off</p>
     <p v-else-if="cluster.nodes.length > 1 && cuts === null && !lab.following">
-      arc: time to election timeout
+      {{ roundTrips ? 'arc: timeout · ms: round trip' : 'arc: time to election timeout' }}
     </p>
     <p v-if="prefersReducedMotion()">messages not animated</p>
     <p v-else-if="drawnEvery > 1">every {{ ordinal(drawnEvery) }} message drawn</p>

@@ -1,4 +1,5 @@
 import type { NodeId } from '../../../shared/basics/ids';
+import { distanceTo, onEllipse, overlap, type Box } from './geometry';
 
 export interface Place {
   readonly id: NodeId;
@@ -97,7 +98,8 @@ export function ringBeside(whole: RingLayout, corner: Corner | null): RingLayout
   };
 }
 
-function isClear({ width, height, places, radius }: RingLayout, corner: Corner): boolean {
+/** Whether the area in `corner` covers no node. */
+export function isClear({ width, height, places, radius }: RingLayout, corner: Corner): boolean {
   const box: Box = {
     left: corner.side === 'left' ? 0 : width - corner.width,
     right: corner.side === 'left' ? corner.width : width,
@@ -108,7 +110,7 @@ function isClear({ width, height, places, radius }: RingLayout, corner: Corner):
 }
 
 /** Returns the distance from a node's centre to the outer edge of its timer arc, px. */
-function reachOf(radius: number): number {
+export function reachOf(radius: number): number {
   return radius + ARC_GAP_PX + 4;
 }
 
@@ -126,11 +128,15 @@ function placed(
   const rx = Math.min(Math.max(0, width / 2 - MARGIN_PX - reach - besidePx), roomY * wideness(n));
   // Limit the height only for mid-sized rings: two nodes are stacked vertically, and many need all the space.
   const ry = n > 2 && n <= ROUND_UP_TO ? Math.min(roomY, rx * TALLEST) : roomY;
-  const offsets = evenlyOnEllipse(n, rx, ry);
+  const offsets = onEllipse(
+    ids.map((_, i) => i / n),
+    rx,
+    ry,
+  );
   // An odd ring has no node at its bottom. In a low box, stretch it into the room that this leaves.
-  const lowest = Math.max(...offsets.map(([, dy]) => dy));
+  const lowest = Math.max(...offsets.map(({ y }) => y));
   const stretch = isLow && ry > 0 ? (2 * ry) / (ry + lowest) : 1;
-  return offsets.map(([dx, dy], i) => ({
+  return offsets.map(({ x: dx, y: dy }, i) => ({
     id: ids[i] ?? i + 1,
     x: width / 2 + dx,
     y: height / 2 - ry + (dy + ry) * stretch,
@@ -163,13 +169,6 @@ function wordsFit(places: readonly Place[], radius: number): boolean {
   );
 }
 
-interface Box {
-  readonly left: number;
-  readonly right: number;
-  readonly top: number;
-  readonly bottom: number;
-}
-
 export function wordsBox(place: Place, radius: number): Box {
   const near = radius + WORDS_GAP_PX;
   const y = place.y - (place.top ? TOP_WORDS_UP_PX : 0);
@@ -179,33 +178,4 @@ export function wordsBox(place: Place, radius: number): Box {
     top: y - WORDS_ABOVE_PX,
     bottom: y + WORDS_BELOW_PX,
   };
-}
-
-function distanceTo(box: Box, { x, y }: { readonly x: number; readonly y: number }): number {
-  return Math.hypot(Math.max(box.left - x, 0, x - box.right), Math.max(box.top - y, 0, y - box.bottom));
-}
-
-function overlap(a: Box, b: Box): boolean {
-  return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
-}
-
-/** Returns `n` points at equal arc lengths along an ellipse, as offsets from its centre. */
-function evenlyOnEllipse(n: number, rx: number, ry: number): readonly (readonly [number, number])[] {
-  const steps = 720;
-  const lengths = [0];
-  const at = (t: number): readonly [number, number] => {
-    const angle = (t / steps) * 2 * Math.PI - Math.PI / 2;
-    return [rx * Math.cos(angle), ry * Math.sin(angle)];
-  };
-  for (let t = 1; t <= steps; t++) {
-    const [x0, y0] = at(t - 1);
-    const [x1, y1] = at(t);
-    lengths.push((lengths[t - 1] ?? 0) + Math.hypot(x1 - x0, y1 - y0));
-  }
-  const total = lengths[steps] ?? 0;
-  return Array.from({ length: n }, (_, i) => {
-    const wanted = (i / n) * total;
-    const t = lengths.findIndex((length) => length >= wanted);
-    return at(Math.max(0, t));
-  });
 }

@@ -1,5 +1,6 @@
 import type { LinkSnapshot } from '../../../shared/cluster/clusterSnapshot';
 import { nodeLetter, type NodeId } from '../../../shared/basics/ids';
+import { boxAround, type Box } from './geometry';
 import { drawnLinks, type DrawnLink } from './linkFaults';
 import { ARC_GAP_PX, type Place, type RingLayout } from './layout';
 
@@ -16,6 +17,7 @@ export interface LinkLine extends DrawnLink {
 /** Maximum number of link labels. More would cover the ring, so only the summary of cuts is shown then. */
 const MOST_LABELS = 4;
 const GAP_PX = 4;
+const LETTER_PX = 6.2;
 
 export function linkLines(
   layout: RingLayout,
@@ -36,6 +38,12 @@ export function linkLines(
       { ...link, ...ends(a, b, layout.radius), label: roomForAll && speaks(link) ? labelOf(link) : null },
     ];
   });
+}
+
+/** Returns the box of a link's label, in the middle of the line, or null if the link has no label. */
+export function labelBox({ label, x1, x2, y1, y2 }: LinkLine): Box | null {
+  if (label === null) return null;
+  return boxAround({ x: (x1 + x2) / 2, y: (y1 + y2) / 2 }, label.length * LETTER_PX + 14, 18);
 }
 
 function ends(a: Place, b: Place, radius: number): Pick<LinkLine, 'x1' | 'y1' | 'x2' | 'y2'> {

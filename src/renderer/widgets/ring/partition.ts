@@ -1,4 +1,7 @@
 import { majorityOf, nodeLetter, type NodeId } from '../../../shared/basics/ids';
+import type { Action } from '../../../shared/cluster/action';
+import { votersOf, type ClusterSnapshot } from '../../../shared/cluster/clusterSnapshot';
+import { sitesOf, type Site } from './sites';
 
 /** Indexes of the sides in the partition dialog, which allows at most three. */
 export const SIDES = [0, 1, 2] as const;
@@ -47,4 +50,29 @@ export function inWords(sides: Sides): string {
   return groupsFrom(sides)
     .map((group) => group.map(nodeLetter).join(' '))
     .join(' | ');
+}
+
+export interface SiteCut {
+  readonly site: Site;
+  readonly action: Extract<Action, { type: 'partition' }>;
+  /** Whether the voters that are up in the other sites are a majority. */
+  readonly leavesMajority: boolean;
+  /** For example "Leaves the other sites no majority: 2 of 5." */
+  readonly about: string;
+}
+
+/** Returns, for each site, the partition between that site and all others. Empty without several sites. */
+export function siteCuts(cluster: ClusterSnapshot): readonly SiteCut[] {
+  const voters = votersOf(cluster);
+  return sitesOf(cluster).map((site) => {
+    const others = cluster.nodes.filter(({ id }) => !site.nodes.includes(id));
+    const left = others.filter(({ id, process }) => voters.includes(id) && process !== 'crashed').length;
+    const leavesMajority = left >= majorityOf(voters.length);
+    return {
+      site,
+      action: { type: 'partition', groups: [others.map(({ id }) => id), [...site.nodes]] },
+      leavesMajority,
+      about: `Leaves the other sites ${leavesMajority ? 'a' : 'no'} majority: ${left} of ${voters.length}.`,
+    };
+  });
 }

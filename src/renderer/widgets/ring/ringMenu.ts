@@ -7,6 +7,7 @@ import {
   HardDrive,
   Link2,
   Link2Off,
+  MapPinOff,
   Megaphone,
   Pause,
   Play,
@@ -24,6 +25,8 @@ import { delayInWords } from '../../../shared/delays/delayWords';
 import { nodeLetter, type NodeId } from '../../../shared/basics/ids';
 import { whyNotDone } from '../../../shared/systems/support';
 import { cutKeys, isolatedNodes, linkKey } from './linkFaults';
+import { siteCuts } from './partition';
+import { shortName } from './sites';
 
 export type MenuChoice =
   | { readonly kind: 'act'; readonly action: Action }
@@ -92,6 +95,13 @@ export function nodeMenu(
           hint: 'cut all its links',
           blocked: cluster.nodes.length < 2 ? 'There is no other node.' : null,
         }),
+    ...siteCuts(cluster)
+      .filter(({ site }) => site.nodes.includes(node))
+      .map(({ site, action, leavesMajority }) =>
+        item(`Cut off ${shortName(site.name)}`, MapPinOff, act(action), {
+          hint: leavesMajority ? 'the whole site' : 'leaves no majority',
+        }),
+      ),
     item('Campaign now', Megaphone, act({ type: 'campaign', node }), {
       hint: 'as if timed out',
       apart: true,

@@ -1,5 +1,4 @@
-import { settingsById, type ClusterSnapshot } from '../../../shared/cluster/clusterSnapshot';
-import { siteOf } from '../../../shared/delays/places';
+import type { ClusterSnapshot } from '../../../shared/cluster/clusterSnapshot';
 import type { NodeId } from '../../../shared/basics/ids';
 import type { Place } from './layout';
 import { describeNode, hasLostElection, nodeState, votesOf, type NodeState } from './nodeLook';
@@ -12,8 +11,6 @@ export interface DrawnNode extends Place {
   readonly slowDisk: boolean;
   readonly term: number;
   readonly commitIndex: number;
-  /** Name of the node's site, or '' if the cluster has no sites configured. */
-  readonly site: string;
   /** Comma-separated ids of the nodes that have granted their vote, or null if this node is not a candidate. */
   readonly votes: string | null;
   readonly description: string;
@@ -25,7 +22,6 @@ export function ringNodes(
   isolated: ReadonlySet<NodeId>,
 ): readonly DrawnNode[] {
   const snapshots = new Map(cluster.nodes.map((node) => [node.id, node]));
-  const sites = settingsById(cluster).places;
   return places.flatMap((place) => {
     const node = snapshots.get(place.id);
     if (node === undefined) return [];
@@ -38,7 +34,6 @@ export function ringNodes(
         slowDisk: node.ownPersist !== null,
         term: node.currentTerm,
         commitIndex: node.commitIndex,
-        site: sites ? siteOf(sites, node.id) : '',
         votes: votesOf(node, cluster)?.granted.join() ?? null,
         description: describeNode(node, cluster, isolated.has(node.id)),
       },

@@ -1,0 +1,57 @@
+<script setup lang="ts">
+import { ChevronDown, MapPinOff } from '@lucide/vue';
+import { DropdownMenuSeparator } from 'reka-ui';
+import { computed } from 'vue';
+import { useActions } from '../../actions/useActions';
+import { useLabStore } from '../../state/cluster/labStore';
+import ActionButton from '../ui/ActionButton.vue';
+import ActionItem from '../ui/ActionItem.vue';
+import MenuItem from '../ui/MenuItem.vue';
+import UiMenu from '../ui/UiMenu.vue';
+import { siteCuts } from './partition';
+
+/** Partitions the leader. With several sites the button opens a menu, which can also cut off a site. */
+const lab = useLabStore();
+const actions = useActions();
+
+const cuts = computed(() => (lab.running === null ? [] : siteCuts(lab.running)));
+</script>
+
+<template>
+  <ActionButton v-if="cuts.length === 0" :action="actions.partitionLeader" label="Partition" small />
+  <UiMenu v-else align="start" width="300px">
+    <template #trigger>
+      <button type="button" class="button small-button">
+        <component :is="actions.partitionLeader.icon" :size="13" :stroke-width="1.9" aria-hidden="true" />
+        Partition <ChevronDown :size="13" aria-hidden="true" />
+      </button>
+    </template>
+    <MenuItem
+      v-for="cut in cuts"
+      :key="cut.site.name"
+      :icon="MapPinOff"
+      :disabled="actions.partition.blocked() !== null"
+      @select="lab.act(cut.action)"
+    >
+      <span class="grow name">
+        Cut off {{ cut.site.name }}
+        <span class="menu-about" :class="{ fatal: !cut.leavesMajority }">{{
+          actions.partition.blocked() ?? cut.about
+        }}</span>
+      </span>
+    </MenuItem>
+    <DropdownMenuSeparator class="menu-line" />
+    <ActionItem :action="actions.partitionLeader" />
+    <ActionItem :action="actions.partition" />
+  </UiMenu>
+</template>
+
+<style scoped>
+.name {
+  overflow-wrap: anywhere;
+}
+
+.fatal {
+  color: var(--warn);
+}
+</style>
