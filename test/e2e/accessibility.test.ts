@@ -63,6 +63,26 @@ const PANELS: Readonly<
       await closeDialog();
     },
   },
+  'the Sites dialog': {
+    async open() {
+      await page.getByRole('button', { name: 'Sites: one site' }).click();
+      await page.getByRole('button', { name: 'Two regions' }).click();
+      await page.getByText(/loses the majority/).waitFor();
+    },
+    leave: closeDialog,
+  },
+  'a ring with sites': {
+    async open() {
+      await page.getByRole('button', { name: 'Sites: one site' }).click();
+      await page.getByRole('button', { name: 'Three zones' }).click();
+      await page.getByRole('button', { name: 'Apply' }).click();
+      await page.getByRole('img', { name: /^Site zone-a/ }).waitFor();
+    },
+    async leave() {
+      await page.getByRole('button', { name: 'Undo settings change' }).click();
+      await page.getByRole('img', { name: /^Site zone-a/ }).waitFor({ state: 'detached' });
+    },
+  },
   'a scenario': {
     async open() {
       await press('o', 'Open file');

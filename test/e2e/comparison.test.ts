@@ -33,7 +33,7 @@ async function places() {
   const toolbar = page.getByRole('banner');
   const parts = {
     ...Object.fromEntries(
-      ['Nodes', 'Latency, one way', 'from', 'to'].map((label) => [
+      ['Nodes', 'jitter', 'from', 'to'].map((label) => [
         label,
         page.getByRole('textbox', { name: label, exact: true }),
       ]),
@@ -44,6 +44,8 @@ async function places() {
         toolbar.getByRole('button', { name, exact: true }),
       ]),
     ),
+    latency: page.getByRole('textbox', { name: /^Latency/ }),
+    sites: page.getByRole('button', { name: /^Sites/ }),
     measure: toolbar.locator('.control'),
     more: page.getByText('More settings'),
     verdict: window.verdict,
@@ -136,4 +138,21 @@ it('a new node count applies at once, and moves nothing', async () => {
   await window.page.keyboard.press('Enter');
   await expect.poll(() => window.page.locator('[data-node]').count()).toBe(3);
   await expectNothingMoved(/^(Recommended|Keep)/);
+});
+
+it('three regions with jitter move nothing and survive a reload, and a site can be cut off', async () => {
+  const { page } = window;
+  await window.button('Sites: one site').click();
+  await window.button('Apply').click();
+  await window.set('jitter', 3);
+  await expectEvent(page, 'uniform 74–86 ms');
+  await expectNothingMoved(/^(Recommended|Keep)/);
+  await page.reload();
+  await window.button('Sites: us-east, london, singapore').waitFor();
+  expect(await window.field('jitter').inputValue()).toBe('±3');
+  expect(await window.field('Latency within a site').inputValue()).toBe('0.5');
+  await window.field('The cluster').getByText('236 ms', { exact: true }).waitFor();
+  await window.button('Partition').click();
+  await window.choose(/^Cut off london/);
+  await window.field('Faults of the live cluster').getByText('Site london (B) is cut off.').waitFor();
 });

@@ -277,6 +277,19 @@ describe('the custom sweep form', () => {
     });
   });
 
+  it('has a jitter field once the latency is not varied', async () => {
+    const { button, field } = await experiments();
+    expect(() => field('Jitter')).toThrow('no field');
+    await click(button('Do not vary Latency'));
+    await type(field('Latency, one way'), '20');
+    await type(field('Jitter'), '4');
+    document.querySelector('form[aria-label="Custom sweep"]')?.dispatchEvent(new Event('submit'));
+    await settle();
+    expect(lastCall('startSweep')).toMatchObject({
+      base: { cluster: { latency: { kind: 'uniform', minMs: 16, maxMs: 24 } } },
+    });
+  });
+
   it('adds and removes parameters, and shows the matching sweep file', async () => {
     const { button, text } = await experiments();
     await click(button('Add a parameter'));

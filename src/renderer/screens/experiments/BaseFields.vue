@@ -1,15 +1,17 @@
 <script setup lang="ts">
 import { computed } from 'vue';
+import { serverIds } from '../../../shared/basics/ids';
 import type { Environment } from '../../../shared/experiment/environment';
 import { MAX_SEED, type Experiment } from '../../../shared/experiment/experiment';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { openLoad } from '../../../shared/cluster/load';
 import { SETTING_IDS, SETTINGS } from '../../../shared/settings/settings';
 import DistributionField from '../../widgets/ui/DistributionField.vue';
+import LinkFields from '../../widgets/ui/LinkFields.vue';
 import LoadFields from '../../widgets/ui/LoadFields.vue';
 import NumberField from '../../widgets/ui/NumberField.vue';
-import PlacesButton from '../../widgets/ui/PlacesButton.vue';
 import { settingField, settingNumberField } from '../../widgets/ui/settingField';
+import SitesField from '../../widgets/ui/SitesField.vue';
 import SwitchRow from '../../widgets/ui/SwitchRow.vue';
 import { withRange } from '../../state/cluster/draft';
 import { supports } from '../../state/experiments/systemSupport';
@@ -75,21 +77,25 @@ const environment = (part: Partial<Environment>) => {
       :tip="`${SETTINGS.heartbeat.about} If the sweep varies the minimum timeout, the heartbeat scales with it.`"
       @update:model-value="emit('cluster', { heartbeatMs: $event })"
     />
+    <!-- A sweep over latency or sites replaces the delays that hold the jitter, so it has no jitter field. -->
+    <LinkFields
+      v-if="!hidden.has('latency') && !hidden.has('places')"
+      :servers="cluster"
+      @change="emit('cluster', $event)"
+    />
     <DistributionField
-      v-if="!hidden.has('latency')"
+      v-else-if="!hidden.has('latency')"
       :model-value="cluster.latency"
       v-bind="settingField('latency')"
       one-way
       @update:model-value="emit('cluster', { latency: $event })"
     />
-    <template v-if="!hidden.has('places')">
-      <span>{{ SETTINGS.places.label }}</span>
-      <PlacesButton
-        :model-value="cluster.places ?? null"
-        :nodes="cluster.nodes"
-        @update:model-value="emit('cluster', { places: $event })"
-      />
-    </template>
+    <SitesField
+      v-else-if="!hidden.has('places')"
+      :places="cluster.places ?? null"
+      :ids="serverIds(cluster.nodes)"
+      @change="emit('cluster', $event)"
+    />
     <NumberField
       v-if="!hidden.has('loss')"
       :model-value="cluster.loss * 100"

@@ -2,16 +2,18 @@
 import { Undo2 } from '@lucide/vue';
 import { computed } from 'vue';
 import { openLoad } from '../../../shared/cluster/load';
+import { votersOf } from '../../../shared/cluster/clusterSnapshot';
 import type { ClusterSettings, Durability, Retune } from '../../../shared/cluster/settings';
 import { SETTINGS } from '../../../shared/settings/settings';
 import { whyNotSet } from '../../../shared/systems/support';
 import { useActions } from '../../actions/useActions';
 import { useLabStore } from '../../state/cluster/labStore';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
+import { useToastStore } from '../../state/view/toastStore';
 import { useViewStore } from '../../state/view/viewStore';
-import DistributionField from '../ui/DistributionField.vue';
+import { resizedPlaces } from '../ui/linkEdits';
+import LinkFields from '../ui/LinkFields.vue';
 import NumberField from '../ui/NumberField.vue';
-import PlacesButton from '../ui/PlacesButton.vue';
 import SegmentedField from '../ui/SegmentedField.vue';
 import SystemField from '../ui/SystemField.vue';
 import { numberLimits, settingNumberField } from '../ui/settingField';
@@ -29,6 +31,7 @@ const tuning = useTuningStore();
 const measurement = useMeasurementStore();
 const lab = useLabStore();
 const view = useViewStore();
+const toasts = useToastStore();
 const actions = useActions();
 
 const locked = computed(
@@ -38,10 +41,16 @@ const locked = computed(
 const tunable = <Key extends keyof Retune>(key: Key) =>
   computed({ get: () => tuning.settings[key], set: (value) => void tuning.change({ [key]: value }) });
 const heartbeat = tunable('heartbeatMs');
-const latency = tunable('latency');
-const places = computed({
-  get: () => tuning.settings.places ?? null,
-  set: (value) => void tuning.change({ places: value }),
+/** The live voters, joined so that a frame changes nothing. Undefined if the links are those of the next cluster. */
+const voters = computed(() =>
+  lab.running === null || tuning.resizing || lab.running.system !== tuning.system
+    ? undefined
+    : votersOf(lab.running).join(),
+);
+const ids = computed(() => voters.value?.split(',').map(Number));
+const servers = computed(() => {
+  const { nodes, latency, places } = tuning.settings;
+  return { nodes: ids.value?.length ?? nodes, latency, places };
 });
 const lossPercent = computed({
   get: () => tuning.settings.loss * 100,
@@ -55,7 +64,7 @@ const load = computed({
 });
 const nodes = computed({
   get: () => tuning.settings.nodes,
-  set: (value) => void tuning.resize(Math.round(value)),
+  set: (value) => void resize(Math.round(value)),
 });
 const system = computed({ get: () => tuning.system, set: tuning.planSystem });
 /** Returns the reason why the selected system does not support a setting, or null if it does. */
@@ -73,6 +82,16 @@ const durability = computed({
     tuning.plan({ durability: value });
   },
 });
+
+async function resize(to: number): Promise<void> {
+  const { places, nodes: from } = tuning.settings;
+  const resized = places ? resizedPlaces(places, from, to) : null;
+  if (resized !== null && resized.note !== null) {
+    if (!(await tuning.change({ places: resized.settings }))) return;
+    toasts.done(resized.note);
+  }
+  await tuning.resize(to);
+}
 
 function onToggle({ target }: Event): void {
   if (target instanceof HTMLDetailsElement) view.moreSettingsOpen = target.open;
@@ -101,14 +120,8 @@ function onToggle({ target }: Event): void {
       /></span>
       <PresetsMenu :disabled="measurement.running || lab.connection.kind !== 'connected'" />
     </header>
-    <div class="grid wide">
-      <DistributionField
-        v-model="latency"
-        :label="places === null ? 'Latency, one way' : 'Latency within a site'"
-        one-way
-        :disabled="locked"
-        :tip="SETTINGS.latency.about"
-      />
+    <div class="network">
+      <LinkFields :servers="servers" :ids="ids" inline :disabled="locked" @change="tuning.change($event)" />
     </div>
     <TimeoutRange :disabled="locked" />
     <details class="fold" :open="view.moreSettingsOpen" @toggle="onToggle">
@@ -169,14 +182,13 @@ function onToggle({ target }: Event): void {
         </div>
       </div>
     </details>
-    <!-- Outside the collapsible section, so that a non-default system or sites stay visible when it is closed. -->
-    <div v-if="view.moreSettingsOpen || system !== undefined || places !== null" class="grid links">
+    <!-- Outside the collapsible section, so that a non-default system stays visible when it is closed. -->
+    <div v-if="view.moreSettingsOpen || system !== undefined" class="grid wide">
       <SystemField
         v-model="system"
         :disabled="measurement.running || lab.connection.kind !== 'connected'"
         tip="The Raft implementation to run: the built-in one, or another system. Its binary must be installed, or set with “Choose programs” in the command palette. Changing this requires a new cluster."
       />
-      <PlacesButton v-model="places" :nodes="tuning.running?.nodes ?? nodes" :disabled="locked" />
     </div>
     <SettingsRemark />
   </section>
@@ -184,9 +196,11 @@ function onToggle({ target }: Event): void {
 
 <style scoped>
 .rows {
+  --row-gap: clamp(4px, 1.25vh - 4px, 10px);
+
   display: flex;
   flex-direction: column;
-  gap: clamp(4px, 1.25vh - 4px, 10px);
+  gap: var(--row-gap);
 }
 
 .panel {
@@ -228,6 +242,37 @@ header :deep(.button:not(:disabled)) {
 
 .grid.links {
   grid-template-columns: auto minmax(0, 1fr) auto;
+}
+
+.network {
+  display: grid;
+  grid-template-columns: 58px minmax(0, 1.25fr) auto minmax(0, 1fr);
+  align-items: center;
+  gap: var(--row-gap) 5px;
+}
+
+.network :deep(.sites-field) {
+  grid-column: 2 / -1;
+}
+
+/* The label wraps after "Latency", and the rest is a small second line. */
+.network :deep(.latency > label) {
+  color: var(--text-soft);
+  font-size: 10px;
+  line-height: 12px;
+}
+
+.network :deep(.latency > label::first-line) {
+  color: var(--text);
+  font-size: var(--size-body);
+}
+
+.network :deep(.field input) {
+  padding: 0 5px 0 0;
+}
+
+.network :deep(.field .unit) {
+  padding-right: 4px;
 }
 
 .halves {

@@ -67,7 +67,10 @@ const problem = computed(() => (typeof read.value === 'string' ? read.value : fi
 
 function take(): void {
   if (typeof read.value === 'string') return;
-  if (formatDistribution(read.value) !== formatDistribution(model.value)) model.value = read.value;
+  if (formatDistribution(read.value) === formatDistribution(model.value)) return;
+  model.value = read.value;
+  // The parent may keep the model and show the rest elsewhere: `uniform:12:18` is 15 with a jitter of 3.
+  void nextTick(giveUp);
 }
 
 function giveUp(): void {

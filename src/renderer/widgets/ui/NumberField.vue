@@ -12,6 +12,10 @@ const props = defineProps<{
   step: number;
   tip: string;
   whole?: boolean;
+  /** A sign such as ± that is shown before the number, and need not be typed. */
+  sign?: string;
+  /** Returns a sentence on why a number within the limits is not allowed, or null if it is. */
+  refusal?: (value: number) => string | null;
   /** If set, the field may be left empty and shows this text as its placeholder, e.g. "no limit". */
   optional?: string | undefined;
   /** Whether an optional field currently has no value. The arrow keys then step from the model's value. */
@@ -24,16 +28,19 @@ const model = defineModel<number>({ required: true });
 const emit = defineEmits<{ enter: [value: number | null] }>();
 
 const text = ref('');
-const shown = (value: number): string => String(Number(value.toFixed(3)));
+const shown = (value: number): string => `${props.sign ?? ''}${Number(value.toFixed(3))}`;
 const resting = computed(() => (props.empty ? '' : shown(model.value)));
 watch([model, resting], giveUp, { immediate: true });
 
 const isCleared = computed(() => props.optional !== undefined && text.value.trim() === '');
-const typed = computed(() => numberInField(text.value, props.unit) ?? Number.NaN);
+const typed = computed(
+  () => numberInField(text.value.replace(props.sign ?? '', ''), props.unit) ?? Number.NaN,
+);
 const problem = computed(() => {
   if (isCleared.value) return '';
   const isNumber = !props.whole || Number.isInteger(typed.value);
-  if (isNumber && typed.value >= props.min && typed.value <= props.max) return '';
+  if (isNumber && typed.value >= props.min && typed.value <= props.max)
+    return props.refusal?.(typed.value) ?? '';
   const unit = props.unit === '' ? '' : ` ${props.unit}`;
   return `Enter a ${props.whole ? 'whole number' : 'number'} from ${props.min} to ${props.max}${unit}.`;
 });

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { MapPin } from '@lucide/vue';
 import { ref } from 'vue';
+import { serverIds } from '../../../shared/basics/ids';
 import type { Places } from '../../../shared/delays/places';
 import { placesInWords } from '../../../shared/delays/placesText';
 import PlacesDialog from './PlacesDialog.vue';
@@ -25,5 +26,5 @@ const open = ref(false);
     :disabled="disabled"
     @click="open = true"
   />
-  <PlacesDialog v-model="model" v-model:open="open" :nodes="nodes" />
+  <PlacesDialog v-model:open="open" :places="model" :ids="serverIds(nodes)" @apply="model = $event.places" />
 </template>

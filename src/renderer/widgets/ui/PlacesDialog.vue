@@ -1,82 +1,67 @@
 <script setup lang="ts">
-import { computed, shallowRef, useId, watch } from 'vue';
-import { asSentence } from '../../../shared/basics/format';
-import { nodeLetter, serverIds } from '../../../shared/basics/ids';
+import { TriangleAlert } from '@lucide/vue';
+import { computed, shallowRef, watch } from 'vue';
+import { serverIds, type NodeId } from '../../../shared/basics/ids';
+import { same } from '../../../shared/basics/same';
+import { delayInShort } from '../../../shared/delays/delayWords';
 import type { Distribution } from '../../../shared/delays/distribution';
-import { pairsOf, placesSchema, roundTripOf, siteOf, type Places } from '../../../shared/delays/places';
-import { completedPlaces, parsePlaces } from '../../../shared/delays/placesText';
-import { knownRoundTripMs, REGIONS } from '../../../shared/delays/regions';
+import type { Places } from '../../../shared/delays/places';
+import { completedPlaces } from '../../../shared/delays/placesText';
+import { siteLossWarning } from '../../../shared/delays/siteLoss';
 import DistributionField from './DistributionField.vue';
+import { latencyInASite } from './linkEdits';
+import SiteRows from './SiteRows.vue';
+import { draftOf, placesOf, roundTripBetween, withRoundTrip } from './sitesDraft';
 import UiDialog from './UiDialog.vue';
 
-const props = defineProps<{ nodes: number }>();
-const model = defineModel<Places | null>({ required: true });
+const props = defineProps<{
+  places: Places | null;
+  ids: readonly NodeId[];
+  /** The cluster's latency. If given, the dialog also edits it, as the latency within a site. */
+  latency?: Distribution | undefined;
+}>();
+const emit = defineEmits<{ apply: [change: { places: Places | null; latency?: Distribution }] }>();
 const open = defineModel<boolean>('open', { required: true });
 
-/** Default round-trip time between unrecognised sites, which are assumed to be zones of one region. */
-const UNKNOWN: Distribution = { kind: 'fixed', ms: 1 };
 const EXAMPLES = [
-  { name: 'Three zones', places: 'zone-a+zone-b+zone-c@1' },
-  { name: 'Two regions', places: 'us-east+us-east+london' },
-  { name: 'Three regions', places: 'us-east+london+singapore' },
+  { name: 'Three regions', places: completedPlaces(['us-east', 'london', 'singapore'], {}) },
+  { name: 'Two regions', places: completedPlaces(['us-east', 'london'], {}) },
+  { name: 'Three zones', places: completedPlaces(['zone-a', 'zone-b', 'zone-c'], { kind: 'fixed', ms: 1 }) },
 ] as const;
+/** Largest node count whose letters fit beside a site's name in a narrow dialog. */
+const NARROW_UP_TO = 6;
 
-const known = useId();
-const sites = shallowRef<readonly string[]>([]);
-const roundTrips = shallowRef<Places['roundTrips']>({});
-
-function show(places: Places | null): void {
-  if (places === null) return;
-  sites.value = serverIds(props.nodes).map((node) => siteOf(places, node));
-  roundTrips.value = places.roundTrips;
-}
+const drafted = (places: Places) => draftOf(places, props.ids.length);
+const draft = shallowRef(drafted(EXAMPLES[0].places));
+const inASite = shallowRef<Distribution>();
 
 watch(open, (isOpen) => {
-  if (isOpen) show(model.value ?? parsePlaces(EXAMPLES[0].places));
+  if (!isOpen) return;
+  const { places, latency } = props;
+  draft.value = drafted(places ?? EXAMPLES[0].places);
+  inASite.value = latency && latencyInASite({ latency, places });
 });
+// A cluster of another size can finish starting while the dialog is open.
+watch(
+  () => props.ids.length,
+  (nodes) => {
+    const { homes } = draft.value;
+    draft.value = { ...draft.value, homes: serverIds(nodes).map((_, at) => homes[at % homes.length] ?? 0) };
+  },
+);
 
-const named = computed(() => sites.value.map((site) => site.trim()));
-const pairs = computed(() => pairsOf(named.value.filter((site) => site !== '')).filter(([a, b]) => a !== b));
+const pairs = computed(() =>
+  draft.value.sites.flatMap((a, at, sites) =>
+    sites.slice(at + 1).map((b) => ({ a, b, ...roundTripBetween(draft.value, a, b) })),
+  ),
+);
+const result = computed(() => placesOf(draft.value));
+const warning = computed(() =>
+  'places' in result.value ? siteLossWarning({ nodes: props.ids.length, ...result.value }) : null,
+);
 
-function roundTrip(a: string, b: string): Distribution {
-  const ms = knownRoundTripMs(a, b);
-  return (
-    roundTripOf({ roundTrips: roundTrips.value }, a, b) ?? (ms === null ? UNKNOWN : { kind: 'fixed', ms })
-  );
-}
-
-function setRoundTrip(a: string, b: string, delay: Distribution): void {
-  const table = roundTrips.value;
-  roundTrips.value = { ...table, [a]: { ...table[a], [b]: delay }, [b]: { ...table[b], [a]: delay } };
-}
-
-function setSite(i: number, event: Event): void {
-  if (!(event.target instanceof HTMLInputElement)) return;
-  sites.value = sites.value.with(i, event.target.value);
-}
-
-const placed = computed(() => {
-  // Preserve round-trip times that have no form field: those within a site, and reverse directions that differ.
-  const table = pairs.value.reduce<Places['roundTrips']>(
-    (all, [a, b]) => ({ ...all, [a]: { [b]: roundTrip(a, b), ...all[a] } }),
-    roundTrips.value,
-  );
-  return placesSchema.safeParse(completedPlaces(named.value, table));
-});
-const problem = computed(() => {
-  const issue = placed.value.error?.issues[0];
-  return issue === undefined ? '' : asSentence(issue.message);
-});
-
-function apply(): void {
-  if (!placed.value.success) return;
-  // With a single site all links are equal, so store null.
-  model.value = pairs.value.length === 0 ? null : placed.value.data;
-  open.value = false;
-}
-
-function leaveOut(): void {
-  model.value = null;
+function apply(places: Places | null): void {
+  emit('apply', { places, ...(places && inASite.value && { latency: inASite.value }) });
   open.value = false;
 }
 </script>
@@ -85,53 +70,58 @@ function leaveOut(): void {
   <UiDialog
     v-model:open="open"
     title="Sites"
-    about="Assign each node to a site. A message between two sites takes half their round-trip time."
+    about="Start from an example. Choose a region or type a name for each site, and click a letter to move that node there."
+    :wide="ids.length > NARROW_UP_TO"
   >
-    <form @submit.prevent="apply">
+    <form @submit.prevent="'places' in result && apply(result.places)">
       <div class="examples" role="group" aria-label="Examples">
         <button
           v-for="example in EXAMPLES"
           :key="example.name"
           type="button"
           class="button small-button"
-          @click="show(parsePlaces(example.places))"
+          :aria-pressed="same(draft, drafted(example.places))"
+          @click="draft = drafted(example.places)"
         >
           {{ example.name }}
         </button>
       </div>
-      <div class="sites">
-        <div v-for="(site, i) in sites" :key="i">
-          <label :for="`${known}-${i}`"><span class="unseen">Site of </span>{{ nodeLetter(i + 1) }}</label>
-          <span class="field">
-            <input
-              :id="`${known}-${i}`"
-              :value="site"
-              :list="known"
-              autocomplete="off"
-              spellcheck="false"
-              @input="setSite(i, $event)"
-            />
-          </span>
-        </div>
+      <SiteRows v-model="draft" :ids="ids" />
+      <div v-if="pairs.length > 0" class="delays" role="group" aria-label="Round trips">
+        <h3>Round trips</h3>
+        <template v-for="{ a, b, delay, source } in pairs" :key="`${a.key} ${b.key}`">
+          <DistributionField
+            :model-value="delay"
+            :label="`${a.name} – ${b.name}`"
+            tip="The round-trip time between these sites. A message takes half of it."
+            @update:model-value="draft = withRoundTrip(draft, a, b, $event)"
+          />
+          <span class="source" :class="{ assumed: source === 'assumed' }">{{ source }}</span>
+        </template>
       </div>
-      <datalist :id="known">
-        <option v-for="{ site, region } in REGIONS" :key="site" :value="site">{{ region }}</option>
-      </datalist>
-      <div v-if="pairs.length > 0" class="trips">
+      <div v-if="pairs.length > 0 && latency && inASite" class="delays">
         <DistributionField
-          v-for="[a, b] in pairs"
-          :key="`${a} ${b}`"
-          :model-value="roundTrip(a, b)"
-          :label="`${a} – ${b}`"
-          tip="The round-trip time between these sites."
-          @update:model-value="setRoundTrip(a, b, $event)"
+          v-model="inASite"
+          label="Within a site, one way"
+          tip="The latency between two nodes of the same site."
+          one-way
         />
+        <p v-if="!same(inASite, latency)" class="replaced">
+          This replaces the latency of {{ delayInShort(latency) }}, because the round trips cover the
+          distance.
+        </p>
       </div>
-      <p v-if="problem" class="problem" role="alert">{{ problem }}</p>
-      <footer>
-        <button type="button" class="button" @click="leaveOut">One site</button>
-        <button type="submit" class="button primary" :disabled="problem !== ''">Apply</button>
-      </footer>
+      <div class="end">
+        <p v-if="'problem' in result" class="problem" role="alert">{{ result.problem }}</p>
+        <p v-else-if="warning" class="warning" role="status">
+          <TriangleAlert :size="14" aria-hidden="true" />{{ warning }}
+        </p>
+        <footer>
+          <button type="button" class="button one" @click="apply(null)">One site</button>
+          <button type="button" class="button" @click="open = false">Cancel</button>
+          <button type="submit" class="button primary" :disabled="'problem' in result">Apply</button>
+        </footer>
+      </div>
     </form>
   </UiDialog>
 </template>
@@ -140,7 +130,7 @@ function leaveOut(): void {
 form {
   display: flex;
   flex-direction: column;
-  gap: 12px;
+  gap: 10px;
   margin-top: 12px;
 }
 
@@ -153,32 +143,76 @@ form {
   flex: 1;
 }
 
-.sites {
-  display: grid;
-  grid-template-columns: 1fr 1fr;
-  gap: 6px 14px;
+.examples [aria-pressed='true'] {
+  border-color: var(--accent);
+  background: var(--accent-soft);
+  color: var(--accent);
 }
 
-.sites div {
+.delays {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr) 130px 52px;
+  align-items: center;
+  gap: 5px 8px;
+  padding-top: 10px;
+  border-top: 1px solid var(--line);
+}
+
+h3,
+.replaced {
+  grid-column: 1 / -1;
+  color: var(--text-soft);
+}
+
+h3 {
+  font-weight: 520;
+}
+
+h3,
+p,
+.source {
+  font-size: var(--size-small);
+}
+
+p,
+.delays :deep(label) {
+  overflow-wrap: anywhere;
+}
+
+.source {
+  color: var(--text-faint);
+}
+
+.assumed,
+.warning {
+  color: var(--warn);
+}
+
+.warning {
   display: flex;
-  align-items: center;
-  gap: 8px;
+  gap: 6px;
 }
 
-.sites .field {
-  flex: 1;
-  min-width: 0;
-}
-
-.trips {
-  display: grid;
-  grid-template-columns: 1fr 150px;
-  align-items: center;
-  gap: 6px 10px;
+.warning svg {
+  flex: none;
 }
 
 .problem {
   color: var(--bad);
-  font-size: var(--size-small);
+}
+
+/* With many sites the dialog scrolls, and its buttons stay in view. The offsets cover the dialog's padding. */
+.end {
+  position: sticky;
+  bottom: -18px;
+  display: grid;
+  gap: 4px;
+  margin-bottom: -18px;
+  padding: 4px 0 18px;
+  background: var(--surface-raised);
+}
+
+.one {
+  margin-right: auto;
 }
 </style>

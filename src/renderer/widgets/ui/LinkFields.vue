@@ -1,0 +1,88 @@
+<script setup lang="ts">
+import { computed } from 'vue';
+import { asSentence } from '../../../shared/basics/format';
+import { serverIds, type NodeId } from '../../../shared/basics/ids';
+import { LONGEST_DELAY_MS } from '../../../shared/delays/distribution';
+import type { LinkedServers } from '../../../shared/delays/places';
+import { SETTINGS } from '../../../shared/settings/settings';
+import { useToastStore } from '../../state/view/toastStore';
+import DistributionField from './DistributionField.vue';
+import {
+  shownLinks,
+  sitesInUse,
+  whyJitterIsOff,
+  whyJitterIsRefused,
+  withJitterOf,
+  withShown,
+  type Links,
+} from './linkEdits';
+import NumberField from './NumberField.vue';
+import SitesField from './SitesField.vue';
+
+/** The labels and fields of sites, latency and jitter, as six cells of the parent's grid. */
+const props = defineProps<{
+  servers: LinkedServers;
+  /** The nodes' ids, if they are not 1 to the node count. */
+  ids?: readonly NodeId[] | undefined;
+  /** Whether the jitter is on the latency's row, where its label continues the phrase. */
+  inline?: boolean;
+  disabled?: boolean;
+}>();
+const emit = defineEmits<{ change: [links: Links] }>();
+
+const JITTER =
+  'How much each message’s delay varies around the latency, uniformly, on every constant link. A shorter link varies from 0 to twice its length.';
+
+const toasts = useToastStore();
+const shown = computed(() => shownLinks(props.servers));
+const off = computed(() => whyJitterIsOff(props.servers));
+const latencyTip = computed(() => {
+  const { places, nodes } = props.servers;
+  if (!places) return SETTINGS.latency.about;
+  const unused = sitesInUse(places, nodes).length === nodes ? ' No two nodes share a site now.' : '';
+  return `One-way delay between two nodes of the same site.${unused}`;
+});
+
+function edit(part: Partial<Links>): void {
+  const { settings, note } = withShown(props.servers, part);
+  emit('change', settings);
+  if (note !== null) toasts.done(note);
+}
+
+function refusal(jitterMs: number): string | null {
+  const why = whyJitterIsRefused(props.servers, jitterMs);
+  return why === null ? null : asSentence(why);
+}
+</script>
+
+<template>
+  <SitesField
+    :places="shown.places"
+    :ids="ids ?? serverIds(servers.nodes)"
+    :latency="shown.latency"
+    :disabled="disabled"
+    @change="edit"
+  />
+  <DistributionField
+    class="latency"
+    :model-value="shown.latency"
+    :label="shown.places === null ? 'Latency, one way' : 'Latency within a site'"
+    one-way
+    :disabled="disabled"
+    :tip="latencyTip"
+    @update:model-value="edit({ latency: $event })"
+  />
+  <NumberField
+    :model-value="shown.jitterMs"
+    :label="inline ? 'jitter' : 'Jitter'"
+    sign="±"
+    unit="ms"
+    :min="0"
+    :max="LONGEST_DELAY_MS"
+    :step="1"
+    :refusal="refusal"
+    :disabled="disabled || off !== null"
+    :tip="off === null ? JITTER : asSentence(off)"
+    @update:model-value="emit('change', withJitterOf(servers, $event))"
+  />
+</template>

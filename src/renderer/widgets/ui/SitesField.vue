@@ -1,0 +1,91 @@
+<script setup lang="ts">
+import { ChevronDown } from '@lucide/vue';
+import { computed, ref, useId } from 'vue';
+import type { NodeId } from '../../../shared/basics/ids';
+import type { Distribution } from '../../../shared/delays/distribution';
+import type { Places } from '../../../shared/delays/places';
+import { placesInWords } from '../../../shared/delays/placesText';
+import { SETTINGS } from '../../../shared/settings/settings';
+import { sitesInUse } from './linkEdits';
+import PlacesDialog from './PlacesDialog.vue';
+import UiTip from './UiTip.vue';
+
+/** A labelled field that names the sites and opens their dialog. */
+const props = defineProps<{
+  places: Places | null;
+  ids: readonly NodeId[];
+  /** The cluster's latency. If given, the dialog also edits it, as the latency within a site. */
+  latency?: Distribution | undefined;
+  disabled?: boolean;
+}>();
+const emit = defineEmits<{ change: [change: { places: Places | null; latency?: Distribution }] }>();
+
+const id = useId();
+const open = ref(false);
+const names = computed(() =>
+  props.places === null ? 'one site' : sitesInUse(props.places, props.ids.length).join(', '),
+);
+const tip = computed(() => {
+  if (props.ids.length < 2) return 'Several sites need at least two nodes.';
+  return props.places === null
+    ? 'Spread the nodes over several regions or zones, with a round-trip time for each pair.'
+    : `${placesInWords(props.places)}.`;
+});
+</script>
+
+<template>
+  <label :for="id">{{ SETTINGS.places.label }}</label>
+  <UiTip :text="tip" side="left">
+    <button
+      :id="id"
+      type="button"
+      class="field sites-field"
+      aria-haspopup="dialog"
+      :aria-label="`${SETTINGS.places.label}: ${names}`"
+      :disabled="disabled || ids.length < 2"
+      @click="open = true"
+    >
+      <span>{{ names }}</span>
+      <ChevronDown :size="13" aria-hidden="true" />
+    </button>
+  </UiTip>
+  <PlacesDialog
+    v-model:open="open"
+    :places="places"
+    :ids="ids"
+    :latency="latency"
+    @apply="emit('change', $event)"
+  />
+</template>
+
+<style scoped>
+.field {
+  justify-content: space-between;
+  gap: 4px;
+  min-width: 0;
+  padding: 0 6px 0 8px;
+  color: inherit;
+  font: inherit;
+  font-weight: 520;
+  cursor: pointer;
+}
+
+.field:disabled {
+  cursor: default;
+}
+
+span {
+  overflow: hidden;
+  text-overflow: ellipsis;
+  white-space: nowrap;
+}
+
+:disabled span {
+  opacity: 0.55;
+}
+
+svg {
+  flex: none;
+  color: var(--text-faint);
+}
+</style>
