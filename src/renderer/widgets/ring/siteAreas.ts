@@ -50,7 +50,7 @@ export interface LabelRules {
 export const SITE_LABEL_HEIGHT_PX = 15;
 /** The lengths that a name is shortened to in turn, in characters. */
 const NAME_LENGTHS = [22, 16, 12, 9, 6, 4] as const;
-const AREA_GAP_PX = 2;
+const AREA_GAP_PX = { box: 7, hull: 2 };
 const CORNER_PX = { box: 11, hull: 7 };
 const CIRCLE = Array.from({ length: 32 }, (_, i) => ({
   x: Math.cos(((i + 0.5) * Math.PI) / 16),
@@ -78,7 +78,7 @@ export function bareAreas(
     ),
     label: null,
   }));
-  return areas.every(({ outline }, at) => isClear(outline, areas.slice(at + 1))) ? areas : null;
+  return areas.every(({ outline }, at) => isClear(outline, areas.slice(at + 1), shape)) ? areas : null;
 }
 
 /** Labels each area where there is room, preferably above or below its nodes and away from the middle of the frame. */
@@ -95,7 +95,7 @@ export function labelled(
         if (others.some(({ label }) => label !== null && overlap(box, label.box))) continue;
         const around = roundedBox(box, CORNER_PX.hull);
         const outline = outlineOf([...area.outline, ...around], shape);
-        if (isClear(outline, others)) return { ...area, outline, label: { text, box } };
+        if (isClear(outline, others, shape)) return { ...area, outline, label: { text, box } };
       }
     return area;
   };
@@ -149,8 +149,8 @@ function rounded(points: readonly Point[], radius: number): readonly Point[] {
   );
 }
 
-function isClear(outline: readonly Point[], others: readonly SiteArea[]): boolean {
-  return others.every((other) => areApart(outline, other.outline, AREA_GAP_PX));
+function isClear(outline: readonly Point[], others: readonly SiteArea[], shape: Shape): boolean {
+  return others.every((other) => areApart(outline, other.outline, AREA_GAP_PX[shape]));
 }
 
 /** Estimates the width of a label's text in the 11 px font, px. */
