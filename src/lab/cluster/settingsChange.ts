@@ -32,7 +32,7 @@ const TUNABLES: Readonly<Record<TunableKey, Tunable>> = {
   },
   heartbeatMs: { name: 'heartbeat', inWords: ({ heartbeatMs }) => `${heartbeatMs} ms` },
   latency: { name: 'latency', inWords: ({ latency }) => delayInWords(latency) },
-  places: { name: 'places', inWords: ({ places }) => (places ? placesInWords(places) : 'one site') },
+  places: { name: 'sites', inWords: ({ places }) => (places ? placesInWords(places) : 'none') },
   loss: { name: 'loss', inWords: ({ loss }) => percentTick(loss) },
   preVote: { name: 'PreVote', inWords: ({ preVote }) => onOff(preVote) },
   checkQuorum: { name: 'CheckQuorum', inWords: ({ checkQuorum }) => onOff(checkQuorum) },

@@ -1,5 +1,5 @@
 import { medianOf } from '../delays/delayTail';
-import { slowestLink } from '../delays/places';
+import { hasEqualLinks, slowestLink } from '../delays/places';
 import { majorityOf } from '../basics/ids';
 import { hasNodeTimeouts, shortestRange } from './nodeTimeouts';
 import type { ClusterSettings } from './settings';
@@ -43,7 +43,9 @@ export function remarksOn(s: ClusterSettings, roundTripMs: number | null = null)
       );
     if (2 * oneWayMs >= minMs)
       warn(
-        `A vote takes ${ms(2 * oneWayMs)}, longer than the ${ms(minMs)} timeout: candidates time out before they can win. Raise the timeouts.`,
+        hasEqualLinks(s)
+          ? `A vote takes ${ms(2 * oneWayMs)}, longer than the ${ms(minMs)} timeout: candidates time out before they can win. Raise the timeouts.`
+          : `A distant vote takes ${ms(2 * oneWayMs)}, longer than the ${ms(minMs)} timeout: candidates can time out before they win. Raise the timeouts.`,
       );
     if (hasOneRange && width === 0)
       warn('All timeouts are equal: elections end in split votes repeatedly. Widen the range.');

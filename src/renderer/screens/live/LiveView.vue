@@ -1,6 +1,9 @@
 <script setup lang="ts">
 import { computed, useTemplateRef } from 'vue';
 import { KIND_TRAITS } from '../../../shared/experiment/experimentKinds';
+import { experimentOf } from '../../../shared/pools/setup';
+import { nodesDiffer } from '../../../shared/results/wins';
+import { useTuningStore } from '../../state/tuning/tuningStore';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { useSubjectStore } from '../../state/subject/subjectStore';
 import KindCard from '../../widgets/measurement/KindCard.vue';
@@ -24,6 +27,7 @@ const lab = useLabStore();
 const view = useViewStore();
 const measurement = useMeasurementStore();
 const subject = useSubjectStore();
+const tuning = useTuningStore();
 
 const MIN_LOWER_PX = 176;
 const MIN_UPPER_PX = 280;
@@ -32,6 +36,7 @@ const lowerSize = useSize(useTemplateRef<HTMLElement>('lower'));
 const maxLowerPx = computed(() => Math.max(MIN_LOWER_PX, size.value.height - MIN_UPPER_PX));
 const ringClass = computed(() => ({ wide: lab.scenario !== null }));
 const nodes = computed(() => lab.cluster?.nodes.length ?? 0);
+const hasWinners = computed(() => lab.scenario === null && nodesDiffer(experimentOf(tuning.healthy)));
 const style = computed(() =>
   view.lowerPanelPx === null
     ? { '--nodes': nodes.value }
@@ -40,7 +45,12 @@ const style = computed(() =>
 </script>
 
 <template>
-  <div ref="root" class="live" :class="{ 'with-logs': view.lowerRow === 'logs' }" :style="style">
+  <div
+    ref="root"
+    class="live"
+    :class="{ 'with-logs': view.lowerRow === 'logs', 'with-winners': hasWinners }"
+    :style="style"
+  >
     <ScenarioNotice v-if="lab.scenario !== null" :name="lab.scenario.name" />
     <template v-else>
       <div class="side">
@@ -129,12 +139,12 @@ const style = computed(() =>
   gap: var(--gap);
 }
 
-/* An open fold needs more height than the upper row has, so its column takes some width from the lower row. */
-.live:has(.side details[open]) .side {
+/* An open fold or the winners need more height than the upper row has, so their column extends into the lower row. */
+.live:is(.with-winners, :has(.side details[open])) .side {
   grid-area: 1 / 1 / -1;
 }
 
-.live:has(.side details[open]) :is(.edge, .lower) {
+.live:is(.with-winners, :has(.side details[open])) :is(.edge, .lower) {
   grid-column-start: 2;
 }
 

@@ -3,10 +3,11 @@ import { computed } from 'vue';
 import type { Proportion } from '../../../shared/basics/estimates';
 import { votersOf } from '../../../shared/cluster/clusterSnapshot';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
+import { siteOf } from '../../../shared/delays/places';
 import { addedDelayOf } from '../../../shared/predict/addedDelay';
 import { hasHeadlineRate } from '../../../shared/results/headlineRate';
 import { verdictOn, type TargetVerdict } from '../../../shared/results/target';
-import { winnersOf } from '../../../shared/results/wins';
+import { winnersOf, type Winner } from '../../../shared/results/wins';
 import { percent } from '../../basics/format';
 import { useLabStore } from '../cluster/labStore';
 import { experimentOf, sameSetup } from '../../../shared/pools/setup';
@@ -36,6 +37,14 @@ export interface Answer {
   readonly p99Ms: number | null;
   /** The verdict on the target; null without a target. */
   readonly verdict: TargetVerdict | null;
+}
+
+/** A node's share of wins, under its ID in the live cluster, so that its letter and colour match the ring. */
+export interface LiveWinner extends Winner {
+  /** Empty without sites. */
+  readonly site: string;
+  /** The prediction beside a measured share. */
+  readonly predicted: Proportion | undefined;
 }
 
 /** Store for the Live screen's verdict on the current timeout range, and for confirming a recommended one. */
@@ -72,12 +81,20 @@ export const useAnswerStore = defineStore('answer', () => {
   /** Split-vote rate and downtime with the current faults; null if neither measured nor predicted. */
   const degraded = computed(() => answerOf(withTrials(subject.degraded), prediction.degraded));
 
-  /** Each node's share of wins behind `answer`, by its ID in the live cluster. Empty if all nodes are alike. */
-  const winners = computed(() => {
+  /** Each node's share of wins behind `answer`. Empty if all nodes are alike. */
+  const winners = computed((): LiveWinner[] => {
+    const experiment = experimentOf(tuning.healthy);
+    const { places } = experiment.cluster;
+    const predicted = winnersOf(experiment, prediction.healthy);
+    const shown = measured.value === null ? predicted : winnersOf(experiment, measured.value.summary);
+    if (shown.length === 0) return [];
     const voters = lab.running === null || tuning.needsRestart ? [] : votersOf(lab.running);
-    return winnersOf(experimentOf(tuning.healthy), measured.value?.summary ?? prediction.healthy).map(
-      ({ node, share }) => ({ node: voters[node - 1] ?? node, share }),
-    );
+    return shown.map(({ node, share }) => ({
+      node: voters[node - 1] ?? node,
+      site: places ? siteOf(places, node) : '',
+      share,
+      predicted: shown === predicted ? undefined : predicted.find((other) => other.node === node)?.share,
+    }));
   });
 
   /**

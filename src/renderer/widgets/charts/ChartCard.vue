@@ -45,7 +45,9 @@ watch(asTable, (isShown, _, onCleanup) => {
   <section class="card chart" :class="{ enlarged }" :aria-label="heading">
     <header>
       <h2>{{ heading }}</h2>
-      <div class="reading"><slot name="reading">{{ shown?.about }}</slot></div>
+      <div class="reading">
+        <slot name="reading"><span class="about" :title="shown?.about">{{ shown?.about }}</span></slot>
+      </div>
       <slot name="tools" />
       <ChartMenu v-model:enlarged="enlarged" :title="heading" :chart="chart" :file-name="fileName">
         <slot name="menu" />
@@ -116,6 +118,11 @@ h2 {
   color: var(--text-faint);
   font-size: var(--size-small);
   white-space: nowrap;
+}
+
+.about {
+  overflow: hidden;
+  text-overflow: ellipsis;
 }
 
 .reading :deep(strong) {

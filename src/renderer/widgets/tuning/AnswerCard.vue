@@ -58,6 +58,8 @@ const answer = computed(() => answers.answer);
 const jitter = computed(() =>
   jitterInShort(table.rows.find(({ isCurrent }) => isCurrent)?.forecast?.caveats ?? {}),
 );
+/** Whether the cluster has neither faults nor unequal nodes, so that its name can make room for other lines. */
+const isPlain = computed(() => tuning.faults === null && answers.winners.length === 0);
 const isMeasured = computed(() => answer.value !== null && answer.value.source !== 'predicted');
 const tooSmall = computed(() =>
   KIND_TRAITS[measurement.options.kind].struck ? whyNoSurvival(tuning.settings.nodes, NO_FAULTS) : null,
@@ -152,7 +154,11 @@ const warnings = computed(() =>
       >
         <p class="soft small" role="status">{{ interruption }}</p>
       </UiTip>
-      <p v-if="answer" class="faint small">{{ clusterInWords(tuning.settings) }} · {{ assumed }}</p>
+      <p v-if="answer" class="faint small">
+        <span v-if="!isPlain || jitter === null" :class="{ obvious: isPlain }"
+          >{{ clusterInWords(tuning.settings) }} · </span
+        >{{ assumed }}
+      </p>
       <p v-if="answer && arePartsNotable" class="soft small">{{ parts }}</p>
       <WhoWins v-if="answer && answers.winners.length > 0" :winners="answers.winners" />
       <TargetVerdict />
@@ -294,5 +300,12 @@ header {
 .warning svg {
   flex: none;
   margin-top: 1px;
+}
+
+/* In a short window, the line that this saves keeps the details in view. */
+@media (height < 720px) {
+  .obvious {
+    display: none;
+  }
 }
 </style>

@@ -24,8 +24,8 @@ const tip = computed(() =>
 
 <template>
   <span class="per-node">
-    <UiTip :text="unsupported ?? tip">
-      <button
+    <UiTip :text="unsupported ?? tip"
+      ><button
         type="button"
         class="button quiet small-button"
         :class="{ marked: own !== '' }"
@@ -33,10 +33,9 @@ const tip = computed(() =>
         :disabled="disabled || unsupported !== null"
         @click="isOpen = true"
       >
-        <span class="long">{{ own || 'Per node' }}</span><span class="short">Per node</span>
-        <ChevronDown :size="13" aria-hidden="true" />
-      </button>
-    </UiTip>
+        <span class="words">{{ own || 'Per node' }}</span>
+        <ChevronDown :size="13" aria-hidden="true" /></button
+    ></UiTip>
     <PerNodeDialog v-model:open="isOpen" />
   </span>
 </template>
@@ -61,23 +60,8 @@ const tip = computed(() =>
   color: var(--accent);
 }
 
-.long {
+.words {
   overflow: hidden;
   text-overflow: ellipsis;
-}
-
-.short {
-  display: none;
-}
-
-/* In a short window, the button shares its row with the slider. */
-@media (height < 720px) {
-  .long {
-    display: none;
-  }
-
-  .short {
-    display: inline;
-  }
 }
 </style>

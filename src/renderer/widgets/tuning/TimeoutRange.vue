@@ -273,15 +273,19 @@ const max = computed({
 /* In a short window, put the slider beside its title and hide its scale; the fields show the exact values. */
 @media (height < 720px) {
   .range {
-    grid-template-columns: auto minmax(0, 1fr) auto;
+    position: relative;
   }
 
   .slider {
     grid-area: 1 / 2;
   }
 
-  .per-node {
-    grid-area: 1 / 3;
+  /* The row of the fold below has room to spare. */
+  .range .per-node {
+    position: absolute;
+    top: calc(100% + 6px);
+    right: 0;
+    max-width: 58%;
   }
 
   .scale {

@@ -1,18 +1,17 @@
 <script setup lang="ts">
+import { computed } from 'vue';
 import { nodeLetter } from '../../../shared/basics/ids';
-import { shareInWords, WINS_ABOUT, WINS_BASIS, type Winner } from '../../../shared/results/wins';
+import { shareInWords, WINS_ABOUT, WINS_BASIS } from '../../../shared/results/wins';
 import { count, interval } from '../../basics/format';
+import type { LiveWinner } from '../../state/subject/answerStore';
 import { colourToken } from '../ui/colours';
 import UiTip from '../ui/UiTip.vue';
 
-/** A bar for each node's share of wins. Nodes have their live IDs, so that letters and colours match the ring. */
-defineProps<{ winners: readonly Winner[] }>();
+/** A bar for each node's share of wins. A measured share has its prediction beside it. */
+const props = defineProps<{ winners: readonly LiveWinner[] }>();
 
-/** Whole percentages leave room for five bars. A share that is not quite 0% or 100% keeps its digits. */
-function shortShare({ share }: Winner): string {
-  const whole = Math.round(100 * (share.value ?? 0));
-  return whole === 0 || whole === 100 ? shareInWords(share) : `${whole}%`;
-}
+const hasBoth = computed(() => props.winners.some(({ predicted }) => predicted !== undefined));
+const hasSites = computed(() => props.winners.some(({ site }) => site !== ''));
 </script>
 
 <template>
@@ -20,54 +19,90 @@ function shortShare({ share }: Winner): string {
     <UiTip :text="WINS_ABOUT" side="right">
       <h3>Who wins <span class="soft">{{ WINS_BASIS }}</span></h3>
     </UiTip>
-    <ul aria-label="Who wins">
-      <li
-        v-for="winner in winners"
-        :key="winner.node"
-        :title="`${count(winner.share.successes)} of ${count(winner.share.n)}, 95% CI ${interval(winner.share)}`"
-      >
-        <span class="bar" aria-hidden="true">
-          <span
-            :style="{
-              width: `${100 * (winner.share.value ?? 0)}%`,
-              background: colourToken(winner.node),
-            }"
-          ></span>
-        </span>
-        {{ nodeLetter(winner.node) }} {{ shortShare(winner) }}
-      </li>
-    </ul>
+    <table class="selectable" aria-label="Who wins">
+      <thead v-if="hasBoth">
+        <tr class="faint">
+          <td colspan="2"></td>
+          <th scope="col">measured</th>
+          <th scope="col">predicted</th>
+        </tr>
+      </thead>
+      <tbody>
+        <tr v-for="{ node, site, share, predicted } in winners" :key="node">
+          <th scope="row" :class="{ sited: hasSites }" :title="site">
+            {{ nodeLetter(node) }} <span class="soft">{{ site }}</span>
+          </th>
+          <td class="plot">
+            <span class="bar">
+              <span :style="{ width: `${100 * (share.value ?? 0)}%`, background: colourToken(node) }"></span>
+            </span>
+          </td>
+          <td :title="`${count(share.successes)} of ${count(share.n)}, 95% CI ${interval(share)}`">
+            {{ shareInWords(share) }}
+          </td>
+          <td v-if="hasBoth" class="predicted soft">{{ predicted && shareInWords(predicted) }}</td>
+        </tr>
+      </tbody>
+    </table>
   </div>
 </template>
 
 <style scoped>
+.wins {
+  margin: 6px 0 2px;
+}
+
 h3 {
-  margin: 0;
+  margin: 0 0 2px;
   font-size: var(--size-small);
   font-weight: 650;
 }
 
-h3 span {
+h3 span,
+th span,
+thead th {
   font-weight: 450;
 }
 
-ul {
-  display: grid;
-  grid-template-columns: repeat(auto-fit, minmax(44px, 1fr));
-  gap: 2px 6px;
-  margin: 2px 0 0;
-  padding: 0;
+table {
+  width: 100%;
+  border-collapse: collapse;
   font-size: var(--size-small);
   font-variant-numeric: tabular-nums;
-  list-style: none;
+  text-align: right;
   white-space: nowrap;
+}
+
+th,
+td {
+  padding: 1px 0 1px 6px;
+}
+
+tbody th {
+  padding-left: 0;
+  font-weight: 650;
+  text-align: left;
+}
+
+.sited {
+  max-width: 7.5em;
+  overflow: hidden;
+  text-overflow: ellipsis;
+}
+
+.plot {
+  width: 100%;
+}
+
+.predicted {
+  font-style: italic;
 }
 
 .bar,
 .bar span {
   display: block;
-  height: 6px;
-  border-radius: 3px;
+  height: 7px;
+  border-radius: 4px;
 }
 
 .bar {

@@ -83,7 +83,11 @@ function contamination({ summary: { trials, clean, splitVoteRate, cleanOnly } }:
 }
 
 /** Returns a sentence that states whether real nodes failed over as fast, and split as few votes, as predicted. */
-export function confirmationInWords({ summary }: Pool, predicted: Predicted): string {
+export function confirmationInWords(
+  { summary }: Pool,
+  predicted: Predicted,
+  ifConfirmed = 'Confirmed on real nodes.',
+): string {
   const { p99Ms, splitVotes } = predicted;
   const advice = 'Give the Advisor this machine’s delays.';
   if (p99Ms === null) return '';
@@ -91,5 +95,5 @@ export function confirmationInWords({ summary }: Pool, predicted: Predicted): st
     return `Real nodes were slower than the predicted p99 of ${duration(p99Ms)}. ${advice}`;
   return FEWER_SPLITS * summary.splitVoteRate.low > Math.max(splitVotes.high, NEGLIGIBLE_SPLITS)
     ? `Real nodes split more votes than the predicted ${predictedRate(predicted)}. ${advice}`
-    : 'Confirmed on real nodes.';
+    : ifConfirmed;
 }

@@ -45,7 +45,9 @@ export function useVerdictWords() {
 
   function withRangesPerNode(isMeasured: boolean): VerdictWords {
     const confirmation =
-      isMeasured && subject.healthy ? confirmationInWords(subject.healthy, prediction.healthy) : '';
+      isMeasured && subject.healthy
+        ? confirmationInWords(subject.healthy, prediction.healthy, 'Real nodes confirm the prediction.')
+        : '';
     return {
       headline: 'Ranges per node need no recommended range.',
       why: confirmation || 'Measure them to see who wins on real nodes.',

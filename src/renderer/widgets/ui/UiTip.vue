@@ -53,8 +53,9 @@ const listeners = {
     document.addEventListener('pointerup', () => setTimeout(() => (isPressed = false), 1), { once: true });
     close();
   },
-  focus() {
-    if (!isPressed) report('onOpen');
+  focus({ target }: FocusEvent) {
+    // A dialog that is closed by a click returns the focus to its button, whose tooltip would then cover the result.
+    if (!isPressed && target instanceof Element && target.matches(':focus-visible')) report('onOpen');
   },
   blur: close,
   click: close,
