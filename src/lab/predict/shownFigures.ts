@@ -49,7 +49,7 @@ export function withShownFigures(
 }
 
 /** The most crashes of a bad day. Each costs more than one of a usual day, and more of them split. */
-const BAD_DAY_CRASHES = 10_000;
+const BAD_DAY_CRASHES = 6000;
 
 /** Predicts these timeouts with jitter, and slower messages and writes. */
 export function badDayOf(timeouts: Timeouts, environment: RangeEnvironment, size = USUAL_SAMPLE): BadDay {

@@ -170,7 +170,7 @@ it.each([
   const { recommended, badDay } = ask({}, {}, persist(ms));
   const slower = { ...DEFAULT_SETTINGS, latency: { kind: 'uniform', minMs: 24, maxMs: 36 } } as const;
   const figures = shownFigures(recommended, clusterEnvironment(slower, persist(badMs) as never), {
-    elections: 10_000,
+    elections: 6000,
     seed: 1,
   });
   expect(badDay).toEqual({ writeMs: badMs, ...figures, spuriousPerDay: expect.closeTo(0, 0) });
