@@ -34,11 +34,12 @@ export function siteLossWarning(cluster: Sited): string | null {
     fatal.map(({ site }) => site),
     'or',
   );
-  const most = nodes - majority;
+  // An even cluster tolerates no more failures than the next smaller one, so one more node is the cheaper remedy.
+  const enough = nodes % 2 === 0 ? nodes + 1 : nodes;
   const remedy =
-    most === 0
+    nodes === 1
       ? 'Use at least 3 nodes in 3 sites.'
-      : `Use at least ${Math.ceil(nodes / most)} sites, with at most ${plural(most, 'node')} in each.`;
+      : `Use ${enough === nodes ? '' : `${enough} nodes in `}at least 3 sites, with at most ${plural(enough - majorityOf(enough), 'node')} in each.`;
   // Two sites can both be fatal only if each holds half of the nodes, so the first one stands for both.
   return `Losing the site ${sites} loses the majority: ${nodes - first.nodes.length} of ${nodes} nodes would remain, and ${majority} are needed. No timeout helps with that. ${remedy}`;
 }

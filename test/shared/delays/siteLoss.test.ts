@@ -22,9 +22,12 @@ test('a cluster without sites, or one that survives the loss of each, gets no wa
 
 test.each([
   ['a+a+b', /site a loses the majority: 1 of 3 nodes would remain, and 2 .* 3 sites, with at most 1 node /],
-  ['a+a+b+b', /site a or b loses the majority: 2 of 4 nodes would remain, and 3 .* 4 sites/],
+  [
+    'a+a+b+b',
+    /site a or b loses the majority: 2 of 4 nodes would remain, and 3 .* 5 nodes in at least 3 sites/,
+  ],
   ['a+b+b+b+c', /site b loses the majority: 2 of 5 .* 3 sites, with at most 2 nodes /],
-  ['a+b', /site a or b loses the majority: 1 of 2 .* 3 nodes in 3 sites/],
+  ['a+b', /site a or b loses the majority: 1 of 2 .* 3 nodes in at least 3 sites/],
 ])('the warning for %s names the sites that hold too many nodes', (sites, warning) => {
   expect(siteLossWarning(cluster(sites))).toMatch(warning);
 });
