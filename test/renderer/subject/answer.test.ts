@@ -60,7 +60,7 @@ it('Live shows the recommended range as a trade-off, and one key compares it wit
 it('Live names the write time, PreVote and CheckQuorum, and what a bad day is', async () => {
   await live({ preVote: true });
   expect(card()).toContain('write 1 ms · PreVote on · CheckQuorum off');
-  expect(card()).toContain('Italics: predicted. Bad day: 2 × latency, 10 ms writes.');
+  expect(card()).toContain('Italics: predicted. Bad day: 2 × latency, jitter, 10 ms writes.');
   expect(card()).not.toContain('deposed');
 });
 

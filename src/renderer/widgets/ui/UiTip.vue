@@ -55,7 +55,8 @@ const listeners = {
   },
   focus({ target }: FocusEvent) {
     // A dialog that is closed by a click returns the focus to its button, whose tooltip would then cover the result.
-    if (!isPressed && target instanceof Element && target.matches(':focus-visible')) report('onOpen');
+    const isByPointer = target instanceof Element && target.matches(':focus:not(:focus-visible)');
+    if (!isPressed && !isByPointer) report('onOpen');
   },
   blur: close,
   click: close,
