@@ -20,7 +20,7 @@ export function isSimpleLeaderCrash({ experiment: { cluster, conditions } }: Tri
  * @throws LabError `bad-argument` if no leader lasts until its crash
  */
 export function fastLeaderCrash(simulator: TrialSimulator, trial: number): FinishedTrial {
-  const capMs = electAfterCrash(simulator, advanceToCrash(simulator, simulator.initial.followers));
+  const capMs = electAfterCrash(simulator, advanceToCrash(simulator));
   return finishTrial(simulator.context(trial), simulator.observer, capMs);
 }
 
@@ -46,10 +46,10 @@ function electAfterCrash(simulator: TrialSimulator, crashMs: number): number {
 }
 
 /** Simulates a stable cluster until the leader's crash and returns that time. Retries if a follower times out first. */
-function advanceToCrash(simulator: TrialSimulator, live: readonly NodeId[]): number {
+function advanceToCrash(simulator: TrialSimulator): number {
   for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
     simulator.clear();
-    const crashMs = sendHeartbeats(simulator, live);
+    const crashMs = sendHeartbeats(simulator, simulator.initial.followers);
     if (isStableUntil(simulator, crashMs)) return crashMs;
   }
   throw simulator.noLeaderLasts();

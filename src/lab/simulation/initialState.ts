@@ -1,6 +1,8 @@
 import { serverIds, type NodeId } from '../../shared/basics/ids';
+import { rangeOfNode } from '../../shared/cluster/nodeTimeouts';
 import { longestDelayMs } from '../../shared/delays/delayTail';
 import type { Experiment } from '../../shared/experiment/experiment';
+import { settingsOf } from '../../shared/experiment/liveSettings';
 import type { AppendEntries, Entry, RestoredState } from '../../node/raft/types';
 import type { SummedDelay } from './delayModel';
 
@@ -28,6 +30,8 @@ export function initialState(
   const servers = serverIds(experiment.cluster.nodes);
   const followers = servers.filter((id) => id !== leader && !experiment.conditions.down.includes(id));
   const links = followers.map((id) => latency(leader, id));
+  const settings = settingsOf(experiment);
+  const shortestMs = Math.min(...followers.map((id) => rangeOfNode(settings, id).minMs));
   // `extraEntries[0]` applies to the leader, so the leader and server 1 swap positions.
   const entriesOf = (server: NodeId): number =>
     extraEntries[(server === leader ? 1 : server === 1 ? leader : server) - 1] ?? 0;
@@ -35,9 +39,10 @@ export function initialState(
     followers,
     disks: servers.map((server) => restoredState(leader, entriesOf(server))),
     warmUpHeartbeats: {
-      linksOnly: heartbeatsUntilSteady(experiment, links),
+      linksOnly: heartbeatsUntilSteady(experiment, shortestMs, links),
       withReaction: heartbeatsUntilSteady(
         experiment,
+        shortestMs,
         links.map((link) => [...link, reaction]),
       ),
     },
@@ -76,12 +81,15 @@ export function heartbeat(from: NodeId, to: NodeId): AppendEntries {
  * Returns how many heartbeats to simulate after the first so that the crash happens in steady state: the number that
  * can be in flight at once, plus the number that can be lost in a row before a follower times out. The result is at
  * least 1 if a timeout can expire before the next heartbeat, so that the cluster has survived one interval.
+ *
+ * @param shortestMs the lowest minimum timeout of any follower
  */
 function heartbeatsUntilSteady(
   { cluster, environment }: Experiment,
+  shortestMs: number,
   latencies: readonly SummedDelay[],
 ): number {
-  const { loss, heartbeatMs, electionTimeoutMinMs, electionTimeoutMaxMs } = cluster;
+  const { loss, heartbeatMs, electionTimeoutMaxMs } = cluster;
   const varies = latencies.flat().some(({ kind }) => kind !== 'fixed');
   const longestMs = Math.max(
     ...latencies.map((latency) => latency.reduce((sum, delay) => sum + longestDelayMs(delay), 0)),
@@ -89,5 +97,5 @@ function heartbeatsUntilSteady(
   const onTheirWay = varies ? Math.ceil(longestMs / heartbeatMs) : 0;
   const loses = loss > 0 || environment.lossBursts !== null;
   const lostInRow = loses ? Math.ceil(electionTimeoutMaxMs / heartbeatMs) : 0;
-  return Math.max(onTheirWay + lostInRow, heartbeatMs >= electionTimeoutMinMs ? 1 : 0);
+  return Math.max(onTheirWay + lostInRow, heartbeatMs >= shortestMs ? 1 : 0);
 }

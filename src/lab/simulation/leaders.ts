@@ -50,10 +50,14 @@ export class Leaders {
 
   /** @param winner the previous trial's winner, or null if it had none or belongs to another chain */
   of(trial: number, winner: NodeId | null): FirstLeader {
-    if (this.#coldStarts === null) return { leader: this.#fixed };
+    const coldStarts = this.#coldStarts;
+    if (coldStarts === null) return { leader: this.#fixed };
+    const elect = (): NodeId => {
+      coldStarts.begin(trial, { leader: this.#fixed });
+      return coldStart(coldStarts, trial).trial.newLeader ?? this.#fixed;
+    };
     // A fault schedule can elect a node that is down or cut off again when the next trial begins.
-    if (winner !== null && this.#possible.includes(winner)) return { leader: winner, isPreviousWinner: true };
-    this.#coldStarts.begin(trial, { leader: this.#fixed });
-    return { leader: coldStart(this.#coldStarts, trial).trial.newLeader ?? this.#fixed };
+    const mayLead = winner !== null && this.#possible.includes(winner);
+    return mayLead ? { leader: winner, replacement: elect } : { leader: elect() };
   }
 }

@@ -24,11 +24,14 @@ export interface Simulation {
 /** The node that stands first when a trial's cluster starts. */
 export interface FirstLeader {
   readonly leader: NodeId;
-  /** Whether the node won the previous trial, so that an attempt in which another node beats it is repeated. */
-  readonly isPreviousWinner?: boolean;
+  /**
+   * Set if the node won the previous trial. An attempt in which it does not lead until the disturbance is then repeated
+   * a few times, after which this function names a replacement: real followers would have deposed such a leader.
+   */
+  readonly replacement?: () => NodeId;
 }
 
-const ATTEMPTS_FOR_WINNER = 100;
+const ATTEMPTS_FOR_WINNER = 20;
 const MAX_APPEND_BYTES = 1200;
 /** Maximum attempts per trial. An attempt is abandoned if its leader does not last until the disturbance. */
 export const MAX_ATTEMPTS = 1000;
@@ -67,7 +70,7 @@ export class TrialSimulator {
   #clocks: readonly ServerClock[] = [];
   /** Number of attempts at the current trial, including the current attempt. */
   #attempts = 0;
-  #isPreviousWinner = false;
+  #replacement: FirstLeader['replacement'];
 
   constructor({ experiment, runId = '' }: Simulation, tracer: Tracer | null = null) {
     const { cluster: settings, conditions, kind } = experiment;
@@ -108,18 +111,17 @@ export class TrialSimulator {
   }
 
   /** Begins a trial. All later random draws depend only on the trial number, the leader and the seed. */
-  begin(trial: number, { leader, isPreviousWinner = false }: FirstLeader): void {
+  begin(trial: number, { leader, replacement }: FirstLeader): void {
     this.random = seededRandom(this.experiment.seed, trial);
     if (this.#skipsDraw) this.random();
     this.leader = leader;
-    this.#isPreviousWinner = isPreviousWinner;
+    this.#replacement = replacement;
     this.#attempts = 0;
   }
 
   /** The node that must lead for the current attempt to count, or undefined if any may. */
   get requiredLeader(): NodeId | undefined {
-    const insists = this.#isPreviousWinner && this.#attempts <= ATTEMPTS_FOR_WINNER;
-    return this.experiment.conditions.leader ?? (insists ? this.leader : undefined);
+    return this.experiment.conditions.leader ?? (this.#replacement && this.leader);
   }
 
   context(trial: number): TrialContext {
@@ -129,6 +131,10 @@ export class TrialSimulator {
 
   /** Begins an attempt: resets virtual time to 0, with no server running. */
   clear(): void {
+    if (this.#attempts === ATTEMPTS_FOR_WINNER && this.#replacement !== undefined) {
+      this.leader = this.#replacement();
+      this.#replacement = undefined;
+    }
     this.#attempts += 1;
     this.#tracer?.cleared();
     this.cluster.reset();

@@ -39,6 +39,16 @@ describe('the leader of a simulated trial', () => {
     expect(new Set(trials.map(({ oldLeader }) => oldLeader))).toEqual(new Set([3]));
   });
 
+  it.each([0, 2])(
+    'is a node that times out between heartbeats and so deposes all others, at a load of %i',
+    (load) => {
+      const cluster = `cluster: { latency: 1, clientLoadPerSecond: ${load} }`;
+      const conditions = 'conditions: { nodeTimeouts: [{ node: 2, range: 20-30 }] }';
+      const trials = trialsOf(simulated(`${cluster}\n${conditions}\ntrials: 30`));
+      expect(trials.filter(({ oldLeader }) => oldLeader === 2).length).toBeGreaterThanOrEqual(27);
+    },
+  );
+
   it('does not depend on where a batch begins', () => {
     const experiment = simulated(`cluster: { ${SITES} }\ntrials: 260`);
     const all = trialsOf(experiment);
