@@ -9,7 +9,7 @@ import {
   type RunDifference,
 } from '../results/runs/comparison';
 import { unknownOutcomesInWords } from '../results/unknownOutcomes';
-import { winnersInWords, WINS_BASIS } from '../results/wins';
+import { winnersInWords, winsBasis } from '../results/wins';
 import { blocksOf, folded, lead, section, table, text, type Block, type Cell } from './blocks';
 import { decimal, estimateCell, NOT_KNOWN, rateCell, readingCell, signed } from './cells';
 
@@ -114,10 +114,10 @@ export function differenceTable({ runs, differences }: Comparison): Block {
   );
 }
 
-function winnersCell({ winners }: ComparedRun): Cell {
+function winnersCell({ winners, kind }: ComparedRun): Cell {
   return winners.length === 0
     ? { text: 'all nodes alike', tone: 'soft' }
-    : { text: winnersInWords(winners), detail: WINS_BASIS };
+    : { text: winnersInWords(winners), detail: winsBasis(kind) };
 }
 
 function spuriousCell({ spurious }: ComparedRun): Cell {

@@ -22,7 +22,7 @@ import {
   type RunSummary,
 } from '../results/runStatistics';
 import { unknownOutcomesInWords } from '../results/unknownOutcomes';
-import { winnersInWords, winnersOf, WINS_ABOUT, WINS_BASIS, type Winner } from '../results/wins';
+import { winnersInWords, winnersOf, WINS_ABOUT, winsBasis, type Winner } from '../results/wins';
 import { runSafetyInWords, violationInWords } from '../safety/safetyReport';
 import {
   blocksOf,
@@ -112,8 +112,8 @@ function runFacts({ experiment, summary, agreement }: RunResult): Block | null {
       whyNot === null ? rateCell(splitVoteRate, ...beside) : { ...NOT_KNOWN, detail: whyNot },
     ],
     whyNot === null && ['First-term split rate', rateCell(firstTermSplitRate)],
-    whyNot === null && winnersRow(winnersOf(experiment, summary)),
-    agreement && winnersRow(winnersOf(experiment, agreement.predicted), 'Predicted to win'),
+    whyNot === null && winnersRow(winnersOf(experiment, summary), experiment.kind),
+    agreement && winnersRow(winnersOf(experiment, agreement.predicted), experiment.kind, 'Predicted to win'),
     added && ['Added by this machine', addedDelayInWords(added)],
     ['Failed terms', failed.join(' · ')],
     ['Terms used', `mean ${decimal(termsUsed.mean, 2)} · max ${decimal(termsUsed.max, 0)}`],
@@ -122,11 +122,15 @@ function runFacts({ experiment, summary, agreement }: RunResult): Block | null {
 }
 
 /** Builds the fact that says who wins, or null if all nodes are alike. */
-export function winnersRow(winners: readonly Winner[], name = 'Who wins'): readonly [Cell, Cell] | null {
+export function winnersRow(
+  winners: readonly Winner[],
+  kind: Experiment['kind'],
+  name = 'Who wins',
+): readonly [Cell, Cell] | null {
   if (winners.length === 0) return null;
   return [
     { text: name, tip: WINS_ABOUT },
-    { text: winnersInWords(winners), detail: WINS_BASIS },
+    { text: winnersInWords(winners), detail: winsBasis(kind) },
   ];
 }
 

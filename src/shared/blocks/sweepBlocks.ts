@@ -4,7 +4,7 @@ import { cellWords, metricTitle, readingParts } from '../results/metricWords';
 import type { BadDay } from '../predict/advice';
 import { badDayBlocks } from './adviceBlocks';
 import type { RunSummary } from '../results/runStatistics';
-import { winnersInWords, winnersOf, WINS_ABOUT, WINS_BASIS, type Winner } from '../results/wins';
+import { winnersInWords, winnersOf, WINS_ABOUT, winsBasis, type Winner } from '../results/wins';
 import type { SettingId } from '../settings/settings';
 import { withUnit } from '../settings/valueForms';
 import type { SweepAxis } from '../sweep/axis';
@@ -193,5 +193,5 @@ export function winnersSection({ sweep, cells }: SweepData): Block | null {
     const winners = winnersInWords(winnersOfCell(sweep, cell));
     return winners !== '' && ([cellInWords(sweep.axes, cell.cell), winners] as const);
   });
-  return section({ text: 'Who wins', detail: WINS_BASIS, tip: WINS_ABOUT }, facts(rows));
+  return section({ text: 'Who wins', detail: winsBasis(sweep.base.kind), tip: WINS_ABOUT }, facts(rows));
 }

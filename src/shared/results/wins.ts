@@ -1,6 +1,6 @@
 import type { Proportion } from '../basics/estimates';
 import { percent } from '../basics/format';
-import { nodeLetter, type NodeId } from '../basics/ids';
+import { nodeLetter, serverIds, type NodeId } from '../basics/ids';
 import { wilson } from '../basics/proportion';
 import type { Experiment } from '../experiment/experiment';
 import type { RunSummary } from './runStatistics';
@@ -10,9 +10,13 @@ import type { RunSummary } from './runStatistics';
  * most, so each node's wins are a share of the trials in which another node was the leader.
  */
 
-export const WINS_BASIS = 'when another node was the leader';
 export const WINS_ABOUT =
   'Each node’s wins as a share of the trials that began with another leader. A node cannot succeed itself after a crash, so the shares do not add up to 100%.';
+
+/** Names the trials of which each node's wins are a share. */
+export function winsBasis(kind: Experiment['kind']): string {
+  return kind === 'cold-start' ? 'of all cold starts' : 'when another node was the leader';
+}
 
 type Wins = NonNullable<RunSummary['wins']>;
 
@@ -60,6 +64,14 @@ export function winnersOf(of: NodeDifferences, { wins = [] }: Pick<RunSummary, '
   return wins
     .map(({ won, trials }, at) => ({ node: at + 1, share: wilson(won, trials) }))
     .filter(({ node, share }) => share.n > 0 && (share.successes > 0 || !of.conditions.down.includes(node)));
+}
+
+/** The inverse of `winnersOf`. A node that is not among the winners has no trials. */
+export function winsOf(winners: readonly Winner[]): Wins {
+  return serverIds(winners.at(-1)?.node ?? 0).map((id) => {
+    const { successes = 0, n = 0 } = winners.find(({ node }) => node === id)?.share ?? {};
+    return { won: successes, trials: n };
+  });
 }
 
 /** Formats a share of wins. Only a share without exception reads 100%. */

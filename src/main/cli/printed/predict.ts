@@ -83,6 +83,7 @@ export function predictionAsText(
             facts([
               winnersRow(
                 predictedWinners(prediction.simulated, asked),
+                'leader-crash',
                 `Who wins at ${rangeInWords(settings)}`,
               ),
             ]),
@@ -161,7 +162,7 @@ function simulatedSection({ summary, lostTermRate }: SimulatedCrashes, asked: As
       ...notes('', ideals(asked.settings)),
       ['Split-vote rate', rateCell(summary.splitVoteRate)],
       lostTermRate !== undefined && ['Lost-term rate', rateCell(lostTermRate, 'any cause')],
-      winnersRow(predictedWinners({ summary }, asked)),
+      winnersRow(predictedWinners({ summary }, asked), 'leader-crash'),
     ]),
     numbers(QUANTILE_HEAD, [quantileRow('', summary.downtimeMs)]),
     summary.capped > 0 &&

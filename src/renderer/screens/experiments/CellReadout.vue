@@ -50,7 +50,7 @@ const blocks = computed(() => {
     facts([rowOf(shown)], true),
     facts([
       ...metrics.filter(({ id }) => id !== shown.id).map(rowOf),
-      winnersRow(winnersOfCell(view.sweep, { cell, summary })),
+      winnersRow(winnersOfCell(view.sweep, { cell, summary }), view.sweep.base.kind),
     ]),
     text(
       `${plural(summary.trials, 'trial')}, ${count(summary.clean)} clean, ${count(summary.capped)} capped.`,

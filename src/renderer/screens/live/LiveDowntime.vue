@@ -44,7 +44,7 @@ const rivalSpread = computed(() => rival.run.value?.spread ?? NO_SPREAD);
 const cluster = computed(() =>
   subject.result !== null && isDegraded(subject.result)
     ? plural(tuning.settings.nodes, 'node')
-    : clusterInWords(tuning.settings),
+    : clusterInWords(tuning.lettered),
 );
 const overlay = computed(() => ({
   name: name.value,

@@ -3,6 +3,7 @@ import { computed, ref, shallowRef, watch } from 'vue';
 import { messageOf } from '../../../shared/basics/errors';
 import type { Comparison, ComparisonRequest } from '../../../shared/results/runs/comparison';
 import { titleParts } from '../../../shared/results/runs/title';
+import { winsOf } from '../../../shared/results/wins';
 import { plural } from '../../basics/format';
 import { share } from '../../basics/share';
 import { useLabStore } from '../cluster/labStore';
@@ -74,6 +75,7 @@ export const useComparisonStore = defineStore('comparison', () => {
         ...counts,
         downtimeMs: { p50: p50.value, p99: p99.value },
         downtimeIntervals: downtimeMs,
+        wins: winsOf(counts.winners),
       };
       const parts = runIds.map((id) => ({ id, of: { runId: id } }));
       const measured = { ...info, of: { runId }, summary, parts };

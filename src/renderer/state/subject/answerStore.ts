@@ -1,7 +1,6 @@
 import { defineStore } from 'pinia';
 import { computed } from 'vue';
 import type { Proportion } from '../../../shared/basics/estimates';
-import { votersOf } from '../../../shared/cluster/clusterSnapshot';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { siteOf } from '../../../shared/delays/places';
 import { addedDelayOf } from '../../../shared/predict/addedDelay';
@@ -9,7 +8,6 @@ import { hasHeadlineRate } from '../../../shared/results/headlineRate';
 import { verdictOn, type TargetVerdict } from '../../../shared/results/target';
 import { winnersOf, type Winner } from '../../../shared/results/wins';
 import { percent } from '../../basics/format';
-import { useLabStore } from '../cluster/labStore';
 import { experimentOf, sameSetup } from '../../../shared/pools/setup';
 import { useMeasurementStore } from '../measurement/measurementStore';
 import {
@@ -49,7 +47,6 @@ export interface LiveWinner extends Winner {
 
 /** Store for the Live screen's verdict on the current timeout range, and for confirming a recommended one. */
 export const useAnswerStore = defineStore('answer', () => {
-  const lab = useLabStore();
   const tuning = useTuningStore();
   const measurement = useMeasurementStore();
   const subject = useSubjectStore();
@@ -87,10 +84,8 @@ export const useAnswerStore = defineStore('answer', () => {
     const { places } = experiment.cluster;
     const predicted = winnersOf(experiment, prediction.healthy);
     const shown = measured.value === null ? predicted : winnersOf(experiment, measured.value.summary);
-    if (shown.length === 0) return [];
-    const voters = lab.running === null || tuning.needsRestart ? [] : votersOf(lab.running);
     return shown.map(({ node, share }) => ({
-      node: voters[node - 1] ?? node,
+      node: tuning.idOf(node),
       site: places ? siteOf(places, node) : '',
       share,
       predicted: shown === predicted ? undefined : predicted.find((other) => other.node === node)?.share,

@@ -67,16 +67,24 @@ export interface Preference {
   readonly nodes: readonly NodeId[];
 }
 
-/** Lists whom a cluster can prefer: nobody, then each site with some of its nodes, then each node. */
-export function preferencesOf(settings: ClusterSettings): Preference[] {
+/**
+ * Lists whom a cluster can prefer: nobody, then each site with some of its nodes, then each node.
+ *
+ * @param idOf returns the live ID whose letter names a node
+ */
+export function preferencesOf(
+  settings: ClusterSettings,
+  idOf = (node: NodeId): NodeId => node,
+): Preference[] {
+  const letterOf = (node: NodeId): string => nodeLetter(idOf(node));
   const sites = siteLosses(settings).filter(({ nodes }) => nodes.length < settings.nodes);
   const isAlone = (node: NodeId): boolean => sites.some(({ nodes }) => nodes.join() === String(node));
   return [
     { name: 'no node', nodes: [] },
-    ...sites.map(({ site, nodes }) => ({ name: `${site} (${nodes.map(nodeLetter).join(', ')})`, nodes })),
+    ...sites.map(({ site, nodes }) => ({ name: `${site} (${nodes.map(letterOf).join(', ')})`, nodes })),
     ...serverIds(settings.nodes)
       .filter((node) => !isAlone(node))
-      .map((node) => ({ name: `node ${nodeLetter(node)}`, nodes: [node] })),
+      .map((node) => ({ name: `node ${letterOf(node)}`, nodes: [node] })),
   ];
 }
 

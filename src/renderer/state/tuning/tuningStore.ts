@@ -8,6 +8,7 @@ import {
   type ClusterSettings,
   type Retune,
 } from '../../../shared/cluster/settings';
+import type { NodeId } from '../../../shared/basics/ids';
 import { votersOf } from '../../../shared/cluster/clusterSnapshot';
 import { withNodeTimeouts } from '../../../shared/cluster/nodeTimeouts';
 import { placesFor } from '../../../shared/delays/places';
@@ -88,6 +89,20 @@ export const useTuningStore = defineStore('tuning', () => {
   const faults = computed(() =>
     faultsInWords(setup.value, lab.running === null ? [] : votersOf(lab.running)),
   );
+  const voters = computed<readonly NodeId[]>((last) =>
+    share(last, lab.running === null || needsRestart.value ? [] : votersOf(lab.running)),
+  );
+  /** Returns the live ID of a node of the settings, which number the voters from 1 without gaps. */
+  const idOf = (node: NodeId): NodeId => voters.value[node - 1] ?? node;
+  /** The settings with their ranges per node under the live IDs, for text that stands beside the ring. */
+  const lettered = computed(() => {
+    const { nodes, places, nodeTimeouts } = healthy.value.settings;
+    return {
+      nodes,
+      places,
+      nodeTimeouts: (nodeTimeouts ?? []).map(({ node, range }) => ({ node: idOf(node), range })),
+    };
+  });
   /** Whether the first frame has arrived, so that the cluster's settings are known. */
   const isKnown = computed(() => lab.view.frames > 0);
 
@@ -260,6 +275,8 @@ export const useTuningStore = defineStore('tuning', () => {
     setup,
     healthy,
     faults,
+    idOf,
+    lettered,
     isKnown,
     unsurvivable,
     unmeasurable,

@@ -47,7 +47,7 @@ const chart = computed(() => {
     ...{ current: onCurve(curve.current), recommended: onCurve(curve.advised) },
     colourOf: table.colourOf,
     target: measurement.target,
-    about: [clusterInWords(tuning.settings), ...held.value].join(', '),
+    about: [clusterInWords(tuning.lettered), ...held.value].join(', '),
   });
 });
 /** The settings that the curve holds constant, as far as a reader could mistake them. */

@@ -5,6 +5,7 @@ import { KIND_TRAITS, KIND_WORDS } from '../../../shared/experiment/experimentKi
 import { jitterInShort } from '../../../shared/predict/rateCaveats';
 import { unfinishedInWords } from '../../../shared/results/runStatistics';
 import { TARGET_LIMITS } from '../../../shared/results/target';
+import { winsBasis } from '../../../shared/results/wins';
 import { violationInWords } from '../../../shared/safety/safetyReport';
 import {
   capitalised,
@@ -156,11 +157,15 @@ const warnings = computed(() =>
       </UiTip>
       <p v-if="answer" class="faint small">
         <span v-if="!isPlain || jitter === null" :class="{ obvious: isPlain }"
-          >{{ clusterInWords(tuning.settings) }} · </span
+          >{{ clusterInWords(tuning.lettered) }} · </span
         >{{ assumed }}
       </p>
       <p v-if="answer && arePartsNotable" class="soft small">{{ parts }}</p>
-      <WhoWins v-if="answer && answers.winners.length > 0" :winners="answers.winners" />
+      <WhoWins
+        v-if="answer && answers.winners.length > 0"
+        :winners="answers.winners"
+        :basis="winsBasis(measurement.options.kind)"
+      />
       <TargetVerdict />
     </template>
     <p v-for="warning in warnings" :key="warning" class="warning small" role="status">

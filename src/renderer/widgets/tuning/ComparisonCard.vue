@@ -55,7 +55,7 @@ function ignoreSecondClick(event: MouseEvent): void {
 
 <template>
   <section class="card comparison" aria-label="Comparison">
-    <h2>Which range? <span class="faint">{{ clusterInWords(tuning.settings) }}</span></h2>
+    <h2>Which range? <span class="faint">{{ clusterInWords(tuning.lettered) }}</span></h2>
     <header>
       <p class="verdict selectable" role="status" tabindex="0">
         <span

@@ -13,7 +13,7 @@ defineProps<{ disabled: boolean }>();
 
 const tuning = useTuningStore();
 const isOpen = ref(false);
-const own = computed(() => nodeTimeoutsInShort(tuning.healthy.settings.nodeTimeouts ?? []));
+const own = computed(() => nodeTimeoutsInShort(tuning.lettered.nodeTimeouts));
 const unsupported = computed(() => whyNotSetAt(SETTINGS.nodeTimeouts.path, tuning.system));
 const tip = computed(() =>
   own.value === ''

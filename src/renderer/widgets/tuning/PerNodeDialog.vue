@@ -22,7 +22,7 @@ const draft = shallowRef(tuning.healthy.settings);
 watch(open, () => (draft.value = tuning.healthy.settings));
 
 const CUSTOM = 'as entered below';
-const preferences = computed(() => preferencesOf(draft.value));
+const preferences = computed(() => preferencesOf(draft.value, tuning.idOf));
 const preferred = computed({
   get: () =>
     preferences.value.find(({ nodes }) => nodes.join() === preferredNodes(draft.value).join())?.name ??
@@ -44,7 +44,7 @@ const options = computed(() =>
 const rows = computed(() =>
   serverIds(draft.value.nodes).map((node) => ({
     node,
-    letter: nodeLetter(node),
+    letter: nodeLetter(tuning.idOf(node)),
     site: draft.value.places ? siteOf(draft.value.places, node) : '',
     isOwn: draft.value.nodeTimeouts?.some((own) => own.node === node) === true,
     ...rangeOfNode(draft.value, node),

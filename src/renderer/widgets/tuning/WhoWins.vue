@@ -1,14 +1,14 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { nodeLetter } from '../../../shared/basics/ids';
-import { shareInWords, WINS_ABOUT, WINS_BASIS } from '../../../shared/results/wins';
+import { shareInWords, WINS_ABOUT } from '../../../shared/results/wins';
 import { count, interval } from '../../basics/format';
 import type { LiveWinner } from '../../state/subject/answerStore';
 import { colourToken } from '../ui/colours';
 import UiTip from '../ui/UiTip.vue';
 
 /** A bar for each node's share of wins. A measured share has its prediction beside it. */
-const props = defineProps<{ winners: readonly LiveWinner[] }>();
+const props = defineProps<{ winners: readonly LiveWinner[]; basis: string }>();
 
 const hasBoth = computed(() => props.winners.some(({ predicted }) => predicted !== undefined));
 const hasSites = computed(() => props.winners.some(({ site }) => site !== ''));
@@ -17,7 +17,7 @@ const hasSites = computed(() => props.winners.some(({ site }) => site !== ''));
 <template>
   <div class="wins">
     <UiTip :text="WINS_ABOUT" side="right">
-      <h3>Who wins <span class="soft">{{ WINS_BASIS }}</span></h3>
+      <h3>Who wins <span class="soft">{{ basis }}</span></h3>
     </UiTip>
     <table class="selectable" aria-label="Who wins">
       <thead v-if="hasBoth">

@@ -4,7 +4,7 @@ import type { JudgedSetting, SystemAdvice } from '../../../shared/predict/system
 export function adviceAsJson(advice: Advice, systems: readonly SystemAdvice[]): string {
   const { current, forSplitLimit, trade, warnings, why } = advice;
   const keys = keysOf({ ...advice, why: [...warnings, trade, ...why] }, systems);
-  return JSON.stringify({ ...keys, current, forSplitLimit }, null, 2);
+  return JSON.stringify({ ...keys, current, forSplitLimit, ...advice.caveats }, null, 2);
 }
 
 /** Formats a system's advice as JSON with the keys of `adviceAsJson`, using only values that the system accepts. */
