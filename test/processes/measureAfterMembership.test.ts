@@ -15,13 +15,14 @@ import type { MeasurementRequest } from '../../src/shared/contract/measurement';
 import { parsePlaces } from '../../src/shared/delays/placesText';
 import type { Experiment } from '../../src/shared/experiment/experiment';
 import { EXPERIMENT_KINDS, KIND_TRAITS } from '../../src/shared/experiment/experimentKinds';
+import { settingsOf } from '../../src/shared/experiment/liveSettings';
 import { ownAmong, ownConditionsOf } from '../../src/shared/experiment/ownConditions';
 import { participants } from '../../src/shared/experiment/participants';
 import { spawner, scratchFolder, until } from './support';
 import { ManualElections } from '../../src/service/cluster/manualElections';
 
 const stateOf = (cluster: Cluster) => [cluster.snapshot().settings, ownConditionsOf(cluster.snapshot())];
-const stateIn = ({ cluster, conditions }: Experiment) => [cluster, ownAmong(conditions)];
+const stateIn = (experiment: Experiment) => [settingsOf(experiment), ownAmong(experiment.conditions)];
 
 async function startLab(settings: Partial<ClusterSettings> = {}) {
   const { path: runsFolder, remove } = await scratchFolder();

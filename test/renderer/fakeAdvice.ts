@@ -62,6 +62,7 @@ export function fakeAdvice(request: AdviceRequest): MappedAdvice {
       { instead: 'p99 downtime up to 1000 ms', point: point(400, 200) },
       { instead: 'p99 downtime up to 10 ms', point: null },
     ],
+    caveats: {},
     verified: {
       elections: 5000,
       p50DowntimeMs: recommended.outlook.p50DowntimeMs,

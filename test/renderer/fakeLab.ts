@@ -591,6 +591,7 @@ export class FakeLab implements LabApi {
         spurious: summary.spurious ?? null,
         downtimeMs: { p50: at(p50), p90: at(p90), p95: at(p95), p99: at(p99) },
         steps: spread.steps,
+        winners: [],
         bandHalfWidth: 0.1,
       };
     });

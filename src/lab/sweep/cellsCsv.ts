@@ -42,8 +42,8 @@ function trailingColumns({ experiment, summary }: CellRow): Columns {
     ['crash_mode', crashOf(experiment)],
     ['added_delay_ms', summary.addedDelayMs ?? null],
     ...metricColumns(metricOf('replaced', METRICS), summary),
-    ...APPENDED_COLUMNS.map(valueOf),
     ['wins', winnersInCsv(winnersOf(experiment, summary))],
+    ...APPENDED_COLUMNS.map(valueOf),
   ];
 }
 

@@ -1,4 +1,4 @@
-import { caveatsInWords } from '../../shared/predict/rateCaveats';
+import { caveatsInWords } from '../../shared/predict/caveatWords';
 import { cellInWords, experimentOfCell } from '../../shared/sweep/grid';
 import { preferredCells } from '../../shared/sweep/preferredCells';
 import type { SweepData } from '../../shared/sweep/sweepData';

@@ -34,7 +34,7 @@ import {
 } from '../predict/adviceFigures';
 import { sourceOf } from '../predict/evidence';
 import { splitVotesInWords } from '../predict/predictedRate';
-import { caveatsInWords } from '../predict/rateCaveats';
+import { caveatsInWords } from '../predict/caveatWords';
 import { spuriousWhileChanging, type JudgedSetting, type SystemAdvice } from '../predict/systemAdvice';
 import { switchesInWords } from '../settings/assumptions';
 import {

@@ -35,7 +35,9 @@ it('a new setting’s column comes last in trials.csv', () => {
 it('a new setting’s column comes last in cells.csv', () => {
   const summary = summarise(trials, null);
   const cells = formatCells([], [{ cell: 0, runId: 'a', state: 'done', values: [], experiment, summary }]);
-  expect(cells).toMatch(/^[^\n]*,crash_mode,added_delay_ms,leader_replaced_rate,servers\r\n[^\n]*,5\r\n$/);
+  expect(cells).toMatch(
+    /^[^\n]*,crash_mode,added_delay_ms,leader_replaced_rate,wins,servers\r\n[^\n]*,5\r\n$/,
+  );
 });
 
 it.each([1, 2, 3])('a stored trials.csv without its last %i columns gets them on export', async (count) => {

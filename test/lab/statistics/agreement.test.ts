@@ -143,7 +143,12 @@ describe('comparing measured and predicted split votes', () => {
     [3200, 100_000, 0.052, 'differ: −2.0 points from 5.2% (95% CI −2.5 to −1.6, tolerance ±1.0)'],
     [32_000, 100_000, 0.3, 'agree: +2.0 points from 30.0% (95% CI +1.0 to +2.9, tolerance ±3.0)'],
     [0, 8, 0.052, 'too few trials to tell (n = 8)'],
-    [1, 100, 0, 'agree within sampling error: +1.0 points from 0% (95% CI +0.1 to +6.2, tolerance ±1.0)'],
+    [
+      1,
+      100,
+      0,
+      'agree within sampling error: +1.0 points from <0.019% (95% CI +0.1 to +6.2, tolerance ±1.0)',
+    ],
     [20, 20, 1, 'agree within sampling error: 0.0 points from 100% (95% CI −20.0 to 0.0, tolerance ±1.0)'],
     [19, 19, 1, 'too few trials to tell (n = 19)'],
     [1, 100, null, 'no prediction to compare with'],

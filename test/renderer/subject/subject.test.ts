@@ -186,9 +186,9 @@ describe('the table, charts and Export', () => {
 
   it('show no prediction for a fault that the model does not cover', async () => {
     const { lab, pass, text } = await live();
-    await lab.act({ type: 'nodeTimeout', node: 3, range: { minMs: 500, maxMs: 600 } });
+    await lab.act({ type: 'slowDisk', node: 3, delay: { kind: 'fixed', ms: 40 } });
     await pass(500);
-    expect(text()).toMatch(/Faults: C 500–600 ms\. The cost cannot be predicted, but it can be measured/);
+    expect(text()).toMatch(/C writes in 40 ms\. The cost cannot be predicted, but it can be measured/);
   });
 });
 

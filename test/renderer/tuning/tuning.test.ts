@@ -8,7 +8,7 @@ import {
   type Draft,
 } from '../../../src/renderer/state/cluster/draft';
 import { predictionRows, spuriousRow } from '../../../src/renderer/widgets/tuning/predictionRows';
-import { predictedSplitShare } from '../../../src/shared/predict/agreement';
+import { predictedSplitShare } from '../../../src/shared/predict/predictedRate';
 import type { Prediction } from '../../../src/shared/predict/prediction';
 import { NOTHING_PREDICTED, predictedBy } from '../../../src/renderer/state/subject/predicted';
 import { wilson } from '../../../src/shared/basics/proportion';
@@ -99,17 +99,18 @@ describe('the table of predictions and measurements', () => {
     expect(shown(10_000)).toEqual(['5.2%', '4.8–5.7%']);
   });
 
-  it('shows a rate below the display precision as an upper bound', () => {
+  it('shows a rate below what the simulation can show as an upper bound', () => {
     const [rate] = predictionRows({ ...by(ask(101)), splitShare: 1e-9 }, null);
-    expect(rate?.predicted).toBe('<0.0001%');
+    expect(rate?.predicted).toBe('<3.7%');
   });
 
-  it('prefers the simulation where it saw split votes, else the formula', () => {
+  it('prefers the simulation, and takes the formula only if that expects a split vote among as many crashes', () => {
     expect(predictedSplitShare(ask(1000))).toBeCloseTo(0.052, 2);
     const local = ask(1000, base);
     expect(local.simulated?.summary.splitVoteRate.successes).toBe(0);
-    expect(predictedSplitShare(local)).toBe(local.theory.splitProbability);
-    expect(predictedSplitShare({ ...local, theory: { ...local.theory, splitProbability: null } })).toBeNull();
+    const withFormula = (splitProbability) =>
+      predictedSplitShare({ ...local, theory: { ...local.theory, splitProbability } });
+    expect([null, 1e-6, 0.002].map(withFormula)).toEqual([0, 0, 0.002]);
   });
 
   it('gives each rate an interval that never reaches below zero', () => {
@@ -123,7 +124,7 @@ describe('the table of predictions and measurements', () => {
       ...ask(100, base),
       theory: { splitProbability: null, meanDowntimeMs: null, floorMs: null },
     };
-    expect(predictionRows(by(unseen), null)[0]?.predicted).toBe('≤3.7%');
+    expect(predictionRows(by(unseen), null)[0]?.predicted).toBe('<3.7%');
   });
 
   it('shows the rate of spurious elections, highlighted above one a day', () => {

@@ -9,7 +9,7 @@ import { crowdedRemark } from '../../../shared/experiment/concurrency';
 import type { MeasurementProgress } from '../../../shared/contract/measurement';
 import type { Experiment } from '../../../shared/experiment/experiment';
 import { settingsOf } from '../../../shared/experiment/liveSettings';
-import { caveatsInWords } from '../../../shared/predict/rateCaveats';
+import { caveatsInWords } from '../../../shared/predict/caveatWords';
 import { instantWritesRemark } from '../printed/instantWrites';
 import { DEFAULT_MIN_TRIALS } from '../../../shared/experiment/precision';
 import { missedPrecisionInWords } from '../../../shared/results/missedPrecision';

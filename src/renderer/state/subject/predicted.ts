@@ -48,9 +48,9 @@ export function predictedBy({ simulated, theory, assumptions }: Prediction): Pre
   };
 }
 
-/** Formats the predicted split-vote rate: "5.2%" if simulated, "≈5%" by formula alone, or an upper bound if unknown. */
+/** Formats the predicted split-vote rate: "5.2%" if simulated, "≈5%" by formula alone, or an upper bound if too low. */
 export function predictedRate({ splitShare, splitVotes }: Predicted): string {
-  if (splitShare === null) return splitVotes.n === 0 ? percent(null) : `≤${percent(splitVotes.high)}`;
+  if (splitShare === null) return percent(null);
   if (splitVotes.n > 0) return predictedPercent(splitShare, splitVotes.n);
   if (splitShare >= 0.01) return `≈${Math.round(100 * splitShare)}%`;
   const rounded = predictedPercent(Number(splitShare.toPrecision(1)));

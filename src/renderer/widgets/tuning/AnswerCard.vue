@@ -2,7 +2,7 @@
 import { TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
 import { KIND_TRAITS, KIND_WORDS } from '../../../shared/experiment/experimentKinds';
-import { jitterInShort } from '../../../shared/predict/rateCaveats';
+import { jitterInShort } from '../../../shared/predict/caveatWords';
 import { unfinishedInWords } from '../../../shared/results/runStatistics';
 import { TARGET_LIMITS } from '../../../shared/results/target';
 import { winsBasis } from '../../../shared/results/wins';
