@@ -14,6 +14,7 @@ import { splitVoteTrials, traceTrial } from '../../../src/lab/replay/trialTrace'
 import type { Experiment } from '../../../src/shared/experiment/experiment';
 import { sweepSchema } from '../../../src/shared/sweep/sweep';
 import type { TrialTrace } from '../../../src/shared/results/trace';
+import { fixturePath } from '../../testData';
 import { simulated } from '../simulation/experiments';
 import { formatTrials } from '../runs/recordsCsv';
 
@@ -139,4 +140,13 @@ describe('the split votes that have a timeline', () => {
     for (const trace of traces) await recorder.append(trace);
     expect(await found(runId)).toEqual([split[1]]);
   });
+});
+
+it('a run with sites that drew its leaders from a sample still replays', async () => {
+  const runs = fixturePath('runs');
+  const runId = '2026-12-31T07-08-57Z-leader-crash';
+  for (const { trial, oldLeader, newLeader } of await loadTrials(runs, runId)) {
+    const { record } = await traceTrial({ runs, sweeps: runs }, { runId, trial });
+    expect(record).toMatchObject({ oldLeader, newLeader });
+  }
 });
