@@ -90,6 +90,7 @@ describe('a proposed preference', () => {
         .map(({ name }) => name)
         .slice(0, 5),
     ).toEqual(['no node', 'us-east (A, B)', 'london (C, D)', 'singapore (E)', 'node A']);
-    expect(preferring(preferring(FIRST_SETTINGS, [2]), [])).toEqual(FIRST_SETTINGS);
+    const recommended = { ...FIRST_SETTINGS, electionTimeoutMaxMs: 500 };
+    expect(preferring(preferring(recommended, [2]), [])).toEqual(recommended);
   });
 });

@@ -29,7 +29,8 @@ function roundedUp(ms: number): number {
  * Returns settings in which the preferred nodes' vote requests reach all others before those can time out. Without
  * preferred nodes, all nodes share one range again.
  *
- * @param usual the settings that suit the cluster without a preference, whose lowest minimum and width are kept
+ * @param usual the settings that suit the cluster without a preference, whose lowest minimum and width are
+ * not undercut
  */
 export function preferring(usual: ClusterSettings, preferred: readonly NodeId[]): ClusterSettings {
   const widthMs = usual.electionTimeoutMaxMs - usual.electionTimeoutMinMs;
@@ -44,8 +45,9 @@ export function preferring(usual: ClusterSettings, preferred: readonly NodeId[])
   const minMs = Math.max(usualMinMs, roundedUp(voteMs));
   const range = { minMs, maxMs: roundedUp(PREFERRED_REACH * minMs) };
   const heartbeatMs = Math.min(usual.heartbeatMs, usualHeartbeatMs(minMs));
+  const othersMs = roundedUp(range.maxMs + voteMs);
   return withNodeTimeouts(
-    { ...withOthersFrom(roundedUp(range.maxMs + voteMs), minMs), heartbeatMs },
+    { ...withOthersFrom(othersMs, othersMs), heartbeatMs },
     preferred.map((node) => ({ node, range })),
   );
 }
