@@ -120,7 +120,7 @@ h2 {
   white-space: nowrap;
 }
 
-.about {
+.reading :deep(.about) {
   overflow: hidden;
   text-overflow: ellipsis;
 }

@@ -130,7 +130,9 @@ function openTrials(atMs: number): void {
         <span>p50 <strong>{{ duration(quantiles?.p50 ?? null) }}</strong></span>
         <span class="more">p99 <strong>{{ duration(quantiles?.p99 ?? null) }}</strong></span>
       </template>
-      <template v-else>{{ overlay ? `ms · ${overlay.cluster}` : 'ms' }}</template>
+      <span v-else class="about" :title="overlay?.cluster">{{
+        overlay ? `ms · ${overlay.cluster}` : 'ms'
+      }}</span>
       <UiTip v-if="verdict && hasTrials && !reading" :text="verdict.text">
         <span class="verdict" :class="verdict.look" role="img" tabindex="0" :aria-label="verdict.text">
           <component :is="verdict.icon" :size="13" aria-hidden="true" />

@@ -161,16 +161,16 @@ const warnings = computed(() =>
         >{{ assumed }}
       </p>
       <p v-if="answer && arePartsNotable" class="soft small">{{ parts }}</p>
-      <WhoWins
-        v-if="answer && answers.winners.length > 0"
-        :winners="answers.winners"
-        :basis="winsBasis(measurement.options.kind)"
-      />
       <TargetVerdict />
     </template>
     <p v-for="warning in warnings" :key="warning" class="warning small" role="status">
       <TriangleAlert :size="13" aria-hidden="true" />{{ warning }}
     </p>
+    <WhoWins
+      v-if="answer && !tooSmall && answers.winners.length > 0"
+      :winners="answers.winners"
+      :basis="winsBasis(measurement.options.kind)"
+    />
     <div v-if="!tooSmall" class="last">
       <ActionButton v-if="showsSplitVote" :action="actions.splitVoteTimeline" look="quiet" small />
     </div>

@@ -3,13 +3,12 @@ import { computed } from 'vue';
 import { asSentence } from '../../../shared/basics/format';
 import { serverIds, type NodeId } from '../../../shared/basics/ids';
 import { LONGEST_DELAY_MS } from '../../../shared/delays/distribution';
-import type { LinkedServers } from '../../../shared/delays/places';
+import { hasLatencyLink, type LinkedServers } from '../../../shared/delays/places';
 import { SETTINGS } from '../../../shared/settings/settings';
 import { useToastStore } from '../../state/view/toastStore';
 import DistributionField from './DistributionField.vue';
 import {
   shownLinks,
-  sitesInUse,
   whyJitterIsOff,
   whyJitterIsRefused,
   withJitterOf,
@@ -36,10 +35,12 @@ const JITTER =
 const toasts = useToastStore();
 const shown = computed(() => shownLinks(props.servers));
 const off = computed(() => whyJitterIsOff(props.servers));
+const isLatencyUsed = computed(() => hasLatencyLink(props.servers));
 const latencyTip = computed(() => {
-  const { places, nodes } = props.servers;
-  if (!places) return SETTINGS.latency.about;
-  const unused = sitesInUse(places, nodes).length === nodes ? ' No two nodes share a site now.' : '';
+  if (!props.servers.places) return SETTINGS.latency.about;
+  const unused = isLatencyUsed.value
+    ? ''
+    : ' No link has this latency now: all have the round trip of their sites.';
   return `One-way delay between two nodes of the same site.${unused}`;
 });
 
@@ -68,7 +69,7 @@ function refusal(jitterMs: number): string | null {
     :model-value="shown.latency"
     :label="shown.places === null ? 'Latency, one way' : 'Latency within a site'"
     one-way
-    :disabled="disabled"
+    :disabled="disabled || !isLatencyUsed"
     :tip="latencyTip"
     @update:model-value="edit({ latency: $event })"
   />
