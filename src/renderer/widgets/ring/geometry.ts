@@ -1,3 +1,5 @@
+import { polygonHull } from 'd3-polygon';
+
 /** This file has the plane geometry of the ring's layouts. All lengths are in px. */
 
 export interface Point {
@@ -97,22 +99,10 @@ export function onEllipse(turns: readonly number[], rx: number, ry: number): rea
   );
 }
 
-/** Returns the corners of the convex hull in order, by Andrew's monotone chain. */
+/** Returns the corners of the convex hull, clockwise on the screen. */
 export function hullOf(points: readonly Point[]): readonly Point[] {
-  const sorted = points.toSorted((a, b) => a.x - b.x || a.y - b.y);
-  const chain = (along: readonly Point[]): Point[] => {
-    const kept: Point[] = [];
-    for (const next of along) {
-      while (!turnsRight(kept.at(-2), kept.at(-1), next)) kept.pop();
-      kept.push(next);
-    }
-    return kept.slice(0, -1);
-  };
-  return [...chain(sorted), ...chain(sorted.toReversed())];
-}
-
-function turnsRight(a: Point | undefined, b: Point | undefined, c: Point): boolean {
-  return a === undefined || b === undefined || (b.x - a.x) * (c.y - a.y) > (b.y - a.y) * (c.x - a.x);
+  const hull = polygonHull(points.map(({ x, y }) => [x, y]));
+  return hull?.toReversed().map(([x, y]) => ({ x, y })) ?? points;
 }
 
 /** Whether a strip of width `gap` separates two convex polygons, whose corners are in `hullOf`'s order. */
