@@ -10,7 +10,7 @@ export interface ArrangedSite {
 }
 
 export interface Arrangement {
-  /** Where the anchor site's middle is, as a fraction of a turn clockwise from the top. */
+  /** Position of the anchor site's middle (see `turnsOf`), as a fraction of a turn clockwise from the top. */
   readonly turn: number;
   /** Distance between neighbours in different sites, as a multiple of that within a site. */
   readonly step: number;
