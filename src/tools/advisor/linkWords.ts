@@ -38,7 +38,7 @@ export function linkWarnings({ environment, evidence }: AdviceRequest): readonly
       : []),
     ...(constant.length > 0
       ? [
-          `The round trips ${which} are assumed constant, which is the best case. To let them vary, enter the median and p99 of one round trip, or ping output.`,
+          `The round trips ${which} are assumed constant, so no heartbeat on them is late. To let them vary, enter the median and p99 of one round trip, or ping output.`,
         ]
       : []),
   ];

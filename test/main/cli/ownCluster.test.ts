@@ -71,6 +71,16 @@ describe('the line on jitter', () => {
   });
 });
 
+it('constant round trips between sites are an assumption, and not the best case', async () => {
+  const line = 'predict --places us-east+london+singapore --nodes 5 --latency 0.5';
+  const [constant, varying] = [(await raftLab(line)).out, (await raftLab(`${line} --jitter 20`)).out];
+  const rateIn = (out) => Number(/\(current\) +([\d.]+)%/.exec(out)[1]);
+  expect(rateIn(varying)).toBeLessThan(rateIn(constant));
+  expect(constant).toContain('Round trips between sites are assumed constant');
+  expect(constant).not.toContain('best case');
+  expect(varying).not.toContain('assumed constant');
+});
+
 it('a rate that no simulated crash shows is printed as a bound', async () => {
   const line = 'predict --nodes 15 --latency 1 --trials 1000';
   expect((await raftLab(line)).out).toMatch(/\(current\)\s+<0\.38%/);

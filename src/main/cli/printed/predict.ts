@@ -210,7 +210,7 @@ function ideals(settings: ClusterSettings): string[] {
   if (places) {
     return [
       ...(constantPairs(settings).length > 0
-        ? ['Round trips between sites are assumed constant, which is the best case (--jitter).']
+        ? ['Round trips between sites are assumed constant. To let them vary, add --jitter.']
         : []),
       ...(isInstant ? ['Messages within a site are assumed to take no time (--latency).'] : []),
     ];
