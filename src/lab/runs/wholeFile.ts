@@ -1,35 +1,51 @@
 import { randomUUID } from 'node:crypto';
 import type { Stats } from 'node:fs';
-import { lstat, open, writeFile, type FileHandle } from 'node:fs/promises';
+import { lstat, open, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { removePath, renameFile } from '../../node/storage/busyFiles';
+import { copyAccess, copyPermissions } from './fileAccess';
 import { cannotWrite } from './folder';
+
+export type FileContent = string | readonly (string | Uint8Array)[] | AsyncIterable<string | Uint8Array>;
+
+/**
+ * By path, the version of each file that this process wrote and that has no ACL of its own. A running sweep rewrites
+ * such files at every checkpoint, where starting a program to look for an ACL would delay its trials.
+ */
+const plainVersions = new Map<string, string>();
+
+/** A change of permissions or of the ACL also changes a file's ctime. */
+const versionOf = ({ ino, ctimeMs }: Stats): string => `${ino}:${ctimeMs}`;
 
 /**
  * Writes a file atomically: readers never see a partial file, and the old content survives a failure. A replaced
- * file keeps its permissions and, as far as this user may set them, its owner and group. A link at `path` is replaced,
- * not followed, because a run folder may come from someone else; see `writeOutput` for paths that the user chose.
+ * file keeps its permissions, its ACL and, as far as this user may set them, its owner and group. A link at `path` is
+ * replaced, not followed, because a run folder may come from someone else; see `writeOutput` for paths that the user
+ * chose.
  *
- * @param mode permissions to use instead of the old file's
+ * @param mode permissions to use instead of the old file's permissions and ACL
  * @throws LabError `io`
  */
-export async function writeWhole(
-  path: string,
-  content: string | readonly (string | Uint8Array)[] | AsyncIterable<string | Uint8Array>,
-  mode?: number,
-): Promise<void> {
+export async function writeWhole(path: string, content: FileContent, mode?: number): Promise<void> {
   // Use a unique temporary name: the app and the CLI may write the same file concurrently.
   const part = join(dirname(path), `${randomUUID()}.part`);
   try {
     const old = await replacedFile(path);
     const file = await open(part, 'wx', mode ?? (old === null ? 0o666 : 0o600));
+    let isPlain = mode === undefined;
     try {
-      if (old !== null) await copyAccess(file, old, mode ?? old.mode & 0o777);
+      if (old !== null) {
+        if (mode !== undefined || plainVersions.get(path) === versionOf(old))
+          await copyPermissions(file, old, mode ?? old.mode & 0o777);
+        else isPlain = await copyAccess({ path, stats: old }, { path: part, file });
+      }
       await writeFile(file, content);
     } finally {
       await file.close();
     }
     await renameFile(part, path);
+    const written = isPlain ? await replacedFile(path) : null;
+    if (written !== null) plainVersions.set(path, versionOf(written));
   } catch (error) {
     // Remove the partial file, which wastes space on a disk that may be full.
     await removePath(part).catch(() => undefined);
@@ -41,19 +57,6 @@ export async function writeWhole(
 async function replacedFile(path: string): Promise<Stats | null> {
   const found = process.platform === 'win32' ? null : await lstat(path).catch(() => null);
   return found?.isFile() === true ? found : null;
-}
-
-/** Only root may set the owner, only a member may set the group, and file systems such as FAT refuse all three calls. */
-async function copyAccess(file: FileHandle, { uid, gid }: Stats, mode: number): Promise<void> {
-  const hasGroup = await file
-    .chown(uid, gid)
-    .catch(() => file.chown(-1, gid))
-    .then(
-      () => true,
-      () => false,
-    );
-  // Another group gets no more access than everyone else had.
-  await file.chmod(hasGroup ? mode : mode & (0o707 | ((mode & 0o7) << 3))).catch(() => undefined);
 }
 
 export { renameFile };
