@@ -1,4 +1,4 @@
-import { closeSync, createReadStream, fstatSync, openSync, readSync } from 'node:fs';
+import { closeSync, createReadStream, fstatSync, openSync, readSync, type BigIntStats } from 'node:fs';
 import { readFile, stat } from 'node:fs/promises';
 import { basename } from 'node:path';
 import { decodeText } from '../../shared/basics/decodeText';
@@ -68,6 +68,11 @@ export async function* readPieces(path: string): AsyncGenerator<Uint8Array> {
   } catch (error) {
     throw unreadable(path, error);
   }
+}
+
+/** Equal for all paths and links that lead to one file. */
+export function identityOf({ dev, ino }: BigIntStats): string {
+  return `${dev}:${ino}`;
 }
 
 /** Messages for common read failures, by system error code. */

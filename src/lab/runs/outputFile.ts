@@ -2,18 +2,19 @@ import { constants, type Stats } from 'node:fs';
 import { access, readlink, realpath, stat, writeFile } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
 import { cannotWrite, isSystemError } from './folder';
-import { writeWhole } from './wholeFile';
+import { writeWhole, type FileContent } from './wholeFile';
 
 /** Matches the targets of /dev/stdout and similar links. The shell holds them open, so they must not be replaced. */
 const DESCRIPTOR = /^\/(dev|proc\/\d+)\/fd\//;
 
 /**
  * Writes to a path that the user chose. A regular file is replaced atomically, keeping its symlinks, permissions,
- * owner and group. A file is written in place if replacing would break a hard link or change the ownership, and so are
- * pipes, devices and files in a read-only folder.
+ * ACL, owner and group. A file is written in place if replacing would break a hard link or change the ownership, and so
+ * are pipes, devices and files in a read-only folder. Call `checkOutput` first.
+ *
  * @throws LabError `io`, with the system error as its cause
  */
-export async function writeOutput(path: string, text: string): Promise<void> {
+export async function writeOutput(path: string, content: FileContent): Promise<void> {
   const refused = (error: unknown): never => {
     throw cannotWrite(path, error);
   };
@@ -21,21 +22,27 @@ export async function writeOutput(path: string, text: string): Promise<void> {
     isSystemError(error, 'ENOENT') ? null : refused(error),
   );
   const target = await followLinks(path).catch(refused);
-  if (found === null) return writeWhole(target, text);
+  if (found === null) return writeWhole(target, content);
   const isReplaceable =
     found.isFile() &&
     found.nlink === 1 &&
-    canKeepOwnership(found) &&
+    canKeepAccess(found) &&
     !DESCRIPTOR.test(target) &&
     (await isWritable(target)) &&
     (await isWritable(dirname(target)));
-  await (isReplaceable ? writeWhole(target, text) : writeFile(path, text).catch(refused));
+  await (isReplaceable ? writeWhole(target, content) : writeFile(path, content).catch(refused));
 }
 
-/** Whether this user may give a new file the same owner and group. Windows has no user ids. */
-function canKeepOwnership({ uid, gid }: Stats): boolean {
-  const user = process.geteuid?.() ?? 0;
+/** Whether this user may give a new file the same owner and group. On Windows, a new file would get its folder's ACL. */
+function canKeepAccess({ uid, gid }: Stats): boolean {
+  if (process.platform === 'win32') return false;
+  const user = process.geteuid?.();
   return user === 0 || (user === uid && process.getgroups?.().includes(gid) === true);
+}
+
+/** The file that a write to `path` reaches, which need not exist yet. */
+export function targetOf(path: string): Promise<string> {
+  return realpath(path).catch(() => followLinks(path));
 }
 
 /** Resolves symbolic links. Unlike `realpath`, it also follows a link whose target does not exist yet. */

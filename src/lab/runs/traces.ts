@@ -15,7 +15,7 @@ import { cannotWrite, isSystemError, runFolderOf } from './folder';
 import { writeWhole } from './wholeFile';
 
 /** File that holds the traces of a run on real nodes, one JSON line per trial. */
-const TRACES_FILE = 'traces.jsonl';
+export const TRACES_FILE = 'traces.jsonl';
 /** Size limit for one run's traces. A trial has a few hundred messages of about 200 bytes each. */
 const MOST_BYTES = 64 * 2 ** 20;
 const LINE_START = /^\{"trial":(\d+),/;

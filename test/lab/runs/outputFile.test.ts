@@ -72,6 +72,16 @@ describe.skipIf(process.platform === 'win32')('an output file chosen by the user
     expect(await readFile(path, 'utf8')).toBe('new');
   });
 
+  it('is written in place on Windows, which keeps its ACL', async () => {
+    const path = join(folder, 'report');
+    await writeFile(path, 'old');
+    const { ino } = await stat(path);
+    onTestFinished(() => void vi.restoreAllMocks());
+    vi.spyOn(process, 'platform', 'get').mockReturnValue('win32');
+    await writeOutput(path, 'new');
+    expect([(await stat(path)).ino, await readFile(path, 'utf8')]).toEqual([ino, 'new']);
+  });
+
   it('may be a pipe', async () => {
     const pipe = join(folder, 'pipe');
     execFileSync('mkfifo', [pipe]);

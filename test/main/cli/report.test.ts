@@ -1,4 +1,4 @@
-import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { cp, link, mkdtemp, readdir, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { parse } from 'csv-parse/sync';
@@ -49,6 +49,97 @@ describe('raft-lab report', () => {
       expect(err).toMatch(/apply only to a report of several runs/);
     }
     expect((await raftLab('report')).err).toMatch(/Specify one or more runs/);
+  });
+});
+
+describe('the output of raft-lab report', () => {
+  const contents = async (run: string) =>
+    Promise.all((await readdir(run)).map(async (name) => [name, await readFile(join(run, name), 'utf8')]));
+
+  async function refusal(run: string, out: string): Promise<string> {
+    const { code, err } = await raftLab('report', run, '--csv', 'compact', '--out', out);
+    expect(code).toBe(2);
+    return err;
+  }
+
+  it.each([
+    'trials.csv',
+    'terms.csv',
+    'experiment.json',
+    'summary.json',
+    'about.json',
+    'traces.jsonl',
+    'Trials.CSV',
+  ])('never becomes %s of the reported run or of another', async (name) => {
+    const runs = [await recorded('reported'), await recorded('other')];
+    const before = await Promise.all(runs.map(contents));
+    for (const run of runs) {
+      expect(await refusal(runs[0]!, join(run, name))).toContain(
+        `would replace the ${name} of the stored run ${basename(run)}: choose another output.`,
+      );
+    }
+    expect(await Promise.all(runs.map(contents))).toEqual(before);
+  });
+
+  it.skipIf(process.platform === 'win32').each([
+    ['symbolic', symlink],
+    ['hard', link],
+  ])('does not reach a run through a %s link', async (_kind, makeLink) => {
+    const runs = [await recorded('reported'), await recorded('other')];
+    const before = await Promise.all(runs.map(contents));
+    for (const run of runs) {
+      for (const name of await readdir(run)) {
+        const out = join(folder, `${basename(run)}-${name}.out`);
+        await makeLink(join(run, name), out);
+        expect(await refusal(runs[0]!, out)).toContain('choose another output');
+      }
+    }
+    expect(await Promise.all(runs.map(contents))).toEqual(before);
+  });
+
+  it.skipIf(process.platform === 'win32')(
+    'does not follow a report.html that links to the trials',
+    async () => {
+      const run = await recorded('shared');
+      await symlink('trials.csv', join(run, 'report.html'));
+      expect(await raftLab('report', run)).toMatchObject({
+        code: 2,
+        err: expect.stringContaining('trials.csv'),
+      });
+    },
+  );
+
+  it('spares the trials of a reported run that has lost its other files', async () => {
+    const run = await recorded('damaged');
+    for (const name of await readdir(run)) if (name !== 'trials.csv') await rm(join(run, name));
+    expect(await refusal(run, join(run, 'trials.csv'))).toContain('both an input and an output');
+  });
+
+  it('spares the files of a sweep and of its cells', async () => {
+    const flags = [
+      '--engine',
+      'simulation',
+      '--vary',
+      'nodes=3,5',
+      '--trials',
+      '5',
+      '--out',
+      folder,
+      '--json',
+    ];
+    const sweep = JSON.parse((await raftLab('sweep', ...flags)).out).folder;
+    const run = await recorded('reported');
+    for (const name of ['sweep.json', 'progress.json', 'cells.csv', 'machines.json'])
+      expect(await refusal(run, join(sweep, name))).toContain('of the stored sweep');
+    expect(await refusal(run, join(sweep, 'cells/cell-0001/trials.csv'))).toContain('stored run cell-0001');
+  });
+
+  it('may be written again, in a run’s folder or beside an experiment file', async () => {
+    const run = await recorded('reported');
+    await writeFile(join(folder, 'experiment.json'), '{ "trials": 1 }');
+    const outputs = [join(run, 'compact.csv'), join(folder, 'trials.csv')];
+    for (const out of [...outputs, ...outputs])
+      expect(await raftLab('report', run, '--csv', 'full', '--out', out)).toMatchObject({ code: 0 });
   });
 });
 

@@ -133,6 +133,28 @@ describe('the input of diagnose', () => {
     expect(await refusal(join(path, '..'), '--csv', path)).toMatch(/both an input and an output/);
   });
 
+  it('is not overwritten if it is the configuration of --present', async () => {
+    const path = join(emptyFolder(), 'etcd.yaml');
+    writeFileSync(path, 'election-timeout: 1000\n');
+    expect(await refusal(SLOW_DISK, '--present', path, '--replay', path)).toMatch(
+      /both an input and an output/,
+    );
+  });
+
+  it('is refused before an output could replace a stored run’s file', async () => {
+    const run = emptyFolder();
+    writeFileSync(join(run, 'experiment.json'), '{ "startedAt": "2026-11-21T07:56:12Z" }');
+    expect(await refusal(SLOW_DISK, '--csv', join(run, 'trials.csv'))).toMatch(/of the stored run/);
+  });
+
+  it.runIf(CAN_LINK)('is refused if two outputs are one file', async () => {
+    const folder = emptyFolder();
+    symlinkSync('a', join(folder, 'b'));
+    expect(await refusal(SLOW_DISK, '--csv', join(folder, 'a'), '--report', join(folder, 'b'))).toMatch(
+      /different files/,
+    );
+  });
+
   it.each([
     ['--replay-on etcd', /needs --replay/],
     ['--csv a --report ./a', /different files/],

@@ -12,6 +12,7 @@ import { openRun } from '../../../lab/runs/openRun';
 import { writeOutput } from '../../../lab/runs/outputFile';
 import { LabError, messageOf } from '../../../shared/basics/errors';
 import { damageInWords } from '../../../shared/results/runs/comparison';
+import { checkOutput, storedFilesIn } from '../../../service/protectedFiles';
 import { VERSION } from '../../../service/version';
 import { command, several } from '../../../terminal/commandLine/command';
 import { choice, onOff, text, describeDefault, type Values } from '../../../terminal/commandLine/flag';
@@ -74,6 +75,7 @@ async function writeReport(flags: Values<typeof FLAGS>, names: readonly string[]
     process.stdout.write(content);
     return 0;
   }
+  await checkOutput(out, (await Promise.all(found.map(({ folder }) => storedFilesIn(folder)))).flat());
   await writeOutput(out, content).catch((error: unknown) => {
     const reason = messageOf(error instanceof LabError ? error.cause : error);
     throw new LabError('bad-argument', `Cannot write the report to ${out}: ${reason}.`, {

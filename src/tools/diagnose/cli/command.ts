@@ -1,8 +1,7 @@
-import { resolve } from 'node:path';
 import { diagnose as diagnoseLogs } from '../remedy/diagnose';
 import { diagnosisReportPage } from '../diagnosisReport';
 import { shellLine } from '../../../lab/report/measureCommand';
-import { writeOutput } from '../../../lab/runs/outputFile';
+import { targetOf, writeOutput } from '../../../lab/runs/outputFile';
 import { LabError } from '../../../shared/basics/errors';
 import { megabytes } from '../../../shared/basics/format';
 import { MAX_NODES } from '../../../shared/basics/ids';
@@ -10,6 +9,7 @@ import { plainLine } from '../../../shared/basics/plainLine';
 import { REPLAY_ENGINES, type Diagnosis } from '../../../shared/diagnosis/diagnosis';
 import { electionsCsv } from '../../../shared/diagnosis/electionsCsv';
 import { replayFile, whyNoReplay } from '../../../shared/diagnosis/replayFile';
+import { checkOutput } from '../../../service/protectedFiles';
 import { VERSION } from '../../../service/version';
 import { command, several } from '../../../terminal/commandLine/command';
 import {
@@ -72,9 +72,10 @@ export const diagnose = command({
         'bad-argument',
         'Specify log files or folders, or pipe in a log. See raft-lab help diagnose.',
       );
-    const outputs = outputsOf(flags);
+    const outputs = await outputsOf(flags);
     const present = presentOf(flags);
     const found = await findLogs(paths.length === 0 ? ['-'] : paths, outputs);
+    for (const path of outputs) await checkOutput(path, [...found.inputs, flags.present ?? '']);
     for (const path of found.skipped) note(`${plainLine(path)} was skipped: it is not a regular file.`);
     const diagnosis = await withProgress(found, (onProgress) =>
       diagnoseLogs(found.sources, { present, nodes: flags.nodes, onProgress }),
@@ -90,13 +91,14 @@ export const diagnose = command({
   },
 });
 
-function outputsOf({ csv, report, replay, replayOn }: Given): string[] {
+async function outputsOf({ csv, report, replay, replayOn }: Given): Promise<string[]> {
   if (replayOn !== undefined && replay === undefined)
     throw new LabError('bad-argument', '--replay-on needs --replay FILE.');
   const paths = [csv, report, replay].filter((path) => path !== undefined);
   if (paths.some((path) => path === '' || path === '-'))
     throw new LabError('bad-argument', '--csv, --report and --replay need a file name.');
-  if (new Set(paths.map((path) => resolve(path))).size < paths.length)
+  const targets = await Promise.all(paths.map((path) => targetOf(path).catch(() => path)));
+  if (new Set(targets).size < paths.length)
     throw new LabError('bad-argument', '--csv, --report and --replay need different files.');
   return paths;
 }

@@ -1,7 +1,7 @@
 import type { BigIntStats } from 'node:fs';
 import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { readPieces, systemCodeOf, unreadable } from '../../../lab/basics/inputFile';
+import { identityOf, readPieces, systemCodeOf, unreadable } from '../../../lab/basics/inputFile';
 import type { LogSources } from '../remedy/diagnose';
 import { isOwnExport } from '../logs/ownExports';
 import { LabError } from '../../../shared/basics/errors';
@@ -9,6 +9,8 @@ import { MAX_LOG_FILES, tooMany } from '../../../shared/basics/limits';
 
 export interface FoundLogs {
   readonly sources: LogSources;
+  /** Paths of everything that `sources` reads. */
+  readonly inputs: readonly string[];
   /** Total size of the log files, or null if one of them is a pipe. */
   readonly bytes: number | null;
   /** Paths of sockets, pipes and devices found in folders, skipped because reading them could block forever. */
@@ -20,8 +22,7 @@ export interface FoundLogs {
  * twice, as through the links in /var/log/containers, is read once.
  *
  * @param outputs files that the command will write; earlier versions of them found in folders are skipped
- * @throws LabError `bad-file` for an unreadable path or empty folder; `bad-argument` if an output would overwrite an
- * input
+ * @throws LabError `bad-file` for an unreadable path or empty folder
  */
 export async function findLogs(paths: readonly string[], outputs: readonly string[]): Promise<FoundLogs> {
   const existing = await Promise.all(outputs.map((path) => stat(path, { bigint: true }).catch(() => null)));
@@ -40,10 +41,7 @@ export async function findLogs(paths: readonly string[], outputs: readonly strin
       return count;
     }
     const isNamed = folders.length === 0;
-    if (written.has(identity)) {
-      if (!isNamed && (await isReplaceable(path))) return 0;
-      throw new LabError('bad-argument', `${path} is both an input and an output: choose another output.`);
-    }
+    if (!isNamed && written.has(identity) && (await isReplaceable(path))) return 0;
     if (!isNamed && !found.isFile()) {
       skipped.push(path);
       return 0;
@@ -66,14 +64,13 @@ export async function findLogs(paths: readonly string[], outputs: readonly strin
         ? { name: 'standard input', chunks: process.stdin as AsyncIterable<Buffer> }
         : { name: path, chunks: readPieces(path), path: bytes === null ? undefined : path },
     ),
+    inputs: all.map(({ path }) => (path === '-' ? '/dev/stdin' : path)),
     bytes: all.some(({ bytes }) => bytes === null)
       ? null
       : all.reduce((sum, { bytes }) => sum + (bytes ?? 0), 0),
     skipped,
   };
 }
-
-const identityOf = ({ dev, ino }: BigIntStats): string => `${dev}:${ino}`;
 
 async function isReplaceable(path: string): Promise<boolean> {
   for await (const first of readPieces(path)) return isOwnExport(first);
