@@ -6,6 +6,27 @@ ipcRenderer.on(ipcChannel.port, ({ ports }) => {
   window.postMessage(PORT_MESSAGE, window.location.origin, ports);
 });
 
+/** Tells the app which files the user has opened, so that no export replaces them. */
+function reportOpened(files: FileList | null | undefined): void {
+  const paths = Array.from(files ?? [], (file) => webUtils.getPathForFile(file));
+  if (paths.length > 0) ipcRenderer.send(ipcChannel.opened, paths);
+}
+// Listen in the capture phase, because the page clears an input once it has the files.
+window.addEventListener(
+  'drop',
+  ({ dataTransfer }) => {
+    reportOpened(dataTransfer?.files);
+  },
+  true,
+);
+window.addEventListener(
+  'change',
+  ({ target }) => {
+    if (target instanceof HTMLInputElement) reportOpened(target.files);
+  },
+  true,
+);
+
 const bridge: Bridge = {
   connect() {
     ipcRenderer.send(ipcChannel.connect);

@@ -15,6 +15,7 @@ import { setupConnections } from './connections';
 import { setupDownloads } from './downloads';
 import { setupLockdown } from './lockdown';
 import { setupMenu } from './menu';
+import { setupOpenedFiles } from './openedFiles';
 import { pageOrigin } from './pageOrigin';
 import { withinLimit } from './timeLimit';
 import { unpacked } from './unpacked';
@@ -68,7 +69,7 @@ export async function setupDesktop({ out, runsFolder, log }: DesktopOptions): Pr
   if (isBuiltPage) setupAppScheme(await listStaticFiles(join(out, 'renderer')), lab.files);
   else setupDevServer(origin, lab.files);
   setupLockdown(origin);
-  setupDownloads();
+  setupDownloads(setupOpenedFiles(origin));
   setupMenu();
   const connected = setupConnections(lab, origin);
   return {

@@ -1,14 +1,72 @@
-import { session } from 'electron';
+import { createReadStream, mkdtempSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, extname, join } from 'node:path';
+import { app, BrowserWindow, dialog, session, type WebContents } from 'electron';
+import { removeDataFolder } from '../../lab/cluster/dataFolder';
+import { writeOutput } from '../../lab/runs/outputFile';
+import { messageOf } from '../../shared/basics/errors';
 import { ipcChannel } from '../../shared/contract/bridge';
 import type { SavedFile } from '../../shared/results/export';
+import { checkOutput } from '../../service/protectedFiles';
+import type { InputsAt } from './openedFiles';
 
-/** Notifies the window of each download's outcome, because the user can cancel Electron's save dialog. */
-export function setupDownloads(): void {
-  session.defaultSession.on('will-download', (_event, item, contents) => {
-    item.once('done', (_done, state) => {
-      if (contents.isDestroyed()) return;
-      const saved: SavedFile = { fileName: item.getFilename(), path: item.getSavePath(), state };
-      contents.send(ipcChannel.saved, saved);
-    });
+/**
+ * Saves the window's downloads by the same rules as the command line's outputs, and tells the window each outcome.
+ * Electron's own save dialog would let Chromium replace any file, so a download goes to a temporary folder first.
+ */
+export function setupDownloads(inputsAt: InputsAt): void {
+  const savedPaths = new Set<string>();
+  let lastFolder: string | undefined;
+
+  async function save(download: string, fileName: string, contents: WebContents): Promise<SavedFile> {
+    const path = await askForPath(join(lastFolder ?? app.getPath('downloads'), fileName), contents);
+    if (path === null) return { fileName, state: 'cancelled' };
+    lastFolder = dirname(path);
+    await checkOutput(path, savedPaths.has(path) ? [] : await inputsAt(path));
+    await writeOutput(path, createReadStream(download));
+    savedPaths.add(path);
+    return { fileName, state: 'completed', path };
+  }
+
+  session.defaultSession.on('will-download', (event, item, contents) => {
+    const fileName = item.getFilename();
+    const tell = (saved: SavedFile): void => {
+      if (!contents.isDestroyed()) contents.send(ipcChannel.saved, saved);
+    };
+    const fail = (error: unknown): void => {
+      tell({ fileName, state: 'failed', problem: messageOf(error) });
+    };
+    try {
+      // Electron takes the path only during this event. The next lab removes a folder of this name that was left behind.
+      const folder = mkdtempSync(join(tmpdir(), `raft-lab-${process.pid}-`));
+      const download = join(folder, 'download');
+      item.setSavePath(download);
+      item.once('done', (_done, state) => {
+        const saving =
+          state === 'completed'
+            ? save(download, fileName, contents)
+            : Promise.reject(new Error(`The temporary folder ${tmpdir()} may be full.`));
+        void saving.finally(() => removeDataFolder(folder)).then(tell, fail);
+      });
+    } catch (error) {
+      event.preventDefault();
+      fail(error);
+    }
   });
+}
+
+/** Null if the user cancels the dialog, or has closed the window. */
+async function askForPath(defaultPath: string, contents: WebContents): Promise<string | null> {
+  const window = contents.isDestroyed() ? null : BrowserWindow.fromWebContents(contents);
+  if (window === null) return null;
+  const extension = extname(defaultPath).slice(1);
+  const { canceled, filePath } = await dialog.showSaveDialog(window, {
+    defaultPath,
+    filters: [
+      { name: extension.toUpperCase(), extensions: [extension] },
+      { name: 'All files', extensions: ['*'] },
+    ],
+    properties: ['createDirectory', 'showOverwriteConfirmation'],
+  });
+  return canceled ? null : filePath;
 }

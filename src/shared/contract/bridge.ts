@@ -23,6 +23,7 @@ export const ipcChannel = {
   connect: 'raft-lab:connect',
   port: PORT_MESSAGE,
   menuAction: 'raft-lab:menu-action',
+  opened: 'raft-lab:opened',
   saved: 'raft-lab:saved',
 } as const;
 

@@ -40,11 +40,10 @@ export interface FileOffer {
   readonly rows: number | null;
 }
 
-/** The result of saving a file from the window. A full disk, for example, gives `interrupted`. */
-export const savedFileSchema = z.object({
-  fileName: z.string(),
-  /** The destination path. Empty if the user chose none. */
-  path: z.string(),
-  state: z.enum(['completed', 'cancelled', 'interrupted']),
-});
+/** The result of saving a file from the desktop app's window. */
+export const savedFileSchema = z.discriminatedUnion('state', [
+  z.object({ fileName: z.string(), state: z.literal('completed'), path: z.string() }),
+  z.object({ fileName: z.string(), state: z.literal('cancelled') }),
+  z.object({ fileName: z.string(), state: z.literal('failed'), problem: z.string() }),
+]);
 export type SavedFile = z.infer<typeof savedFileSchema>;

@@ -8,9 +8,19 @@ const postMessage = vi.fn();
 
 vi.mock('electron', () => ({
   ipcRenderer,
+  webUtils: { getPathForFile: ({ name }: File) => `/logs/${name}` },
   contextBridge: { exposeInMainWorld: (name: string, value: unknown) => exposed.set(name, value) },
 }));
-vi.stubGlobal('window', { postMessage, location: { origin: 'app://lab' } });
+const page = new EventEmitter();
+class FileInput {
+  constructor(readonly files: File[] | null) {}
+}
+vi.stubGlobal('HTMLInputElement', FileInput);
+vi.stubGlobal('window', {
+  postMessage,
+  location: { origin: 'app://lab' },
+  addEventListener: page.on.bind(page),
+});
 await import('../../../src/preload/index');
 const bridge = exposed.get('raftLab') as Bridge;
 
@@ -49,4 +59,14 @@ it('onSaved delivers the outcome of saved files until unsubscribed', () => {
   stop();
   ipcRenderer.emit(ipcChannel.saved, {}, file);
   expect(heard).toEqual([file]);
+});
+
+it('the paths of dropped and picked files are reported to the app', () => {
+  page.emit('drop', { dataTransfer: { files: [new File([], 'm1.log')] } });
+  page.emit('change', { target: new FileInput([new File([], 'm2.log')]) });
+  page.emit('change', { target: new FileInput(null) });
+  expect(ipcRenderer.send.mock.calls).toEqual([
+    [ipcChannel.opened, ['/logs/m1.log']],
+    [ipcChannel.opened, ['/logs/m2.log']],
+  ]);
 });

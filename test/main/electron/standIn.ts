@@ -9,6 +9,7 @@ export function electronStandIn() {
     name: 'Raft Lab',
     quit: vi.fn(),
     exit: vi.fn(),
+    getPath: (name: string) => `/${name}`,
     whenReady: () => Promise.resolve(),
   });
   const ipcMain = new EventEmitter();
@@ -26,7 +27,13 @@ export function electronStandIn() {
     ipcMain,
     protocol,
     session: { defaultSession },
-    dialog: { showMessageBoxSync: vi.fn(({ cancelId }: Electron.MessageBoxSyncOptions) => cancelId) },
+    dialog: {
+      showMessageBoxSync: vi.fn(({ cancelId }: Electron.MessageBoxSyncOptions) => cancelId),
+      showSaveDialog:
+        vi.fn<
+          (parent: unknown, options: Electron.SaveDialogOptions) => Promise<Electron.SaveDialogReturnValue>
+        >(),
+    },
     shell: { openExternal: vi.fn(async (_url: string) => Promise.resolve()) },
     MessageChannelMain: StandInChannel,
     BrowserWindow: StandInWindow,
@@ -74,9 +81,12 @@ class StandInChannel {
 class StandInWindow extends NativeWindow {
   static readonly all: StandInWindow[] = [];
   static getAllWindows = () => StandInWindow.all;
+  static fromWebContents = (contents: unknown) =>
+    StandInWindow.all.find(({ webContents }) => webContents === contents) ?? null;
   static getFocusedWindow = (): StandInWindow | null => StandInWindow.all[0] ?? null;
   readonly webContents = Object.assign(new EventEmitter(), {
     send: vi.fn(),
+    isDestroyed: () => false,
     navigationHistory: { goBack: vi.fn(), goForward: vi.fn() },
   });
   readonly loadURL = vi.fn(async () => Promise.resolve());

@@ -57,12 +57,12 @@ describe('the message after saving a file', () => {
     const file = { fileName: 'trials.csv', path: '/home/me/trials.csv' };
     heard({ ...file, state: 'completed' });
     heard({ ...file, path: '', state: 'cancelled' });
-    heard({ ...file, state: 'interrupted' });
+    heard({ ...file, state: 'failed', problem: 'The disk is full.' });
     heard({ state: 'of no kind' });
     expect(texts()).toEqual([
       'done: trials.csv saved as /home/me/trials.csv',
       'problem: trials.csv was not saved: you cancelled it.',
-      expect.stringMatching(/^problem: trials.csv could not be saved as .* enough free space\.$/),
+      'problem: trials.csv was not saved. The disk is full.',
     ]);
   });
 

@@ -36,18 +36,16 @@ export function useSaving() {
   function heard(message: unknown): void {
     const parsed = savedFileSchema.safeParse(message);
     if (!parsed.success) return;
-    const { fileName, path, state } = parsed.data;
-    switch (state) {
+    const file = parsed.data;
+    switch (file.state) {
       case 'completed':
-        toasts.done(`${fileName} saved as ${path}`);
+        toasts.done(`${file.fileName} saved as ${file.path}`);
         break;
       case 'cancelled':
-        toasts.problem(`${fileName} was not saved: you cancelled it.`);
+        toasts.problem(`${file.fileName} was not saved: you cancelled it.`);
         break;
-      case 'interrupted':
-        toasts.problem(
-          `${fileName} could not be saved${path === '' ? '' : ` as ${path}`}: choose a writable folder with enough free space.`,
-        );
+      case 'failed':
+        toasts.problem(`${file.fileName} was not saved. ${file.problem}`);
         break;
     }
   }
