@@ -5,6 +5,7 @@ import { AppLog } from './appLog';
 import { FailureReporter, onUnhandledFailure } from './failures';
 import { Launcher } from './launcher';
 import { setupLifecycle } from './lifecycle';
+import { isOnlyInstance } from './singleInstance';
 
 /**
  * Starts the desktop app from the build output folder `out`, unless the app is already running. Never rejects: failures
@@ -16,16 +17,16 @@ export async function launch(out: string): Promise<void> {
   const launcher = new Launcher(process.env['RAFT_LAB_LAUNCH_FILE'], log);
   // A browser that the app opens must not pass the file on to an app that the browser starts.
   delete process.env['RAFT_LAB_LAUNCH_FILE'];
-  if (!app.requestSingleInstanceLock()) {
-    launcher.tell('second-instance');
-    app.quit();
-    return;
-  }
   const failures = new FailureReporter(log, launcher);
   onUnhandledFailure((error) => void failures.fail(error));
-  log.write(`Raft Lab ${VERSION} is starting on ${process.platform}-${process.arch}`);
-  launcher.tell('started');
   try {
+    if (!isOnlyInstance(userData)) {
+      launcher.tell('second-instance');
+      app.quit();
+      return;
+    }
+    log.write(`Raft Lab ${VERSION} is starting on ${process.platform}-${process.arch}`);
+    launcher.tell('started');
     // Imported inside the try block so that a damaged installation is reported like any other failure.
     const { setupDesktop } = await import('./desktop');
     const runsFolder = process.env['RAFT_LAB_RUNS'] ?? join(userData, 'runs');

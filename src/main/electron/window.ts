@@ -44,9 +44,21 @@ export async function openWindow(
   window.webContents.on('console-message', ({ level, message, sourceId, lineNumber }) => {
     if (level === 'error') log.write(`window: ${message} (${sourceId}:${lineNumber})`);
   });
-  await window.loadURL(`${origin}/`).catch((error: unknown) => {
-    // Ignore the load error if the user closed the window before the page loaded.
-    if (!window.isDestroyed()) throw error;
-  });
+  await load(window, `${origin}/`);
   return window;
+}
+
+/**
+ * Loads the page, or waits until the window is gone if the user closes it meanwhile. Electron destroys the page of a
+ * closing window first, which rejects the load while `window.isDestroyed()` is still false.
+ */
+async function load(window: BrowserWindow, url: string): Promise<void> {
+  const { webContents } = window;
+  let isClosing = false;
+  window.once('close', () => (isClosing = true));
+  const closed = new Promise<void>((resolve) => window.once('closed', resolve));
+  await window.loadURL(url).catch((error: unknown) => {
+    if (isClosing || window.isDestroyed() || webContents.isDestroyed()) return closed;
+    throw error;
+  });
 }

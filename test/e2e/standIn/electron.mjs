@@ -1,10 +1,11 @@
 import { fork } from 'node:child_process';
 import { EventEmitter } from 'node:events';
-import { readFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { chromium } from 'playwright-core';
 import { pageSide } from './pageSide.mjs';
-import { emitExit, NativeWindow, outputModes, requireReady, WORK_AREA } from './rules.mjs';
+import { emitExit, NativeContents, NativeWindow, outputModes, requireReady, WORK_AREA } from './rules.mjs';
 
 /**
  * Stands in for the `electron` module where its binary is not: the app's main process runs under Node, its windows are
@@ -38,7 +39,15 @@ class App extends EventEmitter {
     this.ready = true;
   }
 
+  /** Also false if the lock cannot be created (shell/browser/api/electron_api_app.cc). */
   requestSingleInstanceLock() {
+    try {
+      mkdirSync(userData, { recursive: true });
+      writeFileSync(join(userData, 'SingletonLock'), '');
+      rmSync(join(userData, 'SingletonLock'));
+    } catch {
+      return false;
+    }
     return process.env['STAND_IN_SECOND_INSTANCE'] === undefined;
   }
 
@@ -114,7 +123,7 @@ class MessageChannelMain {
   }
 }
 
-class WebContents extends EventEmitter {
+class WebContents extends NativeContents {
   static count = 0;
   id = (WebContents.count += 1);
   /** @type {Page | null} */
@@ -125,6 +134,11 @@ class WebContents extends EventEmitter {
   /** @param {string} code */
   async executeJavaScript(code) {
     return this.page?.evaluate(code);
+  }
+
+  async capturePage() {
+    const png = await this.page?.screenshot();
+    return { isEmpty: () => png === undefined, toPNG: () => png };
   }
 
   setWindowOpenHandler() {
@@ -196,6 +210,14 @@ class BrowserWindow extends NativeWindow {
     seen['preferences'] = options.webPreferences;
     BrowserWindow.all.push(this);
     app.emit('web-contents-created', {}, this.webContents);
+    this.once('closed', () => {
+      BrowserWindow.all = BrowserWindow.all.filter((window) => window !== this);
+      void this.webContents.page?.close();
+      // The app's own listeners of `closed` run first.
+      queueMicrotask(() => {
+        if (BrowserWindow.all.length === 0 && !app.emit('window-all-closed')) app.quit();
+      });
+    });
   }
 
   static getAllWindows() {
@@ -212,21 +234,10 @@ class BrowserWindow extends NativeWindow {
     if (!context) throw new Error('the test started no browser');
     const page = await context.newPage();
     await this.webContents.attach(page, this.options.webPreferences.preload);
-    page.on('close', () => {
-      BrowserWindow.all = BrowserWindow.all.filter((window) => window !== this);
-      this.emit('closed');
-      if (BrowserWindow.all.length === 0 && !app.emit('window-all-closed')) app.quit();
-    });
-    await page.goto(toWeb(url), { timeout: 0 });
-    if (process.env['STAND_IN_HIDDEN_WINDOW'] !== undefined) this.hide();
-  }
-
-  destroy() {
-    void this.webContents.page?.close();
-  }
-
-  isDestroyed() {
-    return !BrowserWindow.all.includes(this);
+    page.on('close', () => void this.closeWith(this.webContents));
+    const loading = this.webContents.load(page.goto(toWeb(url), { timeout: 0 }));
+    if (process.env['STAND_IN_CLOSE_WHILE_LOADING'] !== undefined) void this.closeWith(this.webContents);
+    await loading;
   }
 }
 

@@ -15,11 +15,31 @@ export function requireReady(isReady, api) {
   if (!isReady) throw new Error(`${api} cannot be used before the app is ready`);
 }
 
+export class NativeContents extends EventEmitter {
+  #isDestroyed = false;
+
+  isDestroyed = () => this.#isDestroyed;
+
+  destroy() {
+    this.#isDestroyed = true;
+    this.emit('destroyed');
+  }
+
+  /** Settles as `loading` does, unless the page is destroyed first (lib/browser/api/web-contents.ts). @param {Promise<unknown>} loading */
+  load(loading) {
+    return new Promise((resolve, reject) => {
+      this.once('destroyed', () => reject(new Error('ERR_FAILED (-2) loading the page')));
+      loading.then(resolve, reject);
+    });
+  }
+}
+
 /** Never emits `ready-to-show`, like a hidden window on Wayland (electron/electron#48859). */
 export class NativeWindow extends EventEmitter {
   #isMinimized = false;
   #isFocused = false;
   #isShown;
+  #isDestroyed = false;
 
   /** @param {{ show?: boolean }} options */
   constructor({ show = true }) {
@@ -30,6 +50,26 @@ export class NativeWindow extends EventEmitter {
   isVisible = () => this.#isShown && !this.#isMinimized;
   isMinimized = () => this.#isMinimized;
   isFocused = () => this.#isFocused;
+  isDestroyed = () => this.#isDestroyed;
+
+  /**
+   * Closes as by the close button. The page goes first, which rejects a pending load, and the window follows in a later
+   * task (shell/browser/api/electron_api_browser_window.cc).
+   *
+   * @param {NativeContents} contents
+   */
+  async closeWith(contents) {
+    this.emit('close');
+    contents.destroy();
+    await new Promise((resolve) => setImmediate(resolve));
+    this.destroy();
+  }
+
+  destroy() {
+    if (this.#isDestroyed) return;
+    this.#isDestroyed = true;
+    this.emit('closed');
+  }
 
   show() {
     this.#isShown = true;

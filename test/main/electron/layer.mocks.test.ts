@@ -245,6 +245,19 @@ describe('the window', () => {
     expect([window.isVisible(), window.isFocused()]).toEqual([true, true]);
   });
 
+  it('may be closed while its page loads', async () => {
+    electron.BrowserWindow.loading.mockReturnValueOnce(new Promise(() => undefined));
+    const opening = openWindow('/preload.cjs', APP_ORIGIN, log);
+    const window = electron.BrowserWindow.all.at(-1)!;
+    void window.closeWith(window.webContents);
+    expect((await opening).isDestroyed()).toBe(true);
+  });
+
+  it('reports a page that fails to load', async () => {
+    electron.BrowserWindow.loading.mockRejectedValueOnce(new Error('ERR_FAILED'));
+    await expect(openWindow('/preload.cjs', APP_ORIGIN, log)).rejects.toThrow('ERR_FAILED');
+  });
+
   it('logs the page’s errors', async () => {
     const { webContents } = await openWindow('/preload.cjs', APP_ORIGIN, log);
     webContents.emit('console-message', { level: 'info', message: 'fine', sourceId: 'a.js', lineNumber: 1 });

@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events';
 import { PassThrough } from 'node:stream';
 import { vi } from 'vitest';
-import { emitExit, NativeWindow, outputModes, WORK_AREA } from '../../e2e/standIn/rules.mjs';
+import { emitExit, NativeContents, NativeWindow, outputModes, WORK_AREA } from '../../e2e/standIn/rules.mjs';
 
 /** As much of the `electron` module as the app's small layer touches, each part keeping what was done to it. */
 export function electronStandIn() {
@@ -80,19 +80,16 @@ class StandInChannel {
 
 class StandInWindow extends NativeWindow {
   static readonly all: StandInWindow[] = [];
+  static readonly loading = vi.fn(() => Promise.resolve());
   static getAllWindows = () => StandInWindow.all;
   static fromWebContents = (contents: unknown) =>
     StandInWindow.all.find(({ webContents }) => webContents === contents) ?? null;
   static getFocusedWindow = (): StandInWindow | null => StandInWindow.all[0] ?? null;
-  readonly webContents = Object.assign(new EventEmitter(), {
+  readonly webContents = Object.assign(new NativeContents(), {
     send: vi.fn(),
-    isDestroyed: () => false,
     navigationHistory: { goBack: vi.fn(), goForward: vi.fn() },
   });
-  readonly loadURL = vi.fn(async () => Promise.resolve());
-  destroyed = false;
-  readonly destroy = () => (this.destroyed = true);
-  readonly isDestroyed = () => this.destroyed;
+  readonly loadURL = vi.fn(() => this.webContents.load(StandInWindow.loading()));
 
   constructor(readonly options: Electron.BrowserWindowConstructorOptions) {
     super(options);
