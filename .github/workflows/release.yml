@@ -91,7 +91,7 @@ jobs:
       contents: write
     steps:
       - uses: actions/download-artifact@v7
-        with: { path: files, merge-multiple: true }
+        with: { pattern: '{package,installer-*}', path: files, merge-multiple: true }
       # With the installers among them, the checksums are others than those of `npm run release`.
       - run: |
           mv files/NOTES.md .

@@ -1,4 +1,4 @@
-# `npm run check` and `npm run compatibility` once, and `npm test` on each system.
+# On each system, the desktop app on real Electron, and all tests.
 # A test that needs what a runner lacks is listed as "not run".
 name: test
 on:
@@ -9,15 +9,45 @@ on:
 permissions:
   contents: read
 jobs:
-  check:
-    runs-on: ubuntu-24.04
+  desktop:
+    name: Desktop app, ${{ matrix.os }}
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { os: ubuntu-24.04, node: 20 }
+          - { os: macos-latest, node: 24 }
+          - { os: windows-latest, node: 24 }
+    runs-on: ${{ matrix.os }}
     timeout-minutes: 30
+    defaults:
+      run: { shell: bash }
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
-        with: { node-version: 20 }
-      - run: npm run check
-      - run: npm run compatibility
+        with: { node-version: '${{ matrix.node }}' }
+      - name: Start a display, and allow Electron's sandbox (Linux)
+        if: runner.os == 'Linux'
+        run: |
+          sudo apt-get update
+          sudo apt-get install -y --no-install-recommends xvfb
+          Xvfb :99 -screen 0 1440x900x24 >/dev/null 2>&1 &
+          echo DISPLAY=:99 >> "$GITHUB_ENV"
+          # Ubuntu denies user namespaces, which the sandbox needs, to programs without an AppArmor profile.
+          sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
+      # As in a user's new clone, this step also installs the packages, builds, and downloads Electron.
+      - name: Self-test
+        run: |
+          mkdir test-artifacts
+          npm start -- --self-test 2>&1 | tee test-artifacts/self-test.log
+      # Fails if Electron is missing, because Vitest then finds no test file.
+      - name: npm start reaches a ready window
+        if: ${{ !cancelled() }}
+        run: npm test -- test/e2e/electronSmoke.test.ts
+      - name: Keep the screenshots and logs
+        if: ${{ always() }}
+        uses: actions/upload-artifact@v7
+        with: { name: 'desktop-${{ matrix.os }}', path: test-artifacts }
   test:
     name: ${{ matrix.os }}, Node ${{ matrix.node }}
     strategy:
@@ -45,14 +75,10 @@ jobs:
           sudo chmod +x /usr/sbin/policy-rc.d
           sudo apt-get update
           sudo apt-get install -y --no-install-recommends \
-            etcd-server nats-server openvswitch-switch redis-server fish zsh xvfb xauth
-          # Ubuntu denies user namespaces, which Electron's sandbox needs, to programs without an AppArmor profile.
-          sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
+            etcd-server nats-server openvswitch-switch redis-server fish zsh acl
       - name: Install servers and shells (macOS)
         if: runner.os == 'macOS'
         # The system's bash 3.2 cannot source a process substitution, which the completion test does.
         # No etcd: the tests are written against 3.4, which Homebrew does not have.
         run: brew install nats-server openvswitch redis bash fish
-      - run: npm ci --ignore-scripts
-      - run: npx install-electron
-      - run: ${{ runner.os == 'Linux' && 'xvfb-run --auto-servernum' || '' }} npm test
+      - run: npm run test:all

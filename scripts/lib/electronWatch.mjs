@@ -76,6 +76,7 @@ function watchStart(child, file, stopped) {
       if (endingS >= EXIT_LIMIT_S) kill(child, report);
     } else if (stage === 'ready') {
       clearInterval(timer);
+      say('Raft Lab is ready in its own window.');
     } else if (stopped.aborted || stage === 'failed') {
       endingS = 0;
     } else if (idleS >= HANG_LIMIT_S) {

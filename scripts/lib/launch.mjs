@@ -11,6 +11,8 @@ import { setUp } from './setup.mjs';
 /**
  * @typedef {object} Hosts
  * @property {(binary: string) => import('./electronWatch.mjs').ElectronCommand} electron
+ * @property {(electron: import('./electronWatch.mjs').ElectronCommand) => Promise<void>} [selfTest] if the command has
+ *   `--self-test`
  * @property {(options: { port: string | undefined, open: boolean }) => Promise<void>} browser
  */
 
@@ -21,39 +23,58 @@ import { setUp } from './setup.mjs';
  * @param {Hosts} hosts
  */
 export async function launch(command, hosts) {
-  const wish = readArguments(command);
-  if (wish.help) return void process.stdout.write(usage(command));
+  const { selfTest } = hosts;
+  const wish = readArguments(command, selfTest !== undefined);
+  if (wish.help) return void process.stdout.write(usage(command, selfTest !== undefined));
   await setUp();
+  if (wish['self-test'] === true) {
+    const binary = await obtainElectron();
+    if (binary.path === null) throw new SetupError(`${binary.why}: the desktop app cannot be tested.`);
+    return selfTest?.(hosts.electron(binary.path));
+  }
   const why = wish.browser ? null : await tryElectron(command, hosts.electron);
   if (why === undefined) return;
   if (why !== null) say(`${why}: the lab opens in your browser instead.`);
   await hosts.browser({ port: wish.port, open: !wish['no-open'] && hasDesktop() });
 }
 
-/** @param {string} command */
-function usage(command) {
+/** @param {string} command @param {boolean} hasSelfTest */
+function usage(command, hasSelfTest) {
+  const selfTest = `${`${command} -- --self-test`.padEnd(36)} checks the desktop app on this machine, and exits\n`;
   return `${command.padEnd(36)} Raft Lab in its own window, or in your browser if that is not possible
 ${command} -- --browser [--port N] [--no-open]
 ${''.padEnd(36)} in your browser; --no-open only prints the address
-`;
+${hasSelfTest ? selfTest : ''}`;
 }
 
-/** @param {string} command */
-function readArguments(command) {
+/** @param {string} command @param {boolean} hasSelfTest */
+function readArguments(command, hasSelfTest) {
   try {
     const { values } = parseArgs({
       options: {
         browser: { type: 'boolean', default: false },
         port: { type: 'string' },
         'no-open': { type: 'boolean', default: false },
+        ...(hasSelfTest && { 'self-test': { type: 'boolean' } }),
         help: { type: 'boolean', default: false },
       },
     });
-    return { ...values, browser: values.browser || values.port !== undefined || values['no-open'] };
+    const browser = values.browser || values.port !== undefined || values['no-open'];
+    if (browser && values['self-test'] === true) throw new Error('--self-test tests no browser');
+    return { ...values, browser };
   } catch (error) {
     const [sentence] = messageOf(error).split('. ');
-    throw new SetupError(`${sentence}: ${command} takes --browser, --port N and --no-open, after \`--\`.`, 2);
+    const flags = `--browser, --port N and --no-open${hasSelfTest ? ', or --self-test' : ''}`;
+    throw new SetupError(`${sentence}: ${command} takes ${flags}, after \`--\`.`, 2);
   }
+}
+
+/** @returns {Promise<{ path: string } | { path: null, why: string }>} Electron's binary, or why no window can open */
+async function obtainElectron() {
+  if (!hasDesktop()) return { path: null, why: 'No display is available' };
+  const found = await findElectron(ROOT);
+  const fetched = found === null ? await fetchElectron(ROOT) : { path: found };
+  return fetched.path === null ? { path: null, why: `Electron's binary ${fetched.why}` } : fetched;
 }
 
 /**
@@ -65,10 +86,8 @@ function readArguments(command) {
  * @returns {Promise<string | undefined>}
  */
 export async function tryElectron(command, electron) {
-  if (!hasDesktop()) return 'No display is available';
-  const found = await findElectron(ROOT);
-  const fetched = found === null ? await fetchElectron(ROOT) : { path: found };
-  if (fetched.path === null) return `Electron's binary ${fetched.why}`;
+  const fetched = await obtainElectron();
+  if (fetched.path === null) return fetched.why;
   const ended = await watchElectron(electron(fetched.path)).catch(messageOf);
   if (typeof ended === 'string') return `Electron could not be started (${ended})`;
   const why = ended.isStopped ? undefined : await whyNoWindow(ended, fetched.path);

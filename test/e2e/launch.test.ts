@@ -7,6 +7,7 @@ import { dirname, join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import type { SelfTestResult } from '../../src/main/electron/selfTest';
 import { listStaticFiles } from '../../src/service/windows/staticFiles';
+import { npmStart } from './npmStart';
 import { startStandInApp, type StandInApp, type StandInOptions } from './standInApp';
 import { launchSharedChromium, OUT, type SharedChromium } from './support';
 
@@ -87,11 +88,13 @@ describe('a failed launch', () => {
     expect(failed.process.exitCode).toBeNull();
   });
 
-  it('names a log in a temporary folder when the user’s folder cannot be written', async () => {
+  it('names a profile that cannot be written, and a log in a temporary folder', async () => {
     await writeFile(join(folder, 'file'), '');
     const failed = start({ userData: join(folder, 'file'), env: { TMPDIR: folder } });
     expect(await failed.exitCode).toBe(1);
-    expect(await namedLog(failed)).toContain('Results cannot be written');
+    expect(await namedLog(failed)).toContain(
+      `The profile folder ${join(folder, 'file')} cannot be written to`,
+    );
   });
 
   it('logs the nodes’ own output when they cannot start, and keeps the window open', async () => {
@@ -106,6 +109,38 @@ describe('a failed launch', () => {
   });
 });
 
+it.each([
+  ['STAND_IN_CLOSE_WHILE_LOADING', 'closed'],
+  ['STAND_IN_SECOND_INSTANCE', 'second-instance'],
+])('with %s, the app tells its launcher "%s" and exits with 0', async (variable, stage) => {
+  const stages = join(folder, 'stages');
+  const ended = start({ env: { [variable]: '1', RAFT_LAB_LAUNCH_FILE: stages } });
+  expect([await ended.exitCode, ended.dialogs]).toEqual([0, []]);
+  expect((await readFile(stages, 'utf8')).match(/(?<="stage":")[\w-]+/g)?.at(-1)).toBe(stage);
+});
+
+// electronSmoke.test.ts makes this check with real Electron.
+it.skipIf(process.platform === 'win32').each([
+  ['works', 'user data', 'Raft Lab is ready in its own window.'],
+  ['has no profile', 'electron', /profile folder .* cannot be written to .*: the lab opens in your browser/],
+])('npm start says where the lab opens if the desktop app %s', async (_what, profile, outcome) => {
+  const binary = join(folder, 'electron');
+  const register = new URL('./standIn/register.mjs', import.meta.url).href;
+  await writeFile(binary, `#!/bin/sh\nexec "${process.execPath}" --import "${register}" "$@"\n`, {
+    mode: 0o755,
+  });
+  const printed = await npmStart({
+    ELECTRON_EXEC_PATH: binary,
+    DISPLAY: ':none',
+    BROWSER: 'true',
+    TMPDIR: folder,
+    RAFT_LAB_RUNS: join(folder, 'runs'),
+    STAND_IN_CDP: browser.address,
+    STAND_IN_USER_DATA: join(folder, profile),
+  });
+  expect(printed).toMatch(outcome);
+});
+
 describe('--self-test', () => {
   async function selfTest(options: Partial<StandInOptions>, ...more: string[]) {
     const file = join(folder, 'results', 'result.json');
@@ -114,7 +149,8 @@ describe('--self-test', () => {
     expect(tested.dialogs).toEqual([]);
     const result = JSON.parse(await readFile(file, 'utf8')) as SelfTestResult;
     const failedAt = result.steps.find(({ passed }) => !passed)?.name;
-    return { exitCode, ...result, failedAt, log: await readFile(`${file}.log`, 'utf8') };
+    const screenshot = await readFile(`${file}.png`, 'latin1').catch(() => '');
+    return { exitCode, ...result, failedAt, log: await readFile(`${file}.log`, 'utf8'), screenshot };
   }
 
   it('passes beside a running app, reports late timers, and writes neither to the user’s files nor into the app', async () => {
@@ -125,6 +161,7 @@ describe('--self-test', () => {
     const env = { STAND_IN_SECOND_INSTANCE: '1', RAFT_LAB_RUNS: join(userData, 'my runs') };
     const result = await selfTest({ out, env });
     expect(result, result.log).toMatchObject({ exitCode: 0, passed: true, error: null, failedAt: undefined });
+    expect(result.screenshot.slice(1, 4)).toBe('PNG');
     expect(result.steps.at(-1)?.name).toBe('read the scenarios');
     expect(result.maxTimerLateMs).toBeGreaterThanOrEqual(500);
     expect(await readdir(userData)).toEqual([]);
@@ -132,55 +169,12 @@ describe('--self-test', () => {
     expect(await readdir(out, { recursive: true })).toEqual(installed);
   });
 
-  it('fails when its window is not visible', async () => {
-    const result = await selfTest({ env: { STAND_IN_HIDDEN_WINDOW: '1' } });
-    expect(result).toMatchObject({ exitCode: 1, error: 'The window is not visible.' });
-  });
-
+  // selfTestSteps.test.ts has a failure of each step.
   it('fails when nodes cannot start', async () => {
     const result = await selfTest({ out: await brokenNodes() });
     expect(result).toMatchObject({ exitCode: 1, passed: false, failedAt: 'start the nodes' });
     expect(result.log).toContain('broken on purpose');
-  });
-
-  it('fails when nodes die as they replace their log', async () => {
-    const refuseRename = `{
-      const fs = require('node:fs');
-      const refusing = (rename) => (from, to, ...rest) => {
-        if (String(to).endsWith('.wal') && fs.existsSync(to)) process.exit(1);
-        return rename(from, to, ...rest);
-      };
-      fs.rename = refusing(fs.rename);
-      fs.renameSync = refusing(fs.renameSync);
-      fs.promises.rename = refusing(fs.promises.rename);
-    }`;
-    const out = await buildWith('main/raftNode.cjs', (text) => refuseRename + compactSooner(text));
-    const result = await selfTest({ out });
-    expect(result).toMatchObject({ exitCode: 1, passed: false, failedAt: 'compact the logs' });
-    expect(result.error).toContain('ended unexpectedly');
-  });
-
-  it('fails when the hosts of fast mode cannot start', async () => {
-    const refuseHosting = 'if (process.argv.includes("--host")) throw new Error("no host on purpose");';
-    const out = await buildWith('main/raftNode.cjs', (text) => refuseHosting + compactSooner(text));
-    const result = await selfTest({ out });
-    expect(result).toMatchObject({ exitCode: 1, passed: false, failedAt: 'measure in fast mode' });
-    expect(result.error).toContain('The measurement did not finish.');
-    expect(result.log).toContain('no host on purpose');
-  });
-
-  it('fails when a fast measurement ends without trials', async () => {
-    const out = await buildWith('main/raftNode.cjs', compactSooner);
-    const chunks = join(out, 'main/chunks');
-    for (const name of await readdir(chunks)) {
-      const text = await readFile(join(chunks, name), 'utf8');
-      await writeFile(join(chunks, name), text.replace('new TrialNumbers(', '$&0 * '));
-    }
-    expect(await selfTest({ out })).toMatchObject({
-      exitCode: 1,
-      failedAt: 'measure in fast mode',
-      error: 'The measurement finished 0 of 2 trials.',
-    });
+    expect(result.screenshot.slice(1, 4)).toBe('PNG');
   });
 
   it('fails at its time limit when nodes hang', async () => {
@@ -197,6 +191,13 @@ describe('--self-test', () => {
     await page.getByRole('button', { name: 'Experiments', exact: true }).waitFor();
     await page.close();
     expect(await tested).toMatchObject({ exitCode: 1, passed: false });
+  });
+
+  it('does not write its result over a file of a stored run', async () => {
+    const file = join(folder, 'experiment.json');
+    await writeFile(file, '{ "startedAt": "2026-11-21T07:56:12Z" }');
+    expect(await start({ args: [`--self-test=${file}`] }).exitCode).toBe(1);
+    expect(await readFile(file, 'utf8')).toContain('startedAt');
   });
 
   it('rejects a non-numeric time limit and writes the error to its default file', async () => {

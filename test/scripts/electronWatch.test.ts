@@ -141,7 +141,9 @@ describe('the browser does not open', () => {
     await release();
     expect(await why).toBeUndefined();
     expect(process.exitCode).toBe(9);
-    expect(printed).toBe(`Raft Lab ended unexpectedly (exit code 9). ${HINT}\nDetails are in app.log\n`);
+    expect(printed).toBe(
+      `Raft Lab is ready in its own window.\nRaft Lab ended unexpectedly (exit code 9). ${HINT}\nDetails are in app.log\n`,
+    );
   });
 
   it('after Ctrl+C, which also ends an Electron that hangs', async () => {

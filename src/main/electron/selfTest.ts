@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { inspect, parseArgs } from 'node:util';
-import { app } from 'electron';
+import { app, BrowserWindow } from 'electron';
 import { LabError, messageOf } from '../../shared/basics/errors';
 import { VERSION } from '../../service/version';
 import { AppLog } from './appLog';
@@ -13,6 +13,7 @@ import { withinLimit } from './timeLimit';
 const DEFAULT_LIMIT_S = 180;
 const MAX_LIMIT_S = 3600;
 const CLOSE_MS = 5000;
+const SCREENSHOT_MS = 10_000;
 
 /** Content of the self-test's result file, which is rewritten at every step so that it shows where a crash occurred. */
 export interface SelfTestResult {
@@ -46,7 +47,10 @@ export async function selfTest(out: string, argv: readonly string[]): Promise<vo
     maxTimerLateMs: null,
     error: null,
   };
-  const save = (): void => {
+  const save = async (): Promise<void> => {
+    // Imported late, as the lab is, so that a damaged installation reaches the log.
+    const { checkOutput } = await import('../../service/protectedFiles');
+    await checkOutput(file);
     writeFileSync(file, `${JSON.stringify(result, null, 2)}\n`);
   };
   const cleanups: (() => unknown)[] = [];
@@ -59,7 +63,7 @@ export async function selfTest(out: string, argv: readonly string[]): Promise<vo
     const entry: SelfTestResult['steps'][number] = { name, passed: false, ms: null };
     result.steps.push(entry);
     log.write(`Step: ${name}`);
-    save();
+    await save();
     const startedMs = performance.now();
     const value = await work();
     entry.passed = true;
@@ -96,11 +100,14 @@ export async function selfTest(out: string, argv: readonly string[]): Promise<vo
   }
   let exitCode = result.passed ? 0 : 1;
   try {
-    save();
+    await save();
   } catch (error) {
     log.write(`The result cannot be written: ${messageOf(error)}`);
     exitCode = 1;
   }
+  await saveScreenshot(`${file}.png`).catch((error: unknown) => {
+    log.write(`No screenshot was saved: ${messageOf(error)}`);
+  });
   for (const cleanup of cleanups) {
     try {
       await cleanup();
@@ -110,6 +117,19 @@ export async function selfTest(out: string, argv: readonly string[]): Promise<vo
     }
   }
   app.exit(exitCode);
+}
+
+/** Saves the window as it is at the end of the test, whether the test passed or failed. */
+async function saveScreenshot(path: string): Promise<void> {
+  const [window] = BrowserWindow.getAllWindows();
+  if (window === undefined) throw new Error('There is no window.');
+  const image = await withinLimit(
+    window.webContents.capturePage(),
+    SCREENSHOT_MS,
+    'The window does not draw.',
+  );
+  if (image.isEmpty()) throw new Error('The window is empty.');
+  writeFileSync(path, image.toPNG());
 }
 
 /** Returns a promise that rejects on an unhandled error or a quit request, which would otherwise exit with code 0. */
