@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { trialsForHalfWidth, wilson } from '../../../src/shared/basics/proportion';
 import { seededRandom } from '../../../src/node/random';
@@ -50,16 +51,12 @@ describe('wilson', () => {
 });
 
 describe('trialsForHalfWidth', () => {
-  it.each([
-    // docs/measuring.md; its figures were found in steps of 1%, so they may lie above the exact ones by as much.
-    [0.01, 457],
-    [0.05, 1851],
-    [0.2, 6165],
-    [0.5, 9675],
-  ])('estimates that ±0.01 at a rate of %f takes about %i trials', (p, documented) => {
-    const trials = trialsForHalfWidth(p, 0.01);
-    expect(trials).toBeLessThanOrEqual(documented);
-    expect(trials * 1.01 + 1).toBeGreaterThanOrEqual(documented);
+  it.each([1, 5, 20, 50])('gives the manual’s number of trials for ±0.01 at a rate of %i%%', (percent) => {
+    const manual = readFileSync(new URL('../../../docs/measuring.md', import.meta.url), 'utf8');
+    const documented = new RegExp(`([\\d,]+) (?:trials at a rate of|at) ${percent}%`).exec(
+      /known to ±0\.01\..*/.exec(manual)![0],
+    );
+    expect(documented?.[1]).toBe(trialsForHalfWidth(percent / 100, 0.01).toLocaleString('en-US'));
   });
 
   it('is exact: one trial fewer is too few', () => {
