@@ -56,7 +56,8 @@ describe('with the behavior of Windows', () => {
     expect(readdirSync(dataFolder).filter((name) => name.endsWith('.snapshot'))).toHaveLength(3);
   });
 
-  it.each(readdirSync(SCENARIOS))('scenario %s holds', async (file) => {
+  // scenario.test.ts runs every scenario. These two depend on timers, signals and files.
+  it.each(['random-timeouts.yaml', 'vote-survives-restart.yaml'])('scenario %s holds', async (file) => {
     const { code, out } = await finishIn(folder.path, 'scenario', join(SCENARIOS, file));
     expect(out).toMatch(/(\d+) of \1 steps went as expected/);
     expect(code).toBe(0);

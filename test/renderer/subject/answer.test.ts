@@ -150,7 +150,7 @@ it('a recommendation that changes the heartbeat says why, and the key compares b
 });
 
 it('Live says why no range is recommended', async () => {
-  await live({ loss: 0.6 });
+  await live({ nodes: 3, loss: 0.6 });
   expect(card()).toContain('No range is recommended: timeouts do not compensate for more than 50% loss.');
   expect(primaries()).toEqual(['MeasureM']);
 });

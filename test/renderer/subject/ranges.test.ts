@@ -17,7 +17,6 @@ const { start, lastCall } = oneWindow();
 let saved;
 beforeEach(() => {
   saved = [];
-  vi.stubGlobal('fetch', () => Promise.resolve(new Response('')));
   vi.spyOn(URL, 'createObjectURL').mockImplementation((blob) => `blob:${saved.push(blob)}`);
   vi.spyOn(HTMLAnchorElement.prototype, 'click').mockReturnValue();
 });

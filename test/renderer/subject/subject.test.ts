@@ -16,7 +16,6 @@ const { start, opened, lastCall } = oneWindow();
 let saved: Blob[];
 beforeEach(() => {
   saved = [];
-  vi.stubGlobal('fetch', () => Promise.resolve(new Response('')));
   vi.spyOn(URL, 'createObjectURL').mockImplementation((blob) => `blob:${saved.push(blob as Blob)}`);
   vi.spyOn(HTMLAnchorElement.prototype, 'click').mockReturnValue();
 });

@@ -140,24 +140,19 @@ describe('advise', () => {
     expect(out).toContain('Current  election-timeout 2000 ms');
   });
 
-  it('lists all systems with --json, and exits with 1 if no setting meets the goals', async () => {
+  it('lists its inputs and all systems with --json, and exits with 1 if no setting meets the goals', async () => {
     const { code, out } = await raftLab(
-      'advise --nodes 3 --goal-p99 50 --round-trip 100 --max-split 0.1% --stall exponential:5 --persist 0 --json',
+      'advise --no-pre-vote --nodes 3 --goal-p99 50ms --round-trip 100 --max-split 0.1% --stall exponential:5 --persist 0 --json',
     );
     expect(code).toBe(1);
     const advice = JSON.parse(out) as Record<string, unknown>;
-    expect(advice['feasible']).toBe(false);
-    expect(Object.keys(advice['systems'] as object)).toHaveLength(systemIdSchema.options.length);
-    expect((advice['why'] as string[])[0]).toMatch(/^No setting meets all goals here/);
-  });
-
-  it('turns off PreVote with --no-pre-vote and leaves CheckQuorum on', async () => {
-    // `--json` also advises every system. A goal that their defaults meet spares a search for each.
-    const { out } = await raftLab('advise --no-pre-vote --nodes 3 --goal-p99 60000ms --json');
-    expect(JSON.parse(out)).toMatchObject({
-      goal: { p99DowntimeMs: 60_000 },
+    expect(advice).toMatchObject({
+      feasible: false,
+      goal: { p99DowntimeMs: 50 },
       environment: { preVote: false, checkQuorum: true },
     });
+    expect(Object.keys(advice['systems'] as object)).toHaveLength(systemIdSchema.options.length);
+    expect((advice['why'] as string[])[0]).toMatch(/^No setting meets all goals here/);
   });
 
   it.each([

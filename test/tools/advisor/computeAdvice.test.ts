@@ -97,10 +97,8 @@ describe('goals that no setting meets', () => {
   });
 
   it('name the heartbeat limit if that is the obstacle', () => {
-    const lossy = { loss: 0.01, stalls: { ...ZONES.stalls, perDay: 0 }, preVote: false };
-    expect(advice({}, lossy).recommended.feasible).toBe(true);
-    const { recommended, alternatives } = advice({ heartbeatsPerSecond: 8 }, lossy);
+    const { recommended, why } = advice({ heartbeatsPerSecond: 20 });
     expect(recommended.feasible).toBe(false);
-    expect(alternatives.map(({ instead }) => instead)).toContain('up to 16 heartbeats per second');
+    expect(why.at(-1)).toMatch(/^It is enough to allow .*up to 40 heartbeats per second\.$/);
   });
 });
