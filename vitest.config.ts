@@ -8,8 +8,9 @@ import { hasPackaging } from './scripts/lib/packaging.mjs';
 import { ROOT } from './scripts/lib/project.mjs';
 import { hasRedis } from './scripts/lib/redis.mjs';
 import { BUSY_MACHINE_FLAGS, COMPUTING_FLAGS, FAST_NODE_START } from './scripts/lib/steps.mjs';
+import { filesOf } from './scripts/lib/tiers.mjs';
 
-/** What needs Electron's binary and a display; where they are not, npm test says that it was not run. */
+/** What needs Electron's binary and a display; where they are not, the run says so. */
 const electronOnly =
   (await findElectron(ROOT)) !== null && hasDesktop() ? [] : ['test/e2e/electronSmoke.test.ts'];
 
@@ -42,6 +43,10 @@ const mutant = process.env['RAFT_MUTANT'];
 /** Set by `npm test`: a new folder in which its projects share their compiled modules. */
 const modules = process.env['RAFT_LAB_TEST_MODULES'];
 
+/** Set by `npm test` and `npm run mutants`. Without it, both tiers run. */
+const tier = process.env['RAFT_LAB_TEST_TIER'];
+const otherTier = tier === undefined ? [] : filesOf(tier === 'first' ? 'rest' : 'first');
+
 /** The projects that run in Node have the same plugins, because only then do they share compiled modules. */
 const plugins = [mutant !== undefined && mutate(mutant)];
 
@@ -57,14 +62,17 @@ export default defineConfig({
     // Vitest would leave one processor to itself: half of a small machine.
     maxWorkers: CORES,
     ...(modules !== undefined && { experimental: { fsModuleCache: true, fsModuleCachePath: modules } }),
-    tags: [{ name: 'slow', description: 'Left out of `npm run test:quick`.' }],
+    tags: [
+      { name: 'slow', description: 'Left out of `npm test`.' },
+      { name: 'essential', description: 'Part of `npm test`, although it starts nodes or a browser.' },
+    ],
     projects: [
       {
         plugins,
         test: {
           name: 'unit',
           include: ['test/{shared,node,lab,service,tools,main,conformance,scripts}/**/*.test.ts'],
-          exclude: [WITH_MOCKS],
+          exclude: [WITH_MOCKS, ...otherTier],
           isolate: false,
           setupFiles: ['test/fineTimers.ts'],
           ...COMPUTING,
@@ -75,6 +83,7 @@ export default defineConfig({
         test: {
           name: 'mocks',
           include: [WITH_MOCKS],
+          exclude: otherTier,
           ...COMPUTING,
         },
       },
@@ -83,6 +92,7 @@ export default defineConfig({
         test: {
           name: 'window',
           include: ['test/renderer/**/*.test.ts'],
+          exclude: otherTier,
           environment: 'happy-dom',
           setupFiles: ['test/renderer/withoutDevtools.ts'],
           isolate: false,
@@ -94,7 +104,7 @@ export default defineConfig({
         test: {
           name: 'processes',
           include: ['test/processes/**/*.test.ts'],
-          exclude: redisOnly,
+          exclude: [...redisOnly, ...otherTier],
           sequence: { groupOrder: 1 },
           maxWorkers: CORES + 1,
           isolate: false,
@@ -106,7 +116,7 @@ export default defineConfig({
         test: {
           name: 'e2e',
           include: ['test/e2e/**/*.test.ts'],
-          exclude: [...electronOnly, ...packagingOnly],
+          exclude: [...electronOnly, ...packagingOnly, ...otherTier],
           sequence: { groupOrder: 2 },
           // A browser and its lab keep more than one processor busy.
           maxWorkers: Math.ceil(CORES / 4),
@@ -119,6 +129,7 @@ export default defineConfig({
         test: {
           name: 'realtime',
           include: ['test/realtime/**/*.test.ts'],
+          exclude: otherTier,
           sequence: { groupOrder: 3 },
           // These tests wait nearly all the time.
           maxWorkers: 2 * CORES,

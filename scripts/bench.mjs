@@ -1,11 +1,11 @@
 import { join } from 'node:path';
-import { ensureChromium } from './lib/chromium.mjs';
+import { requireChromium } from './lib/chromium.mjs';
 import { main, ROOT } from './lib/project.mjs';
 import { setUp } from './lib/setup.mjs';
 
 await main(async () => {
   await setUp();
-  process.env['CHROMIUM_PATH'] = await ensureChromium();
+  process.env['CHROMIUM_PATH'] = await requireChromium();
   const { build } = await import('vite');
   const outDir = join(ROOT, 'out/bench');
   await build({

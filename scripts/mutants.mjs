@@ -7,7 +7,10 @@ const VITEST = ['node_modules/vitest/vitest.mjs', 'run', '--project', 'unit'];
 const CORE_TESTS = 'test/node/raft';
 const TORTURE_TEST = 'test/node/torture.test.ts';
 
-/** Do the Raft core's tests fail when the core is wrong? Words after the command choose mutants by their names. */
+/**
+ * Do the Raft core's tests fail when the core is wrong? Only the tests of `npm test` count. Words after the command
+ * choose mutants by their names.
+ */
 await main(async () => {
   await setUp({ build: false });
   const wanted = process.argv.slice(2).join(' ');
@@ -32,7 +35,7 @@ await main(async () => {
  */
 async function runTests(mutant, tests) {
   let log = '';
-  const env = { ...process.env, RAFT_MUTANT: mutant, NO_COLOR: '1' };
+  const env = { ...process.env, RAFT_MUTANT: mutant, RAFT_LAB_TEST_TIER: 'first', NO_COLOR: '1' };
   // A run with --bail can end without reporting any test, so only a complete run shows that a mutant survives.
   for (const flags of [['--bail=1'], []]) {
     await run(process.execPath, [...VITEST, ...flags, tests], { env, onOutput: (text) => (log += text) });

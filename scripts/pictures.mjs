@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { ensureChromium } from './lib/chromium.mjs';
+import { requireChromium } from './lib/chromium.mjs';
 import { main, ROOT, say, SetupError } from './lib/project.mjs';
 import { setUp } from './lib/setup.mjs';
 
@@ -53,7 +53,7 @@ await main(async () => {
     throw new SetupError(`There is no picture ${unknown.join(', ')}: there are ${all.join(', ')}.`, 2);
   }
   await setUp();
-  const executablePath = await ensureChromium();
+  const executablePath = await requireChromium();
   const { chromium } = await import('playwright-core');
   const args = process.getuid?.() === 0 ? ['--no-sandbox'] : [];
   const browser = await chromium.launch({ executablePath, args });

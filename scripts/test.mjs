@@ -1,26 +1,32 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { ensureChromium } from './lib/chromium.mjs';
+import { NO_CHROMIUM, requireChromium, workingChromium } from './lib/chromium.mjs';
 import { hasDesktop } from './lib/desktop.mjs';
 import { findElectron } from './lib/electron.mjs';
 import { hasPackaging } from './lib/packaging.mjs';
-import { main, messageOf, ROOT } from './lib/project.mjs';
+import { main, messageOf, ROOT, SetupError } from './lib/project.mjs';
 import { hasRedis } from './lib/redis.mjs';
 import { setUp } from './lib/setup.mjs';
 import { runStep, stepResult } from './lib/steps.mjs';
 import { findSystems } from './lib/systems.mjs';
 import { runVitest, sum, tallyLines } from './lib/tally.mjs';
+import { filesOf } from './lib/tiers.mjs';
 import { timingLines } from './lib/timing.mjs';
 
+/** @typedef {import('./lib/tiers.mjs').Tier} Tier */
 /** @typedef {import('./lib/timing.mjs').Timed} Timed */
 /** @typedef {import('./lib/tally.mjs').Tally & { files?: readonly Timed[] }} Result */
 
-/** `--also="SCRIPT ARG…"` adds a Node script, or an npm command, that runs before the tests and counts as one test. */
-const ALSO = '--also=';
+/** What `npm run test:all` runs besides Vitest. Each command counts as one test. */
+const COMMANDS = ['npm run check', 'npm exec -- raft-lab --version', 'npm run compatibility'];
 
 /** @type {(Timed & Result)[]} */
 const stages = [];
+
+/** Printed at the end, where the reader of a long log finds them. @type {string[]} */
+const omissions = [];
+const notRun = (/** @type {string} */ what) => omissions.push(`not run: ${what}\n`);
 
 /** A signal ends the programs that are running, and no further stage starts. */
 let isStopped = false;
@@ -28,15 +34,18 @@ for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.once(signal, () =>
 
 await main(async () => {
   const words = process.argv.slice(2);
-  const commands = words.filter((word) => word.startsWith(ALSO)).map((word) => word.slice(ALSO.length));
-  const only = words.filter((word) => !word.startsWith(ALSO));
+  const only = words.filter((word) => word !== '--all' && word !== '--rest');
+  /** Undefined: both. @type {Tier | undefined} */
+  const tier = words.includes('--rest') ? 'rest' : words.includes('--all') ? undefined : 'first';
+  if (tier === 'rest' && only.length > 0) throw new SetupError('--rest takes no further arguments.', 2);
   await stage('install', () => setUp({ build: false }).then(() => sum([])));
-  await (only.length === 0 ? sharingModules(() => runAll(commands)) : runOnly(only, commands));
+  await (only.length === 0 ? sharingModules(() => runTier(tier)) : runOnly(only));
   const total = sum(stages);
   const files = stages.flatMap((result) => result.files ?? []);
-  await sayWhatWasNotRun();
+  if (only.length > 0 || tier !== 'first') await sayWhatIsMissing();
+  else notRun(`${filesOf('rest').length} slower test files, which \`npm run test:all\` runs`);
   process.stdout.write(timingLines([...stages, { name: 'total', ms: performance.now() }], files));
-  process.stdout.write(tallyLines(total));
+  process.stdout.write(omissions.join('') + tallyLines(total));
   if (total.failures.length > 0) process.exitCode = 1;
 });
 
@@ -56,27 +65,27 @@ async function sharingModules(work) {
  * at a lower priority. An open window uses processor time for as long as its test lasts, so slowing `e2e` down adds work:
  * `window` gets only half of the processors. The tests that assert on real time run last, alone.
  *
- * @param {readonly string[]} commands
+ * @param {Tier | undefined} tier
  */
-async function runAll(commands) {
+async function runTier(tier) {
+  const env = { RAFT_LAB_TEST_TIER: tier };
   const building = build();
   // The commands fill the processors, and would starve the tests that have a low priority.
-  if (commands.length > 0 && (await building)) await runCommands(commands);
-  const computing = runProjects(['window'], { lowPriority: true }, '--maxWorkers=50%').then(() =>
-    runProjects(['unit', 'mocks'], { lowPriority: true }),
+  if (tier !== 'first' && (await building)) await runCommands();
+  const computing = runProjects(['window'], { env, lowPriority: true }, '--maxWorkers=50%').then(() =>
+    runProjects(['unit', 'mocks'], { env, lowPriority: true }),
   );
   const isBuilt = await building;
-  if (isBuilt) await runInChromium('e2e', ['--project=e2e']);
-  if (isBuilt) await runProjects(['processes']);
+  if (isBuilt) await runInChromium(env, { isOptional: tier === 'first' });
+  if (isBuilt) await runProjects(['processes'], { env });
   await computing;
-  if (isBuilt) await runProjects(['realtime']);
+  const hasRealtime = tier !== 'first' || filesOf(tier).some((path) => path.startsWith('test/realtime/'));
+  if (isBuilt && hasRealtime) await runProjects(['realtime'], { env });
 }
 
-/** @param {readonly string[]} only Vitest's arguments @param {readonly string[]} commands */
-async function runOnly(only, commands) {
-  if (!(await build())) return;
-  await runCommands(commands);
-  await runInChromium('tests', only);
+/** Runs the tests that Vitest's arguments choose, whatever their tier. @param {readonly string[]} only */
+async function runOnly(only) {
+  if (await build()) await stage('tests', () => runVitest(only, { env: { RAFT_LAB_TEST_TIER: undefined } }));
 }
 
 /** @param {string} name @param {() => Promise<Result>} work */
@@ -95,48 +104,44 @@ async function build() {
   return failures.length === 0;
 }
 
-/**
- * Runs one command per processor at a time. The commands keep their priority, because they may have time limits.
- *
- * @param {readonly string[]} commands
- */
-async function runCommands(commands) {
-  const queue = commands.values();
+/** Runs one command per processor at a time. The commands keep their priority, because they may have time limits. */
+async function runCommands() {
+  const queue = COMMANDS.values();
   const work = async () => {
     for (const line of queue) await stage(line, () => runStep(line, line.split(' ')));
   };
   await Promise.all(Array.from({ length: availableParallelism() }, work));
 }
 
-/** @param {readonly string[]} names @param {{ lowPriority?: boolean }} [options] @param {string[]} flags Vitest's */
+/** @param {readonly string[]} names @param {Parameters<typeof runVitest>[1]} options @param {string[]} flags Vitest's */
 function runProjects(names, options, ...flags) {
   const args = [...names.map((name) => `--project=${name}`), ...flags];
   return stage(names.join(', '), () => runVitest(args, options));
 }
 
-/** @param {string} name @param {readonly string[]} args Vitest's arguments */
-function runInChromium(name, args) {
-  return stage(name, () =>
-    ensureChromium().then(
-      (chromium) => runVitest(args, { env: { CHROMIUM_PATH: chromium } }),
+/** @param {NodeJS.ProcessEnv} env @param {{ isOptional: boolean }} options whether a missing browser is no failure */
+function runInChromium(env, { isOptional }) {
+  return stage('e2e', () =>
+    (isOptional ? workingChromium() : requireChromium()).then(
+      (chromium) => {
+        if (chromium !== null)
+          return runVitest(['--project=e2e'], { env: { ...env, CHROMIUM_PATH: chromium } });
+        notRun(`the journey from the first screen to a CSV. ${NO_CHROMIUM}`);
+        return sum([]);
+      },
       (error) => ({ passed: 0, failures: [messageOf(error)] }),
     ),
   );
 }
 
 /** Names the tests whose requirements this machine lacks. vitest.config.ts excludes them by the same rules. */
-async function sayWhatWasNotRun() {
-  if (!hasRedis())
-    process.stdout.write('not run: sweeps on several machines, as there is no redis-server here\n');
-  if (!hasPackaging()) {
-    process.stdout.write(
-      'not run: the app as it is installed (`npm run package -- --check` fetches what it needs)\n',
-    );
-  }
-  if ((await findElectron(ROOT)) === null) process.stdout.write('not run: no Electron binary here\n');
-  else if (!hasDesktop()) process.stdout.write('not run: Electron is here, but no display for its window\n');
+async function sayWhatIsMissing() {
+  if (!hasRedis()) notRun('sweeps on several machines, as there is no redis-server here');
+  if (!hasPackaging())
+    notRun('the app as it is installed (`npm run package -- --check` fetches what it needs)');
+  if ((await findElectron(ROOT)) === null) notRun('no Electron binary here');
+  else if (!hasDesktop()) notRun('Electron is here, but no display for its window');
   for (const [system, path] of findSystems()) {
-    if (path === null)
-      process.stdout.write(`not run: tests with real ${system}, which is not installed here\n`);
+    if (path === null) notRun(`tests with real ${system}, which is not installed here`);
   }
 }

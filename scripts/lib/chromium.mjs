@@ -1,8 +1,8 @@
 import { access, constants, readdir } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { delimiter, join } from 'node:path';
-import { SetupError, say } from './project.mjs';
-import { run, TO_STDERR } from './run.mjs';
+import { SetupError } from './project.mjs';
+import { run } from './run.mjs';
 
 /** In order of preference. The headless shell draws no browser interface, which saves processor time. */
 const NAMES = [
@@ -53,45 +53,27 @@ export async function findChromium(env = process.env) {
   return null;
 }
 
-/** Finds a browser or installs one (Playwright's, else the system's); the tests of the window cannot do without. */
-export async function ensureChromium() {
-  const given = process.env['CHROMIUM_PATH'];
-  const found = await findChromium();
-  if (found !== null && (await starts(found))) return found;
-  if (given) throw new SetupError(`CHROMIUM_PATH points to ${given}, which cannot be run.`);
-  say('Chromium or Chrome not found: installing one for the browser tests…');
-  for (const { command, args, limitMs } of installers()) {
-    const code = await run(command, args, { stdio: [...TO_STDERR], timeoutMs: limitMs }).catch(() => 1);
-    const installed = code === 0 ? await findChromium() : null;
-    if (installed !== null && (await starts(installed))) return installed;
-  }
-  throw new SetupError(
-    'No Chromium could be found or installed. Install Chromium or Chrome, or set CHROMIUM_PATH.',
-  );
-}
+export const NO_CHROMIUM =
+  'No working Chromium or Chrome was found. Install one, for example with `npx playwright-core install chromium`, or set CHROMIUM_PATH.';
 
 /**
- * Ways to come by a Chromium, to be tried in turn. Playwright's may lack libraries of the system, which its own
- * `install-deps` brings where the system's package is not to be had. Nothing here asks for a password.
+ * As `findChromium`, but null also if the browser does not start.
+ *
+ * @throws {SetupError} if that browser is the one in `CHROMIUM_PATH`
  */
-function installers() {
-  const playwright = 'node_modules/playwright-core/cli.js';
-  const asRoot = process.getuid?.() === 0 ? '' : 'sudo -n ';
-  const apt = `${asRoot}env DEBIAN_FRONTEND=noninteractive apt-get`;
-  const install = `${apt} install -y --no-install-recommends`;
-  return [
-    { command: process.execPath, args: [playwright, 'install', 'chromium'], limitMs: 180_000 },
-    {
-      command: 'sh',
-      args: ['-c', `${apt} update && { ${install} chromium-headless-shell || ${install} chromium; }`],
-      limitMs: 600_000,
-    },
-    {
-      command: 'sh',
-      args: ['-c', `${asRoot}"${process.execPath}" ${playwright} install-deps chromium`],
-      limitMs: 600_000,
-    },
-  ];
+export async function workingChromium() {
+  const found = await findChromium();
+  if (found !== null && (await starts(found))) return found;
+  const given = process.env['CHROMIUM_PATH'];
+  if (given) throw new SetupError(`CHROMIUM_PATH points to ${given}, which cannot be run.`);
+  return null;
+}
+
+/** @throws {SetupError} if there is no working browser */
+export async function requireChromium() {
+  const found = await workingChromium();
+  if (found === null) throw new SetupError(NO_CHROMIUM);
+  return found;
 }
 
 /**

@@ -15,12 +15,9 @@ import { COMPUTING_FLAGS } from './steps.mjs';
  * The part of vitest's JSON report that is read here.
  * @typedef {{ name: string, status: string, message: string, startTime: number, endTime: number,
  *   assertionResults: readonly TestResult[] }} FileResult
- * @typedef {{ status: string, ancestorTitles: readonly string[], title: string, tags: readonly string[],
+ * @typedef {{ status: string, ancestorTitles: readonly string[], title: string,
  *   failureMessages: readonly string[] }} TestResult
  */
-
-/** A file that takes longer than this belongs out of the quick run. */
-const SLOW_FILE_MS = 10_000;
 
 const PROGRESS_REPORTER = './scripts/lib/progressReporter.mjs';
 
@@ -61,24 +58,6 @@ export function countReport(report, exitCode) {
 /** A line for each test that needs what this machine lacks. @param {string} report vitest's JSON text */
 export function skippedLines(report) {
   return filesIn(report).flatMap(skippedIn).join('');
-}
-
-/**
- * As `skippedLines` for the quick run: one line for each file tagged `slow`, and one for each that should be.
- *
- * @param {string} report vitest's JSON text
- */
-export function quickRunLines(report) {
-  return filesIn(report)
-    .flatMap((result) => {
-      const file = shortName(result.name);
-      if (result.assertionResults.some(({ tags }) => tags.includes('slow')))
-        return [`not run: ${file} (slow)\n`];
-      const ms = result.endTime - result.startTime;
-      const hint = `${file} took ${Math.round(ms / 1000)} s: on an idle machine, that calls for \`// @module-tag slow\`\n`;
-      return [...skippedIn(result), ...(ms > SLOW_FILE_MS ? [hint] : [])];
-    })
-    .join('');
 }
 
 /** @param {string} report vitest's JSON text */
@@ -128,10 +107,10 @@ function firstLine(text) {
  * Runs Vitest with its output shown. Resolves to the tally and the duration of each file.
  *
  * @param {readonly string[]} args
- * @param {{ env?: NodeJS.ProcessEnv, quick?: boolean, lowPriority?: boolean }} [options] `env` adds variables; `quick`
- *   leaves out the files tagged `slow`; `lowPriority` is as for `run`
+ * @param {{ env?: NodeJS.ProcessEnv, lowPriority?: boolean }} [options] `env` adds variables; `lowPriority` is as for
+ *   `run`
  */
-export async function runVitest(args, { env = {}, quick = false, lowPriority = false } = {}) {
+export async function runVitest(args, { env = {}, lowPriority = false } = {}) {
   const folder = await mkdtemp(join(tmpdir(), 'raft-lab-tests-'));
   const reportPath = join(folder, 'report.json');
   try {
@@ -142,14 +121,14 @@ export async function runVitest(args, { env = {}, quick = false, lowPriority = f
         'node_modules/vitest/vitest.mjs',
         'run',
         ...args,
-        ...(quick ? ['--tagsFilter=!slow', '--reporter=dot'] : [`--reporter=${PROGRESS_REPORTER}`]),
+        `--reporter=${PROGRESS_REPORTER}`,
         '--reporter=json',
         `--outputFile.json=${reportPath}`,
       ],
       { env: { ...process.env, ...env }, lowPriority },
     );
     const report = await readFile(reportPath, 'utf8').catch(() => null);
-    if (report !== null) process.stdout.write(quick ? quickRunLines(report) : skippedLines(report));
+    if (report !== null) process.stdout.write(skippedLines(report));
     return { ...countReport(report, code), files: report === null ? [] : fileTimes(report) };
   } finally {
     await rm(folder, { recursive: true, force: true });

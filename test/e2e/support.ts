@@ -12,7 +12,7 @@ import {
   type Page,
 } from 'playwright-core';
 import { vi } from 'vitest';
-import { findChromium } from '../../scripts/lib/chromium.mjs';
+import { findChromium, NO_CHROMIUM } from '../../scripts/lib/chromium.mjs';
 import { BUSY_MACHINE_FLAGS } from '../../scripts/lib/steps.mjs';
 import { DEFAULT_SETTINGS, type ClusterSettings } from '../../src/shared/cluster/settings';
 import { frugalPage } from './frugalPage.mjs';
@@ -32,8 +32,7 @@ const CHROMIUM_ARGS = [
 
 async function executablePath(): Promise<string> {
   const path = await findChromium();
-  if (path === null)
-    throw new Error('No Chromium or Chrome was found: npm test installs one, or name it in CHROMIUM_PATH.');
+  if (path === null) throw new Error(NO_CHROMIUM);
   return path;
 }
 

@@ -1,3 +1,4 @@
+// @module-tag essential
 import { once } from 'node:events';
 import { mkdir, readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';

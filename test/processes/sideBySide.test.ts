@@ -1,3 +1,4 @@
+// @module-tag essential
 import { expect, it, onTestFinished } from 'vitest';
 import { runSideBySide } from '../../src/lab/processes/runSideBySide';
 import { loadTrials } from '../../src/lab/runs/library';

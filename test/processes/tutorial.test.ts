@@ -1,4 +1,4 @@
-// @module-tag slow
+// @module-tag essential
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';

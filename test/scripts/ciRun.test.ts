@@ -15,7 +15,12 @@ const THIRD_PARTY = [
 /** Stand-ins, so that the script neither installs nor tests anything. */
 const PROGRAMS = {
   'apt-get': 'exit 0',
-  npm: '[ "$1" = test ] && printf "%s\\n" "$@" "data: $RAFT_LAB_TEST_DATA" "7 passed, 0 failed"',
+  sudo: 'exit 0',
+  npm: `case "$*" in
+    *build*) ;;
+    *test:all*) printf "%s\\n" "npm $*" "data: $RAFT_LAB_TEST_DATA" "5 passed, 0 failed" ;;
+    *) echo "npm $*"; eval "$FIRST_TIER" ;;
+  esac`,
 };
 
 describe.skipIf(process.platform === 'win32')('.ci/run (needs bash)', () => {
@@ -26,9 +31,9 @@ describe.skipIf(process.platform === 'win32')('.ci/run (needs bash)', () => {
     await writeFile(join(folder, path), text, { mode: 0o755 });
   }
 
-  function ciRun(data = '') {
+  function ciRun(data = '', FIRST_TIER = 'echo 2 passed, 0 failed') {
     const PATH = [join(folder, 'bin'), dirname(process.execPath), process.env['PATH']].join(delimiter);
-    const env = { PATH, RAFT_LAB_TEST_DATA: data };
+    const env = { PATH, RAFT_LAB_TEST_DATA: data, FIRST_TIER };
     const { status, stdout, stderr } = spawnSync(join(folder, 'clone/.ci/run'), { env, encoding: 'utf8' });
     return { status, lines: stdout.trimEnd().split('\n'), stderr };
   }
@@ -43,9 +48,21 @@ describe.skipIf(process.platform === 'win32')('.ci/run (needs bash)', () => {
 
   it('runs in a lone clone, and names the third-party data as not run', () => {
     const { status, lines } = ciRun();
-    expect([status, lines.at(-2), lines.at(-1)]).toEqual([0, 'data: ', '7 passed, 0 failed']);
+    expect([status, lines.at(-3), lines.at(-1)]).toEqual([0, 'data: ', '7 passed, 0 failed']);
     expect(lines[0]).toMatch(/^not run: .*third-party data.*conformance.*histories.*Figure 16/);
-    expect(lines).toContain('--also=npm run compatibility');
+    expect(lines.filter((line) => line.startsWith('npm'))).toEqual([
+      'npm test --silent',
+      'npm run --silent test:all -- --rest',
+    ]);
+  });
+
+  it.each([
+    ['echo 2 passed, 3 failed; exit 1', '7 passed, 3 failed'],
+    ['echo 2 passed, 0 failed; exit 1', '7 passed, 1 failed'],
+    ['echo no tally', '5 passed, 1 failed'],
+  ])('runs the rest, and fails, if npm test ends with: %s', (firstTier, tally) => {
+    const { status, lines } = ciRun('', firstTier);
+    expect([status, lines.at(-1)]).toEqual([1, tally]);
   });
 
   it('uses the data that RAFT_LAB_TEST_DATA names in a lone clone', () => {
@@ -57,7 +74,7 @@ describe.skipIf(process.platform === 'win32')('.ci/run (needs bash)', () => {
   it('uses the data beside the clone', async () => {
     for (const path of THIRD_PARTY) await write(`shared/${path}`);
     const { status, lines } = ciRun();
-    expect([status, resolve(lines.at(-2)!.replace('data: ', ''))]).toEqual([0, join(folder, 'shared')]);
+    expect([status, resolve(lines.at(-3)!.replace('data: ', ''))]).toEqual([0, join(folder, 'shared')]);
     expect(lines.join()).not.toContain('not run');
   });
 

@@ -10,14 +10,7 @@ import { findElectron } from '../../scripts/lib/electron.mjs';
 import { ensureInstalled, isInstalled } from '../../scripts/lib/install.mjs';
 import { exclusively, lockPath } from '../../scripts/lib/lock.mjs';
 import { ROOT, SetupError } from '../../scripts/lib/project.mjs';
-import {
-  countReport,
-  fileTimes,
-  quickRunLines,
-  skippedLines,
-  sum,
-  tallyLines,
-} from '../../scripts/lib/tally.mjs';
+import { countReport, fileTimes, skippedLines, sum, tallyLines } from '../../scripts/lib/tally.mjs';
 import { timingLines } from '../../scripts/lib/timing.mjs';
 
 let root: string;
@@ -271,7 +264,7 @@ describe("the tally of vitest's report", () => {
     message,
     assertionResults,
   });
-  const passed = { status: 'passed', ancestorTitles: [], title: 'that', tags: [], failureMessages: [] };
+  const passed = { status: 'passed', ancestorTitles: [], title: 'that', failureMessages: [] };
   const failed = {
     status: 'failed',
     ancestorTitles: ['a log', 'cut off'],
@@ -325,20 +318,6 @@ describe("the tally of vitest's report", () => {
     expect(skippedLines(report(1, file('passed', '', [passed, skipped])))).toBe(
       'not run: fish > completes\n',
     );
-  });
-
-  it('of the quick run names each slow file once, and other skipped tests one by one', () => {
-    const skipped = { ...passed, status: 'skipped' };
-    const slow = { ...skipped, tags: ['slow'] };
-    expect(quickRunLines(report(0, file('passed', '', [slow, slow]), file('passed', '', [skipped])))).toBe(
-      'not run: test/lab/x.test.ts (slow)\nnot run: that\n',
-    );
-  });
-
-  it('of the quick run points out a file that has become slow', () => {
-    const lasting = (ms: number) => report(1, { ...file('passed', '', [passed]), startTime: 0, endTime: ms });
-    expect(quickRunLines(lasting(9000))).toBe('');
-    expect(quickRunLines(lasting(12_000))).toMatch(/^test\/lab\/x\.test\.ts took 12 s: /);
   });
 
   it('ends with the time of each stage, and of the ten slowest files', () => {

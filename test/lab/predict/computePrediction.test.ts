@@ -1,4 +1,3 @@
-// @module-tag slow
 import { mean, sampleVariance } from 'simple-statistics';
 import { describe, expect, it, vi } from 'vitest';
 import { predict } from '../../../src/lab/predict/predict';

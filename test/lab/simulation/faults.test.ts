@@ -1,4 +1,3 @@
-// @module-tag slow
 import { expect, it } from 'vitest';
 import { replayTrial } from '../../../src/lab/replay/replayTrial';
 import { seededRandom } from '../../../src/node/random';

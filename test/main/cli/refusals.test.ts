@@ -1,4 +1,3 @@
-// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { COMMANDS } from '../../../src/main/cli/commands';
 import { LabError } from '../../../src/shared/basics/errors';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { useAdvisorStore } from '../../../src/renderer/state/advisor/advisorStore';
 import { FIRST_ENVIRONMENT } from '../../../src/renderer/state/advisor/environment';

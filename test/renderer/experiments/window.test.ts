@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it, vi } from 'vitest';
 import { nextTick } from 'vue';
 import { click, oneWindow, settle, type, type OpenWindow } from '../support';

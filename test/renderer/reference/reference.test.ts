@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it, vi } from 'vitest';
 import { FIGURE_16_LINES } from '../../../src/shared/reference/figure16';
 import type { Figure16Comparison } from '../../../src/shared/reference/reference';
