@@ -35,14 +35,15 @@ for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.once(signal, () =>
 await main(async () => {
   const words = process.argv.slice(2);
   const only = words.filter((word) => word !== '--all' && word !== '--rest');
-  /** Undefined: both. @type {Tier | undefined} */
-  const tier = words.includes('--rest') ? 'rest' : words.includes('--all') ? undefined : 'first';
-  if (tier === 'rest' && only.length > 0) throw new SetupError('--rest takes no further arguments.', 2);
+  /** @type {Tier[]} */
+  const tiers = words.includes('--rest') ? ['rest'] : words.includes('--all') ? ['first', 'rest'] : ['first'];
+  if (words.includes('--rest') && only.length > 0)
+    throw new SetupError('--rest takes no further arguments.', 2);
   await stage('install', () => setUp({ build: false }).then(() => sum([])));
-  await (only.length === 0 ? sharingModules(() => runTier(tier)) : runOnly(only));
+  await (only.length === 0 ? sharingModules(() => runTiers(tiers)) : runOnly(only));
   const total = sum(stages);
   const files = stages.flatMap((result) => result.files ?? []);
-  if (only.length > 0 || tier !== 'first') await sayWhatIsMissing();
+  if (only.length > 0 || tiers.includes('rest')) await sayWhatIsMissing();
   else notRun(`${filesOf('rest').length} slower test files, which \`npm run test:all\` runs`);
   process.stdout.write(timingLines([...stages, { name: 'total', ms: performance.now() }], files));
   process.stdout.write(omissions.join('') + tallyLines(total));
@@ -60,26 +61,32 @@ async function sharingModules(work) {
   await work().finally(() => rm(folder, { recursive: true, force: true }));
 }
 
+/** @param {readonly Tier[]} tiers */
+async function runTiers(tiers) {
+  const building = build();
+  for (const tier of tiers) await runTier(tier, building);
+}
+
 /**
  * Tests of real nodes mostly wait, but need a processor when their timers fire. Tests that only compute run beside them
- * at a lower priority. An open window uses processor time for as long as its test lasts, so slowing `e2e` down adds work:
- * `window` gets only half of the processors. The tests that assert on real time run last, alone.
+ * at a lower priority. An open window uses processor time for as long as its test lasts, so slowing the many `e2e` tests
+ * of the second tier down adds work: there, half of the processors are left to them. The tests that assert on real time
+ * run last, alone.
  *
- * @param {Tier | undefined} tier
+ * @param {Tier} tier
+ * @param {Promise<boolean>} building
  */
-async function runTier(tier) {
+async function runTier(tier, building) {
   const env = { RAFT_LAB_TEST_TIER: tier };
-  const building = build();
   // The commands fill the processors, and would starve the tests that have a low priority.
-  if (tier !== 'first' && (await building)) await runCommands();
-  const computing = runProjects(['window'], { env, lowPriority: true }, '--maxWorkers=50%').then(() =>
-    runProjects(['unit', 'mocks'], { env, lowPriority: true }),
-  );
+  if (tier === 'rest' && (await building)) await runCommands();
+  const workers = `--maxWorkers=${tier === 'rest' ? 50 : 100}%`;
+  const computing = runProjects(['window', 'unit', 'mocks'], { env, lowPriority: true }, workers);
   const isBuilt = await building;
   if (isBuilt) await runInChromium(env, { isOptional: tier === 'first' });
   if (isBuilt) await runProjects(['processes'], { env });
   await computing;
-  const hasRealtime = tier !== 'first' || filesOf(tier).some((path) => path.startsWith('test/realtime/'));
+  const hasRealtime = filesOf(tier).some((path) => path.startsWith('test/realtime/'));
   if (isBuilt && hasRealtime) await runProjects(['realtime'], { env });
 }
 
