@@ -12,7 +12,7 @@ import { setupAppScheme, setupDevServer } from './appScheme';
 import { BrowserFallback } from './browserFallback';
 import { newCodeCacheFolder } from './codeCache';
 import { setupConnections } from './connections';
-import { setupDownloads } from './downloads';
+import { setupDownloads, type AskForPath } from './downloads';
 import { setupLockdown } from './lockdown';
 import { setupMenu } from './menu';
 import { setupOpenedFiles } from './openedFiles';
@@ -34,6 +34,8 @@ export interface DesktopOptions {
   readonly out: string;
   readonly runsFolder: string;
   readonly log: AppLog;
+  /** Takes the place of the save dialog. */
+  readonly askForPath?: AskForPath;
 }
 
 export interface Desktop {
@@ -54,7 +56,7 @@ const blockSleep: BlockSleep = () => {
 };
 
 /** Sets up the lab and everything its window needs, for a normal launch and for the self-test. */
-export async function setupDesktop({ out, runsFolder, log }: DesktopOptions): Promise<Desktop> {
+export async function setupDesktop({ out, runsFolder, log, askForPath }: DesktopOptions): Promise<Desktop> {
   const origin = pageOrigin(app.isPackaged, process.env);
   const isBuiltPage = origin === APP_ORIGIN;
   await app.whenReady();
@@ -69,7 +71,7 @@ export async function setupDesktop({ out, runsFolder, log }: DesktopOptions): Pr
   if (isBuiltPage) setupAppScheme(await listStaticFiles(join(out, 'renderer')), lab.files);
   else setupDevServer(origin, lab.files);
   setupLockdown(origin);
-  setupDownloads(setupOpenedFiles(origin));
+  setupDownloads(setupOpenedFiles(origin), askForPath);
   setupMenu();
   const connected = setupConnections(lab, origin);
   return {

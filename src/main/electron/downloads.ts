@@ -1,7 +1,8 @@
-import { createReadStream, mkdtempSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, extname, join } from 'node:path';
-import { app, BrowserWindow, dialog, session, type WebContents } from 'electron';
+import { BrowserWindow, dialog, session, type WebContents } from 'electron';
+import { readPieces } from '../../lab/basics/inputFile';
 import { removeDataFolder } from '../../lab/cluster/dataFolder';
 import { writeOutput } from '../../lab/runs/outputFile';
 import { messageOf } from '../../shared/basics/errors';
@@ -10,20 +11,23 @@ import type { SavedFile } from '../../shared/results/export';
 import { checkOutput } from '../../service/protectedFiles';
 import type { InputsAt } from './openedFiles';
 
+/** Resolves to null if the user cancels, or has closed the window. */
+export type AskForPath = (defaultPath: string, contents: WebContents) => Promise<string | null>;
+
 /**
  * Saves the window's downloads by the same rules as the command line's outputs, and tells the window each outcome.
  * Electron's own save dialog would let Chromium replace any file, so a download goes to a temporary folder first.
  */
-export function setupDownloads(inputsAt: InputsAt): void {
+export function setupDownloads(inputsAt: InputsAt, askForPath: AskForPath = showSaveDialog): void {
   const savedPaths = new Set<string>();
-  let lastFolder: string | undefined;
+  let lastFolder = '';
 
   async function save(download: string, fileName: string, contents: WebContents): Promise<SavedFile> {
-    const path = await askForPath(join(lastFolder ?? app.getPath('downloads'), fileName), contents);
+    const path = await askForPath(join(lastFolder, fileName), contents);
     if (path === null) return { fileName, state: 'cancelled' };
     lastFolder = dirname(path);
     await checkOutput(path, savedPaths.has(path) ? [] : await inputsAt(path));
-    await writeOutput(path, createReadStream(download));
+    await writeOutput(path, readPieces(download));
     savedPaths.add(path);
     return { fileName, state: 'completed', path };
   }
@@ -55,8 +59,7 @@ export function setupDownloads(inputsAt: InputsAt): void {
   });
 }
 
-/** Null if the user cancels the dialog, or has closed the window. */
-async function askForPath(defaultPath: string, contents: WebContents): Promise<string | null> {
+async function showSaveDialog(defaultPath: string, contents: WebContents): Promise<string | null> {
   const window = contents.isDestroyed() ? null : BrowserWindow.fromWebContents(contents);
   if (window === null) return null;
   const extension = extname(defaultPath).slice(1);

@@ -80,7 +80,8 @@ export async function selfTest(out: string, argv: readonly string[]): Promise<vo
     });
     const desktop = await step('set up the lab', async () => {
       const { setupDesktop } = await import('./desktop');
-      return setupDesktop({ out, runsFolder: join(profile, 'runs'), log });
+      const askForPath = (): Promise<string> => Promise.resolve(join(profile, 'export.csv'));
+      return setupDesktop({ out, runsFolder: join(profile, 'runs'), log, askForPath });
     });
     cleanups.unshift(() => withinLimit(desktop.lab.close(), CLOSE_MS, 'The lab did not close.'));
     const { runSteps } = await import('./selfTestSteps');

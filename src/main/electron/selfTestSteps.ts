@@ -1,3 +1,4 @@
+import { readFile } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { BrowserWindow } from 'electron';
 import { parse } from 'csv-parse/sync';
@@ -8,6 +9,7 @@ import type { NodeLog } from '../../shared/cluster/logView';
 import { DEFAULT_SETTINGS, type ClusterSettings } from '../../shared/cluster/settings';
 import type { LabApi, LabFrame } from '../../shared/contract/contract';
 import type { MeasurementRequest } from '../../shared/contract/measurement';
+import { savedFileSchema } from '../../shared/results/export';
 import type { HostedLab } from '../../service/windows/rpc';
 import type { Desktop } from './desktop';
 
@@ -102,15 +104,23 @@ async function measure(client: LabClient, mode: Pick<MeasurementRequest, 'fast'>
 async function measureAndExport(client: LabClient, { webContents }: BrowserWindow): Promise<Findings> {
   const runId = await measure(client);
   const { path } = await client.api.exportRun({ runId, kind: 'trials' });
-  const csv: unknown = await webContents.executeJavaScript(
-    `fetch(${JSON.stringify(path)}).then((response) => response.text())`,
-  );
-  const rows = parse<Record<string, string>>(String(csv), { columns: true, bom: true });
+  const saved = savedFileSchema.parse(await webContents.executeJavaScript(savingScript(path), true));
+  if (saved.state !== 'completed')
+    throw new Error(`The CSV was not saved. ${saved.state === 'failed' ? saved.problem : ''}`);
+  const rows = parse<Record<string, string>>(await readFile(saved.path), { columns: true, bom: true });
   if (rows.length !== TRIALS)
     throw new Error(`The exported CSV has ${rows.length} trials instead of ${TRIALS}.`);
   const maxTimerLateMs = Math.max(...rows.map((row) => Number(row['max_timer_late_ms'])));
   if (Number.isNaN(maxTimerLateMs)) throw new Error('The exported CSV has no timer lateness.');
   return { maxTimerLateMs };
+}
+
+/** A script for the page that saves an offered file as the Export button does, and resolves to the outcome. */
+function savingScript(offerPath: string): string {
+  return `fetch(${JSON.stringify(offerPath)}).then((response) => response.blob()).then((blob) => new Promise((resolve) => {
+    window.raftLab.onSaved(resolve);
+    Object.assign(document.createElement('a'), { href: URL.createObjectURL(blob), download: 'trials.csv' }).click();
+  }))`;
 }
 
 class LabClient {

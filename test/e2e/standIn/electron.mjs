@@ -191,6 +191,18 @@ class WebContents extends NativeContents {
         body: Buffer.from(await response.arrayBuffer()),
       });
     });
+    page.on('download', (download) => {
+      let savePath = '';
+      const item = Object.assign(new EventEmitter(), {
+        getFilename: () => download.suggestedFilename(),
+        setSavePath: (/** @type {string} */ path) => (savePath = path),
+      });
+      defaultSession.emit('will-download', {}, item, this);
+      void download.saveAs(savePath).then(
+        () => item.emit('done', {}, 'completed'),
+        () => item.emit('done', {}, 'interrupted'),
+      );
+    });
     page.on('close', () => {
       for (const port of this.ports.values()) port.close();
     });
@@ -307,15 +319,14 @@ export const net = {
     return fetch(url);
   },
 };
-const defaultSession = {
+const defaultSession = Object.assign(new EventEmitter(), {
   setPermissionRequestHandler: (/** @type {PermissionHandler} */ handler) => {
     seen['permissions'] = 'handled';
     decide = handler;
   },
   setPermissionCheckHandler: () => undefined,
   setDevicePermissionHandler: () => undefined,
-  on: () => undefined,
-};
+});
 export const session = {
   get defaultSession() {
     requireReady(app.ready, 'session');

@@ -56,7 +56,7 @@ describe('a file that the window saves', () => {
     expect(await readFile(path, 'utf8')).toBe('exported');
     expect(await saveAs(null)).toEqual({ fileName: 'trials.csv', state: 'cancelled' });
     expect(electron.dialog.showSaveDialog.mock.calls.map(([, { defaultPath }]) => defaultPath)).toEqual([
-      join('/downloads', 'trials.csv'),
+      'trials.csv',
       join(folder, 'trials.csv'),
     ]);
   });

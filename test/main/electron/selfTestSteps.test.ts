@@ -1,4 +1,7 @@
-import { expect, it, vi } from 'vitest';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { runSteps } from '../../../src/main/electron/selfTestSteps';
 
 /** Runs the self-test's steps on a lab that does at once what it is asked, except for `fault`. */
@@ -40,7 +43,12 @@ async function selfTest(fault?: string): Promise<string> {
     exportRun: () => ({ path: '/files/1' }),
     listScenarios: () => ({ scenarios: fault === 'the scenarios are missing' ? [] : [{}] }),
   };
-  const csv = `max_timer_late_ms\n1\n${fault === 'the export lacks a trial' ? '' : '3\n'}`;
+  const folder = mkdtempSync(join(tmpdir(), 'raft-lab-steps-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const path = join(folder, 'export.csv');
+  writeFileSync(path, `max_timer_late_ms\n1\n${fault === 'the export lacks a trial' ? '' : '3\n'}`);
+  const state = fault === 'the export cannot be saved' ? 'failed' : 'completed';
+  const saved = { fileName: 'trials.csv', path, state, problem: 'The disk is full.' };
   const desktop = {
     lab: {
       api,
@@ -52,7 +60,7 @@ async function selfTest(fault?: string): Promise<string> {
     },
     showWindow: () => ({
       isVisible: () => fault !== 'the window is hidden',
-      webContents: { executeJavaScript: () => csv },
+      webContents: { executeJavaScript: () => saved },
     }),
     nodesStarted: vi.fn(),
   };
@@ -78,6 +86,7 @@ it.each([
     'a snapshot loses a value',
     'restart from the snapshots: A value that was written before the compaction is lost.',
   ],
+  ['the export cannot be saved', 'measure and export CSV: The CSV was not saved. The disk is full.'],
   ['the export lacks a trial', 'measure and export CSV: The exported CSV has 1 trials instead of 2.'],
   ['fast mode has no hosts', 'measure in fast mode: The measurement did not finish. No host started.'],
   ['fast mode has no trials', 'measure in fast mode: The measurement finished 0 of 2 trials.'],

@@ -9,7 +9,6 @@ export function electronStandIn() {
     name: 'Raft Lab',
     quit: vi.fn(),
     exit: vi.fn(),
-    getPath: (name: string) => `/${name}`,
     whenReady: () => Promise.resolve(),
   });
   const ipcMain = new EventEmitter();
