@@ -69,9 +69,7 @@ async function runTiers(tiers) {
 
 /**
  * Tests of real nodes mostly wait, but need a processor when their timers fire. Tests that only compute run beside them
- * at a lower priority. An open window uses processor time for as long as its test lasts, so slowing the many `e2e` tests
- * of the second tier down adds work: there, half of the processors are left to them. The tests that assert on real time
- * run last, alone.
+ * at a lower priority. The tests that assert on real time run last, alone.
  *
  * @param {Tier} tier
  * @param {Promise<boolean>} building
@@ -80,8 +78,7 @@ async function runTier(tier, building) {
   const env = { RAFT_LAB_TEST_TIER: tier };
   // The commands fill the processors, and would starve the tests that have a low priority.
   if (tier === 'rest' && (await building)) await runCommands();
-  const workers = `--maxWorkers=${tier === 'rest' ? 50 : 100}%`;
-  const computing = runProjects(['window', 'unit', 'mocks'], { env, lowPriority: true }, workers);
+  const computing = runProjects(['window', 'unit', 'mocks'], { env, lowPriority: true });
   const isBuilt = await building;
   if (isBuilt) await runInChromium(env, { isOptional: tier === 'first' });
   if (isBuilt) await runProjects(['processes'], { env });
@@ -120,9 +117,9 @@ async function runCommands() {
   await Promise.all(Array.from({ length: availableParallelism() }, work));
 }
 
-/** @param {readonly string[]} names @param {Parameters<typeof runVitest>[1]} options @param {string[]} flags Vitest's */
-function runProjects(names, options, ...flags) {
-  const args = [...names.map((name) => `--project=${name}`), ...flags];
+/** @param {readonly string[]} names @param {Parameters<typeof runVitest>[1]} options */
+function runProjects(names, options) {
+  const args = names.map((name) => `--project=${name}`);
   return stage(names.join(', '), () => runVitest(args, options));
 }
 
