@@ -55,7 +55,7 @@ export async function storedFilesIn(folder: string): Promise<string[]> {
 
 async function whyProtected(path: string, inputs: readonly string[]): Promise<string | null> {
   // A stored file may itself be a link. A path that cannot be resolved is for the write to report.
-  const stored = (await storedFileAt(path)) ?? (await storedFileAt(await targetOf(path).catch(() => path)));
+  const stored = (await storedFileAt(await targetOf(path).catch(() => path))) ?? (await storedFileAt(path));
   if (stored !== null) return `would replace ${stored}`;
   const found = await fileAt(path);
   if (found === null) return null;
