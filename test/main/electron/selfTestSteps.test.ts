@@ -1,4 +1,5 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, writeFileSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
@@ -44,7 +45,7 @@ async function selfTest(fault?: string): Promise<string> {
     listScenarios: () => ({ scenarios: fault === 'the scenarios are missing' ? [] : [{}] }),
   };
   const folder = mkdtempSync(join(tmpdir(), 'raft-lab-steps-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  onTestFinished(() => rm(folder, { recursive: true }));
   const path = join(folder, 'export.csv');
   writeFileSync(path, `max_timer_late_ms\n1\n${fault === 'the export lacks a trial' ? '' : '3\n'}`);
   const state = fault === 'the export cannot be saved' ? 'failed' : 'completed';
