@@ -54,8 +54,8 @@ export async function storedFilesIn(folder: string): Promise<string[]> {
 }
 
 async function whyProtected(path: string, inputs: readonly string[]): Promise<string | null> {
-  // A stored file may itself be a link. A path that cannot be resolved is for the write to report.
-  const stored = (await storedFileAt(await targetOf(path).catch(() => path))) ?? (await storedFileAt(path));
+  // A stored file may itself be a link.
+  const stored = (await storedFileAt(await targetOf(path))) ?? (await storedFileAt(path));
   if (stored !== null) return `would replace ${stored}`;
   const found = await fileAt(path);
   if (found === null) return null;

@@ -40,9 +40,11 @@ function canKeepAccess({ uid, gid }: Stats): boolean {
   return user === 0 || (user === uid && process.getgroups?.().includes(gid) === true);
 }
 
-/** The file that a write to `path` reaches, which need not exist yet. */
+/** The file that a write to `path` reaches, which need not exist yet. A path that cannot be resolved stays as it is. */
 export function targetOf(path: string): Promise<string> {
-  return realpath(path).catch(() => followLinks(path));
+  return realpath(path)
+    .catch(() => followLinks(path))
+    .catch(() => resolve(path));
 }
 
 /** Resolves symbolic links. Unlike `realpath`, it also follows a link whose target does not exist yet. */

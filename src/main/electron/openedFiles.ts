@@ -15,10 +15,9 @@ export function setupOpenedFiles(origin: string): InputsAt {
     if (!isOurWindow(event, origin)) return;
     for (const path of z.array(z.string()).catch([]).parse(paths)) if (path !== '') opened.add(path);
   });
-  const resolved = (path: string): Promise<string> => targetOf(path).catch(() => path);
   return async (path) => {
-    const target = await resolved(path);
-    const inputs = await Promise.all([...opened].map(resolved));
+    const target = await targetOf(path);
+    const inputs = await Promise.all([...opened].map(targetOf));
     return inputs.some((folder) => target.startsWith(folder + sep)) ? [...inputs, target] : inputs;
   };
 }

@@ -97,7 +97,7 @@ async function outputsOf({ csv, report, replay, replayOn }: Given): Promise<stri
   const paths = [csv, report, replay].filter((path) => path !== undefined);
   if (paths.some((path) => path === '' || path === '-'))
     throw new LabError('bad-argument', '--csv, --report and --replay need a file name.');
-  const targets = await Promise.all(paths.map((path) => targetOf(path).catch(() => path)));
+  const targets = await Promise.all(paths.map(targetOf));
   if (new Set(targets).size < paths.length)
     throw new LabError('bad-argument', '--csv, --report and --replay need different files.');
   return paths;
