@@ -16,23 +16,19 @@ import type { Environment } from '../../../src/shared/experiment/environment';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { recommendationFacts } from '../../../src/shared/blocks/adviceBlocks';
 import { fakeAdvice } from '../fakeAdvice';
-import { choose, click, openWindow, settle, stubBrowser, type, type OpenWindow } from '../support';
+import { choose, click, oneWindow, settle, type, type OpenWindow } from '../support';
 
+const { start } = oneWindow();
 let open: OpenWindow;
 beforeEach(async () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
-  stubBrowser();
-  open = await openWindow({ screen: 'runs', settings: { latency: { kind: 'fixed', ms: 15 } } });
+  open = await start({ screen: 'runs', settings: { latency: { kind: 'fixed', ms: 15 } } });
   await open.pass(500);
   useAdvisorStore().system = 'own';
   useAdvisorStore().statedGoals = ['p99DowntimeMs', 'splitVotes'];
 });
 afterEach(() => {
-  open.window.unmount();
   vi.useRealTimers();
-  vi.restoreAllMocks();
-  vi.unstubAllGlobals();
-  document.body.innerHTML = '';
 });
 
 const environmentOf = (form: EnvironmentForm) => inputsOf(form).environment;

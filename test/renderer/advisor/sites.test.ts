@@ -3,13 +3,13 @@ import { useAdvisorStore } from '../../../src/renderer/state/advisor/advisorStor
 import { p99Of } from '../../../src/shared/delays/delayTail';
 import { roundTripOf } from '../../../src/shared/delays/places';
 import { parsePlaces } from '../../../src/shared/delays/placesText';
-import { click, openWindow, settle, stubBrowser, type, type OpenWindow } from '../support';
+import { click, oneWindow, settle, type, type OpenWindow } from '../support';
 
+const { start } = oneWindow();
 let open: OpenWindow;
 beforeEach(async () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
-  stubBrowser();
-  open = await openWindow({ screen: 'runs' });
+  open = await start({ screen: 'runs' });
   await open.pass(500);
   const advisor = useAdvisorStore();
   advisor.system = 'own';
@@ -18,11 +18,7 @@ beforeEach(async () => {
   await settle();
 });
 afterEach(() => {
-  open.window.unmount();
   vi.useRealTimers();
-  vi.restoreAllMocks();
-  vi.unstubAllGlobals();
-  document.body.innerHTML = '';
 });
 
 const p99BetweenSites = (): number =>

@@ -5,25 +5,20 @@ import { FIRST_ENVIRONMENT } from '../../../src/renderer/state/advisor/environme
 import { windowPreferencesSchema } from '../../../src/shared/contract/preferences';
 import { parsePlaces } from '../../../src/shared/delays/placesText';
 import { DEFAULT_GOAL } from '../../../src/shared/predict/advice';
-import { click, openWindow, settle, stubBrowser, type, type OpenWindow } from '../support';
+import { click, oneWindow, settle, type, type OpenWindow } from '../support';
 import { eventually } from '../../eventually';
 
+const { start, lastCall } = oneWindow();
 let open: OpenWindow;
 beforeEach(async () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
-  stubBrowser();
-  open = await openWindow({ screen: 'advisor' });
+  open = await start({ screen: 'advisor' });
   await open.pass(500);
 });
 afterEach(() => {
-  open.window.unmount();
   vi.useRealTimers();
-  vi.restoreAllMocks();
-  vi.unstubAllGlobals();
-  document.body.innerHTML = '';
 });
 
-const lastCall = (name: string): unknown => open.lab.calls.findLast((call) => call.name === name)?.argument;
 const chooseEtcd = () => click(open.button('etcd'));
 
 async function answered(): Promise<void> {
