@@ -163,7 +163,7 @@ const warnings = computed(() =>
       <p v-if="answer && arePartsNotable" class="soft small">{{ parts }}</p>
       <TargetVerdict />
     </template>
-    <p v-for="warning in warnings" :key="warning" class="warning small" role="status">
+    <p v-for="warning in warnings" :key="warning" class="warning-line small" role="status">
       <TriangleAlert :size="13" aria-hidden="true" />{{ warning }}
     </p>
     <WhoWins
@@ -292,19 +292,8 @@ header {
   font-weight: 600;
 }
 
-.warn,
-.warning {
+.warn {
   color: var(--warn);
-}
-
-.warning {
-  display: flex;
-  gap: 6px;
-}
-
-.warning svg {
-  flex: none;
-  margin-top: 1px;
 }
 
 /* In a short window, the line that this saves keeps the details in view. */

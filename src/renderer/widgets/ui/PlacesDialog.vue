@@ -113,7 +113,7 @@ function apply(places: Places | null): void {
       </div>
       <div class="end">
         <p v-if="'problem' in result" class="problem" role="alert">{{ result.problem }}</p>
-        <p v-else-if="warning" class="warning" role="status">
+        <p v-else-if="warning" class="warning-line" role="status">
           <TriangleAlert :size="14" aria-hidden="true" />{{ warning }}
         </p>
         <footer>
@@ -183,18 +183,8 @@ p,
   color: var(--text-faint);
 }
 
-.assumed,
-.warning {
+.assumed {
   color: var(--warn);
-}
-
-.warning {
-  display: flex;
-  gap: 6px;
-}
-
-.warning svg {
-  flex: none;
 }
 
 .problem {
