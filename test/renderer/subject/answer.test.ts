@@ -149,6 +149,12 @@ it('a recommendation that changes the heartbeat says why, and the key compares b
   expect(rival().heartbeatMs).toBeLessThan(50);
 });
 
+it('a range with too few trials in two modes is named once', async () => {
+  const killed = storedRun(300, 0, 2, 460, { seed: 2 });
+  await live({}, [storedRun(300, 0, 2), { ...killed, experiment: { ...killed.experiment, fast: false } }]);
+  expect(card()).toContain('A verdict on 150–300 ms needs 100 trials.');
+});
+
 it('Live says why no range is recommended', async () => {
   await live({ nodes: 3, loss: 0.6 });
   expect(card()).toContain('No range is recommended: timeouts do not compensate for more than 50% loss.');

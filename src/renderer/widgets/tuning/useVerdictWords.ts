@@ -114,10 +114,11 @@ function tooFewInWords(rows: readonly RangeRow[]): string {
       standing === undefined &&
       (measured?.summary.trials ?? Infinity) < TRIALS_FOR_P99,
   );
-  const names = inSeries(short.map(({ label }) => label));
-  return short.length === 0
+  // A range that was measured in two ways has two rows.
+  const names = [...new Set(short.map(({ label }) => label))];
+  return names.length === 0
     ? ''
-    : `A verdict on ${names} needs ${TRIALS_FOR_P99} trials${short.length > 1 ? ' of each' : ''}.`;
+    : `A verdict on ${inSeries(names)} needs ${TRIALS_FOR_P99} trials${names.length > 1 ? ' of each' : ''}.`;
 }
 
 /** Names the current or advised ranges that are predicted to lose healthy leaders only on a bad day; '' if none is. */
