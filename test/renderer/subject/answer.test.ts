@@ -11,6 +11,7 @@ import { memoryStorage } from '../../service/memoryStorage';
 import { storedRun } from './storedRun';
 import { click, oneWindow, type } from '../support';
 import { withFlushes } from '../../../src/shared/experiment/chargedWrites';
+import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import type { RangeComparison } from '../../../src/shared/contract/calls';
 import type { MeasurementRequest } from '../../../src/shared/contract/measurement';
 import type { PredictRequest } from '../../../src/shared/predict/prediction';
@@ -150,8 +151,9 @@ it('a recommendation that changes the heartbeat says why, and the key compares b
 });
 
 it('a range with too few trials in two modes is named once', async () => {
-  const killed = storedRun(300, 0, 2, 460, { seed: 2 });
-  await live({}, [storedRun(300, 0, 2), { ...killed, experiment: { ...killed.experiment, fast: false } }]);
+  const experiment = experimentSchema.parse({ cluster: FIRST_SETTINGS, trials: 2, seed: 2 });
+  await live({}, [storedRun(300, 0, 2), { ...storedRun(300, 0, 2, 460, { seed: 2 }), experiment }]);
+  expect(textOf('Ranges').match(/150–300/g)).toHaveLength(2);
   expect(card()).toContain('A verdict on 150–300 ms needs 100 trials.');
 });
 
