@@ -37,7 +37,7 @@ import {
 } from '../../../terminal/commandLine/flag';
 import { checked } from '../../../terminal/flags/checked';
 import { plural } from '../../../shared/basics/format';
-import { clusterSizeIn } from '../configuration/clusterSize';
+import { clusterSizeIn } from '../../../shared/systems/clusterSize';
 import { configurationIn } from './configurationFlag';
 import { delayWithFacts } from '../../../terminal/flags/delay';
 import { CLUSTER_FLAGS } from '../../../terminal/flags/cluster';

@@ -4,7 +4,7 @@ import type { Findings } from '../../../shared/diagnosis/findings';
 import { SYSTEMS } from '../../../shared/systems';
 import { configuredTimeoutMs } from '../../../shared/systems/elections';
 import { readConfiguration, type Configuration } from '../../advisor/configuration/readKeys';
-import { clusterSizeIn } from '../../advisor/configuration/clusterSize';
+import { clusterSizeIn } from '../../../shared/systems/clusterSize';
 import { TRAITS } from '../systemTraits';
 import type { Problem } from '../../../shared/systems/system';
 import {

@@ -1,4 +1,4 @@
-import { withoutComments } from '../../../shared/systems/withoutComments';
+import { withoutComments } from './withoutComments';
 
 const EXPECTED = /bootstrap[-_]expect["']?\s*[=: ]\s*["']?(\d+)/i;
 const LISTED = /(?:initial[-_]cluster|controller[._]quorum[._]voters)["']?\s*[=: ]\s*["']?([^\s"']+)/i;
