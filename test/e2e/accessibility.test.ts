@@ -140,7 +140,7 @@ it('a verdict with its rollout passes the accessibility checks', async () => {
   await page.getByRole('button', { name: 'etcd', exact: true }).click();
   await page.getByLabel('Elections observed').fill('12');
   await page.keyboard.press('Enter');
-  await page.getByText('Raise the timeouts').waitFor();
+  await page.getByText('recommended, 3000 ms').waitFor();
   await expectAccessible(page);
 });
 

@@ -3,11 +3,12 @@ import {
   DEFAULT_TIMEOUTS,
   goalsInForce,
   timeoutsOf,
+  type Advice,
   type AdvicePoint,
   type AdviceRequest,
-  type MappedAdvice,
   type Recommendation,
 } from '../../src/shared/predict/advice';
+import { settingInWords } from '../../src/shared/predict/adviceFigures';
 import { wilson } from '../../src/shared/basics/proportion';
 
 const BAD_DAY = {
@@ -21,7 +22,7 @@ const MINS_MS = [50, 100, 200, 400];
 const WIDTHS_MS = [20, 50, 100, 200];
 
 /** An answer of the advisor's shape, from a rule of thumb instead of a simulation. */
-export function fakeAdvice(request: AdviceRequest): MappedAdvice {
+export function fakeAdvice(request: AdviceRequest): Advice {
   const { environment } = request;
   const goal = goalsInForce(request);
   const point = (minMs: number, widthMs: number, heartbeatMs = minMs / 4): AdvicePoint => {
@@ -71,9 +72,19 @@ export function fakeAdvice(request: AdviceRequest): MappedAdvice {
       verdicts: { p99DowntimeMs: recommended.feasible ? 'holds' : 'fails', splitVotes: 'holds' },
     },
     leaders: [],
-    map: { minsMs: MINS_MS, widthsMs: WIDTHS_MS, cells },
     assumptions: ['Every message is independent of every other.'],
   };
+}
+
+/** The trade-off of `fakeAdvice`, with only its two settings. */
+export function fakeTradeOff(request: AdviceRequest) {
+  const { current, recommended } = fakeAdvice(request);
+  const [from, to] = [current, recommended].map((point) => ({
+    ...point,
+    timeoutMs: point.minMs,
+    words: settingInWords(point),
+  }));
+  return { line: [to], current: from, advised: to, unprovenBelowMs: 0 };
 }
 
 /** A width of 350 ms for any cluster, for the tests that do not look at the recommendation. */

@@ -1,5 +1,5 @@
 import { FIGURE_16_LINES } from '../../src/shared/reference/figure16';
-import type { AdviceRequest, MappedAdvice } from '../../src/shared/predict/advice';
+import type { Advice, AdviceRequest } from '../../src/shared/predict/advice';
 import type { Action } from '../../src/shared/cluster/action';
 import type { ClientCommand, CommandOutcome } from '../../src/shared/cluster/clientCommand';
 import type { EntryHolders, LogRange } from '../../src/shared/cluster/logView';
@@ -49,9 +49,9 @@ import type { ManualElection } from '../../src/shared/cluster/manualElection';
 import type { PreferenceStorage } from '../../src/service/preferences/settingsFile';
 import { StoredPreferences } from '../../src/service/preferences/storedPreferences';
 import { memoryStorage } from '../service/memoryStorage';
-import { systemAdvice } from '../../src/tools/advisor/systemAdvice';
+import { advise, adviseTradeOff } from '../../src/tools/advisor/advise';
 import type { SystemAdvice } from '../../src/shared/predict/systemAdvice';
-import { fakeAdvice, fakeRecommendation } from './fakeAdvice';
+import { fakeAdvice, fakeRecommendation, fakeTradeOff } from './fakeAdvice';
 import { forecastOf, rateCaveatsIn } from '../../src/lab/predict/forecast';
 import { experimentOf, NO_FAULTS } from '../../src/shared/pools/setup';
 import { stabilityOf } from '../../src/lab/predict/stability';
@@ -473,16 +473,18 @@ export class FakeLab implements LabApi {
     return Promise.resolve(line);
   };
 
-  advise(request: AdviceRequest): Promise<MappedAdvice | SystemAdvice> {
+  advise(request: AdviceRequest): Promise<Advice | SystemAdvice> {
     this.calls.push({ name: 'advise', argument: request });
     return new Promise((resolve, reject) => {
-      const { system } = request;
-      if (!this.adviceWaits)
-        resolve(system === undefined ? fakeAdvice(request) : systemAdvice({ ...request, system }));
+      if (!this.adviceWaits) resolve(request.system === undefined ? fakeAdvice(request) : advise(request));
       this.#stopAdvice = () => {
         reject(new Error('The advice was cancelled.'));
       };
     });
+  }
+
+  adviseTradeOff(request: AdviceRequest) {
+    return Promise.resolve(request.system === undefined ? fakeTradeOff(request) : adviseTradeOff(request));
   }
 
   adviseRange(request: AdviceRequest) {

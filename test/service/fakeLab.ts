@@ -157,6 +157,10 @@ export class FakeLab implements HostedLab, LabApi {
     return Promise.reject(new Error('not here'));
   }
 
+  async adviseTradeOff(): Promise<never> {
+    return Promise.reject(new Error('not here'));
+  }
+
   async adviseRange(): Promise<never> {
     return Promise.reject(new Error('not here'));
   }

@@ -25,13 +25,7 @@ import {
   type Recommendation,
   type Verification,
 } from '../predict/advice';
-import {
-  adviceFigures,
-  isAssumedHeartbeat,
-  settingInWords,
-  systemFigures,
-  type AdviceFigure,
-} from '../predict/adviceFigures';
+import { adviceFigures, settingInWords, systemFigures, type AdviceFigure } from '../predict/adviceFigures';
 import { sourceOf } from '../predict/evidence';
 import { splitVotesInWords } from '../predict/predictedRate';
 import { caveatsInWords } from '../predict/caveatWords';
@@ -49,6 +43,7 @@ import {
   type Block,
   type Cell,
   type Parts,
+  type Section,
   type Value,
 } from './blocks';
 import { estimateCell, rateCell } from './cells';
@@ -95,26 +90,13 @@ export function checkedFacts(
   ]);
 }
 
-/** Shows the recommended timeout range, heartbeat and median downtime as prominent facts. */
-export function recommendationFacts({ recommended, request }: Advice): Block | null {
-  const { heartbeatMs, outlook } = recommended;
-  return facts(
-    [
-      ['election timeout', rangeInWords(recommended)],
-      [isAssumedHeartbeat(request, heartbeatMs) ? 'heartbeat (assumed)' : 'heartbeat', `${heartbeatMs} ms`],
-      ['median downtime', duration(outlook.p50DowntimeMs)],
-    ],
-    true,
-  );
-}
-
 /** Returns true if the recommendation misses a goal and no costlier range is offered to meet the split-vote limit. */
-export function isNearest({ recommended, forSplitLimit }: Recommendation): boolean {
+function isNearest({ recommended, forSplitLimit }: Recommendation): boolean {
   return !recommended.feasible && forSplitLimit === null;
 }
 
 /**
- * Builds the one-line recommendation for the terminal, preceded by any warnings.
+ * Builds the one-line recommendation, preceded by any warnings.
  *
  * @param isAssumed whether the recommended heartbeat interval is a default that nobody entered
  */
@@ -204,18 +186,20 @@ function predictedRow(
   return figureRow({ ...figure, goal, basis: `95% CI ${bounds} · ${figure.basis}` });
 }
 
-/** Builds the report blocks that justify a recommended range: comparison, prediction and alternatives. */
-export function adviceBlocks(advice: Advice): Block[] {
-  const { recommended, request, verified, alternatives, leaders } = advice;
+export function adviceTrade(advice: Advice): Block[] {
+  return tradeBlocks(
+    advice,
+    sourceOf(advice.request.evidence, 'range') === 'assumed' ? 'default' : 'current',
+    text(caveatsInWords(advice.caveats, advice.recommended), 'warn'),
+  );
+}
+
+/** Builds the blocks that justify a recommended range: its prediction, the sites and the alternatives. */
+export function adviceEvidence({ recommended, request, verified, alternatives, leaders }: Advice): Block[] {
   const others = alternatives.filter(
     ({ point }) => point === null || settingInWords(point) !== settingInWords(recommended),
   );
   return blocksOf(
-    tradeBlocks(
-      advice,
-      sourceOf(request.evidence, 'range') === 'assumed' ? 'default' : 'current',
-      text(caveatsInWords(advice.caveats, recommended), 'warn'),
-    ),
     section(
       { text: 'Predicted', detail: `from ${count(verified.elections)} simulated crashes` },
       facts(adviceFigures(request, recommended).map((figure) => predictedRow(figure, verified))),
@@ -235,7 +219,7 @@ export function adviceBlocks(advice: Advice): Block[] {
   );
 }
 
-export function assumptionSection({ assumptions }: Pick<Advice, 'assumptions'>): Block | null {
+export function assumptionSection({ assumptions }: Pick<Advice, 'assumptions'>): Section | null {
   return section('Assumptions', text(assumptions, 'soft'));
 }
 
@@ -311,6 +295,6 @@ export function changeSection({ description: { place, rollout }, change }: Syste
 export function systemSection(
   { description: { name, validation, notes } }: SystemAdvice,
   ...more: readonly (Block | null)[]
-): Block | null {
+): Section | null {
   return section(`About ${name}`, text([validation, ...notes], 'soft'), more);
 }

@@ -125,6 +125,9 @@ export function section(title: Cell, ...parts: Parts<Block>): Section | null {
 }
 
 export function folded(title: Cell, ...parts: Parts<Block>): Section | null {
-  const open = section(title, ...parts);
+  return asFolded(section(title, ...parts));
+}
+
+export function asFolded(open: Section | null): Section | null {
   return open && { ...open, isFolded: true };
 }

@@ -6,14 +6,10 @@ import type { ManualElection } from '../cluster/manualElection';
 import { retuneSchema } from '../cluster/settings';
 import { wantedClusterSchema } from '../cluster/wantedCluster';
 import type { Diagnosis } from '../diagnosis/diagnosis';
-import {
-  adviceRequestSchema,
-  timeoutsSchema,
-  type MappedAdvice,
-  type Recommendation,
-} from '../predict/advice';
+import { adviceRequestSchema, timeoutsSchema, type Advice, type Recommendation } from '../predict/advice';
 import { curveRequestSchema, type CurveLine } from '../predict/curve';
 import type { SystemAdvice } from '../predict/systemAdvice';
+import type { TradeOff } from '../predict/tradeOff';
 import type { RunAgreement } from '../predict/agreement';
 import { predictRequestSchema, recommendRequestSchema, type Prediction } from '../predict/prediction';
 import {
@@ -223,7 +219,9 @@ export const CALLS = {
   forecast: call(forecastRequestSchema).answers<Forecast>(),
   predictCurve: call(curveRequestSchema).answers<CurveLine>(),
   /** Runs the advisor in a worker thread, for a few seconds. A newer request cancels an older one, which fails. */
-  advise: call(adviceRequestSchema).answers<MappedAdvice | SystemAdvice>(),
+  advise: call(adviceRequestSchema).answers<Advice | SystemAdvice>(),
+  /** Returns the figures of other timeouts around the advice for this request. It is cancelled like `advise`. */
+  adviseTradeOff: call(adviceRequestSchema).answers<TradeOff>(),
   /** Returns only the timeout range that `advise` recommends for built-in nodes: faster, but without the evidence. */
   adviseRange: call(adviceRequestSchema).answers<Recommendation>(),
   /** Cancels the pending advisor request, if any, which then fails. */

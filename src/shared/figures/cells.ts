@@ -2,13 +2,10 @@ import { ink, type ColourName } from './look';
 import { element, type SvgElement } from './svg';
 import { text } from './text';
 
-type Hatch = 'upright' | 'level' | 'slanted' | 'dotted';
-
 export interface CellLook {
   /** The colour of the hatching if there is one, otherwise of the cell. */
   readonly colour: ColourName;
-  readonly hatch?: Hatch;
-  readonly opacity?: number;
+  readonly isHatched?: boolean;
   readonly text?: string;
   /** The colour of the cell's text, cross and frame. */
   readonly ink?: ColourName;
@@ -23,15 +20,13 @@ const FRAME_INSET_PX = 2.5;
 
 /** Renders a heat map cell. The first element returned is the cell's background. */
 export function cellSvg(cell: CellLook, width: number, height: number, hasText: boolean): SvgElement[] {
-  const { colour, hatch, opacity, ink: inkName = 'ink', frame } = cell;
+  const { colour, isHatched = false, ink: inkName = 'ink', frame } = cell;
   const rx = Math.min(4, width / 5, height / 5);
   const pen = { fill: 'none', stroke: ink(inkName), 'stroke-width': 1.6 };
-  const fill = ink(hatch === undefined ? colour : 'inset');
-  const parts = [element('rect', { width, height, rx, fill, 'fill-opacity': opacity })];
-  if (hatch !== undefined) {
-    const look = { 'stroke-opacity': 0.6, 'stroke-dasharray': hatch === 'dotted' ? '1.5 3.5' : undefined };
-    parts.push(element('path', { d: hatchPath(width, height, hatch), stroke: ink(colour), ...look }));
-  }
+  const fill = ink(isHatched ? 'inset' : colour);
+  const parts = [element('rect', { width, height, rx, fill })];
+  if (isHatched)
+    parts.push(element('path', { d: hatchPath(width, height), stroke: ink(colour), 'stroke-opacity': 0.6 }));
   if (frame !== undefined) {
     const inset = Math.min(FRAME_INSET_PX, height / 8);
     const box = { x: inset, y: inset, width: width - 2 * inset, height: height - 2 * inset, rx: rx / 2 };
@@ -49,21 +44,11 @@ export function cellSvg(cell: CellLook, width: number, height: number, hasText: 
 }
 
 /** Builds hatching from individual lines, because an SVG pattern needs an id, which could collide on a page. */
-function hatchPath(width: number, height: number, hatch: Hatch): string {
-  const lines = (length: number, line: (at: number) => string) => {
-    const n = Math.round(length / HATCH_PX);
-    return Array.from({ length: n }, (_, i) => line(Math.round((10 * (i + 0.5) * length) / n) / 10)).join('');
-  };
-  switch (hatch) {
-    case 'upright':
-      return lines(width, (x) => `M${x} 0V${height}`);
-    case 'level':
-    case 'dotted':
-      return lines(height, (y) => `M0 ${y}H${width}`);
-    case 'slanted':
-      return lines(width + height, (sum) => {
-        const [fromY, toX] = [Math.min(sum, height), Math.min(sum, width)];
-        return `M${(sum - fromY).toFixed(1)} ${fromY}L${toX} ${(sum - toX).toFixed(1)}`;
-      });
-  }
+function hatchPath(width: number, height: number): string {
+  const n = Math.round((width + height) / HATCH_PX);
+  return Array.from({ length: n }, (_, i) => {
+    const sum = Math.round((10 * (i + 0.5) * (width + height)) / n) / 10;
+    const [fromY, toX] = [Math.min(sum, height), Math.min(sum, width)];
+    return `M${(sum - fromY).toFixed(1)} ${fromY}L${toX} ${(sum - toX).toFixed(1)}`;
+  }).join('');
 }

@@ -1,6 +1,5 @@
 import { inRoom } from '../basics/characters';
 import { cellSvg } from './cells';
-import { dotSvg } from './dots';
 import { keySvg, SWATCH } from './key';
 import { ink } from './look';
 import { mapColour, STEPS } from './mapColours';
@@ -56,7 +55,7 @@ export function mapSvg(map: MapPlot, room: Pick<Drawing, 'width' | 'height'>, ta
   ];
   const margin = Math.max(0, Math.floor((room.width - layout.width) / 2));
   const isGrid = tabStop !== undefined;
-  const body = panels.map(({ title, cells, marker }, i) => {
+  const body = panels.map(({ title, cells }, i) => {
     const { x = 0, y = 0, first = false, last = false } = layout.panels[i] ?? {};
     const rows = cells.map((ofRow, row) =>
       element(
@@ -79,14 +78,10 @@ export function mapSvg(map: MapPlot, room: Pick<Drawing, 'width' | 'height'>, ta
         }),
       ),
     );
-    const marked = marker && { x: xOf(marker.x) + cellWidth / 2, y: yOf(marker.y) + cellHeight / 2 };
     const labels = [
       ...(title === null ? [] : [text(title, 0, 4 - TITLE_PX / 2, { colour: 'ink', weight: 580 })]),
       ...(first ? rowLabels : []),
       ...(last ? columnLabels : []),
-      ...(marked === undefined
-        ? []
-        : [8, 3].map((size) => dotSvg(marked, { shape: 'dot', colour: 'ink', size, hollow: size > 3 }))),
     ];
     return shifted(x, y, [...rows, decoration(labels)]);
   });

@@ -94,8 +94,6 @@ export interface MapPanel {
   readonly title: string | null;
   /** The cells as `cells[row][column]`, with row 0 at the bottom. `words` is the screen reader label. */
   readonly cells: readonly (readonly (CellLook & { readonly id: number; readonly words: string })[])[];
-  /** A highlighted position as column and row indices, which may be fractional. */
-  readonly marker?: Point;
 }
 
 /** A figure with a layout of its own. */

@@ -24,7 +24,7 @@ export interface SweepFigure {
 }
 
 const NO_AXIS: AxisLook = { label: '', unit: null, values: [''] };
-const NOT_KNOWN: CellLook = { hatch: 'slanted', colour: 'axis' };
+const NOT_KNOWN: CellLook = { isHatched: true, colour: 'axis' };
 const SCALE_WORDS = { root: ', square-root scale', log: ', logarithmic scale', linear: '' } as const;
 /** Margin at each end of a line chart's x axis, as a fraction of the data range. */
 const MARGIN = 0.03;

@@ -181,14 +181,6 @@ export function timingAt(
 export const GOAL_NAMES = ['p99DowntimeMs', 'spuriousPerDay', 'splitVotes', 'heartbeatsPerSecond'] as const;
 export type GoalName = (typeof GOAL_NAMES)[number];
 
-/** A grid of settings around a recommendation, by minimum timeout (columns) and range width (rows). */
-export interface AdviceMap {
-  readonly minsMs: readonly number[];
-  readonly widthsMs: readonly number[];
-  /** The settings as `cells[width][minimum]`, each with its best heartbeat interval. */
-  readonly cells: readonly (readonly AdvicePoint[])[];
-}
-
 /** Whether a simulated result meets a goal. `unclear` means that the limit lies within the confidence interval. */
 export type GoalVerdict = 'holds' | 'fails' | 'unclear';
 
@@ -271,10 +263,6 @@ export interface Advice extends AdviceBase, Recommendation {
   readonly verified: Verification;
   /** Caveats on the recommended range's split-vote rate. */
   readonly caveats: RateCaveats;
-}
-
-export interface MappedAdvice extends Advice {
-  readonly map: AdviceMap;
 }
 
 /** Compares a confidence interval with a goal's limit. A null bound lies above all simulated values. */

@@ -74,7 +74,7 @@ export function goalInWords(name: GoalName, goal: AdviceGoal): string {
     case 'p99DowntimeMs':
       return `p99 downtime up to ${threeDigits(goal.p99DowntimeMs)} ms`;
     case 'spuriousPerDay':
-      return `up to ${threeDigits(goal.spuriousPerDay)} spurious elections per day`;
+      return `up to ${threeDigits(goal.spuriousPerDay)} spurious ${goal.spuriousPerDay === 1 ? 'election' : 'elections'} per day`;
     case 'splitVotes':
       return `up to ${threeDigits(100 * goal.splitVotes)}% split votes`;
     case 'heartbeatsPerSecond':

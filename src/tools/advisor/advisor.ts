@@ -1,13 +1,15 @@
-import type { AdviceRequest, MappedAdvice, Recommendation } from '../../shared/predict/advice';
+import type { Advice, AdviceRequest, Recommendation } from '../../shared/predict/advice';
 import type { SystemAdvice } from '../../shared/predict/systemAdvice';
+import type { TradeOff } from '../../shared/predict/tradeOff';
 import { LabError } from '../../shared/basics/errors';
 import type { PredictCalls } from '../../lab/predict/predict';
 import { recommendRange } from '../../lab/predict/recommendRange';
 import { builtWorkerEntry, WorkerThread } from '../../lab/threads/workerThread';
-import { advise } from './advise';
+import { advise, adviseTradeOff } from './advise';
 
 export interface AdviseCalls {
   advise: typeof advise;
+  adviseTradeOff: typeof adviseTradeOff;
 }
 
 type Thread = WorkerThread<AdviseCalls & PredictCalls>;
@@ -25,9 +27,14 @@ export class Advisor {
   }
 
   /** @throws LabError `busy` if the advisor is stopped or a newer request cancels this one */
-  async advise(request: AdviceRequest): Promise<MappedAdvice | SystemAdvice> {
+  async advise(request: AdviceRequest): Promise<Advice | SystemAdvice> {
     if (this.#entry === null) return advise(request);
     return this.#ask(this.#entry, (thread) => thread.ask((calls) => calls.advise(request)));
+  }
+
+  async tradeOff(request: AdviceRequest): Promise<TradeOff> {
+    if (this.#entry === null) return adviseTradeOff(request);
+    return this.#ask(this.#entry, (thread) => thread.ask((calls) => calls.adviseTradeOff(request)));
   }
 
   /** Computes only the recommended range. The worker caches its samples, which a later `advise` call reuses. */

@@ -34,22 +34,31 @@ export function wantedFor({
   return { timeoutMs, widthMs: Math.max(1, waitQuantile(follower, 1) - timeoutMs), heartbeatMs, readLeaseMs };
 }
 
+/** Returns the setting nearest to `setting` with all its times multiplied by `factor`. */
+export function scaledSetting(
+  system: RaftSystem,
+  setting: SystemSetting,
+  factor: number,
+  shape = DEFAULT_SHAPE,
+): SystemSetting {
+  const { timeoutMs, widthMs, heartbeatMs } = wantedFor(setting);
+  // Remove floating-point error, which systems would round up: 1.1 × 900 is slightly more than 990.
+  const times = (ms: number): number => Number((factor * ms).toPrecision(9));
+  return system.nearest({
+    timeoutMs: times(timeoutMs),
+    widthMs: times(shape.width * widthMs),
+    heartbeatMs: times(shape.heartbeat * heartbeatMs),
+  });
+}
+
 /** Returns settings that the system accepts, one per election timeout (including the current one), ascending. */
 export function candidatesFor(
   system: RaftSystem,
   present: SystemSetting,
   shape: Shape,
 ): readonly SystemSetting[] {
-  const scaled = (setting: SystemSetting, factor: number): SystemSetting => {
-    const { timeoutMs, widthMs, heartbeatMs } = wantedFor(setting);
-    // Remove floating-point error, which systems would round up: 1.1 × 900 is slightly more than 990.
-    const times = (ms: number): number => Number((factor * ms).toPrecision(9));
-    return system.nearest({
-      timeoutMs: times(timeoutMs),
-      widthMs: times(shape.width * widthMs),
-      heartbeatMs: times(shape.heartbeat * heartbeatMs),
-    });
-  };
+  const scaled = (setting: SystemSetting, factor: number): SystemSetting =>
+    scaledSetting(system, setting, factor, shape);
   const byTimeout = new Map<number, SystemSetting>();
   for (const setting of [scaled(present, 1), ...FACTORS.map((factor) => scaled(system.installed, factor))]) {
     if (byTimeout.has(timeoutOf(setting)) || !timingSchema.safeParse(setting.timing).success) continue;

@@ -13,5 +13,6 @@ export const advisor: Tool = {
   loadService: async () => (await import('./service')).startService,
   threadCalls: {
     advise: async (...args) => (await import('./advise')).advise(...args),
+    adviseTradeOff: async (...args) => (await import('./advise')).adviseTradeOff(...args),
   } satisfies ThreadAnswers<AdviseCalls>,
 };

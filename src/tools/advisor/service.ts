@@ -7,6 +7,7 @@ export function startService(): ToolService {
   return {
     calls: {
       advise: (request) => advisor.advise(request),
+      adviseTradeOff: (request) => advisor.tradeOff(request),
       adviseRange: (request) => advisor.range(request),
       stopAdvising: stop,
     },

@@ -16,8 +16,7 @@ import { systemAssumptions } from './words';
 export type SystemRequest = AdviceRequest & { readonly system: SystemId };
 
 /** @throws LabError `bad-argument` if the configuration cannot be read */
-export function systemAdvice(request: SystemRequest): SystemAdvice {
-  const finding = findingFor(request);
+export function systemAdvice(request: SystemRequest, finding = findingFor(request)): SystemAdvice {
   const { system, judge, present, advised, origin } = finding;
   const { name, place, rollout, notes, validation } = system;
   const { elections, timing } = (advised.point.feasible ? advised : present).setting;
@@ -54,7 +53,7 @@ export function systemAlternatives(request: SystemRequest): readonly Alternative
   });
 }
 
-function findingFor(request: SystemRequest): Finding & Pick<SystemAdvice, 'origin'> {
+export function findingFor(request: SystemRequest): Finding & Pick<SystemAdvice, 'origin'> {
   const configuration = readConfiguration(request.system, request.present ?? '');
   if ('problem' in configuration) throw new LabError('bad-argument', configuration.problem);
   const { system, setting, isAssumed, origin } = configuration;

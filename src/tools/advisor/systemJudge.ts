@@ -42,6 +42,7 @@ interface Run {
   /** Whether to stop once a goal is clearly missed. */
   readonly screens?: boolean;
   readonly seed?: number;
+  readonly crashes?: number;
 }
 
 /** Evaluates a system's settings against the goals in one environment, using the system's own election rules. */
@@ -118,6 +119,14 @@ export class SystemJudge {
     );
   }
 
+  /** Evaluates a setting like `judge`, but on the smaller sample even if a goal depends on the simulation. */
+  sketch(setting: SystemSetting): JudgedSetting {
+    return (
+      this.#known.get(setting.text) ??
+      this.#judged(setting, this.#simulate(setting.elections, { crashes: CRASHES }))
+    );
+  }
+
   /** Returns the goals on which a setting gets the given verdict. */
   goalsWith(verdict: GoalVerdict, { point, verified }: JudgedSetting): readonly GoalName[] {
     return GOAL_NAMES.filter((name) => verdictOn(this.goal, name, point.outlook, verified) === verdict);
@@ -133,7 +142,8 @@ export class SystemJudge {
     return this.crash(elections, { seed: FIXED_SEED + 1 + this.request.seed });
   }
 
-  #simulate(rules: ElectionRules, { leader, down, screens = false, seed = FIXED_SEED }: Run): FailoverCounts {
+  #simulate(rules: ElectionRules, run: Run): FailoverCounts {
+    const { leader, down, screens = false, seed = FIXED_SEED, crashes: mostCrashes = this.#crashes } = run;
     const { p99DowntimeMs, splitVotes } = this.goal;
     let slow = 0;
     return simulateFailovers(
@@ -141,7 +151,7 @@ export class SystemJudge {
       { ...this.request.environment, leader, down },
       seed,
       ({ crashes, split, capped }, last) => {
-        if (crashes >= this.#crashes || capped >= MOST_GIVEN_UP) return true;
+        if (crashes >= mostCrashes || capped >= MOST_GIVEN_UP) return true;
         if (last.downtimeMs >= p99DowntimeMs) slow += 1;
         return screens && (exceeds(slow, crashes, SLOWEST_SHARE) || exceeds(split, crashes, splitVotes));
       },

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { FIRST_ENVIRONMENT, inputsOf } from '../../../src/renderer/state/advisor/environment';
-import { adviceBlocks } from '../../../src/shared/blocks/adviceBlocks';
+import { adviceEvidence } from '../../../src/shared/blocks/adviceBlocks';
 import { DEFAULT_GOAL } from '../../../src/shared/predict/advice';
 import { fakeAdvice } from '../fakeAdvice';
 
@@ -12,7 +12,7 @@ it('an alternative goal is listed if its setting differs from the recommendation
     { instead: 'same setting', point: { ...recommended } },
     { instead: 'other heartbeat', point: { ...recommended, heartbeatMs: recommended.heartbeatMs / 2 } },
   ];
-  expect(adviceBlocks({ ...advice, alternatives }).at(-1)).toMatchObject({
+  expect(adviceEvidence({ ...advice, alternatives }).at(-1)).toMatchObject({
     title: { text: 'With other goals' },
     blocks: [{ rows: [[{ text: 'other heartbeat' }, {}]] }],
   });

@@ -14,7 +14,7 @@ import { checkedBy } from '../../../src/renderer/state/advisor/liveCheck';
 import type { Measurement } from '../../../src/renderer/state/measurement/measurement';
 import type { Environment } from '../../../src/shared/experiment/environment';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
-import { recommendationFacts } from '../../../src/shared/blocks/adviceBlocks';
+import { isAssumedHeartbeat } from '../../../src/shared/predict/adviceFigures';
 import { fakeAdvice } from '../fakeAdvice';
 import { choose, click, oneWindow, settle, type, type OpenWindow } from '../support';
 
@@ -40,6 +40,11 @@ async function openAdvisor(): Promise<void> {
   await settle();
 }
 
+async function measure(): Promise<void> {
+  await click(open.button('Test'));
+  await click(open.button('Measure 100 crashes'));
+}
+
 /** Live asks for predictions in the background. */
 const commands = ({ lab }: OpenWindow) => lab.calls.filter(({ name }) => !/^(predict|forecast)/.test(name));
 
@@ -47,7 +52,7 @@ describe('the advisor screen', () => {
   it('shows a recommendation immediately, with each goal’s limit and verdict', async () => {
     await openAdvisor();
     expect(questions()).toHaveLength(1);
-    expect(open.text()).toMatch(/Recommended ?election timeout ?200–400 ms ?heartbeat ?50 ms/);
+    expect(open.text()).toMatch(/Recommended 200–400 ms, heartbeat 50 ms/);
     expect(open.text()).toMatch(
       /Downtime p99 ?340 ms met limit 500 ms · 95% CI 300–320 ms · all inputs assumed/,
     );
@@ -80,15 +85,12 @@ describe('the advisor screen', () => {
       vi.advanceTimersByTime(400);
       await settle();
     };
-    const labelOfKept = () => {
-      const advice = fakeAdvice(questions().at(-1)!);
-      return JSON.stringify(recommendationFacts({ ...advice, recommended: advice.current }));
-    };
+    const isAssumed = () => isAssumedHeartbeat(questions().at(-1)!, 75);
     await enter('Current maximum timeout', '400');
-    expect(labelOfKept()).toContain('heartbeat (assumed)');
+    expect(isAssumed()).toBe(true);
     await enter('Current heartbeat', '50');
     await enter('Current heartbeat', '75');
-    expect(labelOfKept()).not.toContain('heartbeat (assumed)');
+    expect(isAssumed()).toBe(false);
   });
 
   it('waits for a running measurement to end, unless the user asks for advice now', async () => {
@@ -129,7 +131,7 @@ describe('the advisor screen', () => {
     await openAdvisor();
     expect(open.text()).toMatch(/Half the split votes\. Checking…/);
     await click(open.button('Stop'));
-    expect(open.text()).toMatch(/press Recalculate/);
+    expect(open.text()).toMatch(/no advice for these inputs yet/);
     open.lab.adviceWaits = false;
     await click(open.button('Recalculate'));
     expect(open.text()).toMatch(/Recommended/);
@@ -140,7 +142,7 @@ describe('the advisor screen', () => {
     await type(open.field('Downtime, p99'), '20');
     vi.advanceTimersByTime(400);
     await settle();
-    expect(open.text()).toMatch(/No setting meets all goals\. Closest match.*election timeout ?50–70 ms/);
+    expect(open.text()).toMatch(/No setting meets all goals here\. ?Nearest 50–70 ms/);
     expect(open.text()).toMatch(/missed/);
   });
 
@@ -164,7 +166,7 @@ describe('the advisor screen', () => {
     await type(open.field('Nodes'), '3');
     vi.advanceTimersByTime(400);
     await settle();
-    await click(open.button('Measure 100 crashes'));
+    await measure();
     const names = commands(open).map(({ name }) => name);
     expect(names.slice(-2)).toEqual(['startCluster', 'measure']);
     expect(commands(open).at(-1)?.argument).toMatchObject({ trials: 100 });
@@ -174,7 +176,7 @@ describe('the advisor screen', () => {
     await openAdvisor();
     open.lab.cluster!.crash(5);
     await open.pass(99);
-    await click(open.button('Measure 100 crashes'));
+    await measure();
     expect(open.lab.calls.map(({ name }) => name)).not.toContain('measure');
     expect(useAdvisorStore().uncheckable).toBe(
       'The check needs all nodes running and configured identically. Currently: E down.',
@@ -188,7 +190,7 @@ describe('the advisor screen', () => {
     await click(open.button('Try it live'));
     expect(open.lab.cluster!.settings.clientLoadPerSecond).toBe(50);
     await openAdvisor();
-    await click(open.button('Measure 100 crashes'));
+    await measure();
     expect(open.lab.cluster!.settings.clientLoadPerSecond).toBe(0);
     const { persist } = questions()[0]!.environment;
     expect(persist).toMatchObject({ kind: 'lognormal', medianMs: 3 });
@@ -222,7 +224,7 @@ describe('the advisor screen', () => {
   it('compares real crashes with the goals, during and after the measurement', async () => {
     await openAdvisor();
     expect(open.text()).not.toContain('real crashes');
-    await click(open.button('Measure 100 crashes'));
+    await measure();
     await open.pass(9000);
     await openAdvisor();
     expect(open.text()).toMatch(/\d+ of 100 real crashes so far ?Downtime p99 ?n\/a ?unclear/);
@@ -238,7 +240,7 @@ describe('the advisor screen', () => {
   it('neither measures nor navigates away if the cluster rejects the recommendation', async () => {
     await openAdvisor();
     vi.spyOn(open.lab, 'retune').mockRejectedValue(new Error('A link refuses.'));
-    await click(open.button('Measure 100 crashes'));
+    await measure();
     expect(open.text()).toContain('A link refuses.');
     expect(open.lab.calls.some(({ name }) => name === 'measure')).toBe(false);
     expect(open.button('Advisor').getAttribute('aria-current')).toBe('page');
@@ -251,7 +253,7 @@ describe('the advisor screen', () => {
     await type(open.field('Trials'), '7');
     await open.press('Escape');
     await openAdvisor();
-    await click(open.button('Measure 100 crashes'));
+    await measure();
     await open.pass(99);
     await click(open.button('Stop'));
     await open.pass(99);
@@ -260,15 +262,19 @@ describe('the advisor screen', () => {
     expect(measured).toMatchObject([{ trials: 100 }, { trials: 7 }]);
   });
 
-  it('reads the map’s cells with the arrow keys', async () => {
+  it('shows the verdict before its chart, and keeps the verdict if the chart is stopped or fails', async () => {
+    const chart = () =>
+      document.querySelector('[aria-label="Trade-off"] [role="img"]')?.getAttribute('aria-label');
+    const traded = vi.spyOn(open.lab, 'adviseTradeOff').mockReturnValueOnce(new Promise(() => undefined));
     await openAdvisor();
-    const map = document.querySelector<HTMLElement>('[role="grid"]')!;
-    expect(map.getAttribute('aria-label')).toMatch(/Recommended: 200–400 ms/);
-    map
-      .querySelector('[tabindex="0"]')!
-      .dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowLeft', bubbles: true }));
-    await settle();
-    expect(open.text()).toMatch(/100–300 ms, heartbeat 25 ms/);
+    expect(open.text()).toMatch(/Recommended 200–400 ms.*Simulating other timeouts…/);
+    await click(open.button('Stop'));
+    traded.mockRejectedValueOnce(new Error('The worker died.'));
+    await click(open.button('Recalculate'));
+    expect(open.text()).toMatch(/Recommended 200–400 ms.*The worker died/);
+    await click(open.button('Recalculate'));
+    expect(chart()).toMatch(/Current: 150–300 ms.*Recommended: 200–400 ms, .* p99 downtime: 340 ms/);
+    expect(open.text()).not.toContain('Recalculate');
   });
 });
 

@@ -74,7 +74,7 @@ it('the advisor raises timeouts for elections observed on that system, and a ste
   await chooseEtcd();
   await enter('Elections observed', '12');
   expect(open.text()).toContain('Raise the timeouts');
-  await click(open.button('Copy'));
+  await click(open.button(/^Copy$/));
   expect(writeText).toHaveBeenCalledWith(expect.stringContaining('--election-timeout=3000'));
   useAdvisorStore().system = 'vault';
   await settle();
@@ -124,6 +124,7 @@ it('the advisor measures a setting on real etcd, in the environment of the advic
   const places = parsePlaces('us-east+us-east+london')!;
   useAdvisorStore().form = { ...FIRST_ENVIRONMENT, places };
   await paste('heartbeat-interval=250 election-timeout=2500');
+  await click(open.button('Test'));
   await click(open.button('Measure on etcd'));
   expect(lastCall('startCluster')).toMatchObject({
     system: 'etcd',
@@ -142,6 +143,7 @@ it('the advisor measures on etcd even before any frame has shown its members', a
   await chooseEtcd();
   await open.lab.stopCluster();
   await open.pass(66);
+  await click(open.button('Test'));
   await click(open.button('Measure on etcd'));
   expect(lastCall('measure')).toMatchObject({ trials: 100 });
 });
@@ -157,4 +159,83 @@ it('the advisor tries a setting’s timeout range on the built-in nodes', async 
   expect(open.text()).toContain(
     'etcd counts a 1000 ms timeout as 10–19 ticks of 100 ms. The first tick can come at once, so the built-in nodes use 900–1900 ms.',
   );
+});
+
+const texts = (selector: string) =>
+  [...document.querySelectorAll(selector)].map((element) => element.textContent.replace(/\s+/g, ' ').trim());
+const isFolded = (element: Element) => element.closest('details:not([open])') !== null;
+
+it('the advisor starts with three inputs, and the folded ones state their values', async () => {
+  await chooseEtcd();
+  const inputs = [...document.querySelectorAll('.form :is(input, select, textarea)')];
+  expect(inputs.filter((input) => !isFolded(input)).map(({ id }) => texts(`label[for="${id}"]`)[0])).toEqual([
+    'System',
+    'Current configuration',
+    'Elections observed',
+  ]);
+  await enter('Stall to survive', '1500');
+  await enter('Durable write, p99', '40');
+  expect(texts('.form summary span')).toEqual([
+    'up to 1 spurious election per day',
+    'survive a stall of 1500 ms',
+    '5 nodes',
+    'round trip 1.5 ms, p99 5 ms (assumed)',
+    'loss 0.01% (assumed)',
+    'writes 3 ms, p99 40 ms (entered)',
+    'stalls 24 per day, p99 92 ms (assumed)',
+  ]);
+});
+
+it('the advisor folds its assumptions and the notes on the system, but not a warning', async () => {
+  await chooseEtcd();
+  const paragraph = (words: string) =>
+    [...document.querySelectorAll('p')].find((p) => p.textContent.includes(words))!;
+  expect(isFolded(paragraph('does not show that the cluster is stable'))).toBe(false);
+  expect(isFolded(paragraph('Logs are equal'))).toBe(true);
+  expect(isFolded(paragraph('The range width is not configurable'))).toBe(true);
+});
+
+it('the advisor has one main action, which follows the verdict', async () => {
+  const writeText = vi.fn(() => Promise.resolve());
+  vi.stubGlobal('navigator', { userAgent: navigator.userAgent, clipboard: { writeText } });
+  await chooseEtcd();
+  expect(texts('.advisor .primary')).toEqual(['Try it live']);
+  await enter('Elections observed', '12');
+  expect(texts('.advisor .primary')).toEqual(['Copy the new settings']);
+  await click(open.button('Copy the new settings'));
+  expect(writeText.mock.calls).toEqual([
+    ['--heartbeat-interval=300 --election-timeout=3000 --pre-vote=true'],
+  ]);
+  await enter('Downtime, p99', '2000');
+  expect(texts('.advisor .primary')).toEqual(['Diagnose your logs']);
+  await click(open.button('Diagnose your logs'));
+  expect(location.hash).toBe('#/diagnose');
+});
+
+it('the advisor copies only the first step of a rollout, and nothing for earlier inputs', async () => {
+  const writeText = vi.fn(() => Promise.resolve());
+  vi.stubGlobal('navigator', { userAgent: navigator.userAgent, clipboard: { writeText } });
+  await chooseEtcd();
+  await enter('Stall to survive', '15000');
+  await click(open.button(/^Copy step 1 of \d/));
+  expect(writeText.mock.calls).toEqual([[texts('[aria-label="Rollout"] pre')[0]]]);
+  await type(open.field('Stall to survive'), '100');
+  await click(open.button(/^Copied step 1/));
+  expect(writeText).toHaveBeenCalledTimes(1);
+});
+
+it('the advisor takes the cluster size from a configuration, and keeps one that is typed later', async () => {
+  const members = '--initial-cluster=a=http://a:2380,b=http://b:2380,c=http://c:2380';
+  await chooseEtcd();
+  await paste(members);
+  expect(lastCall('advise')).toMatchObject({ environment: { nodes: 3 } });
+  await enter('Nodes', '7');
+  await paste(`${members} --election-timeout=2000`);
+  expect(lastCall('advise')).toMatchObject({ environment: { nodes: 7 } });
+});
+
+it('the advisor draws no trade-off for a system without timeout settings', async () => {
+  await click(open.button('NATS'));
+  expect(open.text()).toMatch(/NATS[^:]*: Keep/);
+  expect(open.text()).not.toMatch(/Trade-off|Simulating|stopped/);
 });

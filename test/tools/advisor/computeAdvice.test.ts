@@ -1,7 +1,6 @@
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { computeAdvice } from '../../../src/tools/advisor/computeAdvice';
-import { settingsMap } from '../../../src/tools/advisor/settingsMap';
 import { recommendRange } from '../../../src/lab/predict/recommendRange';
 import { meets, type AdviceEnvironment, type AdviceGoal } from '../../../src/shared/predict/advice';
 
@@ -70,19 +69,6 @@ describe('the advice', () => {
       given.alternatives.find(({ instead }) => instead === `p99 downtime up to ${goal}`)!.point;
     expect(pointAt('1000 ms')).toEqual(given.recommended);
     expect(pointAt('250 ms')!.outlook.p99DowntimeMs).toBeLessThan(250);
-  });
-
-  it('marks a setting on its map as feasible exactly if all goals are met', () => {
-    const { request } = given;
-    const map = settingsMap(given);
-    expect(map.cells.flat()).toContain(given.recommended);
-    expect(map.cells).toHaveLength(map.widthsMs.length);
-    for (const point of map.cells.flat()) {
-      const met = (['p99DowntimeMs', 'splitVotes', 'spuriousPerDay'] as const).every((name) =>
-        meets(request.goal, name, point.outlook),
-      );
-      if (point.feasible) expect(met).toBe(true);
-    }
   });
 });
 

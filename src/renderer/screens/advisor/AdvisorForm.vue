@@ -1,9 +1,10 @@
 <script setup lang="ts">
-import { RefreshCw, Square } from '@lucide/vue';
 import { useAdvisorStore } from '../../state/advisor/advisorStore';
+import { environmentLines, goalLines } from '../../state/advisor/inputWords';
 import ResetButton from '../../widgets/ui/ResetButton.vue';
 import CurrentFields from './CurrentFields.vue';
 import EnvironmentFields from './EnvironmentFields.vue';
+import FormSection from './FormSection.vue';
 import GoalFields from './GoalFields.vue';
 import SystemFields from './SystemFields.vue';
 
@@ -14,16 +15,18 @@ const advisor = useAdvisorStore();
   <section class="card form" aria-label="Goals and environment">
     <SystemFields />
     <CurrentFields v-if="advisor.system === 'own'" v-model="advisor.form" />
-    <GoalFields v-model="advisor.goal" v-model:stated="advisor.statedGoals" />
-    <EnvironmentFields v-model="advisor.form" :has-system="advisor.system !== 'own'" />
+    <FormSection v-model:open="advisor.unfolded.goals" title="Goals" :values="goalLines(advisor.request)">
+      <GoalFields v-model="advisor.goal" v-model:stated="advisor.statedGoals" />
+    </FormSection>
+    <FormSection
+      v-model:open="advisor.unfolded.environment"
+      title="Environment"
+      :values="environmentLines(advisor.request)"
+    >
+      <EnvironmentFields v-model="advisor.form" :has-system="advisor.system !== 'own'" />
+    </FormSection>
     <span class="space"></span>
     <footer>
-      <button v-if="advisor.busy" type="button" class="button" @click="advisor.stop()">
-        <Square :size="13" aria-hidden="true" />Stop
-      </button>
-      <button v-else type="button" class="button" @click="advisor.ask()">
-        <RefreshCw :size="14" aria-hidden="true" />Recalculate
-      </button>
       <ResetButton
         what="Advisor inputs"
         :value="advisor.inputs"
@@ -43,15 +46,5 @@ const advisor = useAdvisorStore();
   gap: clamp(6px, 2.2vh - 10px, 12px);
   padding: 11px 14px 13px;
   overflow-y: auto;
-}
-
-footer {
-  display: flex;
-  align-items: center;
-  gap: 6px;
-}
-
-footer > :first-child {
-  flex: 1;
 }
 </style>

@@ -1,17 +1,23 @@
 <script setup lang="ts">
-import { Compass, LoaderCircle, TriangleAlert } from '@lucide/vue';
-import { onMounted } from 'vue';
-import AdviceCard from './AdviceCard.vue';
-import AdviceMap from './AdviceMap.vue';
+import { Compass, LoaderCircle, RefreshCw, Square, TriangleAlert } from '@lucide/vue';
+import { computed, onMounted } from 'vue';
 import AdvisorForm from './AdvisorForm.vue';
 import { useAdvisorStore } from '../../state/advisor/advisorStore';
+import RangeVerdict from './RangeVerdict.vue';
 import SystemChooser from './SystemChooser.vue';
 import SystemVerdict from './SystemVerdict.vue';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
+import UiButton from '../../widgets/ui/UiButton.vue';
 
 /** This screen judges a known system's configuration, or recommends timeouts for a custom implementation. */
 const advisor = useAdvisorStore();
 const measure = useMeasurementStore();
+/** The button that stops a calculation, or that starts one again. */
+const control = computed(() =>
+  advisor.busy
+    ? { title: 'Stop', icon: Square, run: advisor.stop }
+    : { title: 'Recalculate', icon: RefreshCw, run: advisor.ask },
+);
 onMounted(() => {
   advisor.open();
 });
@@ -22,22 +28,20 @@ onMounted(() => {
   <div v-else class="advisor">
     <AdvisorForm />
     <div class="result" :aria-busy="advisor.busy">
-      <p v-if="advisor.busy && advisor.advice !== null" class="floating busy" role="status">
-        <LoaderCircle :size="14" class="turning" aria-hidden="true" />{{ advisor.progress }}
-      </p>
-      <SystemVerdict
-        v-if="advisor.advice !== null && 'verdict' in advisor.advice"
-        :advice="advisor.advice"
-        :class="{ stale: advisor.stale || advisor.busy }"
-      />
-      <div
-        v-else-if="advisor.advice !== null"
-        class="answer"
-        :class="{ stale: advisor.stale || advisor.busy }"
-      >
-        <AdviceCard :advice="advisor.advice" />
-        <AdviceMap :advice="advisor.advice" />
-      </div>
+      <template v-if="advisor.advice !== null">
+        <SystemVerdict
+          v-if="'verdict' in advisor.advice"
+          :advice="advisor.advice"
+          :class="{ stale: advisor.stale }"
+        />
+        <RangeVerdict v-else :advice="advisor.advice" :class="{ stale: advisor.stale }" />
+        <div v-if="!advisor.isComplete" class="floating busy">
+          <p v-if="advisor.busy" role="status">
+            <LoaderCircle :size="14" class="turning" aria-hidden="true" />{{ advisor.progress }}
+          </p>
+          <UiButton :icon="control.icon" small @click="control.run()">{{ control.title }}</UiButton>
+        </div>
+      </template>
       <section v-else class="card empty">
         <template v-if="advisor.busy">
           <LoaderCircle :size="26" class="turning" aria-hidden="true" />
@@ -53,8 +57,9 @@ onMounted(() => {
             A measurement is running, and simulating would disturb it. The advice appears when it finishes.
             Press Recalculate to run it now.
           </p>
-          <p v-else>Set your goals and environment on the left, then press Recalculate.</p>
+          <p v-else>There is no advice for these inputs yet.</p>
         </template>
+        <UiButton :icon="control.icon" @click="control.run()">{{ control.title }}</UiButton>
       </section>
     </div>
   </div>
@@ -73,15 +78,6 @@ onMounted(() => {
 .result {
   position: relative;
   display: flex;
-  min-width: 0;
-  min-height: 0;
-}
-
-.answer {
-  display: grid;
-  flex: 1;
-  grid-template: minmax(0, 1fr) / minmax(0, 1.42fr) minmax(0, 1fr);
-  gap: var(--gap);
   min-width: 0;
   min-height: 0;
 }
@@ -109,15 +105,19 @@ onMounted(() => {
 
 .busy {
   position: absolute;
-  top: 10px;
   right: 12px;
+  bottom: 10px;
   z-index: 5;
+  max-width: 60%;
+  padding: 5px 6px;
+  font-size: 11.5px;
+}
+
+.busy,
+.busy p {
   display: flex;
   align-items: center;
   gap: 7px;
-  max-width: 60%;
-  padding: 5px 11px;
-  font-size: 11.5px;
 }
 
 .problem {
@@ -131,12 +131,6 @@ onMounted(() => {
 @keyframes turn {
   to {
     transform: rotate(360deg);
-  }
-}
-
-@media (max-width: 1200px) {
-  .answer {
-    grid-template-columns: minmax(0, 1.75fr) minmax(0, 1fr);
   }
 }
 </style>

@@ -107,21 +107,18 @@ function takeCluster(): void {
 </script>
 
 <template>
-  <header>
-    <h2>Environment</h2>
-    <UiButton
-      :icon="Radio"
-      small
-      :tip="
-        noCluster ||
-        'Copies the node count, timeouts, loss, PreVote and CheckQuorum from the running cluster, with its latest measured round-trip and durable write times (median and p99).'
-      "
-      :aria-disabled="noCluster !== ''"
-      @click="takeCluster"
-    >
-      From the live cluster
-    </UiButton>
-  </header>
+  <UiButton
+    :icon="Radio"
+    small
+    :tip="
+      noCluster ||
+      'Copies the node count, timeouts, loss, PreVote and CheckQuorum from the running cluster, with its latest measured round-trip and durable write times (median and p99).'
+    "
+    :aria-disabled="noCluster !== ''"
+    @click="takeCluster"
+  >
+    From the live cluster
+  </UiButton>
   <p v-for="remark in remarks" :key="remark" class="remark" role="status">{{ remark }}</p>
   <div class="presets" role="group" aria-label="Environment presets">
     <UiButton
@@ -255,13 +252,6 @@ function takeCluster(): void {
   color: var(--warn);
   font-size: var(--size-small);
   line-height: 1.4;
-}
-
-header {
-  display: flex;
-  align-items: center;
-  justify-content: space-between;
-  margin-top: 4px;
 }
 
 .pairs {

@@ -1,10 +1,14 @@
 <script setup lang="ts">
 import { computed } from 'vue';
+import { MAX_TIMEOUT_MS } from '../../../shared/cluster/settings';
 import type { AdviceGoal, FailoverGoal } from '../../../shared/predict/advice';
+import { useAdvisorStore } from '../../state/advisor/advisorStore';
 import NumberField from '../../widgets/ui/NumberField.vue';
 
 const goal = defineModel<AdviceGoal>({ required: true });
 const stated = defineModel<FailoverGoal[]>('stated', { required: true });
+const advisor = useAdvisorStore();
+const system = computed(() => advisor.request.system);
 
 /** Returns the props of an optional goal's field. A failover goal applies only once the user has entered it. */
 function optional(name: FailoverGoal) {
@@ -45,7 +49,6 @@ const heartbeats = computed({
 </script>
 
 <template>
-  <h2>Goals</h2>
   <div class="field-grid">
     <NumberField
       v-model="p99"
@@ -84,6 +87,19 @@ const heartbeats = computed({
       :max="100000"
       :step="10"
       tip="Maximum total heartbeats per second from the leader to all followers. 0 means no limit."
+    />
+    <NumberField
+      v-if="system !== undefined"
+      :model-value="advisor.pausesMs[system] ?? 0"
+      label="Stall to survive"
+      unit="ms"
+      optional="none"
+      :empty="advisor.pausesMs[system] == null"
+      :min="0"
+      :max="MAX_TIMEOUT_MS"
+      :step="100"
+      tip="A pause of the leader that must not cause an election, however rare it is. Diagnose fills in the longest one in your logs."
+      @enter="advisor.pausesMs = { ...advisor.pausesMs, [system]: $event }"
     />
   </div>
 </template>

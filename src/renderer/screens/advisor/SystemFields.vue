@@ -1,8 +1,9 @@
 <script setup lang="ts">
 import { computed, useId } from 'vue';
-import { MAX_TIMEOUT_MS } from '../../../shared/cluster/settings';
+import { MAX_NODES } from '../../../shared/basics/ids';
 import { MAX_ELECTIONS_PER_DAY } from '../../../shared/predict/evidence';
 import { SYSTEMS } from '../../../shared/systems';
+import { clusterSizeIn } from '../../../shared/systems/clusterSize';
 import { SYSTEM_CHOICES, useAdvisorStore } from '../../state/advisor/advisorStore';
 import NumberField from '../../widgets/ui/NumberField.vue';
 import SelectField from '../../widgets/ui/SelectField.vue';
@@ -10,12 +11,21 @@ import SelectField from '../../widgets/ui/SelectField.vue';
 const advisor = useAdvisorStore();
 const id = useId();
 const system = computed(() => advisor.request.system);
-const text = computed({
+const text = computed<string>({
   get: () => (system.value === undefined ? '' : (advisor.presentKeys[system.value] ?? '')),
   set: (pasted) => {
-    if (system.value !== undefined) advisor.presentKeys = { ...advisor.presentKeys, [system.value]: pasted };
+    if (system.value === undefined) return;
+    adoptSize(clusterSizeIn(pasted), clusterSizeIn(text.value));
+    advisor.presentKeys = { ...advisor.presentKeys, [system.value]: pasted };
   },
 });
+
+/** Takes the cluster's size from the configuration when that changes, so that a size typed later stays. */
+function adoptSize(nodes: number | null, before: number | null): void {
+  if (nodes === null || nodes === before || nodes < 3 || nodes > MAX_NODES || advisor.form.places !== null)
+    return;
+  advisor.form = { ...advisor.form, nodes };
+}
 
 function observe(perDay: number | null): void {
   if (system.value !== undefined) advisor.observed = { ...advisor.observed, [system.value]: perDay };
@@ -37,7 +47,7 @@ function observe(perDay: number | null): void {
       <textarea
         :id="id"
         v-model="text"
-        rows="3"
+        rows="5"
         spellcheck="false"
         placeholder="Paste flags or a whole file. Leave empty for the defaults."
       ></textarea>
@@ -54,18 +64,6 @@ function observe(perDay: number | null): void {
         :step="1"
         tip="Unplanned elections with the current configuration, averaged over several days. This overrides the model."
         @enter="observe"
-      />
-      <NumberField
-        :model-value="advisor.pausesMs[system] ?? 0"
-        label="Stall to survive"
-        unit="ms"
-        optional="none"
-        :empty="advisor.pausesMs[system] == null"
-        :min="0"
-        :max="MAX_TIMEOUT_MS"
-        :step="100"
-        tip="A pause of the leader that must not cause an election, however rare it is. Diagnose fills in the longest one in your logs."
-        @enter="advisor.pausesMs = { ...advisor.pausesMs, [system]: $event }"
       />
     </div>
   </template>

@@ -7,78 +7,49 @@ import {
   systemSection,
   verdictBlocks,
 } from '../../../shared/blocks/adviceBlocks';
-import { folded, text } from '../../../shared/blocks/blocks';
+import { asFolded, folded, text } from '../../../shared/blocks/blocks';
 import { siteSections } from '../../../shared/blocks/siteBlocks';
 import type { SystemAdvice } from '../../../shared/predict/systemAdvice';
 import { SYSTEMS } from '../../../shared/systems';
 import { useAdvisorStore } from '../../state/advisor/advisorStore';
 import BlockList from '../../widgets/blocks/BlockList.vue';
-import LiveButtons from './LiveButtons.vue';
+import AdvicePage from './AdvicePage.vue';
 import LiveCheck from './LiveCheck.vue';
-import MeasureMembers from './MeasureMembers.vue';
 
 const props = defineProps<{ advice: SystemAdvice }>();
 const advisor = useAdvisorStore();
 
+const verdict = computed(() => {
+  const blocks = verdictBlocks(props.advice);
+  const end = blocks.findIndex(({ kind }) => kind === 'lead') + 1;
+  return { headline: blocks.slice(0, end), reasons: blocks.slice(end) };
+});
 const settings = computed(() => judgedSettings(props.advice));
-const about = computed(() => {
-  const { about: summary, sources } = SYSTEMS[props.advice.system];
-  return systemSection(
-    props.advice,
-    ...text(summary, 'soft'),
-    folded('Sources', text(`${sources.join('; ')}.`, 'soft')),
-  );
+const notes = computed(() => {
+  const { about, sources } = SYSTEMS[props.advice.system];
+  const more = [...text(about, 'soft'), folded('Sources', text(`${sources.join('; ')}.`, 'soft'))];
+  return [assumptionSection(props.advice), systemSection(props.advice, ...more)].map(asFolded);
 });
 </script>
 
 <template>
-  <div class="page">
-    <section class="card sheet full-row" aria-label="Verdict" aria-live="polite">
-      <BlockList :blocks="verdictBlocks(advice)" />
+  <AdvicePage :advice="advice" name="Verdict" v-bind="verdict" :notes="notes">
+    <section v-if="advice.change.length > 0" class="card sheet full-row" aria-label="Rollout">
+      <BlockList :blocks="[changeSection(advice)]" :stale="advisor.stale" />
     </section>
     <section
       v-for="{ title, judged: { setting }, block } in settings"
       :key="title"
       class="card sheet"
-      :class="{ whole: settings.length === 1 }"
+      :class="{ 'full-row': settings.length === 1 }"
       :aria-label="title"
     >
-      <BlockList :blocks="[block]" narrow />
-      <div class="buttons">
-        <LiveButtons :timing="setting.timing" small />
-        <MeasureMembers :key="advice.system" :system="advice.system" :setting="setting" />
-      </div>
+      <BlockList :blocks="[block]" :narrow="settings.length > 1" />
       <LiveCheck :of="advisor.liveCheck(setting.timing)" :request="advice.request" />
       <LiveCheck :of="advisor.membersCheck(advice.system, setting)" :request="advice.request" />
-    </section>
-    <section v-if="advice.change.length > 0" class="card sheet full-row" aria-label="Rollout">
-      <BlockList :blocks="[changeSection(advice)]" :stale="advisor.stale" />
     </section>
     <section v-if="advice.leaders.length > 0" class="card sheet full-row" aria-label="Leader placement">
       <BlockList :blocks="siteSections(advice.leaders)" />
     </section>
-    <section class="card sheet" aria-label="Assumptions">
-      <BlockList :blocks="[assumptionSection(advice)]" />
-    </section>
-    <section class="card sheet" aria-label="About the system"><BlockList :blocks="[about]" /></section>
-  </div>
+  </AdvicePage>
 </template>
-
-<style scoped>
-.page {
-  display: grid;
-  flex: 1;
-  grid-auto-rows: max-content;
-  grid-template-columns: repeat(2, minmax(0, 1fr));
-  gap: var(--gap);
-  min-width: 0;
-  overflow-y: auto;
-}
-
-.buttons {
-  display: flex;
-  flex-wrap: wrap;
-  gap: 6px;
-  margin-top: auto;
-}
-</style>

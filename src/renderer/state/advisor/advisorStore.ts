@@ -4,12 +4,13 @@ import { withNodeTimeouts } from '../../../shared/cluster/nodeTimeouts';
 import {
   DEFAULT_GOAL,
   FAILOVER_GOALS,
+  type Advice,
   type AdviceGoal,
   type AdviceRequest,
   type FailoverGoal,
-  type MappedAdvice,
 } from '../../../shared/predict/advice';
 import type { SystemAdvice } from '../../../shared/predict/systemAdvice';
+import type { TradeOff } from '../../../shared/predict/tradeOff';
 import type { WindowPreferences } from '../../../shared/contract/preferences';
 import type { Diagnosis } from '../../../shared/diagnosis/diagnosis';
 import { messageOf } from '../../../shared/basics/errors';
@@ -89,7 +90,9 @@ export const useAdvisorStore = defineStore('advisor', () => {
   });
   const defaults = inputs.value;
   usePreferencesStore().bind('advisor', inputs);
-  const advice = shallowRef<MappedAdvice | SystemAdvice | null>(null);
+  const advice = shallowRef<Advice | SystemAdvice | null>(null);
+  /** The trade-off of `advice`, which arrives after it; null until then. */
+  const tradeOff = shallowRef<TradeOff | null>(null);
   const problem = ref<string | null>(null);
   const stopped = ref(false);
   /** The advice request in flight, or null. Responses to older requests are dropped. */
@@ -117,6 +120,7 @@ export const useAdvisorStore = defineStore('advisor', () => {
   });
   const busy = computed(() => pending.value !== null);
   const stale = computed(() => advice.value !== null && !same(advice.value.request, request.value));
+  const isComplete = computed(() => advice.value !== null && tradeOff.value !== null && !stale.value);
 
   async function ask(): Promise<void> {
     cancelTimer();
@@ -133,11 +137,14 @@ export const useAdvisorStore = defineStore('advisor', () => {
         early.value = [...warnings, trade].join(' ');
       }
       const answer = await lab.lab().advise(question);
-      if (pending.value === question) advice.value = answer;
+      if (pending.value !== question) return;
+      [advice.value, tradeOff.value] = [answer, null];
+      const traded = await lab.lab().adviseTradeOff(question);
+      if (pending.value === question) tradeOff.value = traded;
     } catch (error) {
       if (pending.value !== question) return;
       // Clear the earlier advice, which the user would otherwise mistake for the answer to this input.
-      advice.value = null;
+      if (stale.value) advice.value = null;
       problem.value = messageOf(error);
     } finally {
       if (pending.value === question) pending.value = null;
@@ -158,8 +165,7 @@ export const useAdvisorStore = defineStore('advisor', () => {
 
   /** Requests advice if it is missing or stale, unless the user stopped it or a measurement needs the CPU. */
   function open(): void {
-    if ((advice.value === null || stale.value) && !busy.value && !stopped.value && !measure.running)
-      void ask();
+    if (!isComplete.value && !busy.value && !stopped.value && !measure.running) void ask();
   }
 
   watch([system, request], ([chosen], [before]) => {
@@ -304,6 +310,9 @@ export const useAdvisorStore = defineStore('advisor', () => {
     form,
     presentKeys,
     advice,
+    tradeOff,
+    isComplete,
+    unfolded: ref({ goals: false, environment: false }),
     problem,
     stopped,
     busy,

@@ -14,11 +14,8 @@ const selected = defineModel<number | null>('selected', { required: true });
 
 const box = useTemplateRef<HTMLElement>('box');
 const size = useSize(box);
-/** Id of the cell that Tab focuses: the selected cell, else the marked cell, else the top left cell. */
-const tabStop = computed(() => {
-  const { cells = [], marker = { x: 0, y: -1 } } = props.map.panels[0] ?? {};
-  return selected.value ?? cells.at(Math.round(marker.y))?.[Math.round(marker.x)]?.id ?? 0;
-});
+/** Id of the cell that Tab focuses: the selected cell, or else the top left cell. */
+const tabStop = computed(() => selected.value ?? props.map.panels[0]?.cells.at(-1)?.[0]?.id ?? 0);
 const drawing = computed(() => {
   const { width, height } = size.value;
   return mapSvg(props.map, { width: Math.max(width, 220), height: Math.max(height, 240) }, tabStop.value);

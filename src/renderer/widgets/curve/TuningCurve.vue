@@ -1,6 +1,5 @@
 <script setup lang="ts">
-import { computed, shallowRef, useTemplateRef } from 'vue';
-import { scaleOf } from '../../../shared/figures/axis';
+import { computed, useTemplateRef } from 'vue';
 import type { Timeouts } from '../../../shared/predict/advice';
 import type { CurveSample } from '../../../shared/predict/curve';
 import { predictedPercent } from '../../../shared/predict/predictedRate';
@@ -12,8 +11,8 @@ import { MAXIMUM, useCurveStore } from '../../state/subject/curveStore';
 import { useTableStore } from '../../state/subject/tableStore';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 import ChartCard from '../charts/ChartCard.vue';
-import PlotCanvas from '../charts/PlotCanvas.vue';
 import PlotKey from '../charts/PlotKey.vue';
+import PlotPair from '../charts/PlotPair.vue';
 import ActionButton from '../ui/ActionButton.vue';
 import ActionItem from '../ui/ActionItem.vue';
 import ProgressLine from '../ui/ProgressLine.vue';
@@ -77,14 +76,13 @@ function choose(ms: number): void {
   if (sample !== undefined) void curve.apply(sample);
 }
 
-const pointer = shallowRef<{ readonly ms: number; readonly panel: number } | null>(null);
-const pointed = computed(() => {
-  const sample = pointer.value && sampleNear(pointer.value.ms);
-  if (!sample) return null;
-  const place = scaleOf(chart.value.x, 0, 100)(axis.value.of(sample));
-  const figures = `${predictedPercent(sample.splitVotes.value, sample.crashes)} split, p99 ${duration(sample.p99Ms)}`;
-  return { place, range: rangeInWords(sample), figures };
-});
+function snap(ms: number): number | undefined {
+  const sample = sampleNear(ms);
+  return sample && axis.value.of(sample);
+}
+const figuresOf = ({ splitVotes, crashes, p99Ms }: CurveSample): string =>
+  `${predictedPercent(splitVotes.value, crashes)} split, p99 ${duration(p99Ms)}`;
+const remark = computed(() => [...held.value, 'no faults'].join(', '));
 
 const progress = computed(() => {
   if (!sweeps.measuring || sweeps.latest === null) return null;
@@ -100,26 +98,20 @@ const progress = computed(() => {
     <template #reading><PlotKey v-if="curve.axis !== null" :plot="chart" /></template>
     <template #menu><ActionItem :action="actions.measureSeries" /></template>
     <template #key><span></span></template>
-    <div v-show="curve.axis !== null" ref="plots" class="plots">
-      <div v-for="(panel, at) in [chart, chart.beneath]" :key="at" class="one">
-        <span class="name" :title="chart.about"
-          >{{ panel.y.label }} <span class="by">· {{ [...held, 'no faults'].join(', ') }}</span></span
-        >
-        <PlotCanvas
-          :plot="panel"
-          :class="{ clickable: curve.line.length > 0 }"
-          :titled="size.height >= TITLED_FROM_PX && 'x'"
-          @point="pointer = $event === null ? null : { ms: $event, panel: at }"
-          @choose="choose"
-        >
-          <template v-if="pointed">
-            <div class="rule" :style="{ left: `${pointed.place}%` }"></div>
-            <p v-if="pointer?.panel === at" class="pointed" :style="{ '--place': `${pointed.place}%` }">
-              <strong>{{ pointed.range }}</strong>, predicted<br />{{ pointed.figures }}<br />Click to apply
-            </p>
-          </template>
-        </PlotCanvas>
-      </div>
+    <div v-show="curve.axis !== null" ref="plots" class="pair" :class="{ clickable: curve.line.length > 0 }">
+      <PlotPair
+        v-slot="{ x }"
+        :plot="chart"
+        :remarks="[remark, remark]"
+        :snap="snap"
+        :titled="size.height >= TITLED_FROM_PX"
+        @choose="choose"
+      >
+        <template v-for="sample in [sampleNear(x) ?? []].flat()" :key="sample.maxMs">
+          <strong>{{ rangeInWords(sample) }}</strong>, predicted<br />{{ figuresOf(sample) }}<br />Click to
+          apply
+        </template>
+      </PlotPair>
     </div>
     <template #footer>
       <footer v-if="progress !== null">
@@ -148,12 +140,9 @@ const progress = computed(() => {
   padding: 0;
 }
 
-.plots {
+.pair {
   position: absolute;
   inset: 0;
-  display: grid;
-  grid-template: 1fr / 1fr 1fr;
-  gap: 6px;
 }
 
 /* The legend's second entry explains the dashed line, which needs it least. */
@@ -169,55 +158,8 @@ const progress = computed(() => {
   }
 }
 
-.one :deep(.area) {
-  pointer-events: none;
-}
-
-.clickable {
+.clickable :deep(canvas) {
   cursor: pointer;
-}
-
-.rule {
-  position: absolute;
-  inset-block: 0;
-  border-left: 1px solid var(--text);
-}
-
-/* The label slides along with the rule, so that it never leaves the plot. */
-.pointed {
-  position: absolute;
-  top: 0;
-  left: var(--place);
-  padding: 3px 7px;
-  border-radius: 5px;
-  background: var(--text);
-  color: var(--surface);
-  font-size: var(--size-small);
-  line-height: 1.3;
-  white-space: nowrap;
-  transform: translateX(calc(-1 * var(--place)));
-}
-
-.by {
-  color: var(--text-faint);
-  font-weight: 400;
-}
-
-.one {
-  display: flex;
-  flex-direction: column;
-  min-width: 0;
-}
-
-.name {
-  overflow: hidden;
-  color: var(--text-soft);
-  font-size: 10.5px;
-  font-feature-settings: normal;
-  font-variant-numeric: normal;
-  font-weight: 540;
-  text-overflow: ellipsis;
-  white-space: nowrap;
 }
 
 /* Narrow the swatches after the first so that the legend fits one row. */

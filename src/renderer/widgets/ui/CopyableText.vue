@@ -1,29 +1,17 @@
 <script setup lang="ts">
 import { Check, Copy } from '@lucide/vue';
-import { ref } from 'vue';
-import { useToastStore } from '../../state/view/toastStore';
+import { useCopying } from './useCopying';
 
 /** Preformatted text, such as a command or configuration, with a Copy button. The slot is rendered before the text. */
-const props = defineProps<{ text: string; disabled?: boolean }>();
-const toasts = useToastStore();
-const copied = ref<string | null>(null);
-
-async function copy(): Promise<void> {
-  const { text } = props;
-  try {
-    await navigator.clipboard.writeText(text);
-    copied.value = text;
-  } catch {
-    toasts.problem('Clipboard access is blocked. Select the text and copy it manually.');
-  }
-}
+defineProps<{ text: string; disabled?: boolean }>();
+const { copied, copy } = useCopying();
 </script>
 
 <template>
   <div class="copyable">
     <slot />
     <pre class="selectable">{{ text }}</pre>
-    <button type="button" class="button small-button" :disabled="disabled" @click="copy">
+    <button type="button" class="button small-button" :disabled="disabled" @click="copy(text)">
       <component :is="copied === text ? Check : Copy" :size="13" aria-hidden="true" />{{
         copied === text ? 'Copied' : 'Copy'
       }}

@@ -1,5 +1,6 @@
 import {
-  adviceBlocks,
+  adviceEvidence,
+  adviceTrade,
   assumptionSection,
   changeSection,
   environmentInWords,
@@ -23,7 +24,8 @@ export function adviceAsText(advice: Advice): string {
     text(
       'This range is for your own implementation. For etcd, Consul or another system, add --for <system>.',
     ),
-    adviceBlocks(advice),
+    adviceTrade(advice),
+    adviceEvidence(advice),
     assumptionSection({ assumptions: [...advice.assumptions, ...spreadHint(advice)] }),
   ]);
 }

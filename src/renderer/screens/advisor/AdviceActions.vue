@@ -1,0 +1,129 @@
+<script setup lang="ts">
+import { Check, ChevronDown, Copy, FileSearch, FlaskConical, Radio, Server } from '@lucide/vue';
+import { computed, type Component } from 'vue';
+import { judgedSettings } from '../../../shared/blocks/adviceBlocks';
+import type { Timing } from '../../../shared/cluster/settings';
+import type { Advice } from '../../../shared/predict/advice';
+import type { SystemAdvice } from '../../../shared/predict/systemAdvice';
+import { SYSTEMS } from '../../../shared/systems';
+import type { SystemSetting } from '../../../shared/systems/system';
+import { CHECK_TRIALS, useAdvisorStore } from '../../state/advisor/advisorStore';
+import { useViewStore } from '../../state/view/viewStore';
+import MenuItem from '../../widgets/ui/MenuItem.vue';
+import UiButton from '../../widgets/ui/UiButton.vue';
+import UiMenu from '../../widgets/ui/UiMenu.vue';
+import { useCopying } from '../../widgets/ui/useCopying';
+
+/** The next step after an advice as one button, and a menu that tests each setting on real nodes. */
+const props = defineProps<{ advice: Advice | SystemAdvice }>();
+const advisor = useAdvisorStore();
+const view = useViewStore();
+const { copied, copy } = useCopying();
+
+interface Step {
+  readonly title: string;
+  readonly about: string;
+  readonly icon: Component;
+  /** Why the step cannot be taken now, or null. */
+  readonly blocked: string | null;
+  readonly run: () => unknown;
+}
+
+const tryLive = (timing: Timing): Step => ({
+  title: 'Try it live',
+  about: 'Gives the live cluster this timing, and the environment’s size, latency and loss.',
+  icon: Radio,
+  blocked: advisor.blocked,
+  run: () => advisor.tryLive(timing),
+});
+
+const measureLive = (timing: Timing): Step => ({
+  title: `Measure ${advisor.nextTrials(timing)} crashes`,
+  about: 'Times the failovers of the built-in nodes, with the environment’s writes and no clients.',
+  icon: FlaskConical,
+  blocked: advisor.uncheckable,
+  run: () => advisor.measureLive(timing),
+});
+
+function measureMembers({ system }: SystemAdvice, setting: SystemSetting): Step[] {
+  const members = advisor.membersWith(system, setting);
+  if (members === null) return [];
+  const { name } = SYSTEMS[system];
+  const about = `Starts real ${name} on this machine, and crashes its leader ${CHECK_TRIALS} times.`;
+  const run = () => advisor.measureMembers(members);
+  return [{ title: `Measure on ${name}`, about, icon: Server, blocked: advisor.blocked, run }];
+}
+
+const main = computed((): Step => {
+  const { advice } = props;
+  if (!('verdict' in advice)) return tryLive(advice.timing);
+  const { change, verdict, present, description } = advice;
+  const first = change[0]?.setting.text;
+  if (first !== undefined) {
+    const what = change.length === 1 ? 'the new settings' : `step 1 of ${change.length}`;
+    const blocked = advisor.stale ? 'This advice is for earlier inputs.' : null;
+    return {
+      title: `${copied.value === first ? 'Copied' : 'Copy'} ${what}`,
+      about: `For ${description.place}. Rollout, below, says how to apply the change.`,
+      icon: copied.value === first ? Check : Copy,
+      blocked,
+      run: () => blocked ?? copy(first),
+    };
+  }
+  if (verdict === 'keep' || verdict === 'relax-goals') return tryLive(present.setting.timing);
+  const about = 'Opens Diagnose, which finds the cause of each election in your logs.';
+  const run = () => (view.screen = 'diagnose');
+  return { title: 'Diagnose your logs', about, icon: FileSearch, blocked: null, run };
+});
+
+const groups = computed(() => {
+  const { advice } = props;
+  if (!('verdict' in advice)) return [{ title: 'Recommended', steps: [measureLive(advice.timing)] }];
+  return judgedSettings(advice)
+    .toReversed()
+    .map(({ title, judged: { setting } }) => ({
+      title,
+      steps: [tryLive(setting.timing), measureLive(setting.timing), ...measureMembers(advice, setting)],
+    }));
+});
+</script>
+
+<template>
+  <div class="actions">
+    <UiButton :icon="main.icon" look="primary" :tip="main.about" :blocked="main.blocked" @click="main.run()">
+      {{ main.title }}
+    </UiButton>
+    <UiMenu width="340px">
+      <template #trigger>
+        <button type="button" class="button quiet">Test <ChevronDown :size="14" aria-hidden="true" /></button>
+      </template>
+      <div
+        v-for="{ title, steps } in groups"
+        :key="title"
+        class="menu-choices"
+        role="group"
+        :aria-label="title"
+      >
+        <p class="menu-label" aria-hidden="true">{{ title }}</p>
+        <MenuItem
+          v-for="step in steps"
+          :key="step.title"
+          :icon="step.icon"
+          :disabled="step.blocked !== null"
+          @select="step.run()"
+        >
+          <span class="grow">
+            {{ step.title }} <span class="menu-about">{{ step.blocked ?? step.about }}</span>
+          </span>
+        </MenuItem>
+      </div>
+    </UiMenu>
+  </div>
+</template>
+
+<style scoped>
+.actions {
+  display: flex;
+  gap: 4px;
+}
+</style>

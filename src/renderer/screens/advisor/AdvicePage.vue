@@ -1,0 +1,75 @@
+<script setup lang="ts">
+import { computed } from 'vue';
+import type { Block, Parts } from '../../../shared/blocks/blocks';
+import type { Advice } from '../../../shared/predict/advice';
+import type { SystemAdvice } from '../../../shared/predict/systemAdvice';
+import { SYSTEMS } from '../../../shared/systems';
+import { useAdvisorStore } from '../../state/advisor/advisorStore';
+import BlockList from '../../widgets/blocks/BlockList.vue';
+import AdviceActions from './AdviceActions.vue';
+import TradeOffChart from './TradeOffChart.vue';
+
+/** The frame of an advice: its verdict with the main action, the trade-off, the slot's cards and the folded notes. */
+const props = defineProps<{
+  advice: Advice | SystemAdvice;
+  /** The accessible name of the verdict's card. */
+  name: string;
+  /** The blocks beside the main action, and those below it. */
+  headline: Parts<Block>;
+  reasons: Parts<Block>;
+  notes: Parts<Block>;
+}>();
+const advisor = useAdvisorStore();
+
+const hasTimeouts = computed(
+  () => !('system' in props.advice) || SYSTEMS[props.advice.system].needs !== null,
+);
+</script>
+
+<template>
+  <div class="page">
+    <section class="card sheet full-row" :aria-label="name" aria-live="polite">
+      <header><BlockList :blocks="headline" /><AdviceActions :advice="advice" /></header>
+      <BlockList :blocks="reasons" />
+    </section>
+    <template v-if="hasTimeouts">
+      <TradeOffChart
+        v-if="advisor.tradeOff !== null"
+        class="full-row trade-off"
+        :advice="advice"
+        :trade-off="advisor.tradeOff"
+      />
+      <p v-else class="card full-row trade-off waiting soft">
+        {{ advisor.busy ? 'Simulating other timeouts…' : (advisor.problem ?? 'The chart was stopped.') }}
+      </p>
+    </template>
+    <slot />
+    <section class="card sheet full-row" aria-label="Notes"><BlockList :blocks="notes" /></section>
+  </div>
+</template>
+
+<style scoped>
+.page {
+  display: grid;
+  flex: 1;
+  grid-auto-rows: max-content;
+  grid-template-columns: repeat(2, minmax(0, 1fr));
+  gap: var(--gap);
+  min-width: 0;
+  overflow-y: auto;
+}
+
+.sheet > header {
+  flex-wrap: nowrap;
+  gap: 12px;
+}
+
+.trade-off {
+  height: clamp(230px, 34vh, 340px);
+}
+
+.waiting {
+  display: grid;
+  place-content: center;
+}
+</style>

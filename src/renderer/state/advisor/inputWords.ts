@@ -1,0 +1,38 @@
+import { duration, percentTick, plural, threeDigits } from '../../../shared/basics/format';
+import { medianOf, p99Of } from '../../../shared/delays/delayTail';
+import type { Distribution } from '../../../shared/delays/distribution';
+import { hasLatencyLink } from '../../../shared/delays/places';
+import { GOAL_NAMES, goalsInForce, type AdviceRequest } from '../../../shared/predict/advice';
+import { goalInWords } from '../../../shared/predict/adviceFigures';
+import { sourceOf, type InputName } from '../../../shared/predict/evidence';
+import { switchesInWords } from '../../../shared/settings/assumptions';
+
+/** Lists the goals that are in force, one line each. */
+export function goalLines(request: AdviceRequest): string[] {
+  const goal = goalsInForce(request);
+  const { pauseMs = 0 } = request;
+  return [
+    ...GOAL_NAMES.filter((name) => (goal[name] ?? Infinity) < Infinity).map((name) =>
+      goalInWords(name, goal),
+    ),
+    ...(pauseMs > 0 ? [`survive a stall of ${duration(pauseMs)}`] : []),
+  ];
+}
+
+/** Summarises the environment, one line per input with its source. */
+export function environmentLines({ environment, evidence, system }: AdviceRequest): string[] {
+  const { nodes, places, latency, persist, loss, stalls } = environment;
+  const from = (input: InputName, words: string): string => `${words} (${sourceOf(evidence, input)})`;
+  const spread = (delay: Distribution, factor = 1): string =>
+    `${threeDigits(factor * medianOf(delay))} ms, p99 ${threeDigits(factor * p99Of(delay))} ms`;
+  const sites = places ? ` in ${plural(new Set(places.sites).size, 'site')}` : '';
+  const link = from('latency', `${places ? 'within a site' : 'round trip'} ${spread(latency, 2)}`);
+  return [
+    `${nodes} nodes${sites}`,
+    ...(hasLatencyLink(environment) ? [link] : []),
+    from('loss', `loss ${percentTick(loss)}`),
+    from('persist', `writes ${spread(persist)}`),
+    from('stalls', `stalls ${threeDigits(stalls.perDay)} per day, p99 ${duration(p99Of(stalls.duration))}`),
+    ...(system === undefined ? [switchesInWords(environment).join(', ')] : []),
+  ];
+}

@@ -1,0 +1,104 @@
+<script setup lang="ts">
+import { computed, shallowRef } from 'vue';
+import { scaleOf } from '../../../shared/figures/axis';
+import type { Plot } from '../../../shared/figures/plot';
+import PlotCanvas from './PlotCanvas.vue';
+
+/** Two plots with the same x axis, side by side. Pointing at either rules both, and shows the default slot as a label. */
+const props = defineProps<{
+  plot: Plot & { readonly beneath: Plot };
+  /** The remark after the name of each plot. */
+  remarks: readonly [string, string];
+  /** Returns the x value with figures that is nearest to the pointer's, or undefined if there is none. */
+  snap: (x: number) => number | undefined;
+  titled: boolean;
+}>();
+defineEmits<{ choose: [x: number] }>();
+defineSlots<{ default(props: { x: number }): unknown }>();
+
+const pointer = shallowRef<{ readonly x: number; readonly panel: number } | null>(null);
+const pointed = computed(() => {
+  const x = pointer.value === null ? undefined : props.snap(pointer.value.x);
+  return x === undefined ? null : { x, place: `${scaleOf(props.plot.x, 0, 100)(x)}%` };
+});
+</script>
+
+<template>
+  <div class="plots">
+    <div v-for="(panel, at) in [plot, plot.beneath]" :key="at" class="one">
+      <span class="name" :title="remarks[at]"
+        >{{ panel.y.label }} <span class="by">· {{ remarks[at] }}</span></span
+      >
+      <PlotCanvas
+        :plot="panel"
+        :titled="titled && 'x'"
+        @point="pointer = $event === null ? null : { x: $event, panel: at }"
+        @choose="$emit('choose', $event)"
+      >
+        <template v-if="pointed">
+          <div class="rule" :style="{ left: pointed.place }"></div>
+          <p v-if="pointer?.panel === at" class="pointed" :style="{ '--place': pointed.place }">
+            <slot :x="pointed.x" />
+          </p>
+        </template>
+      </PlotCanvas>
+    </div>
+  </div>
+</template>
+
+<style scoped>
+.plots {
+  position: absolute;
+  inset: 0;
+  display: grid;
+  grid-template: 1fr / 1fr 1fr;
+  gap: 6px;
+}
+
+.one {
+  display: flex;
+  flex-direction: column;
+  min-width: 0;
+}
+
+.one :deep(.area) {
+  pointer-events: none;
+}
+
+.name {
+  overflow: hidden;
+  color: var(--text-soft);
+  font-size: 10.5px;
+  font-feature-settings: normal;
+  font-variant-numeric: normal;
+  font-weight: 540;
+  text-overflow: ellipsis;
+  white-space: nowrap;
+}
+
+.by {
+  color: var(--text-faint);
+  font-weight: 400;
+}
+
+.rule {
+  position: absolute;
+  inset-block: 0;
+  border-left: 1px solid var(--text);
+}
+
+/* The label slides along with the rule, so that it never leaves the plot. */
+.pointed {
+  position: absolute;
+  top: 0;
+  left: var(--place);
+  padding: 3px 7px;
+  border-radius: 5px;
+  background: var(--text);
+  color: var(--surface);
+  font-size: var(--size-small);
+  line-height: 1.3;
+  white-space: nowrap;
+  transform: translateX(calc(-1 * var(--place)));
+}
+</style>

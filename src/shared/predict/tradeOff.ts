@@ -1,0 +1,22 @@
+import type { AdvicePoint } from './advice';
+
+export interface TradePoint extends AdvicePoint {
+  /** The election timeout as a system's configuration states it, or the minimum of a generic range. */
+  readonly timeoutMs: number;
+  /** The setting in one line, such as "election-timeout 1000 ms, heartbeat-interval 100 ms". */
+  readonly words: string;
+}
+
+/** What shorter and longer timeouts would cost and gain, around the current and the advised setting. */
+export interface TradeOff {
+  /**
+   * The advised setting, or else the current one, scaled as a whole, by ascending timeout. Empty for a system without
+   * timeout settings.
+   */
+  readonly line: readonly TradePoint[];
+  readonly current: TradePoint;
+  /** Null if no change is advised. */
+  readonly advised: TradePoint | null;
+  /** The timeout below which the advisor does not trust a predicted stability; 0 if there is none. */
+  readonly unprovenBelowMs: number;
+}
