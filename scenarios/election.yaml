@@ -8,7 +8,9 @@ steps:
       lesson the election timers are off, and each step chooses which node times out.
     expect: { leader: nobody, term: 0 }
 
-  - say: >-
+  - cue: >-
+      The timer of A runs down. Watch its vote requests (solid diamonds) and the replies (hollow diamonds).
+    say: >-
       A times out. It moves to term 1, becomes a candidate, votes for itself and sends a vote request (a solid diamond)
       to every node. Each node grants its vote (a hollow diamond), and A becomes the leader.
     do: { type: timeout, nodes: [A] }
@@ -44,7 +46,8 @@ steps:
       - { type: timeout, nodes: [C] }
     expect: { leader: nobody, role: { C: candidate }, votedFor: { D: C }, term: 3 }
 
-  - say: >-
+  - cue: A restarts, and C times out again. Watch the term of A when the request from C arrives.
+    say: >-
       A restarts as a follower, still in term 1. C times out again and asks for votes in term 4. A node that sees a
       higher term adopts it, so A moves to term 4 and votes for C. The cluster has a leader again.
     do:

@@ -2,7 +2,8 @@ name: A network partition
 about: Only the side with a majority can commit, so the two sides never give conflicting results.
 slowMotion: 30
 steps:
-  - say: A is elected in term 1, and x←1 is committed on all five nodes.
+  - cue: A starts an election, and a client then sends x←1.
+    say: A is elected in term 1, and x←1 is committed on all five nodes.
     do:
       - { type: campaign, node: A }
       - { type: set, key: x, value: 1 }

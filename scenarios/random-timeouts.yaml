@@ -3,7 +3,8 @@ about: When several nodes time out together, the votes can split so that no cand
 slowMotion: 30
 cluster: { nodes: 5, latency: 15 }
 steps:
-  - say: >-
+  - cue: E starts an election. Count the votes that it needs.
+    say: >-
       E is elected in term 1. A candidate needs three of the five votes, and each node votes only once per term. The
       election timers are off for now, and each step chooses which nodes time out.
     do: { type: campaign, node: E }
@@ -49,7 +50,8 @@ steps:
       term: 3
       votedFor: { A: A, B: B, C: C }
 
-  - say: >-
+  - cue: The timers start, each with a random timeout. Watch which arc runs out first.
+    say: >-
       Now each node picks a random timeout between 150 and 300 ms. Usually one node times out well before the rest. Its
       requests carry a higher term, so the other candidates become followers and vote for it. If the vote does split,
       the nodes pick new timeouts and try again.

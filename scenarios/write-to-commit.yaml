@@ -3,13 +3,16 @@ about: The leader appends a command to its log, replicates it, and commits it on
 slowMotion: 30
 cluster: { nodes: 3, latency: 15 }
 steps:
-  - say: >-
+  - cue: A starts an election. Watch the logs, which have one row per node.
+    say: >-
       A is elected. Each row in the logs belongs to one node, and each box is an entry. A new leader first appends an
       empty entry, which you see as entry 1 from term 1.
     do: { type: campaign, node: A }
     expect: { leader: A, log: [1], commitIndex: 1 }
 
-  - say: >-
+  - cue: >-
+      A client sends "set x to 5" to A. Follow the entry (a square) to the followers, and watch its box in the logs.
+    say: >-
       A client sends "set x to 5", shown as x←5. A appends it as entry 2, which is hatched until it is committed, and sends it to the followers (the squares). When
       a majority has stored it, A commits it, applies x=5 and replies to the client. The followers learn of the commit
       from A's next message.
@@ -44,7 +47,8 @@ steps:
       - { type: set, key: x, value: 7 }
     expect: { client: waiting, log: { A: [1, 1, 1, 1] }, commitIndex: { A: 3 }, value: { x: { A: 6 } } }
 
-  - say: >-
+  - cue: C restarts, two entries behind. Watch its log, and the client that is waiting.
+    say: >-
       C restarts without entries 3 and 4, and rejects A's next heartbeat because of the gap. A sends the missing
       entries. Entry 4 is now on a majority, so A commits it, and the waiting client gets its response.
     do: { type: restart, node: C }

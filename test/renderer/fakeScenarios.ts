@@ -71,6 +71,7 @@ export class FakeScenarios {
   replay(completed: number): void {
     const steps = STEPS.map(([say, , done], i): StepProgress => ({
       say,
+      ...(i === 0 && { cue: 'Watch the votes for A.' }),
       ...(i === 1 && { predict: QUESTION }),
       done: [done],
       state: i < completed ? 'held' : 'ahead',

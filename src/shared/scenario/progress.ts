@@ -10,6 +10,7 @@ export interface Check {
 
 export interface StepProgress {
   readonly say: string;
+  readonly cue?: string;
   readonly predict?: Question;
   /** Descriptions of the step's actions, in order. */
   readonly done: readonly string[];

@@ -212,6 +212,7 @@ export class ScenarioRun {
 export function stepsAhead({ steps }: Scenario): StepProgress[] {
   return steps.map((step) => ({
     say: step.say,
+    ...(step.cue !== undefined && { cue: step.cue }),
     ...(step.predict && { predict: step.predict }),
     done: step.do.map(actionInWords).filter((words) => words !== null),
     state: 'ahead',

@@ -71,6 +71,24 @@ describe('a lesson', () => {
     expect(open.text()).toContain('Lesson 2 of 2');
   });
 
+  it('tells the outcome of a step only once the cluster shows it, and until then what to watch', async () => {
+    await click(/^Figure 8/);
+    open.lab.scenarios.slow = true;
+    for (const [before, outcome] of [
+      ['Watch the votes for A.', 'A leads term 2'],
+      ['Is x←5 committed?', 'only B gets a copy'],
+      ['Watch the cluster: E stands for election', 'E wins term 3'],
+    ]) {
+      await press('Enter');
+      if (open.text().includes('Skip question')) await click('Skip question');
+      expect(open.text()).toContain(before);
+      expect(open.text()).not.toContain(outcome);
+      open.lab.scenarios.finish();
+      await open.pass(100);
+      expect(open.text()).toContain(outcome);
+    }
+  });
+
   it('goes back a step, or to any step', async () => {
     await click(/^Figure 8/);
     await click('Step 3 of 3');

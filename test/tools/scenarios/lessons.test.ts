@@ -27,8 +27,8 @@ async function playLessons() {
     const run = new ScenarioRun(scenario, nodes);
     for (const [i, step] of scenario.steps.entries()) {
       const before = await nodes.look();
-      await run.next();
-      played.push({ ...step, name: `${id} ${i + 1}`, before, after: await nodes.look() });
+      const { cue } = await run.next();
+      played.push({ ...step, cue, name: `${id} ${i + 1}`, before, after: await nodes.look() });
     }
   }
   return played;
@@ -42,6 +42,12 @@ const conflicts = (node: NodeView, other: NodeView, lastIndex = Infinity): boole
   node.log.entries.some(({ term }, i) => i < lastIndex && (other.log.entries[i]?.term ?? term) !== term);
 
 describe('the lessons', () => {
+  it('have a cue or a question to show while the actions of a step play out', () => {
+    const acting = steps.filter((step) => step.do.length > 0);
+    expect(acting.length).toBeGreaterThan(20);
+    expect(namesOf(acting.filter(({ cue, predict }) => (cue ?? predict) === undefined))).toEqual([]);
+  });
+
   it('mention overwriting in each step that overwrites entries', () => {
     const overwriting = steps.filter(({ before, after }) =>
       before.some((node, i) => conflicts(node, after[i]!)),

@@ -16,6 +16,11 @@ const choice = (number: number): string => props.step.predict?.choices[number - 
 const answer = computed(() =>
   props.step.state === 'held' && !props.modified ? (props.step.predict?.answer ?? null) : null,
 );
+/** Whether the step's actions have yet to play out. Its text gives away their outcome, and so waits for them. */
+const isAwaited = computed(
+  () => props.step.done.length > 0 && (props.step.state === 'running' || props.step.state === 'ahead'),
+);
+const cue = computed(() => props.step.cue ?? props.step.predict?.question);
 const missed = computed(() => props.step.checks.filter(({ found }) => found !== null));
 </script>
 
@@ -42,12 +47,12 @@ const missed = computed(() => props.step.checks.filter(({ found }) => found !== 
       </p>
     </div>
 
-    <p :class="{ soft: step.state === 'failed' }">
-      {{ step.say }}
-    </p>
+    <p v-if="!isAwaited" :class="{ soft: step.state === 'failed' }">{{ step.say }}</p>
+    <p v-else-if="cue !== undefined">{{ cue }}</p>
 
-    <p v-if="step.state === 'running'" class="details" aria-hidden="true">
-      <LoaderCircle class="turning" :size="13" />Watch the cluster<template v-if="step.done.length > 0"
+    <p v-if="step.state === 'running'" class="details" :aria-hidden="!isAwaited || cue !== undefined">
+      <LoaderCircle class="turning" :size="13" aria-hidden="true" />Watch the cluster<template
+        v-if="isAwaited && cue === undefined"
         >: {{ step.done.join(' · ') }}</template
       >
     </p>
