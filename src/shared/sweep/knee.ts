@@ -1,7 +1,7 @@
 import type { RunSummary } from '../results/runStatistics';
 import type { SweepCell } from './sweepData';
-import { cellAt, gridSize, placesOf } from './grid';
-import { SETTINGS } from '../settings/settings';
+import { placesOf } from './grid';
+import { linesAlong } from './lines';
 import type { SweepAxis } from './axis';
 
 /** A rate (a fraction of trials, or events per hour or day) with the upper bound of its 95% confidence interval. */
@@ -68,20 +68,13 @@ export function kneesOf(
   along: number,
   criterion: KneeCriterion,
 ): Knee[] {
-  const axis = axes[along];
-  if (axis === undefined) return [];
-  const { order } = SETTINGS[axis.parameter];
-  const ascending = axis.values
-    .map((value, place) => ({ place, size: order(value) }))
-    .sort((a, b) => a.size - b.size)
-    .map(({ place }) => place);
-  const others = axes.map((other, i) => (i === along ? { values: [''] } : other));
-  return Array.from({ length: gridSize(others) }, (_, other) => {
-    const places = placesOf(others, other);
-    const line = ascending.map((place) => {
-      const cell = cellAt(axes, places.with(along, place));
-      return { place, cell, summary: cells[cell]?.summary ?? null };
-    });
+  return linesAlong(axes, along).map((numbers) => {
+    const places = placesOf(axes, numbers[0] ?? 0);
+    const line = numbers.map((cell) => ({
+      place: placesOf(axes, cell)[along] ?? 0,
+      cell,
+      summary: cells[cell]?.summary ?? null,
+    }));
     const found = criterion.kind === 'least' ? least(line, criterion) : staysBelow(line, criterion);
     return {
       places: places.map((place, i) => (i === along ? (found?.at.place ?? null) : place)),

@@ -50,7 +50,10 @@ describe('the Experiments screen', () => {
     const tried = () =>
       document.querySelector('[aria-label$="cells have trials."]')?.getAttribute('aria-label');
     expect(tried()).toMatch(/: [1-9] of 36 cells/);
+    const answer = () => document.querySelector('[aria-label="Answer"]')?.textContent;
+    expect(answer()).toBe('The answer follows when the sweep ends.');
     await pass(3000);
+    expect(answer()).toMatch(/^Use 150–\d+ ms \(\d+ ms wide\)/);
     expect(text()).toContain('36 cells, 180 000 trials');
     expect(tried()).toMatch(/: 36 of 36 cells/);
     expect(document.querySelectorAll('[data-cell] rect[fill="none"]').length).toBeGreaterThan(3);

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef } from 'vue';
+import { sweepAnswer } from '../../../shared/sweep/answer';
 import { arrange, type Arrangement } from '../../../shared/sweep/arrangement';
 import { sweepFigure } from '../../../shared/figures/sweepFigure';
 import CellReadout from './CellReadout.vue';
@@ -45,6 +46,15 @@ const chart = computed(() =>
     knee: knee.value,
   }),
 );
+const answer = computed(() => {
+  const { sweepId, sweep, cells, state, trialsDone } = props.view;
+  if (state === 'running' || sweeps.waits(sweepId))
+    return { headline: '', why: 'The answer follows when the sweep ends.' };
+  const found = trialsDone === 0 ? null : sweepAnswer(sweep, cells, metric.value);
+  return found && state !== 'done'
+    ? { ...found, why: `The sweep is unfinished, so this may change. ${found.why}` }
+    : found;
+});
 const isShared = computed(() => props.view.machines !== null);
 const shown = computed(() => hovered.value ?? selected.value);
 </script>
@@ -55,6 +65,16 @@ const shown = computed(() => hovered.value ?? selected.value);
     <SweepMachines v-if="isShared" :view="view" />
     <div class="result">
       <section class="card chart" :aria-label="metric.name">
+        <div
+          v-if="answer !== null"
+          class="answer selectable"
+          role="group"
+          aria-label="Answer"
+          aria-live="polite"
+        >
+          <h2 v-if="answer.headline !== ''">{{ answer.headline }}</h2>
+          <p class="soft">{{ answer.why }}</p>
+        </div>
         <MapControls
           v-model:arrangement="arrangement"
           v-model:thresholds="thresholds"
@@ -115,6 +135,17 @@ const shown = computed(() => hovered.value ?? selected.value);
   flex-direction: column;
   gap: 8px;
   padding: 9px 12px 10px;
+}
+
+.answer {
+  min-height: 3.2lh;
+  padding: 2px 2px 0;
+}
+
+.answer h2 {
+  margin-bottom: 2px;
+  font-size: 15px;
+  line-height: 1.35;
 }
 
 .knee {

@@ -106,11 +106,11 @@ export const SWEEP_PRESETS: readonly SweepPreset[] = [
     id: 'nodes',
     question: 'What do more servers cost?',
     about:
-      'From 3 to 15 servers at 15 ms one way: more of them time out together, and more votes are needed.',
+      'From 3 to 15 servers at 12–18 ms one way: more of them time out together, and more votes are needed.',
     metric: 'split',
     sweep: {
       name: 'What do more servers cost?',
-      base: simulated({ latency: { kind: 'fixed', ms: 15 } }),
+      base: simulated({ latency: { kind: 'uniform', minMs: 12, maxMs: 18 } }),
       axes: [{ parameter: 'nodes', values: '3..15/2' }],
       stop: { trials: 2000 },
     },
