@@ -600,6 +600,7 @@ export class FakeLab implements LabApi {
     const nothing = { value: null, low: null, high: null };
     return Promise.resolve({
       baseline: request.baseline,
+      ranges: null,
       differs: false,
       tests: 4,
       runs,

@@ -10,6 +10,9 @@ import {
 } from '../../shared/results/runs/comparison';
 import { comparedLabels } from '../../shared/results/runs/comparedLabels';
 import { differingSettings } from '../../shared/results/runs/differingSettings';
+import { hasUnknownSettings } from '../../shared/results/runs/run';
+import type { RunSummary } from '../../shared/results/runStatistics';
+import { whereMeasured } from '../../shared/pools/result';
 import { digestOfRun } from '../runs/digestFile';
 import { runInfo } from '../runs/library';
 import { pooledDigest } from '../runs/pool';
@@ -17,6 +20,7 @@ import { runFolderOf } from '../runs/folder';
 import { quantileEstimate } from '../statistics/difference';
 import { winnersOf, type NodeDifferences } from '../../shared/results/wins';
 import { dkwHalfWidth } from '../statistics/ecdf';
+import { bestRun } from './bestRun';
 import { runDifferences, type SampledRun } from './runDifferences';
 
 const STEPS = 400;
@@ -31,15 +35,17 @@ export async function compareRuns(runsFolder: string, request: ComparisonRequest
   const infos = await Promise.all(request.runIds.map((runId) => runInfo(runsFolder, runId)));
   const labels = comparedLabels(infos);
   const loaded = await Promise.all(
-    infos.map(({ runId, name, damage, experiment }, i) => {
+    infos.map(async ({ runId, name, startedAt, damage, experiment, origin }, i) => {
       const { kind } = experiment;
       const runIds = pooled.find(([first]) => first === runId) ?? [runId];
-      return load(
+      const { summary, ...sampled } = await load(
         runsFolder,
         { runId, runIds, name, label: labels[i] ?? name, kind, damage },
         experiment,
         trials,
       );
+      const result = { id: runId, of: { runId }, name, startedAt, experiment, summary };
+      return { ...sampled, result: { ...result, ...whereMeasured(undefined, origin) } };
     }),
   );
   const base = loaded.find(({ compared }) => compared.runId === baseline);
@@ -47,6 +53,13 @@ export async function compareRuns(runsFolder: string, request: ComparisonRequest
   const { tests, differences } = base ? runDifferences(others, base) : { tests: 0, differences: [] };
   return {
     baseline,
+    ranges:
+      base && !infos.some(hasUnknownSettings)
+        ? bestRun(
+            loaded.map(({ result }) => result),
+            base.result,
+          )
+        : null,
     differs: differences.some(({ differsIn }) => differsIn.length > 0),
     tests,
     runs: loaded.map(({ compared }) => compared),
@@ -60,7 +73,7 @@ async function load(
   run: Pick<ComparedRun, 'runId' | 'runIds' | 'name' | 'label' | 'kind' | 'damage'>,
   nodes: NodeDifferences,
   wanted: ComparisonRequest['trials'],
-): Promise<SampledRun> {
+): Promise<SampledRun & { readonly summary: RunSummary }> {
   const folders = run.runIds.map((runId) => runFolderOf(runsFolder, runId));
   const reading =
     folders.length > 1 ? pooledDigest(folders) : digestOfRun(runFolderOf(runsFolder, run.runId));
@@ -78,6 +91,7 @@ async function load(
   const at = (name: ComparedQuantile) => quantileEstimate(samples, COMPARED_QUANTILES[name]);
   return {
     samples,
+    summary: { ...digest.summary, ...statistics },
     compared: {
       ...run,
       trials,

@@ -4,10 +4,10 @@ import { LabError } from '../../shared/basics/errors';
 import { same } from '../../shared/basics/same';
 import { KIND_TRAITS, KIND_WORDS } from '../../shared/experiment/experimentKinds';
 import { taskOf } from '../../shared/pools/method';
-import { contentKey, poolsOf, type Pool } from '../../shared/pools/pool';
+import { competes, contentKey, poolsOf, type Pool } from '../../shared/pools/pool';
 import { comparablePools, judgedRange, rangeRows, standingIn } from '../../shared/pools/rangeRows';
 import { cellResults, whereMeasured, type Result } from '../../shared/pools/result';
-import { beyondSetup, clusterOf, sameButTimeouts, setupOf } from '../../shared/pools/setup';
+import { clusterOf } from '../../shared/pools/setup';
 import { rangesTable } from '../../shared/pools/tables';
 import { bestMeasured, chosenRange, type JudgedRange } from '../../shared/predict/measuredRanges';
 import { damageInWords } from '../../shared/results/runs/comparison';
@@ -158,8 +158,4 @@ async function pooled(results: readonly Stored[]): Promise<Pool[]> {
 
 function open({ parent, of }: Stored): Promise<OpenRun> {
   return 'runId' in of ? openRun(parent, of.runId) : openCell(parent, of);
-}
-
-function competes({ experiment: a }: Result, { experiment: b }: Result): boolean {
-  return sameButTimeouts(setupOf(a), setupOf(b)) && same(beyondSetup(a), beyondSetup(b));
 }

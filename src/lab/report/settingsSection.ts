@@ -3,6 +3,7 @@ import { section, table, text, type Block } from '../../shared/blocks/blocks';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { KIND_WORDS } from '../../shared/experiment/experimentKinds';
 import { precisionInWords } from '../../shared/experiment/precision';
+import { plannedTrials } from '../../shared/results/stopRule';
 import { SYSTEMS } from '../../shared/systems';
 import { describeSettings, unknownSettingsInWords } from '../../shared/settings/describe';
 import type { RunReport } from './runReport';
@@ -49,6 +50,8 @@ function trialsRow({ trials, precision }: Experiment, done: number): [string, st
     const about = `Until ${precisionInWords(precision)} is reached; at most ${count(trials)}, at least ${count(precision.minTrials)}.`;
     return ['Trials', count(done), about];
   }
+  if (done < trials && plannedTrials({ trials, precision }) === null)
+    return ['Trials', count(done), `Until the run was decided or stopped; at most ${count(trials)}.`];
   return done === trials
     ? ['Trials', count(trials), 'All planned trials were run.']
     : ['Trials', `${count(done)} of ${count(trials)}`, 'The run was stopped early.'];

@@ -27,11 +27,12 @@ const METRIC_NAMES: Readonly<Record<ComparedMetric, string>> = {
 
 /** Builds a comparison's verdict, and sections that describe in prose how each run differs from the baseline. */
 export function differenceBlocks(comparison: Comparison): Block[] {
-  const { runs, baseline, differences, tests } = comparison;
+  const { runs, baseline, ranges, differences, tests } = comparison;
   const titleOf = (runId: string) => `${labelOf(runs, runId)} vs ${labelOf(runs, baseline)}`;
   return blocksOf(
     text(damageInWords(runs), 'warn'),
-    lead(verdictInWords(comparison)),
+    lead(ranges?.headline ?? verdictInWords(comparison)),
+    text(ranges?.why ?? null),
     tests > 1 &&
       text(
         `The intervals and limits below are widened so that all ${tests} hold together with 95% confidence.`,

@@ -1,8 +1,8 @@
 import type { PooledTrials } from '../results/runs/run';
-import { canonical } from '../basics/same';
+import { canonical, same } from '../basics/same';
 import { KIND_TRAITS } from '../experiment/experimentKinds';
 import { defaultCapMs } from '../experiment/trialCap';
-import { beyondSetup, setupKey, setupOf } from './setup';
+import { beyondSetup, sameButTimeouts, setupKey, setupOf } from './setup';
 import { methodOf, taskOf } from './method';
 import type { Result } from './result';
 
@@ -78,6 +78,11 @@ function capThatMatters({ experiment, summary }: Result): string[] {
 }
 
 export const isAlike = (a: Result, b: Result): boolean => groupOf(a) === groupOf(b);
+
+/** Whether two results are of the same cluster, apart from its timeouts and heartbeat. */
+export function competes({ experiment: a }: Result, { experiment: b }: Result): boolean {
+  return sameButTimeouts(setupOf(a), setupOf(b)) && same(beyondSetup(a), beyondSetup(b));
+}
 
 function groupOf(result: Result): string {
   const { id, experiment } = result;

@@ -99,7 +99,7 @@ export function comparablePools(
 
 /** @param target the highest acceptable split-vote rate, or null */
 export function judgedRange(
-  { id, experiment, summary }: Pool,
+  { id, experiment, summary }: Result,
   { risk, isFragile }: Pick<Stability, 'risk' | 'isFragile'>,
   target: number | null,
 ): JudgedRange {
@@ -113,6 +113,19 @@ export function judgedRange(
 }
 
 export function standingIn(verdict: RangesVerdict | null, id: string): Standing | undefined {
-  if (verdict?.best.some((range) => range.id === id)) return verdict.best.length === 1 ? 'best' : 'tied';
-  return verdict?.losers.some(({ range }) => range.id === id) ? 'loses' : undefined;
+  const { best = [], losers = [] } = verdict ?? {};
+  return standingAmong(
+    best.map((range) => range.id),
+    losers.map(({ range }) => range.id),
+    id,
+  );
+}
+
+export function standingAmong(
+  best: readonly string[],
+  losers: readonly string[],
+  id: string,
+): Standing | undefined {
+  if (best.includes(id)) return best.length === 1 ? 'best' : 'tied';
+  return losers.includes(id) ? 'loses' : undefined;
 }

@@ -1,5 +1,5 @@
 import type { Experiment } from '../experiment/experiment';
-import type { Precision, StopRule } from '../experiment/precision';
+import { DEFAULT_MAX_TRIALS, type Precision, type StopRule } from '../experiment/precision';
 import { proportionOf, trialsForHalfWidth } from '../basics/proportion';
 import type { RunSummary } from './runStatistics';
 import type { DowntimeIntervals, QuantileInterval } from '../basics/estimates';
@@ -15,6 +15,17 @@ export interface TrialCounts {
 
 export function stopRuleOf({ trials, precision }: Pick<Experiment, 'trials' | 'precision'>): StopRule {
   return precision === null ? { trials } : { ...precision, maxTrials: trials };
+}
+
+/**
+ * Returns the number of trials that a run was meant to have, or null if its `trials` is only an upper limit. A run that
+ * ends on a decided target or comparison stores no stop rule, and is known by its limit.
+ */
+export function plannedTrials({
+  trials,
+  precision,
+}: Pick<Experiment, 'trials' | 'precision'>): number | null {
+  return precision !== null || trials === DEFAULT_MAX_TRIALS ? null : trials;
 }
 
 export function countsOf({ trials, splitVoteRate, downtimeIntervals }: RunSummary): TrialCounts {

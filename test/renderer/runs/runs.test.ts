@@ -260,6 +260,32 @@ describe('stored runs', () => {
     expect(opened().text()).toMatch(/Election timeout ?150–200 ms ?150–300 ms/);
   });
 
+  it('are marked in the table if one has the best range', async () => {
+    const { lab, button, text } = await twoRuns();
+    const compare = lab.compareRuns.bind(lab);
+    vi.spyOn(lab, 'compareRuns').mockImplementation(async (request) => {
+      const [loser, best] = request.runIds;
+      return {
+        ...(await compare(request)),
+        ranges: { headline: 'One is best.', why: '', best: [best], losers: [loser] },
+      };
+    });
+    for (const box of document.querySelectorAll<HTMLInputElement>('tbody input')) await click(box);
+    await click(button('Compare 2'));
+    await settle();
+    expect(text()).toContain('One is best.');
+    const rows = [...document.querySelectorAll('[aria-label="Compared runs"] tbody tr')];
+    expect(rows.map((row) => row.textContent.includes('best'))).toEqual([false, true]);
+  });
+
+  it('show the planned trials of a stopped run, but not the limit of one that ends when it is decided', async () => {
+    const { lab, button, text } = await twoRuns();
+    for (const [i, trials] of [500, 20_000].entries())
+      Object.assign(lab.runs[i]!, { experiment: { ...lab.runs[i]!.experiment, trials } });
+    await click(button('Refresh'));
+    expect(text().match(/3 of \d\d\d?/g)).toEqual(['3 of 500']);
+  });
+
   it('that are damaged are reported as such when they are compared', async () => {
     await twoRuns();
     const { runs } = opened().lab;

@@ -1,6 +1,7 @@
 import { interval, percent, UNKNOWN } from '../../../shared/basics/format';
 import { plainLine } from '../../../shared/basics/plainLine';
 import type { RunInfo } from '../../../shared/results/runs/run';
+import { plannedTrials } from '../../../shared/results/stopRule';
 import { KIND_TRAITS } from '../../../shared/experiment/experimentKinds';
 import type { SweepInfo } from '../../../shared/sweep/sweepData';
 import { sweepAssumptions } from '../../../shared/sweep/baseFacts';
@@ -55,8 +56,8 @@ function withoutPlaceholders({ experiment, unknownSettings = [] }: RunInfo): Run
 /** Formats a run's trial count: `300 trials`, or `22 of 300 trials` if a fixed-length run stopped early. */
 function trialsInRun({ summary, experiment, damage }: RunInfo): string {
   if (summary === null) return `${UNKNOWN} trials`;
-  const { trials: requested, precision } = experiment;
-  const isWhole = summary.trials === requested || precision !== null || damage?.settings === 'lost';
+  const requested = plannedTrials(experiment);
+  const isWhole = summary.trials === requested || requested === null || damage?.settings === 'lost';
   return `${summary.trials}${isWhole ? '' : ` of ${requested}`} trials`;
 }
 

@@ -4,6 +4,7 @@ import type { RunInfo } from '../../../shared/results/runs/run';
 import { delayInShort } from '../../../shared/delays/delayWords';
 import { linksInWords } from '../../../shared/delays/placesText';
 import { KIND_TRAITS, whyNoSplitRate } from '../../../shared/experiment/experimentKinds';
+import { plannedTrials } from '../../../shared/results/stopRule';
 import type { RunSummary } from '../../../shared/results/runStatistics';
 import { count, dayAndTime, duration, interval, percent, UNKNOWN } from '../../basics/format';
 import KeepTools from '../../widgets/labels/KeepTools.vue';
@@ -39,13 +40,13 @@ function summaryOf(run: RunInfo): RunSummary | null {
 }
 
 function trialsOf(run: RunInfo): string {
-  const { trials, precision } = run.experiment;
+  const planned = plannedTrials(run.experiment);
   const now = underWay.value;
-  if (now?.runId === run.runId) return `${count(now.done)} of ${count(now.total)}`;
+  if (now?.runId === run.runId)
+    return `${count(now.done)} ${planned === null ? 'so far' : `of ${count(planned)}`}`;
   if (run.summary === null) return UNKNOWN;
-  const done = count(run.summary.trials);
-  // A run with a precision target may stop early, so its trial limit is not shown.
-  return run.summary.trials === trials || precision !== null ? done : `${done} of ${count(trials)}`;
+  const { trials } = run.summary;
+  return planned === null || planned === trials ? count(trials) : `${count(trials)} of ${count(planned)}`;
 }
 
 /** Indexes of the latency and split-vote cells in a table row, which get special rendering. */

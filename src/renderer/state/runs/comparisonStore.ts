@@ -7,7 +7,7 @@ import { winsOf } from '../../../shared/results/wins';
 import { plural } from '../../basics/format';
 import { share } from '../../basics/share';
 import { useLabStore } from '../cluster/labStore';
-import type { RangeRow } from '../../../shared/pools/rangeRows';
+import { standingAmong, type RangeRow, type Standing } from '../../../shared/pools/rangeRows';
 import { useResultsStore } from '../subject/resultsStore';
 import { useRunsStore } from './runsStore';
 
@@ -59,6 +59,11 @@ export const useComparisonStore = defineStore('comparison', () => {
     { immediate: true },
   );
 
+  function standingOf(runId: string): Standing | undefined {
+    const { best = [], losers = [] } = comparison.value?.ranges ?? {};
+    return standingAmong(best, losers, runId);
+  }
+
   const rows = computed(() =>
     (comparison.value?.runs ?? []).flatMap(({ runId, label, runIds, downtimeMs, ...counts }): RangeRow[] => {
       const info = runs.all?.find((run) => run.runId === runId);
@@ -79,7 +84,15 @@ export const useComparisonStore = defineStore('comparison', () => {
       };
       const parts = runIds.map((id) => ({ id, of: { runId: id } }));
       const measured = { ...info, of: { runId }, summary, parts };
-      return [{ id: runId, label, detail: detail.filter(Boolean).join('; '), measured }];
+      return [
+        {
+          id: runId,
+          label,
+          detail: detail.filter(Boolean).join('; '),
+          measured,
+          standing: standingOf(runId),
+        },
+      ];
     }),
   );
 

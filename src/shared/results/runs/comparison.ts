@@ -95,9 +95,20 @@ export interface RunDifference {
   readonly ksWords: string | null;
 }
 
+/** The verdict on runs that differ only in their timeouts. A run with too few trials is in neither list. */
+export interface BestRange {
+  readonly headline: string;
+  readonly why: string;
+  /** Ids of the best run, or of several that tie. */
+  readonly best: readonly string[];
+  readonly losers: readonly string[];
+}
+
 export interface Comparison {
   readonly baseline: string;
-  /** The verdict: whether any run differs significantly from the baseline. */
+  /** Null unless the runs differ only in their timeouts, and have enough trials to be judged. */
+  readonly ranges: BestRange | null;
+  /** Whether any run differs significantly from the baseline. */
   readonly differs: boolean;
   /** Number of tests behind the verdict: one per run and metric that could be compared with the baseline. */
   readonly tests: number;

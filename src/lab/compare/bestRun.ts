@@ -1,0 +1,38 @@
+import { canonical } from '../../shared/basics/same';
+import { KIND_TRAITS } from '../../shared/experiment/experimentKinds';
+import { taskOf } from '../../shared/pools/method';
+import { competes, wayOf } from '../../shared/pools/pool';
+import { judgedRange } from '../../shared/pools/rangeRows';
+import { verdictInWords } from '../../shared/pools/rangeVerdictWords';
+import type { Result } from '../../shared/pools/result';
+import { clusterOf } from '../../shared/pools/setup';
+import { timeoutsOf } from '../../shared/predict/advice';
+import { bestMeasured, chosenRange } from '../../shared/predict/measuredRanges';
+import type { BestRange } from '../../shared/results/runs/comparison';
+import { stabilityOf } from '../predict/stability';
+
+/**
+ * Names the best of several runs by the rule and in the words of the Live screen. Returns null unless each run has
+ * other timeouts and they differ in nothing else, or if the rule leaves no range.
+ */
+export function bestRun(results: readonly Result[], baseline: Result): BestRange | null {
+  const kinds = (keyOf: (result: Result) => unknown): number =>
+    new Set(results.map((result) => canonical(keyOf(result)))).size;
+  const areRivals =
+    KIND_TRAITS[baseline.experiment.kind].elects &&
+    results.every((result) => competes(result, baseline)) &&
+    kinds((result) => [taskOf(result.experiment), wayOf(result)]) === 1 &&
+    kinds(({ experiment }) => timeoutsOf(experiment.cluster)) === results.length;
+  if (!areRivals) return null;
+  const verdict = bestMeasured(
+    results.map((result) => judgedRange(result, stabilityOf(clusterOf(result.experiment)), null)),
+  );
+  const chosen = verdict && chosenRange(verdict);
+  if (!chosen) return null;
+  const current = timeoutsOf(baseline.experiment.cluster);
+  return {
+    ...verdictInWords(verdict, { chosen, current, recommended: null }),
+    best: verdict.best.map(({ id }) => id),
+    losers: verdict.losers.map(({ range }) => range.id),
+  };
+}

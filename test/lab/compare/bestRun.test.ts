@@ -1,0 +1,79 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { compareRuns } from '../../../src/lab/compare/compareRuns';
+import { RunRecorder } from '../../../src/lab/runs/recorder';
+import { SummaryBuilder } from '../../../src/lab/trial/summary';
+import { differenceBlocks } from '../../../src/shared/blocks/comparisonBlocks';
+import { DEFAULT_SETTINGS } from '../../../src/shared/cluster/settings';
+import { experimentSchema } from '../../../src/shared/experiment/experiment';
+import { trialWith } from '../trial/trials';
+
+let runsFolder: string;
+beforeEach(async () => {
+  runsFolder = await mkdtemp(join(tmpdir(), 'raft-lab-best-'));
+});
+afterEach(() => rm(runsFolder, { recursive: true }));
+
+/** Stores a run whose downtimes spread over 100 ms from `fromMs`; from `dirtyFromMs` in its contaminated half, if any. */
+async function stored(maxMs, fromMs, { trials = 400, cluster = {}, dirtyFromMs = 0, ...more } = {}) {
+  const experiment = experimentSchema.parse({
+    name: `run ${maxMs} ${fromMs}`,
+    trials,
+    cluster: { ...DEFAULT_SETTINGS, electionTimeoutMaxMs: maxMs, ...cluster },
+    ...more,
+  });
+  const recorder = await RunRecorder.create(runsFolder, experiment, { version: '0.4.0' });
+  const builder = new SummaryBuilder();
+  for (let trial = 0; trial < trials; trial += 1) {
+    const contaminated = dirtyFromMs > 0 && trial % 2 === 0;
+    const downtimeMs = (contaminated ? dirtyFromMs : fromMs) + (trial % 100);
+    const record = trialWith({ runId: recorder.runId, trial, downtimeMs, clean: !contaminated });
+    builder.add(record);
+    await recorder.append(record, []);
+  }
+  await recorder.finish(builder.digest(recorder.folder));
+  return recorder.runId;
+}
+
+async function compared(runIds, trials = 'all') {
+  const comparison = await compareRuns(runsFolder, { runIds, baseline: runIds[0], trials });
+  const lead = differenceBlocks(comparison).find(({ kind }) => kind === 'lead').value.text;
+  return { ranges: comparison.ranges, lead };
+}
+
+it('runs that differ only in their range get the verdict of Live, whichever is the baseline', async () => {
+  const [slow, fast] = [await stored(900, 600), await stored(300, 200)];
+  const { ranges, lead } = await compared([slow, fast]);
+  expect(lead).toBe('150–300 ms is best.');
+  expect(ranges).toMatchObject({ best: [fast], losers: [slow] });
+  expect(ranges.why).toMatch(/^150–900 ms has a longer p99 downtime/);
+  expect((await compared([fast, slow])).ranges).toEqual(ranges);
+});
+
+it('a faster but fragile range is not best, and ranges that measure alike tie', async () => {
+  const usual = await stored(300, 200);
+  expect((await compared([await stored(200, 160), usual])).lead).toBe('150–300 ms is best.');
+  expect((await compared([await stored(320, 202), usual])).lead).toMatch(/ ties with /);
+});
+
+it('the verdict follows the choice of clean trials', async () => {
+  const runIds = [await stored(300, 200, { trials: 800, dirtyFromMs: 2000 }), await stored(900, 600)];
+  expect((await compared(runIds)).lead).toBe('150–900 ms is best.');
+  expect((await compared(runIds, 'clean')).lead).toBe('150–300 ms is best.');
+});
+
+it.each([
+  ['another setting differs too', 900, { cluster: { preVote: true } }],
+  ['one was simulated', 900, { engine: 'simulation' }],
+  ['their ranges are equal', 300, {}],
+  ['one has too few trials for a p99', 200, { trials: 3 }],
+])('runs are only said to differ if %s', async (_, maxMs, more) => {
+  const { ranges, lead } = await compared([
+    await stored(300, 200),
+    await stored(maxMs, more.trials ? 200 : 600, more),
+  ]);
+  expect(ranges).toBeNull();
+  expect(lead).toMatch(/differs from|cannot be distinguished/);
+});
