@@ -91,7 +91,7 @@ async function load(
   const at = (name: ComparedQuantile) => quantileEstimate(samples, COMPARED_QUANTILES[name]);
   return {
     samples,
-    summary: { ...digest.summary, ...statistics },
+    summary: { ...digest.summary, ...statistics, downtimeIntervals: { p50: at('p50'), p99: at('p99') } },
     compared: {
       ...run,
       trials,
