@@ -12,7 +12,7 @@ steps:
       The election timers start. Watch the arc around each node run down, and see what the first node does when its
       arc is gone.
     say: >-
-      The arc around a node is its election timeout, chosen at random between 150 and 300 ms. Watch the arcs run down.
+      The arc around a node is its election timeout, chosen at random between 150 and 300 ms.
       The first node to time out becomes a candidate and asks for votes. With votes from a majority, it becomes the
       leader.
     do: { type: startTimers }

@@ -1,7 +1,6 @@
 import { capitalised, inSeries, rangeInWords } from '../basics/format';
-import type { VerdictWords } from '../pools/rangeVerdictWords';
 import type { Metric } from '../results/metrics';
-import { effectInWords } from './effect';
+import { effectInWords, type SweepAnswer } from './effect';
 import { axesAcross, labelOf, linesAlong, linesInWords } from './lines';
 import { caveatsOf, preferredCells, rangeAxis, whyNonePreferred, type PreferredCell } from './preferredCells';
 import type { Sweep } from './sweep';
@@ -18,7 +17,7 @@ export function sweepAnswer(
   sweep: Sweep,
   cells: readonly (SweepCell | null)[],
   metric: Metric,
-): VerdictWords | null {
+): SweepAnswer | null {
   const along = rangeAxis(sweep);
   if (along === null) return effectInWords(sweep, cells, metric);
   const preferred = preferredCells(sweep, cells);
@@ -27,7 +26,7 @@ export function sweepAnswer(
     : rangesInWords(sweep, along, preferred);
 }
 
-function rangesInWords({ axes }: Sweep, along: number, preferred: readonly PreferredCell[]): VerdictWords {
+function rangesInWords({ axes }: Sweep, along: number, preferred: readonly PreferredCell[]): SweepAnswer {
   const lines = linesAlong(axes, along);
   const where = (isMeant: (range: PreferredCell) => boolean): string => {
     const cells = preferred.filter(isMeant).map(({ cell }) => cell);

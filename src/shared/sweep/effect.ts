@@ -1,5 +1,4 @@
 import { capitalised } from '../basics/format';
-import type { VerdictWords } from '../pools/rangeVerdictWords';
 import { DEFAULT_GOAL } from '../predict/advice';
 import type { Metric, Reading } from '../results/metrics';
 import { readingParts } from '../results/metricWords';
@@ -15,6 +14,12 @@ import type { SweepCell } from './sweepData';
 const STRETCH = 1.25;
 /** The share of a value that stands in for each half of a missing confidence interval. */
 const WITHOUT_INTERVAL = 0.05;
+
+export interface SweepAnswer {
+  readonly headline: string;
+  /** The figures behind the headline, and what limits it. */
+  readonly why: string;
+}
 
 interface Point {
   /** The varied setting's value, in words. */
@@ -36,7 +41,7 @@ export function effectInWords(
   sweep: Sweep,
   cells: readonly (SweepCell | null)[],
   metric: Metric,
-): VerdictWords | null {
+): SweepAnswer | null {
   const { axes, base } = sweep;
   const along = axes.findIndex(({ values }) => values.length > 1);
   const axis = axes[along];

@@ -17,7 +17,7 @@ beforeEach(async () => {
 afterEach(() => rm(runsFolder, { recursive: true }));
 
 /** Stores a run whose downtimes spread over 100 ms from `fromMs`; from `dirtyFromMs` in its contaminated half, if any. */
-async function stored(maxMs, fromMs, { trials = 400, cluster = {}, dirtyFromMs = 0, ...more } = {}) {
+async function stored(maxMs, fromMs: number, { trials = 400, cluster = {}, dirtyFromMs = 0, ...more } = {}) {
   const experiment = experimentSchema.parse({
     name: `run ${maxMs} ${fromMs}`,
     trials,

@@ -8,7 +8,7 @@ import { systemIdSchema } from '../../../src/shared/systems';
 import { advise, adviseTradeOff } from '../../../src/tools/advisor/advise';
 import { requireWellFormed } from '../../markup';
 
-function asked({ perDay = undefined, form = {}, goal = {}, ...more }) {
+function asked({ perDay, form = {}, goal = {}, ...more }) {
   const request = {
     goal: { ...DEFAULT_GOAL, ...goal },
     statedGoals: 'p99DowntimeMs' in goal ? ['p99DowntimeMs'] : [],
