@@ -34,9 +34,15 @@ export interface DelayFile {
  *
  * @param role the purpose of the delays; for `latency`, round-trip times are halved
  * @param wanted the column, histogram or fio job to read, if the file has several
+ * @param keepsRoundTrips whether round-trip times stay whole, for a field that takes a round trip
  * @throws LabError `bad-file` with the offending line or the available choices
  */
-export function readDelayFile(saved: string, role: DelayRole, wanted?: string): DelayFile {
+export function readDelayFile(
+  saved: string,
+  role: DelayRole,
+  wanted?: string,
+  keepsRoundTrips = false,
+): DelayFile {
   checkLines(saved);
   if (
     saved.length > FILE_LIMITS.colouredDelays.bytes &&
@@ -51,7 +57,7 @@ export function readDelayFile(saved: string, role: DelayRole, wanted?: string): 
     readIopingOutput(text) ??
     readPingOutput(text, role) ??
     readTable(text, wanted);
-  const isHalved = role === 'latency' && isRoundTrip;
+  const isHalved = role === 'latency' && isRoundTrip && !keepsRoundTrips;
   return {
     delay: isHalved ? scaledDelay(delay, 0.5) : delay,
     facts,

@@ -1,5 +1,7 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { parsePlaces } from '../../../src/shared/delays/placesText';
+import { eventually } from '../../eventually';
 import { choose, click, oneWindow, settle, showMoreSettings, type } from '../support';
 
 const { start, lastCall } = oneWindow();
@@ -42,6 +44,27 @@ describe('the Sites setting', () => {
     await pass(100);
     expect(lab.cluster!.settings).toMatchObject({ places: null, latency: fixed(15) });
     expect(drawnSites()).toEqual([]);
+  });
+
+  it('reads a file for a pair of sites as whole round trips, never as disk writes', async () => {
+    const { button, field } = await startWith({});
+    await click(button('Sites'));
+    const load = (content: string) => {
+      const input = field('us-east – london').closest('.field')!.querySelector('input[type="file"]')!;
+      Object.defineProperty(input, 'files', { value: [new File([content], 'link.txt')], configurable: true });
+      input.dispatchEvent(new Event('change'));
+    };
+    load([1, 2].map((n) => `64 bytes from 192.0.2.2: icmp_seq=${n} ttl=56 time=${42 + n}.0 ms`).join('\n'));
+    await eventually(() => {
+      expect(field('us-east – london').value).toBe('empirical:43/44');
+    });
+    load(readFileSync('test/fixtures/inputs/fio-usec.txt', 'utf8'));
+    await eventually(() => {
+      expect(field('us-east – london').getAttribute('aria-description')).toMatch(
+        /^link\.txt: This is fio output/,
+      );
+    });
+    expect(field('us-east – london').value).toBe('empirical:43/44');
   });
 
   it('takes regions, own names and round trips, and returns to one site', async () => {

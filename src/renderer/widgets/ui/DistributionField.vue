@@ -21,6 +21,8 @@ const props = defineProps<{
   disabled?: boolean;
   /** Whether the delay is a one-way message latency. If so, round-trip times loaded from a file are halved. */
   oneWay?: boolean;
+  /** Whether the delay is a network's round trip. Without this or `oneWay`, a file is read as disk writes. */
+  roundTrip?: boolean;
 }>();
 const model = defineModel<Distribution>({ required: true });
 
@@ -82,7 +84,8 @@ async function takeFile(): Promise<void> {
   const file = chooser.value?.files?.[0];
   if (chooser.value === null || file === undefined) return;
   try {
-    const read = readDelayFile(await textOfFile(file, 'delays'), props.oneWay ? 'latency' : 'write');
+    const role = props.oneWay || props.roundTrip ? 'latency' : 'write';
+    const read = readDelayFile(await textOfFile(file, 'delays'), role, undefined, props.roundTrip);
     model.value = read.delay;
     await nextTick();
     readAs.value = `${file.name}: ${read.readAs}.`;

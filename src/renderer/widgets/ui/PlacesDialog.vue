@@ -94,6 +94,7 @@ function apply(places: Places | null): void {
             :model-value="delay"
             :label="`${a.name} – ${b.name}`"
             tip="The round-trip time between these sites. A message takes half of it."
+            round-trip
             @update:model-value="draft = withRoundTrip(draft, a, b, $event)"
           />
           <span class="source" :class="{ assumed: source === 'assumed' }">{{ source }}</span>
