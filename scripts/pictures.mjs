@@ -5,48 +5,20 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { requireChromium } from './lib/chromium.mjs';
 import { main, ROOT, say, SetupError } from './lib/project.mjs';
+import { SCENES } from './lib/scenes.mjs';
 import { setUp } from './lib/setup.mjs';
-
-/** @typedef {import('playwright-core').Page} Page */
 
 /** Much longer than a measurement takes, ms. */
 const PATIENCE_MS = 240_000;
-
-/**
- * The pictures in docs/, by their names: how each comes about in a window that has just opened.
- *
- * @type {Readonly<Record<string, (page: Page) => Promise<unknown>>>}
- */
-const PICTURES = {
-  live: async (page) => {
-    await page.getByRole('button', { name: /^Compare with 150/ }).click();
-    const next = page.getByRole('button', { name: /^(Export comparison|Measure 30 s more)/ });
-    while ((await next.innerText()).startsWith('Measure')) {
-      await next.click();
-      await next.waitFor({ state: 'detached' });
-    }
-    await page.waitForTimeout(4000);
-    // Crash, restart, partition and heal, each with the seconds until the next.
-    for (const [key, seconds] of Object.entries({ k: 4, r: 4, p: 5, h: 3 })) {
-      await page.keyboard.press(key);
-      await page.waitForTimeout(1000 * seconds);
-    }
-    await page.mouse.move(0, 0);
-    await page.getByText('5 processes on loopback UDP').waitFor();
-  },
-  map: async (page) => {
-    await page.getByRole('button', { name: 'Experiments', exact: true }).click();
-    await page.getByRole('button', { name: /^How wide must the range be/ }).click();
-    await page.getByRole('status').getByText('36 cells, 180 000 trials').waitFor();
-  },
-};
+/** Time for charts to be drawn and tooltips to fade, ms. */
+const SETTLE_MS = 1000;
 
 /** What the installers show, made of the window's own icon: electron-builder wants it this large, px. */
 const ICON = { from: join(ROOT, 'src/renderer/icon.svg'), to: join(ROOT, 'packaging/icon.png'), size: 1024 };
 
 /** `npm run pictures`, or `npm run pictures -- map icon` for some: from the built window, in a Chromium. */
 await main(async () => {
-  const all = [...Object.keys(PICTURES), 'icon'];
+  const all = [...Object.keys(SCENES), 'icon'];
   const wanted = process.argv.length > 2 ? process.argv.slice(2) : all;
   const unknown = wanted.filter((name) => !all.includes(name));
   if (unknown.length > 0) {
@@ -59,13 +31,15 @@ await main(async () => {
   const browser = await chromium.launch({ executablePath, args });
   try {
     if (wanted.includes('icon')) await drawIcon(browser);
-    for (const [name, prepare] of Object.entries(PICTURES)) {
+    for (const [name, prepare] of Object.entries(SCENES)) {
       if (!wanted.includes(name)) continue;
       await onNewLab(async (address) => {
         const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, colorScheme: 'light' });
         page.setDefaultTimeout(PATIENCE_MS);
         await page.goto(address);
         await prepare(page);
+        await page.mouse.move(0, 0);
+        await page.waitForTimeout(SETTLE_MS);
         await page.screenshot({ path: join(ROOT, 'docs', `${name}.png`) });
         await page.close();
         say(`docs/${name}.png`);
