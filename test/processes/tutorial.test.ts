@@ -1,5 +1,5 @@
 // @module-tag essential
-import { readdirSync, readFileSync } from 'node:fs';
+import { copyFileSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { preferredRange } from '../../src/shared/results/rangeRule';
@@ -14,7 +14,9 @@ interface Step {
   readonly shown: readonly string[];
 }
 
-const page = readFileSync(new URL('../../docs/tutorial.md', import.meta.url), 'utf8');
+const read = (name: string): string =>
+  readFileSync(new URL(`../../docs/${name}.md`, import.meta.url), 'utf8');
+const page = read('tutorial') + read('own-cluster');
 
 const steps = [...page.matchAll(/^```console\n(.*?)^```/gms)]
   .flatMap(([, block = '']) => block.split(/^\$ raft-lab /m).slice(1))
@@ -42,6 +44,7 @@ let folder: Awaited<ReturnType<typeof scratchFolder>>;
 
 beforeAll(async () => {
   folder = await scratchFolder();
+  copyFileSync('test/fixtures/inputs/ping-output.txt', join(folder.path, 'oslo-riga.txt'));
   vi.stubEnv('RAFT_LAB_RUNS', join(folder.path, 'runs'));
 });
 
@@ -96,6 +99,10 @@ it('the tutorial’s sweep finds the range that the page names', () => {
     })),
   );
   expect(page).toContain(`It recommends 150–${150 + preferred!.widthMs} ms`);
+});
+
+it('the guide to your own cluster ends with a table in which the preferred node wins', () => {
+  expect(readFileSync(join(folder.path, 'ranges.csv'), 'utf8')).toMatch(/,A=150-250,"?A=(1|0\.9\d*) /);
 });
 
 it('the exports named in the tutorial exist', () => {

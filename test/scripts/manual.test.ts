@@ -1,6 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { z } from 'zod';
+import { SCENES } from '../../scripts/lib/scenes.mjs';
+import { MANUAL_PAGES } from '../../src/renderer/state/view/viewStore';
 
 const ROOT = new URL('../../', import.meta.url);
 
@@ -31,3 +33,11 @@ it('the README lists the same pages in the same groups, under their titles', () 
     })),
   );
 });
+
+it.each(Object.entries(MANUAL_PAGES))(
+  'the page of the screen %s opens with a picture that can be retaken',
+  (_, page) => {
+    const [, picture] = /^# .*\n\n!\[.+\]\((.+)\.png\)\n/.exec(read(`docs/${page}.md`)) ?? [];
+    expect(Object.keys(SCENES)).toContain(picture);
+  },
+);

@@ -76,7 +76,7 @@ export const PRESETS: readonly Preset[] = [
     id: 'localhost',
     name: 'Plain localhost',
     about:
-      'No added latency. Loopback takes about 0.05 ms, for which theory predicts a few split votes per million; any more come from this machine’s disk and CPU.',
+      'No added latency. Loopback takes about 0.05 ms, for which theory predicts less than one split vote per million elections; any more come from this machine’s disk and CPU.',
     change: {
       electionTimeoutMinMs: 150,
       electionTimeoutMaxMs: 300,
