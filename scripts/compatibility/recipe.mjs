@@ -11,6 +11,7 @@ import { ROOT } from '../lib/project.mjs';
  *
  * @typedef {object} Recipe
  * @property {Record<string, string[]>} stored the commands that write the runs and sweeps, by the name of the result
+ * @property {readonly string[]} interrupted the results in `stored` whose command gets Ctrl+C after some trials
  * @property {string} experiments a folder of experiment files
  * @property {Record<string, string>} borrowed inputs of the calls: the path in the set, and the path in test/fixtures
  * @property {(folder: (name: string) => string) => Record<string, Call>} callsOn
@@ -23,12 +24,24 @@ const words = (line) => line.split(' ');
 const REAL = '--nodes 3 --election-timeout 400-800 --heartbeat 50 --latency 15';
 const SIMULATED = '--engine simulation --concurrency 1 --seed 1 --latency 15';
 
+const SITES = '--places us-east+us-east+london+india --jitter 2 --election-timeout 700-1400';
+
 const STORED = {
   real: words(`measure ${REAL} --trials 3`),
   fast: words(`measure ${REAL} --fast --load 20 --trials 10`),
   crash: words(`measure ${SIMULATED} --down 1 --timer-quantum 1 --trials 50`),
   pause: words(`measure ${SIMULATED} --kind leader-pause --trials 20`),
   steady: words(`measure ${SIMULATED} --kind steady --observe 1000 --load 50 --trials 3`),
+  ticks: words(`measure ${SIMULATED} --timer-quantum 50 --timer-phase own --trials 30`),
+  stopped: words(`measure ${REAL} --fast --trials 1000`),
+  jitter: words(`measure ${SIMULATED} --jitter 3 --trials 100`),
+  'jitter-wide': words(`measure ${SIMULATED} --jitter 3 --election-timeout 150-1500 --trials 100`),
+  preferred: words(`measure ${SIMULATED} ${SITES} --node-timeout A+B=300-450 --trials 30`),
+  'preferred-fast': words(`measure ${REAL} --fast --jitter 3 --node-timeout A=200-300 --trials 10`),
+  capped: words(`measure ${SIMULATED} --loss 40% --trial-cap 400 --trials 30`),
+  'preferred-sweep': words(
+    `sweep ${SIMULATED} --jitter 3 --node-timeout A=150-250 --vary election-timeout=300-600,300-900 --trials 20`,
+  ),
   'fast-sweep': words(
     'sweep --fast --nodes 3 --latency 15 --vary election-timeout=400-800,400-1200 --trials 3',
   ),
@@ -39,13 +52,32 @@ const STORED = {
 export const LABEL = ['--tags', 'lan,été', '--note', 'Three "real" crashes.', '--pin'];
 
 /** Sections of the settings that replace or add to those of the earlier sets. */
-export const NEW_SETTINGS = {};
+export const NEW_SETTINGS = {
+  cluster: {
+    nodes: 3,
+    electionTimeoutMinMs: 400,
+    electionTimeoutMaxMs: 800,
+    heartbeatMs: 75,
+    nodeTimeouts: [{ node: 1, range: { minMs: 200, maxMs: 300 } }],
+    preVote: false,
+    checkQuorum: false,
+    latency: { kind: 'uniform', minMs: 0.2, maxMs: 0.8 },
+    places: {
+      sites: ['oslo', 'oslo', 'rome'],
+      roundTrips: { oslo: { rome: { kind: 'uniform', minMs: 43, maxMs: 47 } } },
+    },
+    loss: 0,
+    durability: 'fsync',
+    clientLoadPerSecond: 2,
+  },
+};
 
 const BORROWED = {
   'inputs/fio.json': 'inputs/fio.json',
   'logs/m1.log': 'incidents/etcd-17/m1.log',
   'logs/m2.log': 'incidents/etcd-17/m2.log',
   'logs/m3.log': 'incidents/etcd-17/m3.log',
+  'scenarios/cue.yaml': 'scenarios/cue.yaml',
   'scenarios/lesson.yaml': 'released/format-3/scenarios/lesson.yaml',
   'traces/violated.jsonl': 'released/format-2/traces/violated.jsonl',
 };
@@ -74,6 +106,19 @@ function callsOn(folder) {
       exit: 1,
       values: String.raw`^checks\.0\.failed$`,
     },
+    measureStrict: {
+      args: [...words(`measure ${SIMULATED} --trials 20 --strict --json --fail-if`), 'split votes > 15%'],
+      exit: 3,
+      values: String.raw`^checks\.0\.(failed|undecided)$`,
+    },
+    measureDown: {
+      args: words(`measure ${SIMULATED} --down B --timer-quantum 10 --trials 20 --json`),
+      files: true,
+    },
+    measurePreferred: {
+      args: words(`measure ${SIMULATED} ${SITES} --node-timeout A=300-450 --trials 20 --json`),
+      files: true,
+    },
     sweep: {
       args: words(`sweep ${SIMULATED} --kind leader-pause --vary nodes=3,5 --trials 10 --json`),
       files: true,
@@ -85,9 +130,26 @@ function callsOn(folder) {
       values: String.raw`^(complete|cells\.\d\.(state|trials))$`,
     },
     predict: { args: words('predict --nodes 3 --latency 15 --trials 200 --json') },
+    predictTicks: { args: words('predict --latency 15 --down 1 --timer-quantum 50 --trials 200 --json') },
+    predictPreferred: { args: words(`predict ${SITES} --node-timeout A=300-450 --trials 200 --json`) },
     predictSystem: { args: words('predict --system etcd --nodes 3 --trials 100 --json') },
     advise: { args: words('advise --nodes 3 --latency 15 --json') },
     adviseSystem: { args: words('advise --for etcd --nodes 3 --persist empirical:inputs/fio.json --json') },
+    adviseSites: { args: words('advise --for etcd --places us-east+london+india --jitter 2 --json') },
+    compareRanges: {
+      args: words(`compare ${folder('jitter')} ${folder('jitter-wide')} --json`),
+      values: String.raw`^ranges\.(best|losers)\.`,
+    },
+    compareStopped: {
+      args: words(`compare ${folder('stopped')} ${folder('capped')} ${folder('preferred')} --json`),
+      values: String.raw`^runs\.\d+\.(trials|capped|(splitVoteRate|downtimeMs)\..+)$`,
+    },
+    preferredCsv: {
+      args: words(`report ${folder('preferred-sweep')} --csv ranges --out new/preferred.csv`),
+      table: 'new/preferred.csv',
+      values: String.raw`\.(trials|node_timeouts|wins)$`,
+    },
+    reportStopped: { args: ['report', folder('stopped')] },
     compare: {
       args: words(`compare ${folder('real')} ${folder('fast')} ${folder('crash')} --json`),
       values: String.raw`^runs\.\d+\.(trials|capped|(splitVoteRate|downtimeMs)\..+)$`,
@@ -126,9 +188,19 @@ function callsOn(folder) {
       args: words('scenario scenarios/lesson.yaml --engine simulation --json'),
       values: '^verdict$',
     },
+    scenarioCue: {
+      args: words('scenario scenarios/cue.yaml --engine simulation --json'),
+      values: '^verdict$',
+    },
     reproduce: { args: words('reproduce thesis-wan --trials 20 --json'), exit: [0, 1], files: true },
   };
 }
 
 /** @type {Recipe} */
-export const RECIPE = { stored: STORED, experiments: join(ROOT, 'experiments'), borrowed: BORROWED, callsOn };
+export const RECIPE = {
+  stored: STORED,
+  interrupted: ['stopped'],
+  experiments: join(ROOT, 'experiments'),
+  borrowed: BORROWED,
+  callsOn,
+};

@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { existsSync, readFileSync } from 'node:fs';
 import { cp, mkdir, rm, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
@@ -19,19 +20,21 @@ import { asWindow } from './window.mjs';
  * @typedef {import('./recipe.mjs').Recipe} Recipe
  */
 
+const STOPPED_TRIALS = 20;
+
 /**
  * Records what the build in `out` stores, accepts and prints. The folder appears only once the build passes the set.
  *
  * @param {string} target a folder that does not exist yet
  * @param {Recipe} [recipe]
  */
-export async function recordSet(target, { stored, experiments, borrowed, callsOn } = RECIPE) {
+export async function recordSet(target, { stored, interrupted, experiments, borrowed, callsOn } = RECIPE) {
   if (existsSync(target)) throw new SetupError(`${target} exists already. Name a new folder.`, 2);
   await withLab(async (lab) => {
     say(`Recording ${basename(target)}…`);
     const folder = join(lab.scratch, 'recording');
     await mkdir(folder);
-    const calls = callsOn(await storeResults(lab, folder, stored));
+    const calls = callsOn(await storeResults(lab, folder, stored, interrupted));
     await storeSettings(lab, folder);
     await copyNewExperiments(experiments, folder);
     const { version } = readJson(join(ROOT, 'package.json'), z.object({ version: z.string() }));
@@ -64,9 +67,13 @@ function writeJson(folder, name, value) {
  * @param {Lab} lab
  * @param {string} folder
  * @param {Recipe['stored']} stored
+ * @param {Recipe['interrupted']} interrupted
  */
-async function storeResults(lab, folder, stored) {
-  for (const [name, args] of Object.entries(stored)) await lab.output([...args, '--name', name], folder);
+async function storeResults(lab, folder, stored, interrupted) {
+  for (const [name, args] of Object.entries(stored)) {
+    const named = [...args, '--name', name];
+    await (interrupted.includes(name) ? interrupt(lab, named, folder) : lab.output(named, folder));
+  }
   /** @type {Map<unknown, string>} */
   const paths = new Map();
   for (const kind of /** @type {const} */ (['runs', 'sweeps'])) {
@@ -80,6 +87,17 @@ async function storeResults(lab, folder, stored) {
   };
   await lab.output(['label', pathOf('real'), ...LABEL], folder);
   return pathOf;
+}
+
+/** Sends Ctrl+C to a measurement once its progress shows enough trials for a rate. @param {Lab} lab @param {string[]} args @param {string} cwd */
+async function interrupt(lab, args, cwd) {
+  const child = lab.start(args, { cwd });
+  child.stdout.resume();
+  child.stderr.setEncoding('utf8').on('data', (/** @type {string} */ progress) => {
+    if (!child.killed && Number(/^(\d+)\//m.exec(progress)?.[1]) >= STOPPED_TRIALS) child.kill('SIGINT');
+  });
+  await once(child, 'close');
+  if (!child.killed) throw new SetupError(`raft-lab ${args.join(' ')} ended before it could be interrupted.`);
 }
 
 /** The newest value of each section of the settings. @returns {Record<string, unknown>} */
