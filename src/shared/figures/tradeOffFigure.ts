@@ -138,7 +138,7 @@ function panelOf(
       { kind: 'line', name: 'goal', points: goal, colour: 'bad', width: 1.2 },
       {
         kind: 'line',
-        name: 'predicted',
+        name: tradeOff.addsPreVote ? 'predicted, with PreVote' : 'predicted',
         points: tradeOff.line.map(at),
         colour: 'soft',
         dash: [4, 3],

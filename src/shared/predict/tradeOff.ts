@@ -14,6 +14,8 @@ export interface TradeOff {
    * timeout settings.
    */
   readonly line: readonly TradePoint[];
+  /** Whether the settings on the line have PreVote and the current one does not. */
+  readonly addsPreVote: boolean;
   readonly current: TradePoint;
   /** Null if no change is advised. */
   readonly advised: TradePoint | null;

@@ -38,6 +38,7 @@ export function systemTradeOff({ system, judge, present, advised }: Finding): Tr
   return {
     ...marked,
     line: system.needs === null ? [] : lineAround(marked, scaled, stable && timeoutOf(stable)),
+    addsPreVote: scaledSetting(system, setting, 1).elections.preVote && !present.setting.elections.preVote,
     unprovenBelowMs: Math.min(SHORTEST_USUAL_TIMEOUT_MS, timeoutOf(system.installed), provenMs),
   };
 }
@@ -60,7 +61,7 @@ export function rangeTradeOff({ request, current, recommended }: Advice): TradeO
       ? null
       : pointOf(search.point(timeouts, FINE));
   };
-  return { ...marked, line: lineAround(marked, scaled), unprovenBelowMs: 0 };
+  return { ...marked, line: lineAround(marked, scaled), addsPreVote: false, unprovenBelowMs: 0 };
 }
 
 /**

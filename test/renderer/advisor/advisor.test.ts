@@ -262,6 +262,19 @@ describe('the advisor screen', () => {
     expect(measured).toMatchObject([{ trials: 100 }, { trials: 7 }]);
   });
 
+  it('cancels an unfinished chart before it measures, and draws it afterwards', async () => {
+    vi.spyOn(open.lab, 'adviseTradeOff').mockReturnValueOnce(new Promise(() => undefined));
+    const stopped = vi.spyOn(open.lab, 'stopAdvising');
+    await openAdvisor();
+    await measure();
+    expect(stopped).toHaveBeenCalledTimes(1);
+    await open.pass(99);
+    await click(open.button('Stop'));
+    await open.pass(99);
+    await openAdvisor();
+    expect(open.text()).toContain('recommended, 200–400 ms');
+  });
+
   it('shows the verdict before its chart, and keeps the verdict if the chart is stopped or fails', async () => {
     const chart = () =>
       document.querySelector('[aria-label="Trade-off"] [role="img"]')?.getAttribute('aria-label');

@@ -70,7 +70,12 @@ describe('the trade-off of a system', () => {
   });
 
   it('keeps a current setting without PreVote apart from the line, which has PreVote', () => {
-    const { current, line } = asked({ system: 'etcd', present: '--pre-vote=false' }).tradeOff;
+    const without = asked({ system: 'etcd', present: '--pre-vote=false' });
+    expect([without.chart, chart].map((plot) => layer(plot, 'predicted').name)).toEqual([
+      'predicted, with PreVote',
+      'predicted',
+    ]);
+    const { current, line } = without.tradeOff;
     const onLine = line.find(({ timeoutMs }) => timeoutMs === 1000);
     expect(onLine.words).not.toBe(current.words);
     expect(onLine.outlook.p99DowntimeMs).toBeLessThan(0.8 * current.outlook.p99DowntimeMs);

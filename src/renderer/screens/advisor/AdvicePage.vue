@@ -14,13 +14,13 @@ const props = defineProps<{
   advice: Advice | SystemAdvice;
   /** The accessible name of the verdict's card. */
   name: string;
-  /** The blocks beside the main action, and those below it. */
-  headline: Parts<Block>;
-  reasons: Parts<Block>;
+  /** The blocks of that card. The main action stands beside their lead. */
+  verdict: readonly Block[];
   notes: Parts<Block>;
 }>();
 const advisor = useAdvisorStore();
 
+const leadAt = computed(() => props.verdict.findIndex(({ kind }) => kind === 'lead'));
 const hasTimeouts = computed(
   () => !('system' in props.advice) || SYSTEMS[props.advice.system].needs !== null,
 );
@@ -29,8 +29,11 @@ const hasTimeouts = computed(
 <template>
   <div class="page">
     <section class="card sheet full-row" :aria-label="name" aria-live="polite">
-      <header><BlockList :blocks="headline" /><AdviceActions :advice="advice" /></header>
-      <BlockList :blocks="reasons" />
+      <BlockList :blocks="verdict.slice(0, leadAt)" />
+      <header>
+        <BlockList :blocks="verdict.slice(leadAt, leadAt + 1)" /><AdviceActions :advice="advice" />
+      </header>
+      <BlockList :blocks="verdict.slice(leadAt + 1)" />
     </section>
     <template v-if="hasTimeouts">
       <TradeOffChart

@@ -18,9 +18,10 @@ import LiveCheck from './LiveCheck.vue';
 const props = defineProps<{ advice: Advice }>();
 const advisor = useAdvisorStore();
 
-const headline = computed(() => {
+const verdict = computed(() => {
   const { request, recommended } = props.advice;
-  return recommendationLead(props.advice, isAssumedHeartbeat(request, recommended.heartbeatMs));
+  const isAssumed = isAssumedHeartbeat(request, recommended.heartbeatMs);
+  return [...recommendationLead(props.advice, isAssumed), ...adviceTrade(props.advice)];
 });
 </script>
 
@@ -28,8 +29,7 @@ const headline = computed(() => {
   <AdvicePage
     :advice="advice"
     name="Recommendation"
-    :headline="headline"
-    :reasons="adviceTrade(advice)"
+    :verdict="verdict"
     :notes="[asFolded(assumptionSection(advice))]"
   >
     <section class="card sheet full-row" aria-label="Figures">

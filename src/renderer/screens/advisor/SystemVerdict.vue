@@ -19,11 +19,6 @@ import LiveCheck from './LiveCheck.vue';
 const props = defineProps<{ advice: SystemAdvice }>();
 const advisor = useAdvisorStore();
 
-const verdict = computed(() => {
-  const blocks = verdictBlocks(props.advice);
-  const end = blocks.findIndex(({ kind }) => kind === 'lead') + 1;
-  return { headline: blocks.slice(0, end), reasons: blocks.slice(end) };
-});
 const settings = computed(() => judgedSettings(props.advice));
 const notes = computed(() => {
   const { about, sources } = SYSTEMS[props.advice.system];
@@ -33,7 +28,7 @@ const notes = computed(() => {
 </script>
 
 <template>
-  <AdvicePage :advice="advice" name="Verdict" v-bind="verdict" :notes="notes">
+  <AdvicePage :advice="advice" name="Verdict" :verdict="verdictBlocks(advice)" :notes="notes">
     <section v-if="advice.change.length > 0" class="card sheet full-row" aria-label="Rollout">
       <BlockList :blocks="[changeSection(advice)]" :stale="advisor.stale" />
     </section>

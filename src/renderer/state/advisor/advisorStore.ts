@@ -163,6 +163,13 @@ export const useAdvisorStore = defineStore('advisor', () => {
     await lab.attempt((api) => api.stopAdvising());
   }
 
+  /** Cancels a calculation that would compete with a measurement for the CPU. `open` repeats it afterwards. */
+  async function makeWay(): Promise<void> {
+    if (!busy.value) return;
+    await stop();
+    stopped.value = false;
+  }
+
   /** Requests advice if it is missing or stale, unless the user stopped it or a measurement needs the CPU. */
   function open(): void {
     if (!isComplete.value && !busy.value && !stopped.value && !measure.running) void ask();
@@ -242,6 +249,7 @@ export const useAdvisorStore = defineStore('advisor', () => {
   /** Starts a live cluster of the advised system itself and measures repeated leader crashes on it. */
   async function measureMembers(wanted: WantedCluster): Promise<void> {
     if (blocked.value !== null || !(await applying.apply(wanted, NO_FAULTS))) return;
+    await makeWay();
     view.screen = 'live';
     await measure.start(
       requestOf(
@@ -286,6 +294,7 @@ export const useAdvisorStore = defineStore('advisor', () => {
     const trials = nextTrials(timing);
     if (shown === null || uncheckable.value !== null) return;
     if (!(await applying.apply({ ...clusterWith(timing, shown.request), ...NO_LOAD }))) return;
+    await makeWay();
     view.screen = 'live';
     const origin = originOf(timing);
     if (origin !== null) useToastStore().done(origin);
