@@ -54,7 +54,7 @@ describe('trialsForHalfWidth', () => {
   it.each([1, 5, 20, 50])('gives the manual’s number of trials for ±0.01 at a rate of %i%%', (percent) => {
     const manual = readFileSync(new URL('../../../docs/measuring.md', import.meta.url), 'utf8');
     const documented = new RegExp(`([\\d,]+) (?:trials at a rate of|at) ${percent}%`).exec(
-      /known to ±0\.01\..*/.exec(manual)![0],
+      /is known to ±1 percentage point\..*/.exec(manual)![0],
     );
     expect(documented?.[1]).toBe(trialsForHalfWidth(percent / 100, 0.01).toLocaleString('en-US'));
   });
