@@ -7,7 +7,7 @@ export interface TradePoint extends AdvicePoint {
   readonly words: string;
 }
 
-/** What shorter and longer timeouts would cost and gain, around the current and the advised setting. */
+/** Spurious elections and downtime over a series of timeouts, around the current and the advised setting. */
 export interface TradeOff {
   /**
    * The advised setting, or else the current one, scaled as a whole, by ascending timeout. Empty for a system without

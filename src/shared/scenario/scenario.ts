@@ -65,7 +65,7 @@ const stepSchema = z.strictObject({
   /** A quiz question that the UI asks before it runs the step. */
   predict: z.optional(questionSchema),
   do: z.array(actionSchema).max(50).default([]),
-  /** What to watch for, which the UI shows in place of `say` while the step runs. */
+  /** A hint on what to watch, which the UI shows in place of `say` while the step runs. */
   cue: z.optional(z.string().min(1).max(400)),
   say: z.string().min(1).max(400),
   expect: expectationSchema.default({}),

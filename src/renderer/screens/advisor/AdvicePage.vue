@@ -14,7 +14,7 @@ const props = defineProps<{
   advice: Advice | SystemAdvice;
   /** The accessible name of the verdict's card. */
   name: string;
-  /** The blocks of that card. The main action stands beside their lead. */
+  /** The blocks of the verdict's card. The main action stands beside the lead block. */
   verdict: readonly Block[];
   notes: Parts<Block>;
 }>();
