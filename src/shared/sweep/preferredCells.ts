@@ -5,7 +5,8 @@ import { timeoutsOf } from '../predict/advice';
 import { risksOf } from '../predict/stability';
 import { isNarrow, SAME_P99, WORSE_P99 } from '../results/rangeRule';
 import type { SettingId } from '../settings/settings';
-import { cellAt, experimentOfCell, gridSize, placesOf } from './grid';
+import { experimentOfCell, gridSize } from './grid';
+import { linesAlong } from './lines';
 import { metricsOf } from './readings';
 import type { Sweep } from './sweep';
 import type { SweepCell } from './sweepData';
@@ -51,11 +52,10 @@ export function competingCells(sweep: Sweep, cells: readonly (SweepCell | null)[
   const { axes, base } = sweep;
   const along = rangeAxis(sweep);
   if (along === null) return [];
-  const others = axes.map((axis, i) => (i === along ? { values: [''] } : axis));
   const baseMinMs = base.cluster.electionTimeoutMinMs;
-  return Array.from({ length: gridSize(others) }, (_, nth) => {
-    const line = (axes[along]?.values ?? []).flatMap((_, place) => {
-      const cell = cells[cellAt(axes, placesOf(others, nth).with(along, place))];
+  return linesAlong(axes, along).map((numbers) => {
+    const line = numbers.flatMap((number) => {
+      const cell = cells[number];
       const experiment = cell ? experimentOf(sweep, cell.cell) : null;
       return cell && experiment ? judged(cell, experiment) : [];
     });
