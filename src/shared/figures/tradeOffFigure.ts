@@ -72,8 +72,15 @@ export function outlookInWords({ words, outlook }: TradePoint): string[] {
   ];
 }
 
-function markedOf({ current, advised }: TradeOff) {
-  const marked = [{ name: 'Current', point: current, shape: 'dot', colour: 'accent' } as const];
+function markedOf({ current, isCurrentAssumed, advised }: TradeOff) {
+  const marked = [
+    {
+      name: isCurrentAssumed ? 'Default' : 'Current',
+      point: current,
+      shape: 'dot',
+      colour: 'accent',
+    } as const,
+  ];
   if (advised === null) return marked;
   const name = advised.feasible ? 'Recommended' : 'Closest match';
   return [...marked, { name, point: advised, shape: 'diamond', colour: 'good' } as const];

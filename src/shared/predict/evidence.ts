@@ -42,6 +42,13 @@ export function sourceOf(evidence: Evidence | undefined, input: InputName): Sour
   return evidence?.sources[input] ?? 'assumed';
 }
 
+const PARTLY_ENTERED = { tail: 'median entered, tail assumed', median: 'p99 entered, median assumed' };
+
+/** Names the source of the latency, or of its median and its tail if the user entered only one of them. */
+export function latencySourceOf(evidence: Evidence | undefined): string {
+  return evidence?.assumedPart ? PARTLY_ENTERED[evidence.assumedPart] : sourceOf(evidence, 'latency');
+}
+
 export const FAILOVER_INPUTS: readonly InputName[] = ['latency', 'loss', 'persist'];
 /** The advisor inputs on which spurious elections depend, in systems where a slow disk does not stall the leader. */
 export const STABILITY_INPUTS: readonly InputName[] = ['latency', 'loss', 'stalls', 'stallRate'];

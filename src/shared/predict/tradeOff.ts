@@ -17,6 +17,8 @@ export interface TradeOff {
   /** Whether the settings on the line have PreVote and the current one does not. */
   readonly addsPreVote: boolean;
   readonly current: TradePoint;
+  /** Whether `current` is a default, because the user gave no timeouts. */
+  readonly isCurrentAssumed: boolean;
   /** Null if no change is advised. */
   readonly advised: TradePoint | null;
   /** The timeout below which the advisor does not trust a predicted stability; 0 if there is none. */

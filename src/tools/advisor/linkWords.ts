@@ -3,14 +3,12 @@ import { medianOf, p99Of } from '../../shared/delays/delayTail';
 import { delayInWords } from '../../shared/delays/delayWords';
 import { constantPairs, hasLatencyLink, pairsBetweenSites } from '../../shared/delays/places';
 import type { AdviceRequest } from '../../shared/predict/advice';
-import { sourceOf } from '../../shared/predict/evidence';
-
-const PARTLY_ENTERED = { tail: 'median entered, tail assumed', median: 'p99 entered, median assumed' };
+import { latencySourceOf } from '../../shared/predict/evidence';
 
 /** Describes the delay of the links and its source: one sentence, or with sites one for each kind of link. */
 export function linkAssumptions({ environment, evidence }: AdviceRequest): readonly string[] {
   const { nodes, latency, places } = environment;
-  const source = evidence?.assumedPart ? PARTLY_ENTERED[evidence.assumedPart] : sourceOf(evidence, 'latency');
+  const source = latencySourceOf(evidence);
   const delay = `${delayInWords(latency)} (${source})`;
   if (!places) return [`One-way latency between ${nodes} nodes: ${delay}.`];
   const isUsed = hasLatencyLink(environment);

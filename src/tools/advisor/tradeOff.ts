@@ -2,6 +2,7 @@ import { multiplesOf, niceStep } from '../../shared/basics/histogram';
 import { MAX_TIMEOUT_MS, timingSchema } from '../../shared/cluster/settings';
 import { goalsInForce, type Advice, type AdvicePoint } from '../../shared/predict/advice';
 import { settingInWords } from '../../shared/predict/adviceFigures';
+import { sourceOf } from '../../shared/predict/evidence';
 import type { JudgedSetting } from '../../shared/predict/systemAdvice';
 import type { TradeOff, TradePoint } from '../../shared/predict/tradeOff';
 import { SHORTEST_USUAL_TIMEOUT_MS } from '../../shared/systems/elections';
@@ -17,7 +18,7 @@ const REACH = 2;
 /** The highest number of equal steps along the line. */
 const STEPS = 20;
 
-export function systemTradeOff({ system, judge, present, advised }: Finding): TradeOff {
+export function systemTradeOff({ system, judge, present, isAssumed, advised }: Finding): TradeOff {
   const pointOf = ({ setting, point }: JudgedSetting): TradePoint => ({
     ...point,
     timeoutMs: timeoutOf(setting),
@@ -37,6 +38,7 @@ export function systemTradeOff({ system, judge, present, advised }: Finding): Tr
   const provenMs = isUnproven(present.setting, judge) ? Infinity : timeoutOf(present.setting);
   return {
     ...marked,
+    isCurrentAssumed: isAssumed,
     line: system.needs === null ? [] : lineAround(marked, scaled, stable && timeoutOf(stable)),
     addsPreVote: scaledSetting(system, setting, 1).elections.preVote && !present.setting.elections.preVote,
     unprovenBelowMs: Math.min(SHORTEST_USUAL_TIMEOUT_MS, timeoutOf(system.installed), provenMs),
@@ -61,7 +63,14 @@ export function rangeTradeOff({ request, current, recommended }: Advice): TradeO
       ? null
       : pointOf(search.point(timeouts, FINE));
   };
-  return { ...marked, line: lineAround(marked, scaled), addsPreVote: false, unprovenBelowMs: 0 };
+  const isCurrentAssumed = sourceOf(request.evidence, 'range') === 'assumed';
+  return {
+    ...marked,
+    isCurrentAssumed,
+    line: lineAround(marked, scaled),
+    addsPreVote: false,
+    unprovenBelowMs: 0,
+  };
 }
 
 /**

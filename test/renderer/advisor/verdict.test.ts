@@ -175,14 +175,17 @@ it('the advisor starts with three inputs, and the folded ones state their values
   ]);
   await enter('Stall to survive', '1500');
   await enter('Durable write, p99', '40');
+  await enter('Round trip, median', '2');
+  await enter('Mean stall duration', '40');
   expect(texts('.form summary span')).toEqual([
     'up to 1 spurious election per day',
     'survive a stall of 1500 ms',
-    '5 nodes',
-    'round trip 1.5 ms, p99 5 ms (assumed)',
+    '5 nodes (default)',
+    'round trip 2 ms, p99 5 ms (median entered, tail assumed)',
     'loss 0.01% (assumed)',
     'writes 3 ms, p99 40 ms (entered)',
-    'stalls 24 per day, p99 92 ms (assumed)',
+    'stalls 24 per day (assumed)',
+    'stall length p99 184 ms (entered)',
   ]);
 });
 

@@ -22,7 +22,7 @@ function asked({ perDay, form = {}, goal = {}, ...more }) {
 const layer = (plot, name) => plot.layers.find((one) => one.name?.startsWith(name));
 
 describe('the trade-off of a system', () => {
-  const { advice, tradeOff, chart } = asked({ system: 'etcd', perDay: 12 });
+  const { advice, tradeOff, chart } = asked({ system: 'etcd', present: 'election-timeout=1000', perDay: 12 });
 
   it('marks the current and the advised setting with the figures of the verdict', () => {
     expect(layer(chart, 'current, 1000 ms').points).toEqual([{ x: 1000, y: 12 }]);
@@ -31,6 +31,14 @@ describe('the trade-off of a system', () => {
       { x: 3000, y: advice.advised.point.outlook.p99DowntimeMs },
     ]);
     expect(tradeOff.line).toContainEqual(tradeOff.advised);
+  });
+
+  it('calls a setting that nobody entered the default, not the current one', () => {
+    const assumed = asked({ system: 'etcd' }).chart;
+    expect([layer(assumed, 'current'), layer(assumed, 'default').name]).toEqual([
+      undefined,
+      'default, 1000 ms',
+    ]);
   });
 
   it('gives each timeout the figures that the advisor gives for that configuration', () => {
@@ -121,7 +129,7 @@ describe('the trade-off of a generic range', () => {
   });
 
   it('names both ranges in full, because they can have the same minimum', () => {
-    expect(layer(chart.beneath, 'current, 150–300 ms').points[0].y).toBe(
+    expect(layer(chart.beneath, 'default, 150–300 ms').points[0].y).toBe(
       advice.current.outlook.p99DowntimeMs,
     );
     expect(layer(chart, `recommended, 150–${advice.recommended.maxMs} ms`).points).toHaveLength(1);

@@ -4,8 +4,9 @@ import type { Distribution } from '../../../shared/delays/distribution';
 import { hasLatencyLink } from '../../../shared/delays/places';
 import { GOAL_NAMES, goalsInForce, type AdviceRequest } from '../../../shared/predict/advice';
 import { goalInWords } from '../../../shared/predict/adviceFigures';
-import { sourceOf, type InputName } from '../../../shared/predict/evidence';
+import { latencySourceOf, sourceOf, type InputName } from '../../../shared/predict/evidence';
 import { switchesInWords } from '../../../shared/settings/assumptions';
+import { FIRST_ENVIRONMENT } from './environment';
 
 /** Lists the goals that are in force, one line each. */
 export function goalLines(request: AdviceRequest): string[] {
@@ -26,13 +27,14 @@ export function environmentLines({ environment, evidence, system }: AdviceReques
   const spread = (delay: Distribution, factor = 1): string =>
     `${threeDigits(factor * medianOf(delay))} ms, p99 ${threeDigits(factor * p99Of(delay))} ms`;
   const sites = places ? ` in ${plural(new Set(places.sites).size, 'site')}` : '';
-  const link = from('latency', `${places ? 'within a site' : 'round trip'} ${spread(latency, 2)}`);
+  const link = `${places ? 'within a site' : 'round trip'} ${spread(latency, 2)} (${latencySourceOf(evidence)})`;
   return [
-    `${nodes} nodes${sites}`,
+    `${nodes} nodes${sites || (nodes === FIRST_ENVIRONMENT.nodes ? ' (default)' : '')}`,
     ...(hasLatencyLink(environment) ? [link] : []),
     from('loss', `loss ${percentTick(loss)}`),
     from('persist', `writes ${spread(persist)}`),
-    from('stalls', `stalls ${threeDigits(stalls.perDay)} per day, p99 ${duration(p99Of(stalls.duration))}`),
+    from('stallRate', `stalls ${threeDigits(stalls.perDay)} per day`),
+    from('stalls', `stall length p99 ${duration(p99Of(stalls.duration))}`),
     ...(system === undefined ? [switchesInWords(environment).join(', ')] : []),
   ];
 }
