@@ -1,6 +1,8 @@
 import { capitalised, inSeries, rangeInWords } from '../basics/format';
 import type { Metric } from '../results/metrics';
+import { sweepAssumptions } from './baseFacts';
 import { effectInWords, type SweepAnswer } from './effect';
+import { experimentOfCell, gridSize } from './grid';
 import { axesAcross, labelOf, linesAlong, linesInWords } from './lines';
 import { caveatsOf, preferredCells, rangeAxis, whyNonePreferred, type PreferredCell } from './preferredCells';
 import type { Sweep } from './sweep';
@@ -8,6 +10,8 @@ import type { SweepCell } from './sweepData';
 
 /** With more ranges than this, the headline gives only the shortest and the longest. */
 const MOST_RANGES = 4;
+/** The cluster size from which a constant latency hides most split votes. */
+const JITTER_MATTERS_FROM = 7;
 
 /**
  * Answers a sweep over timeout ranges with the recommended ones, and any other sweep with the effect of its first
@@ -19,14 +23,31 @@ export function sweepAnswer(
   metric: Metric,
 ): SweepAnswer | null {
   const along = rangeAxis(sweep);
-  if (along === null) return effectInWords(sweep, cells, metric);
-  const preferred = preferredCells(sweep, cells);
-  return preferred.length === 0
-    ? { headline: 'No range is recommended.', why: capitalised(whyNonePreferred(sweep)) }
-    : rangesInWords(sweep, along, preferred);
+  const answer = along === null ? effectInWords(sweep, cells, metric) : rangesInWords(sweep, cells, along);
+  return answer && { ...answer, why: `${answer.why} ${basisOf(sweep)}` };
 }
 
-function rangesInWords({ axes }: Sweep, along: number, preferred: readonly PreferredCell[]): SweepAnswer {
+/** Says how a sweep's figures came about, and warns if its settings flatter large clusters. */
+function basisOf(sweep: Sweep): string {
+  const how = sweep.base.engine === 'simulation' ? 'Simulated' : 'Measured';
+  const basis = `${[how, ...sweepAssumptions(sweep)].join(' · ')}.`;
+  const isFlattered = Array.from({ length: gridSize(sweep.axes) }).some((_, cell) => {
+    const cluster = experimentOfCell(sweep, cell)?.cluster;
+    return (
+      cluster !== undefined &&
+      cluster.nodes >= JITTER_MATTERS_FROM &&
+      cluster.latency.kind === 'fixed' &&
+      !cluster.places
+    );
+  });
+  return isFlattered ? `${basis} Without jitter, large clusters split fewer votes than real ones do.` : basis;
+}
+
+function rangesInWords(sweep: Sweep, results: readonly (SweepCell | null)[], along: number): SweepAnswer {
+  const { axes } = sweep;
+  const preferred = preferredCells(sweep, results);
+  if (preferred.length === 0)
+    return { headline: 'No range is recommended.', why: capitalised(whyNonePreferred(sweep)) };
   const lines = linesAlong(axes, along);
   const where = (isMeant: (range: PreferredCell) => boolean): string => {
     const cells = preferred.filter(isMeant).map(({ cell }) => cell);

@@ -38,11 +38,10 @@ interface Course {
 
 /** Describes how `metric` changes with a sweep's first varied setting. Returns null if no line has two values. */
 export function effectInWords(
-  sweep: Sweep,
+  { axes }: Sweep,
   cells: readonly (SweepCell | null)[],
   metric: Metric,
 ): SweepAnswer | null {
-  const { axes, base } = sweep;
   const along = axes.findIndex(({ values }) => values.length > 1);
   const axis = axes[along];
   if (axis === undefined) return null;
@@ -68,10 +67,6 @@ export function effectInWords(
   const why = [
     ...examples.map(({ where, words }) => capitalised([where, words].filter(Boolean).join(': '))),
     !hasInterval(one.first) && 'This figure has no confidence interval, so a change of 10% counts as clear.',
-    axis.parameter === 'nodes' &&
-      base.cluster.latency.kind === 'fixed' &&
-      !base.cluster.places &&
-      'Without jitter, large clusters split fewer votes than real ones do.',
     cells.some(isUnstable) &&
       'Some of these settings are calculated to depose healthy leaders more than daily.',
   ];

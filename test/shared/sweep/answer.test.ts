@@ -55,6 +55,7 @@ describe('the answer of a sweep over ranges', () => {
     expect(headline).toBe('Use 150–300 ms (150 ms wide) for 5 nodes; 150–500 ms (350 ms wide) for 3 nodes.');
     expect(why).toContain('For 3 nodes, no wider range was tried at this minimum.');
     expect(why).toContain('No range is recommended for 7 nodes.');
+    expect(why).toMatch(/Simulated · write 0 ms.*Without jitter/);
   });
 
   it('gives the shortest and the longest range if two other settings decide', () => {
@@ -79,7 +80,7 @@ describe('the answer of another sweep', () => {
     const splits = (loss, latency) => summary(10 * latency * (loss === 0.2 ? 4 : 1), 1000);
     expect(answer({ loss: '1%,5%,20%', latency: '5,10,15' }, splits)).toEqual({
       headline: 'Changing loss from 1% to 20% raises the split-vote rate.',
-      why: 'For latency 5 ms: from 5.0% to 20.0%; no clear change up to 5%. For latency 15 ms: from 15.0% to 60.0%; no clear change up to 5%.',
+      why: 'For latency 5 ms: from 5.0% to 20.0%; no clear change up to 5%. For latency 15 ms: from 15.0% to 60.0%; no clear change up to 5%. Simulated · write 0 ms · PreVote off · CheckQuorum off.',
     });
   });
 
@@ -93,7 +94,7 @@ describe('the answer of another sweep', () => {
   it('names a dip between equal ends, and warns of constant latency in large clusters', () => {
     expect(answer({ nodes: '3,5,9' }, (nodes) => summary(nodes === 5 ? 50 : 200, 1000))).toEqual({
       headline: 'Changing nodes from 3 to 9 has a mixed effect on the split-vote rate.',
-      why: 'From 20.0% to 5.0% at 5, and then to 20.0%. Without jitter, large clusters split fewer votes than real ones do.',
+      why: 'From 20.0% to 5.0% at 5, and then to 20.0%. Simulated · write 0 ms · PreVote off · CheckQuorum off. Without jitter, large clusters split fewer votes than real ones do.',
     });
   });
 
