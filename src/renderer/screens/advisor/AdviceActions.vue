@@ -49,7 +49,7 @@ function measureMembers({ system }: SystemAdvice, setting: SystemSetting): Step[
   const members = advisor.membersWith(system, setting);
   if (members === null) return [];
   const { name } = SYSTEMS[system];
-  const about = `Starts real ${name} on this machine, and crashes its leader ${CHECK_TRIALS} times.`;
+  const about = `Replaces the live cluster with real ${name}, and crashes its leader ${CHECK_TRIALS} times.`;
   const run = () => advisor.measureMembers(members);
   return [{ title: `Measure on ${name}`, about, icon: Server, blocked: advisor.blocked, run }];
 }
