@@ -139,6 +139,7 @@ const shown = computed(() => hovered.value ?? selected.value);
 
 .answer {
   min-height: 3.2lh;
+  overflow-wrap: anywhere;
   padding: 2px 2px 0;
 }
 
