@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue';
+import { computed } from 'vue';
 import { messageOf } from '../../../shared/basics/errors';
 import type { Experiment } from '../../../shared/experiment/experiment';
 import { SETTINGS, type SettingId } from '../../../shared/settings/settings';
@@ -11,29 +11,22 @@ import TextField from '../../widgets/ui/TextField.vue';
 const props = defineProps<{ id: SettingId; experiment: Experiment }>();
 const emit = defineEmits<{ change: [experiment: Experiment] }>();
 
-const text = ref('');
 const parameter = computed(() => SETTINGS[props.id]);
 const value = computed(() => parameter.value.read(props.experiment));
 const isSwitch = computed(() => parameter.value.options?.join() === 'off,on');
 const options = computed(() => (parameter.value.options ?? []).map((one) => ({ value: one, name: one })));
 const tip = computed(() => `${parameter.value.label} takes ${parameter.value.allowed}.`);
-const problem = computed(() => {
+
+function problemOf(text: string): string {
   try {
-    parameter.value.canonical(text.value);
+    parameter.value.canonical(text);
     return '';
   } catch (error) {
     return messageOf(error);
   }
-});
-
-watch(value, giveUp, { immediate: true });
-
-function giveUp(): void {
-  text.value = value.value;
 }
 
-function take(written = text.value): void {
-  if (problem.value !== '' && written === text.value) return;
+function take(written: string): void {
   if (parameter.value.canonical(written) !== value.value) {
     emit('change', parameter.value.apply(written, props.experiment));
   }
@@ -59,12 +52,11 @@ function take(written = text.value): void {
   />
   <TextField
     v-else
-    v-model="text"
+    :value="value"
     :label="parameter.label"
     :unit="parameter.unit ?? ''"
     :tip="tip"
-    :problem="problem"
-    @take="take()"
-    @give-up="giveUp"
+    :problem-of="problemOf"
+    @take="take"
   />
 </template>

@@ -1,8 +1,9 @@
 <script setup lang="ts">
 import { PencilLine } from '@lucide/vue';
-import { computed, ref, useId, watch } from 'vue';
+import { computed, useId } from 'vue';
 import { capitalised } from '../../../shared/basics/format';
 import { labelChangeSchema, type LabelChange, type Labelled } from '../../../shared/results/labels';
+import { useFieldText } from '../ui/useFieldText';
 
 /**
  * Editable name, tags and note of a run or sweep, each saved on blur. Invalid text stays in the field with an error;
@@ -11,29 +12,24 @@ import { labelChangeSchema, type LabelChange, type Labelled } from '../../../sha
 const props = defineProps<{ labels: Labelled; what: 'run' | 'sweep' }>();
 const emit = defineEmits<{ change: [change: LabelChange] }>();
 
-const name = ref('');
-const tags = ref('');
-const note = ref('');
-const fields = [
-  { text: name, saved: () => props.labels.name },
-  { text: tags, saved: () => props.labels.tags.join(', ') },
-  { text: note, saved: () => props.labels.note },
-];
-// Watch each field separately, so that saving one does not replace the text being typed in the next.
-for (const { text, saved } of fields) watch(saved, (value) => (text.value = value), { immediate: true });
+// A changed text stays in its field until the lab has saved it, so that a failure loses nothing.
+const name = useFieldText(
+  () => props.labels.name,
+  (text) => [props.labels.name, ''].includes(text.trim()) || save({ name: text.trim() }),
+);
+const tags = useFieldText(() => props.labels.tags.join(', '), takeTags);
+const note = useFieldText(
+  () => props.labels.note,
+  (text) => save({ note: text }),
+);
 
-function read(): void {
-  for (const { text, saved } of fields) text.value = saved();
-}
-
-function takeName(): void {
-  const wanted = name.value.trim();
-  if (wanted === '') read();
-  else if (wanted !== props.labels.name) emit('change', { name: wanted });
+function save(change: LabelChange): false {
+  emit('change', change);
+  return false;
 }
 
 const wantedTags = computed(() =>
-  tags.value
+  tags.text
     .split(',')
     .map((tag) => tag.trim())
     .filter((tag) => tag !== ''),
@@ -49,15 +45,10 @@ const tagsProblem = computed(() => {
 });
 const problemId = useId();
 
-function takeTags(): void {
-  if (tagsProblem.value !== '') return;
+function takeTags(): boolean {
+  if (tagsProblem.value !== '') return false;
   const change = labelChangeSchema.parse({ tags: wantedTags.value });
-  tags.value = change.tags?.join(', ') ?? '';
-  if (tags.value !== props.labels.tags.join(', ')) emit('change', change);
-}
-
-function takeNote(): void {
-  if (note.value !== props.labels.note) emit('change', { note: note.value });
+  return change.tags?.join() === props.labels.tags.join() || save(change);
 }
 
 function leave(event: Event): void {
@@ -65,7 +56,7 @@ function leave(event: Event): void {
 }
 
 function giveUp(event: Event): void {
-  read();
+  for (const field of [name, tags, note]) field.revert();
   leave(event);
 }
 </script>
@@ -74,11 +65,12 @@ function giveUp(event: Event): void {
   <div class="labels">
     <div class="name">
       <textarea
-        v-model="name"
+        v-model="name.text"
         :aria-label="`Name of the ${what}`"
         rows="1"
         maxlength="80"
-        @blur="takeName"
+        @focus="name.focus"
+        @blur="name.blur"
         @keydown.enter.prevent="leave"
         @keydown.esc="giveUp"
       ></textarea>
@@ -88,13 +80,14 @@ function giveUp(event: Event): void {
     <label>
       <span class="faint">tags</span>
       <textarea
-        v-model="tags"
+        v-model="tags.text"
         rows="1"
         :class="{ wrong: tagsProblem !== '' }"
         :aria-invalid="tagsProblem !== ''"
         :aria-describedby="tagsProblem === '' ? undefined : problemId"
         placeholder="comma-separated"
-        @blur="takeTags"
+        @focus="tags.focus"
+        @blur="tags.blur"
         @keydown.enter.prevent="leave"
         @keydown.esc="giveUp"
       ></textarea>
@@ -103,12 +96,13 @@ function giveUp(event: Event): void {
     <label>
       <span class="faint">note</span>
       <textarea
-        v-model="note"
+        v-model="note.text"
         class="note"
         rows="2"
         maxlength="2000"
         placeholder="none"
-        @blur="takeNote"
+        @focus="note.focus"
+        @blur="note.blur"
         @keydown.esc="giveUp"
       ></textarea>
     </label>

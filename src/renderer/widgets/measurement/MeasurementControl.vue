@@ -84,7 +84,7 @@ function start(): void {
 </script>
 
 <template>
-  <UiTip v-if="measurement.running" :text="actions.stopMeasure.about">
+  <UiTip v-if="measurement.running && !open" :text="actions.stopMeasure.about">
     <button type="button" class="button control" @click="isFirstClick($event) && measurement.stop()">
       <Square :size="12" fill="currentColor" aria-hidden="true" />Stop
     </button>

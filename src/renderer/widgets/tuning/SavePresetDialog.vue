@@ -1,17 +1,17 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue';
+import { computed, ref, useId } from 'vue';
 import { MAX_PRESET_NAME } from '../../../shared/contract/preferences';
 import { usePreferencesStore } from '../../state/preferences/preferencesStore';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 import { useToastStore } from '../../state/view/toastStore';
 import FormDialog from '../ui/FormDialog.vue';
-import TextField from '../ui/TextField.vue';
 
 const open = defineModel<boolean>('open', { required: true });
 
 const preferences = usePreferencesStore();
 const tuning = useTuningStore();
 const toasts = useToastStore();
+const id = useId();
 const text = ref('');
 const name = computed(() => text.value.trim());
 const problem = computed(() =>
@@ -37,6 +37,7 @@ async function save(): Promise<void> {
     :disabled="name === ''"
     @submit="save"
   >
-    <TextField v-model="text" label="Name" unit="" tip="" problem="" />
+    <label :for="id">Name</label>
+    <span class="field"><input :id="id" v-model="text" type="text" autocomplete="off" /></span>
   </FormDialog>
 </template>

@@ -30,54 +30,37 @@ const FORMS =
   '15, uniform:30:40, normal:5:1, lognormal:5:0.5 or exponential:5; with spikes 15+1%:exponential:200';
 /** Maximum number of characters that fit in the narrowest field. */
 const FITTING_LENGTH = 13;
-const text = ref('');
 const fileProblem = ref('');
 /** Description of how the loaded delay file was interpreted, or '' if the delay did not come from a file. */
 const readAs = ref('');
 const chooser = useTemplateRef<HTMLInputElement>('chooser');
-// Watch the formatted value: a change to another setting can deliver the same delay as a new object, which must not
-// replace the text being typed.
-watch(
-  () => formatDistribution(model.value),
-  () => {
-    giveUp();
-    readAs.value = '';
-  },
-  { immediate: true },
-);
+const text = computed(() => distributionLabel(model.value));
 watch(text, () => {
+  readAs.value = '';
   fileProblem.value = '';
 });
 
-const read = computed<Distribution | string>(() => {
-  // A long list of samples is displayed as a label that cannot be parsed, so keep the model's value.
-  if (text.value === distributionLabel(model.value)) return model.value;
-  try {
-    return parseDistribution(text.value);
-  } catch (error) {
-    return messageOf(error);
-  }
-});
-/** Short form of a long delay text, shown until the field is focused. Empty if the text fits or is invalid. */
-const summary = computed(() =>
-  text.value.length > FITTING_LENGTH && typeof read.value !== 'string' ? delayInShort(read.value) : '',
-);
+/** Short form of a long delay text, shown until the field is focused. Empty if the text fits. */
+const summary = computed(() => (text.value.length > FITTING_LENGTH ? delayInShort(model.value) : ''));
 const wholeTip = computed(
   () => readAs.value || `${summary.value && `${text.value} ms. `}${props.tip} Examples: ${FORMS}.`,
 );
-const problem = computed(() => (typeof read.value === 'string' ? read.value : fileProblem.value));
 
-function take(): void {
-  if (typeof read.value === 'string') return;
-  if (formatDistribution(read.value) === formatDistribution(model.value)) return;
-  model.value = read.value;
-  // The parent may keep the model and show the rest elsewhere: `uniform:12:18` is 15 with a jitter of 3.
-  void nextTick(giveUp);
+function problemOf(typed: string): string {
+  // A long list of samples is displayed as a label that cannot be parsed.
+  if (typed === text.value) return fileProblem.value;
+  try {
+    parseDistribution(typed);
+    return '';
+  } catch (error) {
+    return messageOf(error);
+  }
 }
 
-function giveUp(): void {
-  text.value = distributionLabel(model.value);
-  fileProblem.value = '';
+function take(typed: string): void {
+  if (typed === text.value) return;
+  const read = parseDistribution(typed);
+  if (formatDistribution(read) !== formatDistribution(model.value)) model.value = read;
 }
 
 async function takeFile(): Promise<void> {
@@ -99,15 +82,16 @@ async function takeFile(): Promise<void> {
 
 <template>
   <TextField
-    v-model="text"
+    :value="text"
     :class="{ summarised: summary !== '' }"
     :label="label"
     unit="ms"
     :tip="wholeTip"
-    :problem="problem"
+    :problem-of="problemOf"
     :disabled="disabled"
     @take="take"
-    @give-up="giveUp"
+    @input="fileProblem = ''"
+    @keydown.esc="fileProblem = ''"
   >
     <span v-if="summary" class="summary" aria-hidden="true">{{ summary }}</span>
     <label

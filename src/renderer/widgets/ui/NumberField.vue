@@ -1,5 +1,4 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue';
 import { numberInField } from '../../../shared/basics/quantity';
 import TextField from './TextField.vue';
 
@@ -27,62 +26,40 @@ const model = defineModel<number>({ required: true });
 /** `enter` fires for every valid edit, even if the value equals the model, and with null if the field is cleared. */
 const emit = defineEmits<{ enter: [value: number | null] }>();
 
-const text = ref('');
 const shown = (value: number): string => `${props.sign ?? ''}${Number(value.toFixed(3))}`;
-const resting = computed(() => (props.empty ? '' : shown(model.value)));
-watch([model, resting], giveUp, { immediate: true });
+const numberIn = (text: string) => numberInField(text.replace(props.sign ?? '', ''), props.unit) ?? null;
 
-const isCleared = computed(() => props.optional !== undefined && text.value.trim() === '');
-const typed = computed(
-  () => numberInField(text.value.replace(props.sign ?? '', ''), props.unit) ?? Number.NaN,
-);
-const problem = computed(() => {
-  if (isCleared.value) return '';
-  const isNumber = !props.whole || Number.isInteger(typed.value);
-  if (isNumber && typed.value >= props.min && typed.value <= props.max)
-    return props.refusal?.(typed.value) ?? '';
+function problemOf(text: string): string {
+  if (props.optional !== undefined && text.trim() === '') return '';
+  const typed = numberIn(text) ?? Number.NaN;
+  const isNumber = !props.whole || Number.isInteger(typed);
+  if (isNumber && typed >= props.min && typed <= props.max) return props.refusal?.(typed) ?? '';
   const unit = props.unit === '' ? '' : ` ${props.unit}`;
   return `Enter a ${props.whole ? 'whole number' : 'number'} from ${props.min} to ${props.max}${unit}.`;
-});
+}
 
-function take(): void {
-  // The displayed text is rounded, so leaving the field unedited must not write it back to the model.
-  if (problem.value !== '' || text.value === resting.value) return;
-  if (isCleared.value) {
-    emit('enter', null);
-    return;
-  }
-  const value = typed.value;
-  if (value !== model.value) model.value = value;
+function take(text: string): void {
+  const value = numberIn(text);
+  if (value !== null && value !== model.value) model.value = value;
   emit('enter', value);
-  text.value = shown(value);
 }
 
-function giveUp(): void {
-  text.value = resting.value;
-}
-
-function nudge(event: KeyboardEvent, direction: 1 | -1): void {
-  event.preventDefault();
-  const by = direction * props.step * (event.shiftKey ? 10 : 1);
-  text.value = shown(Math.min(props.max, Math.max(props.min, model.value + by)));
-  take();
-}
+const stepped = (text: string, steps: number): string =>
+  shown(Math.min(props.max, Math.max(props.min, (numberIn(text) ?? model.value) + steps * props.step)));
 </script>
 
 <template>
   <TextField
-    v-model="text"
+    :value="empty ? '' : shown(model)"
     :label="label"
     :unit="unit"
     :tip="tip"
-    :problem="problem"
+    :problem-of="problemOf"
+    :stepped="stepped"
     :placeholder="optional"
     inputmode="decimal"
     :disabled="disabled"
     :hide-label="hideLabel"
     @take="take"
-    @give-up="giveUp"
-    @nudge="nudge"
   />
 </template>

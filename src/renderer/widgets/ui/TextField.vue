@@ -1,88 +1,88 @@
 <script setup lang="ts">
-import { computed, ref, useId, useTemplateRef } from 'vue';
+import { computed, useId, useTemplateRef } from 'vue';
 import UiTip from './UiTip.vue';
+import { useFieldText } from './useFieldText';
 
 /**
  * Single-line text input. Enter or blur applies the value. Errors are shown while typing, and Escape or blur discards
- * invalid text.
+ * invalid text. Neither `value` nor `disabled` affects the field while it has the focus.
  */
 const props = defineProps<{
   label: string;
+  value: string;
   /** Unit shown after the input, or '' for none. */
   unit: string;
   tip: string;
-  /** Validation error that states what is wrong and what is allowed, or '' if the text is valid. */
-  problem: string;
+  /** Returns an error that states what is wrong with a text and what is allowed, or '' if the text is valid. */
+  problemOf: (text: string) => string;
+  /** Returns the text that an arrow key makes of the present one. */
+  stepped?: (text: string, steps: number) => string;
   inputmode?: 'decimal' | 'text';
   placeholder?: string | undefined;
   disabled?: boolean;
   hideLabel?: boolean;
 }>();
-const emit = defineEmits<{ take: []; giveUp: []; nudge: [event: KeyboardEvent, direction: 1 | -1] }>();
-const text = defineModel<string>({ required: true });
+/** `take` gives an edited and valid text. */
+const emit = defineEmits<{ take: [text: string] }>();
 
 const id = useId();
-const wrong = computed(() => props.problem !== '');
-const typing = ref(false);
 const input = useTemplateRef<HTMLInputElement>('input');
-let releasing = false;
+const field = useFieldText(
+  () => props.value,
+  (text) => {
+    if (props.problemOf(text) === '') emit('take', text);
+  },
+);
+const problem = computed(() => props.problemOf(field.text));
+const wrong = computed(() => problem.value !== '');
 
+// Enter and Escape blur the input so that shortcuts work again. Browsers continue the tab order from there.
 function enter(event: KeyboardEvent): void {
   if (event.isComposing) return;
-  if (wrong.value) {
-    event.preventDefault();
-    return;
-  }
-  emit('take');
   // In a dialog, Enter also submits the form.
-  if (input.value?.closest('[role="dialog"] form')) return;
-  event.preventDefault();
-  release();
+  const submits = !wrong.value && Boolean(input.value?.closest('[role="dialog"] form'));
+  if (!submits) event.preventDefault();
+  if (wrong.value) return;
+  field.apply();
+  if (!submits) input.value?.blur();
 }
 
 function cancel(): void {
-  emit('giveUp');
-  release();
-}
-
-/** Blurs the input so that shortcuts work again. Browsers continue the tab order from the blurred field. */
-function release(): void {
-  releasing = true;
+  field.revert();
   input.value?.blur();
-  releasing = false;
 }
 
-function leave(): void {
-  typing.value = false;
-  if (releasing) return;
-  if (wrong.value) emit('giveUp');
-  else emit('take');
+function nudge(event: KeyboardEvent, direction: 1 | -1): void {
+  if (props.stepped === undefined) return;
+  event.preventDefault();
+  field.text = props.stepped(field.text, direction * (event.shiftKey ? 10 : 1));
+  if (!wrong.value) field.apply();
 }
 </script>
 
 <template>
   <div class="text">
     <label :for="id" :class="{ unseen: hideLabel }">{{ label }}</label>
-    <UiTip :text="problem || tip" side="left" :held="wrong && typing">
+    <UiTip :text="problem || tip" side="left" :held="wrong && field.hasFocus">
       <span class="field" :class="{ wrong }">
         <input
           :id="id"
           ref="input"
-          v-model="text"
+          v-model="field.text"
           type="text"
           :inputmode="inputmode"
           :placeholder="placeholder"
           autocomplete="off"
           spellcheck="false"
-          :disabled="disabled"
+          :disabled="disabled && !field.hasFocus"
           :aria-invalid="wrong"
           :aria-description="problem || tip"
           @keydown.enter="enter"
           @keydown.esc="cancel"
-          @keydown.up="emit('nudge', $event, 1)"
-          @keydown.down="emit('nudge', $event, -1)"
-          @focus="typing = true"
-          @blur="leave"
+          @keydown.up="nudge($event, 1)"
+          @keydown.down="nudge($event, -1)"
+          @focus="field.focus"
+          @blur="field.blur"
         />
         <span v-if="unit" class="unit">{{ unit }}</span>
         <slot />
