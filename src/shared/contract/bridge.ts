@@ -1,3 +1,4 @@
+import { LabError } from '../basics/errors';
 import { isRecord } from '../basics/isRecord';
 
 /**
@@ -63,10 +64,16 @@ declare global {
   }
 }
 
-/** Encodes a birpc message as JSON. An Error is reduced to its `message` and, if present, its `program`. */
+/** Encodes a birpc message as JSON. An Error is reduced to its `message` and, if present, its `code` and `program`. */
 export function encodeMessage(message: unknown): string {
   return JSON.stringify(message, (_key, value: unknown) =>
-    value instanceof Error ? { message: value.message, program: programOf(value) } : value,
+    value instanceof Error
+      ? {
+          message: value.message,
+          code: value instanceof LabError ? value.code : undefined,
+          program: programOf(value),
+        }
+      : value,
   );
 }
 
@@ -79,7 +86,13 @@ export function decodeMessage(data: unknown): unknown {
   if (!isRecord(message)) throw new TypeError('a message is one JSON object');
   const failure = message['e'];
   return isRecord(failure) && typeof failure['message'] === 'string'
-    ? { ...message, e: Object.assign(new Error(failure['message']), { program: failure['program'] }) }
+    ? {
+        ...message,
+        e: Object.assign(new Error(failure['message']), {
+          code: failure['code'],
+          program: failure['program'],
+        }),
+      }
     : message;
 }
 
@@ -88,4 +101,9 @@ export function programOf(error: unknown): string | undefined {
   return error instanceof Error && 'program' in error && typeof error.program === 'string'
     ? error.program
     : undefined;
+}
+
+/** Whether the lab refused a call only because a measurement is running, or no cluster is. */
+export function isTooEarly(error: unknown): boolean {
+  return error instanceof Error && 'code' in error && (error.code === 'busy' || error.code === 'not-running');
 }

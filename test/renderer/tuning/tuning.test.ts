@@ -1,12 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_SETTINGS, type ClusterSettings } from '../../../src/shared/cluster/settings';
-import {
-  ANSWER_WITHIN_MS,
-  followCluster,
-  retuneBetween,
-  withRange,
-  type Draft,
-} from '../../../src/renderer/state/cluster/draft';
+import { retuneBetween, withRange } from '../../../src/renderer/state/cluster/draft';
 import { predictionRows, spuriousRow } from '../../../src/renderer/widgets/tuning/predictionRows';
 import { predictedSplitShare } from '../../../src/shared/predict/predictedRate';
 import type { Prediction } from '../../../src/shared/predict/prediction';
@@ -38,39 +32,6 @@ describe('edited settings', () => {
   ] as const)('with a %s of %i ms have the range %j', (bound, ms, expected) => {
     const { electionTimeoutMinMs, electionTimeoutMaxMs } = withRange(base, bound, ms);
     expect([electionTimeoutMinMs, electionTimeoutMaxMs]).toEqual(expected);
-  });
-});
-
-describe('the settings draft', () => {
-  const draft = (settings: ClusterSettings, editedAtMs: number | null = null): Draft => ({
-    settings,
-    editedAtMs,
-  });
-  const edited = { ...base, heartbeatMs: 50 };
-
-  it('adopts what another window retuned', () => {
-    expect(followCluster(draft(base), base, edited, 0).settings).toEqual(edited);
-  });
-
-  it('keeps an edit until the cluster confirms it', () => {
-    const mine = draft(edited, 100);
-    expect(followCluster(mine, base, base, 200)).toBe(mine);
-    expect(followCluster(mine, base, edited, 300)).toEqual(draft(edited));
-  });
-
-  it('drops an edit that the cluster never applies', () => {
-    expect(followCluster(draft(edited, 100), base, base, 100 + ANSWER_WITHIN_MS)).toEqual(draft(base));
-  });
-
-  it('keeps a planned cluster size until a new cluster starts', () => {
-    const planned = draft({ ...base, nodes: 9 });
-    expect(followCluster(planned, base, base, 0)).toBe(planned);
-    expect(followCluster(planned, base, { ...base, nodes: 3 }, 0).settings.nodes).toBe(3);
-  });
-
-  it('stays the same when nothing changed', () => {
-    const mine = draft(base);
-    expect(followCluster(mine, base, { ...base }, 0)).toBe(mine);
   });
 });
 

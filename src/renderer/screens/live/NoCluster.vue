@@ -21,7 +21,10 @@ onMounted(() => measured.follow());
 
 const waiting = computed(
   () =>
-    lab.restarting || lab.scenario !== null || lab.connection.kind !== 'connected' || lab.view.frames === 0,
+    tuning.isStarting ||
+    lab.scenario !== null ||
+    lab.connection.kind !== 'connected' ||
+    lab.view.frames === 0,
 );
 const words = computed(() =>
   lab.connection.kind === 'connecting'

@@ -4,7 +4,6 @@ import type { Action } from '../../../shared/cluster/action';
 import { programOf } from '../../../shared/contract/bridge';
 import type { Hello, LabApi, LabFrame } from '../../../shared/contract/contract';
 import { messageOf } from '../../../shared/basics/errors';
-import type { WantedCluster } from '../../../shared/cluster/wantedCluster';
 import type { OpenScenarioState } from '../../../shared/scenario/progress';
 import type { Connect, ConnectionState } from './connection';
 import { share } from '../../basics/share';
@@ -33,7 +32,6 @@ export const useLabStore = defineStore('lab', () => {
   /** The view at the moment of pausing, or null if the view is not paused. */
   let paused: Shown | null = null;
   const scenario = shallowRef<OpenScenarioState | null>(null);
-  const restarting = ref(false);
   const newestBuffers = markRaw(new LiveBuffers());
   const history = markRaw(new History());
   const frameListeners: ((frame: LabFrame) => void)[] = [];
@@ -67,12 +65,7 @@ export const useLabStore = defineStore('lab', () => {
         if (state.kind === 'connected')
           lab()
             .hello()
-            .then(
-              (answer) => (hello.value = answer),
-              (error: unknown) => {
-                toasts.problem(messageOf(error));
-              },
-            );
+            .then((answer) => (hello.value = answer), report);
       },
     });
   }
@@ -121,27 +114,23 @@ export const useLabStore = defineStore('lab', () => {
     );
   }
 
+  function report(error: unknown): void {
+    const choose = { label: 'Choose program…', run: () => (viewStore.programsOpen = true) };
+    toasts.problem(messageOf(error), programOf(error) === undefined ? null : choose);
+  }
+
   /** Calls the lab and shows any error as a toast. Resolves to whether the call succeeded. */
   async function attempt(ask: (lab: LabApi) => Promise<unknown>): Promise<boolean> {
     try {
       await ask(lab());
       return true;
     } catch (error) {
-      const choose = { label: 'Choose program…', run: () => (viewStore.programsOpen = true) };
-      toasts.problem(messageOf(error), programOf(error) === undefined ? null : choose);
+      report(error);
       return false;
     }
   }
 
   const act = (action: Action): Promise<boolean> => attempt((api) => api.act(action));
-
-  /** Starts a new live cluster and resolves to whether that succeeded. Errors are shown as a toast. */
-  async function startCluster(wanted: WantedCluster): Promise<boolean> {
-    restarting.value = true;
-    const started = await attempt((api) => api.startCluster(wanted));
-    restarting.value = false;
-    return started;
-  }
 
   /** Pauses or resumes the view. The cluster keeps running either way. */
   function pauseView(): void {
@@ -181,7 +170,6 @@ export const useLabStore = defineStore('lab', () => {
     viewPaused,
     presentLogs,
     keepLogs,
-    restarting,
     buffers,
     connect,
     lab,
@@ -189,8 +177,8 @@ export const useLabStore = defineStore('lab', () => {
     onFrame,
     onConnected,
     attempt,
+    report,
     act,
-    startCluster,
     pauseView,
     history,
     showPast,

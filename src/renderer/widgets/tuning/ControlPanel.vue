@@ -26,7 +26,7 @@ import SettingsRemark from './SettingsRemark.vue';
 import TimeoutRange from './TimeoutRange.vue';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 
-/** This form sets up the live cluster. Durability and system wait for a restart; the rest apply immediately. */
+/** This form sets up the live cluster. Durability and system wait for a restart; the rest apply as soon as they can. */
 const tuning = useTuningStore();
 const measurement = useMeasurementStore();
 const lab = useLabStore();
@@ -34,37 +34,33 @@ const view = useViewStore();
 const toasts = useToastStore();
 const actions = useActions();
 
-const locked = computed(
-  () =>
-    measurement.running || (lab.running === null && !tuning.resizing) || lab.connection.kind !== 'connected',
-);
 const tunable = <Key extends keyof Retune>(key: Key) =>
-  computed({ get: () => tuning.settings[key], set: (value) => void tuning.change({ [key]: value }) });
+  computed({ get: () => tuning.entered[key], set: (value) => void tuning.change({ [key]: value }) });
 const heartbeat = tunable('heartbeatMs');
 /** The live voters, joined so that a frame changes nothing. Undefined if the links are those of the next cluster. */
 const voters = computed(() =>
-  lab.running === null || tuning.resizing || lab.running.system !== tuning.system
+  lab.running === null || tuning.isNew || lab.running.system !== tuning.system
     ? undefined
     : votersOf(lab.running).join(),
 );
 const ids = computed(() => voters.value?.split(',').map(Number));
 const servers = computed(() => {
-  const { nodes, latency, places } = tuning.settings;
+  const { nodes, latency, places } = tuning.entered;
   return { nodes: ids.value?.length ?? nodes, latency, places };
 });
 const lossPercent = computed({
-  get: () => tuning.settings.loss * 100,
+  get: () => tuning.entered.loss * 100,
   set: (value) => void tuning.change({ loss: value / 100 }),
 });
 const preVote = tunable('preVote');
 const checkQuorum = tunable('checkQuorum');
 const load = computed({
-  get: () => tuning.settings.clientLoadPerSecond,
+  get: () => tuning.entered.clientLoadPerSecond,
   set: (value) => void tuning.change(openLoad(value)),
 });
 const nodes = computed({
-  get: () => tuning.settings.nodes,
-  set: (value) => void resize(Math.round(value)),
+  get: () => tuning.entered.nodes,
+  set: resize,
 });
 const system = computed({ get: () => tuning.system, set: tuning.planSystem });
 /** Returns the reason why the selected system does not support a setting, or null if it does. */
@@ -77,20 +73,15 @@ const DURABILITIES: readonly { readonly value: Durability; readonly name: string
   { value: 'memory', name: 'memory' },
 ];
 const durability = computed({
-  get: () => tuning.settings.durability,
-  set: (value) => {
-    tuning.plan({ durability: value });
-  },
+  get: () => tuning.entered.durability,
+  set: (value) => void tuning.edit({ durability: value }),
 });
 
-async function resize(to: number): Promise<void> {
-  const { places, nodes: from } = tuning.settings;
+function resize(to: number): void {
+  const { places, nodes: from } = tuning.entered;
   const resized = places ? resizedPlaces(places, from, to) : null;
-  if (resized !== null && resized.note !== null) {
-    if (!(await tuning.change({ places: resized.settings }))) return;
-    toasts.done(resized.note);
-  }
-  await tuning.resize(to);
+  if (resized?.note) toasts.done(resized.note);
+  void tuning.edit({ nodes: to, ...(resized?.note && { places: resized.settings }) });
 }
 
 function onToggle({ target }: Event): void {
@@ -105,7 +96,6 @@ function onToggle({ target }: Event): void {
         v-model="nodes"
         v-bind="numberLimits('nodes')"
         label="Nodes"
-        :disabled="locked"
         tip="Cluster size, one process per node. Changing it replaces the running cluster."
       />
       <span class="undo"
@@ -121,9 +111,9 @@ function onToggle({ target }: Event): void {
       <PresetsMenu :disabled="measurement.running || lab.connection.kind !== 'connected'" />
     </header>
     <div class="network">
-      <LinkFields :servers="servers" :ids="ids" inline :disabled="locked" @change="tuning.change($event)" />
+      <LinkFields :servers="servers" :ids="ids" inline @change="tuning.change($event)" />
     </div>
-    <TimeoutRange :disabled="locked" />
+    <TimeoutRange />
     <details class="fold" :open="view.moreSettingsOpen" @toggle="onToggle">
       <summary>More settings</summary>
       <div class="rows more">
@@ -132,20 +122,20 @@ function onToggle({ target }: Event): void {
             v-model="heartbeat"
             v-bind="numberLimits('heartbeat')"
             label="Heartbeat"
-            :disabled="locked || fixed('heartbeatMs') !== null"
+            :disabled="fixed('heartbeatMs') !== null"
             :tip="
               fixed('heartbeatMs') ??
               'How often the leader sends a heartbeat. The default is half the minimum election timeout, as in the Raft paper’s Figure 16.'
             "
           />
-          <NumberField v-model="lossPercent" v-bind="settingNumberField('loss')" :disabled="locked" />
+          <NumberField v-model="lossPercent" v-bind="settingNumberField('loss')" />
         </div>
         <div class="halves">
           <div>
             <SwitchRow
               v-model="preVote"
               label="PreVote"
-              :disabled="locked || fixed('preVote') !== null"
+              :disabled="fixed('preVote') !== null"
               :tip="
                 fixed('preVote') ??
                 'A node checks that it could win before it starts an election, so a partitioned node does not rejoin with a higher term (thesis §9.6). With CheckQuorum, such a node cannot depose a healthy leader.'
@@ -156,7 +146,7 @@ function onToggle({ target }: Event): void {
             <SwitchRow
               v-model="checkQuorum"
               label="CheckQuorum"
-              :disabled="locked || fixed('checkQuorum') !== null"
+              :disabled="fixed('checkQuorum') !== null"
               :tip="fixed('checkQuorum') ?? SETTINGS.checkQuorum.about"
             />
           </div>
@@ -166,10 +156,10 @@ function onToggle({ target }: Event): void {
             v-model="load"
             v-bind="numberLimits('load')"
             label="Load"
-            :disabled="locked || fixed('clientLoadPerSecond') !== null"
+            :disabled="fixed('clientLoadPerSecond') !== null"
             :tip="fixed('clientLoadPerSecond') ?? SETTINGS.load.about"
           />
-          <LoadDetails :disabled="locked || fixed('clientLoadPerSecond') !== null" />
+          <LoadDetails :disabled="fixed('clientLoadPerSecond') !== null" />
         </div>
         <div class="grid wide durability">
           <UiTip :text="fixed('durability') ?? DURABILITY" side="left"><span>Durability</span></UiTip>
@@ -177,7 +167,7 @@ function onToggle({ target }: Event): void {
             v-model="durability"
             label="Durability"
             :options="DURABILITIES"
-            :disabled="locked || fixed('durability') !== null"
+            :disabled="fixed('durability') !== null"
           />
         </div>
       </div>

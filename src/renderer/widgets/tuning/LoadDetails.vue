@@ -14,7 +14,7 @@ const notTaken = computed(() => new Set(tuning.system === undefined ? [] : ['lea
 
 /** Description of the client load, or null if only the request rate is set. */
 const details = computed(() => {
-  const { settings } = tuning;
+  const settings = tuning.entered;
   const { clientLoadPerSecond } = settings;
   return isSameLoad(settings, { clientLoadPerSecond }) ? null : `Load: ${loadInFull(settings)}.`;
 });
@@ -30,7 +30,7 @@ const details = computed(() => {
     :marked="details !== null"
   >
     <div class="details">
-      <LoadFields :load="tuning.settings" :without="notTaken" :disabled="disabled" @change="tuning.change" />
+      <LoadFields :load="tuning.entered" :without="notTaken" :disabled="disabled" @change="tuning.change" />
     </div>
   </PopoverButton>
 </template>

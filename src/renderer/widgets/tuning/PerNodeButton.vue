@@ -9,8 +9,6 @@ import UiTip from '../ui/UiTip.vue';
 import PerNodeDialog from './PerNodeDialog.vue';
 
 /** Button that shows the ranges per node, and opens their dialog. */
-defineProps<{ disabled: boolean }>();
-
 const tuning = useTuningStore();
 const isOpen = ref(false);
 const own = computed(() => nodeTimeoutsInShort(tuning.lettered.nodeTimeouts));
@@ -30,7 +28,7 @@ const tip = computed(() =>
         class="button quiet small-button"
         :class="{ marked: own !== '' }"
         :aria-label="own === '' ? 'Per node' : `Per node: ${own}`"
-        :disabled="disabled || unsupported !== null"
+        :disabled="unsupported !== null"
         @click="isOpen = true"
       >
         <span class="words">{{ own || 'Per node' }}</span>

@@ -4,7 +4,7 @@ import { nodeLetter, serverIds, type NodeId } from '../../../shared/basics/ids';
 import { rangeOfNode } from '../../../shared/cluster/nodeTimeouts';
 import { remarksOn } from '../../../shared/cluster/remarks';
 import { siteOf } from '../../../shared/delays/places';
-import { withRange } from '../../state/cluster/draft';
+import { startable, withRange } from '../../state/cluster/draft';
 import { useVerdictStore } from '../../state/subject/verdictStore';
 import { preferencesOf, preferredNodes, preferring, withRangeOfNode } from '../../state/tuning/preference';
 import { useTuningStore } from '../../state/tuning/tuningStore';
@@ -18,8 +18,8 @@ const open = defineModel<boolean>('open', { required: true });
 
 const tuning = useTuningStore();
 const verdicts = useVerdictStore();
-const draft = shallowRef(tuning.healthy.settings);
-watch(open, () => (draft.value = tuning.healthy.settings));
+const draft = shallowRef(startable(tuning.entered));
+watch(open, () => (draft.value = startable(tuning.entered)));
 
 const CUSTOM = 'as entered below';
 const preferences = computed(() => preferencesOf(draft.value, tuning.idOf));
@@ -30,7 +30,7 @@ const preferred = computed({
   set: (name) => {
     const nodes = preferences.value.find((preference) => preference.name === name)?.nodes;
     if (nodes === undefined) return;
-    const { settings } = tuning.healthy;
+    const settings = startable(tuning.entered);
     draft.value = preferring(nodes.length === 0 ? settings : (verdicts.judgement.advised ?? settings), nodes);
   },
 });

@@ -1,17 +1,22 @@
 <script setup lang="ts">
 import { Info, TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
+import type { Remark } from '../../../shared/cluster/remarks';
 import { SYSTEMS } from '../../../shared/systems';
 import { plural } from '../../basics/format';
-import { useLabStore } from '../../state/cluster/labStore';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 
 /** This component offers a required restart, or else lists warnings (most severe first). */
 const tuning = useTuningStore();
-const lab = useLabStore();
 
 const DURABILITIES = { fsync: 'fsync', os: 'OS writes', memory: 'no disk' };
 const ICONS = { warning: TriangleAlert, note: Info };
+
+const remarks = computed((): readonly Remark[] =>
+  tuning.waitingFor === null || tuning.isStarting
+    ? tuning.remarks
+    : [{ level: 'note', text: `Your change applies when ${tuning.waitingFor}.` }],
+);
 
 const restartLabel = computed(() => {
   const { system, settings } = tuning;
@@ -23,19 +28,14 @@ const restartLabel = computed(() => {
 </script>
 
 <template>
-  <div v-if="tuning.needsRestart && !tuning.resizing" class="foot restart">
-    <button
-      type="button"
-      class="button small-button apply"
-      :disabled="lab.restarting"
-      @click="tuning.restart()"
-    >
+  <div v-if="tuning.needsRestart" class="foot restart">
+    <button type="button" class="button small-button apply" @click="tuning.restart()">
       {{ restartLabel }}
     </button>
     <button type="button" class="button small-button quiet" @click="tuning.keep()">Cancel</button>
   </div>
   <div v-else class="foot" role="status">
-    <p v-for="remark in tuning.remarks" :key="remark.text" class="remark" :class="remark.level">
+    <p v-for="remark in remarks" :key="remark.text" class="remark" :class="remark.level">
       <component :is="ICONS[remark.level]" :size="14" aria-hidden="true" /><span>{{ remark.text }}</span>
     </p>
   </div>

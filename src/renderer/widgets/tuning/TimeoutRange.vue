@@ -15,15 +15,13 @@ import PerNodeButton from './PerNodeButton.vue';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 
 /** Two-thumb slider and number fields for the election timeout range. A drag applies to the running cluster when it ends. */
-const props = defineProps<{ disabled: boolean }>();
-
 const tuning = useTuningStore();
 const curve = useCurveStore();
 const table = useTableStore();
 const moving = ref(false);
 let isPointing = false;
-const minMs = computed(() => tuning.settings.electionTimeoutMinMs);
-const maxMs = computed(() => tuning.settings.electionTimeoutMaxMs);
+const minMs = computed(() => tuning.entered.electionTimeoutMinMs);
+const maxMs = computed(() => tuning.entered.electionTimeoutMaxMs);
 /** Reason why the selected system does not support setting the minimum timeout, or null if it does. */
 const fixedMin = computed(() => whyNotSet('electionTimeoutMinMs', tuning.system));
 const fixedMax = computed(() => whyNotSet('electionTimeoutMaxMs', tuning.system));
@@ -53,7 +51,7 @@ function withValues(values: number[] | undefined): ClusterSettings | null {
   const bounds = [valueOf(low, curve.advised?.minMs), valueOf(high, curve.advised?.maxMs)];
   const [electionTimeoutMinMs, electionTimeoutMaxMs] = [Math.min(...bounds), Math.max(...bounds)];
   const same = electionTimeoutMinMs === minMs.value && electionTimeoutMaxMs === maxMs.value;
-  return same ? null : { ...tuning.settings, electionTimeoutMinMs, electionTimeoutMaxMs };
+  return same ? null : { ...tuning.entered, electionTimeoutMinMs, electionTimeoutMaxMs };
 }
 
 function moved(values: number[] | undefined): void {
@@ -66,7 +64,7 @@ function moved(values: number[] | undefined): void {
 
 function released(values: number[]): void {
   moving.value = false;
-  void tuning.commit(withValues(values) ?? tuning.settings);
+  void tuning.commit(withValues(values) ?? tuning.entered);
 }
 
 /** Ends a drag that returned to its start or was cancelled, since the slider emits no commit event for either. */
@@ -78,11 +76,11 @@ onBeforeUnmount(letGo);
 
 const min = computed({
   get: () => minMs.value,
-  set: (value) => void tuning.commit(withRange(tuning.settings, 'min', value)),
+  set: (value) => void tuning.commit(withRange(tuning.entered, 'min', value)),
 });
 const max = computed({
   get: () => maxMs.value,
-  set: (value) => void tuning.commit(withRange(tuning.settings, 'max', value)),
+  set: (value) => void tuning.commit(withRange(tuning.entered, 'max', value)),
 });
 </script>
 
@@ -94,14 +92,14 @@ const max = computed({
     >
       <h2>Election timeout</h2>
     </UiTip>
-    <PerNodeButton class="per-node" :disabled="props.disabled" />
+    <PerNodeButton class="per-node" />
     <SliderRoot
       class="slider"
       :model-value="[minMs, maxMs]"
       :min="0"
       :max="end"
       :step="step"
-      :disabled="props.disabled || fixedMax !== null"
+      :disabled="fixedMax !== null"
       aria-label="Election timeout range"
       @update:model-value="moved"
       @value-commit="released"
@@ -145,7 +143,7 @@ const max = computed({
         v-bind="numberLimits('electionTimeoutMin')"
         label="from"
         :step="step"
-        :disabled="props.disabled || fixedMin !== null"
+        :disabled="fixedMin !== null"
         :tip="
           fixedMin ??
           'The minimum election timeout. A lower value detects crashes sooner, but causes more spurious elections when the leader is merely slow.'
@@ -156,7 +154,7 @@ const max = computed({
         v-bind="numberLimits('electionTimeoutMax')"
         label="to"
         :step="step"
-        :disabled="props.disabled || fixedMax !== null"
+        :disabled="fixedMax !== null"
         :tip="
           fixedMax ??
           'The maximum election timeout. A wider range causes fewer split votes, but delays the first timeout.'

@@ -25,7 +25,6 @@ const props = defineProps<{
   ids?: readonly NodeId[] | undefined;
   /** Whether the jitter is on the latency's row, where its label continues the phrase. */
   inline?: boolean;
-  disabled?: boolean;
 }>();
 const emit = defineEmits<{ change: [links: Links] }>();
 
@@ -61,7 +60,6 @@ function refusal(jitterMs: number): string | null {
     :places="shown.places"
     :ids="ids ?? serverIds(servers.nodes)"
     :latency="shown.latency"
-    :disabled="disabled"
     @change="edit"
   />
   <DistributionField
@@ -69,7 +67,7 @@ function refusal(jitterMs: number): string | null {
     :model-value="shown.latency"
     :label="shown.places === null ? 'Latency, one way' : 'Latency within a site'"
     one-way
-    :disabled="disabled || !isLatencyUsed"
+    :disabled="!isLatencyUsed"
     :tip="latencyTip"
     @update:model-value="edit({ latency: $event })"
   />
@@ -82,7 +80,7 @@ function refusal(jitterMs: number): string | null {
     :max="LONGEST_DELAY_MS"
     :step="1"
     :refusal="refusal"
-    :disabled="disabled || off !== null"
+    :disabled="off !== null"
     :tip="off === null ? JITTER : asSentence(off)"
     @update:model-value="emit('change', withJitterOf(servers, $event))"
   />

@@ -16,7 +16,6 @@ const props = defineProps<{
   ids: readonly NodeId[];
   /** The cluster's latency. If given, the dialog also edits it, as the latency within a site. */
   latency?: Distribution | undefined;
-  disabled?: boolean;
 }>();
 const emit = defineEmits<{ change: [change: { places: Places | null; latency?: Distribution }] }>();
 
@@ -42,7 +41,7 @@ const tip = computed(() => {
       class="field sites-field"
       aria-haspopup="dialog"
       :aria-label="`${SETTINGS.places.label}: ${names}`"
-      :disabled="disabled || ids.length < 2"
+      :disabled="ids.length < 2"
       @click="open = true"
     >
       <span>{{ names }}</span>

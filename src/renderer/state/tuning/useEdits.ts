@@ -1,0 +1,159 @@
+import { computed, shallowRef } from 'vue';
+import { FIRST_SETTINGS, type ClusterSettings, type Retune } from '../../../shared/cluster/settings';
+import type { MeasuredSystem, WantedCluster } from '../../../shared/cluster/wantedCluster';
+import { isTooEarly } from '../../../shared/contract/bridge';
+import { setupOf } from '../../../shared/pools/setup';
+import { share } from '../../basics/share';
+import { startable } from '../cluster/draft';
+import { useLabStore } from '../cluster/labStore';
+import { useMeasurementStore } from '../measurement/measurementStore';
+
+type Edits = Partial<ClusterSettings>;
+
+/** Edits that were sent to the lab. They stay on screen until the first frame after the lab's answer. */
+interface Request {
+  readonly edits: Edits;
+  readonly startsCluster: boolean;
+  isAnswered: boolean;
+}
+
+/** A system with its settings. `system` is undefined for the built-in nodes. */
+interface Base {
+  readonly system: MeasuredSystem | undefined;
+  readonly settings: ClusterSettings;
+}
+
+/**
+ * Keeps the user's edits on top of the settings that the lab reports, and sends each edit as soon as the lab can take
+ * it. An edit ends only by being applied, refused with a message, or cancelled.
+ */
+export function useEdits() {
+  const lab = useLabStore();
+  const measurement = useMeasurementStore();
+
+  /** The user's cluster as last reported, which is remembered while a sweep or scenario replaces that cluster. */
+  const reported = shallowRef<Base | null>(null);
+  /** The system chosen for the next cluster, or null if that is the running one. */
+  const planned = shallowRef<Base | null>(null);
+  const requests = shallowRef<readonly Request[]>([]);
+  const unsent = shallowRef<Edits>({});
+
+  const base = computed(
+    () => planned.value ?? reported.value ?? { system: undefined, settings: FIRST_SETTINGS },
+  );
+  const requested = computed(() => withRequests(base.value.settings, requests.value));
+  const entered = computed<ClusterSettings>((last) => share(last, { ...requested.value, ...unsent.value }));
+  const isStarting = computed(() => requests.value.some(({ startsCluster }) => startsCluster));
+  /** Whether a change of system or durability waits for the user to start a new cluster. */
+  const isPlanned = computed(() => planned.value !== null || unsent.value.durability !== undefined);
+
+  /** The event that edits must wait for, as a clause; null if they apply at once. */
+  const awaited = computed(() => {
+    if (lab.connection.kind !== 'connected') return 'the lab responds again';
+    if (measurement.running || measurement.starting) return 'the measurement ends';
+    return lab.running === null || lab.scenario !== null || isStarting.value ? 'the cluster runs' : null;
+  });
+
+  lab.onFrame(({ cluster, measure }) => {
+    const answered = requests.value.filter(({ isAnswered }) => isAnswered);
+    if (answered.length > 0) {
+      reported.value = { ...base.value, settings: withRequests(base.value.settings, answered) };
+      requests.value = requests.value.filter(({ isAnswered }) => !isAnswered);
+    }
+    if (cluster === null || lab.scenario !== null) return;
+    // A trial may briefly change the node count, so a running measurement's settings are shown instead.
+    const isOfRun = measure?.state === 'running' && measure.comparison === undefined;
+    const { settings } = isOfRun ? setupOf(measure.experiment) : cluster;
+    reported.value = share(reported.value, { system: cluster.system, settings });
+    if (planned.value?.system === cluster.system) planned.value = null;
+    if (planned.value !== null && measurement.running) cancel();
+    if (Object.keys(unsent.value).length > 0) void send();
+  });
+
+  function withRequests(settings: ClusterSettings, some: readonly Request[]): ClusterSettings {
+    return some.reduce((all, { edits }) => ({ ...all, ...edits }), settings);
+  }
+
+  async function request(edits: Edits, startsCluster: boolean, ask: () => Promise<boolean>) {
+    const sent: Request = { edits, startsCluster, isAnswered: false };
+    requests.value = [...requests.value, sent];
+    sent.isAnswered = await ask();
+    if (!sent.isAnswered) requests.value = requests.value.filter((other) => other !== sent);
+    return sent.isAnswered;
+  }
+
+  /** Takes back the edits of a failed request, below any that were made since. */
+  function restore(edits: Edits): void {
+    unsent.value = { ...edits, ...unsent.value };
+  }
+
+  function retune(change: Retune): Promise<boolean> {
+    return request(change, false, async () => {
+      try {
+        await lab.lab().retune(change);
+        return true;
+      } catch (error) {
+        // Another window may have begun a restart or a measurement, of which no frame has told yet.
+        if (isTooEarly(error) || lab.connection.kind !== 'connected') restore(change);
+        else lab.report(error);
+        return false;
+      }
+    });
+  }
+
+  /** Starts a cluster, which replaces the unsent edits unless it fails. */
+  async function start(wanted: WantedCluster, shown: Edits = unsent.value): Promise<boolean> {
+    const before = unsent.value;
+    unsent.value = {};
+    const isStarted = await request(shown, true, () => lab.attempt((api) => api.startCluster(wanted)));
+    // A node count would be tried again with every frame, unless it waits for the user with other changes.
+    const { nodes: _, ...others } = before;
+    if (!isStarted) restore(planned.value !== null || before.durability !== undefined ? before : others);
+    return isStarted;
+  }
+
+  async function send(): Promise<boolean> {
+    if (awaited.value !== null || planned.value !== null) return true;
+    const { nodes, durability, ...change } = unsent.value;
+    if (nodes !== undefined && durability === undefined) return restart();
+    if (Object.keys(change).length === 0) return true;
+    unsent.value = { ...(nodes && { nodes }), ...(durability && { durability }) };
+    return retune(change);
+  }
+
+  const restart = (): Promise<boolean> => start({ ...startable(entered.value), system: base.value.system });
+
+  /** Enters settings. Resolves to false if the lab refuses them, and to true if they apply or wait. */
+  function edit(part: Edits): Promise<boolean> {
+    const { nodes, durability, ...tunable } = { ...unsent.value, ...part };
+    unsent.value = {
+      ...tunable,
+      ...(nodes && nodes !== requested.value.nodes && { nodes }),
+      ...(durability && durability !== requested.value.durability && { durability }),
+    };
+    return send();
+  }
+
+  /** Discards the unsent edits and the planned system. */
+  function cancel(): void {
+    planned.value = null;
+    unsent.value = {};
+  }
+
+  return {
+    reported,
+    planned,
+    base,
+    entered,
+    isStarting,
+    isPlanned,
+    /** Whether the entered settings are those of a cluster that does not run yet. */
+    isNew: computed(() => isPlanned.value || isStarting.value || unsent.value.nodes !== undefined),
+    /** The event that an entered value is waiting for, or null if none is waiting. */
+    waitingFor: computed(() => (Object.keys(unsent.value).length > 0 ? awaited.value : null)),
+    edit,
+    cancel,
+    start,
+    restart,
+  };
+}
