@@ -98,7 +98,7 @@ function choose(action: LabAction): void {
   outline: 0;
   background: none;
   color: var(--text);
-  font-size: 14px;
+  font-size: var(--size-title);
   user-select: text;
 }
 
@@ -115,7 +115,7 @@ function choose(action: LabAction): void {
 .about {
   overflow: hidden;
   color: var(--text-faint);
-  font-size: 11.5px;
+  font-size: var(--size-small);
   text-overflow: ellipsis;
   white-space: nowrap;
 }

@@ -29,7 +29,7 @@ p {
   align-items: center;
   gap: 9px;
   padding: 12px 18px;
-  font-size: 15px;
+  font-size: var(--size-title);
   font-weight: 560;
 }
 </style>

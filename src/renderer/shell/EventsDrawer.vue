@@ -86,7 +86,7 @@ li {
   grid-template-columns: 92px 58px 18px minmax(0, 1fr);
   gap: 6px;
   padding: 2px 0;
-  font-size: 12px;
+  font-size: var(--size-small);
 }
 
 .text {

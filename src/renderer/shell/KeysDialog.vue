@@ -98,7 +98,7 @@ kbd {
 .about {
   display: block;
   color: var(--text-faint);
-  font-size: 11px;
+  font-size: var(--size-small);
   line-height: 1.35;
 }
 </style>

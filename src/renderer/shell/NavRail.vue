@@ -56,7 +56,7 @@ const themes = THEMES.map((value) => ({ value, name: value }));
   flex-direction: column;
   align-items: stretch;
   gap: 4px;
-  padding: 9px 3px 8px;
+  padding: 9px 1px 8px;
   border-right: 1px solid var(--line);
   background: var(--surface);
 }
@@ -96,7 +96,9 @@ const themes = THEMES.map((value) => ({ value, name: value }));
   border-radius: 8px;
   background: none;
   color: var(--text-faint);
-  font-size: 10.2px;
+  font-size: var(--size-small);
+  /* "Experiments" fits the rail only with tight spacing. */
+  letter-spacing: -0.04em;
   cursor: pointer;
   transition: background var(--quick);
 }
@@ -109,7 +111,6 @@ const themes = THEMES.map((value) => ({ value, name: value }));
 .item[aria-current] {
   background: var(--accent-soft);
   color: var(--accent);
-  font-weight: 560;
 }
 
 @media (forced-colors: active) {

@@ -102,7 +102,7 @@ h1 {
   margin: 0;
   overflow: hidden;
   text-overflow: ellipsis;
-  font-size: 15.5px;
+  font-size: var(--size-title);
   font-weight: 660;
   letter-spacing: -0.012em;
   white-space: nowrap;

@@ -215,7 +215,7 @@ function start(): void {
 }
 
 .soft {
-  font-size: 11.5px;
+  font-size: var(--size-small);
 }
 
 .grid {
@@ -229,7 +229,7 @@ function start(): void {
 .why {
   margin-bottom: 8px;
   color: var(--warn);
-  font-size: 11.5px;
+  font-size: var(--size-small);
 }
 
 .options > .grid:first-child {

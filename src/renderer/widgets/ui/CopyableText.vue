@@ -33,7 +33,7 @@ pre {
   border-radius: var(--radius);
   background: var(--inset);
   font-family: var(--mono);
-  font-size: 12px;
+  font-size: var(--size-small);
   font-variant-ligatures: none;
   white-space: pre-wrap;
   overflow-wrap: anywhere;

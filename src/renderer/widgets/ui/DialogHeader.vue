@@ -28,7 +28,7 @@ header {
 
 h2 {
   flex: 1;
-  font-size: 15px;
+  font-size: var(--size-title);
 }
 
 .about {

@@ -32,7 +32,7 @@ defineProps<{
 }
 
 .words {
-  font-size: 11.5px;
+  font-size: var(--size-small);
   font-weight: 520;
   line-height: 1.1;
   white-space: nowrap;
