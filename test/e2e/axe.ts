@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import type { Page } from 'playwright-core';
 import { expect } from 'vitest';
+import { smallText } from './smallText';
 
 export async function loadAxe(page: Page): Promise<void> {
   await page.evaluate(await readFile(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8'));
@@ -15,6 +16,7 @@ interface Violation {
 
 /** Checks the page as it is now in both themes, and leaves it in the light one with reduced motion. */
 export async function expectAccessible(page: Page): Promise<void> {
+  expect(await smallText(page), 'text under 12 px').toEqual([]);
   for (const colorScheme of ['dark', 'light'] as const) {
     // Reduced motion turns transitions off. A live page can start one while axe is reading its colours.
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });

@@ -110,7 +110,7 @@ onMounted(() => {
   z-index: 5;
   max-width: 60%;
   padding: 5px 6px;
-  font-size: 11.5px;
+  font-size: var(--size-small);
 }
 
 .busy,

@@ -36,7 +36,7 @@ const advisor = useAdvisorStore();
 }
 
 h2 {
-  font-size: 22px;
+  font-size: var(--size-large);
 }
 
 p {

@@ -84,7 +84,7 @@ textarea {
   background: var(--inset);
   color: var(--text);
   font-family: var(--mono);
-  font-size: 11.5px;
+  font-size: var(--size-small);
   line-height: 1.5;
   resize: vertical;
 }

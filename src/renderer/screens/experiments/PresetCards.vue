@@ -120,7 +120,7 @@ strong {
 
 .about {
   color: var(--text-soft);
-  font-size: 11.5px;
+  font-size: var(--size-small);
   line-height: 1.42;
 }
 

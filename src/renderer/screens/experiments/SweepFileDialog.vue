@@ -59,7 +59,7 @@ pre {
   border-radius: var(--radius);
   background: var(--inset);
   font-family: var(--mono);
-  font-size: 11.5px;
+  font-size: var(--size-small);
   line-height: 1.5;
 }
 </style>

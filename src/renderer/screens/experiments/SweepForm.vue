@@ -280,6 +280,6 @@ summary {
 
 .problem {
   color: var(--bad);
-  font-size: 11.5px;
+  font-size: var(--size-small);
 }
 </style>

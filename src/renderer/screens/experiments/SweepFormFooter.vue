@@ -80,7 +80,7 @@ footer {
 .size {
   display: grid;
   flex: 1000 0 72px;
-  font-size: 11.5px;
+  font-size: var(--size-small);
   line-height: 1.35;
 }
 

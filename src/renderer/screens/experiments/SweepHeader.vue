@@ -28,7 +28,7 @@ header {
 
 h2 {
   overflow: hidden;
-  font-size: 15px;
+  font-size: var(--size-title);
   text-overflow: ellipsis;
   white-space: nowrap;
 }

@@ -145,12 +145,12 @@ const shown = computed(() => hovered.value ?? selected.value);
 
 .answer h2 {
   margin-bottom: 2px;
-  font-size: 15px;
+  font-size: var(--size-title);
   line-height: 1.35;
 }
 
 .knee {
   color: var(--text-soft);
-  font-size: 11.5px;
+  font-size: var(--size-small);
 }
 </style>

@@ -135,7 +135,7 @@ code {
 
 .problem {
   color: var(--bad);
-  font-size: 11.5px;
+  font-size: var(--size-small);
   overflow-wrap: anywhere;
 }
 </style>

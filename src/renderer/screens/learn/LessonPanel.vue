@@ -128,7 +128,7 @@ header {
 h2 {
   outline: 0;
   overflow: hidden;
-  font-size: clamp(15px, 2vh, 22px);
+  font-size: var(--size-lesson);
   text-overflow: ellipsis;
   white-space: nowrap;
 }
@@ -139,7 +139,7 @@ h2 {
   padding: 0.7em 16px 4px;
   overflow-y: auto;
   outline-offset: -2px;
-  font-size: clamp(14px, 2.1vh - 1px, 21px);
+  font-size: var(--size-lesson);
   line-height: 1.45;
   overflow-wrap: anywhere;
 }

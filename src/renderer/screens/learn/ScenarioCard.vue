@@ -91,7 +91,7 @@ const resumeAt = computed(() => course.resumeAt(props.info));
 }
 
 .lesson .name {
-  font-size: calc(var(--size-title) + 1px);
+  font-size: var(--size-title);
 }
 
 .state {

@@ -64,7 +64,6 @@ strong {
   border: 1px solid var(--line-strong);
   border-radius: var(--radius);
   background: var(--surface);
-  font-size: 0.92em;
   text-align: left;
   cursor: pointer;
 }
@@ -76,7 +75,7 @@ strong {
 
 kbd {
   color: var(--text-soft);
-  font-size: 0.85em;
+  font-size: var(--size-body);
 }
 
 .skip {

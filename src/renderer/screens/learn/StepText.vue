@@ -79,7 +79,6 @@ const missed = computed(() => props.step.checks.filter(({ found }) => found !== 
   padding: 0.3em 0.7em;
   border-radius: var(--radius);
   background: var(--inset);
-  font-size: 0.92em;
 }
 
 svg {

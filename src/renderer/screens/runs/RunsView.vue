@@ -149,7 +149,7 @@ header {
 }
 
 h2 {
-  font-size: 15px;
+  font-size: var(--size-title);
 }
 
 .search {

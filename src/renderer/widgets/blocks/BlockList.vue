@@ -128,7 +128,7 @@ dt {
 }
 
 .prominent dd {
-  font-size: clamp(19px, 2.1vw, 30px);
+  font-size: var(--size-large);
   font-weight: 600;
   letter-spacing: -0.02em;
   line-height: 1.15;
@@ -138,7 +138,8 @@ dt {
   padding: 8px 11px;
   border-radius: var(--radius);
   background: var(--inset);
-  font: 11.5px/1.45 var(--mono);
+  font-family: var(--mono);
+  font-size: var(--size-small);
   font-variant-ligatures: none;
 }
 </style>

@@ -2,6 +2,8 @@
 import { computed, nextTick, useTemplateRef } from 'vue';
 import { mapSvg } from '../../../shared/figures/mapSvg';
 import type { MapPlot } from '../../../shared/figures/plot';
+import { TEXT_PX } from '../../../shared/figures/text';
+import { TYPE_PX } from '../ui/typeScale';
 import { useSize } from '../ui/useSize';
 import { moveWithin } from './mapKeys';
 import { SvgView } from './svgView';
@@ -12,13 +14,17 @@ const emit = defineEmits<{ look: [cell: number | null]; open: [cell: number] }>(
 /** Id of the selected heatmap cell, or null if none is selected. */
 const selected = defineModel<number | null>('selected', { required: true });
 
+/** A map is laid out for the text of an exported figure, and enlarged to the window's smallest text. */
+const ZOOM = TYPE_PX.small / TEXT_PX;
+
 const box = useTemplateRef<HTMLElement>('box');
 const size = useSize(box);
 /** Id of the cell that Tab focuses: the selected cell, or else the top left cell. */
 const tabStop = computed(() => selected.value ?? props.map.panels[0]?.cells.at(-1)?.[0]?.id ?? 0);
 const drawing = computed(() => {
-  const { width, height } = size.value;
-  return mapSvg(props.map, { width: Math.max(width, 220), height: Math.max(height, 240) }, tabStop.value);
+  const width = Math.max(Math.floor(size.value.width / ZOOM), 220);
+  const height = Math.max(Math.floor(size.value.height / ZOOM), 220);
+  return mapSvg(props.map, { width, height }, tabStop.value);
 });
 
 function cellOf({ target }: Event): number | null {
@@ -64,7 +70,16 @@ async function key(event: KeyboardEvent): Promise<void> {
     @keydown="key"
     @focusin="selected = cellOf($event) ?? selected"
   >
-    <SvgView :drawing="drawing" role="grid" tabindex="-1" :aria-label="map.description" />
+    <SvgView
+      :drawing="drawing"
+      :viewBox="`0 0 ${drawing.width} ${drawing.height}`"
+      :width="drawing.width * ZOOM"
+      :height="drawing.height * ZOOM"
+      :font-size="TEXT_PX"
+      role="grid"
+      tabindex="-1"
+      :aria-label="map.description"
+    />
   </div>
 </template>
 
@@ -76,7 +91,6 @@ async function key(event: KeyboardEvent): Promise<void> {
   min-width: 0;
   min-height: 0;
   overflow: auto;
-  font-size: 11px;
 }
 
 .map :deep([data-cell]) {

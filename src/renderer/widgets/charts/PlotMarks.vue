@@ -10,7 +10,7 @@ import { CROWD, labelled } from './markLabels';
 const props = defineProps<{ marks: readonly Mark[]; axis: Axis; cursor: number | null }>();
 
 /** Mean width of a label's character, px. */
-const CHARACTER_PX = 5;
+const CHARACTER_PX = 6;
 
 const colours = useColours();
 const size = useSize(useTemplateRef<HTMLElement>('area'));
@@ -58,7 +58,7 @@ span {
   top: -12px;
   padding-left: 3px;
   border-color: color-mix(in srgb, currentcolor 75%, transparent);
-  font-size: 10px;
+  font-size: var(--size-small);
   line-height: 1;
   white-space: nowrap;
 }

@@ -16,6 +16,7 @@ import { DOT_PX, type DotShape } from '../../../shared/figures/dots';
 import { LINE_PX, OPACITY, type Layer, type Plot } from '../../../shared/figures/plot';
 import type { Point } from '../../../shared/figures/svg';
 import { paint, type Colours } from '../ui/colours';
+import { TYPE_PX } from '../ui/typeScale';
 
 Chart.register(Filler, LinearScale, LineController, LineElement, LogarithmicScale, PointElement);
 
@@ -24,7 +25,7 @@ export { Chart };
 type Dataset = ChartDataset<'line', Point[]>;
 
 /** Minimum space per tick on each axis, px. */
-const TICK_PX = { bottom: 42, left: 24, right: 24 } as const;
+const TICK_PX = { bottom: 46, left: 24, right: 24 } as const;
 /** The gap on each side of a bar, as a fraction of its width. */
 const BAR_GAP = 0.025;
 const FADED = 0.22;
@@ -44,7 +45,7 @@ export function optionsOf(
   colours: Colours,
   titled: boolean | 'x',
 ): ChartOptions<'line'> {
-  const font = { family: colours.font, size: 10 };
+  const font = { family: colours.font, size: TYPE_PX.tick };
   const scale = (axis: Axis, position: keyof typeof TICK_PX) => ({
     type: axis.logarithmic === true ? ('logarithmic' as const) : ('linear' as const),
     position,
@@ -56,7 +57,7 @@ export function optionsOf(
       display: (titled === true || (titled === 'x' && axis === x)) && axis.label !== '',
       text: axis.label,
       color: colours.soft,
-      font: { ...font, size: 11 },
+      font: { ...font, size: TYPE_PX.small },
     },
     ticks: {
       color: colours.faint,

@@ -165,7 +165,7 @@ textarea.wrong {
 
 .name textarea {
   padding-right: 26px;
-  font-size: 15px;
+  font-size: var(--size-title);
   font-weight: 600;
 }
 

@@ -30,7 +30,7 @@ const MOST_SHOWN = 2;
   border: 1px solid var(--line-strong);
   border-radius: 9px;
   color: var(--text-faint);
-  font-size: 10.5px;
+  font-size: var(--size-small);
   font-weight: 450;
 }
 

@@ -63,7 +63,7 @@ const index = computed(() => {
   align-items: center;
   gap: 5px;
   min-width: 0;
-  font-size: 11.5px;
+  font-size: var(--size-small);
 }
 
 svg {

@@ -159,8 +159,8 @@ li {
   display: flex;
   align-items: center;
   gap: 7px;
-  min-height: 21px;
-  font-size: 11.5px;
+  min-height: 23px;
+  font-size: var(--size-small);
   white-space: nowrap;
 }
 
@@ -168,12 +168,11 @@ li {
   display: grid;
   flex: none;
   place-items: center;
-  width: 17px;
-  height: 17px;
+  width: 20px;
+  height: 20px;
   border: 1.5px solid var(--node);
   border-radius: 50%;
   font-weight: 680;
-  font-size: 9.5px;
 }
 
 .committed {

@@ -72,31 +72,30 @@ tbody th {
 .letter {
   display: inline-grid;
   place-items: center;
-  width: 18px;
-  height: 18px;
+  width: 20px;
+  height: 20px;
   margin-right: 5px;
   border: 1.75px solid var(--node);
   border-radius: 50%;
   font-weight: 680;
-  font-size: 10px;
+  font-size: var(--size-small);
 }
 
 .low .letter {
-  width: 13px;
-  height: 13px;
+  width: 17px;
+  height: 17px;
   border-width: 1.25px;
-  font-size: 8.5px;
 }
 
 .high .letter {
   width: 28px;
   height: 28px;
   margin-right: 8px;
-  font-size: 14px;
+  font-size: var(--size-title);
 }
 
 .high :is(.word, .values) {
-  font-size: 14px;
+  font-size: var(--size-title);
 }
 
 .letter.leader {
@@ -111,7 +110,7 @@ tbody th {
 
 .word {
   color: var(--text-soft);
-  font-size: 11px;
+  font-size: var(--size-small);
 }
 
 .log {
@@ -121,7 +120,7 @@ tbody th {
 .values {
   padding-left: 8px;
   font-family: var(--mono);
-  font-size: 10.5px;
+  font-size: var(--size-small);
   text-align: right;
   text-overflow: ellipsis;
 }

@@ -127,7 +127,7 @@ function boxOf({ node, index }: EntryPlace): DOMRect {
   <div
     class="rows"
     :style="{ '--row': `${layout.rowPx}px` }"
-    :class="{ low: layout.rowPx < 20, high: layout.rowPx >= 48, whole }"
+    :class="{ low: layout.rowPx < 22, high: layout.rowPx >= 48, whole }"
   >
     <canvas ref="numbers" class="numbers" aria-hidden="true"></canvas>
     <span class="applied" aria-hidden="true">{{ whole ? 'applied' : 'applied values' }}</span>
@@ -162,7 +162,7 @@ function boxOf({ node, index }: EntryPlace): DOMRect {
 
 <style scoped>
 .rows {
-  --head: 92px;
+  --head: 100px;
   --values: 160px;
   position: relative;
   container-type: inline-size;
@@ -181,7 +181,7 @@ function boxOf({ node, index }: EntryPlace): DOMRect {
 .applied {
   padding-left: 8px;
   color: var(--text-faint);
-  font-size: 10px;
+  font-size: var(--size-small);
   line-height: 14px;
   text-align: right;
 }

@@ -112,7 +112,7 @@ function goTo(): void {
   min-height: 24px;
   padding-top: 2px;
   color: var(--text-faint);
-  font-size: 10.5px;
+  font-size: var(--size-small);
   white-space: nowrap;
 }
 
@@ -188,7 +188,7 @@ i {
 
 :deep(.button.small-button) {
   height: 22px;
-  font-size: 10.5px;
+  font-size: var(--size-small);
 }
 
 :deep(.button.small-button[aria-pressed='true']) {

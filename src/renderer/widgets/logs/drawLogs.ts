@@ -1,8 +1,9 @@
 import type { LogIndex, NodeId } from '../../../shared/basics/ids';
 import type { EntryView, FollowerProgress, LogsView, NodeLog } from '../../../shared/cluster/logView';
 import type { Colours } from '../ui/colours';
+import { TYPE_PX } from '../ui/typeScale';
 import { count } from '../../basics/format';
-import { EntryPen, NUMBER_PX } from './entryPen';
+import { EntryPen } from './entryPen';
 import { GAP_PX, type LogsLayout } from './logsLayout';
 import { cellAt, type EntryPlace } from '../../state/logs/logWindow';
 import type { TermColours } from './termColours';
@@ -25,13 +26,13 @@ export interface LogsPicture {
 /** Draws the log index above each column, skipping indexes if the labels would overlap. */
 export function drawNumbers(
   context: CanvasRenderingContext2D,
-  { columns, columnPx, scale }: LogsLayout,
+  { columns, columnPx }: LogsLayout,
   heightPx: number,
   { logs, first }: Pick<LogsPicture, 'logs' | 'first'>,
   colours: Colours,
 ): void {
   clear(context, columns * columnPx, heightPx);
-  context.font = `${NUMBER_PX * Math.min(scale, 1.3)}px ${colours.font}`;
+  context.font = `${TYPE_PX.small}px ${colours.font}`;
   context.fillStyle = colours.faint;
   context.textAlign = 'center';
   context.textBaseline = 'middle';

@@ -1,6 +1,7 @@
 import { inRoom } from '../../../shared/basics/characters';
 import type { LogIndex } from '../../../shared/basics/ids';
 import { faded, type Colours } from '../ui/colours';
+import { TYPE_PX } from '../ui/typeScale';
 import { count } from '../../basics/format';
 import { isOfLoad, shortCommand } from '../../../shared/cluster/commandWords';
 import { GAP_PX, type LogsLayout } from './logsLayout';
@@ -10,15 +11,12 @@ import type { TermColours } from './termColours';
 import { Tiles } from './tiles';
 
 /** Minimum entry height at which the term is drawn on a second line, below the command. */
-const TWO_LINES_PX = 21;
-const PAD_PX = 3;
+const TWO_LINES_PX = 24;
+const PAD_PX = 2;
 const CORNER_PX = 3;
 const HATCH_PX = 6;
-const COMMAND_PX = 10;
-const TERM_PX = 8.5;
-/** Font size of an entry that shows only its term. */
-const LONE_TERM_PX = 12;
-export const NUMBER_PX = 10;
+/** How much of an entry's growth its command and its term follow. Neither is smaller than `TYPE_PX.small`. */
+const GROWTH = { command: 0.85, term: 0.7 };
 
 const tiles = new Tiles();
 
@@ -39,8 +37,9 @@ export class EntryPen {
     private readonly namesLoad: boolean,
   ) {
     this.#hatch = hatching(context, colours);
-    this.#termFont = `${TERM_PX * layout.scale}px ${colours.mono}`;
-    this.#commandFont = `560 ${COMMAND_PX * layout.scale}px ${colours.mono}`;
+    const sizeOf = (growth: number) => TYPE_PX.small * Math.max(1, growth * layout.scale);
+    this.#termFont = `${sizeOf(GROWTH.term)}px ${colours.mono}`;
+    this.#commandFont = `560 ${sizeOf(GROWTH.command)}px ${colours.mono}`;
     context.font = this.#termFont;
     this.#termCharacterPx = context.measureText('0').width;
     context.font = this.#commandFont;
@@ -91,7 +90,7 @@ export class EntryPen {
     context.beginPath();
     context.roundRect(x, top, width, height, CORNER_PX);
     context.fill();
-    context.font = `${NUMBER_PX}px ${colours.font}`;
+    context.font = `${TYPE_PX.small}px ${colours.font}`;
     const texts = [`in a snapshot up to entry ${count(compactedIndex)}`, 'in a snapshot', 'gone'];
     const text = texts.find((one) => context.measureText(one).width <= width - 2 * PAD_PX);
     if (text === undefined) return;
@@ -126,7 +125,7 @@ export class EntryPen {
   /** Draws "← ends at N" in the row of a log that ends before the visible range. */
   tellEnd({ lastIndex, replacedFrom }: NodeLog, top: number): void {
     const { context, colours } = this;
-    context.font = `${NUMBER_PX}px ${colours.font}`;
+    context.font = `${TYPE_PX.small}px ${colours.font}`;
     context.fillStyle = replacedFrom === null ? colours.faint : colours.bad;
     context.textAlign = 'left';
     context.textBaseline = 'middle';
@@ -169,13 +168,13 @@ export class EntryPen {
     const command = isEmpty || (quiet && whole.length > room) ? '' : inRoom(whole, room);
     const doomed = cell.state === 'doomed';
     const middle = top + height / 2 + 0.5;
-    const commandY = twoLines ? top + height * 0.33 : middle;
+    const commandY = twoLines ? top + height * 0.3 : middle;
     const centre = x + (width - aside) / 2;
 
     context.textBaseline = 'middle';
     context.textAlign = 'center';
     if (twoLines && (command === '' || cell.entry.command.type === 'leader')) {
-      context.font = `600 ${LONE_TERM_PX * this.layout.scale}px ${colours.mono}`;
+      context.font = `600 ${TYPE_PX.small * this.layout.scale}px ${colours.mono}`;
       context.fillStyle = doomed ? colours.bad : colours.text;
       context.fillText(term, centre, middle, width - PAD_PX);
       return;
@@ -190,7 +189,7 @@ export class EntryPen {
     context.font = this.#termFont;
     context.fillStyle = doomed ? colours.bad : colours.soft;
     if (!twoLines) context.textAlign = 'right';
-    context.fillText(term, twoLines ? centre : x + width - PAD_PX, twoLines ? top + height * 0.75 : middle);
+    context.fillText(term, twoLines ? centre : x + width - PAD_PX, twoLines ? top + height * 0.76 : middle);
   }
 }
 

@@ -12,9 +12,9 @@ export interface LogsLayout {
 }
 
 /** Default column width, and the limits that apply when fitting whole logs into view. */
-const COLUMN_PX = { usual: 42, least: 26, most: 140 };
+const COLUMN_PX = { usual: 50, least: 26, most: 140 };
 /** Row heights: `usual` is the height above which text is scaled up; the others are limits. */
-const ROW_PX = { usual: 28, least: 15, most: 48, mostFitted: 90 };
+const ROW_PX = { usual: 28, least: 18, most: 48, mostFitted: 90 };
 const MOST_SCALE = 2.5;
 /** Minimum column count when fitting whole logs into view, so that the first few entries keep their size. */
 const LEAST_COLUMNS = 5;

@@ -17,7 +17,7 @@ const Sections = () =>
 
 <style scoped>
 .page {
-  font-size: calc(var(--size-body) + 1.5px);
+  font-size: var(--size-title);
   font-feature-settings: 'cv05', 'ss03';
   font-variant-numeric: normal;
   line-height: 1.55;
@@ -25,18 +25,19 @@ const Sections = () =>
 
 .page :deep(h3) {
   margin-bottom: 0.5em;
-  font-size: 1.6em;
+  font-size: var(--size-large);
 }
 
 .page :deep(:is(h4, h5, h6)) {
   margin: 0;
   padding: 0.9em 0 0.35em;
-  font-size: 1em;
+  font-size: inherit;
   font-weight: 620;
 }
 
 .page :deep(h4) {
-  font-size: 1.2em;
+  margin-bottom: 0.5em;
+  border-bottom: 1px solid var(--line);
 }
 
 .page :deep(:is(p, ul, ol, pre, .table, blockquote)) {
@@ -58,7 +59,7 @@ const Sections = () =>
 
 .page :deep(code) {
   font-family: var(--mono);
-  font-size: 0.88em;
+  font-size: var(--size-body);
   font-variant-ligatures: none;
 }
 
@@ -82,7 +83,7 @@ const Sections = () =>
 .page :deep(:is(th, td)) {
   padding: 4px 14px 4px 0;
   border-bottom: 1px solid var(--line);
-  font-size: 0.94em;
+  font-size: var(--size-body);
   text-align: left;
   vertical-align: top;
 }

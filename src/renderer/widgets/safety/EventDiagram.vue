@@ -16,10 +16,10 @@ const props = defineProps<{
 }>();
 const chosen = defineModel<number>('chosen', { required: true });
 
-const LEFT_PX = 74;
+const LEFT_PX = 78;
 const LANE_PX = 34;
 const TOP_PX = 14;
-const NARROWEST_PX = 54;
+const NARROWEST_PX = 62;
 const WIDEST_PX = 150;
 /** Number of extra columns rendered beyond each visible edge, so that scrolling shows no gaps. */
 const BESIDE = 8;
@@ -141,7 +141,7 @@ function key(event: KeyboardEvent): void {
             :width="Math.max(0, xOf(span.to) - Math.max(xOf(span.from), scrolled + LEFT_PX) - 4)"
             height="16"
           >
-            <text x="6" y="11.5">{{ span.label }}</text>
+            <text x="6" y="12">{{ span.label }}</text>
           </svg>
         </g>
         <g
@@ -206,7 +206,7 @@ svg {
 
 text {
   fill: var(--text-soft);
-  font-size: 10.5px;
+  font-size: var(--size-small);
 }
 
 .column {
@@ -301,7 +301,7 @@ text {
 
 .names text {
   font-weight: 620;
-  font-size: 11.5px;
+  font-size: var(--size-small);
 }
 
 .names .clients {

@@ -109,7 +109,7 @@ tbody td {
   padding-right: 4px;
   border-radius: 3px;
   background: var(--control-line);
-  font-size: 11px;
+  font-size: var(--size-small);
   line-height: 16px;
   text-align: right;
 }

@@ -20,7 +20,7 @@ const props = defineProps<{
 const TICK_EVERY_PX = 90;
 /** Tick labels this close to an edge are aligned inward instead of centred, so that they are not clipped. */
 const EDGE_PX = 20;
-const LETTER_PX = 6.1;
+const LETTER_PX = 6.6;
 
 const xOf = (ms: number): number =>
   props.left + ((ms - props.view.fromMs) / (props.view.toMs - props.view.fromMs)) * props.inner;
@@ -98,7 +98,7 @@ const ticks = computed(() => {
 .phase-name {
   fill: var(--text-soft);
   font-weight: 520;
-  font-size: 11px;
+  font-size: var(--size-small);
   text-anchor: middle;
 }
 
@@ -108,7 +108,7 @@ const ticks = computed(() => {
 
 .tick {
   fill: var(--text-faint);
-  font-size: 11px;
+  font-size: var(--size-tick);
   text-anchor: middle;
 }
 

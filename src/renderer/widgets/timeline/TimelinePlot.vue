@@ -27,7 +27,7 @@ const NAME_LETTER_PX = 7;
 const RIGHT_PX = 16;
 const TOP_PX = 40;
 const BOTTOM_PX = 26;
-const BAR_PX = 12;
+const BAR_PX = 14;
 const MOST_STEP_PX = 140;
 
 const box = useTemplateRef<HTMLDivElement>('box');
@@ -204,7 +204,7 @@ function point(words: string, event: PointerEvent): void {
             v-if="label"
             class="state"
             :x="x + 4"
-            :y="yOf(span.node) + (span.state === 'leader' || span.state === 'candidate' ? 3.5 : -BAR_PX + 2)"
+            :y="yOf(span.node) + (span.state === 'leader' || span.state === 'candidate' ? 4.2 : -BAR_PX + 4)"
           >
             {{ label }}
           </text>
