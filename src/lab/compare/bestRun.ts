@@ -30,8 +30,10 @@ export function bestRun(results: readonly Result[], baseline: Result): BestRange
   const chosen = verdict && chosenRange(verdict);
   if (!chosen) return null;
   const current = timeoutsOf(baseline.experiment.cluster);
+  const { headline, why } = verdictInWords(verdict, { chosen, current, recommended: null });
   return {
-    ...verdictInWords(verdict, { chosen, current, recommended: null }),
+    headline: `${headline}.`,
+    why,
     best: verdict.best.map(({ id }) => id),
     losers: verdict.losers.map(({ range }) => range.id),
   };

@@ -15,6 +15,7 @@ import {
   type GoalName,
   type Outlook,
   type Recommendation,
+  type TradeParts,
 } from '../../shared/predict/advice';
 import { goalInWords, NO_LOST_HEARTBEAT, settingInWords } from '../../shared/predict/adviceFigures';
 import { splitVotesInWords } from '../../shared/predict/predictedRate';
@@ -53,34 +54,45 @@ interface Finding
   readonly badDayMinMs: number | null;
 }
 
-export function recommendationInWords(finding: Finding): Pick<Recommendation, 'trade' | 'warnings' | 'why'> {
+export function recommendationInWords(
+  finding: Finding,
+): Pick<Recommendation, 'trade' | 'tradeParts' | 'warnings' | 'why'> {
   return {
-    trade: trade(finding),
+    ...tradeOf(trade(finding)),
     warnings: warnings(finding),
     why: [...whyPace(finding), whyWidth(finding), ...badDayRemedy(finding)],
   };
 }
 
-/** Says what speaks against the ranges on both sides, as a tuning curve shows that each side wins on one figure. */
-function keepInWords({ current, point, preferred }: Finding): string {
-  const keep = `Keep ${rangeInWords(current)}: a wider range splits fewer votes but detects a crash later`;
-  if (point.maxMs > preferred.maxMs) return `${keep}, and a narrower one has less margin for your limit.`;
-  const { minMs, maxMs } = current;
-  return isNarrow(minMs, maxMs - minMs)
-    ? `${keep}.`
-    : `${keep}, and a maximum below ${2 * minMs} ms is fragile.`;
+export function tradeOf(parts: TradeParts): Pick<Recommendation, 'trade' | 'tradeParts'> {
+  return { trade: `${parts.lead}: ${parts.effect}. ${parts.untried}`.trim(), tradeParts: parts };
 }
 
-function trade(finding: Finding): string {
+/** Says what speaks against the ranges on both sides, as a tuning curve shows that each side wins on one figure. */
+function whyKept({ current: { minMs, maxMs }, point, preferred }: Finding): string {
+  const wider = 'a wider range splits fewer votes but detects a crash later';
+  if (point.maxMs > preferred.maxMs) return `${wider}, and a narrower one has less margin for your limit`;
+  return isNarrow(minMs, maxMs - minMs) ? wider : `${wider}, and a maximum below ${2 * minMs} ms is fragile`;
+}
+
+function trade(finding: Finding): TradeParts {
   const { current, recommended } = finding;
-  if (recommended === current) return keepInWords(finding);
-  const [from, to] = [current.outlook, recommended.outlook];
-  const setting = (recommended.heartbeatMs === current.heartbeatMs ? rangeInWords : settingInWords)(
-    recommended,
-  );
-  if (to.p99DowntimeMs === null) return `${setting}: ${splitsInWords(from, to)}.`;
+  if (recommended === current) {
+    // Only a downtime goal makes the search try shorter minimums.
+    const untried = Number.isFinite(finding.goal.p99DowntimeMs)
+      ? ''
+      : 'Shorter minimums were not tried: they let briefer pauses depose the leader.';
+    return { lead: `Keep ${rangeInWords(current)}`, effect: whyKept(finding), untried };
+  }
+  const inWords = recommended.heartbeatMs === current.heartbeatMs ? rangeInWords : settingInWords;
+  return { lead: inWords(recommended), effect: effectOfChange(current, recommended), untried: '' };
+}
+
+function effectOfChange(current: AdvicePoint, { outlook: to }: AdvicePoint): string {
+  const from = current.outlook;
+  if (to.p99DowntimeMs === null) return splitsInWords(from, to);
   if (from.p99DowntimeMs === null || from.p50DowntimeMs === null) {
-    return `${setting}: ${splitVotesInWords(to)} split votes and a p99 downtime of ${duration(to.p99DowntimeMs)}; ${rangeInWords(current)} does not reliably keep or elect a leader.`;
+    return `${splitVotesInWords(to)} split votes and a p99 downtime of ${duration(to.p99DowntimeMs)}; ${rangeInWords(current)} does not reliably keep or elect a leader`;
   }
   const ratio = to.p99DowntimeMs / from.p99DowntimeMs;
   // Report even a small p99 gain if it, rather than fewer split votes, is the reason for the change.
@@ -93,8 +105,10 @@ function trade(finding: Finding): string {
   const median =
     Math.abs(longerMs) < 1
       ? ''
-      : `; the median is ${duration(Math.abs(longerMs))} ${longerMs > 0 ? 'longer' : 'shorter'}`;
-  return `${setting}: ${splitsInWords(from, to)} and ${p99}${median}.`;
+      : longerMs > 0
+        ? `, for a median ${duration(longerMs)} longer`
+        : `, with a median ${duration(-longerMs)} shorter`;
+  return `${splitsInWords(from, to)} and ${p99}${median}`;
 }
 
 function splitsInWords(before: Outlook, after: Outlook): string {

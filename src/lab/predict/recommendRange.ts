@@ -16,7 +16,7 @@ import { isNarrow, isWorthChanging, type ComparedRange } from '../../shared/resu
 import { USUAL_SAMPLE } from './predictedCrashes';
 import { FINE, RangeModel } from './rangeModel';
 import { RangeSearch, type Choice } from './rangeSearch';
-import { recommendationInWords } from './rangeWords';
+import { recommendationInWords, tradeOf } from './rangeWords';
 import type { SampleSize } from './sampleSize';
 import { badDayOf, minimumForBadDay, withShownFigures } from './shownFigures';
 
@@ -55,7 +55,7 @@ export function chooseRange(question: RangeQuestion): Chosen {
   if (hasNodeTimeouts(environment)) throw new LabError('bad-argument', NO_RECOMMENDATION);
   if (environment.loss > MAX_LOSS) {
     const reason = `timeouts do not compensate for more than ${percentTick(MAX_LOSS)} loss`;
-    throw new LabError('bad-argument', noRange(reason));
+    throw new LabError('bad-argument', noRange(reason).trade);
   }
   const goal = goalsInForce(question);
   const model = rangeModel(environment);
@@ -93,7 +93,7 @@ export function recommendRange(question: RangeQuestion, size: SampleSize = USUAL
       recommended: { ...current, feasible: false },
       forSplitLimit: null,
       badDay: null,
-      trade: noRange('at every width, more than 1% of simulated crashes elect no leader'),
+      ...noRange('at every width, more than 1% of simulated crashes elect no leader'),
       warnings: ['No setting meets all goals here.'],
       why: [],
     };
@@ -128,6 +128,10 @@ function resultOf(point: AdvicePoint, model: RangeModel): ComparedRange {
     : { p99Ms: p99DowntimeMs, tailMs: model.estimate(point, FINE).tailMs, splitVotes };
 }
 
-function noRange(reason: string): string {
-  return `No range is recommended: ${reason}. Fix the network first.`;
+function noRange(reason: string): Pick<Recommendation, 'trade' | 'tradeParts'> {
+  return tradeOf({
+    lead: 'No range is recommended',
+    effect: `${reason}. Fix the network first`,
+    untried: '',
+  });
 }

@@ -5,6 +5,7 @@ import { settingInWords } from '../predict/adviceFigures';
 import { splitsMore, type JudgedRange, type Loss, type RangesVerdict } from '../predict/measuredRanges';
 
 export interface VerdictWords {
+  /** The result, without a full stop. */
   readonly headline: string;
   readonly why: string;
 }
@@ -46,9 +47,12 @@ export function verdictInWords({ best, losers }: RangesVerdict, subjects: Verdic
   const tied = best.filter((range) => range !== chosen);
   const [other] = tied;
   if (other === undefined) {
+    const gain = lost && gainInWords(lost.loss, chosen, lost.range, nameOf(lost.range));
+    const longer = lost && longerMedian(chosen, lost.range);
+    const cost = longer ? ` ${nameOf(chosen)} has ${longer}.` : '';
     const isSteadier = lost?.range.risk === null && pauseOf(lost.range) > pauseOf(chosen);
-    const caveat = isSteadier ? ' But it survives a longer pause of the leader.' : '';
-    return { headline: `${nameOf(chosen)} is best.`, why: reason + caveat };
+    const caveat = isSteadier ? ` But ${nameOf(lost.range)} survives a longer pause of the leader.` : '';
+    return { headline: `${nameOf(chosen)} is best`, why: (gain ?? reason + cost) + caveat };
   }
 
   const costly = best.find((range) => best.some((rival) => splitsMore(rival, range)));
@@ -60,9 +64,25 @@ export function verdictInWords({ best, losers }: RangesVerdict, subjects: Verdic
     ? ` The prediction favours ${keeping}${nameOf(chosen)}.`
     : '';
   return {
-    headline: `${nameOf(chosen)} ties with ${tied.length === 1 ? nameOf(other) : plural(tied.length, 'range')}.`,
+    headline: `${nameOf(chosen)} ties with ${tied.length === 1 ? nameOf(other) : plural(tied.length, 'range')}`,
     why: (lostAt(current) ? reason : whyTied) + favours,
   };
+}
+
+/** Says what the best range gains over one that lost on its figures, and at what cost; undefined for other losses. */
+function gainInWords(loss: Loss, best: JudgedRange, lost: JudgedRange, lostName: string): string | undefined {
+  const splits = `${percent(best.splits.value)} split votes against ${percent(lost.splits.value)}`;
+  const cost = longerMedian(best, lost) ?? (splitsMore(best, lost) ? splits : null);
+  const ending = ` at ${lostName}${cost === null ? '' : `, for ${cost}`}.`;
+  if (loss === 'splits') return splits + ending;
+  return loss === 'p99' && lost.p99.value < Infinity
+    ? `A p99 downtime of ${duration(best.p99.value)} against ${duration(lost.p99.value)}${ending}`
+    : undefined;
+}
+
+function longerMedian(best: JudgedRange, other: JudgedRange): string | null {
+  const longerMs = best.p50Ms - other.p50Ms;
+  return longerMs >= 1 && longerMs < Infinity ? `a median ${duration(longerMs)} longer` : null;
 }
 
 const pauseOf = ({ timeouts }: JudgedRange): number => timeouts.minMs - timeouts.heartbeatMs;

@@ -239,6 +239,16 @@ export interface AdviceBase {
   readonly assumptions: readonly string[];
 }
 
+/** The parts of a recommendation's sentence, which a window sets in different sizes. */
+export interface TradeParts {
+  /** The setting to use, such as "150–500 ms" or "Keep 150–300 ms". */
+  readonly lead: string;
+  /** A clause with the benefits and costs of that setting. */
+  readonly effect: string;
+  /** A sentence on the settings that were not tried, or ''. */
+  readonly untried: string;
+}
+
 /** The recommended election timeout range for generic Raft, compared with the current one. */
 export interface Recommendation {
   readonly current: AdvicePoint;
@@ -250,6 +260,7 @@ export interface Recommendation {
   readonly badDay: BadDay | null;
   /** A sentence stating the recommended range with its benefits and costs. */
   readonly trade: string;
+  readonly tradeParts: TradeParts;
   /** Warnings about goals that are missed or costly to meet, shown before `trade`. */
   readonly warnings: readonly string[];
   /** Sentences that explain the choice of minimum timeout, heartbeat interval and range width. */

@@ -250,7 +250,7 @@ export function predictionAsJson(
     },
     ...caveats,
     spurious: spurious.rate && { ...spurious.rate, basis: spurious.basis },
-    recommendation,
+    recommendation: recommendation && { ...recommendation, tradeParts: undefined },
   };
   return JSON.stringify(result, null, 2);
 }

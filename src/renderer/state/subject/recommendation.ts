@@ -1,7 +1,9 @@
+import { asSentence } from '../../../shared/basics/format';
 import { NO_LOAD } from '../../../shared/cluster/load';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import type { MeasuredSystem } from '../../../shared/cluster/wantedCluster';
 import type { LabApi } from '../../../shared/contract/calls';
+import type { VerdictWords } from '../../../shared/pools/rangeVerdictWords';
 import { timeoutsOf, timingAt, type Outlook, type Timeouts } from '../../../shared/predict/advice';
 import { ASSUMED_CONDITIONS, clusterQuestion } from '../../../shared/predict/adviceInputs';
 import type { JudgedRange } from '../../../shared/predict/measuredRanges';
@@ -17,8 +19,9 @@ export interface LiveRecommendation {
   /** Settings that would meet the split-vote target but cost too much downtime to be recommended; otherwise null. */
   readonly forTarget: ClusterSettings | null;
   readonly warnings: readonly string[];
-  /** One-sentence summary of the recommendation and its trade-off. */
-  readonly trade: string;
+  readonly verdict: VerdictWords;
+  /** A sentence on the settings that were not tried, or ''. */
+  readonly untried: string;
   /**
    * Reason for changing the minimum timeout or heartbeat, for keeping a narrow range, or for another system's verdict
    * other than `keep`. Otherwise null.
@@ -32,10 +35,11 @@ export async function builtInRecommendation(
   settings: ClusterSettings,
   target: number | null,
 ): Promise<LiveRecommendation> {
-  const { current, recommended, forSplitLimit, warnings, trade, why } = await lab.recommend({
+  const { current, recommended, forSplitLimit, warnings, tradeParts, why } = await lab.recommend({
     settings,
     target,
   });
+  const { lead, effect, untried } = tradeParts;
   const settingsAt = (timeouts: Timeouts) => ({ ...settings, ...timingAt(timeouts, settings) });
   const changesPace = recommended.minMs !== current.minMs || recommended.heartbeatMs !== current.heartbeatMs;
   return {
@@ -43,7 +47,11 @@ export async function builtInRecommendation(
     outlook: recommended.outlook,
     forTarget: forSplitLimit && settingsAt(forSplitLimit),
     warnings,
-    trade,
+    verdict:
+      changesPace || recommended.maxMs !== current.maxMs
+        ? { headline: `Recommended: ${lead}`, why: asSentence(`${effect} (predicted)`) }
+        : { headline: lead, why: asSentence(effect) },
+    untried,
     reason:
       changesPace || isNarrow(recommended.minMs, recommended.maxMs - recommended.minMs)
         ? (why[0] ?? null)
@@ -79,7 +87,11 @@ export async function systemRecommendation(
     outlook: point.outlook,
     forTarget: null,
     warnings: [],
-    trade: `${advice.description.name}: ${advice.headline}${changes ? ` (${setting.inShort})` : ''}.`,
+    verdict: {
+      headline: advice.headline,
+      why: `The advisor’s verdict for ${advice.description.name} (${setting.inShort}).`,
+    },
+    untried: '',
     // The later sentences quote the advisor's downtimes, which assume another disk and load than the card's figure.
     reason: advice.verdict === 'keep' ? null : (advice.why[0] ?? null),
   };

@@ -30,49 +30,46 @@ export function useVerdictWords() {
 
   function whileMeasuring(): VerdictWords {
     const [own, rival] = measurement.compared ?? [];
-    if (own === undefined || rival === undefined) {
-      const faults = tuning.faults === null ? '' : ` with ${tuning.faults}`;
+    if (own === undefined || rival === undefined)
       return {
-        headline: `Measuring ${rangeInWords(tuning.settings)}${faults}.`,
-        why: 'The settings are locked meanwhile.',
+        headline: `Measuring ${rangeInWords(tuning.settings)}`,
+        why: tuning.faults === null ? '' : `With ${tuning.faults}. The table stays without faults.`,
       };
-    }
     return {
-      headline: `Comparing ${rangeInWords(own)} with ${rangeInWords(rival)}.`,
-      why: 'If one range is clearly better, it will be applied.',
+      headline: 'Comparing two ranges',
+      why: `If ${rangeInWords(rival)} is clearly better than ${rangeInWords(own)}, it will be applied.`,
     };
   }
 
-  function withRangesPerNode(isMeasured: boolean): VerdictWords {
-    const confirmation =
-      isMeasured && subject.healthy
-        ? confirmationInWords(subject.healthy, prediction.healthy, 'Real nodes confirm the prediction.')
-        : '';
-    return {
-      headline: 'Ranges per node need no recommended range.',
-      why: confirmation || 'Measure them to see who wins on real nodes.',
-    };
-  }
+  /** Says whether real nodes agree with the prediction, or '' until the current range is measured. */
+  const confirmation = (): string =>
+    verdicts.judgement.step === 'export' && subject.healthy
+      ? confirmationInWords(subject.healthy, prediction.healthy)
+      : '';
 
   function byPrediction(): VerdictWords {
     const { current, whyNone } = recommendation;
-    const { overruling, step } = verdicts.judgement;
-    if (whyNone === NO_RECOMMENDATION) return withRangesPerNode(step === 'export');
-    if (current === null) return { headline: '', why: whyNone ?? 'Looking for the best range…' };
+    const { overruling } = verdicts.judgement;
+    if (whyNone === NO_RECOMMENDATION)
+      return {
+        headline: 'Ranges per node',
+        why: `They need no recommended range. ${confirmation() || 'Measure them to see who wins on real nodes.'}`,
+      };
+    if (current === null)
+      return {
+        headline: whyNone === null ? 'Looking for the best range…' : 'No range is recommended',
+        why: whyNone ?? '',
+      };
     if (overruling !== undefined)
       return {
-        headline: `${rangeInWords(overruling.timeouts)} is best so far.`,
+        headline: `${rangeInWords(overruling.timeouts)} is best so far`,
         why: `It measured better than the prediction for ${rangeInWords(current.settings)}.`,
       };
-    const [lead = '', rest = ''] = current.trade.split(/(?<=:) (.*)/);
-    const isChange = answers.other !== null && tuning.system === undefined;
-    const isTried = answers.other === null && step === 'export';
-    const confirmation =
-      isTried && subject.healthy ? confirmationInWords(subject.healthy, prediction.healthy) : '';
-    // The table has the median, which would take a fourth line here.
-    const why = isChange ? rest.replace(/(; the median .*)?\.$/, ' (predicted).') : confirmation || rest;
-    const headline = confirmation === '' ? lead : lead.replace(/:$/, '.');
-    return { headline: isChange ? `Recommended ${lead}` : headline, why };
+    const { headline, why } = current.verdict;
+    return {
+      headline,
+      why: `${(answers.other === null && confirmation()) || why} ${current.untried}`.trim(),
+    };
   }
 
   const verdict = computed((): VerdictWords => {
