@@ -56,7 +56,7 @@ export const useAnswerStore = defineStore('answer', () => {
 
   const withTrials = (pool: Pool | null | undefined) =>
     pool?.summary.splitVoteRate.n && hasHeadlineRate(pool.summary) ? pool : null;
-  const measured = computed(() => withTrials(subject.healthy));
+  const measured = computed(() => withTrials(subject.result));
 
   function answerOf(pool: Pool | null, predicted: Predicted): Answer | null {
     const judged = (splitVotes: Proportion) => ({
@@ -73,10 +73,10 @@ export const useAnswerStore = defineStore('answer', () => {
     if (splitShare === null && splitVotes.n === 0) return null;
     return { source: 'predicted', rate: predictedRate(predicted), ...judged(splitVotes), p50Ms, p99Ms };
   }
-  /** Split-vote rate and downtime without faults, even if some are active; null if neither measured nor predicted. */
-  const answer = computed(() => answerOf(measured.value, prediction.healthy));
-  /** Split-vote rate and downtime with the current faults; null if neither measured nor predicted. */
-  const degraded = computed(() => answerOf(withTrials(subject.degraded), prediction.degraded));
+  /** Split-vote rate and downtime of the running cluster, with its faults; null if neither measured nor predicted. */
+  const answer = computed(() => answerOf(measured.value, prediction.shown));
+  /** The same figures without faults, to which a target applies. */
+  const healthy = computed(() => answerOf(withTrials(subject.healthy), prediction.healthy));
 
   /** Each node's share of wins behind `answer`. Empty if all nodes are alike. */
   const winners = computed((): LiveWinner[] => {
@@ -101,7 +101,7 @@ export const useAnswerStore = defineStore('answer', () => {
     // Fast mode without flushing uses an assumed write time, so the live cluster's disk delay does not apply.
     if (fast && !flush) return null;
     const { addedDelayMs } = prediction;
-    return addedDelayMs === undefined ? null : addedDelayOf(experimentOf(tuning.healthy), { addedDelayMs });
+    return addedDelayMs === undefined ? null : addedDelayOf(experimentOf(tuning.setup), { addedDelayMs });
   });
 
   /** The recommended settings, or null if there are none or the tuning panel already has them. */
@@ -113,7 +113,10 @@ export const useAnswerStore = defineStore('answer', () => {
   /** Whether more trials would add nothing: the target is decided, or without one the rate is precise. */
   const isEnough = (counts: Proportion): boolean =>
     measurement.target === null ? isConfirmed(counts) : verdictOn(counts, measurement.target) !== 'undecided';
-  const isSettled = computed(() => measured.value !== null && isEnough(measured.value.summary.splitVoteRate));
+  const isSettled = computed(() => {
+    const pool = withTrials(subject.healthy);
+    return pool !== null && isEnough(pool.summary.splitVoteRate);
+  });
 
   /** Why ranges cannot be compared now, or null. */
   const incomparable = computed(
@@ -159,7 +162,7 @@ export const useAnswerStore = defineStore('answer', () => {
 
   return {
     answer,
-    degraded,
+    healthy,
     winners,
     added,
     other,

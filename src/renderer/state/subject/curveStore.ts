@@ -1,6 +1,6 @@
 import { defineStore } from 'pinia';
 import { computed } from 'vue';
-import { shortestRange } from '../../../shared/cluster/nodeTimeouts';
+import { hasNodeTimeouts, shortestRange } from '../../../shared/cluster/nodeTimeouts';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { withChargedWrites } from '../../../shared/experiment/chargedWrites';
 import { defaultSeed } from '../../../shared/experiment/seed';
@@ -10,7 +10,7 @@ import { whyNotSet } from '../../../shared/systems/support';
 import { asSentence } from '../../basics/format';
 import { share } from '../../basics/share';
 import { useLabStore } from '../cluster/labStore';
-import { experimentOf, NO_FAULTS, setupKey, withTimeouts } from '../../../shared/pools/setup';
+import { experimentOf, NO_FAULTS, withTimeouts } from '../../../shared/pools/setup';
 import { useSweepStore } from '../experiments/sweepStore';
 import { useMeasurementStore } from '../measurement/measurementStore';
 import { asMeasured, unfit, whyNoSurvival } from '../measurement/options';
@@ -71,14 +71,15 @@ export const useCurveStore = defineStore('curve', () => {
     return scaleEndMs(marked, tuning.isKnown ? last : undefined);
   });
 
+  const whyNoCurve = computed(() => {
+    if (hasNodeTimeouts(tuning.healthy.settings)) return 'Ranges per node have no tuning curve.';
+    return axis.value === null ? 'This system has no election timeout to vary.' : null;
+  });
   const untilMs = computed(() => (axis.value === MAXIMUM ? endMs.value : current.value.minMs));
   const predicted = useLabAnswer(
-    computed(() => [setupKey(tuning.healthy), measurement.target, untilMs.value].join()),
-    async () => {
-      const { settings, system } = tuning.healthy;
-      const request = { settings, system, target: measurement.target, untilMs: untilMs.value };
-      return axis.value === null ? [] : await lab.lab().predictCurve(request);
-    },
+    () => ({ target: measurement.target, untilMs: untilMs.value }),
+    ({ settings, system }, details) => lab.lab().predictCurve({ settings, system, ...details }),
+    () => whyNoCurve.value,
   );
   /** The predicted samples, which have the recommended minimum and heartbeat. */
   const line = computed(() => predicted.recent.value ?? []);
@@ -117,7 +118,7 @@ export const useCurveStore = defineStore('curve', () => {
   /** Why the curve cannot be measured now, or null. */
   const seriesBlocked = computed(() => {
     if (lab.scenario !== null) return 'A scenario is open: leave it to measure.';
-    if (axis.value === null) return 'This system has no election timeout to vary.';
+    if (whyNoCurve.value !== null) return whyNoCurve.value;
     if (sweeps.running) return 'A sweep is running. Wait for it to finish, or stop it.';
     const unpredicted =
       predicted.current.value === null

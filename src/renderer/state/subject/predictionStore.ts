@@ -1,15 +1,14 @@
 import { defineStore } from 'pinia';
-import { computed, onScopeDispose, shallowRef, watch } from 'vue';
-import { messageOf } from '../../../shared/basics/errors';
-import type { Prediction } from '../../../shared/predict/prediction';
+import { computed, watch } from 'vue';
+import { PREDICTED_ELECTIONS, type Prediction } from '../../../shared/predict/prediction';
 import { unpredicted } from '../../../shared/predict/unpredicted';
 import { useLabStore } from '../cluster/labStore';
 import {
   beyondSetup,
   experimentOf,
   hasFaults,
+  sameButTimeouts,
   setupKey,
-  setupOf,
   type Setup,
 } from '../../../shared/pools/setup';
 import { useSweepStore } from '../experiments/sweepStore';
@@ -19,8 +18,8 @@ import { useTuningStore } from '../tuning/tuningStore';
 import { useViewStore } from '../view/viewStore';
 import type { Pool } from '../../../shared/pools/pool';
 import { NOTHING_PREDICTED, predictedBy, type Predicted } from './predicted';
-import { Predictor } from './predictor';
 import { useSubjectStore } from './subjectStore';
+import { useLabCache } from './useLabCache';
 
 export const usePredictionStore = defineStore('prediction', () => {
   const lab = useLabStore();
@@ -30,18 +29,7 @@ export const usePredictionStore = defineStore('prediction', () => {
   const sweeps = useSweepStore();
   const subject = useSubjectStore();
 
-  const estimates = shallowRef<ReadonlyMap<string, Prediction>>(new Map());
-  const failure = shallowRef<string | null>(null);
   const measuring = computed(() => measurement.running || sweeps.measuring);
-  const predictor = new Predictor({
-    ask: (request) => lab.lab().predict(request),
-    onPredictions: (fresh) => {
-      estimates.value = fresh;
-      failure.value = null;
-    },
-    onError: (error) => (failure.value = messageOf(error)),
-  });
-
   const isShown = computed(
     () =>
       lab.connection.kind === 'connected' &&
@@ -63,30 +51,37 @@ export const usePredictionStore = defineStore('prediction', () => {
       measured?.stallsObservedMs,
     ].join();
   });
-  watch(
-    [isPaused, isShown, () => tuning.setup],
-    () => {
-      const isWanted = hasFaults(tuning.setup) && whyNone(tuning.setup, null) === null;
-      const setups = isWanted ? [tuning.healthy, tuning.setup] : [tuning.healthy];
-      predictor.want(isShown.value ? { setups, simulate: !isPaused.value } : null);
+  const { answerTo, refusalOf, forget, latest } = useLabCache({
+    wanted: () => {
+      const isCovered = hasFaults(tuning.setup) && whyNone(tuning.setup, null) === null;
+      const setups = isCovered ? [tuning.setup, tuning.healthy] : [tuning.healthy];
+      return [...(isPaused.value ? [] : setups.map(simulationOf)), ...setups.map(calculationOf)];
     },
-    { immediate: true },
-  );
-  watch([machine, isPaused], ([, paused], [, wasPaused]) => {
-    if (wasPaused && !paused) predictor.retryEmpty();
-    predictor.machineChanged();
+    keyOf: ({ setup, elections }) => `${setupKey(setup)} ${elections || machine.value}`,
+    ask: ({ setup: { settings, system, own }, elections }) =>
+      lab.lab().predict({ settings, system, faults: own, elections, seed: 1 }),
+    mayAsk: () => isShown.value,
   });
-  onScopeDispose(() => {
-    predictor.want(null);
+  // The lab declines a simulation that reaches it during a measurement.
+  watch(isPaused, (paused) => {
+    if (!paused) forget(({ simulated }) => simulated === null);
   });
 
-  const exact = computed(() => estimates.value.get(setupKey(tuning.healthy)));
-  /** Prediction for the current settings without faults. While a slider is dragged, falls back to the latest one. */
-  const estimate = computed(
-    () =>
-      exact.value ??
-      (tuning.dragging && tuning.faults === null ? [...estimates.value.values()].at(-1) : undefined),
-  );
+  /** Returns a setup's prediction, with the spurious elections and added delay of the machine's latest delays. */
+  function exactFor(setup: Setup): Prediction | undefined {
+    const calculated = answerTo(calculationOf(setup));
+    const simulated = answerTo(simulationOf(setup));
+    if (simulated === undefined || calculated === undefined) return simulated ?? calculated;
+    const { spurious, addedDelayMs } = calculated;
+    return { ...simulated, spurious, ...(addedDelayMs !== undefined && { addedDelayMs }) };
+  }
+  const exact = computed(() => exactFor(tuning.setup));
+  /** The running cluster's prediction. While a slider is dragged, falls back to the latest one. */
+  const estimate = computed<Prediction | undefined>((last) => {
+    const { question, answer } = latest.value ?? {};
+    const isOfDrag = question?.elections !== 0 && question && sameButTimeouts(question.setup, tuning.setup);
+    return exact.value ?? (tuning.dragging ? (isOfDrag ? answer : last) : undefined);
+  });
 
   const comparableId = computed(() => {
     const of = subject.result?.of;
@@ -102,34 +97,33 @@ export const usePredictionStore = defineStore('prediction', () => {
   const agreement = computed(() => measurement.agreementOf(comparableId.value));
 
   function predictionOf(setup: Setup, measured: Pool | null, known: Prediction | undefined): Predicted {
-    const why = lab.scenario === null ? (whyNone(setup, measured) ?? failure.value) : 'A scenario is open.';
+    const why =
+      lab.scenario === null
+        ? (whyNone(setup, measured) ?? refusalOf(simulationOf(setup)))
+        : 'A scenario is open.';
     if (why !== null || known === undefined) return { ...NOTHING_PREDICTED, whyNone: why };
     // Hide the formulas' figure during a measurement: the simulation that replaces it waits until the end.
     if (measuring.value && known.simulated === null)
       return { ...NOTHING_PREDICTED, whyNone: 'The prediction follows when the measurement ends.' };
     return predictedBy(known);
   }
-  const healthy = computed(() => predictionOf(tuning.healthy, subject.healthy, estimate.value));
-  const degraded = computed(() =>
-    predictionOf(tuning.setup, subject.degraded, estimates.value.get(setupKey(tuning.setup))),
-  );
-  /** The prediction for the run in the charts, or without a run for the cluster without faults. */
-  const shown = computed(() => {
-    const { result } = subject;
-    if (result === null || !hasFaults(setupOf(result.experiment))) return healthy.value;
-    return result.id === subject.degraded?.id ? degraded.value : NOTHING_PREDICTED;
-  });
+  /** The prediction for the running cluster, with its faults. */
+  const shown = computed(() => predictionOf(tuning.setup, subject.result, estimate.value));
+  const healthy = computed(() => predictionOf(tuning.healthy, subject.healthy, exactFor(tuning.healthy)));
 
   return {
     healthy,
-    degraded,
     shown,
     agreement,
     addedDelayMs: computed(() => estimate.value?.addedDelayMs),
     spurious: computed(() => estimate.value?.spurious ?? null),
-    lagging: computed(() => exact.value === undefined),
+    /** Whether the prediction for the running cluster is still to come. */
+    isPending: computed(() => exact.value === undefined && shown.value.whyNone === null),
   };
 });
+
+const simulationOf = (setup: Setup) => ({ setup, elections: PREDICTED_ELECTIONS });
+const calculationOf = (setup: Setup) => ({ setup, elections: 0 });
 
 /** Why the model does not cover a setup, or the trials that were measured with it; null if it does. */
 function whyNone(setup: Setup, measured: Pool | null): string | null {

@@ -1,21 +1,19 @@
 import { defineStore } from 'pinia';
-import { computed, shallowReactive, watchEffect } from 'vue';
+import { computed } from 'vue';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { KIND_TRAITS, type ExperimentKind } from '../../../shared/experiment/experimentKinds';
 import { taskOf } from '../../../shared/pools/method';
 import type { Pool } from '../../../shared/pools/pool';
-import { isDegraded } from '../../../shared/pools/rangeRows';
 import {
   clusterOf,
-  NO_FAULTS,
   sameButTimeouts,
   setupKey,
   setupOf,
   withTimeouts,
+  type Setup,
 } from '../../../shared/pools/setup';
 import { timeoutsOf } from '../../../shared/predict/advice';
 import { hasHeadlineRate } from '../../../shared/results/headlineRate';
-import type { Stability } from '../../../shared/predict/stability';
 import { share } from '../../basics/share';
 import { useLabStore } from '../cluster/labStore';
 import { useMeasurementStore } from '../measurement/measurementStore';
@@ -25,8 +23,9 @@ import { useApplying } from '../tuning/useApplying';
 import { useRecommendationStore } from './recommendationStore';
 import { useResultsStore } from './resultsStore';
 import { useSubjectStore } from './subjectStore';
+import { useLabCache } from './useLabCache';
 
-/** Store for the timeout ranges measured with the tuning panel's other settings, with or without faults. */
+/** Store for the timeout ranges measured with the tuning panel's other settings, without faults. */
 export const useRangesStore = defineStore('ranges', () => {
   const lab = useLabStore();
   const tuning = useTuningStore();
@@ -41,7 +40,7 @@ export const useRangesStore = defineStore('ranges', () => {
     const alike = results.all.filter(
       (result) =>
         result.summary.trials > 0 &&
-        sameButTimeouts({ ...setupOf(result.experiment), own: NO_FAULTS }, tuning.healthy) &&
+        sameButTimeouts(setupOf(result.experiment), tuning.healthy) &&
         isShown(result, { ...measurement.options, kind }, subject.selectedId),
     );
     return results.pooled(alike);
@@ -54,43 +53,34 @@ export const useRangesStore = defineStore('ranges', () => {
   results.keepRead(() => [...pools.value, ...leaderCrashes.value]);
 
   const isRunning = (pool: Pool | null): boolean => pool !== null && results.runningIds.includes(pool.id);
-  /** Measured points of the tuning curve, without faults, and excluding a running measurement so that the axes stay stable. */
+  /** Measured points of the tuning curve, excluding a running measurement so that the axes stay stable. */
   const points = computed<Pool[]>((last) =>
     share(
       last,
-      leaderCrashes.value.filter(
-        (pool) => !isRunning(pool) && !isDegraded(pool) && hasHeadlineRate(pool.summary),
-      ),
+      leaderCrashes.value.filter((pool) => !isRunning(pool) && hasHeadlineRate(pool.summary)),
     ),
   );
 
-  /** Returns the tuning panel's settings with the timeouts and heartbeat of other settings. */
-  const withTimeoutsOf = (other: ClusterSettings): ClusterSettings =>
-    withTimeouts(tuning.healthy.settings, timeoutsOf(other));
-  const keyOf = (settings: ClusterSettings) =>
-    setupKey({ ...tuning.healthy, settings: withTimeoutsOf(settings) });
-
-  /** The stability of each range by `keyOf`; null while it is being calculated. */
-  const stabilities = shallowReactive(new Map<string, Stability | null>());
-  watchEffect(() => {
-    if (lab.connection.kind !== 'connected' || !tuning.isKnown || tuning.dragging) return;
-    const shown = [tuning.settings, recommendation.current?.settings ?? tuning.settings];
-    for (const settings of [...shown, ...pools.value.map(({ experiment }) => experiment.cluster)]) {
-      const key = keyOf(settings);
-      if (stabilities.has(key)) continue;
-      stabilities.set(key, null);
-      // Ignore a refusal: it means that the settings are invalid, which the tuning panel reports.
-      lab
-        .lab()
-        .stability({ ...withTimeoutsOf(settings), system: tuning.system })
-        .then((stability) => stabilities.set(key, stability))
-        .catch(() => lab.connection.kind === 'connected' || stabilities.delete(key));
-    }
+  /** Returns the tuning panel's setup without faults, and with the timeouts and heartbeat of other settings. */
+  const setupAt = (other: ClusterSettings): Setup => ({
+    ...tuning.healthy,
+    settings: withTimeouts(tuning.healthy.settings, timeoutsOf(other)),
   });
-  const stabilityOf = (settings: ClusterSettings): Stability | undefined =>
-    stabilities.get(keyOf(settings)) ?? undefined;
 
-  /** Applies a row's settings to the live cluster and shows its trials. The row's faults are not applied. */
+  const stabilities = useLabCache({
+    wanted: () =>
+      [
+        tuning.settings,
+        recommendation.current?.settings ?? tuning.settings,
+        ...pools.value.map(({ experiment }) => experiment.cluster),
+      ].map(setupAt),
+    keyOf: setupKey,
+    ask: ({ settings, system }) => lab.lab().stability({ ...settings, system }),
+    mayAsk: () => lab.connection.kind === 'connected' && tuning.isKnown && !tuning.dragging,
+  });
+  const stabilityOf = (settings: ClusterSettings) => stabilities.answerTo(setupAt(settings));
+
+  /** Applies a row's settings to the live cluster and shows its trials. */
   async function select(id: string): Promise<void> {
     const pool = pools.value.find((one) => one.id === id);
     if (pool === undefined || !(await applying.apply(clusterOf(pool.experiment)))) return;
@@ -98,5 +88,5 @@ export const useRangesStore = defineStore('ranges', () => {
     subject.selectedId = id;
   }
 
-  return { pools, points, isRunning, stabilityOf, select };
+  return { pools, points, isRunning, setupAt, stabilityOf, select };
 });

@@ -1,8 +1,6 @@
 import { defineStore } from 'pinia';
-import { computed } from 'vue';
 import { useLabStore } from '../cluster/labStore';
 import { hasNodeTimeouts, NO_RECOMMENDATION } from '../../../shared/cluster/nodeTimeouts';
-import { setupKey } from '../../../shared/pools/setup';
 import { useMeasurementStore } from '../measurement/measurementStore';
 import { useTuningStore } from '../tuning/tuningStore';
 import { builtInRecommendation, systemRecommendation } from './recommendation';
@@ -14,15 +12,12 @@ export const useRecommendationStore = defineStore('recommendation', () => {
   const tuning = useTuningStore();
   const measurement = useMeasurementStore();
 
-  const key = computed(() => `${setupKey(tuning.healthy)} ${measurement.target}`);
   return useLabAnswer(
-    key,
-    () => {
-      const { settings, system } = tuning.healthy;
-      return system === undefined
-        ? builtInRecommendation(lab.lab(), settings, measurement.target)
-        : systemRecommendation(lab.lab(), system, settings, measurement.target);
-    },
+    () => measurement.target,
+    ({ settings, system }, target) =>
+      system === undefined
+        ? builtInRecommendation(lab.lab(), settings, target)
+        : systemRecommendation(lab.lab(), system, settings, target),
     () => (hasNodeTimeouts(tuning.healthy.settings) ? NO_RECOMMENDATION : null),
   );
 });

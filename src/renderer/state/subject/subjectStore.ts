@@ -76,11 +76,8 @@ export const useSubjectStore = defineStore('subject', () => {
   const poolsFor = (setup: Setup): Pool[] =>
     candidates.value.filter(({ experiment }) => sameSetup(setupOf(experiment), setup));
   const healthyPools = computed(() => poolsFor(tuning.healthy));
-  const degradedPools = computed(() => (tuning.faults === null ? [] : poolsFor(tuning.setup)));
   results.keepRead(() => candidates.value);
 
-  const selectedAmong = (pools: readonly Pool[]) =>
-    pools.find(({ ids }) => ids.includes(selectedId.value ?? ''));
   /** Whether a pool was measured on this machine, and with the method that a new measurement would use. */
   function isOwn({ experiment, elsewhere }: Pool): boolean {
     const options = asMeasured(measurement.options, tuning.system);
@@ -89,38 +86,32 @@ export const useSubjectStore = defineStore('subject', () => {
   }
   /** Picks the pool to show: the selected one, else one from this machine, preferring the current method. */
   const answerAmong = (pools: readonly Pool[]): Pool | null =>
-    selectedAmong(pools) ?? pools.find(isOwn) ?? pools.find(({ elsewhere }) => elsewhere === null) ?? null;
+    pools.find(({ ids }) => ids.includes(selectedId.value ?? '')) ??
+    pools.find(isOwn) ??
+    pools.find(({ elsewhere }) => elsewhere === null) ??
+    null;
   const healthy = computed(() => answerAmong(healthyPools.value));
-  const degraded = computed(() => answerAmong(degradedPools.value));
   /** The pool that a new measurement without faults would add to. */
   const continued = computed(() => healthyPools.value.find(isOwn));
-  /** The pool shown in charts and exported: the selected one, which may have faults, or else the fault-free one. */
-  const result = computed(() => selectedAmong(candidates.value) ?? healthy.value);
-  // When faults end or change, stop showing the trials that were measured with them.
-  watch(
-    () => tuning.faults,
-    () => {
-      if (result.value !== healthy.value && result.value !== degraded.value) selectedId.value = null;
-    },
-  );
+  /** The trials of the running cluster with its faults, which the large figure, the histogram and Export use. */
+  const result = computed(() => answerAmong(poolsFor(tuning.setup)));
   const { run, problem } = usePoolRun(result);
   /** Reason why the Live screen shows no trials, or null if it shows some. */
   const absence = computed(() => {
     if (lab.scenario !== null) return 'A scenario is open: leave it to measure.';
     if (result.value === null)
       return (
-        whyNoSurvival(tuning.settings.nodes, NO_FAULTS) ?? 'These settings have not been measured: press M.'
+        whyNoSurvival(tuning.settings.nodes, tuning.setup.own) ??
+        `These settings have not been measured${tuning.faults === null ? '' : ` with ${tuning.faults}`}: press M.`
       );
     if (run.value === null) return problem.value ?? 'Loading the run…';
     return run.value.done === 0 ? 'The first trial has not finished yet.' : null;
   });
-  function nameOf(setup: Setup): string {
+  /** The name that a run of the current settings and faults would get. */
+  const settingsName = computed(() => {
     const { kind } = measurement.options;
-    return titleOfRun({ ...experimentOf(setup), kind, name: kind });
-  }
-  /** The names that a run of the current settings would get, with the live cluster's faults and without. */
-  const settingsName = computed(() => nameOf(tuning.setup));
-  const healthyName = computed(() => nameOf(tuning.healthy));
+    return titleOfRun({ ...experimentOf(tuning.setup), kind, name: kind });
+  });
 
   const allManual = shallowRef<readonly ManualElection[]>([]);
   let manualCount = 0;
@@ -202,14 +193,12 @@ export const useSubjectStore = defineStore('subject', () => {
     selectedId,
     candidates,
     healthy,
-    degraded,
     continued,
     result,
     run,
     isOwn,
     absence,
     settingsName,
-    healthyName,
     manual,
     onScreen,
   };

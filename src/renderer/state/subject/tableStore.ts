@@ -1,9 +1,7 @@
 import { defineStore } from 'pinia';
 import { computed } from 'vue';
-import { votersOf } from '../../../shared/cluster/clusterSnapshot';
 import type { ColourName } from '../../../shared/figures/look';
-import { isDegraded } from '../../../shared/pools/rangeRows';
-import { beyondSetup, sameTimeouts, setupOf, withTimeouts, type Setup } from '../../../shared/pools/setup';
+import { beyondSetup, sameTimeouts, setupKey, setupOf, type Setup } from '../../../shared/pools/setup';
 import { timeoutsOf, type Timeouts } from '../../../shared/predict/advice';
 import type { Forecast } from '../../../shared/predict/forecast';
 import { useLabStore } from '../cluster/labStore';
@@ -15,7 +13,8 @@ import { useRangesStore } from './rangesStore';
 import { useRecommendationStore } from './recommendationStore';
 import { useSubjectStore } from './subjectStore';
 import { rivalPool, tableRows, type TableContent, type TableRow } from './tableRows';
-import { useForecasts } from './useForecasts';
+import { useMaySimulate } from './useLabAnswer';
+import { useLabCache } from './useLabCache';
 import { useVerdictStore } from './verdictStore';
 
 /** Store for the Live screen's table of timeout ranges, with each row's predictions and colour. */
@@ -29,13 +28,11 @@ export const useTableStore = defineStore('table', () => {
   const prediction = usePredictionStore();
   const recommendation = useRecommendationStore();
 
-  const voters = computed(() => (lab.running === null ? '' : votersOf(lab.running).join()));
   const content = computed((): TableContent => ({
     current: tuning.healthy.settings,
     pools: ranges.pools,
     isRunning: ranges.isRunning,
     judgement: verdicts.judgement,
-    voters: voters.value.split(',').filter(Boolean).map(Number),
   }));
   const bare = computed(() => (lab.scenario !== null || !tuning.isKnown ? [] : tableRows(content.value)));
 
@@ -50,19 +47,22 @@ export const useTableStore = defineStore('table', () => {
   /** Returns the cluster that a row describes, or null if its trials are not leader crashes that a setup describes. */
   function setupOfRow({ settings, measured }: TableRow): Setup | null {
     if (measurement.options.kind !== 'leader-crash') return null;
-    if (measured === null)
-      return { ...tuning.healthy, settings: withTimeouts(tuning.healthy.settings, timeoutsOf(settings)) };
+    if (measured === null) return ranges.setupAt(settings);
     return beyondSetup(measured.experiment).length === 0 ? setupOf(measured.experiment) : null;
   }
 
-  const { forecastOf, whenComplete } = useForecasts(
-    computed(() => bare.value.flatMap((row) => setupOfRow(row) ?? [])),
-  );
+  const maySimulate = useMaySimulate();
+  const { answerTo: forecastOf, whenComplete } = useLabCache({
+    wanted: () => bare.value.flatMap((row) => setupOfRow(row) ?? []),
+    keyOf: setupKey,
+    ask: ({ settings, system, own }) => lab.lab().forecast({ settings, system, faults: own }),
+    mayAsk: () => maySimulate.value,
+  });
 
   /** Returns the figures of the large figure or the verdict for their range, which arrive before its forecast. */
   function earlyForecast({ isCurrent, settings }: TableRow): Forecast | undefined {
     const { splitShare: splitVotes, p50Ms: p50DowntimeMs, p99Ms: p99DowntimeMs } = prediction.healthy;
-    if (isCurrent === true && !prediction.lagging && splitVotes !== null && p50DowntimeMs !== null)
+    if (isCurrent === true && splitVotes !== null && p50DowntimeMs !== null)
       return {
         usual: { splitVotes, crashes: prediction.healthy.splitVotes.n, p50DowntimeMs, p99DowntimeMs },
         badDay: null,
@@ -76,11 +76,10 @@ export const useTableStore = defineStore('table', () => {
   const rows = computed(() =>
     bare.value.map((row): TableRow => {
       const setup = setupOfRow(row);
-      const early = setup === null || row.hasFaults === true ? undefined : earlyForecast(row);
       return {
         ...row,
         stability: ranges.stabilityOf(row.settings),
-        forecast: (setup && forecastOf(setup)) ?? early,
+        forecast: setup === null ? undefined : (forecastOf(setup) ?? earlyForecast(row)),
         colour: colourOf(timeoutsOf(row.settings)),
       };
     }),
@@ -91,9 +90,7 @@ export const useTableStore = defineStore('table', () => {
 
   /** The trials that the histogram draws beside those on screen. Beside trials with faults, those without. */
   const rival = computed(() =>
-    subject.result !== null && isDegraded(subject.result)
-      ? subject.healthy
-      : rivalPool(content.value, measurement.compared),
+    tuning.faults === null ? rivalPool(content.value, measurement.compared) : subject.healthy,
   );
 
   return { rows, rival, colourOf, withForecasts };

@@ -1,16 +1,13 @@
-import { computed, shallowReactive, shallowRef, watch, type ComputedRef } from 'vue';
-import { messageOf } from '../../../shared/basics/errors';
+import { computed, watch, type ComputedRef } from 'vue';
 import { useLabStore } from '../cluster/labStore';
-import { NO_FAULTS, sameButTimeouts, type Setup } from '../../../shared/pools/setup';
+import { NO_FAULTS, sameButTimeouts, setupKey, type Setup } from '../../../shared/pools/setup';
 import { useSweepStore } from '../experiments/sweepStore';
 import { useMeasurementStore } from '../measurement/measurementStore';
 import { whyNoSurvival } from '../measurement/options';
 import { useTuningStore } from '../tuning/tuningStore';
 import { useViewStore } from '../view/viewStore';
 import { usePredictionStore } from './predictionStore';
-
-/** Number of answers cached, so that returning to earlier settings shows them immediately. */
-const KEPT = 40;
+import { useLabCache } from './useLabCache';
 
 /**
  * Whether a simulation may start. It would disturb a measurement, and delay the prediction for the current settings,
@@ -28,71 +25,51 @@ export function useMaySimulate(): ComputedRef<boolean> {
       lab.connection.kind === 'connected' &&
       tuning.isKnown &&
       view.screen === 'live' &&
-      (!prediction.lagging || prediction.healthy.whyNone !== null) &&
+      !prediction.isPending &&
       !(measurement.running || measurement.starting || sweeps.measuring || tuning.dragging),
   );
 }
 
 /**
- * Requests and caches a simulation result for the Live screen's fault-free settings, one request at a time.
+ * Provides a simulation result for the Live screen's settings without faults.
  *
- * @param key cache key, which must change whenever any input of `ask` does
+ * @param details returns the inputs of `ask` besides the setup
  * @param whyNot returns why the current settings have no answer, or null if they may have one
  */
-export function useLabAnswer<Answer>(
-  key: ComputedRef<string>,
-  ask: () => Promise<Answer>,
-  whyNot: () => string | null = () => null,
+export function useLabAnswer<Details, Answer>(
+  details: () => Details,
+  ask: (setup: Setup, details: Details) => Promise<Answer>,
+  whyNot: () => string | null,
 ) {
   const lab = useLabStore();
   const tuning = useTuningStore();
+  const maySimulate = useMaySimulate();
 
-  const answers = shallowReactive(new Map<string, Answer>());
-  const failure = shallowRef<{ readonly key: string; readonly message: string } | null>(null);
-  const last = shallowRef<{ readonly setup: Setup; readonly answer: Answer } | null>(null);
-  const current = computed(() => (lab.scenario === null ? (answers.get(key.value) ?? null) : null));
-  watch(current, (answer) => answer !== null && (last.value = { setup: tuning.healthy, answer }));
-  /** The current answer or, while it is pending, the last one if only timeouts changed, to keep charts stable. */
-  const recent = computed(
-    () =>
-      current.value ??
-      (last.value !== null && sameButTimeouts(last.value.setup, tuning.healthy) ? last.value.answer : null),
+  const question = computed(() => ({ setup: tuning.healthy, details: details() }));
+  const whyUnasked = computed(() =>
+    lab.scenario === null
+      ? (whyNoSurvival(tuning.settings.nodes, NO_FAULTS) ?? whyNot())
+      : 'A scenario is open.',
   );
-
-  /** Reason why there is no answer; null if one exists or is pending. */
-  const whyNone = computed(() => {
-    if (lab.scenario !== null) return 'A scenario is open.';
-    const failed = failure.value?.key === key.value ? failure.value.message : null;
-    return whyNoSurvival(tuning.settings.nodes, NO_FAULTS) ?? whyNot() ?? failed;
+  const { latest, answerTo, refusalOf } = useLabCache({
+    wanted: () => (whyUnasked.value === null ? [question.value] : []),
+    keyOf: (asked) => setupKey(asked.setup) + JSON.stringify(asked.details),
+    ask: (asked) => ask(asked.setup, asked.details),
+    mayAsk: () => maySimulate.value,
   });
+  const current = computed(() => (lab.scenario === null ? (answerTo(question.value) ?? null) : null));
+  watch(current, (answer) => answer !== null && (latest.value = { question: question.value, answer }));
 
-  const mayAsk = useMaySimulate();
-
-  let isAsking = false;
-  async function askUntilCurrent(): Promise<void> {
-    isAsking = true;
-    while (mayAsk.value && current.value === null && whyNone.value === null) {
-      const [asked, setup] = [key.value, tuning.healthy];
-      try {
-        const answer = await ask();
-        answers.set(asked, answer);
-        last.value = { setup, answer };
-        for (const old of [...answers.keys()].slice(0, -KEPT)) answers.delete(old);
-      } catch (error) {
-        failure.value = { key: asked, message: messageOf(error) };
-      }
-    }
-    isAsking = false;
-  }
-
-  watch(
-    [key, mayAsk, () => lab.scenario === null],
-    () => {
-      failure.value = null;
-      if (!isAsking) void askUntilCurrent();
-    },
-    { immediate: true },
-  );
-
-  return { current, recent, whyNone };
+  return {
+    current,
+    /** The current answer or, while it is pending, the last one if only timeouts changed, to keep charts stable. */
+    recent: computed(() => {
+      const last = latest.value;
+      return (
+        current.value ?? (last && sameButTimeouts(last.question.setup, tuning.healthy) ? last.answer : null)
+      );
+    }),
+    /** Reason why there is no answer; null if one exists or is pending. */
+    whyNone: computed(() => whyUnasked.value ?? refusalOf(question.value)),
+  };
 }

@@ -1,6 +1,5 @@
 import { defineStore } from 'pinia';
 import { computed } from 'vue';
-import { isDegraded } from '../../../shared/pools/rangeRows';
 import { timeLimitMs } from '../../../shared/results/timeLimits';
 import { useMeasurementStore } from '../measurement/measurementStore';
 import { asMeasured, requestOf } from '../measurement/options';
@@ -28,7 +27,7 @@ export const useVerdictStore = defineStore('verdict', () => {
     recommendation: recommendation.current,
     isPending: recommendation.current === null && recommendation.whyNone === null,
     recommended: recommendation.recent?.settings ?? null,
-    pools: ranges.pools.filter((pool) => !isDegraded(pool) && !ranges.isRunning(pool)),
+    pools: ranges.pools.filter((pool) => !ranges.isRunning(pool)),
     isOwn: subject.isOwn,
     stabilityOf: ranges.stabilityOf,
   }));

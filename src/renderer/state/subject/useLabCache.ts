@@ -1,0 +1,71 @@
+import { computed, shallowReactive, shallowRef, watch, watchEffect } from 'vue';
+import { messageOf } from '../../../shared/basics/errors';
+
+/** Number of answers cached, so that returning to earlier settings shows them immediately. */
+const KEPT = 100;
+
+export interface LabQuestions<Question, Answer> {
+  /** Returns the questions that the screen needs answered, the most urgent first. */
+  readonly wanted: () => readonly Question[];
+  /** Returns the cache key, which must differ whenever the answer may. */
+  readonly keyOf: (question: Question) => string;
+  readonly ask: (question: Question) => Promise<Answer>;
+  readonly mayAsk: () => boolean;
+}
+
+/**
+ * Requests and caches the answers to the wanted questions. It asks one at a time, which skips settings that the user
+ * only passes through. A refused question is asked again after a pause, or when the wanted ones change.
+ */
+export function useLabCache<Question, Answer>({
+  wanted,
+  keyOf,
+  ask,
+  mayAsk,
+}: LabQuestions<Question, Answer>) {
+  const answers = shallowReactive(new Map<string, Answer>());
+  const refusals = shallowReactive(new Map<string, string>());
+  const pending = shallowReactive(new Map<string, Promise<unknown>>());
+  const latest = shallowRef<{ readonly question: Question; readonly answer: Answer } | null>(null);
+  const keyed = computed(() => wanted().map((question) => ({ question, key: keyOf(question) })));
+  const missing = computed(() => keyed.value.filter(({ key }) => !answers.has(key)));
+
+  async function fetch(question: Question, key: string): Promise<void> {
+    try {
+      const answer = await ask(question);
+      answers.set(key, answer);
+      latest.value = { question, answer };
+      const unwanted = [...answers.keys()].filter((old) => keyed.value.every((one) => one.key !== old));
+      for (const old of unwanted.slice(0, -KEPT)) answers.delete(old);
+    } catch (error) {
+      refusals.set(key, messageOf(error));
+    }
+    pending.delete(key);
+  }
+
+  function request({ question, key }: (typeof keyed.value)[number]): Promise<unknown> {
+    const answered = pending.get(key) ?? fetch(question, key);
+    pending.set(key, answered);
+    return answered;
+  }
+
+  watch([mayAsk, () => keyed.value.map(({ key }) => key).join()], () => {
+    refusals.clear();
+  });
+  watchEffect(() => {
+    if (!mayAsk() || pending.size > 0) return;
+    const next = missing.value.find(({ key }) => !refusals.has(key));
+    if (next !== undefined) void request(next);
+  });
+
+  return {
+    latest,
+    answerTo: (question: Question): Answer | undefined => answers.get(keyOf(question)),
+    refusalOf: (question: Question): string | null => refusals.get(keyOf(question)) ?? null,
+    /** Resolves once the lab has answered or refused every wanted question. */
+    whenComplete: (): Promise<unknown> => Promise.all(missing.value.map(request)),
+    forget(isOutdated: (answer: Answer) => boolean): void {
+      for (const [key, answer] of answers) if (isOutdated(answer)) answers.delete(key);
+    },
+  };
+}
