@@ -29,11 +29,12 @@ export function meaningOf(press: KeyPress, actions: readonly LabAction[]): KeyMe
   return key === 'escape' ? { kind: 'letGo' } : null;
 }
 
+const TEXT_FIELDS =
+  'input:not([type="checkbox"], [type="radio"], [type="range"]), textarea, select, [contenteditable]';
+
 export function pressOf(event: KeyboardEvent): KeyPress {
   const target = event.target instanceof Element ? event.target : null;
-  const isText = target?.closest(
-    'input:not([type="checkbox"], [type="radio"], [type="range"]), textarea, select, [contenteditable]',
-  );
+  const isText = target?.closest(TEXT_FIELDS);
   // Range inputs and the selected option of a segmented control do not use Space, so they do not count as buttons.
   const isButton = target?.closest(
     'button:not(.segment[data-state="on"]), a, summary, input:not([type="range"]), [role="button"], [role="slider"]',
@@ -51,4 +52,9 @@ export function pressOf(event: KeyboardEvent): KeyPress {
 /** Whether a menu or a dialog is open. */
 export function isCovered(): boolean {
   return document.querySelector('[role="dialog"], [role="menu"]') !== null;
+}
+
+/** Whether a field that takes typed keys has the focus. */
+export function isTyping(): boolean {
+  return document.activeElement?.matches(TEXT_FIELDS) ?? false;
 }

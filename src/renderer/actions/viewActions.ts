@@ -95,7 +95,7 @@ export function viewActions() {
       ...always,
       id: 'toggleLegend',
       title: 'Message legend',
-      about: 'Shows or hides what each shape means.',
+      about: 'Shows or hides what each shape means. Pausing, slow motion and enlarging always show it.',
       icon: Shapes,
       run: () => {
         view.legendShown = !view.legendShown;

@@ -54,7 +54,7 @@ const latest = computed(() => lab.events.at(-1));
   border-top: 1px solid var(--line);
   background: var(--surface);
   color: var(--text-soft);
-  font-size: 11.5px;
+  font-size: var(--size-small);
   white-space: nowrap;
 }
 
@@ -88,7 +88,7 @@ const latest = computed(() => lab.events.at(-1));
   overflow: hidden;
   -webkit-box-orient: vertical;
   -webkit-line-clamp: 3;
-  line-height: 12px;
+  line-height: 13px;
   white-space: normal;
   overflow-wrap: anywhere;
 }

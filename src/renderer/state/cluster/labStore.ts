@@ -52,6 +52,10 @@ export const useLabStore = defineStore('lab', () => {
   /** The newest logs of the cluster that is shown. */
   const presentLogs = computed(() => (pausedClusterEnded.value ? null : newest.value.logs));
   const viewPaused = computed(() => held.value !== null);
+  /** Whether the user can follow single messages: in a paused view, in slow motion or in a scenario. */
+  const isStudied = computed(
+    () => viewPaused.value || (cluster.value?.slowdown ?? 1) > 1 || scenario.value !== null,
+  );
 
   function connect(open: Connect): void {
     api = open({
@@ -168,6 +172,7 @@ export const useLabStore = defineStore('lab', () => {
     cluster,
     events,
     viewPaused,
+    isStudied,
     presentLogs,
     keepLogs,
     buffers,

@@ -49,7 +49,8 @@ export const useViewStore = defineStore('view', () => {
   const eventsOpen = ref(false);
   const partitionOpen = ref(false);
   const programsOpen = ref(false);
-  const legendShown = ref(true);
+  /** Whether the legends of the ring and the lanes are shown even at full speed. */
+  const legendShown = ref(false);
   const commitMode = ref<CommitMode>('index');
   const termsMode = ref<TermsMode>('lanes');
   /** Height of the lower panel, px, or null to derive it from the window's height. */

@@ -3,6 +3,7 @@ import { ChartLine, Table2 } from '@lucide/vue';
 import { computed, ref, shallowRef, toValue, watch } from 'vue';
 import { tableOf } from '../../../shared/figures/chartTable';
 import type { Chart, ChartTable, Figure } from '../../../shared/figures/plot';
+import EnlargeButton from '../ui/EnlargeButton.vue';
 import MenuItem from '../ui/MenuItem.vue';
 import ChartMenu from './ChartMenu.vue';
 import PlotCanvas from './PlotCanvas.vue';
@@ -18,6 +19,8 @@ const props = defineProps<{
   label?: string;
   /** Whether the plot contains controls, which the role of an image would hide from screen readers. */
   interactive?: boolean;
+  /** Whether the chart is a part of another card, and so has no frame of its own. */
+  nested?: boolean;
   empty?: string;
   /** Position of the no-data message, chosen so that it does not cover the plotted lines. */
   emptyAt?: 'top' | 'middle' | 'bottom' | 'corner';
@@ -26,7 +29,7 @@ const props = defineProps<{
 const REFRESH_MS = 1000;
 const shown = computed(() => (typeof props.chart === 'function' ? null : props.chart));
 const heading = computed(() => props.title ?? shown.value?.title ?? '');
-const enlarged = ref(false);
+const enlarged = defineModel<boolean>('enlarged', { default: false });
 const asTable = ref(false);
 const table = shallowRef<ChartTable>({ head: [], rows: [] });
 
@@ -42,19 +45,20 @@ watch(asTable, (isShown, _, onCleanup) => {
 </script>
 
 <template>
-  <section class="card chart" :class="{ enlarged }" :aria-label="heading">
+  <section class="chart" :class="{ card: !nested, enlarged }" :aria-label="heading">
     <header>
-      <h2>{{ heading }}</h2>
+      <h2><slot name="title">{{ heading }}</slot></h2>
       <div class="reading">
         <slot name="reading"><span class="about" :title="shown?.about">{{ shown?.about }}</span></slot>
       </div>
       <slot name="tools" />
-      <ChartMenu v-model:enlarged="enlarged" :title="heading" :chart="chart" :file-name="fileName">
+      <ChartMenu :title="heading" :chart="chart" :file-name="fileName">
         <slot name="menu" />
         <MenuItem :icon="asTable ? ChartLine : Table2" @select="asTable = !asTable">
           {{ asTable ? 'Show chart' : 'Show data' }}
         </MenuItem>
       </ChartMenu>
+      <EnlargeButton v-if="!nested" v-model="enlarged" :panel="heading" />
     </header>
     <div v-show="!asTable" class="key">
       <slot name="key"><PlotKey v-if="shown" :plot="shown" /></slot>
@@ -91,9 +95,13 @@ watch(asTable, (isShown, _, onCleanup) => {
 .chart {
   display: flex;
   flex-direction: column;
-  padding: 7px 8px 6px 12px;
+  min-height: 0;
   overflow: hidden;
   container: chart / inline-size;
+}
+
+.card {
+  padding: 7px 8px 6px 12px;
 }
 
 header {
@@ -131,7 +139,7 @@ h2 {
 }
 
 .reading :deep(.large) {
-  font-size: 17px;
+  font-size: var(--size-large);
   letter-spacing: -0.01em;
 }
 
@@ -179,7 +187,7 @@ h2 {
   border-radius: 5px;
   background: color-mix(in srgb, var(--surface) 85%, transparent);
   color: var(--text-soft);
-  font-size: 12px;
+  font-size: var(--size-small);
   text-align: center;
   text-wrap: balance;
   transform: translate(-50%, -50%);
@@ -197,7 +205,6 @@ h2 {
 .empty.corner {
   inset: auto 44px 38px auto;
   max-width: 56%;
-  font-size: 11px;
   text-align: right;
   transform: none;
 }
@@ -210,7 +217,7 @@ h2 {
 
 table {
   width: 100%;
-  font-size: 11px;
+  font-size: var(--size-small);
 }
 
 th {

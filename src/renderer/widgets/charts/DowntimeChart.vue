@@ -20,8 +20,6 @@ import PlotCanvas from './PlotCanvas.vue';
 import PlotKey from './PlotKey.vue';
 
 interface Overlay extends Pick<DowntimeShares, 'name' | 'colour' | 'rival' | 'manualMs' | 'manualRange'> {
-  /** The cluster that the distributions describe, unless their names say otherwise. */
-  readonly cluster: string;
   readonly pinned: readonly PinnedRun[];
 }
 
@@ -130,9 +128,7 @@ function openTrials(atMs: number): void {
         <span>p50 <strong>{{ duration(quantiles?.p50 ?? null) }}</strong></span>
         <span class="more">p99 <strong>{{ duration(quantiles?.p99 ?? null) }}</strong></span>
       </template>
-      <span v-else class="about" :title="overlay?.cluster">{{
-        overlay ? `ms · ${overlay.cluster}` : 'ms'
-      }}</span>
+      <span v-else>ms</span>
       <UiTip v-if="verdict && hasTrials && !reading" :text="verdict.text">
         <span class="verdict" :class="verdict.look" role="img" tabindex="0" :aria-label="verdict.text">
           <component :is="verdict.icon" :size="13" aria-hidden="true" />

@@ -27,7 +27,7 @@ ul {
   gap: 0 10px;
   padding-bottom: 3px;
   color: var(--text-faint);
-  font-size: 10.5px;
+  font-size: var(--size-small);
 }
 
 li {
@@ -35,7 +35,7 @@ li {
   align-items: center;
   gap: 4px;
   min-width: 0;
-  max-width: min(100%, 320px);
+  max-width: 100%;
 }
 
 li > :first-child {

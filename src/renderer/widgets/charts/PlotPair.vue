@@ -7,8 +7,6 @@ import PlotCanvas from './PlotCanvas.vue';
 /** Two plots with the same x axis, side by side. Pointing at either rules both, and shows the default slot as a label. */
 const props = defineProps<{
   plot: Plot & { readonly beneath: Plot };
-  /** The remark after the name of each plot. */
-  remarks: readonly [string, string];
   /** Returns the x value with figures that is nearest to the pointer's, or undefined if there is none. */
   snap: (x: number) => number | undefined;
   titled: boolean;
@@ -26,9 +24,7 @@ const pointed = computed(() => {
 <template>
   <div class="plots">
     <div v-for="(panel, at) in [plot, plot.beneath]" :key="at" class="one">
-      <span class="name" :title="remarks[at]"
-        >{{ panel.y.label }} <span class="by">· {{ remarks[at] }}</span></span
-      >
+      <span class="small soft">{{ panel.y.label }}</span>
       <PlotCanvas
         :plot="panel"
         :titled="titled && 'x'"
@@ -63,22 +59,6 @@ const pointed = computed(() => {
 
 .one :deep(.area) {
   pointer-events: none;
-}
-
-.name {
-  overflow: hidden;
-  color: var(--text-soft);
-  font-size: 10.5px;
-  font-feature-settings: normal;
-  font-variant-numeric: normal;
-  font-weight: 540;
-  text-overflow: ellipsis;
-  white-space: nowrap;
-}
-
-.by {
-  color: var(--text-faint);
-  font-weight: 400;
 }
 
 .rule {

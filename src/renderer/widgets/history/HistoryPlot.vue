@@ -2,7 +2,7 @@
 import { computed, shallowRef, useTemplateRef, watchEffect } from 'vue';
 import { nodeLetter } from '../../../shared/basics/ids';
 import { SvgView } from '../charts/svgView';
-import { useSize } from '../ui/useSize';
+import { pointIn, useSize } from '../ui/useSize';
 import { bandWords } from './bands';
 import { COMMIT_MODES } from './commitLines';
 import ElectionButtons from './ElectionButtons.vue';
@@ -64,15 +64,10 @@ const reading = computed(() => {
 watchEffect(() => {
   emit('read', reading.value);
 });
-
-function point({ clientX, clientY }: PointerEvent): void {
-  const edge = box.value?.getBoundingClientRect();
-  pointer.value = { x: clientX - (edge?.left ?? 0), y: clientY - (edge?.top ?? 0) };
-}
 </script>
 
 <template>
-  <div ref="box" class="history" @pointermove="point" @pointerleave="pointer = null">
+  <div ref="box" class="history" @pointermove="pointer = pointIn(box, $event)" @pointerleave="pointer = null">
     <template v-if="size.width > 0 && scene.episodes.length > 0">
       <SvgView :drawing="drawing" aria-hidden="true" />
       <div v-if="playhead !== undefined" class="line playhead" :style="lineAt(playhead)"></div>
@@ -91,7 +86,7 @@ function point({ clientX, clientY }: PointerEvent): void {
 .history {
   position: absolute;
   inset: 0;
-  font-size: 11px;
+  font-size: var(--size-small);
 
   /* A redraw must not lay out the rest of the window again. */
   contain: strict;

@@ -1,5 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef, watch } from 'vue';
+import { hasClients, isSameLoad } from '../../../shared/cluster/load';
+import { FIRST_SETTINGS } from '../../../shared/cluster/settings';
 import { SYSTEMS } from '../../../shared/systems';
 import { drawLoop } from '../../basics/drawLoop';
 import { count, duration } from '../../basics/format';
@@ -21,6 +23,10 @@ const TERMS_MODES = [
   { value: 'lanes', name: 'a lane per node' },
   { value: 'lines', name: 'lines of term over time' },
 ] as const;
+
+/** Whether the plot stands beneath the enlarged ring, and so counts as enlarged. */
+defineProps<{ projected?: boolean }>();
+const enlarged = ref(false);
 
 const lab = useLabStore();
 const moment = useMomentStore();
@@ -73,6 +79,10 @@ const throughput = computed(() => {
     latency === null ? '' : `, latency p50 ${duration(latency.p50)}, p99 ${duration(latency.p99)}`;
   return `${count(commitsPerSecond)} commits/s${quantiles}`;
 });
+const hasOwnLoad = computed(() => {
+  const { settings = FIRST_SETTINGS } = drawn.value.cluster ?? {};
+  return hasClients(settings) && !isSameLoad(settings, FIRST_SETTINGS);
+});
 const label = computed(
   () =>
     `Role and term of each node, above the ${COMMIT_MODES[mode.value].label}; the highest term is ${drawn.value.cluster?.term ?? 0}.`,
@@ -94,6 +104,9 @@ function open(index: number): void {
 
 <template>
   <ChartCard
+    v-model:enlarged="enlarged"
+    class="magnified"
+    :nested="projected"
     :title="TITLE"
     :label="label"
     :chart="chart"
@@ -104,13 +117,16 @@ function open(index: number): void {
     <template #reading>
       <span v-if="reading !== null" class="values">{{ reading }}</span>
       <ul v-else class="about">
-        <li><i class="outage"></i>time without a leader: click for messages</li>
-        <li v-if="view.termsMode === 'lanes'"><i class="candidate"></i>candidate</li>
-        <li>{{ throughput }}</li>
+        <li v-if="enlarged || projected || hasOwnLoad">{{ throughput }}</li>
+        <template v-if="enlarged || projected || view.legendShown || lab.isStudied">
+          <li><i class="outage"></i>no leader: click for messages</li>
+          <li v-if="view.termsMode === 'lanes'"><i class="candidate"></i>candidate</li>
+        </template>
       </ul>
     </template>
     <template #tools><slot name="tools" /></template>
     <template #menu>
+      <p class="menu-label">{{ throughput }}</p>
       <MenuChoices v-model="view.termsMode" label="Terms" :options="TERMS_MODES" />
       <MenuChoices v-model="mode" label="Commits" :options="modes" />
     </template>

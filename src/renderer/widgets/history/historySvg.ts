@@ -82,7 +82,7 @@ export function historySvg(scene: Scene, width: number, height: number): History
     ? {
         under: gridSvg(terms, pieces, layout.terms),
         over: [
-          text('term', 0, layout.rows.above, { weight: 600, size: TICK_TEXT_PX }),
+          text('term', 0, layout.rows.above, { weight: 600 }),
           ...linesSvg(terms, pieces, layout.terms, spread),
         ],
       }

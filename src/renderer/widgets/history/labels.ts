@@ -1,4 +1,4 @@
-import { TEXT_PX } from '../../../shared/figures/text';
+import { TYPE_PX } from '../ui/typeScale';
 
 export interface Interval {
   readonly left: number;
@@ -29,7 +29,7 @@ const WIDTHS: readonly (readonly [RegExp, number])[] = [
 const USUAL_WIDTH = 0.6;
 const knownWidths = new Map<string, number>();
 
-export function textWidth(text: string, sizePx = TEXT_PX): number {
+export function textWidth(text: string, sizePx = TYPE_PX.small): number {
   let em = 0;
   for (const character of text) {
     const width =
@@ -41,7 +41,11 @@ export function textWidth(text: string, sizePx = TEXT_PX): number {
 }
 
 /** Returns the first text that fits into `roomPx`, or undefined if none does. */
-export function fitting(texts: readonly string[], roomPx: number, sizePx = TEXT_PX): string | undefined {
+export function fitting(
+  texts: readonly string[],
+  roomPx: number,
+  sizePx = TYPE_PX.small,
+): string | undefined {
   return texts.find((text) => textWidth(text, sizePx) <= roomPx);
 }
 

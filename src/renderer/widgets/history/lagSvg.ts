@@ -6,6 +6,7 @@ import { text } from '../../../shared/figures/text';
 import { count } from '../../basics/format';
 import type { Series } from '../../state/cluster/series';
 import { haloed } from './halo';
+import { TYPE_PX } from '../ui/typeScale';
 import { fitting, textWidth } from './labels';
 import type { Panel } from './layout';
 import type { Piece } from './timeAxis';
@@ -14,7 +15,7 @@ import type { Piece } from './timeAxis';
 const BEHIND = 3;
 /** Time that a follower may take to learn of a commit without counting as behind, ms. */
 const LEARNS_WITHIN_MS = 400;
-const SIZE_PX = 10;
+const SIZE_PX = TYPE_PX.small;
 /** Distance by which a label may reach below the panel without touching the times. */
 const OVERHANG_PX = 2;
 /** Distance by which a label may start before the standstill that it describes. */

@@ -1,21 +1,22 @@
 import { nodeLetter, type NodeId } from '../../../shared/basics/ids';
 import { ink, seriesColour } from '../../../shared/figures/look';
 import { element, type SvgElement } from '../../../shared/figures/svg';
-import { text, TEXT_PX } from '../../../shared/figures/text';
+import { text } from '../../../shared/figures/text';
 import { count } from '../../basics/format';
+import { TYPE_PX } from '../ui/typeScale';
 import { bandLabels, type Band, type BandRole } from './bands';
 import { fitting, textWidth } from './labels';
 import type { Panel } from './layout';
-import { MOST_APART } from './termGroups';
 import { isMeasured, type Piece } from './timeAxis';
 
-/** Distances between lanes, px, below which they have no labels: in any cluster, and in one of many nodes. */
-const THIN_PX = { any: 9, many: 14 };
+/** Distance between lanes, px, below which only a leader's lane has a label. */
+const THIN_PX = 12;
+const TEXT_PX = TYPE_PX.small;
 const INSET_PX = 5;
 /** Least width of a candidacy, which often lasts less than a pixel. */
 const CANDIDACY_PX = 5;
 /** Height of the tag that names the leader among thin lanes. */
-const TAG_PX = 13;
+const TAG_PX = 15;
 
 interface Bar {
   readonly band: Band;
@@ -34,9 +35,8 @@ export function lanesSvg(
   panel: Panel,
 ): { readonly under: readonly SvgElement[]; readonly over: readonly SvgElement[] } {
   const pitch = (panel.bottom - panel.top) / Math.max(1, nodes.length);
-  const isThin = pitch < (nodes.length > MOST_APART ? THIN_PX.many : THIN_PX.any);
+  const isThin = pitch < THIN_PX;
   const height = pitch - (isThin ? Math.min(1, pitch / 5) : pitch < 13 ? 1 : pitch < 18 ? 2 : 3);
-  const size = Math.min(TEXT_PX, Math.max(9, height - 1.5));
   const topOf = (node: NodeId) => panel.top + nodes.indexOf(node) * pitch;
   const bars = pieces
     .flatMap((piece) =>
@@ -50,22 +50,21 @@ export function lanesSvg(
       }),
     )
     .filter(({ width }) => width >= 0.5);
-  const namedEvery = Math.ceil(size / pitch);
+  const namedEvery = Math.ceil(TEXT_PX / pitch);
   const names = nodes
     .filter((_, i) => i % namedEvery === 0)
     .map((node) =>
-      text(nodeLetter(node), panel.left - 13, baseline(topOf(node), height, size), {
+      text(nodeLetter(node), panel.left - 13, baseline(topOf(node), height), {
         anchor: 'middle',
         colour: seriesColour(node - 1),
         weight: 650,
-        size,
       }),
     );
   return {
     under: bars.filter(({ band }) => !isCampaign(band)).map(barSvg),
     over: [
       ...bars.filter(({ band }) => isCampaign(band)).map(barSvg),
-      ...bars.flatMap((bar) => (isThin ? leaderTag(bar, panel) : barLabel(bar, size))),
+      ...bars.flatMap((bar) => (isThin ? leaderTag(bar, panel) : barLabel(bar))),
       ...names,
     ],
   };
@@ -75,8 +74,8 @@ function isCampaign({ role }: Band): boolean {
   return role === 'candidate' || role === 'preCandidate';
 }
 
-function baseline(top: number, height: number, size: number): number {
-  return top + height / 2 + size * 0.36;
+function baseline(top: number, height: number): number {
+  return top + height / 2 + TEXT_PX * 0.36;
 }
 
 function barSvg({ band, x, y, width, height }: Bar): SvgElement {
@@ -110,28 +109,28 @@ function lookOf(role: BandRole, colour: string): SvgElement['attributes'] {
   }
 }
 
-function barLabel({ band, isCrowded, x, y, width, height }: Bar, size: number): SvgElement[] {
+function barLabel({ band, isCrowded, x, y, width, height }: Bar): SvgElement[] {
   if (isCrowded && band.role === 'follower') return [];
   const isLeader = band.role === 'leader';
-  const label = fitting(bandLabels(band), width - INSET_PX - 3, isLeader ? size * 1.04 : size);
+  const label = fitting(bandLabels(band), width - INSET_PX - 3, isLeader ? TEXT_PX * 1.04 : TEXT_PX);
   if (label === undefined) return [];
   const isQuiet = band.role === 'follower' || band.role === 'down';
   const look = isLeader
     ? ({ colour: 'paper', weight: 620 } as const)
     : ({ colour: isQuiet ? 'soft' : 'ink' } as const);
-  return [text(label, x + INSET_PX, baseline(y, height, size), { ...look, size })];
+  return [text(label, x + INSET_PX, baseline(y, height), look)];
 }
 
 /** Names a leader and its term on a tag that is taller than its thin lane. */
 function leaderTag({ band, x, y, width, height }: Bar, panel: Panel): SvgElement[] {
   if (band.role !== 'leader') return [];
-  const [name, term, size] = [nodeLetter(band.node), count(band.term), TAG_PX - 3];
-  const label = fitting([`${name} leads term ${term}`, `${name} ${term}`], width - 2 * INSET_PX, size);
+  const [name, term] = [nodeLetter(band.node), count(band.term)];
+  const label = fitting([`${name} leads term ${term}`, `${name} ${term}`], width - 2 * INSET_PX);
   if (label === undefined) return [];
   const top = Math.min(panel.bottom - TAG_PX, Math.max(panel.top, y + (height - TAG_PX) / 2));
-  const box = { x, y: top, width: textWidth(label, size) + 2 * INSET_PX, height: TAG_PX, rx: 3 };
+  const box = { x, y: top, width: textWidth(label) + 2 * INSET_PX, height: TAG_PX, rx: 3 };
   return [
     element('rect', { ...box, fill: ink(seriesColour(band.node - 1)) }),
-    text(label, x + INSET_PX, baseline(top, TAG_PX, size), { colour: 'paper', weight: 620, size }),
+    text(label, x + INSET_PX, baseline(top, TAG_PX), { colour: 'paper', weight: 620 }),
   ];
 }

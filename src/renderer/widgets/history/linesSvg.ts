@@ -3,13 +3,14 @@ import { layerSvg } from '../../../shared/figures/layerSvg';
 import { ink } from '../../../shared/figures/look';
 import { element, type SvgElement } from '../../../shared/figures/svg';
 import { text } from '../../../shared/figures/text';
+import { TYPE_PX } from '../ui/typeScale';
 import { axisFor, type TimeLine, type ValueAxis } from '../charts/timeFigure';
 import type { Panel } from './layout';
 import type { Episode } from './scene';
 import { isMeasured, type Piece } from './timeAxis';
 
 const TICK_EVERY_PX = 26;
-export const TICK_TEXT_PX = 10;
+export const TICK_TEXT_PX = TYPE_PX.tick;
 
 /** The lines of each episode, with their value axes. */
 export interface LineSet {

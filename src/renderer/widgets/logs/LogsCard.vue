@@ -1,6 +1,8 @@
 <script setup lang="ts">
+import { ref } from 'vue';
 import { SYSTEMS } from '../../../shared/systems';
 import { useLabStore } from '../../state/cluster/labStore';
+import EnlargeButton from '../ui/EnlargeButton.vue';
 import ClientBar from './ClientBar.vue';
 import LogRows from './LogRows.vue';
 import LogsFoot from './LogsFoot.vue';
@@ -12,11 +14,13 @@ defineProps<{
   hideClient?: boolean;
 }>();
 const lab = useLabStore();
+const enlarged = ref(false);
 useLogWatch();
 </script>
 
 <template>
-  <section class="card logs" aria-label="Logs">
+  <section class="card logs" :class="{ enlarged }" aria-label="Logs">
+    <EnlargeButton v-model="enlarged" class="corner-button" panel="Logs" />
     <ClientBar v-if="!hideClient" />
     <p v-if="lab.cluster?.system" class="none soft">
       {{ SYSTEMS[lab.cluster.system].name }} does not expose its log. Only the logs of built-in nodes are
@@ -34,7 +38,7 @@ useLogWatch();
   container: logs / inline-size;
   display: flex;
   flex-direction: column;
-  padding: 5px 10px 3px 12px;
+  padding: 5px 36px 3px 12px;
 }
 
 .none {

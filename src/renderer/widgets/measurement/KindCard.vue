@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed } from 'vue';
+import { computed, ref } from 'vue';
 import { facts } from '../../../shared/blocks/blocks';
 import { readingCell } from '../../../shared/blocks/cells';
 import { KIND_WORDS } from '../../../shared/experiment/experimentKinds';
@@ -7,10 +7,12 @@ import { metricsOfRun } from '../../../shared/results/metrics';
 import { plural } from '../../basics/format';
 import type { Measurement } from '../../state/measurement/measurement';
 import BlockList from '../blocks/BlockList.vue';
+import EnlargeButton from '../ui/EnlargeButton.vue';
 
 /** Card with the metrics of a run whose trial type has no elections, updated as trials finish. */
 const props = defineProps<{ run: Measurement }>();
 
+const enlarged = ref(false);
 const title = computed(() => KIND_WORDS[props.run.experiment.kind].title);
 const blocks = computed(() => {
   const { experiment, summary } = props.run;
@@ -23,10 +25,11 @@ const blocks = computed(() => {
 </script>
 
 <template>
-  <section class="card sheet" tabindex="0" :aria-label="title">
+  <section class="card sheet magnified" :class="{ enlarged }" tabindex="0" :aria-label="title">
     <header>
       <h2>{{ title }}</h2>
       <span class="faint small">{{ plural(run.done, 'trial') }}</span>
+      <EnlargeButton v-model="enlarged" :panel="title" />
     </header>
     <BlockList :blocks="blocks" narrow />
   </section>

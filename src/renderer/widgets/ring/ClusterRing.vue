@@ -5,7 +5,8 @@ import { majorityOf, type NodeId } from '../../../shared/basics/ids';
 import { useLabStore } from '../../state/cluster/labStore';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { useViewStore } from '../../state/view/viewStore';
-import { useSize } from '../ui/useSize';
+import EnlargeButton from '../ui/EnlargeButton.vue';
+import { pointIn, useSize } from '../ui/useSize';
 import { groupsOf, isolatedNodes } from './linkFaults';
 import { isCrowded } from './inspectorPlace';
 import { ARC_GAP_PX } from './layout';
@@ -34,6 +35,7 @@ import { useRingLayout } from './useRingLayout';
 import { useRingMenu } from './useRingMenu';
 
 const props = defineProps<{ cluster: ClusterSnapshot }>();
+const enlarged = defineModel<boolean>('enlarged', { default: false });
 
 const lab = useLabStore();
 const view = useViewStore();
@@ -59,14 +61,12 @@ const menu = useRingMenu(stage, () => layout.value);
 const { drag, press, move, release, cancel, swallowClick } = useLinkDrag({
   places: () => layout.value.places,
   reachPx: () => layout.value.radius + ARC_GAP_PX + 6,
-  toLocal: (event) => {
-    const box = stage.value?.getBoundingClientRect();
-    return { x: event.clientX - (box?.left ?? 0), y: event.clientY - (box?.top ?? 0) };
-  },
+  toLocal: (event) => pointIn(stage.value, event),
   drop: (from, to, oneWay) => {
     if (faultsBlocked.value === null) void lab.act(dragAction(running.value, from, to, oneWay));
   },
 });
+const hasLegend = computed(() => enlarged.value || view.legendShown || lab.isStudied);
 const inspectorInMiddle = computed(() => crowded.value && view.selectedNode !== null);
 const dragStart = computed(() => layout.value.places.find((place) => place.id === drag.value?.from));
 
@@ -76,11 +76,12 @@ function click(node: NodeId, event: MouseEvent): void {
 </script>
 
 <template>
-  <section class="card ring" aria-label="The cluster">
+  <section class="card ring" :class="{ enlarged, magnified: !crowded }" aria-label="The cluster">
     <header>
       <PartitionButton />
       <PauseButton class="pushed" />
       <SpeedMenu />
+      <EnlargeButton v-model="enlarged" panel="the ring" />
     </header>
 
     <div
@@ -172,8 +173,8 @@ function click(node: NodeId, event: MouseEvent): void {
       />
     </div>
 
-    <RingNotes :cluster="cluster" :cuts="cuts" :round-trips="bySite !== null" />
-    <RingLegend v-if="view.legendShown || lab.scenario !== null" :complete="lab.scenario !== null" />
+    <RingNotes :cluster="cluster" :cuts="cuts" :round-trips="bySite !== null" :explained="hasLegend" />
+    <RingLegend v-if="hasLegend" />
     <slot />
     <TimeBar v-if="lab.viewPaused" />
     <PartitionDialog />
@@ -202,6 +203,12 @@ header {
   container: buttons / inline-size;
 }
 
+@container buttons (width < 390px) {
+  .pushed :deep(kbd) {
+    display: none;
+  }
+}
+
 @container buttons (width < 320px) {
   header :deep(kbd) {
     display: none;
@@ -216,6 +223,32 @@ header {
 
 .pushed {
   margin-left: auto;
+}
+
+/* An enlarged ring takes the whole height, and everything else stands beside it. */
+.enlarged {
+  display: grid;
+  grid-template: auto auto 1fr auto auto / minmax(0, 1fr) auto;
+}
+
+.enlarged > .stage {
+  grid-area: 1 / 1 / -1;
+}
+
+.enlarged > :not(.stage) {
+  grid-column: 2;
+  max-width: 340px;
+}
+
+.enlarged > header {
+  width: 340px;
+  margin-bottom: 12px;
+}
+
+.enlarged > :deep(.legend) {
+  flex-direction: column;
+  place-self: start center;
+  gap: 3px;
 }
 
 .stage {

@@ -69,7 +69,7 @@ onBeforeUnmount(() => {
 strong {
   min-width: 74px;
   min-height: 22px;
-  font-size: 19px;
+  font-size: var(--size-large);
   font-weight: 640;
   line-height: 1.15;
   text-align: center;

@@ -135,7 +135,7 @@ header {
   border: 1.75px solid var(--node);
   border-radius: 50%;
   font-weight: 680;
-  font-size: 11.5px;
+  font-size: var(--size-small);
 }
 
 .state {
@@ -149,7 +149,7 @@ dl {
   display: grid;
   grid-template-columns: auto 1fr;
   gap: 1px 8px;
-  font-size: 11.5px;
+  font-size: var(--size-small);
 }
 
 dt {

@@ -1,7 +1,8 @@
 <script setup lang="ts">
-import { onBeforeUnmount, onMounted, useTemplateRef } from 'vue';
+import { computed, onBeforeUnmount, onMounted, useTemplateRef } from 'vue';
 import { FAST_FRAME_MS } from '../../../shared/contract/measurement';
 import { useColours } from '../ui/colours';
+import { zoomOf } from '../ui/useSize';
 import { drawLoop } from '../../basics/drawLoop';
 import { useLabStore } from '../../state/cluster/labStore';
 import { useMomentStore } from '../../state/cluster/momentStore';
@@ -23,6 +24,9 @@ const moment = useMomentStore();
 const colours = useColours();
 const canvas = useTemplateRef<HTMLCanvasElement>('canvas');
 
+/** Reading the zoom recalculates styles, so it is not read for each frame. */
+const zoom = computed(() => props.layout.width && zoomOf(canvas.value));
+
 function draw(localMs: number): void {
   const element = canvas.value;
   const context = element?.getContext('2d') ?? null;
@@ -30,8 +34,9 @@ function draw(localMs: number): void {
   const nowMs = lab.buffers.clock.at(localMs - (lab.following ? FAST_FRAME_MS : 0));
   const cluster = lab.view.latest;
   if (element === null || context === null || nowMs === null || cluster === null) return;
-  const width = Math.round(props.layout.width * window.devicePixelRatio);
-  const height = Math.round(props.layout.height * window.devicePixelRatio);
+  const ratio = window.devicePixelRatio * zoom.value;
+  const width = Math.round(props.layout.width * ratio);
+  const height = Math.round(props.layout.height * ratio);
   if (element.width !== width || element.height !== height) {
     element.width = width;
     element.height = height;

@@ -37,8 +37,10 @@ const ofDrag = computed(() => {
   background: var(--accent-soft);
   color: var(--accent);
   font-weight: 520;
-  font-size: 11.5px;
-  white-space: nowrap;
+  font-size: var(--size-small);
+  width: max-content;
+  max-width: 94%;
+  text-align: center;
   transform: translateX(-50%);
   pointer-events: none;
 }

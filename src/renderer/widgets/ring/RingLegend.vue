@@ -1,15 +1,12 @@
 <script setup lang="ts">
 import UiTip from '../ui/UiTip.vue';
-
-/** Unless `complete` is set, the legend has one line, and omits the rarer shapes that do not fit. */
-defineProps<{ complete?: boolean }>();
 </script>
 
 <template>
   <UiTip
     text="Each shape is a real datagram in its sender’s colour. It is shown for at least 250 ms, although delivery on loopback takes about 0.05 ms. A cross marks a rejection or a lost datagram."
   >
-    <ul class="legend" :class="{ complete }" aria-label="Message legend">
+    <ul class="legend" aria-label="Message legend">
       <li>
         <svg viewBox="-6 -6 12 12" aria-hidden="true"><circle class="fill" r="3.6" /></svg>heartbeat
       </li>
@@ -54,11 +51,6 @@ defineProps<{ complete?: boolean }>();
   color: var(--text-faint);
   font-size: var(--size-small);
   line-height: 18px;
-}
-
-.legend:not(.complete) {
-  height: 18px;
-  overflow: hidden;
 }
 
 li {

@@ -47,7 +47,7 @@ rect {
 
 text {
   fill: var(--accent);
-  font-size: 10.5px;
+  font-size: var(--size-small);
   font-weight: 520;
   text-anchor: middle;
   dominant-baseline: central;

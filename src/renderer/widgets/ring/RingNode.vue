@@ -35,12 +35,12 @@ const props = defineProps<{
 
 /** Whether to draw the term inside the disc, because the disc is large and there is no room for labels beside it. */
 const inside = computed(() => !props.words && props.radius >= 34 && props.state !== 'starting');
-const large = computed(() => isLarge(props.radius));
+/** Whether the disc names the role. If it has room for only one of role and term, it shows the term. */
+const large = computed(() => isLarge(props.radius) && (props.words || inside.value));
 /** The term in a disc that is too small for the role. */
 const briefTerm = computed(() =>
   props.radius >= 26 && props.term < 1000 ? `term ${props.term}` : props.term,
 );
-const roleSize = computed(() => Math.min(12.5, Math.max(10.5, props.radius * 0.23)));
 const leads = computed(() => props.state === 'leader' || props.state === 'oldLeader');
 const voters = computed(() =>
   props.votes === null || props.votes === '' ? [] : props.votes.split(',').map(Number),
@@ -85,7 +85,7 @@ const icon = computed(() =>
     />
     <text
       class="letter"
-      :y="large ? -radius * (inside ? 0.36 : leads ? 0.06 : 0.14) : -radius * 0.14"
+      :y="large ? -radius * (inside ? 0.44 : leads ? 0.06 : 0.14) : radius < 17 ? 0 : -radius * 0.1 - 5"
       :font-size="Math.max(12, radius * 0.46)"
     >
       {{ nodeLetter(id) }}
@@ -99,14 +99,11 @@ const icon = computed(() =>
         :needed="votesNeeded"
         :cluster-size="clusterSize"
         :radius="radius"
-        :font-size="roleSize"
       />
-      <text v-else class="role" :y="radius * (inside ? 0.14 : 0.48)" :font-size="roleSize">{{
-        stateWord(state)
-      }}</text>
+      <text v-else class="role" :y="radius * (inside ? 0.14 : 0.48)">{{ stateWord(state) }}</text>
     </template>
-    <text v-if="inside" class="role numbers" :y="radius * 0.52">term {{ term }}</text>
-    <text v-else-if="!large && radius >= 17" class="role tiny" :y="radius * (radius >= 26 ? 0.46 : 0.6)">
+    <text v-if="inside" class="role" :y="radius * 0.14 + 14">term {{ term }}</text>
+    <text v-else-if="!large && radius >= 17" class="role" :y="radius * 0.1 + 10">
       {{ votes !== null ? `${voters.length}/${votesNeeded}` : briefTerm }}
     </text>
 
@@ -132,6 +129,7 @@ const icon = computed(() =>
 <style scoped>
 .node {
   pointer-events: auto;
+  font-size: var(--size-small);
   cursor: grab;
   outline: 0;
 }
@@ -215,14 +213,6 @@ const icon = computed(() =>
   fill: var(--text-soft);
   text-anchor: middle;
   pointer-events: none;
-}
-
-.role.numbers {
-  font-size: 9.5px;
-}
-
-.role.tiny {
-  font-size: 8.5px;
 }
 
 .crown {

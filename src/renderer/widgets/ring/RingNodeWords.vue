@@ -46,7 +46,7 @@ const gone = computed(() => props.state === 'crashed' || props.state === 'starti
 <style scoped>
 .words text {
   fill: var(--text-faint);
-  font-size: 11px;
+  font-size: var(--size-small);
 }
 
 .words.left text {

@@ -13,6 +13,8 @@ defineProps<{
   cuts: string | null;
   /** Whether the ring shows the round trips between sites. */
   roundTrips: boolean;
+  /** Whether the ring's legend is shown. */
+  explained: boolean;
 }>();
 
 const lab = useLabStore();
@@ -31,11 +33,12 @@ const drawnEvery = computed(() => {
     <p v-if="lab.following" class="badge followed">One of the measured clusters</p>
     <p v-if="cuts !== null" class="badge cuts" :title="cuts">{{ cuts }}</p>
     <p v-if="cluster.timersHeld">election timers are off</p>
-    <p v-else-if="cluster.nodes.length > 1 && cuts === null && !lab.following">
-      {{ roundTrips ? 'arc: timeout · ms: round trip' : 'arc: time to election timeout' }}
-    </p>
-    <p v-if="prefersReducedMotion()">messages not animated</p>
-    <p v-else-if="drawnEvery > 1">every {{ ordinal(drawnEvery) }} message drawn</p>
+    <p v-else-if="explained && cluster.nodes.length > 1">arc: election timer</p>
+    <p v-if="roundTrips && cuts === null && !lab.following">ms: round trip</p>
+    <template v-if="explained">
+      <p v-if="prefersReducedMotion()">messages not animated</p>
+      <p v-else-if="drawnEvery > 1">every {{ ordinal(drawnEvery) }} message drawn</p>
+    </template>
   </div>
 </template>
 

@@ -31,7 +31,7 @@ const roundTrips = computed(() => {
 <style scoped>
 text {
   fill: var(--text-soft);
-  font-size: 10.5px;
+  font-size: var(--size-small);
   text-anchor: middle;
   dominant-baseline: central;
 }
@@ -39,7 +39,6 @@ text {
 .name {
   stroke: var(--site);
   stroke-width: 3;
-  font-size: 11px;
   font-weight: 560;
   stroke-linejoin: round;
   paint-order: stroke;

@@ -10,7 +10,6 @@ const props = defineProps<{
   clusterSize: number;
   /** Radius of the node's disc, px. */
   radius: number;
-  fontSize: number;
 }>();
 
 const MOST_DOTS = 9;
@@ -38,7 +37,7 @@ const dots = computed(() => {
         r="3"
       />
     </template>
-    <text v-else dy="3" :font-size="fontSize">{{ voters.length }}/{{ needed }}</text>
+    <text v-else dy="3">{{ voters.length }}/{{ needed }}</text>
   </g>
 </template>
 

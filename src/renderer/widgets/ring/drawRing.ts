@@ -66,7 +66,7 @@ export function drawRing(
   nowMs: number,
   colours: Colours,
 ): void {
-  const ratio = window.devicePixelRatio;
+  const ratio = context.canvas.width / layout.width;
   context.setTransform(ratio, 0, 0, ratio, 0, 0);
   context.clearRect(0, 0, layout.width, layout.height);
   const places = new Map(layout.places.map((place) => [place.id, place]));

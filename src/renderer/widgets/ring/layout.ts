@@ -133,13 +133,13 @@ function placed(
     rx,
     ry,
   );
-  // An odd ring has no node at its bottom. In a low box, stretch it into the room that this leaves.
+  // An odd ring has no node at its bottom. In a low box, stretch it into the room that this leaves; otherwise centre it.
   const lowest = Math.max(...offsets.map(({ y }) => y));
   const stretch = isLow && ry > 0 ? (2 * ry) / (ry + lowest) : 1;
   return offsets.map(({ x: dx, y: dy }, i) => ({
     id: ids[i] ?? i + 1,
     x: width / 2 + dx,
-    y: height / 2 - ry + (dy + ry) * stretch,
+    y: height / 2 + (dy + (ry - lowest) / 2) * stretch,
     side: dx >= -1 ? 'right' : 'left',
     top: n > 2 && i === 0,
   }));

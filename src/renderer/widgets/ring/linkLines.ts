@@ -17,7 +17,7 @@ export interface LinkLine extends DrawnLink {
 /** Maximum number of link labels. More would cover the ring, so only the summary of cuts is shown then. */
 const MOST_LABELS = 4;
 const GAP_PX = 4;
-const LETTER_PX = 6.2;
+const LETTER_PX = 7;
 
 export function linkLines(
   layout: RingLayout,

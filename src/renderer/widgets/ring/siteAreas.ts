@@ -153,12 +153,18 @@ function isClear(outline: readonly Point[], others: readonly SiteArea[], shape: 
   return others.every((other) => areApart(outline, other.outline, AREA_GAP_PX[shape]));
 }
 
-/** Estimates the width of a label's text in the 11 px font, px. */
+/** Estimates the width of a label's text in the 12 px font, px. */
 export function textWidth(text: string): number {
   return Array.from(text).reduce(
     (sum, one) =>
       sum +
-      (/^[ .ijlt-]$/.test(one) ? 4 : /^[a-ln-vx-z\d]$/.test(one) ? 6.6 : /^[A-LN-VX-Z]$/.test(one) ? 8 : 11),
+      (/^[ .ijlt-]$/.test(one)
+        ? 4.3
+        : /^[a-ln-vx-z\d]$/.test(one)
+          ? 7.2
+          : /^[A-LN-VX-Z]$/.test(one)
+            ? 8.7
+            : 12),
     0,
   );
 }

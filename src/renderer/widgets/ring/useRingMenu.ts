@@ -1,6 +1,7 @@
 import { shallowRef, type ShallowRef } from 'vue';
 import type { NodeId } from '../../../shared/basics/ids';
 import { useViewStore } from '../../state/view/viewStore';
+import { zoomOf } from '../ui/useSize';
 import type { RingLayout } from './layout';
 import type { MenuSubject } from './ringMenu';
 
@@ -20,7 +21,13 @@ export function useRingMenu(stage: Readonly<ShallowRef<HTMLElement | null>>, lay
     const place = places.find(({ id }) => id === node);
     if (box === undefined || place === undefined) return;
     view.selectedNode = node;
-    subject.value = { kind: 'node', node, x: box.left + place.x + radius, y: box.top + place.y };
+    const zoom = zoomOf(stage.value);
+    subject.value = {
+      kind: 'node',
+      node,
+      x: box.left + zoom * (place.x + radius),
+      y: box.top + zoom * place.y,
+    };
   }
 
   function openLink(a: NodeId, b: NodeId, { clientX: x, clientY: y }: MouseEvent): void {

@@ -21,3 +21,14 @@ export function useSize(element: Readonly<ShallowRef<HTMLElement | null>>): Read
   });
   return size;
 }
+
+/** Returns the window's pixels per pixel of an element, which exceed 1 in an enlarged panel. */
+export function zoomOf(element: Element | null): number {
+  return element?.currentCSSZoom ?? 1;
+}
+
+/** Returns the pointer's position in an element's own pixels. */
+export function pointIn(element: Element | null, { clientX, clientY }: MouseEvent): { x: number; y: number } {
+  const { left = 0, top = 0 } = element?.getBoundingClientRect() ?? {};
+  return { x: (clientX - left) / zoomOf(element), y: (clientY - top) / zoomOf(element) };
+}
