@@ -1,7 +1,3 @@
-import { plural } from '../../shared/basics/format';
-import { nodeTimeoutsInShort } from '../../shared/cluster/nodeTimeouts';
-import type { ClusterSettings } from '../../shared/cluster/settings';
-
 export * from '../../shared/basics/format';
 
 /** The time of day with milliseconds, local: "12:04:31.204". */
@@ -38,16 +34,4 @@ export function shortNames(names: readonly string[]): string[] {
   return names
     .map((name) => name.slice(0, name.length - domain.length))
     .map((name) => (name.length > LONGEST_NAME ? `…${name.slice(1 - LONGEST_NAME)}` : name));
-}
-
-/** Names the cluster that Live's large figure, verdict, curves and histogram describe. */
-export function clusterInWords({
-  nodes,
-  places,
-  nodeTimeouts,
-}: Pick<ClusterSettings, 'nodes' | 'places' | 'nodeTimeouts'>): string {
-  const sites = places ? ` in ${plural(new Set(places.sites.slice(0, nodes)).size, 'site')}` : '';
-  const own = nodeTimeoutsInShort(nodeTimeouts ?? []);
-  const ranges = own.length > LONGEST_NAME ? 'ranges per node' : own;
-  return [`${plural(nodes, 'node')}${sites}`, ranges, 'no faults'].filter(Boolean).join(', ');
 }

@@ -9,7 +9,6 @@ import type { Stability } from '../predict/stability';
 import type { RunSummary } from '../results/runStatistics';
 import { wayOf, type Pool } from './pool';
 import type { Result } from './result';
-import { hasFaults, setupOf } from './setup';
 
 type Figures = Pick<
   RunSummary,
@@ -24,11 +23,10 @@ export type Standing = 'best' | 'tied' | 'loses';
 export interface RangeRow {
   readonly id: string;
   readonly label: string;
-  /** Differences that the label omits, such as faults or the heartbeat; may be empty. */
+  /** Differences that the label omits, such as the heartbeat; may be empty. */
   readonly detail: string;
   /** Undefined for a row that stands for a run rather than a range. */
   readonly settings?: ClusterSettings;
-  readonly hasFaults?: boolean;
   readonly isCurrent?: boolean;
   /** Whether this is the one range that the lab advises, by measurement or else by prediction. */
   readonly isRecommended?: boolean | undefined;
@@ -49,8 +47,6 @@ export interface RangeRow {
       })
     | null;
 }
-
-export const isDegraded = ({ experiment }: Pool): boolean => hasFaults(setupOf(experiment));
 
 /** Builds a row for each pool and each unmeasured range, ordered by their timeouts. */
 export function rangeRows(

@@ -2,9 +2,8 @@
 import { computed } from 'vue';
 import { useLabStore } from '../../state/cluster/labStore';
 import type { Pool } from '../../../shared/pools/pool';
-import { isDegraded } from '../../../shared/pools/rangeRows';
 import { timeoutsOf } from '../../../shared/predict/advice';
-import { clusterInWords, plural, rangeInWords } from '../../basics/format';
+import { rangeInWords } from '../../basics/format';
 import { NO_SPREAD } from '../../../shared/results/spread';
 import { sameSetup, setupOf } from '../../../shared/pools/setup';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
@@ -36,20 +35,14 @@ function nameOf(pool: Pool | null): string {
 const colourOf = (pool: Pool | null) =>
   table.colourOf(timeoutsOf(pool?.experiment.cluster ?? tuning.settings));
 // Separate computeds keep the chart from being rebuilt by frames that change none of its parts.
-const name = computed(() => nameOf(subject.result));
+const name = computed(() => (tuning.faults === null ? nameOf(subject.result) : `With ${tuning.faults}`));
 const colour = computed(() => colourOf(subject.result));
-const rivalName = computed(() => nameOf(table.rival));
-const rivalColour = computed(() => colourOf(table.rival));
+const rivalName = computed(() => (tuning.faults === null ? nameOf(table.rival) : 'Without faults'));
+const rivalColour = computed(() => (tuning.faults === null ? colourOf(table.rival) : 'grey'));
 const rivalSpread = computed(() => rival.run.value?.spread ?? NO_SPREAD);
-const cluster = computed(() =>
-  subject.result !== null && isDegraded(subject.result)
-    ? plural(tuning.settings.nodes, 'node')
-    : clusterInWords(tuning.lettered),
-);
 const overlay = computed(() => ({
   name: name.value,
   colour: colour.value,
-  cluster: cluster.value,
   rival:
     rivalSpread.value.trials === 0
       ? null
@@ -59,7 +52,7 @@ const overlay = computed(() => ({
   manualMs: subject.manual.flatMap(({ downtimeMs, reachable, cluster: { nodes } }) =>
     reachable >= nodes - 1 ? downtimeMs : [],
   ),
-  manualRange: rangeInWords(tuning.settings),
+  manualRange: tuning.faults === null ? rangeInWords(tuning.settings) : 'Without faults',
 }));
 const predictedMs = computed(() => prediction.shown.downtimesMs);
 /** Placeholder text for an empty downtime chart: why there is no data, or how to start a measurement. */
@@ -71,9 +64,9 @@ const invitation = computed(() => {
   }
   const hasChart = predictedMs.value.length > 0 || overlay.value.rival !== null;
   if (hasChart || measurement.running) return '';
-  if (tuning.settings.nodes < 3 && tuning.unsurvivable !== null) return 'A crash would leave no leader.';
+  if (tuning.unsurvivable !== null) return 'A crash would leave no leader.';
   return (
-    (lab.running && tuning.unmeasurableWithoutFaults) ??
+    (lab.running && tuning.unmeasurable) ??
     `Press M to measure ${taskInWords(asMeasured(options, tuning.system), tuning.settings)}.`
   );
 });

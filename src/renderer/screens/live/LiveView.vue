@@ -1,9 +1,9 @@
 <script setup lang="ts">
-import { computed, useTemplateRef } from 'vue';
+import { computed, ref, useTemplateRef } from 'vue';
+import type { ClusterSnapshot } from '../../../shared/cluster/clusterSnapshot';
 import { KIND_TRAITS } from '../../../shared/experiment/experimentKinds';
-import { experimentOf } from '../../../shared/pools/setup';
-import { nodesDiffer } from '../../../shared/results/wins';
-import { useTuningStore } from '../../state/tuning/tuningStore';
+import { isCovered, isTyping } from '../../actions/shortcuts';
+import { share } from '../../basics/share';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { useSubjectStore } from '../../state/subject/subjectStore';
 import KindCard from '../../widgets/measurement/KindCard.vue';
@@ -16,8 +16,8 @@ import ControlPanel from '../../widgets/tuning/ControlPanel.vue';
 import { useSize } from '../../widgets/ui/useSize';
 import { useViewStore } from '../../state/view/viewStore';
 import { useLabStore } from '../../state/cluster/labStore';
-import FaultCost from './FaultCost.vue';
 import LiveDowntime from './LiveDowntime.vue';
+import LiveFaults from './LiveFaults.vue';
 import LowerRowSwitch from './LowerRowSwitch.vue';
 import NoCluster from './NoCluster.vue';
 import PanelResizer from './PanelResizer.vue';
@@ -27,16 +27,29 @@ const lab = useLabStore();
 const view = useViewStore();
 const measurement = useMeasurementStore();
 const subject = useSubjectStore();
-const tuning = useTuningStore();
 
 const MIN_LOWER_PX = 176;
 const MIN_UPPER_PX = 280;
 const size = useSize(useTemplateRef<HTMLElement>('root'));
 const lowerSize = useSize(useTemplateRef<HTMLElement>('lower'));
 const maxLowerPx = computed(() => Math.max(MIN_LOWER_PX, size.value.height - MIN_UPPER_PX));
-const ringClass = computed(() => ({ wide: lab.scenario !== null }));
+const sideSize = useSize(useTemplateRef<HTMLElement>('side'));
+const upperSize = useSize(useTemplateRef<HTMLElement>('upper'));
+const isRingEnlarged = ref(false);
+
+/** The choice of panels. It waits while the user types, because another window can end the cluster or open a lesson. */
+const panels = computed<{ scenario: string | null; elects: boolean }>((last) => {
+  const next = { scenario: lab.scenario?.name ?? null, elects: KIND_TRAITS[measurement.options.kind].elects };
+  return lab.view.frames > 0 && last !== undefined && isTyping() ? last : share(last, next);
+});
+/** The ring's cluster. The last one stays while a dialog is open, which may be one of the ring's own. */
+const cluster = computed<ClusterSnapshot | null>(
+  (last = null) => lab.view.cluster ?? (isCovered() ? last : null),
+);
+
+/** Whether the left column needs more height than the upper row has, and so extends into the lower row. */
+const isTall = computed(() => sideSize.value.height > upperSize.value.height + 1);
 const nodes = computed(() => lab.cluster?.nodes.length ?? 0);
-const hasWinners = computed(() => lab.scenario === null && nodesDiffer(experimentOf(tuning.healthy)));
 const style = computed(() =>
   view.lowerPanelPx === null
     ? { '--nodes': nodes.value }
@@ -48,22 +61,32 @@ const style = computed(() =>
   <div
     ref="root"
     class="live"
-    :class="{ 'with-logs': view.lowerRow === 'logs', 'with-winners': hasWinners }"
+    :class="{ 'with-logs': view.lowerRow === 'logs', tall: isTall, projected: isRingEnlarged }"
     :style="style"
   >
-    <ScenarioNotice v-if="lab.scenario !== null" :name="lab.scenario.name" />
-    <template v-else>
-      <div class="side">
+    <div ref="upper" class="upper-row"></div>
+    <ScenarioNotice v-if="panels.scenario !== null" class="first" :name="panels.scenario" />
+    <div
+      v-show="panels.scenario === null"
+      ref="side"
+      class="side"
+      :style="{ '--spare': `${size.height - sideSize.height}px` }"
+    >
+      <template v-if="panels.scenario === null">
         <ControlPanel class="settings" />
-        <AnswerCard v-if="KIND_TRAITS[measurement.options.kind].elects" class="result" />
+        <AnswerCard v-if="panels.elects" class="result" />
         <KindCard v-else-if="subject.run !== null" class="result" :run="subject.run" />
-      </div>
-      <ComparisonCard />
-    </template>
-    <ClusterRing v-if="lab.cluster !== null" :class="ringClass" :cluster="lab.cluster"
-      ><FaultCost v-if="lab.scenario === null"
+      </template>
+    </div>
+    <ComparisonCard v-if="panels.scenario === null" />
+    <ClusterRing
+      v-if="cluster !== null"
+      v-model:enlarged="isRingEnlarged"
+      :class="{ wide: panels.scenario !== null }"
+      :cluster="cluster"
+      ><LiveFaults v-if="lab.scenario === null"
     /></ClusterRing>
-    <NoCluster v-else :class="ringClass" />
+    <NoCluster v-else :class="{ wide: panels.scenario !== null }" />
     <PanelResizer
       class="edge"
       :px="lowerSize.height"
@@ -77,10 +100,10 @@ const style = computed(() =>
         <LogsCard />
       </div>
       <template v-else>
-        <TermsAndCommits
+        <TermsAndCommits :projected="isRingEnlarged" :class="{ card: isRingEnlarged }"
           ><template #tools><LowerRowSwitch /></template
         ></TermsAndCommits>
-        <LiveDowntime v-if="lab.scenario === null" />
+        <LiveDowntime v-if="lab.scenario === null && !isRingEnlarged" />
       </template>
     </div>
   </div>
@@ -88,7 +111,7 @@ const style = computed(() =>
 
 <style scoped>
 .live {
-  --usual: clamp(200px, 40vh - 45px, 420px);
+  --usual: clamp(200px, 40vh - 60px, 420px);
   --lower: var(--usual);
   --side: clamp(252px, 22.5vw, 380px);
   --ring: clamp(250px, 40vw - 172px, 580px);
@@ -107,21 +130,36 @@ const style = computed(() =>
   --lower: max(var(--usual), min(var(--nodes, 0) * 25px + 106px, 46%));
 }
 
+.upper-row,
+.first {
+  grid-area: 1 / 1;
+}
+
 .side {
   display: flex;
   flex-direction: column;
+  grid-area: 1 / 1 / -1;
+  align-self: start;
   gap: var(--gap);
   min-width: 0;
-  min-height: 0;
+  min-height: calc(100% - var(--lower) - var(--gap));
+  max-height: 100%;
 }
 
 .settings {
   flex: 0 1 auto;
 }
 
-/* If both cards cannot fit, the large figure stays in view and the settings scroll. */
+/* If both cards cannot fit, they scroll, and the large figure stays in view. */
 .result {
-  flex: 1 0 84px;
+  flex: 1 1 auto;
+  min-height: 96px;
+}
+
+/* The card fills its column without adding to the height from which `isTall` is derived. */
+.tall .result:not(.enlarged) {
+  margin-bottom: calc(-1 * var(--spare));
+  padding-bottom: var(--spare);
 }
 
 .wide {
@@ -139,13 +177,23 @@ const style = computed(() =>
   gap: var(--gap);
 }
 
-/* An open fold or the winners need more height than the upper row has, so their column extends into the lower row. */
-.live:is(.with-winners, :has(.side details[open])) .side {
-  grid-area: 1 / 1 / -1;
+.tall :is(.edge, .lower) {
+  grid-column-start: 2;
 }
 
-.live:is(.with-winners, :has(.side details[open])) :is(.edge, .lower) {
-  grid-column-start: 2;
+/* The lower row stays beneath the enlarged ring, and is magnified with it. */
+.projected {
+  --lower: 32vh !important;
+  --beneath: calc(var(--lower) + var(--gap));
+}
+
+.projected .lower {
+  grid-column-start: 1;
+  visibility: visible;
+}
+
+.projected .lower :deep(.chart > *) {
+  zoom: var(--zoom);
 }
 
 .lower > :only-child {

@@ -92,7 +92,7 @@ const instead = computed(() => {
 }
 
 h2 {
-  font-size: 16px;
+  font-size: var(--size-large);
 }
 
 .button {

@@ -1,9 +1,6 @@
-import { duration, inSeries, interval, rangeInWords } from '../../basics/format';
+import { inSeries } from '../../basics/format';
 import { capitalised } from '../../../shared/basics/format';
 import { nodeLetter } from '../../../shared/basics/ids';
-import type { ClusterSettings } from '../../../shared/cluster/settings';
-import { KIND_WORDS, type ExperimentKind } from '../../../shared/experiment/experimentKinds';
-import type { Answer } from '../../state/subject/answerStore';
 import { shortName, type Site } from '../../widgets/ring/sites';
 
 /**
@@ -34,13 +31,4 @@ function cutOff(sites: readonly Site[], sides: readonly string[]): string | null
     .toSorted((a, b) => a.nodes.length - b.nodes.length);
   if (site === undefined) return null;
   return `site ${shortName(site.name)} (${site.nodes.map(nodeLetter).join(', ')}) is cut off`;
-}
-
-/** Says what a further failure costs a cluster with faults. */
-export function costInWords(kind: ExperimentKind, settings: ClusterSettings, answer: Answer): string {
-  const { source, rate, splitVotes, p99Ms } = answer;
-  const occasion = kind === 'leader-crash' ? 'If the leader fails now' : KIND_WORDS[kind].title;
-  const p99 = p99Ms === null ? '' : `, p99 ${duration(p99Ms)}`;
-  const bounds = source === 'predicted' ? '' : ` (${interval(splitVotes)})`;
-  return `${occasion}: ${rate}${bounds} split votes${p99} at ${rangeInWords(settings)} (${source}).`;
 }

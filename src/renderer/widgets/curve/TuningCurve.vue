@@ -4,7 +4,7 @@ import type { Timeouts } from '../../../shared/predict/advice';
 import type { CurveSample } from '../../../shared/predict/curve';
 import { predictedPercent } from '../../../shared/predict/predictedRate';
 import { useActions } from '../../actions/useActions';
-import { clusterInWords, count, duration, rangeInWords } from '../../basics/format';
+import { count, duration, inSeries, plural, rangeInWords } from '../../basics/format';
 import { useSweepStore } from '../../state/experiments/sweepStore';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { MAXIMUM, useCurveStore } from '../../state/subject/curveStore';
@@ -46,15 +46,15 @@ const chart = computed(() => {
     ...{ current: onCurve(curve.current), recommended: onCurve(curve.advised) },
     colourOf: table.colourOf,
     target: measurement.target,
-    about: [clusterInWords(tuning.lettered), ...held.value].join(', '),
+    about: [plural(tuning.settings.nodes, 'node'), 'no faults', ...held.value].join(', '),
   });
 });
 /** The settings that the curve holds constant, as far as a reader could mistake them. */
 const held = computed(() => {
   const { minMs, heartbeatMs } = curve.pace;
   return [
-    ...(axis.value.hasOwnMaximum ? [`minimum ${minMs} ms`] : []),
-    ...(heartbeatMs === curve.current.heartbeatMs ? [] : [`heartbeat ${heartbeatMs} ms`]),
+    ...(axis.value.hasOwnMaximum ? [`a minimum of ${minMs} ms`] : []),
+    ...(heartbeatMs === curve.current.heartbeatMs ? [] : [`a heartbeat of ${heartbeatMs} ms`]),
   ];
 });
 
@@ -82,7 +82,11 @@ function snap(ms: number): number | undefined {
 }
 const figuresOf = ({ splitVotes, crashes, p99Ms }: CurveSample): string =>
   `${predictedPercent(splitVotes.value, crashes)} split, p99 ${duration(p99Ms)}`;
-const remark = computed(() => [...held.value, 'no faults'].join(', '));
+/** The legend omits the marked ranges, whose colours the table explains. */
+const key = computed(() => {
+  const { beneath: _, layers, ...plot } = chart.value;
+  return { ...plot, layers: layers.filter(({ kind }) => kind !== 'marks') };
+});
 
 const progress = computed(() => {
   if (!sweeps.measuring || sweeps.latest === null) return null;
@@ -94,15 +98,15 @@ const progress = computed(() => {
 </script>
 
 <template>
-  <ChartCard :chart="chart" :empty="empty" file-name="tuning-curve-chart">
-    <template #reading><PlotKey v-if="curve.axis !== null" :plot="chart" /></template>
+  <ChartCard :chart="chart" :empty="empty" file-name="tuning-curve-chart" nested>
+    <template v-if="held.length > 0" #title>With {{ inSeries(held) }}</template>
+    <template #reading><PlotKey v-if="curve.axis !== null" :plot="key" /></template>
     <template #menu><ActionItem :action="actions.measureSeries" /></template>
     <template #key><span></span></template>
     <div v-show="curve.axis !== null" ref="plots" class="pair" :class="{ clickable: curve.line.length > 0 }">
       <PlotPair
         v-slot="{ x }"
         :plot="chart"
-        :remarks="[remark, remark]"
         :snap="snap"
         :titled="size.height >= TITLED_FROM_PX"
         @choose="choose"
@@ -123,20 +127,16 @@ const progress = computed(() => {
 </template>
 
 <style scoped>
-.chart:not(.enlarged) {
-  padding: 0;
-  border: 0;
-  border-radius: 0;
-  box-shadow: none;
+.chart :deep(h2) {
+  font-size: var(--size-small);
+  white-space: normal;
 }
 
-.chart:not(.enlarged) :deep(h2) {
-  font-size: var(--size-small);
+.chart :deep(.reading) {
+  flex-basis: max-content;
 }
 
 .chart :deep(ul) {
-  flex-wrap: nowrap;
-  min-width: 0;
   padding: 0;
 }
 
@@ -145,26 +145,8 @@ const progress = computed(() => {
   inset: 0;
 }
 
-/* The legend's second entry explains the dashed line, which needs it least. */
-@container chart (width < 480px) {
-  .chart :deep(li:nth-child(2)) {
-    display: none;
-  }
-}
-
-@container chart (width < 340px) {
-  .chart :deep(ul) {
-    display: none;
-  }
-}
-
 .clickable :deep(canvas) {
   cursor: pointer;
-}
-
-/* Narrow the swatches after the first so that the legend fits one row. */
-.chart :deep(li + li svg) {
-  margin: 0 -3px;
 }
 
 footer {

@@ -1,24 +1,16 @@
 <script setup lang="ts">
 import { TriangleAlert } from '@lucide/vue';
-import { computed } from 'vue';
-import { KIND_TRAITS, KIND_WORDS } from '../../../shared/experiment/experimentKinds';
+import { computed, ref } from 'vue';
+import { hasNodeTimeouts } from '../../../shared/cluster/nodeTimeouts';
+import { KIND_WORDS } from '../../../shared/experiment/experimentKinds';
 import { jitterInShort } from '../../../shared/predict/caveatWords';
 import { unfinishedInWords } from '../../../shared/results/runStatistics';
 import { TARGET_LIMITS } from '../../../shared/results/target';
 import { winsBasis } from '../../../shared/results/wins';
 import { violationInWords } from '../../../shared/safety/safetyReport';
-import {
-  capitalised,
-  clusterInWords,
-  count,
-  duration,
-  interval,
-  plural,
-  rangeInWords,
-} from '../../basics/format';
+import { capitalised, count, duration, interval, plural, rangeInWords } from '../../basics/format';
 import { useActions } from '../../actions/useActions';
 import { NO_FAULTS, sameSetup, setupOf } from '../../../shared/pools/setup';
-import { whyNoSurvival } from '../../state/measurement/options';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { useAnswerStore } from '../../state/subject/answerStore';
 import { usePredictionStore } from '../../state/subject/predictionStore';
@@ -26,6 +18,7 @@ import { useSubjectStore } from '../../state/subject/subjectStore';
 import { useTableStore } from '../../state/subject/tableStore';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 import ActionButton from '../ui/ActionButton.vue';
+import EnlargeButton from '../ui/EnlargeButton.vue';
 import NumberField from '../ui/NumberField.vue';
 import UiTip from '../ui/UiTip.vue';
 import {
@@ -55,39 +48,36 @@ function setTarget(percent: number | null): void {
   measurement.target = percent === null ? null : Number((percent / 100).toPrecision(12));
 }
 
+const enlarged = ref(false);
+const hasOwnRanges = computed(() => hasNodeTimeouts(tuning.settings));
+const range = computed(() =>
+  hasOwnRanges.value ? 'with ranges per node' : `at ${rangeInWords(tuning.settings)}`,
+);
 const answer = computed(() => answers.answer);
 const jitter = computed(() =>
-  jitterInShort(table.rows.find(({ isCurrent }) => isCurrent)?.forecast?.caveats ?? {}),
+  tuning.faults === null
+    ? jitterInShort(table.rows.find(({ isCurrent }) => isCurrent)?.forecast?.caveats ?? {})
+    : null,
 );
-/** Whether the cluster has neither faults nor unequal nodes, so that its name can make room for other lines. */
-const isPlain = computed(() => tuning.faults === null && answers.winners.length === 0);
 const isMeasured = computed(() => answer.value !== null && answer.value.source !== 'predicted');
-const tooSmall = computed(() =>
-  KIND_TRAITS[measurement.options.kind].struck ? whyNoSurvival(tuning.settings.nodes, NO_FAULTS) : null,
-);
-const showsSplitVote = computed(
-  () =>
-    !measurement.running &&
-    subject.result === subject.healthy &&
-    actions.splitVoteTimeline.blocked() === null,
-);
+const showsSplitVote = computed(() => !measurement.running && actions.splitVoteTimeline.blocked() === null);
 const trial = computed(() => KIND_WORDS[measurement.options.kind].trial);
 const sample = computed(() => {
   const { successes = 0, n = 0 } = answer.value?.splitVotes ?? {};
   if (isMeasured.value) return `${count(successes)} of ${plural(n, ...trial.value)}`;
   return n === 0 ? 'by formula' : `${count(n)} simulated`;
 });
-const parts = computed(() => machineInWords(isMeasured.value ? prediction.healthy : null, answers.added));
+const parts = computed(() => machineInWords(isMeasured.value ? prediction.shown : null, answers.added));
 const arePartsNotable = computed(
   () => !measurement.running && isMachineNotable(answer.value?.splitVotes.value ?? null, answers.added),
 );
-const assumed = computed(() => assumedInWords(isMeasured.value ? subject.healthy : null, tuning.healthy));
+const assumed = computed(() => assumedInWords(isMeasured.value ? subject.result : null, tuning.healthy));
 /** The trials on screen, or a run of these settings that ended before its first trial. */
 const stopped = computed(
   () =>
-    subject.healthy ??
+    subject.result ??
     measurement.runs.find(
-      ({ experiment, state }) => state !== 'failed' && sameSetup(setupOf(experiment), tuning.healthy),
+      ({ experiment, state }) => state !== 'failed' && sameSetup(setupOf(experiment), tuning.setup),
     ),
 );
 const violation = computed(() =>
@@ -98,33 +88,35 @@ const violation = computed(() =>
 );
 const interruption = computed(() => (measurement.running ? '' : interruptionInWords(stopped.value?.summary)));
 const warnings = computed(() =>
-  answerWarnings(measurement.running ? null : subject.healthy, prediction.spurious),
+  answerWarnings(measurement.running ? null : subject.result, prediction.spurious),
 );
 </script>
 
 <template>
-  <section class="card answer" tabindex="0" aria-label="Split-vote rate">
+  <section class="card answer magnified" :class="{ enlarged }" tabindex="0" aria-label="Split-vote rate">
     <p v-if="violation" class="violation selectable" role="alert">{{ violation }}</p>
     <header>
       <UiTip
         text="A split vote is an election in which no candidate gets a majority, so the cluster must wait for another timeout."
         side="right"
       >
-        <h2>Split votes at {{ rangeInWords(tuning.settings) }}</h2>
+        <h2>
+          Split votes {{ range
+          }}<template v-if="tuning.faults">, <span class="warn">with {{ tuning.faults }}</span></template>
+        </h2>
       </UiTip>
-      <span v-if="answer && !tooSmall" class="source" :class="{ measured: isMeasured }">{{
-        capitalised(answer.source)
-      }}</span>
+      <EnlargeButton v-model="enlarged" panel="the split-vote rate" />
     </header>
-    <p v-if="tooSmall" class="none warn" role="status">{{ tooSmall }}</p>
+    <p v-if="tuning.unsurvivable" class="none warn" role="status">{{ tuning.unsurvivable }}</p>
     <template v-else>
       <template v-if="answer">
         <p
           class="figure selectable"
-          :class="{ waiting: !isMeasured && prediction.lagging, long: answer.rate.length > 6 }"
+          :class="{ waiting: !isMeasured && prediction.isPending, long: answer.rate.length > 6 }"
         >
           <strong>{{ answer.rate }}</strong>
-          <span class="soft">
+          <span class="soft small">
+            <span class="source" :class="{ measured: isMeasured }">{{ capitalised(answer.source) }}</span>
             <span v-if="answer.splitVotes.n > 0">95% CI {{ interval(answer.splitVotes) }}</span>
             <span>{{ sample }}</span>
           </span>
@@ -144,8 +136,8 @@ const warnings = computed(() =>
       </template>
       <p v-else class="none soft">
         {{
-          prediction.healthy.whyNone ??
-          (prediction.lagging ? 'Predicting…' : 'No prediction for these settings.')
+          prediction.shown.whyNone ??
+          (prediction.isPending ? 'Predicting…' : 'No prediction for these settings.')
         }}
       </p>
       <UiTip
@@ -155,11 +147,7 @@ const warnings = computed(() =>
       >
         <p class="soft small" role="status">{{ interruption }}</p>
       </UiTip>
-      <p v-if="answer" class="faint small">
-        <span v-if="!isPlain || jitter === null" :class="{ obvious: isPlain }"
-          >{{ clusterInWords(tuning.lettered) }} · </span
-        >{{ assumed }}
-      </p>
+      <p v-if="answer" class="faint small">{{ assumed }}</p>
       <p v-if="answer && arePartsNotable" class="soft small">{{ parts }}</p>
       <TargetVerdict />
     </template>
@@ -167,14 +155,14 @@ const warnings = computed(() =>
       <TriangleAlert :size="13" aria-hidden="true" />{{ warning }}
     </p>
     <WhoWins
-      v-if="answer && !tooSmall && answers.winners.length > 0"
+      v-if="answer && !tuning.unsurvivable && !hasOwnRanges"
       :winners="answers.winners"
       :basis="winsBasis(measurement.options.kind)"
     />
-    <div v-if="!tooSmall" class="last">
+    <div class="last">
       <ActionButton v-if="showsSplitVote" :action="actions.splitVoteTimeline" look="quiet" small />
     </div>
-    <details v-if="!tooSmall" class="fold">
+    <details class="fold">
       <summary>Details and target</summary>
       <div class="target">
         <NumberField
@@ -203,30 +191,39 @@ const warnings = computed(() =>
   display: grid;
   grid-template-columns: minmax(0, 1fr);
   align-content: start;
-  gap: clamp(0px, 1.25vh - 7px, 7px);
+  gap: clamp(0px, 1.25vh - 8px, 7px);
   padding: clamp(7px, 1.2vh, 14px) 12px 2px;
   overflow: hidden auto;
 }
 
 header {
   display: flex;
-  align-items: center;
+  align-items: start;
   justify-content: space-between;
-  gap: 8px;
-  min-height: 20px;
+}
+
+h2 {
+  line-height: 1.3;
+}
+
+h2 span {
+  display: inline-block;
+}
+
+header :deep(.button) {
+  margin: -4px -6px -4px 0;
 }
 
 .source {
-  padding: 1px 8px;
+  justify-self: start;
+  padding: 0 7px;
   border: 1px dashed var(--control-line);
   border-radius: 10px;
-  color: var(--text-soft);
-  font-size: var(--size-small);
   font-weight: 560;
 }
 
 .source.measured {
-  border: 1px solid transparent;
+  border-color: transparent;
   background: var(--accent-soft);
   color: var(--accent);
 }
@@ -238,7 +235,7 @@ header {
 }
 
 .figure strong {
-  font-size: clamp(30px, min(5.4vh, 3.1vw), 60px);
+  font-size: var(--size-figure);
   font-weight: 680;
   letter-spacing: -0.03em;
   line-height: 1.1;
@@ -246,12 +243,11 @@ header {
 
 .figure > span {
   display: grid;
-  font-size: calc(var(--size-body) - 1px);
-  line-height: 1.3;
+  line-height: 1.25;
 }
 
 .figure.long strong {
-  font-size: 26px;
+  zoom: 0.7;
 }
 
 .waiting strong {
@@ -284,7 +280,7 @@ header {
 .none {
   min-height: 64px;
   padding: 6px 0;
-  font-size: 14px;
+  font-size: var(--size-title);
 }
 
 .violation {
@@ -296,10 +292,8 @@ header {
   color: var(--warn);
 }
 
-/* In a short window, the line that this saves keeps the details in view. */
-@media (height < 720px) {
-  .obvious {
-    display: none;
-  }
+.enlarged {
+  grid-template-columns: minmax(0, calc(420px * var(--zoom)));
+  justify-content: center;
 }
 </style>

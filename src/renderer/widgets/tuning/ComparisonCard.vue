@@ -1,8 +1,9 @@
 <script setup lang="ts">
-import { computed } from 'vue';
+import { computed, ref } from 'vue';
+import { hasNodeTimeouts } from '../../../shared/cluster/nodeTimeouts';
 import { isFirstClick, type LabAction } from '../../actions/action';
 import { useActions } from '../../actions/useActions';
-import { clusterInWords, duration } from '../../basics/format';
+import { duration } from '../../basics/format';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { useExportStore } from '../../state/subject/exportStore';
 import { useRangesStore } from '../../state/subject/rangesStore';
@@ -13,8 +14,10 @@ import { useTuningStore } from '../../state/tuning/tuningStore';
 import TuningCurve from '../curve/TuningCurve.vue';
 import MeasurementProgress from '../measurement/MeasurementProgress.vue';
 import ActionButton from '../ui/ActionButton.vue';
+import EnlargeButton from '../ui/EnlargeButton.vue';
 import RangeTable from './RangeTable.vue';
 import { useVerdictWords } from './useVerdictWords';
+import WhoWins from './WhoWins.vue';
 
 /** The verdict on which timeout range to use, the one main action, and the table and curves behind the verdict. */
 const tuning = useTuningStore();
@@ -26,6 +29,7 @@ const subject = useSubjectStore();
 const exports = useExportStore();
 const actions = useActions();
 const { verdict, warning, note } = useVerdictWords();
+const enlarged = ref(false);
 
 /** The explanation, split so that every second part is a range, which must not break at its dash. */
 const why = computed(() => verdict.value.why.split(/([\d.]+–[\d.]+(?: ms|%))/));
@@ -42,11 +46,6 @@ const limit = computed(() =>
     ? ''
     : `takes up to ${duration(verdicts.limitMs, 'coarse')}`,
 );
-const footnote = computed(() => {
-  const writeMs = table.rows.find(({ forecast }) => forecast?.badDay)?.forecast?.badDay?.writeMs;
-  const badDay = writeMs === undefined ? '' : ` Bad day: 2 × latency, jitter, ${duration(writeMs)} writes.`;
-  return `Median and p99 are downtime. Italics: predicted.${badDay}`;
-});
 
 function ignoreSecondClick(event: MouseEvent): void {
   if (!isFirstClick(event)) event.stopPropagation();
@@ -54,21 +53,21 @@ function ignoreSecondClick(event: MouseEvent): void {
 </script>
 
 <template>
-  <section class="card comparison" aria-label="Comparison">
-    <h2>Which range? <span class="faint">{{ clusterInWords(tuning.lettered) }}</span></h2>
+  <section class="card comparison magnified" :class="{ enlarged }" aria-label="Comparison">
     <header>
-      <p class="verdict selectable" role="status" tabindex="0">
-        <span
-          ><strong>{{ verdict.headline }}</strong>{{ ' '
-          }}<span v-for="(part, i) in why" :key="i" :class="{ range: i % 2 }">{{ part }}</span></span
-        >
-      </p>
+      <EnlargeButton v-model="enlarged" class="enlarge" panel="the comparison" />
       <div class="main" @click.capture="ignoreSecondClick">
         <MeasurementProgress v-if="measurement.running" />
         <template v-else>
           <ActionButton :action="main" :class="{ long: main.title.length > 24 }" look="primary" bare />
-          <small class="limit faint">{{ limit }}</small>
+          <small class="faint">{{ limit }}</small>
         </template>
+      </div>
+      <div class="selectable" role="status">
+        <h2 class="headline">{{ verdict.headline }}</h2>
+        {{ ' '
+        }}<span v-if="tuning.faults !== null && !measurement.running" class="scope">Without faults: </span
+        ><span v-for="(part, i) in why" :key="i" :class="{ range: i % 2 }">{{ part }}</span>
       </div>
     </header>
     <div class="rows" tabindex="0" role="group" aria-label="Ranges">
@@ -80,10 +79,11 @@ function ignoreSecondClick(event: MouseEvent): void {
         @select="ranges.select"
       />
     </div>
-    <p class="note small selectable" tabindex="0">
-      <span class="warning">{{ warning }}</span> {{ note }} {{ footnote }}
+    <p v-if="warning || note" class="note small faint selectable">
+      <span class="warning">{{ warning }}</span> {{ note }}
     </p>
-    <TuningCurve class="curve" />
+    <WhoWins v-if="hasNodeTimeouts(tuning.settings)" class="winners" />
+    <TuningCurve v-else class="curve" />
   </section>
 </template>
 
@@ -91,43 +91,19 @@ function ignoreSecondClick(event: MouseEvent): void {
 .comparison {
   display: flex;
   flex-direction: column;
-  padding: 6px 8px 4px 12px;
-  /* Containment would trap the enlarged curve inside this card. */
-  contain: none;
+  padding: 10px 8px 4px 12px;
+  overflow: hidden auto;
 }
 
-h2 {
-  flex: none;
-  font-size: var(--size-small);
-  line-height: 1.25;
-}
-
-h2 span {
-  margin-left: 4px;
-  font-weight: 450;
-}
-
-/* The header has one height for every verdict, so that the table keeps its place. */
+/* The usual verdicts fit the least height, so that the table keeps its place. */
 header {
-  display: flex;
   flex: none;
-  align-items: center;
-  gap: 12px;
-  height: 3lh;
-  margin: 0 4px 2px 0;
+  min-height: calc(3lh + 25px);
   line-height: 1.34;
 }
 
-.verdict {
-  display: grid;
-  flex: 1;
-  align-content: safe center;
-  height: 100%;
-  overflow-y: auto;
-}
-
-.verdict strong {
-  font-weight: 650;
+.scope {
+  font-weight: 620;
 }
 
 .range {
@@ -138,17 +114,18 @@ header {
   color: var(--warn);
 }
 
-.main {
-  display: grid;
-  flex: none;
-  width: 15.4em;
+header > :deep(.enlarge) {
+  float: right;
+  margin: 3px -2px 0 2px;
 }
 
-.limit {
-  height: 1.2em;
-  margin-top: 2px;
-  font-size: 10px;
-  line-height: 1.2;
+.main {
+  display: grid;
+  float: right;
+  width: 196px;
+  height: 50px;
+  margin-left: 8px;
+  align-content: start;
   text-align: center;
 }
 
@@ -156,8 +133,7 @@ header {
   height: auto;
   min-height: 32px;
   gap: 5px;
-  padding: 2px 5px;
-  font-size: 0.96em;
+  padding: 2px 4px;
   line-height: 1.15;
   white-space: normal;
 }
@@ -174,33 +150,24 @@ header {
 }
 
 .note {
-  flex: none;
-  max-height: calc(3lh + 3px);
   padding: 3px 4px 0;
-  overflow-y: auto;
-  color: var(--text-faint);
   line-height: 1.3;
 }
 
-.curve {
-  flex: 1;
+.winners {
+  margin: 10px 4px;
 }
 
-@media (height >= 720px) {
-  header {
-    margin-block: 2px;
-  }
+/* Chart.js draws at the canvas's own size, so the curves are not magnified. */
+.comparison > .curve {
+  --zoom: 1;
+
+  flex: 1 0 130px;
 }
 
 @media (width < 1160px) {
-  header {
-    gap: 6px;
-    height: 5lh;
-    font-size: 11.5px;
-  }
-
   .main {
-    width: 9em;
+    width: 124px;
   }
 }
 </style>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { Undo2 } from '@lucide/vue';
-import { computed } from 'vue';
+import { computed, ref } from 'vue';
 import { openLoad } from '../../../shared/cluster/load';
 import { votersOf } from '../../../shared/cluster/clusterSnapshot';
 import type { ClusterSettings, Durability, Retune } from '../../../shared/cluster/settings';
@@ -11,6 +11,7 @@ import { useLabStore } from '../../state/cluster/labStore';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { useToastStore } from '../../state/view/toastStore';
 import { useViewStore } from '../../state/view/viewStore';
+import EnlargeButton from '../ui/EnlargeButton.vue';
 import { resizedPlaces } from '../ui/linkEdits';
 import LinkFields from '../ui/LinkFields.vue';
 import NumberField from '../ui/NumberField.vue';
@@ -34,6 +35,7 @@ const view = useViewStore();
 const toasts = useToastStore();
 const actions = useActions();
 
+const enlarged = ref(false);
 const tunable = <Key extends keyof Retune>(key: Key) =>
   computed({ get: () => tuning.entered[key], set: (value) => void tuning.change({ [key]: value }) });
 const heartbeat = tunable('heartbeatMs');
@@ -90,7 +92,7 @@ function onToggle({ target }: Event): void {
 </script>
 
 <template>
-  <section class="card rows panel" aria-label="Cluster settings">
+  <section class="card rows panel magnified" :class="{ enlarged }" aria-label="Cluster settings">
     <header>
       <NumberField
         v-model="nodes"
@@ -109,6 +111,7 @@ function onToggle({ target }: Event): void {
           @click="actions.undoRetune.blocked() === null && tuning.undo()"
       /></span>
       <PresetsMenu :disabled="measurement.running || lab.connection.kind !== 'connected'" />
+      <EnlargeButton v-model="enlarged" panel="the settings" />
     </header>
     <div class="network">
       <LinkFields :servers="servers" :ids="ids" inline @change="tuning.change($event)" />
@@ -198,15 +201,19 @@ function onToggle({ target }: Event): void {
   overflow: hidden auto;
 }
 
+.enlarged > * {
+  width: min(100%, 420px);
+  margin-inline: auto;
+}
+
 .more {
   padding-top: 4px;
 }
 
 header {
   display: grid;
-  grid-template-columns: auto 52px 1fr auto;
+  grid-template-columns: 63px 52px 1fr auto auto;
   align-items: center;
-  gap: 8px;
   margin-right: -6px;
 }
 
@@ -215,7 +222,7 @@ header {
   justify-content: end;
 }
 
-header :deep(.button:not(:disabled)) {
+header :deep(.button:not(:disabled, .icon-only)) {
   color: var(--text-soft);
 }
 
@@ -248,8 +255,8 @@ header :deep(.button:not(:disabled)) {
 /* The label wraps after "Latency", and the rest is a small second line. */
 .network :deep(.latency > label) {
   color: var(--text-soft);
-  font-size: 10px;
-  line-height: 12px;
+  font-size: var(--size-small);
+  line-height: 13px;
 }
 
 .network :deep(.latency > label::first-line) {

@@ -117,7 +117,7 @@ async function apply(): Promise<void> {
 .nodes {
   display: grid;
   grid-column: 1 / -1;
-  grid-template-columns: minmax(0, 1fr) 88px auto 88px 5.2em;
+  grid-template-columns: minmax(0, 1fr) 88px auto 88px 5.4em;
   align-items: center;
   gap: 6px 8px;
   max-height: 46vh;

@@ -3,21 +3,23 @@ import { computed } from 'vue';
 import { facts, numbers, text } from '../../../shared/blocks/blocks';
 import { agreementSection } from '../../../shared/blocks/runBlocks';
 import { KIND_TRAITS, KIND_WORDS } from '../../../shared/experiment/experimentKinds';
-import { UNKNOWN } from '../../basics/format';
+import { duration, UNKNOWN } from '../../basics/format';
 import { usePredictionStore } from '../../state/subject/predictionStore';
+import { useRangesStore } from '../../state/subject/rangesStore';
 import { useSubjectStore } from '../../state/subject/subjectStore';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 import BlockList from '../blocks/BlockList.vue';
-import { occasion, predictionRows, spuriousRow } from './predictionRows';
+import { occasion, PAUSE_ABOUT, predictionRows, spuriousRow } from './predictionRows';
 
 const tuning = useTuningStore();
+const ranges = useRangesStore();
 const subject = useSubjectStore();
 const prediction = usePredictionStore();
 
 const kind = computed(() => subject.result?.experiment.kind ?? 'leader-crash');
 const heading = computed(() =>
   kind.value === 'leader-crash'
-    ? occasion(subject.result?.experiment.conditions ?? tuning.healthy.own, tuning.settings.nodes)
+    ? occasion(tuning.setup.own, tuning.settings.nodes)
     : KIND_WORDS[kind.value].title,
 );
 const summary = computed(() => (KIND_TRAITS[kind.value].elects ? (subject.result?.summary ?? null) : null));
@@ -29,9 +31,11 @@ const blocks = computed(() => {
     measured,
   ]);
   const { name, about, predicted, source, often, stalls } = spuriousRow(prediction.spurious);
+  const pauseMs = ranges.stabilityOf(tuning.settings)?.survivesPauseMs;
   return [
     numbers([heading.value, 'predicted', 'measured'], rows),
     facts([
+      pauseMs !== undefined && [{ text: 'pause survived', tip: PAUSE_ABOUT }, duration(pauseMs)],
       [
         { text: name, tip: about },
         { text: predicted, tip: source, ...(often && { tone: 'warn' }) },

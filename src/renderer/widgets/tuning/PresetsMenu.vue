@@ -123,6 +123,6 @@ strong {
 
 .range {
   margin-left: 7px;
-  font-size: 11.5px;
+  font-size: var(--size-small);
 }
 </style>

@@ -4,11 +4,12 @@ import { computed } from 'vue';
 import { badDayInWords } from '../../../shared/blocks/adviceBlocks';
 import type { RangeRow } from '../../../shared/pools/rangeRows';
 import { deposesLeaders, timeoutsOf } from '../../../shared/predict/advice';
-import { NO_LOST_HEARTBEAT } from '../../../shared/predict/adviceFigures';
 import { splitVotesInWords } from '../../../shared/predict/predictedRate';
 import { hasHeadlineRate } from '../../../shared/results/headlineRate';
 import { count, duration, interval, percent } from '../../basics/format';
 import { colourStyle } from '../ui/colours';
+import UiTip from '../ui/UiTip.vue';
+import { PAUSE_ABOUT } from './predictionRows';
 
 /** Table with a row per timeout range or compared run. With `onSelect`, each measured row is a button. */
 const props = defineProps<{
@@ -18,9 +19,36 @@ const props = defineProps<{
   onSelect?: (id: string) => unknown;
 }>();
 
-/** Whether the rows are timeout ranges, which also show their bad day and the pause that they survive. */
+/** Whether the rows are timeout ranges, which also show their bad day. */
 const areRanges = computed(() => props.onSelect !== undefined);
 const hasVerdict = computed(() => props.rows.some(({ standing }) => standing !== undefined));
+const hasPauses = computed(
+  () =>
+    areRanges.value &&
+    new Set(props.rows.flatMap(({ stability }) => stability?.survivesPauseMs ?? [])).size > 1,
+);
+
+const columns = computed(() => {
+  const writeMs = props.rows.find(({ forecast }) => forecast?.badDay)?.forecast?.badDay?.writeMs;
+  const writes = writeMs === undefined ? 'slow writes' : `writes of ${duration(writeMs)}`;
+  const ofWhat = areRanges.value ? '' : ' downtime';
+  return [
+    [
+      'rate',
+      'split votes',
+      'The share of leader crashes with a split vote, and its 95% confidence interval.',
+    ],
+    ['median', `median${ofWhat}, ms`, 'The median downtime after a leader crash.'],
+    ['p99', `p99${ofWhat}, ms`, 'The downtime that 99 of 100 leader crashes stay under.'],
+    areRanges.value && [
+      'bad',
+      'p99, bad\u00a0day',
+      `The predicted p99 downtime with twice the latency, jitter and ${writes}.`,
+    ],
+    hasPauses.value && ['pause', 'pause survived', PAUSE_ABOUT],
+    ['trials', 'trials', 'The number of measured trials. Figures in italics are predicted.'],
+  ].filter((column) => column !== false);
+});
 
 const inMs = (ms: number | null): string => duration(ms).replace(/ ms$/, '');
 function bounds({ downtimeMs, downtimeIntervals }: NonNullable<RangeRow['measured']>['summary']): string {
@@ -42,8 +70,8 @@ const RISKS = {
   unproven: 'Under a second, which leader crashes cannot show to be stable.',
   fragile: 'Ends below twice its minimum, so slow writes would split many votes.',
 };
-const riskOf = ({ stability, hasFaults }: RangeRow): keyof typeof RISKS | null =>
-  hasFaults ? null : (stability?.risk ?? (stability?.isFragile ? 'fragile' : null));
+const riskOf = ({ stability }: RangeRow): keyof typeof RISKS | null =>
+  stability?.risk ?? (stability?.isFragile ? 'fragile' : null);
 
 function badDayOf({ settings, forecast }: RangeRow): { text: string; tip: string; isUnstable: boolean } {
   const { badDay } = forecast ?? {};
@@ -61,30 +89,11 @@ function badDayOf({ settings, forecast }: RangeRow): { text: string; tip: string
     <thead>
       <tr>
         <th scope="col">{{ heading }}</th>
-        <th scope="col" class="rate" title="With the 95% confidence interval.">split votes</th>
-        <th scope="col" class="median" title="Median downtime after a leader crash.">
-          {{ areRanges ? 'median' : 'p50 downtime' }}, ms
+        <th v-for="[id, name, about] in columns" :key="id" scope="col" :class="id">
+          <UiTip :text="about ?? ''" side="top"
+            ><span tabindex="0" :aria-description="about">{{ name }}</span></UiTip
+          >
         </th>
-        <th scope="col" class="p99" title="99th percentile of downtime, with the 95% confidence interval.">
-          p99<span v-if="!areRanges"> downtime</span>, ms
-        </th>
-        <th
-          v-if="areRanges"
-          scope="col"
-          class="bad"
-          title="Predicted p99 downtime with twice the latency, jitter and slow writes."
-        >
-          p99, bad&nbsp;day
-        </th>
-        <th
-          v-if="areRanges"
-          scope="col"
-          class="pause"
-          :title="`The longest pause of the leader that causes no election, ${NO_LOST_HEARTBEAT}.`"
-        >
-          pause survived
-        </th>
-        <th scope="col" class="trials">trials</th>
       </tr>
     </thead>
     <tbody>
@@ -106,9 +115,7 @@ function badDayOf({ settings, forecast }: RangeRow): { text: string; tip: string
           <small v-if="riskOf(row)" class="risk" :title="RISKS[riskOf(row) ?? 'fragile']">{{
             riskOf(row)
           }}</small>
-          <small v-if="row.detail" class="detail" :class="{ faults: row.hasFaults }"
-            >{{ row.detail }}{{ row.hasFaults && !row.isRunning ? ', measured' : '' }}</small
-          >
+          <small v-if="row.detail" class="detail">{{ row.detail }}</small>
         </th>
         <td v-if="row.measured && !hasHeadlineRate(row.measured.summary)" colspan="3" class="soft">
           stopped too early
@@ -141,7 +148,7 @@ function badDayOf({ settings, forecast }: RangeRow): { text: string; tip: string
               aria-label="Healthy leaders are deposed"
           /></span>
         </td>
-        <td v-if="areRanges" class="pause">{{ row.stability && duration(row.stability.survivesPauseMs) }}</td>
+        <td v-if="hasPauses" class="pause">{{ row.stability && duration(row.stability.survivesPauseMs) }}</td>
         <td class="trials">
           {{ row.measured ? count(row.measured.summary.trials) : row.forecast?.usual ? 'predicted' : 'none'
           }}<small
@@ -159,12 +166,11 @@ function badDayOf({ settings, forecast }: RangeRow): { text: string; tip: string
 <style scoped>
 .ranges {
   width: 100%;
-  font-variant-numeric: tabular-nums;
 }
 
 /* Columns that do not depend on their figures stay in place while trials arrive. */
 .steady thead .rate {
-  width: 9.9em;
+  width: 10.4em;
 }
 
 .steady thead th {
@@ -186,7 +192,7 @@ function badDayOf({ settings, forecast }: RangeRow): { text: string; tip: string
 }
 
 .steady thead .trials {
-  width: 4.9em;
+  width: 5.3em;
 }
 
 tbody tr {
@@ -220,7 +226,6 @@ thead th {
 small {
   margin-left: 4px;
   color: var(--text-soft);
-  font-size: calc(var(--size-small) - 0.5px);
 }
 
 th small {
@@ -239,13 +244,6 @@ table:not(.steady) .detail {
 
 .detail {
   overflow-wrap: anywhere;
-}
-
-.faults {
-  padding: 0 4px;
-  border-radius: 4px;
-  background: var(--warn-soft);
-  color: var(--warn);
 }
 
 .earlier {
@@ -293,7 +291,7 @@ td.pause,
 }
 
 .predicted td.trials {
-  font-size: calc(var(--size-small) - 0.5px);
+  font-size: var(--size-small);
 }
 
 .current {
@@ -350,12 +348,6 @@ button::after {
 
   .steady thead .rate {
     width: 4.5em;
-  }
-}
-
-@container ranges (width < 420px) {
-  .pause {
-    display: none;
   }
 }
 </style>

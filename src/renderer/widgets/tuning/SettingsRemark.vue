@@ -54,7 +54,6 @@ const restartLabel = computed(() => {
   display: flex;
   align-items: center;
   gap: 6px;
-  font-size: 11.5px;
 }
 
 .restart .apply {
@@ -66,7 +65,7 @@ const restartLabel = computed(() => {
 .remark {
   display: flex;
   gap: 7px;
-  font-size: 11.5px;
+  font-size: var(--size-small);
   line-height: 1.35;
 }
 

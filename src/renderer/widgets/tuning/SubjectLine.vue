@@ -19,7 +19,7 @@ const state = computed(() => {
   if (subject.result.parts.length > 1) return plural(subject.result.parts.length, 'run');
   return 'runId' in subject.result.of ? 'Run' : 'Sweep cell';
 });
-const name = computed(() => subject.result?.name ?? subject.healthyName);
+const name = computed(() => subject.result?.name ?? subject.settingsName);
 const renumbering = computed(() => lab.running && renumberingInWords(votersOf(lab.running)));
 function details(pool: Pool): string {
   const { summary, startedAt, parts, independent, ids, elsewhere } = pool;

@@ -22,9 +22,9 @@ const VERDICTS = {
 };
 
 const verdict = computed(() =>
-  measurement.running ? 'undecided' : (answers.answer?.verdict ?? 'undecided'),
+  measurement.running ? 'undecided' : (answers.healthy?.verdict ?? 'undecided'),
 );
-const source = computed(() => (answers.answer?.source === 'measured' ? 'measured' : 'predicted'));
+const source = computed(() => (answers.healthy?.source === 'measured' ? 'measured' : 'predicted'));
 
 /** Label and settings of a button that measures against the target, unless the main action does. */
 const offer = computed(() => {
@@ -43,7 +43,7 @@ const offer = computed(() => {
   <template v-if="measurement.target !== null">
     <strong class="verdict" :class="[verdict, source]" role="status">
       <component :is="VERDICTS[verdict].icon" :size="15" aria-hidden="true" />Target
-      {{ percentTick(measurement.target) }}:
+      {{ percentTick(measurement.target) }}{{ tuning.faults === null ? '' : ' without faults' }}:
       {{ VERDICTS[verdict][source] }}
     </strong>
     <button

@@ -228,7 +228,7 @@ const max = computed({
   display: flex;
   justify-content: space-between;
   margin-top: -2px;
-  font-size: 10px;
+  font-size: var(--size-small);
 }
 
 /* The centre of a thumb stays half its width from the ends of the track. */
@@ -254,7 +254,7 @@ const max = computed({
 }
 
 .label {
-  left: clamp(62px, var(--place), 100% - 108px);
+  left: clamp(72px, var(--place), 100% - 124px);
   font-weight: 560;
   white-space: nowrap;
   transform: translateX(-50%);
@@ -265,7 +265,7 @@ const max = computed({
   grid-template-columns: auto 1fr auto 1fr;
   align-items: center;
   gap: 8px;
-  margin-top: 6px;
+  margin-top: 3px;
 }
 
 /* In a short window, put the slider beside its title and hide its scale; the fields show the exact values. */

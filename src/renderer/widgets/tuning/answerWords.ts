@@ -1,6 +1,6 @@
 import { withPredictedWrite } from '../../../shared/experiment/chargedWrites';
-import { experimentOf, type Setup } from '../../../shared/pools/setup';
-import { assumptionsInWords } from '../../../shared/settings/assumptions';
+import { experimentOf, NO_FAULTS, type Setup } from '../../../shared/pools/setup';
+import { assumptionsInWords, switchesInWords } from '../../../shared/settings/assumptions';
 import { SETTINGS } from '../../../shared/settings/settings';
 import { narrowRangesWarning, type AddedDelay } from '../../../shared/predict/addedDelay';
 import type { ExpectedSpurious } from '../../../shared/predict/prediction';
@@ -45,9 +45,17 @@ export function machineInWords(predicted: Predicted | null, added: AddedDelay | 
 }
 
 /** Names the write time, PreVote and CheckQuorum behind the measured figures, or else behind the predicted ones. */
-export function assumedInWords(measured: Pool | null, healthy: Setup): string {
-  const experiment = measured?.experiment ?? withPredictedWrite(experimentOf(healthy));
-  return assumptionsInWords(experiment, [SETTINGS.nodeTimeouts.path], measured?.summary).join(' · ');
+export function assumedInWords(measured: Pool | null, setup: Setup): string {
+  const experiment = measured?.experiment ?? withPredictedWrite(experimentOf(setup));
+  const { preVote, checkQuorum } = experiment.cluster;
+  // The card's title names the faults and the ranges per node.
+  const plain = { ...experiment, conditions: { ...experiment.conditions, ...NO_FAULTS } };
+  const omitted = [SETTINGS.nodeTimeouts.path, SETTINGS.preVote.path, SETTINGS.checkQuorum.path];
+  const switches =
+    preVote === checkQuorum
+      ? [`PreVote, CheckQuorum ${preVote ? 'on' : 'off'}`]
+      : switchesInWords(experiment.cluster);
+  return [...assumptionsInWords(plain, omitted, measured?.summary), ...switches].join(' · ');
 }
 
 /** Says how many trials a stop or a time limit cut off, and whether too few are left for a rate; '' if neither. */
@@ -83,11 +91,7 @@ function contamination({ summary: { trials, clean, splitVoteRate, cleanOnly } }:
 }
 
 /** Returns a sentence that states whether real nodes failed over as fast, and split as few votes, as predicted. */
-export function confirmationInWords(
-  { summary }: Pool,
-  predicted: Predicted,
-  ifConfirmed = 'Confirmed on real nodes.',
-): string {
+export function confirmationInWords({ summary }: Pool, predicted: Predicted): string {
   const { p99Ms, splitVotes } = predicted;
   const advice = 'Give the Advisor this machine’s delays.';
   if (p99Ms === null) return '';
@@ -95,5 +99,5 @@ export function confirmationInWords(
     return `Real nodes were slower than the predicted p99 of ${duration(p99Ms)}. ${advice}`;
   return FEWER_SPLITS * summary.splitVoteRate.low > Math.max(splitVotes.high, NEGLIGIBLE_SPLITS)
     ? `Real nodes split more votes than the predicted ${predictedRate(predicted)}. ${advice}`
-    : ifConfirmed;
+    : 'Confirmed on real nodes.';
 }

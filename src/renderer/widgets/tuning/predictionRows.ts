@@ -1,10 +1,13 @@
 import type { OwnConditions } from '../../../shared/experiment/ownConditions';
+import { NO_LOST_HEARTBEAT } from '../../../shared/predict/adviceFigures';
 import type { ExpectedSpurious } from '../../../shared/predict/prediction';
 import type { RunSummary } from '../../../shared/results/runStatistics';
 import { thresholdWords, DEFAULT_THRESHOLDS } from '../../../shared/sweep/thresholds';
 import { participants } from '../../../shared/experiment/participants';
 import { duration, interval, percent, predictedPerDay, UNKNOWN } from '../../basics/format';
 import { predictedRate, type Predicted } from '../../state/subject/predicted';
+
+export const PAUSE_ABOUT = `The longest pause of the leader that causes no election, ${NO_LOST_HEARTBEAT}.`;
 
 export interface PredictionRow {
   readonly name: string;
