@@ -3,6 +3,8 @@ import './styles/fonts.css';
 import './styles/tokens.css';
 import './styles/base.css';
 import './styles/controls.css';
+import './styles/layout.css';
+import './styles/text.css';
 import './styles/media.css';
 import { createPinia } from 'pinia';
 import { createApp, type App as VueApp } from 'vue';

@@ -41,7 +41,7 @@ function choose(action: LabAction): void {
       <DialogTitle class="unseen">Find an action</DialogTitle>
       <DialogDescription class="unseen">Type part of its name.</DialogDescription>
       <ListboxRoot highlight-on-hover>
-        <div class="search">
+        <div class="search flex-row">
           <Search :size="16" aria-hidden="true" />
           <ListboxFilter
             v-model="wanted"
@@ -61,7 +61,7 @@ function choose(action: LabAction): void {
           >
             <component :is="action.icon" :size="15" :stroke-width="1.9" aria-hidden="true" />
             <span class="title">{{ action.title }}</span>
-            <span class="grow about">{{ action.blocked() ?? action.about }}</span>
+            <span class="grow truncate faint small">{{ action.blocked() ?? action.about }}</span>
             <kbd v-if="action.keys[0]">{{ keyCap(action.keys[0]) }}</kbd>
           </ListboxItem>
           <p v-if="found.length === 0" class="none soft">No matching actions.</p>
@@ -83,8 +83,6 @@ function choose(action: LabAction): void {
 }
 
 .search {
-  display: flex;
-  align-items: center;
   gap: 10px;
   padding: 0 14px;
   border-bottom: 1px solid var(--line);
@@ -110,14 +108,6 @@ function choose(action: LabAction): void {
 
 .title {
   flex: none;
-}
-
-.about {
-  overflow: hidden;
-  color: var(--text-faint);
-  font-size: var(--size-small);
-  text-overflow: ellipsis;
-  white-space: nowrap;
 }
 
 .none {

@@ -7,7 +7,7 @@ const lab = useLabStore();
 </script>
 
 <template>
-  <div v-if="lab.connection.kind === 'lost'" class="banner" role="alert">
+  <div v-if="lab.connection.kind === 'lost'" class="banner flex-row tint-bad" role="alert">
     <CloudOff :size="16" aria-hidden="true" />
     <p>
       <strong>The lab is not responding.</strong> Showing the last known state and reconnecting…
@@ -20,17 +20,9 @@ const lab = useLabStore();
 
 <style scoped>
 .banner {
-  display: flex;
-  align-items: center;
   gap: 10px;
   margin: 10px 10px 0;
   padding: 9px 14px;
   border-radius: var(--radius);
-  background: var(--bad-soft);
-  color: var(--bad);
-}
-
-strong {
-  font-weight: 620;
 }
 </style>

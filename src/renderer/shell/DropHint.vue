@@ -7,7 +7,7 @@ const isOver = useDroppedFiles();
 
 <template>
   <div v-if="isOver" class="hint">
-    <p class="floating"><FileSearch :size="20" aria-hidden="true" />Drop to diagnose these logs</p>
+    <p class="floating flex-row"><FileSearch :size="20" aria-hidden="true" />Drop to diagnose these logs</p>
   </div>
 </template>
 
@@ -25,8 +25,6 @@ const isOver = useDroppedFiles();
 }
 
 p {
-  display: flex;
-  align-items: center;
   gap: 9px;
   padding: 12px 18px;
   font-size: var(--size-title);

@@ -35,8 +35,8 @@ watch([() => events.value.at(-1)?.sequence, () => view.eventsOpen], async ([, op
 </script>
 
 <template>
-  <aside v-if="view.eventsOpen" class="floating drawer" aria-label="Events">
-    <header>
+  <aside v-if="view.eventsOpen" class="floating drawer flex-column" aria-label="Events">
+    <header class="flex-row">
       <h2>Events</h2>
       <span class="faint small">{{ plural(lab.events.length, 'event') }}</span>
       <span class="space"></span>
@@ -45,7 +45,7 @@ watch([() => events.value.at(-1)?.sequence, () => view.eventsOpen], async ([, op
     <ol ref="list" class="selectable" tabindex="0">
       <li v-for="event in events" :key="event.sequence" :class="event.kind">
         <EventTime :at-ms="event.atMs" />
-        <span class="kind">{{ KINDS[event.kind] }}</span>
+        <span class="kind faint">{{ KINDS[event.kind] }}</span>
         <span class="who" :style="event.node === null ? undefined : { '--node': colourToken(event.node) }">{{
           event.node === null ? '' : nodeLetter(event.node)
         }}</span>
@@ -61,16 +61,11 @@ watch([() => events.value.at(-1)?.sequence, () => view.eventsOpen], async ([, op
   position: fixed;
   bottom: 34px;
   left: 66px;
-  display: flex;
-  flex-direction: column;
   width: min(620px, calc(100vw - 80px));
   height: min(380px, 60vh);
 }
 
 header {
-  display: flex;
-  align-items: center;
-  gap: 8px;
   padding: 8px 8px 8px 14px;
   border-bottom: 1px solid var(--line);
 }
@@ -91,10 +86,6 @@ li {
 
 .text {
   overflow-wrap: anywhere;
-}
-
-.kind {
-  color: var(--text-faint);
 }
 
 .fault .kind,

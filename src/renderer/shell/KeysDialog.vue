@@ -19,26 +19,32 @@ const GROUPS = ['Faults', 'Measure', 'View'] as const satisfies readonly LabActi
   >
     <div class="groups">
       <section v-for="group in GROUPS" :key="group">
-        <h3>{{ group }}</h3>
+        <h3 class="small faint">{{ group }}</h3>
         <dl>
           <template v-for="action in actions.filter((one) => one.group === group)" :key="action.id">
             <dt>
               <kbd v-for="key in action.keys" :key="key">{{ keyCap(key) }}</kbd>
             </dt>
-            <dd>{{ action.title }}<span class="about">{{ action.about }}</span></dd>
+            <dd>{{ action.title }}<span class="about small faint">{{ action.about }}</span></dd>
           </template>
           <template v-if="group === 'View'">
             <dt><kbd>1</kbd>–<kbd>9</kbd></dt>
             <dd>
-              Select a node<span class="about">Shows its details. Enter on a node opens its menu.</span>
+              Select a node<span class="about small faint"
+                >Shows its details. Enter on a node opens its menu.</span
+              >
             </dd>
             <dt><kbd>Esc</kbd></dt>
-            <dd>Close<span class="about">Closes the open dialog or menu, and deselects the node.</span></dd>
+            <dd>
+              Close<span class="about small faint"
+                >Closes the open dialog or menu, and deselects the node.</span
+              >
+            </dd>
           </template>
         </dl>
       </section>
       <section v-for="{ place, keys } in PLACE_KEYS" :key="place">
-        <h3>{{ place }}</h3>
+        <h3 class="small faint">{{ place }}</h3>
         <dl>
           <template v-for="{ caps, does } in keys" :key="does">
             <dt>
@@ -66,8 +72,6 @@ section {
 
 h3 {
   margin-bottom: 5px;
-  color: var(--text-faint);
-  font-size: var(--size-small);
   font-weight: 500;
 }
 
@@ -97,8 +101,6 @@ kbd {
 
 .about {
   display: block;
-  color: var(--text-faint);
-  font-size: var(--size-small);
   line-height: 1.35;
 }
 </style>

@@ -20,7 +20,7 @@ const status = computed(() => leaderStatus(props.cluster));
 
 <template>
   <UiTip :text="TIPS[status.kind]">
-    <span class="leadership" :class="status.kind">
+    <span class="leadership pill" :class="status.kind">
       <template v-if="status.kind === 'leading'">
         <Crown
           :size="13"
@@ -42,15 +42,7 @@ const status = computed(() => leaderStatus(props.cluster));
 
 <style scoped>
 .leadership {
-  display: inline-flex;
-  flex: none;
-  align-items: center;
-  gap: 5px;
-  height: 25px;
-  padding: 0 10px;
   border: 1px solid var(--line-strong);
-  border-radius: 13px;
-  white-space: nowrap;
 }
 
 strong {

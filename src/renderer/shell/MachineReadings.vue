@@ -44,17 +44,17 @@ const added = computed(() => {
 <template>
   <dl>
     <UiTip :text="latenessTold" side="left">
-      <div>
-        <dt>timer lateness p99</dt>
-        <dd :class="{ late: lateFromMs !== null }">
+      <div class="spread-row">
+        <dt class="soft">timer lateness p99</dt>
+        <dd :class="{ 'warning-text': lateFromMs !== null }">
           <TriangleAlert v-if="lateFromMs !== null" :size="12" aria-label="too late:" />{{ lateness }}
         </dd>
       </div>
     </UiTip>
     <UiTip v-if="added" :text="added.tip" side="left">
-      <div>
-        <dt>added delay</dt>
-        <dd :class="{ late: added.tooNarrow }">
+      <div class="spread-row">
+        <dt class="soft">added delay</dt>
+        <dd :class="{ 'warning-text': added.tooNarrow }">
           <TriangleAlert v-if="added.tooNarrow" :size="12" aria-label="too long for this range:" />{{
             duration(added.meanMs)
           }}
@@ -66,8 +66,8 @@ const added = computed(() => {
       text="Trials in which a late timer, write, message or fault may have changed the result. They are flagged, not dropped."
       side="left"
     >
-      <div>
-        <dt>contaminated</dt>
+      <div class="spread-row">
+        <dt class="soft">contaminated</dt>
         <dd>{{ contaminated }}</dd>
       </div>
     </UiTip>
@@ -81,15 +81,6 @@ dl {
   padding: 12px 14px 0;
 }
 
-dl div {
-  display: flex;
-  justify-content: space-between;
-}
-
-dt {
-  color: var(--text-soft);
-}
-
 dt::first-letter {
   text-transform: uppercase;
 }
@@ -98,9 +89,5 @@ dd {
   display: flex;
   align-items: center;
   gap: 4px;
-}
-
-dd.late {
-  color: var(--warn);
 }
 </style>

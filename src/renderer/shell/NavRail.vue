@@ -15,7 +15,7 @@ const themes = THEMES.map((value) => ({ value, name: value }));
 </script>
 
 <template>
-  <nav class="rail" aria-label="Screens">
+  <nav class="rail flex-column" aria-label="Screens">
     <svg class="mark" viewBox="0 0 32 32" role="img" aria-label="Raft Lab">
       <path d="M16 8.5 8.2 21.5h15.6Z" />
       <circle class="lead" cx="16" cy="8.5" r="4.2" />
@@ -52,9 +52,6 @@ const themes = THEMES.map((value) => ({ value, name: value }));
 <style scoped>
 .rail {
   grid-area: rail;
-  display: flex;
-  flex-direction: column;
-  align-items: stretch;
   gap: 4px;
   padding: 9px 1px 8px;
   border-right: 1px solid var(--line);
@@ -92,14 +89,11 @@ const themes = THEMES.map((value) => ({ value, name: value }));
   justify-items: center;
   gap: 2px;
   padding: 7px 0 6px;
-  border: 0;
   border-radius: 8px;
-  background: none;
   color: var(--text-faint);
   font-size: var(--size-small);
   /* "Experiments" fits the rail only with tight spacing. */
   letter-spacing: -0.04em;
-  cursor: pointer;
   transition: background var(--quick);
 }
 

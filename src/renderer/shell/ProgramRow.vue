@@ -32,7 +32,7 @@ async function apply(): Promise<void> {
 </script>
 
 <template>
-  <section :aria-label="name">
+  <section class="stack" :aria-label="name">
     <h3>{{ name }}</h3>
     <PathField
       v-model="typed"
@@ -43,8 +43,8 @@ async function apply(): Promise<void> {
     >
       <button type="button" class="button" :aria-disabled="checking" @click="apply">Apply</button>
     </PathField>
-    <p v-if="refusal" class="refusal selectable" role="alert">Not saved. {{ refusal }}</p>
-    <p class="selectable" :class="{ missing: 'problem' in status }" role="status">
+    <p v-if="refusal" class="small error-text selectable" role="alert">Not saved. {{ refusal }}</p>
+    <p class="small soft selectable" :class="{ 'warning-text': 'problem' in status }" role="status">
       {{ 'problem' in status ? status.problem : `Using version ${status.version} at ${status.path}` }}
     </p>
   </section>
@@ -52,8 +52,6 @@ async function apply(): Promise<void> {
 
 <style scoped>
 section {
-  display: grid;
-  grid-template-columns: minmax(0, 1fr);
   gap: 6px;
   margin-top: 14px;
 }
@@ -63,16 +61,6 @@ h3 {
 }
 
 p {
-  color: var(--text-soft);
-  font-size: var(--size-small);
   overflow-wrap: anywhere;
-}
-
-.missing {
-  color: var(--warn);
-}
-
-.refusal {
-  color: var(--bad);
 }
 </style>

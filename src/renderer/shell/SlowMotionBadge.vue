@@ -17,7 +17,7 @@ const about = computed(() => {
 
 <template>
   <UiTip v-if="slowdown > 1" :text="about">
-    <span class="slow"
+    <span class="slow pill tint-warn"
       ><Snail :size="13" aria-hidden="true" />{{ slowdown }} ×<span class="word">slower</span></span
     >
   </UiTip>
@@ -25,17 +25,7 @@ const about = computed(() => {
 
 <style scoped>
 .slow {
-  display: inline-flex;
-  flex: none;
-  align-items: center;
-  gap: 5px;
-  height: 25px;
-  padding: 0 10px;
-  border-radius: 13px;
-  background: var(--warn-soft);
-  color: var(--warn);
   font-weight: 600;
-  white-space: nowrap;
 }
 
 @media (max-width: 1120px) {

@@ -49,7 +49,6 @@ li {
 }
 
 li > svg {
-  flex: none;
   margin-top: 3px;
 }
 

@@ -44,8 +44,8 @@ const about = computed(() => {
 </script>
 
 <template>
-  <header v-if="!showsCluster" class="top">
-    <h1>{{ SCREENS[view.screen].name }}</h1>
+  <header v-if="!showsCluster" class="top flex-row">
+    <h1 class="truncate">{{ SCREENS[view.screen].name }}</h1>
     <span class="space"></span>
     <ExportControl v-if="subject.onScreen.type !== 'none'" />
     <template v-if="measurement.running">
@@ -53,12 +53,12 @@ const about = computed(() => {
       <MeasurementControl />
     </template>
   </header>
-  <header v-else class="top">
-    <div class="state">
-      <h1>{{ title }}</h1>
-      <span class="about">{{ about }}</span>
+  <header v-else class="top flex-row">
+    <div class="state flex-row">
+      <h1 class="truncate">{{ title }}</h1>
+      <span class="about truncate faint">{{ about }}</span>
       <LeaderChip v-if="lab.cluster !== null" :cluster="lab.cluster" />
-      <span v-if="lab.viewPaused" class="chip held">view paused</span>
+      <span v-if="lab.viewPaused" class="held pill tint-accent">view paused</span>
       <SlowMotionBadge />
     </div>
     <FaultsMenu />
@@ -74,9 +74,6 @@ const about = computed(() => {
 .top {
   grid-area: top;
   contain: strict;
-  display: flex;
-  align-items: center;
-  gap: 8px;
   min-width: 0;
   padding: 0 12px 0 14px;
   border-bottom: 1px solid var(--line);
@@ -85,10 +82,7 @@ const about = computed(() => {
 
 /* The state takes whatever width the buttons leave, so that it never moves them. */
 .state {
-  display: flex;
   flex: 1;
-  align-items: center;
-  gap: 8px;
   min-width: 0;
   height: 100%;
   overflow: hidden;
@@ -99,40 +93,13 @@ const about = computed(() => {
 }
 
 h1 {
-  margin: 0;
-  overflow: hidden;
-  text-overflow: ellipsis;
-  font-size: var(--size-title);
   font-weight: 660;
   letter-spacing: -0.012em;
-  white-space: nowrap;
 }
 
 .about {
   flex-shrink: 1000;
   margin-right: 4px;
-  overflow: hidden;
-  color: var(--text-faint);
-  text-overflow: ellipsis;
-  white-space: nowrap;
-}
-
-.chip {
-  display: inline-flex;
-  flex: none;
-  align-items: center;
-  gap: 5px;
-  height: 25px;
-  padding: 0 10px;
-  border: 1px solid var(--line-strong);
-  border-radius: 13px;
-  white-space: nowrap;
-}
-
-.chip.held {
-  border-color: transparent;
-  background: var(--accent-soft);
-  color: var(--accent);
 }
 
 /* In a narrow window, hide the subtitle and the "view paused" chip. The bar below the ring also shows the pause. */

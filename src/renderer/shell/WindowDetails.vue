@@ -18,17 +18,17 @@ onBeforeUnmount(() => {
 </script>
 
 <template>
-  <div class="details selectable" tabindex="0">
+  <div class="details selectable stack" tabindex="0">
     <dl>
-      <dt>Frame rate</dt>
+      <dt class="soft">Frame rate</dt>
       <dd>{{ fps }} fps</dd>
-      <dt>Frames coalesced</dt>
+      <dt class="soft">Frames coalesced</dt>
       <dd>{{ count(lab.view.coalesced) }}</dd>
     </dl>
     <p class="faint small">Frames are merged when this window is slow. No measurement is lost.</p>
     <dl v-if="lab.running !== null">
       <template v-for="{ id, pid } in lab.running.nodes" :key="id">
-        <dt>Node {{ nodeLetter(id) }}</dt>
+        <dt class="soft">Node {{ nodeLetter(id) }}</dt>
         <dd>{{ pid === null ? 'no process' : `pid ${pid}` }}</dd>
       </template>
     </dl>
@@ -37,8 +37,6 @@ onBeforeUnmount(() => {
 
 <style scoped>
 .details {
-  display: grid;
-  gap: 8px;
   width: 240px;
   max-height: 70vh;
   padding: 12px 14px;
@@ -49,10 +47,6 @@ dl {
   display: grid;
   grid-template-columns: 1fr auto;
   gap: 2px 12px;
-}
-
-dt {
-  color: var(--text-soft);
 }
 
 dd {

@@ -27,7 +27,7 @@ const hasTimeouts = computed(
 </script>
 
 <template>
-  <div class="page">
+  <div class="page panes">
     <section class="card sheet full-row" :aria-label="name" aria-live="polite">
       <BlockList :blocks="verdict.slice(0, leadAt)" />
       <header>
@@ -42,7 +42,7 @@ const hasTimeouts = computed(
         :advice="advice"
         :trade-off="advisor.tradeOff"
       />
-      <p v-else class="card full-row trade-off waiting soft">
+      <p v-else class="card full-row trade-off soft empty-state">
         {{ advisor.busy ? 'Simulating other timeouts…' : (advisor.problem ?? 'The chart was stopped.') }}
       </p>
     </template>
@@ -53,11 +53,8 @@ const hasTimeouts = computed(
 
 <style scoped>
 .page {
-  display: grid;
-  flex: 1;
   grid-auto-rows: max-content;
   grid-template-columns: repeat(2, minmax(0, 1fr));
-  gap: var(--gap);
   min-width: 0;
   overflow-y: auto;
 }
@@ -69,10 +66,5 @@ const hasTimeouts = computed(
 
 .trade-off {
   height: clamp(230px, 34vh, 340px);
-}
-
-.waiting {
-  display: grid;
-  place-content: center;
 }
 </style>

@@ -12,7 +12,7 @@ const advisor = useAdvisorStore();
 </script>
 
 <template>
-  <section class="card form" aria-label="Goals and environment">
+  <section class="card form flex-column" aria-label="Goals and environment">
     <SystemFields />
     <CurrentFields v-if="advisor.system === 'own'" v-model="advisor.form" />
     <FormSection v-model:open="advisor.unfolded.goals" title="Goals" :values="goalLines(advisor.request)">
@@ -40,9 +40,6 @@ const advisor = useAdvisorStore();
 <style scoped>
 .form {
   --field-width: 104px;
-
-  display: flex;
-  flex-direction: column;
   gap: clamp(6px, 2.2vh - 10px, 12px);
   padding: 11px 14px 13px;
   overflow-y: auto;

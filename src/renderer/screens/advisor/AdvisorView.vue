@@ -24,8 +24,8 @@ onMounted(() => {
 </script>
 
 <template>
-  <div v-if="advisor.system === null" class="advisor"><SystemChooser /></div>
-  <div v-else class="advisor">
+  <div v-if="advisor.system === null" class="advisor panes"><SystemChooser /></div>
+  <div v-else class="advisor panes">
     <AdvisorForm />
     <div class="result" :aria-busy="advisor.busy">
       <template v-if="advisor.advice !== null">
@@ -35,21 +35,21 @@ onMounted(() => {
           :class="{ stale: advisor.stale }"
         />
         <RangeVerdict v-else :advice="advisor.advice" :class="{ stale: advisor.stale }" />
-        <div v-if="!advisor.isComplete" class="floating busy">
-          <p v-if="advisor.busy" role="status">
+        <div v-if="!advisor.isComplete" class="floating busy flex-row small">
+          <p v-if="advisor.busy" class="flex-row" role="status">
             <LoaderCircle :size="14" class="turning" aria-hidden="true" />{{ advisor.progress }}
           </p>
           <UiButton :icon="control.icon" small @click="control.run()">{{ control.title }}</UiButton>
         </div>
       </template>
-      <section v-else class="card empty">
+      <section v-else class="card empty empty-state soft">
         <template v-if="advisor.busy">
           <LoaderCircle :size="26" class="turning" aria-hidden="true" />
           <p role="status">{{ advisor.progress }}</p>
         </template>
         <template v-else-if="advisor.problem">
-          <TriangleAlert :size="26" class="problem" aria-hidden="true" />
-          <p class="problem selectable" role="alert">{{ advisor.problem }}</p>
+          <TriangleAlert :size="26" class="error-text" aria-hidden="true" />
+          <p class="selectable error-text" role="alert">{{ advisor.problem }}</p>
         </template>
         <template v-else>
           <Compass :size="26" aria-hidden="true" />
@@ -67,11 +67,7 @@ onMounted(() => {
 
 <style scoped>
 .advisor {
-  display: grid;
-  flex: 1;
   grid-template-columns: clamp(280px, 23vw, 330px) minmax(0, 1fr);
-  gap: var(--gap);
-  min-height: 0;
   padding: var(--gap);
 }
 
@@ -88,13 +84,10 @@ onMounted(() => {
 }
 
 .empty {
-  display: grid;
   flex: 1;
-  place-content: center;
   justify-items: center;
   gap: 12px;
   padding: 20px;
-  color: var(--text-soft);
 }
 
 .empty p {
@@ -110,27 +103,10 @@ onMounted(() => {
   z-index: 5;
   max-width: 60%;
   padding: 5px 6px;
-  font-size: var(--size-small);
 }
 
 .busy,
 .busy p {
-  display: flex;
-  align-items: center;
   gap: 7px;
-}
-
-.problem {
-  color: var(--bad);
-}
-
-.turning {
-  animation: turn 1.1s linear infinite;
-}
-
-@keyframes turn {
-  to {
-    transform: rotate(360deg);
-  }
 }
 </style>

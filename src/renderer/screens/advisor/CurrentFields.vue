@@ -16,7 +16,8 @@ function change(input: TimingInput, part: Partial<Timeouts>): void {
 
 <template>
   <div class="current">
-    <span>Current minimum</span><span>maximum</span><span>heartbeat</span>
+    <span class="small soft">Current minimum</span><span class="small soft">maximum</span
+    ><span class="small soft">heartbeat</span>
     <NumberField
       :model-value="current.minMs"
       hide-label
@@ -61,8 +62,6 @@ function change(input: TimingInput, part: Partial<Timeouts>): void {
 }
 
 .current > span {
-  color: var(--text-soft);
-  font-size: var(--size-small);
   white-space: nowrap;
 }
 </style>

@@ -119,8 +119,8 @@ function takeCluster(): void {
   >
     From the live cluster
   </UiButton>
-  <p v-for="remark in remarks" :key="remark" class="remark" role="status">{{ remark }}</p>
-  <div class="presets" role="group" aria-label="Environment presets">
+  <p v-for="remark in remarks" :key="remark" class="remark small warning-text" role="status">{{ remark }}</p>
+  <div class="button-row" role="group" aria-label="Environment presets">
     <UiButton
       v-for="preset in ENVIRONMENTS"
       :key="preset.id"
@@ -134,7 +134,7 @@ function takeCluster(): void {
   </div>
   <MeasurementFiles v-model="form" />
   <div class="pairs">
-    <span></span><span class="head">median</span><span class="head">p99</span>
+    <span></span><span class="head small faint">median</span><span class="head small faint">p99</span>
     <span class="label">{{ roundTripLabel }}</span>
     <NumberField
       v-model="roundTrip"
@@ -182,7 +182,9 @@ function takeCluster(): void {
       tip="1% of writes take longer."
     />
   </div>
-  <p v-for="remark in unusedTails" :key="remark" class="remark" role="status">{{ remark }}</p>
+  <p v-for="remark in unusedTails" :key="remark" class="remark small warning-text" role="status">
+    {{ remark }}
+  </p>
   <div class="field-grid">
     <NumberField
       v-if="hasSystem"
@@ -249,8 +251,6 @@ function takeCluster(): void {
 
 <style scoped>
 .remark {
-  color: var(--warn);
-  font-size: var(--size-small);
   line-height: 1.4;
 }
 
@@ -262,19 +262,7 @@ function takeCluster(): void {
 }
 
 .head {
-  color: var(--text-faint);
-  font-size: var(--size-small);
   text-align: right;
-}
-
-.presets {
-  display: flex;
-  gap: 5px;
-}
-
-.presets :deep(.button) {
-  flex: 1;
-  padding: 0 4px;
 }
 
 .switches {

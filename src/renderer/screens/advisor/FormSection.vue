@@ -14,7 +14,7 @@ function onToggle({ target }: Event): void {
       <strong>{{ title }}</strong>
       <span v-for="value in values" :key="value" class="soft small">{{ value }}</span>
     </summary>
-    <div class="fields"><slot /></div>
+    <div class="fields flex-column"><slot /></div>
   </details>
 </template>
 
@@ -26,11 +26,6 @@ details {
 
 summary {
   border-radius: var(--radius-small);
-  cursor: pointer;
-}
-
-strong {
-  font-weight: 620;
 }
 
 span {
@@ -43,8 +38,6 @@ span {
 }
 
 .fields {
-  display: flex;
-  flex-direction: column;
   gap: 8px;
   padding-top: 8px;
 }

@@ -21,7 +21,7 @@ const run = computed(() => (props.of === null || props.of.done === 0 ? null : pr
       text="Measured with the environment’s latency, loss and minimum durable write time, but with this machine’s CPU and stalls. A result is unclear if the goal lies within its CI."
       side="top"
     >
-      <button type="button" class="source" @click="view.screen = 'live'">
+      <button type="button" class="source flex-row small soft" @click="view.screen = 'live'">
         <Radio :size="13" aria-hidden="true" />{{ crashesInWords(run) }}
       </button>
     </UiTip>
@@ -37,15 +37,7 @@ const run = computed(() => (props.of === null || props.of.done === 0 ? null : pr
 }
 
 .source {
-  display: flex;
-  align-items: center;
   gap: 5px;
-  padding: 0;
-  border: 0;
-  background: none;
-  color: var(--text-soft);
-  font-size: var(--size-small);
-  cursor: pointer;
 }
 
 .source:hover {

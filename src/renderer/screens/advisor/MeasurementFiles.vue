@@ -35,7 +35,7 @@ async function load(role: DelayRole, { target }: Event): Promise<void> {
 </script>
 
 <template>
-  <div class="files" role="group" aria-label="Load measurements">
+  <div class="button-row" role="group" aria-label="Load measurements">
     <label v-for="{ role, name, about } in ROLES" :key="role" class="button small-button" :title="about">
       <FileUp :size="13" aria-hidden="true" />{{ name }}
       <input
@@ -47,9 +47,9 @@ async function load(role: DelayRole, { target }: Event): Promise<void> {
       />
     </label>
   </div>
-  <p v-if="problem" class="problem" role="alert">{{ problem }}</p>
+  <p v-if="problem" class="small error-text" role="alert">{{ problem }}</p>
   <template v-for="{ role, name } in ROLES" :key="role">
-    <p v-if="form.files?.[role]" class="loaded">
+    <p v-if="form.files?.[role]" class="spread-row small soft">
       <span><strong>{{ name }}</strong> {{ form.files[role].readAs }}</span>
       <button
         type="button"
@@ -64,15 +64,8 @@ async function load(role: DelayRole, { target }: Event): Promise<void> {
 </template>
 
 <style scoped>
-.files {
-  display: flex;
-  gap: 5px;
-}
-
 label {
   position: relative;
-  flex: 1;
-  padding: 0 4px;
 }
 
 label:focus-within {
@@ -80,18 +73,7 @@ label:focus-within {
 }
 
 p {
-  font-size: var(--size-small);
   line-height: 1.4;
   overflow-wrap: anywhere;
-}
-
-.loaded {
-  display: flex;
-  justify-content: space-between;
-  color: var(--text-soft);
-}
-
-.problem {
-  color: var(--bad);
 }
 </style>

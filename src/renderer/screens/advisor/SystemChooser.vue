@@ -5,9 +5,9 @@ const advisor = useAdvisorStore();
 </script>
 
 <template>
-  <section class="card chooser" aria-label="Choose a system">
+  <section class="card chooser empty-state" aria-label="Choose a system">
     <h2>Which system do you run?</h2>
-    <p>
+    <p class="soft">
       Each has its own settings, defaults and election rules. The advisor tells you whether to change yours.
     </p>
     <div class="choices">
@@ -27,9 +27,7 @@ const advisor = useAdvisorStore();
 
 <style scoped>
 .chooser {
-  display: grid;
   grid-column: 1 / -1;
-  place-content: center;
   gap: 12px;
   padding: 20px;
   text-align: center;
@@ -37,10 +35,6 @@ const advisor = useAdvisorStore();
 
 h2 {
   font-size: var(--size-large);
-}
-
-p {
-  color: var(--text-soft);
 }
 
 .choices {

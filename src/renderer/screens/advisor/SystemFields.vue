@@ -47,6 +47,7 @@ function observe(perDay: number | null): void {
       <textarea
         :id="id"
         v-model="text"
+        class="code-field"
         rows="5"
         spellcheck="false"
         placeholder="Paste flags or a whole file. Leave empty for the defaults."
@@ -75,17 +76,7 @@ function observe(perDay: number | null): void {
 }
 
 textarea {
-  display: block;
-  width: 100%;
   margin-top: 4px;
-  padding: 6px 9px;
-  border: 1px solid var(--line);
-  border-radius: var(--radius);
-  background: var(--inset);
-  color: var(--text);
-  font-family: var(--mono);
-  font-size: var(--size-small);
   line-height: 1.5;
-  resize: vertical;
 }
 </style>

@@ -15,6 +15,7 @@ const id = useId();
     <textarea
       :id="id"
       v-model.lazy="store.present"
+      class="code-field"
       rows="3"
       spellcheck="false"
       placeholder="From the logs. Or paste flags or a file, and leave the field."
@@ -37,7 +38,6 @@ const id = useId();
   </div>
 </template>
 
-<style scoped src="./diagnose.css"></style>
 <style scoped>
 .cluster {
   display: grid;

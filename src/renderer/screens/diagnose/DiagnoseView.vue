@@ -37,8 +37,8 @@ onBeforeUnmount(() => {
 </script>
 
 <template>
-  <div class="diagnose">
-    <section class="card source" aria-label="Source">
+  <div class="diagnose panes">
+    <section class="card source flex-column" aria-label="Source">
       <SegmentedField v-model="store.source" label="Source" :options="SOURCES" />
       <template v-if="store.source === 'logs'">
         <FileList />
@@ -54,7 +54,7 @@ onBeforeUnmount(() => {
         }}
       </p>
     </section>
-    <div :key="store.source" class="result">
+    <div :key="store.source" class="result pane-column">
       <LogsResult v-if="store.source === 'logs'" />
       <WatchResult v-else />
     </div>
@@ -63,17 +63,11 @@ onBeforeUnmount(() => {
 
 <style scoped>
 .diagnose {
-  display: grid;
-  flex: 1;
   grid-template: minmax(0, 1fr) / clamp(240px, 21vw, 330px) minmax(0, 1fr);
-  gap: var(--gap);
-  min-height: 0;
   padding: var(--gap);
 }
 
 .source {
-  display: flex;
-  flex-direction: column;
   gap: 10px;
   padding: 12px;
   overflow-y: auto;
@@ -86,15 +80,10 @@ onBeforeUnmount(() => {
 }
 
 .privacy svg {
-  flex: none;
   margin-top: 2px;
 }
 
 .result {
-  display: flex;
-  flex-direction: column;
-  gap: var(--gap);
-  min-width: 0;
   overflow-y: auto;
 }
 

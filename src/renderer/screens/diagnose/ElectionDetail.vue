@@ -40,11 +40,11 @@ const blocks = computed(() => [
 </script>
 
 <template>
-  <div class="about">
+  <div class="about stack">
     <BlockList :blocks="blocks" />
     <p v-if="trace === null" class="faint">{{ withoutTimeline }}</p>
     <template v-else>
-      <div class="timeline" :style="{ height: `${AXIS_PX + LANE_PX * (trace.nodes - 1)}px` }">
+      <div class="flex-column" :style="{ height: `${AXIS_PX + LANE_PX * (trace.nodes - 1)}px` }">
         <TimelinePlot :view="trace" :trace="trace" :event="null" still />
       </div>
       <footer>
@@ -59,15 +59,8 @@ const blocks = computed(() => [
 
 <style scoped>
 .about {
-  display: grid;
-  grid-template-columns: minmax(0, 1fr);
   gap: 6px;
   padding: 0 0 8px 20px;
-}
-
-.timeline {
-  display: flex;
-  flex-direction: column;
 }
 
 footer {

@@ -103,7 +103,7 @@ async function closeDialog(): Promise<void> {
         </td>
         <td v-for="(words, i) in electionInWords(election).slice(1, -1)" :key="i">{{ words }}</td>
         <td class="unbroken">
-          <span class="cause" :class="election.cause">{{ causeInWords(election) }}</span>
+          <span class="cause tint-warn" :class="election.cause">{{ causeInWords(election) }}</span>
         </td>
       </tr>
       <tr v-if="openPlace === place" class="detail">
@@ -150,12 +150,9 @@ async function closeDialog(): Promise<void> {
   min-width: 24px;
   height: 24px;
   padding: 0 4px 0 2px;
-  border: 0;
   border-radius: var(--radius-small);
-  background: none;
   font-weight: 600;
   vertical-align: middle;
-  cursor: pointer;
 }
 
 .election + tr.detail {
@@ -165,8 +162,6 @@ async function closeDialog(): Promise<void> {
 .cause {
   padding: 2px 8px;
   border-radius: 10px;
-  background: var(--warn-soft);
-  color: var(--warn);
   font-weight: 540;
 }
 

@@ -43,7 +43,7 @@ function remove(name: string | null): void {
 </script>
 
 <template>
-  <div class="add" role="group" aria-label="Add logs">
+  <div class="button-row" role="group" aria-label="Add logs">
     <button ref="addButton" type="button" class="button small-button" @click="filePicker?.click()">
       <FilePlus :size="13" aria-hidden="true" />Files
     </button>
@@ -59,15 +59,15 @@ function remove(name: string | null): void {
   </div>
   <p v-if="rows.length === 0" class="faint">No files yet.</p>
   <template v-else>
-    <header>
+    <header class="spread-row">
       <h2>{{ plural(rows.length, 'file') }}</h2>
       <button type="button" class="button quiet small-button" @click="remove(null)">Remove all</button>
     </header>
     <ul aria-label="Files">
-      <li v-for="{ name, words, isUnused } in rows" :key="name">
+      <li v-for="{ name, words, isUnused } in rows" :key="name" class="spread-row">
         <div class="selectable">
           <p class="name">{{ plainLine(name) }}</p>
-          <p class="small" :class="isUnused ? 'unused' : 'faint'">{{ plainLine(words) }}</p>
+          <p class="small" :class="isUnused ? 'warning-text' : 'faint'">{{ plainLine(words) }}</p>
         </div>
         <UiButton :icon="X" look="quiet" :aria-label="`Remove ${name}`" @click="remove(name)" />
       </li>
@@ -76,21 +76,8 @@ function remove(name: string | null): void {
 </template>
 
 <style scoped>
-.add {
-  display: flex;
-  gap: 5px;
-}
-
-.add .button {
-  flex: 1;
-  padding: 0 4px;
-}
-
 header,
 li {
-  display: flex;
-  align-items: center;
-  justify-content: space-between;
   gap: 6px;
 }
 
@@ -109,9 +96,5 @@ li {
 
 .name {
   font-weight: 540;
-}
-
-.unused {
-  color: var(--warn);
 }
 </style>

@@ -44,7 +44,6 @@ table {
 
 caption {
   padding-bottom: 5px;
-  text-align: left;
 }
 
 th,

@@ -54,7 +54,7 @@ const turns = computed(() => [
     <table v-else class="selectable">
       <thead>
         <tr>
-          <th v-for="column in columns" :key="column" scope="col">{{ column }}</th>
+          <th v-for="column in columns" :key="column" class="small faint" scope="col">{{ column }}</th>
         </tr>
       </thead>
       <tbody>
@@ -74,10 +74,7 @@ table {
 }
 
 th {
-  color: var(--text-faint);
-  font-size: var(--size-small);
   font-weight: 400;
-  text-align: left;
   overflow-wrap: normal;
 }
 

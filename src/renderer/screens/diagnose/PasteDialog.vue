@@ -23,13 +23,13 @@ function submit(): void {
     wide
     @submit="submit"
   >
-    <textarea v-model="text" rows="14" wrap="off" spellcheck="false" aria-label="Text"></textarea>
+    <textarea
+      v-model="text"
+      class="code-field full-row"
+      rows="14"
+      wrap="off"
+      spellcheck="false"
+      aria-label="Text"
+    ></textarea>
   </FormDialog>
 </template>
-
-<style scoped src="./diagnose.css"></style>
-<style scoped>
-textarea {
-  grid-column: 1 / -1;
-}
-</style>

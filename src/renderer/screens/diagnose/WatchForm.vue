@@ -24,12 +24,13 @@ function submit(): void {
 </script>
 
 <template>
-  <form autocomplete="off" @submit.prevent="submit">
-    <fieldset :disabled="!isIdle">
+  <form class="stack" autocomplete="off" @submit.prevent="submit">
+    <fieldset class="stack" :disabled="!isIdle">
       <label>
-        <span class="name">Endpoints <code aria-hidden="true">--endpoints</code></span>
+        <span class="name">Endpoints <code class="faint" aria-hidden="true">--endpoints</code></span>
         <textarea
           v-model="form.endpoints"
+          class="code-field"
           rows="3"
           spellcheck="false"
           placeholder="http://HOST:2379, …"
@@ -44,9 +45,9 @@ function submit(): void {
       />
       <details>
         <summary>TLS and authentication</summary>
-        <div class="more">
+        <div class="more stack">
           <div v-for="{ flag, name } in FILES" :key="flag">
-            <span class="name" aria-hidden="true">{{ name }} <code>--{{ flag }}</code></span>
+            <span class="name" aria-hidden="true">{{ name }} <code class="faint">--{{ flag }}</code></span>
             <PathField v-model="form[flag]" :label="name" placeholder="Full path of a PEM file" />
           </div>
           <SwitchRow
@@ -56,7 +57,7 @@ function submit(): void {
             :disabled="!isIdle"
           />
           <label>
-            <span class="name">User <code aria-hidden="true">--user</code></span>
+            <span class="name">User <code class="faint" aria-hidden="true">--user</code></span>
             <span class="field"
               ><input v-model="form.user" type="text" spellcheck="false" aria-label="User"
             /></span>
@@ -90,14 +91,6 @@ function submit(): void {
 
 <style scoped src="./diagnose.css"></style>
 <style scoped>
-form,
-fieldset,
-.more {
-  display: grid;
-  grid-template-columns: minmax(0, 1fr);
-  gap: 8px;
-}
-
 fieldset {
   min-width: 0;
   margin: 0;
@@ -116,18 +109,6 @@ li {
 
 li span {
   flex: none;
-}
-
-.name code {
-  color: var(--text-faint);
-}
-
-textarea {
-  display: block;
-}
-
-summary {
-  cursor: pointer;
 }
 
 .more {

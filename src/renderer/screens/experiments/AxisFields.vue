@@ -54,7 +54,7 @@ function type(event: Event): void {
     />
     <label :for="id" class="unseen">Values of {{ parameter.label }}</label>
     <UiTip :text="tip" side="left">
-      <span class="field values" :class="{ wrong: reading.problem !== null }">
+      <span class="field values full-row" :class="{ wrong: reading.problem !== null }">
         <input
           :id="id"
           type="text"
@@ -69,7 +69,13 @@ function type(event: Event): void {
         <span v-if="parameter.unit && !axis.text.includes('%')" class="unit">{{ parameter.unit }}</span>
       </span>
     </UiTip>
-    <p :id="`${id}-note`" class="note" :class="{ problem: reading.problem !== null }">{{ note }}</p>
+    <p
+      :id="`${id}-note`"
+      class="note small faint full-row"
+      :class="{ 'error-text': reading.problem !== null }"
+    >
+      {{ note }}
+    </p>
   </li>
 </template>
 
@@ -84,21 +90,10 @@ function type(event: Event): void {
   border-radius: var(--radius);
 }
 
-.values,
-.note {
-  grid-column: 1 / -1;
-}
-
 .note {
   min-height: 16px;
   overflow-wrap: anywhere;
   padding: 0 2px;
-  color: var(--text-faint);
-  font-size: var(--size-small);
   line-height: 1.4;
-}
-
-.note.problem {
-  color: var(--bad);
 }
 </style>

@@ -74,7 +74,7 @@ function rangeOf(cell: number): readonly (readonly [string, string])[] {
 <template>
   <section class="card sheet" aria-label="Cell details" aria-live="polite">
     <BlockList :blocks="blocks" narrow />
-    <div v-if="result?.summary.trials" class="buttons">
+    <div v-if="result?.summary.trials" class="wrap-row">
       <template v-if="chosen !== null">
         <button type="button" class="button small-button" @click="sweeps.showCell(chosen)">
           Open trials
@@ -88,12 +88,6 @@ function rangeOf(cell: number): readonly (readonly [string, string])[] {
 </template>
 
 <style scoped>
-.buttons {
-  display: flex;
-  flex-wrap: wrap;
-  gap: 6px;
-}
-
 .base {
   margin-top: auto;
   padding-top: 11px;

@@ -10,8 +10,8 @@ const sweeps = useSweepStore();
 </script>
 
 <template>
-  <div class="home">
-    <div class="side">
+  <div class="home panes">
+    <div class="pane-column">
       <RunningSweep v-if="sweeps.latest !== null && sweeps.running" :view="sweeps.latest" />
       <SweepQueue v-if="sweeps.queue.length > 0" />
       <PresetCards />
@@ -23,18 +23,6 @@ const sweeps = useSweepStore();
 
 <style scoped>
 .home {
-  display: grid;
-  flex: 1;
   grid-template: minmax(0, 1fr) / minmax(0, 1fr) clamp(340px, 31vw, 420px);
-  gap: var(--gap);
-  min-height: 0;
-}
-
-.side {
-  display: flex;
-  flex-direction: column;
-  gap: var(--gap);
-  min-width: 0;
-  min-height: 0;
 }
 </style>

@@ -79,13 +79,13 @@ function hold(value: string): void {
 </script>
 
 <template>
-  <div class="controls">
+  <div class="controls wrap-row">
     <UiTip :text="shown.about">
       <div><SegmentedField v-model="metric" label="Metric shown" :options="options" /></div>
     </UiTip>
     <span class="space"></span>
     <template v-for="one in places" :key="one.place">
-      <span class="faint">{{ one.name }}</span>
+      <span class="faint small">{{ one.name }}</span>
       <SelectField
         :model-value="one.axis"
         :label="`Parameter: ${one.name}`"
@@ -126,13 +126,6 @@ function hold(value: string): void {
 
 <style scoped>
 .controls {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: center;
   gap: 6px 8px;
-}
-
-.faint {
-  font-size: var(--size-small);
 }
 </style>

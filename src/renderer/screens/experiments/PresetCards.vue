@@ -43,8 +43,8 @@ const presets = SWEEP_PRESETS.map((preset) => {
           @click="sweeps.start(preset.sweep, preset.metric)"
         >
           <strong>{{ preset.question }}</strong>
-          <span class="about">{{ preset.about }}</span>
-          <span class="size"
+          <span class="about small soft">{{ preset.about }}</span>
+          <span class="size flex-row small faint"
             ><Play :size="12" fill="currentColor" aria-hidden="true" /><span
               ><span class="grid">{{ preset.grid }}</span>{{ preset.size }}</span
             ></span
@@ -62,10 +62,12 @@ const presets = SWEEP_PRESETS.map((preset) => {
     <article class="card preset">
       <button type="button" class="run" @click="view.screen = 'reference'">
         <strong>Published experiments</strong>
-        <span class="about"
+        <span class="about small soft"
           >Figure 16 of the Raft paper and the thesis’s wide-area elections, compared with ours.</span
         >
-        <span class="size"><BookOpenCheck :size="12" aria-hidden="true" />simulated or on real nodes</span>
+        <span class="size flex-row small faint"
+          ><BookOpenCheck :size="12" aria-hidden="true" />simulated or on real nodes</span
+        >
       </button>
     </article>
   </section>
@@ -95,11 +97,8 @@ const presets = SWEEP_PRESETS.map((preset) => {
   width: 100%;
   height: 100%;
   padding: 12px 14px 11px;
-  border: 0;
   border-radius: var(--radius-card);
-  background: none;
   text-align: left;
-  cursor: pointer;
 }
 
 .run:focus-visible {
@@ -114,23 +113,16 @@ const presets = SWEEP_PRESETS.map((preset) => {
 strong {
   padding-right: 22px;
   font-size: var(--size-title);
-  font-weight: 620;
   text-wrap: balance;
 }
 
 .about {
-  color: var(--text-soft);
-  font-size: var(--size-small);
   line-height: 1.42;
 }
 
 .size {
-  display: flex;
-  align-items: center;
   gap: 6px;
   margin-top: 3px;
-  color: var(--text-faint);
-  font-size: var(--size-small);
 }
 
 @container preset (width < 220px) {

@@ -67,7 +67,7 @@ function change(): void {
   <SweepHeader back="All experiments" :name="sweeps.nameOf(view)" @back="sweeps.close()">
     <template #state>
       <SweepProgressBar v-if="running" :view="view" />
-      <span v-else class="faint words" :class="{ bad: view.state === 'failed' }" role="status">{{
+      <span v-else class="faint truncate" :class="{ 'error-text': view.state === 'failed' }" role="status">{{
         words
       }}</span>
     </template>
@@ -126,15 +126,3 @@ function change(): void {
     <SweepFileDialog v-model:open="fileOpen" :sweep="view.sweep" />
   </SweepHeader>
 </template>
-
-<style scoped>
-.words {
-  overflow: hidden;
-  text-overflow: ellipsis;
-  white-space: nowrap;
-}
-
-.bad {
-  color: var(--bad);
-}
-</style>

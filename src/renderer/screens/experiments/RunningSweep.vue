@@ -12,7 +12,7 @@ const actions = useActions();
 </script>
 
 <template>
-  <section class="card running" aria-label="Running sweep">
+  <section class="card running flex-row" aria-label="Running sweep">
     <SweepName :sweep-id="view.sweepId" :name="sweeps.nameOf(view)" />
     <SweepProgressBar :view="view" />
     <ActionButton :action="actions.stopSweep" label="Stop" small />
@@ -21,9 +21,7 @@ const actions = useActions();
 
 <style scoped>
 .running {
-  display: flex;
   flex: none;
-  align-items: center;
   gap: 14px;
   padding: 9px 14px;
 }

@@ -27,7 +27,7 @@ const PRECISE = [
 </script>
 
 <template>
-  <div class="stop">
+  <div class="stop stack">
     <SegmentedField
       :model-value="stop.rule"
       label="Stopping rule"
@@ -91,8 +91,5 @@ const PRECISE = [
 <style scoped>
 .stop {
   --field-width: 160px;
-
-  display: grid;
-  gap: 8px;
 }
 </style>

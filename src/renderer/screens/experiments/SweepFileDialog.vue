@@ -40,7 +40,7 @@ function download(): void {
     title="Sweep file"
     :about="`To run it in a terminal: raft-lab sweep ${fileNameOf(sweep)}`"
   >
-    <pre class="selectable" tabindex="0">{{ text }}</pre>
+    <pre class="code-block selectable" tabindex="0">{{ text }}</pre>
     <footer>
       <button type="button" class="button" @click="copy"><Copy :size="14" aria-hidden="true" />Copy</button>
       <button type="button" class="button primary" @click="download">
@@ -56,10 +56,6 @@ pre {
   margin: 12px 0;
   padding: 12px 14px;
   overflow: auto;
-  border-radius: var(--radius);
-  background: var(--inset);
-  font-family: var(--mono);
-  font-size: var(--size-small);
   line-height: 1.5;
 }
 </style>

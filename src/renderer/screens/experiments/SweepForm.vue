@@ -76,8 +76,8 @@ function rename(event: Event): void {
 </script>
 
 <template>
-  <form class="card form" aria-label="Custom sweep" @submit.prevent="start">
-    <header>
+  <form class="card form flex-column" aria-label="Custom sweep" @submit.prevent="start">
+    <header class="flex-row">
       <h2>Custom sweep</h2>
       <label :for="nameId" class="unseen">Name</label>
       <span class="field name">
@@ -94,9 +94,9 @@ function rename(event: Event): void {
       </span>
       <ResetButton what="Sweep form" :value="form.draft" :defaults="form.defaults" :set="form.edit" />
     </header>
-    <div class="fields">
-      <section aria-label="Vary">
-        <h3>
+    <div class="fields flex-column">
+      <section class="stack" aria-label="Vary">
+        <h3 class="spread-row soft">
           Vary
           <UiButton
             :icon="Plus"
@@ -109,7 +109,7 @@ function rename(event: Event): void {
             Add a parameter
           </UiButton>
         </h3>
-        <ul>
+        <ul class="stack">
           <AxisFields
             v-for="(axis, i) in form.draft.axes"
             :key="axis.key"
@@ -122,10 +122,10 @@ function rename(event: Event): void {
             @remove="form.removeAxis(axis.key)"
           />
         </ul>
-        <p v-if="form.reading.problem" class="problem" role="alert">{{ form.reading.problem }}</p>
+        <p v-if="form.reading.problem" class="error-text small" role="alert">{{ form.reading.problem }}</p>
       </section>
-      <section aria-label="Trial">
-        <h3>Trial</h3>
+      <section class="stack" aria-label="Trial">
+        <h3 class="spread-row soft">Trial</h3>
         <TrialFields
           :base="form.draft.base"
           :free="free"
@@ -133,12 +133,12 @@ function rename(event: Event): void {
           @change="form.editBase($event)"
         />
       </section>
-      <section aria-label="Stopping rule">
-        <h3>Stopping rule</h3>
+      <section class="stack" aria-label="Stopping rule">
+        <h3 class="spread-row soft">Stopping rule</h3>
         <StopFields :stop="form.draft.stop" :imprecise="imprecise" @change="form.setStop($event)" />
       </section>
-      <section aria-label="Base settings">
-        <h3>
+      <section class="stack" aria-label="Base settings">
+        <h3 class="spread-row soft">
           Base settings
           <UiButton
             :icon="Radio"
@@ -176,14 +176,14 @@ function rename(event: Event): void {
           :model-value="!hasChargedWrites(form.draft.base)"
           @update:model-value="form.editBase(($event ? withFlushes : withChargedWrites)(form.draft.base))"
         />
-        <p v-if="form.draft.base.engine === 'processes'" class="note">
+        <p v-if="form.draft.base.engine === 'processes'" class="faint small">
           <template v-if="form.draft.base.fast !== true"
             >Real nodes take about a second per trial, more with long timeouts, outages or observation
             periods.</template
           >
           The live cluster is stopped first, and a new one with the same settings starts afterwards.
         </p>
-        <p v-if="crowded" class="note warning">
+        <p v-if="crowded" class="faint small warning-text">
           {{ crowded }}
           <button
             type="button"
@@ -202,7 +202,9 @@ function rename(event: Event): void {
           @seed="form.setSeed($event)"
         />
         <details v-if="MACHINE.some((id) => free.has(id))">
-          <summary>{{ form.draft.base.engine === 'simulation' ? 'Clocks and network' : 'Network' }}</summary>
+          <summary class="soft">
+            {{ form.draft.base.engine === 'simulation' ? 'Clocks and network' : 'Network' }}
+          </summary>
           <ParameterFields
             :ids="MACHINE"
             :free="free"
@@ -219,14 +221,10 @@ function rename(event: Event): void {
 
 <style scoped>
 .form {
-  display: flex;
-  flex-direction: column;
   overflow: hidden;
 }
 
 header {
-  display: flex;
-  align-items: center;
   gap: 12px;
   padding: 10px 14px 9px;
 }
@@ -240,46 +238,18 @@ h2 {
 }
 
 .fields {
-  display: flex;
   flex: 1;
-  flex-direction: column;
   gap: 15px;
   padding: 2px 14px 14px;
   overflow-y: auto;
 }
 
-section,
-ul {
-  display: grid;
-  gap: 8px;
-}
-
 h3 {
-  display: flex;
-  align-items: center;
-  justify-content: space-between;
   min-height: 26px;
-  color: var(--text-soft);
   font-size: var(--size-body);
 }
 
 summary {
   margin-bottom: 6px;
-  color: var(--text-soft);
-  cursor: pointer;
-}
-
-.note {
-  color: var(--text-faint);
-  font-size: var(--size-small);
-}
-
-.warning {
-  color: var(--warn);
-}
-
-.problem {
-  color: var(--bad);
-  font-size: var(--size-small);
 }
 </style>

@@ -33,8 +33,8 @@ const time = computed(() => {
 </script>
 
 <template>
-  <footer>
-    <p class="size"><strong>{{ size }}</strong> <span class="faint">{{ time }}</span></p>
+  <footer class="wrap-row">
+    <p class="size small"><strong>{{ size }}</strong> <span class="faint">{{ time }}</span></p>
     <LoadFile />
     <UiButton
       :icon="FileCode"
@@ -63,9 +63,6 @@ const time = computed(() => {
 
 <style scoped>
 footer {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: center;
   gap: 8px;
   padding: 10px 14px;
   border-top: 1px solid var(--line);
@@ -74,13 +71,11 @@ footer {
 /* The submit button takes the full width when it wraps onto its own line. */
 .primary {
   flex: 1 0 auto;
-  justify-content: center;
 }
 
 .size {
   display: grid;
   flex: 1000 0 72px;
-  font-size: var(--size-small);
   line-height: 1.35;
 }
 

@@ -7,11 +7,11 @@ const emit = defineEmits<{ back: [] }>();
 </script>
 
 <template>
-  <header>
+  <header class="flex-row">
     <button type="button" class="button small-button" @click="emit('back')">
       <ArrowLeft :size="14" aria-hidden="true" />{{ back }}
     </button>
-    <h2 :title="name">{{ name }}</h2>
+    <h2 class="truncate" :title="name">{{ name }}</h2>
     <slot name="state" />
     <span class="space"></span>
     <slot />
@@ -20,16 +20,7 @@ const emit = defineEmits<{ back: [] }>();
 
 <style scoped>
 header {
-  display: flex;
-  align-items: center;
   gap: 10px;
   min-height: 28px;
-}
-
-h2 {
-  overflow: hidden;
-  font-size: var(--size-title);
-  text-overflow: ellipsis;
-  white-space: nowrap;
 }
 </style>

@@ -33,8 +33,8 @@ const rows = computed(() =>
 </script>
 
 <template>
-  <section class="card list" aria-label="Saved sweeps">
-    <header>
+  <section class="card list flex-column" aria-label="Saved sweeps">
+    <header class="spread-row">
       <h2>Saved sweeps</h2>
       <label v-if="(sweeps.list?.length ?? 0) > 1" class="field search">
         <span class="unseen">Search sweeps</span>
@@ -77,7 +77,7 @@ const rows = computed(() =>
               <LabelMarks :marks="row.info.damage === null ? [] : ['damaged']" :tags="row.info.tags" />
             </div>
           </th>
-          <td class="axes" :title="row.axes">{{ row.axes }}</td>
+          <td class="axes soft" :title="row.axes">{{ row.axes }}</td>
           <td class="engine">{{ row.engine }}</td>
           <td class="number">{{ row.trials }}</td>
           <td>{{ row.started }}</td>
@@ -99,17 +99,12 @@ const rows = computed(() =>
 
 <style scoped>
 .list {
-  display: flex;
   flex: 1;
-  flex-direction: column;
   overflow: auto;
   container: sweeps / inline-size;
 }
 
 header {
-  display: flex;
-  align-items: center;
-  justify-content: space-between;
   min-height: 40px;
   padding: 5px 8px 3px 14px;
 }
@@ -127,8 +122,6 @@ header {
 th,
 td {
   padding: 6px 8px;
-  text-align: left;
-  white-space: nowrap;
 }
 
 th:first-child {
@@ -161,21 +154,5 @@ tbody th,
   .engine {
     display: none;
   }
-}
-
-.axes {
-  color: var(--text-soft);
-}
-
-.name {
-  flex: 0 1 auto;
-  min-width: 0;
-  padding: 0;
-  overflow: hidden;
-  text-overflow: ellipsis;
-  border: 0;
-  background: none;
-  font-weight: 560;
-  cursor: pointer;
 }
 </style>

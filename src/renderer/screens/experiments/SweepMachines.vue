@@ -28,13 +28,13 @@ function placesOf(cells: readonly number[]): string {
 </script>
 
 <template>
-  <section class="card machines" aria-label="Machines">
+  <section class="card machines small" aria-label="Machines">
     <p v-if="rows.length === 0" class="soft">No machine is working on this sweep yet.</p>
     <ul v-else>
       <li v-for="row in rows" :key="row.name" :title="row.work || undefined">
         <strong>{{ row.name }}</strong>
         <span class="soft">{{ row.trials }}</span>
-        <span class="work" :class="row.isAway ? 'away' : 'faint'">{{ row.work }}</span>
+        <span class="truncate" :class="row.isAway ? 'warning-text' : 'faint'">{{ row.work }}</span>
       </li>
     </ul>
     <p v-for="sentence in sentences" :key="sentence" class="soft">{{ sentence }}</p>
@@ -49,7 +49,6 @@ function placesOf(cells: readonly number[]): string {
   max-height: 92px;
   padding: 8px 14px;
   overflow-y: auto;
-  font-size: var(--size-small);
 }
 
 ul {
@@ -67,14 +66,5 @@ li {
 
 strong {
   font-weight: 560;
-}
-
-.work {
-  overflow: hidden;
-  text-overflow: ellipsis;
-}
-
-.away {
-  color: var(--warn);
 }
 </style>

@@ -30,7 +30,7 @@ const rows = computed(() =>
 
 <template>
   <section class="card queue" aria-label="Queued sweeps">
-    <h2>{{ measuring.running ? 'Next, after the measurement' : 'Next' }}</h2>
+    <h2 class="faint small">{{ measuring.running ? 'Next, after the measurement' : 'Next' }}</h2>
     <ol>
       <li v-for="(row, i) in rows" :key="row.sweepId">
         <span class="faint">{{ i + 1 }}</span>
@@ -67,8 +67,6 @@ const rows = computed(() =>
 }
 
 h2 {
-  color: var(--text-faint);
-  font-size: var(--size-small);
   font-weight: 450;
 }
 
@@ -76,9 +74,6 @@ ol {
   display: grid;
   grid-template-columns: auto minmax(0, 1fr) repeat(4, auto);
   column-gap: 10px;
-  padding: 0;
-  margin: 0;
-  list-style: none;
 }
 
 li {

@@ -60,11 +60,11 @@ const shown = computed(() => hovered.value ?? selected.value);
 </script>
 
 <template>
-  <div class="whole">
+  <div class="whole pane-column">
     <ResultHeader :view="view" :chart="chart" />
     <SweepMachines v-if="isShared" :view="view" />
-    <div class="result">
-      <section class="card chart" :aria-label="metric.name">
+    <div class="result panes">
+      <section class="card chart flex-column" :aria-label="metric.name">
         <div
           v-if="answer !== null"
           class="answer selectable"
@@ -99,7 +99,7 @@ const shown = computed(() => hovered.value ?? selected.value);
           @look="hovered = $event"
           @open="sweeps.showCell($event)"
         />
-        <p v-if="knee.sentence !== ''" class="knee">{{ knee.sentence }}</p>
+        <p v-if="knee.sentence !== ''" class="soft small">{{ knee.sentence }}</p>
       </section>
       <CellReadout
         :axes="axes"
@@ -115,24 +115,14 @@ const shown = computed(() => hovered.value ?? selected.value);
 
 <style scoped>
 .whole {
-  display: flex;
   flex: 1;
-  flex-direction: column;
-  gap: var(--gap);
-  min-height: 0;
 }
 
 .result {
-  display: grid;
-  flex: 1;
   grid-template: minmax(0, 1fr) / minmax(0, 1fr) clamp(250px, 22vw, 310px);
-  gap: var(--gap);
-  min-height: 0;
 }
 
 .chart {
-  display: flex;
-  flex-direction: column;
   gap: 8px;
   padding: 9px 12px 10px;
 }
@@ -145,12 +135,6 @@ const shown = computed(() => hovered.value ?? selected.value);
 
 .answer h2 {
   margin-bottom: 2px;
-  font-size: var(--size-title);
   line-height: 1.35;
-}
-
-.knee {
-  color: var(--text-soft);
-  font-size: var(--size-small);
 }
 </style>

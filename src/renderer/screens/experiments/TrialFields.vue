@@ -46,13 +46,13 @@ function withoutFaults(): void {
         @update:model-value="emit('kind', $event)"
       />
     </div>
-    <p class="note">{{ KIND_WORDS[base.kind].about }}</p>
+    <p class="note small faint">{{ KIND_WORDS[base.kind].about }}</p>
   </template>
   <ParameterFields :ids="TRIAL" :free="free" :experiment="base" @change="emit('change', $event)" />
   <details v-if="faults.length > 0 || CONDITIONS.some((id) => free.has(id))">
-    <summary>Conditions</summary>
+    <summary class="soft">Conditions</summary>
     <ParameterFields :ids="CONDITIONS" :free="free" :experiment="base" @change="emit('change', $event)" />
-    <p v-if="faults.length > 0" class="note">
+    <p v-if="faults.length > 0" class="note small faint">
       {{ faults.join(', ') }}, from the file.
       <button type="button" class="button quiet small-button" @click="withoutFaults">Remove</button>
     </p>
@@ -65,14 +65,10 @@ function withoutFaults(): void {
 }
 
 .note {
-  color: var(--text-faint);
-  font-size: var(--size-small);
   text-wrap: pretty;
 }
 
 summary {
   margin-bottom: 6px;
-  color: var(--text-soft);
-  cursor: pointer;
 }
 </style>

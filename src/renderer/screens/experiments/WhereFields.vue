@@ -60,11 +60,11 @@ function connect(): void {
 </script>
 
 <template>
-  <section ref="section" aria-label="Run on">
-    <h3>Run on</h3>
+  <section ref="section" class="stack" aria-label="Run on">
+    <h3 class="soft">Run on</h3>
     <SegmentedField :model-value="where" label="Run on" :options="WHERE" @update:model-value="choose" />
     <template v-if="where === 'machines'">
-      <div class="queue">
+      <div class="flex-row">
         <label :for="id" class="unseen">Queue address</label>
         <span class="field" :class="{ wrong: machines.problem !== '' }">
           <input
@@ -91,11 +91,11 @@ function connect(): void {
         @submit="connect"
       />
       <p v-if="machines.problem" class="problem" role="alert">{{ machines.problem }}</p>
-      <p v-else-if="connected" class="note">
+      <p v-else-if="connected" class="faint small">
         Sweeps are distributed through this queue. On each worker machine, run:
-        <code>raft-lab worker {{ machines.queue }}{{ caFile && ' --cacert FILE' }}</code>
+        <code class="soft">raft-lab worker {{ machines.queue }}{{ caFile && ' --cacert FILE' }}</code>
       </p>
-      <p v-else class="note">
+      <p v-else class="faint small">
         A Redis server distributes the work. Until you connect, sweeps run on this machine.
       </p>
     </template>
@@ -103,32 +103,15 @@ function connect(): void {
 </template>
 
 <style scoped>
-section {
-  display: grid;
-  gap: 8px;
-}
-
 h3 {
-  color: var(--text-soft);
   font-size: var(--size-body);
-}
-
-.queue {
-  display: flex;
-  gap: 8px;
 }
 
 .field {
   flex: 1;
 }
 
-.note {
-  color: var(--text-faint);
-  font-size: var(--size-small);
-}
-
 code {
-  color: var(--text-soft);
   overflow-wrap: anywhere;
   user-select: all;
 }

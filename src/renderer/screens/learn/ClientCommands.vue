@@ -17,8 +17,8 @@ const STATUSES: Readonly<Record<ClientStatus, string>> = {
   <div class="clients">
     <span class="soft">Client</span>
     <ul aria-label="Client commands">
-      <li v-for="({ text, status }, i) in commands.slice(-SHOWN)" :key="i" :class="status">
-        <span class="text" :title="text">{{ text }}</span>: {{ STATUSES[status] }}
+      <li v-for="({ text, status }, i) in commands.slice(-SHOWN)" :key="i" class="tint-warn" :class="status">
+        <span class="text truncate" :title="text">{{ text }}</span>: {{ STATUSES[status] }}
       </li>
     </ul>
   </div>
@@ -42,8 +42,6 @@ li {
   display: flex;
   padding: 1px 8px;
   border-radius: 10px;
-  background: var(--warn-soft);
-  color: var(--warn);
   white-space: nowrap;
 }
 
@@ -54,7 +52,5 @@ li {
 
 .text {
   max-width: 16em;
-  overflow: hidden;
-  text-overflow: ellipsis;
 }
 </style>

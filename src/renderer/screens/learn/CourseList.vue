@@ -56,14 +56,14 @@ function reset(): void {
           Short lessons on real nodes, in slow motion. Predict what happens, watch it happen, and take over at
           any step.
         </p>
-        <p v-if="course.hasProgress" class="status soft">
+        <p v-if="course.hasProgress" class="status soft flex-row">
           {{ course.lessons.length - unfinished.length }} of {{ course.lessons.length }} finished
           <button type="button" class="button quiet small-button" @click="reset">Reset progress</button>
         </p>
       </header>
-      <pre v-if="problem !== null" class="problem selectable" role="alert">{{ problem }}</pre>
+      <pre v-if="problem !== null" class="problem selectable tint-bad" role="alert">{{ problem }}</pre>
       <p v-else-if="course.list === null" class="soft" role="status">Loading the lessons…</p>
-      <ol class="lessons" aria-label="Lessons">
+      <ol class="lessons stack" aria-label="Lessons">
         <li v-for="info in course.lessons" :key="info.id">
           <ScenarioCard :info="info" :class="{ suggested: info === unfinished[0] }" />
         </li>
@@ -80,7 +80,7 @@ function reset(): void {
       <ul v-if="own.length > 0" class="grid" aria-label="Your scenarios">
         <li v-for="info in own" :key="info.id"><ScenarioCard :info="info" /></li>
       </ul>
-      <div class="files">
+      <div class="files flex-row">
         <p class="soft selectable">
           A lesson is a YAML or JSON file.
           <template v-if="course.list !== null"
@@ -136,10 +136,7 @@ header > p:first-of-type {
 }
 
 .status {
-  display: flex;
   grid-area: 1 / 2;
-  align-items: center;
-  gap: 8px;
 }
 
 h3 {
@@ -152,18 +149,11 @@ h3 {
   gap: 6px;
 }
 
-.lessons {
-  grid-template-columns: minmax(0, 1fr);
-}
-
 .grid {
   grid-template-columns: repeat(2, minmax(0, 1fr));
 }
 
 .files {
-  display: flex;
-  align-items: center;
-  gap: 8px;
   margin-top: 8px;
 }
 
@@ -181,9 +171,7 @@ h3 {
   padding: 10px 12px;
   overflow: auto;
   border-radius: var(--radius);
-  background: var(--bad-soft);
-  color: var(--bad);
-  font-family: inherit;
+  font: inherit;
   white-space: pre-wrap;
   overflow-wrap: anywhere;
 }

@@ -50,7 +50,7 @@ function releaseButton({ target, detail }: MouseEvent): void {
 </script>
 
 <template>
-  <section class="card panel" aria-label="Lesson" @click="releaseButton">
+  <section class="card panel flex-column" aria-label="Lesson" @click="releaseButton">
     <header>
       <div class="title">
         <p class="faint small">
@@ -60,7 +60,7 @@ function releaseButton({ target, detail }: MouseEvent): void {
               : `Lesson ${course.current.lesson} of ${course.lessons.length}`
           }}
         </p>
-        <h2 ref="heading" tabindex="-1" :title="scenario.name">{{ scenario.name }}</h2>
+        <h2 ref="heading" class="truncate" tabindex="-1" :title="scenario.name">{{ scenario.name }}</h2>
       </div>
       <UiButton
         :icon="ArrowLeft"
@@ -88,7 +88,7 @@ function releaseButton({ target, detail }: MouseEvent): void {
       </div>
     </div>
     <ClientCommands v-if="scenario.commands.length > 0 && !question" :commands="scenario.commands" />
-    <footer>
+    <footer class="wrap-row">
       <ActionButton :action="actions.previousStep" label="Previous" bare />
       <ActionButton :action="actions.nextStep" look="primary" bare />
       <span class="space"></span>
@@ -108,11 +108,6 @@ function releaseButton({ target, detail }: MouseEvent): void {
 </template>
 
 <style scoped>
-.panel {
-  display: flex;
-  flex-direction: column;
-}
-
 header {
   display: flex;
   align-items: start;
@@ -127,10 +122,7 @@ header {
 
 h2 {
   outline: 0;
-  overflow: hidden;
   font-size: var(--size-lesson);
-  text-overflow: ellipsis;
-  white-space: nowrap;
 }
 
 .body {
@@ -140,15 +132,10 @@ h2 {
   overflow-y: auto;
   outline-offset: -2px;
   font-size: var(--size-lesson);
-  line-height: 1.45;
   overflow-wrap: anywhere;
 }
 
 footer {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: center;
-  gap: 6px;
   padding: 6px 10px 10px 16px;
 }
 

@@ -20,15 +20,15 @@ watch(
 </script>
 
 <template>
-  <div class="lesson" :class="{ client: scenario.takenOver }" :style="{ '--nodes': nodes }">
+  <div class="lesson panes" :class="{ client: scenario.takenOver }" :style="{ '--nodes': nodes }">
     <LessonPanel class="steps" :scenario="scenario" />
     <ClusterRing
       v-if="lab.cluster !== null && scenario.replaying === null"
       class="ring"
       :cluster="lab.cluster"
     />
-    <section v-else class="card ring starting" aria-label="The cluster">
-      <LoaderCircle class="turning" :size="26" :stroke-width="1.6" aria-hidden="true" />
+    <section v-else class="card ring starting empty-state" aria-label="The cluster">
+      <LoaderCircle class="turning faint" :size="26" :stroke-width="1.6" aria-hidden="true" />
       <p class="soft" role="status">
         {{
           scenario.replaying
@@ -48,9 +48,6 @@ watch(
   --log-frame: 56px;
   /* Maximum height of the logs card, which leaves room for the longest question. */
   --log-most: 47%;
-
-  display: grid;
-  flex: 1;
   grid-template:
     'ring steps' minmax(0, 1fr)
     'ring logs' min(
@@ -58,8 +55,6 @@ watch(
       max(4, var(--nodes)) * var(--log-row) + var(--log-frame)
     )
     / minmax(0, 43fr) minmax(0, 57fr);
-  gap: var(--gap);
-  min-height: 0;
   padding: var(--gap);
 }
 
@@ -87,13 +82,7 @@ watch(
 }
 
 .starting {
-  display: grid;
-  place-content: center;
   justify-items: center;
   gap: 8px;
-}
-
-.starting svg {
-  color: var(--text-faint);
 }
 </style>

@@ -23,15 +23,17 @@ const resumeAt = computed(() => course.resumeAt(props.info));
     @click="scenarios.resume(info)"
   >
     <span class="name">{{ info.name }}</span>
-    <span v-if="info.lesson !== null" class="number" aria-hidden="true">{{ info.lesson }}</span>
-    <span v-if="info.problem !== null" class="state wrong">
+    <span v-if="info.lesson !== null" class="number tint-accent" aria-hidden="true">{{ info.lesson }}</span>
+    <span v-if="info.problem !== null" class="state flex-row warning-text">
       <TriangleAlert :size="13" aria-hidden="true" />Has errors
     </span>
-    <span v-else-if="resumeAt > 0" class="state begun"
+    <span v-else-if="resumeAt > 0" class="state flex-row begun"
       >{{ finished ? 'Finished · resume' : 'Resume' }} at step {{ resumeAt }} of {{ info.steps }}</span
     >
-    <span v-else-if="finished" class="state done"><Check :size="14" aria-hidden="true" />Finished</span>
-    <span v-else class="state faint">{{ plural(info.steps, 'step') }}</span>
+    <span v-else-if="finished" class="state flex-row done"
+      ><Check :size="14" aria-hidden="true" />Finished</span
+    >
+    <span v-else class="state flex-row faint">{{ plural(info.steps, 'step') }}</span>
     <span class="about soft">{{ info.problem ?? info.about }}</span>
   </button>
 </template>
@@ -46,7 +48,6 @@ const resumeAt = computed(() => course.resumeAt(props.info));
   padding: 10px 14px;
   text-align: left;
   overflow-wrap: anywhere;
-  cursor: pointer;
 }
 
 .lesson {
@@ -70,8 +71,6 @@ const resumeAt = computed(() => course.resumeAt(props.info));
   width: 30px;
   height: 30px;
   border-radius: 50%;
-  background: var(--accent-soft);
-  color: var(--accent);
   font-weight: 640;
 }
 
@@ -95,9 +94,7 @@ const resumeAt = computed(() => course.resumeAt(props.info));
 }
 
 .state {
-  display: flex;
   grid-area: 1 / 3;
-  align-items: center;
   align-self: start;
   gap: 4px;
   padding-left: 12px;
@@ -110,10 +107,6 @@ const resumeAt = computed(() => course.resumeAt(props.info));
 
 .done {
   color: var(--good);
-}
-
-.wrong {
-  color: var(--warn);
 }
 
 .about {

@@ -21,7 +21,7 @@ function press(event: KeyboardEvent): void {
 </script>
 
 <template>
-  <div ref="root" class="question" role="group" tabindex="-1" :aria-labelledby="id" @keydown="press">
+  <div ref="root" class="question stack" role="group" tabindex="-1" :aria-labelledby="id" @keydown="press">
     <p :id="id" class="selectable"><strong>Predict:</strong> {{ question.question }}</p>
     <button
       v-for="(choice, i) in question.choices"
@@ -30,7 +30,7 @@ function press(event: KeyboardEvent): void {
       class="choice"
       @click="emit('answer', i + 1)"
     >
-      <kbd aria-hidden="true">{{ i + 1 }}</kbd>{{ choice }}
+      <kbd class="soft" aria-hidden="true">{{ i + 1 }}</kbd>{{ choice }}
     </button>
     <button type="button" class="button quiet small-button skip" @click="emit('answer', null)">
       Skip question
@@ -40,8 +40,6 @@ function press(event: KeyboardEvent): void {
 
 <style scoped>
 .question {
-  display: grid;
-  grid-template-columns: minmax(0, 1fr);
   gap: 0.3em;
   max-width: 46em;
   outline: 0;
@@ -53,7 +51,6 @@ p {
 
 strong {
   color: var(--accent);
-  font-weight: 620;
 }
 
 .choice {
@@ -65,7 +62,6 @@ strong {
   border-radius: var(--radius);
   background: var(--surface);
   text-align: left;
-  cursor: pointer;
 }
 
 .choice:hover {
@@ -74,7 +70,6 @@ strong {
 }
 
 kbd {
-  color: var(--text-soft);
   font-size: var(--size-body);
 }
 

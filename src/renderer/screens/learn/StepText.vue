@@ -25,7 +25,7 @@ const missed = computed(() => props.step.checks.filter(({ found }) => found !== 
 </script>
 
 <template>
-  <div class="step selectable">
+  <div class="step stack selectable">
     <p v-if="modified" class="guess missed">
       You changed the cluster, so this text may not match what you see.
     </p>
@@ -68,8 +68,6 @@ const missed = computed(() => props.step.checks.filter(({ found }) => found !== 
 
 <style scoped>
 .step {
-  display: grid;
-  grid-template-columns: minmax(0, 1fr);
   gap: 0.55em;
   max-width: 46em;
 }
@@ -108,6 +106,5 @@ svg {
 
 summary {
   width: fit-content;
-  cursor: pointer;
 }
 </style>

@@ -15,6 +15,7 @@ function goTo(completed: number): void {
 <template>
   <nav class="track" aria-label="Steps">
     <button
+      class="small soft"
       type="button"
       title="Restart"
       aria-label="Restart"
@@ -26,6 +27,7 @@ function goTo(completed: number): void {
     <button
       v-for="(step, i) in steps"
       :key="i"
+      class="small soft"
       type="button"
       :class="step.state"
       :title="`Go to step ${i + 1}`"
@@ -54,13 +56,8 @@ button {
   place-items: center;
   width: 24px;
   height: 24px;
-  padding: 0;
   border: 1px solid var(--line-strong);
   border-radius: 50%;
-  background: none;
-  color: var(--text-soft);
-  font-size: var(--size-small);
-  cursor: pointer;
 }
 
 button:hover {

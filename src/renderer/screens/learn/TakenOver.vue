@@ -43,10 +43,6 @@ const label = computed(() => {
   max-width: 46em;
 }
 
-strong {
-  font-weight: 620;
-}
-
 .timers {
   justify-self: start;
   font-size: var(--size-body);

@@ -40,7 +40,7 @@ function readingOf({ has }: (typeof FIGURE_16_PANELS)[number]): string | null {
 </script>
 
 <template>
-  <div class="charts">
+  <div class="charts panes">
     <ChartCard v-for="panel in charts" :key="panel.title" :chart="panel.chart" :file-name="panel.fileName">
       <template #reading>
         <strong v-if="readingOf(panel)">{{ readingOf(panel) }}</strong>
@@ -71,10 +71,7 @@ function readingOf({ has }: (typeof FIGURE_16_PANELS)[number]): string | null {
 
 <style scoped>
 .charts {
-  display: grid;
-  flex: 1;
   grid-template-columns: repeat(2, minmax(0, 1fr));
-  gap: var(--gap);
   min-height: 200px;
 }
 
@@ -83,12 +80,8 @@ function readingOf({ has }: (typeof FIGURE_16_PANELS)[number]): string | null {
 }
 
 button {
-  padding: 0;
-  border: 0;
-  background: none;
   color: var(--text);
   font-weight: 560;
   white-space: nowrap;
-  cursor: pointer;
 }
 </style>

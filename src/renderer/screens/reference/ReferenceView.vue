@@ -100,7 +100,7 @@ function saveCsv(): void {
 
 <template>
   <div class="screen reference">
-    <header class="on-ground">
+    <header class="on-ground flex-row">
       <UiButton
         :icon="ArrowLeft"
         look="quiet"
@@ -115,7 +115,7 @@ function saveCsv(): void {
         label="Engine"
         :options="ENGINES"
       />
-      <div class="stand">
+      <div class="stand wrap-row">
         <span v-if="verdict" role="status"><BlockValue :value="verdict" /></span>
         <span v-if="progress" class="faint small">{{ progress }}</span>
       </div>
@@ -179,8 +179,6 @@ function saveCsv(): void {
 }
 
 header {
-  display: flex;
-  align-items: center;
   gap: 12px;
   padding: 0 4px;
 }
@@ -191,24 +189,9 @@ header > :deep(*) {
 
 /* The progress text fills the space that the controls leave; in a narrow window it gets its own line. */
 header > .stand {
-  display: flex;
   flex: 1;
-  flex-wrap: wrap;
   gap: 0 12px;
-  align-items: center;
   min-width: 0;
-}
-
-.stand .small {
-  white-space: normal;
-}
-
-.small {
-  white-space: nowrap;
-}
-
-.about {
-  white-space: normal;
 }
 
 .means {

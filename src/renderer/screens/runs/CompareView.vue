@@ -23,21 +23,21 @@ const isCalm = computed(() => comparison.value?.runs.every(({ steps }) => steps.
 </script>
 
 <template>
-  <p v-if="problem" class="card message" role="alert">{{ problem }}</p>
-  <p v-else-if="comparison === null" class="card message soft" role="status">Comparing…</p>
-  <div v-else class="compare">
-    <section class="card sheet numbers selectable" aria-label="Compared runs">
+  <p v-if="problem" class="card empty-list" role="alert">{{ problem }}</p>
+  <p v-else-if="comparison === null" class="card empty-list soft" role="status">Comparing…</p>
+  <div v-else class="compare panes">
+    <section class="card sheet selectable full-row" aria-label="Compared runs">
       <header>
         <h2>Split votes and downtime</h2>
         <SegmentedField v-model="trials" label="Trials to include" :options="WHICH" />
       </header>
       <RangeTable :rows="rows" heading="run" class="table" />
     </section>
-    <div class="right">
+    <div class="right pane-column">
       <section class="card sheet words" aria-label="Summary" aria-live="polite">
         <header>
           <h2>Summary</h2>
-          <div class="against faint">
+          <div class="against faint flex-row">
             <SelectField
               :model-value="comparison.baseline"
               label="against"
@@ -61,7 +61,7 @@ const isCalm = computed(() => comparison.value?.runs.every(({ steps }) => steps.
       :empty="isCalm ? 'No downtime: the cluster always had a leader.' : ''"
       file-name="compared-downtime"
     />
-    <section class="card sheet numbers" aria-label="Numbers">
+    <section class="card sheet full-row" aria-label="Numbers">
       <BlockList :blocks="comparedNumbers(comparison)" />
     </section>
   </div>
@@ -69,43 +69,25 @@ const isCalm = computed(() => comparison.value?.runs.every(({ steps }) => steps.
 
 <style scoped>
 .compare {
-  display: grid;
-  flex: 1;
   grid-template: max-content minmax(min-content, 1fr) max-content / minmax(0, 1.15fr) minmax(0, 1fr);
   grid-auto-flow: dense;
-  gap: var(--gap);
-  min-height: 0;
   overflow: auto;
 }
 
 .right {
-  display: flex;
-  flex-direction: column;
   grid-column: 2;
   min-height: 360px;
-  gap: var(--gap);
 }
 
 .words {
   flex: 1 0 auto;
 }
 
-.numbers {
-  grid-column: 1 / -1;
-}
-
 .table {
   max-width: 720px;
 }
 
-.message {
-  padding: 60px 20px;
-  text-align: center;
-}
-
 .against {
-  display: flex;
-  align-items: center;
   gap: 6px;
 }
 

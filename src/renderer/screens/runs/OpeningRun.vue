@@ -10,7 +10,7 @@ defineProps<{
 </script>
 
 <template>
-  <section class="card opening" role="status">
+  <section class="card opening empty-state" role="status">
     <p>Reading {{ plural(info.experiment.trials, 'trial') }} of <strong>{{ info.name }}</strong></p>
     <progress :value="share" max="1" :aria-label="`Reading ${info.name}`"></progress>
     <p class="faint small">The result is cached, so the run will open immediately next time.</p>
@@ -19,9 +19,7 @@ defineProps<{
 
 <style scoped>
 .opening {
-  display: grid;
   flex: 1;
-  place-content: center;
   gap: 10px;
   text-align: center;
 }

@@ -96,7 +96,7 @@ function directionOf(by: SortKey | undefined): 'ascending' | 'descending' | unde
         <th scope="col"><span class="unseen">compare</span></th>
         <th v-for="head in HEAD" :key="head.title" scope="col" :aria-sort="directionOf(head.sort)">
           <UiTip :text="head.tip">
-            <button v-if="head.sort" type="button" class="plain" @click="sortBy(head.sort)">
+            <button v-if="head.sort" type="button" @click="sortBy(head.sort)">
               {{ head.title }}
               <span aria-hidden="true">{{
                 directionOf(head.sort) === undefined ? '' : store.order.descending ? '↓' : '↑'
@@ -120,7 +120,7 @@ function directionOf(by: SortKey | undefined): 'ascending' | 'descending' | unde
         </td>
         <th scope="row">
           <div class="called">
-            <button type="button" class="plain name" :title="run.name" @click.stop="emit('open', run)">
+            <button type="button" class="name" :title="run.name" @click.stop="emit('open', run)">
               {{ run.name }}
             </button>
             <LabelMarks :marks="marksOf(run)" :tags="run.tags" />
@@ -155,7 +155,6 @@ th,
 td {
   padding: 6px 10px;
   text-align: right;
-  white-space: nowrap;
 }
 
 th:nth-child(-n + 3),
@@ -169,27 +168,10 @@ td:first-child {
   padding-right: 0;
 }
 
-.plain {
-  padding: 0;
-  border: 0;
-  background: none;
-  color: inherit;
-  font: inherit;
-  cursor: pointer;
-}
-
 /* The name column takes the width that the numeric columns leave. */
 tbody th {
   width: 100%;
   max-width: 0;
-}
-
-.name {
-  flex: 0 1 auto;
-  min-width: 0;
-  overflow: hidden;
-  font-weight: 560;
-  text-overflow: ellipsis;
 }
 
 /* After the name, only the latency may be truncated: numbers stay whole. */

@@ -62,7 +62,7 @@ onBeforeUnmount(store.close);
     @drop.prevent="dropped"
   >
     <template v-if="store.opened !== null || store.opening !== null || store.compared !== null">
-      <header>
+      <header class="flex-row">
         <button type="button" class="button small-button" @click="store.close">
           <ArrowLeft :size="14" aria-hidden="true" />All runs
         </button>
@@ -83,7 +83,7 @@ onBeforeUnmount(store.close);
       <CompareView v-else-if="store.compared !== null" />
     </template>
     <template v-else>
-      <header class="on-ground">
+      <header class="on-ground flex-row">
         <h2>Runs</h2>
         <span class="field search">
           <Search :size="14" aria-hidden="true" />
@@ -125,12 +125,12 @@ onBeforeUnmount(store.close);
         />
       </header>
       <section class="card list">
-        <p v-if="store.problem" class="message" role="alert">{{ store.problem }}</p>
-        <p v-else-if="store.all === null" class="message soft" role="status">Loading runs…</p>
-        <p v-else-if="store.all.length === 0" class="message soft">
+        <p v-if="store.problem" class="empty-list" role="alert">{{ store.problem }}</p>
+        <p v-else-if="store.all === null" class="empty-list soft" role="status">Loading runs…</p>
+        <p v-else-if="store.all.length === 0" class="empty-list soft">
           No runs yet. Go to Live and press M to measure, or drop a trials CSV here. Every run is saved.
         </p>
-        <p v-else-if="store.found.length === 0" class="message soft">
+        <p v-else-if="store.found.length === 0" class="empty-list soft">
           No runs match your search. Press Escape to clear it.
         </p>
         <RunsTable v-else @open="store.open" />
@@ -141,15 +141,8 @@ onBeforeUnmount(store.close);
 
 <style scoped>
 header {
-  display: flex;
-  align-items: center;
-  gap: 8px;
   min-height: 28px;
   padding: 0 4px;
-}
-
-h2 {
-  font-size: var(--size-title);
 }
 
 .search {
@@ -157,7 +150,6 @@ h2 {
 }
 
 .search svg {
-  flex: none;
   margin-left: 8px;
   color: var(--text-faint);
 }
@@ -165,10 +157,5 @@ h2 {
 .list {
   flex: 1;
   overflow: auto;
-}
-
-.message {
-  padding: 60px 20px;
-  text-align: center;
 }
 </style>

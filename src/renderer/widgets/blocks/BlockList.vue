@@ -16,7 +16,7 @@ const shown = computed(() => blocksOf(props.blocks));
 </script>
 
 <template>
-  <div v-if="shown.length > 0" class="blocks selectable" :class="{ narrow }">
+  <div v-if="shown.length > 0" class="blocks selectable stack" :class="{ narrow }">
     <template v-for="(block, i) in shown" :key="i">
       <h2 v-if="block.kind === 'lead'" class="headline"><BlockValue :value="block.value" /></h2>
       <p v-else-if="block.kind === 'text'"><BlockValue :value="block.value" /></p>
@@ -25,7 +25,7 @@ const shown = computed(() => blocksOf(props.blocks));
       </ul>
       <dl v-else-if="block.kind === 'facts'" :class="block.isProminent ? 'prominent' : 'facts'">
         <div v-for="({ name, value }, j) in block.rows" :key="j">
-          <dt :class="{ minor: name.isMinor }"><BlockValue :value="name" /></dt>
+          <dt class="soft" :class="{ minor: name.isMinor }"><BlockValue :value="name" /></dt>
           <dd><BlockValue :value="value" /></dd>
         </div>
       </dl>
@@ -33,7 +33,7 @@ const shown = computed(() => blocksOf(props.blocks));
       <CopyableText v-else-if="block.kind === 'code'" :text="block.text" :disabled="stale">
         <span v-if="block.label" class="faint">{{ block.label }}</span>
       </CopyableText>
-      <ul v-else-if="block.kind === 'quote'" class="quote" aria-label="Log lines">
+      <ul v-else-if="block.kind === 'quote'" class="quote code-block" aria-label="Log lines">
         <li v-for="(line, j) in block.lines" :key="j">
           <span class="soft">{{ line.detail }}</span><span>{{ line.text }}</span>
         </li>
@@ -52,8 +52,6 @@ const shown = computed(() => blocksOf(props.blocks));
 
 <style scoped>
 .blocks {
-  display: grid;
-  grid-template-columns: minmax(0, 1fr);
   gap: 6px;
   overflow-wrap: break-word;
 }
@@ -81,7 +79,6 @@ h3 :deep(small) {
 summary {
   width: max-content;
   color: var(--text-soft);
-  cursor: pointer;
 }
 
 .bullets {
@@ -102,10 +99,6 @@ summary {
   display: grid;
   grid-column: 1 / -1;
   grid-template-columns: subgrid;
-}
-
-dt {
-  color: var(--text-soft);
 }
 
 .minor {
@@ -132,14 +125,5 @@ dt {
   font-weight: 600;
   letter-spacing: -0.02em;
   line-height: 1.15;
-}
-
-.quote {
-  padding: 8px 11px;
-  border-radius: var(--radius);
-  background: var(--inset);
-  font-family: var(--mono);
-  font-size: var(--size-small);
-  font-variant-ligatures: none;
 }
 </style>

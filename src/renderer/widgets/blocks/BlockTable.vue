@@ -30,7 +30,9 @@ const grid = computed(() => {
     <thead v-if="grid.head.length > 0">
       <tr>
         <template v-for="(value, i) in grid.head" :key="i">
-          <th v-if="value.text" scope="col" :title="value.detail"><BlockValue :value="value" /></th>
+          <th v-if="value.text" class="soft" scope="col" :title="value.detail">
+            <BlockValue :value="value" />
+          </th>
           <td v-else></td>
         </template>
       </tr>
@@ -43,7 +45,7 @@ const grid = computed(() => {
         @pointerenter="emit('point', row)"
         @pointerleave="emit('point', null)"
       >
-        <th scope="row">
+        <th class="soft" scope="row">
           <slot :row="row" :value="first"><BlockValue :value="first" /></slot>
         </th>
         <td v-for="(value, i) in values" :key="i"><BlockValue :value="value" /></td>
@@ -63,16 +65,11 @@ th,
 td {
   padding: 3px 0;
   font-weight: 450;
-  text-align: left;
   vertical-align: baseline;
 }
 
 tr > * + * {
   padding-left: 12px;
-}
-
-th {
-  color: var(--text-soft);
 }
 
 thead th {

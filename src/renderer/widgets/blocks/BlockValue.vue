@@ -57,7 +57,6 @@ svg {
 .verdict,
 small {
   margin-left: 3px;
-  font-size: var(--size-small);
   font-weight: 400;
   letter-spacing: 0;
 }

@@ -99,7 +99,7 @@ function giveUp(event: Event): void {
         @keydown.esc="giveUp"
       ></textarea>
     </label>
-    <p v-if="tagsProblem" :id="problemId" class="problem" role="alert">{{ tagsProblem }}</p>
+    <p v-if="tagsProblem" :id="problemId" class="problem error-text small" role="alert">{{ tagsProblem }}</p>
     <label>
       <span class="faint">note</span>
       <textarea
@@ -134,8 +134,6 @@ textarea {
   border: 1px solid transparent;
   border-radius: var(--radius-small);
   background: var(--inset);
-  color: var(--text);
-  font: inherit;
   field-sizing: content;
   overflow-wrap: anywhere;
   resize: none;
@@ -155,8 +153,6 @@ textarea.wrong {
 
 .problem {
   margin-left: 34px;
-  color: var(--bad);
-  font-size: var(--size-small);
 }
 
 .name {

@@ -31,10 +31,10 @@ const index = computed(() => {
 </script>
 
 <template>
-  <p class="answer" :title="words?.rest">
+  <p class="answer flex-row" :title="words?.rest">
     <template v-if="words === null">
-      <LoaderCircle class="turning" :size="13" aria-hidden="true" />
-      <span class="rest">sent to {{ asked }}, no response yet</span>
+      <LoaderCircle class="faint" :size="13" aria-hidden="true" />
+      <span class="rest soft selectable">sent to {{ asked }}, no response yet</span>
     </template>
     <template v-else>
       <component
@@ -44,7 +44,9 @@ const index = computed(() => {
         :stroke-width="2.3"
         aria-hidden="true"
       />
-      <span class="rest"> <strong :class="words.word">{{ words.word }}</strong> {{ words.rest }} </span>
+      <span class="rest soft selectable">
+        <strong :class="words.word">{{ words.word }}</strong> {{ words.rest }}
+      </span>
       <UiButton
         v-if="index !== null"
         :icon="LocateFixed"
@@ -59,24 +61,16 @@ const index = computed(() => {
 
 <style scoped>
 .answer {
-  display: flex;
-  align-items: center;
   gap: 5px;
   min-width: 0;
   font-size: var(--size-small);
 }
 
-svg {
-  flex: none;
-}
-
 .rest {
   display: -webkit-box;
   overflow: hidden;
-  color: var(--text-soft);
   line-height: 1.15;
   overflow-wrap: anywhere;
-  user-select: text;
   -webkit-box-orient: vertical;
   -webkit-line-clamp: 2;
 }
@@ -97,9 +91,5 @@ svg {
 .answer :deep(.button) {
   width: 20px;
   height: 20px;
-}
-
-.turning {
-  color: var(--text-faint);
 }
 </style>

@@ -42,8 +42,9 @@ function recall(event: KeyboardEvent, direction: 1 | -1): void {
 </script>
 
 <template>
-  <div class="client">
+  <div class="client flex-row">
     <form
+      class="flex-row"
       aria-label="Client"
       @submit.prevent="client.send()"
       @keydown.up="recall($event, 1)"
@@ -107,16 +108,12 @@ function recall(event: KeyboardEvent, direction: 1 | -1): void {
 
 <style scoped>
 .client {
-  display: flex;
-  align-items: center;
   gap: 10px;
   min-height: 28px;
 }
 
 form {
-  display: flex;
   flex: none;
-  align-items: center;
   gap: 6px;
 }
 

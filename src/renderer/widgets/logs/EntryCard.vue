@@ -89,10 +89,12 @@ function leave(event: Event): void {
         @close-auto-focus="leave"
       >
         <div class="entry">
-          <header>
+          <header class="flex-row">
             <h2>Entry {{ count(place.index) }}</h2>
             <span v-if="entry !== null" class="soft">term {{ entry.term }}</span>
-            <span v-if="entry !== null && client.isMine(place.index, entry)" class="mine">yours</span>
+            <span v-if="entry !== null && client.isMine(place.index, entry)" class="mine tint-accent"
+              >yours</span
+            >
             <PopoverClose class="button quiet icon-only" aria-label="Close">
               <X :size="14" aria-hidden="true" />
             </PopoverClose>
@@ -104,11 +106,12 @@ function leave(event: Event): void {
               <li
                 v-for="holder in holders"
                 :key="holder.node"
+                class="flex-row"
                 :style="{ '--node': colourToken(holder.node) }"
               >
                 <span class="letter">{{ nodeLetter(holder.node) }}</span>
                 <span :class="{ faint: holder.has !== 'onDisk' }">{{ holds(holder) }}</span>
-                <span v-if="holder.committed" class="committed">
+                <span v-if="holder.committed" class="committed flex-row">
                   <Check :size="12" :stroke-width="2.5" aria-hidden="true" />committed
                 </span>
               </li>
@@ -131,9 +134,6 @@ function leave(event: Event): void {
 }
 
 header {
-  display: flex;
-  align-items: center;
-  gap: 8px;
   min-height: 28px;
 }
 
@@ -144,8 +144,6 @@ header .button {
 .mine {
   padding: 0 6px;
   border-radius: 4px;
-  background: var(--accent-soft);
-  color: var(--accent);
   font-size: var(--size-small);
 }
 
@@ -156,8 +154,6 @@ header .button {
 }
 
 li {
-  display: flex;
-  align-items: center;
   gap: 7px;
   min-height: 23px;
   font-size: var(--size-small);
@@ -176,8 +172,6 @@ li {
 }
 
 .committed {
-  display: inline-flex;
-  align-items: center;
   gap: 3px;
   margin-left: auto;
   padding-left: 12px;

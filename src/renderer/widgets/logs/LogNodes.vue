@@ -8,7 +8,7 @@ defineProps<{ rows: readonly LogRow[] }>();
 </script>
 
 <template>
-  <table>
+  <table class="small">
     <caption class="unseen">
       Logs of all nodes
     </caption>
@@ -23,7 +23,7 @@ defineProps<{ rows: readonly LogRow[] }>();
       <tr v-for="row in rows" :key="row.id" :style="{ '--node': colourToken(row.id) }">
         <th scope="row" :title="row.about">
           <span class="letter" :class="row.state">{{ nodeLetter(row.id) }}</span>
-          <span class="word">{{ row.word }}</span>
+          <span class="word soft">{{ row.word }}</span>
         </th>
         <td class="log">
           <span class="unseen">{{ row.about }}</span>
@@ -61,7 +61,6 @@ td {
   padding: 0;
   overflow: hidden;
   line-height: 1;
-  text-align: left;
   white-space: nowrap;
 }
 
@@ -78,7 +77,6 @@ tbody th {
   border: 1.75px solid var(--node);
   border-radius: 50%;
   font-weight: 680;
-  font-size: var(--size-small);
 }
 
 .low .letter {
@@ -108,11 +106,6 @@ tbody th {
   border-style: dashed;
 }
 
-.word {
-  color: var(--text-soft);
-  font-size: var(--size-small);
-}
-
 .log {
   position: relative;
 }
@@ -120,7 +113,6 @@ tbody th {
 .values {
   padding-left: 8px;
   font-family: var(--mono);
-  font-size: var(--size-small);
   text-align: right;
   text-overflow: ellipsis;
 }

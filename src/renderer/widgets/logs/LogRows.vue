@@ -130,7 +130,7 @@ function boxOf({ node, index }: EntryPlace): DOMRect {
     :class="{ low: layout.rowPx < 22, high: layout.rowPx >= 48, whole }"
   >
     <canvas ref="numbers" class="numbers" aria-hidden="true"></canvas>
-    <span class="applied" aria-hidden="true">{{ whole ? 'applied' : 'applied values' }}</span>
+    <span class="applied small faint" aria-hidden="true">{{ whole ? 'applied' : 'applied values' }}</span>
     <div ref="scroller" class="scroller">
       <div class="all">
         <LogNodes :rows="rows" />
@@ -180,8 +180,6 @@ function boxOf({ node, index }: EntryPlace): DOMRect {
 
 .applied {
   padding-left: 8px;
-  color: var(--text-faint);
-  font-size: var(--size-small);
   line-height: 14px;
   text-align: right;
 }

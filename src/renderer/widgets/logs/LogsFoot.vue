@@ -70,15 +70,15 @@ function goTo(): void {
 </script>
 
 <template>
-  <div class="foot">
+  <div class="foot toggles flex-row">
     <ul aria-label="Legend">
-      <li v-for="{ sign, name, about } in SIGNS" :key="sign" :title="about">
+      <li v-for="{ sign, name, about } in SIGNS" :key="sign" class="flex-row" :title="about">
         <i :class="sign" aria-hidden="true"></i>{{ name }}
       </li>
-      <li class="colour">colour: term</li>
+      <li class="colour flex-row">colour: term</li>
     </ul>
     <template v-if="scrolls">
-      <span class="where">{{ where }}</span>
+      <span>{{ where }}</span>
       <form @submit.prevent="goTo">
         <label class="unseen" :for="id">Go to entry</label>
         <span class="field">
@@ -106,8 +106,6 @@ function goTo(): void {
 
 <style scoped>
 .foot {
-  display: flex;
-  align-items: center;
   gap: 10px;
   min-height: 24px;
   padding-top: 2px;
@@ -128,14 +126,11 @@ ul {
 }
 
 li {
-  display: flex;
-  align-items: center;
   gap: 5px;
   height: 15px;
 }
 
 i {
-  position: relative;
   width: 15px;
   height: 11px;
   border-radius: 3px;
@@ -177,10 +172,6 @@ i {
   background: var(--accent);
 }
 
-.where {
-  font-variant-numeric: tabular-nums;
-}
-
 .field {
   width: 78px;
   height: 22px;
@@ -188,13 +179,6 @@ i {
 
 :deep(.button.small-button) {
   height: 22px;
-  font-size: var(--size-small);
-}
-
-:deep(.button.small-button[aria-pressed='true']) {
-  border-color: var(--accent);
-  background: var(--accent-soft);
-  color: var(--accent);
 }
 
 @media (forced-colors: active) {

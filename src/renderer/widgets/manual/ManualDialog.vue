@@ -155,7 +155,6 @@ nav {
 
 nav h3 {
   padding: 12px 10px 3px;
-  font-size: var(--size-small);
 }
 
 nav button,
@@ -163,12 +162,9 @@ nav button,
   display: grid;
   width: 100%;
   padding: 4px 10px;
-  border: 0;
   border-radius: 6px;
-  background: none;
   outline-offset: -2px;
   text-align: left;
-  cursor: pointer;
 }
 
 nav button:hover,

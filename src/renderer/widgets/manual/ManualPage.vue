@@ -49,18 +49,12 @@ const Sections = () =>
   list-style: revert;
 }
 
-.page :deep(strong) {
-  font-weight: 620;
-}
-
 .page :deep(a) {
   color: var(--accent);
 }
 
 .page :deep(code) {
-  font-family: var(--mono);
   font-size: var(--size-body);
-  font-variant-ligatures: none;
 }
 
 .page :deep(:not(pre) > code) {
@@ -84,7 +78,6 @@ const Sections = () =>
   padding: 4px 14px 4px 0;
   border-bottom: 1px solid var(--line);
   font-size: var(--size-body);
-  text-align: left;
   vertical-align: top;
 }
 

@@ -101,7 +101,7 @@ function start(): void {
             <div class="grid">
               <SelectField v-model="measurement.options.kind" label="Trial type" :options="kinds" />
             </div>
-            <p class="soft">{{ kind.about }}</p>
+            <p class="soft small">{{ kind.about }}</p>
             <div class="grid">
               <SelectField
                 v-if="traits.elects"
@@ -180,10 +180,10 @@ function start(): void {
                 @enter="measurement.options.seed = $event"
               />
             </div>
-            <p v-if="inForce.length > 0" class="soft in-force">
+            <p v-if="inForce.length > 0" class="soft in-force small">
               Kept in effect and recorded: {{ inForce.join(', ') }}.
             </p>
-            <p v-if="tuning.unmeasurable" class="why">{{ tuning.unmeasurable }}</p>
+            <p v-if="tuning.unmeasurable" class="why warning-text small">{{ tuning.unmeasurable }}</p>
             <button type="submit" class="button primary" :disabled="tuning.unmeasurable !== null">
               {{ tuning.needsRestart ? 'Restart and measure' : 'Measure' }}
               {{ taskInWords(applied, tuning.settings) }}
@@ -214,10 +214,6 @@ function start(): void {
   padding: 14px;
 }
 
-.soft {
-  font-size: var(--size-small);
-}
-
 .grid {
   display: grid;
   grid-template-columns: 1fr 160px;
@@ -228,8 +224,6 @@ function start(): void {
 
 .why {
   margin-bottom: 8px;
-  color: var(--warn);
-  font-size: var(--size-small);
 }
 
 .options > .grid:first-child {

@@ -73,7 +73,7 @@ const blocks = computed(() => {
 </script>
 
 <template>
-  <div class="detail">
+  <div class="detail panes">
     <section class="card sheet about" aria-label="Run details">
       <h2 v-if="cell !== undefined">{{ info.name }}</h2>
       <LabelFields
@@ -118,11 +118,7 @@ const blocks = computed(() => {
 
 <style scoped>
 .detail {
-  display: grid;
-  flex: 1;
   grid-template: minmax(0, 1fr) minmax(0, 1fr) / 380px minmax(0, 1fr);
-  gap: var(--gap);
-  min-height: 0;
 }
 
 .about {

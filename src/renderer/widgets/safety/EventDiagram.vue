@@ -95,7 +95,7 @@ function key(event: KeyboardEvent): void {
 </script>
 
 <template>
-  <figure>
+  <figure class="flex-column">
     <div
       ref="box"
       class="box"
@@ -186,11 +186,8 @@ function key(event: KeyboardEvent): void {
 
 <style scoped>
 figure {
-  display: flex;
-  flex-direction: column;
   gap: 6px;
   min-width: 0;
-  margin: 0;
 }
 
 .box {

@@ -34,7 +34,7 @@ const share = (columns: number): string => `${(100 * columns) / layout.value.col
         </tr>
         <tr v-for="row in layout.rows" :key="row.from" :class="{ offending: row.isOffending }">
           <td>
-            <div class="client" :title="row.client">{{ row.client }}</div>
+            <div class="client truncate" :title="row.client">{{ row.client }}</div>
           </td>
           <td>
             <div class="words">{{ row.words }}</div>
@@ -60,7 +60,6 @@ const share = (columns: number): string => `${(100 * columns) / layout.value.col
 
 <style scoped>
 .frame {
-  position: relative;
   overflow: hidden;
   border: 1px solid var(--line);
   border-radius: var(--radius);
@@ -69,13 +68,11 @@ const share = (columns: number): string => `${(100 * columns) / layout.value.col
 
 table {
   width: 100%;
-  border-collapse: collapse;
 }
 
 th,
 td {
   padding: 4px 10px;
-  text-align: left;
 }
 
 th {
@@ -92,9 +89,6 @@ tbody td {
 
 .client {
   max-width: min(120px, 10vw);
-  overflow: hidden;
-  text-overflow: ellipsis;
-  white-space: nowrap;
 }
 
 .words,

@@ -99,7 +99,7 @@ function dropped(event: DragEvent): void {
 <template>
   <DialogFrame v-model:open="safety.open">
     <DialogContent
-      class="floating checks"
+      class="floating centred-dialog checks flex-column"
       :class="{ dropping }"
       @dragover.prevent="dropping = true"
       @dragleave="dropping = false"
@@ -128,7 +128,7 @@ function dropped(event: DragEvent): void {
         />
       </DialogHeader>
       <p v-if="problem !== null" class="notice problem selectable" role="alert">{{ problem }}</p>
-      <div class="parts">
+      <div class="parts flex-column">
         <p v-if="safety.report === null" class="soft">
           No cluster is running. Drop the files of a Raft trace or a Jepsen history here to check them.
         </p>
@@ -163,21 +163,12 @@ function dropped(event: DragEvent): void {
 
 <style scoped>
 .checks {
-  position: fixed;
-  top: 50%;
-  left: 50%;
-  display: flex;
-  flex-direction: column;
   gap: 10px;
   width: min(980px, calc(100vw - 60px));
-  max-height: calc(100vh - 60px);
   padding: 14px 16px 16px;
-  transform: translate(-50%, -50%);
 }
 
 .parts {
-  display: flex;
-  flex-direction: column;
   gap: 16px;
   min-height: 0;
   overflow-y: auto;
@@ -211,7 +202,6 @@ function dropped(event: DragEvent): void {
 }
 
 .warnings svg {
-  flex: none;
   margin-top: 2px;
   color: var(--warn);
 }

@@ -27,7 +27,12 @@ const short = computed(() => {
 
 <template>
   <UiTip :text="told" side="top">
-    <button type="button" class="safety" :class="{ bad: violations > 0 }" @click="safety.open = true">
+    <button
+      type="button"
+      class="safety flex-row"
+      :class="{ bad: violations > 0 }"
+      @click="safety.open = true"
+    >
       <ShieldAlert v-if="violations > 0" :size="13" aria-hidden="true" />
       <ShieldCheck v-else :size="13" aria-hidden="true" />
       <span :class="{ faint: violations === 0 }">{{ short }}</span>
@@ -38,17 +43,12 @@ const short = computed(() => {
 
 <style scoped>
 .safety {
-  display: flex;
-  align-items: center;
   gap: 5px;
   height: 22px;
   padding: 0 6px;
-  border: 0;
   border-radius: 5px;
-  background: none;
   color: var(--text);
   font-weight: 520;
-  cursor: pointer;
 }
 
 .safety:hover {

@@ -23,7 +23,7 @@ const chosen = ref(props.violation.events.length - 1);
 <template>
   <section>
     <header>
-      <h3>{{ PROPERTIES[violation.property].name }}</h3>
+      <h3 class="error-text">{{ PROPERTIES[violation.property].name }}</h3>
       <p class="selectable">{{ violation.text }}.</p>
       <UiButton
         v-if="isLive && safety.momentOf(violation) !== null"
@@ -57,7 +57,6 @@ header {
 }
 
 h3 {
-  color: var(--bad);
   white-space: nowrap;
 }
 

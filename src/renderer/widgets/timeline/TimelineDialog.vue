@@ -73,7 +73,7 @@ function key(press: KeyboardEvent): void {
 
 <template>
   <DialogFrame open @update:open="emit('close')">
-    <DialogContent class="floating timeline" @keydown="key" @open-auto-focus="focusAll">
+    <DialogContent class="floating timeline flex-column" @keydown="key" @open-auto-focus="focusAll">
       <DialogHeader :title="title" :about="story">
         <span class="faint"
           >{{ order }}, {{ count(position + 1) }} of {{ count(total)
@@ -103,9 +103,9 @@ function key(press: KeyboardEvent): void {
           @click="whole"
         />
       </DialogHeader>
-      <p v-if="trace === null" class="empty soft">{{ absence }}</p>
+      <p v-if="trace === null" class="empty empty-state soft">{{ absence }}</p>
       <template v-else>
-        <div class="told">
+        <div class="told flex-row">
           <p role="status">{{ words }}</p>
           <button v-if="failedTerms.length > 1" type="button" class="button small-button" @click="nextFailed">
             Failed term {{ failed === null ? '' : failedTerms.indexOf(failed) + 1 }} of
@@ -129,15 +129,11 @@ function key(press: KeyboardEvent): void {
 .timeline {
   position: fixed;
   inset: 34px 40px;
-  display: flex;
-  flex-direction: column;
   gap: 10px;
   padding: 14px 16px 12px;
 }
 
 .told {
-  display: flex;
-  align-items: center;
   gap: 6px;
 }
 
@@ -148,8 +144,6 @@ function key(press: KeyboardEvent): void {
 
 .empty {
   flex: 1;
-  display: grid;
-  place-items: center;
   padding: 0 40px;
   text-align: center;
   text-wrap: balance;

@@ -8,7 +8,7 @@ defineProps<{
 </script>
 
 <template>
-  <ul class="legend" aria-label="Legend">
+  <ul class="legend wrap-row small faint" aria-label="Legend">
     <li>
       <svg viewBox="0 0 22 12"><rect class="bar" x="1" y="2" width="20" height="8" rx="2" /></svg>leader
     </li>
@@ -62,12 +62,7 @@ defineProps<{
 
 <style scoped>
 .legend {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: center;
   gap: 2px 14px;
-  color: var(--text-faint);
-  font-size: var(--size-small);
 }
 
 li {

@@ -8,9 +8,9 @@ const { copied, copy } = useCopying();
 </script>
 
 <template>
-  <div class="copyable">
+  <div class="copyable flex-row">
     <slot />
-    <pre class="selectable">{{ text }}</pre>
+    <pre class="code-block selectable">{{ text }}</pre>
     <button type="button" class="button small-button" :disabled="disabled" @click="copy(text)">
       <component :is="copied === text ? Check : Copy" :size="13" aria-hidden="true" />{{
         copied === text ? 'Copied' : 'Copy'
@@ -21,20 +21,11 @@ const { copied, copy } = useCopying();
 
 <style scoped>
 .copyable {
-  display: flex;
-  align-items: center;
   gap: 10px;
 }
 
 pre {
   flex: 1;
-  margin: 0;
-  padding: 8px 11px;
-  border-radius: var(--radius);
-  background: var(--inset);
-  font-family: var(--mono);
-  font-size: var(--size-small);
-  font-variant-ligatures: none;
   white-space: pre-wrap;
   overflow-wrap: anywhere;
 }

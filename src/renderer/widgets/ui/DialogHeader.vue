@@ -7,7 +7,7 @@ defineProps<{ title: string; about?: string }>();
 </script>
 
 <template>
-  <header>
+  <header class="wrap-row">
     <DialogTitle as="h2">{{ title }}</DialogTitle>
     <slot />
     <DialogClose class="button quiet icon-only" aria-label="Close">
@@ -19,16 +19,12 @@ defineProps<{ title: string; about?: string }>();
 
 <style scoped>
 header {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: center;
   gap: 2px 8px;
   overflow-wrap: anywhere;
 }
 
 h2 {
   flex: 1;
-  font-size: var(--size-title);
 }
 
 .about {

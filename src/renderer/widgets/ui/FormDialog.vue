@@ -18,7 +18,7 @@ const open = defineModel<boolean>('open', { required: true });
   <UiDialog v-model:open="open" :title="title" :about="about" :wide="wide">
     <form @submit.prevent="!problem && !disabled && emit('submit')">
       <slot />
-      <p v-if="problem" role="alert">{{ problem }}</p>
+      <p v-if="problem" class="full-row warning-text" role="alert">{{ problem }}</p>
       <footer>
         <button type="button" class="button" @click="open = false">Cancel</button>
         <button type="submit" class="button primary" :disabled="Boolean(problem) || disabled">
@@ -36,10 +36,5 @@ form {
   align-items: center;
   gap: 8px 14px;
   margin-top: 12px;
-}
-
-p {
-  grid-column: 1 / -1;
-  color: var(--warn);
 }
 </style>

@@ -73,8 +73,8 @@ function apply(places: Places | null): void {
     about="Start from an example. Choose a region or type a name for each site, and click a letter to move that node there."
     :wide="ids.length > NARROW_UP_TO"
   >
-    <form @submit.prevent="'places' in result && apply(result.places)">
-      <div class="examples" role="group" aria-label="Examples">
+    <form class="flex-column" @submit.prevent="'places' in result && apply(result.places)">
+      <div class="button-row toggles" role="group" aria-label="Examples">
         <button
           v-for="example in EXAMPLES"
           :key="example.name"
@@ -88,7 +88,7 @@ function apply(places: Places | null): void {
       </div>
       <SiteRows v-model="draft" :ids="ids" />
       <div v-if="pairs.length > 0" class="delays" role="group" aria-label="Round trips">
-        <h3>Round trips</h3>
+        <h3 class="full-row soft small">Round trips</h3>
         <template v-for="{ a, b, delay, source } in pairs" :key="`${a.key} ${b.key}`">
           <DistributionField
             :model-value="delay"
@@ -97,7 +97,7 @@ function apply(places: Places | null): void {
             round-trip
             @update:model-value="draft = withRoundTrip(draft, a, b, $event)"
           />
-          <span class="source" :class="{ assumed: source === 'assumed' }">{{ source }}</span>
+          <span class="small faint" :class="{ 'warning-text': source === 'assumed' }">{{ source }}</span>
         </template>
       </div>
       <div v-if="pairs.length > 0 && latency && inASite" class="delays">
@@ -107,14 +107,14 @@ function apply(places: Places | null): void {
           tip="The latency between two nodes of the same site."
           one-way
         />
-        <p v-if="!same(inASite, latency)" class="replaced">
+        <p v-if="!same(inASite, latency)" class="full-row soft small">
           This replaces the latency of {{ delayInShort(latency) }}, because the round trips cover the
           distance.
         </p>
       </div>
       <div class="end">
-        <p v-if="'problem' in result" class="problem" role="alert">{{ result.problem }}</p>
-        <p v-else-if="warning" class="warning-line" role="status">
+        <p v-if="'problem' in result" class="small error-text" role="alert">{{ result.problem }}</p>
+        <p v-else-if="warning" class="warning-line small" role="status">
           <TriangleAlert :size="14" aria-hidden="true" />{{ warning }}
         </p>
         <footer>
@@ -129,25 +129,8 @@ function apply(places: Places | null): void {
 
 <style scoped>
 form {
-  display: flex;
-  flex-direction: column;
   gap: 10px;
   margin-top: 12px;
-}
-
-.examples {
-  display: flex;
-  gap: 5px;
-}
-
-.examples .button {
-  flex: 1;
-}
-
-.examples [aria-pressed='true'] {
-  border-color: var(--accent);
-  background: var(--accent-soft);
-  color: var(--accent);
 }
 
 .delays {
@@ -159,37 +142,13 @@ form {
   border-top: 1px solid var(--line);
 }
 
-h3,
-.replaced {
-  grid-column: 1 / -1;
-  color: var(--text-soft);
-}
-
 h3 {
   font-weight: 520;
-}
-
-h3,
-p,
-.source {
-  font-size: var(--size-small);
 }
 
 p,
 .delays :deep(label) {
   overflow-wrap: anywhere;
-}
-
-.source {
-  color: var(--text-faint);
-}
-
-.assumed {
-  color: var(--warn);
-}
-
-.problem {
-  color: var(--bad);
 }
 
 /* With many sites the dialog scrolls, and its buttons stay in view. The offsets cover the dialog's padding. */

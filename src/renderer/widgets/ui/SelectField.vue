@@ -55,17 +55,10 @@ select {
   border: 0;
   outline: 0;
   background: none;
-  color: inherit;
-  font: inherit;
   font-weight: 520;
   text-overflow: ellipsis;
   appearance: none;
   cursor: pointer;
-}
-
-option {
-  background: var(--surface-raised);
-  color: var(--text);
 }
 
 svg {

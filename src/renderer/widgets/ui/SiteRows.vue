@@ -51,7 +51,12 @@ function chooseRegion(key: number, { target }: Event): void {
         </span>
       </span>
       <span class="nodes">
-        <label v-for="(node, at) in ids" :key="node" class="node" :style="{ '--node': colourToken(node) }">
+        <label
+          v-for="(node, at) in ids"
+          :key="node"
+          class="node small faint"
+          :style="{ '--node': colourToken(node) }"
+        >
           <input
             type="radio"
             :name="`${id}-node-${node}`"
@@ -124,11 +129,6 @@ select,
   cursor: pointer;
 }
 
-option {
-  background: var(--surface-raised);
-  color: var(--text);
-}
-
 .nodes {
   display: flex;
   flex-wrap: wrap;
@@ -143,8 +143,6 @@ option {
   height: 26px;
   border: 1px dashed var(--line-strong);
   border-radius: 50%;
-  color: var(--text-faint);
-  font-size: var(--size-small);
 }
 
 .node:hover {

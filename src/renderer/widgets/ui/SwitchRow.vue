@@ -10,7 +10,7 @@ const id = useId();
 
 <template>
   <UiTip :text="tip" side="left">
-    <div class="row">
+    <div class="row spread-row">
       <label :for="id">{{ label }}</label>
       <SwitchRoot :id="id" v-model="model" class="switch" :disabled="disabled" :aria-description="tip">
         <SwitchThumb as="span" />
@@ -21,9 +21,6 @@ const id = useId();
 
 <style scoped>
 .row {
-  display: flex;
-  align-items: center;
-  justify-content: space-between;
   gap: 8px;
   height: 28px;
 }

@@ -22,7 +22,7 @@ function focusFirst(event: Event): void {
 
 <template>
   <DialogFrame v-if="open" v-model:open="open">
-    <DialogContent class="floating dialog" :class="{ wide }" @open-auto-focus="focusFirst">
+    <DialogContent class="floating centred-dialog dialog" :class="{ wide }" @open-auto-focus="focusFirst">
       <DialogHeader :title="title" :about="about" />
       <slot />
     </DialogContent>
@@ -31,14 +31,9 @@ function focusFirst(event: Event): void {
 
 <style scoped>
 .dialog {
-  position: fixed;
-  top: 50%;
-  left: 50%;
   width: min(400px, calc(100vw - 40px));
-  max-height: calc(100vh - 60px);
   padding: 16px 18px 18px;
   overflow-y: auto;
-  transform: translate(-50%, -50%);
   animation: fade var(--quick) ease-out;
 }
 
