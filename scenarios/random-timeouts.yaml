@@ -19,10 +19,10 @@ steps:
       answer: 3
     say: >-
       A, B and C are a majority, but each has voted for itself and refuses the others (the crosses). This is a split
-      vote: term 2 has no leader. A refusal does not end a candidacy. A node stays a candidate until it wins, hears
-      from a leader, or times out and starts a new election. Press V to replay the election.
+      vote: term 2 has no leader. Each candidate has two refusals and could still win with D and E, so it waits until
+      it times out again. A third refusal would make it give up here, as in etcd; in the paper it would keep waiting.
+      Press V to replay the election.
     do:
-      # With D running, a majority would refuse two candidates, and the built-in nodes would step down (docs/raft.md).
       - { type: crash, node: D }
       - { type: crash, node: E }
       - { type: timeout, nodes: [A, B, C] }
