@@ -6,7 +6,7 @@ import { SYSTEMS } from '.';
 export interface Preset {
   readonly id: string;
   readonly name: string;
-  /** One sentence on the preset's source and what it demonstrates. */
+  /** The preset's source and what it demonstrates, including any weakness that the lab's verdict would name. */
   readonly about: string;
   readonly change: Retune & { readonly electionTimeoutMinMs: number; readonly electionTimeoutMaxMs: number };
 }
@@ -31,7 +31,7 @@ export const PRESETS: readonly Preset[] = [
     id: 'narrow',
     name: 'Narrow range',
     about:
-      'A range only 5 ms wide, at 0.5 ms latency: the split-vote rate of the paper’s range at 15 ms, with less waiting.',
+      'A range only 5 ms wide, at 0.5 ms latency: the split-vote rate of the paper’s range at 15 ms, with less waiting. It is fragile, because slow writes would split many votes.',
     change: {
       electionTimeoutMinMs: 150,
       electionTimeoutMaxMs: 155,
@@ -46,11 +46,11 @@ export const PRESETS: readonly Preset[] = [
     id: 'lan',
     name: 'One data centre',
     about:
-      'With about 0.5 ms between servers, timeouts can shrink to 50–100 ms: a crash costs less than 0.1 s.',
+      'With about 0.5 ms between servers, timeouts can shrink to 90–180 ms. Frequent heartbeats let the leader survive a short stall.',
     change: {
-      electionTimeoutMinMs: 50,
-      electionTimeoutMaxMs: 100,
-      heartbeatMs: 25,
+      electionTimeoutMinMs: 90,
+      electionTimeoutMaxMs: 180,
+      heartbeatMs: 15,
       latency: { kind: 'lognormal', medianMs: 0.5, sigma: 0.3 },
       loss: 0,
       preVote: false,
@@ -94,7 +94,13 @@ export const SYSTEM_PRESETS: readonly Preset[] = Object.values(SYSTEMS).map(
   ({ id, name, about, installed }) => ({
     id,
     name,
-    about: `Defaults: ${installed.inShort}. ${about}`,
+    about: `Defaults: ${installed.inShort}. ${about}${fragilityOf(installed.timing)}`,
     change: installed.timing,
   }),
 );
+
+function fragilityOf({ electionTimeoutMinMs, electionTimeoutMaxMs }: Preset['change']): string {
+  return electionTimeoutMaxMs < 2 * electionTimeoutMinMs
+    ? ' On the built-in nodes this range is fragile, because it ends below twice its minimum.'
+    : '';
+}
