@@ -4,7 +4,6 @@ import { isSameLoad, loadInFull, loadShape } from '../../shared/cluster/load';
 import { nodeTimeoutsInShort } from '../../shared/cluster/nodeTimeouts';
 import { TUNABLE, type ClusterSettings, type TunableKey } from '../../shared/cluster/settings';
 import { delayInWords } from '../../shared/delays/delayWords';
-import { placesInWords } from '../../shared/delays/placesText';
 
 /** A description of a change: a sentence for the event log and a short marker for charts. */
 export interface Change {
@@ -15,11 +14,18 @@ export interface Change {
 /** A setting of a running cluster as users know it, which can span several keys. */
 interface Tunable {
   readonly name: string;
+  readonly shortName?: string;
   /** Formats the setting's value. The text is rounded or summarised, so different values can look the same. */
   readonly inWords: (settings: ClusterSettings) => string;
 }
 
-const TIMEOUT: Tunable = { name: 'election timeout', inWords: rangeInWords };
+/** The number of characters that fit the window's status line at a width of 1280 px. */
+const LONGEST_TEXT = 140;
+/** Sites whose names are longer than this together are only counted, in characters. */
+const LONGEST_SITES = 50;
+
+const TIMEOUT: Tunable = { name: 'election timeout', shortName: 'timeout', inWords: rangeInWords };
+const SITES: Tunable = { name: 'sites', inWords: sitesInWords };
 const LOAD: Tunable = { name: 'client load', inWords: loadInFull };
 
 /** The description of each tunable key. The type makes a key without an entry a compile error. */
@@ -32,7 +38,7 @@ const TUNABLES: Readonly<Record<TunableKey, Tunable>> = {
   },
   heartbeatMs: { name: 'heartbeat', inWords: ({ heartbeatMs }) => `${heartbeatMs} ms` },
   latency: { name: 'latency', inWords: ({ latency }) => delayInWords(latency) },
-  places: { name: 'sites', inWords: ({ places }) => (places ? placesInWords(places) : 'none') },
+  places: SITES,
   loss: { name: 'loss', inWords: ({ loss }) => percentTick(loss) },
   preVote: { name: 'PreVote', inWords: ({ preVote }) => onOff(preVote) },
   checkQuorum: { name: 'CheckQuorum', inWords: ({ checkQuorum }) => onOff(checkQuorum) },
@@ -55,16 +61,31 @@ export function changeBetween(before: ClusterSettings, after: ClusterSettings): 
   const changed = [...new Set(Object.values(TUNABLES))].filter((tunable) => differing.has(tunable));
   const [first, ...more] = changed;
   if (first === undefined) return null;
-  const clauses = changed.map(({ name, inWords }) => {
-    const [from, to] = [inWords(before), inWords(after)];
-    return from === to
-      ? `${name} (old and new differ, but both are summarised as ${to})`
-      : `${name} ${from} → ${to}`;
-  });
+  const sentence = (clause: (tunable: Tunable) => string): string =>
+    `Settings changed: ${changed.map(clause).join(', ')}`;
+  const withValues = [
+    sentence((tunable) => oldAndNew(tunable, before, after)),
+    sentence(({ name, shortName = name, inWords }) => `${shortName} ${inWords(after)}`),
+  ];
   return {
-    text: `Settings changed: ${clauses.join(', ')}`,
+    text: withValues.find(({ length }) => length <= LONGEST_TEXT) ?? sentence(({ name }) => name),
     marker: `${first.name} ${first.inWords(after)}${more.length > 0 ? ' …' : ''}`,
   };
+}
+
+function oldAndNew(tunable: Tunable, before: ClusterSettings, after: ClusterSettings): string {
+  const { name, inWords } = tunable;
+  const [from, to] = [inWords(before), inWords(after)];
+  if (from !== to) return `${name} ${from} → ${to}`;
+  if (tunable !== SITES) return `${name} (old and new differ, but both are summarised as ${to})`;
+  const hasMoved = !isDeepStrictEqual(before.places?.sites, after.places?.sites);
+  return `${hasMoved ? 'placement of the nodes' : 'round trips'} (${to})`;
+}
+
+function sitesInWords({ places }: ClusterSettings): string {
+  const sites = [...new Set(places?.sites)];
+  const names = sites.join(', ') || 'none';
+  return names.length <= LONGEST_SITES ? names : `${sites[0] ?? ''} and ${sites.length - 1} more`;
 }
 
 function onOff(on: boolean): string {

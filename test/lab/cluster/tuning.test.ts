@@ -3,6 +3,7 @@ import { Tuning } from '../../../src/lab/cluster/tuning';
 import { clusterSettingsSchema, DEFAULT_SETTINGS, type Retune } from '../../../src/shared/cluster/settings';
 import { parseDistribution } from '../../../src/shared/delays/distribution';
 import { parsePlaces } from '../../../src/shared/delays/placesText';
+import { PRESETS, SYSTEM_PRESETS } from '../../../src/shared/systems/presets';
 
 it('a cluster that has lost a site’s last node can still be retuned', () => {
   const delay = { kind: 'fixed', ms: 70 } as const;
@@ -35,11 +36,6 @@ const latency = (text: string): Retune => ({ latency: parseDistribution(text) })
 it.each<[string, Retune, Retune]>([
   ['samples with the same median', latency('empirical:1/2/3'), latency('empirical:1/2/900')],
   ['the share of spikes', latency('5+1.001%:100'), latency('5+1.002%:100')],
-  [
-    'round trips',
-    { places: parsePlaces('a+b@empirical:1/2/3') },
-    { places: parsePlaces('a+b@empirical:1/2/9') },
-  ],
   ['loss', { loss: 0.9991 }, { loss: 0.9994 }],
   ['reads', { reads: 0.9991 }, { reads: 0.9994 }],
 ])('a retune is a change even if both values are formatted alike: %s', (_, first, second) => {
@@ -55,6 +51,44 @@ it('the event of a retune marks the changed values that are formatted alike', ()
     text: 'Settings changed: latency (old and new differ, but both are summarised as 3 samples with median 2 ms), PreVote off → on',
     marker: 'latency 3 samples with median 2 ms …',
   });
+});
+
+it.each([
+  ['us-east+london+singapore', 'a+b+a@10', 'sites us-east, london, singapore → a, b'],
+  ['a+b@empirical:1/2/3', 'a+b@empirical:1/2/9', 'round trips (a, b)'],
+  ['a+b+a@10', 'a+b+b@10', 'placement of the nodes (a, b)'],
+  ['a+b@10', `${'x'.repeat(30)}+${'y'.repeat(30)}+z@10`, `sites a, b → ${'x'.repeat(30)} and 2 more`],
+])('the event of a change from %s to %s names sites and lists no round trips', (from, to, words) => {
+  const tuning = new Tuning({ ...DEFAULT_SETTINGS, places: parsePlaces(from) });
+  expect(tuning.change({ places: parsePlaces(to) })?.text).toBe(`Settings changed: ${words}`);
+});
+
+it('the event of a large change leaves out the old values, so that it fits the status line', () => {
+  const change = {
+    ...latency('0.5'),
+    electionTimeoutMinMs: 650,
+    electionTimeoutMaxMs: 1300,
+    heartbeatMs: 125,
+    places: parsePlaces('us-east+london+singapore'),
+    nodeTimeouts: [1, 4].map((node) => ({ node, range: { minMs: 250, maxMs: 400 } })),
+  };
+  expect(new Tuning(DEFAULT_SETTINGS).change(change)?.text).toBe(
+    'Settings changed: timeout 650–1300 ms, ranges per node A, D 250–400 ms, heartbeat 125 ms, latency 0.5 ms, sites us-east, london, singapore',
+  );
+  expect(new Tuning(DEFAULT_SETTINGS).change({ ...change, loss: 0.1 })?.text).toBe(
+    'Settings changed: election timeout, ranges per node, heartbeat, latency, sites, loss',
+  );
+});
+
+it('the event of a change between any two presets has values and at most 140 characters', () => {
+  const presets = [...PRESETS, ...SYSTEM_PRESETS];
+  const texts = presets.flatMap((from) =>
+    presets.flatMap(
+      (to) => new Tuning({ ...DEFAULT_SETTINGS, ...from.change }).change(to.change)?.text ?? [],
+    ),
+  );
+  expect(texts.length).toBeGreaterThan(100);
+  expect(texts.filter((text) => text.length > 140 || !/\d/.test(text))).toEqual([]);
 });
 
 /** The type demands a value for every setting that is added to `Retune`. */
