@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { electionTrace } from '../../../src/renderer/widgets/history/electionTrace';
 import { standstillsOf } from '../../../src/renderer/widgets/history/lagSvg';
 import { markWords } from '../../../src/renderer/widgets/history/markWords';
+import { outcomeWords } from '../../../src/renderer/widgets/history/outages';
 import { failedTermsOf } from '../../../src/renderer/widgets/timeline/failedTerms';
 import { Script, splitVote } from './script';
 
@@ -149,6 +150,70 @@ it('an election’s timeline has its messages, and explains its failed term', ()
   expect(failedTermsOf(trace)).toMatchObject([
     { term: 2, words: expect.stringMatching(/^B and C timed out.*A had crashed/) },
   ]);
+});
+
+describe('an election that begins while the old leader believes that it leads', () => {
+  function told(script: Script) {
+    const { section, outages } = script.until(3000).scene().episodes[0]!;
+    const outage = outages[0]!;
+    const failed = failedTermsOf(electionTrace({ section, outage })).map(({ term }) => term);
+    return { labels: script.outages(), story: outcomeWords(outage), failed };
+  }
+  /** B to E stand in term 2, 2 ms apart from `fromMs` on, and refuse each other 30 ms later. */
+  function allStand(script: Script, fromMs: number): Script {
+    for (const id of [2, 3, 4, 5]) script.until(fromMs + 2 * (id - 2)).become(id, 'candidate', 2);
+    const refusal = {
+      candidate: 2,
+      term: 2,
+      preVote: false,
+      granted: false,
+      reason: 'alreadyVoted',
+    } as const;
+    return script.until(fromMs + 30).fact(3, { type: 'voteAnswered', ...refusal });
+  }
+
+  it('is timed from the aligned timeout, as its event is, and names the failed term', () => {
+    const script = allStand(new Script().until(1010).fault('align timers'), 1011);
+    script.until(1143).become(1, 'follower', 2).until(1288).elect(3, 3, [1, 2, 4]).timed(3, 3, 1010);
+    expect(told(script)).toEqual({
+      labels: ['align timers · split vote · 278 ms'],
+      story: 'C leads term 3 after 278 ms without a leader',
+      failed: [2],
+    });
+  });
+
+  it('begins without a fault when a majority has left the leader’s term', () => {
+    const script = allStand(new Script(), 1011).until(1243).become(1, 'follower', 2);
+    script.until(1315).elect(3, 3, [1, 2, 4]);
+    expect(told(script)).toMatchObject({ labels: ['no leader · split vote · 300 ms'], failed: [2] });
+    expect(script.lane(1).slice(0, 2)).toEqual([
+      '0: leader, term 1',
+      '1015: leader without a majority, term 1',
+    ]);
+  });
+
+  it('shows a failed term whose candidate stood long before the leader heard of it', () => {
+    const script = new Script().until(1010).become(2, 'candidate', 2);
+    script.until(1210).vote(1, 2, 2).until(1410).elect(3, 3, [1, 2, 4]);
+    expect(told(script)).toMatchObject({ labels: ['no leader · 200 ms'], failed: [2] });
+  });
+
+  it.each([
+    ['rejoins', (script: Script) => script.partition([1]), (script: Script) => script.heal()],
+    [
+      'resumes',
+      (script: Script) => script.fault('pause A', { node: 1, action: 'pause' }).set(1, { process: 'paused' }),
+      (script: Script) =>
+        script.fault('resume A', { node: 1, action: 'resume' }).set(1, { process: 'running' }),
+    ],
+  ])('stays one election if the old leader %s in the middle of it', (_, fault, repair) => {
+    const script = repair(allStand(fault(new Script().until(1010)), 1211).until(1320));
+    script.until(1420).become(1, 'follower', 2).until(1510).elect(3, 3, [1, 2, 4]).timed(3, 3, 1010);
+    expect(told(script)).toMatchObject({
+      labels: [expect.stringMatching(/split vote · 500 ms$/)],
+      failed: [2],
+    });
+  });
 });
 
 describe('a standstill of the commit index', () => {

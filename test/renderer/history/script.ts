@@ -119,6 +119,15 @@ export class Script {
     return this;
   }
 
+  /** Reports the event with which the lab times the election that has just been won. */
+  timed(leader: number, term: number, faultMs: number): this {
+    return this.fault('', {
+      kind: 'election',
+      marker: null,
+      failover: { cause: 'fault', faultMs, leader, term },
+    });
+  }
+
   scene(options: Partial<SceneOptions> = {}) {
     return sceneOf(this.buffers, { termsMode: 'lanes', commitMode: 'index', isTimed: true, ...options });
   }

@@ -58,6 +58,8 @@ export class Section {
   series: ClusterSeries;
   /** Events that have a marker, such as faults and changes of settings. */
   marks: LabEvent[] = [];
+  /** Events of the elections that the lab has timed from a fault. */
+  failovers: LabEvent[] = [];
   facts: StampedFact[] = [];
   messages: MessageTrace[] = [];
   #lastSequence = -Infinity;
@@ -76,10 +78,12 @@ export class Section {
   /** Records a frame. Events that are repeated or precede the section are ignored. */
   take(told: ClusterNews, messages: readonly MessageTrace[], traceEvery: number): void {
     const { nowMs, cluster } = told;
-    const events = told.events.filter(
-      ({ sequence, atMs, marker }) => marker !== null && sequence > this.#lastSequence && atMs >= this.fromMs,
+    const fresh = told.events.filter(
+      ({ sequence, atMs }) => sequence > this.#lastSequence && atMs >= this.fromMs,
     );
-    this.#lastSequence = events.at(-1)?.sequence ?? this.#lastSequence;
+    const events = fresh.filter(({ marker }) => marker !== null);
+    this.#lastSequence = fresh.at(-1)?.sequence ?? this.#lastSequence;
+    this.failovers.push(...fresh.filter(({ failover }) => failover !== undefined));
     this.cluster = cluster;
     this.toMs = nowMs;
     for (const event of events) {
@@ -117,6 +121,7 @@ export class Section {
     for (const [id, { lane, term, commit }] of this.nodes)
       copy.nodes.set(id, { lane: lane.copy(), term: term.copy(), commit: commit.copy() });
     copy.marks = [...this.marks];
+    copy.failovers = [...this.failovers];
     copy.facts = [...this.facts];
     copy.messages = [...this.messages];
     return copy;
@@ -145,6 +150,7 @@ export class Section {
     const isKept = ({ atMs }: { readonly atMs: number }): boolean => atMs >= ms;
     this.fromMs = ms;
     this.marks = this.marks.filter(isKept);
+    this.failovers = this.failovers.filter(isKept);
     this.facts = this.facts.filter(isKept);
     this.messages = this.messages.slice(-MOST_MESSAGES).filter(isKept);
     for (const { lane } of this.nodes.values()) lane.forgetBefore(ms);

@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../shared/basics/ids';
+import { majorityOf, type NodeId } from '../../../shared/basics/ids';
 import { count } from '../../basics/format';
 import type { Span } from '../../state/cluster/laneState';
 
@@ -32,12 +32,22 @@ const MANY_TERMS = 4;
 export function bandsOf(lanes: readonly (readonly Span[])[]): readonly Band[] {
   const reigns = lanes.flat().filter(({ state }) => state === 'leader');
   const led = new Set(reigns.map(({ term }) => term));
-  return lanes.flatMap((spans) => summedUp(joined(spans.flatMap((span) => partsOf(span, reigns))), led));
+  const voters = lanes.filter((spans) => spans.at(-1)?.isLearner !== true);
+  return lanes.flatMap((spans) =>
+    summedUp(joined(spans.flatMap((span) => partsOf(span, reigns, voters))), led),
+  );
+}
+
+/** Returns when so many voters had moved on to later terms that no majority was left in `term`, or Infinity. */
+function abandonedMs(term: number, voters: readonly (readonly Span[])[]): number {
+  const leftMs = voters.flatMap((spans) => spans.find((span) => (span.term ?? 0) > term)?.fromMs ?? []);
+  return leftMs.sort((a, b) => a - b)[voters.length - majorityOf(voters.length)] ?? Infinity;
 }
 
 function partsOf(
   { node, fromMs, toMs, state, cutOff, isLearner, ...span }: Span,
   reigns: readonly Span[],
+  voters: readonly (readonly Span[])[],
 ): Band[] {
   const term = span.term ?? 0;
   const band = (role: BandRole): Band => ({ node, fromMs, toMs, role, term, lastTerm: term });
@@ -47,12 +57,10 @@ function partsOf(
   const succeededMs = Math.min(
     ...reigns.filter((other) => (other.term ?? 0) > term).map((other) => other.fromMs),
   );
-  if (succeededMs >= toMs) return [band(cutOff ? 'minorityLeader' : 'leader')];
-  if (cutOff || succeededMs <= fromMs) return [band('oldLeader')];
-  return [
-    { ...band('leader'), toMs: succeededMs },
-    { ...band('oldLeader'), fromMs: succeededMs },
-  ];
+  const lostMs = cutOff ? fromMs : Math.max(fromMs, Math.min(succeededMs, abandonedMs(term, voters)));
+  if (lostMs >= toMs && !cutOff) return [band('leader')];
+  const lost = { ...band(succeededMs >= toMs ? 'minorityLeader' : 'oldLeader'), fromMs: lostMs };
+  return lostMs === fromMs ? [lost] : [{ ...band('leader'), toMs: lostMs }, lost];
 }
 
 function joined(bands: readonly Band[]): Band[] {

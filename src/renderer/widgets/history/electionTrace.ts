@@ -15,7 +15,7 @@ const HEARTBEATS = { before: 1.5, after: 1 };
 /** Returns the timeline of an outage, from the facts and messages that the window received. */
 export function electionTrace({ section, outage }: Election): WatchedTrace {
   const heartbeatMs = section.cluster.settings.heartbeatMs * (section.series.slowdown.at(outage.fromMs) ?? 1);
-  const fromMs = Math.max(section.fromMs, outage.fromMs - HEARTBEATS.before * heartbeatMs);
+  const fromMs = Math.max(section.fromMs, outage.openedMs - HEARTBEATS.before * heartbeatMs);
   const toMs = Math.min(section.toMs, outage.toMs + HEARTBEATS.after * heartbeatMs);
   const within = <T extends { readonly atMs: number }>(all: readonly T[]): T[] =>
     all.filter(({ atMs }) => atMs >= fromMs && atMs <= toMs).sort((a, b) => a.atMs - b.atMs);

@@ -11,6 +11,8 @@ import { markWords } from './markWords';
 export interface Outage {
   readonly fromMs: number;
   readonly toMs: number;
+  /** Precedes `fromMs` if one of the outage's terms had a candidate while the old leader still had its majority. */
+  readonly openedMs: number;
   /** The fault that preceded the outage, `start` for a cluster's first election, or null if there was neither. */
   readonly cause: LabEvent | 'start' | null;
   readonly splitVotes: number;
@@ -28,10 +30,13 @@ const EARLY_MS = 50;
 
 /** Returns the outages of a section, oldest first. @param bands the bands of all its nodes */
 export function outagesOf(section: Section, bands: readonly Band[]): readonly Outage[] {
-  const reigns = bands.filter(({ role }) => role === 'leader').sort((a, b) => a.fromMs - b.fromMs);
+  const reigns = bands
+    .flatMap((band) => (band.role === 'leader' ? untilFault(band, section) : []))
+    .sort((a, b) => a.fromMs - b.fromMs);
   const firstMs = bands.reduce((first, { fromMs }) => Math.min(first, fromMs), section.toMs);
   const isNew = bands.some(({ fromMs, term }) => fromMs === firstMs && term === 0);
   const voters = votersOf(section.cluster).length;
+  const ballots = section.facts.flatMap(ballotOf);
   const outages: Outage[] = [];
   let fromMs = firstMs;
   for (const winner of [...reigns, null]) {
@@ -42,10 +47,12 @@ export function outagesOf(section: Section, bands: readonly Band[]): readonly Ou
       const faults = section.marks.filter(({ kind, atMs }) => kind === 'fault' && atMs >= sinceMs);
       const fault =
         faults.findLast(({ atMs }) => atMs <= fromMs) ?? faults.find(({ atMs }) => atMs <= fromMs + EARLY_MS);
-      const facts = section.facts.filter(({ atMs }) => atMs >= fromMs && atMs <= toMs);
+      const openedMs = Math.max(openingMs(ballots, fromMs, toMs), outages.at(-1)?.toMs ?? firstMs);
+      const facts = section.facts.filter(({ atMs }) => atMs >= openedMs && atMs <= toMs);
       outages.push({
         fromMs,
         toMs,
+        openedMs,
         cause: fromMs === firstMs && isNew ? 'start' : (fault ?? null),
         splitVotes: splitVotesIn(facts, voters, winner?.term),
         winner,
@@ -56,6 +63,26 @@ export function outagesOf(section: Section, bands: readonly Band[]): readonly Ou
     fromMs = Math.max(fromMs, winner?.toMs ?? toMs);
   }
   return outages;
+}
+
+/** Ends a reign at the fault from which the event log times the next election, so that both give one duration. */
+function untilFault(reign: Band, { failovers }: Section): Band[] {
+  const next = failovers.find(
+    ({ atMs, failover }) => atMs > reign.fromMs && (failover?.term ?? 0) > reign.term,
+  );
+  const toMs = Math.min(reign.toMs, next?.failover?.faultMs ?? Infinity);
+  return toMs < reign.fromMs ? [] : [{ ...reign, toMs }];
+}
+
+/** Returns the time and term of a candidacy or of an answer to one, and nothing for any other fact. */
+function ballotOf({ atMs, fact }: StampedFact): { atMs: number; term: number }[] {
+  if (fact.type === 'voteAnswered' && !fact.preVote) return [{ atMs, term: fact.term }];
+  return fact.type === 'roleChanged' && fact.role === 'candidate' ? [{ atMs, term: fact.term }] : [];
+}
+
+function openingMs(ballots: ReturnType<typeof ballotOf>, fromMs: number, toMs: number): number {
+  const terms = new Set(ballots.filter(({ atMs }) => atMs >= fromMs && atMs <= toMs).map(({ term }) => term));
+  return ballots.reduce((first, { atMs, term }) => (terms.has(term) ? Math.min(first, atMs) : first), fromMs);
 }
 
 /**

@@ -30,7 +30,7 @@ const story = computed(() => {
   const end =
     record.newLeader === null
       ? 'no new leader within the time cap'
-      : `${nodeLetter(record.newLeader)} leads term ${record.newTerm ?? '?'} after ${duration(record.downtimeMs)}`;
+      : `${nodeLetter(record.newLeader)} leads term ${record.newTerm ?? '?'} after ${duration(record.downtimeMs)} of downtime`;
   return [...terms, end].join(', ');
 });
 </script>
