@@ -46,23 +46,18 @@ function key(press: KeyboardEvent): void {
   }
   const { trace } = props;
   if (trace === null) return;
-  const all = { fromMs: trace.fromMs, toMs: trace.toMs };
   const length = view.value.toMs - view.value.fromMs;
   const middle = (view.value.fromMs + view.value.toMs) / 2;
   const does: Readonly<Record<string, () => void>> = {
-    ArrowLeft: () => (view.value = panned(view.value, -length / 8, all)),
-    ArrowRight: () => (view.value = panned(view.value, length / 8, all)),
-    '+': () => (view.value = zoomed(view.value, 0.7, middle, all)),
-    '=': () => (view.value = zoomed(view.value, 0.7, middle, all)),
-    '-': () => (view.value = zoomed(view.value, 1 / 0.7, middle, all)),
+    ArrowLeft: () => (view.value = panned(view.value, -length / 8, trace)),
+    ArrowRight: () => (view.value = panned(view.value, length / 8, trace)),
+    '+': () => (view.value = zoomed(view.value, 0.7, middle, trace)),
+    '=': () => (view.value = zoomed(view.value, 0.7, middle, trace)),
+    '-': () => (view.value = zoomed(view.value, 1 / 0.7, middle, trace)),
     '0': whole,
     f: nextFailed,
-    ',': () => {
-      move(-1);
-    },
-    '.': () => {
-      move(1);
-    },
+    ',': move.bind(null, -1),
+    '.': move.bind(null, 1),
   };
   const doIt = does[press.key];
   if (doIt === undefined) return;

@@ -166,9 +166,12 @@ function point(words: string, event: PointerEvent): void {
         >
           <line class="reach" :x1="x1" :y1="y1" :x2="x2" :y2="y2" />
           <line class="line" :x1="x1" :y1="y1" :x2="x2" :y2="y2" />
-          <path v-if="lost" class="cross" :d="`M${x2 - 3.5} ${y2 - 3.5}l7 7m0-7l-7 7`" />
+          <path
+            v-if="lost || look === 'refused'"
+            class="cross"
+            :d="`M${x2 - 3.5} ${y2 - 3.5}l7 7m0-7l-7 7`"
+          />
           <circle v-else-if="look === 'append' || look === 'reply'" class="head" :cx="x2" :cy="y2" r="2" />
-          <path v-else-if="look === 'refused'" class="cross" :d="`M${x2 - 3.5} ${y2 - 3.5}l7 7m0-7l-7 7`" />
           <rect v-else-if="look === 'snapshot'" class="head" :x="x2 - 4" :y="y2 - 4" width="8" height="8" />
           <path v-else class="head" :d="`M${x2} ${y2 - 5}l4.5 5l-4.5 5l-4.5-5z`" />
         </g>
@@ -226,10 +229,7 @@ function point(words: string, event: PointerEvent): void {
             :y1="yOf(mark.node) - BAR_PX - 3"
             :y2="yOf(mark.node) + BAR_PX + 3"
           />
-          <path
-            v-else-if="mark.kind === 'disturbance'"
-            :d="`M${xOf(mark.atMs) - 5} ${yOf(mark.node) - 5}l10 10m0-10l-10 10`"
-          />
+          <path v-else :d="`M${xOf(mark.atMs) - 5} ${yOf(mark.node) - 5}l10 10m0-10l-10 10`" />
         </g>
         <g v-if="chosen !== null" class="chosen">
           <line :x1="chosen.x" :x2="chosen.x" :y1="TOP_PX - 14" :y2="bottomPx + 6" />

@@ -7,29 +7,22 @@ import type { Viewport } from './viewport';
 /** Drawing style of a message arrow in a timeline. Messages that matter more to an election are drawn heavier. */
 export type ArrowLook = 'request' | 'granted' | 'refused' | 'append' | 'snapshot' | 'reply' | 'transfer';
 
-export function lookOf(kind: MessageKind): ArrowLook {
-  switch (kind) {
-    case 'requestVote':
-    case 'preVote':
-      return 'request';
-    case 'voteGranted':
-      return 'granted';
-    case 'voteRefused':
-      return 'refused';
-    case 'heartbeat':
-    case 'append':
-      return 'append';
-    case 'snapshot':
-      return 'snapshot';
-    case 'appendOk':
-    case 'appendRefused':
-    case 'snapshotOk':
-      return 'reply';
-    case 'timeoutNow':
-    case 'transferRequest':
-      return 'transfer';
-  }
-}
+const LOOKS: Readonly<Record<MessageKind, ArrowLook>> = {
+  requestVote: 'request',
+  preVote: 'request',
+  voteGranted: 'granted',
+  voteRefused: 'refused',
+  heartbeat: 'append',
+  append: 'append',
+  snapshot: 'snapshot',
+  appendOk: 'reply',
+  appendRefused: 'reply',
+  snapshotOk: 'reply',
+  timeoutNow: 'transfer',
+  transferRequest: 'transfer',
+};
+
+export const lookOf = (kind: MessageKind): ArrowLook => LOOKS[kind];
 
 /**
  * Describes a message, including its answer or refusal reason and its time in flight.

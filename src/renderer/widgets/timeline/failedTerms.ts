@@ -49,21 +49,16 @@ export function failedTermInWords({ candidates, isSplitVote }: Election['failedT
 
 /** Groups the candidacies by term, in time order within each term. */
 function candidaciesOf(facts: readonly StampedFact[]): ReadonlyMap<number, readonly Candidacy[]> {
+  const granted = facts.flatMap(({ node, fact }) =>
+    fact.type === 'voteCounted' && fact.granted && !fact.preVote ? [{ candidate: node, ...fact }] : [],
+  );
   const byTerm = new Map<number, Candidacy[]>();
   for (const { atMs, node, fact } of facts) {
     if (fact.type !== 'roleChanged' || fact.role !== 'candidate') continue;
     const { term, reason } = fact;
-    const voters = facts.flatMap(({ node: who, fact: counted }) =>
-      who === node &&
-      counted.type === 'voteCounted' &&
-      counted.term === term &&
-      !counted.preVote &&
-      counted.granted
-        ? [counted.voter]
-        : [],
-    );
-    const candidacy = { node, term, atMs, reason, voters: [...new Set([node, ...voters])] };
-    byTerm.set(term, [...(byTerm.get(term) ?? []), candidacy]);
+    const votes = granted.filter((vote) => vote.candidate === node && vote.term === term);
+    const voters = [...new Set([node, ...votes.map(({ voter }) => voter)])];
+    byTerm.set(term, [...(byTerm.get(term) ?? []), { node, term, atMs, reason, voters }]);
   }
   return byTerm;
 }

@@ -81,11 +81,9 @@ function firstState(trace: TrialTrace | LoggedTrace, node: NodeId): LaneState {
 /** Returns the marks for election timeouts and disturbances, in time order. */
 export function marksOf(trace: Timeline, letter: (node: NodeId) => string): readonly Mark[] {
   const marks = trace.facts.flatMap(({ node, atMs, fact }): Mark[] => {
-    if (fact.type === 'timerFired' && fact.timer === 'election') {
-      const late = fact.lateMs >= 0.005 ? `, ${fact.lateMs.toFixed(2)} ms late` : '';
-      return [{ node, atMs, kind: 'timeout', words: `${letter(node)}’s election timeout expires${late}` }];
-    }
-    return [];
+    if (fact.type !== 'timerFired' || fact.timer !== 'election') return [];
+    const late = fact.lateMs >= 0.005 ? `, ${fact.lateMs.toFixed(2)} ms late` : '';
+    return [{ node, atMs, kind: 'timeout', words: `${letter(node)}’s election timeout expires${late}` }];
   });
   const done = trace.disturbances.flatMap(({ node, atMs, text }): Mark[] =>
     node === null ? [] : [{ node, atMs, kind: 'disturbance', words: text }],

@@ -15,12 +15,8 @@ export const STATE_NAMES: Readonly<Record<Span['state'], string>> = {
 /** Returns the longest label that fits a span's bar: state and term, the term alone, or ''. */
 export function labelOf({ state, term }: Span, widthPx: number): string {
   if (term === null) return widthPx > STATE_NAMES[state].length * 6.2 + 8 ? STATE_NAMES[state] : '';
-  const long =
-    state === 'follower'
-      ? `term ${term}`
-      : state === 'down' || state === 'refused'
-        ? state
-        : `${STATE_NAMES[state]}, term ${term}`;
+  const full = state === 'follower' ? `term ${term}` : `${STATE_NAMES[state]}, term ${term}`;
+  const long = state === 'down' || state === 'refused' ? state : full;
   if (widthPx > long.length * 6.2 + 8) return long;
   return state !== 'down' && widthPx > 20 ? String(term) : '';
 }

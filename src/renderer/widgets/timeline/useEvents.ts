@@ -26,10 +26,8 @@ export function useEvents(trace: () => Timeline | null, view: ShallowRef<Viewpor
   const words = computed(() => {
     const shown = trace();
     if (shown === null) return '';
-    if (event.value !== null) {
-      const atMs = event.value.atMs - zeroMsOf(shown);
-      return `${duration(atMs)}: ${eventInWords(event.value, shown)}.`;
-    }
+    if (event.value !== null)
+      return `${duration(event.value.atMs - zeroMsOf(shown))}: ${eventInWords(event.value, shown)}.`;
     if (failed.value !== null) return `Term ${failed.value.term}: ${failed.value.words}`;
     return 'election' in shown ? shown.election.explanation : 'No term failed.';
   });
