@@ -594,6 +594,7 @@ export class FakeLab implements LabApi {
         downtimeMs: { p50: at(p50), p90: at(p90), p95: at(p95), p99: at(p99) },
         steps: spread.steps,
         winners: [],
+        whoWins: null,
         bandHalfWidth: 0.1,
       };
     });

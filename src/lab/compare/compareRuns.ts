@@ -18,7 +18,9 @@ import { runInfo } from '../runs/library';
 import { pooledDigest } from '../runs/pool';
 import { runFolderOf } from '../runs/folder';
 import { quantileEstimate } from '../statistics/difference';
-import { winnersOf, type NodeDifferences } from '../../shared/results/wins';
+import type { Experiment } from '../../shared/experiment/experiment';
+import { whoWins } from '../../shared/results/whoWins';
+import { winnersOf } from '../../shared/results/wins';
 import { dkwHalfWidth } from '../statistics/ecdf';
 import { bestRun } from './bestRun';
 import { runDifferences, type SampledRun } from './runDifferences';
@@ -71,7 +73,7 @@ export async function compareRuns(runsFolder: string, request: ComparisonRequest
 async function load(
   runsFolder: string,
   run: Pick<ComparedRun, 'runId' | 'runIds' | 'name' | 'label' | 'kind' | 'damage'>,
-  nodes: NodeDifferences,
+  experiment: Experiment,
   wanted: ComparisonRequest['trials'],
 ): Promise<SampledRun & { readonly summary: RunSummary }> {
   const folders = run.runIds.map((runId) => runFolderOf(runsFolder, runId));
@@ -99,7 +101,8 @@ async function load(
       capped,
       splitVoteRate,
       firstTermSplitRate,
-      winners: winnersOf(nodes, digest.summary),
+      winners: winnersOf(experiment, digest.summary),
+      whoWins: whoWins(experiment, digest.summary),
       spurious: statistics.spurious ?? null,
       downtimeMs: { p50: at('p50'), p90: at('p90'), p95: at('p95'), p99: at('p99') },
       steps: ecdf(sorted, STEPS, trials),

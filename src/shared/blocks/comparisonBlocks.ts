@@ -9,7 +9,7 @@ import {
   type RunDifference,
 } from '../results/runs/comparison';
 import { unknownOutcomesInWords } from '../results/unknownOutcomes';
-import { winnersInWords, winsBasis } from '../results/wins';
+import { winCell } from './winBlocks';
 import { blocksOf, folded, lead, section, table, text, type Block, type Cell } from './blocks';
 import { decimal, estimateCell, NOT_KNOWN, rateCell, readingCell, signed } from './cells';
 
@@ -74,7 +74,7 @@ export function comparedNumbers({ runs, settings }: Comparison): Block[] {
     ),
     row('Split-vote rate', (run) => rateCell(run.splitVoteRate)),
     row('First-term split rate', (run) => rateCell(run.firstTermSplitRate)),
-    ...(runs.some(({ winners }) => winners.length > 0) ? [row('Who wins', winnersCell)] : []),
+    ...(runs.some(({ whoWins }) => whoWins !== null) ? [row('Who wins', winnersCell)] : []),
     ...(runs.some(({ spurious }) => spurious !== null) ? [row('Spurious elections', spuriousCell)] : []),
     ...QUANTILES.map((name) => row(`Downtime ${name}, ms`, (run) => estimateCell(run.downtimeMs[name]))),
     ...settings.map(({ name, values }) => [capitalised(name), ...values.map((value) => value ?? UNKNOWN)]),
@@ -115,10 +115,8 @@ export function differenceTable({ runs, differences }: Comparison): Block {
   );
 }
 
-function winnersCell({ winners, kind }: ComparedRun): Cell {
-  return winners.length === 0
-    ? { text: 'all nodes alike', tone: 'soft' }
-    : { text: winnersInWords(winners), detail: winsBasis(kind) };
+function winnersCell({ whoWins }: ComparedRun): Cell {
+  return whoWins === null ? { text: 'all nodes alike', tone: 'soft' } : winCell(whoWins);
 }
 
 function spuriousCell({ spurious }: ComparedRun): Cell {

@@ -23,7 +23,8 @@ import {
   type RunSummary,
 } from '../results/runStatistics';
 import { unknownOutcomesInWords } from '../results/unknownOutcomes';
-import { winnersInWords, winnersOf, WINS_ABOUT, winsBasis, type Winner } from '../results/wins';
+import { whoWins } from '../results/whoWins';
+import { winRows } from './winBlocks';
 import { runSafetyInWords, violationInWords } from '../safety/safetyReport';
 import {
   blocksOf,
@@ -113,26 +114,13 @@ function runFacts({ experiment, summary, agreement }: RunResult): Block | null {
       whyNot === null ? rateCell(splitVoteRate, ...beside) : { ...NOT_KNOWN, detail: whyNot },
     ],
     whyNot === null && ['First-term split rate', rateCell(firstTermSplitRate)],
-    whyNot === null && winnersRow(winnersOf(experiment, summary), experiment.kind),
-    agreement && winnersRow(winnersOf(experiment, agreement.predicted), experiment.kind, 'Predicted to win'),
+    ...winRows(whyNot === null ? whoWins(experiment, summary) : null),
+    ...winRows(whoWins(experiment, agreement?.predicted ?? {}, { isPredicted: true }), 'Predicted to win'),
     added && ['Added by this machine', addedDelayInWords(added)],
     ['Failed terms', failed.join(' · ')],
     ['Terms used', `mean ${decimal(termsUsed.mean, 2)} · max ${decimal(termsUsed.max, 0)}`],
     ...further,
   ]);
-}
-
-/** Builds the fact that says who wins, or null if all nodes are alike. */
-export function winnersRow(
-  winners: readonly Winner[],
-  kind: Experiment['kind'],
-  name = 'Who wins',
-): readonly [Cell, Cell] | null {
-  if (winners.length === 0) return null;
-  return [
-    { text: name, tip: WINS_ABOUT },
-    { text: winnersInWords(winners), detail: winsBasis(kind) },
-  ];
 }
 
 /** The header of a table whose rows come from `quantileRow`. */

@@ -4,7 +4,8 @@ import { cellWords, metricTitle, readingParts } from '../results/metricWords';
 import type { BadDay } from '../predict/advice';
 import { badDayBlocks } from './adviceBlocks';
 import type { RunSummary } from '../results/runStatistics';
-import { winnersInWords, winnersOf, WINS_ABOUT, winsBasis, type Winner } from '../results/wins';
+import { whoWins, WINS_ABOUT, type WhoWins } from '../results/whoWins';
+import { winRows } from './winBlocks';
 import type { SettingId } from '../settings/settings';
 import { withUnit } from '../settings/valueForms';
 import type { SweepAxis } from '../sweep/axis';
@@ -182,16 +183,15 @@ function titleOf(axis: SweepAxis): string {
 export function winnersOfCell(
   sweep: Sweep,
   { cell, summary }: Pick<SweepCell, 'cell' | 'summary'>,
-): Winner[] {
+): WhoWins | null {
   const experiment = experimentOfCell(sweep, cell);
-  return experiment === null ? [] : winnersOf(experiment, summary);
+  return experiment && whoWins(experiment, summary);
 }
 
-/** Builds a line for each cell whose nodes differ. Returns null if there is no such cell. */
+/** Says who wins in each cell whose nodes differ. Returns null if there is no such cell. */
 export function winnersSection({ sweep, cells }: SweepData): Block | null {
-  const rows = cells.map((cell) => {
-    const winners = winnersInWords(winnersOfCell(sweep, cell));
-    return winners !== '' && ([cellInWords(sweep.axes, cell.cell), winners] as const);
-  });
-  return section({ text: 'Who wins', detail: winsBasis(sweep.base.kind), tip: WINS_ABOUT }, facts(rows));
+  const rows = cells.flatMap((cell) =>
+    winRows(winnersOfCell(sweep, cell), cellInWords(sweep.axes, cell.cell)),
+  );
+  return section({ text: 'Who wins', tip: WINS_ABOUT }, facts(rows));
 }

@@ -1,22 +1,13 @@
 import type { Proportion } from '../basics/estimates';
-import { percent } from '../basics/format';
 import { nodeLetter, serverIds, type NodeId } from '../basics/ids';
 import { wilson } from '../basics/proportion';
 import type { Experiment } from '../experiment/experiment';
 import type { RunSummary } from './runStatistics';
 
 /**
- * This file says who wins elections. A node cannot win the election after its own crash, and a preferred node crashes
- * most, so each node's wins are a share of the trials in which another node was the leader.
+ * This file counts who wins elections, as JSON and CSV state it. A node cannot win the election after its own crash,
+ * so each node's wins are a share of the trials in which another node was the leader.
  */
-
-export const WINS_ABOUT =
-  'Each node’s wins as a share of the trials that began with another leader. A node cannot succeed itself after a crash, so the shares do not add up to 100%.';
-
-/** Names the trials of which each node's wins are a share. */
-export function winsBasis(kind: Experiment['kind']): string {
-  return kind === 'cold-start' ? 'of all cold starts' : 'when another node was the leader';
-}
 
 type Wins = NonNullable<RunSummary['wins']>;
 
@@ -72,16 +63,6 @@ export function winsOf(winners: readonly Winner[]): Wins {
     const { successes = 0, n = 0 } = winners.find(({ node }) => node === id)?.share ?? {};
     return { won: successes, trials: n };
   });
-}
-
-/** Formats a share of wins. Only a share without exception reads 100%. */
-export function shareInWords({ value, successes, n }: Proportion): string {
-  return successes < n && percent(value) === '100%' ? '>99.9%' : percent(value);
-}
-
-/** Formats winners as `A 100% · B 12.5%`. */
-export function winnersInWords(winners: readonly Winner[]): string {
-  return winners.map(({ node, share }) => `${nodeLetter(node)} ${shareInWords(share)}`).join(' · ');
 }
 
 /** Formats winners for a CSV field, as `A=1 B=0.125`. */

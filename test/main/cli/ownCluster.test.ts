@@ -125,7 +125,9 @@ describe('--node-timeout', () => {
 
   it('gets a prediction and no recommendation', async () => {
     const { out: text } = await raftLab(`predict ${PREFERS_A}`);
-    expect(text).toMatch(/Who wins\s+A 100% · B 1[34]\.\d%/);
+    expect(text).toMatch(
+      /Who wins\s+A is predicted to win 100% of the elections in which it can stand\s+of all elections\s+A 50% · B 1[23]%/,
+    );
     expect(text).toMatch(/survives a pause of up to 75 ms[^]*No range is recommended/);
     const { recommendation, simulated } = await asJson(raftLab(`predict ${PREFERS_A} --json`));
     expect([recommendation, simulated.wins.A.value]).toEqual([null, 1]);
@@ -139,10 +141,10 @@ describe('who wins', () => {
     expect([preferred.wins.A.won, preferred.wins.A.trials, plain.wins]).toEqual([50, 50, undefined]);
     await raftLab('report', preferred.runFolder);
     expect(await readFile(join(preferred.runFolder, 'report.html'), 'utf8')).toMatch(
-      /Who wins[^]{0,400}A 100%/,
+      /Who wins[^]{0,400}A won 100% of the elections in which it could stand[^]{0,400}A 50% · B/,
     );
     expect((await raftLab('compare', plain.runFolder, preferred.runFolder)).out).toMatch(
-      /Who wins\s+all nodes alike\s+A 100%/,
+      /Who wins\s+all nodes alike\s+A won 100% of the elections in which it could stand\s+of all elections: A 50%/,
     );
     const csv = join(out, 'ranges.csv');
     await raftLab('report', preferred.runFolder, '--csv', 'ranges', '--out', csv);
@@ -155,7 +157,7 @@ describe('who wins', () => {
     const [, plain, preferred] = (await raftLab(line, join(out, 'sweeps'))).out.split('\n');
     expect([plain, preferred]).toEqual([
       expect.not.stringMatching(/Wins/),
-      expect.stringMatching(/Wins .*E 100%/),
+      expect.stringMatching(/Wins .*E 50% +E won 100% of the elections/),
     ]);
   });
 });

@@ -41,7 +41,9 @@ describe('ranges per node on Live', () => {
     expect(textOf('Who wins')).toBeUndefined();
     await prefer('node C', open);
     expect(open.lab.cluster.settings.nodeTimeouts).toEqual([{ node: 3, range: { minMs: 150, maxMs: 250 } }]);
-    expect(textOf('Who wins')).toMatch(/^A ?1\d\.\d% ?B ?1\d\.\d% ?C ?100%/);
+    expect(textOf('Who wins')).toMatch(
+      /^Who wins · predicted ?C is predicted to win 100% of the elections in which it can stand\. ?A ?1\d% ?B ?1\d% ?C ?50%/,
+    );
     expect(textOf('Split-vote rate')).toMatch(/Predicted.*C 150–250 ms, no faults/);
     expect(textOf('Comparison')).toMatch(/need no recommended range.*Measure/);
     expect(document.body.textContent).not.toMatch(/No prediction|Measure like this/);

@@ -1,7 +1,8 @@
 import { recommendationLead, tradeBlocks } from '../../../shared/blocks/adviceBlocks';
 import { blocksOf, facts, lead, numbers, section, text, type Block } from '../../../shared/blocks/blocks';
 import { decimal, rateCell } from '../../../shared/blocks/cells';
-import { QUANTILE_HEAD, quantileRow, winnersRow } from '../../../shared/blocks/runBlocks';
+import { QUANTILE_HEAD, quantileRow } from '../../../shared/blocks/runBlocks';
+import { winRows } from '../../../shared/blocks/winBlocks';
 import { nodeLetter } from '../../../shared/basics/ids';
 import { delayInWords } from '../../../shared/delays/delayWords';
 import { ASSUMED_STALLS, type Recommendation } from '../../../shared/predict/advice';
@@ -17,7 +18,8 @@ import { asExperimentFields } from '../../../shared/experiment/liveSettings';
 import { predictedPercent } from '../../../shared/predict/predictedRate';
 import { caveatsInWords } from '../../../shared/predict/caveatWords';
 import type { RateCaveats } from '../../../shared/predict/rateCaveats';
-import { winnersOf, type Winner } from '../../../shared/results/wins';
+import { whoWins, type WhoWins } from '../../../shared/results/whoWins';
+import { winnersOf } from '../../../shared/results/wins';
 import { switchesInWords } from '../../../shared/settings/assumptions';
 import { isNone, NO_DELAY } from '../../../shared/delays/distribution';
 import {
@@ -81,13 +83,9 @@ export function predictionAsText(
           ),
           text(`Now: ${setting}`, 'soft'),
           tradeBlocks(recommendation, 'current', [
-            facts([
-              winnersRow(
-                predictedWinners(prediction.simulated, asked),
-                'leader-crash',
-                `Who wins at ${rangeInWords(settings)}`,
-              ),
-            ]),
+            facts(
+              winRows(predictedWins(prediction.simulated, asked), `Who wins at ${rangeInWords(settings)}`),
+            ),
             text(caveatsInWords(asked.caveats, settings), 'warn'),
           ]),
           text(basisOf(prediction, asked, recommendation), 'soft'),
@@ -163,7 +161,7 @@ function simulatedSection({ summary, lostTermRate }: SimulatedCrashes, asked: As
       ...notes('', ideals(asked.settings)),
       ['Split-vote rate', rateCell(summary.splitVoteRate)],
       lostTermRate !== undefined && ['Lost-term rate', rateCell(lostTermRate, 'any cause')],
-      winnersRow(predictedWinners({ summary }, asked), 'leader-crash'),
+      ...winRows(predictedWins({ summary }, asked)),
     ]),
     numbers(QUANTILE_HEAD, [quantileRow('', summary.downtimeMs)]),
     summary.capped > 0 &&
@@ -173,11 +171,14 @@ function simulatedSection({ summary, lostTermRate }: SimulatedCrashes, asked: As
   );
 }
 
-function predictedWinners(
-  simulated: Pick<SimulatedCrashes, 'summary'> | null,
-  { settings, down = [] }: Asked,
-): Winner[] {
-  return winnersOf(asExperimentFields(settings, { down: [...down] }), simulated?.summary ?? {});
+function askedCluster({ settings, down = [] }: Asked): ReturnType<typeof asExperimentFields> {
+  return asExperimentFields(settings, { down: [...down] });
+}
+
+function predictedWins(simulated: Pick<SimulatedCrashes, 'summary'> | null, asked: Asked): WhoWins | null {
+  return whoWins({ kind: 'leader-crash', ...askedCluster(asked) }, simulated?.summary ?? {}, {
+    isPredicted: true,
+  });
 }
 
 function notes(title: string, sentences: readonly string[]) {
@@ -244,7 +245,7 @@ export function predictionAsJson(
     simulated: simulated && {
       seed,
       ...summaryAsJson(simulated.summary),
-      ...winnersAsJson(predictedWinners(simulated, asked)),
+      ...winnersAsJson(winnersOf(askedCluster(asked), simulated.summary)),
       capped: simulated.summary.capped,
       lostTermRate: simulated.lostTermRate && rateAsJson(simulated.lostTermRate),
     },

@@ -14,7 +14,7 @@ import {
   winnersSection,
 } from '../../../shared/blocks/sweepBlocks';
 import { summaryWords } from '../../../shared/results/metricWords';
-import { winnersInWords } from '../../../shared/results/wins';
+import { sharesInWords } from '../../../shared/results/whoWins';
 import { flagOf } from '../../../shared/settings/settings';
 import { sweepAssumptions } from '../../../shared/sweep/baseFacts';
 import { experimentOfCell } from '../../../shared/sweep/grid';
@@ -107,7 +107,7 @@ function lineOf(sweep: Sweep, cell: SweepCell): string {
     .map(({ parameter }, axis) => `${flagOf(parameter)}=${values[axis] ?? ''}`)
     .join(' ');
   if (problem !== null) return `${where}  ${problem}`;
-  const wins = winnersInWords(winnersOfCell(sweep, cell));
+  const wins = winnersOfCell(sweep, cell);
   const counted = countsElections(sweep) ? [`Elections ${electionCount(summary)}`] : [];
   const readings = headlinesOf(sweep).map(
     (metric) => `${capitalised(metric.name)} ${summaryWords(metric, summary)}`,
@@ -116,7 +116,8 @@ function lineOf(sweep: Sweep, cell: SweepCell): string {
     `${where}  trials ${summary.trials}`,
     ...counted,
     ...readings,
-    ...(wins ? [`Wins ${wins}`] : []),
+    ...(wins ? [`Wins ${sharesInWords(wins)}`] : []),
+    ...(wins?.preference ? [wins.preference] : []),
   ].join('  ');
 }
 

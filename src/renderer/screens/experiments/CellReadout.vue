@@ -3,7 +3,8 @@ import { computed } from 'vue';
 import { facts, section, text } from '../../../shared/blocks/blocks';
 import { readingCell } from '../../../shared/blocks/cells';
 import { winnersOfCell } from '../../../shared/blocks/sweepBlocks';
-import { caveatBlocks, winnersRow } from '../../../shared/blocks/runBlocks';
+import { caveatBlocks } from '../../../shared/blocks/runBlocks';
+import { winRows } from '../../../shared/blocks/winBlocks';
 import { baseFacts } from '../../../shared/sweep/baseFacts';
 import { experimentOfCell } from '../../../shared/sweep/grid';
 import { count, plural, rangeInWords } from '../../basics/format';
@@ -50,7 +51,7 @@ const blocks = computed(() => {
     facts([rowOf(shown)], true),
     facts([
       ...metrics.filter(({ id }) => id !== shown.id).map(rowOf),
-      winnersRow(winnersOfCell(view.sweep, { cell, summary }), view.sweep.base.kind),
+      ...winRows(winnersOfCell(view.sweep, { cell, summary })),
     ]),
     text(
       `${plural(summary.trials, 'trial')}, ${count(summary.clean)} clean, ${count(summary.capped)} capped.`,

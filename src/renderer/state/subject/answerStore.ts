@@ -2,11 +2,9 @@ import { defineStore } from 'pinia';
 import { computed } from 'vue';
 import type { Proportion } from '../../../shared/basics/estimates';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
-import { siteOf } from '../../../shared/delays/places';
 import { addedDelayOf } from '../../../shared/predict/addedDelay';
 import { hasHeadlineRate } from '../../../shared/results/headlineRate';
 import { verdictOn, type TargetVerdict } from '../../../shared/results/target';
-import { winnersOf, type Winner } from '../../../shared/results/wins';
 import { percent } from '../../basics/format';
 import { experimentOf, sameSetup } from '../../../shared/pools/setup';
 import { useMeasurementStore } from '../measurement/measurementStore';
@@ -35,14 +33,6 @@ export interface Answer {
   readonly p99Ms: number | null;
   /** The verdict on the target; null without a target. */
   readonly verdict: TargetVerdict | null;
-}
-
-/** A node's share of wins, under its ID in the live cluster, so that its letter and colour match the ring. */
-export interface LiveWinner extends Winner {
-  /** Empty without sites. */
-  readonly site: string;
-  /** The prediction beside a measured share. */
-  readonly predicted: Proportion | undefined;
 }
 
 /** Store for the Live screen's verdict on the current timeout range, and for confirming a recommended one. */
@@ -77,20 +67,6 @@ export const useAnswerStore = defineStore('answer', () => {
   const answer = computed(() => answerOf(measured.value, prediction.healthy));
   /** Split-vote rate and downtime with the current faults; null if neither measured nor predicted. */
   const degraded = computed(() => answerOf(withTrials(subject.degraded), prediction.degraded));
-
-  /** Each node's share of wins behind `answer`. Empty if all nodes are alike. */
-  const winners = computed((): LiveWinner[] => {
-    const experiment = experimentOf(tuning.healthy);
-    const { places } = experiment.cluster;
-    const predicted = winnersOf(experiment, prediction.healthy);
-    const shown = measured.value === null ? predicted : winnersOf(experiment, measured.value.summary);
-    return shown.map(({ node, share }) => ({
-      node: tuning.idOf(node),
-      site: places ? siteOf(places, node) : '',
-      share,
-      predicted: shown === predicted ? undefined : predicted.find((other) => other.node === node)?.share,
-    }));
-  });
 
   /**
    * Delay that this machine's timers and disk add, from the measured trials or else the live cluster; null if unknown.
@@ -160,7 +136,6 @@ export const useAnswerStore = defineStore('answer', () => {
   return {
     answer,
     degraded,
-    winners,
     added,
     other,
     isSettled,

@@ -5,7 +5,7 @@ import { KIND_TRAITS, KIND_WORDS } from '../../../shared/experiment/experimentKi
 import { jitterInShort } from '../../../shared/predict/caveatWords';
 import { unfinishedInWords } from '../../../shared/results/runStatistics';
 import { TARGET_LIMITS } from '../../../shared/results/target';
-import { winsBasis } from '../../../shared/results/wins';
+import { nodesDiffer } from '../../../shared/results/wins';
 import { violationInWords } from '../../../shared/safety/safetyReport';
 import {
   capitalised,
@@ -17,7 +17,7 @@ import {
   rangeInWords,
 } from '../../basics/format';
 import { useActions } from '../../actions/useActions';
-import { NO_FAULTS, sameSetup, setupOf } from '../../../shared/pools/setup';
+import { experimentOf, NO_FAULTS, sameSetup, setupOf } from '../../../shared/pools/setup';
 import { whyNoSurvival } from '../../state/measurement/options';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { useAnswerStore } from '../../state/subject/answerStore';
@@ -60,7 +60,7 @@ const jitter = computed(() =>
   jitterInShort(table.rows.find(({ isCurrent }) => isCurrent)?.forecast?.caveats ?? {}),
 );
 /** Whether the cluster has neither faults nor unequal nodes, so that its name can make room for other lines. */
-const isPlain = computed(() => tuning.faults === null && answers.winners.length === 0);
+const isPlain = computed(() => tuning.faults === null && !nodesDiffer(experimentOf(tuning.setup)));
 const isMeasured = computed(() => answer.value !== null && answer.value.source !== 'predicted');
 const tooSmall = computed(() =>
   KIND_TRAITS[measurement.options.kind].struck ? whyNoSurvival(tuning.settings.nodes, NO_FAULTS) : null,
@@ -166,11 +166,7 @@ const warnings = computed(() =>
     <p v-for="warning in warnings" :key="warning" class="warning-line small" role="status">
       <TriangleAlert :size="13" aria-hidden="true" />{{ warning }}
     </p>
-    <WhoWins
-      v-if="answer && !tooSmall && answers.winners.length > 0"
-      :winners="answers.winners"
-      :basis="winsBasis(measurement.options.kind)"
-    />
+    <WhoWins v-if="answer && !tooSmall" />
     <div v-if="!tooSmall" class="last">
       <ActionButton v-if="showsSplitVote" :action="actions.splitVoteTimeline" look="quiet" small />
     </div>

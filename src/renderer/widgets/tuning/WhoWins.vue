@@ -1,112 +1,123 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { nodeLetter } from '../../../shared/basics/ids';
-import { shareInWords, WINS_ABOUT } from '../../../shared/results/wins';
+import { wilson } from '../../../shared/basics/proportion';
+import { experimentOf } from '../../../shared/pools/setup';
+import { hasHeadlineRate } from '../../../shared/results/headlineRate';
+import { nodesInWords, whoWins, WINS_ABOUT, type WinGroup } from '../../../shared/results/whoWins';
 import { count, interval } from '../../basics/format';
-import type { LiveWinner } from '../../state/subject/answerStore';
+import { usePredictionStore } from '../../state/subject/predictionStore';
+import { useSubjectStore } from '../../state/subject/subjectStore';
+import { useTuningStore } from '../../state/tuning/tuningStore';
 import { colourToken } from '../ui/colours';
 import UiTip from '../ui/UiTip.vue';
 
-/** A bar for each node's share of wins. A measured share has its prediction beside it. */
-const props = defineProps<{ winners: readonly LiveWinner[]; basis: string }>();
+/** Shares of the running cluster's elections, measured or else predicted. Empty if all nodes are alike. */
+const tuning = useTuningStore();
+const subject = useSubjectStore();
+const prediction = usePredictionStore();
 
-const hasBoth = computed(() => props.winners.some(({ predicted }) => predicted !== undefined));
-const hasSites = computed(() => props.winners.some(({ site }) => site !== ''));
+const predicted = computed(() =>
+  whoWins(experimentOf(tuning.setup), prediction.shown, { isPredicted: true, idOf: tuning.idOf }),
+);
+const measured = computed(() => {
+  const pool = subject.result;
+  if (!pool?.summary.splitVoteRate.n || !hasHeadlineRate(pool.summary)) return null;
+  return whoWins(pool.experiment, pool.summary, { idOf: tuning.idOf });
+});
+const wins = computed(() => measured.value ?? predicted.value);
+const most = computed(() => Math.max(1, ...(wins.value?.groups ?? []).map(({ won }) => won)));
+
+function detailsOf({ name, won }: WinGroup, elections: number): string {
+  const beside = measured.value && predicted.value?.groups.find((group) => group.name === name);
+  const sample = `${name}: ${count(won)} of ${count(elections)}, 95% CI ${interval(wilson(won, elections))}`;
+  return beside ? `${sample}, predicted ${beside.percent}` : sample;
+}
 </script>
 
 <template>
-  <div class="wins">
+  <section v-if="wins" class="wins selectable" aria-label="Who wins">
     <UiTip :text="WINS_ABOUT" side="right">
-      <h3>Who wins <span class="soft">{{ basis }}</span></h3>
+      <h3>Who wins · {{ measured ? 'measured' : 'predicted' }}</h3>
     </UiTip>
-    <table class="selectable" aria-label="Who wins">
-      <thead v-if="hasBoth">
-        <tr class="faint">
-          <td colspan="2"></td>
-          <th scope="col">measured</th>
-          <th scope="col">predicted</th>
-        </tr>
-      </thead>
-      <tbody>
-        <tr v-for="{ node, site, share, predicted } in winners" :key="node">
-          <th scope="row" :class="{ sited: hasSites }" :title="site">
-            {{ nodeLetter(node) }} <span class="soft">{{ site }}</span>
-          </th>
-          <td class="plot">
-            <span class="bar">
-              <span :style="{ width: `${100 * (share.value ?? 0)}%`, background: colourToken(node) }"></span>
-            </span>
-          </td>
-          <td :title="`${count(share.successes)} of ${count(share.n)}, 95% CI ${interval(share)}`">
-            {{ shareInWords(share) }}
-          </td>
-          <td v-if="hasBoth" class="predicted soft">{{ predicted && shareInWords(predicted) }}</td>
-        </tr>
-      </tbody>
-    </table>
-  </div>
+    <p v-if="wins.preference">{{ wins.preference }}.</p>
+    <ul :class="{ many: !wins.hasSites && wins.groups.length > 7 }">
+      <li v-for="group in wins.groups" :key="group.name" :title="detailsOf(group, wins.elections)">
+        <b
+          >{{ group.name
+          }}{{ wins.hasSites && group.nodes.length === 1 ? ` (${nodesInWords(group)})` : '' }}</b
+        >
+        <span class="share">{{ group.percent }}</span>
+        <span class="bar">
+          <span
+            v-for="{ node, won } in group.nodes"
+            :key="node"
+            :style="{ width: `${(100 * won) / most}%`, background: colourToken(node) }"
+          ></span>
+        </span>
+        <span v-if="group.nodes.length > 1 && group.won > 0" class="nodes soft">{{
+          nodesInWords(group).replaceAll(/(?<!,) /g, '\u00a0')
+        }}</span>
+      </li>
+    </ul>
+  </section>
 </template>
 
 <style scoped>
 .wins {
-  margin: 6px 0 2px;
+  container-type: inline-size;
 }
 
 h3 {
   margin: 0 0 2px;
-  font-size: var(--size-small);
-  font-weight: 650;
+  font-size: var(--size-body);
 }
 
-h3 span,
-th span,
-thead th {
-  font-weight: 450;
+ul {
+  display: grid;
+  grid-template-columns: fit-content(40%) auto minmax(80px, 1fr) fit-content(45%);
+  margin: 4px 0 0;
+  padding: 0;
+  font-size: var(--size-small);
 }
 
-table {
-  width: 100%;
-  border-collapse: collapse;
-  font-size: var(--size-small);
-  font-variant-numeric: tabular-nums;
-  text-align: right;
+li {
+  display: grid;
+  grid-column: 1 / -1;
+  grid-template-columns: subgrid;
+  align-items: center;
+  line-height: 1.55;
+}
+
+b {
+  overflow: hidden;
+  text-overflow: ellipsis;
   white-space: nowrap;
 }
 
-th,
-td {
-  padding: 1px 0 1px 6px;
-}
-
-tbody th {
-  padding-left: 0;
-  font-weight: 650;
-  text-align: left;
-}
-
-.sited {
-  max-width: 7.5em;
-  overflow: hidden;
-  text-overflow: ellipsis;
-}
-
-.plot {
-  width: 100%;
-}
-
-.predicted {
-  font-style: italic;
-}
-
-.bar,
-.bar span {
-  display: block;
-  height: 7px;
-  border-radius: 4px;
+.share {
+  padding: 0 6px;
+  text-align: right;
 }
 
 .bar {
-  background: var(--inset-strong);
+  display: flex;
+  height: 10px;
+  margin-right: 8px;
   forced-color-adjust: none;
+}
+
+.many {
+  grid-template-columns: repeat(auto-fill, minmax(82px, 1fr));
+}
+
+.many li {
+  grid-column: auto;
+  grid-template-columns: 13px 40px 1fr;
+}
+
+@container (width < 400px) {
+  .nodes {
+    grid-column: 1 / -1;
+  }
 }
 </style>

@@ -4,6 +4,7 @@ import { runIdSchema, type Damage } from './run';
 import type { SpuriousStatistics } from '../runStatistics';
 import type { Proportion } from '../../basics/estimates';
 import type { Step } from '../../basics/histogram';
+import type { WhoWins } from '../whoWins';
 import type { Winner } from '../wins';
 import type { DifferingSetting } from './differingSettings';
 
@@ -52,8 +53,10 @@ export interface ComparedRun {
   /** The split-vote rate. For a kind without elections, this and the first-term rate have n = 0 and a null value. */
   readonly splitVoteRate: Proportion;
   readonly firstTermSplitRate: Proportion;
-  /** Each node's share of wins in all trials. Empty if the run's nodes are alike. */
+  /** Each node's wins as a share of the trials that began with another leader. Empty if the run's nodes are alike. */
   readonly winners: readonly Winner[];
+  /** The same wins as shares of all elections, or null if the run's nodes are alike. */
+  readonly whoWins: WhoWins | null;
   /** Spurious-election statistics, or null if the run's kind does not measure them. */
   readonly spurious: SpuriousStatistics | null;
   /** Downtime quantiles in ms, each with a confidence interval from order statistics. */
