@@ -6,7 +6,6 @@ import { KIND_WORDS } from '../../../shared/experiment/experimentKinds';
 import { jitterInShort } from '../../../shared/predict/caveatWords';
 import { unfinishedInWords } from '../../../shared/results/runStatistics';
 import { TARGET_LIMITS } from '../../../shared/results/target';
-import { winsBasis } from '../../../shared/results/wins';
 import { violationInWords } from '../../../shared/safety/safetyReport';
 import { capitalised, count, duration, interval, plural, rangeInWords } from '../../basics/format';
 import { useActions } from '../../actions/useActions';
@@ -154,11 +153,7 @@ const warnings = computed(() =>
     <p v-for="warning in warnings" :key="warning" class="warning-line small" role="status">
       <TriangleAlert :size="13" aria-hidden="true" />{{ warning }}
     </p>
-    <WhoWins
-      v-if="answer && !tuning.unsurvivable && !hasOwnRanges"
-      :winners="answers.winners"
-      :basis="winsBasis(measurement.options.kind)"
-    />
+    <WhoWins v-if="answer && !tuning.unsurvivable && !hasOwnRanges" />
     <div class="last">
       <ActionButton v-if="showsSplitVote" :action="actions.splitVoteTimeline" look="quiet" small />
     </div>
