@@ -63,11 +63,11 @@ async function expectNothingMoved(verdict: RegExp): Promise<void> {
 
 it('nothing moves with a recommendation, a crash, a lost majority or a partition', async () => {
   const { keyboard } = window.page;
-  await expectNothingMoved(/^Recommended 150–500 ms/);
+  await expectNothingMoved(/^Recommended: 150–500 ms/);
   const faults = window.field('Faults of the live cluster');
   const expectFaults = async (words: RegExp): Promise<void> => {
-    await faults.getByText(words).waitFor();
-    await expectNothingMoved(/^Recommended 150–500 ms/);
+    await expect.poll(() => faults.innerText()).toMatch(words);
+    await expectNothingMoved(/^Recommended: 150–500 ms/);
   };
   for (const down of [/[A-E] is down/, /[A-E] and [A-E] are down/]) {
     await window.page.getByText(/leads term/).waitFor();
@@ -75,12 +75,12 @@ it('nothing moves with a recommendation, a crash, a lost majority or a partition
     await expectFaults(down);
   }
   await faults.getByRole('button', { name: 'Restart all' }).click();
-  await expectFaults(/^No faults/);
+  await expectFaults(/^$/);
   await window.page.getByText(/leads term/).waitFor();
   await keyboard.press('p');
   await expectFaults(/is isolated/);
   await faults.getByRole('button', { name: 'Heal' }).click();
-  await expectFaults(/^No faults/);
+  await expectFaults(/^$/);
 });
 
 it('one drag reaches the recommended range and changes the cluster once, and a click on a curve applies a range', async () => {
@@ -100,7 +100,7 @@ it('one drag reaches the recommended range and changes the cluster once, and a c
   await mouse.up();
   await expectEvent(window.page, 'election timeout 150–500 ms → 150–700 ms');
   await window.set('to', 190);
-  await expectNothingMoved(/^Recommended 150–500 ms/);
+  await expectNothingMoved(/^Recommended: 150–500 ms/);
 });
 
 it('one click compares two ranges and applies the better, and a second saves the comparison', async () => {
@@ -108,7 +108,7 @@ it('one click compares two ranges and applies the better, and a second saves the
   // A machine that is too slow for a p99 within the time limit is offered the comparison again.
   do {
     await main.click();
-    await expectNothingMoved(/^(Comparing 150–190 ms with 150–500 ms|Measuring)/);
+    await expectNothingMoved(/^(Comparing two ranges|Measuring)/);
     await window.field('Measuring').waitFor({ state: 'detached', timeout: 120_000 });
   } while (!(await main.innerText()).startsWith('Export'));
   await expectNothingMoved(/^150–500 ms is best/);

@@ -64,23 +64,70 @@ it('the middle label of the timeout slider is in its middle', async () => {
   expect(label).toBeCloseTo(scale!, 0);
 });
 
-it('the ring’s buttons and legend keep their places when the view is paused or the network is partitioned', async () => {
+it('the ring’s buttons and nodes keep their places when the view is paused or the network is partitioned', async () => {
   const buttons = page.locator('.ring > header button');
-  const legend = page.getByRole('list', { name: 'Message legend' });
+  const stage = page.locator('.ring .stage');
   const places = async () => await Promise.all((await buttons.all()).map(boxOf));
-  const [before, legendBefore] = [await places(), await boxOf(legend)];
-  expect(before).toHaveLength(3);
+  const [before, stageBefore] = [await places(), await boxOf(stage)];
+  expect(before).toHaveLength(4);
   await buttons.filter({ hasText: 'Pause' }).click();
   await buttons.filter({ hasText: 'Resume' }).waitFor();
   expect(await places()).toEqual(before);
   await buttons.filter({ hasText: 'Resume' }).click();
   await buttons.filter({ hasText: 'Partition' }).click();
   await page.locator('.ring .cuts').waitFor();
-  expect([await places(), await boxOf(legend)]).toEqual([before, legendBefore]);
+  expect([await places(), await boxOf(stage)]).toEqual([before, stageBefore]);
   await page.getByRole('button', { name: /^Election: partition/ }).waitFor();
   await page.locator('.leadership', { hasText: 'leads' }).waitFor();
   await page.keyboard.press('h');
   await page.locator('.ring .cuts').waitFor({ state: 'detached' });
+});
+
+it('every panel can fill the window, and Escape returns', async () => {
+  const buttons = await page.getByRole('button', { name: /^Enlarge/ }).all();
+  expect(buttons).toHaveLength(6);
+  for (const button of buttons) {
+    const before = await boxOf(button);
+    await button.click();
+    expect((await boxOf(page.locator('.enlarged'))).width).toBeGreaterThan(900);
+    expect(await page.getByRole('button', { name: /^Enlarge/ }).count()).toBe(0);
+    await page.keyboard.press('Escape');
+    await expect.poll(() => boxOf(button)).toEqual(before);
+  }
+});
+
+it('the enlarged ring has larger text, keeps the terms below it, and still takes drags and keys', async () => {
+  const node = (id: number) => page.locator(`[data-node="${id}"] .disc`);
+  const letter = page.locator('[data-node="1"] .letter');
+  const before = await boxOf(letter);
+  await page.getByRole('button', { name: 'Enlarge the ring' }).click();
+  await expect.poll(async () => (await boxOf(letter)).height / before.height).toBeGreaterThan(1.2);
+  const [ring, terms] = [await boxOf(field('The cluster')), await boxOf(field('Terms and commits'))];
+  expect(terms.y).toBeGreaterThan(ring.y + ring.height);
+  expect(await field('Terms and commits').isVisible()).toBe(true);
+  await node(2).hover({ force: true });
+  await page.mouse.down();
+  const to = await boxOf(node(4));
+  await page.mouse.move(to.x + to.width / 2, to.y + to.height / 2, { steps: 5 });
+  await page.getByText('Cut B ↔ D').waitFor();
+  await page.mouse.up();
+  await page.locator('.ring .cuts').waitFor();
+  await page.keyboard.press('h');
+  await page.locator('.ring .cuts').waitFor({ state: 'detached' });
+  await page.keyboard.press('Escape');
+});
+
+it('a hint in the settings cuts nothing off', async () => {
+  await field('to').fill('400');
+  await page.keyboard.press('Enter');
+  await page.locator('.remark').first().waitFor();
+  const hiddenPx = () =>
+    page
+      .locator('.live .card')
+      .evaluateAll((cards) => cards.map((card) => card.scrollHeight - card.clientHeight));
+  await expect.poll(hiddenPx).toEqual(Array(6).fill(0));
+  await field('to').fill('800');
+  await page.keyboard.press('Enter');
 });
 
 it('a partition is named outside the ring, and the header says when no majority is left', async () => {

@@ -67,8 +67,7 @@ it('three measured ranges are three rows, which export one by one and together',
 it('a chart can be enlarged, and Escape restores it', async () => {
   const width = async () => (await window.field('Downtime').boundingBox())!.width;
   const before = await width();
-  await window.button('Options for Downtime').click();
-  await window.choose('Enlarge');
+  await window.button('Enlarge Downtime').click();
   expect(await width()).toBeGreaterThan(1100);
   await window.page.keyboard.press('Escape');
   await expect.poll(width).toBe(before);
@@ -97,17 +96,17 @@ it('settings, ranges, theme, panel height and presets survive a restart', async 
   await expect.poll(() => window.field('to').inputValue()).toBe('220');
 });
 
-it('a partition counts as a manual election, gets its own result rows, and stays in place', async () => {
+it('a partition counts as a manual election, gets its own large figure, and stays in place', async () => {
   await window.button('Partition').click();
   await window.page.getByText('1 manual').waitFor();
-  await expectRanges();
   await window.button('More export options').click();
   expect(await window.exportItem(/^Manual elections/)).toMatchObject([
     { cause: 'partition', reachable: '4' },
   ]);
   await window.measure(2);
-  const isolated = window.field('Ranges').getByRole('row', { name: /isolated/ });
-  await isolated.waitFor();
+  await window.measuredRate.waitFor();
+  expect(await window.field('Split-vote rate').locator('h2').innerText()).toMatch(/with [A-E] isolated/);
+  expect(await window.ranges.count()).toBe(RANGES.length);
   expect((await window.exportTrials())[0]).toMatchObject({ alive: '3' });
 });
 
@@ -121,6 +120,7 @@ it('the curve is measured without the live cluster’s partition, which stays in
   await cell.waitFor();
   await window.button('Stop').click();
   await window.page.getByText(/2 partitions/).waitFor();
+  await window.button('Heal').click();
   await cell.click();
   await expect.poll(() => window.subject.textContent()).toMatch(/^Sweep cell\s(?!.*isolated)/);
   expect((await window.exportTrials())[0]).toMatchObject({

@@ -1,6 +1,7 @@
 import { describe, expect, it, vi } from 'vitest';
 import type { Action } from '../../src/shared/cluster/action';
 import { PRESETS } from '../../src/shared/systems/presets';
+import { LabError } from '../../src/shared/basics/errors';
 import { DEFAULT_SETTINGS } from '../../src/shared/cluster/settings';
 import { parsePlaces } from '../../src/shared/delays/placesText';
 import { choose, click, oneWindow, settle, type, type OpenWindow } from './support';
@@ -146,7 +147,8 @@ describe('the settings panel', () => {
 
   it('predicts again after a measurement, even if the user left the screen meanwhile', async () => {
     const { lab, pass, press, field, button, text } = await start();
-    const asked = (): number => lab.calls.filter(({ name }) => name === 'predict').length;
+    const asked = (): number =>
+      lab.calls.filter(({ name, argument }) => name === 'predict' && argument.elections > 0).length;
     lab.simulate = false;
     await pass(1500);
     await type(field('to'), '250');
@@ -226,6 +228,48 @@ describe('the settings panel', () => {
     await pass(1500);
     expect([lab.cluster!.settings.electionTimeoutMaxMs, field('to').value]).toEqual([420, '420']);
     expect(document.querySelectorAll('[data-node]')).toHaveLength(7);
+  });
+
+  it('locks no field between the start of a cluster and its first frame', async () => {
+    const { pass, field, lab } = await start();
+    await pass(1500);
+    await lab.stopCluster();
+    await pass(100);
+    expect(field('Latency, one way').disabled).toBe(false);
+    await type(field('Latency, one way'), '0.3');
+    await lab.startCluster(DEFAULT_SETTINGS);
+    await pass(200);
+    expect(lab.cluster!.settings.latency).toEqual({ kind: 'fixed', ms: 0.3 });
+  });
+
+  it('shows an edit for as long as the lab takes to apply it', async () => {
+    const { pass, field, lab } = await start();
+    await pass(1500);
+    const retune = lab.retune.bind(lab);
+    let answer!: () => void;
+    lab.retune = (change) => new Promise<void>((resolve) => (answer = resolve)).then(() => retune(change));
+    vi.spyOn(performance, 'now').mockReturnValue(performance.now() + 60_000);
+    await type(field('to'), '420');
+    vi.spyOn(performance, 'now').mockReturnValue(performance.now() + 60_000);
+    await pass(200);
+    expect(field('to').value).toBe('420');
+    answer();
+    await settle();
+    await pass(200);
+    expect([lab.cluster!.settings.electionTimeoutMaxMs, field('to').value]).toEqual([420, '420']);
+  });
+
+  it.each([
+    ['sends an edit again that reached a busy lab', 'busy', '420'],
+    ['takes back an edit that the lab refuses, and says why', 'bad-argument', '300'],
+  ] as const)('%s', async (_, code, shown) => {
+    const { pass, field, lab, text } = await start();
+    await pass(1500);
+    vi.spyOn(lab, 'retune').mockRejectedValueOnce(new LabError(code, 'Not this one.'));
+    await type(field('to'), '420');
+    await pass(200);
+    expect([String(lab.cluster!.settings.electionTimeoutMaxMs), field('to').value]).toEqual([shown, shown]);
+    expect(text().includes('Not this one.')).toBe(shown === '300');
   });
 });
 
@@ -495,7 +539,7 @@ describe('measuring in the window', () => {
     lab.cluster!.act({ type: 'crash', node: lab.cluster!.leader!.id });
     await pass(1500);
     const cost = () => document.querySelector('[aria-label="Faults of the live cluster"] p')!;
-    expect(cost().textContent).toMatch(/[A-E] is down\. If the leader fails now/);
+    expect(cost().textContent).toMatch(/[A-E] is down\./);
     expect(cost().getAttribute('title')).toMatch(/^4 of 5 take part.*3 of 5 are left to vote/);
     await eventually(() => {
       expect(asked()).toBeGreaterThan(before);
@@ -508,7 +552,7 @@ describe('measuring in the window', () => {
     await pass(5000);
     await press('r');
     await pass(500);
-    expect(cost().textContent).toContain('No faults');
+    expect(cost()).toBeNull();
     expect(text()).toContain('Not measured');
   });
 
@@ -554,10 +598,10 @@ describe('measuring in the window', () => {
     expect(lastCall('measure')).toEqual({ kind: 'leader-crash', trials: 6, crash: 'kill', fast: true });
     await pass(1200);
     expect(text()).toMatch(/[1-5] of 6/);
-    expect(text()).toContain('The settings are locked meanwhile.');
+    expect(text()).toContain('Measuring 150–300 ms');
     await pass(6000);
-    expect(text()).toMatch(/Measured ?[\d.]+%.*\d of 6 leader crashes/);
-    expect(text()).not.toContain('settings are locked');
+    expect(text()).toMatch(/[\d.]+% ?Measured.*\d of 6 leader crashes/);
+    expect(text()).not.toContain('Measuring 150–300 ms');
     expect(text()).not.toContain('contaminated');
     await click(opened().button('Details'));
     expect(text()).toMatch(/contaminated ?0 of 6/);

@@ -48,7 +48,7 @@ it('runs that differ only in their range get the verdict of Live, whichever is t
   const { ranges, lead } = await compared([slow, fast]);
   expect(lead).toBe('150–300 ms is best.');
   expect(ranges).toMatchObject({ best: [fast], losers: [slow] });
-  expect(ranges.why).toMatch(/^150–900 ms has a longer p99 downtime/);
+  expect(ranges.why).toMatch(/^A p99 downtime of \d+ ms against \d+ ms at 150–900 ms/);
   expect((await compared([fast, slow])).ranges).toEqual(ranges);
 });
 

@@ -35,7 +35,7 @@ const range = (electionTimeoutMinMs, electionTimeoutMaxMs) => ({
 describe('five nodes at 15 ms', () => {
   it('get 150–500 ms, stated as a trade-off', () => {
     expect(ask().trade).toBe(
-      '150–500 ms: a fifth of the split votes and the same p99 downtime; the median is 28 ms longer.',
+      '150–500 ms: a fifth of the split votes and the same p99 downtime, for a median 28 ms longer.',
     );
   });
 
@@ -46,7 +46,7 @@ describe('five nodes at 15 ms', () => {
 
   it('are told what speaks against both a wider range and the faster, fragile ones', () => {
     expect(choose({ ...range(900, 1900), heartbeatMs: 100, preVote: true, checkQuorum: true }).trade).toBe(
-      'Keep 900–1900 ms: a wider range splits fewer votes but detects a crash later, and a maximum below 1800 ms is fragile.',
+      'Keep 900–1900 ms: a wider range splits fewer votes but detects a crash later, and a maximum below 1800 ms is fragile. Shorter minimums were not tried: they let briefer pauses depose the leader.',
     );
     expect(choose(range(150, 700), { splitVotes: 0.01 }).trade).toMatch(
       /^Keep .* less margin for your limit\.$/,

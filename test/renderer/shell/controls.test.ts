@@ -47,12 +47,20 @@ describe('the ring’s menu', () => {
     expect(lastCall('act')).toEqual({ type: 'slowMotion', times: 30 });
   });
 
-  it('hides the message legend, which is shown at first', async () => {
-    const { button } = await live();
-    expect(textOf('[aria-label="Message legend"]')).toMatch(/^heartbeat ?entries ?vote request ?reply/);
-    await click(button('Full speed'));
-    await click(button('Message legend'));
-    expect(textOf('[aria-label="Message legend"]')).toBeUndefined();
+  it('shows the message legend while the view is paused, the ring is enlarged or the menu keeps it', async () => {
+    const { button, press } = await live();
+    const legend = () => textOf('[aria-label="Message legend"]');
+    const toggles = [
+      () => press(' '),
+      () => click(button(/^(Enlarge the ring|Restore size)/)),
+      () => click(button('Full speed')).then(() => click(button('Message legend'))),
+    ];
+    for (const toggle of toggles) {
+      expect(legend()).toBeUndefined();
+      await toggle();
+      expect(legend()).toMatch(/^heartbeat ?entries ?vote request ?reply/);
+      await toggle();
+    }
   });
 });
 

@@ -14,7 +14,6 @@ import { withFlushes } from '../../../src/shared/experiment/chargedWrites';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import type { RangeComparison } from '../../../src/shared/contract/calls';
 import type { MeasurementRequest } from '../../../src/shared/contract/measurement';
-import type { PredictRequest } from '../../../src/shared/predict/prediction';
 
 const { start, lastCall } = oneWindow();
 const textOf = (label) =>
@@ -36,12 +35,12 @@ async function live(settings = {}, runs: ReturnType<typeof storedRun>[] = [], op
 it('Live shows the recommended range as a trade-off, and one key compares it with the current one', async () => {
   const { press, pass, lab } = await live();
   expect(card()).toMatch(
-    /^Split votes at 150–300 ms ?Predicted ?≈?5[.\d]*% ?95% CI [\d.]+–[\d.]+%.*Downtime \d+ ms median/,
+    /^Split votes at 150–300 ms ?≈?5[.\d]*% ?Predicted ?95% CI [\d.]+–[\d.]+%.*Downtime \d+ ms median/,
   );
   expect(card()).toMatch(
-    /Recommended 150–500 ms: a fifth of the split votes and the same p99 downtime.*Compare with 150–500 ms/,
+    /Compare with 150–500 ms.*Recommended: 150–500 ms A fifth of the split votes and the same p99 downtime, for a median \d\d ms longer \(predicted\)\./,
   );
-  expect(card()).not.toMatch(/Met|Missed|decided/);
+  expect(card()).not.toMatch(/Met|Missed|decided|faults/);
   await press('u');
   await pass(100);
   expect(lab.cluster!.settings.electionTimeoutMaxMs).toBe(300);
@@ -61,7 +60,9 @@ it('Live shows the recommended range as a trade-off, and one key compares it wit
 it('Live names the write time, PreVote and CheckQuorum, and what a bad day is', async () => {
   await live({ preVote: true });
   expect(card()).toContain('write 1 ms · PreVote on · CheckQuorum off');
-  expect(card()).toContain('Italics: predicted. Bad day: 2 × latency, jitter, 10 ms writes.');
+  expect(document.querySelector('th.bad [tabindex]').getAttribute('aria-description')).toMatch(
+    /twice the latency, jitter and writes of 10 ms/,
+  );
   expect(card()).not.toContain('deposed');
 });
 
@@ -85,7 +86,12 @@ it.each([
   [10, 1000, 460, /Keep 150–500 ms.*Confirmed on real nodes/],
   [10, 1000, 700, /Real nodes were slower than the predicted p99 of 45\d ms/],
   [100, 1000, 460, /Real nodes split more votes than the predicted 1\.\d%/],
-  [0, 50, null, /Keep 150–500 ms: a wider range splits fewer votes .* is fragile. ?Measure/],
+  [
+    0,
+    50,
+    null,
+    /Measure.*Keep 150–500 ms A wider range splits fewer votes .* is fragile\. Shorter minimums were not tried: /,
+  ],
 ])('Live judges %i split votes in %i trials with a p99 of %i ms', async (splits, trials, p99Ms, expected) => {
   await live({ electionTimeoutMaxMs: 500 }, [storedRun(500, splits, trials, p99Ms)]);
   expect(card()).toMatch(expected);
@@ -116,9 +122,9 @@ async function withTarget(target, settings, runs: ReturnType<typeof storedRun>[]
 }
 
 it.each([
-  [1, 1000, /Measured ?0\.10%.*Target 1%: Met.*Confirmed on real nodes/],
-  [1, 100, /Measured ?1\.0%.*Not yet decided.*Measure until decided/],
-  [30, 1000, /Measured ?3\.0%.*Missed.*split more votes than the predicted/],
+  [1, 1000, /0\.10% ?Measured.*Target 1%: Met.*Confirmed on real nodes/],
+  [1, 100, /1\.0% ?Measured.*Not yet decided.*Measure until decided/],
+  [30, 1000, /3\.0% ?Measured.*Missed.*split more votes than the predicted/],
 ])('a stored target judges %i split votes in %i trials', async (splits, trials, expected) => {
   await withTarget(0.01, { electionTimeoutMaxMs: 700 }, [storedRun(700, splits, trials)]);
   expect(card()).toMatch(expected);
@@ -134,7 +140,7 @@ it('earlier trials count towards a target', async () => {
 it('a target that adds seconds of downtime shows that cost, and is not the main action', async () => {
   const { button, pass, lab } = await withTarget(0.01, { nodes: 3 });
   expect(card()).toMatch(
-    /Recommended 150–450 ms.*below 1% split votes takes 150–7000 ms, which raises the p99 downtime from \d{3} ms to \d{4} ms\./,
+    /Recommended: 150–450 ms.*below 1% split votes takes 150–7000 ms, which raises the p99 downtime from \d{3} ms to \d{4} ms\./,
   );
   expect(button('Compare with 150–450 ms').className).toContain('primary');
   await click(button('Use 150–7000 ms for the target'));
@@ -144,7 +150,7 @@ it('a target that adds seconds of downtime shows that cost, and is not the main 
 
 it('a recommendation that changes the heartbeat says why, and the key compares both', async () => {
   const { press, pass } = await live({ loss: 0.02 });
-  expect(card()).toMatch(/heartbeat \d+ ms: .*The heartbeat interval is shortened, because/);
+  expect(card()).toMatch(/Recommended: .*heartbeat \d+ ms .*The heartbeat interval is shortened, because/);
   await press('u');
   await pass(100);
   expect(rival().heartbeatMs).toBeLessThan(50);
@@ -187,9 +193,9 @@ async function liveWith(system, changed = {}) {
 }
 
 it.each([
-  ['etcd', /etcd: Keep/],
-  ['nats', /NATS JetStream: Keep/],
-  ['ovsdb', /OVSDB: Keep/],
+  ['etcd', /Keep .* verdict for etcd/],
+  ['nats', /Keep .* verdict for NATS JetStream/],
+  ['ovsdb', /Keep .* verdict for OVSDB/],
 ])('Live follows the advisor in keeping the defaults of %s', async (system, expected) => {
   const { press } = await liveWith(system);
   expect(card()).toMatch(expected);
@@ -205,7 +211,7 @@ it('Live compares short etcd timeouts with those of the advisor', async () => {
     heartbeatMs: 30,
   });
   expect(card()).toMatch(
-    /etcd: Raise the timeouts \(election-timeout 1000 ms.*300–570 ms ?current ?unproven/,
+    /Raise the timeouts The advisor’s verdict for etcd \(election-timeout 1000 ms.*300–570 ms ?current ?unproven/,
   );
   await press('u');
   expect(rival().minMs).toBe(1000);
@@ -216,7 +222,7 @@ it.each([1, 2])(
   'Live warns that a cluster of %i cannot survive a crash, and suggests no measurement',
   async (nodes) => {
     const { text, button } = await live({ nodes });
-    expect(textOf('Split-vote rate')).toMatch(/cannot survive a crash.*at least 3 nodes\.$/);
+    expect(textOf('Split-vote rate')).toMatch(/cannot survive a crash.*at least 3 nodes\./);
     expect(text()).not.toMatch(/press M/i);
     await click(button('Options for Tuning curve'));
     expect(button('Measure the curve').getAttribute('aria-disabled')).toBe('true');
@@ -225,45 +231,48 @@ it.each([1, 2])(
 
 const primaries = () => [...document.querySelectorAll('.primary')].map((one) => one.textContent.trim());
 const faults = () => textOf('Faults of the live cluster');
-const histogram = () => textOf('Downtime').replace(/150–300 ms, \d manual.*/, '');
+const figure = () => textOf('Split-vote rate');
 
-it('the ring says what each further crash leaves, and the other panels stay as they are', async () => {
+it('the large figure follows each further crash, and the table stays without faults', async () => {
   const { press, pass, button } = await live();
-  const before = [card(), histogram()];
-  expect(faults()).toMatch(/^No faults/);
-  for (const expected of [
-    /^([A-E]) is down\. If the leader fails now: .*% split votes.* at 150–300 ms \(predicted\)\. ?Restart \1.*Measure like this/,
-    /^[A-E] and [A-E] are down\. The cluster cannot survive a crash: only 3 of 5 nodes take part\. ?Restart allR$/,
-    /are down\. No node reaches a majority, so the cluster cannot elect a leader or commit\. ?Restart allR$/,
+  const [table, healthy] = [textOf('Ranges'), card()];
+  expect(faults()).toBe('');
+  for (const [named, expected] of [
+    [/^([A-E]) is down\. ?Restart \1R$/, /^Split votes at 150–300 ms, with [A-E] down ?[\d.]+% ?Predicted/],
+    [
+      /^[A-E] and [A-E] are down\. ?Restart allR$/,
+      /down ?The cluster cannot survive a crash: only 3 of 5 nodes/,
+    ],
+    [/are down\. ?Restart allR$/, /down ?No node reaches a majority, so the cluster cannot elect a leader/],
   ]) {
     await press('k');
     await pass(1000);
-    expect(faults()).toMatch(expected);
-    expect([card(), histogram()]).toEqual(before);
+    expect(faults()).toMatch(named);
+    expect(figure()).toMatch(expected);
+    expect(textOf('Ranges')).toBe(table);
+    expect(textOf('Comparison')).toContain('Recommended: 150–500 ms Without faults');
   }
   await click(button('Restart all'));
   await pass(1000);
-  expect(faults()).toMatch(/^No faults/);
+  expect([faults(), card()]).toEqual(['', healthy]);
 });
 
 it.each([
   ['k', 'down', /^Restart [A-E]/],
   ['p', 'isolated', /^Heal/],
-])('the fault on key %s keeps the healthy result and gets its own figure', async (key, state, undo) => {
+])('the fault on key %s gets its own figure and histogram, until it is undone', async (key, state, undo) => {
   const { press, pass, button } = await live({}, [storedRun(300, 51, 1000)]);
   await press(key);
   await pass(1000);
-  expect(card()).toMatch(
-    /^Split votes at 150–300 ms ?Measured ?5\.1%.*5 nodes, no faults.*150–500 ms ?recommended/,
-  );
-  expect(faults()).toMatch(RegExp(`^[A-E] is ${state}. If the leader fails now.*% split votes.*predicted`));
-  expect((lastCall('predict') as PredictRequest).faults).not.toEqual(NO_FAULTS);
+  expect(figure()).toMatch(RegExp(`^Split votes at 150–300 ms, with [A-E] ${state} ?[\\d.]+% ?Predicted`));
+  expect(textOf('Downtime')).toMatch(RegExp(`With [A-E] ${state}, predicted`));
+  expect(textOf('Ranges')).toMatch(/current ?5\.1%.*150–500 ms ?recommended/);
   expect(primaries()).toEqual(['Compare with 150–500 msU']);
-  await press('e');
-  expect(lastCall('exportRun')).toEqual({ runId: 'run-300', kind: 'trials' });
   await click(button(undo));
   await pass(1000);
-  expect(faults()).toMatch(/^No faults/);
+  expect(figure()).toMatch(/^Split votes at 150–300 ms ?5\.1% ?Measured/);
+  await press('e');
+  expect(lastCall('exportRun')).toEqual({ runId: 'run-300', kind: 'trials' });
 });
 
 it('Compare works although the live cluster could not survive a crash', async () => {
@@ -286,15 +295,20 @@ it.each([
   expect((lastCall('measure') as MeasurementRequest).withoutFaults).toBe(withoutFaults);
 });
 
-it('a measurement under a fault changes only the ring’s figure, and gets a labelled row', async () => {
+it('a measurement under a fault is the large figure and the export, and leaves the table alone', async () => {
   const { press, pass, lab } = await live({}, [storedRun(300, 51, 1000)]);
+  const table = textOf('Ranges');
   await press('k');
   await pass(1000);
-  await lab.measure({ trials: 100, crash: 'kill', seed: 1 });
-  await pass(3000);
-  expect(card()).toMatch(/^Split votes at 150–300 ms ?Measured ?5\.1%/);
-  expect(card()).toMatch(/Measuring 150–300 ms with [A-E] down.*150–300 ms ?measuring ?[A-E] down/);
-  expect(faults()).toMatch(/is down.*\(measuring\)/);
+  const { runId } = await lab.measure({ trials: 6, crash: 'kill', seed: 1 });
+  await pass(1500);
+  expect(figure()).toMatch(/^Split votes at 150–300 ms, with [A-E] down ?[\d.]+% ?Measuring/);
+  await pass(8000);
+  expect(figure()).toMatch(/^Split votes at 150–300 ms, with [A-E] down ?[\d.]+% ?Measured.* of 6 leader/);
+  expect(textOf('Downtime')).toMatch(/With [A-E] down, measured/);
+  expect(textOf('Ranges')).toBe(table);
+  await press('e');
+  expect(lastCall('exportRun')).toEqual({ runId, kind: 'trials' });
 });
 
 it('the time limits of Measure and Compare grow with the timeouts, and are shown first', async () => {
@@ -390,9 +404,9 @@ it('trials with charged writes are not pooled with trials that flushed', async (
 it.each([
   [
     3,
-    /^Split votes at 150–300 ms ?Predicted.*Stopped after 3 trials; a rate needs 20\. 23 trials were unfinished\..*stopped too early/,
+    /^Split votes at 150–300 ms ?[\d.]+% ?Predicted.*Stopped after 3 trials; a rate needs 20\. 23 trials were unfinished\..*stopped too early/,
   ],
-  [400, /^Split votes at 150–300 ms ?Measured ?0%.*at p99 ?23 trials were unfinished\./],
+  [400, /^Split votes at 150–300 ms ?0% ?Measured.*at p99 ?23 trials were unfinished\./],
 ])(
   'a run stopped after %i trials has a headline rate only if they are more than a handful',
   async (trials, expected) => {
@@ -426,6 +440,6 @@ it.each([
 
 it('Live leaves advice on the width of the range to the recommendation', async () => {
   const { text } = await live({ electionTimeoutMaxMs: 190 });
-  expect(text()).toContain('Recommended 150–500 ms');
+  expect(text()).toContain('Recommended: 150–500 ms');
   expect(text()).not.toMatch(/thesis|× the latency/);
 });

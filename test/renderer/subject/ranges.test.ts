@@ -57,11 +57,12 @@ describe('the table on Live', () => {
   it('starts with the current and the recommended range, and nothing to export', async () => {
     const { button } = await live([]);
     expect(table()).toEqual([
-      expect.stringMatching(/^150–300 ms current \| [\d.]+% \| 2\d\d \| \d+ \| \d+ \| 75 ms \| predicted$/),
-      expect.stringMatching(
-        /^150–500 ms recommended \| [\d.]+% \| 2\d\d \| \d+ \| \d+ \| 75 ms \| predicted$/,
-      ),
+      expect.stringMatching(/^150–300 ms current \| [\d.]+% \| 2\d\d \| \d+ \| \d+ \| predicted$/),
+      expect.stringMatching(/^150–500 ms recommended \| [\d.]+% \| 2\d\d \| \d+ \| \d+ \| predicted$/),
     ]);
+    expect(document.querySelector('[aria-label="Predicted and measured"]').textContent).toMatch(
+      /pause survived ?75 ms/,
+    );
     expect(button(/^Export$/).getAttribute('aria-disabled')).toBe('true');
   });
 
@@ -72,7 +73,7 @@ describe('the table on Live', () => {
       '150–500 ms best | 1.2% 0.69–2.1% | 232 | 455 435–475 | 75 ms | 1000',
       '300–700 ms | 0.80% 0.41–1.6% | 232 | 760 740–780 | 225 ms | 1000',
     ]);
-    expect(text()).toContain('150–500 ms is best. 150–300 ms splits more votes: 5.8% against 1.2%.');
+    expect(text()).toContain('150–500 ms is best 1.2% split votes against 5.8% at 150–300 ms.');
   });
 
   it('gives each range its own bad day', async () => {
@@ -158,7 +159,8 @@ describe('the table on Live', () => {
   });
 });
 
-const verdict = () => document.querySelector('[aria-label="Comparison"] [role="status"]')!.textContent;
+const verdict = () =>
+  document.querySelector('[aria-label="Comparison"] [role="status"]')!.textContent.replaceAll(/\s+/g, ' ');
 const main = () => [...document.querySelectorAll('.primary')].map((one) => one.textContent.trim());
 const [usual, wider] = [storedRun(300, 58, 1000), storedRun(500, 12, 1000, 455)];
 const WIDER = { electionTimeoutMaxMs: 500 };
@@ -169,15 +171,15 @@ describe('the verdict and the main action', () => {
       'only the current range is measured',
       [usual],
       {},
-      /^Recommended 150–500 ms/,
+      /^Recommended: 150–500 ms/,
       'Compare with 150–500 msU',
     ],
-    ['only the recommended range is measured', [wider], {}, /^Recommended 150–500 ms/, 'MeasureM'],
+    ['only the recommended range is measured', [wider], {}, /^Recommended: 150–500 ms/, 'MeasureM'],
     [
       'the recommended range was measured only on another machine',
       [usual, { ...wider, origin: { machine: 'M1' } }],
       {},
-      /^Recommended 150–500 ms/,
+      /^Recommended: 150–500 ms/,
       'Compare with 150–500 msU',
     ],
     ['another range is best', [usual, wider], {}, /^150–500 ms is best/, 'Use 150–500 msU'],
@@ -200,21 +202,21 @@ describe('the verdict and the main action', () => {
       'measured ranges are worse than the prediction for the recommended one',
       [usual, storedRun(220, 200, 1000, 600)],
       {},
-      /^Recommended 150–500 ms/,
+      /^Recommended: 150–500 ms/,
       'Compare with 150–500 msU',
     ],
     [
       'a measured range is better than the prediction for a longer minimum',
       [wider, storedRun(400, 35, 1000, 600, { electionTimeoutMinMs: 200 })],
       { electionTimeoutMinMs: 200, electionTimeoutMaxMs: 400 },
-      /^150–500 ms is best. 200–400 ms has a longer p99 downtime.* But it survives a longer pause/,
+      /^150–500 ms is best A p99 downtime of 455 ms against 600 ms at 200–400 ms.* But 200–400 ms survives a longer pause/,
       'Use 150–500 msU',
     ],
     [
       'a faster range would depose healthy leaders',
       [wider, storedRun(400, 12, 1000, 330, { electionTimeoutMinMs: 80 })],
       WIDER,
-      /^150–500 ms is best. 80–400 ms is predicted not to keep a stable leader/,
+      /^150–500 ms is best 80–400 ms is predicted not to keep a stable leader/,
       'Export comparison',
     ],
   ])('agree when %s', async (_, runs, settings, words, action) => {
@@ -284,7 +286,7 @@ describe('a comparison on real nodes', () => {
     await press('u');
     lab.comparison!.runs = [wider, usual];
     await pass(100);
-    expect(verdict()).toMatch(/^Comparing 150–300 ms with 150–500 ms/);
+    expect(verdict()).toMatch(/^Comparing two ranges If 150–500 ms is clearly better than 150–300 ms/);
     const colours = () => useTableStore().rows.map(({ colour }) => colour);
     const during = colours();
     expect(table()).toEqual([
@@ -327,7 +329,7 @@ it('a window that opens during a measurement shows and exports all trials of the
   expect(await lastCsv()).toMatchObject([{ trials: '5' }, { detail: 'measuring' }]);
 });
 
-it('a row measured under a fault stays after Heal, labelled, and out of the verdict', async () => {
+it('a run with a fault gets no row and takes no part in the verdict', async () => {
   const { lab, press, pass, text } = await live([usual, wider]);
   await press('p');
   await pass(1000);
@@ -339,7 +341,7 @@ it('a row measured under a fault stays after Heal, labelled, and out of the verd
   await useRunsStore().list();
   await press('h');
   await pass(1000);
-  expect(table().at(-1)).toMatch(/^150–300 ms [A-E] isolated, measured \| 28.0%/);
+  expect(table()).toEqual([expect.stringContaining('5.8%'), expect.stringContaining('1.2%')]);
   expect([verdict(), text()]).toEqual([
     expect.stringMatching(/^150–500 ms is best/),
     expect.stringContaining('58 of 1000'),

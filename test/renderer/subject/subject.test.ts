@@ -187,7 +187,7 @@ describe('the table, charts and Export', () => {
     const { lab, pass, text } = await live();
     await lab.act({ type: 'slowDisk', node: 3, delay: { kind: 'fixed', ms: 40 } });
     await pass(500);
-    expect(text()).toMatch(/C writes in 40 ms\. The cost cannot be predicted, but it can be measured/);
+    expect(text()).toMatch(/Split votes at 150–300 ms, with C writes in 40 ms ?No prediction with/);
   });
 });
 

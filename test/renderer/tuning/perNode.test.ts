@@ -44,9 +44,10 @@ describe('ranges per node on Live', () => {
     expect(textOf('Who wins')).toMatch(
       /^Who wins · predicted ?C is predicted to win 100% of the elections in which it can stand\. ?A ?1\d% ?B ?1\d% ?C ?50%/,
     );
-    expect(textOf('Split-vote rate')).toMatch(/Predicted.*C 150–250 ms, no faults/);
-    expect(textOf('Comparison')).toMatch(/need no recommended range.*Measure/);
-    expect(document.body.textContent).not.toMatch(/No prediction|Measure like this/);
+    expect(textOf('Split-vote rate')).toMatch(/^Split votes with ranges per node.*Predicted/);
+    expect(textOf('Comparison')).toMatch(/Measure.*need no recommended range.*Who wins/);
+    expect(textOf('Tuning curve')).toBeUndefined();
+    expect(document.body.textContent).not.toMatch(/No prediction/);
   });
 
   it('are edited one by one, survive a new node count where the node does, and can be undone', async () => {

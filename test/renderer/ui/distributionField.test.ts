@@ -52,10 +52,9 @@ describe('a delay field', () => {
     expect(wrapper.get('.summarised .summary').text()).toBe('median 0.75 ms');
     expect(input.element.value).toBe('lognormal:0.75:0.5175');
     expect(input.attributes('aria-description')).toContain('lognormal:0.75:0.5175 ms.');
-    for (const text of ['uniform:30:40', 'lognormal:0.75:wide']) {
-      await input.setValue(text);
-      expect(wrapper.find('.summarised, .summary').exists(), text).toBe(false);
-    }
+    await input.setValue('uniform:30:40');
+    await input.trigger('blur');
+    expect(wrapper.find('.summarised, .summary').exists()).toBe(false);
   });
 
   it('loads a delay from a CSV file', async () => {

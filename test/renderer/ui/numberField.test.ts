@@ -25,7 +25,7 @@ function field(modelValue: number, more: { whole?: boolean } = {}) {
   });
   const told = (): unknown => wrapper.emitted('update:modelValue')?.at(-1)?.[0];
   const tip = (): unknown => wrapper.getComponent(UiTip).props();
-  return { input: wrapper.get<HTMLInputElement>('input'), told, tip };
+  return { wrapper, input: wrapper.get<HTMLInputElement>('input'), told, tip };
 }
 
 describe('a number field', () => {
@@ -50,6 +50,27 @@ describe('a number field', () => {
     expect(input.attributes('aria-description')).toBe('Enter a number from 0.5 to 1000 ms.');
     await input.trigger('blur');
     expect([input.element.value, told()]).toEqual(['75', undefined]);
+  });
+
+  it('is neither reset nor disabled while it has the focus', async () => {
+    const { wrapper, input, told } = field(75);
+    await input.trigger('focus');
+    await input.setValue('0.');
+    await wrapper.setProps({ modelValue: 20, disabled: true });
+    expect([input.element.value, input.element.disabled]).toEqual(['0.', false]);
+    await input.setValue('0.7');
+    await input.trigger('blur');
+    expect([told(), input.element.disabled]).toEqual([0.7, true]);
+  });
+
+  it('does not apply half a number when the user looks at another window', async () => {
+    const { wrapper, input, told } = field(75);
+    document.body.append(wrapper.element);
+    input.element.focus();
+    await input.setValue('1.');
+    await input.trigger('blur');
+    expect([input.element.value, told()]).toEqual(['1.', undefined]);
+    wrapper.element.remove();
   });
 
   it('refuses a fraction where an integer is required', async () => {

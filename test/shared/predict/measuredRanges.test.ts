@@ -44,7 +44,7 @@ function words(ranges, current = usual, recommended = wider) {
   const chosen = chosenRange(verdict, [recommended.id, current.id])!;
   const subjects = { chosen, current: current.timeouts, recommended: recommended.timeouts };
   const { headline, why } = verdictInWords(verdict, subjects);
-  return `${headline} ${why}`;
+  return `${headline}. ${why}`;
 }
 
 it.each([
@@ -167,14 +167,18 @@ it('in random tables, the verdict has no circles and does not depend on the orde
 });
 
 it.each([
-  [[usual, wider], '150–500 ms is best. 150–300 ms splits more votes: 5.8% against 1.2%.'],
+  [
+    [range(150, 300, 0.069, 460, { p50: 212 }), range(150, 500, 0.015, 455, { p50: 233 })],
+    '150–500 ms is best. 1.5% split votes against 6.9% at 150–300 ms, for a median 21 ms longer.',
+  ],
+  [[usual, wider], '150–500 ms is best. 1.2% split votes against 5.8% at 150–300 ms.'],
   [
     [wider, range(300, 700, 0.008, 760)],
-    '150–500 ms is best. 300–700 ms has a longer p99 downtime: 760 ms against 455 ms. But it survives a longer pause of the leader.',
+    '150–500 ms is best. A p99 downtime of 455 ms against 760 ms at 300–700 ms. But 300–700 ms survives a longer pause of the leader.',
   ],
   [
     [range(150, 900, 0.002, 690), usual, wider, range(150, 200, 0.3, 800)],
-    '150–500 ms is best. 150–300 ms splits more votes: 5.8% against 1.2%.',
+    '150–500 ms is best. 1.2% split votes against 5.8% at 150–300 ms.',
   ],
   [
     [usual, range(150, 500, 0.05, 455)],

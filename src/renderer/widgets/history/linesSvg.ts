@@ -47,7 +47,9 @@ export function gridSvg({ axis, episodes }: LineSet, pieces: readonly Piece[], p
   const wanted = Math.max(2, Math.min(5, (panel.bottom - panel.top) / TICK_EVERY_PX));
   const sparse = ticksOf({ ...axis, ticks: wanted });
   // A single tick gives no scale.
-  const ticks = sparse.length > 1 ? sparse : ticksOf({ ...axis, ticks: 2 * wanted });
+  const all = sparse.length > 1 ? sparse : ticksOf({ ...axis, ticks: 2 * wanted });
+  const [first = 0, second = 0] = all;
+  const ticks = y(first) - y(second) < TICK_TEXT_PX ? all.filter((_, i) => i % 2 === 0) : all;
   const d = ticks.flatMap((value) =>
     ruled.map(({ left, right }) => `M${left.toFixed(1)} ${Math.round(y(value)) + 0.5}H${right.toFixed(1)}`),
   );

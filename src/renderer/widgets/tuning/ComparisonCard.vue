@@ -39,7 +39,7 @@ const main = computed((): LabAction => {
   if (step === 'measure' && (tuning.faults === null || measurement.options.kind !== 'leader-crash'))
     return actions.measure;
   if (step !== 'export') return actions.useRecommended;
-  return exports.hasComparison ? actions.exportRanges : actions.export;
+  return exports.hasComparison || tuning.faults !== null ? actions.exportRanges : actions.export;
 });
 const limit = computed(() =>
   verdicts.limitMs === undefined || verdicts.offer.kind === 'more'

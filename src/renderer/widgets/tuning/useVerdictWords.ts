@@ -57,7 +57,7 @@ export function useVerdictWords() {
       };
     if (current === null)
       return {
-        headline: whyNone === null ? 'Looking for the best range…' : 'No range is recommended',
+        headline: whyNone === null ? 'Looking for the best range…' : 'No verdict',
         why: whyNone ?? '',
       };
     if (overruling !== undefined)
