@@ -78,7 +78,7 @@ ol {
 
 li {
   display: grid;
-  grid-template-columns: 92px 58px 18px minmax(0, 1fr);
+  grid-template-columns: 92px 62px 18px minmax(0, 1fr);
   gap: 6px;
   padding: 2px 0;
   font-size: var(--size-small);

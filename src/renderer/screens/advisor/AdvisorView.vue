@@ -67,7 +67,7 @@ onMounted(() => {
 
 <style scoped>
 .advisor {
-  grid-template-columns: clamp(280px, 23vw, 330px) minmax(0, 1fr);
+  grid-template-columns: clamp(305px, 24vw, 330px) minmax(0, 1fr);
   padding: var(--gap);
 }
 

@@ -119,7 +119,7 @@ const shown = computed(() => hovered.value ?? selected.value);
 }
 
 .result {
-  grid-template: minmax(0, 1fr) / minmax(0, 1fr) clamp(250px, 22vw, 310px);
+  grid-template: minmax(0, 1fr) / minmax(0, 1fr) clamp(250px, 25vw, 340px);
 }
 
 .chart {

@@ -163,7 +163,7 @@ function boxOf({ node, index }: EntryPlace): DOMRect {
 <style scoped>
 .rows {
   --head: 100px;
-  --values: 160px;
+  --values: 184px;
   position: relative;
   container-type: inline-size;
   display: grid;

@@ -118,7 +118,7 @@ const blocks = computed(() => {
 
 <style scoped>
 .detail {
-  grid-template: minmax(0, 1fr) minmax(0, 1fr) / 380px minmax(0, 1fr);
+  grid-template: minmax(0, 1fr) minmax(0, 1fr) / 410px minmax(0, 1fr);
 }
 
 .about {

@@ -135,7 +135,7 @@ form {
 
 .delays {
   display: grid;
-  grid-template-columns: minmax(0, 1fr) 130px 52px;
+  grid-template-columns: minmax(0, 1fr) 130px 56px;
   align-items: center;
   gap: 5px 8px;
   padding-top: 10px;
