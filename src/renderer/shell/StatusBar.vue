@@ -66,11 +66,8 @@ const latest = computed(() => lab.events.at(-1));
   min-width: 0;
   min-height: 22px;
   padding: 1px 8px;
-  border: 0;
   border-radius: 5px;
-  background: none;
   text-align: left;
-  cursor: pointer;
 }
 
 .events:hover {
@@ -78,7 +75,6 @@ const latest = computed(() => lab.events.at(-1));
 }
 
 .events svg {
-  flex: none;
   color: var(--text-faint);
 }
 

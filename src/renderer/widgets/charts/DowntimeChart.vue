@@ -157,11 +157,8 @@ function openTrials(atMs: number): void {
 .unpin {
   display: inline-flex;
   padding: 2px;
-  border: 0;
   border-radius: 3px;
-  background: none;
   color: var(--text-soft);
-  cursor: pointer;
 }
 
 .unpin:hover {

@@ -14,7 +14,7 @@ const entries = computed(() => keyOf(props.plot));
   <ul v-if="entries.length > 0">
     <li v-for="{ name, swatch } in entries" :key="name">
       <SvgView :drawing="{ ...SWATCH, body: swatch }" aria-hidden="true" />
-      <span :title="name">{{ name }}</span>
+      <span class="truncate" :title="name">{{ name }}</span>
       <slot :entry="name" />
     </li>
   </ul>
@@ -36,15 +36,5 @@ li {
   gap: 4px;
   min-width: 0;
   max-width: 100%;
-}
-
-li > :first-child {
-  flex: none;
-}
-
-span {
-  overflow: hidden;
-  text-overflow: ellipsis;
-  white-space: nowrap;
 }
 </style>

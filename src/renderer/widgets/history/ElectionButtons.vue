@@ -64,12 +64,8 @@ function focusSibling(
 <style scoped>
 button {
   position: absolute;
-  padding: 0;
-  border: 0;
   border-radius: 3px;
-  background: none;
   outline-offset: -1px;
-  cursor: pointer;
 }
 
 button:hover {

@@ -115,7 +115,7 @@ function open(index: number): void {
     interactive
   >
     <template #reading>
-      <span v-if="reading !== null" class="values">{{ reading }}</span>
+      <span v-if="reading !== null" class="truncate soft">{{ reading }}</span>
       <ul v-else class="about">
         <li v-if="enlarged || projected || hasOwnLoad">{{ throughput }}</li>
         <template v-if="enlarged || projected || view.legendShown || lab.isStudied">
@@ -143,12 +143,6 @@ function open(index: number): void {
 </template>
 
 <style scoped>
-.values {
-  overflow: hidden;
-  color: var(--text-soft);
-  text-overflow: ellipsis;
-}
-
 /* Items that do not fit wrap out of sight. */
 .about {
   display: flex;

@@ -11,7 +11,7 @@ import { textWidth, type Interval, type PlacedLabel } from './labels';
 import { lagSvg } from './lagSvg';
 import { lanesSvg } from './lanesSvg';
 import { layoutOf, type Layout } from './layout';
-import { gridSvg, lineSetOf, linesSvg, TICK_TEXT_PX, type LineSet } from './linesSvg';
+import { gridSvg, lineSetOf, linesSvg, type LineSet } from './linesSvg';
 import type { Outage } from './outages';
 import type { Scene } from './scene';
 import { spread, termLines } from './termLines';
@@ -126,7 +126,7 @@ export function historySvg(scene: Scene, width: number, height: number): History
 /** Returns the room that an axis's labels need. It depends on their length alone, so that the plot seldom shifts. */
 function leftFor({ axis }: LineSet): number {
   const longest = Math.max(0, ...ticksOf(axis).map((value) => axis.tick(value).length));
-  return Math.max(LEAST_LEFT_PX, Math.ceil(textWidth('0'.repeat(longest), TICK_TEXT_PX)) + 6);
+  return Math.max(LEAST_LEFT_PX, Math.ceil(textWidth('0'.repeat(longest))) + 6);
 }
 
 /** Draws a row of labels. Each is aligned at the end nearest to what it names, because its width is an estimate. */

@@ -10,7 +10,6 @@ import type { Episode } from './scene';
 import { isMeasured, type Piece } from './timeAxis';
 
 const TICK_EVERY_PX = 26;
-export const TICK_TEXT_PX = TYPE_PX.tick;
 
 /** The lines of each episode, with their value axes. */
 export interface LineSet {
@@ -49,15 +48,13 @@ export function gridSvg({ axis, episodes }: LineSet, pieces: readonly Piece[], p
   // A single tick gives no scale.
   const all = sparse.length > 1 ? sparse : ticksOf({ ...axis, ticks: 2 * wanted });
   const [first = 0, second = 0] = all;
-  const ticks = y(first) - y(second) < TICK_TEXT_PX ? all.filter((_, i) => i % 2 === 0) : all;
+  const ticks = y(first) - y(second) < TYPE_PX.small ? all.filter((_, i) => i % 2 === 0) : all;
   const d = ticks.flatMap((value) =>
     ruled.map(({ left, right }) => `M${left.toFixed(1)} ${Math.round(y(value)) + 0.5}H${right.toFixed(1)}`),
   );
   return [
     element('path', { d: d.join(''), stroke: ink('line') }),
-    ...ticks.map((value) =>
-      text(axis.tick(value), panel.left - 6, y(value) + 3.5, { anchor: 'end', size: TICK_TEXT_PX }),
-    ),
+    ...ticks.map((value) => text(axis.tick(value), panel.left - 6, y(value) + 4, { anchor: 'end' })),
   ];
 }
 

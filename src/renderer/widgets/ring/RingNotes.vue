@@ -30,8 +30,8 @@ const drawnEvery = computed(() => {
 
 <template>
   <div class="notes">
-    <p v-if="lab.following" class="badge followed">One of the measured clusters</p>
-    <p v-if="cuts !== null" class="badge cuts" :title="cuts">{{ cuts }}</p>
+    <p v-if="lab.following" class="badge truncate tint-accent">One of the measured clusters</p>
+    <p v-if="cuts !== null" class="badge cuts truncate tint-warn" :title="cuts">{{ cuts }}</p>
     <p v-if="cluster.timersHeld">election timers are off</p>
     <p v-else-if="explained && cluster.nodes.length > 1">arc: election timer</p>
     <p v-if="roundTrips && cuts === null && !lab.following">ms: round trip</p>
@@ -60,20 +60,8 @@ const drawnEvery = computed(() => {
 }
 
 .badge {
-  overflow: hidden;
   padding: 0 11px;
   border-radius: 12px;
   font-weight: 520;
-  text-overflow: ellipsis;
-}
-
-.followed {
-  background: var(--accent-soft);
-  color: var(--accent);
-}
-
-.cuts {
-  background: var(--warn-soft);
-  color: var(--warn);
 }
 </style>

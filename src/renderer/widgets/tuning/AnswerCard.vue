@@ -101,12 +101,14 @@ const warnings = computed(() =>
       >
         <h2>
           Split votes {{ range
-          }}<template v-if="tuning.faults">, <span class="warn">with {{ tuning.faults }}</span></template>
+          }}<template v-if="tuning.faults"
+            >, <span class="warning-text">with {{ tuning.faults }}</span></template
+          >
         </h2>
       </UiTip>
       <EnlargeButton v-model="enlarged" panel="the split-vote rate" />
     </header>
-    <p v-if="tuning.unsurvivable" class="none warn" role="status">{{ tuning.unsurvivable }}</p>
+    <p v-if="tuning.unsurvivable" class="none warning-text" role="status">{{ tuning.unsurvivable }}</p>
     <template v-else>
       <template v-if="answer">
         <p
@@ -125,7 +127,7 @@ const warnings = computed(() =>
           text="A constant latency is the best case: the first candidate’s request then reaches every voter first. Enter a jitter beside the latency."
           side="right"
         >
-          <p class="warn small">{{ jitter }}</p>
+          <p class="warning-text small">{{ jitter }}</p>
         </UiTip>
         <p v-if="answer.p50Ms !== null" class="downtime selectable">
           Downtime <strong>{{ duration(answer.p50Ms) }}</strong> median<template v-if="answer.p99Ms !== null"
@@ -249,10 +251,6 @@ header :deep(.button) {
   color: var(--text-soft);
 }
 
-.downtime strong {
-  font-weight: 650;
-}
-
 .last {
   height: 0;
   margin-right: -8px;
@@ -281,10 +279,6 @@ header :deep(.button) {
 .violation {
   color: var(--bad);
   font-weight: 600;
-}
-
-.warn {
-  color: var(--warn);
 }
 
 .enlarged {

@@ -65,8 +65,7 @@ function ignoreSecondClick(event: MouseEvent): void {
       </div>
       <div class="selectable" role="status">
         <h2 class="headline">{{ verdict.headline }}</h2>
-        {{ ' '
-        }}<span v-if="tuning.faults !== null && !measurement.running" class="scope">Without faults: </span
+        {{ ' ' }}<strong v-if="tuning.faults !== null && !measurement.running">Without faults: </strong
         ><span v-for="(part, i) in why" :key="i" :class="{ range: i % 2 }">{{ part }}</span>
       </div>
     </header>
@@ -80,7 +79,7 @@ function ignoreSecondClick(event: MouseEvent): void {
       />
     </div>
     <p v-if="warning || note" class="note small faint selectable">
-      <span class="warning">{{ warning }}</span> {{ note }}
+      <span class="warning-text">{{ warning }}</span> {{ note }}
     </p>
     <WhoWins v-if="hasNodeTimeouts(tuning.settings)" class="winners" />
     <TuningCurve v-else class="curve" />
@@ -102,16 +101,8 @@ header {
   line-height: 1.34;
 }
 
-.scope {
-  font-weight: 620;
-}
-
 .range {
   white-space: nowrap;
-}
-
-.warning {
-  color: var(--warn);
 }
 
 header > :deep(.enlarge) {

@@ -31,7 +31,7 @@ const tip = computed(() =>
         :disabled="unsupported !== null"
         @click="isOpen = true"
       >
-        <span class="words">{{ own || 'Per node' }}</span>
+        <span class="truncate">{{ own || 'Per node' }}</span>
         <ChevronDown :size="13" aria-hidden="true" /></button
     ></UiTip>
     <PerNodeDialog v-model:open="isOpen" />
@@ -56,10 +56,5 @@ const tip = computed(() =>
 
 .button.marked:not(:disabled) {
   color: var(--accent);
-}
-
-.words {
-  overflow: hidden;
-  text-overflow: ellipsis;
 }
 </style>

@@ -86,7 +86,7 @@ async function apply(): Promise<void> {
     />
     <div class="nodes">
       <template v-for="{ node, letter, site, isOwn, minMs, maxMs } in rows" :key="node">
-        <span class="name" :class="{ soft: !isOwn }"><strong>{{ letter }}</strong> {{ site }}</span>
+        <span class="truncate" :class="{ soft: !isOwn }"><strong>{{ letter }}</strong> {{ site }}</span>
         <NumberField
           :model-value="minMs"
           v-bind="numberLimits('electionTimeoutMin')"
@@ -109,7 +109,7 @@ async function apply(): Promise<void> {
         <small class="faint">{{ isOwn ? 'own range' : 'cluster’s' }}</small>
       </template>
     </div>
-    <p v-if="warning" class="warning small" role="status">{{ warning }}</p>
+    <p v-if="warning" class="full-row warning-text small" role="status">{{ warning }}</p>
   </FormDialog>
 </template>
 
@@ -123,16 +123,5 @@ async function apply(): Promise<void> {
   max-height: 46vh;
   padding: 2px;
   overflow-y: auto;
-}
-
-.name {
-  overflow: hidden;
-  text-overflow: ellipsis;
-  white-space: nowrap;
-}
-
-.warning {
-  grid-column: 1 / -1;
-  color: var(--warn);
 }
 </style>

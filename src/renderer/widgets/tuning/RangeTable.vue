@@ -303,11 +303,7 @@ tr:has(button):not(.current):hover {
 }
 
 button {
-  padding: 0;
-  border: 0;
-  background: none;
   text-align: left;
-  cursor: pointer;
 }
 
 button[aria-pressed='true'] {

@@ -74,7 +74,6 @@ const restartLabel = computed(() => {
 }
 
 .remark svg {
-  flex: none;
   margin-top: 1px;
 }
 

@@ -53,8 +53,4 @@ const remarks = computed(() => {
   margin: 4px 0;
   overflow-wrap: anywhere;
 }
-
-strong {
-  font-weight: 620;
-}
 </style>

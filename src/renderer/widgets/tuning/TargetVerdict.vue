@@ -66,10 +66,6 @@ const offer = computed(() => {
   font-weight: 620;
 }
 
-.verdict svg {
-  flex: none;
-}
-
 .verdict.met.measured {
   color: var(--good);
 }
