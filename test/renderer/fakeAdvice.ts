@@ -57,6 +57,7 @@ export function fakeAdvice(request: AdviceRequest): Advice {
     forSplitLimit: null,
     badDay: BAD_DAY,
     trade: 'Half the split votes.',
+    tradeParts: { lead: '', effect: 'half the split votes', untried: '' },
     warnings: recommended.feasible ? [] : ['No setting meets all goals here.'],
     why: ['Downtime is the limit.'],
     alternatives: [
@@ -105,7 +106,8 @@ export function fakeRecommendation({ settings }): Recommendation {
     recommended,
     forSplitLimit: null,
     badDay: BAD_DAY,
-    trade: 'A trade.',
+    trade: 'A range: a trade.',
+    tradeParts: { lead: 'A range', effect: 'a trade', untried: '' },
     warnings: [],
     why: [],
   };

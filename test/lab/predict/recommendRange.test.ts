@@ -49,7 +49,7 @@ describe('five nodes at 15 ms', () => {
       'Keep 900–1900 ms: a wider range splits fewer votes but detects a crash later, and a maximum below 1800 ms is fragile. Shorter minimums were not tried: they let briefer pauses depose the leader.',
     );
     expect(choose(range(150, 700), { splitVotes: 0.01 }).trade).toMatch(
-      /^Keep .* less margin for your limit\.$/,
+      /^Keep .* less margin for your limit\. Shorter minimums were not tried/,
     );
   });
 

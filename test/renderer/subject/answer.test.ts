@@ -298,12 +298,16 @@ it.each([
 it('a measurement under a fault is the large figure and the export, and leaves the table alone', async () => {
   const { press, pass, lab } = await live({}, [storedRun(300, 51, 1000)]);
   const table = textOf('Ranges');
-  await press('k');
+  const crash = { type: 'crash', node: lab.cluster.leader.id };
+  await lab.act(crash);
   await pass(1000);
   const { runId } = await lab.measure({ trials: 6, crash: 'kill', seed: 1 });
   await pass(1500);
   expect(figure()).toMatch(/^Split votes at 150–300 ms, with [A-E] down ?[\d.]+% ?Measuring/);
   await pass(8000);
+  // Unlike the real lab, the fake one ends a measurement by restarting every node.
+  await lab.act(crash);
+  await pass(200);
   expect(figure()).toMatch(/^Split votes at 150–300 ms, with [A-E] down ?[\d.]+% ?Measured.* of 6 leader/);
   expect(textOf('Downtime')).toMatch(/With [A-E] down, measured/);
   expect(textOf('Ranges')).toBe(table);
