@@ -84,7 +84,7 @@ const latest = computed(() => lab.events.at(-1));
   overflow: hidden;
   -webkit-box-orient: vertical;
   -webkit-line-clamp: 3;
-  line-height: 13px;
+  line-height: 15px;
   white-space: normal;
   overflow-wrap: anywhere;
 }

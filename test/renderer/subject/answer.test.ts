@@ -83,7 +83,7 @@ it.each([0, 100])(
 );
 
 it.each([
-  [10, 1000, 460, /Keep 150–500 ms.*Confirmed on real nodes/],
+  [10, 1000, 460, /Keep 150–500 ms.*Real nodes confirm the prediction/],
   [10, 1000, 700, /Real nodes were slower than the predicted p99 of 45\d ms/],
   [100, 1000, 460, /Real nodes split more votes than the predicted 1\.\d%/],
   [
@@ -122,7 +122,7 @@ async function withTarget(target, settings, runs: ReturnType<typeof storedRun>[]
 }
 
 it.each([
-  [1, 1000, /0\.10% ?Measured.*Target 1%: Met.*Confirmed on real nodes/],
+  [1, 1000, /0\.10% ?Measured.*Target 1%: Met.*Real nodes confirm the prediction/],
   [1, 100, /1\.0% ?Measured.*Not yet decided.*Measure until decided/],
   [30, 1000, /3\.0% ?Measured.*Missed.*split more votes than the predicted/],
 ])('a stored target judges %i split votes in %i trials', async (splits, trials, expected) => {

@@ -61,6 +61,12 @@ const pointed = computed(() => {
   pointer-events: none;
 }
 
+/* Tabular figures would widen the hyphen. */
+.one > span {
+  font-feature-settings: normal;
+  font-variant-numeric: normal;
+}
+
 .rule {
   position: absolute;
   inset-block: 0;

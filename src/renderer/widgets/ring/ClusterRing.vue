@@ -245,10 +245,15 @@ header {
   margin-bottom: 12px;
 }
 
+.enlarged > :deep(.notes) {
+  height: auto;
+}
+
 .enlarged > :deep(.legend) {
   flex-direction: column;
   place-self: start center;
   gap: 3px;
+  margin-top: 8px;
 }
 
 .stage {

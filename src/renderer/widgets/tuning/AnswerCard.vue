@@ -131,7 +131,7 @@ const warnings = computed(() =>
         </UiTip>
         <p v-if="answer.p50Ms !== null" class="downtime selectable">
           Downtime <strong>{{ duration(answer.p50Ms) }}</strong> median<template v-if="answer.p99Ms !== null"
-            >, <strong>{{ duration(answer.p99Ms) }}</strong> at p99</template
+            >, <strong>{{ duration(answer.p99Ms) }}</strong> at&nbsp;p99</template
           >
         </p>
       </template>
@@ -159,7 +159,7 @@ const warnings = computed(() =>
     <div class="last">
       <ActionButton v-if="showsSplitVote" :action="actions.splitVoteTimeline" look="quiet" small />
     </div>
-    <details class="fold">
+    <details class="fold" :open="enlarged">
       <summary>Details and target</summary>
       <div class="target">
         <NumberField
@@ -185,10 +185,12 @@ const warnings = computed(() =>
 
 <style scoped>
 .answer {
+  --line-gap: clamp(0px, 1.25vh - 8px, 7px);
+
   display: grid;
   grid-template-columns: minmax(0, 1fr);
   align-content: start;
-  gap: clamp(0px, 1.25vh - 8px, 7px);
+  gap: var(--line-gap);
   padding: clamp(7px, 1.2vh, 14px) 12px 2px;
   overflow: hidden auto;
 }
@@ -253,7 +255,7 @@ header :deep(.button) {
 
 .last {
   height: 0;
-  margin-right: -8px;
+  margin: 0 -8px calc(-1 * var(--line-gap)) 0;
   text-align: right;
 }
 
@@ -274,6 +276,11 @@ header :deep(.button) {
   min-height: 64px;
   padding: 6px 0;
   font-size: var(--size-title);
+}
+
+.warning-line {
+  margin-block: 2px;
+  line-height: 1.3;
 }
 
 .violation {

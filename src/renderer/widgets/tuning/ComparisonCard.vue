@@ -59,7 +59,7 @@ function ignoreSecondClick(event: MouseEvent): void {
       <div class="main" @click.capture="ignoreSecondClick">
         <MeasurementProgress v-if="measurement.running" />
         <template v-else>
-          <ActionButton :action="main" :class="{ long: main.title.length > 24 }" look="primary" bare />
+          <ActionButton :action="main" :class="{ long: main.title.length > 23 }" look="primary" bare />
           <small class="faint">{{ limit }}</small>
         </template>
       </div>

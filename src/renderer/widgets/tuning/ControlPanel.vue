@@ -212,7 +212,7 @@ function onToggle({ target }: Event): void {
 
 header {
   display: grid;
-  grid-template-columns: 63px 52px 1fr auto auto;
+  grid-template-columns: 46px 52px 1fr auto auto;
   align-items: center;
   margin-right: -6px;
 }
@@ -243,13 +243,14 @@ header :deep(.button:not(:disabled, .icon-only)) {
 
 .network {
   display: grid;
-  grid-template-columns: 58px minmax(0, 1.25fr) auto minmax(0, 1fr);
+  grid-template-columns: 70px minmax(0, 1.25fr) auto minmax(0, 1fr);
   align-items: center;
   gap: var(--row-gap) 5px;
 }
 
 .network :deep(.sites-field) {
   grid-column: 2 / -1;
+  margin-left: -29px;
 }
 
 /* The label wraps after "Latency", and the rest is a small second line. */
@@ -257,6 +258,7 @@ header :deep(.button:not(:disabled, .icon-only)) {
   color: var(--text-soft);
   font-size: var(--size-small);
   line-height: 13px;
+  letter-spacing: -0.01em;
 }
 
 .network :deep(.latency > label::first-line) {

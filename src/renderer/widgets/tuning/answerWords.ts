@@ -75,7 +75,7 @@ export function answerWarnings(result: Pool | null, spurious: ExpectedSpurious |
   const perDay = spurious?.rate?.perDay ?? 0;
   const deposed =
     perDay > DEFAULT_THRESHOLDS.perDay
-      ? `Healthy leaders are predicted to be deposed (${predictedPerDay(perDay)}, including assumed stalls and any delays measured on this machine, which the recommendation leaves out). Raise the minimum timeout, or shorten the heartbeat.`
+      ? `Healthy leaders are predicted to be deposed (${predictedPerDay(perDay)} with this machine’s delays, which the verdict leaves out). Raise the minimum timeout, or shorten the heartbeat.`
       : null;
   const unknown = result && unknownOutcomesInWords(result.summary.splitVoteRate);
   return [unknown, result && (narrowRangesWarning([result]) ?? contamination(result)), deposed].filter(
@@ -99,5 +99,5 @@ export function confirmationInWords({ summary }: Pool, predicted: Predicted): st
     return `Real nodes were slower than the predicted p99 of ${duration(p99Ms)}. ${advice}`;
   return FEWER_SPLITS * summary.splitVoteRate.low > Math.max(splitVotes.high, NEGLIGIBLE_SPLITS)
     ? `Real nodes split more votes than the predicted ${predictedRate(predicted)}. ${advice}`
-    : 'Confirmed on real nodes.';
+    : 'Real nodes confirm the prediction.';
 }
