@@ -96,7 +96,7 @@ function openSocket(): Promise<Channel> {
   const scheme = location.protocol === 'https:' ? 'wss' : 'ws';
   const socket = new WebSocket(`${scheme}://${location.host}${SOCKET_PATH}`);
   return new Promise((resolve, reject) => {
-    socket.addEventListener('error', () => {
+    socket.addEventListener('close', () => {
       reject(new Error('The lab is not responding.'));
     });
     socket.addEventListener('open', () => {
