@@ -145,7 +145,7 @@ it('three regions with jitter move nothing and survive a reload, and a site can 
   await window.button('Sites: one site').click();
   await window.button('Apply').click();
   await window.set('jitter', 3);
-  await expectEvent(page, 'uniform 74–86 ms');
+  await expectEvent(page, 'uniform 0–1 ms, round trips (us-east, london, singapore)');
   await expectNothingMoved(/^(Recommended|Keep)/);
   await page.reload();
   await window.button('Sites: us-east, london, singapore').waitFor();

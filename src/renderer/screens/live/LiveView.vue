@@ -114,7 +114,7 @@ const style = computed(() =>
   --usual: clamp(200px, 40vh - 60px, 420px);
   --lower: var(--usual);
   --side: clamp(252px, 22.5vw, 380px);
-  --ring: clamp(250px, 40vw - 172px, 580px);
+  --ring: clamp(266px, 40vw - 172px, 580px);
 
   container: live / size;
   display: grid;

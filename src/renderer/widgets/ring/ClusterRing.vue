@@ -210,7 +210,8 @@ header {
 }
 
 @container buttons (width < 320px) {
-  header :deep(kbd) {
+  header :deep(kbd),
+  header > :deep(.button:first-child > svg:first-child) {
     display: none;
   }
 

@@ -63,7 +63,7 @@ function ignoreSecondClick(event: MouseEvent): void {
           <small class="faint">{{ limit }}</small>
         </template>
       </div>
-      <div class="selectable" role="status">
+      <div class="verdict selectable" role="status">
         <h2 class="headline">{{ verdict.headline }}</h2>
         {{ ' ' }}<strong v-if="tuning.faults !== null && !measurement.running">Without faults: </strong
         ><span v-for="(part, i) in why" :key="i" :class="{ range: i % 2 }">{{ part }}</span>
@@ -94,9 +94,12 @@ function ignoreSecondClick(event: MouseEvent): void {
   overflow: hidden auto;
 }
 
-/* The usual verdicts fit the least height, so that the table keeps its place. */
 header {
   flex: none;
+}
+
+/* The usual verdicts fit the least height, so that the table keeps its place. */
+.verdict {
   min-height: calc(3lh + 25px);
   line-height: 1.34;
 }
