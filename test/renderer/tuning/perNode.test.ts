@@ -45,7 +45,7 @@ describe('ranges per node on Live', () => {
       /^Who wins · predicted ?C is predicted to win 100% of the elections in which it can stand\. ?A ?1\d% ?B ?1\d% ?C ?50%/,
     );
     expect(textOf('Split-vote rate')).toMatch(/^Split votes with ranges per node.*Predicted/);
-    expect(textOf('Comparison')).toMatch(/Measure.*need no recommended range.*Who wins/);
+    expect(textOf('Comparison')).toMatch(/Measure.*With C 150–250 ms, no range is recommended.*Who wins/);
     expect(textOf('Tuning curve')).toBeUndefined();
     expect(document.body.textContent).not.toMatch(/No prediction/);
   });

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { useLabStore } from '../../state/cluster/labStore';
+import { hasNodeTimeouts } from '../../../shared/cluster/nodeTimeouts';
 import type { Pool } from '../../../shared/pools/pool';
 import { timeoutsOf } from '../../../shared/predict/advice';
 import { rangeInWords } from '../../basics/format';
@@ -29,6 +30,7 @@ const kind = computed(() => measurement.options.kind);
 function nameOf(pool: Pool | null): string {
   const { label = rangeInWords(tuning.settings), detail } =
     table.rows.find(({ id }) => id === pool?.id) ?? {};
+  if (hasNodeTimeouts(tuning.settings) && table.rows.length === 1) return 'Ranges per node';
   const isAmbiguous = table.rows.filter((row) => row.label === label).length > 1;
   return isAmbiguous && detail ? `${label}, ${detail}` : label;
 }
@@ -52,7 +54,7 @@ const overlay = computed(() => ({
   manualMs: subject.manual.flatMap(({ downtimeMs, reachable, cluster: { nodes } }) =>
     reachable >= nodes - 1 ? downtimeMs : [],
   ),
-  manualRange: tuning.faults === null ? rangeInWords(tuning.settings) : 'Without faults',
+  manualRange: tuning.faults === null ? rangeInWords(tuning.settings) : 'From a healthy cluster',
 }));
 const predictedMs = computed(() => prediction.shown.downtimesMs);
 /** Placeholder text for an empty downtime chart: why there is no data, or how to start a measurement. */

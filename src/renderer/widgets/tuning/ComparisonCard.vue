@@ -41,6 +41,11 @@ const main = computed((): LabAction => {
   if (step !== 'export') return actions.useRecommended;
   return exports.hasComparison || tuning.faults !== null ? actions.exportRanges : actions.export;
 });
+const hasOwnRanges = computed(() => hasNodeTimeouts(tuning.settings));
+const heading = computed(
+  () =>
+    `${hasOwnRanges.value ? 'other nodes' : 'range'}${tuning.faults === null ? '' : ' without faults'}, ms`,
+);
 const limit = computed(() =>
   verdicts.limitMs === undefined || verdicts.offer.kind === 'more'
     ? ''
@@ -73,7 +78,7 @@ function ignoreSecondClick(event: MouseEvent): void {
       <RangeTable
         class="selectable"
         :rows="table.rows"
-        heading="range, ms"
+        :heading="heading"
         :selected-id="subject.result?.id"
         @select="ranges.select"
       />
@@ -81,7 +86,7 @@ function ignoreSecondClick(event: MouseEvent): void {
     <p v-if="warning || note" class="note small faint selectable">
       <span class="warning-text">{{ warning }}</span> {{ note }}
     </p>
-    <WhoWins v-if="hasNodeTimeouts(tuning.settings)" class="winners" />
+    <WhoWins v-if="hasOwnRanges" class="winners" />
     <TuningCurve v-else class="curve" />
   </section>
 </template>

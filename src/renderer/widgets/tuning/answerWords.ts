@@ -53,7 +53,7 @@ export function assumedInWords(measured: Pool | null, setup: Setup): string {
   const omitted = [SETTINGS.nodeTimeouts.path, SETTINGS.preVote.path, SETTINGS.checkQuorum.path];
   const switches =
     preVote === checkQuorum
-      ? [`PreVote, CheckQuorum ${preVote ? 'on' : 'off'}`]
+      ? [`PreVote and CheckQuorum ${preVote ? 'on' : 'off'}`]
       : switchesInWords(experiment.cluster);
   return [...assumptionsInWords(plain, omitted, measured?.summary), ...switches].join(' · ');
 }
@@ -75,7 +75,7 @@ export function answerWarnings(result: Pool | null, spurious: ExpectedSpurious |
   const perDay = spurious?.rate?.perDay ?? 0;
   const deposed =
     perDay > DEFAULT_THRESHOLDS.perDay
-      ? `Healthy leaders are predicted to be deposed (${predictedPerDay(perDay)} with this machine’s delays, which the verdict leaves out). Raise the minimum timeout, or shorten the heartbeat.`
+      ? `Healthy leaders are predicted to be deposed on this machine (${predictedPerDay(perDay)}). The verdict leaves out the machine’s own delays.`
       : null;
   const unknown = result && unknownOutcomesInWords(result.summary.splitVoteRate);
   return [unknown, result && (narrowRangesWarning([result]) ?? contamination(result)), deposed].filter(
