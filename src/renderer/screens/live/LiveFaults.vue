@@ -35,7 +35,7 @@ const mayHeal = computed(() => actions.heal.blocked() === null);
 <template>
   <div
     class="faults small"
-    :class="{ faulty: tuning.faults !== null }"
+    :class="{ faulty: tuning.faults !== null, paused: lab.viewPaused }"
     role="group"
     aria-label="Faults of the live cluster"
   >
@@ -63,6 +63,11 @@ const mayHeal = computed(() => actions.heal.blocked() === null);
   padding: 2px 5px 2px 9px;
   border-radius: 7px;
   line-height: 1.3;
+}
+
+/* A paused ring needs the room for its legend and time bar. */
+.paused:not(.faulty) {
+  display: none;
 }
 
 .faulty {

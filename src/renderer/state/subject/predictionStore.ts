@@ -8,6 +8,7 @@ import {
   experimentOf,
   hasFaults,
   sameButTimeouts,
+  sameSetup,
   setupKey,
   type Setup,
 } from '../../../shared/pools/setup';
@@ -76,12 +77,17 @@ export const usePredictionStore = defineStore('prediction', () => {
     return { ...simulated, spurious, ...(addedDelayMs !== undefined && { addedDelayMs }) };
   }
   const exact = computed(() => exactFor(tuning.setup));
-  /** The running cluster's prediction. While a slider is dragged, falls back to the latest one. */
-  const estimate = computed<Prediction | undefined>((last) => {
-    const { question, answer } = latest.value ?? {};
-    const isOfDrag = question?.elections !== 0 && question && sameButTimeouts(question.setup, tuning.setup);
-    return exact.value ?? (tuning.dragging ? (isOfDrag ? answer : last) : undefined);
+  /** The latest answer, if it can stand in for the pending one: of the same setup, or of a range in the same drag. */
+  const standIn = computed<Prediction | undefined>(() => {
+    if (latest.value === null) return undefined;
+    const { question, answer } = latest.value;
+    const isOfDrag = tuning.dragging && sameButTimeouts(question.setup, tuning.setup);
+    return isOfDrag || sameSetup(question.setup, tuning.setup) ? answer : undefined;
   });
+  /** The running cluster's prediction. A drag keeps the last simulated one instead of showing a formula's. */
+  const estimate = computed<Prediction | undefined>(
+    (last) => exact.value ?? (tuning.dragging && !standIn.value?.simulated ? last : standIn.value),
+  );
 
   const comparableId = computed(() => {
     const of = subject.result?.of;

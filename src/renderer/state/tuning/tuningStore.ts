@@ -5,6 +5,7 @@ import type { MeasurementRequest } from '../../../shared/contract/measurement';
 import { DEFAULT_SETTINGS, type ClusterSettings, type Retune } from '../../../shared/cluster/settings';
 import type { NodeId } from '../../../shared/basics/ids';
 import { votersOf } from '../../../shared/cluster/clusterSnapshot';
+import { nodeTimeoutsInShort } from '../../../shared/cluster/nodeTimeouts';
 import { latenessRemark, remarksOn, type Remark } from '../../../shared/cluster/remarks';
 import type { MeasuredSystem, WantedCluster } from '../../../shared/cluster/wantedCluster';
 import { KIND_TRAITS } from '../../../shared/experiment/experimentKinds';
@@ -80,15 +81,12 @@ export const useTuningStore = defineStore('tuning', () => {
   );
   /** Returns the live ID of a node of the settings, which number the voters from 1 without gaps. */
   const idOf = (node: NodeId): NodeId => voters.value[node - 1] ?? node;
-  /** The settings with their ranges per node under the live IDs, for text that stands beside the ring. */
-  const lettered = computed(() => {
-    const { nodes, places, nodeTimeouts } = healthy.value.settings;
-    return {
-      nodes,
-      places,
-      nodeTimeouts: (nodeTimeouts ?? []).map(({ node, range }) => ({ node: idOf(node), range })),
-    };
-  });
+  /** The ranges per node in short, under the letters of the ring; '' if there are none. */
+  const ownRanges = computed(() =>
+    nodeTimeoutsInShort(
+      (startable(entered.value).nodeTimeouts ?? []).map(({ node, range }) => ({ node: idOf(node), range })),
+    ),
+  );
   /** Whether the first frame has arrived, so that the cluster's settings are known. */
   const isKnown = computed(() => lab.view.frames > 0);
 
@@ -197,7 +195,7 @@ export const useTuningStore = defineStore('tuning', () => {
     healthy,
     faults,
     idOf,
-    lettered,
+    ownRanges,
     isKnown,
     unsurvivable,
     unmeasurable,

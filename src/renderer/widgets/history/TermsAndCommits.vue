@@ -73,11 +73,9 @@ const chart = () => historyChart(sceneOf(lab.buffers, options.value));
 const isEmpty = computed(() => scene.value.episodes.length === 0);
 
 const throughput = computed(() => {
-  if (drawn.value.cluster === null) return '';
-  const { commitsPerSecond, commitLatencyMs: latency } = drawn.value.cluster;
-  const quantiles =
-    latency === null ? '' : `, latency p50 ${duration(latency.p50)}, p99 ${duration(latency.p99)}`;
-  return `${count(commitsPerSecond)} commits/s${quantiles}`;
+  const { commitsPerSecond = 0, commitLatencyMs: latency } = drawn.value.cluster ?? {};
+  const quantiles = latency ? [`p50 ${duration(latency.p50)}`, `p99 ${duration(latency.p99)}`] : [];
+  return [`${count(commitsPerSecond)} commits/s`, ...quantiles];
 });
 const hasOwnLoad = computed(() => {
   const { settings = FIRST_SETTINGS } = drawn.value.cluster ?? {};
@@ -117,7 +115,9 @@ function open(index: number): void {
     <template #reading>
       <span v-if="reading !== null" class="truncate soft">{{ reading }}</span>
       <ul v-else class="about">
-        <li v-if="enlarged || projected || hasOwnLoad">{{ throughput }}</li>
+        <template v-if="enlarged || projected || hasOwnLoad">
+          <li v-for="(figure, i) in throughput" :key="i" title="Commit rate and latency">{{ figure }}</li>
+        </template>
         <template v-if="enlarged || projected || view.legendShown || lab.isStudied">
           <li><i class="outage"></i>no leader: click for messages</li>
           <li v-if="view.termsMode === 'lanes'"><i class="candidate"></i>candidate</li>
@@ -126,7 +126,7 @@ function open(index: number): void {
     </template>
     <template #tools><slot name="tools" /></template>
     <template #menu>
-      <p class="menu-label">{{ throughput }}</p>
+      <p class="menu-label">{{ throughput.join(', ') }}</p>
       <MenuChoices v-model="view.termsMode" label="Terms" :options="TERMS_MODES" />
       <MenuChoices v-model="mode" label="Commits" :options="modes" />
     </template>
@@ -147,7 +147,7 @@ function open(index: number): void {
 .about {
   display: flex;
   flex-wrap: wrap;
-  gap: 0 14px;
+  gap: 0 10px;
   height: 18px;
   overflow: hidden;
   line-height: 18px;

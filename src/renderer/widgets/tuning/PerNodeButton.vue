@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { ChevronDown } from '@lucide/vue';
 import { computed, ref } from 'vue';
-import { nodeTimeoutsInShort } from '../../../shared/cluster/nodeTimeouts';
 import { whyNotSetAt } from '../../../shared/systems/support';
 import { SETTINGS } from '../../../shared/settings/settings';
 import { useTuningStore } from '../../state/tuning/tuningStore';
@@ -11,7 +10,7 @@ import PerNodeDialog from './PerNodeDialog.vue';
 /** Button that shows the ranges per node, and opens their dialog. */
 const tuning = useTuningStore();
 const isOpen = ref(false);
-const own = computed(() => nodeTimeoutsInShort(tuning.lettered.nodeTimeouts));
+const own = computed(() => tuning.ownRanges);
 const unsupported = computed(() => whyNotSetAt(SETTINGS.nodeTimeouts.path, tuning.system));
 const tip = computed(() =>
   own.value === ''

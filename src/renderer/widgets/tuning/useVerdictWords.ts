@@ -1,5 +1,5 @@
 import { computed } from 'vue';
-import { NO_RECOMMENDATION, nodeTimeoutsInShort } from '../../../shared/cluster/nodeTimeouts';
+import { NO_RECOMMENDATION } from '../../../shared/cluster/nodeTimeouts';
 import type { RangeRow } from '../../../shared/pools/rangeRows';
 import { verdictInWords, type VerdictWords } from '../../../shared/pools/rangeVerdictWords';
 import { sameTimeouts } from '../../../shared/pools/setup';
@@ -53,7 +53,7 @@ export function useVerdictWords() {
     if (whyNone === NO_RECOMMENDATION)
       return {
         headline: 'Ranges per node',
-        why: `With ${nodeTimeoutsInShort(tuning.lettered.nodeTimeouts)}, no range is recommended. ${confirmation() || 'Measure them to see who wins on real nodes.'}`,
+        why: `With ${tuning.ownRanges}, no range is recommended. ${confirmation() || 'Measure them to see who wins on real nodes.'}`,
       };
     if (current === null)
       return {
