@@ -7,6 +7,8 @@ import PlotCanvas from './PlotCanvas.vue';
 /** Two plots with the same x axis, side by side. Pointing at either rules both, and shows the default slot as a label. */
 const props = defineProps<{
   plot: Plot & { readonly beneath: Plot };
+  /** The remark after the name of each plot. */
+  remarks?: readonly [string, string];
   /** Returns the x value with figures that is nearest to the pointer's, or undefined if there is none. */
   snap: (x: number) => number | undefined;
   titled: boolean;
@@ -24,7 +26,9 @@ const pointed = computed(() => {
 <template>
   <div class="plots">
     <div v-for="(panel, at) in [plot, plot.beneath]" :key="at" class="one">
-      <span class="small soft">{{ panel.y.label }}</span>
+      <span class="small soft"
+        >{{ panel.y.label }} <span v-if="remarks" class="faint">· {{ remarks[at] }}</span></span
+      >
       <PlotCanvas
         :plot="panel"
         :titled="titled && 'x'"
