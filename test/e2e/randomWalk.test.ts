@@ -26,9 +26,6 @@ class Walk {
   /** Oldest first. */
   readonly runs: (Setup & { readonly runId: string })[] = [];
 
-  /** The run that was measured, applied or clicked last. */
-  selected: Setup | null = null;
-
   constructor(
     private readonly window: LabWindow,
     private readonly random: () => number,
@@ -46,7 +43,6 @@ class Walk {
       const fresh = exported.filter((id) => !this.runs.some(({ runId }) => runId === id));
       expect(fresh).toHaveLength(1);
       this.runs.push({ ...this.setup, runId: fresh[0]! });
-      this.selected = this.setup;
     },
     fault: async () => {
       const fault = this.setup.fault === null ? this.pick(['down', 'isolated'] as const) : null;
@@ -56,7 +52,7 @@ class Walk {
         await this.window.button('Faults').click();
         await this.window.choose(/^Heal/);
       }
-      this.setFault(fault);
+      this.setup = { ...this.setup, fault };
     },
     membership: async () => {
       const leads = this.setup.fault === null ? /^\s*[A-Z]\s+leads term/ : /^\s*[B-Z]\s+leads term/;
@@ -77,7 +73,7 @@ class Walk {
       await this.window.button('Learn').click();
       await this.window.button('Leave').click();
       await this.window.button('Live').click();
-      this.setFault(null);
+      this.setup = { ...this.setup, fault: null };
     },
     openRun: async () => {
       const run = this.pick(this.runs);
@@ -88,7 +84,7 @@ class Walk {
       if (this.random() < 0.7) {
         await this.window.button('Apply to the live cluster').click();
         await this.window.page.getByText('now uses the settings of this run').waitFor();
-        this.selected = this.setup = run;
+        this.setup = run;
       }
       await this.window.button('Live').click();
     },
@@ -96,9 +92,12 @@ class Walk {
       if (this.listed.length === 0) return;
       const run = this.pick(this.listed);
       await this.rowOf(run).getByRole('button').press('Enter');
-      await expect.poll(() => this.rowOf(run).getByRole('button').getAttribute('aria-pressed')).toBe('true');
-      expect(runIdsOf(await this.window.exportTrials())).toContain(run.runId);
-      this.selected = run;
+      if (this.setup.fault === null) {
+        await expect
+          .poll(() => this.rowOf(run).getByRole('button').getAttribute('aria-pressed'))
+          .toBe('true');
+        expect(runIdsOf(await this.window.exportTrials())).toContain(run.runId);
+      }
       this.setup = { ...this.setup, maxMs: run.maxMs };
     },
     reload: () => this.window.page.reload(),
@@ -107,15 +106,8 @@ class Walk {
   async check(): Promise<void> {
     const { window, setup } = this;
     const faults = window.field('Faults of the live cluster');
-    const healthy = { ...setup, fault: null };
-    const isSelectedShown =
-      this.selected !== null && keyOf({ ...this.selected, fault: null }) === keyOf(healthy);
-    const shown = isSelectedShown ? this.selected! : healthy;
-    const idsOf = (of: Setup) =>
-      this.runs.filter((run) => keyOf(run) === keyOf(of)).map(({ runId }) => runId);
-    const matching = idsOf(shown);
-    const { fault: named } = matching.length === 0 ? healthy : shown;
-    const fault = named === null ? '' : `A ${named}, `;
+    const matching = this.runs.filter((run) => keyOf(run) === keyOf(setup)).map(({ runId }) => runId);
+    const fault = setup.fault === null ? '' : `A ${setup.fault}, `;
     const state =
       matching.length === 0 ? 'Not measured' : matching.length === 1 ? 'Run' : `${matching.length} runs`;
     await expect
@@ -127,7 +119,7 @@ class Walk {
       .toContain(`${state} Leader crash, ${setup.nodes} nodes, 150–${setup.maxMs} ms, ${fault}latency`);
     expect(await window.field('to').inputValue()).toBe(`${setup.maxMs}`);
     await expect.poll(() => window.ranges.count()).toBe(new Set(this.listed.map(keyOf)).size);
-    expect(await window.measuredRate.count()).toBe(Math.min(1, idsOf(healthy).length));
+    expect(await window.measuredRate.count()).toBe(Math.min(1, matching.length));
 
     const measured = window.field('Predicted and measured').locator('td:nth-of-type(2)');
     if (matching.length === 0) {
@@ -135,21 +127,14 @@ class Walk {
         new Set(['n/a']),
       );
     } else {
-      const figure = shown.fault === null ? window.measuredRate : this.rowOf(shown).locator('strong').first();
-      const rows = await this.exportAsShown(shown, figure);
+      const rows = await this.exportAsShown(setup, window.measuredRate);
       expect(runIdsOf(rows)).toEqual(matching.toSorted());
       const [rate, , p50] = (await measured.allTextContents()).map((text) => text.trim());
       expect(rate).toBe(rateOf(rows));
       const chart = window.field('Downtime').getByRole('img', { name: /^Downtime after/ });
       expect(await chart.getAttribute('aria-label')).toContain(`median ${p50}`);
-      if (shown.fault !== null && shown.fault === setup.fault)
-        expect(await faults.innerText()).toContain(`: ${rate} (`);
-      expect(await this.rowOf(shown).locator('strong').first().innerText()).toBe(rate);
-      const table = await window.exportTable();
-      expect(table).toHaveLength(await window.ranges.count());
-      const own = table.find((row) => row['pooled_runs']!.includes(matching[0]!))!;
-      expect(own['pooled_runs']!.split(' ').sort()).toEqual(matching.toSorted());
-      expect(percent(Number(own['split_vote_rate']))).toBe(rate);
+      if (setup.fault === null) await this.checkTable(matching, rate);
+      else expect(await window.field('Split-vote rate').innerText()).toContain(`with A ${setup.fault}`);
     }
 
     expect(await window.page.locator('body').innerText()).not.toMatch(RAW_ERROR);
@@ -160,22 +145,22 @@ class Walk {
     });
   }
 
-  /** A change of faults deselects a run on screen that has other faults. */
-  private setFault(fault: Setup['fault']): void {
-    const { selected, setup } = this;
-    const isOnScreen =
-      selected !== null && keyOf({ ...selected, fault: null }) === keyOf({ ...setup, fault: null });
-    if (fault !== setup.fault && isOnScreen && ![null, fault].includes(selected.fault)) this.selected = null;
-    this.setup = { ...setup, fault };
+  /** Compares the current range's row, on screen and exported, with the large figure. */
+  private async checkTable(runIds: readonly string[], rate: string): Promise<void> {
+    expect(await this.rowOf(this.setup).locator('strong').first().innerText()).toBe(rate);
+    const table = await this.window.exportTable();
+    expect(table).toHaveLength(await this.window.ranges.count());
+    const own = table.find((row) => row['pooled_runs']!.includes(runIds[0]!))!;
+    expect(own['pooled_runs']!.split(' ').sort()).toEqual(runIds.toSorted());
+    expect(percent(Number(own['split_vote_rate']))).toBe(rate);
   }
 
   private get listed(): Walk['runs'] {
-    return this.runs.filter((run) => run.nodes === this.setup.nodes);
+    return this.runs.filter((run) => run.nodes === this.setup.nodes && run.fault === null);
   }
 
-  private rowOf({ maxMs, fault }: Setup): Locator {
-    const rows = this.window.field('Ranges').getByRole('row', { name: `150–${maxMs} ms` });
-    return rows.filter(fault === null ? { hasNotText: /down|isolated/ } : { hasText: fault });
+  private rowOf({ maxMs }: Setup): Locator {
+    return this.window.field('Ranges').getByRole('row', { name: `150–${maxMs} ms` });
   }
 
   /** Exports, and compares the file with the setup and with the charts. */

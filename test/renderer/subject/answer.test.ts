@@ -231,11 +231,12 @@ it.each([1, 2])(
 
 const primaries = () => [...document.querySelectorAll('.primary')].map((one) => one.textContent.trim());
 const faults = () => textOf('Faults of the live cluster');
+const rows = () => document.querySelector('table.ranges tbody').textContent;
 const figure = () => textOf('Split-vote rate');
 
 it('the large figure follows each further crash, and the table stays without faults', async () => {
   const { press, pass, button } = await live();
-  const [table, healthy] = [textOf('Ranges'), card()];
+  const [table, healthy] = [rows(), card()];
   expect(faults()).toBe('');
   for (const [named, expected] of [
     [/^([A-E]) is down\. ?Restart \1R$/, /^Split votes at 150–300 ms, with [A-E] down ?[\d.]+% ?Predicted/],
@@ -249,8 +250,9 @@ it('the large figure follows each further crash, and the table stays without fau
     await pass(1000);
     expect(faults()).toMatch(named);
     expect(figure()).toMatch(expected);
-    expect(textOf('Ranges')).toBe(table);
+    expect(rows()).toBe(table);
     expect(textOf('Comparison')).toContain('Recommended: 150–500 ms Without faults');
+    expect(textOf('Ranges')).toMatch(/^range without faults, ms/);
   }
   await click(button('Restart all'));
   await pass(1000);
@@ -297,7 +299,7 @@ it.each([
 
 it('a measurement under a fault is the large figure and the export, and leaves the table alone', async () => {
   const { press, pass, lab } = await live({}, [storedRun(300, 51, 1000)]);
-  const table = textOf('Ranges');
+  const table = rows();
   const crash = { type: 'crash', node: lab.cluster.leader.id };
   await lab.act(crash);
   await pass(1000);
@@ -310,7 +312,7 @@ it('a measurement under a fault is the large figure and the export, and leaves t
   await pass(200);
   expect(figure()).toMatch(/^Split votes at 150–300 ms, with [A-E] down ?[\d.]+% ?Measured.* of 6 leader/);
   expect(textOf('Downtime')).toMatch(/With [A-E] down, measured/);
-  expect(textOf('Ranges')).toBe(table);
+  expect(rows()).toBe(table);
   await press('e');
   expect(lastCall('exportRun')).toEqual({ runId, kind: 'trials' });
 });

@@ -6,7 +6,7 @@ import { settle } from '../support';
 function cacheOf(first: number[]) {
   const wanted = ref(first);
   const mayAsk = ref(true);
-  const asked = [];
+  const asked: { question: number; resolve: (answer: number) => void; reject: (error: Error) => void }[] = [];
   const cache = useLabCache({
     wanted: () => wanted.value,
     keyOf: String,

@@ -64,7 +64,7 @@ export function useLabCache<Question, Answer>({
     refusalOf: (question: Question): string | null => refusals.get(keyOf(question)) ?? null,
     /** Resolves once the lab has answered or refused every wanted question. */
     whenComplete: (): Promise<unknown> => Promise.all(missing.value.map(request)),
-    forget(isOutdated: (answer: Answer) => boolean): void {
+    forget: (isOutdated: (answer: Answer) => boolean): void => {
       for (const [key, answer] of answers) if (isOutdated(answer)) answers.delete(key);
     },
   };

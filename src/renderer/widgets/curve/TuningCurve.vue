@@ -84,8 +84,8 @@ const figuresOf = ({ splitVotes, crashes, p99Ms }: CurveSample): string =>
   `${predictedPercent(splitVotes.value, crashes)} split, p99 ${duration(p99Ms)}`;
 /** The legend omits the marked ranges, whose colours the table explains. */
 const key = computed(() => {
-  const { beneath: _, layers, ...plot } = chart.value;
-  return { ...plot, layers: layers.filter(({ kind }) => kind !== 'marks') };
+  const { description, height, x, y, layers } = chart.value;
+  return { description, height, x, y, layers: layers.filter(({ kind }) => kind !== 'marks') };
 });
 
 const progress = computed(() => {

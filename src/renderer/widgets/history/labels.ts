@@ -29,7 +29,7 @@ const WIDTHS: readonly (readonly [RegExp, number])[] = [
 const USUAL_WIDTH = 0.6;
 const knownWidths = new Map<string, number>();
 
-export function textWidth(text: string, sizePx = TYPE_PX.small): number {
+export function textWidth(text: string, sizePx: number = TYPE_PX.small): number {
   let em = 0;
   for (const character of text) {
     const width =
@@ -44,7 +44,7 @@ export function textWidth(text: string, sizePx = TYPE_PX.small): number {
 export function fitting(
   texts: readonly string[],
   roomPx: number,
-  sizePx = TYPE_PX.small,
+  sizePx: number = TYPE_PX.small,
 ): string | undefined {
   return texts.find((text) => textWidth(text, sizePx) <= roomPx);
 }

@@ -47,6 +47,7 @@ const tip = computed(() =>
 
 .button {
   min-width: 0;
+  outline-offset: -4px;
 }
 
 .button:not(:disabled) {
