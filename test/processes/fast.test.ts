@@ -171,11 +171,16 @@ it('the death of a host loses no trial', async () => {
   expect(numbers.sort((a, b) => a - b)).toEqual([...Array(80).keys()]);
 });
 
-/** Calls `action` with the pid of a host, once, when ten trials have finished. */
+/**
+ * Calls `action` with the pid of a host, once, when ten trials have finished or at the 30th batch of crashes. With many
+ * clusters, the tenth trial may be reported only after the last crash.
+ */
 function midway(action: (pid: number) => void) {
   let isDone = false;
+  let batches = 0;
   return (trials: TrialRecord[], pid: number) => {
-    if (isDone || trials.length < 10) return;
+    batches += 1;
+    if (isDone || (trials.length < 10 && batches < 30)) return;
     isDone = true;
     action(pid);
   };
