@@ -1,14 +1,14 @@
 import { ASSUMED_STALLS, syncsPerDay, type SpuriousRate } from '../../shared/predict/advice';
+import { majorityOf } from '../../shared/basics/ids';
 import { delayInWords } from '../../shared/delays/delayWords';
 import { NO_LOST_HEARTBEAT } from '../../shared/predict/adviceFigures';
 import { NO_DELAY, type Distribution } from '../../shared/delays/distribution';
-import { distinctLinkDelays } from '../../shared/delays/places';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { settingsOf } from '../../shared/experiment/liveSettings';
 import { STALL_FROM_MS, type MeasuredStalls } from '../../shared/delays/measuredStalls';
 import { duration, plural, predictedPerDay, threeDigits } from '../../shared/basics/format';
 import type { ExpectedSpurious, SimulatedSettings } from '../../shared/predict/prediction';
-import { atShortestRange, hasNodeTimeouts } from '../../shared/cluster/nodeTimeouts';
+import { atShortestRange, hasNodeTimeouts, preferredNodes } from '../../shared/cluster/nodeTimeouts';
 import type { ClusterSettings } from '../../shared/cluster/settings';
 import { labElections, onTicks, type ElectionRules } from '../../shared/systems/elections';
 import type { MeasuredSystem } from '../../shared/cluster/wantedCluster';
@@ -47,7 +47,7 @@ export function expectedSpurious(
   if (own === null) {
     return { rate: null, basis: ['Too few heartbeats have been answered to estimate their delays yet.'] };
   }
-  const rate = spuriousRate(settings, elections, own, { stalls: stated ?? ASSUMED_STALLS, persist });
+  const rate = spuriousRate(settings, elections, own, { stalls: stated ?? ASSUMED_STALLS, persist, down });
   if (rate === null) return { rate, basis: ['No leader can last when every message is lost.'] };
   const machine = running === null ? '' : ' and this cluster’s round trips';
   const stalls = running?.measured.stalls;
@@ -73,7 +73,9 @@ export function expectedSpurious(
       ...(hasNodeTimeouts(settings)
         ? ['This is an upper estimate: it gives every follower the shortest of the ranges per node.']
         : []),
-      ...(down.length > 0 ? ['This assumes that all servers are running.'] : []),
+      ...(settings.nodes - down.length < majorityOf(settings.nodes)
+        ? ['This assumes that all servers are running.']
+        : []),
     ],
     ...(stalls !== undefined && { stallsObservedMs: stalls.observedMs }),
   };
@@ -125,14 +127,15 @@ export function expectedSpuriousOf(
  */
 export function expectedSpuriousPerDay(experiment: Experiment): number | null {
   const { system, environment, conditions } = experiment;
-  const cluster = atShortestRange(settingsOf(experiment));
+  const settings = settingsOf(experiment);
+  const cluster = atShortestRange(settings);
   if (conditions.links.length + conditions.down.length > 0 || environment.lossBursts !== null) return null;
   const setting =
     system === undefined ? { elections: labElections(cluster) } : systemSetting(system, cluster);
   if ('problem' in setting) return null;
   const perDay = syncsPerDay({ writesPerSecond: plainLoad(cluster).clientLoadPerSecond });
   return (
-    spuriousRate(cluster, onTicks(setting.elections, environment.timerQuantumMs), environment.ownLatency, {
+    spuriousRate(settings, onTicks(setting.elections, environment.timerQuantumMs), environment.ownLatency, {
       stalls: ASSUMED_STALLS,
       syncs: { perDay, duration: environment.persist },
       persist: environment.persist,
@@ -148,10 +151,13 @@ function spuriousRate(
   settings: ClusterSettings,
   elections: ElectionRules,
   added: Distribution,
-  pauses: Pick<SpuriousEnvironment, 'stalls' | 'syncs' | 'persist'>,
+  pauses: Pick<SpuriousEnvironment, 'stalls' | 'syncs' | 'persist' | 'down'>,
 ): SpuriousRate | null {
-  const { nodes, loss } = settings;
+  const { nodes, latency, places, loss } = settings;
   if (loss === 1) return null;
   if (nodes === 1) return { perDay: 0, network: 0, stalls: 0, disk: 0 };
-  return new SpuriousRates({ nodes, loss, ...pauses }, distinctLinkDelays(settings), added).rate(elections);
+  return new SpuriousRates(
+    { nodes, latency, places, loss, preferred: preferredNodes(settings), ...pauses },
+    added,
+  ).rate(elections);
 }

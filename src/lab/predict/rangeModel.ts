@@ -2,7 +2,7 @@ import { roundBetween } from '../../shared/basics/roundNumbers';
 import { MAX_TIMEOUT_MS } from '../../shared/cluster/settings';
 import { splitProbability } from '../../shared/cluster/splitProbability';
 import { medianOf } from '../../shared/delays/delayTail';
-import { distinctLinkDelays, typicalLink } from '../../shared/delays/places';
+import { decidingLink, typicalLink } from '../../shared/delays/places';
 import { scaledDelay } from '../../shared/delays/scaledDelay';
 import { HEADROOM, type Outlook, type SpuriousRate, type Timeouts } from '../../shared/predict/advice';
 import type { RangeEnvironment } from '../../shared/predict/adviceInputs';
@@ -60,13 +60,12 @@ export class RangeModel {
 
   constructor(environment: RangeEnvironment) {
     this.environment = environment;
-    this.shortestMinMs = Math.max(1, voteRoundTripMs(environment, environment.persist));
+    this.shortestMinMs = Math.max(1, voteRoundTripMs(decidingLink(environment), environment.persist));
     this.#contentionMs = medianOf(typicalLink(environment)) + medianOf(environment.persist);
     const { stalls, timerNoise } = environment;
-    const links = distinctLinkDelays(environment);
     const longer = { ...stalls, duration: scaledDelay(stalls.duration, HEADROOM) };
-    this.#spurious = new SpuriousRates(environment, links, timerNoise);
-    this.#withHeadroom = new SpuriousRates({ ...environment, stalls: longer }, links, timerNoise);
+    this.#spurious = new SpuriousRates(environment, timerNoise);
+    this.#withHeadroom = new SpuriousRates({ ...environment, stalls: longer }, timerNoise);
   }
 
   get samples(): number {

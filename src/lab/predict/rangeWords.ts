@@ -46,6 +46,8 @@ interface Finding
   /** The goals that the recommended setting misses. */
   readonly missed: readonly GoalName[];
   readonly shortestMinMs: number;
+  /** The round trip of a vote on the slowest link, which is longer than `shortestMinMs` if no crash needs that link. */
+  readonly farthestVoteMs: number;
   readonly lacksHeadroom: boolean;
   readonly badDay: BadDay;
   /** The preferred range on a bad day, if a narrower one is kept; otherwise null. */
@@ -60,7 +62,7 @@ export function recommendationInWords(
   return {
     ...tradeOf(trade(finding)),
     warnings: warnings(finding),
-    why: [...whyPace(finding), whyWidth(finding), ...badDayRemedy(finding)],
+    why: [...whyPace(finding), whyWidth(finding), ...farVotes(finding), ...badDayRemedy(finding)],
   };
 }
 
@@ -179,6 +181,13 @@ function whyPace({ goal, current, recommended, shortestMinMs, lacksHeadroom }: F
     lacksHeadroom
       ? `The ${changed}, to survive the stated stall with ${spare}.`
       : `The ${changed}, to keep spurious elections below ${threeDigits(goal.spuriousPerDay)} per day.`,
+  ];
+}
+
+function farVotes({ recommended: { minMs }, shortestMinMs, farthestVoteMs }: Finding): string[] {
+  if (minMs < shortestMinMs || minMs >= farthestVoteMs) return [];
+  return [
+    `The farthest vote takes ${duration(farthestVoteMs)}, but a nearer majority remains after any one crash. To keep a leader after further failures too, such as the loss of a site, use a minimum above that.`,
   ];
 }
 

@@ -1,6 +1,7 @@
 import { LabError } from '../../shared/basics/errors';
 import { percentTick } from '../../shared/basics/format';
 import { hasNodeTimeouts, NO_RECOMMENDATION } from '../../shared/cluster/nodeTimeouts';
+import { slowestLink } from '../../shared/delays/places';
 import {
   DEFAULT_TIMEOUTS,
   deposesLeaders,
@@ -12,7 +13,12 @@ import {
   type Recommendation,
 } from '../../shared/predict/advice';
 import type { RangeEnvironment, RangeQuestion } from '../../shared/predict/adviceInputs';
-import { isNarrow, isWorthChanging, type ComparedRange } from '../../shared/results/rangeRule';
+import {
+  isNarrow,
+  isWorthChanging,
+  voteRoundTripMs,
+  type ComparedRange,
+} from '../../shared/results/rangeRule';
 import { USUAL_SAMPLE } from './predictedCrashes';
 import { FINE, RangeModel } from './rangeModel';
 import { RangeSearch, type Choice } from './rangeSearch';
@@ -116,6 +122,7 @@ export function recommendRange(question: RangeQuestion, size: SampleSize = USUAL
     badDayMinMs: deposesLeaders(found.badDay) ? minimumForBadDay(recommended, environment) : null,
     goal: goalsInForce(question),
     shortestMinMs: rangeModel(environment).shortestMinMs,
+    farthestVoteMs: voteRoundTripMs(slowestLink(environment), environment.persist),
     lacksHeadroom,
   });
   return { ...found, ...words };

@@ -1,38 +1,50 @@
 import { sumSimple as sum } from 'simple-statistics';
 import type { AdviceEnvironment, SpuriousRate } from '../../shared/predict/advice';
-import { isNone, NO_DELAY, type Distribution } from '../../shared/delays/distribution';
+import { formatDistribution, isNone, NO_DELAY, type Distribution } from '../../shared/delays/distribution';
 import { medianOf, normalTail } from '../../shared/delays/delayTail';
-import { majorityOf } from '../../shared/basics/ids';
+import { linkDelay, linkDelays, majorityLink, runningNodes, siteOf } from '../../shared/delays/places';
+import { majorityOf, type NodeId } from '../../shared/basics/ids';
 import { waitQuantile, type ElectionRules } from '../../shared/systems/elections';
 import { MS_PER_DAY } from '../../shared/basics/quantity';
-import { oneWay, roundTrip, silenceAfter, silenceIn, silentAt, type Path } from './heartbeatPath';
-import { meanOfFalling, NEGLIGIBLE, quantileOf } from './quadrature';
+import { oneWay } from './heartbeatPath';
+import { LinkSilences, once } from './linkSilences';
+import { quantileOf } from './quadrature';
 import { electionsPerDay, isGuarded, NEW_TERMS_PER_DAY, type Stalls } from './stallModel';
-
-/** Integration error allowed per heartbeat arrival time, as a fraction of the running total. */
-const ERROR_PER_ARRIVAL = 0.005;
-
-interface PreVoteRound {
-  /** Probability that enough pre-votes for a majority survive message loss. */
-  readonly chance: number;
-  /**
-   * Time that a candidate needs to collect a majority of pre-votes, ms. There is one value per sampled delay of the
-   * last heartbeat (`Path.arrivals`), in the same order.
-   */
-  readonly lengthsMs: readonly number[];
-}
-const NO_ROUND: PreVoteRound = { chance: 1, lengthsMs: [] };
 
 export interface SpuriousEnvironment extends Pick<
   AdviceEnvironment,
-  'nodes' | 'latency' | 'loss' | 'stalls'
+  'nodes' | 'latency' | 'places' | 'loss' | 'stalls'
 > {
+  readonly down?: readonly NodeId[] | undefined;
+  /** The nodes that win elections wherever they are, because of their shorter timeouts. */
+  readonly preferred?: readonly NodeId[];
   /** Rate and duration of each server's log syncs. If undefined, syncs take no time. */
   readonly syncs?: Stalls | undefined;
   /** Duration of the write that precedes a follower's first reply to a new leader. If undefined, it takes no time. */
   readonly persist?: Distribution | undefined;
   /** Delay added to `latency` for every message. It makes no heartbeat late, but lengthens a pre-vote round. */
   readonly constantMs?: number;
+}
+
+interface PreVoteRound {
+  /** Probability that enough pre-votes for a majority survive message loss. */
+  readonly chance: number;
+  /** Time to collect a majority of pre-votes, for each sampled delay of the last heartbeat (`Path.arrivals`). */
+  readonly lengthsMs: readonly number[];
+}
+const NO_ROUND: PreVoteRound = { chance: 1, lengthsMs: [] };
+
+/** A follower of one leader. Followers in the same site share one object, and so each calculation. */
+interface Follower {
+  readonly link: LinkSilences;
+  readonly preVoteRound: () => PreVoteRound;
+}
+
+/** A site as the place of the leader. Without sites, there is one for all nodes. */
+interface Seat {
+  readonly nodes: readonly NodeId[];
+  readonly majorityRoundTripMs: number;
+  readonly followers: readonly Follower[];
 }
 
 /**
@@ -47,18 +59,33 @@ export class SpuriousModel {
   readonly #majority: number;
   /** Number of unresponsive followers at which the leader loses its quorum. */
   readonly #tooMany: number;
-  readonly #heartbeats: Paths;
-  readonly #answers: Paths;
-  readonly #preVoteRound = once(() => this.#timePreVotes());
+  readonly #seats: readonly Seat[];
   readonly #writes = once(() => oneWay(this.#environment.persist ?? NO_DELAY, 0).arrivals);
 
   constructor(environment: SpuriousEnvironment) {
+    const { nodes, places, loss } = environment;
+    const running = runningNodes(environment, majorityOf(nodes));
     this.#environment = environment;
-    this.#followers = environment.nodes - 1;
-    this.#majority = majorityOf(environment.nodes);
+    this.#followers = running.length - 1;
+    this.#majority = majorityOf(nodes);
     this.#tooMany = this.#followers + 2 - this.#majority;
-    this.#heartbeats = pathsOf(oneWay, environment);
-    this.#answers = pathsOf(roundTrip, environment);
+    const siteOfNode = (node: NodeId): string => (places ? siteOf(places, node) : '');
+    const silencesOf = cached((delay: Distribution) => new LinkSilences(delay, loss), formatDistribution);
+    const toMajorityOf = cached((node: NodeId) => majorityLink(environment, node, running), siteOfNode);
+    this.#seats = running
+      .filter((node, at) => running.findIndex((other) => siteOfNode(other) === siteOfNode(node)) === at)
+      .map((leader) => {
+        const followerAt = cached((node: NodeId): Follower => {
+          const link = silencesOf(linkDelay(environment, leader, node));
+          const toMajority = silencesOf(toMajorityOf(node));
+          return { link, preVoteRound: once(() => this.#timePreVotes(link, toMajority)) };
+        }, siteOfNode);
+        return {
+          nodes: running.filter((node) => siteOfNode(node) === siteOfNode(leader)),
+          majorityRoundTripMs: 2 * medianOf(toMajorityOf(leader)),
+          followers: running.filter((node) => node !== leader).map(followerAt),
+        };
+      });
   }
 
   /**
@@ -69,35 +96,48 @@ export class SpuriousModel {
    */
   rate(rules: ElectionRules, newTermsPerDay = NEW_TERMS_PER_DAY): SpuriousRate {
     if (this.#followers === 0) return { perDay: 0, network: 0, stalls: 0, disk: 0 };
-    const network = this.#withFailedStarts(rules, this.#networkPerDay(rules));
+    const network = this.#amongLeaders(rules, newTermsPerDay);
     const sources = [this.#environment.stalls, rules.diskStallsLeader ? this.#environment.syncs : undefined];
     const [stalls = 0, disk = 0] = electionsPerDay(rules, this.#followers, sources, newTermsPerDay + network);
     return { perDay: network + stalls + disk, network, stalls, disk };
   }
 
-  #networkPerDay(rules: ElectionRules): number {
-    const timeouts = this.#followers * this.#timeoutsPerDay(rules);
-    const quorumLosses = this.#quorumLossesPerDay(rules);
-    if (!isGuarded(rules)) return timeouts + quorumLosses;
-    // A majority that grants pre-votes is not answering the leader either, so both rates count the same silences.
-    return Math.max(quorumLosses, timeouts > quorumLosses ? timeouts * this.#winsPreVote(rules) : 0);
+  /**
+   * Averages the sites' rates over the time for which each has the leader: how often it wins, times how long its terms
+   * last. A site that cannot keep a leader soon loses it to one that can.
+   */
+  #amongLeaders(rules: ElectionRules, newTermsPerDay: number): number {
+    const { preferred = [] } = this.#environment;
+    const nearestMs = Math.min(...this.#seats.map((seat) => seat.majorityRoundTripMs));
+    const widthMs = Math.max(1, waitQuantile(rules.follower, 1) - waitQuantile(rules.follower, 0));
+    const terms = this.#seats.map(({ nodes, majorityRoundTripMs, followers }) => {
+      // A node that is farther from a majority wins only if no rival times out while its requests are under way.
+      const handicapMs = (rules.preVote ? 2 : 1) * (majorityRoundTripMs - nearestMs);
+      const wins = nodes.length * Math.max(0, 1 - handicapMs / widthMs) ** this.#followers;
+      const perDay = this.#withFailedStarts(rules, followers, this.#networkPerDay(rules, followers));
+      const isPreferred = nodes.some((node) => preferred.includes(node));
+      return { perDay, isPreferred, time: wins / (1 + perDay / newTermsPerDay) };
+    });
+    const mean = sum(terms.map(({ perDay, time }) => perDay * time)) / sum(terms.map(({ time }) => time));
+    return Math.max(mean, ...terms.filter(({ isPreferred }) => isPreferred).map(({ perDay }) => perDay));
   }
 
-  /** Returns one follower's timeouts per day, averaged over the last heartbeat's delay and the timeout drawn. */
-  #timeoutsPerDay(rules: ElectionRules): number {
+  #networkPerDay(rules: ElectionRules, followers: readonly Follower[]): number {
     // With PreVote but no lease, a built-in node starts a term only if it wins the pre-vote before the next heartbeat.
     const asksFirst = rules.preVote && !isGuarded(rules) && !rules.retransmits;
-    const { chance, lengthsMs } = asksFirst ? this.#preVoteRound() : NO_ROUND;
-    const perHeartbeat = this.#heartbeats.causes(rules).map((path) => {
-      let total = 0;
-      for (const [i, { ms, weight }] of path.arrivals.entries()) {
-        const timesOut = (u: number): number =>
-          weight * silenceAfter(path, rules, ms, waitQuantile(rules.follower, u) + (lengthsMs[i] ?? 0));
-        total += meanOfFalling(timesOut, ERROR_PER_ARRIVAL * total + NEGLIGIBLE);
-      }
-      return total;
+    const timeouts = eachOf(followers, ({ link, preVoteRound }) => {
+      const { chance, lengthsMs } = asksFirst ? preVoteRound() : NO_ROUND;
+      return (chance * link.timeouts(rules, lengthsMs) * MS_PER_DAY) / rules.heartbeatMs;
     });
-    return (chance * Math.min(1, sum(perHeartbeat)) * MS_PER_DAY) / rules.heartbeatMs;
+    const quorumLosses = this.#quorumLossesPerDay(rules, followers);
+    if (!isGuarded(rules)) return sum(timeouts) + quorumLosses;
+    if (sum(timeouts) <= quorumLosses) return quorumLosses;
+    const grants = eachOf(followers, ({ link }) => link.grants(rules));
+    const won = eachOf(followers, (_, at) => {
+      return (timeouts[at] ?? 0) * atLeast(this.#majority - 1, grants.toSpliced(at, 1));
+    });
+    // A majority that grants pre-votes is not answering the leader either, so both rates count the same silences.
+    return Math.max(quorumLosses, sum(won));
   }
 
   /**
@@ -105,13 +145,13 @@ export class SpuriousModel {
    * arrival is paired with the round at half its normal score. For normal delays this adds about as much variance as an
    * independent round.
    */
-  #timePreVotes(): PreVoteRound {
-    const { loss, longerThan, arrivals } = this.#answers.datagram();
+  #timePreVotes(fromLeader: LinkSilences, toMajority: LinkSilences): PreVoteRound {
+    const { loss, longerThan, arrivals } = toMajority.answers.datagram();
     const wonWithin = (ms: number): number =>
-      atLeast(this.#majority - 1, this.#followers, (1 - loss) * (1 - longerThan(ms)));
+      atLeast(this.#majority - 1, Array<number>(this.#followers).fill((1 - loss) * (1 - longerThan(ms))));
     const longestMs = Math.max(...arrivals.map(({ ms }) => ms));
     const chance = wonWithin(longestMs);
-    const scores = this.#heartbeats.datagram().arrivals.map(({ ranks }) => ranks[0]?.score ?? 0);
+    const scores = fromLeader.heartbeats.datagram().arrivals.map(({ ranks }) => ranks[0]?.score ?? 0);
     return {
       chance,
       lengthsMs: scores.map(
@@ -123,54 +163,30 @@ export class SpuriousModel {
   }
 
   /**
-   * Returns the probability that a candidate wins its pre-vote: that a majority, itself included, has not heard the
-   * leader for the whole lease. An upper estimate: it assumes the request comes at the worst point of the heartbeat
-   * interval.
-   */
-  #winsPreVote(rules: ElectionRules): number {
-    const { refuses, follower } = rules;
-    const wait = refuses === 'until-it-stands' || refuses === null ? follower : refuses;
-    const deaf = this.#heartbeats.causes(rules).map((path) => {
-      let most = 0;
-      for (const { ms } of path.arrivals) {
-        const earlyShare = 1 - path.longerThan(ms);
-        const grants = (u: number): number =>
-          silentAt(silenceIn(path, rules, ms, waitQuantile(wait, u)), earlyShare);
-        most = Math.max(most, meanOfFalling(grants, most / 10 + NEGLIGIBLE));
-      }
-      return most;
-    });
-    return atLeast(this.#majority - 1, this.#followers - 1, Math.min(1, sum(deaf)));
-  }
-
-  /**
    * Returns how often per day a leader steps down for lack of replies: one follower's last reply expires while just
-   * enough other followers are already silent.
+   * enough other followers are already silent. Replies on links of different lengths are taken to be in phase.
    */
-  #quorumLossesPerDay(rules: ElectionRules): number {
+  #quorumLossesPerDay(rules: ElectionRules, followers: readonly Follower[]): number {
     const { heartbeatMs, stepsDown } = rules;
     if (stepsDown === null) return 0;
-    const causes = this.#answers.causes(rules).map((path) =>
-      path.arrivals.flatMap(({ ms, ranks }) => {
-        const silence = silenceIn(path, rules, ms, waitQuantile(stepsDown, 0));
-        // Replies with equal delays expire in rank order, so that each loss of quorum is counted once.
-        return ranks.map(({ share, weight }) => ({
-          expires: weight * silence.after,
-          silent: silentAt(silence, share),
-        }));
-      }),
-    );
+    const replies = eachOf(followers, ({ link }) => link.replies(rules, stepsDown));
     if (rules.retransmits || stepsDown.kind === 'ticks') {
       // An upper estimate that puts every quorum check at the worst moment. A tick-based leader checks once per
       // timeout.
-      const silent = sum(causes.map((moments) => Math.max(...moments.map((moment) => moment.silent))));
+      const silent = replies.map((causes) =>
+        Math.min(1, sum(causes.map((moments) => Math.max(...moments.map((moment) => moment.silent))))),
+      );
       const everyMs = stepsDown.kind === 'ticks' ? stepsDown.min * stepsDown.tickMs : heartbeatMs;
-      return (atLeast(this.#tooMany, this.#followers, Math.min(1, silent)) * MS_PER_DAY) / everyMs;
+      return (atLeast(this.#tooMany, silent) * MS_PER_DAY) / everyMs;
     }
-    const perHeartbeat = causes
-      .flat()
-      .map(({ expires, silent }) => expires * binomial(this.#tooMany - 1, this.#followers - 1, silent));
-    return (this.#followers * sum(perHeartbeat) * MS_PER_DAY) / heartbeatMs;
+    const moments = replies.map((causes) => causes.flat());
+    const perHeartbeat = eachOf(followers, (_, at) => {
+      const others = moments.toSpliced(at, 1);
+      const completes = (rank: number): number =>
+        countChances(others.map((other) => other[rank]?.silent ?? 0))[this.#tooMany - 1] ?? 0;
+      return sum((moments[at] ?? []).map(({ expires }, rank) => expires && expires * completes(rank)));
+    });
+    return (sum(perHeartbeat) * MS_PER_DAY) / heartbeatMs;
   }
 
   /**
@@ -178,21 +194,14 @@ export class SpuriousModel {
    * when a term starts, and none is sent before the leader's first entry is written. So a built-in leader often fails
    * that check if a round trip and a write take nearly the minimum timeout. Leaders that follow a restart count too.
    */
-  #withFailedStarts({ heartbeatMs, stepsDown, retransmits }: ElectionRules, perDay: number): number {
+  #withFailedStarts(rules: ElectionRules, followers: readonly Follower[], perDay: number): number {
+    const { heartbeatMs, stepsDown, retransmits } = rules;
     if (stepsDown === null || retransmits) return perDay;
-    const { loss, longerThan } = this.#answers.datagram();
     const patienceMs = waitQuantile(stepsDown, 0);
-    const unansweredAfter = (writeMs: number): number => {
-      let chance = 1;
-      for (let sentMs = 0; sentMs <= patienceMs && chance > NEGLIGIBLE; sentMs += heartbeatMs)
-        chance *= loss + (1 - loss) * longerThan(patienceMs - Math.max(sentMs, writeMs));
-      return chance;
-    };
-    const writes = this.#writes();
-    const unanswered =
-      sum(writes.map(({ ms, weight }) => weight * unansweredAfter(ms))) /
-      sum(writes.map(({ weight }) => weight));
-    const fails = atLeast(this.#tooMany, this.#followers, unanswered);
+    const unanswered = eachOf(followers, ({ link }) =>
+      link.unanswered(heartbeatMs, patienceMs, this.#writes()),
+    );
+    const fails = atLeast(this.#tooMany, unanswered);
     if (fails === 0) return perDay;
     const endsPerDay = perDay + NEW_TERMS_PER_DAY;
     const meanTermDays = (fails * patienceMs) / MS_PER_DAY + (1 - fails) / endsPerDay;
@@ -201,42 +210,16 @@ export class SpuriousModel {
   }
 }
 
-interface Paths {
-  readonly datagram: () => Path;
-  /**
-   * Returns one path per cause of silence. Over TCP, either a retransmission or a delay suffices, so their rates add.
-   */
-  readonly causes: (rules: ElectionRules) => readonly Path[];
-}
-
-function pathsOf(way: typeof oneWay, { latency, loss }: SpuriousEnvironment): Paths {
-  const datagram = once(() => way(latency, loss));
-  const tcp = once(() => [way(NO_DELAY, loss), way(latency, 0)]);
-  return { datagram, causes: ({ retransmits }) => (retransmits ? tcp() : [datagram()]) };
-}
-
-function once<T>(make: () => T): () => T {
-  let made: T | undefined;
-  return () => (made ??= make());
-}
-
-/**
- * Calculates the spurious election rate for unequal links or summed delays, using the delay that gives the highest
- * rate.
- */
+/** Calculates the spurious election rate of the links and of the machines' own delay, and uses the higher one. */
 export class SpuriousRates {
   readonly #models: readonly SpuriousModel[];
 
   /** @param added the delay that the machines add to every link */
-  constructor(
-    environment: Omit<SpuriousEnvironment, 'latency'>,
-    links: readonly Distribution[],
-    added: Distribution = NO_DELAY,
-  ) {
-    const constantMs = Math.min(...links.map(medianOf));
+  constructor(environment: SpuriousEnvironment, added: Distribution = NO_DELAY) {
+    const machines = { latency: added, places: null, constantMs: medianOf(linkDelays(environment)[0]) };
     this.#models = [
-      ...links.map((latency) => new SpuriousModel({ ...environment, latency })),
-      ...(isNone(added) ? [] : [new SpuriousModel({ ...environment, latency: added, constantMs })]),
+      new SpuriousModel(environment),
+      ...(isNone(added) ? [] : [new SpuriousModel({ ...environment, ...machines })]),
     ];
   }
 
@@ -246,14 +229,36 @@ export class SpuriousRates {
   }
 }
 
-function binomial(k: number, n: number, p: number): number {
-  let ways = 1;
-  for (let i = 0; i < k; i++) ways = (ways * (n - i)) / (i + 1);
-  return ways * p ** k * (1 - p) ** (n - k);
+function cached<From, To>(make: (from: From) => To, keyOf: (from: From) => unknown): (from: From) => To {
+  const made = new Map<unknown, To>();
+  return (from) => {
+    const key = keyOf(from);
+    const known = made.get(key) ?? make(from);
+    made.set(key, known);
+    return known;
+  };
 }
 
-function atLeast(k: number, n: number, p: number): number {
-  let total = 0;
-  for (let i = k; i <= n; i++) total += binomial(i, n, p);
-  return Math.min(1, total);
+/** Like `map`, but calculates only once for the followers of one site. */
+function eachOf<T>(followers: readonly Follower[], valueOf: (follower: Follower, at: number) => T): T[] {
+  return followers.map(
+    cached(
+      (follower) => valueOf(follower, followers.indexOf(follower)),
+      (follower) => follower,
+    ),
+  );
+}
+
+/** Returns the probability that exactly 0, 1, 2, … of these independent events happen. */
+function countChances(events: readonly number[]): number[] {
+  const chances = [1];
+  for (const p of events) {
+    for (let k = chances.length; k >= 0; k--)
+      chances[k] = (chances[k] ?? 0) * (1 - p) + (chances[k - 1] ?? 0) * p;
+  }
+  return chances;
+}
+
+function atLeast(count: number, events: readonly number[]): number {
+  return Math.min(1, sum(countChances(events).slice(count)));
 }

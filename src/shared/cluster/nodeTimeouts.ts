@@ -36,9 +36,22 @@ export function shortestRange(settings: Ranges): TimeoutRange {
     .reduce((a, b) => ((b.minMs - a.minMs || b.maxMs - a.maxMs) < 0 ? b : a));
 }
 
-/** Returns the settings of a cluster in which every node has the shortest range. */
+/** Returns the nodes whose timeouts are the shortest on average, or none if that holds for every node. */
+export function preferredNodes(settings: Ranges): NodeId[] {
+  const meanOf = (node: NodeId): number => {
+    const { minMs, maxMs } = rangeOfNode(settings, node);
+    return (minMs + maxMs) / 2;
+  };
+  const all = serverIds(settings.nodes);
+  const shortestMs = Math.min(...all.map(meanOf));
+  const nodes = all.filter((node) => meanOf(node) === shortestMs);
+  return nodes.length === all.length ? [] : nodes;
+}
+
+/** Returns the settings of a cluster in which every node has the lowest minimum and the lowest maximum. */
 export function atShortestRange<T extends Ranges>(settings: T): T {
-  const { minMs, maxMs } = shortestRange(settings);
+  const { minMs } = shortestRange(settings);
+  const maxMs = Math.min(...serverIds(settings.nodes).map((node) => rangeOfNode(settings, node).maxMs));
   return withNodeTimeouts({ ...settings, electionTimeoutMinMs: minMs, electionTimeoutMaxMs: maxMs }, []);
 }
 

@@ -1,5 +1,5 @@
 import { medianOf } from '../delays/delayTail';
-import { hasEqualLinks, slowestLink } from '../delays/places';
+import { decidingLink, hasEqualLinks } from '../delays/places';
 import { majorityOf } from '../basics/ids';
 import { hasNodeTimeouts, shortestRange } from './nodeTimeouts';
 import type { ClusterSettings } from './settings';
@@ -31,7 +31,7 @@ export function remarksOn(s: ClusterSettings, roundTripMs: number | null = null)
   const { minMs } = shortestRange(s);
   // The width of one range says little about a cluster in which nodes have others.
   const hasOneRange = !hasNodeTimeouts(s);
-  const addedMs = Math.max(0, medianOf(slowestLink(s)));
+  const addedMs = Math.max(0, medianOf(decidingLink(s)));
   const oneWayMs = addedMs > 0 ? addedMs : Math.max((roundTripMs ?? 0) / 2, LOOPBACK_ONE_WAY_MS);
   const widthInDelays = width / oneWayMs;
 

@@ -1,9 +1,9 @@
 import { ownValue } from '../basics/ownValue';
 import * as z from 'zod/mini';
 import { inSeries } from '../basics/format';
-import { MAX_NODES, serverIds, type NodeId } from '../basics/ids';
+import { majorityOf, MAX_NODES, serverIds, type NodeId } from '../basics/ids';
 import { medianOf } from './delayTail';
-import { distributionSchema, formatDistribution, type Distribution } from './distribution';
+import { distributionSchema, type Distribution } from './distribution';
 import { REGIONS } from './regions';
 import { scaledDelay } from './scaledDelay';
 
@@ -193,19 +193,62 @@ export function linkDelays(servers: LinkedServers): readonly [Distribution, ...D
   const { nodes, latency, places } = servers;
   if (!places) return [latency];
   const ids = serverIds(nodes);
-  const [first = latency, ...others] = ids
-    .flatMap((from) => ids.filter((to) => to !== from).map((to) => linkDelay(servers, from, to)))
-    .toSorted((a, b) => medianOf(a) - medianOf(b));
+  const [first = latency, ...others] = byMedian(
+    ids.flatMap((from) => ids.filter((to) => to !== from).map((to) => linkDelay(servers, from, to))),
+  );
   return [first, ...others];
 }
 
-/** Returns the distinct random link delays, and only the longest of the fixed ones. */
-export function distinctLinkDelays(servers: LinkedServers): readonly Distribution[] {
-  const byKind = linkDelays(servers).map((delay) => {
-    const key = delay.kind === 'fixed' ? delay.kind : formatDistribution(delay);
-    return [key, delay] as const;
+/** Servers of which some may be down. */
+export type RunningServers = LinkedServers & { readonly down?: readonly NodeId[] | undefined };
+
+/** Returns the nodes that are not down, or all nodes if that would leave fewer than `fewest`. */
+export function runningNodes(
+  { nodes, down = [] }: Pick<RunningServers, 'nodes' | 'down'>,
+  fewest: number,
+): NodeId[] {
+  const running = serverIds(nodes).filter((node) => !down.includes(node));
+  return running.length < fewest ? serverIds(nodes) : running;
+}
+
+/** Returns the link by which a node completes its nearest majority among the given nodes, or else its longest one. */
+export function majorityLink(servers: LinkedServers, from: NodeId, among: readonly NodeId[]): Distribution {
+  if (!servers.places) return servers.latency;
+  const links = among.filter((to) => to !== from).map((to) => linkDelay(servers, from, to));
+  return (
+    byMedian(links)
+      .slice(0, majorityOf(servers.nodes) - 1)
+      .at(-1) ?? servers.latency
+  );
+}
+
+/**
+ * Returns the longest link that an election needs after any one node crashes: the link by which the best-placed
+ * survivor completes its majority. Longer links matter only after further failures.
+ */
+export function decidingLink(servers: RunningServers): Distribution {
+  if (!servers.places) return servers.latency;
+  const running = runningNodes(servers, majorityOf(servers.nodes) + 1);
+  if (running.length < 3) return slowestLink(servers);
+  const at = linkTable(servers, (link) => ({ link, ms: medianOf(link) }));
+  const afterCrashes = running.flatMap((crashed) => {
+    const survivors = running.filter((node) => node !== crashed);
+    const completing = survivors.flatMap((from) => {
+      const links = survivors.filter((to) => to !== from).map((to) => at(from, to));
+      return links.sort(byMs)[majorityOf(servers.nodes) - 2] ?? [];
+    });
+    return completing.sort(byMs).slice(0, 1);
   });
-  return [...new Map(byKind).values()];
+  return afterCrashes.sort(byMs).at(-1)?.link ?? servers.latency;
+}
+
+const byMs = (a: { readonly ms: number }, b: { readonly ms: number }): number => a.ms - b.ms;
+
+function byMedian(links: readonly Distribution[]): Distribution[] {
+  return links
+    .map((link) => ({ link, ms: medianOf(link) }))
+    .sort(byMs)
+    .map(({ link }) => link);
 }
 
 /** Returns the delay of the middle link when links are sorted by median delay. */

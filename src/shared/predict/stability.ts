@@ -1,6 +1,7 @@
 import { shortestRange } from '../cluster/nodeTimeouts';
 import type { WantedCluster } from '../cluster/wantedCluster';
 import type { Distribution } from '../delays/distribution';
+import { decidingLink } from '../delays/places';
 import { isNarrow, voteRoundTripMs } from '../results/rangeRule';
 import { SHORTEST_USUAL_TIMEOUT_MS } from '../systems/elections';
 import { DEFAULT_GOAL } from './advice';
@@ -33,7 +34,7 @@ export function risksOf(
   const { minMs } = shortestRange(settings);
   const widthMs = settings.electionTimeoutMaxMs - settings.electionTimeoutMinMs;
   const isUnstable =
-    spuriousPerDay > DEFAULT_GOAL.spuriousPerDay || minMs < voteRoundTripMs(settings, persist);
+    spuriousPerDay > DEFAULT_GOAL.spuriousPerDay || minMs < voteRoundTripMs(decidingLink(settings), persist);
   const isUnproven = system !== undefined && minMs < SHORTEST_USUAL_TIMEOUT_MS;
   return {
     risk: isUnstable ? 'unstable' : isUnproven ? 'unproven' : null,

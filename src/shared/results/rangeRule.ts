@@ -1,7 +1,7 @@
 import { medianOf, p99Of } from '../delays/delayTail';
 import type { Distribution } from '../delays/distribution';
 import { withUsualJitter } from '../delays/jitter';
-import { scaledLinks, slowestLink, type LinkedServers } from '../delays/places';
+import { scaledLinks, type LinkedServers } from '../delays/places';
 import { scaledDelay } from '../delays/scaledDelay';
 
 /**
@@ -85,11 +85,10 @@ export function preferredRange<Range extends RangeResult>(ranges: readonly Range
 }
 
 /**
- * Returns a pessimistic vote round trip on the slowest link, ms: two messages and two durable writes, one of each at
- * its p99. A shorter minimum election timeout counts as unstable.
+ * Returns a pessimistic vote round trip on a link, ms: two messages and two durable writes, one of each at its p99. A
+ * minimum election timeout below that of the `decidingLink` counts as unstable.
  */
-export function voteRoundTripMs(servers: LinkedServers, persist: Distribution): number {
-  const link = slowestLink(servers);
+export function voteRoundTripMs(link: Distribution, persist: Distribution): number {
   return medianOf(link) + medianOf(persist) + p99Of(link) + p99Of(persist);
 }
 

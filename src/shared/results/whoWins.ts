@@ -1,9 +1,9 @@
 import { inSeries, percent } from '../basics/format';
-import { nodeLetter, serverIds, type NodeId } from '../basics/ids';
-import { rangeOfNode, shortestRange } from '../cluster/nodeTimeouts';
-import { same } from '../basics/same';
+import { nodeLetter, type NodeId } from '../basics/ids';
+import { preferredNodes } from '../cluster/nodeTimeouts';
 import { siteOf } from '../delays/places';
 import type { Experiment } from '../experiment/experiment';
+import { settingsOf } from '../experiment/liveSettings';
 import { possibleLeaders } from '../experiment/participants';
 import type { RunSummary } from './runStatistics';
 import { winnersOf, type Winner } from './wins';
@@ -77,7 +77,7 @@ export function whoWins(
     return { name, won, percent, nodes };
   });
 
-  const preferred = preferredNodes(subject);
+  const preferred = preferredNodes(settingsOf(subject));
   const mayLead = possibleLeaders(subject.cluster.nodes, subject.conditions);
   const standing = winners.filter(
     ({ node, share }) => preferred.includes(node) && (share.successes > 0 || mayLead.includes(node)),
@@ -129,14 +129,6 @@ function apportioned<T extends { readonly won: number }>(
     if (points === 0 && part.won > 0) return { ...part, points, percent: '<1%' };
     return { ...part, points, percent: points === 100 && part.won < elections ? '>99%' : `${points}%` };
   });
-}
-
-/** Returns the nodes with the shortest range, or none if every node has it. */
-function preferredNodes({ cluster, conditions }: Subject): NodeId[] {
-  const ranges = { ...cluster, nodeTimeouts: conditions.nodeTimeouts };
-  const shortest = shortestRange(ranges);
-  const nodes = serverIds(cluster.nodes).filter((node) => same(rangeOfNode(ranges, node), shortest));
-  return nodes.length === cluster.nodes ? [] : nodes;
 }
 
 function namesOf(letters: readonly string[], word: 'and' | 'or'): string {

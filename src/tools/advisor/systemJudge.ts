@@ -1,6 +1,5 @@
 import type { NodeId } from '../../shared/basics/ids';
 import { wilson } from '../../shared/basics/proportion';
-import { distinctLinkDelays } from '../../shared/delays/places';
 import {
   FAILOVER_GOALS,
   GOAL_NAMES,
@@ -67,7 +66,7 @@ export class SystemJudge {
     this.goal = goalsInForce(request);
     this.observed = evidence?.observed ? observedRange(evidence.observed, environment.nodes) : null;
     this.#presentPauseMs = Math.max(1, survivesPauseMs(present.elections));
-    this.#spurious = new SpuriousRates({ ...environment, syncs }, distinctLinkDelays(environment));
+    this.#spurious = new SpuriousRates({ ...environment, syncs });
     this.#crashes = FAILOVER_GOALS.some((name) => this.goal[name] < Infinity) ? CRASHES_FOR_A_GOAL : CRASHES;
   }
 

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { SpuriousModel } from '../../../src/lab/predict/spuriousModel';
 import { parseDistribution } from '../../../src/shared/delays/distribution';
+import { parsePlaces } from '../../../src/shared/delays/placesText';
 import { expectedSpurious, expectedSpuriousPerDay } from '../../../src/lab/predict/expectedSpurious';
 import type { RunningCluster } from '../../../src/lab/predict/machineModel';
 import { ASSUMED_STALLS } from '../../../src/shared/predict/advice';
@@ -61,11 +62,37 @@ describe('expected spurious elections', () => {
     });
   });
 
-  it('assume that all servers are present, and state that if some are not', () => {
-    const basisOf = (more: Partial<RunningCluster>) =>
-      expectedSpurious(DEFAULT_SETTINGS, { ...running(2), ...more }).basis.join(' ');
-    expect(basisOf({})).not.toContain('all servers are running');
-    expect(basisOf({ absent: 1 })).toContain('This assumes that all servers are running.');
+  it('count only the servers that are running, unless those are no majority', () => {
+    const lossy = settingsWith({ loss: 0.1 });
+    const withAbsent = (absent: number) => expectedSpurious(lossy, { ...running(2), absent });
+    expect(withAbsent(1).rate!.network / withAbsent(0).rate!.network).toBeCloseTo(3 / 4);
+    expect(withAbsent(1).basis.join(' ')).not.toContain('all servers are running');
+    expect(withAbsent(3).basis.join(' ')).toContain('This assumes that all servers are running.');
+  });
+
+  describe('with one distant node, PreVote and CheckQuorum', () => {
+    const distant = (sites: string, more: Partial<ClusterSettings> = {}) => {
+      const places = parsePlaces(sites)!;
+      return rateOf({ nodes: places.sites.length, places, preVote: true, checkQuorum: true, ...more })
+        .network;
+    };
+    const FIVE = 'frankfurt+frankfurt+amsterdam+amsterdam+singapore';
+
+    it('are none while a majority is near', () => {
+      expect(distant(FIVE)).toBe(0);
+    });
+
+    it('are frequent if the majority needs that node, or that node is preferred', () => {
+      const needed = expectedSpurious(
+        settingsWith({ places: parsePlaces(FIVE), preVote: true, checkQuorum: true }),
+        null,
+        undefined,
+        { down: [1, 2] },
+      );
+      expect(needed.rate!.network).toBeGreaterThan(1440);
+      const nodeTimeouts = [{ node: 5, range: { minMs: 150, maxMs: 160 } }];
+      expect(distant(FIVE, { nodeTimeouts })).toBeGreaterThan(1440);
+    });
   });
 
   it('are unknown if links differ, as a constantly slow link would look like late heartbeats', () => {

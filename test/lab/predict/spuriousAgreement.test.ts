@@ -6,6 +6,7 @@ import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
 import { MS_PER_DAY } from '../../../src/shared/basics/quantity';
 import { DEFAULT_SETTINGS, type ClusterSettings } from '../../../src/shared/cluster/settings';
 import { NO_DELAY, parseDistribution } from '../../../src/shared/delays/distribution';
+import { pairsOf, tableOf } from '../../../src/shared/delays/places';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { labElections } from '../../../src/shared/systems/elections';
 
@@ -85,3 +86,64 @@ it('calculated and simulated spurious elections agree within a factor of two whe
   expect(new Set(countable.map(({ latency }) => JSON.stringify(latency))).size).toBe(LATENCIES.length);
   expect(new Set(countable.map(({ preVote, checkQuorum }) => `${preVote} ${checkQuorum}`)).size).toBe(4);
 });
+
+/** The model takes replies on different links to be in phase, and only estimates which site wins. */
+const FACTOR_WITH_SITES = 3;
+
+/** Sites on a line, whose distances are their round trips in ms. */
+const layouts = fc
+  .record({
+    positions: fc.array(fc.constantFrom(0, 4, 10, 40, 90, 160, 240), { minLength: 4, maxLength: 4 }),
+    pattern: fc.constantFrom('abc', 'aab', 'aabbc', 'aabcd', 'aaabc', 'abcd', 'aabbccd'),
+    minMs: fc.constantFrom(100, 150, 300),
+    reach: fc.constantFrom(2, 2, 4),
+    heartbeatShare: fc.constantFrom(0.35, 0.5, 0.7, 0.9),
+    sigma: fc.constantFrom(0, 0.2, 0.6),
+    loss: fc.constantFrom(0, 0, 0.02, 0.1),
+    preVote: fc.boolean(),
+    checkQuorum: fc.boolean(),
+  })
+  .map(({ positions, pattern, minMs, reach, heartbeatShare, sigma, ...rest }): ClusterSettings => {
+    const sites = pattern.split('');
+    const positionOf = (site: string) => positions['abcd'.indexOf(site)]!;
+    const roundTrips = pairsOf(sites)
+      .filter(([a, b]) => a !== b)
+      .map(([a, b]) => {
+        const ms = 2 + Math.abs(positionOf(a) - positionOf(b));
+        return [a, b, parseDistribution(sigma === 0 ? `${ms}` : `lognormal:${ms}:${sigma}`)] as const;
+      });
+    return {
+      ...DEFAULT_SETTINGS,
+      ...rest,
+      nodes: sites.length,
+      places: { sites, roundTrips: tableOf(roundTrips) },
+      latency: parseDistribution('0.3'),
+      electionTimeoutMinMs: minMs,
+      electionTimeoutMaxMs: reach * minMs,
+      heartbeatMs: Math.round(heartbeatShare * minMs),
+    };
+  });
+
+it('calculated and simulated spurious elections agree within a factor of three on random layouts of sites', () => {
+  const [countable, quiet]: [ClusterSettings[], ClusterSettings[]] = [[], []];
+  fc.assert(
+    fc.property(layouts, (cluster) => {
+      const { elections, ledMs } = simulate(cluster);
+      const model = new SpuriousModel({ ...cluster, stalls: { perDay: 0, duration: NO_DELAY } });
+      // Every trial starts with an election, as a restart does.
+      const trialsPerDay = MS_PER_DAY / (HEARTBEATS_PER_TRIAL * cluster.heartbeatMs);
+      const calculated = (model.rate(labElections(cluster), trialsPerDay).perDay * ledMs) / MS_PER_DAY;
+      if (elections === 0) quiet.push(cluster);
+      if (ledMs <= FEWEST_HEARTBEATS_PER_TERM * cluster.heartbeatMs * elections) return;
+      expect(calculated).toBeLessThan(FACTOR_WITH_SITES * Math.max(elections, 5));
+      if (elections < COUNTABLE) return;
+      expect(calculated).toBeGreaterThan(elections / FACTOR_WITH_SITES);
+      countable.push(cluster);
+    }),
+    { seed: 1, numRuns: 120, endOnFailure: true },
+  );
+  for (const some of [countable, quiet]) {
+    expect(some.length).toBeGreaterThanOrEqual(25);
+    expect(new Set(some.map(({ preVote, checkQuorum }) => `${preVote} ${checkQuorum}`)).size).toBe(4);
+  }
+}, 300_000);

@@ -11,6 +11,7 @@ import {
   type ClusterSettings,
   type TimeoutRange,
 } from '../../../shared/cluster/settings';
+import { slowestLink } from '../../../shared/delays/places';
 import { siteLosses } from '../../../shared/delays/siteLoss';
 import { ASSUMED_WRITE } from '../../../shared/experiment/chargedWrites';
 import { voteRoundTripMs } from '../../../shared/results/rangeRule';
@@ -41,7 +42,7 @@ export function preferring(usual: ClusterSettings, preferred: readonly NodeId[])
   });
   const usualMinMs = shortestRange(usual).minMs;
   if (preferred.length === 0) return withNodeTimeouts(withOthersFrom(usualMinMs, 0), []);
-  const voteMs = voteRoundTripMs(usual, ASSUMED_WRITE);
+  const voteMs = voteRoundTripMs(slowestLink(usual), ASSUMED_WRITE);
   const minMs = Math.max(usualMinMs, roundedUp(voteMs));
   const range = { minMs, maxMs: roundedUp(PREFERRED_REACH * minMs) };
   const heartbeatMs = Math.min(usual.heartbeatMs, usualHeartbeatMs(minMs));

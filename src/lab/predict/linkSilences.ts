@@ -1,0 +1,110 @@
+import { sumSimple as sum } from 'simple-statistics';
+import { NO_DELAY, type Distribution } from '../../shared/delays/distribution';
+import { waitQuantile, type ElectionRules, type Wait } from '../../shared/systems/elections';
+import { oneWay, roundTrip, silenceAfter, silenceIn, silentAt, type Path } from './heartbeatPath';
+import { meanOfFalling, NEGLIGIBLE } from './quadrature';
+
+/** Integration error allowed per heartbeat arrival time, as a fraction of the running total. */
+const ERROR_PER_ARRIVAL = 0.005;
+
+/** The state of a follower's replies at one point of `TAIL_GRID`. */
+export interface ReplyMoment {
+  /** Probability per heartbeat that the leader's patience with the follower ends at this point. */
+  readonly expires: number;
+  /** Probability that the leader's patience with the follower has already ended. */
+  readonly silent: number;
+}
+
+/** Calculates how often one link between a leader and a follower is silent for too long. */
+export class LinkSilences {
+  readonly heartbeats: Paths;
+  readonly answers: Paths;
+
+  constructor(latency: Distribution, loss: number) {
+    this.heartbeats = pathsOf(oneWay, latency, loss);
+    this.answers = pathsOf(roundTrip, latency, loss);
+  }
+
+  /**
+   * Returns the follower's timeouts per heartbeat, averaged over the last heartbeat's delay and the timeout drawn.
+   *
+   * @param longerMs time for which the silence must outlast the timeout, for each of `Path.arrivals`
+   */
+  timeouts(rules: ElectionRules, longerMs: readonly number[]): number {
+    const perCause = this.heartbeats.causes(rules).map((path) => {
+      let total = 0;
+      for (const [i, { ms, weight }] of path.arrivals.entries()) {
+        const timesOut = (u: number): number =>
+          weight * silenceAfter(path, rules, ms, waitQuantile(rules.follower, u) + (longerMs[i] ?? 0));
+        total += meanOfFalling(timesOut, ERROR_PER_ARRIVAL * total + NEGLIGIBLE);
+      }
+      return total;
+    });
+    return Math.min(1, sum(perCause));
+  }
+
+  /**
+   * Returns the probability that the follower grants a pre-vote, because it has not heard the leader for the whole
+   * lease. An upper estimate: it assumes the request comes at the worst point of the heartbeat interval.
+   */
+  grants(rules: ElectionRules): number {
+    const { refuses, follower } = rules;
+    const wait = refuses === 'until-it-stands' || refuses === null ? follower : refuses;
+    const perCause = this.heartbeats.causes(rules).map((path) => {
+      let most = 0;
+      for (const { ms } of path.arrivals) {
+        const earlyShare = 1 - path.longerThan(ms);
+        const isDeaf = (u: number): number =>
+          silentAt(silenceIn(path, rules, ms, waitQuantile(wait, u)), earlyShare);
+        most = Math.max(most, meanOfFalling(isDeaf, most / 10 + NEGLIGIBLE));
+      }
+      return most;
+    });
+    return Math.min(1, sum(perCause));
+  }
+
+  /** Returns the moments of each cause of silence, for a leader that waits `patience` for replies. */
+  replies(rules: ElectionRules, patience: Wait): readonly (readonly ReplyMoment[])[] {
+    return this.answers.causes(rules).map((path) =>
+      path.arrivals.flatMap(({ ms, ranks }) => {
+        const silence = silenceIn(path, rules, ms, waitQuantile(patience, 0));
+        // Replies with equal delays expire in rank order, so that each loss of quorum is counted once.
+        return ranks.map(({ share, weight }) => ({
+          expires: weight * silence.after,
+          silent: silentAt(silence, share),
+        }));
+      }),
+    );
+  }
+
+  /** Returns the probability that a new leader has no reply within `patienceMs`. None precedes the follower's write. */
+  unanswered(heartbeatMs: number, patienceMs: number, writes: Path['arrivals']): number {
+    const { loss, longerThan } = this.answers.datagram();
+    const after = (writeMs: number): number => {
+      let chance = 1;
+      for (let sentMs = 0; sentMs <= patienceMs && chance > NEGLIGIBLE; sentMs += heartbeatMs)
+        chance *= loss + (1 - loss) * longerThan(patienceMs - Math.max(sentMs, writeMs));
+      return chance;
+    };
+    return sum(writes.map(({ ms, weight }) => weight * after(ms))) / sum(writes.map(({ weight }) => weight));
+  }
+}
+
+interface Paths {
+  readonly datagram: () => Path;
+  /**
+   * Returns one path per cause of silence. Over TCP, either a retransmission or a delay suffices, so their rates add.
+   */
+  readonly causes: (rules: ElectionRules) => readonly Path[];
+}
+
+function pathsOf(way: typeof oneWay, latency: Distribution, loss: number): Paths {
+  const datagram = once(() => way(latency, loss));
+  const tcp = once(() => [way(NO_DELAY, loss), way(latency, 0)]);
+  return { datagram, causes: ({ retransmits }) => (retransmits ? tcp() : [datagram()]) };
+}
+
+export function once<T>(make: () => T): () => T {
+  let made: T | undefined;
+  return () => (made ??= make());
+}
