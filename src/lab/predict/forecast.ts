@@ -33,7 +33,9 @@ export function forecastOf(experiment: Experiment, size = USUAL_SAMPLE): Forecas
   if (modelled === null) return { usual: null, badDay: null };
   if (system !== undefined)
     return {
-      usual: figuresOf(predictSystem(system, { settings: cluster, down: modelled.down, ...size }, null)),
+      usual: figuresOf(
+        predictSystem(system, { settings: settingsOf(experiment), down: modelled.down, ...size }, null),
+      ),
       badDay: null,
     };
   const timeouts = timeoutsOf(cluster);
@@ -48,7 +50,7 @@ export function rateCaveatsIn(experiment: Experiment): RateCaveats {
     return KIND_TRAITS[kind].elects && ticksTogether(environment) ? { onOwnTicks: null } : {};
   if (system === undefined) return rateCaveatsOf(timeoutsOf(cluster), modelled);
   return jitterCaveat(
-    cluster,
+    settingsOf(experiment),
     (settings, size) => predictSystem(system, { settings, down: modelled.down, ...size }, null).simulated,
   );
 }

@@ -60,7 +60,7 @@ export async function agreementOfRun(run: ComparableRun, predict: Predict): Prom
   const prediction = await predict(
     { settings: settingsOf(experiment), system, elections, seed: SEED },
     {
-      settings: cluster,
+      settings: settingsOf(experiment),
       measured: machine,
       environment,
       absent,

@@ -3,7 +3,9 @@ import { plural } from '../../shared/basics/format';
 import { contaminationThresholdMs, slowWriteMs } from '../../shared/cluster/contamination';
 import { COUNTED_ACTION_MS } from '../../shared/cluster/control/hosted';
 import { mostPerSecond } from '../../shared/cluster/load';
+import { shortestRange } from '../../shared/cluster/nodeTimeouts';
 import type { Experiment } from '../../shared/experiment/experiment';
+import { settingsOf } from '../../shared/experiment/liveSettings';
 import { rateWithDelay } from '../../shared/predict/addedDelay';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import type { Governor } from './concurrency';
@@ -51,7 +53,7 @@ export function allowanceMs(experiment: Experiment): number {
   const { relative, least, most } = RATE_ALLOWANCE;
   const idealRate = rateWithDelay(experiment, 0);
   const mostRate = idealRate + Math.min(most, Math.max(least, relative * idealRate));
-  let ms = TIMEOUT_SHARE * experiment.cluster.electionTimeoutMinMs;
+  let ms = TIMEOUT_SHARE * shortestRange(settingsOf(experiment)).minMs;
   while (ms > LEAST_ALLOWANCE_MS && rateWithDelay(experiment, ms) > mostRate) ms *= 0.95;
   return Math.max(LEAST_ALLOWANCE_MS, ms);
 }
@@ -105,14 +107,14 @@ export class DelayGovernor implements Governor {
     trial: Pick<TrialRecord, 'addedDelayMs' | 'maxTimerLateMs'>,
     experiment: Experiment,
   ): string | null {
-    const { cluster } = experiment;
+    const cluster = settingsOf(experiment);
     const allowedMs = this.#allowancesMs.get(experiment) ?? allowanceMs(experiment);
     this.#allowancesMs.set(experiment, allowedMs);
     const ownMs = cluster.durability === 'fsync' ? COUNTED_ACTION_MS : 0;
     // Clamp at zero, so that a fast write in one trial does not offset a delay in another.
     const excessMs = Math.max(0, (trial.addedDelayMs ?? 0) - ownMs);
     // Cap the tolerated stall: with a wide timeout range, longer stalls would cause most of the few split votes.
-    const mostMs = Math.max(cluster.electionTimeoutMinMs / 20, contaminationThresholdMs(cluster));
+    const mostMs = Math.max(shortestRange(cluster).minMs / 20, contaminationThresholdMs(cluster));
     const harmlessMs = Math.min(slowWriteMs(cluster), mostMs);
     this.#round.push({
       delay: Math.min(MOST_EXCESS_MS, excessMs) / allowedMs,
@@ -146,8 +148,9 @@ export class DelayGovernor implements Governor {
   }
 }
 
-function mostClustersOf({ cluster }: Experiment): number {
-  if (cluster.electionTimeoutMinMs < SLOW_TRIALS.fromMs) return MOST_CLUSTERS;
+function mostClustersOf(experiment: Experiment): number {
+  const cluster = settingsOf(experiment);
+  if (shortestRange(cluster).minMs < SLOW_TRIALS.fromMs) return MOST_CLUSTERS;
   const perSecond = (cluster.nodes - 1) * (1000 / cluster.heartbeatMs + mostPerSecond(cluster));
   return Math.min(MOST_CLUSTERS, Math.max(1, SLOW_TRIALS.messagesPerSecond / perSecond));
 }

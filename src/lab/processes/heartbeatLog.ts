@@ -4,6 +4,8 @@ import type { TraceRequest } from '../cluster/traceRequests';
 import type { HeartbeatTraffic, SentMessage } from '../trial/spuriousCause';
 import type { TrialAttempt } from './trialAttempt';
 import { mostPerSecond } from '../../shared/cluster/load';
+import { shortestRange } from '../../shared/cluster/nodeTimeouts';
+import { settingsOf } from '../../shared/experiment/liveSettings';
 
 /** Client load above which messages are not recorded because tracing would be too costly, commands per second. */
 const MAX_RECORDED_PER_SECOND = 200;
@@ -52,8 +54,8 @@ export class HeartbeatLog implements HeartbeatTraffic {
 
   wasPaused(nodes: readonly NodeId[], sinceMs: number, untilMs: number): boolean {
     // If no message was recorded, assume that the silence lasted for the minimum election timeout.
-    const { electionTimeoutMinMs } = this.#attempt.experiment.cluster;
-    const fromMs = Number.isFinite(sinceMs) ? sinceMs : untilMs - electionTimeoutMinMs;
+    const { minMs } = shortestRange(settingsOf(this.#attempt.experiment));
+    const fromMs = Number.isFinite(sinceMs) ? sinceMs : untilMs - minMs;
     const meanwhile = this.#attempt.faultHistory.during(fromMs, untilMs);
     return meanwhile.some(({ paused }) => nodes.some((node) => paused.has(node)));
   }

@@ -1,6 +1,7 @@
 import { LabError } from '../../shared/basics/errors';
 import { nodeLetter, type NodeId } from '../../shared/basics/ids';
 import { monotonicMs } from '../../shared/basics/time';
+import { longestTimeoutMs } from '../../shared/cluster/nodeTimeouts';
 import { allEnded } from '../basics/wait';
 import type { Cluster } from '../cluster/cluster';
 import { ruledCluster } from '../faults/actions';
@@ -106,7 +107,7 @@ export class Stabiliser {
   }
 
   get #patienceMs(): number {
-    return PATIENCE_MS + PATIENCE_TIMEOUTS * this.#cluster.settings.electionTimeoutMaxMs;
+    return PATIENCE_MS + PATIENCE_TIMEOUTS * longestTimeoutMs(this.#cluster.settings);
   }
 
   async #wait(signal: AbortSignal): Promise<Leadership | null> {

@@ -18,6 +18,8 @@ import { FaultScheduler } from './faultScheduler';
 import type { ReplacementProcesses } from './replacementProcesses';
 import { runAt, untilFound } from './waiting';
 import { hasClients } from '../../shared/cluster/load';
+import { shortestRange } from '../../shared/cluster/nodeTimeouts';
+import { settingsOf } from '../../shared/experiment/liveSettings';
 
 /** Advance notice given to the leader for a scheduled heartbeat, ms. */
 const NOTICE_MS = 2;
@@ -131,7 +133,7 @@ export class TrialAttempt {
   /** Schedules a crash of `node`, and pre-forks the process that will restart it. */
   async scheduleCrash(node: NodeId): Promise<Schedule> {
     const { replacements } = this.#options;
-    await replacements.forkEarly(node, this.experiment.cluster.electionTimeoutMinMs);
+    await replacements.forkEarly(node, shortestRange(settingsOf(this.experiment)).minMs);
     const schedule = this.schedule();
     this.#cleanups.push(replacements.forkAfterHeartbeat(node, schedule.heartbeatMs));
     return schedule;

@@ -21,6 +21,7 @@ import type { ExperimentFile } from '../runs/runFiles';
 import { bootstrapMean } from '../statistics/bootstrap';
 import { dkwHalfWidth } from '../statistics/ecdf';
 import { ascending, quantileInterval } from '../../shared/basics/quantile';
+import { settingsOf } from '../../shared/experiment/liveSettings';
 import { splitVoteRateOf } from '../../shared/results/unknownOutcomes';
 import { summarise } from '../trial/summary';
 
@@ -88,9 +89,10 @@ async function theoryOf(
   if (kind !== 'leader-crash' || system !== undefined || !areAlike) return null;
   const simulatedRoundTripMs = 2 * (medianOf(slowestLink(cluster)) + medianOf(environment.ownLatency));
   const measured = summary.machine ?? { roundTripMs: simulatedRoundTripMs, persistMs: null };
+  const settings = settingsOf({ cluster, conditions });
   const { theory, assumptions } = await predict(
-    { settings: cluster, elections: 0, seed: 0 },
-    { settings: cluster, measured, absent: absentFrom(trials) },
+    { settings, elections: 0, seed: 0 },
+    { settings, measured, absent: absentFrom(trials) },
     0,
   );
   return { splitProbability: theory.splitProbability, assumptions };

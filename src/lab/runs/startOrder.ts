@@ -1,6 +1,8 @@
 import { monotonicMs } from '../../shared/basics/time';
+import { longestTimeoutMs } from '../../shared/cluster/nodeTimeouts';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { KIND_TRAITS } from '../../shared/experiment/experimentKinds';
+import { settingsOf } from '../../shared/experiment/liveSettings';
 import type { FinishedTrial, TrialEnding } from '../trial/finishedTrial';
 
 /**
@@ -20,8 +22,7 @@ const SHARE_OF_LONGEST = 0.75;
 export function leastTimeMs({ kind, cluster, conditions, outageMs }: Experiment): number {
   // An observation takes the same time whatever happens in it.
   if (KIND_TRAITS[kind].observes) return 0;
-  const ownMs = conditions.nodeTimeouts.map(({ range }) => range.maxMs);
-  return (outageMs ?? 0) + 2 * Math.max(cluster.electionTimeoutMaxMs, ...ownMs);
+  return (outageMs ?? 0) + 2 * longestTimeoutMs(settingsOf({ cluster, conditions }));
 }
 
 interface StartedTrial {

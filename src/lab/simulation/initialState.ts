@@ -4,6 +4,7 @@ import { longestDelayMs } from '../../shared/delays/delayTail';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { settingsOf } from '../../shared/experiment/liveSettings';
 import type { AppendEntries, Entry, RestoredState } from '../../node/raft/types';
+import type { TimeoutRange } from '../../shared/cluster/settings';
 import type { SummedDelay } from './delayModel';
 
 export const OLD_TERM = 1;
@@ -31,7 +32,7 @@ export function initialState(
   const followers = servers.filter((id) => id !== leader && !experiment.conditions.down.includes(id));
   const links = followers.map((id) => latency(leader, id));
   const settings = settingsOf(experiment);
-  const shortestMs = Math.min(...followers.map((id) => rangeOfNode(settings, id).minMs));
+  const ranges = followers.map((id) => rangeOfNode(settings, id));
   // `extraEntries[0]` applies to the leader, so the leader and server 1 swap positions.
   const entriesOf = (server: NodeId): number =>
     extraEntries[(server === leader ? 1 : server === 1 ? leader : server) - 1] ?? 0;
@@ -39,10 +40,10 @@ export function initialState(
     followers,
     disks: servers.map((server) => restoredState(leader, entriesOf(server))),
     warmUpHeartbeats: {
-      linksOnly: heartbeatsUntilSteady(experiment, shortestMs, links),
+      linksOnly: heartbeatsUntilSteady(experiment, ranges, links),
       withReaction: heartbeatsUntilSteady(
         experiment,
-        shortestMs,
+        ranges,
         links.map((link) => [...link, reaction]),
       ),
     },
@@ -82,11 +83,11 @@ export function heartbeat(from: NodeId, to: NodeId): AppendEntries {
  * can be in flight at once, plus the number that can be lost in a row before a follower times out. The result is at
  * least 1 if a timeout can expire before the next heartbeat, so that the cluster has survived one interval.
  *
- * @param shortestMs the lowest minimum timeout of any follower
+ * @param ranges the followers' timeout ranges
  */
 function heartbeatsUntilSteady(
   { cluster, environment }: Experiment,
-  shortestMs: number,
+  ranges: readonly TimeoutRange[],
   latencies: readonly SummedDelay[],
 ): number {
   const { loss, heartbeatMs, electionTimeoutMaxMs } = cluster;
@@ -96,6 +97,9 @@ function heartbeatsUntilSteady(
   );
   const onTheirWay = varies ? Math.ceil(longestMs / heartbeatMs) : 0;
   const loses = loss > 0 || environment.lossBursts !== null;
-  const lostInRow = loses ? Math.ceil(electionTimeoutMaxMs / heartbeatMs) : 0;
+  const [shortestMs = Infinity] = ranges.map(({ minMs }) => minMs).sort((a, b) => a - b);
+  const [silenceMs = 0] = ranges.map(({ maxMs }) => maxMs).sort((a, b) => a - b);
+  // The cluster's maximum is a floor, so that a seed keeps giving the trials that it gave in earlier releases.
+  const lostInRow = loses ? Math.ceil(Math.max(electionTimeoutMaxMs, silenceMs) / heartbeatMs) : 0;
   return Math.max(onTheirWay + lostInRow, heartbeatMs >= shortestMs ? 1 : 0);
 }

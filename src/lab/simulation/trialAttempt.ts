@@ -1,4 +1,6 @@
 import type { NodeId } from '../../shared/basics/ids';
+import { longestTimeoutMs } from '../../shared/cluster/nodeTimeouts';
+import { settingsOf } from '../../shared/experiment/liveSettings';
 import { clientColumns, clientDowntimeMs } from '../trial/clientMetrics';
 import { connected } from '../trial/faultHistory';
 import { finishObservation, finishTrial, type FinishedTrial, type KindColumns } from '../trial/finishedTrial';
@@ -82,10 +84,10 @@ export class TrialAttempt {
    */
   stabilise(): Leadership | null {
     const { cluster, observer, experiment, leader, random } = this.simulator;
-    const { electionTimeoutMaxMs, heartbeatMs } = experiment.cluster;
+    const { heartbeatMs } = experiment.cluster;
     this.start();
     cluster.step(leader, { type: 'campaign' });
-    const patienceMs = PATIENCE_TIMEOUTS * electionTimeoutMaxMs;
+    const patienceMs = PATIENCE_TIMEOUTS * longestTimeoutMs(settingsOf(experiment));
     while (observer.stability === null && cluster.nextEventMs <= patienceMs) cluster.advance();
     const heartbeats = 1 + this.simulator.initial.warmUpHeartbeats.linksOnly;
     this.advanceTo(cluster.nowMs + heartbeats * heartbeatMs);

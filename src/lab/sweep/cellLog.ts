@@ -1,5 +1,6 @@
 import type { MeasuredStalls } from '../../shared/delays/measuredStalls';
 import type { Experiment } from '../../shared/experiment/experiment';
+import { settingsOf } from '../../shared/experiment/liveSettings';
 import type { SweepCellState } from '../../shared/sweep/sweepData';
 import type { SweepStop } from '../../shared/sweep/sweep';
 import type { RunSummary } from '../../shared/results/runStatistics';
@@ -154,7 +155,7 @@ export function withCalculated(
   if (assumed === null || stalls === undefined) return { ...summary, calculatedSpuriousPerDay: assumed };
   return {
     ...summary,
-    calculatedSpuriousPerDay: assumed + measuredStallsPerDay(experiment.cluster, stalls),
+    calculatedSpuriousPerDay: assumed + measuredStallsPerDay(settingsOf(experiment), stalls),
     stallsObservedMs: stalls.observedMs,
   };
 }

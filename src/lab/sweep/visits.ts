@@ -12,6 +12,7 @@ import { isCausedBySettings, TrialRunner } from '../processes/trialRunner';
 import type { Tracing } from '../processes/trialTracing';
 import type { TrialEnding } from '../trial/finishedTrial';
 import { loadOf } from '../../shared/cluster/load';
+import { settingsOf } from '../../shared/experiment/liveSettings';
 
 /**
  * Trials per turn of a cell on real nodes: enough to offset the cost of retuning the cluster and letting it settle, and
@@ -143,7 +144,7 @@ class Share {
   }
 
   async #clusterFor(experiment: Experiment): Promise<Cluster> {
-    const { cluster: settings } = experiment;
+    const settings = settingsOf(experiment);
     const running = this.#cluster;
     if (running !== null) {
       const { nodes, durability } = running.settings;
@@ -166,7 +167,7 @@ class Share {
   }
 }
 
-function retuneTo({ cluster }: Experiment): Retune {
+function retuneTo({ cluster, conditions }: Experiment): Retune {
   const { electionTimeoutMinMs, electionTimeoutMaxMs, heartbeatMs, preVote, checkQuorum } = cluster;
   const { latency, places = null, loss } = cluster;
   return {
@@ -178,6 +179,7 @@ function retuneTo({ cluster }: Experiment): Retune {
     latency,
     places,
     loss,
+    nodeTimeouts: conditions.nodeTimeouts,
     ...loadOf(cluster),
   };
 }

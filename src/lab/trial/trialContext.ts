@@ -3,6 +3,7 @@ import type { ClusterSettings } from '../../shared/cluster/settings';
 import { distributionLabel } from '../../shared/delays/distribution';
 import { formatPlaces } from '../../shared/delays/placesText';
 import type { Experiment } from '../../shared/experiment/experiment';
+import { settingsOf } from '../../shared/experiment/liveSettings';
 import type { FaultHistory } from './faultHistory';
 
 /** A trial's identity, and the run-level information needed to build its records. */
@@ -42,7 +43,8 @@ function latencyLabel({ latency, places }: ClusterSettings): string {
 
 /** @param absorbedMs timer lateness that the clocks of nodes in shared host processes compensate for, ms */
 export function experimentSetup(experiment: Experiment, absorbedMs = 0): ExperimentSetup {
-  const { cluster, engine, system } = experiment;
+  const { engine, system } = experiment;
+  const cluster = settingsOf(experiment);
   const measuresDelay = engine === 'processes' && system === undefined;
   return {
     experiment,

@@ -4,7 +4,7 @@ import type { ClusterSettings, NodeTimeout, TimeoutRange } from './settings';
 
 /** This file reads and writes ranges per node, with which a cluster prefers some nodes as its leader. */
 
-type Ranges = Pick<
+export type Ranges = Pick<
   ClusterSettings,
   'nodes' | 'electionTimeoutMinMs' | 'electionTimeoutMaxMs' | 'nodeTimeouts'
 >;
@@ -34,6 +34,11 @@ export function shortestRange(settings: Ranges): TimeoutRange {
   return serverIds(settings.nodes)
     .map((node) => rangeOfNode(settings, node))
     .reduce((a, b) => ((b.minMs - a.minMs || b.maxMs - a.maxMs) < 0 ? b : a));
+}
+
+/** Returns the highest maximum timeout of any node, ms. */
+export function longestTimeoutMs(settings: Ranges): number {
+  return Math.max(...serverIds(settings.nodes).map((node) => rangeOfNode(settings, node).maxMs));
 }
 
 /** Returns the settings of a cluster in which every node has the shortest range. */

@@ -84,6 +84,8 @@ export const clusterSettingsSchema = z
     z.refine(hasNodeForEachSite, MORE_SITES_THAN_NODES),
     z.refine(isOpenOrClosed, NOT_BOTH_LOADS),
   );
+/** A cluster's settings other than ranges per node. Code that takes this type must not depend on those ranges. */
+export type CommonSettings = z.infer<typeof clusterSettingsSchema>;
 
 const liveShape = { nodeTimeouts: z.optional(z.nullable(nodeTimeoutsSchema)) };
 
@@ -109,7 +111,7 @@ export const TUNABLE = Object.keys({ ...clusterShape, ...liveShape }).filter(
 );
 
 /** The command line's default cluster: five servers, the paper's timeout range, and no added latency. */
-export const DEFAULT_SETTINGS: ClusterSettings = {
+export const DEFAULT_SETTINGS: CommonSettings = {
   nodes: 5,
   electionTimeoutMinMs: 150,
   electionTimeoutMaxMs: 300,
@@ -148,7 +150,7 @@ export function withTimersHeld<T extends Timing>(timing: T): T {
  * @param ownRange the node's own timeout range, or null to use the cluster's
  */
 export function nodeTiming(
-  settings: ClusterSettings,
+  settings: CommonSettings,
   candidateTimeout: TimeoutRange | null,
   ownRange: TimeoutRange | null,
 ): Timing {

@@ -1,5 +1,6 @@
 import { isNone, NO_DELAY, type Distribution } from '../delays/distribution';
 import type { Experiment } from './experiment';
+import type { CommonSettings } from '../cluster/settings';
 
 /**
  * This file handles "charged writes". In fast mode a crash loses no page cache, so flushing only adds noise from the
@@ -13,7 +14,7 @@ import type { Experiment } from './experiment';
 export const ASSUMED_WRITE = { kind: 'fixed', ms: 1 } as const satisfies Distribution;
 
 /** Returns the write time that predictions use in place of a flush, or undefined if the nodes do not flush. */
-export function assumedWrite({ durability }: Experiment['cluster']): Distribution | undefined {
+export function assumedWrite({ durability }: CommonSettings): Distribution | undefined {
   return durability === 'fsync' ? ASSUMED_WRITE : undefined;
 }
 

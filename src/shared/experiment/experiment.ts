@@ -6,7 +6,7 @@ import { asClause } from '../basics/format';
 import { nodeLetter, type NodeId } from '../basics/ids';
 import { possibleLeaders } from './participants';
 import { precisionSchema, DEFAULT_MAX_TRIALS } from './precision';
-import { clusterSettingsSchema, DEFAULT_SETTINGS } from '../cluster/settings';
+import { clusterSettingsSchema, DEFAULT_SETTINGS, type CommonSettings } from '../cluster/settings';
 import { measuredSystemSchema } from '../cluster/wantedCluster';
 import { isNone } from '../delays/distribution';
 import { SYSTEMS } from '../systems';
@@ -78,6 +78,14 @@ const experimentFields = z.strictObject({
 });
 type Fields = z.infer<typeof experimentFields>;
 
+/**
+ * An experiment's cluster, which lacks the ranges per node. `nodeTimeouts` never has a value: its type makes the compiler
+ * refuse this cluster as `ClusterSettings`, which would drop the ranges, and the reverse.
+ */
+type ExperimentCluster = CommonSettings & {
+  readonly nodeTimeouts?: 'in the conditions: convert with settingsOf or asExperimentFields';
+};
+
 /** Validates an experiment and fills in the defaults for its kind. Parsing is idempotent. */
 export const experimentSchema = experimentFields
   .superRefine((fields, context) => {
@@ -86,11 +94,14 @@ export const experimentSchema = experimentFields
     }
   })
   .transform((fields) => {
-    const { kind, system, cluster } = fields;
+    const { kind, system } = fields;
     const { outage, observes } = KIND_TRAITS[kind];
+    const common: CommonSettings =
+      system === undefined ? fields.cluster : asSystemHasThem(system, fields.cluster);
+    const cluster: ExperimentCluster = common;
     return {
       ...fields,
-      ...(system !== undefined && { cluster: asSystemHasThem(system, cluster) }),
+      cluster,
       name: fields.name ?? fields.kind,
       trials: fields.trials ?? (fields.precision === null ? DEFAULT_TRIALS : DEFAULT_MAX_TRIALS),
       outageMs: outage ? (fields.outageMs ?? DEFAULT_OUTAGE_MS) : null,

@@ -1,5 +1,5 @@
 import { withNodeTimeouts } from '../cluster/nodeTimeouts';
-import type { ClusterSettings } from '../cluster/settings';
+import type { ClusterSettings, CommonSettings } from '../cluster/settings';
 import { DEFAULT_CONDITIONS, type Conditions } from './conditions';
 import type { Experiment } from './experiment';
 
@@ -9,7 +9,8 @@ export function settingsOf({
   cluster,
   conditions,
 }: Pick<Experiment, 'cluster' | 'conditions'>): ClusterSettings {
-  return withNodeTimeouts<ClusterSettings>(cluster, conditions.nodeTimeouts);
+  const common: CommonSettings = cluster;
+  return withNodeTimeouts<ClusterSettings>(common, conditions.nodeTimeouts);
 }
 
 /** Returns the fields of an experiment that has these settings, and otherwise these conditions. */

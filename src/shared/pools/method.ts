@@ -1,4 +1,5 @@
 import type { Experiment } from '../experiment/experiment';
+import type { CommonSettings } from '../cluster/settings';
 
 /** An experiment's kind of trial, with the parameters that the kind uses. */
 interface Task extends Pick<Experiment, 'kind'> {
@@ -9,7 +10,12 @@ interface Task extends Pick<Experiment, 'kind'> {
 
 /** Returns the label of an experiment's measuring method. Trials of different methods are never pooled. */
 export function methodOf(
-  { crash, fast, cluster, concurrency }: Pick<Experiment, 'crash' | 'fast' | 'cluster' | 'concurrency'>,
+  {
+    crash,
+    fast,
+    cluster,
+    concurrency,
+  }: Pick<Experiment, 'crash' | 'fast' | 'concurrency'> & { cluster: CommonSettings },
   flush = true,
 ): string {
   if (fast !== true) return concurrency === 1 ? crash : `${crash}, parallel clusters`;

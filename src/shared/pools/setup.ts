@@ -1,5 +1,5 @@
 import { nodeLetter, type NodeId } from '../basics/ids';
-import type { ClusterSettings } from '../cluster/settings';
+import type { ClusterSettings, CommonSettings } from '../cluster/settings';
 import type { MeasuredSystem, WantedCluster } from '../cluster/wantedCluster';
 import { DEFAULT_CONDITIONS } from '../experiment/conditions';
 import { experimentSchema, type Experiment } from '../experiment/experiment';
@@ -66,7 +66,7 @@ export function hasFaults({ own }: Setup): boolean {
   return faultsKey(own) !== faultsKey(NO_FAULTS);
 }
 
-export function sameTimeouts(a: ClusterSettings, b: ClusterSettings): boolean {
+export function sameTimeouts(a: CommonSettings, b: CommonSettings): boolean {
   return same(timeoutsOf(a), timeoutsOf(b));
 }
 

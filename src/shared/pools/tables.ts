@@ -8,6 +8,7 @@ import { formatDistribution } from '../delays/distribution';
 import { formatPlaces } from '../delays/placesText';
 import { withFlushes } from '../experiment/chargedWrites';
 import { crashOf } from '../experiment/experiment';
+import { settingsOf } from '../experiment/liveSettings';
 import { winnersInCsv, winnersOf } from '../results/wins';
 import { nonDefaults } from '../settings/describe';
 import { SETTINGS } from '../settings/settings';
@@ -46,7 +47,7 @@ export function rangesTable(rows: readonly RangeRow[]): CsvTable {
         downtime_p99_ms: rounded(downtimeMs.p99),
         downtime_p99_low_95_ms: rounded(downtimeIntervals?.p99.low ?? null),
         downtime_p99_high_95_ms: rounded(downtimeIntervals?.p99.high ?? null),
-        ...settingsRow({ ...cluster, system }),
+        ...settingsRow({ ...settingsOf(experiment), system }),
         crash_mode: crashOf(experiment),
         faults: nonDefaults(withFlushes(experiment), [SETTINGS.nodeTimeouts.path]).join(', '),
         run_id: 'runId' in of ? of.runId : null,

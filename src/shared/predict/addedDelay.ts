@@ -1,5 +1,5 @@
 import { duration, inSeries, rangeInWords } from '../basics/format';
-import { HARMLESS_LATENESS_MS, slowWriteMs } from '../cluster/contamination';
+import { HARMLESS_LATENESS_MS, slowWriteMs, collidingRange } from '../cluster/contamination';
 import { splitProbability } from '../cluster/splitProbability';
 import { medianOf } from '../delays/delayTail';
 import { typicalLink } from '../delays/places';
@@ -9,6 +9,7 @@ import { participants } from '../experiment/participants';
 import type { RunSummary } from '../results/runStatistics';
 import { unpredicted } from './unpredicted';
 import { ASSUMED_WRITE } from '../experiment/chargedWrites';
+import { settingsOf } from '../experiment/liveSettings';
 
 /** This file estimates the split votes caused by a machine's delay between an election timeout and the vote request. */
 
@@ -24,11 +25,12 @@ export function rateWithDelay(
   addedMs: number,
 ): number {
   const takingPart = participants(cluster.nodes, conditions).length;
+  const { minMs, maxMs } = collidingRange(settingsOf({ cluster, conditions }));
   const rate = splitProbability({
     servers: cluster.nodes,
     alive: kind === 'cold-start' ? takingPart : takingPart - 1,
     latencyMs: medianOf(typicalLink(cluster)) + medianOf(environment.persist) + addedMs,
-    widthMs: cluster.electionTimeoutMaxMs - cluster.electionTimeoutMinMs,
+    widthMs: maxMs - minMs,
   });
   return rate ?? 0;
 }
@@ -68,7 +70,7 @@ export function addedDelayOf(
   return {
     meanMs,
     splitVoteRate: isCovered ? addedRate : null,
-    tooNarrow: trials >= FEWEST_TRIALS && (distorts || leastMs >= slowWriteMs(cluster)),
+    tooNarrow: trials >= FEWEST_TRIALS && (distorts || leastMs >= slowWriteMs(settingsOf(experiment))),
   };
 }
 
@@ -98,7 +100,9 @@ export function narrowRangesWarning(all: readonly DelayedExperiment[]): string |
     ({ experiment, summary }) => addedDelayOf(experiment, summary)?.tooNarrow === true,
   );
   if (narrow.length === 0) return null;
-  const ranges = new Set(narrow.map(({ experiment: { cluster } }) => rangeInWords(cluster)));
+  const ranges = new Set(
+    narrow.map(({ experiment }) => rangeInWords(collidingRange(settingsOf(experiment)))),
+  );
   const delayMs = Math.max(HARMLESS_LATENESS_MS, ...narrow.map(({ summary }) => summary.addedDelayMs ?? 0));
   const isDisk =
     delayMs > 2 * HARMLESS_LATENESS_MS &&

@@ -1,5 +1,5 @@
 import { MAX_NODES } from '../basics/ids';
-import { durabilitySchema, MAX_TIMEOUT_MS, type ClusterSettings } from '../cluster/settings';
+import { durabilitySchema, MAX_TIMEOUT_MS, type CommonSettings } from '../cluster/settings';
 import { NO_DELAY } from '../delays/distribution';
 import { slowestLink, type Places } from '../delays/places';
 import { formatPlaces, parsePlaces, placesInShort, placesInWords, PLACES_HELP } from '../delays/placesText';
@@ -31,7 +31,7 @@ import {
   type Load,
 } from '../cluster/load';
 
-const inCluster = (experiment: Experiment, change: Partial<ClusterSettings>): Experiment => ({
+const inCluster = (experiment: Experiment, change: Partial<CommonSettings>): Experiment => ({
   ...experiment,
   cluster: { ...experiment.cluster, ...change },
 });

@@ -1,7 +1,7 @@
 import { SYSTEMS } from '.';
 import { LabError } from '../basics/errors';
 import { hasNodeTimeouts } from '../cluster/nodeTimeouts';
-import { DEFAULT_SETTINGS, type ClusterSettings } from '../cluster/settings';
+import { DEFAULT_SETTINGS, type ClusterSettings, type CommonSettings } from '../cluster/settings';
 import type { MeasuredSystem } from '../cluster/wantedCluster';
 import { configuredTimeoutMs, waitQuantile, type ElectionRules } from './elections';
 import { ETCD_IN_LAB } from './etcd';
@@ -21,7 +21,7 @@ export const LAB_PROFILES: Readonly<Record<MeasuredSystem, LabProfile>> = {
 /** The default size of another system's cluster. */
 export const SYSTEM_NODES = 3;
 
-export function usualSettings(system: MeasuredSystem): ClusterSettings {
+export function usualSettings(system: MeasuredSystem): CommonSettings {
   return settingsWith(system, required(SYSTEMS[system].read(LAB_PROFILES[system].defaults)));
 }
 

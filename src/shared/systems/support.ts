@@ -1,6 +1,6 @@
 import { SYSTEMS } from '.';
 import type { Action } from '../cluster/action';
-import type { ClusterSettings } from '../cluster/settings';
+import type { ClusterSettings, CommonSettings } from '../cluster/settings';
 import type { MeasuredSystem } from '../cluster/wantedCluster';
 import { medianOf } from '../delays/delayTail';
 import { slowestLink } from '../delays/places';
@@ -71,7 +71,7 @@ export function whyNotKind(kind: string, system: MeasuredSystem | undefined): st
 }
 
 /** Returns why a system cannot sustain the client load, so that no trial would start, or null if within limits. */
-export function whyOverloaded(system: MeasuredSystem | undefined, settings: ClusterSettings): string | null {
+export function whyOverloaded(system: MeasuredSystem | undefined, settings: CommonSettings): string | null {
   if (system === undefined || LAB_PROFILES[system].writesOneByOne !== true) return null;
   const roundTripMs = 2 * medianOf(slowestLink(settings));
   const most = Math.floor((MOST_BUSY * 1000) / roundTripMs);

@@ -209,7 +209,7 @@ function requireTaken(flags: SettingTexts, given: Experiment, taken: Experiment)
 export function clusterOf(
   flags: Partial<Values<typeof CLUSTER_FLAGS>> & Pick<Experiment, 'system'>,
 ): ClusterSettings {
-  if (flags.system !== undefined) return experimentOf(flags).cluster;
+  if (flags.system !== undefined) return settingsOf(experimentOf(flags));
   const given = withSettings(withTimeout(flags));
   const parsed = clusterSettingsSchema.safeParse(given.cluster);
   if (parsed.success && flags.nodeTimeout === undefined) return parsed.data;

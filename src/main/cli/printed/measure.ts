@@ -4,7 +4,7 @@ import { nodeLetter } from '../../../shared/basics/ids';
 import { lead, text, type Tone } from '../../../shared/blocks/blocks';
 import { runBlocks, violationBlocks } from '../../../shared/blocks/runBlocks';
 import { hasClients, loadInWords } from '../../../shared/cluster/load';
-import type { ClusterSettings } from '../../../shared/cluster/settings';
+import type { CommonSettings } from '../../../shared/cluster/settings';
 import { delayInWords } from '../../../shared/delays/delayWords';
 import { hasLatencyLink } from '../../../shared/delays/places';
 import { placesInWords } from '../../../shared/delays/placesText';
@@ -139,7 +139,7 @@ export function settingsLine(
 
 /** @param assumptions phrases from `assumptionsInWords`; by default, only those for PreVote and CheckQuorum */
 export function clusterInWords(
-  cluster: ClusterSettings,
+  cluster: CommonSettings,
   assumptions = switchesInWords(cluster),
   assumesHeartbeat = false,
 ): string[] {

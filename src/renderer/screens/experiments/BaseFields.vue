@@ -3,8 +3,9 @@ import { computed } from 'vue';
 import { serverIds } from '../../../shared/basics/ids';
 import type { Environment } from '../../../shared/experiment/environment';
 import { MAX_SEED, type Experiment } from '../../../shared/experiment/experiment';
-import type { ClusterSettings } from '../../../shared/cluster/settings';
+import type { CommonSettings } from '../../../shared/cluster/settings';
 import { openLoad } from '../../../shared/cluster/load';
+import { settingsOf } from '../../../shared/experiment/liveSettings';
 import { SETTING_IDS, SETTINGS } from '../../../shared/settings/settings';
 import DistributionField from '../../widgets/ui/DistributionField.vue';
 import LinkFields from '../../widgets/ui/LinkFields.vue';
@@ -23,7 +24,7 @@ const props = defineProps<{
   drawsSeed?: boolean;
 }>();
 const emit = defineEmits<{
-  cluster: [part: Partial<ClusterSettings>];
+  cluster: [part: Partial<CommonSettings>];
   base: [part: Partial<Experiment>];
   /** Emits the entered seed, or null if the field was cleared. */
   seed: [seed: number | null];
@@ -41,7 +42,7 @@ const hidden = computed(
     ),
 );
 const bound = (which: 'min' | 'max', valueMs: number) => {
-  const { electionTimeoutMinMs, electionTimeoutMaxMs } = withRange(cluster.value, which, valueMs);
+  const { electionTimeoutMinMs, electionTimeoutMaxMs } = withRange(settingsOf(props.base), which, valueMs);
   emit('cluster', { electionTimeoutMinMs, electionTimeoutMaxMs });
 };
 const environment = (part: Partial<Environment>) => {

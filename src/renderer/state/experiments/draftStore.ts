@@ -3,7 +3,7 @@ import { computed, shallowRef } from 'vue';
 import type { Engine, Experiment } from '../../../shared/experiment/experiment';
 import type { ExperimentKind } from '../../../shared/experiment/experimentKinds';
 import { SIMULATION_SEED } from '../../../shared/experiment/seed';
-import type { ClusterSettings } from '../../../shared/cluster/settings';
+import type { CommonSettings } from '../../../shared/cluster/settings';
 import type { SettingId } from '../../../shared/settings/settings';
 import type { SweepInput } from '../../../shared/sweep/sweep';
 import { useLabStore } from '../cluster/labStore';
@@ -52,7 +52,7 @@ export const useDraftStore = defineStore('sweepDraft', () => {
     edit({ base: { ...draft.value.base, seed: seed ?? SIMULATION_SEED }, hasOwnSeed: seed !== null });
   }
 
-  function editCluster(change: Partial<ClusterSettings>): void {
+  function editCluster(change: Partial<CommonSettings>): void {
     editBase({ cluster: { ...draft.value.base.cluster, ...change } });
   }
 

@@ -1,5 +1,5 @@
 import { experimentSchema, type Experiment } from '../../../shared/experiment/experiment';
-import { DEFAULT_SETTINGS, type ClusterSettings } from '../../../shared/cluster/settings';
+import { DEFAULT_SETTINGS, type CommonSettings } from '../../../shared/cluster/settings';
 import type { SweepInput } from '../../../shared/sweep/sweep';
 import type { MetricId } from '../../../shared/results/metrics';
 
@@ -12,7 +12,7 @@ export interface SweepPreset {
   readonly sweep: SweepInput;
 }
 
-function simulated(cluster: Partial<ClusterSettings>): Experiment {
+function simulated(cluster: Partial<CommonSettings>): Experiment {
   return experimentSchema.parse({
     engine: 'simulation',
     cluster: { ...DEFAULT_SETTINGS, latency: { kind: 'fixed', ms: 10 }, ...cluster },

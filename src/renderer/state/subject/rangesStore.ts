@@ -2,6 +2,7 @@ import { defineStore } from 'pinia';
 import { computed } from 'vue';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { KIND_TRAITS, type ExperimentKind } from '../../../shared/experiment/experimentKinds';
+import { settingsOf } from '../../../shared/experiment/liveSettings';
 import { taskOf } from '../../../shared/pools/method';
 import type { Pool } from '../../../shared/pools/pool';
 import {
@@ -72,7 +73,7 @@ export const useRangesStore = defineStore('ranges', () => {
       [
         tuning.settings,
         recommendation.current?.settings ?? tuning.settings,
-        ...pools.value.map(({ experiment }) => experiment.cluster),
+        ...pools.value.map(({ experiment }) => settingsOf(experiment)),
       ].map(setupAt),
     keyOf: setupKey,
     ask: ({ settings, system }) => lab.lab().stability({ ...settings, system }),

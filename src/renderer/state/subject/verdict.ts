@@ -1,5 +1,6 @@
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { KIND_TRAITS, type ExperimentKind } from '../../../shared/experiment/experimentKinds';
+import { settingsOf } from '../../../shared/experiment/liveSettings';
 import {
   bestMeasured,
   chosenRange,
@@ -81,7 +82,7 @@ interface Known {
 /** Returns the pools with their figures, or none until the stability of all is known. */
 function judgedRanges(pools: readonly Pool[], { stabilityOf, target }: Evidence): JudgedRange[] {
   const known = pools.flatMap((pool) => {
-    const stability = stabilityOf(pool.experiment.cluster);
+    const stability = stabilityOf(settingsOf(pool.experiment));
     return stability === undefined ? [] : judgedRange(pool, stability, target);
   });
   return known.length === pools.length ? known : [];
