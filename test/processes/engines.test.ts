@@ -9,7 +9,7 @@ import { seededRandom } from '../../src/node/random';
 import { serverIds } from '../../src/shared/basics/ids';
 import { faultActionSchema } from '../../src/shared/experiment/faultSchedule';
 import type { SkipReason } from '../../src/shared/experiment/skippedFaults';
-import { settingsOf } from '../../src/shared/scenario/scenario';
+import { startingSettings } from '../../src/shared/scenario/scenario';
 import { parseScenario } from '../../src/tools/scenarios/scenarioFile';
 import { drawFault, seeds } from './randomFaults';
 import { startCluster } from './support';
@@ -53,7 +53,7 @@ async function bothEngines(nodes: number, durability: string) {
     'x',
   );
   const virtual = new VirtualNodes(scenario);
-  const real = new RealNodes((await startCluster(settingsOf(scenario), { timersHeld: true })).cluster);
+  const real = new RealNodes((await startCluster(startingSettings(scenario), { timersHeld: true })).cluster);
   onTestFinished(() => {
     real.end();
   });

@@ -7,7 +7,7 @@ import type { ServiceParts } from '../../src/service/toolService';
 import { Figure16Job, type MeasureFigure16 } from '../../src/tools/reproduce/figure16Job';
 import { OpenScenario, type ScenarioBackend } from '../../src/tools/scenarios/openScenario';
 import { stepsAhead } from '../../src/tools/scenarios/scenarioRun';
-import { settingsOf } from '../../src/shared/scenario/scenario';
+import { startingSettings } from '../../src/shared/scenario/scenario';
 import { parseScenario } from '../../src/tools/scenarios/scenarioFile';
 import type { SweepStorage } from '../../src/service/jobs/sweepJobs';
 import type { MeasureTask, OpenedRun } from '../../src/service/jobs/measurementJob';
@@ -240,7 +240,7 @@ export class FakeBackend implements LabBackend<FakeCluster> {
     read: (choice) =>
       Promise.resolve(parseScenario('text' in choice ? choice.text : this.scenarioText, 'a.yaml')),
     start: async (scenario, onProgress) => {
-      const started = await this.startCluster(settingsOf(scenario));
+      const started = await this.startCluster(startingSettings(scenario));
       const steps = stepsAhead(scenario);
       let done = 0;
       const control = (what: string): Promise<void> => {

@@ -11,7 +11,7 @@ import { cellsTable, failureBlocks, winnersSection } from '../../shared/blocks/s
 import { remarksOnSweep } from '../../shared/blocks/machineRemarks';
 import { unknownOutcomesInSweep } from '../../shared/results/unknownOutcomes';
 import { skippedInSweep } from '../../shared/experiment/skippedFaults';
-import { axisLook, axisTitle, headlinesOf, settingsOf } from '../../shared/sweep/readings';
+import { axisLook, axisTitle, headlinesOf, cellSettings } from '../../shared/sweep/readings';
 import { DEFAULT_THRESHOLDS } from '../../shared/sweep/thresholds';
 import { machinesInWords } from '../../shared/sweep/machines';
 import { KIND_WORDS } from '../../shared/experiment/experimentKinds';
@@ -102,7 +102,7 @@ function metricSpread(data: SweepData, metric: Metric, { sentence }: KneeLook): 
 }
 
 function placeInWords({ sweep }: SweepData, cell: number): string {
-  return settingsOf(sweep.axes.map(axisLook), cell)
+  return cellSettings(sweep.axes.map(axisLook), cell)
     .map(([name, value]) => `${name.toLowerCase()} ${value}`)
     .join(', ');
 }

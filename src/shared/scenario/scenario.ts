@@ -132,7 +132,7 @@ export type Scenario = Readonly<z.infer<typeof scenarioSchema>>;
 type ScenarioCluster = Scenario['cluster'];
 
 /** Returns a scenario's cluster settings. Without a timeout in the file, derives a range for `startTimers`. */
-export function settingsOf({ cluster }: Scenario): ClusterSettings {
+export function startingSettings({ cluster }: Scenario): ClusterSettings {
   // Unlike the strict schema, this one drops `term` and `logs`.
   const settings = z.object(clusterSettingsSchema.shape).parse(cluster);
   if (!electsWhenAsked(settings)) return settings;

@@ -53,7 +53,10 @@ export function axisTitle({ label, unit }: AxisLook): string {
 }
 
 /** Returns a cell's label and formatted value for each axis, such as ["Latency", "15 ms"]. */
-export function settingsOf(axes: readonly AxisLook[], cell: number): readonly (readonly [string, string])[] {
+export function cellSettings(
+  axes: readonly AxisLook[],
+  cell: number,
+): readonly (readonly [string, string])[] {
   return valuesOf(axes, cell).map((value, i) => {
     const { label = '', unit = null } = axes[i] ?? {};
     return [label, withUnit(value, unit)] as const;
@@ -67,7 +70,7 @@ export function readingsOf(
   metric: Metric,
 ): readonly CellReading[] {
   return cells.map((cell, number) => {
-    const where = settingsOf(axes, number)
+    const where = cellSettings(axes, number)
       .map((pair) => pair.join(' '))
       .join(', ');
     if (cell !== null && failedUntried(cell))

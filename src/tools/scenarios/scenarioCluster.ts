@@ -6,7 +6,7 @@ import { writeStartingLogs } from './startingLogs';
 import type { Spawner } from '../../lab/spawn/spawner';
 import { LabError } from '../../shared/basics/errors';
 import type { ScenarioProgress } from '../../shared/scenario/progress';
-import { settingsOf, timersHeldAfter, type Scenario } from '../../shared/scenario/scenario';
+import { startingSettings, timersHeldAfter, type Scenario } from '../../shared/scenario/scenario';
 import { parseScenario } from './scenarioFile';
 import type { ScenarioBackend, ScenarioCluster } from './openScenario';
 import { startScratchCluster } from '../../service/cluster/scratchCluster';
@@ -21,7 +21,7 @@ export async function startScenarioCluster(
   scenario: Scenario,
   onProgress: (progress: ScenarioProgress) => void,
 ): Promise<ScenarioCluster<Cluster> & { readonly run: ScenarioRun }> {
-  const { cluster, end } = await startScratchCluster(spawner, settingsOf(scenario), {
+  const { cluster, end } = await startScratchCluster(spawner, startingSettings(scenario), {
     timersHeld: timersHeldAfter(scenario, 0),
     prepare: (folder) => writeStartingLogs(scenario, folder),
   });

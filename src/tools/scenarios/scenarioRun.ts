@@ -4,7 +4,7 @@ import { commandInWords } from '../../shared/cluster/commandWords';
 import type { Expectation } from '../../shared/scenario/expectation';
 import type { Check, ScenarioProgress, StepProgress } from '../../shared/scenario/progress';
 import {
-  settingsOf,
+  startingSettings,
   timersHeldAfter,
   type Scenario,
   type ScenarioAction,
@@ -61,7 +61,7 @@ export class ScenarioRun {
     this.#steps = stepsAhead(scenario);
     this.#fullPatienceMs = timersHeldAfter(scenario, scenario.steps.length)
       ? PATIENCE_MS
-      : Math.max(PATIENCE_MS, PATIENCE_TIMEOUTS * settingsOf(scenario).electionTimeoutMaxMs);
+      : Math.max(PATIENCE_MS, PATIENCE_TIMEOUTS * startingSettings(scenario).electionTimeoutMaxMs);
   }
 
   get progress(): ScenarioProgress {

@@ -7,7 +7,7 @@ import { nodeTiming, withTimersHeld, type ClusterSettings, type Timing } from '.
 import { p99Of } from '../../shared/delays/delayTail';
 import { linkDelays } from '../../shared/delays/places';
 import { experimentSchema } from '../../shared/experiment/experiment';
-import { settingsOf, timersHeldAfter, type Scenario } from '../../shared/scenario/scenario';
+import { startingSettings, timersHeldAfter, type Scenario } from '../../shared/scenario/scenario';
 import { Applier } from '../../node/applier';
 import { decodeCommand, encodeCommand } from '../../node/kv/command';
 import { KeyValueStore } from '../../node/kv/store';
@@ -60,7 +60,7 @@ export class VirtualNodes implements SteppedCluster {
 
   /** @throws LabError `bad-argument` if the scenario uses a client load that the simulation does not support */
   constructor(scenario: Scenario) {
-    const settings = (this.#settings = settingsOf(scenario));
+    const settings = (this.#settings = startingSettings(scenario));
     this.#timersHeld = timersHeldAfter(scenario, 0);
     if (hasClients(settings) && (settings.clients || usesKeys(settings))) {
       throw new LabError(

@@ -13,7 +13,7 @@ import {
   headlinesOf,
   metricsOf,
   readingsOf,
-  settingsOf,
+  cellSettings,
 } from '../../../src/shared/sweep/readings';
 import { sweepSchema } from '../../../src/shared/sweep/sweep';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
@@ -150,7 +150,7 @@ describe('the reading of a sweep cell', () => {
   });
 
   it('names settings with their units, and shares in percent', () => {
-    expect(settingsOf(axes, 3)).toEqual([
+    expect(cellSettings(axes, 3)).toEqual([
       ['Timeout range width', '50 ms'],
       ['Latency', '10 ms'],
     ]);

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { ScenarioRun } from '../../../src/tools/scenarios/scenarioRun';
 import { VirtualNodes } from '../../../src/tools/scenarios/virtualNodes';
-import { settingsOf } from '../../../src/shared/scenario/scenario';
+import { startingSettings } from '../../../src/shared/scenario/scenario';
 import { parseScenario } from '../../../src/tools/scenarios/scenarioFile';
 
 function scenarioOf(cluster: string, actions = '', expected = '') {
@@ -23,13 +23,13 @@ const SET = '{ type: set, key: x, value: 5 }';
 
 it('a scenario starts its cluster with all settings but the contents of the disks', () => {
   const scenario = scenarioOf("places: 'a+b+c@80', electionTimeout: 500-700, term: 2, logs: [1]");
-  expect({ ...settingsOf(scenario), term: 2, logs: scenario.cluster.logs }).toEqual(scenario.cluster);
-  expect(Object.keys(settingsOf(scenario))).not.toContain('logs');
+  expect({ ...startingSettings(scenario), term: 2, logs: scenario.cluster.logs }).toEqual(scenario.cluster);
+  expect(Object.keys(startingSettings(scenario))).not.toContain('logs');
 });
 
 it('timers that start later get a range that suits the heartbeat and the links', () => {
   const rangeOf = (cluster: string) => {
-    const { electionTimeoutMinMs, electionTimeoutMaxMs } = settingsOf(scenarioOf(cluster));
+    const { electionTimeoutMinMs, electionTimeoutMaxMs } = startingSettings(scenarioOf(cluster));
     return [electionTimeoutMinMs, electionTimeoutMaxMs];
   };
   expect(rangeOf('latency: 15')).toEqual([150, 300]);

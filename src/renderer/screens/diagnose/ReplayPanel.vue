@@ -4,7 +4,7 @@ import { computed } from 'vue';
 import type { Replay, ReplayEngine } from '../../../shared/diagnosis/diagnosis';
 import { table } from '../../../shared/blocks/blocks';
 import { lengthsInWords } from '../../../shared/diagnosis/words';
-import { axisLook, settingsOf } from '../../../shared/sweep/readings';
+import { axisLook, cellSettings } from '../../../shared/sweep/readings';
 import { count, UNKNOWN } from '../../basics/format';
 import { useReplayStore } from '../../state/diagnosis/replayStore';
 import BlockTable from '../../widgets/blocks/BlockTable.vue';
@@ -26,7 +26,7 @@ const rows = computed(() => {
     const stalls = (cell?.summary.trials ?? 0) * props.replay.stallsMs.length;
     // The replay's sweep file lists the current value of each axis first, so cell 0 is the current setting.
     const name = number === 0 ? 'Current' : number === length - 1 ? 'Advised' : 'Mixed';
-    const settings = settingsOf(axes, number).map((pair) => pair.join(' '));
+    const settings = cellSettings(axes, number).map((pair) => pair.join(' '));
     const counted = elections === undefined || stalls === 0 ? UNKNOWN : count(elections);
     return [
       `${name} · ${settings.join(', ')}`,

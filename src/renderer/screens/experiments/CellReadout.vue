@@ -11,7 +11,7 @@ import { count, plural, rangeInWords } from '../../basics/format';
 import ApplyCell from './ApplyCell.vue';
 import BlockList from '../../widgets/blocks/BlockList.vue';
 import type { Metric } from '../../../shared/results/metrics';
-import { settingsOf, type AxisLook } from '../../../shared/sweep/readings';
+import { cellSettings, type AxisLook } from '../../../shared/sweep/readings';
 import { useSweepStore } from '../../state/experiments/sweepStore';
 import type { SweepView } from '../../state/experiments/sweepView';
 
@@ -35,7 +35,7 @@ const blocks = computed(() => {
   if (cell === null) return text(HINT, 'soft');
   const { summary, problem = null } = result.value ?? {};
   const where = facts(
-    [...settingsOf(axes, cell), ...rangeOf(cell)].map(([name, value]) => [
+    [...cellSettings(axes, cell), ...rangeOf(cell)].map(([name, value]) => [
       name,
       { text: value, tone: 'strong' },
     ]),
