@@ -4,7 +4,7 @@ import type { ClusterSettings, NodeTimeout, TimeoutRange } from './settings';
 
 /** This file reads and writes ranges per node, with which a cluster prefers some nodes as its leader. */
 
-type Ranges = Pick<
+export type Ranges = Pick<
   ClusterSettings,
   'nodes' | 'electionTimeoutMinMs' | 'electionTimeoutMaxMs' | 'nodeTimeouts'
 >;
@@ -46,6 +46,11 @@ export function preferredNodes(settings: Ranges): NodeId[] {
   const shortestMs = Math.min(...all.map(meanOf));
   const nodes = all.filter((node) => meanOf(node) === shortestMs);
   return nodes.length === all.length ? [] : nodes;
+}
+
+/** Returns the highest maximum timeout of any node, ms. */
+export function longestTimeoutMs(settings: Ranges): number {
+  return Math.max(...serverIds(settings.nodes).map((node) => rangeOfNode(settings, node).maxMs));
 }
 
 /** Returns the settings of a cluster in which every node has the lowest minimum and the lowest maximum. */
