@@ -1,6 +1,6 @@
 import type { Cluster } from '../lab/cluster/cluster';
 import { RangeContest } from '../lab/compare/rangeContest';
-import { stabilityOf } from '../lab/predict/stability';
+import { stabilityIn } from '../lab/predict/stability';
 import type { RunEvent } from '../lab/processes/placement';
 import { runSideBySide } from '../lab/processes/runSideBySide';
 import { summaryBuilderOf } from '../lab/runs/pool';
@@ -11,7 +11,6 @@ import type { ComparedRange, OpenedComparison } from '../service/jobs/comparison
 import type { TrialsOf } from '../shared/contract/calls';
 import type { MeasurementProgress } from '../shared/contract/measurement';
 import type { Experiment } from '../shared/experiment/experiment';
-import { clusterOf } from '../shared/pools/setup';
 import { timeLimitMs } from '../shared/results/timeLimits';
 
 interface NewRun {
@@ -44,7 +43,7 @@ export async function openComparison(
   const contestants = await Promise.all(
     ranges.map(async (range) => {
       const trials = await summaryBuilderOf(await foldersOf(range.earlier));
-      return { ...range, stability: stabilityOf(clusterOf(range.experiment)), trials };
+      return { ...range, stability: stabilityIn(range.experiment), trials };
     }),
   );
   const contest = new RangeContest(contestants, target);

@@ -5,11 +5,10 @@ import { competes, wayOf } from '../../shared/pools/pool';
 import { judgedRange } from '../../shared/pools/rangeRows';
 import { verdictInWords } from '../../shared/pools/rangeVerdictWords';
 import type { Result } from '../../shared/pools/result';
-import { clusterOf } from '../../shared/pools/setup';
 import { timeoutsOf } from '../../shared/predict/advice';
 import { bestMeasured, chosenRange } from '../../shared/predict/measuredRanges';
 import type { BestRange } from '../../shared/results/runs/comparison';
-import { stabilityOf } from '../predict/stability';
+import { stabilityIn } from '../predict/stability';
 
 /**
  * Names the best of several runs by the rule and in the words of the Live screen. Returns null unless each run has
@@ -25,7 +24,7 @@ export function bestRun(results: readonly Result[], baseline: Result): BestRange
     kinds(({ experiment }) => timeoutsOf(experiment.cluster)) === results.length;
   if (!areRivals) return null;
   const verdict = bestMeasured(
-    results.map((result) => judgedRange(result, stabilityOf(clusterOf(result.experiment)), null)),
+    results.map((result) => judgedRange(result, stabilityIn(result.experiment), null)),
   );
   const chosen = verdict && chosenRange(verdict);
   if (!chosen) return null;

@@ -8,7 +8,6 @@ import { HEADROOM, type Outlook, type SpuriousRate, type Timeouts } from '../../
 import type { RangeEnvironment } from '../../shared/predict/adviceInputs';
 import {
   FLAT_FROM_SPLITS,
-  isNarrow,
   preferredRange,
   SAME_P99,
   voteRoundTripMs,
@@ -16,18 +15,15 @@ import {
   type RangeResult,
 } from '../../shared/results/rangeRule';
 import { onTicks, type ElectionRules } from '../../shared/systems/elections';
+import { fragileWidthMs } from './fragility';
 import { failoverEnvironment, rulesIn, stabilityRulesIn } from './predictedCrashes';
-import { RangeSample, type RangeEstimate } from './rangeSample';
+import { RangeSample, ROUGH, STAGES, type RangeEstimate } from './rangeSample';
 import { SpuriousRates } from './spuriousModel';
 import { survivesPauseMs } from './stallModel';
 
 /** A minimum timeout with its heartbeat interval: timeouts that lack only the width of the range. */
 export type Pace = Omit<Timeouts, 'maxMs'>;
 
-/** Sample sizes of the search. Each larger size is used only for widths that the previous one has not ruled out. */
-export const ROUGH = 1000;
-export const FINE = 16_000;
-const STAGES = [ROUGH, 4000, FINE];
 /** Minimum number of range widths that get the largest sample in the search for the lowest p99 downtime. */
 const FAVOURITES = 3;
 /** The distance from the lowest p99 at which a width is ruled out, in standard errors. */
@@ -57,6 +53,7 @@ export class RangeModel {
   /** The same with stalls that are longer by `HEADROOM`. */
   readonly #withHeadroom: SpuriousRates;
   readonly #samples = new Map<string, RangeSample>();
+  readonly #fragileWidthsMs = new Map<string, number>();
 
   constructor(environment: RangeEnvironment) {
     this.environment = environment;
@@ -88,11 +85,11 @@ export class RangeModel {
    * Returns the results from which the preferred range is chosen: the widths with the lowest p99, and any wider ones
    * that may be as good.
    *
-   * @param mayBeNarrow whether ranges that end below twice the minimum take part
+   * @param fromMs the narrowest width that takes part
    */
-  contenders(pace: Pace, size: number, mayBeNarrow = false): readonly RangeResult[] {
+  contenders(pace: Pace, size: number, fromMs = pace.minMs): readonly RangeResult[] {
     const all = this.widths(pace);
-    const wide = all.filter((widthMs) => mayBeNarrow || !isNarrow(pace.minMs, widthMs));
+    const wide = all.filter((widthMs) => widthMs >= fromMs);
     // Twice a very long minimum is beyond the longest timeout.
     const allowed: readonly number[] = wide.length > 0 ? wide : all.slice(-1);
     const earlier = STAGES.filter((stage) => stage < size || stage === ROUGH);
@@ -121,6 +118,14 @@ export class RangeModel {
       add(lowest.widthMs, 0);
     addWider();
     return results;
+  }
+
+  /** Caches `fragileWidthMs`. */
+  fragileWidthMs(pace: Pace): number {
+    const key = [pace.minMs, pace.heartbeatMs].join();
+    const widthMs = this.#fragileWidthsMs.get(key) ?? fragileWidthMs(pace, this.environment);
+    this.#fragileWidthsMs.set(key, widthMs);
+    return widthMs;
   }
 
   #notRuledOut(pace: Pace, widths: readonly number[], size: number): readonly number[] {

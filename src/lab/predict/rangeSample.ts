@@ -7,6 +7,11 @@ import { Failovers } from '../simulation/failover';
 import type { FailoverEnvironment } from '../simulation/failoverDelays';
 import { FEWEST_CRASHES } from './sampleSize';
 
+/** Sample sizes of the search. Each larger size is used only for widths that the previous one has not ruled out. */
+export const ROUGH = 1000;
+export const FINE = 16_000;
+export const STAGES = [ROUGH, 4000, FINE];
+
 /** Fixed seed, so that a recommendation depends only on its inputs. */
 const SEED = 1;
 /** Events in a typical five-node failover. Sample sizes count in this unit, so that costly failovers get fewer runs. */

@@ -11,8 +11,9 @@ import {
   type AdvicePoint,
   type Timeouts,
 } from '../../shared/predict/advice';
-import { preferredRange, type RangeResult } from '../../shared/results/rangeRule';
-import { FINE, ROUGH, withWidth, type Pace, type RangeModel } from './rangeModel';
+import { isNarrow, preferredRange, type RangeResult } from '../../shared/results/rangeRule';
+import { withWidth, type Pace, type RangeModel } from './rangeModel';
+import { FINE, ROUGH } from './rangeSample';
 
 /** Safety margin: a changed setting aims for this fraction of the limit on split votes or spurious elections. */
 const MARGIN = 1 / 2;
@@ -28,7 +29,7 @@ const ROUGH_ERROR = 1.15;
 /** The best range for one minimum timeout and heartbeat interval. */
 export interface Choice {
   readonly point: AdvicePoint;
-  /** The range that is best without limits on split votes and downtime. It ends at twice the minimum or later. */
+  /** The range that is best without limits on split votes and downtime. It is not fragile. */
   readonly preferred: AdvicePoint;
   /** The range needed to meet the limit on split votes, if it was rejected as too costly; otherwise null. */
   readonly forSplitLimit: AdvicePoint | null;
@@ -168,8 +169,10 @@ export class RangeSearch {
   }
 
   #choose(pace: Pace, size: number): Choice | null {
-    const { model, goal } = this;
-    const contenders = model.contenders(pace, size);
+    const { model, goal, current } = this;
+    // Narrowing a range can prolong its very slowest failovers, so only a range that is narrow already may stay so.
+    const mayBeNarrow = isNarrow(current.minMs, current.maxMs - current.minMs);
+    const contenders = model.contenders(pace, size, mayBeNarrow ? model.fragileWidthMs(pace) : pace.minMs);
     const best = preferredRange(contenders);
     if (best === undefined) return null;
     const at = (widthMs: number): Timeouts => withWidth(pace, widthMs);
@@ -181,7 +184,7 @@ export class RangeSearch {
       const isFast = (widthMs: number): boolean =>
         model.cautiousP99Ms(at(widthMs), ROUGH) <= 2 * goal.p99DowntimeMs &&
         model.cautiousP99Ms(at(widthMs), size) <= goal.p99DowntimeMs;
-      const all = isFast(best.widthMs) ? contenders : model.contenders(pace, size, true);
+      const all = isFast(best.widthMs) ? contenders : model.contenders(pace, size, 0);
       const lowest = all.reduce((a, b) => (b.p99Ms < a.p99Ms ? b : a), best);
       const widthMs =
         model.widths(pace).findLast((ms) => ms >= lowest.widthMs && ms <= neededMs && isFast(ms)) ??

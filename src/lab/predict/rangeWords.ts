@@ -41,7 +41,7 @@ const FRACTIONS = [
 interface Finding
   extends
     Pick<Choice, 'point' | 'preferred' | 'forSplitLimit'>,
-    Pick<Recommendation, 'current' | 'recommended'> {
+    Pick<Recommendation, 'current' | 'recommended' | 'fragileWidthMs'> {
   readonly goal: AdviceGoal;
   /** The goals that the recommended setting misses. */
   readonly missed: readonly GoalName[];
@@ -50,7 +50,7 @@ interface Finding
   readonly farthestVoteMs: number;
   readonly lacksHeadroom: boolean;
   readonly badDay: BadDay;
-  /** The preferred range on a bad day, if a narrower one is kept; otherwise null. */
+  /** The preferred range on a bad day, if a fragile one is kept; otherwise null. */
   readonly widerOnBadDay: BadDay | null;
   /** The minimum timeout that keeps healthy leaders on a bad day, if the recommended one does not; otherwise null. */
   readonly badDayMinMs: number | null;
@@ -71,10 +71,13 @@ export function tradeOf(parts: TradeParts): Pick<Recommendation, 'trade' | 'trad
 }
 
 /** Says what speaks against the ranges on both sides, as a tuning curve shows that each side wins on one figure. */
-function whyKept({ current: { minMs, maxMs }, point, preferred }: Finding): string {
+function whyKept({ current: { minMs, maxMs }, point, preferred, fragileWidthMs }: Finding): string {
   const wider = 'a wider range splits fewer votes but detects a crash later';
   if (point.maxMs > preferred.maxMs) return `${wider}, and a narrower one has less margin for your limit`;
-  return isNarrow(minMs, maxMs - minMs) ? wider : `${wider}, and a maximum below ${2 * minMs} ms is fragile`;
+  if (isNarrow(minMs, maxMs - minMs)) return wider;
+  return fragileWidthMs < minMs
+    ? `${wider}, and a narrower one is usually faster but splits more votes, each of which costs a whole timeout`
+    : `${wider}, and a maximum below ${2 * minMs} ms is fragile`;
 }
 
 function trade(finding: Finding): TradeParts {
@@ -199,10 +202,11 @@ function badDayRemedy({ badDayMinMs }: Finding): string[] {
       ];
 }
 
-function whyWidth({ goal, current, recommended, point, preferred, badDay, widerOnBadDay }: Finding): string {
+function whyWidth(finding: Finding): string {
+  const { goal, current, recommended, point, preferred, badDay, widerOnBadDay, fragileWidthMs } = finding;
   const widerMs = widerOnBadDay?.p99DowntimeMs ?? Infinity;
   if (WORSE_P99 * widerMs < (badDay.p99DowntimeMs ?? Infinity)) {
-    return `${rangeInWords(recommended)} is fragile, because it ends below twice its minimum: on a bad day, ${rangeInWords(preferred)} has a p99 downtime of only ${duration(widerMs)}.`;
+    return `${rangeInWords(recommended)} is fragile: on a bad day it splits ${splitVotesInWords(badDay)} of elections, and ${rangeInWords(preferred)} has a p99 downtime of only ${duration(widerMs)}.`;
   }
   if (point.maxMs > preferred.maxMs) {
     return `The range is wide enough for the limit of ${percentTick(goal.splitVotes)} split votes. Without that limit, ${rangeInWords(preferred)} would give a p99 downtime of ${duration(preferred.outlook.p99DowntimeMs)}.`;
@@ -211,8 +215,9 @@ function whyWidth({ goal, current, recommended, point, preferred, badDay, widerO
     return `The best alternative, ${rangeInWords(point)}, neither lowers p99 downtime by 10%, nor cuts split votes by a third and by two points without prolonging the slowest failovers.`;
   }
   if (point.maxMs < preferred.maxMs) {
-    const isFragile = isNarrow(point.minMs, point.maxMs - point.minMs);
+    const isFragile = point.maxMs - point.minMs < fragileWidthMs;
     return `${rangeInWords(recommended)} is narrowed for the downtime goal${isFragile ? ', and so has less margin on a bad day' : ''}.`;
   }
-  return `Of the ranges that end at twice the minimum or later, this is the widest within about ${percentTick(SAME_P99 - 1)} of the lowest p99 downtime.`;
+  const hasNarrow = fragileWidthMs < point.minMs && isNarrow(current.minMs, current.maxMs - current.minMs);
+  return `Of the ranges that ${hasNarrow ? 'are not fragile' : 'end at twice the minimum or later'}, this is the widest within about ${percentTick(SAME_P99 - 1)} of the lowest p99 downtime.`;
 }

@@ -13,14 +13,10 @@ import {
   type Recommendation,
 } from '../../shared/predict/advice';
 import type { RangeEnvironment, RangeQuestion } from '../../shared/predict/adviceInputs';
-import {
-  isNarrow,
-  isWorthChanging,
-  voteRoundTripMs,
-  type ComparedRange,
-} from '../../shared/results/rangeRule';
+import { isWorthChanging, voteRoundTripMs, type ComparedRange } from '../../shared/results/rangeRule';
 import { USUAL_SAMPLE } from './predictedCrashes';
-import { FINE, RangeModel } from './rangeModel';
+import { RangeModel } from './rangeModel';
+import { FINE } from './rangeSample';
 import { RangeSearch, type Choice } from './rangeSearch';
 import { recommendationInWords, tradeOf } from './rangeWords';
 import type { SampleSize } from './sampleSize';
@@ -99,6 +95,7 @@ export function recommendRange(question: RangeQuestion, size: SampleSize = USUAL
       recommended: { ...current, feasible: false },
       forSplitLimit: null,
       badDay: null,
+      fragileWidthMs: current.minMs,
       ...noRange('at every width, more than 1% of simulated crashes elect no leader'),
       warnings: ['No setting meets all goals here.'],
       why: [],
@@ -111,14 +108,15 @@ export function recommendRange(question: RangeQuestion, size: SampleSize = USUAL
     recommended,
     forSplitLimit: choice.forSplitLimit && shown(choice.forSplitLimit),
     badDay: badDayOf(recommended, environment, limited),
+    fragileWidthMs: rangeModel(environment).fragileWidthMs(recommended),
   };
-  const keepsNarrow = keeps && isNarrow(current.minMs, current.maxMs - current.minMs);
+  const keepsFragile = keeps && current.maxMs - current.minMs < found.fragileWidthMs;
   const words = recommendationInWords({
     ...found,
     missed: GOAL_NAMES.filter((name) => !meets(goalsInForce(question), name, chosen.recommended.outlook)),
     point: choice.point,
     preferred: choice.point.maxMs > choice.preferred.maxMs ? shown(choice.preferred) : choice.preferred,
-    widerOnBadDay: keepsNarrow ? badDayOf(choice.preferred, environment, limited) : null,
+    widerOnBadDay: keepsFragile ? badDayOf(choice.preferred, environment, limited) : null,
     badDayMinMs: deposesLeaders(found.badDay) ? minimumForBadDay(recommended, environment) : null,
     goal: goalsInForce(question),
     shortestMinMs: rangeModel(environment).shortestMinMs,

@@ -7,14 +7,13 @@ import { taskOf } from '../../shared/pools/method';
 import { competes, contentKey, poolsOf, type Pool } from '../../shared/pools/pool';
 import { comparablePools, judgedRange, rangeRows, standingIn } from '../../shared/pools/rangeRows';
 import { cellResults, whereMeasured, type Result } from '../../shared/pools/result';
-import { clusterOf } from '../../shared/pools/setup';
 import { rangesTable } from '../../shared/pools/tables';
 import { bestMeasured, chosenRange, type JudgedRange } from '../../shared/predict/measuredRanges';
 import { damageInWords } from '../../shared/results/runs/comparison';
 import { hasUnknownSettings, type PooledTrials } from '../../shared/results/runs/run';
 import { competingCells } from '../../shared/sweep/preferredCells';
 import { forecastOf, sampleForEachOf } from '../predict/forecast';
-import { stabilityOf } from '../predict/stability';
+import { stabilityIn } from '../predict/stability';
 import { loadRun } from '../runs/library';
 import { openRun, type OpenRun } from '../runs/openRun';
 import { poolTrials } from '../runs/pool';
@@ -65,7 +64,7 @@ export async function rangesCsv(
         measured,
         standing: standingIn(verdict, row.id),
         isRecommended: row.id === chosen?.id,
-        stability: measured ? stabilityOf(clusterOf(measured.experiment)) : undefined,
+        stability: measured ? stabilityIn(measured.experiment) : undefined,
         forecast: measured ? forecastOf(measured.experiment, size) : undefined,
       }));
     });
@@ -117,9 +116,7 @@ async function readSource(
 /** Returns a pool as a contestant. A sweep's cell takes part as in that sweep, so that both name the same range. */
 function judgedOf(pool: Pool, results: readonly Stored[]): JudgedRange | null {
   const { inSweep } = results.find(({ id }) => id === pool.id) ?? {};
-  return inSweep === null
-    ? null
-    : judgedRange(pool, inSweep ?? stabilityOf(clusterOf(pool.experiment)), null);
+  return inSweep === null ? null : judgedRange(pool, inSweep ?? stabilityIn(pool.experiment), null);
 }
 
 /** Requires results to have distinct ids and the same task, whose trials involve an election. */

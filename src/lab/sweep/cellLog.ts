@@ -6,6 +6,7 @@ import type { SweepStop } from '../../shared/sweep/sweep';
 import type { RunSummary } from '../../shared/results/runStatistics';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import { expectedSpuriousPerDay, measuredStallsPerDay } from '../predict/expectedSpurious';
+import { isFragileIn } from '../predict/stability';
 import { asWritten } from '../runs/trialsCsv';
 import type { FinishedTrial } from '../trial/finishedTrial';
 import { SummaryBuilder } from '../trial/summary';
@@ -132,14 +133,11 @@ export function cellState(stop: SweepStop, counted: TrialCounts, problem: string
   return counted.trials === 0 ? 'waiting' : 'running';
 }
 
-/**
- * Cache of spurious election rates without measured stalls. Each takes up to a few ms, and cells are sent to the UI
- * often.
- */
-const known = new WeakMap<Experiment, number | null>();
+/** Cache of what depends only on a cell's settings. Each takes some ms, and cells are sent to the UI often. */
+const known = new WeakMap<Experiment, { readonly assumed: number | null; readonly isFragile: boolean }>();
 
 /**
- * Adds the calculated rate of spurious elections to the summary of a cell that has trials.
+ * Adds the calculated rate of spurious elections, and whether the range is fragile, to the summary of a cell that has trials.
  *
  * @param stalls the stalls measured over the whole sweep, or undefined if not measured
  */
@@ -149,12 +147,16 @@ export function withCalculated(
   stalls: MeasuredStalls | undefined,
 ): RunSummary {
   if (summary.trials === 0) return summary;
-  const before = known.get(experiment);
-  const assumed = before === undefined ? expectedSpuriousPerDay(experiment) : before;
-  known.set(experiment, assumed);
-  if (assumed === null || stalls === undefined) return { ...summary, calculatedSpuriousPerDay: assumed };
+  const { assumed, isFragile } = known.get(experiment) ?? {
+    assumed: expectedSpuriousPerDay(experiment),
+    isFragile: isFragileIn(experiment),
+  };
+  known.set(experiment, { assumed, isFragile });
+  if (assumed === null || stalls === undefined)
+    return { ...summary, isFragile, calculatedSpuriousPerDay: assumed };
   return {
     ...summary,
+    isFragile,
     calculatedSpuriousPerDay: assumed + measuredStallsPerDay(settingsOf(experiment), stalls),
     stallsObservedMs: stalls.observedMs,
   };

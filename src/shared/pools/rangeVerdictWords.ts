@@ -26,7 +26,7 @@ const LOSSES: Readonly<Record<Loss, (range: JudgedRange, best: JudgedRange) => s
     p99.value < Infinity
       ? `has a longer p99 downtime: ${duration(p99.value)} against ${duration(best.p99.value)}`
       : 'has a longer p99 downtime',
-  fragile: () => 'is fragile: it ends below twice its minimum, so slow writes would split many votes',
+  fragile: () => 'is fragile: it ends below twice its minimum, and splits too many votes on a bad day',
   target: () => 'has not met the target',
   unproven: () => 'is under a second, which crashes cannot show to be stable',
   unstable: () => 'is predicted not to keep a stable leader',

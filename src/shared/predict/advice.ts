@@ -258,6 +258,8 @@ export interface Recommendation {
   readonly forSplitLimit: AdvicePoint | null;
   /** The recommended setting on a bad day. Null if no range is recommended. */
   readonly badDay: BadDay | null;
+  /** The width below which ranges with the recommended minimum and heartbeat are fragile. At most that minimum. */
+  readonly fragileWidthMs: number;
   /** A sentence stating the recommended range with its benefits and costs. */
   readonly trade: string;
   readonly tradeParts: TradeParts;

@@ -2,7 +2,7 @@ import { shortestRange } from '../cluster/nodeTimeouts';
 import type { WantedCluster } from '../cluster/wantedCluster';
 import type { Distribution } from '../delays/distribution';
 import { decidingLink } from '../delays/places';
-import { isNarrow, voteRoundTripMs } from '../results/rangeRule';
+import { voteRoundTripMs } from '../results/rangeRule';
 import { SHORTEST_USUAL_TIMEOUT_MS } from '../systems/elections';
 import { DEFAULT_GOAL } from './advice';
 
@@ -15,10 +15,7 @@ export interface Stability {
    * return, or it is shorter than the advisor accepts for another system without evidence from production.
    */
   readonly risk: 'unstable' | 'unproven' | null;
-  /**
-   * Whether the range is narrower than its minimum, or with ranges per node than the lowest minimum. Never true for
-   * another system, whose width is not a setting.
-   */
+  /** See `FRAGILE_SPLITS`. Never true for another system, whose width is not a setting. */
   readonly isFragile: boolean;
 }
 
@@ -26,18 +23,14 @@ export interface Stability {
  * @param persist the duration of a durable write
  * @param spuriousPerDay calculated elections against a healthy leader
  */
-export function risksOf(
+export function riskOf(
   { system, ...settings }: WantedCluster,
   persist: Distribution,
   spuriousPerDay: number,
-): Pick<Stability, 'risk' | 'isFragile'> {
+): Stability['risk'] {
   const { minMs } = shortestRange(settings);
-  const widthMs = settings.electionTimeoutMaxMs - settings.electionTimeoutMinMs;
   const isUnstable =
     spuriousPerDay > DEFAULT_GOAL.spuriousPerDay || minMs < voteRoundTripMs(decidingLink(settings), persist);
   const isUnproven = system !== undefined && minMs < SHORTEST_USUAL_TIMEOUT_MS;
-  return {
-    risk: isUnstable ? 'unstable' : isUnproven ? 'unproven' : null,
-    isFragile: system === undefined && isNarrow(minMs, widthMs),
-  };
+  return isUnstable ? 'unstable' : isUnproven ? 'unproven' : null;
 }

@@ -43,9 +43,12 @@ export interface RangeResult {
 }
 
 /**
- * Whether a range ends below twice its minimum. On a fast network such a range has the lowest p99, but only just: with
- * slower writes it splits more than 1% of votes, and its p99 jumps past that of a wider range.
+ * A narrow range is fragile if it splits more than this share of elections on a bad day. It is then close to the 1% at
+ * which its p99 jumps past that of a wider range.
  */
+export const FRAGILE_SPLITS = 0.007;
+
+/** Whether a range ends below twice its minimum. */
 export function isNarrow(minMs: number, widthMs: number): boolean {
   return widthMs < minMs;
 }

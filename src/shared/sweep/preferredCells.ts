@@ -2,7 +2,7 @@ import type { Experiment } from '../experiment/experiment';
 import { settingsOf } from '../experiment/liveSettings';
 import { chosenRange, judgeRanges, measuredFigures, type JudgedRange } from '../predict/measuredRanges';
 import { timeoutsOf } from '../predict/advice';
-import { risksOf } from '../predict/stability';
+import { riskOf } from '../predict/stability';
 import { isNarrow, SAME_P99, WORSE_P99 } from '../results/rangeRule';
 import type { SettingId } from '../settings/settings';
 import { experimentOfCell, gridSize } from './grid';
@@ -87,11 +87,12 @@ function judged({ cell, summary }: SweepCell, experiment: Experiment): JudgedCel
     id: String(cell),
     cell,
     timeouts: timeoutsOf(cluster),
-    ...risksOf(
+    risk: riskOf(
       { ...settingsOf(experiment), system },
       environment.persist,
       summary.calculatedSpuriousPerDay ?? 0,
     ),
+    isFragile: summary.isFragile === true,
     ...measuredFigures(summary, null),
   };
 }
@@ -117,8 +118,8 @@ export function whyNonePreferred(sweep: Sweep): string {
     .flat()
     .every(({ electionTimeoutMinMs: minMs, electionTimeoutMaxMs: maxMs }) => isNarrow(minMs, maxMs - minMs));
   return areNarrow
-    ? 'every range ends below twice its minimum, which is fragile on a bad day. Add wider ranges.'
-    : 'no range that ends at twice its minimum or later has a p99 downtime near the lowest. Try one that ends at twice its minimum, with at least 100 trials.';
+    ? 'every range ends below twice its minimum, and is fragile on a bad day or has too few trials. Add wider ranges.'
+    : 'only fragile ranges have a p99 downtime near the lowest, or the trials are too few. Try one that ends at twice its minimum, with at least 100 trials.';
 }
 
 /** Reasons to doubt a preferred cell, one clause each. */

@@ -101,6 +101,6 @@ export const SYSTEM_PRESETS: readonly Preset[] = Object.values(SYSTEMS).map(
 
 function fragilityOf({ electionTimeoutMinMs, electionTimeoutMaxMs }: Preset['change']): string {
   return electionTimeoutMaxMs < 2 * electionTimeoutMinMs
-    ? ' On the built-in nodes this range is fragile, because it ends below twice its minimum.'
+    ? ' On the built-in nodes this range ends below twice its minimum, which can be fragile.'
     : '';
 }

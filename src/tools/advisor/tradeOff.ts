@@ -6,7 +6,7 @@ import { sourceOf } from '../../shared/predict/evidence';
 import type { JudgedSetting } from '../../shared/predict/systemAdvice';
 import type { TradeOff, TradePoint } from '../../shared/predict/tradeOff';
 import { SHORTEST_USUAL_TIMEOUT_MS } from '../../shared/systems/elections';
-import { FINE } from '../../lab/predict/rangeModel';
+import { FINE } from '../../lab/predict/rangeSample';
 import { RangeSearch } from '../../lab/predict/rangeSearch';
 import { rangeModel } from '../../lab/predict/recommendRange';
 import { isUnproven } from './bestSetting';

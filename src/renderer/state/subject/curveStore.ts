@@ -1,6 +1,6 @@
 import { defineStore } from 'pinia';
 import { computed } from 'vue';
-import { hasNodeTimeouts, shortestRange } from '../../../shared/cluster/nodeTimeouts';
+import { hasNodeTimeouts } from '../../../shared/cluster/nodeTimeouts';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { withChargedWrites } from '../../../shared/experiment/chargedWrites';
 import { defaultSeed } from '../../../shared/experiment/seed';
@@ -86,7 +86,7 @@ export const useCurveStore = defineStore('curve', () => {
   /** The minimum and heartbeat of the curve. */
   const pace = computed(() => line.value[0] ?? recommended.value ?? current.value);
   const fragileUntilMs = (minMs: number): number =>
-    minMs + shortestRange({ ...tuning.settings, electionTimeoutMinMs: minMs }).minMs;
+    minMs + Math.min(minMs, recommendation.recent?.fragileWidthMs ?? 0);
   const isOnCurve = ({ minMs, heartbeatMs }: Timeouts): boolean =>
     heartbeatMs === pace.value.heartbeatMs && (tuning.system !== undefined || minMs === pace.value.minMs);
   const points = computed<Pool[]>((last) =>

@@ -7,7 +7,6 @@ import type { VerdictWords } from '../../../shared/pools/rangeVerdictWords';
 import { timeoutsOf, timingAt, type Outlook, type Timeouts } from '../../../shared/predict/advice';
 import { ASSUMED_CONDITIONS, clusterQuestion } from '../../../shared/predict/adviceInputs';
 import type { JudgedRange } from '../../../shared/predict/measuredRanges';
-import { isNarrow } from '../../../shared/results/rangeRule';
 import { SYSTEMS } from '../../../shared/systems';
 import { configuredTimeoutMs } from '../../../shared/systems/elections';
 import { asSystemHasThem, systemSetting } from '../../../shared/systems/measured';
@@ -18,12 +17,14 @@ export interface LiveRecommendation {
   readonly outlook: Outlook;
   /** Settings that would meet the split-vote target but cost too much downtime to be recommended; otherwise null. */
   readonly forTarget: ClusterSettings | null;
+  /** The width below which ranges are fragile. Infinity if all are that end below twice their minimum. */
+  readonly fragileWidthMs: number;
   readonly warnings: readonly string[];
   readonly verdict: VerdictWords;
   /** A sentence on the settings that were not tried, or ''. */
   readonly untried: string;
   /**
-   * Reason for changing the minimum timeout or heartbeat, for keeping a narrow range, or for another system's verdict
+   * Reason for changing the minimum timeout or heartbeat, for keeping a fragile range, or for another system's verdict
    * other than `keep`. Otherwise null.
    */
   readonly reason: string | null;
@@ -35,10 +36,11 @@ export async function builtInRecommendation(
   settings: ClusterSettings,
   target: number | null,
 ): Promise<LiveRecommendation> {
-  const { current, recommended, forSplitLimit, warnings, tradeParts, why } = await lab.recommend({
-    settings,
-    target,
-  });
+  const { current, recommended, forSplitLimit, warnings, tradeParts, why, fragileWidthMs } =
+    await lab.recommend({
+      settings,
+      target,
+    });
   const { lead, effect, untried } = tradeParts;
   const settingsAt = (timeouts: Timeouts) => ({ ...settings, ...timingAt(timeouts, settings) });
   const changesPace = recommended.minMs !== current.minMs || recommended.heartbeatMs !== current.heartbeatMs;
@@ -46,16 +48,14 @@ export async function builtInRecommendation(
     settings: settingsAt(recommended),
     outlook: recommended.outlook,
     forTarget: forSplitLimit && settingsAt(forSplitLimit),
+    fragileWidthMs: fragileWidthMs < recommended.minMs ? fragileWidthMs : Infinity,
     warnings,
     verdict:
       changesPace || recommended.maxMs !== current.maxMs
         ? { headline: `Recommended: ${lead}`, why: asSentence(`${effect} (predicted)`) }
         : { headline: lead, why: asSentence(effect) },
     untried,
-    reason:
-      changesPace || isNarrow(recommended.minMs, recommended.maxMs - recommended.minMs)
-        ? (why[0] ?? null)
-        : null,
+    reason: changesPace || recommended.maxMs - recommended.minMs < fragileWidthMs ? (why[0] ?? null) : null,
   };
 }
 
@@ -86,6 +86,7 @@ export async function systemRecommendation(
       : settings,
     outlook: point.outlook,
     forTarget: null,
+    fragileWidthMs: 0,
     warnings: [],
     verdict: {
       headline: advice.headline,
@@ -110,7 +111,7 @@ export function predictedRange(
     p99: exactly(outlook.p99DowntimeMs ?? Infinity),
     p50Ms: outlook.p50DowntimeMs ?? Infinity,
     risk: null,
-    // A narrow range is recommended only if it is kept, and then takes part on its figures.
+    // A fragile range is recommended only if it is kept, and then takes part on its figures.
     isFragile: false,
     lacksTarget: target !== null && outlook.splitVotes > target,
   };

@@ -68,7 +68,7 @@ function merit({ standing, isRecommended, isCurrent }: RangeRow): string {
 const RISKS = {
   unstable: 'Predicted to depose healthy leaders, or to time out before votes return.',
   unproven: 'Under a second, which leader crashes cannot show to be stable.',
-  fragile: 'Ends below twice its minimum, so slow writes would split many votes.',
+  fragile: 'Ends below twice its minimum, and splits too many votes on a bad day.',
 };
 const riskOf = ({ stability }: RangeRow): keyof typeof RISKS | null =>
   stability?.risk ?? (stability?.isFragile ? 'fragile' : null);
