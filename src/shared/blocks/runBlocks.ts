@@ -37,6 +37,8 @@ import {
   type Tone,
   type Value,
 } from './blocks';
+import { withheldVotesWarning } from '../cluster/withheldVotes';
+import { settingsOf } from '../experiment/liveSettings';
 import { decimal, NOT_KNOWN, rateCell, readingCell } from './cells';
 
 export interface RunResult {
@@ -60,6 +62,7 @@ export function runBlocks(run: RunResult): Block[] {
   const { trials, clean, capped, safety, unfinished = 0 } = summary;
   const of = (some: number) => `${count(some)} of ${plural(trials, 'trial')}`;
   return blocksOf(
+    text(withheldVotesWarning(settingsOf(experiment), experiment.conditions.down), 'warn'),
     runFacts(run),
     text(caveatsInWords(caveats, experiment.cluster), 'warn'),
     text(missedPrecisionInWords(experiment.precision, summary), 'warn'),

@@ -8,7 +8,7 @@ const { accepts, canonical } = SETTINGS.nodeTimeouts;
 export const NODE_TIMEOUT_FLAG: SettingFlag = {
   placeholder: '<node=min-max>',
   about:
-    'Election timeout range of one node, such as A=150-300, or of several: A+B=150-300. The node with the shortest range usually leads. Can be repeated. The default heartbeat is then half of the lowest minimum',
+    'Election timeout range of one node, such as A=150-300, or of several: A+B=150-300. The node with the shortest range usually leads, but with CheckQuorum all nodes need the same minimum. Can be repeated. The default heartbeat is then half of the lowest minimum',
   group: 'Cluster',
   absent: undefined,
   read(texts, name) {

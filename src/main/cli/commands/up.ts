@@ -12,6 +12,7 @@ import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { experimentOf, NO_FAULTS } from '../../../shared/pools/setup';
 import { monotonicMs } from '../../../shared/basics/time';
 import { remarksOn } from '../../../shared/cluster/remarks';
+import { withheldVotesWarning } from '../../../shared/cluster/withheldVotes';
 import { startScratchCluster } from '../../../service/cluster/scratchCluster';
 import { command, nothing } from '../../../terminal/commandLine/command';
 import { describeDefault, grouped, milliseconds } from '../../../terminal/commandLine/flag';
@@ -72,6 +73,8 @@ async function upUntilInterrupted(
   { restartAfter: restartAfterMs, persist, seed }: Wishes,
   nodeEntry: string,
 ): Promise<number> {
+  const withheld = withheldVotesWarning(settings);
+  if (withheld !== null) note(stderrColors.yellow(withheld));
   for (const { level, text } of remarksOn(settings)) if (level === 'warning') note(stderrColors.yellow(text));
 
   const startedMs = monotonicMs();

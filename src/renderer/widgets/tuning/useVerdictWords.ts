@@ -1,5 +1,6 @@
 import { computed } from 'vue';
 import { NO_RECOMMENDATION } from '../../../shared/cluster/nodeTimeouts';
+import { withheldVotes, withheldVotesInWords } from '../../../shared/cluster/withheldVotes';
 import type { RangeRow } from '../../../shared/pools/rangeRows';
 import { verdictInWords, type VerdictWords } from '../../../shared/pools/rangeVerdictWords';
 import { sameTimeouts } from '../../../shared/pools/setup';
@@ -47,6 +48,14 @@ export function useVerdictWords() {
       ? confirmationInWords(subject.healthy, prediction.healthy)
       : '';
 
+  /** Says whose minimum timeout delays the failover, and how to correct that; '' if nobody's does. */
+  const withheld = computed(() => {
+    const votes = withheldVotes(tuning.settings);
+    return votes === null
+      ? ''
+      : `${withheldVotesInWords(votes, tuning.settings, { idOf: tuning.idOf })} For ranges that work, choose Prefer as leader in the ranges per node.`;
+  });
+
   function byPrediction(): VerdictWords {
     const { current, whyNone } = recommendation;
     const { overruling } = verdicts.judgement;
@@ -75,6 +84,7 @@ export function useVerdictWords() {
   const verdict = computed((): VerdictWords => {
     if (measurement.running) return whileMeasuring();
     const measured = verdicts.judgement.verdict;
+    if (withheld.value !== '') return { headline: 'Give every node the same minimum', why: withheld.value };
     if (measured === null) return byPrediction();
     const recommended = recommendation.recent && timeoutsOf(recommendation.recent.settings);
     return verdictInWords(measured, {
