@@ -5,7 +5,7 @@ import { runOnLiveCluster } from '../lab/processes/runOnLiveCluster';
 import { fillRun } from '../lab/processes/runOnNewClusters';
 import { compareRuns } from '../lab/compare/compareRuns';
 import { perform } from '../lab/faults/actions';
-import { caveats, curve, forecast, predict, recommend } from '../lab/predict/predict';
+import { caveats, curve, forecast, predict, prefer, recommend } from '../lab/predict/predict';
 import { agreementOnDisk } from '../lab/predict/runAgreement';
 import { experimentOf, NO_FAULTS } from '../shared/pools/setup';
 import { stabilityOf } from '../lab/predict/stability';
@@ -202,6 +202,7 @@ export function labBackend({
       tracedTrials: (of) => tracedTrials({ runs: runsFolder, sweeps: sweepsFolder }, of),
       splitVoteTrials: (of) => splitVoteTrials({ runs: runsFolder, sweeps: sweepsFolder }, of),
       recommend: ({ settings, target }) => tracked(recommend(clusterQuestion(settings, target))),
+      prefer: (request) => tracked(prefer(request)),
       stability: (cluster) => Promise.resolve(stabilityOf(cluster)),
       forecast: async ({ settings, system, faults = NO_FAULTS }) => {
         const experiment = experimentOf({ settings, system, own: faults });

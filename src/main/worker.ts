@@ -13,6 +13,7 @@ if (port === null) throw new Error('worker.js is started by the lab, as a worker
 const answers: ThreadAnswers<PredictCalls & SimulateCalls> = {
   predict: async (...args) => (await import('../lab/predict/computePrediction')).computePrediction(...args),
   recommend: async (question) => (await import('../lab/predict/recommendRange')).recommendRange(question),
+  prefer: async (...args) => (await import('../lab/predict/preferLeaders')).preferLeaders(...args),
   forecast: async (experiment) => (await import('../lab/predict/forecast')).forecastOf(experiment),
   caveats: async (experiment) => (await import('../lab/predict/forecast')).rateCaveatsIn(experiment),
   curve: async (request) => (await import('../lab/predict/predictCurve')).predictCurve(request),

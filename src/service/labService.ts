@@ -76,6 +76,7 @@ export type LabFeatures = Pick<
   | 'splitVoteTrials'
   | 'agreement'
   | 'recommend'
+  | 'prefer'
   | 'stability'
   | 'forecast'
   | 'predictCurve'

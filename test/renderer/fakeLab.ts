@@ -54,6 +54,7 @@ import type { SystemAdvice } from '../../src/shared/predict/systemAdvice';
 import { fakeAdvice, fakeRecommendation, fakeTradeOff } from './fakeAdvice';
 import { forecastOf, rateCaveatsIn } from '../../src/lab/predict/forecast';
 import { experimentOf, NO_FAULTS } from '../../src/shared/pools/setup';
+import { preferLeaders } from '../../src/lab/predict/preferLeaders';
 import { stabilityOf } from '../../src/lab/predict/stability';
 import { FakeComparison } from './fakeComparison';
 import { FakeCluster } from './fakeCluster';
@@ -412,6 +413,9 @@ export class FakeLab implements LabApi {
     this.comparison = new FakeComparison(argument);
     return Promise.resolve();
   };
+
+  readonly prefer: LabApi['prefer'] = ({ settings, nodes }) =>
+    Promise.resolve(preferLeaders(settings, nodes));
 
   readonly stability: LabApi['stability'] = (cluster) => Promise.resolve(stabilityOf(cluster));
 

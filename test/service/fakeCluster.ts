@@ -320,6 +320,7 @@ export class FakeBackend implements LabBackend<FakeCluster> {
     agreement: () => Promise.resolve(null),
     recommend: () => Promise.reject(new Error('not here')),
     stability: () => Promise.reject(new Error('not here')),
+    prefer: () => Promise.reject(new Error('not here')),
     forecast: () => Promise.reject(new Error('not here')),
     predictCurve: () => Promise.reject(new Error('not here')),
     relabelSweep: () => Promise.reject(new Error('not here')),

@@ -153,6 +153,10 @@ export class FakeLab implements HostedLab, LabApi {
     return Promise.reject(new Error('not here'));
   }
 
+  async prefer(): Promise<never> {
+    return Promise.reject(new Error('not here'));
+  }
+
   async predictCurve(): Promise<never> {
     return Promise.reject(new Error('not here'));
   }

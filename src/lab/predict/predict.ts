@@ -1,7 +1,8 @@
 import type { Recommendation } from '../../shared/predict/advice';
 import type { RangeQuestion } from '../../shared/predict/adviceInputs';
-import type { PredictRequest, Prediction } from '../../shared/predict/prediction';
+import type { PredictRequest, Prediction, PreferRequest } from '../../shared/predict/prediction';
 import type { CurveLine, CurveRequest } from '../../shared/predict/curve';
+import type { ClusterSettings } from '../../shared/cluster/settings';
 import type { Experiment } from '../../shared/experiment/experiment';
 import type { Forecast } from '../../shared/predict/forecast';
 import type { RateCaveats } from '../../shared/predict/rateCaveats';
@@ -9,12 +10,14 @@ import { forecastOf, rateCaveatsIn } from './forecast';
 import { predictCurve } from './predictCurve';
 import type { RunningCluster } from './machineModel';
 import { computePrediction } from './computePrediction';
+import { preferLeaders } from './preferLeaders';
 import { recommendRange } from './recommendRange';
 import { builtWorkerEntry, WorkerThread } from '../threads/workerThread';
 
 export interface PredictCalls {
   predict: typeof computePrediction;
   recommend: typeof recommendRange;
+  prefer: typeof preferLeaders;
   forecast: typeof forecastOf;
   caveats: typeof rateCaveatsIn;
   curve: typeof predictCurve;
@@ -43,6 +46,13 @@ export async function predict(
 /** Runs `recommendRange` in the same thread as `predict`, so that together they use at most one processor. */
 export async function recommend(question: RangeQuestion): Promise<Recommendation> {
   return thread === null ? recommendRange(question) : thread.ask((calls) => calls.recommend(question));
+}
+
+/** Runs `preferLeaders` in the same thread as `predict`. */
+export async function prefer({ settings, nodes }: PreferRequest): Promise<ClusterSettings> {
+  return thread === null
+    ? preferLeaders(settings, nodes)
+    : thread.ask((calls) => calls.prefer(settings, nodes));
 }
 
 /** Runs `forecastOf` in the same thread as `recommend`, so that it reuses that thread's cached samples. */

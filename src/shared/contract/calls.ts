@@ -3,7 +3,7 @@ import { actionSchema } from '../cluster/action';
 import { clientCommandSchema, type CommandOutcome } from '../cluster/clientCommand';
 import { logRangeSchema, type EntryHolders } from '../cluster/logView';
 import type { ManualElection } from '../cluster/manualElection';
-import { retuneSchema } from '../cluster/settings';
+import { retuneSchema, type ClusterSettings } from '../cluster/settings';
 import { wantedClusterSchema } from '../cluster/wantedCluster';
 import type { Diagnosis } from '../diagnosis/diagnosis';
 import { adviceRequestSchema, timeoutsSchema, type Advice, type Recommendation } from '../predict/advice';
@@ -11,7 +11,12 @@ import { curveRequestSchema, type CurveLine } from '../predict/curve';
 import type { SystemAdvice } from '../predict/systemAdvice';
 import type { TradeOff } from '../predict/tradeOff';
 import type { RunAgreement } from '../predict/agreement';
-import { predictRequestSchema, recommendRequestSchema, type Prediction } from '../predict/prediction';
+import {
+  predictRequestSchema,
+  preferRequestSchema,
+  recommendRequestSchema,
+  type Prediction,
+} from '../predict/prediction';
 import {
   figure16RequestSchema,
   measureFigure16RequestSchema,
@@ -213,7 +218,9 @@ export const CALLS = {
   predict: call(predictRequestSchema).answers<Prediction>(),
   /** Recommends a timeout range for built-in nodes with these settings. Fails if loss exceeds 50%. */
   recommend: call(recommendRequestSchema).answers<Recommendation>(),
-  /** Calculates the stability of a cluster's leader. Needs no simulation, so it may be called during a measurement. */
+  /** Chooses ranges per node with which these nodes win elections. */
+  prefer: call(preferRequestSchema).answers<ClusterSettings>(),
+  /** Calculates the stability of a cluster's leader. It is brief enough to be called during a measurement. */
   stability: call(wantedClusterSchema).answers<Stability>(),
   /** Predicts one row of the table of ranges. */
   forecast: call(forecastRequestSchema).answers<Forecast>(),

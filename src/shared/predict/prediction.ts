@@ -6,7 +6,7 @@ import type { Environment } from '../experiment/environment';
 import { seedSchema } from '../experiment/experiment';
 import type { RunSummary } from '../results/runStatistics';
 import { targetSchema } from '../results/target';
-import type { NodeId } from '../basics/ids';
+import { MAX_NODES, nodeIdSchema, type NodeId } from '../basics/ids';
 import type { Distribution } from '../delays/distribution';
 import { liveSettingsSchema, type TimeoutRange } from '../cluster/settings';
 import { measuredSystemSchema } from '../cluster/wantedCluster';
@@ -46,6 +46,13 @@ export const recommendRequestSchema = z.strictObject({
   /** The highest acceptable split-vote rate; null for none. */
   target: targetSchema.nullable(),
 });
+
+export const preferRequestSchema = z.strictObject({
+  settings: liveSettingsSchema,
+  /** The nodes that should lead. Empty to give all nodes one range again. */
+  nodes: z.array(nodeIdSchema).max(MAX_NODES),
+});
+export type PreferRequest = z.infer<typeof preferRequestSchema>;
 
 /** The rate of elections against a healthy leader. It is calculated, because most settings cause too few to count. */
 export interface ExpectedSpurious {

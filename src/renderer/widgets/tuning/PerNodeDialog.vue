@@ -1,13 +1,15 @@
 <script setup lang="ts">
-import { computed, shallowRef, watch } from 'vue';
+import { computed, ref, watch } from 'vue';
 import { nodeLetter, serverIds, type NodeId } from '../../../shared/basics/ids';
-import { rangeOfNode } from '../../../shared/cluster/nodeTimeouts';
+import { preferredNodes, rangeOfNode } from '../../../shared/cluster/nodeTimeouts';
 import { remarksOn } from '../../../shared/cluster/remarks';
+import { SAME_MINIMUM, withheldVotes, withheldVotesInWords } from '../../../shared/cluster/withheldVotes';
 import { siteOf } from '../../../shared/delays/places';
 import { startable, withRange } from '../../state/cluster/draft';
 import { useVerdictStore } from '../../state/subject/verdictStore';
-import { preferencesOf, preferredNodes, preferring, withRangeOfNode } from '../../state/tuning/preference';
+import { preferencesOf, withRangeOfNode } from '../../state/tuning/preference';
 import { useTuningStore } from '../../state/tuning/tuningStore';
+import { usePerNodeDraft } from '../../state/subject/usePerNodeDraft';
 import FormDialog from '../ui/FormDialog.vue';
 import NumberField from '../ui/NumberField.vue';
 import SelectField from '../ui/SelectField.vue';
@@ -18,20 +20,22 @@ const open = defineModel<boolean>('open', { required: true });
 
 const tuning = useTuningStore();
 const verdicts = useVerdictStore();
-const draft = shallowRef(startable(tuning.entered));
-watch(open, () => (draft.value = startable(tuning.entered)));
+const { draft, wanted, isChoosing, outlook } = usePerNodeDraft(open);
 
 const CUSTOM = 'as entered below';
+const withheld = computed(() => withheldVotes(draft.value));
 const preferences = computed(() => preferencesOf(draft.value, tuning.idOf));
 const preferred = computed({
-  get: () =>
-    preferences.value.find(({ nodes }) => nodes.join() === preferredNodes(draft.value).join())?.name ??
-    CUSTOM,
+  get: () => {
+    // Ranges that defeat their preference show none, so that choosing it again corrects them.
+    const nodes = wanted.value?.nodes ?? (withheld.value ? null : preferredNodes(draft.value));
+    return preferences.value.find((one) => one.nodes.join() === nodes?.join())?.name ?? CUSTOM;
+  },
   set: (name) => {
     const nodes = preferences.value.find((preference) => preference.name === name)?.nodes;
-    if (nodes === undefined) return;
-    const settings = startable(tuning.entered);
-    draft.value = preferring(nodes.length === 0 ? settings : (verdicts.judgement.advised ?? settings), nodes);
+    const entered = startable(tuning.entered);
+    const settings = nodes?.length === 0 ? entered : (verdicts.judgement.advised ?? entered);
+    wanted.value = nodes === undefined ? null : { settings, nodes: [...nodes] };
   },
 });
 const options = computed(() =>
@@ -59,15 +63,27 @@ function setBound(node: NodeId, bound: 'min' | 'max', ms: number): void {
     ms,
   );
   const range = { minMs: own.electionTimeoutMinMs, maxMs: own.electionTimeoutMaxMs };
+  wanted.value = null;
   draft.value = withRangeOfNode(draft.value, node, range);
 }
 
-const warning = computed(() => remarksOn(draft.value).find(({ level }) => level === 'warning')?.text);
+const warning = computed(() =>
+  withheld.value === null
+    ? remarksOn(draft.value).find(({ level }) => level === 'warning')?.text
+    : `${withheldVotesInWords(withheld.value, draft.value, { idOf: tuning.idOf })} ${SAME_MINIMUM}`,
+);
 
-async function apply(): Promise<void> {
+/** Whether Apply was pressed. It takes effect once the ranges are chosen. */
+const isSubmitted = ref(false);
+watch(open, () => (isSubmitted.value = false));
+watch([isSubmitted, isChoosing], async () => {
+  if (!isSubmitted.value || isChoosing.value) return;
+  isSubmitted.value = false;
+  // The lab refused the choice, and the dialog says why.
+  if (wanted.value !== null) return;
   open.value = false;
   await tuning.commit(draft.value);
-}
+});
 </script>
 
 <template>
@@ -76,13 +92,13 @@ async function apply(): Promise<void> {
     title="Election timeout per node"
     about="The node with the shortest timeout stands first, and so usually wins the next election. It does not depose a healthy leader, but its range sets the longest pause that a leader survives."
     action="Apply"
-    @submit="apply"
+    @submit="isSubmitted = true"
   >
     <SelectField
       v-model="preferred"
       label="Prefer as leader"
       :options="options"
-      tip="Gives these nodes a short range, and all others a range that begins after their vote requests have arrived."
+      tip="Chooses ranges with which these nodes are predicted to win, given the current PreVote and CheckQuorum."
     />
     <div class="nodes">
       <template v-for="{ node, letter, site, isOwn, minMs, maxMs } in rows" :key="node">
@@ -109,11 +125,16 @@ async function apply(): Promise<void> {
         <small class="faint">{{ isOwn ? 'own range' : 'cluster’s' }}</small>
       </template>
     </div>
+    <p class="full-row outlook" role="status">{{ outlook }}</p>
     <p v-if="warning" class="full-row warning-text small" role="status">{{ warning }}</p>
   </FormDialog>
 </template>
 
 <style scoped>
+.outlook {
+  min-height: 3lh;
+}
+
 .nodes {
   display: grid;
   grid-column: 1 / -1;
