@@ -44,7 +44,7 @@ interface Modelled {
 /** Like `predictSystem`, for a given setting of any modelled system. Ignores the request's own timeouts. */
 export function predictSetting(
   { system, setting, spurious }: Modelled,
-  { settings, elections, seed, down: given }: PredictRequest & SimulatedSettings,
+  { settings, elections, seed, down: given, leader }: PredictRequest & SimulatedSettings,
   running: RunningCluster | null,
   budgetMs?: number,
 ): Prediction {
@@ -59,6 +59,7 @@ export function predictSetting(
   const environment = {
     nodes,
     down,
+    leader,
     latency,
     places,
     loss,

@@ -135,6 +135,13 @@ export function clusterElections(timing: ClusterTiming): ElectionRules {
   return { ...labElections(timing), ofNodes };
 }
 
+/** Returns the rules by which to judge the stability of members that differ: the shortest wait, the slowest heartbeat. */
+export function leastStable(rules: ElectionRules): ElectionRules {
+  const all = rules.ofNodes ?? [rules];
+  const shortest = all.reduce((a, b) => (waitQuantile(b.follower, 0) < waitQuantile(a.follower, 0) ? b : a));
+  return { ...shortest, heartbeatMs: Math.max(...all.map(({ heartbeatMs }) => heartbeatMs)) };
+}
+
 /**
  * Returns the rules by which to judge a leader's stability if timers fire only on a tick: the heartbeat interval is the
  * longest gap between two heartbeats, a whole number of ticks.

@@ -39,12 +39,16 @@ interface Definition<Of extends Flags, Given> {
   readonly flags: Of;
   /** Example command lines for help, without the leading `raft-lab`. */
   readonly examples: readonly string[];
-  /** Runs the command and returns its exit code. `typed` lists the keys of the flags given on the command line. */
+  /**
+   * Runs the command and returns its exit code. `typed` lists the keys of the flags given on the command line, and
+   * `texts` has their values as typed.
+   */
   readonly run: (
     flags: Values<Of>,
     given: Given,
     context: CliContext,
     typed: readonly string[],
+    texts: ReadonlyMap<string, readonly string[]>,
   ) => number | Promise<number>;
 }
 
@@ -74,10 +78,10 @@ export function command<Of extends Flags, Given>(definition: Definition<Of, Give
     flags,
     examples,
     async start(name, words, context) {
-      const { values, operands, typed } = readWords(name, flags, words);
+      const { values, operands, typed, texts } = readWords(name, flags, words);
       const given = takes.read(operands);
       if (given === undefined) throw wrongOperands(name, takes.usage, operands);
-      return run(values, given, context, typed);
+      return run(values, given, context, typed, texts);
     },
   };
 }

@@ -31,7 +31,12 @@ export function readWords<Of extends Flags>(
   command: string,
   flags: Of,
   words: readonly string[],
-): { readonly values: Values<Of>; readonly operands: readonly string[]; readonly typed: readonly string[] } {
+): {
+  readonly values: Values<Of>;
+  readonly operands: readonly string[];
+  readonly typed: readonly string[];
+  readonly texts: ReadonlyMap<string, readonly string[]>;
+} {
   const given = new Map<string, string[]>();
   const operands: string[] = [];
   const left = [...words];
@@ -53,7 +58,12 @@ export function readWords<Of extends Flags>(
     const texts = given.get(key);
     return [key, texts === undefined ? absent : read(texts, typedName(key))];
   });
-  return { values: Object.fromEntries(values) as Values<Of>, operands, typed: [...given.keys()] };
+  return {
+    values: Object.fromEntries(values) as Values<Of>,
+    operands,
+    typed: [...given.keys()],
+    texts: given,
+  };
 }
 
 interface FoundFlag {

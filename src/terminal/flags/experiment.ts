@@ -10,6 +10,7 @@ import {
 import { durationMs } from '../../shared/basics/quantity';
 import { issueInWords, oneOf } from '../../shared/basics/issues';
 import { clusterSettingsSchema, type ClusterSettings } from '../../shared/cluster/settings';
+import { withNodeTimeouts } from '../../shared/cluster/nodeTimeouts';
 import { measuredSystemSchema } from '../../shared/cluster/wantedCluster';
 import { settingsOf } from '../../shared/experiment/liveSettings';
 import { DEFAULT_MAX_TRIALS } from '../../shared/experiment/precision';
@@ -18,7 +19,7 @@ import { withDefaultCap } from '../../shared/experiment/trialCap';
 import { SETTING_IDS, SETTINGS } from '../../shared/settings/settings';
 import { overruledSettings } from '../../shared/settings/overruled';
 import { systemIdSchema } from '../../shared/systems';
-import { LAB_PROFILES } from '../../shared/systems/measured';
+import { LAB_PROFILES, systemSetting } from '../../shared/systems/measured';
 import { whyNotSetAt } from '../../shared/systems/support';
 import {
   choice,
@@ -35,6 +36,7 @@ import {
 import { typedName } from '../commandLine/words';
 import { note } from '../io/output';
 import { CLUSTER_FLAGS } from './cluster';
+import { builtInWords, whyNoMemberTimeouts } from './memberTimeouts';
 import { precision, within } from './precision';
 import { settingFlags, withSettings, type SettingFlag, type SettingTexts } from './settings';
 import { withChargedWrites } from '../../shared/experiment/chargedWrites';
@@ -239,14 +241,19 @@ function refusal(issues: readonly z.core.$ZodIssue[], given: Experiment): LabErr
 }
 
 /** Returns a sentence on where else to ask for a setting that fast mode or another system refuses, if anywhere. */
-function remedyFor({ path }: z.core.$ZodIssue, { system }: Experiment): string[] {
+function remedyFor({ path }: z.core.$ZodIssue, given: Experiment): string[] {
+  const { system, cluster } = given;
   const place = path.join('.');
   if (place === 'fast') return ['Remove --fast.'];
   if (system === undefined) return [];
-  if (place === 'system') return [`For a model of it, use raft-lab predict --system ${system}.`];
+  if (place === 'system' || (place === SETTINGS.nodeTimeouts.path && whyNoMemberTimeouts(system) === null))
+    return [`For a model of it, use raft-lab predict --system ${system}.`];
   if (place === SETTINGS.persist.path) return [`For a model, use raft-lab advise --for ${system} --persist.`];
   const isOwn = place === 'environment' || place === 'kind' || whyNotSetAt(place, system) !== null;
-  return isOwn ? ['To try it on the built-in nodes, remove --system.'] : [];
+  const setting = systemSetting(system, withNodeTimeouts(settingsOf(given), []));
+  if (!isOwn || 'problem' in setting) return [];
+  const words = ['--nodes', cluster.nodes, ...builtInWords(setting.timing)];
+  return [`To try it on the built-in nodes, remove --system and use ${words.join(' ')}.`];
 }
 
 /** Formats a validation issue, prefixed with the flag that caused it if there is one: `--outage: …`. */

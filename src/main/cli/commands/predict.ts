@@ -27,10 +27,10 @@ import { hasNodeTimeouts } from '../../../shared/cluster/nodeTimeouts';
 import { hasClients } from '../../../shared/cluster/load';
 import { formatDistribution } from '../../../shared/delays/distribution';
 import { delayWithFacts } from '../../../terminal/flags/delay';
-import { typedName } from '../../../terminal/commandLine/words';
+import type { SettingFlag } from '../../../terminal/flags/settings';
+import { leastStable } from '../../../shared/systems/elections';
 import { measuredSystemSchema } from '../../../shared/cluster/wantedCluster';
 import { systemIdSchema } from '../../../shared/systems';
-import { modelledCluster } from '../../../terminal/flags/modelledSystem';
 import { remarksOn } from '../../../shared/cluster/remarks';
 import { command, nothing } from '../../../terminal/commandLine/command';
 import {
@@ -47,11 +47,13 @@ import { json } from '../../../terminal/flags/output';
 import { reportUnpredictedFlags } from '../../../terminal/flags/unusedFlags';
 import { withSystemDefaults } from '../../../terminal/flags/systemDefaults';
 import { predictionAsJson, predictionAsText } from '../printed/predict';
+import { withheldIn } from '../printed/withheldVotes';
+import { systemCluster } from './predictedSystem';
 import { note, print } from '../../../terminal/io/output';
 
 const MOST_ELECTIONS = 100_000;
 
-const { timerNoise, timerQuantum, timerPhase, candidateTimeout, nodeTimeout, leader, down } = CELL_FLAGS;
+const { timerNoise, timerQuantum, timerPhase, candidateTimeout, leader, down } = CELL_FLAGS;
 const persist = describeDefault(`${ASSUMED_WRITE.ms} with durability fsync, else 0`, CELL_FLAGS.persist);
 const stall = describeDefault(
   formatDistribution(ASSUMED_STALLS.duration),
@@ -60,17 +62,18 @@ const stall = describeDefault(
     'Duration of a stall that the leader must survive, ms, or empirical:FILE with a log',
   ),
 );
-/** The flags that the models of other systems do not take. */
-const BUILT_IN_FLAGS = {
+/** `--node-timeout`, whose values are read from the typed text once the system is known. */
+const nodeTimeout: SettingFlag = {
+  ...CELL_FLAGS.nodeTimeout,
+  about: `${CELL_FLAGS.nodeTimeout.about}. With --system, also a single number: C=10000`,
+  read: () => undefined,
+};
+const SIMULATED_FLAGS = {
   persist,
   timerNoise,
   timerQuantum,
   timerPhase,
-  ...grouped('Cluster', { nodeTimeout, candidateTimeout, leader }),
-};
-const SIMULATED_FLAGS = {
-  ...BUILT_IN_FLAGS,
-  ...grouped('Cluster', { down }),
+  ...grouped('Cluster', { nodeTimeout, candidateTimeout, leader, down }),
   ...grouped('Disk and timing', { stall }),
 };
 
@@ -107,22 +110,17 @@ export const predict = command({
     'predict --places us-east+london+india --election-timeout 600-1000 --node-timeout A=300-500',
     'predict --nodes 7 --down 2 --stall 400',
     'predict --system etcd --election-timeout 500 --latency 10',
+    'predict --system etcd --pre-vote --node-timeout C=10000',
   ],
-  run({ trials, system: id, ...flags }, _, __, typed) {
-    const unmodelled = id && typed.find((key) => key in BUILT_IN_FLAGS);
-    if (unmodelled !== undefined) {
-      const instead =
-        unmodelled === 'persist'
-          ? `Use raft-lab advise --for ${id} --persist instead.`
-          : 'Omit --system, and give the system’s range with --election-timeout.';
-      throw new LabError(
-        'bad-argument',
-        `${typedName(unmodelled)} applies only to the built-in nodes, not with --system. ${instead}`,
-      );
-    }
+  run({ trials, system: id, ...read }, _, __, ___, texts) {
     const system = measuredSystemSchema.safeParse(id).data;
-    const modelled = id === undefined || system !== undefined ? null : modelledCluster(id, flags, typed);
-    const settings = modelled?.settings ?? clusterOf({ ...flags, system });
+    const ownRanges = id === undefined ? texts.get('nodeTimeout') : undefined;
+    const flags = {
+      ...read,
+      nodeTimeout: ownRanges && CELL_FLAGS.nodeTimeout.read(ownRanges, '--node-timeout'),
+    };
+    const modelled = id === undefined ? null : systemCluster(id, flags, texts);
+    const settings = modelled?.settings ?? clusterOf(flags);
     const given = simulatedSettings(flags, settings, id === undefined);
     requireEnoughNodes('leader-crash', settings.nodes, settings.nodes - (given.down?.length ?? 0));
     const request = { settings, system, elections: trials, seed: flags.seed, ...given };
@@ -135,7 +133,7 @@ export const predict = command({
             {
               system: id,
               setting: modelled.setting,
-              spurious: expectedSpurious(settings, null, modelled.setting.elections, given),
+              spurious: expectedSpurious(settings, null, leastStable(modelled.setting.elections), given),
             },
             asked,
             null,
@@ -154,6 +152,8 @@ export const predict = command({
               (links, { elections, seed }) =>
                 predictionOf({ ...request, settings: links, elections, seed }).simulated,
             );
+    const withheld = withheldIn(request, id, modelled?.setting.elections);
+    if (flags.json) for (const sentence of withheld) note(sentence);
     // A recommendation answers the warnings about these settings.
     if (id === undefined && !recommendation?.badDay) {
       for (const { level, text } of remarksOn(settings)) if (level === 'warning') note(text);
@@ -164,7 +164,8 @@ export const predict = command({
         {
           ...request,
           system: id,
-          rules: modelled?.setting.elections,
+          rules: system === undefined ? modelled?.setting.elections : undefined,
+          withheld,
           assumesHeartbeat: id === undefined && flags.heartbeat === undefined,
           caveats,
         },

@@ -55,6 +55,8 @@ interface Asked extends Omit<PredictRequest, 'system'>, SimulatedSettings {
   /** Whether the heartbeat interval is a default of the built-in nodes that nobody entered. */
   readonly assumesHeartbeat: boolean;
   readonly caveats: RateCaveats;
+  /** The warning on votes that a member's minimum timeout withholds, if any. */
+  readonly withheld: readonly string[];
 }
 
 /** Formats a prediction: the recommendation with its table if there is one, or else the figures of these settings. */
@@ -73,6 +75,7 @@ export function predictionAsText(
   );
   const failure = timedFailureOf(system === undefined ? {} : SYSTEMS[system]);
   return blocksAsText([
+    text(asked.withheld, 'warn'),
     text(siteLossWarning(settings), 'warn'),
     recommendation === null
       ? [lead({ text: `Leader ${failure}`, detail: setting }), figureBlocks(prediction, asked)]
@@ -145,7 +148,7 @@ function figureBlocks({ theory, assumptions, simulated, spurious }: Prediction, 
         ...notes('', spurious.basis),
       ]),
     ),
-    hasNodeTimeouts(asked.settings) && text(NO_RECOMMENDATION, 'soft'),
+    system === undefined && hasNodeTimeouts(asked.settings) && text(NO_RECOMMENDATION, 'soft'),
     system !== undefined && text(`For recommended timeouts, run raft-lab advise --for ${system}.`, 'soft'),
   );
 }

@@ -1,0 +1,65 @@
+import { preferLeaders } from '../../../lab/predict/preferLeaders';
+import { crashesIfAny } from '../../../lab/predict/predictedCrashes';
+import { nodeTimeoutWords, preferredNodes } from '../../../shared/cluster/nodeTimeouts';
+import type { ClusterSettings } from '../../../shared/cluster/settings';
+import { SAME_MINIMUM, withheldVotes, withheldVotesInWords } from '../../../shared/cluster/withheldVotes';
+import { asExperimentFields } from '../../../shared/experiment/liveSettings';
+import { timeoutsOf } from '../../../shared/predict/advice';
+import { clusterEnvironment } from '../../../shared/predict/adviceInputs';
+import type { PredictRequest, SimulatedSettings } from '../../../shared/predict/prediction';
+import { whoWins } from '../../../shared/results/whoWins';
+import { SYSTEMS, type SystemId } from '../../../shared/systems';
+import { configuredTimeoutMs, type ElectionRules } from '../../../shared/systems/elections';
+
+const SAME_TIMEOUT = 'Give every member the same timeout.';
+const ETCD_TOOLS =
+  'To choose the leader, use etcdctl move-leader; a member that must never lead can be a learner.';
+
+/**
+ * Returns the warning of `predict` on votes that a member's minimum withholds, and then its remedy; empty if none are.
+ *
+ * @param rules the election rules of the system `id`
+ */
+export function withheldIn(
+  request: PredictRequest & SimulatedSettings,
+  id: SystemId | undefined,
+  rules: ElectionRules | undefined,
+): string[] {
+  const settings = {
+    ...request.settings,
+    ...(rules && { electionTimeoutMinMs: configuredTimeoutMs(rules) }),
+  };
+  const withheld = withheldVotes(settings, request.down);
+  if (withheld === null) return [];
+  const problem = withheldVotesInWords(withheld, settings, { system: id && SYSTEMS[id].name });
+  if (id === undefined) return [problem, `${SAME_MINIMUM} ${workingRanges(request)}`.trim()];
+  return [problem, id === 'etcd' || id === 'k3s' ? `${SAME_TIMEOUT} ${ETCD_TOOLS}` : SAME_TIMEOUT];
+}
+
+/** Names flags that keep the preference of these ranges, with the share that they reach; '' without a simulation. */
+function workingRanges(request: PredictRequest & SimulatedSettings): string {
+  const { elections, seed, down = [] } = request;
+  const preferred = preferredNodes(request.settings).filter((node) => !down.includes(node));
+  if (elections === 0 || preferred.length === 0) return '';
+  const settings = preferLeaders(request.settings, preferred, request);
+  const crashes = crashesIfAny(timeoutsOf(settings), clusterEnvironment(settings, request), {
+    elections,
+    seed,
+  });
+  const subject = { kind: 'leader-crash', ...asExperimentFields(settings, { down: [...down] }) } as const;
+  const share = crashes && whoWins(subject, crashes.summary, { isPredicted: true })?.preference;
+  return share ? `With ${flagsOf(settings)}, ${share}.` : '';
+}
+
+function flagsOf({
+  electionTimeoutMinMs,
+  electionTimeoutMaxMs,
+  heartbeatMs,
+  nodeTimeouts,
+}: ClusterSettings): string {
+  const own = nodeTimeoutWords(nodeTimeouts ?? []).map((range) => `--node-timeout ${range}`);
+  return [
+    `--election-timeout ${electionTimeoutMinMs}-${electionTimeoutMaxMs} --heartbeat ${heartbeatMs}`,
+    ...own,
+  ].join(' ');
+}
