@@ -8,7 +8,8 @@ import { hasClients, loadInWords } from '../cluster/load';
 
 /**
  * This file defines the metrics of runs and sweep cells. The terminal, the window, reports, sweep maps and cells.csv
- * all read its table, so a new metric needs only an entry there.
+ * all read its table. A new metric needs an entry there, and its value in `RunSummary` unless that has it already. Its
+ * columns must come last in cells.csv (`trailingColumns` in lab/sweep/cellsCsv.ts), or they move the released ones.
  */
 
 export interface Reading {

@@ -7,7 +7,8 @@ export { SETTING_IDS, type SettingId } from './setting';
 
 /**
  * The label, syntax and meaning of each experiment setting. Forms, flags, sweeps, CSV columns and reports read this
- * table. To add a setting, define it in one of the three tables merged here and add its id to SETTING_IDS.
+ * table. A new setting needs a definition in one of the three tables merged here, and its id in SETTING_IDS.
+ * docs/architecture.md lists the rest: its schema, its form field, and what a running cluster needs.
  */
 export const SETTINGS: Readonly<Record<SettingId, Setting>> = {
   ...CLUSTER_SETTINGS,
