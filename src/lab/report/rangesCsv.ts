@@ -12,6 +12,7 @@ import { rangesTable } from '../../shared/pools/tables';
 import { bestMeasured, chosenRange, type JudgedRange } from '../../shared/predict/measuredRanges';
 import { damageInWords } from '../../shared/results/runs/comparison';
 import { hasUnknownSettings, type PooledTrials } from '../../shared/results/runs/run';
+import { whyUnused } from '../../shared/settings/unused';
 import { competingCells } from '../../shared/sweep/preferredCells';
 import { forecastOf, sampleForEachOf } from '../predict/forecast';
 import { stabilityOf } from '../predict/stability';
@@ -117,7 +118,7 @@ async function readSource(
 /** Returns a pool as a contestant. A sweep's cell takes part as in that sweep, so that both name the same range. */
 function judgedOf(pool: Pool, results: readonly Stored[]): JudgedRange | null {
   const { inSweep } = results.find(({ id }) => id === pool.id) ?? {};
-  return inSweep === null
+  return inSweep === null || whyUnused('electionTimeout', [pool.experiment]) !== null
     ? null
     : judgedRange(pool, inSweep ?? stabilityOf(clusterOf(pool.experiment)), null);
 }

@@ -15,6 +15,7 @@ import { axisLook, axisTitle, headlinesOf, cellSettings } from '../../shared/swe
 import { DEFAULT_THRESHOLDS } from '../../shared/sweep/thresholds';
 import { machinesInWords } from '../../shared/sweep/machines';
 import { KIND_WORDS } from '../../shared/experiment/experimentKinds';
+import { remarksOnSettings } from '../../shared/sweep/settingRemarks';
 import { formatJson } from '../runs/jsonFile';
 import { loadSweep, sweepInfo } from '../sweep/library';
 import { readSweepFile, type SweepFile } from '../sweep/sweepFiles';
@@ -63,6 +64,7 @@ export function sweepReportPage({ name, tags, note, damage, file, data }: SweepR
     blocks: [
       found.slice(0, 1).map(({ metric, knee }) => lead(metricSpread(data, metric, knee))),
       text([
+        ...remarksOnSettings(sweep),
         unknownOutcomesInSweep(cells),
         ...skippedInSweep(cells),
         ...remarksOnSweep(data),

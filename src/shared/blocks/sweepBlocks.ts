@@ -15,6 +15,7 @@ import { caveatsOf, preferredCells, rangeAxis, whyNonePreferred } from '../sweep
 import { axisLook, axisTitle, headlinesOf } from '../sweep/readings';
 import type { Sweep } from '../sweep/sweep';
 import type { SweepCell, SweepData } from '../sweep/sweepData';
+import { linesWithEffect } from '../sweep/unusedAxes';
 import { blocksOf, facts, numbers, section, text, type Block, type Cell } from './blocks';
 
 /** The axes to search for the smallest timeout that keeps spurious elections rare, in order of preference. */
@@ -140,11 +141,12 @@ export function kneeSections({ sweep, cells }: SweepData): Block[] {
     TIMEOUT_AXES.map((id) => axes.findIndex(({ parameter }) => parameter === id)).find((axis) => axis >= 0) ??
     -1;
   const axis = axes[along];
-  if (axis === undefined || countsElections(sweep)) return [];
+  const lines = linesWithEffect(sweep, along);
+  if (axis === undefined || lines.length === 0 || countsElections(sweep)) return [];
   const wishes = WISHES.filter(([id]) => headlinesOf(sweep).some((metric) => metric.id === id));
   return blocksOf(
     wishes.map(([, criterion, words]) => {
-      const found = kneesOf(axes, cells, along, criterion).map(({ places, certain }) => {
+      const found = kneesOf(axes, cells, along, criterion, lines).map(({ places, certain }) => {
         const others = axes.flatMap((other, i) => (i === along ? [] : [inWords(other, places[i] ?? 0)]));
         const place = places[along] ?? null;
         const from = place === null ? 'at none of these values' : `from ${axis.values[place] ?? ''} upwards`;

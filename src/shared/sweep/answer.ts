@@ -5,8 +5,10 @@ import { effectInWords, type SweepAnswer } from './effect';
 import { experimentOfCell, gridSize } from './grid';
 import { axesAcross, labelOf, linesAlong, linesInWords } from './lines';
 import { caveatsOf, preferredCells, rangeAxis, whyNonePreferred, type PreferredCell } from './preferredCells';
+import { remarksOnSettings } from './settingRemarks';
 import type { Sweep } from './sweep';
 import type { SweepCell } from './sweepData';
+import { unusedAxisInWords } from './unusedAxes';
 
 /** With more ranges than this, the headline gives only the shortest and the longest. */
 const MOST_RANGES = 4;
@@ -23,8 +25,21 @@ export function sweepAnswer(
   metric: Metric,
 ): SweepAnswer | null {
   const along = rangeAxis(sweep);
-  const answer = along === null ? effectInWords(sweep, cells, metric) : rangesInWords(sweep, cells, along);
-  return answer && { ...answer, why: `${answer.why} ${basisOf(sweep)}` };
+  const answer =
+    along === null
+      ? (effectInWords(sweep, cells, metric) ?? withoutEffect(sweep))
+      : rangesInWords(sweep, cells, along);
+  if (answer === null) return null;
+  const remarks = remarksOnSettings(sweep).filter((sentence) => sentence !== answer.why);
+  return { ...answer, why: [answer.why, ...remarks, basisOf(sweep)].join(' ') };
+}
+
+function withoutEffect(sweep: Sweep): SweepAnswer | null {
+  const unused = sweep.axes.flatMap(({ values }, along) =>
+    values.length > 1 ? [unusedAxisInWords(sweep, along)] : [],
+  );
+  const [why = null] = unused;
+  return why === null || unused.includes(null) ? null : { headline: 'No value is recommended.', why };
 }
 
 /** Says how a sweep's figures came about, and warns if its settings flatter large clusters. */

@@ -3,9 +3,10 @@ import { DEFAULT_GOAL } from '../predict/advice';
 import type { Metric, Reading } from '../results/metrics';
 import { readingParts } from '../results/metricWords';
 import { placesOf } from './grid';
-import { labelOf, linesAlong, linesInWords, valueInWords } from './lines';
+import { labelOf, linesInWords, valueInWords } from './lines';
 import type { Sweep } from './sweep';
 import type { SweepCell } from './sweepData';
+import { linesWithEffect } from './unusedAxes';
 
 /**
  * Confidence intervals are stretched by this factor before two count as apart. A sweep compares many pairs of cells, and
@@ -36,16 +37,17 @@ interface Course {
   readonly words: string;
 }
 
-/** Describes how `metric` changes with a sweep's first varied setting. Returns null if no line has two values. */
+/** Describes how `metric` changes with a sweep's first varied setting that matters. Null if no line has two values. */
 export function effectInWords(
-  { axes }: Sweep,
+  sweep: Sweep,
   cells: readonly (SweepCell | null)[],
   metric: Metric,
 ): SweepAnswer | null {
-  const along = axes.findIndex(({ values }) => values.length > 1);
+  const { axes } = sweep;
+  const along = axes.findIndex(({ values }, i) => values.length > 1 && linesWithEffect(sweep, i).length > 0);
   const axis = axes[along];
   if (axis === undefined) return null;
-  const courses = linesAlong(axes, along).flatMap((line) => {
+  const courses = linesWithEffect(sweep, along).flatMap((line) => {
     const points = line.flatMap((cell) => {
       const summary = cells[cell]?.summary;
       const reading = summary !== undefined && summary.trials > 0 ? metric.read(summary) : null;

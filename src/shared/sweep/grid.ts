@@ -124,3 +124,15 @@ export function experimentOfCell(...where: Parameters<typeof cellOf>): Experimen
   const resolved = cellOf(...where);
   return 'experiment' in resolved ? resolved.experiment : null;
 }
+
+/** Caches each sweep's cell experiments, whose validation would dominate every update of a running sweep. */
+const experiments = new WeakMap<Grid, readonly (Experiment | null)[]>();
+
+/** Returns `experimentOfCell` for every cell, by cell number. */
+export function cellExperiments(sweep: Grid): readonly (Experiment | null)[] {
+  const all =
+    experiments.get(sweep) ??
+    Array.from({ length: gridSize(sweep.axes) }, (_, cell) => experimentOfCell(sweep, cell));
+  experiments.set(sweep, all);
+  return all;
+}

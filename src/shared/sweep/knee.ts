@@ -61,14 +61,16 @@ export const FEW_CALCULATED_SPURIOUS: KneeCriterion = {
  *
  * @param cells all cells of the grid, indexed by cell number
  * @param along 0-based index of the axis to search
+ * @param lines the lines along that axis to search; all by default
  */
 export function kneesOf(
   axes: readonly SweepAxis[],
   cells: readonly (SweepCell | null)[],
   along: number,
   criterion: KneeCriterion,
+  lines = linesAlong(axes, along),
 ): Knee[] {
-  return linesAlong(axes, along).map((numbers) => {
+  return lines.map((numbers) => {
     const places = placesOf(axes, numbers[0] ?? 0);
     const line = numbers.map((cell) => ({
       place: placesOf(axes, cell)[along] ?? 0,

@@ -10,6 +10,7 @@ import { preferredCells, rangeAxis, whyNonePreferred } from './preferredCells';
 import type { Sweep } from './sweep';
 import { axisLook } from './readings';
 import { thresholdUnit, thresholdWords, type Thresholds } from './thresholds';
+import { linesWithEffect, unusedAxisInWords } from './unusedAxes';
 
 /** The cells to outline on a sweep's heat map, with a legend label and a caption. */
 export interface KneeLook {
@@ -40,8 +41,10 @@ export function kneeLook(
   const axis = axes[along];
   const criterion = criterionOf(metric, thresholds);
   if (axis === undefined || criterion === null) return NOTHING;
-  const knees = kneesOf(axes, cells, along, criterion).flatMap(({ cell, certain }) =>
-    cell === null ? [] : [[cell, certain || criterion.kind === 'least'] as const],
+  const unused = unusedAxisInWords(sweep, along);
+  if (unused !== null) return { ...NOTHING, sentence: `Nothing is outlined. ${unused}` };
+  const knees = kneesOf(axes, cells, along, criterion, linesWithEffect(sweep, along)).flatMap(
+    ({ cell, certain }) => (cell === null ? [] : [[cell, certain || criterion.kind === 'least'] as const]),
   );
   const costly =
     criterion.kind === 'least' &&

@@ -4,12 +4,13 @@ import { chosenRange, judgeRanges, measuredFigures, type JudgedRange } from '../
 import { timeoutsOf } from '../predict/advice';
 import { risksOf } from '../predict/stability';
 import { isNarrow, SAME_P99, WORSE_P99 } from '../results/rangeRule';
+import { inSentence } from '../settings/describe';
 import type { SettingId } from '../settings/settings';
-import { experimentOfCell, gridSize } from './grid';
-import { linesAlong } from './lines';
+import { cellExperiments } from './grid';
 import { metricsOf } from './readings';
 import type { Sweep } from './sweep';
 import type { SweepCell } from './sweepData';
+import { linesWithEffect, unusedAxisInWords } from './unusedAxes';
 
 const RANGE_AXES: readonly SettingId[] = ['electionTimeout', 'timeoutWidth', 'electionTimeoutMax'];
 
@@ -49,14 +50,14 @@ export function preferredCells(sweep: Sweep, cells: readonly (SweepCell | null)[
  * timeouts tend to win on failover time, so those below the base's minimum are left out if that minimum was tried.
  */
 export function competingCells(sweep: Sweep, cells: readonly (SweepCell | null)[]): JudgedCell[][] {
-  const { axes, base } = sweep;
+  const { base } = sweep;
   const along = rangeAxis(sweep);
   if (along === null) return [];
   const baseMinMs = base.cluster.electionTimeoutMinMs;
-  return linesAlong(axes, along).map((numbers) => {
+  return linesWithEffect(sweep, along).map((numbers) => {
     const line = numbers.flatMap((number) => {
       const cell = cells[number];
-      const experiment = cell ? experimentOf(sweep, cell.cell) : null;
+      const experiment = cell ? cellExperiments(sweep)[cell.cell] : null;
       return cell && experiment ? judged(cell, experiment) : [];
     });
     const hasBase = line.some(({ timeouts, isFragile }) => timeouts.minMs === baseMinMs && !isFragile);
@@ -96,23 +97,12 @@ function judged({ cell, summary }: SweepCell, experiment: Experiment): JudgedCel
   };
 }
 
-/** Caches each sweep's cell experiments, whose validation would dominate every update of a running sweep. */
-const experiments = new WeakMap<Sweep, readonly (Experiment | null)[]>();
-
-function experimentOf(sweep: Sweep, cell: number): Experiment | null {
-  const all =
-    experiments.get(sweep) ??
-    Array.from({ length: gridSize(sweep.axes) }, (_, each) => experimentOfCell(sweep, each));
-  experiments.set(sweep, all);
-  return all[cell] ?? null;
-}
-
 /** Explains why a sweep over timeout ranges has no preferred cell. */
 export function whyNonePreferred(sweep: Sweep): string {
-  const ranges = Array.from(
-    { length: gridSize(sweep.axes) },
-    (_, cell) => experimentOf(sweep, cell)?.cluster ?? [],
-  );
+  const along = rangeAxis(sweep);
+  const unused = along === null ? null : unusedAxisInWords(sweep, along);
+  if (unused !== null) return inSentence(unused);
+  const ranges = cellExperiments(sweep).map((experiment) => experiment?.cluster ?? []);
   const areNarrow = ranges
     .flat()
     .every(({ electionTimeoutMinMs: minMs, electionTimeoutMaxMs: maxMs }) => isNarrow(minMs, maxMs - minMs));

@@ -4,7 +4,7 @@ import { shortestRange } from '../../shared/cluster/nodeTimeouts';
 import { usualHeartbeatMs } from '../../shared/cluster/settings';
 import { splitJitter, withJitter } from '../../shared/delays/jitter';
 import { settingsOf } from '../../shared/experiment/liveSettings';
-import { experimentOfCell, gridSize, withProportionalHeartbeat } from '../../shared/sweep/grid';
+import { withProportionalHeartbeat, cellExperiments } from '../../shared/sweep/grid';
 import { typedName } from '../commandLine/words';
 import { LabError } from '../../shared/basics/errors';
 import { MAX_TRIALS, type Experiment } from '../../shared/experiment/experiment';
@@ -103,10 +103,7 @@ export function withFlags(sweep: Sweep, flags: Partial<SweepValues>): Sweep {
 }
 
 export function experimentsOf(sweep: Sweep): Experiment[] {
-  return Array.from(
-    { length: gridSize(sweep.axes) },
-    (_, cell) => experimentOfCell(sweep, cell) ?? [],
-  ).flat();
+  return cellExperiments(sweep).flatMap((experiment) => experiment ?? []);
 }
 
 /** Fixes the heartbeat at half the lowest minimum of any node in any cell, since a node's own range does not scale. */

@@ -40,6 +40,22 @@ describe('the Experiments screen', () => {
     expect(text()).not.toContain('parallel clusters');
   });
 
+  it('says in the form that an axis has no effect', async () => {
+    const { text } = await experiments();
+    expect(text()).not.toContain('has no effect');
+    const sweep = `
+      base: { engine: simulation, cluster: { places: { sites: [us-east, london, india] } } }
+      axes: [{ parameter: latency, values: [1, 50] }]`;
+    const input = document.querySelector<HTMLInputElement>(
+      'input[type="file"][aria-label="Sweep or experiment file"]',
+    )!;
+    Object.defineProperty(input, 'files', { value: [new File([sweep], 'sites.yaml')], configurable: true });
+    input.dispatchEvent(new Event('change'));
+    await eventually(() => {
+      expect(text()).toContain('Varying latency has no effect');
+    });
+  });
+
   it('fills in a map two clicks from launch, cell by cell, and outlines the recommended ranges', async () => {
     const { button, pass, text } = await experiments();
     await click(button('How wide must the range be?'));

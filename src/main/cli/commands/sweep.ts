@@ -36,6 +36,9 @@ import { reportUnusedFlags } from '../../../terminal/flags/unusedFlags';
 import { withSystemDefaults } from '../../../terminal/flags/systemDefaults';
 import { skippedInSweep } from '../../../shared/experiment/skippedFaults';
 import { remarksOnSweep } from '../../../shared/blocks/machineRemarks';
+import { SETTING_IDS } from '../../../shared/settings/settings';
+import { remarksOnSettings } from '../../../shared/sweep/settingRemarks';
+import { typedName } from '../../../terminal/commandLine/words';
 import { progressInWords, sweepAsJson, sweepAsLines, sweepAsMap } from '../printed/sweep';
 import { EXIT_INTERRUPTED, onInterrupt } from '../../../terminal/io/interrupt';
 import { EXIT_FAILED, note, print } from '../../../terminal/io/output';
@@ -90,6 +93,8 @@ export const sweep = command({
         flags.persist !== undefined ||
         (source !== null && statesWriteTime(source.text, source.path));
       for (const repair of log.repairs) note(repair);
+      const flagged = SETTING_IDS.filter((id) => typed.includes(id));
+      for (const remark of remarksOnSettings(log.sweep, typedName, flagged)) note(remark);
       return await runAndPrint(
         log,
         flags.json,

@@ -30,6 +30,7 @@ import {
   withFast,
   withFlushes,
 } from '../../../shared/experiment/chargedWrites';
+import { remarksOnSettings } from '../../../shared/sweep/settingRemarks';
 
 const form = useDraftStore();
 const sweeps = useSweepStore();
@@ -63,6 +64,7 @@ const crowded = computed(() => {
   const load = form.reading.sweep === null ? mostPerSecond(base.cluster) : mostClientLoad(form.reading.sweep);
   return crowdedRemark(base, load);
 });
+const remarks = computed(() => (form.reading.sweep === null ? [] : remarksOnSettings(form.reading.sweep)));
 const blocked = computed(() => sweeps.blocked ?? form.unready);
 
 function start(): void {
@@ -123,6 +125,9 @@ function rename(event: Event): void {
           />
         </ul>
         <p v-if="form.reading.problem" class="error-text small" role="alert">{{ form.reading.problem }}</p>
+        <p v-for="remark in remarks" :key="remark" class="faint small warning-text" role="status">
+          {{ remark }}
+        </p>
       </section>
       <section class="stack" aria-label="Trial">
         <h3 class="spread-row soft">Trial</h3>

@@ -1,11 +1,8 @@
 import type { MeasuredSystem } from '../../../shared/cluster/wantedCluster';
 import { EXPERIMENT_KINDS, type ExperimentKind } from '../../../shared/experiment/experimentKinds';
 import { SETTINGS, type SettingId } from '../../../shared/settings/settings';
+import { LOAD_DETAILS } from '../../../shared/settings/unused';
 import { whyNotKind, whyNotSet, whyNotSetAt } from '../../../shared/systems/support';
-
-/** Settings that refine the client load, and so apply only to systems that accept a load. */
-
-const LOAD_DETAILS: readonly SettingId[] = ['arrivals', 'valueSize', 'reads', 'keySkew'];
 
 /** Example axis values for other Raft systems, replacing default examples that those systems reject. */
 const SYSTEM_EXAMPLES: Partial<Record<SettingId, string>> = {

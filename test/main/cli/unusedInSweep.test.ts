@@ -1,0 +1,42 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { parse } from 'csv-parse/sync';
+import { expect, it, onTestFinished } from 'vitest';
+import { rangesCsv } from '../../../src/lab/report/rangesCsv';
+import { raftLab } from './raftLab';
+
+async function sweep(flags: string) {
+  const out = await mkdtemp(join(tmpdir(), 'unused-'));
+  onTestFinished(() => rm(out, { recursive: true, force: true }));
+  return raftLab(`sweep --engine simulation --concurrency 1 --trials 300 ${flags} --out`, out);
+}
+
+it('a sweep over a range that no node has runs, but recommends none, nor does its table of ranges', async () => {
+  const { code, out, err } = await sweep(
+    '--json --nodes 3 --latency 15 --node-timeout A+B+C=150-800 --vary election-timeout=150-300,150-900',
+  );
+  expect(code).toBe(0);
+  expect(err).toContain('Varying election timeout has no effect: every running node has its own range.');
+  const { recommended, folder } = JSON.parse(out);
+  expect(recommended).toEqual([]);
+  const { content } = await rangesCsv([{ kind: 'sweep', folder }], '0');
+  const rows = parse<Record<string, string>>(content, { columns: true });
+  expect(rows.map((row) => row['recommended'])).toEqual(['', '']);
+});
+
+it('a sweep names a flag without effect once', async () => {
+  const { err } = await sweep(
+    '--places us-east+london+india --latency 5 --election-timeout 900-1800 --node-timeout A+B+C=1000-2000 --vary loss=0,1%',
+  );
+  expect(err.match(/\S+ has no effect/g)).toEqual([
+    '--election-timeout has no effect',
+    '--latency has no effect',
+  ]);
+});
+
+it('a sweep over ranges per node says which heartbeat it keeps, unless a flag sets it', async () => {
+  const flags = '--vary node-timeouts=none,A=100-120';
+  expect((await sweep(flags)).err).toContain('it is 75 ms where the lowest minimum is 100 ms');
+  expect((await sweep(`${flags} --heartbeat 75`)).err).not.toContain('lowest minimum');
+});
