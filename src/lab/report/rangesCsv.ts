@@ -11,6 +11,7 @@ import { rangesTable } from '../../shared/pools/tables';
 import { bestMeasured, chosenRange, type JudgedRange } from '../../shared/predict/measuredRanges';
 import { damageInWords } from '../../shared/results/runs/comparison';
 import { hasUnknownSettings, type PooledTrials } from '../../shared/results/runs/run';
+import { whyUnused } from '../../shared/settings/unused';
 import { competingCells } from '../../shared/sweep/preferredCells';
 import { forecastOf, sampleForEachOf } from '../predict/forecast';
 import { stabilityIn } from '../predict/stability';
@@ -116,7 +117,9 @@ async function readSource(
 /** Returns a pool as a contestant. A sweep's cell takes part as in that sweep, so that both name the same range. */
 function judgedOf(pool: Pool, results: readonly Stored[]): JudgedRange | null {
   const { inSweep } = results.find(({ id }) => id === pool.id) ?? {};
-  return inSweep === null ? null : judgedRange(pool, inSweep ?? stabilityIn(pool.experiment), null);
+  return inSweep === null || whyUnused('electionTimeout', [pool.experiment]) !== null
+    ? null
+    : judgedRange(pool, inSweep ?? stabilityIn(pool.experiment), null);
 }
 
 /** Requires results to have distinct ids and the same task, whose trials involve an election. */
