@@ -1,6 +1,8 @@
 import { LabError } from '../basics/errors';
 import { duration, plural } from '../basics/format';
+import { plainLine } from '../basics/plainLine';
 import { LONGEST_DELAY_MS } from './distribution';
+import { differenceInWords, jobInWords, rankedIfDifferent } from './fioComparison';
 import { fioJobsIn, type FioJob, type FioLatency } from './fioReport';
 import { histogramCount, mergedBuckets, type Bucket } from './histogram';
 import type { DelayRole, Measured } from './measured';
@@ -13,57 +15,82 @@ const NOMINAL_COUNT = 100;
 /** fio's output must include at least this percentile. Otherwise too many values would be spread up to the maximum. */
 const TAIL_PERCENT = 99;
 
+/** A job with its position in the file, from 1. */
+interface NumberedJob extends FioJob {
+  readonly number: number;
+}
+
 /**
- * Parses fio output into one histogram of the sync latencies of all jobs. Returns null if the text is not from fio.
+ * Parses fio output into a histogram of sync latencies: those of all jobs, or of the slowest if the jobs clearly
+ * differ. Returns null if the text is not from fio.
  *
- * @param wanted the name of one job, or `write` to read write latencies
+ * @param wanted a job's name or number; `write` for write latencies, or `write:2` for those of one job
  * @throws LabError `bad-file`
  */
 export function readFioOutput(text: string, role: DelayRole, wanted?: string): Measured | null {
-  const all = fioJobsIn(text);
-  if (all === null) return null;
+  const all = fioJobsIn(text)?.map((job, at) => ({ ...job, number: at + 1 }));
+  if (all === undefined) return null;
   if (role === 'latency')
     throw refusal('This is fio output, which measures a disk. For network latency, use ping.');
   if (all.length === 0)
     throw refusal('This fio output has no readable results. Use --output-format=normal or json.');
-  const jobs = jobsNamed(all, wanted);
-  const isOfWrites = wanted === WRITES && !all.some(({ name, sync }) => name === WRITES && sync !== null);
-  const latencies = jobs.flatMap(({ sync, write, hasSyncedWrites }) => {
-    return (isOfWrites ? write : (sync ?? (hasSyncedWrites ? write : null))) ?? [];
+  const isOfWrites =
+    wanted?.split(':')[0] === WRITES && !all.some(({ name, sync }) => name === wanted && sync !== null);
+  const jobs = jobsWanted(all, isOfWrites && wanted !== WRITES ? wanted.slice(WRITES.length + 1) : wanted);
+  const measured = jobs.flatMap((job) => {
+    const { name, number, sync, write, hasSyncedWrites } = job;
+    const latency = isOfWrites ? write : (sync ?? (hasSyncedWrites ? write : null));
+    if (latency === null) return [];
+    const label = `job ${number}${name === '' ? '' : ` (${name})`}`;
+    const buckets = mergedBuckets(bucketsOf(latency));
+    return [{ ...latency, label, number, buckets, isSync: latency === sync }];
   });
-  if (latencies.length === 0) {
+  if (measured.length === 0) {
     throw refusal(
       `This fio output has no sync latencies: it ran without --fdatasync or --fsync, or is older than 3.5. Run ${COMMAND} on the disk that holds the log. If it ran with --sync=1, each write includes a sync: use empirical:FILE#${WRITES}.`,
     );
   }
-  const buckets = mergedBuckets(latencies.flatMap(bucketsOf));
-  const count = latencies.every((latency) => latency.count !== null) ? histogramCount(buckets) : null;
-  const noun = jobs.some(({ sync }) => sync !== null && latencies.includes(sync)) ? 'sync' : 'write';
+  const ranked = rankedIfDifferent(measured);
+  const used = ranked?.slice(0, 1) ?? measured;
+  const buckets = mergedBuckets(used.flatMap(bucketsOf));
+  const count = used.every((job) => job.count !== null) ? histogramCount(buckets) : null;
+  const noun = used.some(({ isSync }) => isSync) ? 'sync' : 'write';
   const values = count === null ? `${noun}s` : plural(count, noun);
-  const of = latencies.length > 1 ? `${latencies.length} fio jobs` : 'fio';
-  const skipped = jobs.length - latencies.length;
+  const of = used.length > 1 ? `${used.length} fio jobs` : all.length > 1 ? `fio ${used[0]?.label}` : 'fio';
+  const skipped = jobs.length - measured.length;
   const notes = [
+    ...(ranked === null ? [] : differenceInWords(ranked)),
     isOfWrites && 'these include a sync only if fio ran with --sync=1',
     !isOfWrites && noun === 'write' && 'each includes a sync, because fio ran with --sync',
     skipped > 0 && `${plural(skipped, 'job')} without ${noun}s skipped`,
     count === null && `their count is not in the file (assumed: ${NOMINAL_COUNT})`,
-    latencies.some(({ maxMs }) => maxMs === null) && 'the maximum is missing, so the tail may be longer',
+    used.some(({ maxMs }) => maxMs === null) && 'the maximum is missing, so the tail may be longer',
   ];
+  const names = new Set(all.map(({ name }) => name));
+  const choices = ranked?.map((job) => ({
+    // A job's name takes precedence over a number, so a leading zero keeps the two apart.
+    value: `${isOfWrites ? `${WRITES}:` : ''}${names.has(String(job.number)) ? '0' : ''}${job.number}`,
+    name: plainLine(jobInWords(job)),
+  }));
   return {
     delay: { kind: 'histogram', buckets },
     facts: count === null ? {} : { count },
     isRoundTrip: false,
     what: `${values} of ${of}, the longest ${duration(buckets.at(-1)?.toMs ?? null)}`,
     notes: notes.filter((note) => note !== false),
+    ...(choices && { choices }),
   };
 }
 
-function jobsNamed(jobs: readonly FioJob[], wanted?: string): readonly FioJob[] {
+function jobsWanted(jobs: readonly NumberedJob[], wanted?: string): readonly NumberedJob[] {
   const named = jobs.filter(({ name }) => name === wanted);
   if (named.length > 0) return named;
   if (wanted === undefined || wanted === WRITES || wanted === 'sync') return jobs;
+  const numbered = /^\d+$/.test(wanted) ? jobs[Number(wanted) - 1] : undefined;
+  if (numbered !== undefined) return [numbered];
   const names = [...new Set(jobs.map(({ name }) => name))];
-  throw refusal(`There is no job ${wanted}. Available jobs: ${names.join(', ')}.`);
+  const numbers = jobs.length > 1 ? ` A number from 1 to ${jobs.length} also selects one.` : '';
+  throw refusal(`There is no job ${wanted}. Available jobs: ${names.join(', ')}.${numbers}`);
 }
 
 function bucketsOf({ minMs, maxMs, count, percentiles, bins }: FioLatency): Bucket[] {

@@ -37,8 +37,10 @@ export function fioJobsIn(text: string): FioJob[] | null {
 }
 
 function jobsInText(text: string): FioJob[] {
-  const blocks = text.split(/^(?=.*\(groupid=\d+, jobs=\d+\))/m, MAX_FIO_REPORTS + 1);
+  const blocks = text.split(/^(?=.*\(groupid=\d+, jobs=\d+\))/m, MAX_FIO_REPORTS + 1).flatMap(excerptsIn);
   checkReports(blocks.length);
+  // Runs in containers share a process id, so the line that starts a run tells them apart.
+  let run = 0;
   return latest(
     blocks.flatMap((block, at) => {
       const [, name, pid] = /(?<!\S)(\S+|All clients): \(groupid=(?:.{0,200}?pid=(\d+))?/.exec(block) ?? [];
@@ -49,11 +51,19 @@ function jobsInText(text: string): FioJob[] {
       const sync = latencyInText(block, 'sync', firstPositive(fsyncs, fdatasyncs, writes));
       const [, ofWrites = ''] = block.split(/\bwrite ?: (?=IOPS|io)/);
       const write = latencyInText(ofWrites, 'clat', firstPositive(writes, oldWrites));
-      if (name === undefined && sync === null && write === null) return [];
       const job = { name: name ?? '', sync, write, hasSyncedWrites: false };
-      return [[`${job.name} ${pid ?? `#${at}`}`, job] as const];
+      const key = `${run} ${job.name} ${pid ?? `#${at}`}`;
+      if (/\bStarting \d+ (?:process|thread)/.test(block)) run += 1;
+      return name === undefined && sync === null && write === null ? [] : [[key, job] as const];
     }),
   );
+}
+
+/** Splits a text before each further section on syncs: excerpts of several runs are often pasted without headers. */
+function excerptsIn(block: string): string[] {
+  const start = /\bsync \(\w+\): min=/.test(block) ? /\b(?=sync \(\w+\): min=)/ : /\b(?=sync percentiles \()/;
+  const [head = '', first = '', ...further] = `\n${block}`.split(start, MAX_FIO_REPORTS + 2);
+  return [head + first, ...further];
 }
 
 function checkReports(count: number): void {
@@ -62,7 +72,26 @@ function checkReports(count: number): void {
 
 /** Keeps each job's last report. With --status-interval, fio reports a job repeatedly with cumulative values. */
 function latest(reports: readonly (readonly [key: string, job: FioJob])[]): FioJob[] {
-  return [...new Map(reports).values()];
+  const jobs: FioJob[] = [];
+  const places = new Map<string, number>();
+  for (const [key, job] of reports) {
+    const last = places.get(key) ?? jobs.length;
+    const place = continues(job, jobs[last]) ? last : jobs.length;
+    jobs[place] = job;
+    places.set(key, place);
+  }
+  return jobs;
+}
+
+/** Whether a report can include an earlier one. If not, it is of another run, such as one started on another host. */
+function continues({ sync: now }: FioJob, earlier: FioJob | undefined): boolean {
+  const before = earlier?.sync ?? null;
+  if (now === null || before === null) return true;
+  const falls = (from: number | null, to: number | null): boolean =>
+    from !== null && to !== null && to < from;
+  return (
+    !falls(before.count, now.count) && !falls(before.maxMs, now.maxMs) && !falls(now.minMs, before.minMs)
+  );
 }
 
 function numbersAfter(pattern: RegExp, text: string): number[] {

@@ -17,6 +17,13 @@ export interface DelayFacts {
   readonly leaderChanges?: number;
 }
 
+/** A part of a file that can be read instead of the one that was used. */
+export interface FileChoice {
+  /** The selector in `FILE#value`. */
+  readonly value: string;
+  readonly name: string;
+}
+
 export interface Measured {
   readonly delay: Distribution;
   readonly facts: DelayFacts;
@@ -25,6 +32,8 @@ export interface Measured {
   readonly what: string;
   /** Assumptions and warnings, each a clause without a final period. */
   readonly notes: readonly string[];
+  /** Set if the file has parts that clearly differ. The first is the one that was used. */
+  readonly choices?: readonly FileChoice[];
 }
 
 export function listed(valuesMs: readonly number[]): Pick<Measured, 'delay' | 'facts' | 'notes'> {

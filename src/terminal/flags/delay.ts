@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { LabError, messageOf } from '../../shared/basics/errors';
 import { percent } from '../../shared/basics/format';
+import { plainLine } from '../../shared/basics/plainLine';
 import { readDelayFile, type DelayFacts, type DelayRole } from '../../shared/delays/delayFile';
 import { parseDistribution, type Distribution } from '../../shared/delays/distribution';
 import { flag, type Flag } from '../commandLine/flag';
@@ -53,6 +54,12 @@ function delayIn(text: string, name: string, role: DelayRole): GivenDelay {
 
 function delayFromFile(given: string, role: DelayRole): GivenDelay {
   const { path = given, column } = (existsSync(given) ? undefined : WITH_COLUMN.exec(given)?.groups) ?? {};
-  const { delay: read, facts } = readFlagFile(path, 'delays', (text) => readDelayFile(text, role, column));
+  const {
+    delay: read,
+    facts,
+    choices,
+  } = readFlagFile(path, 'delays', (text) => readDelayFile(text, role, column));
+  const fastest = choices?.at(-1);
+  if (fastest) note(plainLine(`To use another job, add its number: empirical:${path}#${fastest.value}`));
   return { delay: read, facts };
 }

@@ -33,7 +33,7 @@ describe('the text output of fio', () => {
     ['with a prefix on each line', TEXT.replaceAll(/^/gm, '2026-03-03T10:00:00Z ')],
     [
       'reported twice by --status-interval',
-      TEXT.replace('0,10029', '0,5000').replace('=10029', '=5000') + TEXT,
+      TEXT.replace('0,10029', '0,5000').replace('=10029', '=5000') + TEXT.slice(TEXT.indexOf('\n\n')),
     ],
   ])('gives the syncs, not the writes: %s', (_how, text) => {
     expect(figuresIn(text)).toEqual([3.1, 6.5, 31, 95]);
@@ -90,17 +90,17 @@ describe('the JSON output of fio', () => {
 
   it('weighs jobs by their syncs, keeps the bins of json+, and selects a job by name', () => {
     const text = report([
-      binned('fast', { 1e6: 900 }, 1e6),
-      binned('slow', { 5e6: 99, 2e9: 1 }, 2.01e9),
+      binned('fast', { 4e6: 900 }, 4e6),
+      binned('slow', { 5e6: 199, 2e9: 1 }, 2.01e9),
       { jobname: 'reader', sync: { total_ios: 0, lat_ns: { min: 0, max: 0, N: 0 } } },
     ]);
     expect(bucketsIn(text).map(({ toMs, count }) => [toMs, count])).toEqual([
-      [1, 900],
-      [5, 99],
+      [4, 900],
+      [5, 199],
       [2010, 1],
     ]);
     expect(readDelayFile(text, 'write').readAs).toContain('1 job without syncs skipped');
-    expect(readDelayFile(text, 'write', 'slow').facts.count).toBe(100);
+    expect(readDelayFile(text, 'write', 'slow').facts.count).toBe(200);
     expect(() => readDelayFile(text, 'write', 'x')).toThrow('Available jobs: fast, slow, reader.');
   });
 
@@ -119,6 +119,85 @@ describe('the JSON output of fio', () => {
     const clat = { min: 2000, max: 9000, percentile: { '50.000000': 3000, '99.000000': 8000, '0.00': 0 } };
     const text = report([{ jobname: 'a', 'job options': { sync: '1' }, write: { total_ios: 500, clat } }]);
     expect(figuresIn(text)).toEqual([2, 3, 8, 9]);
+  });
+});
+
+describe('several fio jobs in one file', () => {
+  /** The minimum, the median, the 99th percentile and the maximum, ms. */
+  type Disk = readonly [number, number, number, number];
+  const FAST: Disk = [0.2, 0.4, 1, 3];
+  const SLOW: Disk = [14, 29, 88, 190];
+  const percentiles = ([, median, p99]: Disk): string =>
+    `sync percentiles (usec):\n | 50.00th=[${1000 * median}], 99.00th=[${1000 * p99}]\n`;
+  const excerpt = (disk: Disk): string =>
+    `sync (usec): min=${1000 * disk[0]}, max=${1000 * disk[3]}, avg=1\n${percentiles(disk)}`;
+  const job = (disk: Disk, count: number, pid = 7, name = 'wal'): string =>
+    `${name}: (groupid=0, jobs=1): err= 0: pid=${pid}\n${excerpt(disk)}issued rwts: total=0,${count},0,${count}\n`;
+  const inJson = ([min, median, p99, max]: Disk, N: number): object => ({
+    jobname: 'wal',
+    elapsed: 60,
+    sync: { lat_ns: { min: 1e6 * min, max: 1e6 * max, N, percentile: { 50: 1e6 * median, 99: 1e6 * p99 } } },
+  });
+
+  it.each([
+    ['as text', job(SLOW, 1700, 1) + job(FAST, 120_000, 2)],
+    ['with the same process id', job(SLOW, 1700) + job(FAST, 120_000)],
+    ['as excerpts without headers', excerpt(SLOW) + excerpt(FAST)],
+    ['in one JSON report', report([inJson(SLOW, 1700), inJson(FAST, 120_000)])],
+    [
+      'in JSON reports that began in the same second',
+      [inJson(SLOW, 1700), inJson(FAST, 120_000)].map((one) => report([one], { timestamp: 90 })).join('\n'),
+    ],
+  ])('give the slowest if they differ, or the one that is chosen: %s', (_how, text) => {
+    const { readAs, choices } = readDelayFile(text, 'write');
+    expect(figuresIn(text)).toEqual(SLOW);
+    expect(readAs).toMatch(/2 jobs differ.*job 1.*median 29 ms, p99 88 ms; job 2.*median 0\.40 ms/);
+    expect(choices?.map(({ value }) => figuresIn(text, value))).toEqual([SLOW, FAST]);
+    expect(readDelayFile(text, 'write', '2').readAs).not.toContain('differ');
+  });
+
+  it('give the slowest of bare lists of percentiles', () => {
+    expect(figuresIn(percentiles(FAST) + percentiles(SLOW))[1]).toBe(29);
+  });
+
+  it('are separate runs if each was started, and a longer sync in a faster one is named', () => {
+    const text = [job(SLOW, 1700), job([0.2, 0.4, 1, 2000], 120_000)]
+      .map((one) => `Starting 1 process\n${one}`)
+      .join('');
+    expect(figuresIn(text)).toEqual(SLOW);
+    expect(readDelayFile(text, 'write').readAs).toContain('the longest of all, 2000 ms, is in job 2 (wal)');
+  });
+
+  it('differ if only their tails do', () => {
+    expect(figuresIn(job(FAST, 9000, 1) + job([0.2, 0.4, 60, 90], 900, 2))).toEqual([0.2, 0.4, 60, 90]);
+  });
+
+  it.each<[string, Disk, Disk]>([
+    ['are less than twice as slow', SLOW, [15, 40, 150, 400]],
+    ['are within a millisecond', FAST, [0.3, 1, 4, 9]],
+  ])('are pooled if they %s', (_how, a, b) => {
+    const { facts, choices } = readDelayFile(job(a, 1000, 1) + job(b, 500, 2), 'write');
+    expect({ facts, choices }).toEqual({ facts: { count: 1500 }, choices: undefined });
+  });
+
+  it('can each be chosen if their names are numbers', () => {
+    const text = job(SLOW, 1700, 1, '2') + job(FAST, 9000, 2, '1');
+    expect(readDelayFile(text, 'write').choices?.map(({ value }) => figuresIn(text, value))).toEqual([
+      SLOW,
+      FAST,
+    ]);
+  });
+
+  it('can each be chosen for their writes', () => {
+    const text = (job(FAST, 9000, 1) + job(SLOW, 1700, 2))
+      .replaceAll('sync (', 'write: IOPS=1\nclat (')
+      .replaceAll('sync p', 'clat p');
+    expect(figuresIn(text, 'write')).toEqual(SLOW);
+    expect(figuresIn(text, 'write:1')).toEqual(FAST);
+  });
+
+  it('are not chosen by a number that none has', () => {
+    expect(() => figuresIn(job(SLOW, 9, 1) + job(FAST, 9, 2), '3')).toThrow('A number from 1 to 2');
   });
 });
 

@@ -1,11 +1,13 @@
 <script setup lang="ts">
 import { FileUp, X } from '@lucide/vue';
-import { ref } from 'vue';
+import { computed, ref, shallowRef } from 'vue';
 import { textOfFile } from '../../../shared/basics/decodeText';
 import { messageOf } from '../../../shared/basics/errors';
 import { readDelayFile, type DelayRole } from '../../../shared/delays/delayFile';
+import type { FileChoice } from '../../../shared/delays/measured';
 import { checkMeasuredLoss } from '../../../shared/predict/adviceInputs';
 import { withFile, type EnvironmentForm } from '../../state/advisor/environment';
+import SelectField from '../../widgets/ui/SelectField.vue';
 
 /** This component loads measured delays. A file replaces the matching fields and keeps the distribution's tail. */
 const form = defineModel<EnvironmentForm>({ required: true });
@@ -17,14 +19,44 @@ const ROLES = [
   { role: 'stall', name: 'Stalls', about: 'An etcd or OVSDB log, a histogram or a CSV file' },
 ] as const;
 
+interface Source {
+  readonly name: string;
+  readonly text: string;
+}
+
+/** The last fio output whose jobs differ. Its text is not stored, so the choice ends with this component. */
+const differing = shallowRef<{
+  readonly role: DelayRole;
+  readonly source: Source;
+  readonly choices: readonly FileChoice[];
+  readonly chosen: string;
+  readonly readAs: string;
+} | null>(null);
+const choice = computed(() => {
+  const file = differing.value;
+  return file !== null && form.value.files?.[file.role]?.readAs === file.readAs ? file : null;
+});
+
+/** @throws LabError `bad-file` */
+function use(role: DelayRole, source: Source, wanted?: string): void {
+  const { choices = wanted === undefined ? [] : (choice.value?.choices ?? []), ...read } = readDelayFile(
+    source.text,
+    role,
+    wanted,
+  );
+  checkMeasuredLoss(read.facts);
+  const readAs = `${source.name}: ${read.readAs}.`;
+  form.value = withFile(form.value, role, { ...read, readAs });
+  const [slowest] = choices;
+  if (slowest) differing.value = { role, source, choices, chosen: wanted ?? slowest.value, readAs };
+}
+
 async function load(role: DelayRole, { target }: Event): Promise<void> {
   if (!(target instanceof HTMLInputElement)) return;
   const file = target.files?.[0];
   if (file === undefined) return;
   try {
-    const { delay, facts, readAs } = readDelayFile(await textOfFile(file, 'delays'), role);
-    checkMeasuredLoss(facts);
-    form.value = withFile(form.value, role, { delay, facts, readAs: `${file.name}: ${readAs}.` });
+    use(role, { name: file.name, text: await textOfFile(file, 'delays') });
     problem.value = '';
   } catch (error) {
     problem.value = `${file.name}: ${messageOf(error)}`;
@@ -60,6 +92,15 @@ async function load(role: DelayRole, { target }: Event): Promise<void> {
         <X :size="13" aria-hidden="true" />
       </button>
     </p>
+    <div v-if="choice?.role === role" class="field-grid job">
+      <SelectField
+        :model-value="choice.chosen"
+        label="fio job"
+        :options="choice.choices"
+        tip="The jobs in this file differ. They are listed with the slowest first."
+        @update:model-value="use(role, choice.source, $event)"
+      />
+    </div>
   </template>
 </template>
 
@@ -70,6 +111,10 @@ label {
 
 label:focus-within {
   outline: 2px solid var(--accent);
+}
+
+.job {
+  --field-width: 190px;
 }
 
 p {
