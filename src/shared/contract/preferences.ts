@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { clusterSettingsSchema } from '../cluster/settings';
 import { wantedClusterSchema } from '../cluster/wantedCluster';
 import { distributionSchema } from '../delays/distribution';
+import { episodeSchema } from '../delays/pingEpisode';
 import { placesSchema } from '../delays/places';
 import { crashModeSchema, experimentSchema, MAX_TRIALS, seedSchema } from '../experiment/experiment';
 import { experimentKindSchema } from '../experiment/experimentKinds';
@@ -51,6 +52,7 @@ const delayFileSchema = z.object({
   delay: distributionSchema,
   facts: z.partialRecord(z.enum(['count', 'syncs', 'spanMs', 'loss', 'leaderChanges']), amount),
   readAs: z.string(),
+  episode: episodeSchema.optional(),
 });
 
 const advisorSchema = z.object({

@@ -22,7 +22,7 @@ export type { DelayFacts, DelayRole };
 
 const ODD_SPACE = /[\u00A0\u2028\u2029]/g;
 
-export interface DelayFile extends Pick<Measured, 'choices'> {
+export interface DelayFile extends Pick<Measured, 'choices' | 'episode'> {
   readonly facts: DelayFacts;
   readonly delay: Distribution;
   /** A description of how the file was interpreted, shown to the user. */
@@ -50,7 +50,7 @@ export function readDelayFile(
   )
     checkSize('The file', saved.length, 'colouredDelays');
   const text = saved.replaceAll(COLOR_CODE, '').replaceAll(ODD_SPACE, ' ');
-  const { delay, facts, isRoundTrip, what, notes, choices } =
+  const { delay, facts, isRoundTrip, what, notes, choices, episode } =
     readMetricsPage(text, role, wanted) ??
     readFioOutput(text, role, wanted) ??
     readStallLog(text, role) ??
@@ -63,6 +63,7 @@ export function readDelayFile(
     facts,
     readAs: plainLine([`${what}${isHalved ? ', halved to get the one-way delay' : ''}`, ...notes].join('; ')),
     ...(choices && { choices }),
+    ...(episode && { episode }),
   };
 }
 

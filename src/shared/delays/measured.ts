@@ -1,5 +1,6 @@
 import { plural } from '../basics/format';
 import { delayOfSamples, LONGEST_DELAY_MS, type Distribution } from './distribution';
+import type { Episode } from './pingEpisode';
 
 /** The purpose of a delay: one-way message latency, a log sync, or a node's pause. */
 export type DelayRole = 'latency' | 'write' | 'stall';
@@ -32,6 +33,8 @@ export interface Measured {
   readonly what: string;
   /** Assumptions and warnings, each a clause without a final period. */
   readonly notes: readonly string[];
+  /** Set for ping output with slow or lost pings in a row. */
+  readonly episode?: Episode | undefined;
   /** Set if the file has parts that clearly differ. The first is the one that was used. */
   readonly choices?: readonly FileChoice[];
 }

@@ -4,7 +4,9 @@ import { percent, plural } from '../basics/format';
 import { withDecimalPoint } from '../basics/numberFormat';
 import { durationMs } from '../basics/quantity';
 import { listed, type DelayRole, type Measured } from './measured';
-import { lossInPing, type PingLoss } from './pingLoss';
+import { longestEpisode, type PingSeries } from './pingEpisode';
+import { lossInPing, runsIn, type PingLoss } from './pingLoss';
+import { seriesIn, USUAL_INTERVAL } from './pingSeries';
 
 /**
  * Captures the time and unit of one ping reply. Supported forms:
@@ -39,14 +41,16 @@ export function readPingOutput(text: string, role: DelayRole): Measured | null {
   if (!MAY_BE_PING.test(text)) return null;
   const all = text.split(/\r\n|\n|\r/);
   const lines = all.filter((line) => !DUPLICATE.test(line));
-  const { valuesMs, loss } = answersInRows(lines) ?? answersInLines(lines);
+  const { valuesMs, loss, series } = answersInRows(lines) ?? answersInLines(lines);
   if (valuesMs.length === 0) {
     if (SUMMARY.test(text) || (loss?.isFromSummary === true && /\bping/i.test(text))) throw noAnswers(loss);
     return null;
   }
   const { delay, facts, notes } = listed(valuesMs);
   const duplicates = all.length - lines.length;
+  const episode = role === 'latency' ? longestEpisode(series) : undefined;
   return {
+    ...(episode && { episode }),
     delay,
     facts: { ...facts, ...(loss !== null && role === 'latency' && { loss: oneWayLoss(loss) }) },
     isRoundTrip: true,
@@ -62,23 +66,30 @@ export function readPingOutput(text: string, role: DelayRole): Measured | null {
 interface Answers {
   readonly valuesMs: readonly number[];
   readonly loss: PingLoss | null;
+  readonly series: readonly PingSeries[];
 }
 
 /** Parses the per-host rows of `fping -C`, or returns null. Without -q, the same replies also appear one per line. */
 function answersInRows(lines: readonly string[]): Answers | null {
   let total = 0;
-  const cells = lines.flatMap((line) => {
+  const rows = lines.flatMap((line) => {
     const row =
       ANSWERS_IN_ROW.exec(line)?.[1]
         ?.trim()
         .split(/\s+/, MAX_TABLE_CELLS + 1) ?? [];
     total += row.length;
     if (total > MAX_TABLE_CELLS) throw tooMany('The file', MAX_TABLE_CELLS, 'cells');
-    return row.every((cell) => /^(?:\d+(?:\.\d+)?|-)$/.test(cell)) ? row : [];
+    return row.every((cell) => /^(?:\d+(?:\.\d+)?|-)$/.test(cell)) && row.length > 0 ? [row] : [];
   });
+  const cells = rows.flat();
   const valuesMs = cells.filter((cell) => cell !== '-').map(Number);
   const loss = { sent: cells.length, lost: cells.length - valuesMs.length, isFromSummary: true };
-  return valuesMs.length === 0 ? null : { valuesMs, loss };
+  if (valuesMs.length === 0) return null;
+  const series = rows.map((row) => ({
+    ...USUAL_INTERVAL,
+    replies: row.flatMap((cell, number) => (cell === '-' ? [] : { number, ms: Number(cell) })),
+  }));
+  return { valuesMs, loss, series };
 }
 
 function answersInLines(lines: readonly string[]): Answers {
@@ -87,9 +98,11 @@ function answersInLines(lines: readonly string[]): Answers {
     const [, amount, unit = ''] = ANSWER.exec(line) ?? ANSWER_FROM.exec(line) ?? [];
     return amount === undefined ? null : durationMs(withDecimalPoint(amount) + unit);
   });
+  const runs = runsIn(lines.map((text, at) => ({ text, ms: times[at] ?? null })));
   return {
     valuesMs: times.filter((ms) => ms !== null),
-    loss: lossInPing(lines.map((text, at) => ({ text, isAnswer: times[at] !== null }))),
+    loss: lossInPing(runs),
+    series: seriesIn(runs.map((run) => run.lines)),
   };
 }
 

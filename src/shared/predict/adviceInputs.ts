@@ -32,6 +32,7 @@ export interface DelayInput {
   /** Statistics of the file that the delay was read from, if any. */
   readonly facts?: DelayFacts | null | undefined;
   readonly assumedPart?: Evidence['assumedPart'];
+  readonly episode?: Evidence['episode'];
 }
 
 /** The advisor inputs that the user supplied. Missing inputs are assumed. */
@@ -164,6 +165,7 @@ export function resolveInputs(
       ...(syncs != null && { syncs }),
       ...(2 * (stall?.facts?.syncs ?? 0) > (stall?.facts?.count ?? Infinity) && { stallsAreSyncs: true }),
       ...(observed && { observed }),
+      ...(latency?.episode && { episode: latency.episode }),
       ...(latency?.assumedPart && { assumedPart: latency.assumedPart }),
     },
   };

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { inSeries } from '../basics/format';
+import { episodeSchema } from '../delays/pingEpisode';
 
 export const ENVIRONMENT_INPUTS = ['latency', 'loss', 'persist', 'writeRate', 'stalls', 'stallRate'] as const;
 /** The current timeouts of a generic implementation. A system's come from its configuration. */
@@ -29,6 +30,8 @@ export const evidenceSchema = z.strictObject({
   /** Set if most of the measured stalls were slow disk syncs. */
   stallsAreSyncs: z.literal(true).optional(),
   observed: observationSchema.optional(),
+  /** The longest episode of slow or lost pings in the measured latency. */
+  episode: episodeSchema.optional(),
   /** The part of an entered latency that is assumed, if the user gave only the median or only the p99. */
   assumedPart: z.enum(['median', 'tail']).optional(),
   /** Set if round trips between sites took the spread of the latency. */

@@ -2,7 +2,12 @@ import { existsSync } from 'node:fs';
 import { LabError, messageOf } from '../../shared/basics/errors';
 import { percent } from '../../shared/basics/format';
 import { plainLine } from '../../shared/basics/plainLine';
-import { readDelayFile, type DelayFacts, type DelayRole } from '../../shared/delays/delayFile';
+import {
+  readDelayFile,
+  type DelayFacts,
+  type DelayFile,
+  type DelayRole,
+} from '../../shared/delays/delayFile';
 import { parseDistribution, type Distribution } from '../../shared/delays/distribution';
 import { flag, type Flag } from '../commandLine/flag';
 import { note } from '../io/output';
@@ -22,16 +27,23 @@ export function delay(about: string): Flag<Distribution | undefined> {
 
 /** Defines a flag for a one-way network delay. Round-trip times read from a file are halved. */
 export function oneWayDelay(about: string): Flag<Distribution | undefined> {
-  return flag('<delay>', about, (text, name) => {
-    const { delay: read, facts } = delayIn(text, name, 'latency');
-    const loss = facts?.loss ?? 0;
-    if (loss > 0)
-      note(`${name} reads only the delays from this file. To apply its loss, use --loss ${percent(loss)}.`);
-    return read;
-  });
+  return flag('<delay>', about, (text, name) => latencyIn(text, name).delay);
 }
 
-export interface GivenDelay {
+/** Like `oneWayDelay`, but the value also carries what else its file shows. */
+export function oneWayDelayWithFacts(about: string): Flag<GivenDelay | undefined> {
+  return flag('<delay>', about, latencyIn);
+}
+
+function latencyIn(text: string, name: string): GivenDelay {
+  const given = delayIn(text, name, 'latency');
+  const loss = given.facts?.loss ?? 0;
+  if (loss > 0)
+    note(`${name} reads only the delays from this file. To apply its loss, use --loss ${percent(loss)}.`);
+  return given;
+}
+
+export interface GivenDelay extends Pick<DelayFile, 'episode'> {
   readonly delay: Distribution;
   /** Statistics of the file that the delay was read from. Null if the delay was given inline. */
   readonly facts: DelayFacts | null;
@@ -58,8 +70,9 @@ function delayFromFile(given: string, role: DelayRole): GivenDelay {
     delay: read,
     facts,
     choices,
+    episode,
   } = readFlagFile(path, 'delays', (text) => readDelayFile(text, role, column));
   const fastest = choices?.at(-1);
   if (fastest) note(plainLine(`To use another job, add its number: empirical:${path}#${fastest.value}`));
-  return { delay: read, facts };
+  return { delay: read, facts, episode };
 }

@@ -10,6 +10,7 @@ import {
   type Alternative,
 } from '../../shared/predict/advice';
 import { goalInWords } from '../../shared/predict/adviceFigures';
+import { episodeWarning } from '../../shared/predict/episodeWarning';
 import { crashesIfAny, USUAL_SAMPLE } from '../../lab/predict/predictedCrashes';
 import { rateCaveatsOf } from '../../lab/predict/rateCaveats';
 import { chooseRange, recommendRange } from '../../lab/predict/recommendRange';
@@ -53,6 +54,11 @@ export function computeAdvice(request: AdviceRequest): Advice {
       ...refuted.map((name) => `The simulated crashes miss the goal of ${goalInWords(name, goal)}.`),
       ...(forSplitLimit === null ? [] : ['If that is acceptable, state a downtime goal that allows it.']),
       slowDiskWarning(request),
+      episodeWarning(request.evidence?.episode, {
+        survivesPauseMs: recommended.outlook.survivesPauseMs,
+        stall: environment.stalls.duration,
+        field: 'Mean stall duration',
+      }),
       ...linkWarnings(request),
     ].filter((warning) => warning !== null),
     why: feasible || forSplitLimit !== null ? why : [...why, wayOut(alternatives)],

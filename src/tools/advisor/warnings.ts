@@ -4,6 +4,7 @@ import { longerThan } from '../../shared/delays/delayTail';
 import { siteLossWarning } from '../../shared/delays/siteLoss';
 import { syncsPerDay } from '../../shared/predict/advice';
 import { NO_LOST_HEARTBEAT, periodOf } from '../../shared/predict/adviceFigures';
+import { episodeWarning } from '../../shared/predict/episodeWarning';
 import { sourceOf } from '../../shared/predict/evidence';
 import type { JudgedSetting } from '../../shared/predict/systemAdvice';
 import type { RaftSystem } from '../../shared/systems/system';
@@ -36,6 +37,7 @@ export function warningsOf(found: Finding): readonly string[] {
     belowDefault,
     ({ judge }: Finding) => slowDiskWarning(judge.request),
     ({ judge }: Finding) => linkWarnings(judge.request),
+    episode,
     unmodeledDisk,
     bursts,
     observation,
@@ -48,6 +50,14 @@ export function warningsOf(found: Finding): readonly string[] {
 function assumedTimeouts({ isAssumed, present, advised }: Finding): string | null {
   if (!isAssumed || advised.setting.text === present.setting.text) return null;
   return 'No timeouts were given, so the defaults are assumed. If your servers use other values, enter them before applying this: they may be longer than the recommended ones.';
+}
+
+function episode({ judge: { request }, advised }: Finding): string | null {
+  return episodeWarning(request.evidence?.episode, {
+    survivesPauseMs: advised.point.outlook.survivesPauseMs,
+    stall: request.environment.stalls.duration,
+    field: 'Stall to survive',
+  });
 }
 
 function slowSyncsPerDay({ judge, present, advised }: Finding): number {

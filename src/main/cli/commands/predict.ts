@@ -26,7 +26,7 @@ import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { hasNodeTimeouts } from '../../../shared/cluster/nodeTimeouts';
 import { hasClients } from '../../../shared/cluster/load';
 import { formatDistribution } from '../../../shared/delays/distribution';
-import { delayWithFacts } from '../../../terminal/flags/delay';
+import { delayWithFacts, oneWayDelayWithFacts } from '../../../terminal/flags/delay';
 import { typedName } from '../../../terminal/commandLine/words';
 import { measuredSystemSchema } from '../../../shared/cluster/wantedCluster';
 import { systemIdSchema } from '../../../shared/systems';
@@ -46,6 +46,7 @@ import { CELL_FLAGS, clusterOf, experimentOf, noteDefaults, seed } from '../../.
 import { json } from '../../../terminal/flags/output';
 import { reportUnpredictedFlags } from '../../../terminal/flags/unusedFlags';
 import { withSystemDefaults } from '../../../terminal/flags/systemDefaults';
+import { noteEpisode } from '../pingEpisode';
 import { predictionAsJson, predictionAsText } from '../printed/predict';
 import { note, print } from '../../../terminal/io/output';
 
@@ -78,6 +79,7 @@ export const predict = command({
   takes: nothing,
   flags: withSystemDefaults({
     ...CLUSTER_FLAGS,
+    latency: { ...CLUSTER_FLAGS.latency, ...oneWayDelayWithFacts(CLUSTER_FLAGS.latency.about) },
     electionTimeout: CELL_FLAGS.electionTimeout,
     ...SIMULATED_FLAGS,
     ...grouped('Cluster', {
@@ -108,7 +110,8 @@ export const predict = command({
     'predict --nodes 7 --down 2 --stall 400',
     'predict --system etcd --election-timeout 500 --latency 10',
   ],
-  run({ trials, system: id, ...flags }, _, __, typed) {
+  run({ trials, system: id, latency, ...others }, _, __, typed) {
+    const flags = { ...others, latency: latency && formatDistribution(latency.delay) };
     const unmodelled = id && typed.find((key) => key in BUILT_IN_FLAGS);
     if (unmodelled !== undefined) {
       const instead =
@@ -144,6 +147,7 @@ export const predict = command({
     const prediction = predictionOf(request, Infinity);
     const isRecommended = id === undefined && trials > 0 && !hasNodeTimeouts(settings);
     const recommendation = isRecommended ? recommendationFor(request) : null;
+    if (latency?.episode) noteEpisode(latency.episode, request, recommendation, modelled?.setting.elections);
     const caveats =
       prediction.simulated === null
         ? {}

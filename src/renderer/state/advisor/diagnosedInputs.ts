@@ -30,7 +30,8 @@ function formOf({ environment, evidence }: AdviceRequest): EnvironmentForm {
   const isMeasured = (input: InputName): boolean => sourceOf(evidence, input) === 'measured';
   const file = (input: InputName, delay: Distribution, facts: DelayFacts): DelayFile | null =>
     isMeasured(input) ? { delay, facts, readAs: 'From the files on the Diagnose screen.' } : null;
-  const syncs = evidence?.syncs;
+  const { syncs, episode } = evidence ?? {};
+  const pings = file('latency', latency, isMeasured('loss') ? { loss } : {});
   return {
     ...FIRST_ENVIRONMENT,
     nodes,
@@ -42,7 +43,7 @@ function formOf({ environment, evidence }: AdviceRequest): EnvironmentForm {
     persistP99Ms: rounded(p99Of(persist)),
     lossPercent: rounded(100 * loss),
     files: {
-      latency: file('latency', latency, isMeasured('loss') ? { loss } : {}),
+      latency: pings && { ...pings, ...(episode && { episode }) },
       write: file('persist', persist, {
         ...(syncs !== undefined && { count: syncs }),
         ...(syncs !== undefined && writesPerSecond && { spanMs: (1000 * syncs) / writesPerSecond }),

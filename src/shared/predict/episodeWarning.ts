@@ -1,0 +1,27 @@
+import { duration } from '../basics/format';
+import { longerThan } from '../delays/delayTail';
+import type { Distribution } from '../delays/distribution';
+import { episodeInWords, type Episode } from '../delays/pingEpisode';
+
+export interface Survival {
+  /** The pause that the leader survives with the settings in question. */
+  readonly survivesPauseMs: number;
+  /** The duration of the stalls that the figures include. */
+  readonly stall: Distribution;
+  /** The field of the window that takes the episode, if the text is also shown there. */
+  readonly field?: string;
+}
+
+/** Returns a warning if an episode of slow pings outlasts the pause that the leader survives, otherwise null. */
+export function episodeWarning(
+  episode: Episode | undefined,
+  { survivesPauseMs, stall, field }: Survival,
+): string | null {
+  if (episode === undefined || episode.pauseMs <= survivesPauseMs) return null;
+  const step = 10 ** Math.max(0, Math.floor(Math.log10(episode.pauseMs)) - 1);
+  const stallMs = Math.ceil(episode.pauseMs / step) * step;
+  const found = `${episodeInWords(episode)} That is longer than the ${duration(survivesPauseMs)} pause that the leader survives, and no faster heartbeat cures it.`;
+  if (longerThan(episode.pauseMs - 1, stall) >= 0.5) return found;
+  const where = field === undefined ? '' : `, or ${field} in the window`;
+  return `${found} The figures treat delays and losses as independent, so enter the episode as a stall: --stall ${stallMs}${where}.`;
+}

@@ -1,0 +1,117 @@
+import { describe, expect, it } from 'vitest';
+import { readDelayFile } from '../../../src/shared/delays/delayFile';
+import { episodeWarning } from '../../../src/shared/predict/episodeWarning';
+import { ASSUMED_STALLS } from '../../../src/shared/predict/advice';
+import { seededRandom } from '../../../src/node/random';
+
+/** Round trips in ms; null for a lost ping. */
+type Times = readonly (number | null)[];
+
+const QUIET = Array.from({ length: 100 }, () => 10);
+const amid = (...times: Times): Times => [...QUIET, ...times, ...QUIET];
+const unix = (times: Times, host = '10.0.0.2', prefix = (_at: number, _ms: number): string => ''): string[] =>
+  times.flatMap((ms, at) =>
+    ms === null ? [] : `${prefix(at, ms)}64 bytes from ${host}: icmp_seq=${at + 1} ttl=64 time=${ms} ms`,
+  );
+const windows = (times: Times): string[] =>
+  times.map((ms) =>
+    ms === null ? 'Request timed out.' : `Reply from 10.0.0.2: bytes=32 time=${ms}ms TTL=57`,
+  );
+const episodeIn = (lines: readonly string[]) => readDelayFile(lines.join('\n'), 'latency').episode;
+
+describe('the pause of an episode of pings', () => {
+  const TWO_LOST = amid(null, null);
+
+  it.each<[string, readonly string[], number, number]>([
+    ['is the extra delay of slow replies, not their duration', unix(amid(910, 880, 860, 790)), 4, 900],
+    ['counts replies that drain a queue once', unix(amid(3010, 2010, 1010)), 3, 3000],
+    ['is one interval for each ping lost in a row', unix(amid(null, null, null)), 3, 3000],
+    ['adds the losses before a queue that drains', unix(amid(null, 2010, 1010)), 3, 3000],
+    ['ignores a single loss among slow replies', unix(amid(310, null, 310)), 3, 300],
+    ['is found in a short excerpt', unix([10, 10, 910, 880, 860, 790, 10]), 4, 900],
+    ['is the longest of several', unix([...amid(210, 210, 210, 210), ...amid(710, 710, 710)]), 3, 700],
+    [
+      'is found among jitter',
+      unix(amid(910, 880, 860).map((ms, at) => (at % 3 === 0 && ms === 10 ? 60 : ms))),
+      3,
+      900,
+    ],
+    ['includes the wait for each reply on Windows', windows(TWO_LOST), 2, 8000],
+    ['is found in a row of fping', [`10.0.0.2 : ${amid(510, 510).join(' ')}`], 2, 500],
+    [
+      'follows the interval in the summary',
+      [...unix(TWO_LOST), '202 packets transmitted, 200 received, 1% packet loss, time 40200ms'],
+      2,
+      400,
+    ],
+    [
+      'follows the interval in the command',
+      ['$ ping -c 202 -i 0.05 a', 'PING a (10.0.0.2)', ...unix(TWO_LOST)],
+      2,
+      100,
+    ],
+    [
+      'follows the interval of the timestamps',
+      unix(TWO_LOST, 'a', (at, ms) => `[${(1_700_000_000 + at / 4 + ms / 1000).toFixed(6)}] `),
+      2,
+      500,
+    ],
+    [
+      'is found in one of two hosts whose replies alternate',
+      unix(amid(510, 510), 'a').flatMap((line, at) => [line, unix(amid(10, 10), 'b')[at]!]),
+      2,
+      500,
+    ],
+  ])('%s', (_what, lines, pings, pauseMs) => {
+    expect(episodeIn(lines)).toMatchObject({ pings, pauseMs });
+  });
+});
+
+it.each<[string, readonly string[]]>([
+  ['isolated slow replies', unix(amid(900, 10, 900, 10, 10, 900))],
+  ['a spike beside a slightly slow reply', unix(amid(900, 35))],
+  ['isolated losses', unix(amid(null, 10, null))],
+  [
+    'a near host and then a far one',
+    [
+      ...unix(QUIET, 'a'),
+      ...unix(
+        QUIET.map(() => 300),
+        'b',
+      ),
+    ],
+  ],
+])('ping output has no episode with %s', (_what, lines) => {
+  expect(episodeIn(lines)).toBeUndefined();
+});
+
+it('independent delays and losses are rarely taken for an episode', () => {
+  const random = seededRandom(1);
+  const files = Array.from({ length: 200 }, (_, file) =>
+    Array.from({ length: 500 }, () => {
+      if (random() < [0, 0.005, 0.03, 0.2][file % 4]!) return null;
+      return Math.round(10 + (random() < [0.01, 0.05, 0.3][file % 3]! ? -300 * Math.log(1 - random()) : 0));
+    }),
+  );
+  expect(files.filter((times) => episodeIn(unix(times)) !== undefined).length).toBeLessThanOrEqual(3);
+});
+
+describe('the warning about an episode', () => {
+  const episode = episodeIn(unix(amid(915, 880, 860, 790)));
+  const stall = ASSUMED_STALLS.duration;
+
+  it('states its assumptions, and a stall that covers it', () => {
+    expect(episodeWarning(episode, { survivesPauseMs: 800, stall })).toMatch(
+      /^4 pings in a row were slow \(up to 915 ms\): one episode of about 4 s, assuming one ping every 1 s\..* 905 ms, if .* one direction.* 800 ms .*--stall 910\.$/,
+    );
+  });
+
+  it('is absent if the leader survives the pause', () => {
+    expect(episodeWarning(episode, { survivesPauseMs: 905, stall })).toBeNull();
+  });
+
+  it('does not ask for a stall that was entered', () => {
+    const warning = episodeWarning(episode, { survivesPauseMs: 800, stall: { kind: 'constant', ms: 910 } });
+    expect(warning).toMatch(/cures it\.$/);
+  });
+});
