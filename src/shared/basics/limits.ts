@@ -38,6 +38,8 @@ export const MAX_METRIC_VALUES = 1_000_000;
 export const MAX_FIO_REPORTS = 10_000;
 /** Maximum number of variables that the timeouts in a configuration may refer to. */
 export const MAX_VARIABLES = 100;
+/** Maximum characters read for one configuration, whose text is read again for each server with values of its own. */
+export const MAX_CONFIGURATION_READING = 30_000_000;
 /** Maximum CSV line length, in characters. It is large because one trials CSV row holds the whole experiment. */
 export const MAX_CSV_LINE = 8_000_000;
 /** Maximum length of a trace line, or of one operation in a Jepsen history. */

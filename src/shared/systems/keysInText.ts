@@ -49,12 +49,14 @@ export interface KeySyntax {
 export class KeysInText {
   readonly text: string;
   readonly active: string;
+  /** The part of `active` that applies to the server in question. */
+  readonly applying: string;
   readonly isLog: boolean;
   readonly read = new Set<string>();
   readonly defaulted = new Set<string>();
   /** The first error found in the text, such as an unreadable value of a requested key, or null if there is none. */
   problem: string | null = null;
-  readonly #sections: readonly string[];
+  readonly #layers: readonly (readonly string[])[];
   readonly #syntax: KeySyntax;
   readonly #inferred = new Map<string, number>();
   /** Cache of resolved variables. An entry is NaN during its own lookup, which breaks circular references. */
@@ -63,14 +65,24 @@ export class KeysInText {
   /**
    * @param sections independent parts of the text, such as one per server. Within a section the last value of a key
    * wins; different values in two sections are an error.
+   * @param inherited for one of several servers in the text, the layers of sections that apply where `sections` and
+   * earlier layers are silent
    */
-  constructor(text: string, sections: readonly string[], syntax: KeySyntax) {
+  constructor(
+    text: string,
+    sections: readonly string[],
+    syntax: KeySyntax,
+    inherited?: readonly (readonly string[])[],
+  ) {
     this.text = squeezed(text);
     this.active = squeezed(withoutComments(text));
     this.isLog = this.text.split('\n').some(isLogLine);
-    this.#sections = sections
-      .filter((section) => section !== '')
-      .map((section) => squeezed(withoutComments(section).replaceAll(/\\\r?\n/g, ' ')));
+    this.#layers = [sections, ...(inherited ?? [])].map((layer) =>
+      layer
+        .filter((section) => section !== '')
+        .map((section) => squeezed(withoutComments(section).replaceAll(/\\\r?\n/g, ' '))),
+    );
+    this.applying = inherited === undefined ? this.active : this.#layers.flat().join('\n');
     this.#syntax = syntax;
   }
 
@@ -103,7 +115,7 @@ export class KeysInText {
   switchAt(key: string): boolean | undefined {
     const value = this.find(key);
     if (value !== undefined) return value !== 0;
-    if (!new RegExp(String.raw`(?<![\w-])--?${key}(?![\w=-])`).test(this.active)) return undefined;
+    if (!new RegExp(String.raw`(?<![\w-])--?${key}(?![\w=-])`).test(this.applying)) return undefined;
     this.read.add(key);
     return true;
   }
@@ -113,11 +125,11 @@ export class KeysInText {
     this.#inferred.set(key, value);
   }
 
-  /** Returns the last match from each section that contains one of the names. */
+  /** Returns the last match from each section that contains one of the names, in the first layer that has any. */
   #valuesOf(names: string): { readonly name: string; readonly value: number }[] {
     const pattern = new RegExp(`${BEFORE}(${names})(?:${BETWEEN})`, 'gm');
     const unreadable = new RegExp(`${BEFORE}(${names})(?:${UNREADABLE})`, 'm');
-    return this.#sections.flatMap((text) => {
+    const inSection = (text: string) => {
       const last = [...text.matchAll(pattern)].at(-1);
       if (last === undefined) {
         const [, name] = unreadable.exec(text) ?? [];
@@ -125,7 +137,12 @@ export class KeysInText {
       }
       const rest = text.slice(last.index + last[0].length);
       return [{ name: last[1] ?? '', value: valueAtStart(rest, this.#syntax.bareMs ?? 1, this.#resolve) }];
-    });
+    };
+    for (const layer of this.#layers) {
+      const found = layer.flatMap(inSection);
+      if (found.length > 0) return found;
+    }
+    return [];
   }
 
   readonly #resolve = (name: string): number => {

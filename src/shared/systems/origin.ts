@@ -16,11 +16,11 @@ export function originOf(given: KeysInText, system: string): string[] {
   const absent = REPORT.test(given.text) ? 'Not shown in this output, and may be set elsewhere' : 'Not set';
   sentences.push(`${absent}, so the defaults of ${system} are assumed: ${defaulted.join(', ')}.`);
   for (const key of defaulted) {
-    const similar = similarTo(key, given.active);
+    const similar = similarTo(key, given.applying);
     if (similar !== undefined)
       sentences.push(`"${similar}" was not read. If it sets ${key}, write ${key}=VALUE.`);
   }
-  const include = INCLUDE.exec(given.active)?.[0];
+  const include = INCLUDE.exec(given.applying)?.[0];
   if (include !== undefined) sentences.push(`Settings loaded through ${include} were not read.`);
   return sentences;
 }

@@ -41,8 +41,13 @@ export interface RaftSystem {
    *
    * @param sections independent parts of the text that may each set the options (see `sectionsIn`); defaults to the
    * whole text
+   * @param inherited set to read one of several servers in the text: the layers of sections that `sections` override
    */
-  configuration(text: string, sections?: readonly string[]): Configuration | Problem;
+  configuration(
+    text: string,
+    sections?: readonly string[],
+    inherited?: readonly (readonly string[])[],
+  ): Configuration | Problem;
   /** Parses a configuration text and returns only its setting, or why the text is invalid. */
   read(text: string): SystemSetting | Problem;
 }
@@ -151,8 +156,12 @@ export function defineSystem<Keys>(definition: SystemDefinition<Keys>): RaftSyst
     guidelines = [],
     preVoteOff,
   } = definition;
-  const configuration: RaftSystem['configuration'] = (text, sections = [text]) =>
-    configurationOf(definition, new KeysInText(text, sections, definition));
+  const configuration: RaftSystem['configuration'] = (text, sections = [text], inherited) =>
+    configurationOf(
+      definition,
+      new KeysInText(text, sections, definition, inherited),
+      inherited !== undefined,
+    );
   return {
     id,
     name,
@@ -198,7 +207,11 @@ function settingOf<Keys>(
   };
 }
 
-function configurationOf<Keys>(base: SystemDefinition<Keys>, given: KeysInText): Configuration | Problem {
+function configurationOf<Keys>(
+  base: SystemDefinition<Keys>,
+  given: KeysInText,
+  isOneOfSeveral: boolean,
+): Configuration | Problem {
   const { text, defaulted } = given;
   const variant = base.variant?.(given) ?? { origin: [] };
   const definition = { ...base, ...variant, id: base.id };
@@ -224,7 +237,11 @@ function configurationOf<Keys>(base: SystemDefinition<Keys>, given: KeysInText):
       problem: `This text has log or metrics lines, and does not show ${[...defaulted].join(', ')}. Provide only the configuration of ${name}, or a startup log that has these values.`,
     };
   }
-  if (given.read.size === 0 && (isOtherObject(text) || (!variant.isRecognised && !hasOtherKeyOf(id, text)))) {
+  if (
+    given.read.size === 0 &&
+    !isOneOfSeveral &&
+    (isOtherObject(text) || (!variant.isRecognised && !hasOtherKeyOf(id, text)))
+  ) {
     return {
       problem: `This text sets none of ${name}’s election timing options. Defaults: ${installed.inShort}.`,
     };

@@ -1,7 +1,9 @@
 import { LabError } from '../../shared/basics/errors';
 import { goalsInForce, type AdviceRequest, type Alternative } from '../../shared/predict/advice';
-import type { SystemAdvice } from '../../shared/predict/systemAdvice';
+import type { JudgedSetting, SystemAdvice } from '../../shared/predict/systemAdvice';
 import type { SystemId } from '../../shared/systems';
+import type { SystemSetting } from '../../shared/systems/system';
+import { failoverRules } from './configuration/mixedSettings';
 import { readConfiguration } from './configuration/readKeys';
 import { bestSetting } from './bestSetting';
 import { changePlan } from './changePlan';
@@ -19,8 +21,12 @@ export type SystemRequest = AdviceRequest & { readonly system: SystemId };
 export function systemAdvice(request: SystemRequest, finding = findingFor(request)): SystemAdvice {
   const { system, judge, present, advised, origin } = finding;
   const { name, place, rollout, notes, validation } = system;
-  const { elections, timing } = (advised.point.feasible ? advised : present).setting;
-  const check = judge.check(advised.setting);
+  const simulated = (judged: JudgedSetting): Pick<SystemSetting, 'elections' | 'timing'> =>
+    judged === present && finding.mixed
+      ? { ...judged.setting, elections: failoverRules(finding.mixed, request.environment.nodes) }
+      : judged.setting;
+  const { elections, timing } = simulated(advised.point.feasible ? advised : present);
+  const check = judge.check(simulated(advised));
   return {
     request,
     system: request.system,
@@ -56,15 +62,19 @@ export function systemAlternatives(request: SystemRequest): readonly Alternative
 export function findingFor(request: SystemRequest): Finding & Pick<SystemAdvice, 'origin'> {
   const configuration = readConfiguration(request.system, request.present ?? '');
   if ('problem' in configuration) throw new LabError('bad-argument', configuration.problem);
-  const { system, setting, isAssumed, origin } = configuration;
-  const judge = new SystemJudge(request, setting);
-  const present = judge.judge(setting);
+  const { system, setting, isAssumed, origin, mixed } = configuration;
+  const judge = new SystemJudge(request, mixed?.weakest ?? setting);
+  const present = mixed ? judge.judgeMixed(mixed) : judge.judge(setting);
+  const best = bestSetting(system, setting, judge);
+  // The shortest setting on every server is a change only if that mends a goal which the mix misses.
+  const isKept = best === setting && (present.point.feasible || !judge.judge(best).point.feasible);
   return {
     system,
     origin,
     isAssumed,
     judge,
     present,
-    advised: judge.judge(bestSetting(system, setting, judge)),
+    mixed,
+    advised: isKept ? present : judge.judge(best),
   };
 }

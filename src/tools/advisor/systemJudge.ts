@@ -20,6 +20,7 @@ import type { SystemSetting } from '../../shared/systems/system';
 import { simulateFailovers, type FailoverCounts } from '../../lab/predict/simulateFailovers';
 import { SpuriousRates } from '../../lab/predict/spuriousModel';
 import { survivesPauseMs } from '../../lab/predict/stallModel';
+import { failoverRules, type MixedSettings } from './configuration/mixedSettings';
 import { observedRange, withObservation, type ObservedRange } from './observation';
 import { verificationOf } from './verify';
 
@@ -111,6 +112,14 @@ export class SystemJudge {
     return this.#known.get(setting.text) ?? this.#judged(setting, this.#simulate(setting.elections, {}));
   }
 
+  /** Evaluates servers that differ: failover with each one's own setting, and stability with the weakest combination. */
+  judgeMixed(mixed: MixedSettings): JudgedSetting {
+    return this.#judged(
+      mixed.weakest,
+      this.#simulate(failoverRules(mixed, this.request.environment.nodes), {}),
+    );
+  }
+
   /** Evaluates a setting like `judge`, but stops early, with rough figures, once a goal is clearly missed. */
   screen(setting: SystemSetting): JudgedSetting {
     return (
@@ -138,7 +147,7 @@ export class SystemJudge {
   }
 
   /** Simulates a setting again, on random numbers that follow the request's seed and decide nothing. */
-  check({ elections }: SystemSetting): Verification {
+  check({ elections }: Pick<SystemSetting, 'elections'>): Verification {
     return this.crash(elections, { seed: FIXED_SEED + 1 + this.request.seed });
   }
 

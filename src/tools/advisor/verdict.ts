@@ -30,7 +30,15 @@ export const STOPGAP_FACTOR = 10;
 /** Fraction of the elections that the model must leave unexplained before their cause is reported as unknown. */
 const MOSTLY_UNEXPLAINED = 0.8;
 
+const SAME_SETTINGS = 'Give every server the same settings';
+
 const CAUSES = {
+  mix: {
+    verdict: 'adjust',
+    headline: SAME_SETTINGS,
+    remedy:
+      'The main cause is the mix of settings: the shortest timeout would be stable if every server had it.',
+  },
   disk: {
     verdict: 'fix-disk',
     headline: 'Fix the disk first',
@@ -57,10 +65,11 @@ const CAUSES = {
   },
 } as const satisfies Record<string, { verdict: Verdict; headline: string; remedy: string }>;
 
-function mainCause({ present, judge }: Finding): (typeof CAUSES)[keyof typeof CAUSES] {
+function mainCause({ present, judge, mixed }: Finding): (typeof CAUSES)[keyof typeof CAUSES] {
   const rate = present.point.outlook.spurious;
   const stalls = judge.request.evidence?.stallsAreSyncs === true ? CAUSES.disk : CAUSES.stalls;
   if (rate.perDay <= judge.goal.spuriousPerDay) return stalls;
+  if (mixed && judge.isStable(mixed.shortest)) return CAUSES.mix;
   if ((rate.unexplained ?? 0) > MOSTLY_UNEXPLAINED * rate.perDay) return CAUSES.unexplained;
   const names = ['disk', 'network', 'stalls'] as const;
   const main = names.reduce((most, name) => (rate[name] > rate[most] ? name : most));
@@ -68,8 +77,39 @@ function mainCause({ present, judge }: Finding): (typeof CAUSES)[keyof typeof CA
 }
 
 export function verdictOf(finding: Finding): Explained {
-  const explained = explain(finding);
+  const explained = withDifferences(explain(finding), finding);
   return { ...explained, why: [...explained.why, ...crashCaveat(finding.system)] };
+}
+
+/** Puts the differences between servers first, whatever the verdict on their timeouts is. */
+function withDifferences(explained: Explained, finding: Finding): Explained {
+  const { mixed, present, advised } = finding;
+  if (mixed === undefined) return explained;
+  const { verdict, headline } = explained;
+  const { nodes } = finding.judge.request.environment;
+  const isChanged = advised !== present && advised.point.feasible;
+  const why = [
+    ...mixed.words,
+    ...(nodes === mixed.servers.length
+      ? []
+      : [
+          `The downtime is simulated for ${nodes} nodes that have these settings in about the same proportions. Check that node count.`,
+        ]),
+    ...explained.why,
+    ...(isChanged
+      ? ['Apply the new settings to every server, and remove the values of single servers.']
+      : []),
+  ];
+  if (verdict === 'keep') {
+    const disk = slowDiskWarning(finding.judge.request) === null ? '' : ', and fix the slow disk';
+    return {
+      verdict: 'adjust',
+      headline: `The servers’ settings differ: make them equal unless that is intended${disk}`,
+      why,
+    };
+  }
+  if (headline === SAME_SETTINGS) return { verdict, headline, why };
+  return { verdict, headline: `${headline}. The servers’ settings also differ`, why };
 }
 
 function explain(finding: Finding): Explained {
@@ -120,7 +160,8 @@ function kept(finding: Finding): Explained {
   const keep = finding.isAssumed ? 'Keep the defaults' : 'Keep your settings';
   const headline =
     slowDiskWarning(judge.request) === null ? keep : `Fix the slow disk, and ${keep.toLowerCase()}`;
-  const { observed, stallsAreSyncs } = judge.request.evidence ?? {};
+  const { observed, stallsAreSyncs, episode } = judge.request.evidence ?? {};
+  const outlasts = (episode?.pauseMs ?? 0) > present.point.outlook.survivesPauseMs;
   const seenPerDay = observed?.perDay ?? 0;
   const isOurGoal =
     seenPerDay > 0 &&
@@ -134,7 +175,7 @@ function kept(finding: Finding): Explained {
     verdict: 'keep',
     headline: isOurGoal
       ? `${headline}, unless ${perDay(seenPerDay)} is too many elections for you`
-      : headline,
+      : `${headline}${outlasts ? ', unless the slow or lost pings recur' : ''}`,
     why: [
       ...doubts,
       ...(doubts.length > 0
@@ -180,7 +221,9 @@ function changed(finding: Finding): Explained {
   }
   if (growth === 1) {
     const enables = advised.setting.elections.preVote && !present.setting.elections.preVote;
-    const headline = `Keep the election timeout, and ${enables ? 'enable PreVote' : 'adjust the other settings'}`;
+    const headline = finding.mixed
+      ? SAME_SETTINGS
+      : `Keep the election timeout, and ${enables ? 'enable PreVote' : 'adjust the other settings'}`;
     return { verdict: 'adjust', headline, why: [...problems, `With the recommended settings ${downtime}.`] };
   }
   const isSlower = (to.p99DowntimeMs ?? Infinity) > (from.p99DowntimeMs ?? Infinity);

@@ -10,6 +10,7 @@ import type { JudgedSetting } from '../../shared/predict/systemAdvice';
 import type { RaftSystem } from '../../shared/systems/system';
 import { poissonInterval } from '../../lab/statistics/poisson';
 import { timeoutOf } from './candidates';
+import type { MixedSettings } from './configuration/mixedSettings';
 import { linkWarnings } from './linkWords';
 import { RARER_PER_TIMEOUT } from './observation';
 import { slowDiskWarning } from './slowDisk';
@@ -22,6 +23,8 @@ export interface Finding {
   readonly present: JudgedSetting;
   /** True if the user gave no timeouts, so the system's defaults are assumed. */
   readonly isAssumed: boolean;
+  /** Set if the servers differ. `present` then has the weakest combination of their settings. */
+  readonly mixed?: MixedSettings | undefined;
   readonly advised: JudgedSetting;
 }
 

@@ -47,6 +47,25 @@ describe('a delay on the command line', () => {
     expect(err).toMatch(/6 of 20 lost \(30\.0%\).*\n.*use --loss 16\.3%/);
   });
 
+  it('from a ping file with an episode points to --stall until the leader survives it', async () => {
+    const path = join(folder, 'episode.txt');
+    const ping = (at: number): string =>
+      `64 bytes from a: icmp_seq=${at} ttl=64 time=${at >= 200 && at < 203 ? 610 : 10} ms`;
+    await writeFile(path, Array.from({ length: 500 }, (_, at) => ping(at)).join('\n'));
+    const said = async (command: string): Promise<string> => {
+      const { out, err } = await raftLab(`${command} --nodes 3 --latency`, `empirical:${path}`);
+      return out + err;
+    };
+    expect(await said('predict --trials 0')).toMatch(/3 pings in a row.* 75 ms pause.*--stall 600/);
+    expect(await said('predict --trials 0 --system consul')).not.toContain('in a row');
+    expect(await said('predict --trials 0 --system etcd --election-timeout 500')).toMatch(
+      /300 ms pause.*--stall 600/,
+    );
+    expect(await said('advise')).toMatch(/3 pings in a row.*--stall 600/);
+    expect(await said('advise --stall 600')).not.toContain('in a row');
+    expect(await said('advise --for etcd')).not.toContain('in a row');
+  }, 60_000);
+
   it('is refused by the advisor with more loss than it models, unless the loss is entered', async () => {
     const path = join(folder, 'outage.txt');
     await writeFile(path, [1, 20].map((n) => `64 bytes from a: icmp_seq=${n} ttl=64 time=1.5 ms\n`).join(''));

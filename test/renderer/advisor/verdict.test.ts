@@ -5,7 +5,7 @@ import { FIRST_ENVIRONMENT } from '../../../src/renderer/state/advisor/environme
 import { windowPreferencesSchema } from '../../../src/shared/contract/preferences';
 import { parsePlaces } from '../../../src/shared/delays/placesText';
 import { DEFAULT_GOAL } from '../../../src/shared/predict/advice';
-import { click, oneWindow, settle, type, type OpenWindow } from '../support';
+import { choose, click, oneWindow, settle, type, type OpenWindow } from '../support';
 import { eventually } from '../../eventually';
 
 const { start, lastCall } = oneWindow();
@@ -101,6 +101,45 @@ it('the advisor loads disk delays from a file, stores them, and labels them meas
   await click(open.button('Remove the disk file'));
   await enter('Durable write, p99', '20');
   expect(open.text()).toMatch(/Keep the defaults.*entered disk/);
+});
+
+it('the advisor uses the slowest of fio jobs that differ, and offers the others', async () => {
+  const job = (pid: number, us: number): string =>
+    `wal: (groupid=0, jobs=1): err= 0: pid=${pid}\nsync percentiles (usec):\n | 50.00th=[${us}], 99.00th=[${2 * us}]\n`;
+  await chooseEtcd();
+  await load('Disk', job(1, 400) + job(2, 29_000));
+  expect(open.text()).toContain('Fix the slow disk');
+  await choose('fio job', 'job 1 (wal): median 0.40 ms');
+  await answered();
+  expect(open.text()).toMatch(/etcd: Keep the defaults.*measured disk/);
+  await choose('fio job', 'job 2');
+  await answered();
+  expect(open.text()).toContain('Fix the slow disk');
+  await click(open.button('Remove the disk file'));
+  expect(open.text()).not.toContain('fio job');
+});
+
+it('the advisor names the field that takes an episode of slow pings, and remembers the episode', async () => {
+  const ping = (at: number): string =>
+    `64 bytes from a: icmp_seq=${at} ttl=64 time=${at >= 200 && at < 203 ? 910 : 10} ms`;
+  await chooseEtcd();
+  await load('Network', Array.from({ length: 500 }, (_, at) => ping(at)).join('\n'));
+  expect(open.text()).toMatch(/3 pings in a row.*900 ms.*Stall to survive in the window/);
+  expect(windowPreferencesSchema.parse({ advisor: (await open.lab.preferences()).advisor }).advisor).toEqual(
+    useAdvisorStore().inputs,
+  );
+  await enter('Stall to survive', '900');
+  expect(open.text()).toContain('Raise the timeouts');
+  expect(open.text()).not.toContain('pings in a row');
+});
+
+it('the advisor names the servers whose settings differ', async () => {
+  await chooseEtcd();
+  await paste('etcd --name a\netcd --name b\netcd --name c --election-timeout 10000');
+  expect(open.text()).toMatch(
+    /settings differ.*On a and b: election-timeout 1000 ms.*On c: election-timeout 10000 ms.*up to 800 ms/,
+  );
+  expect(open.text()).not.toContain('Diagnose your logs');
 });
 
 it('the advisor treats only changed goals as stated when stored inputs list no stated goals', () => {

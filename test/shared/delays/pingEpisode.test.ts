@@ -111,7 +111,7 @@ describe('the warning about an episode', () => {
   });
 
   it('does not ask for a stall that was entered', () => {
-    const warning = episodeWarning(episode, { survivesPauseMs: 800, stall: { kind: 'constant', ms: 910 } });
+    const warning = episodeWarning(episode, { survivesPauseMs: 800, stall: { kind: 'fixed', ms: 910 } });
     expect(warning).toMatch(/cures it\.$/);
   });
 });

@@ -301,7 +301,7 @@ it.each<[SystemId, string, RegExp]>([
   ['vault', 'storage "consul" {}\napi_addr = "a"', /consul storage backend/],
   [
     'tikv',
-    '| tikv | a:1 | raftstore.raft-heartbeat-ticks | 2 |\n| tikv | b:1 | raftstore.raft-heartbeat-ticks | 3 |',
+    '| tikv | a:1 | raftstore.raft-heartbeat-ticks | 2 |\n| tikv | a:1 | raftstore.raft-heartbeat-ticks | 3 |',
     /set to both 2 and 3/,
   ],
 ])('the configuration reader of %s refuses %j', (id, text, problem) => {

@@ -315,7 +315,7 @@ describe('a configuration file without timing keys', () => {
 describe('readKeys', () => {
   it('reports conflicting values for a key', () => {
     const text =
-      'services:\n  a:\n    environment: {ETCD_ELECTION_TIMEOUT: 1000}\n  b:\n    environment: {ETCD_ELECTION_TIMEOUT: 5000}';
+      'a:\n  environment: {ETCD_ELECTION_TIMEOUT: 1000}\nb:\n  environment: {ETCD_ELECTION_TIMEOUT: 5000}';
     expect(keysIn('etcd', text)).toBe(
       'problem: ETCD_ELECTION_TIMEOUT is set to both 1000 and 5000 in this text: provide the settings of one server.',
     );

@@ -237,6 +237,17 @@ describe('the current settings', () => {
     expect(remedy.otherFiles).toMatchObject([{ usedAs: null }]);
   });
 
+  it('are the shortest of the servers in one file, even if the logs are from another server', () => {
+    const findings = findingsOf([], {
+      settings: { electionTimeoutMs: 5000, heartbeatMs: 100, evidence: [] },
+    });
+    const { current, notes } = remedyFor(findings, [
+      file('etcd --name a --election-timeout 5000\netcd --name b'),
+    ]);
+    expect(current?.survivesPauseMs).toBe(800);
+    expect(notes[0]).toMatch(/On b: election-timeout 1000 ms.* On a: election-timeout 5000 ms/);
+  });
+
   it('are the shorter ones of two files', () => {
     const files = [file('ETCD_ELECTION_TIMEOUT=5000', 'a'), file('ETCD_ELECTION_TIMEOUT=2000', 'b')];
     expect(remedyFor(findingsOf([], NO_SETTINGS), files).notes).toEqual([

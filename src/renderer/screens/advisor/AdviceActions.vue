@@ -70,7 +70,7 @@ const main = computed((): Step => {
       run: () => blocked ?? copy(first),
     };
   }
-  if (verdict === 'keep' || verdict === 'relax-goals') return tryLive(present.setting.timing);
+  if (['keep', 'adjust', 'relax-goals'].includes(verdict)) return tryLive(present.setting.timing);
   const about = 'Opens Diagnose, which finds the cause of each election in your logs.';
   const run = () => (view.screen = 'diagnose');
   return { title: 'Diagnose your logs', about, icon: FileSearch, blocked: null, run };

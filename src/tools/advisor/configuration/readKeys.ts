@@ -1,9 +1,24 @@
-import { checkSize, LimitError } from '../../../shared/basics/limits';
+import { checkSize, LimitError, MAX_CONFIGURATION_READING } from '../../../shared/basics/limits';
+import { same } from '../../../shared/basics/same';
 import { SYSTEMS, type SystemId } from '../../../shared/systems';
-import { sectionsIn } from './sections';
-import type { Configuration, Problem, SystemSetting } from '../../../shared/systems/system';
+import { hostsIn, type Host } from './hosts';
+import { mixedSettings, namesOf, shortestFirst, type MixedSettings } from './mixedSettings';
+import { sectionsIn, treesIn } from './sections';
+import { serversAmong } from './servers';
+import type {
+  Configuration as OneConfiguration,
+  Problem,
+  SystemSetting,
+} from '../../../shared/systems/system';
 
-export type { Configuration };
+export interface Configuration extends OneConfiguration {
+  /** Set if the text lists servers that differ. `setting` is then the one with the shortest timeout. */
+  readonly mixed?: MixedSettings;
+}
+
+const LISTS_HOSTS = /^[ \t]*(?:services|tikv_servers|pd_servers):[ \t]*$/m;
+const UNPARSED_HOSTS =
+  'This text is not valid YAML, so its hosts were not told apart: the last value of each option is applied to every server. If they differ, correct the YAML.';
 
 /**
  * Parses a pasted configuration: flags, environment variables, code, or a YAML, TOML, JSON, HCL or properties file.
@@ -13,11 +28,63 @@ export function readConfiguration(id: SystemId, pasted: string): Configuration |
   try {
     checkSize('This text', pasted.length, 'configuration');
     const text = asTyped(pasted);
-    return SYSTEMS[id].configuration(text, sectionsIn(text));
+    const trees = treesIn(text);
+    const whole = SYSTEMS[id].configuration(text, sectionsIn(text, 0, trees));
+    const hosts = hostsIn(text, trees);
+    if (
+      trees === null &&
+      hosts.length === 0 &&
+      LISTS_HOSTS.test(text) &&
+      'origin' in whole &&
+      !whole.isAssumed
+    )
+      return { ...whole, origin: [UNPARSED_HOSTS, ...whole.origin] };
+    return byServer(id, text, hosts, whole);
   } catch (error) {
     if (error instanceof LimitError) return { problem: error.message };
     throw error;
   }
+}
+
+/** Reads a text once for each of its servers. Returns `whole` if it lists none, or if that is what they all have. */
+function byServer(
+  id: SystemId,
+  text: string,
+  hosts: readonly Host[],
+  whole: OneConfiguration | Problem,
+): Configuration | Problem {
+  let characters = 0;
+  const read = (context: string, [own = [], ...inherited]: Host['layers']): OneConfiguration | Problem => {
+    characters += [context, own, inherited].flat(2).reduce((sum, { length }) => sum + length, 0);
+    if (characters > MAX_CONFIGURATION_READING)
+      throw new LimitError(
+        'This text lists too many hosts for its length. Provide only the servers that differ.',
+      );
+    return SYSTEMS[id].configuration(context, own, inherited);
+  };
+  const setsTiming = ({ layers }: Host): boolean => {
+    const alone = read(layers.flat().join('\n'), layers);
+    return !('problem' in alone) && !alone.isAssumed;
+  };
+  const known = new Map<string, OneConfiguration | Problem>();
+  const all = serversAmong(id, hosts, setsTiming).map(({ name, layers, shared }) => {
+    const key = JSON.stringify(layers);
+    const own = known.get(key) ?? read(text, [...layers, shared]);
+    known.set(key, own);
+    return { ...own, name };
+  });
+  const servers = all.filter((server) => 'setting' in server);
+  const refused = all.find((server) => 'problem' in server);
+  if (refused !== undefined)
+    return { problem: `${servers.length > 0 ? `${namesOf([refused])}: ` : ''}${refused.problem}` };
+  const [shortest] = servers.toSorted(shortestFirst);
+  if (shortest === undefined) return whole;
+  const { system, setting, isAssumed, origin } = shortest;
+  const mixed = mixedSettings(servers);
+  if (mixed !== undefined) return { system, setting, isAssumed: false, origin, mixed };
+  if ('problem' in whole ? isAssumed : same(whole.setting.elections, setting.elections)) return whole;
+  const scope = `Only the values that apply to ${namesOf(servers)} were used.`;
+  return { system, setting, isAssumed, origin: [...origin, scope] };
 }
 
 export function readKeys(id: SystemId, pasted: string): SystemSetting | Problem {

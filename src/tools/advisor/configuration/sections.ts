@@ -2,7 +2,7 @@ import { parse as parseToml } from 'smol-toml';
 import { yamlDocuments } from '../../../shared/basics/yamlDocuments';
 import { MAX_DEPTH, tooDeep } from '../../../shared/basics/limits';
 import { jsonOrNull } from '../../../shared/basics/json';
-import { tableSections } from './tableRows';
+import { tableRows } from './tableRows';
 import { withoutComments } from '../../../shared/systems/withoutComments';
 
 const NAME = 'This text';
@@ -13,13 +13,19 @@ const MAX_PATH_LENGTH = 200;
  * Splits a configuration into sections of `path.to.key = value` lines for `KeysInText`. Tables, JSON, TOML and YAML are
  * parsed; other text is returned unchanged. Each group of settings becomes a section, and so does each embedded
  * configuration, such as a file in a ConfigMap or a command with flags.
+ * @param trees the result of `treesIn`, if the text was parsed already
  * @throws LimitError if the text exceeds a parsing limit, such as the nesting depth
  */
-export function sectionsIn(text: string, depth = 0): readonly string[] {
-  const rows = tableSections(text);
-  if (rows !== null) return rows;
-  const trees = readJson(text) ?? readToml(text) ?? readYaml(text);
-  return trees === null ? [text] : trees.flatMap((tree) => sectionsOf(tree, '', depth));
+export function sectionsIn(text: string, depth = 0, trees = treesIn(text)): readonly string[] {
+  if (trees !== null) return trees.flatMap((tree) => sectionsOf(tree, '', depth));
+  // One section per row, so that different values are detected.
+  const { rows, rest } = tableRows(text);
+  return rows.length === 0 ? [text] : [...rows.map(({ line }) => line), rest];
+}
+
+/** Parses JSON, TOML or YAML documents. Returns null for a table or any other text. @throws LimitError */
+export function treesIn(text: string): readonly unknown[] | null {
+  return tableRows(text).rows.length > 0 ? null : (readJson(text) ?? readToml(text) ?? readYaml(text));
 }
 
 type Group = Readonly<Record<string, unknown>>;
@@ -61,7 +67,8 @@ function isStructured(tree: unknown): boolean {
   return isGroup(tree) && Object.keys(tree).every((key) => /^[\w./$ -]+$/.test(key) && !key.includes('  '));
 }
 
-function sectionsOf(tree: unknown, path: string, depth: number): readonly string[] {
+/** Like `sectionsIn`, for a parsed document or a part of one. */
+export function sectionsOf(tree: unknown, path = '', depth = 0): readonly string[] {
   // Check the depth here too: dotted TOML keys and files embedded in values nest without brackets.
   if (depth > MAX_DEPTH) throw tooDeep(NAME);
   if (Array.isArray(tree)) return sectionsOfList(tree, path, depth + 1);

@@ -51,7 +51,9 @@ export function currentConfiguration(
   given: string | undefined,
 ): CurrentConfiguration {
   const { logged, hasTimeout, notes, assumption } = fromLogs(findings);
-  const agrees = ({ setting }: Read): boolean => agreesWithLogs(setting, logged.setting, findings);
+  // The logs may be those of any one server.
+  const agrees = (read: Read): boolean =>
+    (read.mixed?.servers ?? [read]).some(({ setting }) => agreesWithLogs(setting, logged.setting, findings));
   const conflict = (name: string, { setting }: Read): string =>
     `${name} sets ${setting.inShort}, but the logs show ${contradiction(setting, findings.settings) ?? logged.setting.inShort}.`;
   const candidates = files.map(({ name, text }) => ({ name, read: readFile(findings, text) }));
@@ -77,7 +79,7 @@ export function currentConfiguration(
       source: read.isAssumed ? 'assumed' : 'given',
       assumption: null,
       voters: clusterSizeIn(given),
-      notes: differs,
+      notes: [...differences(read), ...differs],
       uses: uses(null),
     };
   }
@@ -99,10 +101,12 @@ export function currentConfiguration(
     source: hasTimeout ? 'logs' : file === undefined || read.isAssumed ? 'assumed' : 'file',
     assumption: file === undefined ? assumption : null,
     voters: usable.map((one) => clusterSizeIn(one.read.text)).find((size) => size !== null) ?? null,
-    notes: [...notes, ...conflicts],
+    notes: [...differences(file?.read), ...notes, ...conflicts],
     uses: uses(file?.read ?? null),
   };
 }
+
+const differences = (read?: Read): string[] => (read?.mixed ? [read.mixed.words.join(' ')] : []);
 
 const timeoutOf = ({ setting }: Read): number => configuredTimeoutMs(setting.elections);
 

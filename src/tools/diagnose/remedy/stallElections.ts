@@ -35,7 +35,10 @@ export interface StallElections {
 }
 
 /** Classifies the elections that stalls caused by whether a longer timeout would prevent them. */
-export function stallElections(findings: Findings, { system, setting }: Configuration): StallElections {
+export function stallElections(
+  findings: Findings,
+  { system, setting, mixed }: Configuration,
+): StallElections {
   const usualMs = Math.min(
     LONGEST_TIMEOUT_MS,
     STOPGAP_FACTOR * timeoutOf(SYSTEMS[findings.system].installed),
@@ -44,7 +47,7 @@ export function stallElections(findings: Findings, { system, setting }: Configur
   const longest = candidatesFor(system, setting, DEFAULT_SHAPE).findLast(
     (candidate) => timeoutOf(candidate) <= longestTimeoutMs,
   );
-  const currentPauseMs = survivesPauseMs(setting.elections);
+  const currentPauseMs = survivesPauseMs((mixed?.weakest ?? setting).elections);
   const longestPauseMs = Math.max(currentPauseMs, survivesPauseMs((longest ?? setting).elections));
   const isRaised = configuredTimeoutMs(setting.elections) > (loggedTimeoutMs(findings) ?? Infinity);
   const kindOf = (election: Election, stall: LoggedStall): StallElection['kind'] => {

@@ -1,0 +1,125 @@
+import { isRecord } from '../../../shared/basics/isRecord';
+import { isLogLine } from '../../../shared/systems/logLines';
+import { withoutComments } from '../../../shared/systems/withoutComments';
+import { inventoryHosts } from './inventory';
+import { sectionsOf } from './sections';
+import { tableRows } from './tableRows';
+import { composeServices, kubernetesWorkloads } from './workloads';
+
+/** A host, service or command that a configuration lists. It need not run the system in question. */
+export interface Host {
+  readonly name: string;
+  /** What the host runs, as far as the text says: the names of its images, programs, roles or groups. */
+  readonly kinds: readonly string[];
+  /** The words of the host's command and environment, which tell a server from a client. */
+  readonly command?: string;
+  /** The sections that apply to this host in particular. An earlier layer overrides a later one. */
+  readonly layers: readonly (readonly string[])[];
+  /** The sections that apply to every host unless it overrides them. */
+  readonly shared: readonly string[];
+}
+
+/**
+ * Lists the hosts in a configuration. Empty for a text that describes one server, or all servers alike.
+ *
+ * @param trees the text as parsed by `treesIn`
+ */
+export function hostsIn(text: string, trees: readonly unknown[] | null): readonly Host[] {
+  const documents = trees?.filter(isRecord) ?? [];
+  const readers = [
+    () => tiupHosts(documents),
+    () => composeServices(documents),
+    () => kubernetesWorkloads(documents),
+    () => namedDocuments(documents),
+    () => inventoryHosts(trees === null ? text : documents),
+    () => (trees === null ? tableInstances(text) : []),
+    () => (trees === null ? namedCommands(text) : []),
+  ];
+  for (const read of readers) {
+    const hosts = read();
+    if (hosts.length > 0) return hosts;
+  }
+  return [];
+}
+
+type Documents = readonly Readonly<Record<string, unknown>>[];
+
+/** In a TiUP topology, an instance's `config` overrides the entry of its role in `server_configs`. */
+function tiupHosts(documents: Documents): Host[] {
+  const entries = documents.flatMap((document) => Object.entries(document));
+  const others = entries.filter(([key]) => !/_servers$|^server_configs$/.test(key));
+  return ['tikv', 'pd'].flatMap((role) => {
+    const instances = documents.flatMap((document) => document[`${role}_servers`]).filter(isRecord);
+    if (instances.length === 0) return [];
+    const ofRole = documents.map(({ server_configs: configs }) => isRecord(configs) && configs[role]);
+    const shared = sectionsOf([...ofRole, Object.fromEntries(others)]);
+    const sharesHosts = new Set(instances.map(({ host }) => host)).size < instances.length;
+    return instances.map(({ host, port, client_port: clientPort, config }, at) => {
+      const address = typeof host === 'string' ? host : `${role} ${at + 1}`;
+      const ownPort = port ?? clientPort;
+      const name = sharesHosts && typeof ownPort === 'number' ? `${address}:${ownPort}` : address;
+      return { name, kinds: [role], layers: [sectionsOf(config)], shared };
+    });
+  });
+}
+
+/** The configuration files of several servers, as YAML documents that each name their server. */
+function namedDocuments(documents: Documents): Host[] {
+  const hosts = documents.flatMap((document) => {
+    const name = document['name'] ?? document['node_name'] ?? document['node-name'];
+    return typeof name === 'string' && !('kind' in document) ? [{ name, document }] : [];
+  });
+  if (hosts.length < Math.max(2, documents.length)) return [];
+  return hosts.map(({ name, document }) => ({
+    name,
+    kinds: ['file'],
+    layers: [sectionsOf(document)],
+    shared: [],
+  }));
+}
+
+/** The instances in the output of TiDB's SHOW CONFIG. */
+function tableInstances(text: string): Host[] {
+  const { rows, rest } = tableRows(text);
+  const shared = [rest, ...rows.flatMap(({ instance, line }) => (instance === undefined ? line : []))];
+  const hosts = new Map<string, Host & { readonly layers: readonly [string[]] }>();
+  for (const { instance, line } of rows) {
+    if (instance === undefined) continue;
+    const host = hosts.get(instance.name) ?? {
+      name: instance.name,
+      kinds: [instance.type],
+      layers: [[]],
+      shared,
+    };
+    hosts.set(instance.name, host);
+    host.layers[0].push(line);
+  }
+  return [...hosts.values()];
+}
+
+/** Captures the name that a command gives to its server or container. */
+const NAME_FLAG = /(?<![\w-])--?(?:name|node|node-name)[= ]+["']?([\w.-]+)/;
+
+/** The commands in a script that start servers with different names. */
+function namedCommands(text: string): Host[] {
+  if (text.split('\n').some(isLogLine)) return [];
+  // A flag at the start of a line continues a command whose backslashes were lost.
+  const lines = withoutComments(text)
+    .replaceAll(/\\\n|\n(?=[ \t]{0,100}--?[a-z])/g, ' ')
+    .split('\n');
+  const commands = lines.flatMap((command) => {
+    const name = NAME_FLAG.exec(command)?.[1];
+    return name === undefined ? [] : [{ name, command }];
+  });
+  if (new Set(commands.map(({ name }) => name)).size < 2) return [];
+  const shared = [lines.filter((line) => !NAME_FLAG.test(line)).join('\n')];
+  return commands.map(({ name, command }) => ({
+    name,
+    kinds: command
+      .split(/\s+/)
+      .flatMap((word) => /^(?:[\w./-]*\/)?([a-z][\w-]*)(?::[\w.-]+)?$/.exec(word)?.[1] ?? []),
+    command,
+    layers: [[command]],
+    shared,
+  }));
+}

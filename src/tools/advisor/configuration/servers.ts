@@ -1,0 +1,74 @@
+import type { SystemId } from '../../../shared/systems';
+import type { Host } from './hosts';
+
+interface Signs {
+  /** Matches the name of the system's image, program, role or inventory group. */
+  readonly kind: RegExp;
+  /** Matches the command of a server. Unless `client` is set, a host without it is a client if another host has it. */
+  readonly server?: RegExp;
+  readonly client?: RegExp;
+}
+
+const SERVER_COMMAND = /(?<!\S)server(?!\S)/;
+const SERVER_AGENT =
+  /(?<!\S)-server(?!\S| false)|(?<!\S)server (?:enabled )?true|bootstrap.expect|AGENT_MODE server/i;
+
+const SIGNS: Readonly<Partial<Record<SystemId, Signs>>> = {
+  etcd: {
+    kind: /^(?:etcd(?:-amd64|-arm64)?|pd(?:-server)?)$/,
+    server: /initial.cluster|peer.urls/i,
+    client: /\b(?:etcdctl|pd-ctl|grpc-proxy|gateway start)\b/,
+  },
+  k3s: { kind: /^(?:k3s|rke2)$/, server: SERVER_COMMAND },
+  consul: { kind: /^consul(?:-enterprise|_servers?)?$/, server: SERVER_AGENT },
+  nomad: { kind: /^nomad(?:-enterprise|_servers?)?$/, server: SERVER_AGENT },
+  vault: {
+    kind: /^vault(?:-enterprise|_servers?)?$/,
+    server: SERVER_COMMAND,
+    client: /(?<!\S)(?:agent|proxy|operator)(?!\S)/,
+  },
+  tikv: { kind: /^tikv(?:-server)?$/ },
+  cockroachdb: { kind: /^cockroach$/, server: /(?<!\S)start(?!\S)/ },
+  kafka: {
+    kind: /^(?:kafka(?:-native|_controller)?|cp-kafka|cp-server)$/,
+    server: /process.roles (?:value )?(?:broker )?controller(?!\S)/i,
+  },
+  redpanda: { kind: /^redpanda$/, server: /(?<!\S)start(?!\S)/ },
+  rabbitmq: { kind: /^rabbitmq$/ },
+};
+
+/**
+ * Picks the hosts that vote in a system's elections: those that name it, those that set its timeouts, and their like,
+ * without its clients.
+ */
+export function serversAmong(
+  id: SystemId,
+  hosts: readonly Host[],
+  setsTiming: (host: Host) => boolean,
+): readonly Host[] {
+  const runs = ({ kinds }: Host, signs?: Signs): boolean => kinds.some((kind) => signs?.kind.test(kind));
+  const named = new Set(hosts.filter((host) => runs(host, SIGNS[id])));
+  const unnamed = hosts.filter(
+    (host) =>
+      !named.has(host) && (named.size === 0 || !Object.values(SIGNS).some((signs) => runs(host, signs))),
+  );
+  const setters = unnamed.filter(setsTiming);
+  // Without a kind, hosts are alike if their names differ only in a number or a letter at the end.
+  const likenesses = ({ kinds, name }: Host): readonly string[] =>
+    kinds.length > 0 ? kinds : [` ${name.replace(/(?:\d{1,9}|(?<![a-z])[a-z])$/i, '')}`];
+  const wanted = new Set(setters.flatMap(likenesses));
+  const alike = new Set(unnamed.filter((host) => likenesses(host).some((likeness) => wanted.has(likeness))));
+  return withoutClients(
+    hosts.filter((host) => named.has(host) || alike.has(host)),
+    SIGNS[id],
+  );
+}
+
+function withoutClients(hosts: readonly Host[], signs: Signs | undefined): readonly Host[] {
+  const shows = ({ command = '' }: Host, sign?: RegExp): boolean =>
+    sign?.test(command.replaceAll(/[\s"',:={}]+/g, ' ')) === true;
+  const servers = new Set(hosts.filter((host) => shows(host, signs?.server)));
+  return hosts.filter(
+    (host) => servers.has(host) || (signs?.client ? !shows(host, signs.client) : servers.size === 0),
+  );
+}

@@ -1,0 +1,101 @@
+import { isRecord } from '../../../shared/basics/isRecord';
+import type { Host } from './hosts';
+import { sectionsOf } from './sections';
+
+/** This file lists the services of a Compose file and the workloads of Kubernetes manifests. */
+
+type Tree = Readonly<Record<string, unknown>>;
+
+/** Limits a chain of `extends`, which may be circular. */
+const MOST_BASES = 10;
+const WORKLOAD = /^(?:Pod|StatefulSet|Deployment|DaemonSet)$/;
+/** Keys below which a command is not the container's own. */
+const SIDE_COMMAND = /^(?:healthcheck|lifecycle|initContainers)$|Probe$/;
+
+export function composeServices(documents: readonly Tree[]): Host[] {
+  const entriesOf = (key: string): [string, unknown][] =>
+    documents
+      .map((document) => document[key])
+      .filter(isRecord)
+      .flatMap((group) => Object.entries(group));
+  const services = new Map(
+    entriesOf('services').flatMap(([name, service]) => (isRecord(service) ? [[name, service] as const] : [])),
+  );
+  // RKE's cluster.yml has `services` too, but its nodes share them.
+  if (services.size === 0 || documents.some((document) => 'nodes' in document)) return [];
+  const chains = [...services].map(([name, service]) => {
+    const trees = [service];
+    for (
+      let base = baseOf(service, services);
+      base && trees.length <= MOST_BASES;
+      base = baseOf(base, services)
+    )
+      trees.push(base);
+    return { name, trees };
+  });
+  // An `x-` entry applies only where an alias has copied it.
+  const rest = documents
+    .flatMap((document) => Object.entries(document))
+    .filter(([key]) => !/^(?:services$|configs$|x-)/.test(key));
+  return hostsOf(chains, [...entriesOf('configs'), ...rest.map(([, tree]): [string, unknown] => ['', tree])]);
+}
+
+function baseOf({ extends: base }: Tree, services: ReadonlyMap<string, Tree>): Tree | undefined {
+  const name = isRecord(base) && !('file' in base) ? base['service'] : base;
+  return typeof name === 'string' ? services.get(name) : undefined;
+}
+
+export function kubernetesWorkloads(documents: readonly Tree[]): Host[] {
+  const objects = documents.flatMap((document) =>
+    Array.isArray(document['items']) ? document['items'].filter(isRecord) : document,
+  );
+  const nameOf = ({ metadata }: Tree): string =>
+    isRecord(metadata) && typeof metadata['name'] === 'string' ? metadata['name'] : '';
+  const isWorkload = ({ kind }: Tree): boolean => typeof kind === 'string' && WORKLOAD.test(kind);
+  const workloads = objects.filter(isWorkload);
+  if (workloads.length < 2) return [];
+  return hostsOf(
+    workloads.map((workload, at) => ({
+      name: nameOf(workload) || `manifest ${at + 1}`,
+      trees: [{ spec: workload['spec'] }],
+    })),
+    objects.filter((object) => !isWorkload(object)).map((object) => [nameOf(object), object]),
+  );
+}
+
+/** @param others the file's other objects by name. Each applies to the workloads that name it, or to all if none does. */
+function hostsOf(
+  workloads: readonly { readonly name: string; readonly trees: readonly Tree[] }[],
+  others: readonly (readonly [name: string, tree: unknown])[],
+): Host[] {
+  const objects = others.map(([name, tree]) => ({ name, sections: sectionsOf(tree) }));
+  const references = workloads.map(
+    ({ trees }) => new Set(valuesAt(/^(?:configs|configMap|configMapRef|secret|secretRef)$/, trees)),
+  );
+  const shared = objects
+    .filter(({ name }) => !references.some((names) => names.has(name)))
+    .flatMap(({ sections }) => sections);
+  return workloads.map(({ name, trees }, at) => ({
+    name,
+    kinds: valuesAt(/^(?:image|build)$/, trees).map((image) =>
+      image.replace(/^.*\/(?=.)/, '').replace(/[:@].*/, ''),
+    ),
+    command: valuesAt(/^(?:command|entrypoint|args|environment|env)$/, trees, true).join(' '),
+    layers: [
+      ...trees.map((tree) => sectionsOf(tree)),
+      objects.filter((object) => references[at]?.has(object.name)).flatMap(({ sections }) => sections),
+    ],
+    shared,
+  }));
+}
+
+/** Returns the texts below the keys that match, at any depth, and on request the keys between them. */
+function valuesAt(keys: RegExp, tree: unknown, hasKeys = false, isBelow = false): string[] {
+  if (Array.isArray(tree)) return tree.flatMap((item) => valuesAt(keys, item, hasKeys, isBelow));
+  if (!isRecord(tree)) return isBelow ? [String(tree)] : [];
+  return Object.entries(tree).flatMap(([key, value]) =>
+    SIDE_COMMAND.test(key)
+      ? []
+      : [...(isBelow && hasKeys ? [key] : []), ...valuesAt(keys, value, hasKeys, isBelow || keys.test(key))],
+  );
+}
