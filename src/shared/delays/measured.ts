@@ -1,5 +1,6 @@
 import { plural } from '../basics/format';
 import { delayOfSamples, LONGEST_DELAY_MS, type Distribution } from './distribution';
+import type { Episode } from './pingEpisode';
 
 /** The purpose of a delay: one-way message latency, a log sync, or a node's pause. */
 export type DelayRole = 'latency' | 'write' | 'stall';
@@ -17,6 +18,13 @@ export interface DelayFacts {
   readonly leaderChanges?: number;
 }
 
+/** A part of a file that can be read instead of the one that was used. */
+export interface FileChoice {
+  /** The selector in `FILE#value`. */
+  readonly value: string;
+  readonly name: string;
+}
+
 export interface Measured {
   readonly delay: Distribution;
   readonly facts: DelayFacts;
@@ -25,6 +33,10 @@ export interface Measured {
   readonly what: string;
   /** Assumptions and warnings, each a clause without a final period. */
   readonly notes: readonly string[];
+  /** Set for ping output with slow or lost pings in a row. */
+  readonly episode?: Episode | undefined;
+  /** Set if the file has parts that clearly differ. The first is the one that was used. */
+  readonly choices?: readonly FileChoice[];
 }
 
 export function listed(valuesMs: readonly number[]): Pick<Measured, 'delay' | 'facts' | 'notes'> {

@@ -26,7 +26,7 @@ import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { hasNodeTimeouts } from '../../../shared/cluster/nodeTimeouts';
 import { hasClients } from '../../../shared/cluster/load';
 import { formatDistribution } from '../../../shared/delays/distribution';
-import { delayWithFacts } from '../../../terminal/flags/delay';
+import { delayWithFacts, oneWayDelayWithFacts } from '../../../terminal/flags/delay';
 import type { SettingFlag } from '../../../terminal/flags/settings';
 import { leastStable } from '../../../shared/systems/elections';
 import { measuredSystemSchema } from '../../../shared/cluster/wantedCluster';
@@ -46,6 +46,7 @@ import { CELL_FLAGS, clusterOf, experimentOf, noteDefaults, seed } from '../../.
 import { json } from '../../../terminal/flags/output';
 import { reportUnpredictedFlags } from '../../../terminal/flags/unusedFlags';
 import { withSystemDefaults } from '../../../terminal/flags/systemDefaults';
+import { noteEpisode } from '../pingEpisode';
 import { predictionAsJson, predictionAsText } from '../printed/predict';
 import { withheldIn } from '../printed/withheldVotes';
 import { systemCluster } from './predictedSystem';
@@ -81,6 +82,7 @@ export const predict = command({
   takes: nothing,
   flags: withSystemDefaults({
     ...CLUSTER_FLAGS,
+    latency: { ...CLUSTER_FLAGS.latency, ...oneWayDelayWithFacts(CLUSTER_FLAGS.latency.about) },
     electionTimeout: CELL_FLAGS.electionTimeout,
     ...SIMULATED_FLAGS,
     ...grouped('Cluster', {
@@ -112,15 +114,17 @@ export const predict = command({
     'predict --system etcd --election-timeout 500 --latency 10',
     'predict --system etcd --pre-vote --node-timeout C=10000',
   ],
-  run({ trials, system: id, ...read }, _, __, ___, texts) {
+  run({ trials, system: id, latency, ...read }, _, __, ___, texts) {
     const system = measuredSystemSchema.safeParse(id).data;
     const ownRanges = id === undefined ? texts.get('nodeTimeout') : undefined;
     const flags = {
       ...read,
+      latency: latency && formatDistribution(latency.delay),
       nodeTimeout: ownRanges && CELL_FLAGS.nodeTimeout.read(ownRanges, '--node-timeout'),
     };
     const modelled = id === undefined ? null : systemCluster(id, flags, texts);
     const settings = modelled?.settings ?? clusterOf(flags);
+    const rules = modelled === null ? undefined : leastStable(modelled.setting.elections);
     const given = simulatedSettings(flags, settings, id === undefined);
     requireEnoughNodes('leader-crash', settings.nodes, settings.nodes - (given.down?.length ?? 0));
     const request = { settings, system, elections: trials, seed: flags.seed, ...given };
@@ -133,7 +137,7 @@ export const predict = command({
             {
               system: id,
               setting: modelled.setting,
-              spurious: expectedSpurious(settings, null, leastStable(modelled.setting.elections), given),
+              spurious: expectedSpurious(settings, null, rules, given),
             },
             asked,
             null,
@@ -142,6 +146,7 @@ export const predict = command({
     const prediction = predictionOf(request, Infinity);
     const isRecommended = id === undefined && trials > 0 && !hasNodeTimeouts(settings);
     const recommendation = isRecommended ? recommendationFor(request) : null;
+    if (latency?.episode) noteEpisode(latency.episode, request, recommendation, rules);
     const caveats =
       prediction.simulated === null
         ? {}
