@@ -1,5 +1,7 @@
-import { shortestRange } from '../cluster/nodeTimeouts';
+import { rangeInWords } from '../basics/format';
+import { nodeTimeoutsInShort, shortestRange } from '../cluster/nodeTimeouts';
 import { usualHeartbeatMs } from '../cluster/settings';
+import { withheldVotesWarning } from '../cluster/withheldVotes';
 import type { Experiment } from '../experiment/experiment';
 import { settingsOf } from '../experiment/liveSettings';
 import { defaultCapMs } from '../experiment/trialCap';
@@ -29,10 +31,22 @@ export function remarksOnSettings(
   const isChosen = (id: SettingId): boolean =>
     !SETTINGS[id].isDefault(base) && (id !== 'trialCap' || base.trialCapMs !== defaultCapMs(base));
   return [
+    withheldRemark(experiments),
     ...axes.map((_, along) => unusedAxisInWords(sweep, along, name)),
     ...fixed.filter(isChosen).map((id) => unusedInWords(id, experiments, name, SETTINGS[id].label)),
     fixed.includes('heartbeat') ? heartbeatRemark(experiments) : null,
   ].filter((sentence) => sentence !== null);
+}
+
+/** Describes the first cell in which a node's minimum withholds a vote. Null if there is none. */
+function withheldRemark(experiments: readonly Experiment[]): string | null {
+  for (const experiment of experiments) {
+    const settings = settingsOf(experiment);
+    const warning = withheldVotesWarning(settings, experiment.conditions.down);
+    if (warning !== null)
+      return `The sweep includes ${rangeInWords(settings)} with ${nodeTimeoutsInShort(settings.nodeTimeouts ?? [])}. ${warning}`;
+  }
+  return null;
 }
 
 /** Describes the cell whose default heartbeat is least suited to its ranges per node. Null if it suits every cell. */

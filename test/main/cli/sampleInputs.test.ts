@@ -26,6 +26,7 @@ const SETS = [
   'verdicts',
   'clusters',
   'members',
+  'production',
 ];
 const CASES = SETS.flatMap((set) => {
   const cases = z.array(sampleCase).parse(JSON.parse(readFileSync(fixturePath(`${set}/cases.json`), 'utf8')));

@@ -13,6 +13,9 @@ const emit = defineEmits<{ close: [] }>();
 const lab = useLabStore();
 const range = reactive({ minMs: 150, maxMs: 300 });
 const letter = computed(() => (props.node === null ? '' : nodeLetter(props.node)));
+const hint = computed(() =>
+  lab.running?.settings.checkQuorum ? 'lower its maximum, and with CheckQuorum keep the minimum' : 'shorten its timeouts',
+);
 
 watch(
   () => props.node,
@@ -42,7 +45,7 @@ function apply(own: boolean): void {
   <OwnConditionsDialog
     :open="node !== null"
     :title="`Election timeout of ${letter}`"
-    :about="`Overrides the timeout range for ${letter} only. Shorter timeouts make it the likely next leader.`"
+    :about="`Overrides the timeout range for ${letter} only. To make it the likely next leader, ${hint}.`"
     @close="emit('close')"
     @own="apply(true)"
     @usual="apply(false)"

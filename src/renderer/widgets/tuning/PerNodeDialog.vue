@@ -132,7 +132,7 @@ watch([isSubmitted, isChoosing], async () => {
 
 <style scoped>
 .outlook {
-  min-height: 3lh;
+  min-height: 2lh;
 }
 
 .nodes {

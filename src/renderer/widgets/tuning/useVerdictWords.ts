@@ -84,7 +84,7 @@ export function useVerdictWords() {
   const verdict = computed((): VerdictWords => {
     if (measurement.running) return whileMeasuring();
     const measured = verdicts.judgement.verdict;
-    if (withheld.value !== '') return { headline: 'Give every node the same minimum', why: withheld.value };
+    if (withheld.value !== '') return { headline: 'Use one minimum for all', why: withheld.value };
     if (measured === null) return byPrediction();
     const recommended = recommendation.recent && timeoutsOf(recommendation.recent.settings);
     return verdictInWords(measured, {
