@@ -71,6 +71,14 @@ it('a sweep on real processes that is killed and resumed has each trial exactly 
   }
 });
 
+it('a real cluster that moves on to another cell does not keep the ranges per node that it started with', async () => {
+  const flags =
+    '--nodes 3 --durability memory --concurrency 1 --election-timeout 3000-4000 --heartbeat 20 --leader C --vary node-timeouts=A=100-200,B=100-200 --trials 8';
+  const { out } = await finishIn(scratch.path, 'sweep', ...flags.split(' '), '--out', 'ranges');
+  expect(out).toMatch(/=1:100-200 .* Wins A 100%/);
+  expect(out).toMatch(/=2:100-200 .* Wins .*B 100%/);
+});
+
 const SIMULATED =
   '--engine simulation --concurrency 1 --vary election-timeout=150-180,150-300 --vary latency=1,5,9 --trials 1500';
 
