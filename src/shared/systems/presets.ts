@@ -94,13 +94,7 @@ export const SYSTEM_PRESETS: readonly Preset[] = Object.values(SYSTEMS).map(
   ({ id, name, about, installed }) => ({
     id,
     name,
-    about: `Defaults: ${installed.inShort}. ${about}${fragilityOf(installed.timing)}`,
+    about: `Defaults: ${installed.inShort}. ${about}`,
     change: installed.timing,
   }),
 );
-
-function fragilityOf({ electionTimeoutMinMs, electionTimeoutMaxMs }: Preset['change']): string {
-  return electionTimeoutMaxMs < 2 * electionTimeoutMinMs
-    ? ' On the built-in nodes this range ends below twice its minimum, which can be fragile.'
-    : '';
-}

@@ -29,7 +29,10 @@ export function reportUnusedFlags(flags: SettingTexts, experiments: readonly Exp
 
 /** Like `reportUnusedFlags`, for the experiment behind a prediction. */
 export function reportUnpredictedFlags(flags: SettingTexts, experiment: Experiment): void {
-  reportUnusedFlags({ latency: flags.latency, timerPhase: flags.timerPhase }, [experiment]);
+  reportUnusedFlags(
+    { latency: flags.latency, electionTimeout: flags.electionTimeout, timerPhase: flags.timerPhase },
+    [experiment],
+  );
   noteUnused(flags, LOAD_DETAILS, 'a prediction takes only the rate of commands, as evenly spaced writes');
   if (flags.persist !== undefined) noteUnused(flags, ['durability'], 'a write takes the time of --persist');
 }

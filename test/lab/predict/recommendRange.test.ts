@@ -3,6 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { computePrediction } from '../../../src/lab/predict/computePrediction';
 import { shownFigures } from '../../../src/lab/predict/shownFigures';
 import { recommendRange } from '../../../src/lab/predict/recommendRange';
+import { stabilityIn } from '../../../src/lab/predict/stability';
+import { parsePlaces } from '../../../src/shared/delays/placesText';
+import { experimentIn } from '../../main/cli/raftLab';
 import { DEFAULT_SETTINGS, MAX_TIMEOUT_MS, type ClusterSettings } from '../../../src/shared/cluster/settings';
 import { DEFAULT_GOAL, FAILOVER_GOALS, type AdviceGoal } from '../../../src/shared/predict/advice';
 import { clusterEnvironment, clusterQuestion } from '../../../src/shared/predict/adviceInputs';
@@ -274,4 +277,55 @@ it.each([
 ])('settings at the ends of their limits get a valid range: %o', (settings) => {
   const { minMs, maxMs, heartbeatMs } = choose({ nodes: 3, ...settings }).recommended;
   expect([heartbeatMs < minMs, minMs < maxMs, maxMs <= MAX_TIMEOUT_MS]).toEqual([true, true, true]);
+});
+
+describe('long timeouts on a LAN', () => {
+  const LAN = { nodes: 3, latencyMs: 0.3, heartbeatMs: 500 };
+  const WRITES = { persist: { kind: 'fixed', ms: 5 } };
+
+  it('are widened from a fragile range to one that is narrow but has margin', () => {
+    const { current, recommended, badDay, fragileWidthMs } = ask(
+      { ...LAN, ...range(5000, 5500) },
+      {},
+      WRITES,
+    );
+    expect(recommended.maxMs).toBeGreaterThanOrEqual(5000 + fragileWidthMs);
+    expect(recommended.maxMs).toBeLessThan(10_000);
+    expect(badDay.p99DowntimeMs).toBeLessThan(0.8 * current.outlook.p99DowntimeMs);
+    // Two survivors split if they stand within a write and a message of each other: 2 × 10.6 ms ÷ 0.7%.
+    expect(fragileWidthMs / 3030).toBeCloseTo(1, 0.5);
+  });
+
+  it('are not narrowed from twice the minimum, and no range with margin is called fragile', () => {
+    const { recommended, trade } = choose({ ...LAN, ...range(5000, 10_000) }, {}, WRITES);
+    expect(recommended.maxMs).toBe(10_000);
+    expect(trade).toMatch(/a narrower one is usually faster but splits more votes/);
+    expect(trade).not.toMatch(/fragile/);
+  });
+
+  it('are judged by the experiment’s own writes when they were measured', () => {
+    const isFragile = (flags) =>
+      stabilityIn(experimentIn(`--engine simulation --nodes 3 --latency 0.3 ${flags}`)).isFragile;
+    expect(isFragile('--election-timeout 5000-5500')).toBe(true);
+    expect(isFragile('--election-timeout 5000-9000')).toBe(false);
+    expect(isFragile('--election-timeout 5000-9000 --persist 25')).toBe(true);
+    expect(isFragile('--election-timeout 5000-10000 --persist 25')).toBe(false);
+  });
+});
+
+describe('one distant node', () => {
+  const at = (sites) => {
+    const places = parsePlaces(sites);
+    return choose({ nodes: places.sites.length, places, latencyMs: 0.3, preVote: true, checkQuorum: true });
+  };
+
+  it('does not raise the minimum if every crash leaves a near majority, but is named', () => {
+    const { recommended, why } = at('frankfurt+frankfurt+amsterdam+amsterdam+singapore');
+    expect(recommended).toMatchObject({ minMs: 150, maxMs: 300 });
+    expect(why.join(' ')).toMatch(/The farthest vote takes 175 ms, but a nearer majority remains/);
+  });
+
+  it('raises the minimum if a crash makes its vote necessary', () => {
+    expect(at('frankfurt+amsterdam+singapore').recommended.minMs).toBeGreaterThan(170);
+  });
 });

@@ -26,6 +26,15 @@ describe('a refused flag names what answers the question', () => {
     ['measure --system etcd --timer-quantum 10', /remove --system/],
     ['measure --system nats --persist 10', /use raft-lab advise --for nats --persist/],
     ['sweep --system etcd --leader 1 --vary loss=0', /remove --system/],
+    ['measure --system etcd --leader A', /remove --system and use --nodes 3 .*900-1900 .*--check-quorum/],
+    ['measure --system etcd --node-timeout C=5000-10000', /use raft-lab predict --system etcd/],
+    [
+      'predict --system etcd --node-timeout C=10000-11000',
+      /10000–19900 ms, not 10000–11000 ms\. Write C=10000/,
+    ],
+    ['predict --system etcd --node-timeout C=60000', /at most 50000 ms/],
+    ['predict --system etcd --node-timeout D=5000', /--node-timeout/],
+    ['predict --node-timeout C=10000', /letter and its range/],
     ['measure --fast --kind steady', /Remove --fast/],
   ])('%s', async (line, words) => {
     expect(await raftLab(line)).toMatchObject({ code: 2, err: expect.stringMatching(words) });

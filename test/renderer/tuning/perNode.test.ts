@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { computePrediction } from '../../../src/lab/predict/computePrediction';
-import { preferencesOf, preferring } from '../../../src/renderer/state/tuning/preference';
+import { preferencesOf } from '../../../src/renderer/state/tuning/preference';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { parsePlaces } from '../../../src/shared/delays/placesText';
 import { choose, click, oneWindow, type } from '../support';
@@ -71,29 +71,51 @@ it('Live says beside the rate of nine nodes that jitter would multiply it', asyn
   expect(textOf('Split-vote rate')).toMatch(/With ±20% of jitter: [56]\.\d% \(predicted\)/);
 });
 
-describe('a proposed preference', () => {
-  it.each([FIRST_SETTINGS, REGIONS, { ...FIRST_SETTINGS, nodes: 3, latency: { kind: 'fixed', ms: 0 } }])(
-    'lets a preferred node win whenever one can: cluster %#',
-    (settings) => {
-      for (const { name, nodes } of preferencesOf(settings).slice(1)) {
-        const leader = [1, 2, 3].find((node) => !nodes.includes(node));
-        const request = { settings: preferring(settings, nodes), leader, elections: 1000, seed: 1 };
-        const { wins } = computePrediction(request, null).simulated.summary;
-        expect(
-          nodes.reduce((sum, node) => sum + wins[node - 1].won, 0),
-          name,
-        ).toBeGreaterThanOrEqual(990);
-      }
-    },
-  );
+it('a site can be preferred as well as a node', () => {
+  const names = preferencesOf(REGIONS).map(({ name }) => name);
+  expect(names.slice(0, 5)).toEqual([
+    'no node',
+    'us-east (A, B)',
+    'london (C, D)',
+    'singapore (E)',
+    'node A',
+  ]);
+});
 
-  it('can name a site, and is taken back by preferring no node', () => {
-    expect(
-      preferencesOf(REGIONS)
-        .map(({ name }) => name)
-        .slice(0, 5),
-    ).toEqual(['no node', 'us-east (A, B)', 'london (C, D)', 'singapore (E)', 'node A']);
-    const recommended = { ...FIRST_SETTINGS, electionTimeoutMaxMs: 500 };
-    expect(preferring(preferring(recommended, [2]), [])).toEqual(recommended);
+it('Live says first that CheckQuorum defeats a preference, and choosing it again corrects the ranges', async () => {
+  const open = await live({
+    ...FIRST_SETTINGS,
+    electionTimeoutMinMs: 300,
+    electionTimeoutMaxMs: 600,
+    checkQuorum: true,
+    nodeTimeouts: [{ node: 1, range: { minMs: 150, maxMs: 250 } }],
   });
+  expect(textOf('Comparison')).toMatch(
+    /Use one minimum for all.*With CheckQuorum, B, C, D and E ignore every candidate/,
+  );
+  await click(button('Per node'));
+  await choose('Prefer as leader', 'node A');
+  await open.pass(500);
+  const dialog = document.querySelector('[role="dialog"]').textContent;
+  expect(dialog).toMatch(
+    /A is predicted to win (9[7-9]\.\d|100|>99\.9)% of the elections in which it can stand/,
+  );
+  expect(dialog).not.toMatch(/ignore every candidate/);
+  await click(button('Apply'));
+  await open.pass(1500);
+  expect(open.lab.cluster.settings.electionTimeoutMinMs).toBeLessThan(175);
+  expect(textOf('Comparison')).not.toMatch(/ignore every candidate/);
+});
+
+it('Apply waits for ranges that are still being chosen', async () => {
+  const open = await live();
+  const { prefer: answer } = open.lab;
+  let release;
+  open.lab.prefer = (request) => new Promise((resolve) => (release = () => resolve(answer(request))));
+  await prefer('node C', open);
+  expect(document.body.textContent).toMatch(/Choosing ranges/);
+  expect(open.lab.cluster.settings.nodeTimeouts ?? null).toBeNull();
+  release();
+  await open.pass(1500);
+  expect(open.lab.cluster.settings.nodeTimeouts).toMatchObject([{ node: 3 }]);
 });

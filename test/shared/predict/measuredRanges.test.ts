@@ -198,7 +198,7 @@ it.each([
   ],
   [
     [wider, range(150, 250, 0.012, 400)],
-    '150–500 ms is best. 150–250 ms is fragile: it ends below twice its minimum, so slow writes would split many votes.',
+    '150–500 ms is best. 150–250 ms is fragile: it ends below twice its minimum, and splits too many votes on a bad day.',
   ],
 ])('the verdict on table %# has at most three sentences', (ranges, expected) => {
   expect(words(ranges)).toBe(expected);

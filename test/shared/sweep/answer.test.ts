@@ -68,7 +68,9 @@ describe('the answer of a sweep over ranges', () => {
   });
 
   it('recommends no fragile range', () => {
-    expect(answer({ timeoutWidth: '20,50' }, (width) => withBest(width, 50))).toEqual({
+    expect(
+      answer({ timeoutWidth: '20,50' }, (width) => ({ ...withBest(width, 50), isFragile: true })),
+    ).toEqual({
       headline: 'No range is recommended.',
       why: expect.stringMatching(/^Every range ends below twice its minimum/),
     });

@@ -1,4 +1,6 @@
 import { expect, it } from 'vitest';
+import { isFragileIn } from '../../../src/lab/predict/stability';
+import { experimentOfCell } from '../../../src/shared/sweep/grid';
 import { preferredCells, whyNonePreferred } from '../../../src/shared/sweep/preferredCells';
 import { sweepSchema } from '../../../src/shared/sweep/sweep';
 import { base, cell, summary } from './grid';
@@ -23,7 +25,12 @@ function preferred(
     };
     return cell(
       i,
-      { ...summary(10, 1000, p99), downtimeIntervals, calculatedSpuriousPerDay: perDay(range) },
+      {
+        ...summary(10, 1000, p99),
+        downtimeIntervals,
+        calculatedSpuriousPerDay: perDay(range),
+        isFragile: isFragileIn(experimentOfCell(sweep, i)),
+      },
       sweep,
     );
   });
@@ -38,7 +45,12 @@ it('a sweep prefers the widest range within 5% of the lowest p99, in any order o
   ]);
 });
 
-it('a sweep prefers no range that ends below twice its minimum, and says so if it tried no other', () => {
+it('a sweep prefers a narrow range that has margin on a bad day', () => {
+  const p99sMs = { '5000-5050': 5100, '5000-7000': 6000, '5000-10000': 7600 };
+  expect(preferred(p99sMs, { latencyMs: 0.3 })).toMatchObject([{ maxMs: 7000 }]);
+});
+
+it('a sweep prefers no fragile range, and says so if it tried no other', () => {
   expect(preferred({ '150-200': 176, '150-300': 231, '150-400': 300 })).toMatchObject([{ maxMs: 300 }]);
   expect(preferred({ '150-200': 176, '150-250': 200 })).toEqual([]);
   const narrow = sweepSchema.parse({ base, axes: [{ parameter: 'timeoutWidth', values: '50,100' }] });

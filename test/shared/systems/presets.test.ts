@@ -10,9 +10,8 @@ describe.each([...PRESETS, ...SYSTEM_PRESETS])('preset $name', (preset) => {
     expect(() => clusterSettingsSchema.parse({ ...DEFAULT_SETTINGS, ...preset.change })).not.toThrow();
   });
 
-  it.each([3, 5])('is stable with %i nodes, and says that it is fragile exactly if the lab does', (nodes) => {
-    const { risk, isFragile } = stabilityOf({ ...DEFAULT_SETTINGS, ...preset.change, nodes });
-    expect({ risk, isFragile }).toEqual({ risk: null, isFragile: preset.about.includes('fragile') });
+  it.each([3, 5])('is stable with %i nodes', (nodes) => {
+    expect(stabilityOf({ ...DEFAULT_SETTINGS, ...preset.change, nodes }).risk).toBeNull();
   });
 
   it('causes no warnings', () => {
@@ -21,7 +20,12 @@ describe.each([...PRESETS, ...SYSTEM_PRESETS])('preset $name', (preset) => {
   });
 });
 
-it('the only fragile presets are the narrow range and the defaults of two systems', () => {
-  const fragile = [...PRESETS, ...SYSTEM_PRESETS].filter(({ about }) => about.includes('fragile'));
-  expect(fragile.map(({ id }) => id)).toEqual(['narrow', 'cockroachdb', 'kafka']);
-});
+it.each([3, 5])(
+  'with %i nodes, a preset with a network says that it is fragile exactly if the lab does',
+  (nodes) => {
+    const idsOf = (isWanted) => PRESETS.filter(isWanted).map(({ id }) => id);
+    const isFragile = ({ change }) => stabilityOf({ ...DEFAULT_SETTINGS, ...change, nodes }).isFragile;
+    expect(idsOf(isFragile)).toEqual(['narrow']);
+    expect(idsOf(({ about }) => about.includes('fragile'))).toEqual(['narrow']);
+  },
+);

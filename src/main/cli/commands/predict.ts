@@ -196,6 +196,7 @@ function simulatedSettings(
   const experiment = experimentOf({
     engine: 'simulation',
     nodes: String(settings.nodes),
+    nodeTimeout: flags.nodeTimeout,
     ...{ places, persist, timerNoise, timerQuantum, timerPhase, candidateTimeout, leader, down },
   });
   reportUnpredictedFlags(flags, experiment);

@@ -63,8 +63,9 @@ function equalMembers(id: SystemId, flags: Values<typeof CLUSTER_FLAGS>, texts: 
       flags,
       [...texts.keys()].filter((key) => key !== 'nodeTimeout'),
     );
-  // A prediction can fix the leader, although a measurement of this system cannot.
-  const settings = clusterOf({ ...flags, leader: undefined, system });
+  // `clusterOf` would refuse the flags that only a measurement of this system lacks, in a measurement's words.
+  const omitted = Object.fromEntries([...BUILT_IN_ONLY, 'leader'].map((key) => [key, undefined]));
+  const settings = clusterOf({ ...flags, ...omitted, system });
   const setting = systemSetting(system, settings);
   if ('problem' in setting) throw new LabError('bad-argument', setting.problem);
   return { setting, settings };
