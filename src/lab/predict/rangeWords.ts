@@ -48,6 +48,7 @@ interface Finding
   readonly shortestMinMs: number;
   /** The round trip of a vote on the slowest link, which is longer than `shortestMinMs` if no crash needs that link. */
   readonly farthestVoteMs: number;
+  readonly checkQuorum: boolean;
   readonly lacksHeadroom: boolean;
   readonly badDay: BadDay;
   /** The preferred range on a bad day, if a fragile one is kept; otherwise null. */
@@ -61,8 +62,13 @@ export function recommendationInWords(
 ): Pick<Recommendation, 'trade' | 'tradeParts' | 'warnings' | 'why'> {
   return {
     ...tradeOf(trade(finding)),
-    warnings: warnings(finding),
-    why: [...whyPace(finding), whyWidth(finding), ...farVotes(finding), ...badDayRemedy(finding)],
+    warnings: [...warnings(finding), ...(finding.checkQuorum ? farVotes(finding) : [])],
+    why: [
+      ...whyPace(finding),
+      whyWidth(finding),
+      ...(finding.checkQuorum ? [] : farVotes(finding)),
+      ...badDayRemedy(finding),
+    ],
   };
 }
 
@@ -187,10 +193,13 @@ function whyPace({ goal, current, recommended, shortestMinMs, lacksHeadroom }: F
   ];
 }
 
-function farVotes({ recommended: { minMs }, shortestMinMs, farthestVoteMs }: Finding): string[] {
+function farVotes({ recommended: { minMs }, shortestMinMs, farthestVoteMs, checkQuorum }: Finding): string[] {
   if (minMs < shortestMinMs || minMs >= farthestVoteMs) return [];
+  const effect = checkQuorum
+    ? 'CheckQuorum can then depose every leader'
+    : 'Candidates can then time out before they win';
   return [
-    `The farthest vote takes ${duration(farthestVoteMs)}, but a nearer majority remains after any one crash. To keep a leader after further failures too, such as the loss of a site, use a minimum above that.`,
+    `The farthest vote takes ${duration(farthestVoteMs)}, longer than the minimum. It is needed only after more than one crash, such as the loss of a site. ${effect}: to be safe from that too, use a minimum above ${duration(farthestVoteMs)}.`,
   ];
 }
 

@@ -121,6 +121,7 @@ export function recommendRange(question: RangeQuestion, size: SampleSize = USUAL
     goal: goalsInForce(question),
     shortestMinMs: rangeModel(environment).shortestMinMs,
     farthestVoteMs: voteRoundTripMs(slowestLink(environment), environment.persist),
+    checkQuorum: environment.checkQuorum,
     lacksHeadroom,
   });
   return { ...found, ...words };

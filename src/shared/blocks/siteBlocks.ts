@@ -4,6 +4,12 @@ import type { LeaderOutlook } from '../predict/advice';
 import { splitVotesInWords } from '../predict/predictedRate';
 import { blocksOf, numbers, section, text, type Block, type Cell } from './blocks';
 
+const STEPS_DOWN: Cell = {
+  text: 'no leader lasts',
+  tone: 'bad',
+  tip: 'With CheckQuorum, a leader steps down if its majority is farther away than its minimum timeout.',
+};
+
 /** Builds the advice's tables on where the leader should be and what the loss of a site does. Empty without sites. */
 export function siteSections(leaders: readonly LeaderOutlook[]): Block[] {
   return leaders.length === 0 ? [] : blocksOf(leaderSection(leaders), lossSection(leaders));
@@ -18,7 +24,8 @@ function leaderSection(leaders: readonly LeaderOutlook[]): Block | null {
       ['site', 'commit', 'downtime p50', 'p99', 'split votes'],
       leaders.map((leader) => [
         siteWithNodes(leader),
-        ...[leader.commitMs, leader.p50DowntimeMs, leader.p99DowntimeMs].map((ms) => duration(ms)),
+        leader.stepsDown ? STEPS_DOWN : duration(leader.commitMs),
+        ...[leader.p50DowntimeMs, leader.p99DowntimeMs].map((ms) => duration(ms)),
         splitVotesInWords(leader),
       ]),
     ),
@@ -52,7 +59,7 @@ function lossCells({ ifLost }: LeaderOutlook): Cell[] {
     'kept',
     duration(p99DowntimeMs),
     splitVotesInWords(ifLost),
-    `${duration(commitMs)} at ${bestSite}`,
+    ifLost.stepsDown ? STEPS_DOWN : `${duration(commitMs)} at ${bestSite}`,
     spareNodes > 0 ? 'survived' : { text: 'outage', tone: 'warn' },
   ];
 }

@@ -210,6 +210,8 @@ export interface LeaderOutlook {
   readonly nodes: readonly NodeId[];
   /** Median time from a command's arrival at the leader until it is committed. */
   readonly commitMs: number | null;
+  /** Set if CheckQuorum deposes a leader here, because its majority is too far away. `commitMs` is then null. */
+  readonly stepsDown?: true;
   /** Median downtime after a leader in this site crashes. */
   readonly p50DowntimeMs: number | null;
   readonly p99DowntimeMs: number | null;
@@ -220,7 +222,7 @@ export interface LeaderOutlook {
 }
 
 /** The failover when a site is lost together with the leader, and the state of the remaining cluster. */
-export interface SiteLossOutlook extends FailoverFigures {
+export interface SiteLossOutlook extends FailoverFigures, Pick<LeaderOutlook, 'stepsDown'> {
   /** The number of further nodes that may fail. */
   readonly spareNodes: number;
   /** The remaining site that is closest to a majority. */

@@ -1,7 +1,7 @@
-import { majorityOf, serverIds, type NodeId } from '../../shared/basics/ids';
+import type { NodeId } from '../../shared/basics/ids';
 import type { Timing } from '../../shared/cluster/settings';
 import { medianOf } from '../../shared/delays/delayTail';
-import { linkDelay, siteOf, type LinkedServers } from '../../shared/delays/places';
+import { majorityLink, runningNodes, siteOf, type LinkedServers } from '../../shared/delays/places';
 import { siteLosses } from '../../shared/delays/siteLoss';
 import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
 import type { AdviceRequest, FailoverFigures, LeaderOutlook } from '../../shared/predict/advice';
@@ -41,17 +41,27 @@ export function leadersAdvice(
       { trials: CRASHES_A_SITE, seed },
     );
   const failoverOf = afterCrashOf ?? ((crash: Crash) => afterCrash(experimentOf(crash)));
+  // Another system's commits are simulated on the built-in nodes, but its quorum check differs from theirs.
+  const commitsAt = (
+    leader: NodeId,
+    down: readonly NodeId[] = [],
+  ): Pick<LeaderOutlook, 'commitMs' | 'stepsDown'> =>
+    checkQuorum &&
+    afterCrashOf === undefined &&
+    majorityMs(environment, leader, down) + medianOf(environment.persist) >= timing.electionTimeoutMinMs
+      ? { commitMs: null, stepsDown: true }
+      : { commitMs: commitMsOf(experimentOf({ leader, down })) };
   const outlooks = siteLosses(environment).map(({ site, nodes, spareNodes }): LeaderOutlook => {
-    const [leader, ...others] = nodes;
+    const [leader = 1, ...others] = nodes;
     const failover = failoverOf({ leader });
-    const outlook = { site, nodes, commitMs: commitMsOf(experimentOf({ leader })), ...failover };
+    const outlook = { site, nodes, ...commitsAt(leader), ...failover };
     if (spareNodes < 0) return { ...outlook, ifLost: null };
     const successor = closestToMajority(environment, nodes);
     const ifLost = {
       ...(others.length === 0 ? failover : failoverOf({ leader, down: others })),
       spareNodes,
       bestSite: siteOf(places, successor),
-      commitMs: commitMsOf(experimentOf({ leader: successor, down: nodes })),
+      ...commitsAt(successor, nodes),
     };
     return { ...outlook, ifLost };
   });
@@ -65,15 +75,15 @@ export function leadersAdvice(
   );
 }
 
-/** Returns the node that has the shortest median round trip to a majority, which must exist without `down`. */
+/** Returns the median round trip from a node to its nearest majority, which must exist without `down`. */
+function majorityMs(servers: LinkedServers, node: NodeId, down: readonly NodeId[]): number {
+  return 2 * medianOf(majorityLink(servers, node, runningNodes({ nodes: servers.nodes, down }, 0)));
+}
+
 function closestToMajority(servers: LinkedServers, down: readonly NodeId[]): NodeId {
-  const up = serverIds(servers.nodes).filter((node) => !down.includes(node));
-  const roundTripMs = (a: NodeId, b: NodeId): number =>
-    a === b ? 0 : medianOf(linkDelay(servers, a, b)) + medianOf(linkDelay(servers, b, a));
-  const majorityMs = (node: NodeId): number =>
-    up.map((other) => roundTripMs(node, other)).toSorted((a, b) => a - b)[majorityOf(servers.nodes) - 1] ??
-    Infinity;
-  return up.reduce((best, node) => (majorityMs(node) < majorityMs(best) ? node : best));
+  return runningNodes({ nodes: servers.nodes, down }, 0).reduce((best, node) =>
+    majorityMs(servers, node, down) < majorityMs(servers, best, down) ? node : best,
+  );
 }
 
 function afterCrash(crashes: Experiment): FailoverFigures {

@@ -320,9 +320,11 @@ describe('one distant node', () => {
   };
 
   it('does not raise the minimum if every crash leaves a near majority, but is named', () => {
-    const { recommended, why } = at('frankfurt+frankfurt+amsterdam+amsterdam+singapore');
+    const { recommended, warnings } = at('frankfurt+frankfurt+amsterdam+amsterdam+singapore');
     expect(recommended).toMatchObject({ minMs: 150, maxMs: 300 });
-    expect(why.join(' ')).toMatch(/The farthest vote takes 175 ms, but a nearer majority remains/);
+    expect(warnings.join(' ')).toMatch(
+      /The farthest vote takes 175 ms.*loss of a site\. CheckQuorum can then/,
+    );
   });
 
   it('raises the minimum if a crash makes its vote necessary', () => {

@@ -108,3 +108,9 @@ it('predict says that the cluster’s range has no effect if every node has its 
   );
   expect(err).toMatch(/--election-timeout has no effect/);
 });
+
+it('advise gives no commit latency for a site whose leader CheckQuorum deposes', async () => {
+  const { out } = await raftLab('advise --places frankfurt+frankfurt+amsterdam+amsterdam+singapore');
+  expect(out).toMatch(/singapore \(E\) +no leader lasts/);
+  expect(out).toMatch(/frankfurt \(A, B\) +kept .* no leader lasts/);
+});
