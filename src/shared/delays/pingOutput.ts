@@ -102,7 +102,7 @@ function answersInLines(lines: readonly string[]): Answers {
   return {
     valuesMs: times.filter((ms) => ms !== null),
     loss: lossInPing(runs),
-    series: seriesIn(runs.map((run) => run.lines)),
+    series: times.some((ms) => ms !== null) ? seriesIn(runs.map((run) => run.lines)) : [],
   };
 }
 

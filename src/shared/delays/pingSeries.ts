@@ -71,9 +71,9 @@ export function numberedSeriesIn(run: readonly PingLine[]): NumberedSeries[] {
 
 /** Returns the replies of each host in each run, with the interval at which the pings were sent. */
 export function seriesIn(runs: readonly (readonly PingLine[])[]): PingSeries[] {
-  return runs.flatMap((run, at) => {
+  return runs.flatMap((run, at): PingSeries[] => {
     const numbered = numberedSeriesIn(run);
-    if (numbered.length === 0) return inLineOrder(run);
+    if (numbered.length === 0) return [inLineOrder(run)];
     // The command precedes the line that starts its run.
     const command = runs[at - 1]?.slice(-2).map(({ text }) => COMMAND.exec(text)?.[1])[0];
     const [, sent, elapsedMs] = ELAPSED.exec(run.at(-1)?.text ?? '') ?? [];

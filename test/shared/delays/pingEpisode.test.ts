@@ -9,7 +9,11 @@ type Times = readonly (number | null)[];
 
 const QUIET = Array.from({ length: 100 }, () => 10);
 const amid = (...times: Times): Times => [...QUIET, ...times, ...QUIET];
-const unix = (times: Times, host = '10.0.0.2', prefix = (_at: number, _ms: number): string => ''): string[] =>
+const unix = (
+  times: Times,
+  host = '10.0.0.2',
+  prefix: (at: number, ms: number) => string = () => '',
+): string[] =>
   times.flatMap((ms, at) =>
     ms === null ? [] : `${prefix(at, ms)}64 bytes from ${host}: icmp_seq=${at + 1} ttl=64 time=${ms} ms`,
   );

@@ -166,7 +166,7 @@ describe('the configuration reader gives each server its own timeout', () => {
     [
       'a script',
       'etcd',
-      'T=4000\netcd --name a \\\n  --election-timeout $T &\n/usr/bin/etcd --name b &\ndocker run --name web nginx',
+      'T=4000\netcd --name a \\\n  --election-timeout $T &\n/usr/bin/etcd --name b &\ndocker run --name web --link etcd nginx',
       { a: 4000, b: 1000 },
     ],
     [

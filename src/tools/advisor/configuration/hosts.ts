@@ -100,6 +100,12 @@ function tableInstances(text: string): Host[] {
 /** Captures the name that a command gives to its server or container. */
 const NAME_FLAG = /(?<![\w-])--?(?:name|node|node-name)[= ]+["']?([\w.-]+)/;
 
+/** Captures the name in a word that may be a program or an image: `/usr/bin/etcd`, `quay.io/coreos/etcd:v3.5.9`. */
+const PROGRAM = /^(?:[\w./-]*\/)?([a-z][\w-]*)(?::[\w.-]+)?$/;
+/** Matches the words of a container's command line that look like a program, but are not the one that it runs. */
+const NO_PROGRAM =
+  /(?<!\S)(?:sudo|docker|podman|run|--(?:name|hostname|link|net|network|restart)[ \t]+\S+)(?!\S)/g;
+
 /** The commands in a script that start servers with different names. */
 function namedCommands(text: string): Host[] {
   if (text.split('\n').some(isLogLine)) return [];
@@ -116,8 +122,9 @@ function namedCommands(text: string): Host[] {
   return commands.map(({ name, command }) => ({
     name,
     kinds: command
+      .replaceAll(NO_PROGRAM, '')
       .split(/\s+/)
-      .flatMap((word) => /^(?:[\w./-]*\/)?([a-z][\w-]*)(?::[\w.-]+)?$/.exec(word)?.[1] ?? []),
+      .flatMap((word) => PROGRAM.exec(word)?.[1] ?? []),
     command,
     layers: [[command]],
     shared,

@@ -16,6 +16,8 @@ export interface Configuration extends OneConfiguration {
   readonly mixed?: MixedSettings;
 }
 
+/** The fixed cost of reading one host, in the characters of `MAX_CONFIGURATION_READING`. */
+const HOST_COST = 5000;
 const LISTS_HOSTS = /^[ \t]*(?:services|tikv_servers|pd_servers):[ \t]*$/m;
 const UNPARSED_HOSTS =
   'This text is not valid YAML, so its hosts were not told apart: the last value of each option is applied to every server. If they differ, correct the YAML.';
@@ -54,12 +56,15 @@ function byServer(
   whole: OneConfiguration | Problem,
 ): Configuration | Problem {
   let characters = 0;
-  const read = (context: string, [own = [], ...inherited]: Host['layers']): OneConfiguration | Problem => {
-    characters += [context, own, inherited].flat(2).reduce((sum, { length }) => sum + length, 0);
+  const spend = (texts: readonly string[]): void => {
+    characters += texts.reduce((sum, { length }) => sum + length, HOST_COST);
     if (characters > MAX_CONFIGURATION_READING)
       throw new LimitError(
         'This text lists too many hosts for its length. Provide only the servers that differ.',
       );
+  };
+  const read = (context: string, [own = [], ...inherited]: Host['layers']): OneConfiguration | Problem => {
+    spend([context]);
     return SYSTEMS[id].configuration(context, own, inherited);
   };
   const setsTiming = ({ layers }: Host): boolean => {
@@ -69,6 +74,7 @@ function byServer(
   const known = new Map<string, OneConfiguration | Problem>();
   const all = serversAmong(id, hosts, setsTiming).map(({ name, layers, shared }) => {
     const key = JSON.stringify(layers);
+    spend([key, ...(known.has(key) ? [] : shared)]);
     const own = known.get(key) ?? read(text, [...layers, shared]);
     known.set(key, own);
     return { ...own, name };

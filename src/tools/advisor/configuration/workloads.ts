@@ -9,6 +9,7 @@ type Tree = Readonly<Record<string, unknown>>;
 /** Limits a chain of `extends`, which may be circular. */
 const MOST_BASES = 10;
 const WORKLOAD = /^(?:Pod|StatefulSet|Deployment|DaemonSet)$/;
+const REFERENCE = /^(?:configs|configMap|configMapRef|secret|secretRef)$/;
 /** Keys below which a command is not the container's own. */
 const SIDE_COMMAND = /^(?:healthcheck|lifecycle|initContainers)$|Probe$/;
 
@@ -46,9 +47,11 @@ function baseOf({ extends: base }: Tree, services: ReadonlyMap<string, Tree>): T
 }
 
 export function kubernetesWorkloads(documents: readonly Tree[]): Host[] {
-  const objects = documents.flatMap((document) =>
-    Array.isArray(document['items']) ? document['items'].filter(isRecord) : document,
-  );
+  const objects = documents
+    .flatMap((document): readonly unknown[] =>
+      Array.isArray(document['items']) ? document['items'] : [document],
+    )
+    .filter(isRecord);
   const nameOf = ({ metadata }: Tree): string =>
     isRecord(metadata) && typeof metadata['name'] === 'string' ? metadata['name'] : '';
   const isWorkload = ({ kind }: Tree): boolean => typeof kind === 'string' && WORKLOAD.test(kind);
@@ -68,13 +71,14 @@ function hostsOf(
   workloads: readonly { readonly name: string; readonly trees: readonly Tree[] }[],
   others: readonly (readonly [name: string, tree: unknown])[],
 ): Host[] {
-  const objects = others.map(([name, tree]) => ({ name, sections: sectionsOf(tree) }));
-  const references = workloads.map(
-    ({ trees }) => new Set(valuesAt(/^(?:configs|configMap|configMapRef|secret|secretRef)$/, trees)),
-  );
-  const shared = objects
-    .filter(({ name }) => !references.some((names) => names.has(name)))
-    .flatMap(({ sections }) => sections);
+  const objects = new Map<string, string[]>();
+  for (const [name, tree] of others) {
+    const own = sectionsOf(tree);
+    objects.set(name, objects.get(name)?.concat(own) ?? [...own]);
+  }
+  const references = workloads.map(({ trees }) => [...new Set(valuesAt(REFERENCE, trees))]);
+  const named = new Set(references.flat());
+  const shared = [...objects].flatMap(([name, sections]) => (name !== '' && named.has(name) ? [] : sections));
   return workloads.map(({ name, trees }, at) => ({
     name,
     kinds: valuesAt(/^(?:image|build)$/, trees).map((image) =>
@@ -83,7 +87,7 @@ function hostsOf(
     command: valuesAt(/^(?:command|entrypoint|args|environment|env)$/, trees, true).join(' '),
     layers: [
       ...trees.map((tree) => sectionsOf(tree)),
-      objects.filter((object) => references[at]?.has(object.name)).flatMap(({ sections }) => sections),
+      references[at]?.flatMap((reference) => objects.get(reference) ?? []) ?? [],
     ],
     shared,
   }));
