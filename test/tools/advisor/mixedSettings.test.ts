@@ -35,6 +35,12 @@ tikv_servers:
 describe('the configuration reader gives each server its own timeout', () => {
   it.each<[string, SystemId, string, Record<string, number>]>([
     ['TiKV in a TiUP topology', 'tikv', TOPOLOGY, { 'k1:1': 20_000, 'k1:2': 15_000 }],
+    [
+      'a topology pasted with a fence, a prompt and tabs',
+      'etcd',
+      `\`\`\`yaml\n$ cat t.yaml${TOPOLOGY.replaceAll('  ', '\t')}\n\`\`\``,
+      { p1: 4000, p2: 6000 },
+    ],
     ['PD in a TiUP topology', 'etcd', TOPOLOGY, { p1: 4000, p2: 6000 }],
     [
       'SHOW CONFIG',

@@ -29,7 +29,7 @@ const UNPARSED_HOSTS =
 export function readConfiguration(id: SystemId, pasted: string): Configuration | Problem {
   try {
     checkSize('This text', pasted.length, 'configuration');
-    const text = asTyped(pasted);
+    const text = asYaml(asTyped(pasted));
     const trees = treesIn(text);
     const whole = SYSTEMS[id].configuration(text, sectionsIn(text, 0, trees));
     const hosts = hostsIn(text, trees);
@@ -96,6 +96,14 @@ function byServer(
 export function readKeys(id: SystemId, pasted: string): SystemSetting | Problem {
   const read = readConfiguration(id, pasted);
   return 'problem' in read ? read : read.setting;
+}
+
+/** Repairs a pasted list of hosts, which is read properly only as valid YAML: drops fences and prompts, expands tabs. */
+function asYaml(text: string): string {
+  if (!LISTS_HOSTS.test(text) && !/^kind: /m.test(text)) return text;
+  return text
+    .replaceAll(/^(?:```\w*[ \t]*|\$ cat \S+[ \t]*)$/gm, '')
+    .replaceAll(/^\t+/gm, (tabs) => '  '.repeat(tabs.length));
 }
 
 /** Matches a Helm or Ansible placeholder, such as `{{ .Values.timeout | default 5000 }}`; captures the default. */
