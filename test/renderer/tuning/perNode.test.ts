@@ -111,7 +111,7 @@ it('Apply waits for ranges that are still being chosen', async () => {
   const open = await live();
   const { prefer: answer } = open.lab;
   let release;
-  open.lab.prefer = (request) => new Promise((resolve) => (release = () => resolve(answer(request))));
+  open.lab.prefer = (request) => new Promise((resolve) => (release = resolve)).then(() => answer(request));
   await prefer('node C', open);
   expect(document.body.textContent).toMatch(/Choosing ranges/);
   expect(open.lab.cluster.settings.nodeTimeouts ?? null).toBeNull();

@@ -7,7 +7,7 @@ import { SYSTEMS, type SystemId } from '../../../shared/systems';
 import { systemSetting } from '../../../shared/systems/measured';
 import type { Values } from '../../../terminal/commandLine/flag';
 import { typedName } from '../../../terminal/commandLine/words';
-import { CLUSTER_FLAGS } from '../../../terminal/flags/cluster';
+import type { CLUSTER_FLAGS } from '../../../terminal/flags/cluster';
 import { clusterOf, experimentOf } from '../../../terminal/flags/experiment';
 import {
   builtInWords,

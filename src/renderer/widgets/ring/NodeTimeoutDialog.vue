@@ -14,7 +14,9 @@ const lab = useLabStore();
 const range = reactive({ minMs: 150, maxMs: 300 });
 const letter = computed(() => (props.node === null ? '' : nodeLetter(props.node)));
 const hint = computed(() =>
-  lab.running?.settings.checkQuorum ? 'lower its maximum, and with CheckQuorum keep the minimum' : 'shorten its timeouts',
+  lab.running?.settings.checkQuorum
+    ? 'lower its maximum, and with CheckQuorum keep the minimum'
+    : 'shorten its timeouts',
 );
 
 watch(
