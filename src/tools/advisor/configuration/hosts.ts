@@ -1,23 +1,11 @@
 import { isRecord } from '../../../shared/basics/isRecord';
 import { isLogLine } from '../../../shared/systems/logLines';
 import { withoutComments } from '../../../shared/systems/withoutComments';
+import type { Host } from './host';
 import { inventoryHosts } from './inventory';
 import { sectionsOf } from './sections';
 import { tableRows } from './tableRows';
 import { composeServices, kubernetesWorkloads } from './workloads';
-
-/** A host, service or command that a configuration lists. It need not run the system in question. */
-export interface Host {
-  readonly name: string;
-  /** What the host runs, as far as the text says: the names of its images, programs, roles or groups. */
-  readonly kinds: readonly string[];
-  /** The words of the host's command and environment, which tell a server from a client. */
-  readonly command?: string;
-  /** The sections that apply to this host in particular. An earlier layer overrides a later one. */
-  readonly layers: readonly (readonly string[])[];
-  /** The sections that apply to every host unless it overrides them. */
-  readonly shared: readonly string[];
-}
 
 /**
  * Lists the hosts in a configuration. Empty for a text that describes one server, or all servers alike.

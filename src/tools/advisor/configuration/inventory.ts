@@ -1,6 +1,6 @@
 import { isRecord } from '../../../shared/basics/isRecord';
 import { withoutComments } from '../../../shared/systems/withoutComments';
-import type { Host } from './hosts';
+import type { Host } from './host';
 import { sectionsOf } from './sections';
 
 interface Group {

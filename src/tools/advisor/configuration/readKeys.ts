@@ -1,7 +1,8 @@
 import { checkSize, LimitError, MAX_CONFIGURATION_READING } from '../../../shared/basics/limits';
 import { same } from '../../../shared/basics/same';
 import { SYSTEMS, type SystemId } from '../../../shared/systems';
-import { hostsIn, type Host } from './hosts';
+import type { Host } from './host';
+import { hostsIn } from './hosts';
 import { mixedSettings, namesOf, shortestFirst, type MixedSettings } from './mixedSettings';
 import { sectionsIn, treesIn } from './sections';
 import { serversAmong } from './servers';

@@ -1,5 +1,5 @@
 import type { SystemId } from '../../../shared/systems';
-import type { Host } from './hosts';
+import type { Host } from './host';
 
 interface Signs {
   /** Matches the name of the system's image, program, role or inventory group. */

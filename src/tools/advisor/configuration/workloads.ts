@@ -1,5 +1,5 @@
 import { isRecord } from '../../../shared/basics/isRecord';
-import type { Host } from './hosts';
+import type { Host } from './host';
 import { sectionsOf } from './sections';
 
 /** This file lists the services of a Compose file and the workloads of Kubernetes manifests. */
