@@ -117,7 +117,7 @@ describe('--node-timeout', () => {
     ['measure --node-timeout A=150', /letter and its range in ms, such as A=150-300; got "A=150"/],
     ['up --nodes 3 --node-timeout D=150-300', /^--node-timeout: .* there is no node D/],
     ['predict --node-timeout A=1-2 --node-timeout A=2-3', /at most one range per node/],
-    ['predict --system etcd --node-timeout A=1-2', /only to the built-in nodes/],
+    ['predict --system nats --node-timeout A=1-2', /one timeout for all members.* raft-lab predict --nodes/],
     ['sweep --vary node-timeouts=A=100-200,none --node-timeout B=1-2', /the sweep varies this setting/],
   ])('is refused in %s', async (line, why) => {
     expect(await raftLab(line)).toMatchObject({ code: 2, err: expect.stringMatching(why) });
