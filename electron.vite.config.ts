@@ -6,6 +6,9 @@ import { builtFrom } from './scripts/lib/commit.mjs';
 
 const NODE_TARGET = 'node20';
 
+/** Set by `scripts/lib/plainPath.mjs`, whose links Vite must not follow. */
+const resolve = { preserveSymlinks: process.env['RAFT_LAB_KEEP_LINKS'] === '1' };
+
 const NODE_FILES = [
   ['node.cjs', 'src/node/boot.ts'],
   ['raftNode.cjs', 'src/node/index.ts'],
@@ -25,6 +28,7 @@ function raftNode(): Plugin {
         await build({
           configFile: false,
           logLevel: 'warn',
+          resolve,
           ssr: { noExternal: true },
           build: {
             ssr: entry,
@@ -71,6 +75,7 @@ function reloadForScripts(): Plugin {
  */
 export default defineConfig({
   main: {
+    resolve,
     plugins: [renameDirnameOfOpen(), raftNode()],
     define: { BUILT_FROM: JSON.stringify(builtFrom()) },
     build: {
@@ -88,12 +93,14 @@ export default defineConfig({
     },
   },
   preload: {
+    resolve,
     build: {
       externalizeDeps: false,
       rolldownOptions: { output: { format: 'cjs', entryFileNames: '[name].cjs' } },
     },
   },
   renderer: {
+    resolve,
     plugins: [vue(), reloadForScripts()],
     server: {
       host: '127.0.0.1',

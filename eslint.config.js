@@ -184,9 +184,9 @@ export default tseslint.config(
       'no-console': 'error',
     },
   },
-  { files: ['**/*.{js,mjs}'], ...tseslint.configs.disableTypeChecked },
+  { files: ['**/*.{js,mjs,cjs}'], ...tseslint.configs.disableTypeChecked },
   {
-    files: ['**/*.{js,mjs}', 'src/main/cli/**', 'src/main/cli.ts', 'test/torture/**', 'bench/**'],
+    files: ['**/*.{js,mjs,cjs}', 'src/main/cli/**', 'src/main/cli.ts', 'test/torture/**', 'bench/**'],
     rules: { 'no-console': 'off' },
   },
   { files: ['test/**/*.ts'], rules: Object.fromEntries(annotationRules.map((name) => [name, 'off'])) },

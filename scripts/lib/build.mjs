@@ -3,6 +3,7 @@ import { readdirSync, statSync } from 'node:fs';
 import { access, readFile, rm, writeFile } from 'node:fs/promises';
 import { join, relative, sep } from 'node:path';
 import { makeCodeCache } from './codeCache.mjs';
+import { inPlainPath } from './plainPath.mjs';
 import { SetupError, say } from './project.mjs';
 import { run } from './run.mjs';
 
@@ -56,9 +57,13 @@ export async function ensureBuilt(root) {
   say('Building…');
   await rm(join(root, 'out', STAMP), { force: true });
   let log = '';
-  const code = await run(process.execPath, ['node_modules/electron-vite/bin/electron-vite.js', 'build'], {
-    onOutput: (text) => (log += text),
-  });
+  const code = await inPlainPath(root, (cwd, env) =>
+    run(process.execPath, ['node_modules/electron-vite/bin/electron-vite.js', 'build'], {
+      cwd,
+      env,
+      onOutput: (text) => (log += text),
+    }),
+  );
   if (code !== 0) throw new SetupError(`${log}\nThe build failed (exit code ${code}); its output is above.`);
   await makeCodeCache(join(root, 'out'));
   await writeFile(join(root, 'out', STAMP), digest);
@@ -85,7 +90,8 @@ export async function remember(root) {
 
 /** Throws when a built file is missing. @param {string} root */
 function glance(root) {
-  const hash = createHash('sha256');
+  // A clone can be shared between systems, and its packages may suit only one.
+  const hash = createHash('sha256').update([process.version, process.platform, process.arch].join());
   const built = [STAMP, ...ENTRIES].map((entry) => join(root, 'out', entry));
   for (const path of [...sourceFiles(root), join(root, 'node_modules/.package-lock.json'), ...built]) {
     const { size, mtimeMs, ctimeMs } = statSync(path);

@@ -4,9 +4,10 @@ import { join } from 'node:path';
 import { messageOf, SetupError, say } from './project.mjs';
 import { describeExit, run, TO_STDERR } from './run.mjs';
 
-/** @typedef {{ version?: string, optional?: boolean, peer?: boolean, link?: boolean }} LockedPackage */
+/** @typedef {{ version?: string, optional?: boolean, peer?: boolean, link?: boolean, os?: string[], cpu?: string[],
+ *   optionalDependencies?: Record<string, string> }} LockedPackage */
 
-/** Whether node_modules holds just what the lock file says. @param {string} root */
+/** Whether node_modules holds what the lock file says for this platform. @param {string} root */
 export async function isInstalled(root) {
   return (await missingPackages(root))?.length === 0;
 }
@@ -21,14 +22,39 @@ async function missingPackages(root) {
   const wanted = await lockedPackages(join(root, 'package-lock.json'));
   if (!wanted) return null;
   const listed = (await lockedPackages(join(root, 'node_modules/.package-lock.json'))) ?? {};
+  const needed = skippedBindings(wanted, listed);
   return Object.entries(wanted).filter(([path, { version, optional }]) => {
-    if (path === '' || (optional === true && !listed[path])) return false;
+    if (path === '' || (optional === true && !listed[path] && !needed.includes(path))) return false;
     return listed[path]?.version !== version || !existsSync(join(root, path, 'package.json'));
   });
 }
 
+/**
+ * Returns the native bindings for this platform of every package that has none of them installed. npm skips a binding
+ * in silence if it runs on another platform, or on a Node that the binding does not support.
+ *
+ * @param {Record<string, LockedPackage>} wanted
+ * @param {Record<string, LockedPackage>} listed
+ */
+function skippedBindings(wanted, listed) {
+  const isMusl =
+    process.platform === 'linux' &&
+    !JSON.stringify(process.report.getReport()).includes('glibcVersionRuntime');
+  const fits = (/** @type {string} */ path) => {
+    const { os, cpu } = wanted[path] ?? {};
+    const hasLibc = !/-(gnu|musl)/.test(path) || path.includes('-musl') === isMusl;
+    return os?.includes(process.platform) === true && cpu?.includes(process.arch) === true && hasLibc;
+  };
+  return Object.values(wanted).flatMap(({ optionalDependencies = {} }) => {
+    const bindings = Object.keys(optionalDependencies)
+      .map((name) => `node_modules/${name}`)
+      .filter(fits);
+    return bindings.some((path) => listed[path]) ? [] : bindings;
+  });
+}
+
 /** Without `--ignore-scripts`, `prepare` would run, and wait for the very set-up that runs npm here. */
-const CI = ['ci', '--ignore-scripts', '--include=dev', '--no-global'];
+const CI = ['ci', '--ignore-scripts', '--include=dev', '--include=optional', '--no-global'];
 
 const NETWORK_HINT =
   'Check your network connection and `npm config get registry`, then run the command again.';

@@ -60,6 +60,27 @@ describe('the install check', () => {
     expect(await isInstalled(root)).toBe(false);
   });
 
+  describe('with native bindings', () => {
+    const binding = (os: string, cpu: string) => ({ version: '1.0.0', optional: true, os: [os], cpu: [cpu] });
+    const BINDINGS = {
+      'node_modules/own': binding(process.platform, process.arch),
+      'node_modules/other-system': binding('aix', process.arch),
+      'node_modules/other-processor': binding(process.platform, 'mips'),
+    };
+    const optionalDependencies = { own: '1.0.0', 'other-system': '1.0.0', 'other-processor': '1.0.0' };
+    const BUNDLER = { 'node_modules/bundler': { version: '1.0.0', optionalDependencies } };
+
+    it.each([
+      ['node_modules/own', true],
+      ['node_modules/other-system', false],
+      ['node_modules/other-processor', false],
+      [null, false],
+    ])('and only %s installed gives %s', async (path, expected) => {
+      await put2({ ...BUNDLER, ...BINDINGS }, { ...BUNDLER, ...(path && { [path]: BINDINGS[path] }) });
+      expect(await isInstalled(root)).toBe(expected);
+    });
+  });
+
   it('fails when node_modules is missing or incomplete', async () => {
     await put('package-lock.json', JSON.stringify({ packages: LOCK }));
     expect(await isInstalled(root)).toBe(false);

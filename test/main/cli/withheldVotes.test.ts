@@ -1,5 +1,8 @@
 // @module-tag slow
-import { describe, expect, it } from 'vitest';
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { wilson } from '../../../src/shared/basics/proportion';
 import { withheldVotes } from '../../../src/shared/cluster/withheldVotes';
 import { clusterIn, raftLab } from './raftLab';
@@ -42,7 +45,9 @@ it.each([
   `sweep --engine simulation --trials 20 ${DEFEATED} --vary loss=0,0.01`,
   `predict --json --trials 100 ${DEFEATED}`,
 ])('%s warns too', async (line) => {
-  const { out, err } = await raftLab(line);
+  const folder = await mkdtemp(join(tmpdir(), 'raft-lab-withheld-'));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  const { out, err } = await raftLab(line, ...(line.startsWith('predict') ? [] : ['--out', folder]));
   expect(`${err}${out}`.replaceAll(/\s+/g, ' ')).toMatch(
     /With CheckQuorum, .* Give every node the same minimum/,
   );
