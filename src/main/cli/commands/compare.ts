@@ -4,7 +4,8 @@ import { lead, text } from '../../../shared/blocks/blocks';
 import { comparedNumbers, differenceBlocks } from '../../../shared/blocks/comparisonBlocks';
 import type { Comparison } from '../../../shared/results/runs/comparison';
 import { assumptionsInWords } from '../../../shared/settings/assumptions';
-import { command, several } from '../../../terminal/commandLine/command';
+import { command } from '../../../terminal/commandLine/command';
+import { severalPaths } from '../../../terminal/commandLine/wildcards';
 import { COMPARISON_FLAGS, comparisonOf, requireSeveral } from '../../../terminal/flags/comparison';
 import { json, runs, runsFolderOf } from '../../../terminal/flags/output';
 import { blocksAsText } from '../../../terminal/io/blockLines';
@@ -12,7 +13,7 @@ import { findKept, runsTogether } from '../../../terminal/io/kept';
 import { print } from '../../../terminal/io/output';
 
 export const compare = command({
-  takes: several('runs'),
+  takes: severalPaths('runs'),
   flags: { ...COMPARISON_FLAGS, runs, json },
   examples: ['compare 2026-11-21T07-56-12Z-narrow 2026-11-21T08-01-40Z-wide'],
   async run(flags, names) {

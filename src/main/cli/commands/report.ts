@@ -14,7 +14,8 @@ import { LabError, messageOf } from '../../../shared/basics/errors';
 import { damageInWords } from '../../../shared/results/runs/comparison';
 import { checkOutput, storedFilesIn } from '../../../service/protectedFiles';
 import { VERSION } from '../../../service/version';
-import { command, several } from '../../../terminal/commandLine/command';
+import { command } from '../../../terminal/commandLine/command';
+import { severalPaths } from '../../../terminal/commandLine/wildcards';
 import { choice, onOff, text, describeDefault, type Values } from '../../../terminal/commandLine/flag';
 import { COMPARISON_FLAGS, comparisonOf } from '../../../terminal/flags/comparison';
 import { findKept, runsTogether, type Kept } from '../../../terminal/io/kept';
@@ -45,7 +46,7 @@ const FLAGS = {
 };
 
 export const report = command({
-  takes: several('names'),
+  takes: severalPaths('names'),
   flags: FLAGS,
   examples: [
     'report runs/2026-11-21T07-56-12Z-leader-crash --open',

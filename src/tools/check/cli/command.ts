@@ -6,7 +6,8 @@ import type { TraceSource } from '../traceReader';
 import { LabError } from '../../../shared/basics/errors';
 import { MAX_TRACE_NAME, MAX_TRACE_NODES } from '../../../shared/basics/limits';
 import { plainLine } from '../../../shared/basics/plainLine';
-import { command, several } from '../../../terminal/commandLine/command';
+import { command } from '../../../terminal/commandLine/command';
+import { severalPaths } from '../../../terminal/commandLine/wildcards';
 import { flag, onOff } from '../../../terminal/commandLine/flag';
 import { json } from '../../../terminal/flags/output';
 import { traceAsJson, traceAsText } from './printed';
@@ -15,7 +16,7 @@ import { EXIT_FAILED, EXIT_UNDECIDED, note, print } from '../../../terminal/io/o
 const STANDARD_INPUT = 'standard input';
 
 export const check = command({
-  takes: several('traces'),
+  takes: severalPaths('traces'),
   flags: {
     members: flag('<names>', 'All voters of the cluster, such as n1,n2,n3, to check majorities', membersOf),
     strict: onOff(`Exit ${EXIT_UNDECIDED} if any operation is undecided or a file is truncated`),

@@ -11,7 +11,8 @@ import { electionsCsv } from '../../../shared/diagnosis/electionsCsv';
 import { replayFile, whyNoReplay } from '../../../shared/diagnosis/replayFile';
 import { checkOutput } from '../../../service/protectedFiles';
 import { VERSION } from '../../../service/version';
-import { command, several } from '../../../terminal/commandLine/command';
+import { command } from '../../../terminal/commandLine/command';
+import { severalPaths } from '../../../terminal/commandLine/wildcards';
 import {
   choice,
   describeDefault,
@@ -57,7 +58,7 @@ const FLAGS = {
 type Given = Values<typeof FLAGS>;
 
 export const diagnose = command({
-  takes: several('logs'),
+  takes: severalPaths('logs'),
   flags: FLAGS,
   examples: [
     'diagnose m1.log m2.log m3.log.gz',
