@@ -27,14 +27,8 @@ var IN_WORDS = RANGE.replace(/\^(\d+)(\.\d+)/g, '$1$2 or a later $1')
 /** Ends the process with one message unless this version of Node is supported. */
 function requireSupported() {
   if (isSupported(process.versions.node)) return;
-  process.stderr.write(
-    'Raft Lab needs Node ' +
-      IN_WORDS +
-      '. This is Node ' +
-      process.versions.node +
-      '.\n' +
-      'Install the current LTS version from https://nodejs.org, and run the command again.\n',
-  );
+  process.stderr.write('Raft Lab needs Node ' + IN_WORDS + '. This is Node ' + process.versions.node + '.\n');
+  process.stderr.write('Install the LTS version from https://nodejs.org, and run the command again.\n');
   process.exit(1);
 }
 

@@ -40,7 +40,8 @@ describe.skipIf(process.platform === 'win32')('.ci/run (needs bash)', () => {
 
   beforeEach(async () => {
     folder = await realpath(await mkdtemp(join(tmpdir(), 'raft-lab-ci-')));
-    await cp(join(ROOT, '.ci/run'), join(folder, 'clone/.ci/run'));
+    for (const path of ['.ci/run', 'package.json', 'scripts/lib/nodeVersion.cjs'])
+      await cp(join(ROOT, path), join(folder, 'clone', path));
     for (const [name, script] of Object.entries(PROGRAMS))
       await write(`bin/${name}`, `#!/bin/sh\n${script}\n`);
   });
