@@ -21,8 +21,15 @@ const textOf = (label) =>
 /** The large figure's card, followed by the comparison card. */
 const card = () => `${textOf('Split-vote rate')} ${textOf('Comparison')}`;
 
+/** A recommendation simulates about 100,000 crashes, and most tests ask for the same few. */
+const recommendations = new Map();
 const recommend = ({ settings, target }) =>
-  Promise.resolve().then(() => recommendRange(clusterQuestion(settings, target)));
+  Promise.resolve().then(() => {
+    const question = clusterQuestion(settings, target);
+    const key = JSON.stringify(question);
+    if (!recommendations.has(key)) recommendations.set(key, recommendRange(question));
+    return structuredClone(recommendations.get(key));
+  });
 
 const rival = () => (lastCall('compareRanges') as RangeComparison).ranges[1]!.timeouts;
 

@@ -22,6 +22,8 @@ beforeEach(() => {
 
 async function live(options: FakeOptions = {}): Promise<OpenWindow> {
   const open = await start({ settings: FIRST_SETTINGS, ...options });
+  // No test here reads the Advisor's chart, whose simulations would take a third of this file's time.
+  open.lab.adviseTradeOff = () => new Promise(() => undefined);
   await open.pass(1500);
   return open;
 }
