@@ -34,6 +34,7 @@ export function measureWords(experiment: Experiment): readonly string[] | null {
   const { trials, precision, concurrency, seed } = experiment;
   const { persist, timerNoise, timerQuantumMs, timerPhase } = environment;
   const { nodeTimeouts, leader } = conditions;
+  const roundTrips = Object.values(cluster.places?.roundTrips ?? {}).flatMap((row) => Object.values(row));
   const unsaid =
     kind !== 'leader-crash' ||
     (precision !== null && precision.minTrials !== Math.min(DEFAULT_MIN_TRIALS, trials)) ||
@@ -44,7 +45,7 @@ export function measureWords(experiment: Experiment): readonly string[] | null {
       down: conditions.down.toSorted((a, b) => a - b),
     }) ||
     !isDeepStrictEqual(environment, { ...IDEAL, persist, timerNoise, timerQuantumMs, timerPhase }) ||
-    [cluster.latency, persist, timerNoise].some(isLong);
+    [cluster.latency, ...roundTrips, persist, timerNoise].some(isLong);
   if (unsaid) return null;
   const when = (differs: boolean, ...words: readonly string[]) => (differs ? words : []);
   return [

@@ -4,8 +4,8 @@ import { LabError, messageOf } from '../../shared/basics/errors';
 import { issuesInWords } from '../../shared/basics/issues';
 import { DEFAULT_SETTINGS, type ClusterSettings } from '../../shared/cluster/settings';
 import { MAX_CLIENT_LOAD } from '../../shared/cluster/load';
-import { parseDistribution } from '../../shared/delays/distribution';
-import { parsePlaces } from '../../shared/delays/placesText';
+import { distributionLabel, parseDistribution } from '../../shared/delays/distribution';
+import { formatPlaces, parsePlaces } from '../../shared/delays/placesText';
 import { crashOf, experimentSchema, type Experiment, MAX_TRIALS } from '../../shared/experiment/experiment';
 import { KIND_TRAITS } from '../../shared/experiment/experimentKinds';
 import type { RunSummary } from '../../shared/results/runStatistics';
@@ -68,7 +68,10 @@ export function experimentOfTrials(file: TrialsFile): RecoveredExperiment {
 function contradictionOf(experiment: Experiment, { first, fields }: TrialsFile): string | null {
   const { cluster, seed, engine, kind } = experiment;
   const crashMode = crashOf(experiment);
-  const { latencyLabel: latency } = experimentSetup(experiment);
+  const { latencyLabel } = experimentSetup(experiment);
+  // Up to 0.4.0, the column listed every sample of the round trips between sites.
+  const inFull = cluster.places && `${distributionLabel(cluster.latency)} ${formatPlaces(cluster.places)}`;
+  const latency = first.latency === inFull ? inFull : latencyLabel;
   const expected = asWritten({ ...first, ...cluster, latency, seed, crashMode, engine, kind });
   const differing = [
     ...SAME_IN_A_RUN.map((field) => ({

@@ -4,6 +4,7 @@ import { readPieces } from '../basics/inputFile';
 import { columnOf } from '../../shared/basics/csv';
 import { decoderFor } from '../../shared/basics/decodeText';
 import { LabError } from '../../shared/basics/errors';
+import { withDelayLabels } from '../../shared/delays/distribution';
 import { COMPACT_HEADER } from './compactCsv';
 import { foreignCsv } from './foreignCsv';
 import { nameSchema } from '../../shared/results/labels';
@@ -131,6 +132,7 @@ async function writeTo(folder: string, file: keyof typeof RUN_FILES, text: strin
 class OneRun {
   readonly #seen = new Set<number>();
   #first: TrialRecord | null = null;
+  #label: string | null = null;
   #requestedTrials = 0;
 
   get first(): TrialRecord | null {
@@ -145,7 +147,12 @@ class OneRun {
   /** @throws LabError `bad-file` if the trial is a duplicate or belongs to another run */
   add(trial: TrialRecord, line: number): void {
     const first = (this.#first ??= trial);
-    const other = SAME_IN_A_RUN.find((field) => trial[field] !== first[field]);
+    // A cell of a sweep that 0.4.0 began lists the samples of its round trips in early rows, and their labels later.
+    const isSameLatency =
+      trial.latency === first.latency || trial.latency === (this.#label ??= withDelayLabels(first.latency));
+    const other = SAME_IN_A_RUN.find((field) =>
+      field === 'latency' ? !isSameLatency : trial[field] !== first[field],
+    );
     if (other !== undefined) {
       throw new LabError(
         'bad-file',

@@ -1,11 +1,11 @@
 import { columnOf, csvRows, type CsvValue } from '../../shared/basics/csv';
 import { crashOf, type Experiment } from '../../shared/experiment/experiment';
 import type { RunSummary } from '../../shared/results/runStatistics';
-import { distributionLabel } from '../../shared/delays/distribution';
+import { distributionLabel, withDelayLabels } from '../../shared/delays/distribution';
 import type { SweepCell } from '../../shared/sweep/sweepData';
 import type { SweepAxis } from '../../shared/sweep/axis';
 import { METRICS, metricOf, type Metric, type MetricId } from '../../shared/results/metrics';
-import { formatPlaces } from '../../shared/delays/placesText';
+import { placesLabel } from '../../shared/delays/placesText';
 import { winnersInCsv, winnersOf } from '../../shared/results/wins';
 import { APPENDED_COLUMNS, REPEATED_COLUMNS, type SettingColumn } from '../runs/settingColumns';
 
@@ -38,7 +38,7 @@ function trailingColumns({ experiment, summary }: CellRow): Columns {
   const valueOf = ({ name, of }: SettingColumn) => [name, of(experiment)] as const;
   return [
     ...REPEATED_COLUMNS.map(valueOf),
-    ['places', places ? formatPlaces(places) : null],
+    ['places', places ? placesLabel(places) : null],
     ['crash_mode', crashOf(experiment)],
     ['added_delay_ms', summary.addedDelayMs ?? null],
     ...metricColumns(metricOf('replaced', METRICS), summary),
@@ -76,7 +76,7 @@ function cellColumns(
     ['outage_ms', experiment.outageMs],
     ['observe_ms', experiment.observeMs],
     // Axes come after the settings, so that an axis overrides the setting column of the same name.
-    ...axes.map(({ parameter }, axis) => [columnOf(parameter), values[axis] ?? null] as const),
+    ...axes.map(({ parameter }, axis) => [columnOf(parameter), withDelayLabels(values[axis] ?? '')] as const),
     ['client_load_per_second', cluster.clientLoadPerSecond],
   ];
 }

@@ -1,7 +1,7 @@
 import { contaminationThresholdMs, slowWriteMs } from '../../shared/cluster/contamination';
 import type { ClusterSettings } from '../../shared/cluster/settings';
 import { distributionLabel } from '../../shared/delays/distribution';
-import { formatPlaces } from '../../shared/delays/placesText';
+import { placesLabel } from '../../shared/delays/placesText';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { settingsOf } from '../../shared/experiment/liveSettings';
 import type { FaultHistory } from './faultHistory';
@@ -38,7 +38,7 @@ export interface ExperimentSetup {
 
 /** Formats the latency setting for the CSV: `15`, or `0.2 a+a+b@a:b=70` for a cluster with sites. */
 function latencyLabel({ latency, places }: ClusterSettings): string {
-  return [distributionLabel(latency), ...(places ? [formatPlaces(places)] : [])].join(' ');
+  return [distributionLabel(latency), ...(places ? [placesLabel(places)] : [])].join(' ');
 }
 
 /** @param absorbedMs timer lateness that the clocks of nodes in shared host processes compensate for, ms */

@@ -214,6 +214,14 @@ export function distributionLabel(d: Distribution): string {
   return `empirical(n=${d.samplesMs.length} median=${d.samplesMs[Math.ceil(d.samplesMs.length / 2) - 1]})`;
 }
 
+/** Applies `distributionLabel` to each delay in a setting's canonical text, such as a value of a sweep's axis. */
+export function withDelayLabels(text: string): string {
+  return text.replaceAll(/(?<![^=:])(?:empirical|histogram):[\d./:e-]+(?![^+@])/g, (list) => {
+    const { data } = distributionSchema.safeParse(plainCandidate(list));
+    return data === undefined ? list : distributionLabel(data);
+  });
+}
+
 function percentOf(share: number): number {
   return Number((share * 100).toPrecision(SHARE_DIGITS));
 }

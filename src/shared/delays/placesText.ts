@@ -3,7 +3,7 @@ import { LabError } from '../basics/errors';
 import { isRecord } from '../basics/isRecord';
 import { p99Of } from './delayTail';
 import { delayInWords } from './delayWords';
-import { formatDistribution, parseDistribution, type Distribution } from './distribution';
+import { distributionLabel, formatDistribution, parseDistribution, type Distribution } from './distribution';
 import {
   isSite,
   PAIRS_EXAMPLE,
@@ -71,6 +71,11 @@ function typedPlaces(text: string): { sites: string[]; given: Distribution | Rou
 /** Formats places in the canonical form stored in results, which `parsePlaces` accepts. */
 export function formatPlaces(places: Places): string {
   return written(places, everyRoundTrip(places));
+}
+
+/** Formats places for a CSV field, with long lists of samples abbreviated. Different places may have the same label. */
+export function placesLabel(places: Places): string {
+  return written(places, everyRoundTrip(places), distributionLabel);
 }
 
 /** Formats places for a chart axis, omitting the built-in round-trip times. */
@@ -178,11 +183,8 @@ function unknownRoundTrips(places: Places): RoundTrip[] {
   );
 }
 
-function written({ sites }: Places, roundTrips: readonly RoundTrip[]): string {
-  return [
-    sites.join('+'),
-    ...roundTrips.map(([a, b, delay]) => `${a}:${b}=${formatDistribution(delay)}`),
-  ].join('@');
+function written({ sites }: Places, roundTrips: readonly RoundTrip[], format = formatDistribution): string {
+  return [sites.join('+'), ...roundTrips.map(([a, b, delay]) => `${a}:${b}=${format(delay)}`)].join('@');
 }
 
 function isDelay(given: Given): given is Distribution {

@@ -1,3 +1,4 @@
+import { withDelayLabels } from '../delays/distribution';
 import { columnOf } from '../basics/csv';
 import { count, plural } from '../basics/format';
 import type { Metric } from '../results/metrics';
@@ -176,7 +177,9 @@ function sweepData({ sweep, cells, metric, knee }: SweepFigure): ChartData {
     rows: cells.flatMap((cell, id) => {
       if (cell === null) return [];
       const { value = null, low = null, high = null } = metric.read(cell.summary) ?? {};
-      return [[...cell.values, cell.summary.trials, value, low, high, knee.cells.has(id)]];
+      return [
+        [...cell.values.map(withDelayLabels), cell.summary.trials, value, low, high, knee.cells.has(id)],
+      ];
     }),
   };
 }

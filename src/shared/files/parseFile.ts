@@ -20,6 +20,8 @@ export interface FileForm<T> {
   readonly empty: string;
   /** Hook that can modify the YAML document before its values are read. */
   readonly prepare?: (document: Document.Parsed) => void;
+  /** Replaces the values that name other files with their contents. */
+  readonly load?: (written: unknown) => unknown;
   /** Converts the parsed values to the schema's form, keeping their paths so that errors can be located. */
   readonly complete: (given: unknown) => unknown;
   /** Returns the fields that the file sets but a run will ignore, to be reported as warnings. */
@@ -33,7 +35,8 @@ export interface FileForm<T> {
  * @throws LabError `bad-file` with one line per error, giving its position and the allowed values
  */
 export function parseFile<T>(text: string, name: string, form: FileForm<T>, warn?: Warn): T {
-  const { document, given, placeOf } = readYaml(text, { name, ...form });
+  const { document, given: written, placeOf } = readYaml(text, { name, ...form });
+  const given = form.load ? form.load(written) : written;
   const parsed = form.schema.safeParse(form.complete(given));
   if (parsed.success) {
     for (const { path, message } of form.ignored?.(given, parsed.data) ?? []) {

@@ -4,8 +4,8 @@ import { loadInFull } from '../cluster/load';
 import type { ManualElection } from '../cluster/manualElection';
 import { nodeTimeoutWords } from '../cluster/nodeTimeouts';
 import type { WantedCluster } from '../cluster/wantedCluster';
-import { formatDistribution } from '../delays/distribution';
-import { formatPlaces } from '../delays/placesText';
+import { distributionLabel } from '../delays/distribution';
+import { placesLabel } from '../delays/placesText';
 import { withFlushes } from '../experiment/chargedWrites';
 import { crashOf } from '../experiment/experiment';
 import { settingsOf } from '../experiment/liveSettings';
@@ -100,8 +100,8 @@ function settingsRow(cluster: WantedCluster): Row {
     election_timeout_min_ms: cluster.electionTimeoutMinMs,
     election_timeout_max_ms: cluster.electionTimeoutMaxMs,
     heartbeat_ms: cluster.heartbeatMs,
-    latency: formatDistribution(cluster.latency),
-    places: cluster.places ? formatPlaces(cluster.places) : null,
+    latency: distributionLabel(cluster.latency),
+    places: cluster.places ? placesLabel(cluster.places) : null,
     loss: cluster.loss,
     pre_vote: cluster.preVote,
     check_quorum: cluster.checkQuorum,

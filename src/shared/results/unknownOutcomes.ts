@@ -1,3 +1,4 @@
+import { withDelayLabels } from '../delays/distribution';
 import type { Proportion } from '../basics/estimates';
 import { count, percent, plural } from '../basics/format';
 import { proportionOf } from '../basics/proportion';
@@ -51,5 +52,5 @@ export function unknownOutcomesInSweep(cells: readonly SweepCell[]): string | nu
   const [worst] = affected;
   if (worst === undefined) return null;
   const which = `${count(affected.length)} of ${plural(cells.length, 'cell')} ${affected.length === 1 ? 'has' : 'have'}`;
-  return `${which} trials of unknown outcome. In cell ${worst.cell} (${worst.values.join(', ')}), ${unknownOutcomesInWords(worst.summary.splitVoteRate) ?? ''}`;
+  return `${which} trials of unknown outcome. In cell ${worst.cell} (${worst.values.map(withDelayLabels).join(', ')}), ${unknownOutcomesInWords(worst.summary.splitVoteRate) ?? ''}`;
 }

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { LabError } from '../basics/errors';
 import { asClause } from '../basics/format';
+import { withDelayLabels } from '../delays/distribution';
 import { SETTING_IDS, SETTINGS } from '../settings/settings';
 import { expandValues } from './values';
 
@@ -20,7 +21,11 @@ export const sweepAxisSchema = z
       const plain = written.map((value) => canonical(value));
       const twice = plain.find((value, i) => plain.indexOf(value) !== i);
       if (twice === undefined) return { parameter, values: plain };
-      context.addIssue({ code: 'custom', path: ['values'], message: `${label} lists ${twice} twice` });
+      context.addIssue({
+        code: 'custom',
+        path: ['values'],
+        message: `${label} lists ${withDelayLabels(twice)} twice`,
+      });
     } catch (error) {
       if (!(error instanceof LabError)) throw error;
       context.addIssue({ code: 'custom', path: ['values'], message: asClause(error.message) });

@@ -1,4 +1,6 @@
 import type { Document } from 'yaml';
+import { LabError } from '../basics/errors';
+import { shortened } from '../basics/issues';
 import { isRecord } from '../basics/isRecord';
 import { keepAsTyped, readYaml } from '../files/yamlText';
 import { experimentSchema, type Experiment } from '../experiment/experiment';
@@ -10,6 +12,7 @@ import { SETTING_IDS, SETTINGS } from '../settings/settings';
 import { measuredSystemSchema } from '../cluster/wantedCluster';
 import { systemCluster, systemParameter, wholeCluster } from '../files/clusterFields';
 import { withFieldsRead } from '../files/fieldForms';
+import { withFilesRead, type ReadDelays } from './namedFiles';
 import { sweepSchema, withDefaultCapOfCells, type Sweep } from './sweep';
 import { parseFile, type FileForm, type Ignored, type Warn } from '../files/parseFile';
 import { withDefaultCap } from '../experiment/trialCap';
@@ -43,19 +46,34 @@ const SWEEP: FileForm<Sweep> = {
     })),
 };
 
+/** Stands in for the reader of `empirical:FILE` in the window, which gets a file's text without its folder. */
+const noFiles: ReadDelays = (file) => {
+  throw new LabError(
+    'bad-file',
+    `Only the command line reads a file that another one names, such as "${shortened(file)}". Use raft-lab run or raft-lab sweep, or remove it and load it with its field's file icon.`,
+  );
+};
+
 /**
  * Parses an experiment file in YAML or JSON.
  * @param trials number of trials to use if the file states none
  * @throws LabError `bad-file` that lists the first problems, each with its line and column
  */
-export function parseExperiment(text: string, name: string, warn?: Warn, trials?: number): Experiment {
+export function parseExperiment(
+  text: string,
+  name: string,
+  warn?: Warn,
+  trials?: number,
+  read = noFiles,
+): Experiment {
   let written: unknown;
   const complete = (given: unknown): unknown => {
     written = given;
     const fields = withDefaults(given);
     return isRecord(fields) ? { trials, ...fields } : fields;
   };
-  const experiment = withDefaultDisk(parseFile(text, name, { ...EXPERIMENT, complete }, warn), written);
+  const load = (given: unknown): unknown => withFilesRead(given, read);
+  const experiment = withDefaultDisk(parseFile(text, name, { ...EXPERIMENT, load, complete }, warn), written);
   return hasCap(written) ? experiment : withDefaultCap(experiment);
 }
 
@@ -72,6 +90,7 @@ export function parseSweep(
   warn?: Warn,
   instead: Partial<Pick<Experiment, 'engine' | 'system'>> = {},
   later: { readonly fast?: boolean | undefined; readonly durability?: string | undefined } = {},
+  read = noFiles,
 ): Sweep {
   let base: unknown;
   const complete = (given: unknown): unknown => {
@@ -80,7 +99,8 @@ export function parseSweep(
       isRecord(given) && isRecord(base) ? { ...given, base: { ...base, ...instead } } : given,
     );
   };
-  const parsed = parseFile(text, name, { ...SWEEP, complete }, warn);
+  const load = (given: unknown): unknown => withFilesRead(given, read);
+  const parsed = parseFile(text, name, { ...SWEEP, load, complete }, warn);
   const sweep = hasCap(base) ? parsed : withDefaultCapOfCells(parsed);
   if (later.durability !== undefined || sweep.axes.some(({ parameter }) => parameter === 'durability'))
     return sweep;

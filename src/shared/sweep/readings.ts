@@ -1,3 +1,4 @@
+import { withDelayLabels } from '../delays/distribution';
 import { SETTINGS } from '../settings/settings';
 import { withUnit } from '../settings/valueForms';
 import type { SweepCell } from './sweepData';
@@ -43,7 +44,7 @@ export interface CellReading {
 
 export function axisLook({ parameter, values }: Pick<SweepAxis, 'parameter' | 'values'>): AxisLook {
   const { label, unit, shown } = SETTINGS[parameter];
-  const written = values.map(shown);
+  const written = values.map(shown).map(withDelayLabels);
   return { label, unit: written.some((value) => value.endsWith('%')) ? null : unit, values: written };
 }
 

@@ -7,7 +7,7 @@ export const MAX_CELLS = 2500;
 const VALUES_HELP =
   'values must be a list such as 0,5,10, or a range with a step such as 0..30/5 (or a factor: 1..64x2)';
 
-const COMMA_BETWEEN_VALUES = new RegExp(`,(?!${PAIR_START})`);
+export const COMMA_BETWEEN_VALUES = new RegExp(`,(?!${PAIR_START})`);
 const MAX_RANGE_LENGTH = 500;
 const NUMBER = /\d+(?:\.\d+)?/g;
 /** Matches a range with a step (`0..30/5`) or a factor (`1..64x2`). The step may repeat the values' unit. */

@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs';
+import { dirname, isAbsolute, join } from 'node:path';
 import { LabError, messageOf } from '../../shared/basics/errors';
 import { percent } from '../../shared/basics/format';
 import { plainLine } from '../../shared/basics/plainLine';
@@ -9,6 +10,7 @@ import {
   type DelayRole,
 } from '../../shared/delays/delayFile';
 import { parseDistribution, type Distribution } from '../../shared/delays/distribution';
+import type { DelayUse, ReadDelays } from '../../shared/sweep/namedFiles';
 import { flag, type Flag } from '../commandLine/flag';
 import { note } from '../io/output';
 import { readFlagFile } from './flagFile';
@@ -37,10 +39,32 @@ export function oneWayDelayWithFacts(about: string): Flag<GivenDelay | undefined
 
 function latencyIn(text: string, name: string): GivenDelay {
   const given = delayIn(text, name, 'latency');
-  const loss = given.facts?.loss ?? 0;
-  if (loss > 0)
-    note(`${name} reads only the delays from this file. To apply its loss, use --loss ${percent(loss)}.`);
+  noteLoss(given, name, '--loss');
   return given;
+}
+
+function noteLoss({ facts }: GivenDelay, name: string, setting: string): void {
+  const loss = facts?.loss ?? 0;
+  if (loss > 0)
+    note(`${name} reads only the delays from this file. To apply its loss, use ${setting} ${percent(loss)}.`);
+}
+
+/** Returns the reader of the files that a flag's value names, such as one for each pair of sites. */
+export function filesOfFlag(name: string): ReadDelays {
+  return (file, use) => {
+    const given = delayFromFile(file, use);
+    noteLoss(given, name, '--loss');
+    return given.delay;
+  };
+}
+
+/** Returns the reader of the files that an experiment or sweep file names, by paths relative to its own folder. */
+export function filesBeside(path: string): ReadDelays {
+  return (file, use) => {
+    const given = delayFromFile(isAbsolute(file) ? file : join(dirname(path), file), use);
+    noteLoss(given, path, 'loss:');
+    return given.delay;
+  };
 }
 
 export interface GivenDelay extends Pick<DelayFile, 'episode'> {
@@ -64,14 +88,18 @@ function delayIn(text: string, name: string, role: DelayRole): GivenDelay {
   }
 }
 
-function delayFromFile(given: string, role: DelayRole): GivenDelay {
+function delayFromFile(given: string, use: DelayRole | DelayUse): GivenDelay {
   const { path = given, column } = (existsSync(given) ? undefined : WITH_COLUMN.exec(given)?.groups) ?? {};
   const {
     delay: read,
     facts,
     choices,
     episode,
-  } = readFlagFile(path, 'delays', (text) => readDelayFile(text, role, column));
+  } = readFlagFile(path, 'delays', (text) => {
+    if (use !== 'roundTrip') return readDelayFile(text, use, column);
+    const whole = readDelayFile(text, 'latency', column, true);
+    return { ...whole, readAs: `${whole.readAs}; used as round trips` };
+  });
   const fastest = choices?.at(-1);
   if (fastest) note(plainLine(`To use another job, add its number: empirical:${path}#${fastest.value}`));
   return { delay: read, facts, episode };

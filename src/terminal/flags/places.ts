@@ -1,8 +1,11 @@
 import { existsSync } from 'node:fs';
+import { LabError } from '../../shared/basics/errors';
 import { readPlacesMatrix } from '../../shared/delays/placesMatrix';
-import { formatPlaces, unusedRoundTrips } from '../../shared/delays/placesText';
+import { formatPlaces, PAIR_START, unusedRoundTrips } from '../../shared/delays/placesText';
 import { SETTINGS } from '../../shared/settings/settings';
+import { textWithFilesRead } from '../../shared/sweep/namedFiles';
 import { note } from '../io/output';
+import { filesOfFlag } from './delay';
 import { readFlagFile } from './flagFile';
 import { settingFlags, type SettingFlag } from './settings';
 
@@ -11,22 +14,30 @@ const TYPED = settingFlags(({ id }) => id === 'places').places;
 const WITH_SITES = /^(?<sites>[^@]+[+,][^@]+)@(?<path>.+)$/;
 const TABLE_FILE = /\.(?:csv|tsv|txt|md)$/i;
 
-/** `--places`: the nodes' sites, given inline or as a file with a matrix of round-trip times. */
+/** `--places`: the nodes' sites, with round-trip times inline, in a file per pair, or in a file with a matrix. */
 export const PLACES_FLAG: SettingFlag = {
   ...TYPED,
-  about: `${TYPED.about}; or a CSV matrix of round trips: FILE, or a+a+b@FILE`,
+  about: `${TYPED.about}; a ping file per pair: a:b=empirical:FILE; or a CSV matrix of round trips: FILE, or a+a+b@FILE`,
   read: (texts, name) => {
-    const typed = texts.length === 1 ? texts.map((text) => asTyped(text.trim())) : texts;
+    const typed = texts.length === 1 ? texts.map((text) => asTyped(text.trim(), name)) : texts;
     const places = TYPED.read(typed, name);
     for (const sentence of typed.flatMap(unusedRoundTrips)) note(`${name}: ${sentence}`);
     return places;
   },
 };
 
-function asTyped(text: string): string {
+function asTyped(text: string, name: string): string {
+  const withSamples = textWithFilesRead(text, filesOfFlag(name), 'places');
+  // An error quotes the text as it was typed, without the samples.
+  if (withSamples !== text && SETTINGS.places.accepts(withSamples)) return withSamples;
   const { sites, path = text } = (existsSync(text) ? undefined : WITH_SITES.exec(text)?.groups) ?? {};
   const isFile = TABLE_FILE.test(path) || (existsSync(path) && !SETTINGS.places.accepts(text));
   if (!isFile) return text;
+  if (!existsSync(path) && new RegExp(PAIR_START).test(path))
+    throw new LabError(
+      'bad-argument',
+      `${name}: write each pair as a:b=MS or a:b=empirical:FILE, with commas between them; got "${text}".`,
+    );
   const nodeSites = sites?.split(/[+,]/).map((site) => site.trim());
   return formatPlaces(readFlagFile(path, 'places', (matrix) => readPlacesMatrix(matrix, nodeSites)).places);
 }

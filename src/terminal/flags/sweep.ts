@@ -12,8 +12,10 @@ import { DEFAULT_MAX_TRIALS } from '../../shared/experiment/precision';
 import { flagOf, SETTING_IDS, SETTINGS, type SettingId } from '../../shared/settings/settings';
 import { systemParameter } from '../../shared/files/clusterFields';
 import { sweepAxisSchema } from '../../shared/sweep/axis';
+import { valuesWithFilesRead } from '../../shared/sweep/namedFiles';
 import { sweepSchema, withDefaultCapOfCells, type Sweep, type SweepInput } from '../../shared/sweep/sweep';
 import { grouped, integer, text, texts, describeDefault, type Flags, type Values } from '../commandLine/flag';
+import { filesOfFlag } from './delay';
 import { CELL_FLAGS, experimentOf, overridden, withFlagNames } from './experiment';
 import { requireJitterFits } from './jitter';
 import { reportUnusedFlags } from './unusedFlags';
@@ -34,7 +36,10 @@ export const SWEEP_FLAGS = {
       integer({ min: 1, max: MAX_TRIALS }, 'Trials per cell (with --precision, the maximum)'),
     ),
     precision: precision('Stop each cell at this precision, as in measure'),
-    resume: text('<folder>', 'Resume a stopped or interrupted sweep, with the settings that it began with'),
+    resume: text(
+      '<sweep>',
+      'Resume a stopped or interrupted sweep, by its id or folder, with the settings that it began with',
+    ),
   }),
   ...CELL_FLAGS,
 } satisfies Flags;
@@ -212,7 +217,8 @@ function axesOf(vary: readonly string[]): GivenAxis[] {
   return vary.map((given) => {
     const [, name = '', values = ''] = /^\s*([^=]+?)\s*=(.*)$/s.exec(given) ?? [];
     const parameter = SETTING_IDS.find((id) => id === name || flagOf(id) === name);
-    if (parameter !== undefined && values.trim() !== '') return { parameter, values };
+    if (parameter !== undefined && values.trim() !== '')
+      return { parameter, values: valuesWithFilesRead(values, filesOfFlag('--vary'), parameter) };
     throw new LabError(
       'bad-argument',
       `--vary must be NAME=VALUES, such as latency=1..21/5, where NAME is one of ${PARAMETER_NAMES}; got "${given}".`,

@@ -1,6 +1,7 @@
 import { readTextFile } from '../../../lab/basics/inputFile';
 import { parseExperiment, statesWriteTime } from '../../../shared/sweep/experimentFile';
 import { command, one } from '../../../terminal/commandLine/command';
+import { filesBeside } from '../../../terminal/flags/delay';
 import { note } from '../../../terminal/io/output';
 import { defaultTrialsFor, measureAndPrint, RESULT_FLAGS } from './measure';
 
@@ -10,7 +11,7 @@ export const run = command({
   examples: ['run experiment.yaml --out results'],
   run: async (flags, path, context) => {
     const text = readTextFile(path, 'experiment');
-    const experiment = parseExperiment(text, path, note, defaultTrialsFor(flags.target));
+    const experiment = parseExperiment(text, path, note, defaultTrialsFor(flags.target), filesBeside(path));
     return measureAndPrint(experiment, flags, context, statesWriteTime(text, path));
   },
 });

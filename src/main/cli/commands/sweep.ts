@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import { readTextFile } from '../../../lab/basics/inputFile';
 import { shellLine } from '../../../lab/report/measureCommand';
@@ -11,6 +12,7 @@ import { crowdedRemark } from '../../../shared/experiment/concurrency';
 import { instantWritesRemark } from '../printed/instantWrites';
 import { count, plural } from '../../../shared/basics/format';
 import { LabError } from '../../../shared/basics/errors';
+import { withDelayLabels } from '../../../shared/delays/distribution';
 import { missedPrecisionInWords } from '../../../shared/results/missedPrecision';
 import { countsOf, halfWidthOf, wantedHalfWidth } from '../../../shared/results/stopRule';
 import { unknownOutcomesInSweep } from '../../../shared/results/unknownOutcomes';
@@ -23,6 +25,7 @@ import type { RunSweep } from '../../../service/jobs/sweepMachines';
 import { VERSION } from '../../../service/version';
 import { atMostOne, command } from '../../../terminal/commandLine/command';
 import { grouped, type Values } from '../../../terminal/commandLine/flag';
+import { filesBeside } from '../../../terminal/flags/delay';
 import { binary, json, out, requireSystemFor } from '../../../terminal/flags/output';
 import { cacert, on } from '../../../terminal/flags/queue';
 import {
@@ -185,7 +188,7 @@ function noteMissedPrecision({ sweep: { stop }, cells }: SweepData): void {
   const isEarly = missed.some(({ summary }) => summary.trials < stop.maxTrials);
   const ended = isEarly ? 'missed the precision' : 'ended at the trial limit';
   note(
-    `${count(missed.length)} of ${plural(cells.length, 'cell')} ${ended}. The least precise is cell ${worst.cell} (${worst.values.join(', ')}). ${missedPrecisionInWords(stop, worst.summary) ?? ''}`,
+    `${count(missed.length)} of ${plural(cells.length, 'cell')} ${ended}. The least precise is cell ${worst.cell} (${worst.values.map(withDelayLabels).join(', ')}). ${missedPrecisionInWords(stop, worst.summary) ?? ''}`,
   );
 }
 
@@ -211,13 +214,15 @@ async function openSweep(
   const given: Partial<Values<typeof SWEEP_FLAGS>> = Object.fromEntries(
     Object.entries(flags).filter(([key]) => typed.includes(key) && key in SWEEP_FLAGS && key !== 'resume'),
   );
+  const sweeps = flags.out ?? sweepsFolderFor(defaultRunsFolder());
   if (resume !== undefined) {
-    if (flags.out !== undefined && resolve(flags.out) !== dirname(resolve(resume)))
+    const isId = basename(resume) === resume && !existsSync(resume);
+    const folder = isId ? resolve(sweeps, resume) : resolve(resume);
+    if (flags.out !== undefined && resolve(flags.out) !== dirname(folder))
       throw new LabError(
         'bad-argument',
         '--out: a resumed sweep stays in its folder. Resume it without --out.',
       );
-    const folder = resolve(resume);
     const log = await SweepLog.resume(dirname(folder), basename(folder));
     try {
       requireUnchanged(log.sweep, given);
@@ -229,16 +234,15 @@ async function openSweep(
     return log;
   }
   const wanted = file === null ? sweepOf(flags) : sweepOfFile(file, given);
-  const folder = flags.out ?? sweepsFolderFor(defaultRunsFolder());
   const { systemVersion } = await membersOf(wanted);
-  return SweepLog.create(await writableFolder(folder), wanted, VERSION, systemVersion);
+  return SweepLog.create(await writableFolder(sweeps), wanted, VERSION, systemVersion);
 }
 
 /** @param given only the flags given on the command line, which override the file */
 function sweepOfFile({ path, text }: SweepSource, given: Partial<Values<typeof SWEEP_FLAGS>>): Sweep {
   const { engine, system, trialCap } = given;
   const instead = { ...(engine && { engine }), ...(system && { system }) };
-  const wanted = withFlags(parseSweep(text, path, note, instead, given), given);
+  const wanted = withFlags(parseSweep(text, path, note, instead, given, filesBeside(path)), given);
   reportUnusedFlags(given, experimentsOf(wanted));
   return trialCap !== undefined || statesCap(text, path) ? wanted : withDefaultCapOfCells(wanted);
 }

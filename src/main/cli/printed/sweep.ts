@@ -13,6 +13,7 @@ import {
   winnersOfCell,
   winnersSection,
 } from '../../../shared/blocks/sweepBlocks';
+import { withDelayLabels } from '../../../shared/delays/distribution';
 import { summaryWords } from '../../../shared/results/metricWords';
 import { sharesInWords } from '../../../shared/results/whoWins';
 import { flagOf } from '../../../shared/settings/settings';
@@ -104,7 +105,7 @@ function baseLine(sweep: Sweep): string {
 function lineOf(sweep: Sweep, cell: SweepCell): string {
   const { values, summary, problem } = cell;
   const where = sweep.axes
-    .map(({ parameter }, axis) => `${flagOf(parameter)}=${values[axis] ?? ''}`)
+    .map(({ parameter }, axis) => `${flagOf(parameter)}=${withDelayLabels(values[axis] ?? '')}`)
     .join(' ');
   if (problem !== null) return `${where}  ${problem}`;
   const wins = winnersOfCell(sweep, cell);
