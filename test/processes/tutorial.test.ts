@@ -1,5 +1,5 @@
 // @module-tag essential
-import { copyFileSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { preferredRange } from '../../src/shared/results/rangeRule';
@@ -44,7 +44,13 @@ let folder: Awaited<ReturnType<typeof scratchFolder>>;
 
 beforeAll(async () => {
   folder = await scratchFolder();
-  copyFileSync('test/fixtures/inputs/ping-output.txt', join(folder.path, 'oslo-riga.txt'));
+  for (const [pair, ms] of Object.entries({ 'oslo-riga': 25, 'oslo-rome': 45, 'riga-rome': 51 })) {
+    const replies = Array.from(
+      { length: 50 },
+      (_, i) => `64 bytes from 192.0.2.7: icmp_seq=${i + 1} ttl=54 time=${ms - 2 + (i % 5)} ms\n`,
+    );
+    writeFileSync(join(folder.path, `${pair}.txt`), replies.join(''));
+  }
   vi.stubEnv('RAFT_LAB_RUNS', join(folder.path, 'runs'));
 });
 
@@ -53,8 +59,9 @@ afterAll(async () => {
   await folder.remove();
 });
 
-/** What a shell makes of `parent/*ending`. */
+/** What a shell makes of `parent/*ending`, or of a word in single quotes. */
 function expand(word: string): string[] {
+  if (/^'.*'$/.test(word)) return [word.slice(1, -1)];
   const [parent = '', ending] = word.split('/*');
   if (ending === undefined) return [word];
   return readdirSync(join(folder.path, parent))

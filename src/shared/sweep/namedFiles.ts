@@ -31,7 +31,7 @@ const IN_PLACES = new RegExp(
   'g',
 );
 /** Matches a mistyped list of samples or a sweep's range, neither of which is a path. */
-const NO_PATH = /^[\d\s./-]*$|\.\..*empirical:/;
+const NO_PATH = /^(?:[\d\s./-]*$|(?=.*\.\.).*empirical:)/;
 
 /** Reads the files that a field names, in its text or at any depth of its parsed YAML. */
 export function withFilesRead(value: unknown, read: ReadDelays, field = ''): unknown {
