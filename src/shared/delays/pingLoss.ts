@@ -7,9 +7,9 @@ export interface PingLoss {
   readonly isFromSummary: boolean;
 }
 
-/** Captures the packets sent and received in a ping summary. Relies on commas, not words, because ping is localized. */
-const UNIX_SUMMARY = /(?:^|\s)(\d+) [^\d,]+, (\d+) [^\d,]+,.{0,200}\d ?%/;
-const WINDOWS_SUMMARY = /= (\d+)[,，][^=]+= (\d+)[,，][^=]+= \d+/;
+/** Captures the packets sent and received in a ping summary. Relies on punctuation, not words, because ping is localized. */
+const UNIX_SUMMARY = /(?:^|\s)(\d+) [^\d,]+, (\d+) [^\d,]+,.{0,200}(?:\d ?%|%\d)/;
+const WINDOWS_SUMMARY = /= (\d+)[^\s\d=][^\d=]+= (\d+)[^\s\d=][^\d=]+= \d+(?: ?[(（]|,|\s*$)/;
 const FPING_SUMMARY = /xmt\/rcv\/%(?:loss|return) = (\d+)\/(\d+)/;
 
 const RUN_START = /\bH?PING6?[ (]/;

@@ -5,6 +5,7 @@ import { withDecimalPoint } from '../basics/numberFormat';
 import { durationMs } from '../basics/quantity';
 import { listed, type DelayRole, type Measured } from './measured';
 import { longestEpisode, type PingSeries } from './pingEpisode';
+import { inEnglish } from './pingLanguages';
 import { lossInPing, runsIn, type PingLoss } from './pingLoss';
 import { seriesIn, USUAL_INTERVAL } from './pingSeries';
 
@@ -22,11 +23,11 @@ const ANSWER =
  * is open - time=15.2ms` (tcping).
  */
 const ANSWER_FROM =
-  /(?:(?::[\da-f]{0,4}){3}: \S+?|^Probing (?!.*No response).* time)[=<]([\d.,]+)\s*(ms)\s*$/i;
+  /(?:(?:(?::[\da-f]{0,4}){3}|::\d{1,4})(?:%\d+)?(?: ?[^ -~][^\d:=]{0,20}| )?: \S+? ?|^Probing (?!.*No response).* time)[=<]([\d.,]+)\s*(ms)\s*$/i;
 /** Matches one host's round-trip times in ms as printed by `fping -C`: `10.0.0.2 : 15.2 16.0 - 15.5`. */
 const ANSWERS_IN_ROW = /^\S+\s+:(?!\s+\d+\s*$)(\s[\s\d.-]+)$/;
 /** A cheap pre-check for ping output, which avoids running the slower patterns on large tables. */
-const MAY_BE_PING = /ping|ttl=|hlim=|\s:\s|is alive|[=<][\d.,]+\s*ms|min\/avg|Loss%/i;
+const MAY_BE_PING = /ping|ttl=|hlim=|\s:\s|is alive|[=<][\d.,]+\s*(?:ms|[\u0080-\uFFFF])|min\/avg|Loss%/i;
 /** Maximum length of a ping reply line. Longer lines are skipped, because matching them takes quadratic time. */
 const MAX_ANSWER_LENGTH = 1000;
 const DUPLICATE = /\(DUP!\)|^DUP!|: duplicate for \[/;
@@ -39,7 +40,7 @@ const SUMMARY = /\bmin\/avg\/max\b|\bLoss%.{0,100}\bAvg\b.{0,100}\bBest\b/;
 /** Parses round-trip times from ping, hping, fping or tcping. Null for any other text. @throws LabError `bad-file` */
 export function readPingOutput(text: string, role: DelayRole): Measured | null {
   if (!MAY_BE_PING.test(text)) return null;
-  const all = text.split(/\r\n|\n|\r/);
+  const all = inEnglish(text.split(/\r\n|\n|\r/), MAX_ANSWER_LENGTH);
   const lines = all.filter((line) => !DUPLICATE.test(line));
   const { valuesMs, loss, series } = answersInRows(lines) ?? answersInLines(lines);
   if (valuesMs.length === 0) {

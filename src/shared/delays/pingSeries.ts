@@ -9,9 +9,9 @@ export interface PingLine {
 export const SEQUENCE = /(?:\bicmp_[sr]eq[= ]|\bseq=| : \[)(\d+)/;
 const HOST = /(?<!\S)(\S+)\s+: \[\d+\]|(?:\bfrom |\bip=)(\S+)/;
 const TIMEOUT =
-  /timed out|general failure|transmit failed|no response|is unreachable|Zeitüberschreitung|d.attente de la demande|espera agotado|richiesta scaduta|esgotado o tempo|请求超时/i;
+  /timed out|general failure|transmit failed|no response|is unreachable|Zeit.berschreitung|d.attente de la demande|espera agotado|richiesta scaduta|esgotado o tempo|time-out bij|превышен интервал|请求超时|要求等候逾時|要求がタイムアウト|요청 시간이 만료/i;
 /** Matches replies like `Reply from 10.0.0.1: Destination host unreachable.`, which Windows counts as received. */
-export const ERROR_REPLY = /^\D+ \d+(?:\.\d+){3} ?: \D+$/;
+export const ERROR_REPLY = /^(?:\D+ )?\d+(?:\.\d+){3}(?: ?[^ -~][^\d:]{0,20}| )?: \D+$/;
 /** Sequence numbers have 16 bits. A larger decrease than this is a wraparound, not a reordered reply. */
 const WRAP = 32_768;
 
