@@ -7,7 +7,7 @@ export const FILE_LIMITS = {
   experiment: { bytes: 4_000_000, of: 'an experiment or sweep file' },
   scenario: { bytes: 500_000, of: 'a scenario' },
   configuration: { bytes: 1_000_000, of: 'a configuration: include only the part with the timeouts' },
-  places: { bytes: 1_000_000, of: 'a round-trip matrix' },
+  places: { bytes: 10_000_000, of: 'a round-trip matrix' },
   pem: { bytes: 4_000_000, of: 'a certificate or key file' },
   delays: { bytes: 200_000_000, of: 'a delay file' },
   /** A lower limit, because stripping colour codes needs a second copy of the text. */
@@ -32,7 +32,7 @@ export const MAX_DOCUMENTS = 1000;
 export const MAX_DELAY_LINES = 2_000_000;
 export const MAX_TABLE_CELLS = 5_000_000;
 export const MAX_TABLE_COLUMNS = 1000;
-export const MAX_MATRIX_ROWS = 200;
+export const MAX_MATRIX_ROWS = 1000;
 /** Maximum total number of lines and labels in a Prometheus metrics page. */
 export const MAX_METRIC_VALUES = 1_000_000;
 export const MAX_FIO_REPORTS = 10_000;

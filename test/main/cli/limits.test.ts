@@ -86,7 +86,7 @@ it.each([
   [DELAYS, 'lines', '1\n'.repeat(2_000_001), /2,000,000 lines/],
   [DELAYS, 'columns', '1,'.repeat(1001), /1,000 columns/],
   [DELAYS, 'cells', '1,2,3,4,5,6\n'.repeat(900_000), /5,000,000 cells/],
-  ['predict --places FILE', 'rows', lines(201, (i) => `s${i},1`), /200 rows/],
+  ['predict --places FILE', 'rows', lines(1001, (i) => `s${i},1`), /1,000 rows/],
   ['check FILE', 'nesting', '['.repeat(100_000), /line 1: .*100 levels/],
 ])('%s refuses too many %s', async (command, _, text, reason) => {
   await writeFile(path, text);

@@ -37,6 +37,71 @@ it('readPlacesMatrix places the nodes in the named sites', () => {
 });
 
 it.each([
+  ['Median RTT over 60 s', 20.5, 'assumed to be ms'],
+  ['RTT (60 s), every five seconds', 20.5, 'assumed to be ms'],
+  ['Latency in us east', 20.5, 'assumed to be ms'],
+  ['Latency in US', 20.5, 'assumed to be ms'],
+  ['Latency (eu; us)', 20.5, 'assumed to be ms'],
+  ['U.S. site(s) near us', 20.5, 'assumed to be ms'],
+  ['RTT to us-east-1 at a 100 µs resolution', 20.5, 'assumed to be ms'],
+  ['Latency (ms) to us east', 20.5, 'in ms, as the file says'],
+  ['RTT in milliseconds over 10 seconds', 20.5, 'in milliseconds,'],
+  ['RTT in us over 60 s', 0.0205, 'in us,'],
+  ['March 2024 [us]', 0.0205, 'in us,'],
+  ['RTT_P50_US', 0.0205, 'in us,'],
+  ['µs between our sites', 0.0205, 'in µs,'],
+  ['RTT, us', 0.0205, 'in us,'],
+])('readPlacesMatrix reads 20.5 under the title %j as %d ms', (title, ms, note) => {
+  const { places, readAs } = readPlacesMatrix(`${title}\n${FULL}`);
+  expect(places.roundTrips['a']?.['c']).toEqual({ kind: 'fixed', ms });
+  expect(readAs).toContain(note);
+});
+
+it('readPlacesMatrix does not take a country or province for a unit', () => {
+  expect(placesIn(',a (de),b (us),c (NS)\na (de),,90,80\nb (us),,,30', ['a', 'b', 'c'])).toBe(
+    'a+b+c@a:b=90@a:c=80@b:c=30',
+  );
+});
+
+it('readPlacesMatrix reads the zones 1d and 2d as names', () => {
+  expect(placesIn(',1d,2d\n1d,0,1.1\n2d,1.1,0')).toBe('1d+2d@1d:2d=1.1');
+});
+
+/** The round trip between two labels is the sum of their indexes. */
+const matrixOf = (labels: readonly string[]): string =>
+  [['', ...labels], ...labels.map((label, i) => [label, ...labels.map((_, j) => (i === j ? 0 : i + j))])]
+    .map((cells) => cells.join(','))
+    .join('\n');
+
+it('readPlacesMatrix chooses the only label that contains a name as whole words', () => {
+  const long = 'Asia Pacific (New Zealand) ap-southeast-6';
+  const text = matrixOf(['Ohio us-east-10', 'Virginia us-east-1', long, 'York', 'New York']);
+  expect(placesIn(text, ['us-east-1', 'ap-southeast-6', 'virginia'])).toBe(
+    'us-east-1+ap-southeast-6+us-east-1@us-east-1:ap-southeast-6=3',
+  );
+  expect(placesIn(text, ['york', 'ohio'])).toBe('York+ohio@York:ohio=3');
+  expect(readPlacesMatrix(text, ['us-east-1', 'york']).readAs).toContain('us-east-1 is "Virginia us-east-1"');
+  expect(() => placesIn(text, ['us-east', 'york'])).toThrow(
+    'Several sites match us-east. Choose one of Ohio us-east-10 and Virginia us-east-1.',
+  );
+  expect(() => placesIn(text, ['virgin', 'york'])).toThrow('There is no site virgin.');
+});
+
+it('readPlacesMatrix chooses among hundreds of cities, whatever the others are called', () => {
+  const text = matrixOf([
+    ...Array.from({ length: 400 }, (_, i) => `city${i}`),
+    'Portland',
+    'Portland',
+    'a:b',
+  ]);
+  expect(placesIn(text, ['city1', 'city399'])).toBe('city1+city399@city1:city399=400');
+  expect(() => placesIn(text)).toThrow('There are 402 sites');
+  expect(() => placesIn(text, ['city1', 'portland'])).toThrow('Two rows are named Portland');
+  expect(() => placesIn(text, ['city1', 'oslo'])).toThrow('city9 and 392 more.');
+});
+
+it.each([
+  [`RTT (ms) in seconds\n${FULL}`, 'The title names two units, ms and seconds'],
   [',london,paris\nlondon,,\nparis,,', 'There is no round trip between london and paris'],
   [',a,b\na,,fast', 'Line 2 has "fast" instead of a round trip'],
   [',a,b\na,,-3', 'Line 2 has "-3"'],
