@@ -45,7 +45,8 @@ export function plainNumber(text: string): number | null {
 }
 
 /**
- * Parses a duration such as `15`, `15ms`, `0.15s`, `500us` or `1m30s` into ms. Returns null for any other text.
+ * Parses a duration such as `15`, `15ms`, `0.15s`, `500us` or `1m30s` into ms. Returns null for any other text,
+ * and for parts whose units do not descend: `20ms 50ms` is a list.
  *
  * @param bareMs the unit of a number written without one, in ms
  */
@@ -55,12 +56,14 @@ export function durationMs(text: string, bareMs = 1): number | null {
   const trimmed = text.trim();
   let sum = 0;
   let at = 0;
+  let previousUnitMs = Infinity;
   while (at < trimmed.length) {
     PART.lastIndex = at;
     const [part = '', amount = '', unit = ''] = PART.exec(trimmed) ?? [];
     const name = unit.toLowerCase();
     const unitMs = Object.hasOwn(UNITS_MS, name) ? UNITS_MS[name] : undefined;
-    if (unitMs === undefined) return null;
+    if (unitMs === undefined || unitMs >= previousUnitMs) return null;
+    previousUnitMs = unitMs;
     sum += Number(amount) * unitMs;
     at += part.length;
   }

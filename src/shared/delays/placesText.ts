@@ -60,12 +60,17 @@ function typedPlaces(text: string): { sites: string[]; given: Distribution | Rou
   const [only = ''] = lists;
   if (lists.length === 1 && !only.includes('=')) return { sites, given: parseDistribution(only) };
   const given: RoundTrip[] = [];
-  for (const pair of lists.flatMap((list) => list.split(COMMA_BEFORE_PAIR))) {
+  for (const pair of lists.flatMap((list) => withCommasBetweenPairs(list).split(COMMA_BEFORE_PAIR))) {
     const { a, b, delay } = /^(?<a>[^:=]+):(?<b>[^:=]+)=(?<delay>.+)$/.exec(pair)?.groups ?? {};
     if (a === undefined || b === undefined || delay === undefined) return null;
     given.push([a.trim(), b.trim(), parseDistribution(delay)]);
   }
   return { sites, given };
+}
+
+/** Restores the commas of `a:b=25,a:c=45`, which PowerShell turns into spaces. Other spaces stay. */
+function withCommasBetweenPairs(pairs: string): string {
+  return pairs.replaceAll(/(=[^=,]*?[^\s=,]) (?=[^\s,:=]{1,40}:[^\s,:=]{1,40}=)/g, '$1,');
 }
 
 /** Formats places in the canonical form stored in results, which `parsePlaces` accepts. */

@@ -68,7 +68,7 @@ const DOWN: ValueForm<number | readonly NodeId[]> = {
   unit: null,
   allowed: 'a number of nodes, or their letters such as B+E',
   parse: (text) => {
-    const letters = text.split('+');
+    const letters = text.split(/[+, ]/);
     const named = serverIds(MAX_NODES).filter((id) => letters.includes(nodeLetter(id)));
     return named.length === letters.length ? named : wholeNumberIn(text, 0, MAX_NODES - 1);
   },

@@ -72,6 +72,18 @@ export function flag<Value>(
   };
 }
 
+/** PowerShell passes an unquoted `a,b` to a script as `a b`. This is the advice where a space may be part of an item. */
+export const QUOTE_LISTS =
+  'Separate a list with commas and quote it, or PowerShell turns the commas into spaces.';
+
+/** Splits a list at its commas, or else at the spaces that PowerShell made of them. */
+export function itemsIn(list: string): string[] {
+  return list
+    .trim()
+    .split(list.includes(',') ? ',' : /\s+/)
+    .map((item) => item.trim());
+}
+
 /** Returns a copy of the flag that defaults to `absent`. Help shows `inWords` as the default. */
 export function withDefault<Value>(
   given: Flag<Value | undefined>,

@@ -1,7 +1,9 @@
 import { existsSync } from 'node:fs';
+import { LabError } from '../../shared/basics/errors';
 import { readPlacesMatrix } from '../../shared/delays/placesMatrix';
 import { formatPlaces, unusedRoundTrips } from '../../shared/delays/placesText';
 import { SETTINGS } from '../../shared/settings/settings';
+import { QUOTE_LISTS } from '../commandLine/flag';
 import { note } from '../io/output';
 import { readFlagFile } from './flagFile';
 import { settingFlags, type SettingFlag } from './settings';
@@ -16,12 +18,20 @@ export const PLACES_FLAG: SettingFlag = {
   ...TYPED,
   about: `${TYPED.about}; or a CSV matrix of round trips: FILE, or a+a+b@FILE`,
   read: (texts, name) => {
+    texts.forEach(refuseSpacedSites);
     const typed = texts.length === 1 ? texts.map((text) => asTyped(text.trim())) : texts;
     const places = TYPED.read(typed, name);
     for (const sentence of typed.flatMap(unusedRoundTrips)) note(`${name}: ${sentence}`);
     return places;
   },
 };
+
+/** A site's name may contain spaces, so `a b c` cannot be read as three sites. */
+function refuseSpacedSites(text: string): void {
+  const [sites = ''] = text.trim().split('@');
+  if (!sites.includes(' ') || /[+,]/.test(sites) || TABLE_FILE.test(sites) || existsSync(text)) return;
+  throw new LabError('bad-argument', `--places names only one site, "${sites}". ${QUOTE_LISTS}`);
+}
 
 function asTyped(text: string): string {
   const { sites, path = text } = (existsSync(text) ? undefined : WITH_SITES.exec(text)?.groups) ?? {};

@@ -13,7 +13,17 @@ import { flagOf, SETTING_IDS, SETTINGS, type SettingId } from '../../shared/sett
 import { systemParameter } from '../../shared/files/clusterFields';
 import { sweepAxisSchema } from '../../shared/sweep/axis';
 import { sweepSchema, withDefaultCapOfCells, type Sweep, type SweepInput } from '../../shared/sweep/sweep';
-import { grouped, integer, text, texts, describeDefault, type Flags, type Values } from '../commandLine/flag';
+import {
+  grouped,
+  integer,
+  text,
+  texts,
+  describeDefault,
+  itemsIn,
+  QUOTE_LISTS,
+  type Flags,
+  type Values,
+} from '../commandLine/flag';
 import { CELL_FLAGS, experimentOf, overridden, withFlagNames } from './experiment';
 import { requireJitterFits } from './jitter';
 import { reportUnusedFlags } from './unusedFlags';
@@ -44,10 +54,12 @@ type SweepValues = Values<typeof SWEEP_FLAGS>;
 /** Builds a sweep from the flags, with one axis per `--vary`. @throws LabError `bad-argument` */
 export function sweepOf(flags: SweepValues): Sweep {
   const { vary, name, heartbeat } = flags;
-  const axes = axesOf(vary).map(({ parameter, values }) => ({
-    parameter: flags.system === undefined ? parameter : systemParameter(parameter, values),
-    values,
-  }));
+  const axes = axesOf(vary).map(({ parameter, values: typed }) =>
+    listedAxis(typed, (values) => ({
+      parameter: flags.system === undefined ? parameter : systemParameter(parameter, values),
+      values,
+    })),
+  );
   const sizes = sweepAxisSchema.safeParse(axes.find(({ parameter }) => parameter === 'nodes')).data?.values;
   // The base must have the nodes that flags name, and may be smaller than every cell.
   const nodes = flags.nodes ?? ((flags.down ?? flags.nodeTimeout) === undefined ? undefined : sizes?.[0]);
@@ -218,6 +230,21 @@ function axesOf(vary: readonly string[]): GivenAxis[] {
       `--vary must be NAME=VALUES, such as latency=1..21/5, where NAME is one of ${PARAMETER_NAMES}; got "${given}".`,
     );
   });
+}
+
+/** Reads values that only spaces separate as a list. @throws LabError `bad-argument` if that is not certain */
+function listedAxis(typed: string, axisOf: (values: string) => GivenAxis): GivenAxis {
+  const [whole, items] = [axisOf(typed), itemsIn(typed)];
+  if (typed.includes(',') || items.length === 1) return whole;
+  const list = axisOf(items.join(','));
+  const isOne = sweepAxisSchema.safeParse(whole).success;
+  const { error } = sweepAxisSchema.safeParse(list);
+  if (!isOne && error === undefined) return list;
+  if (isOne && error !== undefined && items.some((item) => durationMs(item) === null)) return whole;
+  const problem = isOne
+    ? `"${typed}" could be one value or ${items.length}. Write one value without spaces`
+    : (error?.issues[0]?.message ?? typed);
+  throw new LabError('bad-argument', `--vary ${flagOf(whole.parameter)}: ${problem}. ${QUOTE_LISTS}`);
 }
 
 function stopOf(

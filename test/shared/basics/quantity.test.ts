@@ -15,10 +15,15 @@ describe('a duration', () => {
     ['250000ns', 0.25],
     ['1s500ms', 1500],
     ['1m30s', 90_000],
+    ['1m 30s', 90_000],
     ['2 seconds', 2000],
     ['1.1s', 1100],
   ])('written as %j is %d ms', (text, ms) => {
     expect(durationMs(text)).toBe(ms);
+  });
+
+  it.each(['20ms 50ms', '1s 2s', '30s 1m', '1s2sec', '1m 5ms 30s'])('is not the sum of %j', (text) => {
+    expect(durationMs(text)).toBeNull();
   });
 
   it('without a unit is read in the caller’s default unit', () => {

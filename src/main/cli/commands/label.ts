@@ -4,13 +4,13 @@ import { relabelSweep } from '../../../lab/sweep/library';
 import { LabError } from '../../../shared/basics/errors';
 import { labelChangeSchema, type LabelChange } from '../../../shared/results/labels';
 import { command, one } from '../../../terminal/commandLine/command';
-import { onOff, text, type Values } from '../../../terminal/commandLine/flag';
+import { onOff, text, QUOTE_LISTS, type Values } from '../../../terminal/commandLine/flag';
 import { checked } from '../../../terminal/flags/checked';
 import { runForJson } from '../../../shared/results/runs/title';
 import { json } from '../../../terminal/flags/output';
 import { runLine, sweepLine } from '../printed/library';
 import { findKept } from '../../../terminal/io/kept';
-import { print } from '../../../terminal/io/output';
+import { note as printNote, print } from '../../../terminal/io/output';
 
 const FLAGS = {
   name: text('<text>', 'Name of the run or sweep'),
@@ -43,6 +43,8 @@ export const label = command({
 /** @throws LabError `bad-argument` if the flags are invalid, conflict, or change nothing */
 function changeOf({ name, tags, note, pin, unpin }: Values<typeof FLAGS>): LabelChange {
   if (pin && unpin) throw new LabError('bad-argument', '--pin and --unpin cannot be used together.');
+  if (tags?.includes(' ') === true && !tags.includes(','))
+    printNote(`--tags is read as one tag. ${QUOTE_LISTS}`);
   const change = checked(labelChangeSchema, {
     ...(name !== undefined && { name }),
     ...(tags !== undefined && { tags: tags.split(',').filter((tag) => tag.trim() !== '') }),

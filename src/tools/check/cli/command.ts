@@ -7,7 +7,7 @@ import { LabError } from '../../../shared/basics/errors';
 import { MAX_TRACE_NAME, MAX_TRACE_NODES } from '../../../shared/basics/limits';
 import { plainLine } from '../../../shared/basics/plainLine';
 import { command, several } from '../../../terminal/commandLine/command';
-import { flag, onOff } from '../../../terminal/commandLine/flag';
+import { flag, onOff, itemsIn } from '../../../terminal/commandLine/flag';
 import { json } from '../../../terminal/flags/output';
 import { traceAsJson, traceAsText } from './printed';
 import { EXIT_FAILED, EXIT_UNDECIDED, note, print } from '../../../terminal/io/output';
@@ -45,7 +45,7 @@ export const check = command({
 });
 
 function membersOf(text: string, name: string): readonly string[] {
-  const members = text.split(',').map((member) => member.trim());
+  const members = itemsIn(text);
   const areNames = members.every(({ length }) => length > 0 && length <= MAX_TRACE_NAME);
   if (areNames && members.length <= MAX_TRACE_NODES && new Set(members).size === members.length)
     return members;

@@ -34,6 +34,7 @@ import {
   integer,
   describeDefault,
   withDefault,
+  itemsIn,
   type Values,
 } from '../../../terminal/commandLine/flag';
 import { concurrency, seed } from '../../../terminal/flags/experiment';
@@ -129,7 +130,7 @@ function requireNoneOf(flags: Values<typeof FLAGS>): void {
 
 /** Parses `--lines` into lines of Figure 16, in the figure's order. */
 function readLines(text: string): readonly Figure16Line[] {
-  const wanted = text.split(',').map((name) => name.trim().replace('–', '-'));
+  const wanted = itemsIn(text).map((name) => name.replace('–', '-'));
   const nameOf = ({ minMs, maxMs }: Figure16Line): string => `${minMs}-${maxMs}`;
   const names = FIGURE_16_LINES.map(nameOf);
   const stranger = wanted.find((name) => !names.includes(name));

@@ -10,6 +10,7 @@ import {
   milliseconds,
   text,
   texts,
+  itemsIn,
   type Flag,
   type Values,
 } from '../../../terminal/commandLine/flag';
@@ -80,9 +81,7 @@ export function etcdTargetOf(flags: Given, env: NodeJS.ProcessEnv = process.env)
 }
 
 function urlsIn(given: readonly string[], scheme: string): URL[] {
-  const texts = given
-    .flatMap((each) => each.split(',').map((part) => part.trim()))
-    .filter((each) => each !== '');
+  const texts = given.flatMap(itemsIn).filter((each) => each !== '');
   if (texts.length === 0) {
     throw new LabError(
       'bad-argument',
