@@ -4,6 +4,7 @@ import { readPlacesMatrix } from '../../shared/delays/placesMatrix';
 import { formatPlaces, PAIR_START, unusedRoundTrips } from '../../shared/delays/placesText';
 import { SETTINGS } from '../../shared/settings/settings';
 import { textWithFilesRead } from '../../shared/sweep/namedFiles';
+import { QUOTE_LISTS } from '../commandLine/flag';
 import { note } from '../io/output';
 import { filesOfFlag } from './delay';
 import { readFlagFile } from './flagFile';
@@ -19,12 +20,20 @@ export const PLACES_FLAG: SettingFlag = {
   ...TYPED,
   about: `${TYPED.about}; a ping file per pair: a:b=empirical:FILE; or a CSV matrix of round trips: FILE, or a+a+b@FILE`,
   read: (texts, name) => {
+    texts.forEach(refuseSpacedSites);
     const typed = texts.length === 1 ? texts.map((text) => asTyped(text.trim(), name)) : texts;
     const places = TYPED.read(typed, name);
     for (const sentence of typed.flatMap(unusedRoundTrips)) note(`${name}: ${sentence}`);
     return places;
   },
 };
+
+/** A site's name may contain spaces, so `a b c` cannot be read as three sites. */
+function refuseSpacedSites(text: string): void {
+  const [sites = ''] = text.trim().split('@');
+  if (!sites.includes(' ') || /[+,]/.test(sites) || TABLE_FILE.test(sites) || existsSync(text)) return;
+  throw new LabError('bad-argument', `--places names only one site, "${sites}". ${QUOTE_LISTS}`);
+}
 
 function asTyped(text: string, name: string): string {
   const withSamples = textWithFilesRead(text, filesOfFlag(name), 'places');
