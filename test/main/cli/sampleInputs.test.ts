@@ -27,6 +27,7 @@ const SETS = [
   'clusters',
   'members',
   'production',
+  'networks',
 ];
 const CASES = SETS.flatMap((set) => {
   const cases = z.array(sampleCase).parse(JSON.parse(readFileSync(fixturePath(`${set}/cases.json`), 'utf8')));
