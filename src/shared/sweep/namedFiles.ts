@@ -24,7 +24,8 @@ const USES: Readonly<Record<string, DelayUse>> = {
   timerNoise: 'write',
 };
 
-const WHOLE = /^\s*empirical:(.+)$/g;
+/** PowerShell turns the comma between two files of an axis into a space. */
+const WHOLE = /(?<!\S)empirical:(.+?)(?= empirical:|$)/g;
 /** A path ends only where the next pair begins, so it may contain a drive letter, spaces, commas and `@`. */
 const IN_PLACES = new RegExp(
   String.raw`(?<=[=@] ?)empirical:(.+?)(?=[,@]${PAIR_START}|\s[^\s,@:=]+:[^\s,@:=]+=|$)`,

@@ -114,6 +114,13 @@ conditions: { links: [{ from: 1, to: 2, delay: ${file} }], slowDisks: [{ node: 1
     expect(sweepIn('--vary', `places=none,${pair('near.txt')},${pair('tail.txt')}`).axes).toEqual(axes);
   });
 
+  it('tells apart two files that only a space separates', () => {
+    const read = (file: string) => samples([file.length]);
+    expect(textWithFilesRead('empirical:a b.txt empirical:c.txt', read, 'latency')).toBe(
+      'empirical:7 empirical:5',
+    );
+  });
+
   it('is refused in the window, which cannot read the files that it names', () => {
     expect(() => parseExperiment('cluster: { places: a+b@a:b=empirical:x.txt }', 'a.yaml')).toThrow(
       /Only the command line reads .*"x\.txt"/,
