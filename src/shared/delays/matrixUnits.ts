@@ -53,6 +53,8 @@ function isStated(before: string, word: string, after: string): boolean {
   if (!WORDLIKE.test(word)) return true;
   // A bracket needs a space before it, because `site(s)` is a plural.
   if (/(?:^|\n|(?<!\S)\(|\[)$/.test(before) && /^(?:$|[\n)\]])/.test(after)) return true;
+  // `Latency: us to eu` and `RTT us, eu` name places.
+  if (word === 'us' && /(?<!\bin) $/i.test(before) && /^(?:,| to\b| from\b)/i.test(after)) return false;
   return INTRODUCTION.test(before) && (word.length > 2 || CONTINUATION.test(after));
 }
 

@@ -40,6 +40,7 @@ it.each([
   ['Median RTT over 60 s', 20.5, 'assumed to be ms'],
   ['RTT (60 s), every five seconds', 20.5, 'assumed to be ms'],
   ['Latency in us east', 20.5, 'assumed to be ms'],
+  ['Latency: us to eu', 20.5, 'assumed to be ms'],
   ['Latency in US', 20.5, 'assumed to be ms'],
   ['Latency (eu; us)', 20.5, 'assumed to be ms'],
   ['U.S. site(s) near us', 20.5, 'assumed to be ms'],
