@@ -185,6 +185,8 @@ export default tseslint.config(
     },
   },
   { files: ['**/*.{js,mjs,cjs}'], ...tseslint.configs.disableTypeChecked },
+  // The files that check the version of Node are CommonJS, which every version loads.
+  { files: ['**/*.cjs'], rules: { '@typescript-eslint/no-require-imports': 'off' } },
   {
     files: ['**/*.{js,mjs,cjs}', 'src/main/cli/**', 'src/main/cli.ts', 'test/torture/**', 'bench/**'],
     rules: { 'no-console': 'off' },

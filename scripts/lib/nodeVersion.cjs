@@ -1,4 +1,5 @@
 // This file runs before anything else and on any version of Node, so it is written in ES5.
+/** @type {string} */
 var RANGE = require('../../package.json').engines.node;
 
 /** @type {(version: string) => number[]} */
