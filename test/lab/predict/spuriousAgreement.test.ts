@@ -146,4 +146,4 @@ it('calculated and simulated spurious elections agree within a factor of three o
     expect(some.length).toBeGreaterThanOrEqual(25);
     expect(new Set(some.map(({ preVote, checkQuorum }) => `${preVote} ${checkQuorum}`)).size).toBe(4);
   }
-}, 300_000);
+});
