@@ -7,7 +7,7 @@ import { COMMA_BETWEEN_VALUES } from './values';
 
 /** This file replaces each `empirical:FILE` in a setting with the file's samples, so that results keep them. */
 
-/** What a file's delays are for. Its round trips are halved for a `latency`, and stay whole for a `roundTrip`. */
+/** The use of a file's delays. Round trips are halved for a `latency`, and stay whole for a `roundTrip`. */
 export type DelayUse = 'latency' | 'roundTrip' | 'write';
 export type ReadDelays = (file: string, use: DelayUse) => Distribution;
 

@@ -1,7 +1,7 @@
 /** A host, service or command that a configuration lists. It need not run the system in question. */
 export interface Host {
   readonly name: string;
-  /** What the host runs, as far as the text says: the names of its images, programs, roles or groups. */
+  /** The names of the host's images, programs, roles or groups, as far as the text gives them. */
   readonly kinds: readonly string[];
   /** The words of the host's command and environment, which tell a server from a client. */
   readonly command?: string;
