@@ -197,5 +197,21 @@ export default tseslint.config(
     files: ['src/main/toolList.ts', 'src/terminal/io/colours.ts'],
     rules: { 'no-restricted-imports': 'off' },
   },
+  {
+    // A cluster's clock may run slower than the machine's.
+    files: [
+      'src/lab/{cluster,faults}/**',
+      'src/lab/processes/{faultScheduler,stabiliser,trial*,unequalLogs,waiting}.ts',
+    ],
+    rules: {
+      'no-restricted-syntax': [
+        'error',
+        {
+          selector: 'ImportSpecifier[imported.name=/^(monotonicMs|sleepUntil)$/]',
+          message: 'Use the cluster’s clock.',
+        },
+      ],
+    },
+  },
   prettier,
 );

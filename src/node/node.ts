@@ -2,6 +2,7 @@ import type { Answer, Counters, ToLab } from '../shared/cluster/control/toLab';
 import type { ClientRequest, NodeConfig, ToNode } from '../shared/cluster/control/toNode';
 import { LabError, messageOf, unreachable } from '../shared/basics/errors';
 import type { NodeId } from '../shared/basics/ids';
+import { Stretch } from '../shared/basics/stretch';
 import { packAnswers, unpackRequests } from './clientMessages';
 import type { HoldableClock } from './clock';
 import { Compaction } from './compaction';
@@ -129,7 +130,9 @@ export class RaftNode {
    */
   private bind(): Promise<UdpSocket> {
     const onDatagram = this.gate.datagrams(this.inbound.receive);
-    if (this.host.shared) return Promise.resolve(this.host.shared.attach(this.config.clusterId, onDatagram));
+    const { clusterId, stretch } = this.config;
+    if (this.host.shared)
+      return Promise.resolve(this.host.shared.attach(clusterId, onDatagram, new Stretch(stretch)));
     return openUdp({ port: this.config.port, onDatagram }).catch(() => openUdp({ port: 0, onDatagram }));
   }
 

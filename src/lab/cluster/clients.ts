@@ -2,7 +2,7 @@ import type { Detour } from '../../shared/cluster/clientCommand';
 import type { Answer, Outcome } from '../../shared/cluster/control/toLab';
 import type { ClientRequest } from '../../shared/cluster/control/toNode';
 import type { NodeId } from '../../shared/basics/ids';
-import { monotonicMs } from '../../shared/basics/time';
+import { REAL_TIME } from '../basics/clusterClock';
 import { MAX_CLIENTS } from '../../shared/cluster/load';
 import type { Acknowledgement } from './clusterEvents';
 import { encodeCommand, type ClientStamp, type Command } from '../../node/kv/command';
@@ -70,7 +70,10 @@ export class Clients {
   readonly #sequences: number[] = [];
   #lastRequestId = 0;
 
-  constructor(port: ClientPort) {
+  constructor(
+    port: ClientPort,
+    private readonly clock = REAL_TIME,
+  ) {
     this.#port = port;
     for (let client = MAX_CLIENTS - 1; client >= 0; client -= 1) this.#free.push(client);
   }
@@ -117,7 +120,7 @@ export class Clients {
     };
   }
 
-  answered(node: NodeId, answers: readonly Answer[], nowMs = monotonicMs()): void {
+  answered(node: NodeId, answers: readonly Answer[], nowMs = this.clock.nowMs()): void {
     const redirected: BusyClient[] = [];
     let newLeader: NodeId | null = null;
     for (const { requestId, outcome } of answers) {
@@ -150,7 +153,7 @@ export class Clients {
 
   /** Resends to the leader each command that is lost, refused, or unanswered by another node for too long. */
   sendAgain(leader: NodeId): void {
-    const nowMs = monotonicMs();
+    const nowMs = this.clock.nowMs();
     const lost: BusyClient[] = [];
     for (const client of this.#busy.values()) {
       const { node, sentMs } = client;
@@ -186,7 +189,7 @@ export class Clients {
 
   #send(clients: readonly BusyClient[], node: NodeId): void {
     if (clients.length === 0) return;
-    const sentMs = monotonicMs();
+    const sentMs = this.clock.nowMs();
     const isSent = this.#port.request(
       node,
       clients.map(({ request }) => request),

@@ -13,11 +13,10 @@ import type { ClusterSettings, Retune } from '../../shared/cluster/settings';
 import type { SlowMotion } from '../../shared/cluster/slowMotion';
 import type { MeasuredSystem } from '../../shared/cluster/wantedCluster';
 import { connectedToMajority } from '../../shared/experiment/participants';
-import { monotonicMs } from '../../shared/basics/time';
+import { ClusterClock } from '../basics/clusterClock';
 import { ClusterSafety } from '../safety/clusterSafety';
 import type { Spawner } from '../spawn/spawner';
 import { suspensionInWords, SuspensionWatch } from '../basics/suspension';
-import { sleepUntil } from '../basics/wait';
 import { NodeConfigs } from './nodeConfigs';
 import { Disks } from './disks';
 import { DiskLogs } from './diskLogs';
@@ -60,17 +59,22 @@ export interface ClusterOptions {
   readonly reporting?: Reporting;
   /** If true, election timers are effectively off: nodes use the longest allowed timeout. */
   readonly timersHeld?: boolean;
+  /** How many times slower than real time the clocks run. Only nodes in host processes can be slowed. Defaults to 1. */
+  readonly stretch?: number;
+  /** Timing tolerances of this cluster's nodes in host processes. Defaults to the spawner's. */
+  readonly hosting?: Hosting;
 }
 
-/** A cluster of real node processes. The faults that can be injected into it are in lab/faults. */
+/** A cluster of real node processes. Its times are on `clock`. The faults that can be injected are in lab/faults. */
 export class Cluster {
   /** The external Raft system that the cluster runs, or undefined for the built-in nodes. */
   readonly system: MeasuredSystem | undefined;
   readonly whyNoSlowDisk: string | undefined;
   /** Timing limits of the host processes. Defined only if the nodes share processes with other clusters' nodes. */
   readonly hosting: Hosting | undefined;
-  readonly events = new ClusterEvents();
-  readonly safety = new ClusterSafety(this.events);
+  readonly clock: ClusterClock;
+  readonly events: ClusterEvents;
+  readonly safety: ClusterSafety;
   readonly membership: ClusterMembership;
   readonly members: Members;
   readonly network: Network;
@@ -78,7 +82,7 @@ export class Cluster {
   readonly tuning: Tuning;
   readonly elections: ElectionReporter;
   readonly workload: Workload;
-  readonly diskLogs = new DiskLogs();
+  readonly diskLogs: DiskLogs;
   readonly logs: LogReader;
   readonly traces = new TraceRequests((every) => {
     for (const id of this.servers) this.members.send(id, { type: 'trace', every });
@@ -93,19 +97,25 @@ export class Cluster {
   readonly #reporting: Reporting;
   readonly #spawner: Spawner;
   readonly #nodeConfigs: NodeConfigs;
-  readonly #monitor = new Monitor(monotonicMs());
-  readonly #reports = new NodeReports(this, this.#monitor);
+  readonly #monitor: Monitor;
+  readonly #reports: NodeReports;
   #thawedMs = -Infinity;
   #isLoadPaused = false;
   #stopped = false;
 
   private constructor(options: ClusterOptions) {
+    this.clock = new ClusterClock(options.stretch);
+    this.events = new ClusterEvents(this.clock);
+    this.safety = new ClusterSafety(this.events);
+    this.diskLogs = new DiskLogs(this.clock);
+    this.#monitor = new Monitor(this.clock.nowMs());
+    this.#reports = new NodeReports(this, this.#monitor);
     this.#reporting = options.reporting ?? WINDOW_REPORTING;
     this.#nodeConfigs = new NodeConfigs(this, { seed: options.seed, reporting: this.#reporting });
     this.#spawner = options.spawner;
     this.system = options.spawner.system;
     this.whyNoSlowDisk = options.spawner.whyNoSlowDisk;
-    this.hosting = options.spawner.hosting;
+    this.hosting = options.hosting ?? options.spawner.hosting;
     this.tuning = new Tuning(options.settings, this.system, options.timersHeld);
     this.disks = new Disks(options.dataFolder, this.tuning, options.persist);
     this.membership = new ClusterMembership(serverIds(options.settings.nodes));
@@ -115,7 +125,7 @@ export class Cluster {
     );
     this.members = new Members(
       options.settings.nodes,
-      (id) => new NodeHandle(id, options.spawner, this.#reports),
+      (id) => new NodeHandle(id, options.spawner, this.#reports, this.clock),
     );
     const { members } = this;
     this.logs = new LogReader({
@@ -133,6 +143,7 @@ export class Cluster {
       (node, message) => {
         this.members.send(node, message);
       },
+      this.clock,
     );
     this.workload = new Workload(
       {
@@ -165,6 +176,7 @@ export class Cluster {
       },
       seededRandom(options.seed),
       this.hosting !== undefined,
+      this.clock,
     );
   }
 
@@ -191,9 +203,9 @@ export class Cluster {
     return this.members.servers;
   }
 
-  /** When the lab last learned that a shared host process had stalled, monotonic ms; −Infinity if never. */
+  /** When the lab last learned that a shared host process had stalled; −Infinity if never. */
   get stalledUntilMs(): number {
-    return this.#spawner.stalledUntilMs ?? -Infinity;
+    return this.clock.clusterMs(this.#spawner.stalledUntilMs ?? -Infinity);
   }
 
   get settings(): ClusterSettings {
@@ -205,9 +217,9 @@ export class Cluster {
     return this.traces.every;
   }
 
-  /** The end of the last suspension or freeze, monotonic ms. */
+  /** The end of the last suspension or freeze. */
   get resumedMs(): number {
-    return Math.max(this.suspension.resumedMs, this.#thawedMs);
+    return Math.max(this.clock.clusterMs(this.suspension.resumedMs), this.#thawedMs);
   }
 
   get isStopped(): boolean {
@@ -236,13 +248,13 @@ export class Cluster {
       links: this.network.snapshot(),
       leader: this.members.leader,
       term: this.members.term,
-      ...this.#monitor.measurements(monotonicMs()),
+      ...this.#monitor.measurements(this.clock.nowMs()),
     };
   }
 
   /** Recent measurements of the delays that this machine adds to messages and writes. */
   get machine(): MachineDelays {
-    return this.#monitor.machine(monotonicMs());
+    return this.#monitor.machine(this.clock.nowMs());
   }
 
   /** The stalls that were measured since the last call. */
@@ -283,7 +295,7 @@ export class Cluster {
     try {
       return await work();
     } finally {
-      this.#thawedMs = monotonicMs();
+      this.#thawedMs = this.clock.nowMs();
       const graceMs = this.#forgetInterrupted();
       for (const id of running)
         this.members.send(id, { type: 'thaw', timing: this.tuning.timing(id), graceMs });
@@ -312,7 +324,7 @@ export class Cluster {
     if (this.idleness.isIdle) this.#idlenessChanged();
     else this.#applyLoad();
     this.events.report({ kind: 'retune', node: null, ...described, atMs: applyAtMs });
-    await sleepUntil(applyAtMs);
+    await this.clock.sleepUntil(applyAtMs);
   }
 
   #idlenessChanged(): void {
@@ -356,7 +368,7 @@ export class Cluster {
 
   /** Call when a paused node resumes. Discards round-trip measurements, as its late replies would distort them. */
   resumed(id: NodeId): void {
-    const nowMs = monotonicMs();
+    const nowMs = this.clock.nowMs();
     this.#forgetRoundTrips(nowMs, this.network.delays);
     this.leaderBack(id, nowMs);
   }
@@ -372,7 +384,7 @@ export class Cluster {
    */
   #forgetInterrupted(): number {
     const forMs = longestRoundTripMs(this.network.delays) + RESUMED_WITHIN_MS;
-    this.#reports.delaysFromMs = monotonicMs() + forMs;
+    this.#reports.delaysFromMs = this.clock.nowMs() + forMs;
     this.elections.forgetLoss();
     return forMs;
   }
@@ -386,7 +398,7 @@ export class Cluster {
   /** Sends a node its current simulated disk delay, which applies from its next write. */
   sendDiskDelay(id: NodeId): void {
     this.members.send(id, { type: 'persist', delay: this.disks.delayOf(id) });
-    this.#monitor.forgetWrites(monotonicMs() + this.#reporting.intervalMs);
+    this.#monitor.forgetWrites(this.clock.nowMs() + this.#reporting.intervalMs);
   }
 
   /**

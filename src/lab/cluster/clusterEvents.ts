@@ -4,11 +4,11 @@ import type { LogReport } from '../../shared/cluster/logReport';
 import type { StampedFact } from '../../shared/cluster/facts';
 import type { NodeId } from '../../shared/basics/ids';
 import type { ClientEvent } from '../../shared/safety/clientEvent';
-import { monotonicMs } from '../../shared/basics/time';
+import { REAL_TIME } from '../basics/clusterClock';
 import type { DelaySamples } from './machineDelayLog';
 import type { NewEvent } from './electionReporter';
 
-/** The acknowledgement of a client command. `atMs` is monotonic time, comparable with the nodes' event times. */
+/** The acknowledgement of a client command. `atMs` is on the cluster's clock, like the nodes' event times. */
 export interface Acknowledgement {
   readonly atMs: number;
   readonly latencyMs: number;
@@ -54,6 +54,8 @@ export class ClusterEvents {
   readonly #acknowledged = new Listeners<Acknowledgement>();
   #lastAcknowledged: Acknowledgement | null = null;
   #eventCount = 0;
+
+  constructor(private readonly clock = REAL_TIME) {}
 
   onEvent(listener: (event: LabEvent) => void): () => void {
     return this.#events.add(listener);
@@ -110,7 +112,7 @@ export class ClusterEvents {
   /** Numbers an event and notifies its subscribers. `event.atMs` defaults to now. */
   report(event: Omit<NewEvent, 'atMs'> & { readonly atMs?: number }): void {
     this.#eventCount += 1;
-    this.#events.notify({ sequence: this.#eventCount, ...event, atMs: event.atMs ?? monotonicMs() });
+    this.#events.notify({ sequence: this.#eventCount, ...event, atMs: event.atMs ?? this.clock.nowMs() });
   }
 
   fact(stamped: StampedFact): void {

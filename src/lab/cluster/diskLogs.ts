@@ -1,5 +1,5 @@
 import type { LogIndex, NodeId, Term } from '../../shared/basics/ids';
-import { monotonicMs } from '../../shared/basics/time';
+import { REAL_TIME } from '../basics/clusterClock';
 import type { LogReport, LogWrite } from '../../shared/cluster/logReport';
 
 /** Number of a node's most recent writes whose times are kept. Older ones are dropped in batches. */
@@ -31,6 +31,8 @@ export class DiskLog {
   #appliedIndex: LogIndex = 0;
   #compactedIndex: LogIndex = 0;
   #toldMs = 0;
+
+  constructor(private readonly clock = REAL_TIME) {}
 
   get lastIndex(): LogIndex {
     return this.#lastIndex;
@@ -72,7 +74,7 @@ export class DiskLog {
     }
     this.#appliedIndex = appliedIndex;
     this.#compactedIndex = compactedIndex;
-    this.#toldMs = monotonicMs();
+    this.#toldMs = this.clock.nowMs();
   }
 
   /** Records the log that a restarted node recovered. Entries that were already known keep their write times. */
@@ -148,6 +150,8 @@ export function agree(one: Term, other: Term): boolean {
 export class DiskLogs {
   readonly #logs = new Map<NodeId, DiskLog>();
 
+  constructor(private readonly clock = REAL_TIME) {}
+
   take(report: LogReport): void {
     this.of(report.node).take(report);
   }
@@ -155,7 +159,7 @@ export class DiskLogs {
   /** Returns a node's log record, which is empty if the node has not reported yet. */
   of(node: NodeId): DiskLog {
     let log = this.#logs.get(node);
-    if (log === undefined) this.#logs.set(node, (log = new DiskLog()));
+    if (log === undefined) this.#logs.set(node, (log = new DiskLog(this.clock)));
     return log;
   }
 }

@@ -1,4 +1,4 @@
-import { monotonicMs } from '../../shared/basics/time';
+import { REAL_TIME } from '../basics/clusterClock';
 import { LOAD_KEYS } from '../../shared/cluster/loadKeys';
 import type { ClientEvent, ClientOperation } from '../../shared/safety/clientEvent';
 import { decodeResult } from '../../node/kv/result';
@@ -23,7 +23,10 @@ export class KeyedLoad {
   /** Generates the commands that are not recorded for the consistency checks. Defaults to no-ops. */
   ordinary: () => Job['content'] = changesNothing;
 
-  constructor(tell: (event: ClientEvent) => void) {
+  constructor(
+    tell: (event: ClientEvent) => void,
+    private readonly clock = REAL_TIME,
+  ) {
     this.#tell = tell;
   }
 
@@ -42,11 +45,11 @@ export class KeyedLoad {
       forChecks: operation.type === 'get',
       follower: {
         started: () => {
-          this.#tell({ type: 'called', client, operation, atMs: monotonicMs() });
+          this.#tell({ type: 'called', client, operation, atMs: this.clock.nowMs() });
         },
         detour: () => undefined,
         ended: (end) => {
-          this.#tell({ client, atMs: monotonicMs(), ...heardOf(end, operation) });
+          this.#tell({ client, atMs: this.clock.nowMs(), ...heardOf(end, operation) });
         },
       },
     };

@@ -4,7 +4,7 @@ import type { Distribution } from '../../shared/delays/distribution';
 import { linkDelays } from '../../shared/delays/places';
 import type { NodeId } from '../../shared/basics/ids';
 import type { LossBursts } from '../../shared/cluster/lossBursts';
-import { monotonicMs } from '../../shared/basics/time';
+import { REAL_TIME } from '../basics/clusterClock';
 import { linkSnapshots, NO_FAULTS, rulesOf, type LinkFaults } from './linkFaults';
 import { slowedLink } from './slowMotion';
 import type { Tuning } from './tuning';
@@ -23,6 +23,7 @@ export class Network {
     servers: () => readonly NodeId[],
     tuning: Pick<Tuning, 'settings' | 'placesById' | 'slowdown'>,
     send: (node: NodeId, message: ToNode) => void,
+    private readonly clock = REAL_TIME,
   ) {
     this.#servers = servers;
     this.#tuning = tuning;
@@ -80,7 +81,7 @@ export class Network {
    * @param applyAtMs when the rules take effect; by default `LEAD_MS` from now
    * @returns `applyAtMs`, monotonic ms
    */
-  refresh(applyAtMs = monotonicMs() + LEAD_MS): number {
+  refresh(applyAtMs = this.clock.nowMs() + LEAD_MS): number {
     this.#sendRules(applyAtMs, (node) => this.rules(node));
     return applyAtMs;
   }

@@ -1,8 +1,9 @@
 import { randomBytes } from 'node:crypto';
+import type { Hosting } from '../../shared/cluster/control/hosted';
 import type { NodeConfig, Reporting, ToNode } from '../../shared/cluster/control/toNode';
 import type { NodeId } from '../../shared/basics/ids';
 import type { ClusterSettings } from '../../shared/cluster/settings';
-import { monotonicMs } from '../../shared/basics/time';
+import type { ClusterClock } from '../basics/clusterClock';
 import { timerResolution } from '../../node/timerResolution';
 import { derivedSeed } from '../basics/seeds';
 import type { ClusterMembership } from './clusterMembership';
@@ -13,6 +14,8 @@ import type { NodeHandle } from './nodeHandle';
 import type { Tuning } from './tuning';
 
 interface ConfiguredCluster {
+  readonly clock: ClusterClock;
+  readonly hosting: Hosting | undefined;
   readonly membership: Pick<ClusterMembership, 'firstVotersOf'>;
   readonly settings: ClusterSettings;
   readonly tuning: Tuning;
@@ -47,7 +50,7 @@ export class NodeConfigs {
   }
 
   config({ id, starts, port }: NodeHandle): NodeConfig {
-    const { tuning, disks, network, traceEvery } = this.#cluster;
+    const { tuning, disks, network, traceEvery, clock, hosting } = this.#cluster;
     const { durability } = this.#cluster.settings;
     return {
       id,
@@ -64,6 +67,7 @@ export class NodeConfigs {
       links: network.rules(id),
       traceEvery,
       reporting: this.#options.reporting,
+      ...(hosting && { stretch: clock.factor, absorbedMs: hosting.absorbedMs }),
     };
   }
 
@@ -82,7 +86,7 @@ export class NodeConfigs {
   /** Returns the messages that update a node with every setting that may have changed since it was configured. */
   changesSince(id: NodeId): ToNode[] {
     const { tuning, disks, network, traceEvery } = this.#cluster;
-    const applyAtMs = monotonicMs();
+    const applyAtMs = this.#cluster.clock.nowMs();
     return [
       { type: 'retune', applyAtMs, timing: tuning.timing(id) },
       { type: 'links', applyAtMs, links: network.rules(id) },

@@ -4,7 +4,7 @@ import type { NodeConfig, ToNode } from '../../shared/cluster/control/toNode';
 import type { LogReport } from '../../shared/cluster/logReport';
 import { LabError } from '../../shared/basics/errors';
 import { nodeLetter, type NodeId } from '../../shared/basics/ids';
-import { monotonicMs } from '../../shared/basics/time';
+import { REAL_TIME } from '../basics/clusterClock';
 import type { Spawner } from '../spawn/spawner';
 import { NodeProcess } from './nodeProcess';
 import type { Dropped, DropPlan } from '../../shared/cluster/control/hosted';
@@ -54,7 +54,12 @@ export class NodeHandle {
   #starts = 0;
   #resumedMs = -Infinity;
 
-  constructor(id: NodeId, spawner: Spawner, listener: NodeListener) {
+  constructor(
+    id: NodeId,
+    spawner: Spawner,
+    listener: NodeListener,
+    private readonly clock = REAL_TIME,
+  ) {
     this.id = id;
     this.#spawner = spawner;
     this.#listener = listener;
@@ -193,7 +198,7 @@ export class NodeHandle {
   }
 
   resume(): void {
-    this.#resumedMs = monotonicMs();
+    this.#resumedMs = this.clock.nowMs();
     this.send({ type: 'resume' });
     this.#process = 'running';
   }

@@ -4,6 +4,7 @@ import { STALLED_FROM_MS, type Hosting } from '../../shared/cluster/control/host
 import type { Answer, LogAnswer, NodeStatus, Telemetry } from '../../shared/cluster/control/toLab';
 import type { LogReport } from '../../shared/cluster/logReport';
 import { longestDelayMs } from '../../shared/delays/delayTail';
+import type { ClusterClock } from '../basics/clusterClock';
 import type { ClusterEvents } from './clusterEvents';
 import type { ClusterMembership } from './clusterMembership';
 import type { DiskLogs } from './diskLogs';
@@ -19,6 +20,7 @@ import type { Tuning } from './tuning';
 import type { Workload } from './workload';
 
 interface ReportingCluster {
+  readonly clock: ClusterClock;
   readonly isStopped: boolean;
   readonly hosting: Hosting | undefined;
   readonly resumedMs: number;
@@ -58,7 +60,9 @@ export class NodeReports implements NodeListener {
     // prediction.
     const hasStalled =
       !isShown &&
-      message.waits?.some(({ kind, forMs }) => kind === 'stall' && forMs >= STALLED_FROM_MS) === true;
+      message.waits?.some(
+        ({ kind, forMs }) => kind === 'stall' && cluster.clock.realMs(forMs) >= STALLED_FROM_MS,
+      ) === true;
     if (message.atMs >= this.delaysFromMs && !hasStalled) {
       const samples = delaySamplesOf(message, resumedMs);
       if (isShown && tuning.slowdown === 1) monitor.samples(samples);

@@ -1,6 +1,5 @@
 import type { ClientCommand, CommandOutcome, Detour, Operation } from '../../shared/cluster/clientCommand';
 import { nodeLetter, type NodeId } from '../../shared/basics/ids';
-import { monotonicMs } from '../../shared/basics/time';
 import { decodeResult } from '../../node/kv/result';
 import type { Job, JobEnd } from './clients';
 import type { Cluster } from './cluster';
@@ -19,20 +18,25 @@ export async function sendCommand(
   { operation, through }: ClientCommand,
 ): Promise<CommandOutcome> {
   cluster.requireOpen();
-  const issuedMs = monotonicMs();
+  const issuedMs = cluster.clock.nowMs();
   const detours: Detour[] = [];
   const first = through === null ? cluster.members.leader : through;
   const refusal = through === null ? null : whyNotThrough(cluster, through);
   if (first === null || refusal !== null)
-    return { status: 'refused', why: refusal ?? NOBODY_LEADS, detours, tookMs: monotonicMs() - issuedMs };
+    return {
+      status: 'refused',
+      why: refusal ?? NOBODY_LEADS,
+      detours,
+      tookMs: cluster.clock.nowMs() - issuedMs,
+    };
   const content = contentOf(operation);
   const client = cluster.workload.newClient();
   cluster.events.client({ type: 'called', client, operation: content, atMs: issuedMs });
   const end = await cluster.workload.send(content, first, (detour) => detours.push(detour));
   const result = end.type === 'applied' ? decodeResult(end.result) : null;
   const value = result?.status === 'value' ? result.value : null;
-  cluster.events.client({ client, atMs: monotonicMs(), ...heardOf(end, content) });
-  const how = { detours, tookMs: monotonicMs() - issuedMs };
+  cluster.events.client({ client, atMs: cluster.clock.nowMs(), ...heardOf(end, content) });
+  const how = { detours, tookMs: cluster.clock.nowMs() - issuedMs };
   if (end.type !== 'applied') return { status: end.type, why: whyNot(end, detours), ...how };
   return {
     status: 'committed',

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Detour } from '../../shared/cluster/clientCommand';
 import type { Answer } from '../../shared/cluster/control/toLab';
 import type { NodeId } from '../../shared/basics/ids';
-import { monotonicMs } from '../../shared/basics/time';
+import { REAL_TIME } from '../basics/clusterClock';
 import { NO_LOAD, usesKeys, type Load } from '../../shared/cluster/load';
 import type { ClientEvent } from '../../shared/safety/clientEvent';
 import { setFineTimeout } from '../../node/fineTimeout';
@@ -68,13 +68,14 @@ export class Workload {
     port: WorkloadPort,
     random: Random,
     private readonly isHosted = false,
+    private readonly clock = REAL_TIME,
   ) {
     this.#port = port;
     this.#random = random;
-    this.#clients = new Clients(port);
+    this.#clients = new Clients(port, clock);
     this.#load = new KeyedLoad((event) => {
       port.client(event);
-    });
+    }, clock);
   }
 
   /** When the oldest queued or in-flight command was issued, or null if there is none. */
@@ -88,7 +89,7 @@ export class Workload {
     if (isDeepStrictEqual(load, this.#asked)) return;
     this.#asked = load;
     this.#load.ordinary = usesKeys(load) ? bulkLoad(load, this.#random) : changesNothing;
-    this.#loadSinceMs = monotonicMs();
+    this.#loadSinceMs = this.clock.nowMs();
     this.#dueMs = this.#loadSinceMs;
     this.#planNext();
     // Randomise when the first command is due. A trial ends with a command, so clusters whose commands coincide would
@@ -115,7 +116,7 @@ export class Workload {
         clearTimeout(timeout);
         resolve(end);
       };
-      const job: Job = { content, issuedMs: monotonicMs(), follower: { detour: onDetour, ended } };
+      const job: Job = { content, issuedMs: this.clock.nowMs(), follower: { detour: onDetour, ended } };
       const giveUp = this.#clients.startPersonal(job, node);
       const timeout = setTimeout(giveUp, PERSONAL_TIMEOUT_MS);
       this.#attend();
@@ -150,7 +151,7 @@ export class Workload {
   thaw(): void {
     this.#isFrozen = false;
     // Reset the load's start time, so that commands that waited through the freeze are not reported as overload.
-    this.#loadSinceMs = monotonicMs();
+    this.#loadSinceMs = this.clock.nowMs();
     this.#attend();
   }
 
@@ -166,7 +167,7 @@ export class Workload {
   #attend(): void {
     const isIdle = this.#clients.areIdle && this.#waiting.length === 0 && !this.#asked.clients;
     if (this.#isFrozen || (this.#dueMs === Infinity && isIdle)) return;
-    const nowMs = monotonicMs();
+    const nowMs = this.clock.nowMs();
     const turnMs = isIdle
       ? this.#dueMs
       : Math.min(nowMs + (this.isHosted ? HOSTED_TURN_MS : TURN_MS), this.#dueMs);
@@ -180,13 +181,13 @@ export class Workload {
         this.#cancelTurn = null;
         this.#turn();
       },
-      Math.ceil(turnMs - nowMs),
+      Math.ceil(this.clock.realMs(turnMs - nowMs)),
     );
   }
 
   #turn(): void {
     this.#dueMs = Math.max(this.#dueMs, this.#port.resumedMs());
-    const nowMs = monotonicMs();
+    const nowMs = this.clock.nowMs();
     const leader = this.#port.leader();
     if (leader === null) this.#served = null;
     else if (leader !== this.#served?.leader) this.#served = { leader, sinceMs: nowMs };
@@ -216,7 +217,7 @@ export class Workload {
   #issueClosed(): void {
     const free = (this.#asked.clients ?? 0) - this.#clients.busy - this.#waiting.length;
     if (free <= 0) return;
-    const nowMs = monotonicMs();
+    const nowMs = this.clock.nowMs();
     for (let client = 0; client < free; client += 1) this.#waiting.push(this.#load.next(nowMs));
   }
 

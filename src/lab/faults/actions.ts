@@ -1,7 +1,6 @@
 import type { Action } from '../../shared/cluster/action';
 import { LabError, unreachable } from '../../shared/basics/errors';
 import { nodeLetter, type NodeId } from '../../shared/basics/ids';
-import { monotonicMs } from '../../shared/basics/time';
 import { whyNotDone } from '../../shared/systems/support';
 import type { Cluster } from '../cluster/cluster';
 import { sendCommand } from '../cluster/sendCommand';
@@ -131,7 +130,7 @@ function requireLeader({ members: { leader } }: Cluster): NodeId {
 function expectElection(cluster: Cluster, what: string): void {
   const { leader } = cluster.members;
   if (leader === null || !cluster.reachesMajority(leader)) return;
-  const nowMs = monotonicMs();
+  const nowMs = cluster.clock.nowMs();
   cluster.elections.leaderLost(nowMs, what, leader);
   cluster.leaderBack(leader, nowMs);
 }

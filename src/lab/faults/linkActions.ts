@@ -1,7 +1,6 @@
 import type { Action } from '../../shared/cluster/action';
 import { nodeLetter, type NodeId } from '../../shared/basics/ids';
 import { conditionsInWords } from '../../shared/cluster/linkConditions';
-import { sleepUntil } from '../basics/wait';
 import type { Cluster } from '../cluster/cluster';
 import {
   conditionLink,
@@ -129,7 +128,7 @@ async function changeLinks(cluster: Cluster, faults: LinkFaults, change: LinkCha
   } else if (leader !== null) cluster.leaderBack(leader, applyAtMs);
   const { node, text, marker, action } = change;
   cluster.events.report({ kind: 'fault', node, text, marker, ...(action && { action }), atMs: applyAtMs });
-  await sleepUntil(applyAtMs);
+  await cluster.clock.sleepUntil(applyAtMs);
 }
 
 function after({ network, servers }: Cluster, fault: LinkFault): LinkFaults {

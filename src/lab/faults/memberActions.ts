@@ -1,5 +1,4 @@
 import { nodeLetter, type NodeId } from '../../shared/basics/ids';
-import { monotonicMs } from '../../shared/basics/time';
 import type { Cluster } from '../cluster/cluster';
 import type { MembershipChange } from '../cluster/clusterMembership';
 import { titleOf } from './processActions';
@@ -36,7 +35,7 @@ export async function addNode(cluster: Cluster, id: NodeId): Promise<void> {
 export async function removeNode(cluster: Cluster, id: NodeId): Promise<void> {
   const node = cluster.members.require(id);
   report(cluster, id, `${titleOf(cluster, id)} is being removed from the cluster`, 'remove');
-  if (cluster.members.leader === id) cluster.elections.leaderLost(monotonicMs(), 'the removal', id);
+  if (cluster.members.leader === id) cluster.elections.leaderLost(cluster.clock.nowMs(), 'the removal', id);
   await whilePending(cluster, id, 'remove', async () => {
     await untilCommitted(cluster, id, 'remove');
     await until(cluster, () => !node.leads, cluster.tuning.slowed.electionTimeoutMaxMs);
@@ -69,11 +68,14 @@ async function whilePending(
   });
   let warning: NodeJS.Timeout | undefined;
   const warned = new Promise<void>((resolve) => {
-    warning = setTimeout(() => {
-      const text = `The ${change === 'add' ? 'addition' : 'removal'} of ${nodeLetter(node)} is pending: it takes effect as soon as a majority confirms it`;
-      events.report({ kind: 'warning', node, text, marker: null, alert: true });
-      resolve();
-    }, WARN_AFTER_MS * tuning.slowdown);
+    warning = setTimeout(
+      () => {
+        const text = `The ${change === 'add' ? 'addition' : 'removal'} of ${nodeLetter(node)} is pending: it takes effect as soon as a majority confirms it`;
+        events.report({ kind: 'warning', node, text, marker: null, alert: true });
+        resolve();
+      },
+      cluster.clock.realMs(WARN_AFTER_MS * tuning.slowdown),
+    );
   });
   await Promise.race([completed, warned]).finally(() => {
     clearTimeout(warning);
@@ -100,7 +102,7 @@ async function until(cluster: Cluster, holds: () => boolean, withinMs: number): 
       unsubscribe();
       resolve();
     };
-    const timeout = setTimeout(end, withinMs);
+    const timeout = setTimeout(end, cluster.clock.realMs(withinMs));
     const unsubscribe = cluster.events.onChange(() => {
       if (holds()) end();
     });

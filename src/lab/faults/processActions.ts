@@ -1,6 +1,5 @@
 import { LabError, messageOf } from '../../shared/basics/errors';
 import { nodeLetter, type NodeId } from '../../shared/basics/ids';
-import { monotonicMs } from '../../shared/basics/time';
 import { allEnded } from '../basics/wait';
 import type { Cluster } from '../cluster/cluster';
 import type { Recovered } from '../cluster/nodeHandle';
@@ -18,7 +17,7 @@ export async function crash(cluster: Cluster, id: NodeId): Promise<void> {
   const node = cluster.members.require(id);
   const title = titleOf(cluster, id);
   const wasLeader = cluster.members.leader === id;
-  const atMs = monotonicMs();
+  const atMs = cluster.clock.nowMs();
   const gone = node.kill();
   reportCrash(cluster, id, { title, wasLeader, atMs });
   await gone;
@@ -28,7 +27,7 @@ export async function crash(cluster: Cluster, id: NodeId): Promise<void> {
 export async function dropLeader(cluster: Cluster, id: NodeId, plan: DropPlan): Promise<Dropped | null> {
   const title = titleOf(cluster, id);
   const dropped = await cluster.members.require(id).drop(plan);
-  reportCrash(cluster, id, { title, wasLeader: true, atMs: dropped?.happenedMs ?? monotonicMs() });
+  reportCrash(cluster, id, { title, wasLeader: true, atMs: dropped?.happenedMs ?? cluster.clock.nowMs() });
   return dropped;
 }
 
@@ -94,7 +93,7 @@ export async function wipe(cluster: Cluster, id: NodeId): Promise<void> {
 }
 
 export async function crashTogether(cluster: Cluster, ids: readonly NodeId[]): Promise<void> {
-  const atMs = monotonicMs();
+  const atMs = cluster.clock.nowMs();
   const gone = ids.map((id) => cluster.members.require(id).kill());
   for (const id of ids) cluster.workload.nodeGone(id);
   cluster.events.report({
@@ -130,7 +129,7 @@ export async function recoverTogether(cluster: Cluster, ids: readonly NodeId[]):
     term,
     release,
     start: () => {
-      const atMs = monotonicMs();
+      const atMs = cluster.clock.nowMs();
       release();
       cluster.elections.leaderLost(atMs, 'the start', null);
       cluster.events.report({
@@ -169,7 +168,7 @@ export function pause(cluster: Cluster, id: NodeId): void {
   const node = cluster.members.require(id);
   const title = titleOf(cluster, id);
   const wasLeader = cluster.members.leader === id;
-  const atMs = monotonicMs();
+  const atMs = cluster.clock.nowMs();
   node.pause();
   if (wasLeader) cluster.elections.leaderLost(atMs, 'the pause', id);
   cluster.events.report({

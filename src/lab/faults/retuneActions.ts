@@ -3,9 +3,7 @@ import { LabError } from '../../shared/basics/errors';
 import type { NodeId } from '../../shared/basics/ids';
 import type { LossBursts } from '../../shared/cluster/lossBursts';
 import type { TimeoutRange } from '../../shared/cluster/settings';
-import { monotonicMs } from '../../shared/basics/time';
 import { burstsInWords } from '../../shared/settings/environmentSettings';
-import { sleepUntil } from '../basics/wait';
 import type { Cluster } from '../cluster/cluster';
 import { LEAD_MS } from '../cluster/network';
 import type { Change } from '../cluster/settingsChange';
@@ -26,11 +24,11 @@ async function sendTiming(
   node: NodeId | null,
   change: Change,
 ): Promise<void> {
-  const applyAtMs = monotonicMs() + LEAD_MS;
+  const applyAtMs = cluster.clock.nowMs() + LEAD_MS;
   for (const id of to)
     cluster.members.send(id, { type: 'retune', applyAtMs, timing: cluster.tuning.timing(id) });
   cluster.events.report({ kind: 'retune', node, ...change, atMs: applyAtMs });
-  await sleepUntil(applyAtMs);
+  await cluster.clock.sleepUntil(applyAtMs);
 }
 
 /** Sets burst loss on every link, or disables it if null. Resolves once the change has taken effect. */
@@ -41,7 +39,7 @@ export async function setLossBursts(cluster: Cluster, bursts: LossBursts | null)
       ? { text: 'Loss bursts are off', marker: 'no bursts' }
       : { text: `Every link has loss bursts, ${burstsInWords(bursts)}`, marker: 'loss bursts' };
   cluster.events.report({ kind: 'retune', node: null, ...change, atMs: applyAtMs });
-  await sleepUntil(applyAtMs);
+  await cluster.clock.sleepUntil(applyAtMs);
 }
 
 /** Sets the minimum duration of a durable write on every node that has no per-node override. */

@@ -1,8 +1,6 @@
 import { medianOf } from '../../shared/delays/delayTail';
 import { LabError } from '../../shared/basics/errors';
 import { nodeLetter, type NodeId } from '../../shared/basics/ids';
-import { monotonicMs } from '../../shared/basics/time';
-import { sleepUntil } from '../basics/wait';
 import type { Cluster } from '../cluster/cluster';
 import { LEAD_MS } from '../cluster/network';
 import { inSeries } from '../../shared/basics/format';
@@ -29,7 +27,7 @@ export async function alignTimers(cluster: Cluster): Promise<void> {
   const { leader } = cluster.members;
   if (leader !== null) cluster.members.send(leader, { type: 'heartbeat' });
   const { holdFromMs, quietFromMs, deadlineMs, delayMs, releaseMs } = alignment(
-    monotonicMs(),
+    cluster.clock.nowMs(),
     cluster.tuning.slowed,
     slowestRoundTripMs(cluster),
   );
@@ -47,12 +45,12 @@ export async function alignTimers(cluster: Cluster): Promise<void> {
     marker: 'align timers',
     atMs: deadlineMs,
   });
-  await sleepUntil(quietFromMs);
+  await cluster.clock.sleepUntil(quietFromMs);
   for (const node of followers) cluster.members.send(node, { type: 'setElectionDeadline', deadlineMs });
-  await sleepUntil(releaseMs - LEAD_MS);
+  await cluster.clock.sleepUntil(releaseMs - LEAD_MS);
   const releasedMs = cluster.network.refresh();
   if (leader !== null) cluster.leaderBack(leader, releasedMs);
-  await sleepUntil(releasedMs);
+  await cluster.clock.sleepUntil(releasedMs);
 }
 
 /** Spreads the followers' timeouts evenly over the range, so that the next election has one candidate. */
@@ -61,9 +59,9 @@ export async function spreadTimers(cluster: Cluster): Promise<void> {
   const { leader } = cluster.members;
   if (leader !== null) {
     cluster.members.send(leader, { type: 'heartbeat' });
-    await sleepUntil(monotonicMs() + LEAD_MS + slowestRoundTripMs(cluster));
+    await cluster.clock.sleepUntil(cluster.clock.nowMs() + LEAD_MS + slowestRoundTripMs(cluster));
   }
-  const deadlines = spreadDeadlines(monotonicMs(), followers, cluster.tuning.slowed);
+  const deadlines = spreadDeadlines(cluster.clock.nowMs(), followers, cluster.tuning.slowed);
   for (const [node, deadlineMs] of deadlines)
     cluster.members.send(node, { type: 'setElectionDeadline', deadlineMs });
   cluster.events.report({

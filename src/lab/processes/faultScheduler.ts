@@ -1,7 +1,6 @@
 import { messageOf } from '../../shared/basics/errors';
 import { asClause } from '../../shared/basics/format';
 import type { NodeId } from '../../shared/basics/ids';
-import { monotonicMs } from '../../shared/basics/time';
 import type { Conditions } from '../../shared/experiment/conditions';
 import type { FaultSchedule } from '../../shared/experiment/faultSchedule';
 import { skippedEntry } from '../../shared/experiment/skippedFaults';
@@ -57,7 +56,7 @@ export class FaultScheduler {
     for (const [scheduled, startMs] of withStartTimes(this.#conditions.timeline)) {
       const began = this.expect(scheduledMs + Math.max(0, startMs));
       this.#cancels.push(
-        this.#setAlarm(Math.max(scheduledMs + startMs, monotonicMs()), () => {
+        this.#setAlarm(Math.max(scheduledMs + startMs, this.#cluster.clock.nowMs()), () => {
           began();
           this.#perform(scheduled, oldLeader).catch((error: unknown) => {
             this.#skip(scheduled, error);
@@ -72,14 +71,14 @@ export class FaultScheduler {
     const time: FaultTime = { dueMs, beganMs: null };
     this.#times.push(time);
     return () => {
-      time.beganMs = monotonicMs();
+      time.beganMs = this.#cluster.clock.nowMs();
     };
   }
 
   /** Returns the maximum lateness of the faults due by `untilMs`, including faults not yet begun, ms. */
   readonly lateMs = (untilMs: number): number => {
     const due = this.#times.filter(({ dueMs }) => dueMs <= untilMs);
-    return Math.max(0, ...due.map(({ dueMs, beganMs }) => (beganMs ?? monotonicMs()) - dueMs));
+    return Math.max(0, ...due.map(({ dueMs, beganMs }) => (beganMs ?? this.#cluster.clock.nowMs()) - dueMs));
   };
 
   stop(): void {
@@ -112,15 +111,15 @@ export class FaultScheduler {
 
   async #started(node: NodeId, earlier: Promise<unknown> | undefined): Promise<void> {
     await earlier;
-    const untilMs = monotonicMs() + START_PATIENCE_MS;
+    const untilMs = this.#cluster.clock.nowMs() + START_PATIENCE_MS;
     await untilFound(this.#cluster, () => !this.#isStarting(node) || null, untilMs, this.#stop.signal);
   }
 
   async #apply(fault: ResolvedFault): Promise<void> {
     const done = perform(this.#cluster, this.#withOwnDisk(fault));
-    this.#onChange(monotonicMs() + (changesLinks(fault) ? LEAD_MS : 0));
+    this.#onChange(this.#cluster.clock.nowMs() + (changesLinks(fault) ? LEAD_MS : 0));
     await done;
-    if (!this.#stop.signal.aborted && fault.type === 'restart') this.#onChange(monotonicMs());
+    if (!this.#stop.signal.aborted && fault.type === 'restart') this.#onChange(this.#cluster.clock.nowMs());
   }
 
   /** Resolves a null `slowDisk` delay to the node's delay in the experiment's conditions, if it has one. */

@@ -1,6 +1,5 @@
 import { LabError } from '../../shared/basics/errors';
 import { nodeLetter, type NodeId } from '../../shared/basics/ids';
-import { monotonicMs } from '../../shared/basics/time';
 import { longestTimeoutMs } from '../../shared/cluster/nodeTimeouts';
 import { allEnded } from '../basics/wait';
 import type { Cluster } from '../cluster/cluster';
@@ -81,7 +80,7 @@ export class Stabiliser {
       return whyImpossible({ type: 'add', node }, ruledCluster(cluster)) === null ? node : null;
     };
     for (let round = 0; round < ROUNDS;) {
-      const node = await untilFound(cluster, next, monotonicMs() + this.#patienceMs, signal);
+      const node = await untilFound(cluster, next, this.#cluster.clock.nowMs() + this.#patienceMs, signal);
       if (node === 'none') return;
       if (node !== null) await addNode(cluster, node);
       else {
@@ -101,7 +100,7 @@ export class Stabiliser {
     await untilFound(
       this.#cluster,
       () => this.#nodes.every((id) => membership.voters.includes(id)) || null,
-      monotonicMs() + this.#patienceMs,
+      this.#cluster.clock.nowMs() + this.#patienceMs,
       new AbortController().signal,
     );
   }
@@ -118,8 +117,8 @@ export class Stabiliser {
         () =>
           this.#nodes.some((id) => this.#cluster.members.hasDied(id))
             ? 'died'
-            : this.#unlessHandedOver(check.leadership(monotonicMs())),
-        monotonicMs() + this.#patienceMs,
+            : this.#unlessHandedOver(check.leadership(this.#cluster.clock.nowMs())),
+        this.#cluster.clock.nowMs() + this.#patienceMs,
         signal,
       );
       if (found === 'died') await this.restore(signal);

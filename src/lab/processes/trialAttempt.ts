@@ -1,5 +1,4 @@
 import { nodeLetter, type NodeId } from '../../shared/basics/ids';
-import { monotonicMs } from '../../shared/basics/time';
 import type { StampedFact } from '../../shared/cluster/facts';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { KIND_TRAITS } from '../../shared/experiment/experimentKinds';
@@ -71,13 +70,14 @@ export class TrialAttempt {
   #revision: number;
   /** Node events before this time are ignored, monotonic ms. */
   #fromMs = -Infinity;
-  readonly #beganMs = monotonicMs();
+  readonly #beganMs: number;
   #hasSilentNode = false;
 
   constructor(options: TrialAttemptOptions) {
     const { cluster, nodes, leadership, context, setAlarm, signal } = options;
     this.#options = options;
     this.cluster = cluster;
+    this.#beganMs = cluster.clock.nowMs();
     this.nodes = nodes;
     this.leadership = leadership;
     this.experiment = context.setup.experiment;
@@ -123,7 +123,7 @@ export class TrialAttempt {
   schedule({ waitMs = 0, noticeMs = 0 } = {}): Schedule {
     const { experiment, trial, leadership, cluster } = this;
     const offsetMs = disturbanceOffsetMs(experiment, trial);
-    const heartbeatMs = monotonicMs() + NOTICE_MS + noticeMs + Math.max(0, waitMs - offsetMs);
+    const heartbeatMs = this.cluster.clock.nowMs() + NOTICE_MS + noticeMs + Math.max(0, waitMs - offsetMs);
     if (experiment.conditions.synchronisedHeartbeat) {
       cluster.members.send(leadership.leader, { type: 'heartbeat', atMs: heartbeatMs });
     }
@@ -223,7 +223,7 @@ export class TrialAttempt {
   }
 
   /** Records a change of processes, links or membership in the fault history. @param fromMs when it takes effect */
-  faultsChanged(fromMs = monotonicMs()): void {
+  faultsChanged(fromMs = this.cluster.clock.nowMs()): void {
     const before = this.faultHistory.latest;
     const now = { fromMs, ...faultStateOf(ruledCluster(this.cluster)) };
     this.#revision = this.cluster.membership.revision;
@@ -254,7 +254,7 @@ export class TrialAttempt {
     const { members, system } = this.cluster;
     this.observer.capMs = capMs;
     if ((await this.waitFor(find, capMs)) !== null || system !== undefined) return;
-    const askedMs = monotonicMs();
+    const askedMs = this.cluster.clock.nowMs();
     const asked = this.nodes.filter((node) => members.runs(node));
     for (const node of asked) members.send(node, { type: 'report' });
     const silent = (): NodeId[] =>
@@ -262,7 +262,7 @@ export class TrialAttempt {
     await this.waitFor(() => silent().length === 0 || null, askedMs + REPORT_PATIENCE_MS);
     for (const node of silent()) {
       this.#hasSilentNode = true;
-      this.observer.waited({ node, kind: 'stall', fromMs: capMs, forMs: monotonicMs() - capMs });
+      this.observer.waited({ node, kind: 'stall', fromMs: capMs, forMs: this.cluster.clock.nowMs() - capMs });
     }
   }
 
@@ -283,7 +283,7 @@ export class TrialAttempt {
     const hasStalled = this.#hasSilentNode || this.cluster.stalledUntilMs > this.#beganMs;
     if (this.cluster.hosting && hasStalled && (this.#options.context.startedOver ?? 0) < STALL_RETRIES)
       throw new SpoiledTrial('a host stalled');
-    return finishTrial(this.context, this.observer, monotonicMs(), {
+    return finishTrial(this.context, this.observer, this.cluster.clock.nowMs(), {
       clientDowntimeMs: this.#clientDowntimeMs(),
       ...columns,
     });
@@ -294,7 +294,7 @@ export class TrialAttempt {
     const { disturbance, recovery } = this.observer;
     if (disturbance === null || recovery !== null || !KIND_TRAITS[this.experiment.kind].elects) return null;
     if (this.#electionBegan(disturbance.happenedMs)) return null;
-    const records = finishTrial(this.context, this.observer, monotonicMs());
+    const records = finishTrial(this.context, this.observer, this.cluster.clock.nowMs());
     return records.terms.some(({ outcome }) => outcome !== 'won') ? records : null;
   }
 

@@ -74,7 +74,7 @@ export class TrialRunner {
     }
     requireEnoughNodes(experiment.kind, cluster.membership.voters.length, participants.length);
     requireBearableLoad(experiment);
-    this.#setup = experimentSetup(experiment, cluster.hosting?.absorbedMs);
+    this.#setup = experimentSetup(experiment, cluster.clock.clusterMs(cluster.hosting?.absorbedMs ?? 0));
     this.#stabiliser = new Stabiliser(cluster, participants, experiment.conditions.leader);
     this.#replacements = new ReplacementProcesses(cluster);
   }
@@ -167,7 +167,8 @@ export class TrialRunner {
   }
 
   async #attempt(trial: number, startedOver: number, signal: AbortSignal): Promise<TrialEnding> {
-    const { cluster, experiment, runId, originMs, setAlarm } = this.#options;
+    const { cluster, experiment, runId, setAlarm } = this.#options;
+    const originMs = cluster.clock.clusterMs(this.#options.originMs);
     await this.#conditions.resetDisks();
     await this.#undoRemovals(signal);
     await this.#conditions.resetLinks();
@@ -180,7 +181,7 @@ export class TrialRunner {
       learners: this.#conditions.learners,
       leadership: await this.#stabiliser.stabilise(signal),
       context: { runId, trial, startedOver, setup: this.#setup, originMs },
-      setAlarm,
+      setAlarm: (atMs, action) => setAlarm(cluster.clock.realMs(atMs), action),
       replacements: this.#replacements,
       signal,
     });

@@ -81,7 +81,7 @@ export class TrialTracing {
   ) {
     this.#numbering = numbering;
     this.#recorder = recorder;
-    this.#originMs = originMs;
+    this.#originMs = cluster.clock.clusterMs(originMs);
     this.#collector = new TraceCollector(cluster);
     this.#traceRequest = cluster.traces.requestUnlessOthers(1);
   }

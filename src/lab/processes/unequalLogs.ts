@@ -4,7 +4,6 @@ import type { LinkRule } from '../../shared/cluster/control/toNode';
 import { longestDelayMs } from '../../shared/delays/delayTail';
 import { NO_DELAY } from '../../shared/delays/distribution';
 import { nodeLetter, type NodeId } from '../../shared/basics/ids';
-import { monotonicMs } from '../../shared/basics/time';
 import { LEAD_MS } from '../cluster/network';
 import { inSeries } from '../../shared/basics/format';
 import { SpoiledTrial, type TrialAttempt } from './trialAttempt';
@@ -63,11 +62,11 @@ export async function makeLogsUnequal(attempt: TrialAttempt): Promise<() => void
   // Wait one response time before cutting responses to the leader: it sends no new entries to a node that has just
   // returned until that node has responded.
   const answerMs = writtenMs + Math.max(...cluster.network.delays.map(longestDelayMs));
-  const deafMs = monotonicMs() + LEAD_MS + answerMs;
+  const deafMs = cluster.clock.nowMs() + LEAD_MS + answerMs;
   let mended = false;
   const mend = (): void => {
     // Never restore the links before the cut takes effect at `deafMs`, or the cut would remain.
-    if (!mended) cluster.network.refresh(Math.max(deafMs, monotonicMs()));
+    if (!mended) cluster.network.refresh(Math.max(deafMs, cluster.clock.nowMs()));
     mended = true;
   };
   try {
@@ -89,7 +88,7 @@ export async function makeLogsUnequal(attempt: TrialAttempt): Promise<() => void
       throw new SpoiledTrial(`the logs did not become unequal (${whose})`);
     }
     // Wait for disk writes to finish: a node that is still writing would campaign or vote late.
-    await attempt.waitUntil(monotonicMs() + writtenMs);
+    await attempt.waitUntil(cluster.clock.nowMs() + writtenMs);
     return mend;
   } catch (error) {
     mend();
@@ -101,7 +100,7 @@ export async function makeLogsUnequal(attempt: TrialAttempt): Promise<() => void
 function sendBatches({ cluster, leadership: { leader } }: TrialAttempt, batches: readonly Batch[]): void {
   const rules = cluster.network.rules(leader);
   const command = encodeCommand({ type: 'noop', clientId: CLIENT_ID, sequence: 1 });
-  const applyAtMs = monotonicMs();
+  const applyAtMs = cluster.clock.nowMs();
   for (const { entries, to } of batches) {
     // Disable loss and delay: followers would reject entries that arrive out of order or after a lost one.
     const links = rules.map((rule) =>

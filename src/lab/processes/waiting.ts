@@ -1,11 +1,10 @@
-import { monotonicMs } from '../../shared/basics/time';
 import type { Cluster } from '../cluster/cluster';
 import type { SetAlarm } from './alarmClock';
 
 /**
  * Calls `find` immediately and after each node report, until it returns a non-null value.
  *
- * @param untilMs deadline, monotonic ms
+ * @param untilMs deadline on the cluster's clock, ms
  * @returns the value found, or null at the deadline
  * @throws the signal's reason if it aborts
  */
@@ -48,7 +47,7 @@ export function untilFound<T>(
           resolve(null);
         });
       },
-      Math.max(0, untilMs - monotonicMs()),
+      Math.max(0, cluster.clock.realMs(untilMs - cluster.clock.nowMs())),
     );
     signal.addEventListener('abort', aborted);
     if (signal.aborted) aborted();

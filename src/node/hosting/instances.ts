@@ -1,3 +1,4 @@
+import { Stretch } from '../../shared/basics/stretch';
 import {
   STALLED_FROM_MS,
   type Dropped,
@@ -12,12 +13,15 @@ import { failureOf } from '../controlChannel';
 import { RaftNode } from '../node';
 import { InstanceClock } from './instanceClock';
 import type { SharedSocket } from './sharedSocket';
+import { stretchedClock } from './stretchedClock';
 
 const ALIVE_EVERY_MS = 100;
 
 interface Instance {
   readonly node: RaftNode;
+  /** The instance's clock in real time. The node itself sees that time through `stretch`. */
   readonly clock: InstanceClock;
+  readonly stretch: Stretch;
   /** Settles when the node has its socket, or has failed to get one. */
   readonly listening: Promise<void>;
 }
@@ -72,12 +76,13 @@ export class Instances {
       this.#end(id);
       return;
     }
+    const { stretch = new Stretch() } = this.#running.get(id) ?? {};
     // The heartbeat is scheduled first, so it is sent even if the crash is due at the same moment.
-    if (plan.heartbeat) this.#handle(id, { type: 'heartbeat', atMs: fromMs });
-    const scheduledMs = fromMs + plan.afterMs;
-    this.#actAt(scheduledMs, id, () => {
-      const happenedMs = this.#running.get(id)?.clock.nowMs();
-      if (happenedMs !== undefined) this.#end(id, { scheduledMs, happenedMs });
+    if (plan.heartbeat) this.#handle(id, { type: 'heartbeat', atMs: stretch.clusterMs(fromMs) });
+    const scheduledMs = stretch.clusterMs(fromMs) + plan.afterMs;
+    this.#actAt(stretch.realMs(scheduledMs), id, () => {
+      const realMs = this.#running.get(id)?.clock.nowMs();
+      if (realMs !== undefined) this.#end(id, { scheduledMs, happenedMs: stretch.clusterMs(realMs) });
     });
   }
 
@@ -100,7 +105,9 @@ export class Instances {
   }
 
   #start(id: number, config: NodeConfig): void {
-    const clock = new InstanceClock(this.clock, this.#hosting.absorbedMs, config.durability === 'fsync');
+    const { absorbedMs = this.#hosting.absorbedMs } = config;
+    const clock = new InstanceClock(this.clock, absorbedMs, config.durability === 'fsync');
+    const stretch = new Stretch(config.stretch);
     const node = new RaftNode(
       config,
       {
@@ -113,12 +120,12 @@ export class Instances {
           else this.#fail(id, reason);
         },
       },
-      clock,
+      stretchedClock(clock, stretch),
     );
     const listening = node.listen().catch((error: unknown) => {
       this.#fail(id, error);
     });
-    this.#running.set(id, { node, clock, listening });
+    this.#running.set(id, { node, clock, stretch, listening });
     if (this.#aliveMs === null) this.#post(this.#alive());
   }
 

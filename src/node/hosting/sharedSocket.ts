@@ -1,3 +1,4 @@
+import { Stretch } from '../../shared/basics/stretch';
 import type { Clock } from '../clock';
 import { openUdp, type UdpOptions, type UdpSocket } from '../transport/udp';
 import { clusterIdOf, dueMsOf, HEADER_BYTES, MAX_DATAGRAM_BYTES } from '../transport/wireFormat';
@@ -38,11 +39,14 @@ export class SharedSocket {
     return shared;
   }
 
-  attach(clusterId: number, onDatagram: UdpOptions['onDatagram']): UdpSocket {
+  /** @param stretch that of the cluster, in whose time its datagrams are due */
+  attach(clusterId: number, onDatagram: UdpOptions['onDatagram'], stretch = new Stretch()): UdpSocket {
     this.#listeners.set(clusterId, onDatagram);
     return {
       port: this.socket.port,
-      send: this.#send,
+      send: (datagram, port) => {
+        this.#send(datagram, port, stretch.realMs(dueMsOf(datagram)));
+      },
       close: () => {
         if (this.#listeners.get(clusterId) === onDatagram) this.#listeners.delete(clusterId);
         return Promise.resolve();
@@ -66,7 +70,7 @@ export class SharedSocket {
     this.#firstDueMs = Infinity;
   };
 
-  readonly #send = (datagram: Buffer, port: number): void => {
+  #send(datagram: Buffer, port: number, dueMs: number): void {
     const bytes = LENGTH_BYTES + datagram.length;
     if ((this.#batches.get(port)?.bytes ?? 0) + bytes > MAX_DATAGRAM_BYTES) this.flush();
     const isFirst = this.#batches.size === 0;
@@ -74,10 +78,10 @@ export class SharedSocket {
     batch.datagrams.push(datagram);
     batch.bytes += bytes;
     this.#batches.set(port, batch);
-    this.#firstDueMs = Math.min(this.#firstDueMs, dueMsOf(datagram));
+    this.#firstDueMs = Math.min(this.#firstDueMs, dueMs);
     if (this.#firstDueMs - this.clock.nowMs() < URGENT_MS) this.flush();
     else if (isFirst) process.nextTick(this.flush);
-  };
+  }
 
   #receive(batch: Buffer, sourcePort: number): void {
     for (let at = 0; at + LENGTH_BYTES <= batch.length;) {

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { REAL_TIME } from '../../../src/lab/basics/clusterClock';
 import { ClusterEvents } from '../../../src/lab/cluster/clusterEvents';
 import { TraceRequests } from '../../../src/lab/cluster/traceRequests';
 import { TracedClusters } from '../../../src/lab/processes/trialTracing';
@@ -17,6 +18,7 @@ it.each([
   const traced = new TracedClusters(recorder as never, 0);
   const clusters = Array.from({ length: 20 }, () => ({
     hosting,
+    clock: REAL_TIME,
     events: new ClusterEvents(),
     traces: new TraceRequests(() => undefined),
   }));

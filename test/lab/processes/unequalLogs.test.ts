@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { REAL_TIME } from '../../../src/lab/basics/clusterClock';
 import { monotonicMs } from '../../../src/shared/basics/time';
 import type { TrialAttempt } from '../../../src/lab/processes/trialAttempt';
 import { batchesOf, extraEntriesOf, makeLogsUnequal } from '../../../src/lab/processes/unequalLogs';
@@ -56,7 +57,7 @@ describe('a trial that ends before the cut', () => {
       refresh: (fromMs: number) => (mendedMs = fromMs),
     };
     const attempt = {
-      cluster: { network, members: { require: () => ({ status: { lastLogIndex: 5 } }) } },
+      cluster: { clock: REAL_TIME, network, members: { require: () => ({ status: { lastLogIndex: 5 } }) } },
       nodes: [1, 2, 3],
       leadership: { leader: 1, term: 2 },
       experiment: experimentSchema.parse({ environment: { extraEntries: [2, 1] } }),

@@ -1,4 +1,3 @@
-import { monotonicMs } from '../../../shared/basics/time';
 import { crash, dropLeader, pause } from '../../faults/processActions';
 import type { FinishedTrial } from '../../trial/finishedTrial';
 import { SpoiledTrial, type TrialAttempt } from '../trialAttempt';
@@ -24,7 +23,7 @@ async function killOrPause(attempt: TrialAttempt): Promise<number> {
   const schedule = experiment.crash === 'kill' ? await attempt.scheduleCrash(leader) : attempt.schedule();
   await attempt.at(schedule.scheduledMs, () => {
     attempt.requireLeader('crash');
-    const happenedMs = monotonicMs();
+    const happenedMs = cluster.clock.nowMs();
     if (experiment.crash === 'kill') void crash(cluster, leader);
     else pause(cluster, leader);
     attempt.leaderFellSilent(schedule, happenedMs);

@@ -7,7 +7,7 @@ import type { ToNode } from './toNode';
  * send dominates. Both ends are the same build, so messages are not validated.
  */
 
-/** Timing tolerances of a host process, which runs nodes of many clusters. */
+/** Timing tolerances of a host process, which runs nodes of many clusters, in real time. */
 export interface Hosting {
   /**
    * CPU and disk delay that a hosted node can absorb without effect, ms. Its clock counts from the deadline, and its
@@ -38,7 +38,7 @@ export interface DropPlan {
   readonly afterMs: number;
 }
 
-/** The times of a planned crash, monotonic ms. */
+/** The times of a planned crash on the cluster's clock, ms. */
 export interface Dropped {
   readonly scheduledMs: number;
   readonly happenedMs: number;

@@ -65,6 +65,10 @@ export const nodeConfigSchema = z.object({
   /** One in this many messages is traced; 0 traces none. */
   traceEvery: z.int().check(z.minimum(0)),
   reporting: reportingSchema,
+  /** How many times slower than real time a hosted node's clock runs. All of the node's times are on that clock. */
+  stretch: z.optional(z.int().check(z.minimum(1))),
+  /** Replaces `Hosting.absorbedMs` for a hosted node, since slower clusters absorb more real time. */
+  absorbedMs: z.optional(z.number()),
 });
 export type NodeConfig = z.infer<typeof nodeConfigSchema>;
 

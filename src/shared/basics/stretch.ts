@@ -1,0 +1,16 @@
+/**
+ * Converts between the machine's monotonic time and that of a cluster whose clocks run `factor` times slower. Both
+ * count from the same zero, so one conversion serves for moments and durations, and processes need agree on nothing
+ * but the factor.
+ */
+export class Stretch {
+  constructor(readonly factor = 1) {}
+
+  clusterMs(realMs: number): number {
+    return realMs / this.factor;
+  }
+
+  realMs(clusterMs: number): number {
+    return clusterMs * this.factor;
+  }
+}
