@@ -1,3 +1,4 @@
+import { REAL_TIME } from '../../src/lab/basics/clusterClock';
 import type { ComparedRange, CompareTask, OpenedComparison } from '../../src/service/jobs/comparison';
 import { ClusterEvents } from '../../src/lab/cluster/clusterEvents';
 import { TraceRequests } from '../../src/lab/cluster/traceRequests';
@@ -27,6 +28,7 @@ import { memoryStorage } from './memoryStorage';
 
 /** A cluster that does what it is told and nothing more. */
 export class FakeCluster implements LiveCluster {
+  clock = REAL_TIME;
   isWatched = true;
   readonly idleness = {
     setWatched: (isWatched: boolean): void => {

@@ -5,7 +5,7 @@ import type { Windows } from '../windows/windows';
 import { onShownFact, type LiveCluster } from './liveCluster';
 
 export type MeasuredCluster = Pick<LiveCluster, 'snapshot' | 'traces' | 'events'> &
-  Pick<Cluster, 'isStopped' | 'reportEvery'>;
+  Pick<Cluster, 'isStopped' | 'reportEvery' | 'clock'>;
 
 export type OnCluster = (cluster: MeasuredCluster) => void;
 
@@ -49,7 +49,7 @@ export class MeasuredClusters {
       if (newest !== undefined) this.#follow(newest, nowMs);
     } else if (!this.#following.source.isStopped) {
       this.#following.shown = {
-        serial: this.#serial,
+        ...this.#following.shown,
         cluster: this.#following.source.snapshot(),
         faults: this.#faults,
       };
@@ -68,11 +68,11 @@ export class MeasuredClusters {
     this.#leave();
     this.#serial += 1;
     this.#faults = [];
-    source.reportEvery(REPORT_EVERY_MS);
+    source.reportEvery(source.clock.clusterMs(REPORT_EVERY_MS));
     source.traces.request(1);
     this.#following = {
       source,
-      shown: { serial: this.#serial, cluster: source.snapshot(), faults: [] },
+      shown: { serial: this.#serial, stretch: source.clock.factor, cluster: source.snapshot(), faults: [] },
       seenMs: nowMs,
       subscriptions: [
         source.events.onTrace(this.windows.addMessage),

@@ -17,6 +17,8 @@ export interface FollowedCluster {
   /** A number that is unique to each cluster that the lab has picked for display. */
   readonly serial: number;
   readonly cluster: ClusterSnapshot;
+  /** The factor of the cluster's `Stretch`. Its snapshot, faults, messages and facts are in its own time. */
+  readonly stretch?: number;
   /** The cluster's latest faults, oldest first. Consecutive frames repeat them. */
   readonly faults: readonly LabEvent[];
 }

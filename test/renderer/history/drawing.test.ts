@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { historyChart } from '../../../src/renderer/widgets/history/historyChart';
 import { historySvg } from '../../../src/renderer/widgets/history/historySvg';
 import { placeLabels, textWidth } from '../../../src/renderer/widgets/history/labels';
-import type { Scene } from '../../../src/renderer/widgets/history/scene';
+import { sceneOf, type Scene } from '../../../src/renderer/widgets/history/scene';
 import { spread } from '../../../src/renderer/widgets/history/termLines';
 import { tableOf } from '../../../src/shared/figures/chartTable';
 import { figureSvg } from '../../../src/shared/figures/figureSvg';
@@ -162,4 +162,21 @@ describe('the plot', () => {
       ['−2 s', 'crash A · split vote · 470 ms', 'down', 'follower, term 1'],
     ]);
   });
+});
+
+it('shows a slowed cluster in its own time, and the live cluster before it in real time', () => {
+  const { buffers, cluster } = new Script().until(20_000);
+  for (let nowMs = 20_000; nowMs <= 52_000; nowMs += 400) {
+    const followed = { serial: 1, stretch: 4, cluster, faults: [] };
+    const frame = { nowMs, wallMs: nowMs, cluster, followed, facts: [], messages: [], events: [] };
+    buffers.take(frame as unknown as LabFrame, nowMs);
+  }
+  const scene = sceneOf(buffers, { termsMode: 'lanes', commitMode: 'index', isTimed: true });
+  expect(scene.episodes.map(({ fromMs, toMs, nowMs }) => [toMs - fromMs, nowMs - toMs])).toEqual([
+    [20_000, 32_000],
+    [6000, 0],
+  ]);
+  expect(historySvg(scene, 2400, 170).body.flatMap(wordsIn)).toContain(
+    'a separate, measured cluster, on its 4 × slower clock: last 6 s of 8',
+  );
 });

@@ -48,3 +48,11 @@ describe('the window’s estimate of the lab’s clock', () => {
     expect(clock.wallTime(900)).toBe(STARTED_MS + 900);
   });
 });
+
+it('runs as slowly as a followed cluster’s clock, and keeps the time of day real', () => {
+  const clock = new LabClock();
+  clock.heard({ ...said(8000), followed: { stretch: 4 } as never }, 100);
+  expect([clock.at(100), clock.at(500), clock.wallTime(8000)]).toEqual([2000, 2100, STARTED_MS + 8000]);
+  clock.heard(said(9000), 1100);
+  expect(clock.at(1100)).toBe(9000);
+});

@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { ClusterClock } from '../../../src/lab/basics/clusterClock';
 import { summarise } from '../../../src/lab/trial/summary';
 import { LabService } from '../../../src/service/labService';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
@@ -116,4 +117,10 @@ it('frames follow a cluster of a fast sweep, which has no live cluster', async (
   expect([followedIn(frame), frame.cluster]).toEqual([1, null]);
   sweeps.end();
   expect((await nextFrame()).followed).toBeUndefined();
+});
+
+it('every frame says how much slower the followed cluster’s clock runs', async () => {
+  (await measure())(11).clock = new ClusterClock(4);
+  const frames = [await nextFrame(), await nextFrame()];
+  expect(frames.map(({ followed }) => followed?.stretch)).toEqual([4, 4]);
 });

@@ -3,6 +3,7 @@ import type { LabFrame } from '../../../shared/contract/contract';
 import type { LogsView } from '../../../shared/cluster/logView';
 import type { LabEvent } from '../../../shared/cluster/labEvent';
 import { share } from '../../basics/share';
+import { shownNowMs } from './clock';
 
 export const EVENTS_KEPT = 500;
 
@@ -27,7 +28,7 @@ export interface LabView {
   /** Number of frames that the lab has coalesced because the window lagged, since the window opened. */
   readonly coalesced: number;
   readonly frames: number;
-  /** Lab time since which there has been no leader; null while there is one (or no cluster). */
+  /** The cluster's time since which it has had no leader; null while there is one (or no cluster). */
   readonly leaderlessSinceMs: number | null;
 }
 
@@ -60,7 +61,7 @@ export function reduceFrame(view: LabView, frame: LabFrame): LabView {
     leaderlessSinceMs:
       frame.cluster === null || frame.cluster.leader !== null
         ? null
-        : (view.leaderlessSinceMs ?? frame.nowMs),
+        : (view.leaderlessSinceMs ?? shownNowMs(frame)),
   };
 }
 

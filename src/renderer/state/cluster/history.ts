@@ -2,6 +2,7 @@ import type { NodeId } from '../../../shared/basics/ids';
 import type { StampedFact } from '../../../shared/cluster/facts';
 import type { LabFrame } from '../../../shared/contract/contract';
 import type { TracedMessage } from '../../../shared/results/trace';
+import { shownNowMs } from './clock';
 import type { LabView } from './frame';
 import { isCandidacy } from './lastElection';
 
@@ -40,13 +41,14 @@ export class History {
       this.forget();
       return;
     }
-    this.#frames.push({ atMs: frame.nowMs, view, facts: frame.facts });
+    const nowMs = shownNowMs(frame);
+    this.#frames.push({ atMs: nowMs, view, facts: frame.facts });
     for (const { kind, from, to, term, atMs, delayMs } of frame.messages) {
       const arrivedMs = delayMs === null ? null : atMs + delayMs;
       this.#messages.push({ kind, from, to, term, sentMs: atMs, arrivedMs });
     }
-    if (frame.facts.some(isCandidacy)) this.#candidacyMs = frame.nowMs;
-    const fromMs = frame.nowMs - KEPT_MS;
+    if (frame.facts.some(isCandidacy)) this.#candidacyMs = nowMs;
+    const fromMs = nowMs - KEPT_MS;
     drop(
       this.#frames,
       this.#frames.findIndex(({ atMs }) => atMs >= fromMs),
@@ -54,7 +56,7 @@ export class History {
     const isOld = this.#messages.findIndex(({ sentMs }) => sentMs >= fromMs);
     const tooMany = this.#messages.length - MOST_MESSAGES;
     if (drop(this.#messages, Math.max(isOld, tooMany)) && tooMany > isOld)
-      this.#knownFromMs = this.#messages[0]?.sentMs ?? frame.nowMs;
+      this.#knownFromMs = this.#messages[0]?.sentMs ?? nowMs;
   }
 
   forget(): void {

@@ -1,6 +1,7 @@
+import { Stretch } from '../../../shared/basics/stretch';
 import type { ClusterSnapshot } from '../../../shared/cluster/clusterSnapshot';
-import type { LabFrame } from '../../../shared/contract/contract';
-import { LabClock } from './clock';
+import type { FollowedCluster, LabFrame } from '../../../shared/contract/contract';
+import { LabClock, shownNowMs } from './clock';
 import { MessagesInFlight, type MessagesToDraw } from './messagesInFlight';
 import { Section, shownStretches } from './section';
 
@@ -31,13 +32,13 @@ export class LiveBuffers {
     if (frame.cluster === null) this.#ended = true;
     const cluster = followed?.cluster ?? frame.cluster;
     if (cluster === null) return;
-    const section = this.#sectionFor(cluster, followed?.serial);
+    const section = this.#sectionFor(cluster, followed);
     section.take(
-      { nowMs, cluster, facts, events: followed?.faults ?? frame.events },
+      { nowMs: shownNowMs(frame), cluster, facts, events: followed?.faults ?? frame.events },
       frame.messages,
       frame.traceEvery,
     );
-    this.messages.add(frame.messages, nowMs);
+    this.messages.add(frame.messages, shownNowMs(frame));
   }
 
   /** Returns a copy of all samples that later frames do not change. The clock is shared, not copied. */
@@ -50,8 +51,9 @@ export class LiveBuffers {
     };
   }
 
-  /** Returns the cluster's section, starting one if necessary. @param serial undefined for the live cluster */
-  #sectionFor(cluster: ClusterSnapshot, serial: number | undefined): Section {
+  /** Returns the cluster's section, starting one if necessary. @param followed undefined for the live cluster */
+  #sectionFor(cluster: ClusterSnapshot, followed: FollowedCluster | undefined): Section {
+    const serial = followed?.serial;
     const last = this.sections.at(-1);
     const isReplaced =
       serial === undefined && (this.#ended || (last?.measured === null && isAnother(last.cluster, cluster)));
@@ -62,7 +64,8 @@ export class LiveBuffers {
     // A new live cluster drops its predecessor's history, but not a measurement that has only just ended.
     const from = isReplaced ? kept.findLastIndex(({ measured }) => measured === null) + 1 : 0;
     const measured = serial === undefined ? null : { serial, sinceMs: last?.measured?.sinceMs ?? this.nowMs };
-    const section = new Section(cluster, measured, this.nowMs);
+    const stretch = new Stretch(followed?.stretch);
+    const section = new Section(cluster, measured, stretch.clusterMs(this.nowMs), stretch);
     this.sections = [...kept.slice(from), section];
     this.messages.clear();
     return section;

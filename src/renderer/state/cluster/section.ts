@@ -1,4 +1,5 @@
 import type { NodeId } from '../../../shared/basics/ids';
+import { Stretch as ClockStretch } from '../../../shared/basics/stretch';
 import type { ClusterSnapshot, NodeSnapshot } from '../../../shared/cluster/clusterSnapshot';
 import type { MessageTrace } from '../../../shared/cluster/control/toLab';
 import type { StampedFact } from '../../../shared/cluster/facts';
@@ -49,9 +50,9 @@ export interface Measured {
   readonly sinceMs: number;
 }
 
-/** The recent history of one cluster, for a period in which the window showed it without interruption. */
+/** The recent history of one cluster on its own clock, for a period in which the window showed it without a break. */
 export class Section {
-  /** Lab time from which the history is known, ms. */
+  /** Time from which the history is known, ms. */
   fromMs: number;
   toMs: number;
   readonly nodes = new Map<NodeId, NodeRecord>();
@@ -69,6 +70,7 @@ export class Section {
     public cluster: ClusterSnapshot,
     readonly measured: Measured | null,
     nowMs: number,
+    readonly stretch = new ClockStretch(),
   ) {
     this.fromMs = nowMs;
     this.toMs = nowMs;
@@ -115,7 +117,7 @@ export class Section {
 
   /** Returns a copy that later frames do not change. */
   copy(): Section {
-    const copy = new Section(this.cluster, this.measured, this.fromMs);
+    const copy = new Section(this.cluster, this.measured, this.fromMs, this.stretch);
     copy.toMs = this.toMs;
     copy.series = clusterSeries((name) => this.series[name].copy());
     for (const [id, { lane, term, commit }] of this.nodes)

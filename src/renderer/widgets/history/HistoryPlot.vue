@@ -42,7 +42,7 @@ const reading = computed(() => {
   const moment = pointer.value && momentAt(drawing.value.pieces, pointer.value.x);
   if (pointer.value === null || moment === null || moment.atMs < moment.piece.section.fromMs) return null;
   const { piece, atMs } = moment;
-  const { nodes, nowMs, termsMode, commitMode, isTimed } = props.scene;
+  const { nodes, termsMode, commitMode, isTimed } = props.scene;
   const { top, bottom } = drawing.value.layout.terms;
   const node =
     termsMode === 'lanes'
@@ -51,7 +51,7 @@ const reading = computed(() => {
   const band = node === undefined ? undefined : bandAt(piece, node, atMs);
   const outage = piece.outages.find(({ fromMs, toMs }) => atMs >= fromMs && atMs <= toMs);
   return [
-    secondsAgo((atMs - nowMs) / 1000),
+    secondsAgo((atMs - piece.nowMs) / 1000),
     outage && outageLabels(outage, isTimed)[0],
     band
       ? `${nodeLetter(band.node)}: ${bandWords(band)}`

@@ -38,7 +38,7 @@ const REPAIR = /^(heal|restart|start|resume|rejoin|mend|reset|add|no partition)\
  */
 export function annotationsOf(
   pieces: readonly Piece[],
-  { nowMs, isTimed }: Scene,
+  { isTimed }: Scene,
   row: Interval,
   caption: Interval,
 ): Annotations {
@@ -83,8 +83,8 @@ export function annotationsOf(
   const ranges = partsOf(pieces, ({ section }) => section.measured && rangeInWords(section.cluster.settings));
   const below = ranges.flatMap((part) => centred(rangeTitles(part), part));
   for (const piece of live.toReversed())
-    for (const atMs of timeTicks(piece, nowMs)) {
-      const words = secondsAgo((atMs - nowMs) / 1000);
+    for (const atMs of timeTicks(piece, piece.nowMs)) {
+      const words = secondsAgo((atMs - piece.nowMs) / 1000);
       const half = textWidth(words) / 2;
       const left = Math.min(piece.x(atMs) - half, row.right - 2 * half);
       const label = centred([words], { left, right: left + 2 * half + 1 }, 'soft');
@@ -131,10 +131,13 @@ export function partsOf(
 function measurementTitles({ pieces }: MeasuredPart): readonly string[] {
   const [first, last] = [pieces[0], pieces.at(-1)];
   if (first === undefined || last === undefined) return [];
+  const { stretch, measured } = last.section;
+  const firstMs = stretch.clusterMs(first.section.stretch.realMs(first.fromMs));
   const seconds = (fromMs: number) => Math.round((last.toMs - fromMs) / 1000);
-  const [shown, whole] = [seconds(first.fromMs), seconds(first.section.measured?.sinceMs ?? first.fromMs)];
-  const excerpt = shown < whole ? [`a separate, measured cluster: last ${shown} s of ${whole}`] : [];
-  return [...excerpt, 'a separate, measured cluster', 'measured cluster', 'measured'];
+  const [shown, whole] = [seconds(firstMs), seconds(stretch.clusterMs(measured?.sinceMs ?? 0))];
+  const title = `a separate, measured cluster${stretch.factor > 1 ? `, on its ${stretch.factor} × slower clock` : ''}`;
+  const excerpt = shown < whole ? [`${title}: last ${shown} s of ${whole}`] : [];
+  return [...excerpt, title, 'a separate, measured cluster', 'measured cluster', 'measured'];
 }
 
 function rangeTitles({ pieces }: MeasuredPart): readonly string[] {

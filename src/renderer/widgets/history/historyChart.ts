@@ -40,10 +40,10 @@ function clusterName({ section }: Episode): string {
 }
 
 /** Lists each change of a node's role or term, each outage and event, and the points of the commit panel's lines. */
-function dataOf({ episodes, nowMs, commitMode }: Scene): ChartData {
-  const seconds = (atMs: number) => Math.round(atMs - nowMs) / 1000;
+function dataOf({ episodes, commitMode }: Scene): ChartData {
   const rows = episodes.flatMap((episode) => {
-    const { section, fromMs, toMs } = episode;
+    const { section, fromMs, toMs, nowMs } = episode;
+    const seconds = (atMs: number) => Math.round(atMs - nowMs) / 1000;
     const spans = [...section.nodes.values()].flatMap(({ lane }) => lane.spans(fromMs, toMs));
     const timed = [
       ...spans.map(({ node, term, fromMs: atMs }) => {
@@ -78,9 +78,9 @@ function dataOf({ episodes, nowMs, commitMode }: Scene): ChartData {
 }
 
 /** Builds a table of the nodes' states, newest first: at each event, after each election, and at round times. */
-function tableOf({ episodes, nodes, nowMs, commitMode, isTimed }: Scene): ChartTable {
+function tableOf({ episodes, nodes, commitMode, isTimed }: Scene): ChartTable {
   const rows = episodes.flatMap((episode) => {
-    const { section, fromMs, toMs, outages } = episode;
+    const { section, fromMs, toMs, nowMs, outages } = episode;
     const round = multiplesOf(ROW_EVERY_MS, nowMs - toMs, nowMs - fromMs).map((agoMs) => ({
       atMs: nowMs - agoMs,
       words: '',

@@ -7,6 +7,8 @@ import { outagesOf, type Outage } from './outages';
 
 /** A stretch of one cluster's history, with the bands and outages that overlap it. */
 export interface Episode extends Stretch {
+  /** The present on the episode's clock, which counts at full speed from the episode's end, ms. */
+  readonly nowMs: number;
   readonly bands: readonly Band[];
   readonly outages: readonly Outage[];
 }
@@ -20,7 +22,6 @@ export interface SceneOptions {
 
 /** The content of the plot of terms and commits, independent of its size. */
 export interface Scene extends SceneOptions {
-  readonly nowMs: number;
   /** The episodes, oldest first. */
   readonly episodes: readonly Episode[];
   /** The nodes that have a lane, in ascending order. */
@@ -31,19 +32,25 @@ export function sceneOf(
   { sections, nowMs }: Pick<LiveSamples, 'sections' | 'nowMs'>,
   options: SceneOptions,
 ): Scene {
-  const episodes = shownStretches(sections).map(episodeOf);
+  const episodes = shownStretches(sections).map((stretch) => episodeOf(stretch, nowMs));
   const nodes = new Set([
     ...episodes.flatMap(({ bands }) => bands.map(({ node }) => node)),
     ...(sections.at(-1)?.cluster.nodes.map(({ id }) => id) ?? []),
   ]);
-  return { ...options, nowMs, episodes, nodes: [...nodes].sort((a, b) => a - b) };
+  return { ...options, episodes, nodes: [...nodes].sort((a, b) => a - b) };
 }
 
-function episodeOf(stretch: Stretch): Episode {
+function episodeOf(stretch: Stretch, labMs: number): Episode {
   const { section } = stretch;
   const bands = bandsOf(
     [...section.nodes.values()].map(({ lane }) => lane.spans(section.fromMs, section.toMs)),
   );
   const isShown = ({ toMs }: Band | Outage): boolean => toMs > stretch.fromMs;
-  return { ...stretch, bands: bands.filter(isShown), outages: outagesOf(section, bands).filter(isShown) };
+  const nowMs = labMs + (section.toMs - section.stretch.realMs(section.toMs));
+  return {
+    ...stretch,
+    nowMs,
+    bands: bands.filter(isShown),
+    outages: outagesOf(section, bands).filter(isShown),
+  };
 }
