@@ -143,6 +143,45 @@ conditions:
   for (const trial of trials) expect(trial.downtimeMs).toBeGreaterThan(2450);
 });
 
+it('slowed clocks keep every time of a trial, its faults and its load in the cluster’s own time', async () => {
+  const startedMs = performance.now();
+  const { trials } = await runFast(`trials: 8
+stretch: 8
+cluster: { nodes: 3, latency: 1, clientLoadPerSecond: 50 }
+conditions:
+  leader: 1
+  timeline:
+    - { atMs: 0, action: { type: pause, node: 2 } }
+    - { atMs: 400, action: { type: resume, node: 2 } }`);
+  const realMs = performance.now() - startedMs;
+  expect(trials).toHaveLength(8);
+  for (const { recoveredMs, clientDowntimeMs, downtimeMs } of trials) {
+    expect(recoveredMs).toBeGreaterThan(downtimeMs!);
+    expect(recoveredMs).toBeLessThan(realMs / 8);
+    expect(clientDowntimeMs).toBeLessThan(realMs / 8);
+  }
+  const medianOf = (key) => trials.map((trial) => trial[key]).sort((a, b) => a - b)[4];
+  for (const key of ['downtimeMs', 'clientDowntimeMs']) {
+    expect(medianOf(key)).toBeGreaterThan(400);
+    expect(medianOf(key)).toBeLessThan(1500);
+  }
+});
+
+it.each([
+  [[], 5],
+  [['--no-stretch'], 1],
+])('measure --fast %j on a LAN reports and stores the factor %d', async (flags, stretch) => {
+  const words = ['measure', '--fast', '--nodes', '3', '--latency', '0.3', '--trials', '20', '--out', 'runs'];
+  const { code, out, err } = await finishIn(folder.path, ...words, '--json', ...flags);
+  expect(code, err).toBe(0);
+  const result = JSON.parse(out);
+  const stored = JSON.parse(await readFile(join(result.runFolder, 'experiment.json'), 'utf8'));
+  expect([result.stretch, stored.experiment.stretch]).toEqual([stretch, stretch]);
+  // A crash comes up to 75 ms after the heartbeat that starts the timeouts of 150–300 ms.
+  expect(result.downtimeMs.min).toBeGreaterThan(75);
+  expect(result.downtimeMs.p50).toBeLessThan(300);
+});
+
 it('a crash at the very moment of the synchronised heartbeat follows the heartbeat', async () => {
   const { trials } = await runFast('trials: 30\ncluster: { latency: 15 }\nconditions: { crashOffset: 0 }');
   expect(trials).toHaveLength(30);

@@ -1,7 +1,6 @@
 import type { EarlyEnd, MeasurementProgress } from '../../shared/contract/measurement';
 import { MAX_TRIALS, type Experiment } from '../../shared/experiment/experiment';
 import { KIND_TRAITS } from '../../shared/experiment/experimentKinds';
-import { settingsOf } from '../../shared/experiment/liveSettings';
 import type { RunSummary } from '../../shared/results/runStatistics';
 import { RunLog, type Recorder } from '../runs/runLog';
 import type { TraceRecorder } from '../runs/traces';
@@ -67,11 +66,7 @@ export class ClusterRun {
     const experiment = this.#experiment;
     log.stopOn(worker.signal);
     if (!log.wantsTrials) return;
-    const cluster = await worker.start(
-      settingsOf(experiment),
-      clusterSeed(experiment.seed, number),
-      number + 1,
-    );
+    const cluster = await worker.start(experiment, clusterSeed(experiment.seed, number), number + 1);
     const clusterDelays = this.#delays.of(cluster);
     const endChecks = this.#safety.add(cluster);
     const tracing = this.#traced?.follow(cluster);

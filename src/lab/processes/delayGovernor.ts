@@ -6,6 +6,7 @@ import { mostPerSecond } from '../../shared/cluster/load';
 import { shortestRange } from '../../shared/cluster/nodeTimeouts';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { settingsOf } from '../../shared/experiment/liveSettings';
+import { stretchOf } from '../../shared/experiment/stretching';
 import { rateWithDelay } from '../../shared/predict/addedDelay';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import type { Governor } from './concurrency';
@@ -15,6 +16,8 @@ const FIRST_CLUSTERS = 12;
 const FIRST_NODES = 60;
 /** Larger initial cluster count, for small clusters without fsync whose link delays hide JIT warm-up lateness. */
 const QUICK_START = { clusters: 24, mostNodes: 5, leastAbsorbedMs: 10, leastHeartbeatMs: 50 };
+/** Slowed clusters start this much more numerous still, because a slow clock also hides JIT warm-up lateness. */
+const SLOWED_START = 1.5;
 /** Limit on the total client load of the initial clusters, in commands per second. */
 const FIRST_LOAD_PER_SECOND = 200;
 /** Maximum number of parallel clusters. Each cluster uses a file descriptor in every host process. */
@@ -72,7 +75,7 @@ export class DelayGovernor implements Governor {
   #slowRounds = 0;
   #hasToldSlow = false;
 
-  /** @param absorbedMs the timer lateness that the hosted nodes' clocks compensate for, ms */
+  /** @param absorbedMs the timer lateness that the hosted nodes' clocks compensate for, in real ms */
   constructor(
     experiments: readonly Experiment[],
     private readonly absorbedMs: number,
@@ -89,12 +92,15 @@ export class DelayGovernor implements Governor {
         ({ cluster: { durability, nodes, heartbeatMs } }) =>
           durability !== 'fsync' && nodes <= mostNodes && heartbeatMs >= leastHeartbeatMs,
       );
+    // A cluster that runs k times slower needs a k-th of the processor.
+    const stretch = experiments.length / experiments.reduce((sum, one) => sum + 1 / stretchOf(one).factor, 0);
+    const first = startsQuickly ? clusters : Math.min(FIRST_CLUSTERS, FIRST_NODES / largest);
     this.#clusters = Math.max(
       1,
       Math.min(
         this.#mostClusters,
-        startsQuickly ? clusters : Math.min(FIRST_CLUSTERS, FIRST_NODES / largest),
-        FIRST_LOAD_PER_SECOND / perSecond,
+        first * stretch * (stretch >= 2 ? SLOWED_START : 1),
+        (stretch * FIRST_LOAD_PER_SECOND) / perSecond,
       ),
     );
   }
@@ -118,7 +124,9 @@ export class DelayGovernor implements Governor {
     const harmlessMs = Math.min(slowWriteMs(cluster), mostMs);
     this.#round.push({
       delay: Math.min(MOST_EXCESS_MS, excessMs) / allowedMs,
-      lateness: trial.maxTimerLateMs / Math.max(LATENESS_SHARE * this.absorbedMs, harmlessMs),
+      lateness:
+        trial.maxTimerLateMs /
+        Math.max(LATENESS_SHARE * stretchOf(experiment).clusterMs(this.absorbedMs), harmlessMs),
     });
     return this.#round.length < Math.max(FEWEST_TRIALS, this.#clusters)
       ? null
@@ -150,9 +158,10 @@ export class DelayGovernor implements Governor {
 
 function mostClustersOf(experiment: Experiment): number {
   const cluster = settingsOf(experiment);
-  if (shortestRange(cluster).minMs < SLOW_TRIALS.fromMs) return MOST_CLUSTERS;
+  const stretch = stretchOf(experiment);
+  if (stretch.realMs(shortestRange(cluster).minMs) < SLOW_TRIALS.fromMs) return MOST_CLUSTERS;
   const perSecond = (cluster.nodes - 1) * (1000 / cluster.heartbeatMs + mostPerSecond(cluster));
-  return Math.min(MOST_CLUSTERS, Math.max(1, SLOW_TRIALS.messagesPerSecond / perSecond));
+  return Math.min(MOST_CLUSTERS, Math.max(1, (stretch.factor * SLOW_TRIALS.messagesPerSecond) / perSecond));
 }
 
 /** Returns the scale factor for the cluster count. Steps are small near the delay limit, as the input is noisy. */

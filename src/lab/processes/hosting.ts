@@ -1,12 +1,8 @@
 import type { Hosting } from '../../shared/cluster/control/hosted';
-import { delayQuantile } from '../../shared/delays/delayTail';
-import type { Distribution } from '../../shared/delays/distribution';
-import { linkDelays } from '../../shared/delays/places';
 import type { Experiment } from '../../shared/experiment/experiment';
+import { absorbableMs, stretchOf } from '../../shared/experiment/stretching';
 import { mostPerSecond } from '../../shared/cluster/load';
 
-/** Quantile of a link or disk delay distribution that is treated as its minimum. */
-const FASTEST_SHARE = 0.01;
 /** Maximum lag of a hosted node's clock behind real time, ms. Clients and fault schedules run on real time. */
 const MOST_ABSORBED_MS = 20;
 /** Upper bound on a host process's timer slack, ms. More slack saves little CPU time. */
@@ -21,7 +17,10 @@ const BATCH_MS = 50;
 
 /** Returns timing tolerances for shared host processes that satisfy the strictest of the experiments. */
 export function hostingFor(experiments: readonly Experiment[]): Hosting {
-  const absorbedMs = Math.min(MOST_ABSORBED_MS, ...experiments.map(absorbableMs));
+  const absorbedMs = Math.min(
+    MOST_ABSORBED_MS,
+    ...experiments.map((one) => stretchOf(one).realMs(absorbableMs(one))),
+  );
   const slackMs = Math.min(MOST_SLACK_MS, SLACK_SHARE * absorbedMs);
   return {
     absorbedMs,
@@ -33,19 +32,4 @@ export function hostingFor(experiments: readonly Experiment[]): Hosting {
 /** Returns true if node reports must not be batched, because closed-loop clients or a fault schedule await them. */
 function awaitsReports({ cluster, conditions }: Experiment): boolean {
   return mostPerSecond(cluster) === Infinity || conditions.timeline.length > 0;
-}
-
-/**
- * Returns the minimum time from a node's deadline until its vote request or vote is due at a peer: the write of term
- * and vote plus the link delay. A pre-vote needs no write. The write time is capped at the link delay, because
- * heartbeats incur only the link delay.
- */
-function absorbableMs({ cluster, conditions, environment }: Experiment): number {
-  const linkMs = fastestMs([...linkDelays(cluster), ...conditions.links.flatMap(({ delay }) => delay ?? [])]);
-  const writeMs = fastestMs([environment.persist, ...conditions.slowDisks.map(({ delay }) => delay)]);
-  return cluster.preVote ? linkMs : linkMs + Math.min(linkMs, writeMs);
-}
-
-function fastestMs(delays: readonly Distribution[]): number {
-  return Math.min(...delays.map((delay) => delayQuantile(FASTEST_SHARE, delay)));
 }

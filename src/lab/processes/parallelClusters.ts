@@ -2,7 +2,6 @@ import { setMaxListeners } from 'node:events';
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { removePath } from '../../node/storage/busyFiles';
-import type { ClusterSettings } from '../../shared/cluster/settings';
 import type { Experiment } from '../../shared/experiment/experiment';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import type { Cluster } from '../cluster/cluster';
@@ -22,7 +21,7 @@ export interface ClusterWorker {
   readonly signal: AbortSignal;
   readonly setAlarm: SetAlarm;
   /** Starts a cluster. @param generation sequence number among this worker's clusters, used as the folder name */
-  start(settings: ClusterSettings, seed: number, generation?: number): Promise<Cluster>;
+  start(experiment: Experiment, seed: number, generation?: number): Promise<Cluster>;
   observe(trial: TrialRecord, experiment: Experiment): void;
   /** Returns true if this worker must exit, because there are too many clusters or it is due for replacement. */
   shouldEnd(): boolean;
@@ -60,8 +59,8 @@ export async function onParallelClusters(
       number,
       signal,
       setAlarm: options.setAlarm ?? placement.setAlarm,
-      start: (settings, seed, generation = 1) =>
-        placement.start(settings, seed, join(folderOf(number), String(generation))),
+      start: (experiment, seed, generation = 1) =>
+        placement.start(experiment, seed, join(folderOf(number), String(generation))),
       observe: (trial, experiment) => {
         trials += 1;
         const text = governor.observe(trial, experiment);

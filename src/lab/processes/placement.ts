@@ -1,10 +1,12 @@
 import { availableParallelism } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { Hosting } from '../../shared/cluster/control/hosted';
 import type { Reporting } from '../../shared/cluster/control/toNode';
 import type { LabEvent } from '../../shared/cluster/labEvent';
 import { mostPerSecond } from '../../shared/cluster/load';
-import type { ClusterSettings } from '../../shared/cluster/settings';
 import type { Experiment } from '../../shared/experiment/experiment';
+import { settingsOf } from '../../shared/experiment/liveSettings';
+import { stretchOf } from '../../shared/experiment/stretching';
 import { Cluster } from '../cluster/cluster';
 import { memoryFolderWarning } from '../cluster/dataFolder';
 import { NodeHosts } from '../spawn/nodeHosts';
@@ -45,7 +47,7 @@ export interface Placement {
   readonly governor: Governor;
   readonly trialsPerWorker: number;
   readonly setAlarm: SetAlarm;
-  start(settings: ClusterSettings, seed: number, dataFolder: string): Promise<Cluster>;
+  start(experiment: Experiment, seed: number, dataFolder: string): Promise<Cluster>;
   /** Releases any shared host processes. Call it after all clusters have stopped. */
   close(): Promise<void>;
 }
@@ -100,17 +102,17 @@ function inHosts(options: PlacementOptions): Placement {
 /** Staggers cluster starts. Clusters started together run their trials in lockstep and delay each other's timers. */
 function staggered(start: Placement['start'], signal: AbortSignal): Placement['start'] {
   let turn: Promise<unknown> | null = null;
-  return (settings, ...rest) => {
+  return (experiment, ...rest) => {
     const previous = turn;
     const started = Promise.resolve(previous).then(() => {
       signal.throwIfAborted();
-      return start(settings, ...rest);
+      return start(experiment, ...rest);
     });
     // Await starts of unknown duration: the first cluster spawns the host processes, and fsync blocks them.
-    const isAwaited = previous === null || settings.durability === 'fsync';
+    const isAwaited = previous === null || experiment.cluster.durability === 'fsync';
     turn = isAwaited
       ? started.catch(() => undefined)
-      : previous.then(() => sleep(START_GAP_MS * settings.nodes));
+      : previous.then(() => sleep(START_GAP_MS * experiment.cluster.nodes));
     return started;
   };
 }
@@ -121,8 +123,27 @@ function starter(
   onProblem: (event: LabEvent) => void,
 ): Placement['start'] {
   const warn = onceEach(options);
-  return async (settings, seed, dataFolder) => {
-    const cluster = await Cluster.start({ ...nodes, settings, seed, dataFolder });
+  const hostings = new Map<number, Hosting>();
+  // A sweep retunes a cluster to any cell with the same stretch, so its tolerances must suit them all.
+  const hostingAt = (stretch: number): Hosting => {
+    const hosting =
+      hostings.get(stretch) ??
+      hostingFor(options.experiments.filter((one) => stretchOf(one).factor === stretch));
+    hostings.set(stretch, hosting);
+    return hosting;
+  };
+  return async (experiment, seed, dataFolder) => {
+    const settings = settingsOf(experiment);
+    const stretch = stretchOf(experiment).factor;
+    const hosting = nodes.spawner.hosting && hostingAt(stretch);
+    const cluster = await Cluster.start({
+      ...nodes,
+      settings,
+      seed,
+      dataFolder,
+      stretch,
+      ...(hosting && { hosting }),
+    });
     cluster.events.onEvent((event) => {
       if (event.kind === 'measure' || event.kind === 'warning') onProblem(event);
     });

@@ -1,3 +1,4 @@
+import { stretchOf } from '../../shared/experiment/stretching';
 import type { RunSummary } from '../../shared/results/runStatistics';
 import { removeDataFolder } from '../cluster/dataFolder';
 import { makeNodeData } from '../runs/nodeData';
@@ -23,7 +24,7 @@ const TURN_TRIALS = 10;
 
 /**
  * Runs experiments on one set of new clusters, so that a busy moment of the machine affects them alike. Fast runs share
- * the clusters evenly, and other runs take turns. Returns the summaries in the order of the runs.
+ * the processor evenly, and other runs take turns. Returns the summaries in the order of the runs.
  *
  * @throws LabError if an experiment cannot start or complete; finished trials are kept
  */
@@ -35,6 +36,8 @@ export async function runSideBySide(
   const isFast = experiments.some(({ fast }) => fast === true);
   const sides = runs.map((run) => ({
     run: new ClusterRun(run.recorder, run, options.isDecided),
+    // A slower clock needs more clusters for as many trials.
+    weight: 1 / stretchOf(run.experiment).factor,
     running: 0,
     started: 0,
   }));
@@ -42,7 +45,7 @@ export async function runSideBySide(
   async function takeTurn(worker: ClusterWorker): Promise<boolean> {
     const [side] = sides
       .filter(({ run }) => run.wantsTrials)
-      .sort((a, b) => a.running - b.running || a.started - b.started);
+      .sort((a, b) => a.running * a.weight - b.running * b.weight || a.started - b.started);
     if (side === undefined) return false;
     let trials = 0;
     const shouldEnd = isFast ? () => worker.shouldEnd() : () => sides.length > 1 && trials++ >= TURN_TRIALS;
@@ -58,8 +61,8 @@ export async function runSideBySide(
     }
     let turns = 1;
     // The placement reports only the clusters in shared processes.
-    const start: ClusterWorker['start'] = async (settings, seed) => {
-      const cluster = await worker.start(settings, seed, turns++);
+    const start: ClusterWorker['start'] = async (experiment, seed) => {
+      const cluster = await worker.start(experiment, seed, turns++);
       options.onCluster?.(cluster);
       return cluster;
     };

@@ -6,6 +6,7 @@ import { distributionLabel, formatDistribution, type Distribution } from '../../
 import { IDEAL } from '../../shared/experiment/environment';
 import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
 import { precisionWord, DEFAULT_MIN_TRIALS } from '../../shared/experiment/precision';
+import { stretchOf, usualStretch } from '../../shared/experiment/stretching';
 import { defaultCapMs } from '../../shared/experiment/trialCap';
 import { usualSettings } from '../../shared/systems/measured';
 
@@ -56,6 +57,7 @@ export function measureWords(experiment: Experiment): readonly string[] | null {
     ...FLAGGED.flatMap((id) => flagWords(id, experiment)),
     ...nodeTimeoutWords(nodeTimeouts).flatMap((range) => ['--node-timeout', range]),
     ...when(experiment.fast === true, '--fast'),
+    ...when(stretchOf(experiment).factor === 1 && usualStretch(experiment) > 1, '--no-stretch'),
     ...['--trials', String(trials)],
     ...(precision === null ? [] : ['--precision', precisionWord(precision)]),
     ...['--seed', String(seed)],

@@ -11,6 +11,7 @@ import { predictedPercent } from '../../shared/predict/predictedRate';
 import { FAILED_TERM_CLASSES, FAILED_TERM_IN_WORDS } from '../../shared/results/failedTerms';
 import type { TrialStatistics } from '../../shared/results/runStatistics';
 import { SYSTEMS } from '../../shared/systems';
+import { stretchOf } from '../../shared/experiment/stretching';
 import { hostingFor } from '../processes/hosting';
 import { experimentSetup } from '../trial/trialContext';
 import type { RunReport } from './runReport';
@@ -113,7 +114,8 @@ function contaminationInWords(experiment: Experiment): string {
     return 'In virtual time a timer is late only by the timer noise or tick in the settings.';
   if (system !== undefined)
     return `${SYSTEMS[system].name} does not report how late its timers are, so every trial counts as clean.`;
-  const absorbedMs = experiment.fast === true ? hostingFor([experiment]).absorbedMs : 0;
+  const absorbedMs =
+    experiment.fast === true ? stretchOf(experiment).clusterMs(hostingFor([experiment]).absorbedMs) : 0;
   const { contaminationThresholdMs, slowWriteMs } = experimentSetup(experiment, absorbedMs);
   const absorbed =
     absorbedMs === 0 ? '' : `, plus ${threeDigits(absorbedMs)} ms that the latency absorbs in fast mode`;

@@ -3,7 +3,9 @@ import { longestTimeoutMs } from '../../shared/cluster/nodeTimeouts';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { KIND_TRAITS } from '../../shared/experiment/experimentKinds';
 import { settingsOf } from '../../shared/experiment/liveSettings';
+import { stretchOf, trialWaits } from '../../shared/experiment/stretching';
 import type { FinishedTrial, TrialEnding } from '../trial/finishedTrial';
+import { GRACE_MS } from './grace';
 
 /**
  * This file decides which trials of an interrupted run count. Keeping those that finished would favour fast elections,
@@ -18,11 +20,17 @@ import type { FinishedTrial, TrialEnding } from '../trial/finishedTrial';
  */
 const SHARE_OF_LONGEST = 0.75;
 
-/** Returns the time that a trial needs to show whether its first term elects a leader, with a margin, ms. */
-export function leastTimeMs({ kind, cluster, conditions, outageMs }: Experiment): number {
+/** Returns the real time that a trial needs to show whether its first term elects a leader, with a margin, ms. */
+export function leastTimeMs(experiment: Experiment): number {
+  const { kind, outageMs } = experiment;
   // An observation takes the same time whatever happens in it.
   if (KIND_TRAITS[kind].observes) return 0;
-  return (outageMs ?? 0) + 2 * longestTimeoutMs(settingsOf({ cluster, conditions }));
+  const stretch = stretchOf(experiment);
+  const timeoutMs = longestTimeoutMs(settingsOf(experiment));
+  const { faultMs, commandMs } = trialWaits(experiment);
+  // At full speed, the grace period leaves room for a second term and for these waits. A slowed trial must be given it.
+  const roomMs = stretch.factor > 1 ? Math.min(GRACE_MS, 3 * timeoutMs + faultMs + commandMs) : 0;
+  return stretch.realMs(Math.max(roomMs, (outageMs ?? 0) + 2 * timeoutMs));
 }
 
 interface StartedTrial {

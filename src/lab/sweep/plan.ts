@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { LabError } from '../../shared/basics/errors';
 import type { Experiment } from '../../shared/experiment/experiment';
+import { requireStretchable } from '../../shared/experiment/stretching';
 import { whyCapIsTooShort } from '../../shared/experiment/trialCap';
 import { cellInWords, cellOf, gridSize, valuesOf } from '../../shared/sweep/grid';
 import type { Sweep } from '../../shared/sweep/sweep';
@@ -50,6 +51,7 @@ export function planNewSweep(sweep: Sweep): PlannedCell[] {
   const cells = planCells(sweep);
   for (const { cell, experiment } of cells) {
     requireBearableLoad(experiment);
+    requireStretchable(experiment);
     const why = whyCapIsTooShort(experiment);
     if (why !== null)
       throw new LabError('bad-argument', `The cell with ${cellInWords(sweep.axes, cell)} is invalid: ${why}`);

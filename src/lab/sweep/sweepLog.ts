@@ -4,7 +4,7 @@ import { StallTally, type MeasuredStalls } from '../../shared/delays/measuredSta
 import type { Experiment } from '../../shared/experiment/experiment';
 import type { SweepCell, SweepData, SweepProgress } from '../../shared/sweep/sweepData';
 import type { SweepMachine } from '../../shared/sweep/machines';
-import type { Sweep } from '../../shared/sweep/sweep';
+import { withStretchPerCell, type Sweep } from '../../shared/sweep/sweep';
 import { monotonicMs } from '../../shared/basics/time';
 import { unlock } from '../basics/folderLock';
 import { beginRunFolder } from '../runs/folder';
@@ -101,10 +101,11 @@ export class SweepLog {
    */
   static async create(
     sweepsFolder: string,
-    sweep: Sweep,
+    wanted: Sweep,
     version: string,
     system?: string,
   ): Promise<SweepLog> {
+    const sweep = withStretchPerCell(wanted);
     const plan = planNewSweep(sweep);
     const startedAt = new Date();
     return await beginRunFolder(sweepsFolder, startedAt, sweep.name, async ({ runId: sweepId, folder }) => {

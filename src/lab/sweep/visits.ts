@@ -12,7 +12,7 @@ import { isCausedBySettings, TrialRunner } from '../processes/trialRunner';
 import type { Tracing } from '../processes/trialTracing';
 import type { TrialEnding } from '../trial/finishedTrial';
 import { loadOf } from '../../shared/cluster/load';
-import { settingsOf } from '../../shared/experiment/liveSettings';
+import { stretchOf } from '../../shared/experiment/stretching';
 
 /**
  * Trials per turn of a cell on real nodes: enough to offset the cost of retuning the cluster and letting it settle, and
@@ -62,8 +62,8 @@ export interface VisitPlan {
 
 /**
  * Measures the plan's visits on newly started clusters of real processes. A cluster is retuned between visits, and
- * replaced if the number of nodes or the durability differs. A cell whose settings allow no trial is marked as failed,
- * and the other cells continue.
+ * replaced if the number of nodes, the durability or the stretch differs. A cell whose settings allow no trial is marked
+ * as failed, and the other cells continue.
  *
  * @throws LabError if clusters cannot be started; also rethrows errors from `runTrial`
  */
@@ -73,8 +73,9 @@ export async function measureVisits(plan: VisitPlan, options: ParallelClustersOp
 }
 
 /** Returns a key that is equal for experiments that can run on the same cluster. */
-export function processesOf({ cluster: { nodes, durability } }: Experiment): string {
-  return `${nodes} ${durability}`;
+export function processesOf(experiment: Experiment): string {
+  const { nodes, durability } = experiment.cluster;
+  return `${nodes} ${durability} ${stretchOf(experiment).factor}`;
 }
 
 /** One worker's share of a sweep. It runs batches of trials, reusing its cluster for as long as retuning suffices. */
@@ -84,6 +85,8 @@ class Share {
   /** Called after a visit that violated a safety property. A sweep's files have no place for safety checks. */
   readonly #warn: (text: string) => void;
   #cluster: Cluster | null = null;
+  /** The running cluster's key from `processesOf`. */
+  #processes = '';
   #generation = 0;
 
   constructor(plan: VisitPlan, member: ClusterWorker, warn: (text: string) => void) {
@@ -144,19 +147,16 @@ class Share {
   }
 
   async #clusterFor(experiment: Experiment): Promise<Cluster> {
-    const settings = settingsOf(experiment);
     const running = this.#cluster;
-    if (running !== null) {
-      const { nodes, durability } = running.settings;
-      if (nodes === settings.nodes && durability === settings.durability) {
-        await running.retune(retuneTo(experiment));
-        return running;
-      }
+    if (running !== null && this.#processes === processesOf(experiment)) {
+      await running.retune(retuneTo(experiment));
+      return running;
     }
     await this.#end();
     this.#generation += 1;
     const seed = derivedSeed(clusterSeed(this.#plan.seed, this.#member.number), this.#generation);
-    this.#cluster = await this.#member.start(settings, seed, this.#generation);
+    this.#cluster = await this.#member.start(experiment, seed, this.#generation);
+    this.#processes = processesOf(experiment);
     return this.#cluster;
   }
 

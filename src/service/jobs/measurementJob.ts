@@ -18,6 +18,7 @@ import {
 import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
 import { asExperimentFields } from '../../shared/experiment/liveSettings';
 import { defaultSeed } from '../../shared/experiment/seed';
+import { withStretch } from '../../shared/experiment/stretching';
 import { withDefaultCap } from '../../shared/experiment/trialCap';
 import { ownConditionsOf, renumberingInWords } from '../../shared/experiment/ownConditions';
 import type { RunSummary } from '../../shared/results/runStatistics';
@@ -278,7 +279,7 @@ function experimentOn(
       flush === true ? parsed.data : withChargedWrites(parsed.data, request.environment !== undefined),
     );
     requireLeader(experiment);
-    return experiment;
+    return withStretch(experiment);
   }
   const reasons = parsed.error.issues.map((issue) => {
     const label = labelAt(issue.path.slice(0, 2).join('.'));

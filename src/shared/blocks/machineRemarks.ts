@@ -1,6 +1,7 @@
 import type { Experiment } from '../experiment/experiment';
 import type { RunSummary } from '../results/runStatistics';
-import { experimentOfCell } from '../sweep/grid';
+import { stretchOf } from '../experiment/stretching';
+import { cellExperiments, experimentOfCell } from '../sweep/grid';
 import type { SweepData } from '../sweep/sweepData';
 import {
   addedDelayInWords,
@@ -25,11 +26,23 @@ function fastRemark({ cluster, environment }: Experiment, varied: readonly strin
   return `${FAST} Writes were not flushed, and each was charged ${charged}.`;
 }
 
+/** Says by how much the clocks of a run, or of a sweep's cells, were slowed. Returns no remark if none were. */
+function stretchRemarks(experiments: readonly Experiment[]): string[] {
+  const slowed = experiments.map((one) => stretchOf(one).factor).filter((factor) => factor > 1);
+  if (slowed.length === 0) return [];
+  const [least, most] = [Math.min(...slowed), Math.max(...slowed)];
+  const where =
+    slowed.length < experiments.length ? ` in ${slowed.length} of ${experiments.length} cells` : '';
+  return [
+    `The clocks ran ${least === most ? most : `${least} to ${most}`} times slower${where}, so that this machine’s own delays count less. All times are given at full speed.`,
+  ];
+}
+
 export function remarksOnRun(experiment: Experiment, summary: Pick<RunSummary, 'addedDelayMs'>): string[] {
   const narrow = narrowRangesWarning([{ experiment, summary }]);
   return [
     ...(narrow === null ? [] : [narrow]),
-    ...(experiment.fast === true ? [fastRemark(experiment)] : []),
+    ...(experiment.fast === true ? [fastRemark(experiment), ...stretchRemarks([experiment])] : []),
   ];
 }
 
@@ -47,6 +60,12 @@ export function remarksOnSweep({ sweep, cells }: Pick<SweepData, 'sweep' | 'cell
   const varied = sweep.axes.map(({ parameter }) => parameter);
   return [
     ...(narrow === null ? [] : [narrow]),
-    ...(sweep.base.fast === true ? [fastRemark(sweep.base, varied), ...added] : []),
+    ...(sweep.base.fast === true
+      ? [
+          fastRemark(sweep.base, varied),
+          ...stretchRemarks(cellExperiments(sweep).filter((cell) => cell !== null)),
+          ...added,
+        ]
+      : []),
   ];
 }

@@ -57,5 +57,7 @@ export function withFlushes(experiment: Experiment): Experiment {
 
 /** Turns fast mode on or off, and switches between an artificial write time and real flushes accordingly. */
 export function withFast(experiment: Experiment, fast: boolean): Experiment {
-  return fast ? withChargedWrites({ ...experiment, fast }) : { ...withFlushes(experiment), fast: undefined };
+  return fast
+    ? withChargedWrites({ ...experiment, fast })
+    : { ...withFlushes(experiment), fast: undefined, stretch: undefined };
 }

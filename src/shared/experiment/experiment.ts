@@ -39,6 +39,8 @@ export const engineSchema = z.enum(['processes', 'simulation']);
 /** How an experiment runs: as real nodes on this machine (`processes`), or in virtual time (`simulation`). */
 export type Engine = z.infer<typeof engineSchema>;
 
+export const MAX_STRETCH = 8;
+
 const DEFAULT_TRIALS = 100;
 export const DEFAULT_OUTAGE_MS = 1000;
 export const DEFAULT_OBSERVE_MS = 10_000;
@@ -58,6 +60,8 @@ const experimentFields = z.strictObject({
   crash: crashModeSchema.default('kill'),
   /** Whether many clusters share one process per node, so that a crash only drops an instance. Defaults to false. */
   fast: z.boolean().optional(),
+  /** How many times slower the clocks run in fast mode. Defaults to `auto` in a new run, and to 1 in a stored one. */
+  stretch: z.union([z.literal('auto'), z.int().min(1).max(MAX_STRETCH)]).optional(),
   /** How long a cut, a pause or an isolation lasts, ms; null for kinds without one. */
   outageMs: z.number().min(1).max(MAX_TRIAL_MS).nullable().default(null),
   /** How long a trial observes the cluster, ms; null for kinds that end with recovery. */
@@ -127,6 +131,8 @@ function* contradictionsIn(fields: Fields): Generator<Contradiction> {
   }
   const notFast = fields.fast === true ? whyNotFast(fields) : null;
   if (notFast !== null) yield { path: ['fast'], message: notFast };
+  if (fields.stretch !== undefined && fields.fast !== true)
+    yield { path: ['stretch'], message: 'applies only to fast mode' };
   yield* realLoadIn(fields);
   yield* impossibleLeaderIn(fields);
   yield* unsuitedToSystemIn(fields);

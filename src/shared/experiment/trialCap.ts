@@ -27,7 +27,7 @@ function firstTimeoutMs({ cluster, conditions }: Experiment): number {
 }
 
 /** Returns the time until the followers know of a leader that wins the first term, at median delays, ms. */
-function electionMs(experiment: Experiment): number {
+export function electionMs(experiment: Experiment): number {
   const { kind, cluster, environment } = experiment;
   const messageMs = medianOf(typicalLink(cluster)) + medianOf(environment.ownLatency);
   // The old leader's last message, any pre-vote and its reply, the vote and its reply, and the new leader's heartbeat.

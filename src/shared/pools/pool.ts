@@ -1,6 +1,7 @@
 import type { PooledTrials } from '../results/runs/run';
 import { canonical, same } from '../basics/same';
 import { KIND_TRAITS } from '../experiment/experimentKinds';
+import { unusualStretchInWords } from '../experiment/stretching';
 import { defaultCapMs } from '../experiment/trialCap';
 import { beyondSetup, sameButTimeouts, setupKey, setupOf } from './setup';
 import { methodOf, taskOf } from './method';
@@ -63,7 +64,9 @@ export function wayOf(result: Result): string {
   const unusual = [...beyondSetup(experiment), ...capThatMatters(result)];
   if (experiment.engine === 'simulation') return ['simulated', ...unusual].join(', ');
   const where = elsewhere && `on ${elsewhere}`;
-  return [methodOf(experiment), ...unusual, systemVersion, where].filter(Boolean).join(', ');
+  return [methodOf(experiment), unusualStretchInWords(experiment), ...unusual, systemVersion, where]
+    .filter(Boolean)
+    .join(', ');
 }
 
 /**

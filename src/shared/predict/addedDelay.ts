@@ -6,6 +6,7 @@ import { typicalLink } from '../delays/places';
 import type { Experiment } from '../experiment/experiment';
 import { KIND_TRAITS } from '../experiment/experimentKinds';
 import { participants } from '../experiment/participants';
+import { stretchOf } from '../experiment/stretching';
 import type { RunSummary } from '../results/runStatistics';
 import { unpredicted } from './unpredicted';
 import { ASSUMED_WRITE } from '../experiment/chargedWrites';
@@ -50,6 +51,11 @@ type MeanDelay = Pick<RunSummary, 'addedDelayMs'> &
 /** Minimum trials before a range is reported as too narrow. In a shorter run, one stall can dominate the mean delay. */
 const FEWEST_TRIALS = 20;
 
+/** Applies a lower bound to a mean delay: sending and process wake-up also take time, which trials do not record. */
+function leastDelayMs(experiment: Experiment, meanMs = 0): number {
+  return Math.max(meanMs, stretchOf(experiment).clusterMs(HARMLESS_LATENESS_MS));
+}
+
 /** Estimates the effect of the machine's delay on a run. Null if no delay was recorded or the run has no elections. */
 export function addedDelayOf(
   experiment: Experiment,
@@ -58,8 +64,7 @@ export function addedDelayOf(
   const { kind, cluster, conditions } = experiment;
   if (meanMs === undefined || !KIND_TRAITS[kind].elects) return null;
   const idealRate = rateWithDelay(experiment, 0);
-  // Apply a lower bound: sending and process wake-up also take time, which trials do not record.
-  const leastMs = Math.max(meanMs, HARMLESS_LATENESS_MS);
+  const leastMs = leastDelayMs(experiment, meanMs);
   const distorts =
     rateWithDelay(experiment, leastMs) - idealRate >=
     Math.max(DISTORTING.absolute, DISTORTING.relative * idealRate);
@@ -103,7 +108,9 @@ export function narrowRangesWarning(all: readonly DelayedExperiment[]): string |
   const ranges = new Set(
     narrow.map(({ experiment }) => rangeInWords(collidingRange(settingsOf(experiment)))),
   );
-  const delayMs = Math.max(HARMLESS_LATENESS_MS, ...narrow.map(({ summary }) => summary.addedDelayMs ?? 0));
+  const delayMs = Math.max(
+    ...narrow.map(({ experiment, summary }) => leastDelayMs(experiment, summary.addedDelayMs)),
+  );
   const isDisk =
     delayMs > 2 * HARMLESS_LATENESS_MS &&
     narrow.some(({ experiment }) => experiment.cluster.durability === 'fsync');

@@ -25,7 +25,8 @@ export function switchesInWords(
 }
 
 /**
- * Returns phrases for the write time, PreVote and CheckQuorum, then for the conditions that differ from their defaults.
+ * Returns phrases for the write time, PreVote and CheckQuorum, then for the conditions that differ from their defaults
+ * and for slowed clocks.
  *
  * @param omitted paths of the settings that have no single known value: those that a sweep varies or an import lacks
  * @param summary the run's summary, which has the measured write time of real nodes
@@ -35,7 +36,7 @@ export function assumptionsInWords(
   omitted: readonly string[] = [],
   summary: { readonly machine?: { readonly persistMs: number | null } | undefined } | null = null,
 ): string[] {
-  const { engine, cluster, environment } = experiment;
+  const { engine, cluster, environment, stretch } = experiment;
   const isWriteKnown =
     !isAtAny(SETTINGS.persist.path, omitted) &&
     (engine === 'simulation' || !isAtAny(SETTINGS.durability.path, omitted));
@@ -46,6 +47,7 @@ export function assumptionsInWords(
     ...(isWriteKnown ? [writeInWords(experiment, summary?.machine?.persistMs ?? null)] : []),
     ...switchesInWords(cluster, omitted),
     ...nonDefaults(others, omitted),
+    ...(typeof stretch === 'number' && stretch > 1 ? [`clocks ${stretch} × slower`] : []),
   ];
 }
 

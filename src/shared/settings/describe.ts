@@ -82,6 +82,18 @@ const OTHERS: readonly Description[] = [
     valueInWords: ({ fast }) => (fast === true ? 'on' : 'off'),
   },
   {
+    ...inFile,
+    label: 'Clocks',
+    about: 'Fast mode slows the clocks if the latency is low, so that the machine’s own delays count less.',
+    path: 'stretch',
+    speaksForItself: false,
+    belongsTo: ({ engine, kind }) => engine === 'processes' && kind === 'leader-crash',
+    isDefault: ({ stretch = 1 }) => stretch === 1,
+    read: ({ stretch = 1 }) => String(stretch),
+    valueInWords: ({ stretch = 1 }) =>
+      stretch === 1 ? 'full speed' : stretch === 'auto' ? 'slowed as needed' : `${stretch} × slower`,
+  },
+  {
     ...always,
     label: 'Seed',
     about: 'Determines all random values.',

@@ -105,3 +105,9 @@ function tooManyCells(axes: readonly SweepAxis[]): string | null {
     ? null
     : `${axes.map(({ values }) => values.length).join(' × ')} makes ${cells} cells: a sweep can have at most ${MAX_CELLS}`;
 }
+
+/** Returns a new fast sweep whose cells each choose their stretch, unless it states one. */
+export function withStretchPerCell(sweep: Sweep): Sweep {
+  const { fast, stretch = 'auto' } = sweep.base;
+  return fast === true ? { ...sweep, base: { ...sweep.base, stretch } } : sweep;
+}

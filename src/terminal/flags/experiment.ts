@@ -61,6 +61,15 @@ export const concurrency: Flag<'auto' | number | undefined> = describeDefault(
   }),
 );
 
+const stretch: Flag<Experiment['stretch']> = {
+  ...onOff(
+    'With --fast, slow the clocks if the latency is low, so that this machine’s own delays count less. All times are reported at full speed. --no-stretch turns this off',
+  ),
+  defaultInWords: 'on',
+  absent: undefined,
+  read: (texts) => (texts.at(-1) === 'true' ? 'auto' : 1),
+};
+
 /** `--election-timeout`: accepts a range, or with `--system` a single number for that system's timeout option. */
 const timeoutOrKey: SettingFlag = {
   ...CLUSTER_FLAGS.electionTimeout,
@@ -124,6 +133,7 @@ export const CELL_FLAGS = {
     fast: onOff(
       'Run many clusters at once, in one process per node. A crash drops the node’s instance instead of killing its process. Without --durability, writes are not flushed, and each is charged 1 ms or --persist',
     ),
+    stretch,
     concurrency,
     seed,
     name: text('<text>', 'Name of the result'),
@@ -157,6 +167,7 @@ export function experimentOf(
     trials,
     precision: wanted && within(trials ?? DEFAULT_MAX_TRIALS, wanted),
     ...(flags.fast === true && { fast: true }),
+    ...(flags.stretch && { stretch: flags.stretch }),
     concurrency: flags.concurrency,
     seed: flags.seed ?? defaultSeed(engine),
   });
@@ -176,10 +187,12 @@ export function overridden(
   adjust: (changed: Experiment) => Experiment,
 ): Experiment {
   const settings = withTimeout({ ...flags, system: base.system });
-  const { fast, ...changed } = adjust(withSettings(settings, base.system, base));
+  const { fast, stretch: stated, ...changed } = adjust(withSettings(settings, base.system, base));
+  const stretched = flags.stretch ?? (flags.fast === false ? undefined : stated);
   const given: Experiment = {
     ...changed,
     ...((flags.fast ?? fast) === true && { fast: true }),
+    ...(stretched && { stretch: stretched }),
     concurrency: flags.concurrency ?? base.concurrency,
     seed: flags.seed ?? base.seed,
   };
@@ -245,6 +258,7 @@ function remedyFor({ path }: z.core.$ZodIssue, given: Experiment): string[] {
   const { system, cluster } = given;
   const place = path.join('.');
   if (place === 'fast') return ['Remove --fast.'];
+  if (place === 'stretch') return given.fast === true ? [] : ['Add --fast.'];
   if (system === undefined) return [];
   if (place === 'system' || (place === SETTINGS.nodeTimeouts.path && whyNoMemberTimeouts(system) === null))
     return [`For a model of it, use raft-lab predict --system ${system}.`];

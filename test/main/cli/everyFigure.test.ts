@@ -49,9 +49,8 @@ const TRIED = {
   valueSize: ['200', '--load 50'],
 };
 /** The flags that choose how to run or report, and describe no cluster. */
-const NO_INPUTS = 'binary concurrency engine failIf fast json name out precision strict target trials'.split(
-  ' ',
-);
+const NO_INPUTS =
+  'binary concurrency engine failIf fast json name out precision stretch strict target trials'.split(' ');
 
 describe.each([
   // Ranges per node spare each prediction its recommendation.

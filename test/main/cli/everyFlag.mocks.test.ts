@@ -107,6 +107,7 @@ const VALUES = {
   seed: '99',
   stall: '900',
   stallsPerDay: '77',
+  stretch: null,
   strict: null,
   system: 'nats',
   target: '1%',

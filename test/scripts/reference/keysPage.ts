@@ -17,6 +17,8 @@ const DEFAULTS = {
 };
 /** Keys that neither a setting nor a flag describes. */
 const MEANINGS = {
+  stretch:
+    'How many times [slower the clocks run](measuring.md#slowed-clocks) in fast mode. By default (`auto`), Raft Lab chooses.',
   'cluster.electionTimeoutMinMs': 'Minimum election timeout. `electionTimeout: 150-300` sets both bounds.',
   'cluster.electionTimeoutMaxMs': 'Maximum election timeout.',
   'cluster.places.sites': 'The site of each node, starting with A. A list shorter than the cluster repeats.',

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { parseExperiment } from '../../../src/shared/sweep/experimentFile';
 import { summarise } from '../../../src/lab/trial/summary';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { poolsOf, wayOf } from '../../../src/shared/pools/pool';
@@ -31,5 +32,31 @@ it('a run whose own time cap changed its trials is not pooled with runs of anoth
     [['4'], 'kill, time cap 400 ms'],
     [['5'], 'kill, time cap 500 ms'],
     [['6'], 'kill, time cap 60000 ms'],
+  ]);
+});
+
+it('runs with other clocks are not pooled, and ranges with the lab’s own factors stay comparable', () => {
+  const fastRun = (seed, stretch, electionTimeoutMaxMs = 300) => ({
+    ...resultWith(seed, 30_000),
+    experiment: parseExperiment(
+      JSON.stringify({ seed, stretch, fast: true, cluster: { latency: 0.3, electionTimeoutMaxMs } }),
+      'test',
+    ),
+  });
+  const results = [
+    fastRun(1, 5),
+    fastRun(2, 5),
+    fastRun(3, undefined),
+    fastRun(4, 1),
+    fastRun(5, 2),
+    fastRun(6, 3, 600),
+    fastRun(7, undefined, 3000),
+  ];
+  expect(poolsOf(results, [], new Map()).map((pool) => [pool.ids, wayOf(pool)])).toEqual([
+    [['1', '2'], 'fast, no flush'],
+    [['3', '4'], 'fast, no flush, clocks not slowed'],
+    [['5'], 'fast, no flush, clocks 2 × slower'],
+    [['6'], 'fast, no flush'],
+    [['7'], 'fast, no flush'],
   ]);
 });

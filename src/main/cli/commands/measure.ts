@@ -9,6 +9,7 @@ import { crowdedRemark } from '../../../shared/experiment/concurrency';
 import type { MeasurementProgress } from '../../../shared/contract/measurement';
 import type { Experiment } from '../../../shared/experiment/experiment';
 import { settingsOf } from '../../../shared/experiment/liveSettings';
+import { withStretch } from '../../../shared/experiment/stretching';
 import { caveatsInWords } from '../../../shared/predict/caveatWords';
 import { instantWritesRemark } from '../printed/instantWrites';
 import { DEFAULT_MIN_TRIALS } from '../../../shared/experiment/precision';
@@ -68,12 +69,13 @@ export function defaultTrialsFor(rate: number | undefined): number | undefined {
 
 /** Measures an experiment, saves the run and prints its summary. Resolves to the exit code. */
 export async function measureAndPrint(
-  experiment: Experiment,
+  wanted: Experiment,
   flags: Values<typeof RESULT_FLAGS>,
   context: CliContext,
   isWriteStated: boolean,
 ): Promise<number> {
   const { json: asJson, out: folder, binary: program, failIf: limits, target: rate } = flags;
+  const experiment = withStretch(wanted);
   requireLeader(experiment);
   requireSystemFor(program, experiment);
   requireCheckable(flags, experiment);

@@ -10,6 +10,7 @@ import { hasLatencyLink } from '../../../shared/delays/places';
 import { placesInWords } from '../../../shared/delays/placesText';
 import { crashOf, type Experiment } from '../../../shared/experiment/experiment';
 import { trialsInWords } from '../../../shared/experiment/experimentKinds';
+import { stretchOf } from '../../../shared/experiment/stretching';
 import { addedDelayOf } from '../../../shared/predict/addedDelay';
 import type { RunAgreement } from '../../../shared/predict/agreement';
 import type { RateCaveats } from '../../../shared/predict/rateCaveats';
@@ -30,7 +31,8 @@ import { distributionLabel } from '../../../shared/delays/distribution';
 /**
  * Returns a run summary as the object that `--json` prints, with its keys in a fixed order. Optional results, such as
  * `spurious`, `rejoin`, `clients` and `safety`, appear if the summary has them. Passing the experiment adds
- * `wins` if the nodes differ, `addedDelay` if measured, and `fast`, `crash`, `durability` and `persist` in fast mode.
+ * `wins` if the nodes differ, `addedDelay` if measured, and `fast`, `crash`, `durability`, `persist` and `stretch` in
+ * fast mode.
  */
 export function summaryAsJson(summary: RunSummary, experiment: Experiment | null = null): object {
   const addedDelay = experiment && addedDelayOf(experiment, summary);
@@ -59,6 +61,7 @@ export function summaryAsJson(summary: RunSummary, experiment: Experiment | null
       crash: crashOf(experiment),
       durability: experiment.cluster.durability,
       persist: distributionLabel(experiment.environment.persist),
+      stretch: stretchOf(experiment).factor,
     }),
     ...(addedDelay && { addedDelay }),
     ...(summary.unfinished !== undefined && { unfinished: summary.unfinished }),

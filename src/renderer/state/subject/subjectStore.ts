@@ -13,6 +13,7 @@ import { useWatchStore } from '../diagnosis/watchStore';
 import { useSweepStore } from '../experiments/sweepStore';
 import { measurementOf, type Measurement } from '../measurement/measurement';
 import { useMeasurementStore } from '../measurement/measurementStore';
+import { unusualStretchInWords } from '../../../shared/experiment/stretching';
 import { methodOf } from '../../../shared/pools/method';
 import { asMeasured, isShown, whyNoSurvival } from '../measurement/options';
 import { usePreferencesStore } from '../preferences/preferencesStore';
@@ -82,7 +83,9 @@ export const useSubjectStore = defineStore('subject', () => {
   function isOwn({ experiment, elsewhere }: Pool): boolean {
     const options = asMeasured(measurement.options, tuning.system);
     const method = methodOf({ ...options, cluster: tuning.settings, concurrency: 1 }, options.flush);
-    return elsewhere === null && methodOf(experiment) === method;
+    return (
+      elsewhere === null && methodOf(experiment) === method && unusualStretchInWords(experiment) === null
+    );
   }
   /** Picks the pool to show: the selected one, else one from this machine, preferring the current method. */
   const answerAmong = (pools: readonly Pool[]): Pool | null =>
