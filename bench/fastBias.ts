@@ -55,9 +55,25 @@ export async function fastBias(): Promise<Figure[]> {
   }
 }
 
-function biasOf(what: string, rate: number, p50Ms: number, model: Measured): Figure[] {
+export function biasOf(
+  what: string,
+  rate: number,
+  p50Ms: number,
+  model: Measured,
+  most = { points: 0.5, percent: 1.5 },
+): Figure[] {
   return [
-    atMost(`${what}: split votes off by`, 100 * Math.abs(rate - model.splitVoteRate.value), 0.5, 'points'),
-    atMost(`${what}: median downtime off by`, 100 * Math.abs(p50Ms / model.downtimeMs.p50 - 1), 1.5, '%'),
+    atMost(
+      `${what}: split votes off by`,
+      100 * Math.abs(rate - model.splitVoteRate.value),
+      most.points,
+      'points',
+    ),
+    atMost(
+      `${what}: median downtime off by`,
+      100 * Math.abs(p50Ms / model.downtimeMs.p50 - 1),
+      most.percent,
+      '%',
+    ),
   ];
 }

@@ -13,8 +13,12 @@ const resultSchema = z.object({
   splitVoteRate: z.object({ value: z.number() }),
   downtimeMs: z.object({ p50: z.number() }),
   addedDelay: z.object({ meanMs: z.number() }).optional(),
+  stretch: z.number().optional(),
   runFolder: z.string(),
 });
+
+/** The error with which `execFile` reports a run that was stopped by Ctrl+C. */
+const stoppedSchema = z.object({ code: z.literal(130), stdout: z.string() });
 
 export type Measured = z.infer<typeof resultSchema> & {
   /** From the command's start to its end. */
@@ -27,13 +31,14 @@ export const perSecond = ({ trials, seconds }: Pick<Measured, 'trials' | 'second
   trials / seconds;
 
 export function inWords(measured: Measured): string {
-  const { trials, clean, splitVoteRate, downtimeMs, addedDelay } = measured;
+  const { trials, clean, splitVoteRate, downtimeMs, addedDelay, stretch = 1 } = measured;
   return [
     `${(100 * splitVoteRate.value).toFixed(2)}% of ${trials}`,
     `p50 ${downtimeMs.p50.toFixed(1)} ms`,
     `${((100 * clean) / trials).toFixed(1)}% clean`,
     `${addedDelay?.meanMs.toFixed(2) ?? 'n/a'} ms added`,
     `${perSecond(measured).toFixed(1)}/s`,
+    ...(stretch > 1 ? [`clocks ${stretch} × slower`] : []),
   ].join(', ');
 }
 
@@ -56,7 +61,7 @@ export async function measureCommand(
   root: string,
   flags: string,
   runsFolder: string,
-  env: NodeJS.ProcessEnv = {},
+  { env = {}, stopAfterMs }: { readonly env?: NodeJS.ProcessEnv; readonly stopAfterMs?: number } = {},
 ): Promise<Measured> {
   const words = [
     join(root, 'out/main/cli.js'),
@@ -68,6 +73,7 @@ export async function measureCommand(
   ];
   const startedMs = performance.now();
   const running = promisify(execFile)(process.execPath, words, { env: { ...process.env, ...env } });
+  const stopping = stopAfterMs && setTimeout(() => running.child.kill('SIGINT'), stopAfterMs);
   let peakMb: number | null = null;
   const sampling = setInterval(() => {
     residentMb(running.child.pid ?? 0).then(
@@ -76,7 +82,11 @@ export async function measureCommand(
     );
   }, 2000);
   try {
-    const { stdout } = await running;
+    const { stdout } = await running.catch((error: unknown) => {
+      const stopped = stoppedSchema.safeParse(error);
+      if (stopped.success) return stopped.data;
+      throw error;
+    });
     return {
       ...resultSchema.parse(JSON.parse(stdout)),
       seconds: (performance.now() - startedMs) / 1000,
@@ -84,6 +94,7 @@ export async function measureCommand(
     };
   } finally {
     clearInterval(sampling);
+    clearTimeout(stopping);
   }
 }
 
