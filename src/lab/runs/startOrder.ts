@@ -4,6 +4,7 @@ import type { Experiment } from '../../shared/experiment/experiment';
 import { KIND_TRAITS } from '../../shared/experiment/experimentKinds';
 import { settingsOf } from '../../shared/experiment/liveSettings';
 import { stretchOf, trialWaits } from '../../shared/experiment/stretching';
+import { electionMs } from '../../shared/experiment/trialCap';
 import type { FinishedTrial, TrialEnding } from '../trial/finishedTrial';
 import { GRACE_MS } from './grace';
 
@@ -29,7 +30,10 @@ export function leastTimeMs(experiment: Experiment): number {
   const timeoutMs = longestTimeoutMs(settingsOf(experiment));
   const { faultMs, commandMs } = trialWaits(experiment);
   // At full speed, the grace period leaves room for a second term and for these waits. A slowed trial must be given it.
-  const roomMs = stretch.factor > 1 ? Math.min(GRACE_MS, 3 * timeoutMs + faultMs + commandMs) : 0;
+  const roomMs =
+    stretch.factor > 1
+      ? Math.min(GRACE_MS, 3 * Math.max(timeoutMs, electionMs(experiment)) + faultMs + commandMs)
+      : 0;
   return stretch.realMs(Math.max(roomMs, (outageMs ?? 0) + 2 * timeoutMs));
 }
 

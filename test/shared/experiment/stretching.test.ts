@@ -75,8 +75,9 @@ describe('a slowed run', () => {
   });
 
   it('counts after a stop only the trials that had real time for two terms', () => {
-    expect(leastTimeMs(slowed)).toBe(5 * 3 * 300);
-    expect(leastTimeMs(fresh('latency: 0.3, clientLoadPerSecond: 2'))).toBe(5 * (3 * 300 + 500));
+    expect(leastTimeMs(slowed)).toBeCloseTo(5 * 3 * 303.2);
+    expect(leastTimeMs(fresh('latency: 0.3, clientLoadPerSecond: 2'))).toBeCloseTo(5 * (3 * 303.2 + 500));
+    expect(leastTimeMs(fresh('latency: 70', 'stretch: 4'))).toBe(4 * GRACE_MS);
     expect(leastTimeMs(plain)).toBeLessThan(GRACE_MS);
   });
 
