@@ -9,7 +9,7 @@ function sourceAfter(text: string): string | null {
   const captions = new Captions();
   let isCaption = false;
   for (const line of text.split('\n')) {
-    if (line === '') captions.isOpen = false;
+    if (line === '') captions.follow(line);
     else isCaption = captions.read(line, new Set(['alpha']));
   }
   return isCaption ? captions.source : null;

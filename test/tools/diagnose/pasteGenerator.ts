@@ -36,6 +36,22 @@ const JUNK = [
   (at) => ['stdout: ', 'Error: ', '[main] '][at % 3],
   (at) => (at % 7 === 3 ? '^C' : ''),
 ];
+/** Error pages that a proxy returns, as they continue the log line that quotes them. */
+const PAGES = [
+  ['<html>', '<head><title>502 Bad Gateway</title></head>', '<body>', 'nginx', '</body>', '</html>'],
+  [
+    '<!DOCTYPE html>',
+    '<style>',
+    '#header {',
+    '  width:',
+    '  100% ;',
+    '}',
+    '</style>',
+    '### Error ###',
+    '$ 0 due',
+  ],
+  ['<html><body>', '=== Access denied ===', 'Details:', '**Contact your administrator**', '</body></html>'],
+];
 const OMISSION = { text: '...', time: null };
 
 const each = (change) => (lines, paste) =>
@@ -48,6 +64,14 @@ const atSpaces = (text, width) =>
 
 /** Each shape changes one member's lines. A shape is applied after those above it. */
 const SHAPES = {
+  'one line late': (lines, { place }) => {
+    const at = Math.floor(place * (lines.length - 6)) + 1;
+    const few = lines.slice(at, at + 4);
+    // Lines with the same timestamp could not be put back in order.
+    const isDistinct = lines.filter(({ ms }) => Math.abs(ms - few[0]?.ms) < 1).length === 1;
+    const canMove = at > 0 && isDistinct && lines.slice(at, at + 5).every((line) => line.isDated);
+    return canMove ? lines.toSpliced(at, 4, ...few.slice(1), few[0]) : lines;
+  },
   'newest first': (lines) => lines.toReversed(),
   journal: each(
     (text, time, { member, program }) =>
@@ -68,6 +92,10 @@ const SHAPES = {
   'padded beyond the width': folded((text, width) =>
     atWidth(text, width).map((piece) => piece.padEnd(Number(width) + 2)),
   ),
+  'a quoted page': (lines, { place, page }) => {
+    const at = Math.floor(place * (lines.length - 1)) + 1;
+    return lines[at - 1] === OMISSION ? lines : lines.toSpliced(at, 0, ...page.map((text) => ({ text })));
+  },
   indented: each((text) => `    ${text}`),
   quoted: each((text) => `> ${text}`),
 };
@@ -105,12 +133,20 @@ export function pasteFor(seed: number) {
   const heading = isCaptioned ? caption : members.length > 1 || random() < 0.5 ? () => separator : null;
   const width = pick([80, 100, 120, 132, 160, 200, 70 + Math.floor(random() * 150)]);
   const program = { nats: 'nats-server', ovsdb: 'ovsdb-server' }[recording.system] ?? recording.system;
+  const [place, page] = [random(), pick(PAGES)];
+  // Wrapping is detected from the lines that follow full ones, so a page is not combined with it.
+  const mayHavePage = !shapes.some((name) => /wrapped|padded/.test(name));
+  shapes.push(...pick([['one line late'], mayHavePage ? ['a quoted page'] : [], [], []]));
+  shapes.sort((a, b) => Object.keys(SHAPES).indexOf(a) - Object.keys(SHAPES).indexOf(b));
   const textIn = (names) =>
     parts
       .flatMap(({ member, lines }) => [
         ...(heading === null ? [] : [heading(member)]),
         ...names
-          .reduce((shaped, name) => SHAPES[name](shaped, { member, program, width, junk }), lines)
+          .reduce(
+            (shaped, name) => SHAPES[name](shaped, { member, program, width, junk, place, page }),
+            lines,
+          )
           .map(({ text }) => text),
       ])
       .join('\n')

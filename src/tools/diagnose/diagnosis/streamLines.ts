@@ -50,6 +50,16 @@ export function linesOf(stream: LogStream, nearMs: number): StreamLines {
     const signs = line.signs ?? signsOf(stream.dialect, line.text, line.messageStart);
     return { kept: line, message: line.text.slice(line.messageStart), signs, atMs: latestMs };
   });
+  for (const [at, late] of lines.entries()) {
+    const ms = late.kept.time?.isWholeSecond === false ? msOf(late.kept.time) : null;
+    // A single late line returns to its place. Several in a row may begin the log of another member.
+    if (ms === null || ms >= late.atMs || (msOf(lines[at + 1]?.kept.time ?? null) ?? Infinity) < late.atMs)
+      continue;
+    let place = at;
+    while ((lines[place - 1]?.atMs ?? 0) > ms && lines[place - 1]?.kept.excerpt === late.kept.excerpt)
+      place -= 1;
+    lines.copyWithin(place + 1, place, at)[place] = { ...late, atMs: ms };
+  }
   const cuts = stream.cuts
     .map((ends) => (isReversed ? ends.toReversed() : ends).flatMap((time) => msOf(time) ?? []))
     .flatMap(([a = 0, b = a]) => (b > a ? { fromMs: a, toMs: b } : []));

@@ -12,20 +12,24 @@ export interface Part extends StreamLines {
   readonly isMixed: boolean;
 }
 
+const ROLE_LINE = / became |entering \w+ state|leader for|metadata leader/i;
+
 type Self = Extract<Sign, { type: 'self' }>;
 
 /** Splits a stream by the member that wrote each line, as for logs that were pasted one after another. */
 export function partsOf(whole: StreamLines, aliases: Aliases): Part[] {
-  const { stream, lines } = whole;
+  const [{ stream }, lines] = [whole, inOrder(whole.lines, aliases)];
   const streamName = `\0${stream.source} in ${stream.file}`.replace('\0 in ', '\0');
   const runs = runsOf(lines);
-  // In an unnamed log, a caption or a step back in time may begin the log of another member.
+  // In an unnamed log, a caption or a remaining step back in time may begin the log of another member.
   const hasStepBack = runs.some((run, at) => stepsBack(runs[at - 1]?.at(-1), run[0]));
   const isJoined =
     stream.source === '' &&
     (hasStepBack || stream.hasCaptions || (whole.cuts.length > 0 && namesItself(lines, aliases)));
   if (!isJoined && !hasSeveralWriters(lines, aliases))
-    return [{ ...whole, writer: joinWriters(lines, aliases) ?? streamName, isShared: false, isMixed: false }];
+    return [
+      { ...whole, lines, writer: joinWriters(lines, aliases) ?? streamName, isShared: false, isMixed: false },
+    ];
   const part = (own: readonly ReadLine[], writer: string, isMixed: boolean): Part => {
     const span = whole.span === null ? null : { fromMs: own[0]?.atMs ?? 0, toMs: own.at(-1)?.atMs ?? 0 };
     const cuts = whole.cuts.filter(
@@ -50,6 +54,29 @@ export function partsOf(whole: StreamLines, aliases: Aliases): Part[] {
     }
   }
   return parts;
+}
+
+/**
+ * Sorts the lines around each step back in time that shows no other member. Such evidence is a second writer, a mark
+ * of omission, or two sequences of lines from the same time. A single line out of order is none.
+ */
+function inOrder(lines: readonly ReadLine[], aliases: Aliases): ReadLine[] {
+  const overlaps = (a: readonly ReadLine[], b: readonly ReadLine[]): boolean =>
+    a.filter(({ atMs }) => atMs >= (b[0]?.atMs ?? 0) && atMs <= (b.at(-1)?.atMs ?? 0)).length > 1;
+  const groups = splitWhere(
+    splitWhere(lines, (a, b) => a.kept.excerpt !== b.kept.excerpt || stepsBack(a, b)),
+    (a, b) => a[0]?.kept.excerpt !== b[0]?.kept.excerpt || (overlaps(a, b) && overlaps(b, a)),
+  );
+  return groups.flatMap((runs) => {
+    const own = runs.flat();
+    const isOfSeveral = runs.length > 1 && (hasSeveralWriters(own, aliases) || namesItself(own, aliases));
+    return isOfSeveral ? own : own.sort((a, b) => a.atMs - b.atMs);
+  });
+}
+
+function splitWhere<T>(items: readonly T[], splits: (last: T, next: T) => boolean): T[][] {
+  const starts = items.flatMap((item, at) => (at === 0 || splits(items[at - 1] ?? item, item) ? at : []));
+  return starts.map((start, place) => items.slice(start, starts[place + 1]));
 }
 
 function selvesIn({ signs }: ReadLine): Self[] {
@@ -88,21 +115,13 @@ function joinWriters(lines: readonly ReadLine[], aliases: Aliases): string | und
 
 /** Splits the lines into runs wherever time steps back, lines were omitted or a process starts. */
 function runsOf(lines: readonly ReadLine[]): ReadLine[][] {
-  const runs: ReadLine[][] = [];
-  let run: ReadLine[] = [];
+  // A startup logs several start messages, and lasts until the first message about a Raft role.
+  const isStart = ({ signs }: ReadLine): boolean => signs.some(({ type }) => type === 'started');
   let isStarting = false;
-  for (const line of lines) {
-    const isStart = line.signs.some(({ type }) => type === 'started');
-    const last = run.at(-1);
-    if (last?.kept.excerpt !== line.kept.excerpt || stepsBack(last, line) || (isStart && !isStarting))
-      runs.push((run = []));
-    // A startup logs several start messages, and lasts until the first message about a Raft role.
-    isStarting =
-      isStart ||
-      (isStarting && !/ became |entering \w+ state|leader for|metadata leader/i.test(line.message));
-    run.push(line);
-  }
-  return runs;
+  return splitWhere(lines, (last, line) => {
+    isStarting = isStart(last) || (isStarting && !ROLE_LINE.test(last.message));
+    return last.kept.excerpt !== line.kept.excerpt || stepsBack(last, line) || (isStart(line) && !isStarting);
+  });
 }
 
 function stepsBack(last: ReadLine | undefined, next: ReadLine | undefined): boolean {

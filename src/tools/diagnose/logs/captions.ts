@@ -11,6 +11,7 @@ const NUMBERED =
   /\b(node|server|member|host|master|instance|replica|follower|etcd) #?(\d{1,3}|[a-z])(?![\w.])/i;
 const FILLER = /^(?:the|logs?|of|from|on|for|and|here|is|output|node|server|member|host|pod|container|)$/i;
 const ROLE = /^(?:(?:old|new|former)-)?(?:leader|follower)$/i;
+const PAGE = /<(?:!doctype|\/?html|head|body|style|script|title|meta)\b/i;
 const MAX_CAPTION = 300;
 
 /** Follows the headings and shell commands that say whose log a paste continues with. */
@@ -18,19 +19,29 @@ export class Captions {
   /** The source of the next log line, or "" if no caption names it. */
   source = '';
   /** True if no log line has followed the last caption, so that a further caption is about the same log. */
-  isOpen = false;
+  #isOpen = false;
+  /** The last line that can begin or end a quoted web page, whose styles and text can look like captions. */
+  #lastLine = '';
   #heading = '';
+
+  follow(logLine: string): void {
+    [this.#isOpen, this.#lastLine] = [false, logLine];
+  }
 
   /** Reads a line that is no log line, and returns whether it is a caption. */
   read(line: string, used: UsedNames): boolean {
-    if (line.length > MAX_CAPTION || isOmission(line)) return false;
+    if (PAGE.test(line)) this.#lastLine = line;
+    if (line.length > MAX_CAPTION || isOmission(line) || /[{};]\s*$/.test(line)) return false;
     const command = sourceOfCommand(line, used);
     const heading = command === null ? headingIn(line, used) : null;
-    if (heading !== null) this.source = this.#heading = heading || (this.isOpen ? this.source : '');
+    // A page may be cut short, so a caption that names a server still counts.
+    const isInPage = PAGE.test(this.#lastLine) && !/<\/html>/i.test(this.#lastLine);
+    if (isInPage && (!(command ?? heading) || /<[\w/]/.test(line))) return false;
+    if (heading !== null) this.source = this.#heading = heading || (this.#isOpen ? this.source : '');
     else if (command === null) return false;
     else if (command === '' || command === this.#heading) this.source = this.#heading;
-    else this.source = this.isOpen && this.#heading !== '' ? `${command}@${this.#heading}` : command;
-    return (this.isOpen = true);
+    else this.source = this.#isOpen && this.#heading !== '' ? `${command}@${this.#heading}` : command;
+    return (this.#isOpen = true);
   }
 }
 

@@ -170,7 +170,7 @@ class Streams {
     if (words !== null) this.#addLastWords({ text, line, words });
     else if (parsed !== null) {
       this.#streamOf(this.#sourceOf(parsed.text, parsed.start), parsed.dialect).add(parsed, line);
-      this.#captions.isOpen = false;
+      this.#captions.follow(text);
       if (this.#waiting.length > 0)
         for (const waiting of this.#waiting.splice(0)) this.#addLastWords(waiting, false);
     } else if (this.#captions.read(text, this.#sources.used))

@@ -162,6 +162,7 @@ function mayContinue(record: string, next: string): boolean {
   )
     return true;
   if (next.trim() === '' || OPENING.test(next) || isOmission(next.trimEnd())) return false;
+  if (/^[>\s]*<(?:!doctype|html)/i.test(next)) return false;
   // A single word can be a caption, but is more often the end of the line.
   if (!/^[\w.-]+ *$/.test(next) && new Captions().read(next.trimEnd(), new Set())) return false;
   if (JSON_START.test(record)) return isOpenJson(record);
