@@ -6,6 +6,7 @@ import {
   incidentsOf,
   isHandover,
   lacksLogs,
+  lacksMajority,
   lastingComplaint,
   lengthsInWords,
   logsReport,
@@ -115,7 +116,8 @@ function complaintInHeadline(findings: Findings): string[] {
 const MOST_GROUPS_NAMED = 3;
 
 /** Returns clauses on unreachable members and other Raft groups. None starts with a name, so capitalizing is safe. */
-function otherTroubleInWords({ unreachable, unresolved, otherGroups }: Findings): string[] {
+function otherTroubleInWords(findings: Findings): string[] {
+  const { unreachable, unresolved, otherGroups } = findings;
   const names = unreachable.map(({ member }) => member);
   const total = otherGroups.reduce((sum, { elections }) => sum + elections, 0);
   const afterStall = otherGroups.reduce((sum, group) => sum + group.afterStall, 0);
@@ -129,7 +131,9 @@ function otherTroubleInWords({ unreachable, unresolved, otherGroups }: Findings)
   return [
     ...(names.length === 0 || unresolved?.account
       ? []
-      : [`the ${names.length === 1 ? 'member' : 'members'} ${inSeries(names)} could not be reached`]),
+      : [
+          `the ${names.length === 1 ? 'member' : 'members'} ${inSeries(names)} could not be reached${lacksMajority(findings) ? ', so the majority is missing' : ''}`,
+        ]),
     ...(total === 0
       ? []
       : [`${plural(total, 'election')} of a stream or consumer leader (${groups})${stalled}`]),

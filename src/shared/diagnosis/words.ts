@@ -1,4 +1,5 @@
 import { capitalised, count, duration, inSeries, plural, rangeInWords, UNKNOWN } from '../basics/format';
+import { majorityOf } from '../basics/ids';
 import { plainLine } from '../basics/plainLine';
 import { NO_LOST_HEARTBEAT } from '../predict/adviceFigures';
 import { SYSTEMS } from '../systems';
@@ -91,6 +92,18 @@ export function otherStallsInWords({ stalls, elections }: Findings): string | nu
 export function lacksLogs({ members, clusterSize }: Findings): boolean {
   const present = members.filter(({ isRemoved }) => isRemoved !== true);
   return present.filter(({ hasLog }) => hasLog).length < (clusterSize ?? Math.max(2, present.length));
+}
+
+/** The longest time between two reports on a peer that stays unreachable. etcd probes every 5 s. */
+const REPORT_INTERVAL_MS = 15_000;
+
+/** Whether so many members are unreachable at once that no majority remains. An unknown size is taken to be three. */
+export function lacksMajority({ unreachable, members, clusterSize, elections }: Findings): boolean {
+  const present = members.filter(({ isRemoved }) => isRemoved !== true).length;
+  const voters = clusterSize ?? Math.max(3, present, unreachable.length + 1);
+  const reportsMs = unreachable.map(({ evidence }) => evidence[0]?.atMs ?? 0);
+  const sinceMs = Math.max(Math.max(...reportsMs) - REPORT_INTERVAL_MS, elections.at(-1)?.atMs ?? 0);
+  return voters - reportsMs.filter((ms) => ms >= sinceMs).length < majorityOf(voters);
 }
 
 /** Groups non-startup elections by cause, with slow disks and handovers apart. Largest first, unexplained last. */

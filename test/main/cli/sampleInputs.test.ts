@@ -28,6 +28,7 @@ const SETS = [
   'members',
   'production',
   'networks',
+  'first-steps',
 ];
 const CASES = SETS.flatMap((set) => {
   const cases = z.array(sampleCase).parse(JSON.parse(readFileSync(fixturePath(`${set}/cases.json`), 'utf8')));

@@ -145,8 +145,9 @@ describe('a cause stated in the logs', () => {
 describe('a log message that matches no rule', () => {
   const odd = (place) => nomad(place, 'ERROR', `nomad.fsm: widget ${place} is \x1b]0;x\x07out of tune`);
 
-  it('replaces the default remedy if it dominates, and is printed without control characters', async () => {
-    const diagnosis = await diagnosed({ log: lines(30, odd) + nomad(30, 'WARN', TIMEOUT) });
+  it('replaces the default remedy if it begins with the loss, and is printed without control characters', async () => {
+    const calm = nomad(-600, 'INFO', 'nomad: serf: EventMemberJoin: srv-2.global 192.0.2.2');
+    const diagnosis = await diagnosed({ log: calm + lines(30, odd) + nomad(30, 'WARN', TIMEOUT) });
     expect(headlineOf(diagnosis)).toMatch(/“widget \* is .*of tune” \(30 lines\)/);
     expect(diagnosis.remedy.headline).toMatch(/has no rule/);
     expect(diagnosisAsText(diagnosis, { all: false, columns: 200, offersReplay: false })).not.toContain(

@@ -153,7 +153,13 @@ function* aboutSentences(paste, findings) {
   }
 }
 
-function* aboutLoss({ recording }, { unresolved }) {
+function* aboutLoss({ recording }, findings) {
+  const { unresolved } = findings;
+  const mayLackMajority =
+    MAJORITY_DOWN.includes(recording.name) ||
+    /partition|stall|mixed|causes/.test(`${recording.name} ${recording.cause}`);
+  if (!mayLackMajority && /majority is missing/.test(headlineOf(findings)))
+    yield 'quorum: the majority is missing';
   if (unresolved === null) return;
   const causes = [recording.cause, ...recording.wins.map(({ cause }) => cause)];
   if (recording.name === 'etcd-quorum-lost-no-winner') causes.push('crash');

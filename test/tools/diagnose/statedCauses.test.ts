@@ -49,6 +49,7 @@ const MESSAGES: Readonly<Record<string, readonly string[]>> = {
     'failed to reconcile: error="need at least one voter in configuration: {[]}"',
     'this server is a not a member of the etcd cluster. Found [m1=https://192.0.2.1:2380], expect: m1=https://192.0.2.9:2380',
   ],
+  unformed: ['no known peers, aborting election'],
   unlisted: ['not part of stable configuration, aborting election'],
   'cluster-id': [`request cluster ID mismatch (got ${ID} want cdf818194e3a8c32)`],
   'member-id': [
@@ -274,6 +275,10 @@ const MESSAGES: Readonly<Record<string, readonly string[]>> = {
     'ssl:192.0.2.2:6643: receive error: Input/output error',
   ],
   routine: [
+    'Check is now critical: check=service:web',
+    "Check 'service:web' is now critical",
+    'Check missed TTL, is now critical: check=service:web',
+    'unable to parse link speed: path=/sys/class/net/lo/speed',
     'established TCP streaming connection with remote peer',
     'closed an existing TCP streaming connection with peer 8e9e05c52164694d (stream Message writer)',
     'alarm disarmed","alarm":"NOSPACE"}',
@@ -401,6 +406,8 @@ describe('on recorded logs, the matcher for stated causes', () => {
       const expected = ['refused'];
       if (name.includes('removed')) expected.push('removed', 'removed-self');
       if (name.startsWith('vault')) expected.push('unjoined');
+      // Servers warn of having no peers until they are bootstrapped.
+      if (/^(?:consul|nomad)/.test(name)) expected.push('unformed');
       // Nomad's servers try to join peers that have not started yet.
       if (name.startsWith('nomad')) expected.push('other-connection');
       const faults = causesIn(Object.values(logs)).filter((cause) => cause?.harms !== 'none');

@@ -4,6 +4,8 @@ import { STATED_CAUSES } from '../logs/statedCauses';
 import { howToGetPreVote, offersPreVote } from '../systemTraits';
 import type { Cluster } from './episode';
 
+export const NO_MAJORITY = 'No timeout helps while a majority is missing.';
+
 export function diskRemedy(members: string, syncsMs: readonly number[]): string {
   return `Fix the disk of ${members}: writes wait for an fsync of ${lengthsInWords(syncsMs)} at any timeout. Put the Raft log on a faster or dedicated disk, and look for backups and other heavy I/O.`;
 }

@@ -47,9 +47,9 @@ export class ClusterSize {
 
   #seenBy(ms: number): number {
     const since = this.#statements[placeAfter(this.#statements, ms) - 1]?.atMs ?? -Infinity;
-    const wasReplaced = ({ isRemoved, log }: Member): boolean =>
-      isRemoved === true || (log?.span?.toMs ?? Infinity) < since;
-    return this.#members.filter((member) => member.sinceMs <= ms && !wasReplaced(member)).length;
+    const hasNoVote = ({ isRemoved, log, isLearnerAt }: Member): boolean =>
+      isRemoved === true || isLearnerAt(ms) || (log?.span?.toMs ?? Infinity) < since;
+    return this.#members.filter((member) => member.sinceMs <= ms && !hasNoVote(member)).length;
   }
 }
 

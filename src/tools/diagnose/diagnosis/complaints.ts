@@ -8,6 +8,7 @@ import { isStranded } from './addresses';
 import type { ClockOffset } from './clocks';
 import { is } from './events';
 import { eventsBetween, spanOf, type Member } from './member';
+import { hasRaftLines } from './notes';
 import { inYearNear } from './streamLines';
 import { namesOfStream } from './streamNames';
 
@@ -23,6 +24,8 @@ const DOMINANT_SHARE = 0.3;
 const FEWEST_REPEATS = 3;
 const FEWEST_SYMPTOMS = 25;
 const FAILED_CALL = /^failed to (?!contact)|rror|could not connect/i;
+/** Matches a message about Raft, its storage or its peers, which may therefore concern any election. */
+const ABOUT_RAFT = /raft|\bpeers?\b|leader|quorum|\bwal\b|"caller": ?"(?:etcdserver|membership)/i;
 const ROLES: readonly Complaint['role'][] = ['fatal', 'explains', 'lasts', 'precedes', 'frequent'];
 
 /** A leaderless period, from the first sign that a leader was lost until the next leader won. */
@@ -38,6 +41,8 @@ interface MemberBurst extends Period {
   readonly peers: readonly (readonly [name: string, lastMs: number])[];
   /** True if the warnings follow from a peer that was unreachable for another reason. */
   readonly isConsequence: boolean;
+  /** True if the warnings name only learners, which cannot cost a majority. */
+  readonly isOfLearners?: boolean;
   /** A sentence to put before the remedy. */
   readonly detail?: string;
 }
@@ -66,7 +71,8 @@ export class Complaints {
   readonly #system: LoggedSystem;
   readonly #groups = new Map<string, Group>();
   readonly #names = new Map<string, string>();
-  readonly #endsMs = new Map<string, number>();
+  readonly #spans = new Map<string, Period>();
+  readonly #members: readonly Member[];
 
   constructor(
     system: LoggedSystem,
@@ -74,7 +80,7 @@ export class Complaints {
     members: readonly Member[],
     clocks: { readonly offsets: readonly ClockOffset[]; readonly nearMs: number },
   ) {
-    this.#system = system;
+    [this.#system, this.#members] = [system, members];
     const writers = new Map<KeptLine, Member>();
     for (const { member, line, sign, peer } of members.flatMap(({ log }) => log?.events ?? [])) {
       writers.set(line, member);
@@ -88,8 +94,11 @@ export class Complaints {
       const names = own.map((member) => member.name);
       const name = inSeries(names, 'or') || (namesOfStream(stream)[0] ?? stream.file);
       const endsMs = [stream.firstTime, stream.lastTime].map((time) => msOf(time?.ms ?? 0));
-      this.#endsMs.set(name, Math.max(this.#endsMs.get(name) ?? 0, ...endsMs));
-      for (const counted of stream.complaints.patterns) this.#add(counted, name, own, stream.file, msOf);
+      const { fromMs = Infinity, toMs = 0 } = this.#spans.get(name) ?? {};
+      this.#spans.set(name, { fromMs: Math.min(fromMs, ...endsMs), toMs: Math.max(toMs, ...endsMs) });
+      for (const counted of stream.complaints.patterns)
+        if (counted.cause?.id !== 'unformed' || staysUnformed(counted, stream, own, msOf))
+          this.#add(counted, name, own, stream.file, msOf);
     }
     for (const member of members) if (member.log?.move && isStranded(member, members)) this.#addMove(member);
   }
@@ -124,7 +133,7 @@ export class Complaints {
     const isTimely = (burst: MemberBurst): boolean =>
       (isLasting === true || burst.fromMs >= fromMs - LEAD_MS) &&
       burst.fromMs <= latestMs &&
-      !burst.isConsequence &&
+      !(burst.isConsequence || burst.isOfLearners) &&
       burst.toMs >= fromMs - RETRY_MS &&
       burst.member === (member ?? burst.member);
     const timely = [...this.#groups.values()].filter(
@@ -150,9 +159,9 @@ export class Complaints {
     const isNoise = ({ cause }: Group): boolean => cause?.harms === 'none';
     const sum = (some: readonly Group[]): number => some.reduce((lines, group) => lines + countOf(group), 0);
     const [total, unusual] = [sum(groups), sum(groups.filter((group) => !isNoise(group)))];
-    const isCurrent = ({ member, fromMs, toMs, isConsequence }: MemberBurst): boolean => {
-      if (isConsequence) return false;
-      const endMs = this.#endsMs.get(member) ?? 0;
+    const isCurrent = ({ member, fromMs, toMs, isConsequence, isOfLearners }: MemberBurst): boolean => {
+      if (isConsequence || (isOfLearners && troubles.length > 0)) return false;
+      const endMs = this.#spans.get(member)?.toMs ?? 0;
       return (
         (toMs >= endMs - RETRY_MS && toMs >= Math.min(endMs, lastWinMs + NEARBY_WIN_MS)) ||
         troubles.some((trouble) => fromMs <= trouble.toMs && toMs >= trouble.fromMs - RETRY_MS)
@@ -179,12 +188,14 @@ export class Complaints {
       const isChronic =
         troubles.length > 0 &&
         troubles.every(({ fromMs, isLasting }) => isLasting !== true && beganMs < fromMs - LEAD_MS);
-      // A member logs only once that it is leaving or unlisted, so that message stays current until the next election.
+      // A member logs these faults only once, so they stay current until the next election.
       const goesOn = bursts.some(
         (burst) =>
-          isCurrent(burst) || (/^(?:leaving|unlisted)$/.test(cause?.id ?? '') && burst.toMs > lastWinMs),
+          isCurrent(burst) ||
+          (/^(?:leaving|unlisted|unformed)$/.test(cause?.id ?? '') && burst.toMs > lastWinMs),
       );
-      if (isNotable && goesOn && (cause?.harms === 'elections' || !isChronic)) return 'lasts';
+      const isRelevant = cause !== undefined || this.#isTied(group, beganMs, troubles);
+      if (isNotable && goesOn && isRelevant && (cause?.harms === 'elections' || !isChronic)) return 'lasts';
       if (cause?.harms !== 'service' && precedes) return 'precedes';
       return dominates(total) || (cause !== undefined && isNotable && cause.id !== 'refused')
         ? 'frequent'
@@ -210,6 +221,16 @@ export class Complaints {
       .flatMap(({ group, role }) => this.#complaint(group, role, group.bursts.filter(isCurrent)));
   }
 
+  /** Whether a message without a rule is about Raft, is all that the logs show, or was new when a leader was lost. */
+  #isTied({ parts }: Group, beganMs: number, troubles: readonly Period[]): boolean {
+    if (parts.some(({ example }) => ABOUT_RAFT.test(example.text)) || !hasRaftLines(this.#members))
+      return true;
+    const isNew = parts.some(({ member }) => (this.#spans.get(member)?.fromMs ?? 0) < beganMs - RETRY_MS);
+    return (
+      isNew && troubles.some(({ fromMs }) => beganMs >= fromMs - LEAD_MS && beganMs <= fromMs + RETRY_MS)
+    );
+  }
+
   #add(
     counted: PatternCount,
     member: string,
@@ -228,10 +249,10 @@ export class Complaints {
     for (const logged of bursts) {
       const peers = [...(logged.peers ?? [])].map(([name, ms]) => [name, msOf(ms)] as const);
       const burst = { member, peers, fromMs: msOf(logged.fromMs), toMs: msOf(logged.toMs) };
-      group.bursts.push({
-        ...burst,
-        isConsequence: writers.some((one) => followsLostPeer(cause, one, burst)),
-      });
+      const voters = peers.filter(([name, ms]) => !writers[0]?.isLearnerAt(ms, name));
+      const isConsequence = writers.some((one) => followsLostPeer(cause, one, burst));
+      const isOfLearners = voters.length === 0 && peers.length > 0;
+      group.bursts.push({ ...burst, peers: isOfLearners ? peers : voters, isConsequence, isOfLearners });
     }
   }
 
@@ -307,6 +328,25 @@ function followsLostPeer(cause: Group['cause'], writer: Member, { fromMs, toMs, 
       lost.add(sign.peer);
   }
   return lost.size > 0 && ids.every((id) => lost.has(id));
+}
+
+/** Whether a server still had no peers when its log ended. Every server warns of that while it waits to be bootstrapped. */
+function staysUnformed(
+  { bursts }: PatternCount,
+  { complaints, lastTime }: LogStream,
+  writers: readonly Member[],
+  msOf: (ms: number) => number,
+): boolean {
+  const warnedMs = bursts.at(-1)?.toMs ?? 0;
+  const lastMs = (words: RegExp): number =>
+    Math.max(
+      ...complaints.patterns.map((one) => (words.test(one.pattern) ? (one.bursts.at(-1)?.toMs ?? 0) : -1)),
+    );
+  const later = writers.flatMap((writer) => eventsBetween(writer, msOf(warnedMs), Infinity));
+  const hasPeers = later.some(({ sign }) => /^(?:fact|won|follows|voters)$/.test(sign.type));
+  // Followers of Nomad and Vault log no leader, but warn as they first receive its log, and stop missing it.
+  const isMissed = lastMs(/no (?:cluster |known )?(?:leader|peers)/i) >= (lastTime?.ms ?? 0) - LEAD_MS;
+  return !hasPeers && isMissed && lastMs(/get previous log/i) < warnedMs;
 }
 
 const breaksElections = (cause: Group['cause']): boolean =>

@@ -79,7 +79,9 @@ export class Episode {
   }
 
   get followers(): Member[] {
-    return this.cluster.members.filter((member) => member !== this.oldLeader);
+    return this.cluster.members.filter(
+      (member) => member !== this.oldLeader && !member.isLearnerAt(this.atMs),
+    );
   }
 
   /** Returns a member's events between learning of the previous leader and learning of the new one. */

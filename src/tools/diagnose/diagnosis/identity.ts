@@ -2,6 +2,7 @@ import { TRAITS } from '../systemTraits';
 import { Aliases, isAnonymous, kindsOf, type AliasGroup } from './aliases';
 import { NEARBY_MS } from './episode';
 import { groupBy } from './groupBy';
+import { placeAfter } from './member';
 import { mentionsIn, type Mention } from './mentions';
 import { DISORDER_MS, type StreamLines } from './streamLines';
 import { namesOfStream } from './streamNames';
@@ -19,6 +20,7 @@ export class Identity {
   /** For each log, the aliases that cannot be its writer's. */
   readonly #others: ReadonlyMap<Part, readonly string[]>;
   readonly #parts: readonly Part[];
+  readonly #roles = new Map<AliasGroup, { readonly atMs: number; readonly isLearner: boolean }[]>();
 
   constructor(streams: readonly StreamLines[]) {
     const aliases = this.#aliases;
@@ -42,10 +44,22 @@ export class Identity {
     this.#joinByStreamName();
     this.#joinLeaders();
     this.#joinLostLeaders();
+    for (const { signs, atMs } of streams.flatMap(({ lines }) => lines).sort((a, b) => a.atMs - b.atMs))
+      for (const { alias, isLearner, isHint } of signs.filter((sign) => sign.type === 'role')) {
+        const known = this.#roles.get(this.of(alias)) ?? [];
+        if (known.length === 0 || !isHint) known.push({ atMs, isLearner });
+        this.#roles.set(this.of(alias), known);
+      }
   }
 
   of(alias: string): AliasGroup {
     return this.#aliases.of(alias);
+  }
+
+  /** Whether the last line on a server's role by `ms`, or else the first, gives it no vote. */
+  isLearnerAt(group: AliasGroup, ms: number): boolean {
+    const all = this.#roles.get(group) ?? [];
+    return all[Math.max(0, placeAfter(all, ms) - 1)]?.isLearner === true;
   }
 
   /** The logs of each server that has any. */

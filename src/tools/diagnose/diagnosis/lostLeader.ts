@@ -3,14 +3,22 @@ import { majorityOf } from '../../../shared/basics/ids';
 import { CAUSES, type Cause } from '../../../shared/diagnosis/findings';
 import { MANUALS } from '../logs/recovery';
 import { byRejections, hasAnswered, isAloneSinceRestart, isRefusalForLeader, REJECTED } from './answers';
-import { awayRemedy, crashRemedy, diskRemedy, downRemedy, pauseRemedy, preVoteCheck } from './checks';
+import {
+  awayRemedy,
+  crashRemedy,
+  diskRemedy,
+  downRemedy,
+  NO_MAJORITY,
+  pauseRemedy,
+  preVoteCheck,
+} from './checks';
 import { NEARBY_MS, SLACK_MS, type Cluster } from './episode';
 import { HANDOVER_LEAD_MS, hasTimedOut } from './handover';
 import { is, isTimeout, reportsIn } from './events';
 import { eventsBetween, isCompleteSince, mayHaveLog, type LogEvent, type Member } from './member';
 import { outageOf, unbrokenMs } from './outage';
 import { churnIn, isJump, jumpIn } from './termChurn';
-import { byPeer, failuresInWords, isRefused, isSilent } from './unreachable';
+import { byPeer, failuresInWords, isRefused, isSilent, type PeerReports } from './unreachable';
 import { ANY_FAULT, ENDED, PLANNED, type Loss, type Trouble } from './verdict';
 
 /** Shortest stall that is blamed for a leader loss: slightly less than the shortest default election timeout. */
@@ -22,6 +30,7 @@ const HANDOVER = {
   candidates: PLANNED,
   wouldDecide: 'No change is needed: a handover is planned.',
 };
+const ABSENT = 'failed requests to a peer';
 const NETWORK_OR_STALL: readonly Cause[] = ['partition', 'leader-stall', 'follower-stall'];
 
 /**
@@ -38,7 +47,10 @@ export function lossIn(cluster: Cluster, troubles: readonly Trouble[], untilMs: 
     troubles.flatMap((trouble) => byRejections(cluster, trouble, untilMs) ?? [])[0] ??
     byTimeouts(cluster, troubles, untilMs);
   if (untilMs < Infinity) return found;
-  const loss = found.outageMs === undefined ? withOutage(cluster, troubles, found) : found;
+  const loss =
+    found.outageMs === undefined
+      ? withOutage(cluster, troubles, withAbsent(cluster, troubles, found))
+      : found;
   const moved = troubles.some(isAloneSinceRestart)
     ? ` If the others are running, their addresses may have changed in a restart: restore them, or ${MANUALS[cluster.system].recover}.`
     : '';
@@ -46,6 +58,14 @@ export function lossIn(cluster: Cluster, troubles: readonly Trouble[], untilMs: 
   const isVague = churn !== null && loss.what === null && leader === undefined;
   const summary = [isVague ? null : loss.summary, churn].filter(Boolean).join('; ');
   return { ...loss, summary, wouldDecide: loss.wouldDecide + moved };
+}
+
+/** Replaces a vague explanation by the peers that failed the requests of a member's repeated elections, if any did. */
+function withAbsent(cluster: Cluster, troubles: readonly Trouble[], loss: Loss): Loss {
+  const reports = absentPeers(cluster, troubles, Infinity)?.reports.filter(([, own]) => own.length > 1) ?? [];
+  if (loss.what !== null || reports.length === 0) return loss;
+  const summary = `the ${reports.length > 1 ? 'members' : 'member'} ${failuresInWords(reports)}`;
+  return { ...loss, summary, what: ABSENT, wouldDecide: absentStep(cluster, reports, false) };
 }
 
 /** Puts the longest lasting time without a leader before the explanation, or in the place of a vague one. */
@@ -57,24 +77,23 @@ function withOutage({ system }: Cluster, troubles: readonly Trouble[], loss: Los
   const { since, ms: outageMs, summary } = outage;
   const { candidates, evidence = [] } = loss;
   const lost = troubles.find(({ member }) => member === since.member)?.events.findLast(is('leaderLost'));
-  const check = `Check that a majority of the members is running, and that ${since.member.name} can reach them over the network. No timeout helps while a majority is missing.`;
+  const check = `Check that a majority of the members is running, and that ${since.member.name} can reach them over the network. ${NO_MAJORITY}`;
   return {
     ...(loss.reportedBy && { reportedBy: loss.reportedBy }),
     summary: loss.what === null ? summary : `${summary}; ${loss.summary}`,
     what: loss.what ?? 'a long time without a majority',
     candidates: CAUSES.filter((cause) => ANY_FAULT.includes(cause) || candidates.includes(cause)),
-    wouldDecide: loss.what === REJECTED ? loss.wouldDecide : check,
+    wouldDecide:
+      loss.what === REJECTED
+        ? loss.wouldDecide
+        : `${loss.what === ABSENT ? `${loss.wouldDecide} ` : ''}${check}`,
     outageMs,
     evidence: [...evidence, since, lost],
   };
 }
 
-/** Returns a loss of quorum if so many peers stayed unreachable that no majority remained, otherwise null. */
-function lostQuorum(
-  { members, size, system }: Cluster,
-  troubles: readonly Trouble[],
-  untilMs: number,
-): Loss | null {
+/** Finds the member with the most timeouts, and its reports on the peers that it could not reach meanwhile. */
+function absentPeers({ members }: Cluster, troubles: readonly Trouble[], untilMs: number) {
   const [witness] = troubles.toSorted((a, b) => b.timeouts.length - a.timeouts.length);
   const first = witness?.exit ?? witness?.timeouts[0];
   const lastMs = witness?.timeouts.at(-1)?.atMs;
@@ -87,6 +106,21 @@ function lostQuorum(
   const reports = [...byPeer(events)].filter(
     ([, own]) => wasAway(own[0]?.peer) && !hasAnswered(witness, own),
   );
+  return { witness, first, lastMs, reports };
+}
+
+function absentStep({ system }: Cluster, reports: readonly PeerReports[], isOver: boolean): string {
+  const names = inSeries(reports.map(([name]) => name).sort());
+  if (reports.every(([, own]) => isRefused(own))) return downRemedy(system, names, isOver);
+  const verb = (reports.length > 1 ? ['are', 'were'] : ['is', 'was'])[Number(isOver)];
+  return `Check that ${names} ${verb} running, and check the network from ${reports[0]?.[1][0]?.member.name}.`;
+}
+
+/** Returns a loss of quorum if so many peers stayed unreachable that no majority remained, otherwise null. */
+function lostQuorum(cluster: Cluster, troubles: readonly Trouble[], untilMs: number): Loss | null {
+  const absent = absentPeers(cluster, troubles, untilMs);
+  if (absent === null) return null;
+  const [{ witness, first, lastMs, reports }, { size }] = [absent, cluster];
   const voters = size.statedAt(first.atMs) ?? Math.max(size.at(lastMs), reports.length + 1);
   const areDown = reports.every(([, own]) => isRefused(own));
   // One timeout does not show a lasting loss of quorum: the first election after a brief outage may succeed.
@@ -94,18 +128,14 @@ function lostQuorum(
     witness.timeouts.filter((one) => one === first || one.atMs > first.atMs).length > 1 ||
     (areDown && untilMs === Infinity);
   if (!isLasting || voters - reports.length >= majorityOf(voters)) return null;
-  const names = inSeries(reports.map(([name]) => name).sort());
   const signs = [first, ...witness.timeouts, ...reports.flatMap(([, own]) => own)];
   const ms = unbrokenMs(signs.filter(({ atMs }) => atMs >= first.atMs));
   const length = ms < 1000 ? '' : ` for at least ${duration(ms, 'rough')}`;
-  const step = areDown
-    ? downRemedy(system, names, untilMs < Infinity)
-    : `Check that ${names} ${untilMs < Infinity ? 'were' : 'are'} running, and check the network between them and ${witness.member.name}.`;
   return {
     summary: `the ${areDown ? 'cluster' : `member ${witness.member.name}`} had no quorum${length}: ${failuresInWords(reports)}`,
     what: `a loss of quorum in which members ${areDown ? 'refused connections' : 'could not be reached'}`,
     candidates: areDown ? ['crash', 'shutdown', 'partition'] : ANY_FAULT,
-    wouldDecide: `${step} No timeout helps while a majority is missing.`,
+    wouldDecide: `${absentStep(cluster, reports, untilMs < Infinity)} ${NO_MAJORITY}`,
     outageMs: ms,
     evidence: reports.map(([, own]) => own[0]),
   };
@@ -202,7 +232,13 @@ function cutOff({ system }: Cluster, { timeouts }: Trouble, exit: LogEvent, unti
   const start = down === '' ? '' : downRemedy(system, down, untilMs < Infinity);
   if (down !== '' && down === names) {
     const summary = `${stepped} because ${down} refused connections`;
-    return { summary, what: 'refused connections to followers', candidates, wouldDecide: start, evidence };
+    return {
+      summary,
+      what: 'refused connections to followers',
+      candidates,
+      wouldDecide: untilMs < Infinity ? start : `${start} ${NO_MAJORITY}`,
+      evidence,
+    };
   }
   const isBrief = silencesMs.length > 0 && !mayBeDown && timeouts.length <= 1;
   const length = silencesMs.length === 0 ? '' : ` for ${duration(silenceMs, 'rough')}`;

@@ -15,6 +15,8 @@ export interface Member {
   readonly sinceMs: number;
   /** Whether `other` is this member, or the logs do not rule that out. */
   readonly mayBe: (other: Member) => boolean;
+  /** Whether this member, or else the server with the alias, had no vote at that time. */
+  readonly isLearnerAt: (ms: number, alias?: string) => boolean;
   log: MemberLog | null;
   isRemoved?: boolean;
 }

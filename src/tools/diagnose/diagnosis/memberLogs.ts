@@ -39,6 +39,7 @@ export function membersIn(streams: readonly LogStream[], nearMs: number): Member
       isCounted: counted.includes(group),
       sinceMs: voters.get(group) ?? Infinity,
       mayBe: (other) => !identity.areDistinct(group, groups.get(other) ?? group),
+      isLearnerAt: (ms, alias) => identity.isLearnerAt(alias === undefined ? group : identity.of(alias), ms),
       log: null,
     };
     byGroup.set(group, member);
@@ -97,9 +98,10 @@ function logOf(member: Member, parts: readonly Part[], dialect: Dialect, lookup:
     if (isAfterGap || signs.some(({ type }) => type === 'started')) read = newReader();
     const facts = kept.signs === undefined ? (read(message)?.facts ?? []) : [];
     for (const sign of [...signs, ...facts.map((fact): Sign => ({ type: 'fact', fact }))]) {
-      if (['self', 'aliases', 'listed', 'listens'].includes(sign.type)) continue;
+      if (['self', 'aliases', 'listed', 'listens', 'role'].includes(sign.type)) continue;
       const peer = peerOf(sign, lookup);
-      if (sign.type === 'peerLost' && sign.isGossip === true && peer?.node === 0) continue;
+      if (sign.type === 'peerLost' && ((sign.isGossip && peer?.node === 0) || peer?.isLearnerAt(atMs)))
+        continue;
       if (sign.type === 'removed' && peer !== null) peer.isRemoved = true;
       events.push({ member, sign, peer, line: kept, atMs });
     }

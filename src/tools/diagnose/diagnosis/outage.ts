@@ -34,7 +34,9 @@ export function outageBefore(episode: Episode): Outage | null {
       member.log === null
         ? isRefused(reportsIn(alone, member))
         : eventsBetween(member, since.atMs + SLACK_MS, episode.atMs)[0]?.sign.type === 'started';
-    const down = members.filter((member) => member !== witness && member.isCounted && wasDown(member));
+    const down = members.filter(
+      (one) => one !== witness && one.isCounted && !one.isLearnerAt(since.atMs) && wasDown(one),
+    );
     if (episode.voters - down.length >= episode.majority) continue;
     const names = inSeries(down.map(({ name }) => name));
     const ms = Math.round(episode.atMs - since.atMs);
@@ -72,10 +74,10 @@ export function outageOf(system: LoggedSystem, events: readonly LogEvent[], end?
   const [since] = signs;
   if (since === undefined || last === undefined || signs.length < FEWEST_SIGNS) return null;
   const ms = Math.round(last.atMs - since.atMs);
-  if (ms < LASTING_MS) return null;
   const { member } = since;
   const votes = events.filter((event) => factIn(event, 'voteCounted'));
   const isUnanswered = end === undefined && votes.length > 0 && votes.every(({ peer }) => peer === member);
+  if (ms < LASTING_MS && !isUnanswered) return null;
   const lack = system === 'nats' ? 'no metadata leader' : 'no leader and won no majority';
   return {
     since,

@@ -7,6 +7,7 @@ import { is, isTimeout, leaderIn, termOf, type EventOf } from './events';
 import { quoted, type LogEvent, type Member } from './member';
 
 type Report = EventOf<'peerLost'>;
+export type PeerReports = readonly [name: string, reports: readonly Report[]];
 
 /** Time after a member's start in which connection failures are ignored, since its peers may be starting too. */
 const STARTING_MS = 30_000;
@@ -36,7 +37,7 @@ export function isRejected(reports: readonly Report[]): boolean {
 }
 
 /** Says how each peer failed, such as "m2 refused connections and m3 did not respond". */
-export function failuresInWords(reports: readonly (readonly [string, readonly Report[]])[]): string {
+export function failuresInWords(reports: readonly PeerReports[]): string {
   const byFailure = groupBy(reports, ([, own]) =>
     isRejected(own)
       ? 'answered only with errors'

@@ -8,7 +8,7 @@ import { NEARBY_MS, SLACK_MS, type Cluster } from './episode';
 import { selfReferenceIn, WHOLE_LOGS, withheld } from './invariants';
 import { endsTerm, followsUnseenExit } from './leaderExit';
 import { lossIn } from './lostLeader';
-import { factIn, is, isTimeout, showsLeading, sinceLastLeader, termOf } from './events';
+import { factIn, is, isTimeout, leaderIn, showsLeading, sinceLastLeader, termOf } from './events';
 import { eventsBetween, stretchAt, quoted, type LogEvent, type Member } from './member';
 import { ANY_FAULT, FOLLOWERS_ONLY, type Loss, type Trouble } from './verdict';
 import type { WonTerm } from './wonTerms';
@@ -67,7 +67,23 @@ export function unresolvedIn(
       return stretch !== null && stretch.fromMs <= atMs && stretch.toMs >= atMs && !hasRestarted;
     }),
   );
-  const content = refusal?.member ?? (witnesses.length > troubles.length ? witnesses[0] : undefined);
+  // A member that logs a leader while another keeps timing out, or that stays with its leader, has a majority.
+  const following = calm.find((member) => {
+    const named = member.log?.events.findLast(leaderIn);
+    const isCalm = named !== undefined && troubles.every((one) => one.member !== leaderIn(named));
+    return (
+      isCalm &&
+      troubles.every((one) => {
+        const [first] = sinceLastLeader(one.member.log?.events ?? []).filter(isTimeout);
+        const staysMs = witnesses.includes(member) ? (stretchAt(member, named.atMs)?.toMs ?? 0) : 0;
+        return (
+          (named.atMs > (first?.atMs ?? Infinity) && one.timeouts.length > 1) ||
+          staysMs >= (one.timeouts[2]?.atMs ?? Infinity)
+        );
+      })
+    );
+  });
+  const content = refusal?.member ?? (witnesses.length > troubles.length ? witnesses[0] : following);
   const isCutOff = content !== undefined && troubles.every(({ exit }) => exit === undefined);
   const happened = inSeries(troubles.map(inWords));
   const contradiction = selfReferenceIn(troubles.flatMap(({ events }) => events));

@@ -22,6 +22,8 @@ export type Sign =
   | { readonly type: 'version'; readonly version: string }
   | { readonly type: 'timing'; readonly timing: LoggedTiming }
   | { readonly type: 'voters'; readonly count: number }
+  /** Whether a server votes. A hint is a field that keeps a server's first role after its promotion. */
+  | { readonly type: 'role'; readonly alias: string; readonly isLearner: boolean; readonly isHint?: boolean }
   | { readonly type: 'removed'; readonly peer: string }
   /** The log's writer now leads another Raft group in its process, such as a NATS stream. */
   | { readonly type: 'leadsGroup'; readonly group: string }

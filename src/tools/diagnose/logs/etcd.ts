@@ -40,8 +40,10 @@ const CAMPAIGNS: Rules = {
   [`${ID} became follower at term`]: null,
   [`${ID} received Msg(?:Pre)?VoteResp`]: null,
   [`${ID} ${LOG} (?:cast|rejected|ignored) Msg(?:Pre)?Vote`]: null,
-  [String.raw`${ID} switched to configuration voters=\(([\d ]+)\)`]: ([ids = '']) => [
+  [String.raw`${ID} switched to configuration voters=\(([\d ]+)\)`]: ([ids = ''], line) => [
     { type: 'voters', count: ids.trim().split(/ +/).length },
+    ...roles(ids, false),
+    ...roles(/ learners=\(([\d ]+)\)/.exec(line)?.[1], true),
   ],
 };
 
@@ -130,6 +132,11 @@ function startOf(line: string): Sign[] {
 /** Leaves out 127.0.0.1, on which k3s runs a temporary etcd. */
 function listens(urls: string): Sign[] {
   return [{ type: 'listens', addresses: urls.match(/https?:\/\/(?!127\.0\.0\.1:)[^",]+/g) ?? [] }];
+}
+
+/** Reads a list of IDs, which the configuration gives in decimal and all other lines in hexadecimal. */
+function roles(ids = '', isLearner: boolean): Sign[] {
+  return (ids.match(/\d+/g) ?? []).map((id) => ({ type: 'role', alias: BigInt(id).toString(16), isLearner }));
 }
 
 function listed([id = '', url = '']: readonly (string | undefined)[]): Sign[] {

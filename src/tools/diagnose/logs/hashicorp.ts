@@ -139,7 +139,7 @@ export const hashicorp: Dialect = {
       /\braft: |"@module":"[\w.]*raft"|contact(?: quorum|: server-id)|reached, (?:re)?starting election|entering \w+ state: /,
     ],
   ],
-  messages: messagesOf(ERRORS, CAMPAIGNS, OTHERS, aliasesIn),
+  messages: messagesOf(ERRORS, CAMPAIGNS, OTHERS, (line) => [...aliasesIn(line), ...rolesIn(line)]),
   readerFor(_self, _nodeOf, messages) {
     const terms = messages.flatMap((message) => CANDIDACY.exec(message)?.[1] ?? []);
     // Only a pre-vote leaves the term unchanged for the next candidacy.
@@ -168,6 +168,8 @@ function nomadServer(line: string): Sign[] {
 }
 
 const SERVER = /\{(?:Suffrage:)?(Voter|Nonvoter|Staging) (?:ID:)?(\S+) (?:Address:)?([^\s}]+)\}/g;
+const SUFFRAGE =
+  /\{(?:Suffrage:|"Suffrage":)?(Voter|Nonvoter|Staging|(?<=:)\d)(?: (?:ID:)?|,"ID":")([^\s"]+)/g;
 const PEER = new RegExp(String.raw`(?:"Address":"|"peer":"|peer=|\{\w+ \S+ |(?:to|peer) )(${ADDRESS})`);
 
 /** Extracts pairs of server ID and address from the server lists and the leader or server fields of a message. */
@@ -179,6 +181,13 @@ function aliasesIn(line: string): Sign[] {
       [`${role}-id`, `${role}(?:-addr(?:ess)?)?`].flatMap((name) => fieldOf(line, name) ?? []),
     ),
   ].flatMap((aliases) => (aliases.length === 2 ? { type: 'aliases', aliases } : []));
+}
+
+function rolesIn(line: string): Sign[] {
+  return [...line.matchAll(SUFFRAGE)].map(([, role = '', alias = '']) => {
+    const isLearner = !/^[V0]/.test(role);
+    return { type: 'role', alias, isLearner, isHint: isLearner && !line.includes('}]') };
+  });
 }
 
 /** Reads the voters and the addresses, except the `doubtful` ones, from a line with the whole Raft configuration. */

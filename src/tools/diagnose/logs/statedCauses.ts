@@ -90,6 +90,11 @@ export const STATED_CAUSES: readonly StatedCause[] = [
     remedy: ({ system, members }) =>
       `Compare ${system === 'consul' || system === 'nomad' ? 'bootstrap_expect' : '--initial-cluster and --initial-cluster-state'} on ${members} with the other members and with ${memberList(system)}. A member that has lost its data must be removed and added again, while a majority remains.`,
   }),
+  fault('unformed', 'an empty Raft configuration, with no known peers', {
+    words: /no known peers/i,
+    remedy: ({ system, members }) =>
+      `No cluster was formed or joined by ${members}: ${MANUALS[system].form}. If a cluster existed before, check the data directory instead, and do not bootstrap a second one.`,
+  }),
   fault('leaving', 'a member that is leaving the cluster', {
     words:
       /starting to leave cluster|leaving=true\)|while leaving cluster|server starting leave|failed to (?:leave raft|remove ourself)/,
@@ -334,12 +339,13 @@ export const STATED_CAUSES: readonly StatedCause[] = [
       /failed to (?:flush response|decode incoming command)|unable to get address for se|Waiting for routing|ALPN.{0,150}req_fw|forward request error/,
     ),
   }),
-  symptom('routine', 'routine notices of members that start, catch up or stop', {
+  symptom('routine', 'routine notices, as of health checks or of members that start, catch up or stop', {
     words: anyOf(
       /deprecat|not cryptographically signed|grpc server on single port|Plaintext passwords|NOT support TLSSkipVerify|bootstrap(?:_expect)? [=>] /,
       /listener is already started|already part of the cluster|get previous log|appendEntries rejected|clearing log suffix|application of old log/,
       /terminating with signal|received signal|Shutdown without a Leave|closed network connection|RPC layer closed|stopped publish/,
       /(?:established|closed|stopped) (?:an? (?:existing )?|the )?TCP streaming connection|alarm disarmed/,
+      /^(?:HTTP )?Check (?:is now |missed |'|")|unable to (?:parse|read) link speed|error calling ethtool/,
       within(/rejected connection(?! from)|TLS handshake error/, /\bEOF\b/),
     ),
   }),

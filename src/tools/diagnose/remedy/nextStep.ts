@@ -6,10 +6,10 @@ import type {
   SettingChange,
 } from '../../../shared/diagnosis/diagnosis';
 import type { Cause, Election, Findings } from '../../../shared/diagnosis/findings';
-import { incidentsOf, isHandover, lastingComplaint } from '../../../shared/diagnosis/words';
+import { incidentsOf, isHandover, lacksMajority, lastingComplaint } from '../../../shared/diagnosis/words';
 import { SYSTEMS } from '../../../shared/systems';
 import { NO_LOST_HEARTBEAT } from '../../../shared/predict/adviceFigures';
-import { diskRemedy, downRemedy, pauseRemedy } from '../diagnosis/checks';
+import { diskRemedy, downRemedy, NO_MAJORITY, pauseRemedy } from '../diagnosis/checks';
 import { ANY_FAULT } from '../diagnosis/verdict';
 import { offersPreVote, TRAITS } from '../systemTraits';
 import type { Situation } from './askAdvisor';
@@ -49,12 +49,15 @@ export function nextStep(
   return lossStep(findings, unresolved);
 }
 
-/** If any fault could have caused the loss, a lasting error in the logs is the best lead. */
-function lossStep(
-  findings: Findings,
-  { candidates, wouldDecide }: NonNullable<Findings['unresolved']>,
-): string {
-  return (candidates.length >= ANY_FAULT.length ? complaintStep(findings) : null) ?? wouldDecide;
+/** If any fault could have caused the loss, a lasting error is the best lead, provided that it can concern a peer. */
+function lossStep(findings: Findings, loss: NonNullable<Findings['unresolved']>): string {
+  const { cause, example } = lastingComplaint(findings) ?? {};
+  // An unreachable peer explains more than a message without a rule, unless that message is the peer's error.
+  const isQuoted = loss.evidence.some(({ file, line }) => file === example?.file && line === example.line);
+  const leads = cause ? cause.id !== 'other-connection' : isQuoted || findings.unreachable.length === 0;
+  return (
+    (leads && loss.candidates.length >= ANY_FAULT.length ? complaintStep(findings) : null) ?? loss.wouldDecide
+  );
 }
 
 export function stepForOne(findings: Findings): string {
@@ -141,9 +144,12 @@ function electionStep(findings: Findings, actions: readonly RemedyAction[]): str
 
 /** Returns the next step for a logged fault, whether or not it caused an election, or null if there is none. */
 function faultStep(findings: Findings): string | null {
-  const { stalls, system } = findings;
-  const [unreachable] = findings.unreachable;
-  if (unreachable?.isRefused === true) return downRemedy(system, unreachable.member, false);
+  const { stalls, system, unreachable } = findings;
+  const away = inSeries(unreachable.map(({ member }) => member));
+  const check = `Check that ${away} ${unreachable.length > 1 ? 'are' : 'is'} running, and check the network: routes and firewalls.`;
+  const start = unreachable.every(({ isRefused }) => isRefused) ? downRemedy(system, away, false) : check;
+  if (lacksMajority(findings)) return `${start} ${NO_MAJORITY}`;
+  if (unreachable.some(({ isRefused }) => isRefused)) return start;
   const syncs = stalls.filter(({ kind }) => kind === 'disk');
   const members = inSeries(
     [...new Set((syncs.length > 0 ? syncs : stalls).map(({ member }) => member))].sort(),
@@ -151,12 +157,7 @@ function faultStep(findings: Findings): string | null {
   const syncsMs = syncs.map(({ ms }) => ms);
   if (syncs.length > 0) return diskRemedy(members, syncsMs);
   if (stalls.length > 0) return pauseRemedy(members);
-  return (
-    complaintStep(findings) ??
-    (unreachable === undefined
-      ? null
-      : `Check that ${unreachable.member} is running, and check the network to it: routes and firewalls.`)
-  );
+  return complaintStep(findings) ?? (away === '' ? null : check);
 }
 
 function complaintStep(findings: Findings): string | null {
