@@ -93,16 +93,6 @@ export class RangeSearch {
     return { ...timeouts, outlook, feasible };
   }
 
-  /** Returns this range with the longest heartbeat interval that keeps a leader stable, or the shortest allowed. */
-  withHeartbeat(minMs: number, widthMs: number): Timeouts {
-    const all = this.#paces(minMs).map((pace) => withWidth(pace, widthMs));
-    return (
-      all.find((timeouts) => this.#isStable(timeouts)) ??
-      all.at(-1) ??
-      withWidth({ minMs, heartbeatMs: minMs / 2 }, widthMs)
-    );
-  }
-
   /**
    * Returns the heartbeat intervals to try with this minimum timeout: the allowed one nearest to the current
    * interval (scaled down for a lower minimum), then shorter ones.

@@ -22,10 +22,3 @@ export interface QuantileInterval {
 
 /** Confidence intervals of the median and p99 downtime, ms. */
 export type DowntimeIntervals = Readonly<Record<'p50' | 'p99', QuantileInterval>>;
-
-/** Events per hour with their exact 95% Poisson interval. */
-export interface HourlyRate {
-  readonly value: number;
-  readonly low: number;
-  readonly high: number;
-}

@@ -108,12 +108,6 @@ export function whyNoTail(medianMs: number, p99Ms: number): string | null {
   return medianMs === 0 && p99Ms > 0 ? 'a delay with a median of 0 is taken as constant' : null;
 }
 
-/** Returns `count` evenly spaced quantiles of a delay, in ms and ascending. A fixed delay gives one value. */
-export function typicalDelays(count: number, d: Distribution): readonly number[] {
-  if (d.kind === 'fixed') return [d.ms];
-  return Array.from({ length: count }, (_, i) => delayQuantile((i + 0.5) / count, d));
-}
-
 /** Returns the normal tail 1 − Φ(z) to about 1e-9 relative error (series below z = 3, else Laplace's fraction). */
 export function normalTail(z: number): number {
   if (z < 0) return 1 - normalTail(-z);

@@ -1,12 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import {
-  delayQuantile,
-  longerThan,
-  medianOf,
-  normalTail,
-  p99Of,
-  typicalDelays,
-} from '../../../src/shared/delays/delayTail';
+import { delayQuantile, longerThan, medianOf, normalTail, p99Of } from '../../../src/shared/delays/delayTail';
 import type { Distribution } from '../../../src/shared/delays/distribution';
 
 describe('the normal tail', () => {
@@ -49,12 +42,6 @@ describe.each(delays)('$kind delays', (delay) => {
     expect(longerThan(-1, delay)).toBe(1);
     expect(longerThan(20, delay)).toBeGreaterThanOrEqual(longerThan(21, delay));
   });
-
-  it('have typical values that fall evenly on both sides of the median', () => {
-    const typical = typicalDelays(12, delay);
-    expect(typical).toHaveLength(12);
-    expect(typical.filter((ms) => ms < delayQuantile(0.5, delay))).toHaveLength(6);
-  });
 });
 
 it('measured delays have the quantiles of their samples', () => {
@@ -88,5 +75,4 @@ it('spikes leave the median unchanged and determine the tail', () => {
 it('a fixed delay exceeds every smaller value, but not its own', () => {
   const fixed: Distribution = { kind: 'fixed', ms: 4 };
   expect([longerThan(3.9, fixed), longerThan(4, fixed)]).toEqual([1, 0]);
-  expect(typicalDelays(12, fixed)).toEqual([4]);
 });
