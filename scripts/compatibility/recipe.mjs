@@ -24,11 +24,25 @@ const words = (line) => line.split(' ');
 const REAL = '--nodes 3 --election-timeout 400-800 --heartbeat 50 --latency 15';
 const SIMULATED = '--engine simulation --concurrency 1 --seed 1 --latency 15';
 
+/** A network on which fast mode slows the clocks. */
+const LAN = '--fast --nodes 3 --latency 0.3';
+
 const SITES = '--places us-east+us-east+london+india --jitter 2 --election-timeout 700-1400';
+
+const PINGS = ['oslo:riga', 'oslo:rome', 'riga:rome'].map(
+  (pair) => `${pair}=empirical:${join(ROOT, 'test/fixtures/networks', `${pair.replace(':', '-')}.txt`)}`,
+);
 
 const STORED = {
   real: words(`measure ${REAL} --trials 3`),
   fast: words(`measure ${REAL} --fast --load 20 --trials 10`),
+  slowed: words(`measure ${LAN} --trials 10`),
+  unslowed: words(`measure ${LAN} --no-stretch --trials 10`),
+  'slowed-sweep': words(`sweep ${LAN} --vary election-timeout=150-300,150-500 --trials 3`),
+  pings: [
+    ...words(`measure ${SIMULATED} --election-timeout 700-1400 --trials 20 --places`),
+    `oslo+riga+rome@${PINGS.join(',')}`,
+  ],
   crash: words(`measure ${SIMULATED} --down 1 --timer-quantum 1 --trials 50`),
   pause: words(`measure ${SIMULATED} --kind leader-pause --trials 20`),
   steady: words(`measure ${SIMULATED} --kind steady --observe 1000 --load 50 --trials 3`),
@@ -99,6 +113,7 @@ function callsOn(folder) {
   return {
     measureReal: { args: words(`measure ${REAL} --trials 2 --concurrency 1 --json`), ...real },
     measureFast: { args: words(`measure ${REAL} --fast --trials 2 --json`), ...real },
+    measureSlowed: { args: words(`measure ${LAN} --trials 2 --json`), ...real },
     measurePause: { args: words(`measure ${SIMULATED} --kind leader-pause --trials 5 --json`), files: true },
     measureSteady: { args: words(`measure ${SIMULATED} --kind steady --observe 1000 --trials 2 --json`) },
     measureGate: {
@@ -133,6 +148,9 @@ function callsOn(folder) {
     predictTicks: { args: words('predict --latency 15 --down 1 --timer-quantum 50 --trials 200 --json') },
     predictPreferred: { args: words(`predict ${SITES} --node-timeout A=300-450 --trials 200 --json`) },
     predictSystem: { args: words('predict --system etcd --nodes 3 --trials 100 --json') },
+    predictWithheld: {
+      args: words('predict --system etcd --nodes 3 --node-timeout C=10000 --trials 100 --json'),
+    },
     advise: { args: words('advise --nodes 3 --latency 15 --json') },
     adviseSystem: { args: words('advise --for etcd --nodes 3 --persist empirical:inputs/fio.json --json') },
     adviseSites: { args: words('advise --for etcd --places us-east+london+india --jitter 2 --json') },
@@ -143,6 +161,14 @@ function callsOn(folder) {
     compareStopped: {
       args: words(`compare ${folder('stopped')} ${folder('capped')} ${folder('preferred')} --json`),
       values: String.raw`^runs\.\d+\.(trials|capped|(splitVoteRate|downtimeMs)\..+)$`,
+    },
+    compareSlowed: {
+      args: words(`compare ${folder('slowed')} ${folder('unslowed')} --json`),
+      values: String.raw`^runs\.\d+\.(trials|capped|(splitVoteRate|downtimeMs)\..+)$`,
+    },
+    importPings: {
+      args: words(`import ${folder('pings')}/trials.csv --json`),
+      values: String.raw`^summary\.(trials|splitVoteRate\.\w+)$`,
     },
     preferredCsv: {
       args: words(`report ${folder('preferred-sweep')} --csv ranges --out new/preferred.csv`),

@@ -66,8 +66,8 @@ describe('the expected number of trials', () => {
   });
 
   it('assumes a rate of 1 in n + 2 while no split vote has been seen', () => {
-    // ± 0.01 takes 457 trials at 1% (docs/measuring.md): with 98 trials and no split vote the rate may well be that.
-    expect(Math.abs(expectedTrials(RATE, counted(98)) - 457)).toBeLessThan(5);
+    // ± 0.01 takes 454 trials at 1% (docs/measuring.md): with 98 trials and no split vote the rate may well be that.
+    expect(Math.abs(expectedTrials(RATE, counted(98)) - 454)).toBeLessThan(5);
   });
 
   it('is at least the minimum and the trials done, and at most the maximum', () => {
