@@ -4,6 +4,7 @@ import { CAUSES, type Cause, type Election } from '../../shared/diagnosis/findin
 import { CAUSE_LABELS } from '../../shared/diagnosis/words';
 import type { DotLook } from '../../shared/figures/dots';
 import type { Layer, Plot } from '../../shared/figures/plot';
+import type { Span } from './diagnosis/member';
 
 /** Maximum number of marks plotted per cause; more would overlap. */
 const MOST_MARKS = 1000;
@@ -28,10 +29,7 @@ const UNITS = [
 const DAYS = { name: 'days', ms: 86_400_000 } as const;
 
 /** Plots the term over time, marking each election by its cause. Returns null if no election has a term and a time. */
-export function electionsFigure(
-  elections: readonly Election[],
-  span: { readonly fromMs: number; readonly toMs: number },
-): Plot | null {
+export function electionsFigure(elections: readonly Election[], span: Span): Plot | null {
   const spanMs = span.toMs - span.fromMs;
   const unit = UNITS.find(({ ms }) => spanMs <= 180 * ms) ?? DAYS;
   const marks = elections.flatMap(({ atMs, term, cause }) =>
@@ -41,13 +39,7 @@ export function electionsFigure(
   if (last === undefined || spanMs <= 0) return null;
   const lowest = marks.reduce((least, { y }) => Math.min(least, y), Infinity);
   const highest = marks.reduce((most, { y }) => Math.max(most, y), 0);
-  const seen = CAUSES.map((cause) => ({
-    cause,
-    points: thin(
-      marks.filter((mark) => mark.cause === cause),
-      MOST_MARKS,
-    ),
-  }));
+  const marksOf = (wanted: Cause) => marks.filter(({ cause }) => cause === wanted);
   const end = spanMs / unit.ms;
   return {
     height: 260,
@@ -61,10 +53,10 @@ export function electionsFigure(
         colour: 'axis',
         stepped: true,
       },
-      ...seen.map(({ cause, points }): Layer => ({
+      ...CAUSES.map((cause): Layer => ({
         kind: 'dots',
         name: CAUSE_LABELS[cause],
-        points,
+        points: thin(marksOf(cause), MOST_MARKS),
         size: 4.5,
         ...LOOKS[cause],
       })),

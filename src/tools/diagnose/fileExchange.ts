@@ -33,7 +33,6 @@ interface Waiting {
 
 /** Runs a reader of streams once, on files that the caller supplies chunk by chunk, as the reader needs them. */
 export class FileExchange<Result> {
-  readonly #read: ReadFiles<Result>;
   readonly #stop = new AbortController();
   readonly #waiting: Waiting[] = [];
   #outcome: { readonly result: Result } | { readonly error: unknown } | null = null;
@@ -42,7 +41,7 @@ export class FileExchange<Result> {
   readonly calls: ExchangeCalls<Result> = {
     startReading: ({ files, ...given }) => {
       const streams = files.map((name, file) => ({ name, chunks: this.#chunksOf(file) }));
-      this.#read(streams, { ...given, signal: this.#stop.signal }).then(
+      this.read(streams, { ...given, signal: this.#stop.signal }).then(
         (result) => {
           this.#end({ result });
         },
@@ -60,9 +59,7 @@ export class FileExchange<Result> {
     },
   };
 
-  constructor(read: ReadFiles<Result>) {
-    this.#read = read;
-  }
+  constructor(private readonly read: ReadFiles<Result>) {}
 
   /** Aborts reading. A pending call rejects with LabError `busy`. */
   close(): void {

@@ -2,7 +2,7 @@ import type { BigIntStats } from 'node:fs';
 import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { identityOf, readPieces, systemCodeOf, unreadable } from '../../../lab/basics/inputFile';
-import type { LogSources } from '../remedy/diagnose';
+import type { LogSources } from '../diagnosis/readFindings';
 import { isOwnExport } from '../logs/ownExports';
 import { LabError } from '../../../shared/basics/errors';
 import { MAX_LOG_FILES, tooMany } from '../../../shared/basics/limits';

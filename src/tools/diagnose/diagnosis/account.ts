@@ -85,7 +85,6 @@ function troublesIn(episode: Episode): Trouble[] {
       member,
       exit: ended?.member === member ? ended : undefined,
       timeouts: episode.campaign(member).filter(isTimeout),
-      other: undefined,
       events: episode.campaign(member),
     }))
     .filter(({ events, exit: own }) => own !== undefined || events.length > 0);

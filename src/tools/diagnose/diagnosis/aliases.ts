@@ -34,10 +34,6 @@ export function kindsOf({ aliases, name }: AliasGroup): string[] {
 export class Aliases {
   readonly #groups = new Map<string, AliasGroup>();
 
-  find(alias: string): AliasGroup | undefined {
-    return this.#groups.get(alias);
-  }
-
   of(alias: string): AliasGroup {
     const group = this.#groups.get(alias) ?? { aliases: [alias], name: null };
     this.#groups.set(alias, group);
@@ -47,7 +43,8 @@ export class Aliases {
   /** Finds the group with this alias, or else the group of the only member on the host of that name. */
   findOnHost(name: string): AliasGroup | undefined {
     const same = [...this.#groups.keys()].filter((alias) => shortHostOf(alias) === shortHostOf(name));
-    return this.find(name) ?? (isOneEndpoint([name, ...same]) ? this.find(same[0] ?? name) : undefined);
+    const isOnlyOne = !this.#groups.has(name) && isOneEndpoint([name, ...same]);
+    return this.#groups.get(isOnlyOne ? (same[0] ?? name) : name);
   }
 
   /** Joins `db1`, `db1.example.net` and `db1.example.net:8201`, unless another domain or port makes them ambiguous. */

@@ -48,7 +48,7 @@ export function byRejections(cluster: Cluster, trouble: Trouble, untilMs: number
   if (Math.min(shown.length, timeouts.length) < LASTING_REFUSALS || running.length === 0) return null;
   const names = inSeries(running);
   const down = [...byPeer(events)].filter(([peer, own]) => isRefused(own) && !running.includes(peer));
-  const starts = down.map(([peer]) => downRemedy(cluster.system, peer, untilMs < Infinity));
+  const starts = down.map(([peer]) => downRemedy(peer, untilMs < Infinity));
   const [clause, step] =
     shown === against
       ? [

@@ -1,6 +1,5 @@
-import type { LoggedSystem } from '../../../shared/diagnosis/findings';
 import { lengthsInWords } from '../../../shared/diagnosis/words';
-import { STATED_CAUSES } from '../logs/statedCauses';
+import { refusedRemedy } from '../logs/statedCauses';
 import { howToGetPreVote, offersPreVote } from '../systemTraits';
 import type { Cluster } from './episode';
 
@@ -19,12 +18,8 @@ export function crashRemedy(members: string): string {
 }
 
 /** Advises on peers that refused connections. @param isOver whether a later election shows a recovery */
-export function downRemedy(system: LoggedSystem, peers: string, isOver: boolean): string {
-  const refused = STATED_CAUSES.find(({ id }) => id === 'refused');
-  return (
-    (isOver ? undefined : refused?.remedy?.({ system, members: 'the other members', peers, all: peers })) ??
-    crashRemedy(peers)
-  );
+export function downRemedy(peers: string, isOver: boolean): string {
+  return isOver ? crashRemedy(peers) : refusedRemedy(peers);
 }
 
 export function awayRemedy(cluster: Cluster, member: string, atMs: number): string {

@@ -7,7 +7,7 @@ import { MOVED, STATED_CAUSES, type StatedCause } from '../logs/statedCauses';
 import { isStranded } from './addresses';
 import type { ClockOffset } from './clocks';
 import { is } from './events';
-import { eventsBetween, spanOf, type Member } from './member';
+import { eventsBetween, spanOf, type Member, type Span } from './member';
 import { hasRaftLines } from './notes';
 import { inYearNear } from './streamLines';
 import { namesOfStream } from './streamNames';
@@ -29,9 +29,7 @@ const ABOUT_RAFT = /raft|\bpeers?\b|leader|quorum|\bwal\b|"caller": ?"(?:etcdser
 const ROLES: readonly Complaint['role'][] = ['fatal', 'explains', 'lasts', 'precedes', 'frequent'];
 
 /** A leaderless period, from the first sign that a leader was lost until the next leader won. */
-export interface Period {
-  readonly fromMs: number;
-  readonly toMs: number;
+export interface Period extends Span {
   /** True if several consecutive elections failed, in which case a fault that began long before may be the cause. */
   readonly isLasting?: boolean;
 }
@@ -40,14 +38,12 @@ interface MemberBurst extends Period {
   readonly member: string;
   readonly peers: readonly (readonly [name: string, lastMs: number])[];
   /** True if the warnings follow from a peer that was unreachable for another reason. */
-  readonly isConsequence: boolean;
+  readonly isConsequence?: boolean;
   /** True if the warnings name only learners, which cannot cost a majority. */
   readonly isOfLearners?: boolean;
   /** A sentence to put before the remedy. */
   readonly detail?: string;
 }
-
-type Burst = Omit<MemberBurst, 'isConsequence'>;
 
 interface Group {
   readonly cause: StatedCause | undefined;
@@ -265,7 +261,7 @@ export class Complaints {
     const example = { file, line, member, atMs: log.span && fromMs, text };
     parts.push({ member, counted: { pattern: MOVED.what, count: 1 }, example });
     const detail = `${/:\d+$/.test(member) ? 'The server' : member} is ${log.move.words}. `;
-    bursts.push({ member, peers: [], fromMs, toMs, isConsequence: false, detail });
+    bursts.push({ member, peers: [], fromMs, toMs, detail });
   }
 
   #groupOf(cause: Group['cause'], pattern: string): Group {
@@ -316,8 +312,9 @@ export class Complaints {
  * Whether clock or DNS warnings concern a peer that the member could not reach anyway. etcd's clock probe counts the
  * time without an answer as drift, and a pod's name disappears with the pod.
  */
-function followsLostPeer(cause: Group['cause'], writer: Member, { fromMs, toMs, peers }: Burst): boolean {
+function followsLostPeer(cause: Group['cause'], writer: Member, burst: MemberBurst): boolean {
   if (cause?.id !== 'clock' && cause?.id !== 'name-resolution') return false;
+  const { fromMs, toMs, peers } = burst;
   const isClock = cause.id === 'clock';
   const [sinceMs, untilMs] = isClock ? [fromMs - RETRY_MS, toMs + RETRY_MS] : [fromMs - LEAD_MS, fromMs];
   const ids = peers.flatMap(([alias]) => (/^[\da-f]+$/.test(alias) ? alias : []));

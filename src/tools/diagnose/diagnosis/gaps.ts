@@ -7,9 +7,7 @@ const FILE_NUMBER = /\.(\d{1,3})(?:\.gz)?$|(?:\.|(?<=^|[/\\]))(\d{1,3})(?=\.log(
 /** Returns the gaps between one member's files and excerpts. Files count as consecutive only if their names show it. */
 export function gapsIn(parts: readonly Part[]): Gap[] {
   const timed = parts
-    .flatMap(({ stream, span, lines }) =>
-      span === null ? [] : { file: stream.file, stream, lines, ...span },
-    )
+    .flatMap(({ stream, span, lines }) => (span === null ? [] : { stream, lines, ...span }))
     .sort((a, b) => a.fromMs - b.fromMs);
   const gaps: Gap[] = parts.flatMap(({ cuts }) => cuts);
   let last = timed[0];
@@ -18,9 +16,9 @@ export function gapsIn(parts: readonly Part[]): Gap[] {
     const gap = { fromMs: last.toMs, toMs: next.fromMs };
     const isExcerpted =
       last.stream === next.stream && last.lines.at(-1)?.kept.excerpt !== next.lines[0]?.kept.excerpt;
-    const steps = isExcerpted ? null : stepsBetween(last.file, next.file);
+    const steps = isExcerpted ? null : stepsBetween(last.stream.file, next.stream.file);
     if (gap.toMs > gap.fromMs && (steps ?? Infinity) > 1)
-      gaps.push(steps === null ? gap : { ...gap, missingBetween: [last.file, next.file] });
+      gaps.push(steps === null ? gap : { ...gap, missingBetween: [last.stream.file, next.stream.file] });
     last = next;
   }
   return gaps.sort((a, b) => a.fromMs - b.fromMs);

@@ -65,7 +65,7 @@ function withAbsent(cluster: Cluster, troubles: readonly Trouble[], loss: Loss):
   const reports = absentPeers(cluster, troubles, Infinity)?.reports.filter(([, own]) => own.length > 1) ?? [];
   if (loss.what !== null || reports.length === 0) return loss;
   const summary = `the ${reports.length > 1 ? 'members' : 'member'} ${failuresInWords(reports)}`;
-  return { ...loss, summary, what: ABSENT, wouldDecide: absentStep(cluster, reports, false) };
+  return { ...loss, summary, what: ABSENT, wouldDecide: absentStep(reports, false) };
 }
 
 /** Puts the longest lasting time without a leader before the explanation, or in the place of a vague one. */
@@ -109,9 +109,9 @@ function absentPeers({ members }: Cluster, troubles: readonly Trouble[], untilMs
   return { witness, first, lastMs, reports };
 }
 
-function absentStep({ system }: Cluster, reports: readonly PeerReports[], isOver: boolean): string {
+function absentStep(reports: readonly PeerReports[], isOver: boolean): string {
   const names = inSeries(reports.map(([name]) => name).sort());
-  if (reports.every(([, own]) => isRefused(own))) return downRemedy(system, names, isOver);
+  if (reports.every(([, own]) => isRefused(own))) return downRemedy(names, isOver);
   const verb = (reports.length > 1 ? ['are', 'were'] : ['is', 'was'])[Number(isOver)];
   return `Check that ${names} ${verb} running, and check the network from ${reports[0]?.[1][0]?.member.name}.`;
 }
@@ -135,7 +135,7 @@ function lostQuorum(cluster: Cluster, troubles: readonly Trouble[], untilMs: num
     summary: `the ${areDown ? 'cluster' : `member ${witness.member.name}`} had no quorum${length}: ${failuresInWords(reports)}`,
     what: `a loss of quorum in which members ${areDown ? 'refused connections' : 'could not be reached'}`,
     candidates: areDown ? ['crash', 'shutdown', 'partition'] : ANY_FAULT,
-    wouldDecide: `${absentStep(cluster, reports, untilMs < Infinity)} ${NO_MAJORITY}`,
+    wouldDecide: `${absentStep(reports, untilMs < Infinity)} ${NO_MAJORITY}`,
     outageMs: ms,
     evidence: reports.map(([, own]) => own[0]),
   };
@@ -163,7 +163,7 @@ function byExit(cluster: Cluster, trouble: Trouble, exit: LogEvent, untilMs: num
     return ending('was restarted', 'a restart of the leader', [...ENDED, 'leader-stall'], step);
   return (
     afterStall(cluster, exit, true) ??
-    (is('higherTerm')(exit) ? deposed(cluster, exit, before) : cutOff(cluster, trouble, exit, untilMs))
+    (is('higherTerm')(exit) ? deposed(cluster, exit, before) : cutOff(trouble, exit, untilMs))
   );
 }
 
@@ -211,7 +211,7 @@ function deposed(cluster: Cluster, exit: LogEvent, before: readonly LogEvent[]):
   };
 }
 
-function cutOff({ system }: Cluster, { timeouts }: Trouble, exit: LogEvent, untilMs: number): Loss {
+function cutOff({ timeouts }: Trouble, exit: LogEvent, untilMs: number): Loss {
   const { member, atMs, sign } = exit;
   const reports = [...byPeer(eventsBetween(member, atMs - NEARBY_MS, atMs))];
   const evidence = reports.map(([, own]) => own.at(-1));
@@ -229,7 +229,7 @@ function cutOff({ system }: Cluster, { timeouts }: Trouble, exit: LogEvent, unti
   const silenceMs = Math.min(...silencesMs);
   const mayBeDown = !isSilent(reports.flatMap(([, own]) => own));
   const candidates = [...NETWORK_OR_STALL, ...(mayBeDown ? ENDED : [])];
-  const start = down === '' ? '' : downRemedy(system, down, untilMs < Infinity);
+  const start = down === '' ? '' : downRemedy(down, untilMs < Infinity);
   if (down !== '' && down === names) {
     const summary = `${stepped} because ${down} refused connections`;
     return {
@@ -262,7 +262,7 @@ function byTimeouts(cluster: Cluster, troubles: readonly Trouble[], untilMs: num
       summary: `the leader ${leader.name} refused connections`,
       what: 'refused connections to the leader',
       candidates: ['crash', 'shutdown', 'partition'],
-      wouldDecide: downRemedy(cluster.system, leader.name, untilMs < Infinity),
+      wouldDecide: downRemedy(leader.name, untilMs < Infinity),
       evidence: [reports[0]],
     };
   }

@@ -9,7 +9,7 @@ import { isOwnExport } from '../logs/ownExports';
 import { findingsIn } from './findingsIn';
 import { unknownFormat } from './unknownFormat';
 
-export type { LogSource };
+export type LogSources = Iterable<LogSource> | AsyncIterable<LogSource>;
 
 export interface ReadOptions {
   /** Called with the total number of bytes read so far, before decompression. */
@@ -23,7 +23,7 @@ export interface ReadOptions {
  * @throws LabError `bad-file` if no log has a known format, or the input exceeds a limit
  */
 export async function readFindings(
-  sources: Iterable<LogSource> | AsyncIterable<LogSource>,
+  sources: LogSources,
   { onProgress, signal }: ReadOptions = {},
 ): Promise<{ findings: Findings; otherFiles: OtherFile[] }> {
   let bytesRead = 0;

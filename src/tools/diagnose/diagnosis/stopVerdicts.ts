@@ -13,8 +13,7 @@ const STOPPING_MS = 5000;
 export function stopVerdict(episode: Episode, exit: Exit): Verdict | null {
   const { leader, event, handingOver } = exit;
   const handover = handoverIn(episode);
-  const signal = event?.sign.type === 'stopping' ? event : undefined;
-  if (signal !== undefined) return shutdown(episode, signal, handingOver ?? handover);
+  if (event?.sign.type === 'stopping') return shutdown(episode, event, handingOver ?? handover);
   if (handover !== undefined || (handingOver && episode.timeouts(episode.won.leader).length === 0))
     return transfer(episode, exit, handover);
   if (event === undefined) return vanished(episode, leader);

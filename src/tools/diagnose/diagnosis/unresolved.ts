@@ -47,7 +47,7 @@ export function unresolvedIn(
     troubles.length === 0 ? campaignSeenIn(members, (last?.first.event.atMs ?? -Infinity) + SLACK_MS) : [];
   const seen = timeouts.at(-1);
   if (seen?.peer && seen.atMs >= (seen.member.log?.span?.toMs ?? 0) - NEARBY_MS)
-    troubles.push({ member: seen.peer, exit: undefined, timeouts, other: undefined, events: [] });
+    troubles.push({ member: seen.peer, timeouts, events: [] });
   if (troubles.length === 0) return null;
   const standing = troubles.flatMap(({ timeouts }) => timeouts.slice(1, 2));
   const calm = members.filter((member) => !troubles.some((trouble) => trouble.member === member));

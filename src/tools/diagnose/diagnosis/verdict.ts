@@ -21,10 +21,10 @@ export interface Verdict {
 export interface Trouble {
   readonly member: Member;
   /** The event that ended the member's own leadership, if it was the leader. */
-  readonly exit: LogEvent | undefined;
+  readonly exit?: LogEvent;
   readonly timeouts: readonly LogEvent[];
   /** An event other than a step-down or timeout that indicates an election, if any. */
-  readonly other: LogEvent | undefined;
+  readonly other?: LogEvent;
   /** The member's events since it last knew a leader, excluding those of earlier incidents. */
   readonly events: readonly LogEvent[];
 }

@@ -1,6 +1,5 @@
 import type { LogTime } from '../../../shared/delays/logTime';
-import { copyOf, messageAt, type LogLine } from './lineFormats';
-import { timeOfLine } from './lineTime';
+import { copyOf, messageAt, timeOfLine, type LogLine } from './lineFormats';
 import { patternOf, testFor, type PatternTest } from './messagePattern';
 import { STATED_CAUSES, type StatedCause } from './statedCauses';
 

@@ -162,12 +162,6 @@ export function fieldOf(line: string, name: string): string | undefined {
 
 const FIELDS = new Map<string, RegExp>();
 
-/** Classifies a connection failure by its error text from Go or the C library. */
-export function failureIn(error: string): 'closed' | 'refused' | 'silent' {
-  if (/connection refused/i.test(error)) return 'refused';
-  return /\bEOF\b|reset by peer|broken pipe|closed/i.test(error) ? 'closed' : 'silent';
-}
-
 /** Returns `[make(value)]`, or an empty array if the value is null or undefined. */
 export function ifKnown<T>(value: T | null | undefined, make: (value: T) => Sign): Sign[] {
   return value === null || value === undefined ? [] : [make(value)];

@@ -38,3 +38,9 @@ export const REJECTION = /x509: |\btls: |certificate|mismatch|Protocol error/;
 export const NO_SPACE = /no space left on device|disk quota exceeded/;
 export const OVSDB_ATTEMPT = String.raw`(?:tcp|ssl):\S+ connection attempt failed`;
 export const ETCD_REJECTION = 'rejected connection from ';
+
+/** Classifies a connection failure by its error text from Go or the C library. */
+export function failureIn(error: string): 'closed' | 'refused' | 'silent' {
+  if (/connection refused/i.test(error)) return 'refused';
+  return /\bEOF\b|reset by peer|broken pipe|closed/i.test(error) ? 'closed' : 'silent';
+}

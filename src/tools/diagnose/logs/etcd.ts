@@ -1,15 +1,7 @@
 import { durationMs } from '../../../shared/basics/quantity';
 import { etcdMessageReader } from '../../../lab/systems/etcdLog';
-import {
-  failureIn,
-  fieldOf,
-  ifKnown,
-  messagesOf,
-  writerAs,
-  type Dialect,
-  type Rules,
-  type Sign,
-} from './dialect';
+import { fieldOf, ifKnown, messagesOf, writerAs, type Dialect, type Rules, type Sign } from './dialect';
+import { failureIn } from './errorWordings';
 
 const ID = '[0-9a-f]{6,16}';
 const LOG = String.raw`\[logterm: [^\]]*\]`;

@@ -2,16 +2,8 @@ import { durationMs } from '../../../shared/basics/quantity';
 import type { Fact, Role } from '../../../shared/cluster/facts';
 import { LEASE_MS } from '../../../shared/systems/multiplier';
 import type { MessageReader } from '../../../lab/systems/adapter';
-import {
-  failureIn,
-  fieldOf,
-  ifKnown,
-  messagesOf,
-  writerAs,
-  type Dialect,
-  type Rules,
-  type Sign,
-} from './dialect';
+import { fieldOf, ifKnown, messagesOf, writerAs, type Dialect, type Rules, type Sign } from './dialect';
+import { failureIn } from './errorWordings';
 
 const LEVEL = String.raw`\[(?:TRACE|DEBUG|INFO|WARN|ERR|ERROR)\] +`;
 const MODULES = String.raw`(?:[a-z][\w./-]*(?::\d+)?: )*`;

@@ -1,4 +1,5 @@
 import { isRecord } from '../../../shared/basics/isRecord';
+import { timeIn, type LogTime } from '../../../shared/delays/logTime';
 import type { Dialect, Message, Sign } from './dialect';
 import { etcd } from './etcd';
 import { hashicorp } from './hashicorp';
@@ -56,7 +57,8 @@ const MAX_PREFIX = 300;
 
 /** Detects a line's log format and locates its message. Returns null if the format is unknown. */
 export function parseLine(text: string): LogLine | null {
-  if (!isJsonRecord(text)) return lineAt(text, headerIn(text));
+  const isJson = text.startsWith('{"') || text.startsWith('{ "');
+  if (!isJson) return lineAt(text, headerIn(text));
   const found = headerAt(text, 0);
   return found === null ? (fromJson(text) ?? lineAt(text, headerIn(text))) : lineAt(text, found);
 }
@@ -67,6 +69,13 @@ const SHORTEST_TIMESTAMP = 19;
 /** Whether the line has a full header, unlike a banner or a message from which a collector removed the time. */
 export function hasOwnHeader({ text, start, messageStart }: LogLine): boolean {
   return messageStart - start > SHORTEST_TIMESTAMP || text[start] === '{';
+}
+
+/** Returns a line's timestamp, preferring the system's own: a collector's may be in another zone or lack the year. */
+export function timeOfLine({ text, start, messageStart }: LogLine): LogTime | null {
+  const field = text.startsWith('{"@', start) ? text.indexOf('"@timestamp"', messageStart) : -1;
+  const own = timeIn(field < 0 ? text.slice(start, messageStart) : text.slice(field, field + 60));
+  return own ?? timeIn(text.slice(0, start));
 }
 
 function headerAt(text: string, start: number): RegExpExecArray | null {
@@ -109,10 +118,6 @@ function bareMessage(text: string): LogLine | null {
 /** Copies a string, because a V8 slice would keep the whole chunk of the file in memory. */
 export function copyOf(text: string): string {
   return Buffer.from(text).toString();
-}
-
-function isJsonRecord(text: string): boolean {
-  return text.startsWith('{"') || text.startsWith('{ "');
 }
 
 type JsonRecord = Readonly<Record<string, unknown>>;

@@ -129,8 +129,6 @@ interface Waiting {
 }
 
 class Streams {
-  readonly #file: string;
-  readonly #allowance: Allowance;
   readonly #bySource = new Map<string, LogStream[]>();
   readonly #all: LogStream[] = [];
   readonly #waiting: Waiting[] = [];
@@ -139,10 +137,10 @@ class Streams {
   #current: LogStream | null = null;
   lines = 0;
 
-  constructor(file: string, allowance: Allowance) {
-    this.#file = file;
-    this.#allowance = allowance;
-  }
+  constructor(
+    private readonly file: string,
+    private readonly allowance: Allowance,
+  ) {}
 
   get isLog(): boolean {
     return this.#all.some(({ system }) => system !== null);
@@ -180,7 +178,7 @@ class Streams {
 
   endChunk(): void {
     for (const { complaints } of this.#all) complaints.settle();
-    if (this.#events <= this.#allowance.events) return;
+    if (this.#events <= this.allowance.events) return;
     throw new LimitError(
       `The logs have more than ${MAX_LOG_EVENTS.toLocaleString('en-US')} lines about elections and stalls, which is the limit. Use a shorter period.`,
     );
@@ -189,7 +187,7 @@ class Streams {
   end(): LogStream[] {
     const steps = this.#all.reduce((sum, { forwardSteps }) => sum + forwardSteps, 0);
     for (const stream of this.#all) stream.end(steps);
-    this.#allowance.events -= this.#events;
+    this.allowance.events -= this.#events;
     // Keep an unidentified stream if another of its dialect was identified: a short excerpt may lack identifying lines.
     const dialects = new Set(this.#all.flatMap(({ system, dialect }) => (system === null ? [] : [dialect])));
     return this.#all.filter(
@@ -214,14 +212,14 @@ class Streams {
     const streams = this.#bySource.get(source) ?? [];
     let stream = streams.find((other) => other.dialect === dialect);
     if (stream === undefined) {
-      this.#allowance.streams -= 1;
-      if (this.#allowance.streams < 0) {
+      this.allowance.streams -= 1;
+      if (this.allowance.streams < 0) {
         throw new LabError(
           'bad-file',
-          `The logs come from more than ${MAX_LOG_STREAMS} sources, which is the limit. The last is "${plainLine(source).slice(0, 60)}" in ${plainLine(this.#file)}. Remove the varying prefix from each line, or use fewer files.`,
+          `The logs come from more than ${MAX_LOG_STREAMS} sources, which is the limit. The last is "${plainLine(source).slice(0, 60)}" in ${plainLine(this.file)}. Remove the varying prefix from each line, or use fewer files.`,
         );
       }
-      stream = new LogStream(this.#file, source, dialect);
+      stream = new LogStream(this.file, source, dialect);
       this.#bySource.set(source, [...streams, stream]);
       this.#all.push(stream);
     }

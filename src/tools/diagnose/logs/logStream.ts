@@ -4,8 +4,7 @@ import type { LoggedSystem } from '../../../shared/diagnosis/findings';
 import { ComplaintTally } from './complaintTally';
 import type { Dialect, Message, Sign } from './dialect';
 import type { LastWords } from './lastWords';
-import { copyOf, hasOwnHeader, messageAt, type LogLine } from './lineFormats';
-import { timeOfLine } from './lineTime';
+import { copyOf, hasOwnHeader, messageAt, timeOfLine, type LogLine } from './lineFormats';
 
 const MAX_BANNER_LINES = 40;
 const MAX_KEPT_LENGTH = 4000;

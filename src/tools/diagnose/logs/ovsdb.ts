@@ -1,5 +1,6 @@
 import { ovsdbMessageReader } from '../../../lab/systems/ovsdbLog';
-import { failureIn, ifKnown, messagesOf, writerAs, type Dialect, type Rules, type Sign } from './dialect';
+import { ifKnown, messagesOf, writerAs, type Dialect, type Rules, type Sign } from './dialect';
+import { failureIn } from './errorWordings';
 
 const REMOTE = String.raw`(?:tcp|ssl):\S+`;
 

@@ -59,6 +59,9 @@ export const MOVED = fault('moved', 'an address that is not in the Raft configur
     `Restore the old address or, while the others have a leader, ${system === 'etcd' ? 'run etcdctl member update' : 'remove the server and join it again'}. If no leader can be elected, ${MANUALS[system].recover}.`,
 });
 
+export const refusedRemedy = (peers: string): string =>
+  `Start ${peers}, and read the end of the log there for the cause of the stop: nothing listens on the peer port. Where the process is running, check its listen address and the firewall.`;
+
 /** Known faults and symptoms, recognized by their log messages. The first match wins. */
 export const STATED_CAUSES: readonly StatedCause[] = [
   MOVED,
@@ -178,8 +181,7 @@ export const STATED_CAUSES: readonly StatedCause[] = [
   fault('refused', 'refused connections', {
     words: within(TO_PEER, /connection refused|actively refused/),
     notice: OVSDB_ATTEMPT,
-    remedy: ({ peers }) =>
-      `Start ${peers}, and read the end of the log there for the cause of the stop: nothing listens on the peer port. Where the process is running, check its listen address and the firewall.`,
+    remedy: ({ peers }) => refusedRemedy(peers),
   }),
   fault('no-route', 'no route to a peer', {
     words: within(TO_PEER, NO_ROUTE),

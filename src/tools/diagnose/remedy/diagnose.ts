@@ -1,11 +1,8 @@
 import type { DiagnoseSettings, Diagnosis } from '../../../shared/diagnosis/diagnosis';
-import { readFindings } from '../diagnosis/readFindings';
+import { readFindings, type LogSources, type ReadOptions } from '../diagnosis/readFindings';
 import { remedyFor } from './remedy';
 
-type ReadArguments = Parameters<typeof readFindings>;
-
-export type LogSources = ReadArguments[0];
-export type DiagnoseOptions = DiagnoseSettings & NonNullable<ReadArguments[1]>;
+type DiagnoseOptions = DiagnoseSettings & ReadOptions;
 
 /**
  * Reads logs, finds their elections and recommends a remedy.

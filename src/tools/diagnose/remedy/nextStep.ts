@@ -109,7 +109,7 @@ function stallStep({ findings, stalls, configuration }: Situation): string | nul
   if (has('too-long') || has('timeout'))
     return 'Fix the stalls: no reasonable timeout would have outlasted them.';
   const disruptions = incidents.filter(isDisruption).length;
-  if (disruptions > 0 && lacksPreVote(findings, configuration))
+  if (disruptions > 0 && offersPreVote(findings.system) && !configuration.setting.elections.preVote)
     return `${TRAITS[findings.system].preVoteBy === 'flag' ? 'Enable PreVote' : 'Run a version with PreVote enabled'}: in ${shareOf(disruptions, incidents.length)}, a follower that had lost contact deposed a working leader.`;
   if (has('unexplained') || has('unknown-length'))
     return 'Find out why members stall: the logs do not show which timeout would have been long enough.';
@@ -138,16 +138,15 @@ function electionStep(findings: Findings, actions: readonly RemedyAction[]): str
   );
   if (known !== undefined && unplanned.every(({ cause }) => UNAVOIDABLE.includes(cause)))
     return `No timeout would have prevented ${shareOf(incidents.length, incidents.length, 'any')}. ${known.text}`;
-  if (known !== undefined || fault !== null) return known?.text ?? fault ?? '';
-  return `Find the cause first. ${unplanned.at(-1)?.wouldDecide ?? ''}`.trim();
+  return known?.text ?? fault ?? `Find the cause first. ${unplanned.at(-1)?.wouldDecide ?? ''}`.trim();
 }
 
 /** Returns the next step for a logged fault, whether or not it caused an election, or null if there is none. */
 function faultStep(findings: Findings): string | null {
-  const { stalls, system, unreachable } = findings;
+  const { stalls, unreachable } = findings;
   const away = inSeries(unreachable.map(({ member }) => member));
   const check = `Check that ${away} ${unreachable.length > 1 ? 'are' : 'is'} running, and check the network: routes and firewalls.`;
-  const start = unreachable.every(({ isRefused }) => isRefused) ? downRemedy(system, away, false) : check;
+  const start = unreachable.every(({ isRefused }) => isRefused) ? downRemedy(away, false) : check;
   if (lacksMajority(findings)) return `${start} ${NO_MAJORITY}`;
   if (unreachable.some(({ isRefused }) => isRefused)) return start;
   const syncs = stalls.filter(({ kind }) => kind === 'disk');
@@ -174,10 +173,6 @@ function isDisruption({ cause, member, previousLeader, account }: Election): boo
   if (account?.statedCause) return false;
   if (cause === 'follower-stall') return true;
   return cause === 'partition' && member !== null && previousLeader !== null && member !== previousLeader;
-}
-
-function lacksPreVote({ system }: Findings, { setting }: Situation['configuration']): boolean {
-  return offersPreVote(system) && !setting.elections.preVote;
 }
 
 /** Formats a share of the elections, such as "8 of these 9 elections". */
