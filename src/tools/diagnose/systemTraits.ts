@@ -1,6 +1,6 @@
 import type { LoggedSystem } from '../../shared/diagnosis/findings';
 
-interface SystemTraits {
+export interface SystemTraits {
   /** Whether the system runs etcd, so that etcd's metrics can be read and stalls can be replayed on real etcd. */
   readonly runsEtcd: boolean;
   /** Whether a leader steps down when its lease expires, before a follower can win an election. */

@@ -3,6 +3,7 @@ import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { identityOf, readPieces, systemCodeOf, unreadable } from '../../../lab/basics/inputFile';
 import type { LogSources } from '../diagnosis/readFindings';
+import { sumOf } from '../lists';
 import { isOwnExport } from '../logs/ownExports';
 import { LabError } from '../../../shared/basics/errors';
 import { MAX_LOG_FILES, tooMany } from '../../../shared/basics/limits';
@@ -65,9 +66,7 @@ export async function findLogs(paths: readonly string[], outputs: readonly strin
         : { name: path, chunks: readPieces(path), path: bytes === null ? undefined : path },
     ),
     inputs: all.map(({ path }) => (path === '-' ? '/dev/stdin' : path)),
-    bytes: all.some(({ bytes }) => bytes === null)
-      ? null
-      : all.reduce((sum, { bytes }) => sum + (bytes ?? 0), 0),
+    bytes: all.some(({ bytes }) => bytes === null) ? null : sumOf(all, ({ bytes }) => bytes ?? 0),
     skipped,
   };
 }

@@ -2,7 +2,7 @@ import { inSeries } from '../../../shared/basics/format';
 import { downRemedy, preVoteCheck } from './checks';
 import { NEARBY_MS, type Cluster } from './episode';
 import { groupBy } from './groupBy';
-import { factIn, is, sinceLastLeader, type EventOf } from './events';
+import { factIn, is, sinceLastLeader, sinceLastStart, type EventOf } from './events';
 import type { LogEvent, Member } from './member';
 import { byPeer, failuresInWords, isRefused, isRejected } from './unreachable';
 import { ANY_FAULT, type Loss, type Trouble } from './verdict';
@@ -68,7 +68,7 @@ export function byRejections(cluster: Cluster, trouble: Trouble, untilMs: number
 export function campaignSeenIn(members: readonly Member[], sinceMs: number): LogEvent[] {
   const campaigns = members.flatMap(({ log }) => {
     const events = sinceLastLeader(log?.events ?? []).filter(({ atMs }) => atMs >= sinceMs);
-    const refusals = events.slice(events.findLastIndex(is('started')) + 1).filter(isRefusalForLeader);
+    const refusals = sinceLastStart(events).filter(isRefusalForLeader);
     return [...groupBy(refusals, ({ peer }) => peer).values()];
   });
   const isLasting = ([first, ...later]: readonly LogEvent[]): boolean =>

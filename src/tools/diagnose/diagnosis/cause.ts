@@ -1,5 +1,4 @@
 import { CAUSES, type Cause } from '../../../shared/diagnosis/findings';
-import { TRAITS } from '../systemTraits';
 import { SLACK_MS, type Episode } from './episode';
 import { disruptionVerdict, isolationVerdict, quorumVerdict } from './followerVerdicts';
 import { handoverIn, hasTimedOut, mayHideHandover } from './handover';
@@ -103,7 +102,7 @@ function byOldLeader(episode: Episode, exit: Exit): Verdict {
   const isolation = isolationVerdict(episode);
   if (isolation !== null) return isolation;
   const hasWinnersLog = episode.hasLogOf(episode.won.leader) && episode.won.leader.log?.isPartial === false;
-  const mayBePlanned = !hasWinnersLog || !TRAITS[episode.cluster.system].logsTransfers;
+  const mayBePlanned = !hasWinnersLog || !episode.cluster.traits.logsTransfers;
   return unknown(
     ['leader-stall', 'partition', 'follower-stall', ...(mayBePlanned ? ['transfer' as const] : [])],
     `The leader ${leader.name} was replaced without a restart, and logged no stall and no loss of its majority.`,
@@ -122,7 +121,7 @@ function byFollowers(episode: Episode): Verdict {
   if (handover !== undefined) return handedOverUnseen(episode, [handover], `${wanted} would show a signal.`);
   const verdict = oldLeader === null ? null : (goneVerdict(episode, oldLeader) ?? isolationVerdict(episode));
   if (verdict !== null) return verdict;
-  const isUnplanned = hasTimedOut(episode.cluster.system, episode.timeouts(won.leader));
+  const isUnplanned = hasTimedOut(episode.cluster, episode.timeouts(won.leader));
   const candidates: Cause[] = [...ANY_FAULT, ...(isUnplanned ? [] : ['transfer' as const])];
   if (oldLeader === null) {
     const explanation = 'The logs do not show the previous leader, or what happened to it.';

@@ -4,6 +4,7 @@ import type { PatternCount } from '../logs/complaintTally';
 import { NO_NAME } from '../logs/errorWordings';
 import type { KeptLine, LogStream } from '../logs/logStream';
 import { MOVED, STATED_CAUSES, type StatedCause } from '../logs/statedCauses';
+import { distinctSorted, greatest, least, sumOf } from '../lists';
 import { isStranded } from './addresses';
 import type { ClockOffset } from './clocks';
 import { is } from './events';
@@ -153,8 +154,8 @@ export class Complaints {
   listed(troubles: readonly Period[], explaining: readonly string[], lastWinMs: number): Complaint[] {
     const groups = [...this.#groups.values()];
     const isNoise = ({ cause }: Group): boolean => cause?.harms === 'none';
-    const sum = (some: readonly Group[]): number => some.reduce((lines, group) => lines + countOf(group), 0);
-    const [total, unusual] = [sum(groups), sum(groups.filter((group) => !isNoise(group)))];
+    const total = sumOf(groups, countOf);
+    const unusual = total - sumOf(groups.filter(isNoise), countOf);
     const isCurrent = ({ member, fromMs, toMs, isConsequence, isOfLearners }: MemberBurst): boolean => {
       if (isConsequence || (isOfLearners && troubles.length > 0)) return false;
       const endMs = this.#spans.get(member)?.toMs ?? 0;
@@ -170,7 +171,7 @@ export class Complaints {
       if (bursts.every(({ isConsequence }) => isConsequence)) return 'frequent';
       const dominates = (lines: number): boolean =>
         countOf(group) >= Math.max(FEWEST_REPEATS, DOMINANT_SHARE * lines);
-      const beganMs = bursts.reduce((first, { fromMs }) => Math.min(first, fromMs), Infinity);
+      const beganMs = least(bursts.map(({ fromMs }) => fromMs));
       const precedes = troubles.some(({ fromMs }) => beganMs <= fromMs && beganMs >= fromMs - LEAD_MS);
       if (isNoise(group)) {
         if (cause?.id === 'slow' && precedes) return 'precedes';
@@ -271,17 +272,13 @@ export class Complaints {
   }
 
   #stated(cause: StatedCause, bursts: readonly MemberBurst[]): Stated {
-    const members = [...new Set(bursts.map(({ member }) => member))].sort();
+    const members = distinctSorted(bursts.map(({ member }) => member));
     const mentions = bursts.flatMap((burst) => burst.peers);
     // Members that start together briefly refuse each other's connections, so only the last refusals count.
     const sinceMs =
-      cause.id === 'refused'
-        ? mentions.reduce((last, [, ms]) => Math.max(last, ms), 0) - RETRY_MS / 3
-        : -Infinity;
-    const aliases = new Set(mentions.flatMap(([name, ms]) => (ms >= sinceMs ? name : [])));
-    const named = [...new Set([...aliases].map((peer) => this.#names.get(peer) ?? peer))]
-      .sort()
-      .slice(0, MOST_LISTED);
+      cause.id === 'refused' ? greatest(mentions.map(([, ms]) => ms)) - RETRY_MS / 3 : -Infinity;
+    const aliases = mentions.flatMap(([name, ms]) => (ms >= sinceMs ? name : []));
+    const named = distinctSorted(aliases.map((peer) => this.#names.get(peer) ?? peer)).slice(0, MOST_LISTED);
     const others = named.length > 0 ? named : ['the peer in the message'];
     const [peers, all] = [inSeries(others), inSeries([...new Set([...members, ...others])])];
     const remedy = cause.remedy?.({ system: this.#system, members: inSeries(members), peers, all }) ?? '';
@@ -350,7 +347,7 @@ const breaksElections = (cause: Group['cause']): boolean =>
   cause?.harms === 'elections' && cause.id !== 'refused';
 
 function countOf({ parts }: Group): number {
-  return parts.reduce((lines, { counted }) => lines + counted.count, 0);
+  return sumOf(parts, ({ counted }) => counted.count);
 }
 
 function placeOf({ cause }: Group): number {

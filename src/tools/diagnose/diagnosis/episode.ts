@@ -1,11 +1,12 @@
 import { majorityOf } from '../../../shared/basics/ids';
 import type { LoggedSystem } from '../../../shared/diagnosis/findings';
-import { TRAITS } from '../systemTraits';
+import type { SystemTraits } from '../systemTraits';
 import type { ClusterSize } from './clusterSize';
 import {
   is,
   isTimeout,
   isTransferCandidacy,
+  namesLostLeader,
   reportsIn,
   showsLeading,
   sinceLastLeader,
@@ -28,6 +29,7 @@ export const CAMPAIGN_GAP_MS = 60_000;
 /** Cluster-wide information extracted from the logs, shared by the analysis of all elections. */
 export interface Cluster {
   readonly system: LoggedSystem;
+  readonly traits: SystemTraits;
   readonly members: readonly Member[];
   readonly timing: TimingHistory;
   /** The stalls that each member logged, in time order. */
@@ -45,6 +47,8 @@ export class Episode {
   readonly voters: number;
   readonly #before = new Map<Member, readonly LogEvent[]>();
   readonly #campaigns = new Map<Member, readonly LogEvent[]>();
+  /** Time when the previous election was won, or -Infinity if there is none. */
+  readonly sinceMs: number;
   /** Time when the next election was won, or Infinity if there is none. */
   readonly untilMs: number;
 
@@ -55,6 +59,7 @@ export class Episode {
     next: WonTerm | undefined,
   ) {
     this.atMs = won.first.event.atMs;
+    this.sinceMs = previous?.first.event.atMs ?? -Infinity;
     this.untilMs = next?.first.event.atMs ?? Infinity;
     for (const member of cluster.members) {
       const before = this.#eventsBefore(member);
@@ -118,7 +123,7 @@ export class Episode {
 
   /** Returns a member's events from shortly before the first timeout to shortly after the win, within this episode. */
   around(member: Member): readonly LogEvent[] {
-    const fromMs = Math.max(this.troubleMs - NEARBY_MS, this.previous?.first.event.atMs ?? -Infinity);
+    const fromMs = Math.max(this.troubleMs - NEARBY_MS, this.sinceMs);
     return eventsBetween(member, fromMs, Math.min(this.atMs + NEARBY_MS, this.untilMs));
   }
 
@@ -215,7 +220,7 @@ export class Episode {
     const covering = cluster.members.filter(isCovered);
     // A leader that is replaced says so in its log, even where only winners log an election.
     const wasLeadingLate = eventsBetween(leader, atMs - SLACK_MS, atMs + NEARBY_MS).some(showsLeading);
-    return TRAITS[cluster.system].leaderLoggedBy === 'winner'
+    return cluster.traits.leaderLoggedBy === 'winner'
       ? covering.length < cluster.size.at(atMs) && !wasLeadingLate && !(term === null || won.term === null)
       : covering.length === 0 && !wasLeadingLate;
   }
@@ -224,18 +229,13 @@ export class Episode {
     const events = member.log?.events ?? [];
     const { previous, won } = this;
     const seen = previous?.sightings.get(member);
-    const from =
-      seen === undefined ? placeAfter(events, previous?.first.event.atMs ?? -Infinity) : seen.place + 1;
+    const from = seen === undefined ? placeAfter(events, this.sinceMs) : seen.place + 1;
     const sighting = won.sightings.get(member);
     // Skip lines before a gap in the log: they may belong to an election that the gap hides.
     const resumedMs = stretchAt(member, sighting?.event.atMs ?? this.atMs)?.fromMs ?? -Infinity;
     const start = Math.max(from, placeAfter(events, resumedMs - 1));
     return events.slice(start, sighting?.place ?? placeAfter(events, this.atMs));
   }
-}
-
-function namesLostLeader(event: LogEvent): boolean {
-  return event.sign.type === 'leaderLost' && event.peer !== null;
 }
 
 /** Returns the events since the member last had a leader, or since the last long pause between its timeouts. */

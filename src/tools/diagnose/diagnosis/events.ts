@@ -22,6 +22,8 @@ export const isTimeout = (event: LogEvent): boolean => factIn(event, 'timerFired
 export const isTransferCandidacy = (event: LogEvent): boolean =>
   factIn(event, 'roleChanged')?.reason === 'leadershipTransfer';
 
+export const namesLostLeader = (event: LogEvent): boolean => is('leaderLost')(event) && event.peer !== null;
+
 /** Returns the reports among the events that `member` could not be reached. */
 export function reportsIn(events: readonly LogEvent[], member: Member | null): EventOf<'peerLost'>[] {
   return events.filter(is('peerLost')).filter(({ peer }) => peer === member);
@@ -46,6 +48,11 @@ export function sinceLastLeader(events: readonly LogEvent[]): readonly LogEvent[
       (event.sign.type === 'leaderLost' && event.sign.timedOut === true) || isTransferCandidacy(event),
   );
   return events.slice(Math.max(named + 1, lost));
+}
+
+/** Returns the events after the member's last start, or all of them if they show none. */
+export function sinceLastStart(events: readonly LogEvent[]): readonly LogEvent[] {
+  return events.slice(events.findLastIndex(is('started')) + 1);
 }
 
 /** Whether the event is one that only a current or just-deposed leader logs. */

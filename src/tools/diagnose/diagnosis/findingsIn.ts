@@ -8,6 +8,7 @@ import {
 } from '../../../shared/diagnosis/findings';
 import { isHandover } from '../../../shared/diagnosis/words';
 import type { LogStream } from '../logs/logStream';
+import { TRAITS } from '../systemTraits';
 import { AFTER_START, periodBefore } from './account';
 import { alignClocks } from './clocks';
 import { ClusterSize } from './clusterSize';
@@ -15,7 +16,7 @@ import { Complaints, type Period } from './complaints';
 import { electionIn } from './election';
 import { Episode, type Cluster } from './episode';
 import { is } from './events';
-import { placeAfter, spanOf, timeOf, type LogEvent, type Member } from './member';
+import { placeAfter, spanOf, timeOf, type Member } from './member';
 import { membersIn } from './memberLogs';
 import { hasRaftLines, notesOn, refuseSeveralClusters } from './notes';
 import { otherGroupsIn } from './otherGroups';
@@ -68,10 +69,10 @@ function findingsOf(
   refuseSeveralClusters(system, sightings);
   const offsets = alignClocks(sightings);
   const terms = wonTermsOf(sightings);
-  const all = <T extends LogEvent>(isWanted: (event: LogEvent) => event is T): T[] =>
-    members.flatMap(({ log }) => log?.events.filter(isWanted) ?? []).sort((a, b) => a.atMs - b.atMs);
+  const events = members.flatMap(({ log }) => log?.events ?? []).sort((a, b) => a.atMs - b.atMs);
   const cluster: Cluster = {
     system,
+    traits: TRAITS[system],
     members,
     timing: new TimingHistory(system, members),
     stalls: new Map(members.map((member) => [member, stallsOf(member)])),
@@ -90,15 +91,11 @@ function findingsOf(
     return [election];
   });
   const { unresolved = null, period } = unresolvedIn(cluster, complaints, terms.at(-1)) ?? {};
-  const otherGroups = otherGroupsIn(cluster);
-  const groupWins =
-    otherGroups.length === 0
-      ? []
-      : all(is('leadsGroup'))
-          .slice(-MAX_TIMELINES)
-          .map(({ atMs }) => ({ fromMs: atMs, toMs: atMs }));
+  const otherGroups = otherGroupsIn(cluster, events);
+  const groupWins = otherGroups.length === 0 ? [] : events.filter(is('leadsGroup')).slice(-MAX_TIMELINES);
+  for (const { atMs } of groupWins) troubles.push({ fromMs: atMs, toMs: atMs });
   const listed = complaints.listed(
-    troubles.concat(period ?? [], groupWins),
+    troubles.concat(period ?? []),
     [unresolved, ...elections].flatMap((loss) => loss?.account?.statedCause ?? []),
     terms.at(-1)?.first.event.atMs ?? -Infinity,
   );
@@ -107,13 +104,12 @@ function findingsOf(
     .flatMap(({ log }) => (log?.span ? [log.span.fromMs, log.span.toMs] : []))
     .concat(ends.flatMap((time) => (time?.hasYear === true ? time.ms : [])));
   const toldTerms = elections.reduce((sum, { failedTermCount }) => sum + failedTermCount + 1, 0);
-  const events = members.flatMap(({ log }) => log?.events ?? []);
   const isTold =
     unresolved !== null && (unresolved.isCutOff === true || unresolved.summary.includes('terms rose'));
   const unexplainedTerms = isTold ? null : churnIn(events, toldTerms);
   return {
     system,
-    version: all(is('version')).at(-1)?.sign.version ?? null,
+    version: events.findLast(is('version'))?.sign.version ?? null,
     clusterSize: cluster.size.statedAt(Infinity),
     members: members
       .filter(({ isCounted }) => isCounted)

@@ -1,6 +1,5 @@
 import { duration, inSeries, plural } from '../../../shared/basics/format';
 import type { Cause } from '../../../shared/diagnosis/findings';
-import { TRAITS } from '../systemTraits';
 import { NEARBY_MS, SLACK_MS, type Episode } from './episode';
 import { isRefusalForLeader } from './answers';
 import { preVoteCheck } from './checks';
@@ -8,8 +7,7 @@ import { mayHideHandover } from './handover';
 import type { Exit } from './leaderExit';
 import { is, isTimeout, reportsIn, termOf } from './events';
 import { eventsBetween, isCompleteSince, stretchAt, type LogEvent, type Member } from './member';
-import { asLogged } from './stalls';
-import { stallAt } from './stallVerdicts';
+import { blameStall, stallAt } from './stallVerdicts';
 import { isSilent } from './unreachable';
 import { ANY_FAULT, ENDED, FOLLOWERS_ONLY, hostMetricsOf, logOf, unknown, type Verdict } from './verdict';
 
@@ -20,7 +18,7 @@ const NO_RESTART =
 
 /** Returns the verdict if the old leader stepped down because no majority responded, otherwise null. */
 export function quorumVerdict(episode: Episode, { leader, event, before, after }: Exit): Verdict | null {
-  const { campaignsWithoutQuorum } = TRAITS[episode.cluster.system];
+  const { campaignsWithoutQuorum } = episode.cluster.traits;
   if (!event || !(is('quorumLost')(event) || (isTimeout(event) && campaignsWithoutQuorum))) return null;
   const lostAtMs = Math.min(event.atMs, episode.firstTimeout?.atMs ?? Infinity);
   const stood = after.slice(1).filter(isTimeout);
@@ -85,7 +83,7 @@ function wasRunning(episode: Episode, member: Member, leadersTimeouts: readonly 
 /** Returns a verdict if the follower's own log shows it down or stalled at about `atMs`, otherwise null. */
 function faultOf(episode: Episode, member: Member, atMs: number): Verdict | null {
   const { name } = member;
-  const events = eventsBetween(member, episode.previous?.first.event.atMs ?? -Infinity, episode.atMs);
+  const events = eventsBetween(member, episode.sinceMs, episode.atMs);
   const start = events.findLast((event) => event.sign.type === 'started');
   const signal = events.findLast((event) => event.sign.type === 'stopping' && event.atMs <= atMs + SLACK_MS);
   const isBack = start !== undefined && start.atMs < atMs - NEARBY_MS;
@@ -94,20 +92,12 @@ function faultOf(episode: Episode, member: Member, atMs: number): Verdict | null
     return { cause: 'shutdown', member, explanation, evidence: [signal, start], lostAtMs: signal.atMs };
   }
   const hasEarlierLife = start !== undefined && isCompleteSince(start, start.atMs - NEARBY_MS / 5);
-  if (hasEarlierLife && !isBack && TRAITS[episode.cluster.system].logsSignals) {
+  if (hasEarlierLife && !isBack && episode.cluster.traits.logsSignals) {
     const explanation = `The follower ${name} restarted without logging a signal.`;
     return { cause: 'crash', member, explanation, evidence: [start], lostAtMs: atMs };
   }
   const stall = stallAt(episode, member, atMs);
-  if (stall === undefined) return null;
-  return {
-    cause: 'follower-stall',
-    member,
-    explanation: `The follower ${name} logged ${stall.what}.`,
-    evidence: [stall.event],
-    stall: asLogged(stall, false),
-    lostAtMs: stall.atMs - stall.ms,
-  };
+  return stall === undefined ? null : blameStall(stall, false, `The follower ${name} logged ${stall.what}.`);
 }
 
 /** Returns the verdict if a single follower deposed the old leader with a higher term, otherwise null. */
@@ -153,7 +143,7 @@ function disruptorVerdict(episode: Episode, exit: Exit, event: LogEvent, member:
     const explanation = `${name} kept running, but could not reach the leader, and started an election ${plural(stood, 'time')}.`;
     return { cause: 'partition', member, explanation, evidence: [missed, first, timeouts.at(-1)] };
   }
-  if (terms > 1 && event.atMs - (previous?.first.event.atMs ?? -Infinity) < NEARBY_MS) {
+  if (terms > 1 && event.atMs - episode.sinceMs < NEARBY_MS) {
     const explanation = `The term of ${name} had risen while it had no leader, before and after the previous election.`;
     const wouldDecide = 'The cause is probably the same as for the previous election.';
     return unknown(ANY_FAULT, explanation, wouldDecide, [first]);

@@ -1,6 +1,4 @@
-import type { LoggedSystem } from '../../../shared/diagnosis/findings';
-import { TRAITS } from '../systemTraits';
-import type { Episode } from './episode';
+import type { Cluster, Episode } from './episode';
 import type { Exit } from './leaderExit';
 import { is, isTimeout, isTransferCandidacy } from './events';
 import { stretchAt, type LogEvent } from './member';
@@ -27,8 +25,8 @@ export function mayHideHandover(episode: Episode, { event }: Exit): boolean {
 }
 
 /** Whether a member really timed out. etcd logs the same line after a handover, so the preceding line must be there. */
-export function hasTimedOut(system: LoggedSystem, [first, second]: readonly LogEvent[]): boolean {
-  if (first === undefined || second !== undefined || !TRAITS[system].runsEtcd) return first !== undefined;
+export function hasTimedOut({ traits }: Cluster, [first, second]: readonly LogEvent[]): boolean {
+  if (first === undefined || second !== undefined || !traits.runsEtcd) return first !== undefined;
   return (stretchAt(first.member, first.atMs)?.fromMs ?? Infinity) < first.atMs;
 }
 

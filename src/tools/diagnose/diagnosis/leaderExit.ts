@@ -1,5 +1,5 @@
 import { NEARBY_MS, SLACK_MS, type Episode } from './episode';
-import { factIn, is, isTimeout, leaderIn, showsLeading, termOf } from './events';
+import { factIn, is, isTimeout, leaderIn, namesLostLeader, showsLeading, termOf } from './events';
 import { eventsBetween, placeAfter, stretchAt, type LogEvent, type Member } from './member';
 import { jumpIn } from './termChurn';
 
@@ -29,8 +29,7 @@ export function exitOf(episode: Episode): Exit | null {
   if (leader === null) return null;
   const events = leader.log?.events ?? [];
   const won = previous?.leader === leader ? previous.sightings.get(leader) : undefined;
-  const from =
-    won === undefined ? placeAfter(events, previous?.first.event.atMs ?? -Infinity) : won.place + 1;
+  const from = won === undefined ? placeAfter(events, episode.sinceMs) : won.place + 1;
   const term = previous?.leader === leader ? previous.term : null;
   let place = from;
   while (!endsTerm(events[place], term)) place += 1;
@@ -74,7 +73,7 @@ export function exitOf(episode: Episode): Exit | null {
     handingOver: [
       ...before,
       ...eventsBetween(leader, episode.atMs - NEARBY_MS, Math.min(endMs, episode.atMs)),
-    ].find((one) => is('handingOver')(one) && one.atMs >= (previous?.first.event.atMs ?? -Infinity)),
+    ].find((one) => is('handingOver')(one) && one.atMs >= episode.sinceMs),
     isOfThisTerm: (hasBegunInTime || wasLeading) && !followsUnseenExit(event, win?.term ?? null),
     wasLeading,
     coversLoss: win !== undefined || span.fromMs < episode.earliestLossMs,
@@ -104,5 +103,5 @@ export function followsUnseenExit(event: LogEvent | undefined, term: number | nu
 function endsSearch(event: LogEvent | undefined): boolean {
   if (event === undefined || event.sign.type === 'started' || leaderIn(event) !== null) return true;
   // Vault's followers name their leader only when they lose it, so such a line belongs to the next election.
-  return event.sign.type === 'leaderLost' && event.peer !== null && event.peer !== event.member;
+  return namesLostLeader(event) && event.peer !== event.member;
 }

@@ -14,7 +14,7 @@ import {
 } from './checks';
 import { NEARBY_MS, SLACK_MS, type Cluster } from './episode';
 import { HANDOVER_LEAD_MS, hasTimedOut } from './handover';
-import { is, isTimeout, reportsIn } from './events';
+import { is, isTimeout, namesLostLeader, reportsIn } from './events';
 import { eventsBetween, isCompleteSince, mayHaveLog, type LogEvent, type Member } from './member';
 import { outageOf, unbrokenMs } from './outage';
 import { churnIn, isJump, jumpIn } from './termChurn';
@@ -255,7 +255,7 @@ function cutOff({ timeouts }: Trouble, exit: LogEvent, untilMs: number): Loss {
 
 function byTimeouts(cluster: Cluster, troubles: readonly Trouble[], untilMs: number): Loss {
   const events = troubles.flatMap((trouble) => trouble.events);
-  const leader = events.find((event) => is('leaderLost')(event) && event.peer !== null)?.peer ?? null;
+  const leader = events.find(namesLostLeader)?.peer ?? null;
   const reports = reportsIn(events, leader);
   if (leader !== null && isRefused(reports)) {
     return {
@@ -287,7 +287,7 @@ function byTimeouts(cluster: Cluster, troubles: readonly Trouble[], untilMs: num
       evidence: [jump],
     };
   }
-  const isUnplanned = troubles.some(({ timeouts }) => hasTimedOut(cluster.system, timeouts));
+  const isUnplanned = troubles.some(({ timeouts }) => hasTimedOut(cluster, timeouts));
   const followers = troubles.filter(({ member }) => member !== leader);
   const names = inSeries(followers.map(({ member }) => member.name));
   const alone = followers.length === 1 ? ` If the leader kept running, check the network of ${names}.` : '';

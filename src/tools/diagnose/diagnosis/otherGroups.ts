@@ -1,14 +1,16 @@
 import type { GroupElections } from '../../../shared/diagnosis/findings';
 import { NEARBY_MS, type Cluster } from './episode';
 import { is } from './events';
-import { placeAfter } from './member';
+import { placeAfter, type LogEvent } from './member';
 
 /** Time after a server's start in which a Raft group's first election counts as startup and is not reported. */
 const STARTING_MS = 60_000;
 
-/** Counts the elections of NATS streams and consumers. Their logs name only the winner, so no cause is given. */
-export function otherGroupsIn({ members, stalls }: Cluster): GroupElections[] {
-  const events = members.flatMap(({ log }) => log?.events ?? []).sort((a, b) => a.atMs - b.atMs);
+/**
+ * Counts the elections of NATS streams and consumers. Their logs name only the winner, so no cause is given.
+ * @param events all members' events, in time order
+ */
+export function otherGroupsIn({ stalls }: Cluster, events: readonly LogEvent[]): GroupElections[] {
   const starts = events.filter(is('started'));
   const allStalls = [...stalls.values()].flat().sort((a, b) => a.atMs - b.atMs);
   const follows = (earlier: readonly { readonly atMs: number }[], atMs: number, withinMs: number): boolean =>

@@ -2,7 +2,7 @@ import { duration, inSeries } from '../../../shared/basics/format';
 import type { LoggedSystem } from '../../../shared/diagnosis/findings';
 import { KEPT_OF_CAMPAIGNS } from '../logs/dialect';
 import { CAMPAIGN_GAP_MS, NEARBY_MS, SLACK_MS, type Episode } from './episode';
-import { factIn, is, isTimeout, reportsIn, sinceLastLeader } from './events';
+import { factIn, is, isTimeout, reportsIn, sinceLastLeader, sinceLastStart } from './events';
 import { eventsBetween, stretchAt, type LogEvent, type Member } from './member';
 import { isRefused } from './unreachable';
 
@@ -25,8 +25,7 @@ const LASTING_MS = 10_000;
 export function outageBefore(episode: Episode): Outage | null {
   const { members, system } = episode.cluster;
   for (const witness of members) {
-    const before = sinceLastLeader(episode.before(witness));
-    const alone = before.slice(before.findLastIndex(is('started')) + 1);
+    const alone = sinceLastStart(sinceLastLeader(episode.before(witness)));
     const timeouts = lastRunOf(alone.filter(isTimeout), episode.atMs);
     const [since] = timeouts;
     if (since === undefined || timeouts.length < FEWEST_SIGNS) continue;
@@ -63,12 +62,10 @@ export function outageBefore(episode: Episode): Outage | null {
  */
 export function outageOf(system: LoggedSystem, events: readonly LogEvent[], end?: LogEvent): Outage | null {
   // The time in which the member was down is no time without a leader.
-  const all = events
-    .slice(events.findLastIndex(is('started')) + 1)
-    .filter(
-      (event) =>
-        isTimeout(event) || is('quorumLost')(event) || (is('leaderLost')(event) && event.peer === null),
-    );
+  const all = sinceLastStart(events).filter(
+    (event) =>
+      isTimeout(event) || is('quorumLost')(event) || (is('leaderLost')(event) && event.peer === null),
+  );
   const last = end ?? all.at(-1);
   const signs = lastRunOf(all, last?.atMs ?? 0);
   const [since] = signs;

@@ -6,8 +6,10 @@ import { plainFiles, type LogSource } from '../logs/bundles';
 import { Allowance, readLogFile, type LogFile } from '../logs/logFile';
 import type { LogStream } from '../logs/logStream';
 import { isOwnExport } from '../logs/ownExports';
+import { sumOf } from '../lists';
 import { findingsIn } from './findingsIn';
 import { unknownFormat } from './unknownFormat';
+import { groupBy } from './groupBy';
 
 export type LogSources = Iterable<LogSource> | AsyncIterable<LogSource>;
 
@@ -57,7 +59,7 @@ export async function readFindings(
   const [system, streams] = chosen;
   const used = new Set(streams);
   const understoodIn = (file: LogFile): number =>
-    file.streams.reduce((sum, stream) => sum + (used.has(stream) ? stream.understood : 0), 0);
+    sumOf(file.streams, (stream) => (used.has(stream) ? stream.understood : 0));
   const logs = files.filter((file) => understoodIn(file) > 0);
   const findings = findingsIn(system, streams);
   const ignored = inSeries(others.map(([other]) => SYSTEMS[other].name));
@@ -88,17 +90,13 @@ export async function readFindings(
 
 /** Groups the streams by system. The system with the most election-related lines comes first. */
 function bySystem(streams: readonly LogStream[]): [LoggedSystem, LogStream[]][] {
-  const groups = new Map<LoggedSystem, LogStream[]>();
-  for (const stream of streams) {
-    const { dialect, system: own } = stream;
+  const groups = groupBy(streams, ({ dialect, system: own }) => {
     // If a stream does not name its product, use the product named by another stream with the same log format.
     const product = streams.find(
       (other) => other.dialect === dialect && (other.system ?? dialect.system) !== dialect.system,
     );
-    const system = (own === dialect.system ? null : own) ?? product?.system ?? dialect.system;
-    groups.set(system, [...(groups.get(system) ?? []), stream]);
-  }
-  const weight = (group: readonly LogStream[]): number =>
-    group.reduce((sum, { kept }) => sum + kept.length, 0);
+    return (own === dialect.system ? null : own) ?? product?.system ?? dialect.system;
+  });
+  const weight = (group: readonly LogStream[]): number => sumOf(group, ({ kept }) => kept.length);
   return [...groups].sort(([, a], [, b]) => weight(b) - weight(a));
 }

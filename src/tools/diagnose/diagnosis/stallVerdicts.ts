@@ -1,6 +1,5 @@
 import { capitalised, duration } from '../../../shared/basics/format';
 import { LEASE_MS } from '../../../shared/systems/multiplier';
-import { TRAITS } from '../systemTraits';
 import { NEARBY_MS, SLACK_MS, type Episode } from './episode';
 import type { Exit } from './leaderExit';
 import { is, isTimeout } from './events';
@@ -37,16 +36,22 @@ export function reportedStallVerdict(episode: Episode, { leader, event, before }
   const stall = stallAt(episode, leader, atMs);
   if (stall === undefined)
     return event?.sign.type === 'quorumLost' ? lateLeaseCheck(episode, event, before) : null;
+  const explanation =
+    stall.kind === 'disk'
+      ? `${capitalised(stall.what)} on the leader ${leader.name} delayed its heartbeats.`
+      : `The leader ${leader.name} logged ${stall.what}. It does not say whether the disk, the CPU or memory caused it.`;
+  return { ...blameStall(stall, true, explanation), evidence: [stall.event, episode.firstTimeout, event] };
+}
+
+export function blameStall(stall: ReportedStall, wasLeader: boolean, explanation: string): Verdict {
+  const { event, atMs, ms } = stall;
   return {
-    cause: 'leader-stall',
-    member: leader,
-    explanation:
-      stall.kind === 'disk'
-        ? `${capitalised(stall.what)} on the leader ${leader.name} delayed its heartbeats.`
-        : `The leader ${leader.name} logged ${stall.what}. It does not say whether the disk, the CPU or memory caused it.`,
-    evidence: [stall.event, episode.firstTimeout, event],
-    stall: asLogged(stall, true),
-    lostAtMs: stall.atMs - stall.ms,
+    cause: wasLeader ? 'leader-stall' : 'follower-stall',
+    member: event.member,
+    explanation,
+    evidence: [event],
+    stall: asLogged(stall, wasLeader),
+    lostAtMs: atMs - ms,
   };
 }
 
@@ -74,7 +79,7 @@ function lateLeaseCheck(episode: Episode, exit: LogEvent, before: readonly LogEv
  */
 export function lateStepDown(episode: Episode, { leader, event, before, coversLoss }: Exit): Verdict | null {
   const { won, cluster } = episode;
-  if (event?.sign.type !== 'quorumLost' || !TRAITS[cluster.system].hasLease) return null;
+  if (event?.sign.type !== 'quorumLost' || !cluster.traits.hasLease) return null;
   const hasWarned = before.some(({ sign }) => sign.type === 'peerLost' && sign.forMs !== undefined);
   const lateMs = event.atMs - episode.atMs;
   if (hasWarned || !coversLoss || leader.log?.isPartial !== false || !won.first.isPrompt || lateMs <= 0)
@@ -110,7 +115,7 @@ export function silentStallVerdict(episode: Episode, exit: Exit): Verdict | null
   const { leader, event, before, after, coversLoss, wasLeading } = exit;
   const { won, waits, firstTimeout } = episode;
   if (event === undefined || won.leader === leader || leader.log?.isPartial !== false) return null;
-  const { hasLease, runsEtcd } = TRAITS[episode.cluster.system];
+  const { hasLease, runsEtcd } = episode.cluster.traits;
   // etcd and hashicorp/raft log the end of their leadership. Without that line, the silence may be a gap in the log.
   if (!wasLeading && (runsEtcd || hasLease || !coversLoss || event.atMs - episode.atMs > 4 * NEARBY_MS))
     return null;

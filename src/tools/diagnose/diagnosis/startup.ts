@@ -1,6 +1,5 @@
-import { TRAITS } from '../systemTraits';
 import { SLACK_MS, type Episode } from './episode';
-import { is, isTimeout, isTransferCandidacy, leaderIn } from './events';
+import { is, isTimeout, isTransferCandidacy, leaderIn, namesLostLeader } from './events';
 import type { LogEvent, Member } from './member';
 import { unknown, type Verdict } from './verdict';
 
@@ -60,11 +59,11 @@ function isFirstStart(episode: Episode, { member, atMs }: LogEvent): boolean {
 }
 
 function isInitializingVault(episode: Episode): boolean {
-  const { cluster, previous, atMs, won } = episode;
+  const { cluster, atMs, won } = episode;
   const voters = cluster.size.loggedAt(atMs);
   const isSameProcess = !episode.before(won.leader).some(({ line }) => line.text.startsWith('==>'));
-  const isSoon = atMs - (previous?.first.event.atMs ?? -Infinity) < RECENT_MS;
-  return TRAITS[cluster.system].startsSealed && voters === 1 && isSoon && isSameProcess;
+  const isSoon = atMs - episode.sinceMs < RECENT_MS;
+  return cluster.traits.startsSealed && voters === 1 && isSoon && isSameProcess;
 }
 
 /** Returns the member's last start event, or undefined if it has known a leader since then. */
@@ -73,8 +72,7 @@ function startOf(episode: Episode, member: Member): LogEvent | undefined {
   const place = events.findLastIndex(({ sign }) => sign.type === 'started' || sign.type === 'bootstrapping');
   const start = events[place];
   if (start === undefined || events.slice(place + 1).some(showsLeader)) return undefined;
-  const { system } = episode.cluster;
-  if (TRAITS[system].leaderLoggedBy !== 'winner') return start;
+  if (episode.cluster.traits.leaderLoggedBy !== 'winner') return start;
   const timeout = events.slice(place + 1).find(isTimeout);
   // In this system, followers do not log their leader. A follower that ran past its timeout must have had one.
   const patienceMs = isFirstStart(episode, start)
@@ -86,7 +84,5 @@ function startOf(episode: Episode, member: Member): LogEvent | undefined {
 }
 
 function showsLeader(event: LogEvent): boolean {
-  return (
-    leaderIn(event) !== null || isTransferCandidacy(event) || (is('leaderLost')(event) && event.peer !== null)
-  );
+  return leaderIn(event) !== null || isTransferCandidacy(event) || namesLostLeader(event);
 }

@@ -1,4 +1,3 @@
-import { TRAITS } from '../systemTraits';
 import { SLACK_MS, type Episode } from './episode';
 import { handoverIn } from './handover';
 import type { Exit } from './leaderExit';
@@ -75,8 +74,7 @@ function died(episode: Episode, event: LogEvent, coversLoss: boolean): Verdict {
   const { member, sign } = event;
   const closed = episode.reportsOf(member).find((report) => report.sign.how !== 'silent');
   const evidence = [event, closed, episode.firstTimeout];
-  const mayHideSignal =
-    !coversLoss || member.log?.isPartial !== false || !TRAITS[episode.cluster.system].logsSignals;
+  const mayHideSignal = !coversLoss || member.log?.isPartial !== false || !episode.cluster.traits.logsSignals;
   if (sign.type === 'started' && mayHideSignal) {
     const explanation = `The leader ${member.name} was restarted, and its log does not say why.`;
     return unknown(ENDED, explanation, wholeLogOf(member), evidence);
@@ -134,11 +132,11 @@ function vanished(episode: Episode, leader: Member): Verdict | null {
   const closed = reports.find(({ sign }) => sign.how === 'closed');
   const evidence = [closed, refused, episode.firstTimeout];
   const explanation = `The log of the leader ${leader.name} ends without a signal, and connections to it are refused.`;
-  if (leader.log?.isPartial !== false || !TRAITS[episode.cluster.system].logsSignals)
+  if (leader.log?.isPartial !== false || !episode.cluster.traits.logsSignals)
     return unknown(ENDED, explanation, wholeLogOf(leader), evidence);
   // The log may be truncated before a stop signal, unless the system's usual transfer on shutdown did not happen.
   const mayBeCut =
-    !TRAITS[episode.cluster.system].transfersOnStop || episode.timeouts(episode.won.leader).length === 0;
+    !episode.cluster.traits.transfersOnStop || episode.timeouts(episode.won.leader).length === 0;
   if (!wasGoneInTime(episode, leader)) {
     const verdict = silentEnd(leader, evidence);
     return mayBeCut ? { ...verdict, candidates: ['crash', 'shutdown', 'leader-stall'] } : verdict;
@@ -159,7 +157,7 @@ export function goneVerdict(episode: Episode, leader: Member): Verdict | null {
   const evidence = [closed, refused, episode.firstTimeout];
   const { log } = episode.won.leader;
   const hasTimedOut = episode.timeouts(episode.won.leader).length > 0 && log?.isPartial === false;
-  if (TRAITS[episode.cluster.system].transfersOnStop && closed !== undefined && hasTimedOut) {
+  if (episode.cluster.traits.transfersOnStop && closed !== undefined && hasTimedOut) {
     const explanation = `The leader ${leader.name} closed its connections and refused new ones. It did not transfer leadership, as etcd does when it is told to stop.`;
     return { cause: 'crash', member: leader, explanation, evidence, ...lossAt(episode, closed) };
   }

@@ -1,4 +1,5 @@
 import { duration } from '../../../shared/basics/format';
+import { sumOf } from '../lists';
 import { termOf } from './events';
 import type { LogEvent } from './member';
 
@@ -27,9 +28,8 @@ export function churnIn(events: readonly LogEvent[], told = 0): string | null {
     .sort((a, b) => a.term - b.term || a.event.atMs - b.event.atMs);
   const [first, last] = [termed[0], termed.at(-1)];
   if (first === undefined || last === undefined) return null;
-  const jumped = termed.reduce(
-    (terms, { term, event }, place) => terms + (isJump(event) ? term - (termed[place - 1]?.term ?? term) : 0),
-    0,
+  const jumped = sumOf(termed, ({ term, event }, place) =>
+    isJump(event) ? term - (termed[place - 1]?.term ?? term) : 0,
   );
   if (last.term - first.term - jumped - told < CHURN_TERMS) return null;
   const ms = last.event.atMs - first.event.atMs;

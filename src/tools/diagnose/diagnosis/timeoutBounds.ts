@@ -1,8 +1,8 @@
 import type { Findings } from '../../../shared/diagnosis/findings';
 import { LEASE_MS, TIMEOUT_MS } from '../../../shared/systems/multiplier';
-import { TRAITS } from '../systemTraits';
+import { greatest, least } from '../lists';
 import type { Cluster } from './episode';
-import { factIn, is, isTimeout, leaderIn } from './events';
+import { factIn, is, isTimeout, leaderIn, sinceLastStart } from './events';
 import { isCompleteSince, type LogEvent, type Member } from './member';
 
 /** Longest plausible election wait. Timeouts further apart belong to different incidents. */
@@ -17,11 +17,9 @@ const WARNED_LEASES = 3;
 type Bounds = Pick<Findings['settings'], 'shortestWaitMs' | 'timeoutAtLeastMs' | 'timeoutAtMostMs'>;
 
 /** Infers bounds on the election timeout from each member's latest process. Empty if the logs state the timeout. */
-export function timeoutBoundsIn({ system, members, timing }: Cluster): Bounds {
+export function timeoutBoundsIn({ traits, members, timing }: Cluster): Bounds {
   if (timing.waitsAt(Infinity) !== null) return {};
-  const processes = members.map(
-    ({ log }) => log?.events.slice(log.events.findLastIndex(is('started')) + 1) ?? [],
-  );
+  const processes = members.map(({ log }) => sinceLastStart(log?.events ?? []));
   const silences = processes
     .flat()
     .flatMap(({ sign, line }) =>
@@ -32,22 +30,18 @@ export function timeoutBoundsIn({ system, members, timing }: Cluster): Bounds {
   const waits = processes.flatMap(waitsOf);
   // A stall can only lengthen a wait, so the shortest wait is the best estimate.
   const shortestWaitMs = least(waits.flatMap(({ ms, isWhole }) => (isWhole ? ms : [])));
-  const floorMs = TRAITS[system].hasLease ? TIMEOUT_MS : LEAST_WAIT_MS;
+  const floorMs = traits.hasLease ? TIMEOUT_MS : LEAST_WAIT_MS;
   const timeoutAtMostMs = least(
     [...silences.map(({ ms }) => ms), ...waits.map(({ atMostMs }) => atMostMs)].filter((ms) => ms >= floorMs),
   );
-  const timeoutAtLeastMs = silences.reduce(
-    (most, { ms, isWarning }) => (isWarning ? Math.max(most, ms / WARNED_LEASES) : most),
-    0,
-  );
+  const warnedMs = silences.flatMap(({ ms, isWarning }) => (isWarning ? ms : []));
+  const timeoutAtLeastMs = greatest(warnedMs) / WARNED_LEASES;
   return {
     ...(shortestWaitMs <= LONGEST_WAIT_MS && { shortestWaitMs }),
     ...(timeoutAtLeastMs > 0 && { timeoutAtLeastMs: Math.ceil(timeoutAtLeastMs) }),
     ...(timeoutAtMostMs <= LONGEST_WAIT_MS && { timeoutAtMostMs: Math.floor(timeoutAtMostMs) }),
   };
 }
-
-const least = (values: readonly number[]): number => values.reduce((a, b) => Math.min(a, b), Infinity);
 
 interface Wait {
   readonly ms: number;

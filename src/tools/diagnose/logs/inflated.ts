@@ -1,6 +1,6 @@
 import { pipeline } from 'node:stream';
 import { crc32, createInflateRaw } from 'node:zlib';
-import { DAMAGED_END, Input, UnreadableFile, WRONG_CHECKSUM, type Chunks } from './unreadableFile';
+import { DAMAGED_END, Input, UnreadableFile, wrongChecksum, type Chunks } from './unreadableFile';
 
 // Gzip members are parsed by hand because zlib's Gunzip discards its last output if text follows the data, and ignores
 // everything after a NUL there.
@@ -40,7 +40,7 @@ export async function* inflated(chunks: Chunks, onUnused?: (bytes: Uint8Array) =
     if (rest !== null) yield rest;
     const code = error instanceof Error && 'code' in error ? String(error.code) : '';
     if (code === 'Z_BUF_ERROR') throw new UnreadableFile(CUT_SHORT);
-    throw code.startsWith('Z_') ? new UnreadableFile(WRONG_CHECKSUM, 'corrupt') : error;
+    throw code.startsWith('Z_') ? wrongChecksum() : error;
   }
 }
 
@@ -67,7 +67,7 @@ export async function* gunzipped(chunks: Chunks, onText: (bytes: number) => void
       }
       const trailer = await input.read(8);
       if (trailer.readUInt32LE(0) !== checksum || trailer.readUInt32LE(4) !== size % 2 ** 32)
-        throw new UnreadableFile(WRONG_CHECKSUM, 'corrupt');
+        throw wrongChecksum();
     } while (await hasMember(input));
   } catch (error) {
     if (error instanceof UnreadableFile && error.kind !== 'corrupt') yield held;
@@ -96,16 +96,15 @@ async function skipHeader(input: Input): Promise<void> {
   const limit = input.position + MAX_HEADER;
   let checksum = 0;
   const read = async (length: number): Promise<Buffer> => {
-    if (input.position > limit) throw new UnreadableFile(WRONG_CHECKSUM, 'corrupt');
+    if (input.position > limit) throw wrongChecksum();
     const bytes = await input.read(length);
     checksum = crc32(bytes, checksum);
     return bytes;
   };
   const [, magic, method, flags = 0] = await read(10);
-  if (magic !== 0x8b || method !== DEFLATE || flags & FLAGS.reserved)
-    throw new UnreadableFile(WRONG_CHECKSUM, 'corrupt');
+  if (magic !== 0x8b || method !== DEFLATE || flags & FLAGS.reserved) throw wrongChecksum();
   if (flags & FLAGS.extra) await read((await read(2)).readUInt16LE());
   for (const field of [FLAGS.name, FLAGS.comment]) if (flags & field) while ((await read(1))[0] !== 0);
   if (flags & FLAGS.headerCrc && (await input.read(2)).readUInt16LE() !== checksum % 2 ** 16)
-    throw new UnreadableFile(WRONG_CHECKSUM, 'corrupt');
+    throw wrongChecksum();
 }

@@ -1,4 +1,5 @@
 import {
+  archiveGap,
   DAMAGED_END,
   Input,
   unreadable,
@@ -42,8 +43,7 @@ export async function* tarEntries(chunks: Chunks): AsyncGenerator<ArchiveEntry, 
       const size = isExtension ? sizeIn(header) : Number(extended['size'] ?? sizeIn(header));
       if (header.equals(ZEROS)) previous = 'zeros';
       else if (!hasValidChecksum(header) || !(size >= 0) || (isExtension && size > MAX_EXTENDED_HEADER)) {
-        if (previous !== 'garbage')
-          yield unreadable('', `is damaged ${place}, so files may be missing`, 'archive');
+        if (previous !== 'garbage') yield archiveGap(`is damaged ${place}, so files may be missing`);
         [previous, extended] = ['garbage', {}];
       } else if (isExtension) {
         previous = 'entry';
@@ -77,15 +77,10 @@ export async function* tarEntries(chunks: Chunks): AsyncGenerator<ArchiveEntry, 
   } catch (error) {
     if (!(error instanceof UnreadableFile) || error.kind === 'corrupt') throw error;
     if (previous === 'entry')
-      yield unreadable('', `is damaged: it is cut short ${place}, so any later files are missing`, 'archive');
-    else if (error.message === DAMAGED_END)
-      yield unreadable('', `was only partly read: ${DAMAGED_END}`, 'archive');
+      yield archiveGap(`is damaged: it is cut short ${place}, so any later files are missing`);
+    else if (error.message === DAMAGED_END) yield archiveGap(`was only partly read: ${DAMAGED_END}`);
     else if (error !== input.end)
-      yield unreadable(
-        '',
-        'is cut short after its last file, so its checksum could not be verified',
-        'archive',
-      );
+      yield archiveGap('is cut short after its last file, so its checksum could not be verified');
   }
 }
 

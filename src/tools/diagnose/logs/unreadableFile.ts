@@ -27,13 +27,15 @@ export class UnreadableFile extends Error {
   }
 }
 
-export const WRONG_CHECKSUM = 'it is damaged and fails its checksum';
+export const wrongChecksum = () => new UnreadableFile('it is damaged and fails its checksum', 'corrupt');
 export const DAMAGED_END = 'its intact gzip data is followed by damaged or unknown data';
 
 export function unreadable(name: string, why: string, kind?: DamageKind): ArchiveEntry {
   const next = () => Promise.reject(new UnreadableFile(why, kind));
   return { name, chunks: { [Symbol.asyncIterator]: () => ({ next }) } };
 }
+
+export const archiveGap = (why: string): ArchiveEntry => unreadable('', why, 'archive');
 
 /** Sequential byte reader that tracks its position in a stream. After a failure, every read throws the same error. */
 export class Input {

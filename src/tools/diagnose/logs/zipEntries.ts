@@ -4,7 +4,7 @@ import type { Entry, ZipFile } from 'yauzl';
 import { messageOf } from '../../../shared/basics/errors';
 import { checkSize } from '../../../shared/basics/limits';
 import { inflated } from './inflated';
-import { unreadable, UnreadableFile, WRONG_CHECKSUM, type ArchiveEntry, type Chunks } from './unreadableFile';
+import { archiveGap, unreadable, wrongChecksum, type ArchiveEntry, type Chunks } from './unreadableFile';
 
 /**
  * Disables yauzl's name and size checks, which would reject a whole archive for one bad entry. This is safe because
@@ -55,9 +55,7 @@ export async function* zipEntries(
     const why = messageOf(error).includes('encryption')
       ? ENCRYPTED
       : 'it is cut short or damaged, so copy it again or repair it with zip -FF';
-    yield last === null
-      ? unreadable('', why)
-      : unreadable('', `was not read beyond ${last}: ${why}`, 'archive');
+    yield last === null ? unreadable('', why) : archiveGap(`was not read beyond ${last}: ${why}`);
   }
 }
 
@@ -72,7 +70,7 @@ async function* verified(archive: ZipFile, entry: Entry): Chunks {
   } catch {
     checksum = null;
   }
-  if (checksum !== entry.crc32) throw new UnreadableFile(WRONG_CHECKSUM, 'corrupt');
+  if (checksum !== entry.crc32) throw wrongChecksum();
 }
 
 async function* limited(name: string, chunks: Chunks): Chunks {

@@ -6,6 +6,7 @@ import { accountShown, incidentGroups, isHandover } from '../../../shared/diagno
 import type { SystemSetting } from '../../../shared/systems/system';
 import { crashRemedy, diskRemedy, pauseRemedy } from '../diagnosis/checks';
 import { howToGetPreVote, TRAITS } from '../systemTraits';
+import { distinctSorted } from '../lists';
 
 const MOST_NAMED = 5;
 /** Longest leaderless period that is consistent with a leadership transfer. */
@@ -95,7 +96,7 @@ function preVoteRemedy({ system, settings }: Findings, setting: SystemSetting | 
 }
 
 function membersOf(group: readonly Election[]): string | null {
-  const names = [...new Set(group.flatMap(({ member }) => member ?? []))].sort();
+  const names = distinctSorted(group.flatMap(({ member }) => member ?? []));
   if (names.length === 0) return null;
   return inSeries(names.length > MOST_NAMED ? [...names.slice(0, MOST_NAMED), 'others'] : names);
 }

@@ -21,6 +21,8 @@ export interface TextFile {
   readonly text: string;
 }
 
+export const unusedFile = (name: string, detail: string): OtherFileUse => ({ name, usedAs: null, detail });
+
 interface Read extends Configuration {
   readonly text: string;
 }
@@ -60,15 +62,10 @@ export function currentConfiguration(
   const usable = candidates.flatMap(({ name, read }) => ('problem' in read ? [] : [{ name, read }]));
   const uses = (chosen: Read | null): OtherFileUse[] =>
     candidates.map(({ name, read }) => {
-      if ('problem' in read) return { name, usedAs: null, detail: read.problem };
+      if ('problem' in read) return unusedFile(name, read.problem);
       if (read === chosen) return { name, usedAs: 'configuration', detail: read.origin.join(' ') };
-      return {
-        name,
-        usedAs: null,
-        detail: read.isAssumed
-          ? 'It has no timeouts.'
-          : `It sets ${read.setting.inShort}. Another source takes precedence.`,
-      };
+      if (read.isAssumed) return unusedFile(name, 'It has no timeouts.');
+      return unusedFile(name, `It sets ${read.setting.inShort}. Another source takes precedence.`);
     });
 
   if (given !== undefined) {

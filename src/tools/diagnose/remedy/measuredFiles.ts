@@ -10,7 +10,7 @@ import type { OtherFileUse } from '../../../shared/diagnosis/diagnosis';
 import type { LoggedSystem, OtherFile } from '../../../shared/diagnosis/findings';
 import { checkMeasuredLoss } from '../../../shared/predict/adviceInputs';
 import { TRAITS } from '../systemTraits';
-import type { TextFile } from './currentConfiguration';
+import { unusedFile, type TextFile } from './currentConfiguration';
 
 interface Measurement extends DelayFile {
   readonly name: string;
@@ -27,6 +27,7 @@ export interface MeasuredFiles {
   readonly rest: readonly TextFile[];
 }
 
+const NOT_TEXT = 'It is not a known log, and is binary or too large for anything else.';
 /** Thresholds for ranking measurement files by their fraction of longer delays. The first difference decides. */
 const THRESHOLDS_MS = [1000, 100, 10, 1];
 
@@ -37,11 +38,7 @@ export function measuredFiles(system: LoggedSystem, files: readonly OtherFile[])
   const rest: TextFile[] = [];
   for (const { name, text, whyUnread } of files) {
     if (text === null) {
-      refused.push({
-        name,
-        usedAs: null,
-        detail: whyUnread ?? 'It is not a known log, and is binary or too large for anything else.',
-      });
+      refused.push(unusedFile(name, whyUnread ?? NOT_TEXT));
       continue;
     }
     try {
@@ -50,7 +47,7 @@ export function measuredFiles(system: LoggedSystem, files: readonly OtherFile[])
       else measurements.push(measurement);
     } catch (error) {
       if (!(error instanceof LabError)) throw error;
-      refused.push({ name, usedAs: null, detail: error.message });
+      refused.push(unusedFile(name, error.message));
     }
   }
   const slowest = (kind: Measurement['of']) =>
@@ -60,7 +57,7 @@ export function measuredFiles(system: LoggedSystem, files: readonly OtherFile[])
     const { name, of, readAs } = measurement;
     return measurement === used[of]
       ? { name, usedAs: of, detail: asSentence(readAs) }
-      : { name, usedAs: null, detail: `The ${of} in ${used[of]?.name ?? ''} is at least as slow.` };
+      : unusedFile(name, `The ${of} in ${used[of]?.name ?? ''} is at least as slow.`);
   });
   return { ...used, uses: [...uses, ...refused], rest };
 }

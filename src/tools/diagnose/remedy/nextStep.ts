@@ -12,6 +12,7 @@ import { NO_LOST_HEARTBEAT } from '../../../shared/predict/adviceFigures';
 import { diskRemedy, downRemedy, NO_MAJORITY, pauseRemedy } from '../diagnosis/checks';
 import { ANY_FAULT } from '../diagnosis/verdict';
 import { offersPreVote, TRAITS } from '../systemTraits';
+import { distinctSorted } from '../lists';
 import type { Situation } from './askAdvisor';
 import { ofKind, type StallElection } from './stallElections';
 
@@ -150,9 +151,7 @@ function faultStep(findings: Findings): string | null {
   if (lacksMajority(findings)) return `${start} ${NO_MAJORITY}`;
   if (unreachable.some(({ isRefused }) => isRefused)) return start;
   const syncs = stalls.filter(({ kind }) => kind === 'disk');
-  const members = inSeries(
-    [...new Set((syncs.length > 0 ? syncs : stalls).map(({ member }) => member))].sort(),
-  );
+  const members = inSeries(distinctSorted((syncs.length > 0 ? syncs : stalls).map(({ member }) => member)));
   const syncsMs = syncs.map(({ ms }) => ms);
   if (syncs.length > 0) return diskRemedy(members, syncsMs);
   if (stalls.length > 0) return pauseRemedy(members);

@@ -17,7 +17,7 @@ import { SYSTEMS } from '../../../shared/systems';
 import { TRAITS } from '../systemTraits';
 import { actionsFor } from './actions';
 import { askAdvisor, type Answer, type Situation } from './askAdvisor';
-import { currentConfiguration } from './currentConfiguration';
+import { currentConfiguration, unusedFile } from './currentConfiguration';
 import { measuredFiles } from './measuredFiles';
 import { nextStep, stepForOne } from './nextStep';
 import { adviceNotes, stallNotes } from './remedyWords';
@@ -61,7 +61,7 @@ export function remedyFor(
       ...NO_ADVICE,
       headline: 'There is no advice on timeouts, because the advisor failed.',
       actions: actionsFor(findings, null),
-      otherFiles: otherFiles.map(({ name }) => ({ name, usedAs: null, detail: 'The advisor failed.' })),
+      otherFiles: otherFiles.map(({ name }) => unusedFile(name, 'The advisor failed.')),
       notes: [`The advisor failed: ${asClause(messageOf(error))}.`],
     };
   }

@@ -6,6 +6,7 @@ import { candidatesFor, DEFAULT_SHAPE, timeoutOf } from '../../advisor/candidate
 import { STOPGAP_FACTOR } from '../../advisor/verdict';
 import { loggedTimeoutMs } from '../diagnosis/loggedConfiguration';
 import { survivesPauseMs } from '../../../lab/predict/stallModel';
+import { greatest } from '../lists';
 
 /** Longest election timeout that a stall alone can justify, unless twice the current timeout is longer. */
 const LONGEST_TIMEOUT_MS = 20_000;
@@ -75,8 +76,7 @@ export function stallElections(
 
 /** The longest pause that the advised setting has to survive; 0 if no lost leader calls for a longer timeout. */
 export function pauseToSurviveMs(stalls: StallElections): number {
-  const pausesMs = [...ofKind(stalls, 'timeout').map(({ pauseMs }) => pauseMs ?? 0), ...stalls.otherPausesMs];
-  return pausesMs.reduce((a, b) => Math.max(a, b), 0);
+  return greatest([...ofKind(stalls, 'timeout').map(({ pauseMs }) => pauseMs ?? 0), ...stalls.otherPausesMs]);
 }
 
 /** Whether the election happened before the timing settings last changed. */
