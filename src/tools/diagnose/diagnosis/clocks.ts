@@ -34,14 +34,12 @@ export function alignClocks(sightings: ReadonlyMap<Member, readonly Sighting[]>)
   for (;;) {
     // A member that learned of a leader late only bounds the clock offset, so use such lines only when no remaining log
     // can be aligned by promptly logged elections.
-    const exact = waiting.map(([, own]) => aheadOf(own.filter(isPrompt), aligned.filter(isPrompt)));
+    const exact = waiting.map(([, own]) => aheadOf(promptOf(own), promptOf(aligned)));
     const estimates = exact.some((ms) => ms !== null)
       ? exact
       : waiting.map(([, own]) => aheadOf(own, aligned));
-    const place = Math.max(
-      0,
-      estimates.findIndex((estimate) => estimate !== null),
-    );
+    const firstKnown = estimates.findIndex((estimate) => estimate !== null);
+    const place = Math.max(0, firstKnown);
     const [next] = waiting.splice(place, 1);
     if (next === undefined) return offsets;
     const [member, own] = next;
@@ -54,9 +52,7 @@ export function alignClocks(sightings: ReadonlyMap<Member, readonly Sighting[]>)
   }
 }
 
-function isPrompt(sighting: Sighting): boolean {
-  return sighting.isPrompt;
-}
+const promptOf = (sightings: readonly Sighting[]): Sighting[] => sightings.filter(({ isPrompt }) => isPrompt);
 
 /**
  * Returns the clock offset of `own`, in ms, that the most of its sightings agree on; 0 if connection delay may explain

@@ -40,11 +40,8 @@ export function exitOf(episode: Episode): Exit | null {
   const win = (won?.event.atMs ?? -Infinity) >= span.fromMs ? won : undefined;
   // A log that begins after the leader was lost is still useful if it opens with a stall report, but not a restart.
   const hasBegunInTime = win !== undefined || span.fromMs <= episode.troubleMs;
-  if (
-    !hasBegunInTime &&
-    (event === undefined || event.sign.type === 'started' || span.fromMs > episode.atMs + 10 * NEARBY_MS)
-  )
-    return null;
+  const mayReportStall = event !== undefined && event.sign.type !== 'started';
+  if (!hasBegunInTime && (!mayReportStall || span.fromMs > episode.atMs + 10 * NEARBY_MS)) return null;
   if (event?.sign.type === 'started' && event.atMs - span.fromMs < 1000 && win === undefined) return null;
   // After a log has ended, its member may have won and lost again.
   if (!episode.isNextTerm && span.toMs < episode.troubleMs - episode.patienceMs - NEARBY_MS) return null;

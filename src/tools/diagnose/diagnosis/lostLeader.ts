@@ -232,13 +232,8 @@ function cutOff({ timeouts }: Trouble, exit: LogEvent, untilMs: number): Loss {
   const start = down === '' ? '' : downRemedy(down, untilMs < Infinity);
   if (down !== '' && down === names) {
     const summary = `${stepped} because ${down} refused connections`;
-    return {
-      summary,
-      what: 'refused connections to followers',
-      candidates,
-      wouldDecide: untilMs < Infinity ? start : `${start} ${NO_MAJORITY}`,
-      evidence,
-    };
+    const wouldDecide = untilMs < Infinity ? start : `${start} ${NO_MAJORITY}`;
+    return { summary, what: 'refused connections to followers', candidates, wouldDecide, evidence };
   }
   const isBrief = silencesMs.length > 0 && !mayBeDown && timeouts.length <= 1;
   const length = silencesMs.length === 0 ? '' : ` for ${duration(silenceMs, 'rough')}`;

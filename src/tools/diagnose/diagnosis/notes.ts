@@ -58,11 +58,8 @@ export function notesOn(
       .map((member) => unlinkedNote(member, members)),
     ...members
       .flatMap(({ log }) => log?.gaps ?? [])
-      .flatMap(({ missingBetween: files }) =>
-        files === undefined
-          ? []
-          : `A rotated file is missing between ${inSeries(files)}. Add it to cover that time.`,
-      ),
+      .flatMap(({ missingBetween }) => (missingBetween ? [inSeries(missingBetween)] : []))
+      .map((files) => `A rotated file is missing between ${files}. Add it to cover that time.`),
     ...offsets.map(offsetNote),
     ...notes.flatMap((note) => note || []),
   ];
@@ -81,15 +78,12 @@ function missingLogs({ system, members: ever, size }: Cluster): string[] {
   const logged = members.filter(({ log }) => log !== null).length;
   const missing = members.filter(({ log }) => log === null).map(({ name }) => name);
   const unnamed = Math.max(0, (clusterSize ?? 0) - members.length);
-  const all = [
-    ...missing,
-    ...(unnamed > 0 ? [plural(unnamed, missing.length > 0 ? 'other member' : 'member')] : []),
-  ];
+  if (unnamed > 0) missing.push(plural(unnamed, missing.length > 0 ? 'other member' : 'member'));
   const consequence =
     TRAITS[system].leaderLoggedBy === 'winner'
       ? 'Only the winner logs an election, so some may be missing.'
       : 'Some causes and elections appear only in the missing logs.';
-  if (all.length > 0) return [`There is no log of ${inSeries(all)}. ${consequence}`];
+  if (missing.length > 0) return [`There is no log of ${inSeries(missing)}. ${consequence}`];
   return clusterSize === null && logged === 1 ? [`This is the log of only one member. ${consequence}`] : [];
 }
 

@@ -39,12 +39,8 @@ export function outageBefore(episode: Episode): Outage | null {
     if (episode.voters - down.length >= episode.majority) continue;
     const names = inSeries(down.map(({ name }) => name));
     const ms = Math.round(episode.atMs - since.atMs);
-    return {
-      since,
-      ms,
-      isOfCluster: true,
-      summary: `there was no quorum for at least ${duration(ms, 'rough')}, while ${names} ${down.length > 1 ? 'were' : 'was'} down`,
-    };
+    const summary = `there was no quorum for at least ${duration(ms, 'rough')}, while ${names} ${down.length > 1 ? 'were' : 'was'} down`;
+    return { since, ms, isOfCluster: true, summary };
   }
   // The witness is the only member with a log, or else the winner, which is unlikely to have been cut off.
   const logged = members.filter(({ log }) => log !== null);
@@ -76,12 +72,9 @@ export function outageOf(system: LoggedSystem, events: readonly LogEvent[], end?
   const isUnanswered = end === undefined && votes.length > 0 && votes.every(({ peer }) => peer === member);
   if (ms < LASTING_MS && !isUnanswered) return null;
   const lack = system === 'nats' ? 'no metadata leader' : 'no leader and won no majority';
-  return {
-    since,
-    ms,
-    isOfCluster: false,
-    summary: `the member ${member.name} had ${lack} for at least ${duration(ms, 'rough')}${isUnanswered ? ': no other member answered its vote requests' : ''}`,
-  };
+  const silence = isUnanswered ? ': no other member answered its vote requests' : '';
+  const summary = `the member ${member.name} had ${lack} for at least ${duration(ms, 'rough')}${silence}`;
+  return { since, ms, isOfCluster: false, summary };
 }
 
 /** Whether no leader existed from `ms` until this election: no term was skipped, or members kept timing out. */

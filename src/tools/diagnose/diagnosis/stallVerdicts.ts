@@ -96,12 +96,8 @@ function inferredStall(
   missed?: LogEvent,
 ): Verdict {
   const { member, atMs } = exit;
-  const verdict = {
-    cause: 'leader-stall',
-    member,
-    explanation,
-    evidence: [firstTimeout, exit, missed],
-  } as const;
+  const evidence = [firstTimeout, exit, missed];
+  const verdict: Verdict = { cause: 'leader-stall', member, explanation, evidence };
   if (waits === null || firstTimeout === undefined) return verdict;
   const ms = atMs - firstTimeout.atMs + waits.longestMs;
   return { ...verdict, stall: { member: member.name, atMs, ms, kind: 'inferred', wasLeader: true } };

@@ -75,11 +75,8 @@ function startOf(episode: Episode, member: Member): LogEvent | undefined {
   if (episode.cluster.traits.leaderLoggedBy !== 'winner') return start;
   const timeout = events.slice(place + 1).find(isTimeout);
   // In this system, followers do not log their leader. A follower that ran past its timeout must have had one.
-  const patienceMs = isFirstStart(episode, start)
-    ? timeout === undefined
-      ? RECENT_MS
-      : Infinity
-    : episode.patienceMs;
+  const firstPatienceMs = timeout === undefined ? RECENT_MS : Infinity;
+  const patienceMs = isFirstStart(episode, start) ? firstPatienceMs : episode.patienceMs;
   return (timeout?.atMs ?? episode.atMs) - start.atMs > patienceMs ? undefined : start;
 }
 

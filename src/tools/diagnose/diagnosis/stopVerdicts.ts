@@ -33,13 +33,10 @@ function shutdown(episode: Episode, signal: LogEvent, handover: LogEvent | undef
     );
   }
   const takeover = handoverIn(episode);
-  return {
-    cause: 'shutdown',
-    member,
-    explanation: `The leader ${name} was ${signal.line.text.includes('removed') ? 'removed from the cluster' : 'told to stop'}${handover === undefined ? '' : ', and transferred leadership first'}.`,
-    evidence: [signal, handover, takeover ?? episode.firstTimeout],
-    lostAtMs: takeover?.atMs ?? signal.atMs,
-  };
+  const deed = signal.line.text.includes('removed') ? 'removed from the cluster' : 'told to stop';
+  const explanation = `The leader ${name} was ${deed}${handover === undefined ? '' : ', and transferred leadership first'}.`;
+  const evidence = [signal, handover, takeover ?? episode.firstTimeout];
+  return { cause: 'shutdown', member, explanation, evidence, lostAtMs: (takeover ?? signal).atMs };
 }
 
 function transfer(episode: Episode, { leader, event, handingOver }: Exit, handover?: LogEvent): Verdict {
@@ -48,13 +45,8 @@ function transfer(episode: Episode, { leader, event, handingOver }: Exit, handov
   if (event === undefined || !isCompleteSince(event, startMs - 1000))
     return handedOverUnseen(episode, evidence, wholeLogOf(leader));
   const reason = handingOver?.line.text.includes('snapshot') === true ? ' to write a snapshot' : '';
-  return {
-    cause: 'transfer',
-    member: leader,
-    explanation: `The leader ${leader.name} transferred leadership to ${episode.won.leader.name}${reason}, and logged no stop signal.`,
-    evidence,
-    lostAtMs: handover?.atMs ?? startMs,
-  };
+  const explanation = `The leader ${leader.name} transferred leadership to ${episode.won.leader.name}${reason}, and logged no stop signal.`;
+  return { cause: 'transfer', member: leader, explanation, evidence, lostAtMs: handover?.atMs ?? startMs };
 }
 
 /** Returns the `unknown` verdict for a leadership transfer whose reason the old leader's log does not show. */

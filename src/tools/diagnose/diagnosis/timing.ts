@@ -66,10 +66,8 @@ export class TimingHistory {
 
   /** Returns the settings at `ms`. Unless the logs show a change, settings stated later apply to earlier times. */
   at(ms: number): LoggedTiming {
-    const statements = this.#statements;
-    return this.#changedAtMs === null
-      ? (statements.at(-1)?.timing ?? {})
-      : (statements[placeAfter(statements, ms) - 1]?.timing ?? {});
+    const untilMs = this.#changedAtMs === null ? Infinity : ms;
+    return this.#statements[placeAfter(this.#statements, untilMs) - 1]?.timing ?? {};
   }
 
   get defaultWaits(): Waits {

@@ -38,13 +38,10 @@ export function isRejected(reports: readonly Report[]): boolean {
 
 /** Says how each peer failed, such as "m2 refused connections and m3 did not respond". */
 export function failuresInWords(reports: readonly PeerReports[]): string {
-  const byFailure = groupBy(reports, ([, own]) =>
-    isRejected(own)
-      ? 'answered only with errors'
-      : isRefused(own)
-        ? 'refused connections'
-        : 'did not respond',
-  );
+  const byFailure = groupBy(reports, ([, own]) => {
+    if (isRejected(own)) return 'answered only with errors';
+    return isRefused(own) ? 'refused connections' : 'did not respond';
+  });
   return inSeries([...byFailure].map(([how, own]) => `${inSeries(own.map(([name]) => name).sort())} ${how}`));
 }
 

@@ -70,18 +70,15 @@ export function unresolvedIn(
   // A member that logs a leader while another keeps timing out, or that stays with its leader, has a majority.
   const following = calm.find((member) => {
     const named = member.log?.events.findLast(leaderIn);
-    const isCalm = named !== undefined && troubles.every((one) => one.member !== leaderIn(named));
-    return (
-      isCalm &&
-      troubles.every((one) => {
-        const [first] = sinceLastLeader(one.member.log?.events ?? []).filter(isTimeout);
-        const staysMs = witnesses.includes(member) ? (stretchAt(member, named.atMs)?.toMs ?? 0) : 0;
-        return (
-          (named.atMs > (first?.atMs ?? Infinity) && one.timeouts.length > 1) ||
-          staysMs >= (one.timeouts[2]?.atMs ?? Infinity)
-        );
-      })
-    );
+    if (named === undefined || troubles.some((one) => one.member === leaderIn(named))) return false;
+    return troubles.every((one) => {
+      const [first] = sinceLastLeader(one.member.log?.events ?? []).filter(isTimeout);
+      const staysMs = witnesses.includes(member) ? (stretchAt(member, named.atMs)?.toMs ?? 0) : 0;
+      return (
+        (named.atMs > (first?.atMs ?? Infinity) && one.timeouts.length > 1) ||
+        staysMs >= (one.timeouts[2]?.atMs ?? Infinity)
+      );
+    });
   });
   const content = refusal?.member ?? (witnesses.length > troubles.length ? witnesses[0] : following);
   const isCutOff = content !== undefined && troubles.every(({ exit }) => exit === undefined);

@@ -90,12 +90,9 @@ function electionSeenIn(
   const earlyMs = leader.log?.events[0]?.sign.type === 'started' ? MAX_SKEW_MS : -SAME_ELECTION_MS;
   const isInGap =
     leader.log?.gaps.some(({ fromMs, toMs }) => fromMs < event.atMs && event.atMs < toMs) === true;
-  if (
-    span !== null &&
-    !isInGap &&
-    span.fromMs - earlyMs < event.atMs &&
-    event.atMs < span.toMs + MAX_SKEW_MS
-  ) {
+  const isInSpan =
+    span !== null && span.fromMs - earlyMs < event.atMs && event.atMs < span.toMs + MAX_SKEW_MS;
+  if (isInSpan && !isInGap) {
     // Assume that the leader's log records all its wins, and that this is one of them, seen late or on a skewed clock.
     const isWin = (won: WonTerm): boolean => won.leader === leader && isOwnWin(won.first);
     const wins = [

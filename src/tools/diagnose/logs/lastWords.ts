@@ -23,14 +23,9 @@ const HINT = /panic: |fatal error: |SIG|systemd\[1\]: |ut of memory|ovsdb-server
 export function lastWordsIn(text: string): LastWords | null {
   if (!HINT.test(text)) return null;
   const report = REPORT.exec(text);
-  if (report !== null)
-    return {
-      start: report.index,
-      sign: { type: report[1] === undefined ? 'died' : 'stopping' },
-      isReport: true,
-    };
+  const type = report?.[1] === undefined ? 'died' : 'stopping';
+  if (report !== null) return { start: report.index, sign: { type }, isReport: true };
   const own = OWN.exec(text);
-  return (
-    own && { start: own.index, sign: own[1] === undefined ? undefined : { type: 'died' }, isReport: false }
-  );
+  const sign: Sign | undefined = own?.[1] === undefined ? undefined : { type: 'died' };
+  return own && { start: own.index, sign, isReport: false };
 }

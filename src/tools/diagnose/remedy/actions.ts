@@ -25,15 +25,8 @@ export function actionsFor(findings: Findings, setting: SystemSetting | null): R
     const account = accountShown(last);
     const sentences = account === null ? sentencesFor(cause, group, preVote) : [account.nextStep];
     const text = sentences.filter((sentence) => sentence !== null).join(' ');
-    return [
-      {
-        cause,
-        what: account?.what ?? null,
-        statedCause: account?.statedCause ?? null,
-        elections: group.length,
-        text,
-      },
-    ];
+    const { what = null, statedCause = null } = account ?? {};
+    return { cause, what, statedCause, elections: group.length, text };
   });
 }
 

@@ -77,13 +77,12 @@ function stallsIn({ findings, configuration, measured, stalls }: Situation): Adv
   const counted = findings.stalls.filter(
     ({ ms, kind }) => ms <= stalls.longestPauseMs && (kind !== 'disk' || countsSyncs),
   );
-  const lengthsMs = counted.map(({ ms }) => ms);
-  if (lengthsMs.length === 0) return undefined;
+  if (counted.length === 0) return undefined;
   const logs = Math.max(1, members.filter(({ hasLog }) => hasLog).length);
   return {
-    delay: delayOfSamples(lengthsMs),
+    delay: delayOfSamples(counted.map(({ ms }) => ms)),
     facts: {
-      count: lengthsMs.length,
+      count: counted.length,
       syncs: counted.filter(({ kind }) => kind === 'disk').length,
       spanMs: logs * (span.toMs - span.fromMs),
     },
@@ -103,13 +102,9 @@ function observationIn({ findings, nodes, stalls }: Situation): AdviceInputs['ob
     ({ election }) => !isEarlier(election, findings),
   );
   // Do not report a rate of zero if an election of unknown cause, or one in a missing log, may have followed a stall.
-  if (
-    length === 0 &&
-    (lacksLogs(findings) ||
-      stalls.otherPausesMs.length > 0 ||
-      elections.some(({ cause }) => cause === 'unknown'))
-  )
-    return undefined;
+  const hasUnknown = elections.some(({ cause }) => cause === 'unknown');
+  const mayMissStalls = hasUnknown || lacksLogs(findings) || stalls.otherPausesMs.length > 0;
+  if (length === 0 && mayMissStalls) return undefined;
   const observed = { perDay: Math.min(MAX_ELECTIONS_PER_DAY, (length * MS_PER_DAY) / forMs), forMs };
   return observedRange(observed, nodes).least < observed.perDay ? undefined : observed;
 }

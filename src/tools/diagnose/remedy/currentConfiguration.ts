@@ -107,12 +107,7 @@ const differences = (read?: Read): string[] => (read?.mixed ? [read.mixed.words.
 
 const timeoutOf = ({ setting }: Read): number => configuredTimeoutMs(setting.elections);
 
-function fromLogs(findings: Findings): {
-  logged: Read;
-  hasTimeout: boolean;
-  notes: string[];
-  assumption: string | null;
-} {
+function fromLogs(findings: Findings) {
   const defaults = withVersion(findings, '');
   if ('problem' in defaults) throw new LabError('bad-file', defaults.problem);
   const implied = impliedTiming(findings, defaults.setting);

@@ -75,15 +75,8 @@ function remedyOf(situation: Situation, answer: Answer, isSizeKnown: boolean): R
   const actions = actionsFor(findings, configuration.setting);
   // With measurements, the notes already include the advisor's own warning about assumed timeouts.
   const namesDefaults = change === null ? stalls.all.length > 0 : !answer.hasMeasurements;
-  const assumptions = [
-    ...(configuration.assumption === null ? [] : [configuration.assumption]),
-    ...(namesDefaults && current.source === 'assumed' && needs !== null && configuration.assumption === null
-      ? [
-          `The logs do not show the timeouts, so the defaults of ${name} are assumed. If yours differ, add your configuration.`,
-        ]
-      : []),
-    ...(change !== null && !isSizeKnown ? [`The advice assumes ${plural(nodes, 'voting member')}.`] : []),
-  ];
+  const assumesDefaults = namesDefaults && current.source === 'assumed' && needs !== null;
+  const defaults = `The logs do not show the timeouts, so the defaults of ${name} are assumed. If yours differ, add your configuration.`;
   return {
     headline: nextStep(situation, current, change, actions),
     current,
@@ -93,10 +86,11 @@ function remedyOf(situation: Situation, answer: Answer, isSizeKnown: boolean): R
     otherFiles: [...configuration.uses, ...measured.uses],
     notes: [
       ...configuration.notes,
-      ...assumptions,
+      configuration.assumption ?? (assumesDefaults && defaults),
+      change !== null && !isSizeKnown && `The advice assumes ${plural(nodes, 'voting member')}.`,
       ...stallNotes(situation, change?.prevented ?? []),
       ...adviceNotes(answer, change !== null),
-    ],
+    ].filter((note) => note !== false),
     replay: change && replayOf(situation),
   };
 }

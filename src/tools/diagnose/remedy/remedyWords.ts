@@ -15,10 +15,10 @@ export function stallNotes(
 ): string[] {
   const counted = new Set(prevented);
   const { name, needs } = SYSTEMS[findings.system];
-  const said = (kind: StallElection['kind'], words: (lengths: () => string) => string): string[] => {
+  const said = (kind: StallElection['kind'], words: (lengths: () => string) => string) => {
     const group = ofKind(stalls, kind).filter(({ place }) => !counted.has(place));
     const lengths = () => lengthsInWords(group.flatMap(({ election }) => election.stall?.ms ?? []));
-    return group.length === 0 ? [] : [`${plural(group.length, 'election')} ${words(lengths)}`];
+    return group.length > 0 && `${plural(group.length, 'election')} ${words(lengths)}`;
   };
   const limit =
     needs === null
@@ -31,35 +31,27 @@ export function stallNotes(
   const { changedAtMs } = findings.settings;
   const others = otherStallsInWords(findings);
   return [
-    ...said('too-long', (lengths) => `followed a stall of ${lengths()}. ${limit}.`),
-    ...said(
+    said('too-long', (lengths) => `followed a stall of ${lengths()}. ${limit}.`),
+    said(
       'unexplained',
       (lengths) => `followed a stall of ${lengths()}, which ${doubt}, so no timeout is certain to help.`,
     ),
-    ...said(
+    said(
       'unknown-length',
       () => 'followed a stall whose exact length the logs do not show, so no timeout is certain to help.',
     ),
-    ...(stalls.otherPausesMs.length > 0 && findings.stalls.length === 0
-      ? [
-          'A leader stops timing a gap in contact when it steps down. The advice covers twice the logged length, and no timeout outlasts a long outage.',
-        ]
-      : []),
-    ...said(
+    stalls.otherPausesMs.length > 0 &&
+      findings.stalls.length === 0 &&
+      'A leader stops timing a gap in contact when it steps down. The advice covers twice the logged length, and no timeout outlasts a long outage.',
+    said(
       'earlier',
       () => `happened under shorter timeouts. The current ones survive such a stall ${NO_LOST_HEARTBEAT}.`,
     ),
-    ...(changedAtMs === undefined
-      ? []
-      : [
-          `The settings changed at ${timeInWords(changedAtMs)}. Earlier elections happened under different settings.`,
-        ]),
-    ...(others === null
-      ? []
-      : [
-          `The logs ${stalls.all.length > 0 ? 'also ' : ''}show ${others}. Requests wait for such stalls at any timeout.`,
-        ]),
-  ];
+    changedAtMs !== undefined &&
+      `The settings changed at ${timeInWords(changedAtMs)}. Earlier elections happened under different settings.`,
+    others !== null &&
+      `The logs ${stalls.all.length > 0 ? 'also ' : ''}show ${others}. Requests wait for such stalls at any timeout.`,
+  ].filter((note) => note !== false);
 }
 
 export function adviceNotes({ advice, hasMeasurements, overruled }: Answer, isChanged: boolean): string[] {
