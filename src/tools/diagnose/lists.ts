@@ -2,7 +2,7 @@ export function sumOf<T>(items: readonly T[], valueOf: (item: T, place: number) 
   return items.reduce((sum, item, place) => sum + valueOf(item, place), 0);
 }
 
-// A long list overflows the stack if it is spread into `Math.min` or `Math.max`.
+// `least` and `greatest` take long lists, which overflow the stack if they are spread into `Math.min` or `Math.max`.
 export const least = (values: readonly number[]): number => values.reduce((a, b) => Math.min(a, b), Infinity);
 /** Returns the greatest value, but at least 0. */
 export const greatest = (values: readonly number[]): number => values.reduce((a, b) => Math.max(a, b), 0);

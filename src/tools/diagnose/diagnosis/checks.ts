@@ -1,3 +1,4 @@
+import type { LoggedStall } from '../../../shared/diagnosis/findings';
 import { lengthsInWords } from '../../../shared/diagnosis/words';
 import { refusedRemedy } from '../logs/statedCauses';
 import { howToGetPreVote, offersPreVote } from '../systemTraits';
@@ -11,6 +12,12 @@ export function diskRemedy(members: string, syncsMs: readonly number[]): string 
 
 export function pauseRemedy(members: string): string {
   return `Find out why ${members} stalled: look for CPU throttling, swapping, a paused or migrated VM, and blocked I/O.`;
+}
+
+/** Advises on the disk if any of the stalls is a slow fsync, and otherwise on pauses of the process. */
+export function stallAdvice(members: string, stalls: readonly Pick<LoggedStall, 'kind' | 'ms'>[]): string {
+  const syncsMs = stalls.flatMap(({ kind, ms }) => (kind === 'disk' ? ms : []));
+  return syncsMs.length > 0 ? diskRemedy(members, syncsMs) : pauseRemedy(members);
 }
 
 export function crashRemedy(members: string): string {

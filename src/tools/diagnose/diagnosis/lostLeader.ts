@@ -3,15 +3,7 @@ import { majorityOf } from '../../../shared/basics/ids';
 import { CAUSES, type Cause } from '../../../shared/diagnosis/findings';
 import { MANUALS } from '../logs/recovery';
 import { byRejections, hasAnswered, isAloneSinceRestart, isRefusalForLeader, REJECTED } from './answers';
-import {
-  awayRemedy,
-  crashRemedy,
-  diskRemedy,
-  downRemedy,
-  NO_MAJORITY,
-  pauseRemedy,
-  preVoteCheck,
-} from './checks';
+import { awayRemedy, crashRemedy, downRemedy, NO_MAJORITY, preVoteCheck, stallAdvice } from './checks';
 import { NEARBY_MS, SLACK_MS, type Cluster } from './episode';
 import { HANDOVER_LEAD_MS, hasTimedOut } from './handover';
 import { is, isTimeout, namesLostLeader, reportsIn } from './events';
@@ -180,7 +172,7 @@ function afterStall({ stalls }: Cluster, { member, atMs }: LogEvent, isLeader: b
     summary: `the ${role} ${member.name} ${deed} after ${kind} of ${duration(stall.ms, 'rough')}`,
     what: `${kind} on ${isLeader ? 'the leader' : 'a follower'}`,
     candidates: isLeader ? ['leader-stall'] : ['follower-stall', 'leader-stall', 'partition'],
-    wouldDecide: stall.kind === 'disk' ? diskRemedy(member.name, [stall.ms]) : pauseRemedy(member.name),
+    wouldDecide: stallAdvice(member.name, [stall]),
     reportedBy: member,
     ...(isLeader && { pauseMs: stall.ms }),
     evidence: [stall.event],

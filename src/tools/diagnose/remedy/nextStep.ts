@@ -9,7 +9,7 @@ import type { Cause, Election, Findings } from '../../../shared/diagnosis/findin
 import { incidentsOf, isHandover, lacksMajority, lastingComplaint } from '../../../shared/diagnosis/words';
 import { SYSTEMS } from '../../../shared/systems';
 import { NO_LOST_HEARTBEAT } from '../../../shared/predict/adviceFigures';
-import { diskRemedy, downRemedy, NO_MAJORITY, pauseRemedy } from '../diagnosis/checks';
+import { downRemedy, NO_MAJORITY, stallAdvice } from '../diagnosis/checks';
 import { ANY_FAULT } from '../diagnosis/verdict';
 import { offersPreVote, TRAITS } from '../systemTraits';
 import { distinctSorted } from '../lists';
@@ -81,8 +81,7 @@ function changeStep(
   const stall = change.isFallback ? findings.stalls.toSorted((a, b) => b.ms - a.ms)[0] : undefined;
   if (stall !== undefined) {
     const step =
-      actions.find(({ cause }) => cause === 'leader-stall')?.text ??
-      (stall.kind === 'disk' ? diskRemedy(stall.member, [stall.ms]) : pauseRemedy(stall.member));
+      actions.find(({ cause }) => cause === 'leader-stall')?.text ?? stallAdvice(stall.member, [stall]);
     const gain =
       prevented > 0
         ? `with them, ${shareOf(prevented, total)} would not have happened`
@@ -152,9 +151,7 @@ function faultStep(findings: Findings): string | null {
   if (unreachable.some(({ isRefused }) => isRefused)) return start;
   const syncs = stalls.filter(({ kind }) => kind === 'disk');
   const members = inSeries(distinctSorted((syncs.length > 0 ? syncs : stalls).map(({ member }) => member)));
-  const syncsMs = syncs.map(({ ms }) => ms);
-  if (syncs.length > 0) return diskRemedy(members, syncsMs);
-  if (stalls.length > 0) return pauseRemedy(members);
+  if (stalls.length > 0) return stallAdvice(members, stalls);
   return complaintStep(findings) ?? (away === '' ? null : check);
 }
 
