@@ -1,6 +1,6 @@
-import type { LoggedSystem } from '../../../shared/diagnosis/findings';
+import type { LoggedStall } from '../../../shared/diagnosis/findings';
 import { lengthsInWords } from '../../../shared/diagnosis/words';
-import { STATED_CAUSES } from '../logs/statedCauses';
+import { refusedRemedy } from '../logs/statedCauses';
 import { howToGetPreVote, offersPreVote } from '../systemTraits';
 import type { Cluster } from './episode';
 
@@ -14,17 +14,19 @@ export function pauseRemedy(members: string): string {
   return `Find out why ${members} stalled: look for CPU throttling, swapping, a paused or migrated VM, and blocked I/O.`;
 }
 
+/** Advises on the disk if any of the stalls is a slow fsync, and otherwise on pauses of the process. */
+export function stallAdvice(members: string, stalls: readonly Pick<LoggedStall, 'kind' | 'ms'>[]): string {
+  const syncsMs = stalls.flatMap(({ kind, ms }) => (kind === 'disk' ? ms : []));
+  return syncsMs.length > 0 ? diskRemedy(members, syncsMs) : pauseRemedy(members);
+}
+
 export function crashRemedy(members: string): string {
   return `Find out why ${members} ended: check the end of the log, the service manager's log, the kernel log for the OOM killer (journalctl -k), and failed liveness probes.`;
 }
 
 /** Advises on peers that refused connections. @param isOver whether a later election shows a recovery */
-export function downRemedy(system: LoggedSystem, peers: string, isOver: boolean): string {
-  const refused = STATED_CAUSES.find(({ id }) => id === 'refused');
-  return (
-    (isOver ? undefined : refused?.remedy?.({ system, members: 'the other members', peers, all: peers })) ??
-    crashRemedy(peers)
-  );
+export function downRemedy(peers: string, isOver: boolean): string {
+  return isOver ? crashRemedy(peers) : refusedRemedy(peers);
 }
 
 export function awayRemedy(cluster: Cluster, member: string, atMs: number): string {

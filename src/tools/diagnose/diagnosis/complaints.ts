@@ -4,10 +4,11 @@ import type { PatternCount } from '../logs/complaintTally';
 import { NO_NAME } from '../logs/errorWordings';
 import type { KeptLine, LogStream } from '../logs/logStream';
 import { MOVED, STATED_CAUSES, type StatedCause } from '../logs/statedCauses';
+import { distinctSorted, greatest, least, sumOf } from '../lists';
 import { isStranded } from './addresses';
 import type { ClockOffset } from './clocks';
 import { is } from './events';
-import { eventsBetween, spanOf, type Member } from './member';
+import { eventsBetween, spanOf, type Member, type Span } from './member';
 import { hasRaftLines } from './notes';
 import { inYearNear } from './streamLines';
 import { namesOfStream } from './streamNames';
@@ -29,9 +30,7 @@ const ABOUT_RAFT = /raft|\bpeers?\b|leader|quorum|\bwal\b|"caller": ?"(?:etcdser
 const ROLES: readonly Complaint['role'][] = ['fatal', 'explains', 'lasts', 'precedes', 'frequent'];
 
 /** A leaderless period, from the first sign that a leader was lost until the next leader won. */
-export interface Period {
-  readonly fromMs: number;
-  readonly toMs: number;
+export interface Period extends Span {
   /** True if several consecutive elections failed, in which case a fault that began long before may be the cause. */
   readonly isLasting?: boolean;
 }
@@ -40,14 +39,12 @@ interface MemberBurst extends Period {
   readonly member: string;
   readonly peers: readonly (readonly [name: string, lastMs: number])[];
   /** True if the warnings follow from a peer that was unreachable for another reason. */
-  readonly isConsequence: boolean;
+  readonly isConsequence?: boolean;
   /** True if the warnings name only learners, which cannot cost a majority. */
   readonly isOfLearners?: boolean;
   /** A sentence to put before the remedy. */
   readonly detail?: string;
 }
-
-type Burst = Omit<MemberBurst, 'isConsequence'>;
 
 interface Group {
   readonly cause: StatedCause | undefined;
@@ -157,8 +154,8 @@ export class Complaints {
   listed(troubles: readonly Period[], explaining: readonly string[], lastWinMs: number): Complaint[] {
     const groups = [...this.#groups.values()];
     const isNoise = ({ cause }: Group): boolean => cause?.harms === 'none';
-    const sum = (some: readonly Group[]): number => some.reduce((lines, group) => lines + countOf(group), 0);
-    const [total, unusual] = [sum(groups), sum(groups.filter((group) => !isNoise(group)))];
+    const total = sumOf(groups, countOf);
+    const unusual = total - sumOf(groups.filter(isNoise), countOf);
     const isCurrent = ({ member, fromMs, toMs, isConsequence, isOfLearners }: MemberBurst): boolean => {
       if (isConsequence || (isOfLearners && troubles.length > 0)) return false;
       const endMs = this.#spans.get(member)?.toMs ?? 0;
@@ -174,7 +171,7 @@ export class Complaints {
       if (bursts.every(({ isConsequence }) => isConsequence)) return 'frequent';
       const dominates = (lines: number): boolean =>
         countOf(group) >= Math.max(FEWEST_REPEATS, DOMINANT_SHARE * lines);
-      const beganMs = bursts.reduce((first, { fromMs }) => Math.min(first, fromMs), Infinity);
+      const beganMs = least(bursts.map(({ fromMs }) => fromMs));
       const precedes = troubles.some(({ fromMs }) => beganMs <= fromMs && beganMs >= fromMs - LEAD_MS);
       if (isNoise(group)) {
         if (cause?.id === 'slow' && precedes) return 'precedes';
@@ -265,7 +262,7 @@ export class Complaints {
     const example = { file, line, member, atMs: log.span && fromMs, text };
     parts.push({ member, counted: { pattern: MOVED.what, count: 1 }, example });
     const detail = `${/:\d+$/.test(member) ? 'The server' : member} is ${log.move.words}. `;
-    bursts.push({ member, peers: [], fromMs, toMs, isConsequence: false, detail });
+    bursts.push({ member, peers: [], fromMs, toMs, detail });
   }
 
   #groupOf(cause: Group['cause'], pattern: string): Group {
@@ -275,17 +272,13 @@ export class Complaints {
   }
 
   #stated(cause: StatedCause, bursts: readonly MemberBurst[]): Stated {
-    const members = [...new Set(bursts.map(({ member }) => member))].sort();
+    const members = distinctSorted(bursts.map(({ member }) => member));
     const mentions = bursts.flatMap((burst) => burst.peers);
     // Members that start together briefly refuse each other's connections, so only the last refusals count.
     const sinceMs =
-      cause.id === 'refused'
-        ? mentions.reduce((last, [, ms]) => Math.max(last, ms), 0) - RETRY_MS / 3
-        : -Infinity;
-    const aliases = new Set(mentions.flatMap(([name, ms]) => (ms >= sinceMs ? name : [])));
-    const named = [...new Set([...aliases].map((peer) => this.#names.get(peer) ?? peer))]
-      .sort()
-      .slice(0, MOST_LISTED);
+      cause.id === 'refused' ? greatest(mentions.map(([, ms]) => ms)) - RETRY_MS / 3 : -Infinity;
+    const aliases = mentions.flatMap(([name, ms]) => (ms >= sinceMs ? name : []));
+    const named = distinctSorted(aliases.map((peer) => this.#names.get(peer) ?? peer)).slice(0, MOST_LISTED);
     const others = named.length > 0 ? named : ['the peer in the message'];
     const [peers, all] = [inSeries(others), inSeries([...new Set([...members, ...others])])];
     const remedy = cause.remedy?.({ system: this.#system, members: inSeries(members), peers, all }) ?? '';
@@ -316,8 +309,9 @@ export class Complaints {
  * Whether clock or DNS warnings concern a peer that the member could not reach anyway. etcd's clock probe counts the
  * time without an answer as drift, and a pod's name disappears with the pod.
  */
-function followsLostPeer(cause: Group['cause'], writer: Member, { fromMs, toMs, peers }: Burst): boolean {
+function followsLostPeer(cause: Group['cause'], writer: Member, burst: MemberBurst): boolean {
   if (cause?.id !== 'clock' && cause?.id !== 'name-resolution') return false;
+  const { fromMs, toMs, peers } = burst;
   const isClock = cause.id === 'clock';
   const [sinceMs, untilMs] = isClock ? [fromMs - RETRY_MS, toMs + RETRY_MS] : [fromMs - LEAD_MS, fromMs];
   const ids = peers.flatMap(([alias]) => (/^[\da-f]+$/.test(alias) ? alias : []));
@@ -353,7 +347,7 @@ const breaksElections = (cause: Group['cause']): boolean =>
   cause?.harms === 'elections' && cause.id !== 'refused';
 
 function countOf({ parts }: Group): number {
-  return parts.reduce((lines, { counted }) => lines + counted.count, 0);
+  return sumOf(parts, ({ counted }) => counted.count);
 }
 
 function placeOf({ cause }: Group): number {

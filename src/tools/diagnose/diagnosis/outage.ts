@@ -2,7 +2,7 @@ import { duration, inSeries } from '../../../shared/basics/format';
 import type { LoggedSystem } from '../../../shared/diagnosis/findings';
 import { KEPT_OF_CAMPAIGNS } from '../logs/dialect';
 import { CAMPAIGN_GAP_MS, NEARBY_MS, SLACK_MS, type Episode } from './episode';
-import { factIn, is, isTimeout, reportsIn, sinceLastLeader } from './events';
+import { factIn, is, isTimeout, reportsIn, sinceLastLeader, sinceLastStart } from './events';
 import { eventsBetween, stretchAt, type LogEvent, type Member } from './member';
 import { isRefused } from './unreachable';
 
@@ -25,8 +25,7 @@ const LASTING_MS = 10_000;
 export function outageBefore(episode: Episode): Outage | null {
   const { members, system } = episode.cluster;
   for (const witness of members) {
-    const before = sinceLastLeader(episode.before(witness));
-    const alone = before.slice(before.findLastIndex(is('started')) + 1);
+    const alone = sinceLastStart(sinceLastLeader(episode.before(witness)));
     const timeouts = lastRunOf(alone.filter(isTimeout), episode.atMs);
     const [since] = timeouts;
     if (since === undefined || timeouts.length < FEWEST_SIGNS) continue;
@@ -40,12 +39,8 @@ export function outageBefore(episode: Episode): Outage | null {
     if (episode.voters - down.length >= episode.majority) continue;
     const names = inSeries(down.map(({ name }) => name));
     const ms = Math.round(episode.atMs - since.atMs);
-    return {
-      since,
-      ms,
-      isOfCluster: true,
-      summary: `there was no quorum for at least ${duration(ms, 'rough')}, while ${names} ${down.length > 1 ? 'were' : 'was'} down`,
-    };
+    const summary = `there was no quorum for at least ${duration(ms, 'rough')}, while ${names} ${down.length > 1 ? 'were' : 'was'} down`;
+    return { since, ms, isOfCluster: true, summary };
   }
   // The witness is the only member with a log, or else the winner, which is unlikely to have been cut off.
   const logged = members.filter(({ log }) => log !== null);
@@ -63,12 +58,10 @@ export function outageBefore(episode: Episode): Outage | null {
  */
 export function outageOf(system: LoggedSystem, events: readonly LogEvent[], end?: LogEvent): Outage | null {
   // The time in which the member was down is no time without a leader.
-  const all = events
-    .slice(events.findLastIndex(is('started')) + 1)
-    .filter(
-      (event) =>
-        isTimeout(event) || is('quorumLost')(event) || (is('leaderLost')(event) && event.peer === null),
-    );
+  const all = sinceLastStart(events).filter(
+    (event) =>
+      isTimeout(event) || is('quorumLost')(event) || (is('leaderLost')(event) && event.peer === null),
+  );
   const last = end ?? all.at(-1);
   const signs = lastRunOf(all, last?.atMs ?? 0);
   const [since] = signs;
@@ -79,12 +72,9 @@ export function outageOf(system: LoggedSystem, events: readonly LogEvent[], end?
   const isUnanswered = end === undefined && votes.length > 0 && votes.every(({ peer }) => peer === member);
   if (ms < LASTING_MS && !isUnanswered) return null;
   const lack = system === 'nats' ? 'no metadata leader' : 'no leader and won no majority';
-  return {
-    since,
-    ms,
-    isOfCluster: false,
-    summary: `the member ${member.name} had ${lack} for at least ${duration(ms, 'rough')}${isUnanswered ? ': no other member answered its vote requests' : ''}`,
-  };
+  const silence = isUnanswered ? ': no other member answered its vote requests' : '';
+  const summary = `the member ${member.name} had ${lack} for at least ${duration(ms, 'rough')}${silence}`;
+  return { since, ms, isOfCluster: false, summary };
 }
 
 /** Whether no leader existed from `ms` until this election: no term was skipped, or members kept timing out. */

@@ -1,4 +1,3 @@
-import { TRAITS } from '../systemTraits';
 import { SLACK_MS, type Episode } from './episode';
 import { handoverIn } from './handover';
 import type { Exit } from './leaderExit';
@@ -13,8 +12,7 @@ const STOPPING_MS = 5000;
 export function stopVerdict(episode: Episode, exit: Exit): Verdict | null {
   const { leader, event, handingOver } = exit;
   const handover = handoverIn(episode);
-  const signal = event?.sign.type === 'stopping' ? event : undefined;
-  if (signal !== undefined) return shutdown(episode, signal, handingOver ?? handover);
+  if (event?.sign.type === 'stopping') return shutdown(episode, event, handingOver ?? handover);
   if (handover !== undefined || (handingOver && episode.timeouts(episode.won.leader).length === 0))
     return transfer(episode, exit, handover);
   if (event === undefined) return vanished(episode, leader);
@@ -35,13 +33,10 @@ function shutdown(episode: Episode, signal: LogEvent, handover: LogEvent | undef
     );
   }
   const takeover = handoverIn(episode);
-  return {
-    cause: 'shutdown',
-    member,
-    explanation: `The leader ${name} was ${signal.line.text.includes('removed') ? 'removed from the cluster' : 'told to stop'}${handover === undefined ? '' : ', and transferred leadership first'}.`,
-    evidence: [signal, handover, takeover ?? episode.firstTimeout],
-    lostAtMs: takeover?.atMs ?? signal.atMs,
-  };
+  const deed = signal.line.text.includes('removed') ? 'removed from the cluster' : 'told to stop';
+  const explanation = `The leader ${name} was ${deed}${handover === undefined ? '' : ', and transferred leadership first'}.`;
+  const evidence = [signal, handover, takeover ?? episode.firstTimeout];
+  return { cause: 'shutdown', member, explanation, evidence, lostAtMs: (takeover ?? signal).atMs };
 }
 
 function transfer(episode: Episode, { leader, event, handingOver }: Exit, handover?: LogEvent): Verdict {
@@ -50,13 +45,8 @@ function transfer(episode: Episode, { leader, event, handingOver }: Exit, handov
   if (event === undefined || !isCompleteSince(event, startMs - 1000))
     return handedOverUnseen(episode, evidence, wholeLogOf(leader));
   const reason = handingOver?.line.text.includes('snapshot') === true ? ' to write a snapshot' : '';
-  return {
-    cause: 'transfer',
-    member: leader,
-    explanation: `The leader ${leader.name} transferred leadership to ${episode.won.leader.name}${reason}, and logged no stop signal.`,
-    evidence,
-    lostAtMs: handover?.atMs ?? startMs,
-  };
+  const explanation = `The leader ${leader.name} transferred leadership to ${episode.won.leader.name}${reason}, and logged no stop signal.`;
+  return { cause: 'transfer', member: leader, explanation, evidence, lostAtMs: handover?.atMs ?? startMs };
 }
 
 /** Returns the `unknown` verdict for a leadership transfer whose reason the old leader's log does not show. */
@@ -76,8 +66,7 @@ function died(episode: Episode, event: LogEvent, coversLoss: boolean): Verdict {
   const { member, sign } = event;
   const closed = episode.reportsOf(member).find((report) => report.sign.how !== 'silent');
   const evidence = [event, closed, episode.firstTimeout];
-  const mayHideSignal =
-    !coversLoss || member.log?.isPartial !== false || !TRAITS[episode.cluster.system].logsSignals;
+  const mayHideSignal = !coversLoss || member.log?.isPartial !== false || !episode.cluster.traits.logsSignals;
   if (sign.type === 'started' && mayHideSignal) {
     const explanation = `The leader ${member.name} was restarted, and its log does not say why.`;
     return unknown(ENDED, explanation, wholeLogOf(member), evidence);
@@ -135,11 +124,11 @@ function vanished(episode: Episode, leader: Member): Verdict | null {
   const closed = reports.find(({ sign }) => sign.how === 'closed');
   const evidence = [closed, refused, episode.firstTimeout];
   const explanation = `The log of the leader ${leader.name} ends without a signal, and connections to it are refused.`;
-  if (leader.log?.isPartial !== false || !TRAITS[episode.cluster.system].logsSignals)
+  if (leader.log?.isPartial !== false || !episode.cluster.traits.logsSignals)
     return unknown(ENDED, explanation, wholeLogOf(leader), evidence);
   // The log may be truncated before a stop signal, unless the system's usual transfer on shutdown did not happen.
   const mayBeCut =
-    !TRAITS[episode.cluster.system].transfersOnStop || episode.timeouts(episode.won.leader).length === 0;
+    !episode.cluster.traits.transfersOnStop || episode.timeouts(episode.won.leader).length === 0;
   if (!wasGoneInTime(episode, leader)) {
     const verdict = silentEnd(leader, evidence);
     return mayBeCut ? { ...verdict, candidates: ['crash', 'shutdown', 'leader-stall'] } : verdict;
@@ -160,7 +149,7 @@ export function goneVerdict(episode: Episode, leader: Member): Verdict | null {
   const evidence = [closed, refused, episode.firstTimeout];
   const { log } = episode.won.leader;
   const hasTimedOut = episode.timeouts(episode.won.leader).length > 0 && log?.isPartial === false;
-  if (TRAITS[episode.cluster.system].transfersOnStop && closed !== undefined && hasTimedOut) {
+  if (episode.cluster.traits.transfersOnStop && closed !== undefined && hasTimedOut) {
     const explanation = `The leader ${leader.name} closed its connections and refused new ones. It did not transfer leadership, as etcd does when it is told to stop.`;
     return { cause: 'crash', member: leader, explanation, evidence, ...lossAt(episode, closed) };
   }

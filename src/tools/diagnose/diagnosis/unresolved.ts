@@ -47,7 +47,7 @@ export function unresolvedIn(
     troubles.length === 0 ? campaignSeenIn(members, (last?.first.event.atMs ?? -Infinity) + SLACK_MS) : [];
   const seen = timeouts.at(-1);
   if (seen?.peer && seen.atMs >= (seen.member.log?.span?.toMs ?? 0) - NEARBY_MS)
-    troubles.push({ member: seen.peer, exit: undefined, timeouts, other: undefined, events: [] });
+    troubles.push({ member: seen.peer, timeouts, events: [] });
   if (troubles.length === 0) return null;
   const standing = troubles.flatMap(({ timeouts }) => timeouts.slice(1, 2));
   const calm = members.filter((member) => !troubles.some((trouble) => trouble.member === member));
@@ -70,18 +70,15 @@ export function unresolvedIn(
   // A member that logs a leader while another keeps timing out, or that stays with its leader, has a majority.
   const following = calm.find((member) => {
     const named = member.log?.events.findLast(leaderIn);
-    const isCalm = named !== undefined && troubles.every((one) => one.member !== leaderIn(named));
-    return (
-      isCalm &&
-      troubles.every((one) => {
-        const [first] = sinceLastLeader(one.member.log?.events ?? []).filter(isTimeout);
-        const staysMs = witnesses.includes(member) ? (stretchAt(member, named.atMs)?.toMs ?? 0) : 0;
-        return (
-          (named.atMs > (first?.atMs ?? Infinity) && one.timeouts.length > 1) ||
-          staysMs >= (one.timeouts[2]?.atMs ?? Infinity)
-        );
-      })
-    );
+    if (named === undefined || troubles.some((one) => one.member === leaderIn(named))) return false;
+    return troubles.every((one) => {
+      const [first] = sinceLastLeader(one.member.log?.events ?? []).filter(isTimeout);
+      const staysMs = witnesses.includes(member) ? (stretchAt(member, named.atMs)?.toMs ?? 0) : 0;
+      return (
+        (named.atMs > (first?.atMs ?? Infinity) && one.timeouts.length > 1) ||
+        staysMs >= (one.timeouts[2]?.atMs ?? Infinity)
+      );
+    });
   });
   const content = refusal?.member ?? (witnesses.length > troubles.length ? witnesses[0] : following);
   const isCutOff = content !== undefined && troubles.every(({ exit }) => exit === undefined);

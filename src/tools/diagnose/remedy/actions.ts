@@ -6,6 +6,7 @@ import { accountShown, incidentGroups, isHandover } from '../../../shared/diagno
 import type { SystemSetting } from '../../../shared/systems/system';
 import { crashRemedy, diskRemedy, pauseRemedy } from '../diagnosis/checks';
 import { howToGetPreVote, TRAITS } from '../systemTraits';
+import { distinctSorted } from '../lists';
 
 const MOST_NAMED = 5;
 /** Longest leaderless period that is consistent with a leadership transfer. */
@@ -24,15 +25,8 @@ export function actionsFor(findings: Findings, setting: SystemSetting | null): R
     const account = accountShown(last);
     const sentences = account === null ? sentencesFor(cause, group, preVote) : [account.nextStep];
     const text = sentences.filter((sentence) => sentence !== null).join(' ');
-    return [
-      {
-        cause,
-        what: account?.what ?? null,
-        statedCause: account?.statedCause ?? null,
-        elections: group.length,
-        text,
-      },
-    ];
+    const { what = null, statedCause = null } = account ?? {};
+    return { cause, what, statedCause, elections: group.length, text };
   });
 }
 
@@ -95,7 +89,7 @@ function preVoteRemedy({ system, settings }: Findings, setting: SystemSetting | 
 }
 
 function membersOf(group: readonly Election[]): string | null {
-  const names = [...new Set(group.flatMap(({ member }) => member ?? []))].sort();
+  const names = distinctSorted(group.flatMap(({ member }) => member ?? []));
   if (names.length === 0) return null;
   return inSeries(names.length > MOST_NAMED ? [...names.slice(0, MOST_NAMED), 'others'] : names);
 }

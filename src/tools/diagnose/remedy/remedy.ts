@@ -17,7 +17,7 @@ import { SYSTEMS } from '../../../shared/systems';
 import { TRAITS } from '../systemTraits';
 import { actionsFor } from './actions';
 import { askAdvisor, type Answer, type Situation } from './askAdvisor';
-import { currentConfiguration } from './currentConfiguration';
+import { currentConfiguration, unusedFile } from './currentConfiguration';
 import { measuredFiles } from './measuredFiles';
 import { nextStep, stepForOne } from './nextStep';
 import { adviceNotes, stallNotes } from './remedyWords';
@@ -61,7 +61,7 @@ export function remedyFor(
       ...NO_ADVICE,
       headline: 'There is no advice on timeouts, because the advisor failed.',
       actions: actionsFor(findings, null),
-      otherFiles: otherFiles.map(({ name }) => ({ name, usedAs: null, detail: 'The advisor failed.' })),
+      otherFiles: otherFiles.map(({ name }) => unusedFile(name, 'The advisor failed.')),
       notes: [`The advisor failed: ${asClause(messageOf(error))}.`],
     };
   }
@@ -75,15 +75,8 @@ function remedyOf(situation: Situation, answer: Answer, isSizeKnown: boolean): R
   const actions = actionsFor(findings, configuration.setting);
   // With measurements, the notes already include the advisor's own warning about assumed timeouts.
   const namesDefaults = change === null ? stalls.all.length > 0 : !answer.hasMeasurements;
-  const assumptions = [
-    ...(configuration.assumption === null ? [] : [configuration.assumption]),
-    ...(namesDefaults && current.source === 'assumed' && needs !== null && configuration.assumption === null
-      ? [
-          `The logs do not show the timeouts, so the defaults of ${name} are assumed. If yours differ, add your configuration.`,
-        ]
-      : []),
-    ...(change !== null && !isSizeKnown ? [`The advice assumes ${plural(nodes, 'voting member')}.`] : []),
-  ];
+  const assumesDefaults = namesDefaults && current.source === 'assumed' && needs !== null;
+  const defaults = `The logs do not show the timeouts, so the defaults of ${name} are assumed. If yours differ, add your configuration.`;
   return {
     headline: nextStep(situation, current, change, actions),
     current,
@@ -93,10 +86,11 @@ function remedyOf(situation: Situation, answer: Answer, isSizeKnown: boolean): R
     otherFiles: [...configuration.uses, ...measured.uses],
     notes: [
       ...configuration.notes,
-      ...assumptions,
+      configuration.assumption ?? (assumesDefaults && defaults),
+      change !== null && !isSizeKnown && `The advice assumes ${plural(nodes, 'voting member')}.`,
       ...stallNotes(situation, change?.prevented ?? []),
       ...adviceNotes(answer, change !== null),
-    ],
+    ].filter((note) => note !== false),
     replay: change && replayOf(situation),
   };
 }
