@@ -125,6 +125,22 @@ const PICOCOLORS = {
   message: 'Use terminal/io/colours.ts, which leaves redirected output plain.',
 };
 
+/**
+ * Per folder, the files that work in a cluster's own time, which may pass slower than the machine's.
+ *
+ * @type {Record<string, string>}
+ */
+const IN_CLUSTER_TIME = {
+  'src/lab/cluster': '*.ts',
+  'src/lab/faults': '*.ts',
+  'src/lab/processes': '{faultScheduler,stabiliser,trial*,unequalLogs,waiting}.ts',
+};
+const MACHINE_CLOCK = {
+  regex: '/basics/(time|wait)$',
+  importNames: ['monotonicMs', 'sleepUntil'],
+  message: 'Use the cluster’s clock.',
+};
+
 const arrows = Object.entries(parts).flatMap(([part, allowed]) => {
   const outside = refused(
     `src/${part}`,
@@ -148,6 +164,9 @@ const arrows = Object.entries(parts).flatMap(([part, allowed]) => {
       return [
         rule([`${from}/*.{ts,vue}`], patterns('')),
         rule([`${from}/*/*.{ts,vue}`], patterns('\\.\\./')),
+        ...(from in IN_CLUSTER_TIME
+          ? [rule([`${from}/${IN_CLUSTER_TIME[from]}`], [...patterns(''), MACHINE_CLOCK])]
+          : []),
       ];
     }),
   ];
@@ -196,22 +215,6 @@ export default tseslint.config(
   {
     files: ['src/main/toolList.ts', 'src/terminal/io/colours.ts'],
     rules: { 'no-restricted-imports': 'off' },
-  },
-  {
-    // A cluster's clock may run slower than the machine's.
-    files: [
-      'src/lab/{cluster,faults}/**',
-      'src/lab/processes/{faultScheduler,stabiliser,trial*,unequalLogs,waiting}.ts',
-    ],
-    rules: {
-      'no-restricted-syntax': [
-        'error',
-        {
-          selector: 'ImportSpecifier[imported.name=/^(monotonicMs|sleepUntil)$/]',
-          message: 'Use the cluster’s clock.',
-        },
-      ],
-    },
   },
   prettier,
 );
