@@ -131,3 +131,9 @@ it('excerpts of two members with only a mark of omission between them add no mem
   const { members } = await told([...pipelines(0, [2, 3]), '...', ...pipelines(30, [1, 3])]);
   expect(members).toHaveLength(3);
 });
+
+it('a log is named after its file, without an extension in either case', async () => {
+  const log = consul(0, 'Election timeout reached, restarting election', 'WARN');
+  const { members } = await findingsOf({ 'safe-a.LOG': log });
+  expect(members.map(({ name }) => name)).toEqual(['safe-a']);
+});
