@@ -63,9 +63,9 @@ export const concurrency: Flag<'auto' | number | undefined> = describeDefault(
 
 const stretch: Flag<Experiment['stretch']> = {
   ...onOff(
-    'With --fast, slow the clocks if the latency is low, so that this machine’s own delays count less. All times are reported at full speed. --no-stretch turns this off',
+    'Slow the clocks if the latency is low, so that this machine’s own delays count less. All times are reported at full speed. --no-stretch turns this off',
   ),
-  defaultInWords: 'on',
+  defaultInWords: 'on with --fast, which it needs',
   absent: undefined,
   read: (texts) => (texts.at(-1) === 'true' ? 'auto' : 1),
 };

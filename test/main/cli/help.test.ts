@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { COMMANDS } from '../../../src/main/cli/commands';
+import { withStretch } from '../../../src/shared/experiment/stretching';
 import { readWords, typedName } from '../../../src/terminal/commandLine/words';
 import { clusterIn, experimentIn, raftLab, sweepIn, wordsOf } from './raftLab';
 
@@ -44,6 +45,13 @@ describe.each(Object.entries(READ))('help %s', (command, read) => {
       expect(read(`${words} ${flag} ${value}`), `${flag} ${value}`).toEqual(read(words));
     }
   });
+});
+
+it('--stretch is the default with --fast, and is refused without it', () => {
+  const measured = (words) => withStretch(experimentIn(`--seed 1 --latency 0.3 ${words}`));
+  expect(measured('--fast --stretch')).toEqual(measured('--fast'));
+  expect(measured('--fast').stretch).toBeGreaterThan(1);
+  expect(() => measured('--stretch')).toThrow('Add --fast.');
 });
 
 it.each(Object.keys(COMMANDS))('help %s has only examples that are accepted', async (name) => {
