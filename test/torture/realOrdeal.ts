@@ -24,7 +24,7 @@ export async function realOrdeal(options: RealOrdealOptions, faults: number): Pr
   const { signal } = new AbortController();
   const placement = placementOf({ spawner, dataFolder, signal, experiments: [experiment], maxClusters: 1 });
   try {
-    const cluster = await placement.start(experiment.cluster, experiment.seed, dataFolder);
+    const cluster = await placement.start(experiment, experiment.seed, dataFolder);
     return await underFaults(cluster, experiment.seed, faults);
   } finally {
     await placement.close();
