@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { fixturePath } from '../../testData';
 import { findingsOf, incident, linesOf } from './incidents';
-import { A, B, C, consul, etcd, nats, probe, told } from './told';
+import { A, at, B, C, consul, etcd, nats, probe, told } from './told';
 
 const sample = (name: string): string[] => linesOf(readFileSync(fixturePath(name), 'utf8'));
 const ROUNDS = [0, 4, 8, 12];
@@ -78,6 +78,60 @@ describe('a peer that answers', () => {
     expect((await told(ROUNDS.map(refusal))).unresolved?.candidates).toContain('follower-stall');
     expect((await told([0, 4].map(refusal))).unresolved).toBeNull();
   });
+});
+
+describe('a peer that refused a connection', () => {
+  const ovsdb = (second, module, message) => `${at(second)}|00020|${module}|INFO|${message}`;
+  const routeTo = (second, address) => nats(second, `${address} - rid:18 - Route connection created`);
+  const SECONDS = [37, 38, 39, 40];
+  const refused = 'dial tcp 192.0.2.2:6222: connect: connection refused';
+  const natsLog = [
+    nats(0, 'JetStream cluster new metadata leader: m1/c'),
+    ...SECONDS.map((second) =>
+      nats(second, `Error trying to connect to route: ${refused}`).replace('INF', 'ERR'),
+    ),
+  ];
+  const etcdLog = [
+    etcd(0, `raft.node: ${A} elected leader ${C} at term 2`),
+    ...SECONDS.map((second) => probe(second, B, refused)),
+  ];
+  const active = (peer) => etcd(41, 'peer became active', { 'peer-id': peer });
+  const ovsdbLog = [
+    ovsdb(0, 'raft', 'server 85be is leader for term 2'),
+    ...SECONDS.map((second) =>
+      ovsdb(second, 'reconnect', 'tcp:192.0.2.2:6644: connection attempt failed (Connection refused)'),
+    ),
+  ];
+
+  it.each([
+    ['etcd', etcdLog, active(B), active(C)],
+    ['NATS', natsLog, routeTo(41, '192.0.2.2:6222'), routeTo(41, '192.0.2.3:6222')],
+    [
+      'OVSDB',
+      ovsdbLog,
+      ovsdb(41, 'raft', 'tcp:192.0.2.2:42346: learned remote address tcp:192.0.2.2:6644'),
+      ovsdb(41, 'raft', 'tcp:192.0.2.3:42346: learned remote address tcp:192.0.2.3:6644'),
+    ],
+  ])('need not be started once it has connected to %s', async (_, log, own, other) => {
+    expect((await told([...log, other])).step).toMatch(/^Start .*192.0.2.2:/);
+    const { unreachable, step } = await told([...log, own]);
+    expect(unreachable).toEqual([]);
+    expect(step).not.toMatch(/^Start /);
+  });
+});
+
+it('a stalled NATS server stays unreachable although its kernel accepts a connection', async () => {
+  const { unreachable } = await told(
+    [
+      nats(0, 'JetStream cluster new metadata leader: m1/c'),
+      nats(40, '192.0.2.2:6222 - rid:8 - Router connection closed: Stale Connection - Remote: m2'),
+      nats(41, '192.0.2.2:6222 - rid:18 - Route connection created'),
+    ],
+    ['Name:     m2', 'Listening for route connections on 192.0.2.2:6222', 'Starting JetStream cluster'].map(
+      (message) => nats(0, message),
+    ),
+  );
+  expect(unreachable.map(({ member }) => member)).toEqual(['m2']);
 });
 
 it('the time in which a member was stopped is no time without a leader', async () => {

@@ -1,3 +1,4 @@
+import { FIRST_EPHEMERAL_PORT } from '../logs/dialect';
 import { groupBy } from './groupBy';
 
 /** Matches aliases that identify no member: redacted values and wildcard addresses. */
@@ -16,9 +17,6 @@ export interface AliasGroup {
 
 /** Whether the alias stands for a log that does not name its writer. */
 export const isAnonymous = (alias: string): boolean => alias.startsWith('\0');
-
-/** Lowest usual port of an outgoing connection. OVSDB logs such ports too, but they identify no server. */
-const FIRST_EPHEMERAL_PORT = 32_768;
 
 /** Lists the kinds of alias that a group has. A server has one alias per kind, so two that differ are two servers. */
 export function kindsOf({ aliases, name }: AliasGroup): string[] {

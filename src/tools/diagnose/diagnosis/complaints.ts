@@ -42,6 +42,8 @@ interface MemberBurst extends Period {
   readonly isConsequence?: boolean;
   /** True if the warnings name only learners, which cannot cost a majority. */
   readonly isOfLearners?: boolean;
+  /** True if every peer that refused a connection has connected since. */
+  readonly isOver?: boolean;
   /** A sentence to put before the remedy. */
   readonly detail?: string;
 }
@@ -156,11 +158,11 @@ export class Complaints {
     const isNoise = ({ cause }: Group): boolean => cause?.harms === 'none';
     const total = sumOf(groups, countOf);
     const unusual = total - sumOf(groups.filter(isNoise), countOf);
-    const isCurrent = ({ member, fromMs, toMs, isConsequence, isOfLearners }: MemberBurst): boolean => {
-      if (isConsequence || (isOfLearners && troubles.length > 0)) return false;
-      const endMs = this.#spans.get(member)?.toMs ?? 0;
+    const isCurrent = (burst: MemberBurst): boolean => {
+      if (burst.isConsequence || (burst.isOfLearners && troubles.length > 0)) return false;
+      const [{ fromMs, toMs, isOver }, endMs] = [burst, this.#spans.get(burst.member)?.toMs ?? 0];
       return (
-        (toMs >= endMs - RETRY_MS && toMs >= Math.min(endMs, lastWinMs + NEARBY_WIN_MS)) ||
+        (!isOver && toMs >= endMs - RETRY_MS && toMs >= Math.min(endMs, lastWinMs + NEARBY_WIN_MS)) ||
         troubles.some((trouble) => fromMs <= trouble.toMs && toMs >= trouble.fromMs - RETRY_MS)
       );
     };
@@ -243,9 +245,13 @@ export class Complaints {
     const group = this.#groupOf(cause, pattern);
     const { line, text, time } = example;
     group.parts.push({ member, counted, example: { file, line, member, atMs: time && msOf(time.ms), text } });
+    const returns = writers.flatMap(({ log }) => log?.events.filter(is('peerBack')) ?? []);
+    const isBack = ([alias, ms]: readonly [string, number]): boolean =>
+      returns.some(({ peer, atMs }) => atMs > ms && peer?.name === (this.#names.get(alias) ?? alias));
     for (const logged of bursts) {
       const peers = [...(logged.peers ?? [])].map(([name, ms]) => [name, msOf(ms)] as const);
-      const burst = { member, peers, fromMs: msOf(logged.fromMs), toMs: msOf(logged.toMs) };
+      const isOver = cause?.id === 'refused' && peers.length > 0 && peers.every(isBack);
+      const burst = { member, peers, isOver, fromMs: msOf(logged.fromMs), toMs: msOf(logged.toMs) };
       const voters = peers.filter(([name, ms]) => !writers[0]?.isLearnerAt(ms, name));
       const isConsequence = writers.some((one) => followsLostPeer(cause, one, burst));
       const isOfLearners = voters.length === 0 && peers.length > 0;
@@ -346,10 +352,5 @@ function staysUnformed(
 const breaksElections = (cause: Group['cause']): boolean =>
   cause?.harms === 'elections' && cause.id !== 'refused';
 
-function countOf({ parts }: Group): number {
-  return sumOf(parts, ({ counted }) => counted.count);
-}
-
-function placeOf({ cause }: Group): number {
-  return STATED_CAUSES.findIndex((one) => one === cause);
-}
+const countOf = ({ parts }: Group): number => sumOf(parts, ({ counted }) => counted.count);
+const placeOf = ({ cause }: Group): number => STATED_CAUSES.findIndex((one) => one === cause);

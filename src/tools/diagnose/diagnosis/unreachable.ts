@@ -49,7 +49,8 @@ export function failuresInWords(reports: readonly PeerReports[]): string {
 export function unreachableIn(members: readonly Member[]): UnreachableMember[] {
   const recent = members.flatMap(({ log }) => {
     const events = log?.events ?? [];
-    const startMs = events.findLast(is('started'))?.atMs ?? -Infinity;
+    const start = events.findLast(({ sign }) => ['started', 'bootstrapping'].includes(sign.type));
+    const startMs = start?.atMs ?? -Infinity;
     const endMs = log?.span?.toMs ?? 0;
     if (events.some((event) => is('stopping')(event) && event.atMs > startMs)) return [];
     return events.filter(({ atMs }) => atMs > startMs + STARTING_MS && atMs >= endMs - RETRY_MS);
@@ -57,12 +58,14 @@ export function unreachableIn(members: readonly Member[]): UnreachableMember[] {
   return [...byPeer(recent)].flatMap(([name, reports]) => {
     const last = reports.reduce((a, b) => (b.atMs > a.atMs ? b : a));
     const { peer, sign, line } = last;
+    const answers = ({ sign: later }: LogEvent): boolean =>
+      later.type === 'peerBack' && later.isPortOnly ? sign.how === 'refused' : later.type !== 'peerLost';
     const isBack =
       (peer?.log?.span?.toMs ?? -Infinity) >= last.atMs ||
       // The peer is back if the reporting leader won again later without reporting it again.
       (sign.forMs !== undefined &&
         recent.some((event) => event.atMs > last.atMs && leaderIn(event) === last.member)) ||
-      recent.some((event) => event.atMs >= last.atMs && !is('peerLost')(event) && event.peer === peer);
+      recent.some((event) => event.atMs >= last.atMs && event.peer === peer && answers(event));
     // A single closed connection or a failed inactivity probe does not show that a member is down.
     const isLasting =
       isRefused(reports) || (sign.how === 'silent' && !line.text.includes('inactivity probe'));

@@ -61,7 +61,8 @@ export type Sign =
       /** True if the peer is a member of the gossip pool, which includes clients. */
       readonly isGossip?: true;
     }
-  | { readonly type: 'peerBack'; readonly peer: string }
+  /** `isPortOnly` marks an accepted connection, which the kernel of a stalled peer also gives. */
+  | { readonly type: 'peerBack'; readonly peer: string; readonly isPortOnly?: true }
   /** The member learned that its peers had been unable to reach it. */
   | { readonly type: 'missed' }
   /** The member refused a vote because it had already voted for another candidate. */
@@ -77,10 +78,14 @@ export type Sign =
 /** Whether the sign's peer must differ from its writer. Refusals are exempt, because NATS also dials its own route. */
 export function isAboutOther(
   sign: Sign,
-): sign is Extract<Sign, { type: 'peerLost' | 'higherTerm' | 'leaderLost' }> {
+): sign is Extract<Sign, { type: 'peerLost' | 'peerBack' | 'higherTerm' | 'leaderLost' }> {
   if (sign.type === 'peerLost') return sign.how !== 'refused' && sign.isGossip !== true;
+  if (sign.type === 'peerBack') return sign.isPortOnly !== true;
   return sign.type === 'higherTerm' || (sign.type === 'leaderLost' && sign.timedOut === true);
 }
+
+/** Lowest usual port of an outgoing connection. OVSDB and NATS log such ports too, but they identify no server. */
+export const FIRST_EPHEMERAL_PORT = 32_768;
 
 export const KEPT_OF_CAMPAIGNS = 40;
 const KEPT_OF_ERRORS = 10;

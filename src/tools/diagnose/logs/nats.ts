@@ -1,5 +1,5 @@
 import { natsMessageReader } from '../../../lab/systems/natsLog';
-import { ifKnown, messagesOf, writerAs, type Dialect, type Rules } from './dialect';
+import { FIRST_EPHEMERAL_PORT, ifKnown, messagesOf, writerAs, type Dialect, type Rules } from './dialect';
 
 const CONNECTION = String.raw`(?:\S+ - )?[a-z]id:\d+ - (?:"[^"]*" - )*`;
 
@@ -10,6 +10,8 @@ const ERRORS: Rules = {
   [String.raw`${CONNECTION}Router connection closed: (?:(Stale Connection)|Client Closed|Read Error)(?: - Remote: (\S+))?`]:
     ([stale, remote]) =>
       ifKnown(remote, (peer) => ({ type: 'peerLost', peer, how: stale ? 'silent' : 'closed' })),
+  [String.raw`(\S+:(\d+)) - rid:\d+ - Route connection created`]: ([peer = '', port]) =>
+    Number(port) < FIRST_EPHEMERAL_PORT ? [{ type: 'peerBack', peer, isPortOnly: true }] : [],
 };
 
 const CAMPAIGNS: Rules = {

@@ -7,6 +7,7 @@ const REMOTE = String.raw`(?:tcp|ssl):\S+`;
 const ERRORS: Rules = {
   [String.raw`(${REMOTE}): learned (?:server ID|remote address) (\S+)`]: ([connection = '', alias = '']) => [
     { type: 'aliases', aliases: [alias, connection] },
+    { type: 'peerBack', peer: alias },
   ],
   [String.raw`(${REMOTE}): connection attempt failed \((.*)`]: peerLost,
   [`(${REMOTE}): no response to inactivity probe`]: peerLost,
