@@ -134,6 +134,22 @@ it('a stalled NATS server stays unreachable although its kernel accepts a connec
   expect(unreachable.map(({ member }) => member)).toEqual(['m2']);
 });
 
+it('several members that are cut off are named in the plural', async () => {
+  const refusals = ROUNDS.flatMap((second) =>
+    [B, C].map((peer) =>
+      etcd(
+        second,
+        `${A} [logterm: 5, index: 9, vote: 0] ignored MsgPreVote from ${peer} [logterm: 4, index: 3] at term 5: lease is not expired`,
+      ),
+    ),
+  );
+  const campaignOf = (member) =>
+    ROUNDS.map((second) => etcd(second, `${member} is starting a new election at term 5`));
+  expect((await told(refusals, campaignOf(B), campaignOf(C))).headline).toBe(
+    'The members b and c start elections while others have a leader',
+  );
+});
+
 it('the time in which a member was stopped is no time without a leader', async () => {
   expect((await told(sample('members/etcd-returning.log'))).elections[0]!.outage).toBeUndefined();
 });

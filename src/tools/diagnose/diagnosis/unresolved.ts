@@ -122,12 +122,13 @@ export function unresolvedIn(
 
 function isolation(troubles: readonly Trouble[]): Loss {
   const names = inSeries(troubles.map(({ member }) => member.name));
+  const isOne = troubles.length === 1;
   return {
-    summary: `the member ${names} starts elections while others have a leader`,
+    summary: `the ${isOne ? `member ${names} starts` : `members ${names} start`} elections while others have a leader`,
     what: 'the isolation of a member',
     // Without its own log, the member may also be stalling or restarting.
     candidates: troubles[0]?.member.log === null ? ['partition', 'follower-stall', 'crash'] : ['partition'],
-    wouldDecide: `Check the connections of ${names}, which keeps starting elections: DNS, TLS and firewalls. Check too that it was not removed from the cluster.`,
+    wouldDecide: `Check the connections of ${names}, which ${isOne ? 'keeps' : 'keep'} starting elections: DNS, TLS and firewalls. Check too that ${isOne ? 'it was' : 'they were'} not removed from the cluster.`,
   };
 }
 
