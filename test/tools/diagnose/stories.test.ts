@@ -105,6 +105,13 @@ describe('a peer that refused a connection', () => {
 
   it.each([
     ['etcd', etcdLog, active(B), active(C)],
+    [
+      'NATS, in a log without Raft lines',
+      natsLog.slice(1),
+      routeTo(41, '192.0.2.2:6222'),
+      routeTo(41, '192.0.2.3:6222'),
+    ],
+    ['etcd, in a log without Raft lines', etcdLog.slice(1), active(B), active(C)],
     ['NATS', natsLog, routeTo(41, '192.0.2.2:6222'), routeTo(41, '192.0.2.3:6222')],
     [
       'OVSDB',
