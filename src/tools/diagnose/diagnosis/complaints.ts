@@ -159,8 +159,9 @@ export class Complaints {
     const total = sumOf(groups, countOf);
     const unusual = total - sumOf(groups.filter(isNoise), countOf);
     const isCurrent = (burst: MemberBurst): boolean => {
-      if (burst.isConsequence || (burst.isOfLearners && troubles.length > 0)) return false;
-      const [{ fromMs, toMs, isOver }, endMs] = [burst, this.#spans.get(burst.member)?.toMs ?? 0];
+      const { member, fromMs, toMs, isConsequence, isOfLearners, isOver } = burst;
+      if (isConsequence || (isOfLearners && troubles.length > 0)) return false;
+      const endMs = this.#spans.get(member)?.toMs ?? 0;
       return (
         (!isOver && toMs >= endMs - RETRY_MS && toMs >= Math.min(endMs, lastWinMs + NEARBY_WIN_MS)) ||
         troubles.some((trouble) => fromMs <= trouble.toMs && toMs >= trouble.fromMs - RETRY_MS)

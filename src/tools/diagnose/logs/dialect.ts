@@ -61,7 +61,7 @@ export type Sign =
       /** True if the peer is a member of the gossip pool, which includes clients. */
       readonly isGossip?: true;
     }
-  /** `isPortOnly` marks an accepted connection, which the kernel of a stalled peer also gives. */
+  /** `isPortOnly` marks a mere TCP connection, which the kernel accepts even for a stalled peer. */
   | { readonly type: 'peerBack'; readonly peer: string; readonly isPortOnly?: true }
   /** The member learned that its peers had been unable to reach it. */
   | { readonly type: 'missed' }
@@ -76,9 +76,7 @@ export type Sign =
   | { readonly type: 'fact'; readonly fact: Fact };
 
 /** Whether the sign's peer must differ from its writer. Refusals are exempt, because NATS also dials its own route. */
-export function isAboutOther(
-  sign: Sign,
-): sign is Extract<Sign, { type: 'peerLost' | 'peerBack' | 'higherTerm' | 'leaderLost' }> {
+export function isAboutOther(sign: Sign): sign is Sign & { readonly peer?: string } {
   if (sign.type === 'peerLost') return sign.how !== 'refused' && sign.isGossip !== true;
   if (sign.type === 'peerBack') return sign.isPortOnly !== true;
   return sign.type === 'higherTerm' || (sign.type === 'leaderLost' && sign.timedOut === true);
