@@ -9,14 +9,6 @@ import { judge } from './pasteJudge';
 const PASTES = Number(process.env['RAFT_LAB_SEEDS'] ?? 600);
 const FIRST = Number(process.env['RAFT_LAB_FIRST_SEED'] ?? 0);
 
-it.each([
-  ['a route that NATS creates after a refusal', 2719],
-  ['refusals at a startup whose first lines are cut off', 1779],
-  ['an OVSDB excerpt that names the writer of the previous one as its peer', 2352],
-])('a generated paste with %s is diagnosed correctly', async (_, seed) => {
-  expect((await judge(seed)).faults).toEqual([]);
-});
-
 it(
   'no diagnosis of a generated paste contradicts the recording or depends on the paste’s shape',
   { timeout: 60_000 + 100 * PASTES },

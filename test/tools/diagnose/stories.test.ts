@@ -5,6 +5,7 @@ import { findingsOf, incident, linesOf } from './incidents';
 import { A, at, B, C, consul, etcd, nats, probe, told } from './told';
 
 const sample = (name: string): string[] => linesOf(readFileSync(fixturePath(name), 'utf8'));
+const ovsdb = (second, module, message) => `${at(second)}|00020|${module}|INFO|${message}`;
 const ROUNDS = [0, 4, 8, 12];
 
 describe('a peer that answers', () => {
@@ -81,7 +82,6 @@ describe('a peer that answers', () => {
 });
 
 describe('a peer that refused a connection', () => {
-  const ovsdb = (second, module, message) => `${at(second)}|00020|${module}|INFO|${message}`;
   const routeTo = (second, address) => nats(second, `${address} - rid:18 - Route connection created`);
   const SECONDS = [37, 38, 39, 40];
   const refused = 'dial tcp 192.0.2.2:6222: connect: connection refused';
@@ -125,6 +125,27 @@ describe('a peer that refused a connection', () => {
     expect(unreachable).toEqual([]);
     expect(step).not.toMatch(/^Start /);
   });
+});
+
+it('refusals at a startup whose first lines are cut off show no unreachable peer', async () => {
+  const refusal = nats(
+    1,
+    'Error trying to connect to route: dial tcp 192.0.2.2:6222: connect: connection refused',
+  );
+  expect((await told([refusal])).unreachable).toHaveLength(1);
+  expect((await told([nats(0, 'JetStream cluster bootstrapping'), refusal])).unreachable).toEqual([]);
+});
+
+it('an OVSDB excerpt that names the writer of the previous one as its peer is another member’s', async () => {
+  const { elections } = await told([
+    ovsdb(0, 'raft', 'local server ID is 6001'),
+    ovsdb(0, 'raft', 'server cfc5 is leader for term 1'),
+    '...',
+    ovsdb(2, 'raft', 'tcp:192.0.2.2:53666: learned server ID 6001'),
+    ovsdb(10, 'raft', 'term 2: 1076 ms timeout expired, starting election'),
+    ovsdb(10, 'raft', 'term 2: elected leader by 2+ of 3 servers'),
+  ]);
+  expect(elections.find(({ term }) => term === 2)?.leader).toMatch(/part 2$/);
 });
 
 it('a stalled NATS server stays unreachable although its kernel accepts a connection', async () => {
