@@ -183,7 +183,7 @@ export interface FileSummary {
 export interface Findings {
   readonly system: LoggedSystem;
   readonly version: string | null;
-  /** The number of voting members, or null if the logs do not state it. */
+  /** The number of voting members, or null if neither the logs nor the user state it. */
   readonly clusterSize: number | null;
   /** The members that are certainly different servers. Elections can also name one by an address or ID. */
   readonly members: readonly LoggedMember[];

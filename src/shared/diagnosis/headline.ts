@@ -13,6 +13,7 @@ import {
   otherStallsInWords,
   shortened,
   timeInWords,
+  votersIn,
 } from './words';
 
 /** A noun phrase for each election cause, to complete "3 followed …". */
@@ -127,12 +128,13 @@ function otherTroubleInWords(findings: Findings): string[] {
       ? [...named, plural(otherGroups.length - named.length, 'other')]
       : named,
   );
+  const assumed = findings.clusterSize === null ? ` if the cluster has ${votersIn(findings)} voters` : '';
   const stalled = afterStall === 0 ? '' : `, ${count(afterStall)} just after a stall`;
   return [
     ...(names.length === 0 || unresolved?.account
       ? []
       : [
-          `the ${names.length === 1 ? 'member' : 'members'} ${inSeries(names)} could not be reached${lacksMajority(findings) ? ', so the majority is missing' : ''}`,
+          `the ${names.length === 1 ? 'member' : 'members'} ${inSeries(names)} could not be reached${lacksMajority(findings) ? `, so the majority is missing${assumed}` : ''}`,
         ]),
     ...(total === 0
       ? []

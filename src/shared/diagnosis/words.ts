@@ -97,10 +97,16 @@ export function lacksLogs({ members, clusterSize }: Findings): boolean {
 /** The longest time between two reports on a peer that stays unreachable. etcd probes every 5 s. */
 const REPORT_INTERVAL_MS = 15_000;
 
-/** Whether so many members are unreachable at once that no majority remains. An unknown size is taken to be three. */
-export function lacksMajority({ unreachable, members, clusterSize, elections }: Findings): boolean {
+/** Returns the stated number of voters, or else the number that the logs name, but at least three. */
+export function votersIn({ unreachable, members, clusterSize }: Findings): number {
   const present = members.filter(({ isRemoved }) => isRemoved !== true).length;
-  const voters = clusterSize ?? Math.max(3, present, unreachable.length + 1);
+  return clusterSize ?? Math.max(3, present, unreachable.length + 1);
+}
+
+/** Whether so many members are unreachable at once that no majority remains. */
+export function lacksMajority(findings: Findings): boolean {
+  const { unreachable, elections } = findings;
+  const voters = votersIn(findings);
   const reportsMs = unreachable.map(({ evidence }) => evidence[0]?.atMs ?? 0);
   const sinceMs = Math.max(Math.max(...reportsMs) - REPORT_INTERVAL_MS, elections.at(-1)?.atMs ?? 0);
   return voters - reportsMs.filter((ms) => ms >= sinceMs).length < majorityOf(voters);

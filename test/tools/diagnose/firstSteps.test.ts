@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { A, at, B, C, consul, etcd, probe, told } from './told';
+import { A, at, B, C, consul, etcd, probe, told, toldWith } from './told';
 
 const times = (count, make: (place: number) => unknown) =>
   Array.from({ length: count }, (_, place) => make(place)).flat();
@@ -126,8 +126,18 @@ describe('the members that are named', () => {
     const { headline, step } = await told(
       times(4, (round) => [probe(5 * round, B, refused(2)), probe(5 * round, C, refused(3))]),
     );
-    expect(headline).toContain('the majority is missing');
+    expect(headline).toMatch(/the majority is missing if the cluster has 3 voters$/);
     expect(step).toMatch(new RegExp(`${B}.*${C}.*No timeout helps`));
+  });
+
+  it.each([
+    [3, /could not be reached, so the majority is missing$/],
+    [5, /could not be reached$/],
+  ])('are counted against %i given voters', async (nodes, ending) => {
+    const lines = times(4, (round) => [probe(5 * round, B, refused(2)), probe(5 * round, C, refused(3))]);
+    const { headline, step } = await toldWith({ nodes }, lines);
+    expect(headline).toMatch(ending);
+    expect(step.includes('No timeout helps')).toBe(nodes === 3);
   });
 
   it.each([

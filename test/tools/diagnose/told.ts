@@ -14,12 +14,15 @@ export const nats = (second, message) =>
   `[1] ${at(second).replaceAll('-', '/').replace('T', ' ').slice(0, -1)} [INF] ${message}`;
 
 /** Diagnoses logs, each given as its lines, and adds the first two sentences of the answer. */
-export async function told(...logs) {
+export const told = (...logs) => toldWith({}, ...logs);
+
+export async function toldWith(settings, ...logs) {
   const diagnosis = await diagnose(
     logs.map((lines, place) => ({
       name: `${'abc'[place]}.log`,
       chunks: Readable.from([Buffer.from(lines.join('\n'))]),
     })),
+    settings,
   );
   return { ...diagnosis, headline: headlineOf(diagnosis), step: diagnosis.remedy.headline };
 }

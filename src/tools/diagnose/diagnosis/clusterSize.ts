@@ -14,9 +14,11 @@ type Statement = EventOf<'voters'>;
 /** The number of voters over time. A logged number holds from its line on, never for earlier times. */
 export class ClusterSize {
   readonly #members: readonly Member[];
+  readonly #given: number | null;
   readonly #statements: Statement[] = [];
 
-  constructor(members: readonly Member[]) {
+  constructor(members: readonly Member[], given: number | undefined) {
+    this.#given = given ?? null;
     this.#members = members.filter(({ isCounted }) => isCounted);
     for (const { event, isReplayed } of members
       .flatMap(settledIn)
@@ -34,13 +36,13 @@ export class ClusterSize {
     return this.#statements[placeAfter(this.#statements, ms) - 1]?.sign.count ?? null;
   }
 
-  /** Returns the logged number of voters at `ms`, or null if there is none or more members had appeared by then. */
+  /** Returns the logged or else the given number of voters at `ms`, unless more members had appeared by then. */
   statedAt(ms: number): number | null {
-    const count = this.loggedAt(ms);
+    const count = this.loggedAt(ms) ?? this.#given;
     return count !== null && count >= this.#seenBy(ms) ? count : null;
   }
 
-  /** Returns the logged number of voters at `ms`, or else an estimate from the members that had appeared by then. */
+  /** Returns the stated number of voters at `ms`, or else an estimate from the members that had appeared by then. */
   at(ms: number): number {
     return this.statedAt(ms) ?? Math.max(USUAL_SIZE, this.#seenBy(ms + DISORDER_MS));
   }

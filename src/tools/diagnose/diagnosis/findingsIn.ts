@@ -42,11 +42,11 @@ const CONFUSING = ['cluster-id', 'member-id', 'duplicate'];
  * @throws LabError `bad-file` for logs of several clusters, unless the logs themselves report mismatched or duplicate
  * IDs
  */
-export function findingsIn(system: LoggedSystem, streams: readonly LogStream[]): Omit<Findings, 'files'> {
+export function findingsIn(system: LoggedSystem, streams: readonly LogStream[], nodes: number | undefined) {
   const dated = streams.flatMap(({ lastTime }) => (lastTime?.hasYear === true ? [lastTime.ms] : []));
   const nearMs = dated.length > 0 ? Math.max(...dated) : Date.now();
   try {
-    return findingsOf(system, streams, membersIn(streams, nearMs), nearMs);
+    return findingsOf(system, streams, membersIn(streams, nearMs), nearMs, nodes);
   } catch (error) {
     const isStated = streams.some(({ complaints }) =>
       complaints.patterns.some(({ cause }) => CONFUSING.includes(cause?.id ?? '')),
@@ -55,7 +55,7 @@ export function findingsIn(system: LoggedSystem, streams: readonly LogStream[]):
     const notes = [
       'The elections were not analyzed, because the members contradict each other. Diagnose each log on its own to see them.',
     ];
-    return { ...findingsOf(system, streams, [], nearMs), notes };
+    return { ...findingsOf(system, streams, [], nearMs, nodes), notes };
   }
 }
 
@@ -64,6 +64,7 @@ function findingsOf(
   streams: readonly LogStream[],
   members: readonly Member[],
   nearMs: number,
+  nodes: number | undefined,
 ): Omit<Findings, 'files'> {
   const sightings = new Map(members.map((member) => [member, sightingsOf(member)]));
   refuseSeveralClusters(system, sightings);
@@ -76,7 +77,7 @@ function findingsOf(
     members,
     timing: new TimingHistory(system, members),
     stalls: new Map(members.map((member) => [member, stallsOf(member)])),
-    size: new ClusterSize(members),
+    size: new ClusterSize(members, nodes),
   };
   const complaints = new Complaints(system, streams, members, { offsets, nearMs });
   const troubles: Period[] = [];

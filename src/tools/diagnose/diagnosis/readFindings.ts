@@ -1,5 +1,6 @@
 import { inSeries } from '../../../shared/basics/format';
 import { MAX_LOG_FILES, tooMany } from '../../../shared/basics/limits';
+import type { DiagnoseSettings } from '../../../shared/diagnosis/diagnosis';
 import type { Findings, LoggedSystem, OtherFile } from '../../../shared/diagnosis/findings';
 import { SYSTEMS } from '../../../shared/systems';
 import { plainFiles, type LogSource } from '../logs/bundles';
@@ -13,7 +14,7 @@ import { groupBy } from './groupBy';
 
 export type LogSources = Iterable<LogSource> | AsyncIterable<LogSource>;
 
-export interface ReadOptions {
+export interface ReadOptions extends DiagnoseSettings {
   /** Called with the total number of bytes read so far, before decompression. */
   readonly onProgress?: (bytesRead: number) => void;
   readonly signal?: AbortSignal;
@@ -26,7 +27,7 @@ export interface ReadOptions {
  */
 export async function readFindings(
   sources: LogSources,
-  { onProgress, signal }: ReadOptions = {},
+  { onProgress, signal, nodes }: ReadOptions = {},
 ): Promise<{ findings: Findings; otherFiles: OtherFile[] }> {
   let bytesRead = 0;
   async function* counted(chunks: LogSource['chunks']): AsyncGenerator<Uint8Array, void> {
@@ -61,7 +62,7 @@ export async function readFindings(
   const understoodIn = (file: LogFile): number =>
     sumOf(file.streams, (stream) => (used.has(stream) ? stream.understood : 0));
   const logs = files.filter((file) => understoodIn(file) > 0);
-  const findings = findingsIn(system, streams);
+  const findings = findingsIn(system, streams, nodes);
   const ignored = inSeries(others.map(([other]) => SYSTEMS[other].name));
   return {
     findings: {
