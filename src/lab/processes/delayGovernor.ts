@@ -1,4 +1,3 @@
-import { performance } from 'node:perf_hooks';
 import { plural } from '../../shared/basics/format';
 import { contaminationThresholdMs, slowWriteMs } from '../../shared/cluster/contamination';
 import { COUNTED_ACTION_MS } from '../../shared/cluster/control/hosted';
@@ -34,11 +33,11 @@ const MOST_EXCESS_MS = 4;
 const LATENESS_SHARE = 0.7;
 const LATENESS_QUANTILE = 0.9;
 /**
- * Event loop utilisation at which the cluster count stops growing (`holds`) and shrinks (`falls`). A saturated event
- * loop restarts nodes in bursts, and timer lateness gives no warning until many trials are late together.
+ * The lab's busy share at which the cluster count stops growing (`holds`) and shrinks (`falls`). A saturated lab
+ * restarts nodes in bursts, and timer lateness gives no warning until many trials are late together.
  */
 const LAB_BUSY = { holds: 0.62, falls: 0.8 };
-/** Number of recent adjustment rounds whose peak event loop utilisation limits growth, as it varies by a third. */
+/** Number of recent adjustment rounds whose peak busy share limits growth, as it varies by a third. */
 const BUSY_ROUNDS = 3;
 /** The user is warned once that the run is slow if the cluster count stays below this for several rounds. */
 const SLOW_CLUSTERS = 4;
@@ -75,11 +74,14 @@ export class DelayGovernor implements Governor {
   #slowRounds = 0;
   #hasToldSlow = false;
 
-  /** @param absorbedMs the timer lateness that the hosted nodes' clocks compensate for, in real ms */
+  /**
+   * @param absorbedMs the timer lateness that the hosted nodes' clocks compensate for, in real ms
+   * @param takeBusyShare returns the share of the time since its previous call in which the lab was busy
+   */
   constructor(
     experiments: readonly Experiment[],
     private readonly absorbedMs: number,
-    private readonly takeBusyShare = busyShareOfLab(),
+    private readonly takeBusyShare: () => number,
   ) {
     const perSecond = Math.max(...experiments.map(({ cluster }) => mostPerSecond(cluster)));
     // Closed-loop clients use all the processor time that they can get.
@@ -167,14 +169,4 @@ function mostClustersOf(experiment: Experiment): number {
 /** Returns the scale factor for the cluster count. Steps are small near the delay limit, as the input is noisy. */
 function growth(usedAllowance: number): number {
   return Math.min(1.5, Math.max(0.7, Math.max(0.01, usedAllowance) ** -0.2));
-}
-
-/** Returns a function that reports this process's event loop utilisation, 0 to 1, since its previous call. */
-function busyShareOfLab(): () => number {
-  let last = performance.eventLoopUtilization();
-  return () => {
-    const { utilization } = performance.eventLoopUtilization(last);
-    last = performance.eventLoopUtilization();
-    return utilization || 0;
-  };
 }

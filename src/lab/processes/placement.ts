@@ -83,7 +83,7 @@ function inHosts(options: PlacementOptions): Placement {
   const hosts = new NodeHosts(options.spawner, hostingFor(options.experiments), options.signal, (text) => {
     options.onEvent?.({ kind: 'warning', text });
   });
-  const governor = new DelayGovernor(options.experiments, hosts.hosting.absorbedMs);
+  const governor = new DelayGovernor(options.experiments, hosts.hosting.absorbedMs, hosts.takeBusyShare);
   return {
     governor,
     trialsPerWorker: HOSTED_TRIALS,

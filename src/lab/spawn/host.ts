@@ -16,6 +16,8 @@ export interface HostListener {
   /** Aborted when the run is being stopped, which shortens the wait for an unresponsive host process. */
   readonly signal: AbortSignal;
   stalled(forMs: number): void;
+  /** Called after the listeners of a batch of reports, with the machine's time at which the host sent the batch. */
+  handled(sentMs: number): void;
   /** Called when the host process exits, before the exit listeners of its nodes. */
   exited(wasUnresponsive: boolean): void;
 }
@@ -133,6 +135,7 @@ export class Host {
     for (const report of raw) {
       if (report.type === 'ended') this.#ended(report.instance, report.dropped, 0, null);
       else if (report.type === 'node') this.#instances.get(report.instance)?.onMessage(report.message);
+      else if (report.type === 'sent') this.listener.handled(report.atMs);
       else if (report.gapMs >= STALLED_FROM_MS) this.listener.stalled(report.gapMs);
     }
   }

@@ -3,6 +3,7 @@ import { duration } from '../../shared/basics/format';
 import { nodeLetter, type NodeId } from '../../shared/basics/ids';
 import { monotonicMs } from '../../shared/basics/time';
 import type { Hosting } from '../../shared/cluster/control/hosted';
+import { Backlog } from './backlog';
 import { Host } from './host';
 import type { ForkedProcess, HostProcess, Spawner } from './spawner';
 
@@ -16,6 +17,7 @@ const SAME_STALL_MS = 1000;
  */
 export class NodeHosts implements Spawner {
   stalledUntilMs = -Infinity;
+  readonly #backlog = new Backlog(monotonicMs());
   readonly #forkHost: (name: string) => HostProcess;
   readonly #hosts = new Map<NodeId, Host>();
 
@@ -38,6 +40,9 @@ export class NodeHosts implements Spawner {
     return (this.#hosts.get(node) ?? this.#start(node)).add();
   }
 
+  /** Returns the lab's load since the previous call, 0 to 1, as `Backlog` defines it. */
+  readonly takeBusyShare = (): number => this.#backlog.takeShare(monotonicMs());
+
   /** Kills the host processes, except that empty ones are released for reuse if the spawner supports that. */
   async close(): Promise<void> {
     const hosts = [...this.#hosts.values()];
@@ -53,6 +58,9 @@ export class NodeHosts implements Spawner {
         if (monotonicMs() - this.stalledUntilMs > SAME_STALL_MS)
           this.warn(`${who} stalled for ${duration(forMs)}: unfinished trials are retried.`);
         this.stalledUntilMs = monotonicMs();
+      },
+      handled: (sentMs) => {
+        this.#backlog.handled(sentMs, monotonicMs());
       },
       exited: (wasUnresponsive) => {
         if (!this.#hosts.delete(node) || this.signal.aborted) return;

@@ -172,7 +172,7 @@ export class Instances {
     const batch = this.#outbox;
     this.#outbox = [];
     if (this.clock.nowMs() - (this.#aliveMs ?? Infinity) >= STALLED_FROM_MS) batch.push(this.#alive());
-    if (batch.length > 0) this.send(batch);
+    if (batch.length > 0) this.send([...batch, { type: 'sent', atMs: this.clock.nowMs() }]);
   };
 }
 

@@ -59,7 +59,9 @@ export type FromHost =
   | { readonly type: 'alive'; readonly gapMs: number }
   | { readonly type: 'node'; readonly instance: number; readonly message: ToLab }
   /** The instance has released its log. `dropped` is null unless a `DropPlan` ended the instance. */
-  | { readonly type: 'ended'; readonly instance: number; readonly dropped: Dropped | null };
+  | { readonly type: 'ended'; readonly instance: number; readonly dropped: Dropped | null }
+  /** Ends every batch with the machine's monotonic time, from which the lab learns how far behind it is. */
+  | { readonly type: 'sent'; readonly atMs: number };
 
 export const areOrders = (data: unknown): data is readonly ToHost[] => Array.isArray(data);
 export const areReports = (data: unknown): data is readonly FromHost[] => Array.isArray(data);
