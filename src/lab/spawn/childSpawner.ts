@@ -1,29 +1,44 @@
-import { fork } from 'node:child_process';
+import { fork, type ForkOptions, type SpawnOptions } from 'node:child_process';
 import { HOST_ARGUMENT } from '../../shared/cluster/control/hosted';
 import type { ForkedProcess, Spawner } from './spawner';
 
 /** V8 startup flags for host processes. The default four helper threads per host would take CPU time from timers. */
 const HOST_FLAGS = ['--v8-pool-size=1', '--single-threaded-gc'];
 
+interface ErrorLog {
+  write(text: string): void;
+}
+
 /**
- * Forks nodes with Node's child_process, from the built node entry (`out/main/node.cjs`). Nodes inherit stderr. Except
- * on Windows, each node has its own session, so that Ctrl+C and Ctrl+\ in a terminal reach only Raft Lab.
+ * Forks nodes with Node's child_process, from the built node entry (`out/main/node.cjs`). Except on Windows, each node
+ * has its own session, so that Ctrl+C and Ctrl+\ in a terminal reach only Raft Lab. In Electron, `fork` runs the app's
+ * binary as plain Node, which needs the `runAsNode` fuse.
+ *
+ * @param log receives what the nodes write to stderr. Without a log, nodes inherit stderr.
  */
-export function childSpawner(nodeEntry: string): Spawner {
+export function childSpawner(nodeEntry: string, log?: ErrorLog): Spawner {
   return {
-    fork: (name) => forkChild(nodeEntry, name, []),
-    forkHost: (name) => forkChild(nodeEntry, name, [HOST_ARGUMENT]),
+    fork: (name) => forkChild(nodeEntry, name, [], log),
+    forkHost: (name) => forkChild(nodeEntry, name, [HOST_ARGUMENT], log),
   };
 }
 
-function forkChild(nodeEntry: string, name: string, args: readonly string[]): ForkedProcess<object> {
-  const child = fork(nodeEntry, args, {
+function forkChild(
+  nodeEntry: string,
+  name: string,
+  args: readonly string[],
+  log: ErrorLog | undefined,
+): ForkedProcess<object> {
+  const options: ForkOptions & Pick<SpawnOptions, 'windowsHide'> = {
     serialization: 'advanced',
     detached: process.platform !== 'win32',
-    stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
+    windowsHide: true,
+    stdio: ['ignore', 'ignore', log === undefined ? 'inherit' : 'pipe', 'ipc'],
     execArgv: [`--title=${name}`, ...(args.includes(HOST_ARGUMENT) ? HOST_FLAGS : [])],
     env: nodeEnvironment(process.env),
-  });
+  };
+  const child = fork(nodeEntry, args, options);
+  child.stderr?.setEncoding('utf8').on('data', (text: string) => log?.write(`${name}: ${text}`));
   // Ignore the 'error' from writing to a closing IPC channel: an 'exit' event follows and is handled.
   child.on('error', ignore);
   return {

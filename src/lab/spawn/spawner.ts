@@ -5,7 +5,7 @@ import type { MeasuredSystem } from '../../shared/cluster/wantedCluster';
 
 /** A forked node process: Electron's utilityProcess or Node's child_process. */
 export interface ForkedProcess<Message = ToNode> {
-  /** The process id. In Electron it is 0 until the process has started. */
+  /** The process id. A utility process has 0 until it has started. */
   readonly pid: number;
   /** Sends a message without ever throwing. Messages to a process that has exited are dropped. */
   send(message: Message): void;

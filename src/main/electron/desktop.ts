@@ -1,6 +1,8 @@
 import { join } from 'node:path';
 import { app, powerSaveBlocker, type BrowserWindow } from 'electron';
 import type { Cluster } from '../../lab/cluster/cluster';
+import { childSpawner } from '../../lab/spawn/childSpawner';
+import type { Spawner } from '../../lab/spawn/spawner';
 import { APP_ORIGIN } from '../../shared/contract/bridge';
 import { openLab } from '../openLab';
 import { writableFolder } from '../../service/folders';
@@ -55,15 +57,23 @@ const blockSleep: BlockSleep = () => {
   };
 };
 
+/**
+ * Plain child processes are faster than utility processes, whose every turn of the event loop passes through a second
+ * thread. The fuses of a packaged app allow only utility processes.
+ */
+async function nodeSpawner(nodeEntry: string, log: AppLog): Promise<Spawner> {
+  if (!app.isPackaged) return childSpawner(nodeEntry, log);
+  return utilitySpawner(unpacked(nodeEntry), await newCodeCacheFolder(app.getPath('userData'), log), log);
+}
+
 /** Sets up the lab and everything its window needs, for a normal launch and for the self-test. */
 export async function setupDesktop({ out, runsFolder, log, askForPath }: DesktopOptions): Promise<Desktop> {
   const origin = pageOrigin(app.isPackaged, process.env);
   const isBuiltPage = origin === APP_ORIGIN;
   await app.whenReady();
-  const codeCacheFolder = await newCodeCacheFolder(app.getPath('userData'), log);
   const lab = await openLab({
     host: 'electron',
-    spawner: utilitySpawner(unpacked(join(out, 'main/node.cjs')), codeCacheFolder, log),
+    spawner: await nodeSpawner(join(out, 'main/node.cjs'), log),
     scenariosFolder: join(out, '../scenarios'),
     runsFolder: await writableFolder(runsFolder),
     blockSleep,

@@ -5,8 +5,8 @@ import { HOST_ARGUMENT } from '../../shared/cluster/control/hosted';
 import type { AppLog } from './appLog';
 
 /**
- * Forks nodes with Electron's utilityProcess, from the built node entry (`out/main/node.cjs`): the app's binary refuses
- * to run as plain Node.
+ * Forks nodes with Electron's utilityProcess, from the built node entry (`out/main/node.cjs`): the binary of a packaged
+ * app refuses to run as plain Node.
  */
 export function utilitySpawner(
   nodeEntry: string,

@@ -30,10 +30,10 @@ function growDescriptorTable(): void {
 
 /**
  * Lowers the priority of helper threads, so that V8's background compilation does not delay timers. Skipped in
- * Electron, where one such thread carries the lab's messages.
+ * Electron's utility processes, where one such thread carries the lab's messages.
  */
 function lowerHelperThreads(): void {
-  if ('electron' in process.versions) return;
+  if ('parentPort' in process) return;
   for (const thread of readdirSync('/proc/self/task').map(Number))
     if (thread !== process.pid) setPriority(thread, HELPER_NICENESS);
 }
