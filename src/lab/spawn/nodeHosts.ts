@@ -60,7 +60,10 @@ export class NodeHosts implements Spawner {
         this.stalledUntilMs = monotonicMs();
       },
       handled: (sentMs) => {
-        this.#backlog.handled(sentMs, monotonicMs());
+        // The trials that the reports have woken run later in this turn of the event loop.
+        setImmediate(() => {
+          this.#backlog.handled(sentMs, monotonicMs());
+        });
       },
       exited: (wasUnresponsive) => {
         if (!this.#hosts.delete(node) || this.signal.aborted) return;

@@ -62,7 +62,7 @@ describe('the number of hosted clusters', () => {
 
   it('starts low with flushes, little latency or large clusters', () => {
     const first = (cluster: string, absorbedMs = 15) =>
-      new DelayGovernor([fast(cluster)], absorbedMs).clusters;
+      new DelayGovernor([fast(cluster)], absorbedMs, () => 0).clusters;
     expect([first(''), first('durability: fsync'), first('', 1), first('nodes: 9')]).toEqual([24, 12, 12, 7]);
   });
 

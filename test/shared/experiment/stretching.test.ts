@@ -68,7 +68,7 @@ describe('a slowed run', () => {
   const [slowed, plain] = [fresh('latency: 0.3'), stored('latency: 0.3')];
 
   it('starts with more clusters, under the same limit on added delay', () => {
-    const first = (one) => new DelayGovernor([one], hostingFor([one]).absorbedMs).clusters;
+    const first = (one) => new DelayGovernor([one], hostingFor([one]).absorbedMs, () => 0).clusters;
     expect(first(slowed)).toBeGreaterThanOrEqual(5 * first(plain));
     expect(allowanceMs(slowed)).toBe(allowanceMs(plain));
     expect(hostingFor([slowed]).absorbedMs).toBeCloseTo(5 * hostingFor([plain]).absorbedMs, 9);
