@@ -60,12 +60,12 @@ export async function openComparison(
     compare: async ({ cluster, signal, onProgress, onCluster }) => {
       await untilQuiet();
       const [first] = runs;
-      const maximumsMs = ranges.map(({ timeouts }) => timeouts.maxMs);
+      const experiments = ranges.map(({ experiment }) => experiment);
       const sides = runs.map(({ recorder, traces, range }) => ({
         recorder,
         traces,
         experiment: range.experiment,
-        until: { timeLimitMs: timeLimitMs(range.experiment.fast, maximumsMs) },
+        until: { timeLimitMs: timeLimitMs(range.experiment.fast, experiments) },
         onProgress: (progress: MeasurementProgress) => {
           contest.add(range, progress.newTrials);
           onProgress(progress);

@@ -1,8 +1,7 @@
 import { monotonicMs } from '../../shared/basics/time';
-import { longestTimeoutMs } from '../../shared/cluster/nodeTimeouts';
+import { awaitedTimeoutMs } from '../../shared/experiment/awaitedTimeout';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { KIND_TRAITS } from '../../shared/experiment/experimentKinds';
-import { settingsOf } from '../../shared/experiment/liveSettings';
 import { stretchOf, trialWaits } from '../../shared/experiment/stretching';
 import { electionMs } from '../../shared/experiment/trialCap';
 import type { FinishedTrial, TrialEnding } from '../trial/finishedTrial';
@@ -27,13 +26,11 @@ export function leastTimeMs(experiment: Experiment): number {
   // An observation takes the same time whatever happens in it.
   if (KIND_TRAITS[kind].observes) return 0;
   const stretch = stretchOf(experiment);
-  const timeoutMs = longestTimeoutMs(settingsOf(experiment));
+  const timeoutMs = awaitedTimeoutMs(experiment);
   const { faultMs, commandMs } = trialWaits(experiment);
   // At full speed, the grace period leaves room for a second term and for these waits. A slowed trial must be given it.
   const roomMs =
-    stretch.factor > 1
-      ? Math.min(GRACE_MS, 3 * Math.max(timeoutMs, electionMs(experiment)) + faultMs + commandMs)
-      : 0;
+    stretch.factor > 1 ? Math.min(GRACE_MS, 3 * electionMs(experiment, timeoutMs) + faultMs + commandMs) : 0;
   return stretch.realMs(Math.max(roomMs, (outageMs ?? 0) + 2 * timeoutMs));
 }
 

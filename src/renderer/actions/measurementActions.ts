@@ -75,7 +75,7 @@ export function measurementActions() {
         return view.screen === 'live' ? 'Measure' : 'Measure on Live';
       },
       get about() {
-        const task = taskInWords(asMeasured(measurement.options, tuning.system), tuning.settings);
+        const task = taskInWords(asMeasured(measurement.options, tuning.system), tuning.setup);
         return `Measures ${task} with the settings on the Live screen: ${subject.settingsName}.`;
       },
       group: 'Measure',

@@ -3,6 +3,7 @@ import { Stretch } from '../basics/stretch';
 import { delayQuantile } from '../delays/delayTail';
 import type { Distribution } from '../delays/distribution';
 import { linkDelays } from '../delays/places';
+import { awaitedTimeoutMs } from './awaitedTimeout';
 import { MAX_STRETCH, type Experiment } from './experiment';
 import { electionMs } from './trialCap';
 
@@ -66,7 +67,7 @@ export function usualStretch(experiment: Experiment): number {
   if (experiment.fast !== true || whyNotStretched(experiment) !== null) return 1;
   const { faultMs, commandMs } = trialWaits(experiment);
   const needed = Math.ceil(ENOUGH_ABSORBED_MS / absorbableMs(experiment));
-  const trialMs = Math.max(faultMs + electionMs(experiment), commandMs / 2);
+  const trialMs = Math.max(faultMs + electionMs(experiment, awaitedTimeoutMs(experiment)), commandMs / 2);
   const bearable = Math.floor(Math.sqrt(BEARABLE_MS / trialMs));
   return Math.max(1, Math.min(MAX_STRETCH, needed, bearable));
 }

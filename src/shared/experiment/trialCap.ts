@@ -26,14 +26,18 @@ function firstTimeoutMs({ cluster, conditions }: Experiment): number {
   return second;
 }
 
-/** Returns the time until the followers know of a leader that wins the first term, at median delays, ms. */
-export function electionMs(experiment: Experiment): number {
+/**
+ * Returns the time until the followers know of a leader that wins the first term, at median delays, ms.
+ *
+ * @param timeoutMs the winner's election timeout
+ */
+export function electionMs(experiment: Experiment, timeoutMs = firstTimeoutMs(experiment)): number {
   const { kind, cluster, environment } = experiment;
   const messageMs = medianOf(typicalLink(cluster)) + medianOf(environment.ownLatency);
   // The old leader's last message, any pre-vote and its reply, the vote and its reply, and the new leader's heartbeat.
   const messages = cluster.preVote ? 6 : 4;
   // A leader that is removed transfers leadership, so no timer has to run out.
-  const waitMs = kind === 'leader-removal' ? 0 : firstTimeoutMs(experiment);
+  const waitMs = kind === 'leader-removal' ? 0 : timeoutMs;
   return waitMs + messages * messageMs + 2 * medianOf(environment.persist);
 }
 

@@ -1,4 +1,6 @@
 import { roundBetween } from '../basics/roundNumbers';
+import { awaitedTimeoutMs } from '../experiment/awaitedTimeout';
+import type { Experiment } from '../experiment/experiment';
 
 /** Time limits of the measurements that Live starts, ms, for maximum election timeouts up to `USUAL_MAX_MS`. */
 const USUAL_LIMIT_MS = { fast: 30_000, other: 600_000 } as const;
@@ -7,13 +9,13 @@ const MINUTE_MS = 60_000;
 
 /**
  * Returns the time limit of a quick measurement or a comparison, ms. A trial lasts a few election timeouts, so the limit
- * grows with the longest one, to a round number of minutes.
+ * grows with the longest one that a trial awaits, to a round number of minutes.
  *
- * @param maximumsMs the maximum election timeout of each measured range
+ * @param experiments one per measured range
  */
-export function timeLimitMs(fast: boolean | undefined, maximumsMs: readonly number[]): number {
+export function timeLimitMs(fast: boolean | undefined, experiments: readonly Experiment[]): number {
   const usualMs = USUAL_LIMIT_MS[fast === true ? 'fast' : 'other'];
-  const minutes = (usualMs * Math.max(...maximumsMs)) / USUAL_MAX_MS / MINUTE_MS;
+  const minutes = (usualMs * Math.max(...experiments.map(awaitedTimeoutMs))) / USUAL_MAX_MS / MINUTE_MS;
   if (minutes * MINUTE_MS <= usualMs) return usualMs;
   return MINUTE_MS * Math.ceil(roundBetween(minutes, 2 * minutes, [1, 1.5, 2, 3, 4, 5, 7])[0] ?? minutes);
 }

@@ -12,11 +12,22 @@ import { measurementRequestSchema } from '../../../src/shared/contract/measureme
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { EXPERIMENT_KINDS } from '../../../src/shared/experiment/experimentKinds';
 import { DEFAULT_SETTINGS } from '../../../src/shared/cluster/settings';
+import { NO_FAULTS } from '../../../src/shared/pools/setup';
 
 const LOADED = { ...DEFAULT_SETTINGS, clientLoadPerSecond: 100 };
 
-const requestOf = (options) => requestFor(options, FIRST_SETTINGS);
-const taskInWords = (options) => taskFor(options, FIRST_SETTINGS);
+const SETUP = { settings: FIRST_SETTINGS, system: undefined, own: NO_FAULTS };
+const requestOf = (options) => requestFor(options, SETUP);
+const taskInWords = (options) => taskFor(options, SETUP);
+
+it('a quick measurement gets more time when faults leave only nodes with long ranges', () => {
+  const nodeTimeouts = [3, 4, 5].map((node) => ({ node, range: { minMs: 3000, maxMs: 6000 } }));
+  const healthy = { ...SETUP, settings: { ...FIRST_SETTINGS, nodeTimeouts } };
+  const faulty = { ...healthy, own: { ...NO_FAULTS, down: [1] } };
+  expect(requestFor(DEFAULT_OPTIONS, healthy).timeLimitMs).toBe(30_000);
+  expect(requestFor(DEFAULT_OPTIONS, faulty).timeLimitMs).toBe(120_000);
+  expect(taskFor(DEFAULT_OPTIONS, faulty)).toContain('2 min');
+});
 
 describe('a measurement request', () => {
   it.each(EXPERIMENT_KINDS)('for %s has only the options of that kind', (kind) => {

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { timeLimitMs } from '../../../src/shared/results/timeLimits';
+import { parseExperiment } from '../../../src/shared/sweep/experimentFile';
 
 it.each([
   [true, [300, 1500], 0.5],
@@ -9,5 +10,8 @@ it.each([
   [false, [300], 10],
   [false, [2000], 15],
 ])('a measurement (fast: %s) of maximums %j ends after %f minutes', (fast, maximumsMs, minutes) => {
-  expect(timeLimitMs(fast, maximumsMs)).toBe(60_000 * minutes);
+  const experiments = maximumsMs.map((ms) =>
+    parseExperiment(`cluster: { electionTimeout: 150-${ms} }`, 'test'),
+  );
+  expect(timeLimitMs(fast, experiments)).toBe(60_000 * minutes);
 });

@@ -69,7 +69,7 @@ const invitation = computed(() => {
   if (tuning.unsurvivable !== null) return 'A crash would leave no leader.';
   return (
     (lab.running && tuning.unmeasurable) ??
-    `Press M to measure ${taskInWords(asMeasured(options, tuning.system), tuning.settings)}.`
+    `Press M to measure ${taskInWords(asMeasured(options, tuning.system), tuning.setup)}.`
   );
 });
 </script>

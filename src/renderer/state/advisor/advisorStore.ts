@@ -257,7 +257,7 @@ export const useAdvisorStore = defineStore('advisor', () => {
           { ...DEFAULT_OPTIONS, kind: 'leader-crash', until: 'trials', trials: CHECK_TRIALS },
           wanted.system,
         ),
-        wanted,
+        tuning.setup,
       ),
     );
   }
@@ -302,7 +302,7 @@ export const useAdvisorStore = defineStore('advisor', () => {
     await measure.start(
       requestOf(
         asMeasured({ ...measure.options, kind: 'leader-crash', until: 'trials', trials, persist }, undefined),
-        tuning.settings,
+        tuning.setup,
       ),
     );
   }

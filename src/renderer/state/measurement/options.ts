@@ -33,7 +33,7 @@ import { TRIALS_TO_DECIDE } from '../../../shared/results/target';
 import { timeLimitMs } from '../../../shared/results/timeLimits';
 import { taskOf } from '../../../shared/pools/method';
 import type { Result } from '../../../shared/pools/result';
-import { beyondSetup } from '../../../shared/pools/setup';
+import { beyondSetup, experimentOf, type Setup } from '../../../shared/pools/setup';
 import { same } from '../../../shared/basics/same';
 
 /** Stop rule of a measurement: a trial count, a precision, or `quick` (a default precision with a time limit). */
@@ -43,11 +43,9 @@ export type Until = 'quick' | 'trials' | PrecisionOf;
 const TO_CONFIRM = { halfWidth: 0.01, minTrials: 1000 };
 
 /** Returns the time limit of a `quick` measurement, ms. It ends earlier if it reaches the `TO_CONFIRM` precision. */
-const quickMs = ({ electionTimeoutMaxMs }: ClusterSettings): number =>
-  timeLimitMs(true, [electionTimeoutMaxMs]);
+const quickMs = (setup: Setup): number => timeLimitMs(true, [experimentOf(setup)]);
 
-export const quickInWords = (settings: ClusterSettings): string =>
-  `± 1 point or ${duration(quickMs(settings), 'coarse')}`;
+export const quickInWords = (setup: Setup): string => `± 1 point or ${duration(quickMs(setup), 'coarse')}`;
 
 /** The measurement form's options. Values that the selected kind does not use are kept for switching back. */
 export interface MeasurementOptions {
@@ -114,7 +112,7 @@ export function asMeasured(
 }
 
 /** Builds a measurement request, ignoring options that do not apply to the kind. @param options from `asMeasured` */
-export function requestOf(options: MeasurementOptions, settings: ClusterSettings): MeasurementRequest {
+export function requestOf(options: MeasurementOptions, setup: Setup): MeasurementRequest {
   const { kind, until, trials, mostTrials, crash, outageMs, observeMs, seed, persist } = options;
   const { outage, observes } = KIND_TRAITS[kind];
   const precision = precisionOf(options);
@@ -123,7 +121,7 @@ export function requestOf(options: MeasurementOptions, settings: ClusterSettings
     ...(precision === null ? { trials } : { trials: mostTrials, precision }),
     crash: kind === 'leader-crash' ? crash : 'kill',
     ...modeOf(options),
-    ...(until === 'quick' && { trials: DEFAULT_MAX_TRIALS, timeLimitMs: quickMs(settings) }),
+    ...(until === 'quick' && { trials: DEFAULT_MAX_TRIALS, timeLimitMs: quickMs(setup) }),
     ...(seed !== null && { seed }),
     ...(persist === undefined ? {} : { environment: { persist } }),
     ...(outage ? { outageMs } : {}),
@@ -159,10 +157,10 @@ export function precisionOf({ kind, until, halfWidth, halfWidthMs }: Measurement
 }
 
 /** Describes the measurement that the options request: "100 leader crashes", "leader crashes to ± 2.0%". */
-export function taskInWords(options: MeasurementOptions, settings: ClusterSettings): string {
+export function taskInWords(options: MeasurementOptions, setup: Setup): string {
   const { trial } = KIND_WORDS[options.kind];
   const precision = precisionOf(options);
-  if (options.until === 'quick') return `${trial[1]} until ${quickInWords(settings)}`;
+  if (options.until === 'quick') return `${trial[1]} until ${quickInWords(setup)}`;
   return precision === null
     ? plural(options.trials, ...trial)
     : `${trial[1]} to ${halfWidthInWords(precision)}`;

@@ -111,7 +111,7 @@ export const useAnswerStore = defineStore('answer', () => {
 
   /** Measures the tuning panel's range without the live cluster's faults, by default as Measure would. */
   function measureHealthy(
-    request = requestOf(asMeasured(measurement.options, tuning.system), tuning.settings),
+    request = requestOf(asMeasured(measurement.options, tuning.system), tuning.healthy),
   ): Promise<void> {
     return tuning.measure({ ...request, ...(tuning.faults !== null && { withoutFaults: true }) });
   }

@@ -1,5 +1,6 @@
 import { defineStore } from 'pinia';
 import { computed } from 'vue';
+import { experimentOf } from '../../../shared/pools/setup';
 import { timeLimitMs } from '../../../shared/results/timeLimits';
 import { useMeasurementStore } from '../measurement/measurementStore';
 import { asMeasured, requestOf } from '../measurement/options';
@@ -38,10 +39,12 @@ export const useVerdictStore = defineStore('verdict', () => {
   /** The time limit of the offer's measurement, ms; undefined if it has none. */
   const limitMs = computed(() => {
     const taken = offer.value;
-    if (taken.kind === 'measure') return requestOf(options.value, tuning.settings).timeLimitMs;
+    if (taken.kind === 'measure') return requestOf(options.value, tuning.healthy).timeLimitMs;
     if (!('rival' in taken) || taken.rival === null) return undefined;
-    const maximumsMs = [tuning.settings, taken.rival].map(({ electionTimeoutMaxMs }) => electionTimeoutMaxMs);
-    return timeLimitMs(options.value.fast, maximumsMs);
+    const experiments = [tuning.settings, taken.rival].map((settings) =>
+      experimentOf({ ...tuning.healthy, settings }),
+    );
+    return timeLimitMs(options.value.fast, experiments);
   });
 
   async function takeOffer(): Promise<void> {

@@ -175,7 +175,7 @@ export const useTuningStore = defineStore('tuning', () => {
   async function measure(
     request: MeasurementRequest | RangeComparison = requestOf(
       asMeasured(measurement.options, system.value),
-      settings.value,
+      setup.value,
     ),
   ): Promise<void> {
     const isHealthy = 'ranges' in request || request.withoutFaults === true;

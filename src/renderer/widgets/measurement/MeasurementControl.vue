@@ -48,7 +48,7 @@ const traits = computed(() => KIND_TRAITS[measurement.options.kind]);
 const applied = computed(() => asMeasured(measurement.options, tuning.system));
 const precision = computed(() => precisionOf(applied.value));
 const ends = computed(() =>
-  applied.value.fast ? [{ value: 'quick' as const, name: quickInWords(tuning.settings) }, ...UNTIL] : UNTIL,
+  applied.value.fast ? [{ value: 'quick' as const, name: quickInWords(tuning.setup) }, ...UNTIL] : UNTIL,
 );
 const mode = computed({
   get: () => (applied.value.fast ? 'fast' : applied.value.crash),
@@ -186,7 +186,7 @@ function start(): void {
             <p v-if="tuning.unmeasurable" class="why warning-text small">{{ tuning.unmeasurable }}</p>
             <button type="submit" class="button primary" :disabled="tuning.unmeasurable !== null">
               {{ tuning.needsRestart ? 'Restart and measure' : 'Measure' }}
-              {{ taskInWords(applied, tuning.settings) }}
+              {{ taskInWords(applied, tuning.setup) }}
             </button>
           </form>
         </PopoverContent>

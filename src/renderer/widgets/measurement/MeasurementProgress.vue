@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { sumSimple } from 'simple-statistics';
 import { computed } from 'vue';
+import { timingAt } from '../../../shared/predict/advice';
 import { timeLimitMs } from '../../../shared/results/timeLimits';
 import { progressOf } from '../../../shared/results/progress';
 import { duration, plural } from '../../basics/format';
@@ -15,10 +16,12 @@ const progress = computed(() => {
   const [first] = runs;
   if (first === undefined) return { share: 0, words: '' };
   if (compared === null) return progressOf(first);
+  const { experiment } = first;
+  const { cluster } = experiment;
   // A comparison has no trial count to reach: only its verdict or its time limit ends it.
   const limitMs = timeLimitMs(
-    first.experiment.fast,
-    compared.map(({ maxMs }) => maxMs),
+    experiment.fast,
+    compared.map((timeouts) => ({ ...experiment, cluster: { ...cluster, ...timingAt(timeouts, cluster) } })),
   );
   const elapsedMs = Math.min(limitMs, Math.max(...runs.map((run) => run.elapsedMs)));
   const trials = plural(sumSimple(runs.map(({ done }) => done)), 'trial');
