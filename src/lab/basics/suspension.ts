@@ -26,7 +26,7 @@ export function suspensionInWords(forMs: number): string {
 export class SuspensionWatch {
   readonly #onResume: (forMs: number) => void;
   readonly #clocks: Clocks;
-  readonly #timer: NodeJS.Timeout;
+  #timer: NodeJS.Timeout;
   #checkedMs: number;
   #checkedWallMs: number;
   /** Uptime minus monotonic time. Grows by the length of each system sleep that the monotonic clock misses. */
@@ -42,9 +42,7 @@ export class SuspensionWatch {
     this.#checkedMs = clocks.monotonicMs();
     this.#checkedWallMs = clocks.wallMs();
     this.#uncountedMs = clocks.uptimeMs() - this.#checkedMs;
-    this.#timer = setInterval(() => {
-      this.check();
-    }, CHECK_INTERVAL_MS).unref();
+    this.#timer = this.#checkLater();
   }
 
   /** When the last suspension ended, monotonic ms; −Infinity if there was none. */
@@ -78,8 +76,17 @@ export class SuspensionWatch {
   }
 
   stop(): void {
-    clearInterval(this.#timer);
+    clearTimeout(this.#timer);
     this.#isStopped = true;
+  }
+
+  /** All watches check at the same moments, so that hundreds of clusters wake the process only once. */
+  #checkLater(): NodeJS.Timeout {
+    const leftMs = CHECK_INTERVAL_MS - (this.#clocks.monotonicMs() % CHECK_INTERVAL_MS);
+    return setTimeout(() => {
+      this.#timer = this.#checkLater();
+      this.check();
+    }, Math.ceil(leftMs)).unref();
   }
 
   #takeUncountedMs(nowMs: number): number {

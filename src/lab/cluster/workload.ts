@@ -20,6 +20,9 @@ const MAX_WAIT_MS = 2_000;
 const TURN_MS = 4;
 /** Retry interval for clusters in shared processes, ms. It can be long, as those call `followLeader` on each report. */
 const HOSTED_TURN_MS = 100;
+/** Spacing of the moments at which hosted clusters with a light load send their commands, in real ms. */
+const SLOT_MS = 25;
+const FEWEST_SLOTS = 8;
 /** A command issued at least this late counts as a stall of the lab, ms. Garbage collection is usually shorter. */
 const LATE_COMMAND_MS = 100;
 /** How long a user's manual command is retried, ms. */
@@ -92,10 +95,7 @@ export class Workload {
     this.#loadSinceMs = this.clock.nowMs();
     this.#dueMs = this.#loadSinceMs;
     this.#planNext();
-    // Randomise when the first command is due. A trial ends with a command, so clusters whose commands coincide would
-    // all restart their nodes simultaneously.
-    if (this.isHosted && this.#dueMs < Infinity)
-      this.#dueMs -= this.#random() * (this.#dueMs - this.#loadSinceMs);
+    if (this.isHosted && this.#dueMs < Infinity) this.#dueMs = this.#firstHostedMs();
     this.#toldHeldBack = false;
     this.#attend();
   }
@@ -164,6 +164,18 @@ export class Workload {
     this.#waiting.length = 0;
   }
 
+  /**
+   * Draws the time of a hosted cluster's first command. A trial ends with a command, so if the commands of all clusters
+   * coincided, their nodes would restart together. Small groups do coincide, because waking the lab for a command costs
+   * more than sending it.
+   */
+  #firstHostedMs(): number {
+    const intervalMs = this.#dueMs - this.#loadSinceMs;
+    const drawnMs = this.#dueMs - this.#random() * intervalMs;
+    const slotMs = this.clock.clusterMs(SLOT_MS);
+    return intervalMs < FEWEST_SLOTS * slotMs ? drawnMs : slotMs * Math.ceil(drawnMs / slotMs);
+  }
+
   #attend(): void {
     const isIdle = this.#clients.areIdle && this.#waiting.length === 0 && !this.#asked.clients;
     if (this.#isFrozen || (this.#dueMs === Infinity && isIdle)) return;
@@ -172,7 +184,8 @@ export class Workload {
       ? this.#dueMs
       : Math.min(nowMs + (this.isHosted ? HOSTED_TURN_MS : TURN_MS), this.#dueMs);
     if (this.#cancelTurn !== null) {
-      if (this.#turnMs <= turnMs) return;
+      // Once every command is answered, a pending retry would wake the lab for nothing.
+      if (isIdle ? this.#turnMs === turnMs : this.#turnMs <= turnMs) return;
       this.#cancelTurn();
     }
     this.#turnMs = turnMs;

@@ -428,3 +428,32 @@ it('Poisson arrivals come at the same rate, but not evenly', () => {
   const variance = counts.reduce((sum, count) => sum + (count - all / 100) ** 2, 0) / 100;
   expect(variance).toBeGreaterThan(5);
 });
+
+describe('a light load on hosted clusters', () => {
+  const hosted = (seed) => {
+    const one = new Workload(port, seededRandom(seed), true);
+    one.setLoad({ clientLoadPerSecond: 2 });
+    return one;
+  };
+
+  it('keeps its rate, and is sent at twenty moments per interval however many clusters run', () => {
+    const all = Array.from({ length: 200 }, (_, seed) => hosted(seed));
+    vi.advanceTimersByTime(1000);
+    port.taken();
+    const perMs = Array.from({ length: 500 }, () => {
+      vi.advanceTimersByTime(1);
+      return port.taken().length;
+    });
+    for (const one of all) one.stop();
+    expect(perMs.reduce((sum, count) => sum + count)).toBe(200);
+    expect(perMs.filter((count) => count > 0)).toHaveLength(20);
+  });
+
+  it('sleeps from an answer until the next command', () => {
+    workload = hosted(1);
+    vi.advanceTimersToNextTimer();
+    answer(1, [port.taken()[0].requestId]);
+    vi.advanceTimersToNextTimer();
+    expect(port.taken()).toHaveLength(1);
+  });
+});
