@@ -5,7 +5,8 @@ import { mostPerSecond } from '../../shared/cluster/load';
 import { shortestRange } from '../../shared/cluster/nodeTimeouts';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { settingsOf } from '../../shared/experiment/liveSettings';
-import { stretchOf } from '../../shared/experiment/stretching';
+import { stretchOf, trialWaits } from '../../shared/experiment/stretching';
+import { electionMs } from '../../shared/experiment/trialCap';
 import { rateWithDelay } from '../../shared/predict/addedDelay';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import type { Governor } from './concurrency';
@@ -21,6 +22,11 @@ const SLOWED_START = 1.5;
 const FIRST_LOAD_PER_SECOND = 200;
 /** Maximum number of parallel clusters. Each cluster uses a file descriptor in every host process. */
 const MOST_CLUSTERS = 256;
+/**
+ * Under a light load, a cluster spends part of each trial waiting for the command that ends it, so the maximum grows by
+ * up to this factor. The log files of that many clusters still fit into the 512 descriptors that a host prepares.
+ */
+const MOST_WAITING = 1.75;
 /**
  * From this minimum timeout on, trials report too late for the count to fall before saturated hosts split votes. The
  * count is then limited so that all leaders together send at most this many heartbeats and entries per second.
@@ -161,7 +167,10 @@ export class DelayGovernor implements Governor {
 function mostClustersOf(experiment: Experiment): number {
   const cluster = settingsOf(experiment);
   const stretch = stretchOf(experiment);
-  if (stretch.realMs(shortestRange(cluster).minMs) < SLOW_TRIALS.fromMs) return MOST_CLUSTERS;
+  if (stretch.realMs(shortestRange(cluster).minMs) < SLOW_TRIALS.fromMs) {
+    const waiting = trialWaits(experiment).commandMs / electionMs(experiment);
+    return MOST_CLUSTERS * Math.min(MOST_WAITING, Math.max(1, waiting));
+  }
   const perSecond = (cluster.nodes - 1) * (1000 / cluster.heartbeatMs + mostPerSecond(cluster));
   return Math.min(MOST_CLUSTERS, Math.max(1, (stretch.factor * SLOW_TRIALS.messagesPerSecond) / perSecond));
 }

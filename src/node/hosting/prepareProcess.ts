@@ -2,7 +2,7 @@ import { closeSync, openSync, readdirSync } from 'node:fs';
 import { devNull, setPriority } from 'node:os';
 
 /** Number of file descriptors to reserve room for: more than the log files of all nodes in a host process need. */
-const DESCRIPTORS = 300;
+const DESCRIPTORS = 470;
 /** Niceness of V8's helper threads. Moderate, because garbage collection waits for them, so they must not starve. */
 const HELPER_NICENESS = 4;
 

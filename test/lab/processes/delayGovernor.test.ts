@@ -60,6 +60,16 @@ describe('the number of hosted clusters', () => {
     },
   );
 
+  it.each([
+    [20, 256],
+    [2, 422],
+    [0.1, 448],
+  ])('with %d commands per second, for which trials wait, is at most %i', (load, most) => {
+    const governor = new DelayGovernor([fast(`latency: 0.3, clientLoadPerSecond: ${load}`)], 15, () => 0.1);
+    run(governor, Infinity);
+    expect(governor.clusters).toBe(most);
+  });
+
   it('starts low with flushes, little latency or large clusters', () => {
     const first = (cluster: string, absorbedMs = 15) =>
       new DelayGovernor([fast(cluster)], absorbedMs, () => 0).clusters;
