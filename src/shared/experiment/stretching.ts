@@ -64,10 +64,22 @@ export function trialWaits({ cluster, conditions }: Experiment): {
 
 /** Returns the factor that the lab chooses for an experiment's settings. */
 export function usualStretch(experiment: Experiment): number {
+  return factorFor(experiment, electionMs(experiment, awaitedTimeoutMs(experiment)));
+}
+
+/**
+ * Returns the factor of a sweep's cell, which follows the first timeout even if elections await a later one. A sweep's
+ * file says only `auto`, so any other rule would misstate the factor of stored cells.
+ */
+export function cellStretch(experiment: Experiment): number {
+  return factorFor(experiment, electionMs(experiment));
+}
+
+function factorFor(experiment: Experiment, electedMs: number): number {
   if (experiment.fast !== true || whyNotStretched(experiment) !== null) return 1;
   const { faultMs, commandMs } = trialWaits(experiment);
   const needed = Math.ceil(ENOUGH_ABSORBED_MS / absorbableMs(experiment));
-  const trialMs = Math.max(faultMs + electionMs(experiment, awaitedTimeoutMs(experiment)), commandMs / 2);
+  const trialMs = Math.max(faultMs + electedMs, commandMs / 2);
   const bearable = Math.floor(Math.sqrt(BEARABLE_MS / trialMs));
   return Math.max(1, Math.min(MAX_STRETCH, needed, bearable));
 }

@@ -3,7 +3,7 @@ import { issueInWords } from '../basics/issues';
 import { experimentSchema, type Experiment } from '../experiment/experiment';
 import { EXPERIMENT_KINDS, type ExperimentKind } from '../experiment/experimentKinds';
 import type { StopRule } from '../experiment/precision';
-import { withStretch } from '../experiment/stretching';
+import { cellStretch } from '../experiment/stretching';
 import type { SweepAxis } from './axis';
 import { SETTING_IDS, SETTINGS } from '../settings/settings';
 import { withUnit } from '../settings/valueForms';
@@ -95,7 +95,10 @@ export function cellOf(
     }
   }
   const parsed = experimentSchema.safeParse(experiment);
-  if (parsed.success) return { experiment: base.stretch === 'auto' ? withStretch(parsed.data) : parsed.data };
+  if (parsed.success) {
+    const { data } = parsed;
+    return { experiment: base.stretch === 'auto' ? { ...data, stretch: cellStretch(data) } : data };
+  }
   const why = parsed.error.issues.map(whyNot).join('; ');
   return { illegal: `The cell with ${where} is invalid: ${why}` };
 }

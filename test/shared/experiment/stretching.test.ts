@@ -64,6 +64,19 @@ it('each cell of a new sweep has its own factor, and a stored sweep without one 
   expect(factors(sweep)).toEqual([undefined, undefined, undefined]);
 });
 
+it('a stored sweep’s cell keeps the factor with which version 0.5.0 measured it', () => {
+  const base = {
+    fast: true,
+    stretch: 'auto',
+    cluster: { nodes: 3, checkQuorum: true },
+    conditions: { nodeTimeouts: [{ node: 3, range: { minMs: 500, maxMs: 900 } }] },
+  };
+  const axes = [{ parameter: 'latency', values: '0.3,0.5' }];
+  const [{ experiment }] = planCells(parseSweep(JSON.stringify({ base, axes }), 'test'));
+  expect(experiment.stretch).toBe(5);
+  expect(withStretch({ ...experiment, stretch: 'auto' }).stretch).toBe(3);
+});
+
 describe('a slowed run', () => {
   const [slowed, plain] = [fresh('latency: 0.3'), stored('latency: 0.3')];
 
