@@ -33,7 +33,7 @@ function growDescriptorTable(): void {
  * Electron's utility processes, where one such thread carries the lab's messages.
  */
 function lowerHelperThreads(): void {
-  if ('parentPort' in process) return;
+  if (Reflect.has(process, 'parentPort')) return;
   for (const thread of readdirSync('/proc/self/task').map(Number))
     if (thread !== process.pid) setPriority(thread, HELPER_NICENESS);
 }

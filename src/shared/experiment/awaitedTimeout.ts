@@ -40,6 +40,6 @@ function hasCutAmongParticipants({ cluster, conditions }: Experiment): boolean {
 /** Whether a follower can lack entries that others have when the leader crashes, and so be unable to win. */
 function logsMayDiffer({ cluster, conditions, environment }: Experiment): boolean {
   const losesMessages =
-    cluster.loss > 0 || Boolean(cluster.lossBursts) || conditions.links.some(({ loss = 0 }) => loss > 0);
+    cluster.loss > 0 || Boolean(environment.lossBursts) || conditions.links.some(({ loss = 0 }) => loss > 0);
   return (losesMessages && hasClients(cluster)) || environment.extraEntries.some((entries) => entries > 0);
 }
