@@ -2,10 +2,11 @@
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import type { Cluster } from '../../src/lab/cluster/cluster';
 import { runOnNewClusters } from '../../src/lab/processes/runOnNewClusters';
 import { loadTrials } from '../../src/lab/runs/library';
+import { Backlog } from '../../src/lab/spawn/backlog';
 import type { Spawner } from '../../src/lab/spawn/spawner';
 import { parseExperiment } from '../../src/shared/sweep/experimentFile';
 import { verdictOn } from '../../src/shared/results/target';
@@ -344,6 +345,15 @@ it('a time limit ends a run that has not reached its precision', async () => {
   );
   expect(summary.trials).toBeGreaterThan(0);
   expect(summary.trials).toBeLessThan(20_000);
+});
+
+it('the governor sees the load that real hosts put on the lab', async () => {
+  const takeShare = vi.spyOn(Backlog.prototype, 'takeShare');
+  onTestFinished(() => {
+    takeShare.mockRestore();
+  });
+  await runFast('trials: 30\ncluster: { nodes: 3, latency: 15 }');
+  expect(takeShare.mock.results[0].value).toBeGreaterThan(0);
 });
 
 it('a range that is too narrow is reported before the first trial', async () => {
