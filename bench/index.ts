@@ -1,5 +1,6 @@
 import { cpus, totalmem } from 'node:os';
 import { checker } from './checker';
+import { desktop } from './desktop';
 import { diagnosis } from './diagnosis';
 import { coarseTimers } from './coarseTimers';
 import { fast, fastWindow } from './fast';
@@ -20,7 +21,6 @@ import { sustainedLoad } from './sustainedLoad';
 import { sweep } from './sweep';
 import { trials } from './trials';
 import { window } from './window';
-import { windowAgainstCommand } from './windowAgainstCommand';
 
 const BENCHES: Readonly<Record<string, () => Promise<Figure[]>>> = {
   simulation,
@@ -35,7 +35,7 @@ const BENCHES: Readonly<Record<string, () => Promise<Figure[]>>> = {
   trials,
   fast,
   'fast-window': fastWindow,
-  'window-command': windowAgainstCommand,
+  desktop,
   'fast-bias': fastBias,
   'fast-against-kill': fastAgainstKill,
   replication,
@@ -47,7 +47,7 @@ const BENCHES: Readonly<Record<string, () => Promise<Figure[]>>> = {
   stability,
 };
 /** Benchmarks that take up to half an hour run only when named. */
-const ON_REQUEST = ['stability', 'fast-bias', 'fast-against-kill'];
+const ON_REQUEST = ['desktop', 'stability', 'fast-bias', 'fast-against-kill'];
 
 const wanted = process.argv.slice(2);
 const unknown = wanted.filter((name) => !Object.hasOwn(BENCHES, name));

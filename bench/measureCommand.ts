@@ -1,13 +1,13 @@
 import { execFile } from 'node:child_process';
-import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { z } from 'zod';
 import { proportionDifference } from '../src/lab/statistics/difference';
 import { wilson } from '../src/shared/basics/proportion';
 import type { Figure } from './figure';
+import { watchMemory } from './processTree';
 
-const resultSchema = z.object({
+export const resultSchema = z.object({
   trials: z.number(),
   clean: z.number(),
   splitVoteRate: z.object({ value: z.number() }),
@@ -74,13 +74,7 @@ export async function measureCommand(
   const startedMs = performance.now();
   const running = promisify(execFile)(process.execPath, words, { env: { ...process.env, ...env } });
   const stopping = stopAfterMs && setTimeout(() => running.child.kill('SIGINT'), stopAfterMs);
-  let peakMb: number | null = null;
-  const sampling = setInterval(() => {
-    residentMb(running.child.pid ?? 0).then(
-      (mb) => (peakMb = Math.max(peakMb ?? 0, mb)),
-      () => undefined,
-    );
-  }, 2000);
+  const memory = watchMemory(running.child.pid ?? 0, 'resident');
   try {
     const { stdout } = await running.catch((error: unknown) => {
       const stopped = stoppedSchema.safeParse(error);
@@ -90,21 +84,10 @@ export async function measureCommand(
     return {
       ...resultSchema.parse(JSON.parse(stdout)),
       seconds: (performance.now() - startedMs) / 1000,
-      peakMb,
+      peakMb: memory.peakMb(),
     };
   } finally {
-    clearInterval(sampling);
+    memory.stop();
     clearTimeout(stopping);
   }
-}
-
-/** Of a process and its descendants. */
-async function residentMb(pid: number): Promise<number> {
-  const status = await readFile(`/proc/${pid}/status`, 'utf8');
-  let mb = Number(/VmRSS:\s*(\d+)/.exec(status)?.[1] ?? 0) / 1024;
-  for (const task of await readdir(`/proc/${pid}/task`)) {
-    const children = await readFile(`/proc/${pid}/task/${task}/children`, 'utf8');
-    for (const child of children.split(' ').filter(Boolean)) mb += await residentMb(Number(child));
-  }
-  return mb;
 }

@@ -9,7 +9,7 @@ import type { Measured } from './measureCommand';
 import { launchChromium } from './window';
 
 /** The window's predictions end within this time, ms. */
-const SETTLE_MS = 10_000;
+export const SETTLE_MS = 10_000;
 
 type Timed = Pick<Measured, 'trials' | 'clean' | 'seconds'>;
 
@@ -23,11 +23,6 @@ export function measureInWindow(
     curveSeconds: await secondsOf(page, 'w'),
     second: await timeMeasure(page, runsFolder),
   }));
-}
-
-/** Times the first `M` of a new lab, whose processes are as cold as those of a command. */
-export function measureOnceInWindow(root: string, runsFolder: string): Promise<Timed> {
-  return inWindow(root, runsFolder, (page) => timeMeasure(page, runsFolder));
 }
 
 async function timeMeasure(page: Page, runsFolder: string): Promise<Timed> {
@@ -64,6 +59,11 @@ async function addressIn(input: NodeJS.ReadableStream): Promise<string> {
 
 async function secondsOf(page: Page, key: string): Promise<number> {
   await delay(SETTLE_MS);
+  return secondsOfJob(page, key);
+}
+
+/** Presses a key, and times the job that the key starts. */
+export async function secondsOfJob(page: Page, key: string): Promise<number> {
   const startedMs = performance.now();
   await page.keyboard.press(key);
   // A locator's own waiting would take processor time from the measurement.
@@ -73,7 +73,7 @@ async function secondsOf(page: Page, key: string): Promise<number> {
         [...document.querySelectorAll('button')].some((button) => button.textContent.trim() === 'Stop') ===
         wanted,
       isRunning,
-      { polling: 200, timeout: isRunning ? 10_000 : 600_000 },
+      { polling: 200, timeout: isRunning ? 10_000 : 1_800_000 },
     );
   }
   return (performance.now() - startedMs) / 1000;
