@@ -12,6 +12,7 @@ const STDERR = 2;
 export class AppLog {
   #path: string | null;
   #isFallback = false;
+  #firstError: string | null = null;
 
   constructor(path: string) {
     this.#path = path;
@@ -22,7 +23,19 @@ export class AppLog {
     return this.#path;
   }
 
+  /** The first text that was passed to `write`. */
+  get firstError(): string | null {
+    return this.#firstError;
+  }
+
+  /** Logs an error, which fails the self-test. */
   write(text: string): void {
+    this.#firstError ??= text.trim();
+    this.info(text);
+  }
+
+  /** Logs an event of normal operation. */
+  info(text: string): void {
     const entry = `${new Date().toISOString()} ${text.trimEnd()}\n`;
     this.#append(entry);
     // Avoid process.stderr: it reports a closed pipe as an uncaught error, which would be logged in turn.

@@ -25,7 +25,7 @@ export async function launch(out: string): Promise<void> {
       app.quit();
       return;
     }
-    log.write(`Raft Lab ${VERSION} is starting on ${process.platform}-${process.arch}`);
+    log.info(`Raft Lab ${VERSION} is starting on ${process.platform}-${process.arch}`);
     launcher.tell('started');
     // Imported inside the try block so that a damaged installation is reported like any other failure.
     const { setupDesktop } = await import('./desktop');

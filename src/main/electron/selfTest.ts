@@ -62,10 +62,11 @@ export async function selfTest(out: string, argv: readonly string[]): Promise<vo
     if (result.error !== null) throw new Error('The self-test has ended.');
     const entry: SelfTestResult['steps'][number] = { name, passed: false, ms: null };
     result.steps.push(entry);
-    log.write(`Step: ${name}`);
+    log.info(`Step: ${name}`);
     await save();
     const startedMs = performance.now();
     const value = await work();
+    if (log.firstError !== null) throw new Error(`An error was logged: ${log.firstError}`);
     entry.passed = true;
     entry.ms = Math.round(performance.now() - startedMs);
     return value;
@@ -94,7 +95,7 @@ export async function selfTest(out: string, argv: readonly string[]): Promise<vo
     const { maxTimerLateMs } = await withinLimit(Promise.race([run(), interrupted]), limitS * 1000, expired);
     result.maxTimerLateMs = maxTimerLateMs;
     result.passed = true;
-    log.write(`The self-test passed. The nodes' timers were at most ${maxTimerLateMs} ms late.`);
+    log.info(`The self-test passed. The nodes' timers were at most ${maxTimerLateMs} ms late.`);
   } catch (error) {
     result.error = messageOf(error);
     log.write(`The self-test failed: ${inspect(error)}`);
