@@ -1,8 +1,7 @@
 import { availableParallelism } from 'node:os';
 import vue from '@vitejs/plugin-vue';
 import { defineConfig } from 'vitest/config';
-import { hasDesktop } from './scripts/lib/desktop.mjs';
-import { findElectron } from './scripts/lib/electron.mjs';
+import { missingForElectron } from './scripts/lib/electron.mjs';
 import { mutate } from './scripts/lib/mutate.mjs';
 import { hasPackaging } from './scripts/lib/packaging.mjs';
 import { ROOT } from './scripts/lib/project.mjs';
@@ -11,11 +10,10 @@ import { BUSY_MACHINE_FLAGS, COMPUTING_FLAGS, FAST_NODE_START } from './scripts/
 import { filesOf } from './scripts/lib/tiers.mjs';
 
 /** What needs Electron's binary and a display; where they are not, the run says so. */
-const electronOnly =
-  (await findElectron(ROOT)) !== null && hasDesktop() ? [] : ['test/e2e/electronSmoke.test.ts'];
+const electronOnly = (await missingForElectron(ROOT)) === null ? [] : ['test/desktop/**'];
 
 /** What puts installers together, with packages that a clone does without. */
-const packagingOnly = hasPackaging() ? [] : ['test/e2e/packaged.test.ts'];
+const packagingOnly = hasPackaging() ? [] : ['test/desktop/packaged.test.ts'];
 
 /** What shares sweeps by a real Redis. */
 const redisOnly = hasRedis() ? [] : ['test/processes/{sharedSweep,lostQueue}.test.ts'];
@@ -116,7 +114,7 @@ export default defineConfig({
         test: {
           name: 'e2e',
           include: ['test/e2e/**/*.test.ts'],
-          exclude: [...electronOnly, ...packagingOnly, ...otherTier],
+          exclude: otherTier,
           sequence: { groupOrder: 2 },
           // A browser and its lab keep more than one processor busy.
           maxWorkers: Math.ceil(CORES / 4),
@@ -127,10 +125,23 @@ export default defineConfig({
       {
         plugins,
         test: {
+          name: 'desktop',
+          include: ['test/desktop/**/*.test.ts'],
+          exclude: [...electronOnly, ...packagingOnly, ...otherTier],
+          sequence: { groupOrder: 3 },
+          // The windows share one display, with its focus and its clipboard.
+          maxWorkers: 1,
+          isolate: false,
+          ...EVERY_PROJECT,
+        },
+      },
+      {
+        plugins,
+        test: {
           name: 'realtime',
           include: ['test/realtime/**/*.test.ts'],
           exclude: otherTier,
-          sequence: { groupOrder: 3 },
+          sequence: { groupOrder: 4 },
           // These tests wait nearly all the time.
           maxWorkers: 2 * CORES,
           isolate: false,

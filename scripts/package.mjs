@@ -1,26 +1,24 @@
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { findElectron } from './lib/electron.mjs';
-import { fetchElectron } from './lib/electronDownload.mjs';
+import { findOrFetchElectron } from './lib/electronDownload.mjs';
 import { ensureInstalled } from './lib/install.mjs';
 import { PACKAGING, withoutEmptySigningVariables } from './lib/packaging.mjs';
 import { main, ROOT, say, SetupError } from './lib/project.mjs';
 import { run, TO_STDERR } from './lib/run.mjs';
 import { setUp } from './lib/setup.mjs';
-import { makeStandIn } from './lib/standInElectron.mjs';
 
 const USAGE = `npm run package             an installer for this system, in dist/desktop: .deb and AppImage, .dmg or .exe
-npm run package -- --check  only puts the app together, without Electron's binary, in dist/check`;
+npm run package -- --check  only puts the app together, without an installer, in dist/check`;
 
 /** Makes installers with electron-builder, which packaging/ has for itself. */
 await main(async () => {
   const { check, help } = readArguments();
   if (help) return void process.stdout.write(`${USAGE}\n`);
   await setUp();
-  const electron = check ? await makeStandIn(join(ROOT, 'dist/stand-in')) : await electronHere();
+  const electron = await electronHere();
   await ensureInstalled(PACKAGING);
-  const words = check ? ['--linux', 'dir', '--x64', '-c.directories.output=dist/check'] : [];
+  const words = check ? ['--dir', '-c.directories.output=dist/check'] : [];
   const code = await run(
     process.execPath,
     [
@@ -50,12 +48,9 @@ function readArguments() {
 
 /** The folder that has Electron's binary for this system. */
 async function electronHere() {
-  const found = await findElectron(ROOT);
-  const fetched = found === null ? await fetchElectron(ROOT) : { path: found };
+  const fetched = await findOrFetchElectron(ROOT);
   if (fetched.path === null) {
-    throw new SetupError(
-      `Electron's binary ${fetched.why}, so no installer can be built. \`npm run package -- --check\` does everything else.`,
-    );
+    throw new SetupError(`Electron's binary ${fetched.why}, so the app cannot be packaged.`);
   }
   const dist = join(ROOT, 'node_modules/electron/dist');
   return existsSync(dist) ? dist : dirname(fetched.path);

@@ -2,8 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { NO_CHROMIUM, requireChromium, workingChromium } from './lib/chromium.mjs';
-import { hasDesktop } from './lib/desktop.mjs';
-import { findElectron } from './lib/electron.mjs';
+import { missingForElectron } from './lib/electron.mjs';
 import { hasPackaging } from './lib/packaging.mjs';
 import { main, messageOf, ROOT, SetupError } from './lib/project.mjs';
 import { hasRedis } from './lib/redis.mjs';
@@ -32,9 +31,13 @@ const notRun = (/** @type {string} */ what) => omissions.push(`not run: ${what}\
 let isStopped = false;
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.once(signal, () => (isStopped = true));
 
+const words = process.argv.slice(2);
+/** `.ci/run` leaves the desktop tests out, and then runs them on a display of their own. */
+const wantsDesktop = !words.includes('--no-desktop');
+const missingForDesktop = await missingForElectron(ROOT);
+
 await main(async () => {
-  const words = process.argv.slice(2);
-  const only = words.filter((word) => word !== '--all' && word !== '--rest');
+  const only = words.filter((word) => !['--all', '--rest', '--no-desktop'].includes(word));
   /** @type {Tier[]} */
   const tiers = words.includes('--rest') ? ['rest'] : words.includes('--all') ? ['first', 'rest'] : ['first'];
   if (words.includes('--rest') && only.length > 0)
@@ -43,7 +46,7 @@ await main(async () => {
   await (only.length === 0 ? sharingModules(() => runTiers(tiers)) : runOnly(only));
   const total = sum(stages);
   const files = stages.flatMap((result) => result.files ?? []);
-  if (only.length > 0 || tiers.includes('rest')) await sayWhatIsMissing();
+  if (only.length > 0 || tiers.includes('rest')) sayWhatIsMissing();
   else notRun(`${filesOf('rest').length} slower test files, which \`npm run test:all\` runs`);
   process.stdout.write(timingLines([...stages, { name: 'total', ms: performance.now() }], files));
   process.stdout.write(omissions.join('') + tallyLines(total));
@@ -81,6 +84,8 @@ async function runTier(tier, building) {
   const computing = runProjects(['window', 'unit', 'mocks'], { env, lowPriority: true });
   const isBuilt = await building;
   if (isBuilt) await runInChromium(env, { isOptional: tier === 'first' });
+  if (isBuilt && tier === 'rest' && wantsDesktop && missingForDesktop === null)
+    await runProjects(['desktop'], { env });
   if (isBuilt) await runProjects(['processes'], { env });
   await computing;
   const hasRealtime = filesOf(tier).some((path) => path.startsWith('test/realtime/'));
@@ -139,12 +144,12 @@ function runInChromium(env, { isOptional }) {
 }
 
 /** Names the tests whose requirements this machine lacks. vitest.config.ts excludes them by the same rules. */
-async function sayWhatIsMissing() {
+function sayWhatIsMissing() {
   if (!hasRedis()) notRun('sweeps on several machines, as there is no redis-server here');
-  if (!hasPackaging())
+  if (wantsDesktop && missingForDesktop !== null)
+    notRun(`the desktop app (test/desktop), as there is no ${missingForDesktop} here`);
+  else if (wantsDesktop && !hasPackaging())
     notRun('the app as it is installed (`npm run package -- --check` fetches what it needs)');
-  if ((await findElectron(ROOT)) === null) notRun('no Electron binary here');
-  else if (!hasDesktop()) notRun('Electron is here, but no display for its window');
   for (const [system, path] of findSystems()) {
     if (path === null) notRun(`tests with real ${system}, which is not installed here`);
   }

@@ -41,9 +41,9 @@ jobs:
           mkdir test-artifacts
           npm start -- --self-test 2>&1 | tee test-artifacts/self-test.log
       # Fails if Electron is missing, because Vitest then finds no test file.
-      - name: npm start reaches a ready window
+      - name: Desktop tests
         if: ${{ !cancelled() }}
-        run: npm test -- test/e2e/electronSmoke.test.ts
+        run: npm test -- test/desktop
       - name: Keep the screenshots and logs
         if: ${{ always() }}
         uses: actions/upload-artifact@v7

@@ -4,7 +4,7 @@
 const FLAGS = {
   start: { switches: ['browser', 'no-open', 'self-test'], valued: ['port'] },
   dev: { switches: ['browser', 'no-open'], valued: ['port'] },
-  test: { switches: ['all', 'rest'] },
+  test: { switches: ['all', 'rest', 'no-desktop'] },
   compatibility: { valued: ['record'] },
   package: { switches: ['check'] },
   site: { switches: ['serve'] },

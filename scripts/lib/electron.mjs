@@ -1,5 +1,6 @@
 import { access, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { hasDesktop } from './desktop.mjs';
 
 /**
  * Electron's binary, or null when it is not on this machine. Looks without importing `electron`, whose index would
@@ -17,6 +18,12 @@ export async function findElectron(root, env = process.env) {
   if (name.trim() === '') return null;
   const path = join(env['ELECTRON_OVERRIDE_DIST_PATH'] ?? join(folder, 'dist'), name.trim());
   return (await exists(path)) ? path : null;
+}
+
+/** What this machine lacks to open the desktop app, or null if nothing. @param {string} root */
+export async function missingForElectron(root) {
+  if ((await findElectron(root)) === null) return 'Electron binary';
+  return hasDesktop() ? null : 'display';
 }
 
 /**

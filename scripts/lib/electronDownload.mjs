@@ -11,6 +11,12 @@ const STALL_LIMIT_S = 60;
 /** Without a terminal, progress takes a new line for every so many megabytes. */
 const LOGGED_STEP_MB = 10;
 
+/** @param {string} root @returns {ReturnType<typeof fetchElectron>} */
+export async function findOrFetchElectron(root) {
+  const path = await findElectron(root);
+  return path === null ? fetchElectron(root) : { path };
+}
+
 /**
  * Fetches the binary with Electron's own installer, for as long as the installer makes progress.
  *

@@ -1,7 +1,6 @@
 import { parseArgs } from 'node:util';
 import { hasDesktop } from './desktop.mjs';
-import { findElectron } from './electron.mjs';
-import { fetchElectron } from './electronDownload.mjs';
+import { findOrFetchElectron } from './electronDownload.mjs';
 import { diagnoseSandbox } from './electronSandbox.mjs';
 import { HANG_LIMIT_S, watchElectron } from './electronWatch.mjs';
 import { messageOf, ROOT, say, SetupError } from './project.mjs';
@@ -72,8 +71,7 @@ function readArguments(command, hasSelfTest) {
 /** @returns {Promise<{ path: string } | { path: null, why: string }>} Electron's binary, or why no window can open */
 async function obtainElectron() {
   if (!hasDesktop()) return { path: null, why: 'No display is available' };
-  const found = await findElectron(ROOT);
-  const fetched = found === null ? await fetchElectron(ROOT) : { path: found };
+  const fetched = await findOrFetchElectron(ROOT);
   return fetched.path === null ? { path: null, why: `Electron's binary ${fetched.why}` } : fetched;
 }
 

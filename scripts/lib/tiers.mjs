@@ -4,8 +4,8 @@ import { ROOT } from './project.mjs';
 
 /** @typedef {'first' | 'rest'} Tier `npm test` runs the first tier, and `npm run test:all` both. */
 
-/** The folders whose tests start nodes or a browser. */
-const COSTLY_FOLDER = /^test\/(?:processes|e2e|realtime)\//;
+/** The folders whose tests start nodes, a browser or Electron. */
+const COSTLY_FOLDER = /^test\/(?:processes|e2e|desktop|realtime)\//;
 
 /**
  * A test file's tier, from its folder and its `@module-tag` comment. CONTRIBUTING.md says how to choose one.

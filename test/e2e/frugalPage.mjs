@@ -17,14 +17,9 @@ export function frugalPage() {
   window.cancelAnimationFrame = (id) => void cancelled.add(id);
 
   // The lab sends at most two frames without a response (`s`).
-  const pace = (/** @type {string} */ text, /** @type {(text: string) => void} */ send) => {
-    if (JSON.parse(text).t === 's') setTimeout(send, 2 * FRAME_MS, text);
-    else send(text);
-  };
   const { send } = WebSocket.prototype;
   WebSocket.prototype.send = function (text) {
-    pace(String(text), send.bind(this));
+    if (JSON.parse(String(text)).t === 's') setTimeout(() => send.call(this, text), 2 * FRAME_MS);
+    else send.call(this, text);
   };
-  // For the port of Electron's stand-in.
-  Object.assign(window, { __pace: pace });
 }

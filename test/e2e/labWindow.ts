@@ -20,7 +20,7 @@ export class LabWindow {
   /** Uncaught exceptions and console errors. */
   readonly errors: string[] = [];
 
-  private constructor(readonly page: Page) {
+  protected constructor(readonly page: Page) {
     page.on('pageerror', ({ message }) => this.errors.push(message));
     page.on('console', (message) => {
       if (message.type() === 'error') this.errors.push(message.text());
@@ -109,8 +109,12 @@ export class LabWindow {
   }
 
   private async saved(click: () => Promise<void>): Promise<Row[]> {
+    return parse<Row>(await readFile(await this.savedPath(click), 'utf8'), { columns: true });
+  }
+
+  protected async savedPath(click: () => Promise<void>): Promise<string> {
     const download = this.page.waitForEvent('download');
     await click();
-    return parse<Row>(await readFile(await (await download).path(), 'utf8'), { columns: true });
+    return (await download).path();
   }
 }

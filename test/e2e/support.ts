@@ -1,17 +1,10 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import {
-  chromium,
-  type Browser,
-  type BrowserContext,
-  type BrowserContextOptions,
-  type Page,
-} from 'playwright-core';
-import { vi } from 'vitest';
+import { chromium, type Browser, type BrowserContextOptions, type Page } from 'playwright-core';
 import { findChromium, NO_CHROMIUM } from '../../scripts/lib/chromium.mjs';
 import { BUSY_MACHINE_FLAGS } from '../../scripts/lib/steps.mjs';
 import { DEFAULT_SETTINGS, type ClusterSettings } from '../../src/shared/cluster/settings';
@@ -47,50 +40,12 @@ export async function launchChromium(): Promise<Browser> {
   });
 }
 
-async function prepare(context: BrowserContext): Promise<void> {
-  context.setDefaultTimeout(PATIENCE_MS);
-  await context.addInitScript(frugalPage);
-}
-
 /** A page in a new profile. */
 export async function newPage(browser: Browser, options: BrowserContextOptions): Promise<Page> {
   const context = await browser.newContext(options);
-  await prepare(context);
+  context.setDefaultTimeout(PATIENCE_MS);
+  await context.addInitScript(frugalPage);
   return context.newPage();
-}
-
-export interface SharedChromium {
-  readonly context: BrowserContext;
-  /** Where others may connect to the same browser (Chrome DevTools Protocol). */
-  readonly address: string;
-  readonly close: () => Promise<void>;
-}
-
-/** A Chromium that this process and another can drive together. */
-export async function launchSharedChromium(): Promise<SharedChromium> {
-  const profile = await mkdtemp(join(tmpdir(), 'raft-lab-profile-'));
-  const context = await chromium.launchPersistentContext(profile, {
-    executablePath: await executablePath(),
-    args: [...CHROMIUM_ARGS, '--remote-debugging-port=0'],
-    timeout: PATIENCE_MS,
-  });
-  await prepare(context);
-  const port = await vi.waitFor(() => portToldIn(profile), { timeout: PATIENCE_MS });
-  return {
-    context,
-    address: `http://127.0.0.1:${port}`,
-    async close() {
-      await context.close();
-      await rm(profile, { recursive: true, force: true });
-    },
-  };
-}
-
-/** Chromium writes it when it likes, a path on the next line. @throws Error until then */
-async function portToldIn(profile: string): Promise<string> {
-  const [, port] = /^(\d+)\n/.exec(await readFile(join(profile, 'DevToolsActivePort'), 'utf8')) ?? [];
-  if (port === undefined) throw new Error('Chromium has not said its port.');
-  return port;
 }
 
 export interface ServedLab {

@@ -11,6 +11,7 @@ it.each([
   ['test/lab/a.test.ts', '', 'first'],
   ['test/renderer/a.test.ts', tagged('slow'), 'rest'],
   ['test/processes/a.test.ts', '', 'rest'],
+  ['test/desktop/a.test.ts', '', 'rest'],
   ['test/e2e/a.test.ts', tagged('essential'), 'first'],
 ])('%s that begins with %j is in the tier "%s"', (path, text, tier) => {
   expect(tierOf(path, text)).toBe(tier);
@@ -34,7 +35,5 @@ it('the two tiers together run every test file once', () => {
   expect(first).toEqual(filesOf('first').sort());
   expect([...first, ...rest].sort()).toEqual(all);
   const inNoProject = filesOf('rest').filter((path) => !all.includes(path));
-  expect(inNoProject.filter((path) => !/electronSmoke|packaged|sharedSweep|lostQueue/.test(path))).toEqual(
-    [],
-  );
+  expect(inNoProject.filter((path) => !/^test\/desktop\/|sharedSweep|lostQueue/.test(path))).toEqual([]);
 });

@@ -5,11 +5,11 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { APP_ORIGIN, ipcChannel } from '../../../src/shared/contract/bridge';
-import type { electronStandIn } from './standIn';
+import type { mockElectron } from './mockElectron';
 
-vi.mock('electron', async () => (await import('./standIn')).electronStandIn());
+vi.mock('electron', async () => (await import('./mockElectron')).mockElectron());
 
-const electron = (await import('electron')) as unknown as ReturnType<typeof electronStandIn>;
+const electron = (await import('electron')) as unknown as ReturnType<typeof mockElectron>;
 const { setupDownloads } = await import('../../../src/main/electron/downloads');
 const { setupOpenedFiles } = await import('../../../src/main/electron/openedFiles');
 

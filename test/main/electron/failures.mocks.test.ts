@@ -8,11 +8,11 @@ import { WebSocket } from 'ws';
 import { Launcher, type LaunchReport } from '../../../src/main/electron/launcher';
 import { SOCKET_PATH } from '../../../src/shared/contract/bridge';
 import { FakeLab } from '../../service/fakeLab';
-import type { electronStandIn } from './standIn';
+import type { mockElectron } from './mockElectron';
 
-vi.mock('electron', async () => (await import('./standIn')).electronStandIn());
+vi.mock('electron', async () => (await import('./mockElectron')).mockElectron());
 
-const electron = (await import('electron')) as unknown as ReturnType<typeof electronStandIn>;
+const electron = (await import('electron')) as unknown as ReturnType<typeof mockElectron>;
 const { BrowserFallback } = await import('../../../src/main/electron/browserFallback');
 const { FailureReporter } = await import('../../../src/main/electron/failures');
 const { setupLifecycle } = await import('../../../src/main/electron/lifecycle');

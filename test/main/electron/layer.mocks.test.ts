@@ -7,13 +7,13 @@ import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { textFile } from '../../../src/lab/runs/outgoingFile';
 import { FileOffers } from '../../../src/service/windows/fileOffers';
 import { APP_ORIGIN, ipcChannel } from '../../../src/shared/contract/bridge';
-import { WORK_AREA } from '../../e2e/standIn/rules.mjs';
+import { WORK_AREA } from './platformRules.mjs';
 import { FakeLab } from '../../service/fakeLab';
-import type { electronStandIn, StandInPort, StandInProcess } from './standIn';
+import type { mockElectron, MockPort, MockProcess } from './mockElectron';
 
-vi.mock('electron', async () => (await import('./standIn')).electronStandIn());
+vi.mock('electron', async () => (await import('./mockElectron')).mockElectron());
 
-const electron = (await import('electron')) as unknown as ReturnType<typeof electronStandIn>;
+const electron = (await import('electron')) as unknown as ReturnType<typeof mockElectron>;
 const { setupAppScheme } = await import('../../../src/main/electron/appScheme');
 const { setupConnections } = await import('../../../src/main/electron/connections');
 const { setupLifecycle } = await import('../../../src/main/electron/lifecycle');
@@ -34,11 +34,11 @@ beforeEach(() => {
 });
 
 /** A page asks for its line to the lab; gives the port that it gets, or null. */
-function ask(frame: { origin: string; parent: unknown } | null, id = 1): StandInPort | null {
-  let port: StandInPort | null = null;
+function ask(frame: { origin: string; parent: unknown } | null, id = 1): MockPort | null {
+  let port: MockPort | null = null;
   const sender = {
     id,
-    postMessage: (channel: string, _message: unknown, [given]: [StandInPort]) => {
+    postMessage: (channel: string, _message: unknown, [given]: [MockPort]) => {
       expect(channel).toBe(ipcChannel.port);
       port = given;
     },
@@ -318,7 +318,7 @@ describe('quitting the app', () => {
 describe('nodes as utility processes', () => {
   function fork() {
     const node = utilitySpawner('/out/main/node.cjs', '/cache', log).fork('raft-lab node A', 1);
-    const child = electron.utilityProcess.fork.mock.results.at(-1)!.value as StandInProcess;
+    const child = electron.utilityProcess.fork.mock.results.at(-1)!.value as MockProcess;
     return { node, child };
   }
 

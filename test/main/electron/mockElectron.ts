@@ -1,10 +1,10 @@
 import { EventEmitter } from 'node:events';
 import { PassThrough } from 'node:stream';
 import { vi } from 'vitest';
-import { emitExit, NativeContents, NativeWindow, outputModes, WORK_AREA } from '../../e2e/standIn/rules.mjs';
+import { emitExit, NativeContents, NativeWindow, outputModes, WORK_AREA } from './platformRules.mjs';
 
 /** As much of the `electron` module as the app's small layer touches, each part keeping what was done to it. */
-export function electronStandIn() {
+export function mockElectron() {
   const app = Object.assign(new EventEmitter(), {
     name: 'Raft Lab',
     quit: vi.fn(),
@@ -34,21 +34,21 @@ export function electronStandIn() {
         >(),
     },
     shell: { openExternal: vi.fn(async (_url: string) => Promise.resolve()) },
-    MessageChannelMain: StandInChannel,
-    BrowserWindow: StandInWindow,
+    MessageChannelMain: MockChannel,
+    BrowserWindow: MockWindow,
     Menu: { buildFromTemplate: vi.fn((template: unknown) => template), setApplicationMenu: vi.fn() },
     screen: { getPrimaryDisplay: vi.fn(() => ({ workAreaSize: WORK_AREA })) },
     nativeTheme: { shouldUseDarkColors: true },
     utilityProcess: {
       fork: vi.fn(
-        (_path: string, _args: string[], options?: Electron.ForkOptions) => new StandInProcess(options),
+        (_path: string, _args: string[], options?: Electron.ForkOptions) => new MockProcess(options),
       ),
     },
   };
 }
 
-export class StandInPort extends EventEmitter {
-  other: StandInPort | null = null;
+export class MockPort extends EventEmitter {
+  other: MockPort | null = null;
   started = false;
   readonly posted: unknown[] = [];
 
@@ -67,9 +67,9 @@ export class StandInPort extends EventEmitter {
   }
 }
 
-class StandInChannel {
-  readonly port1 = new StandInPort();
-  readonly port2 = new StandInPort();
+class MockChannel {
+  readonly port1 = new MockPort();
+  readonly port2 = new MockPort();
 
   constructor() {
     this.port1.other = this.port2;
@@ -77,26 +77,26 @@ class StandInChannel {
   }
 }
 
-class StandInWindow extends NativeWindow {
-  static readonly all: StandInWindow[] = [];
+class MockWindow extends NativeWindow {
+  static readonly all: MockWindow[] = [];
   static readonly loading = vi.fn(() => Promise.resolve());
-  static getAllWindows = () => StandInWindow.all;
+  static getAllWindows = () => MockWindow.all;
   static fromWebContents = (contents: unknown) =>
-    StandInWindow.all.find(({ webContents }) => webContents === contents) ?? null;
-  static getFocusedWindow = (): StandInWindow | null => StandInWindow.all[0] ?? null;
+    MockWindow.all.find(({ webContents }) => webContents === contents) ?? null;
+  static getFocusedWindow = (): MockWindow | null => MockWindow.all[0] ?? null;
   readonly webContents = Object.assign(new NativeContents(), {
     send: vi.fn(),
     navigationHistory: { goBack: vi.fn(), goForward: vi.fn() },
   });
-  readonly loadURL = vi.fn(() => this.webContents.load(StandInWindow.loading()));
+  readonly loadURL = vi.fn(() => this.webContents.load(MockWindow.loading()));
 
   constructor(readonly options: Electron.BrowserWindowConstructorOptions) {
     super(options);
-    StandInWindow.all.push(this);
+    MockWindow.all.push(this);
   }
 }
 
-export class StandInProcess extends EventEmitter {
+export class MockProcess extends EventEmitter {
   pid: number | undefined = undefined;
   stderr: PassThrough | null;
   readonly postMessage = vi.fn();

@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events';
 
 /**
- * What Electron refuses, for both stand-ins. They play the strictest host: a Windows app without a console for
+ * What Electron refuses, for mockElectron.ts. The mock plays the strictest host: a Windows app without a console for
  * processes, and a small laptop with Wayland for windows.
  */
 
@@ -9,11 +9,6 @@ import { EventEmitter } from 'node:events';
 export const WORK_AREA = { width: 1280, height: 672 };
 
 const STDIO_MODES = ['pipe', 'ignore', 'inherit'];
-
-/** @param {boolean} isReady @param {string} api */
-export function requireReady(isReady, api) {
-  if (!isReady) throw new Error(`${api} cannot be used before the app is ready`);
-}
 
 export class NativeContents extends EventEmitter {
   #isDestroyed = false;

@@ -1,0 +1,129 @@
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
+import { expectEvent } from '../e2e/labWindow';
+import { ARTIFACTS } from '../e2e/support';
+import { isAlive } from '../processes/support';
+import { AppFolder } from './appFolder';
+import { IS_ROOT } from './appProcess';
+import { DesktopWindow } from './desktopWindow';
+
+/** Launch, tune and measure, and export, in a new profile. Each test continues from the one before. */
+let folder: AppFolder;
+let window: DesktopWindow;
+
+beforeAll(async () => {
+  folder = new AppFolder();
+  window = await DesktopWindow.launch(folder, { env: { RAFT_LAB_LAUNCH_FILE: folder.launchFile } });
+});
+afterEach(() => {
+  window.expectNoErrors();
+});
+afterAll(() => window.end().finally(() => folder.remove()));
+
+it('the app shows five running nodes and a leader, and tells its launcher that it is ready', async () => {
+  await expect.poll(() => folder.stages()).toEqual(['started', 'window', 'ready']);
+  expect(await window.leader()).toMatch(/[A-E]/);
+  await expect.poll(async () => (await window.nodePids()).filter(isAlive)).toHaveLength(5);
+  expect(await window.page.title()).toBe('Raft Lab');
+  await window.page.screenshot({ path: join(ARTIFACTS, 'electron.png') });
+});
+
+it('the page has a secure origin of its own, and gets no Node, permission or second window', async () => {
+  const seen = await window.page.evaluate(async () => ({
+    origin: location.origin,
+    isSecureContext,
+    node: [typeof require, typeof process],
+    notifications: await Notification.requestPermission(),
+    opensWindow: open(location.href) !== null,
+  }));
+  expect(seen).toEqual({
+    origin: 'app://lab',
+    isSecureContext: true,
+    node: ['undefined', 'undefined'],
+    notifications: 'denied',
+    opensWindow: false,
+  });
+});
+
+it.skipIf(IS_ROOT)('the page runs in the sandbox (needs a user other than root)', async () => {
+  const metrics = await window.app.evaluate(({ app }) => app.getAppMetrics());
+  const { pid, sandboxed } = metrics.find(({ type }) => type === 'Tab')!;
+  // Electron reports `sandboxed` only on macOS and Windows. On Linux, the sandbox is a user and PID namespace.
+  const depth = async (of: number) =>
+    /^NSpid:.*/m.exec(await readFile(`/proc/${of}/status`, 'utf8'))![0].split('\t').length;
+  expect(process.platform === 'linux' ? (await depth(pid)) > (await depth(process.pid)) : sandboxed).toBe(
+    true,
+  );
+});
+
+it('the majority elects a leader during a partition, and the isolated node follows after it', async () => {
+  const faults = window.field('Faults of the live cluster');
+  await window.leader();
+  await window.page.keyboard.press('p');
+  await expect.poll(() => faults.innerText()).toMatch(/[A-E] is isolated/);
+  const isolated = /[A-E](?= is isolated)/.exec(await faults.innerText())![0];
+  await expect.poll(() => window.leader()).not.toBe(isolated);
+  await faults.getByRole('button', { name: 'Heal' }).click();
+  await expectEvent(window.page, 'All links are healed');
+  await expect.poll(() => window.page.getByLabel(/^Node [A-E], follower/).count()).toBe(4);
+});
+
+it('the application menu crashes the leader, and another is elected', async () => {
+  await window.leader();
+  await window.chooseInMenu('crashLeader');
+  await expectEvent(window.page, 'is killed (SIGKILL)');
+  await expectEvent(window.page, /elected in term \d+.* after the crash/);
+  await window.chooseInMenu('restartAll');
+  await expect.poll(() => window.field('Faults of the live cluster').innerText()).toBe('');
+});
+
+it('a typed range retunes the running cluster', async () => {
+  // Nearly half of the elections split at this range, so chance cannot change the verdict of the comparison.
+  await window.set('to', 190);
+  await expectEvent(window.page, 'election timeout 150–300 ms → 150–190 ms');
+});
+
+it('Compare measures two ranges and applies the better, and blocks sleep only meanwhile', async () => {
+  await window.verdict.getByText(/^Recommended: 150–500 ms/).waitFor();
+  const main = window.field('Comparison').locator('.primary');
+  expect(await main.innerText()).toMatch(/^Compare/);
+  expect(folder.calls('sleep')).toEqual([]);
+  // A machine that is too slow for a p99 within the time limit is offered the comparison again.
+  do {
+    await main.click();
+    await window.field('Measuring').waitFor();
+    await window.field('Measuring').waitFor({ state: 'detached', timeout: 120_000 });
+    await window.verdict.getByText(/^(Comparing two ranges|Measuring)/).waitFor({ state: 'detached' });
+  } while (!(await main.innerText()).startsWith('Export'));
+  await window.verdict.getByText(/^150–500 ms is best/).waitFor();
+  expect(await window.field('to').inputValue()).toBe('500');
+  await expect.poll(() => folder.calls('sleep').join()).toMatch(/^(prevent-app-suspension,allowed,?)+$/);
+  await window.page.screenshot({ path: join(ARTIFACTS, 'electron-comparison.png') });
+});
+
+it('Export saves the measured ranges as CSV, and E the trials of the better one', async () => {
+  const ranges = await window.export('Export comparison');
+  expect(ranges).toMatchObject([
+    { label: '150-190 ms', best_measured: 'false', current: 'false' },
+    { label: '150-500 ms', best_measured: 'true', current: 'true' },
+  ]);
+  const trials = await window.exportTrials();
+  expect(trials).toHaveLength(Number(ranges[1]!['trials']));
+  expect(new Set(trials.map((row) => row['election_timeout_max_ms']))).toEqual(new Set(['500']));
+});
+
+it('a copy button writes to the system’s clipboard', async () => {
+  await window.app.evaluate(({ clipboard }) => clipboard.writeText('nothing yet'));
+  for (const name of ['Experiments', 'File', 'Copy']) await window.button(name).click();
+  await expect.poll(() => window.app.evaluate(({ clipboard }) => clipboard.readText())).toContain('cluster');
+  await window.button('Live').click();
+});
+
+it('closing the window ends the nodes and the app, without a dialog', async () => {
+  await expect.poll(async () => (await window.nodePids()).filter(isAlive)).toHaveLength(5);
+  const pids = await window.nodePids();
+  expect(await window.close()).toBe(0);
+  expect(pids.filter(isAlive)).toEqual([]);
+  expect(folder.calls('dialog')).toEqual([]);
+});
