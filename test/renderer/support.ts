@@ -21,7 +21,8 @@ export function stubBrowser(): void {
       constructor(private readonly callback: ResizeObserverCallback) {}
       observe(target: Element): void {
         const contentRect = { width: 864, height: 420 } as DOMRectReadOnly;
-        this.callback([{ target, contentRect } as unknown as ResizeObserverEntry], this);
+        const borderBoxSize = [{ inlineSize: contentRect.width, blockSize: contentRect.height }];
+        this.callback([{ target, contentRect, borderBoxSize } as unknown as ResizeObserverEntry], this);
       }
       unobserve(): void {
         // Nothing is watched.

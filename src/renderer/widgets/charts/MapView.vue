@@ -16,14 +16,16 @@ const selected = defineModel<number | null>('selected', { required: true });
 
 /** A map is laid out for the text of an exported figure, and enlarged to the window's smallest text. */
 const ZOOM = TYPE_PX.small / TEXT_PX;
+/** Room for a scrollbar, so that a map that is too long in one direction does not scroll in both. */
+const SCROLLBAR_PX = 12;
 
 const box = useTemplateRef<HTMLElement>('box');
 const size = useSize(box);
 /** Id of the cell that Tab focuses: the selected cell, or else the top left cell. */
 const tabStop = computed(() => selected.value ?? props.map.panels[0]?.cells.at(-1)?.[0]?.id ?? 0);
 const drawing = computed(() => {
-  const width = Math.max(Math.floor(size.value.width / ZOOM), 220);
-  const height = Math.max(Math.floor(size.value.height / ZOOM), 220);
+  const width = Math.max(Math.floor((size.value.width - SCROLLBAR_PX) / ZOOM), 220);
+  const height = Math.max(Math.floor((size.value.height - SCROLLBAR_PX) / ZOOM), 220);
   return mapSvg(props.map, { width, height }, tabStop.value);
 });
 
@@ -91,6 +93,7 @@ async function key(event: KeyboardEvent): Promise<void> {
   min-width: 0;
   min-height: 0;
   overflow: auto;
+  contain: size;
 }
 
 .map :deep([data-cell]) {

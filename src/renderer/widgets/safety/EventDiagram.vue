@@ -190,9 +190,11 @@ figure {
   min-width: 0;
 }
 
+/* A scrollbar that came and went with the drawing would change the size from which it is drawn. */
 .box {
-  overflow: auto hidden;
-  border: 1px solid var(--line);
+  margin: 1px;
+  overflow: scroll hidden;
+  box-shadow: 0 0 0 1px var(--line);
   border-radius: var(--radius);
   background: var(--surface);
 }

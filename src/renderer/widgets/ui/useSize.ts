@@ -5,16 +5,19 @@ export interface Size {
   readonly height: number;
 }
 
-/** The inner size of an element in whole pixels, kept up to date; 0 × 0 until it is known. */
+/**
+ * The size of an element's border box in whole pixels, kept up to date; 0 × 0 until it is known. Whatever is drawn from
+ * this size must not change it. The content box would not do, because a scrollbar that the drawing causes shrinks it.
+ */
 export function useSize(element: Readonly<ShallowRef<HTMLElement | null>>): Readonly<ShallowRef<Size>> {
   const size = shallowRef<Size>({ width: 0, height: 0 });
   const observer = new ResizeObserver(([entry]) => {
-    if (entry === undefined) return;
-    const { width, height } = entry.contentRect;
-    size.value = { width: Math.floor(width), height: Math.floor(height) };
+    const box = entry?.borderBoxSize[0];
+    if (box !== undefined)
+      size.value = { width: Math.floor(box.inlineSize), height: Math.floor(box.blockSize) };
   });
   onMounted(() => {
-    if (element.value !== null) observer.observe(element.value);
+    if (element.value !== null) observer.observe(element.value, { box: 'border-box' });
   });
   onBeforeUnmount(() => {
     observer.disconnect();
