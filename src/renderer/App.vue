@@ -96,15 +96,16 @@ onBeforeUnmount(() => {
 <style scoped>
 .shell {
   display: grid;
-  grid-template: 52px minmax(0, 1fr) minmax(28px, auto) / 72px minmax(0, 1fr);
+  grid-template: 52px minmax(0, 1fr) 28px / 72px minmax(0, 1fr);
   grid-template-areas: 'rail top' 'rail main' 'rail status';
   height: 100%;
-  /* Minimum layout size. A smaller or heavily zoomed window scrolls. */
+  /* The smallest desktop window, less its frame and menu bar, holds this size. A smaller or heavily zoomed window scrolls. */
   min-width: 900px;
-  min-height: 640px;
+  min-height: 540px;
 }
 
 main {
+  position: relative;
   grid-area: main;
   display: flex;
   flex-direction: column;

@@ -122,9 +122,9 @@ it('a hint in the settings cuts nothing off', async () => {
   await page.locator('.remark').first().waitFor();
   const hiddenPx = () =>
     page
-      .locator('.live .card')
+      .locator('.live .card, .settings .foot')
       .evaluateAll((cards) => cards.map((card) => card.scrollHeight - card.clientHeight));
-  await expect.poll(hiddenPx).toEqual(Array(6).fill(0));
+  await expect.poll(hiddenPx).toEqual(Array(7).fill(0));
   await field('to').fill('800');
   await page.keyboard.press('Enter');
 });
@@ -143,7 +143,7 @@ it('a partition is named outside the ring, and the header says when no majority 
   await page.screenshot({ path: join(ARTIFACTS, 'no-majority.png') });
 });
 
-it('the status bar shows an event of any length whole', async () => {
+it('an event of any length stays inside the status bar', async () => {
   const fits = await page.locator('footer.status').evaluate((bar) => {
     bar.querySelector('.event')!.append(' and more'.repeat(50));
     return (

@@ -36,6 +36,8 @@ export async function launchChromium(): Promise<Browser> {
   return chromium.launch({
     executablePath: await executablePath(),
     args: CHROMIUM_ARGS,
+    // Scrollbars take room from the layout, as they do for a user on Linux or Windows.
+    ignoreDefaultArgs: ['--hide-scrollbars'],
     timeout: PATIENCE_MS,
   });
 }

@@ -19,10 +19,15 @@ const lab = useLabStore();
 </template>
 
 <style scoped>
+/* The banner floats, so that a lost connection moves no panel. */
 .banner {
+  position: absolute;
+  inset: auto 0 0;
+  z-index: 21;
   gap: 10px;
-  margin: 10px 10px 0;
+  margin: var(--gap);
   padding: 9px 14px;
   border-radius: var(--radius);
+  box-shadow: var(--shadow-float);
 }
 </style>

@@ -65,7 +65,7 @@ const latest = computed(() => lab.events.at(-1));
   gap: 8px;
   min-width: 0;
   min-height: 22px;
-  padding: 1px 8px;
+  padding: 0 8px;
   border-radius: 5px;
   text-align: left;
 }
@@ -83,8 +83,8 @@ const latest = computed(() => lab.events.at(-1));
   display: -webkit-box;
   overflow: hidden;
   -webkit-box-orient: vertical;
-  -webkit-line-clamp: 3;
-  line-height: 15px;
+  -webkit-line-clamp: 2;
+  line-height: 13px;
   white-space: normal;
   overflow-wrap: anywhere;
 }

@@ -15,7 +15,7 @@ const sweeps = useSweepStore();
       <RunningSweep v-if="sweeps.latest !== null && sweeps.running" :view="sweeps.latest" />
       <SweepQueue v-if="sweeps.queue.length > 0" />
       <PresetCards />
-      <SweepList />
+      <SweepList class="saved" />
     </div>
     <SweepForm />
   </div>
@@ -24,5 +24,17 @@ const sweeps = useSweepStore();
 <style scoped>
 .home {
   grid-template: minmax(0, 1fr) / minmax(0, 1fr) clamp(340px, 31vw, 420px);
+}
+
+.pane-column {
+  overflow: hidden auto;
+}
+
+.pane-column > * {
+  flex-shrink: 0;
+}
+
+.saved {
+  min-height: 120px;
 }
 </style>

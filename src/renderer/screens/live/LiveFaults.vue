@@ -40,7 +40,7 @@ const mayHeal = computed(() => actions.heal.blocked() === null);
     aria-label="Faults of the live cluster"
   >
     <template v-if="tuning.faults !== null">
-      <p class="space selectable" role="status" :title="participation">
+      <p class="space selectable" role="status" tabindex="0" :title="participation">
         <strong>{{ faultsAsSentence(tuning.faults, sites) }}</strong>
         {{ restartLabel || mayHeal || measurement.running ? '' : 'Undo this in the node’s menu.' }}
       </p>
@@ -58,11 +58,16 @@ const mayHeal = computed(() => actions.heal.blocked() === null);
   flex: none;
   align-items: center;
   gap: 6px;
-  min-height: 36px;
+  height: 36px;
   margin: 2px 7px 0;
   padding: 2px 5px 2px 9px;
   border-radius: 7px;
   line-height: 1.3;
+}
+
+p {
+  max-height: 100%;
+  overflow: hidden auto;
 }
 
 /* A paused ring needs the room for its legend and time bar. */

@@ -6,6 +6,7 @@ import { isCovered, isTyping } from '../../actions/shortcuts';
 import { share } from '../../basics/share';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { useSubjectStore } from '../../state/subject/subjectStore';
+import { useTuningStore } from '../../state/tuning/tuningStore';
 import KindCard from '../../widgets/measurement/KindCard.vue';
 import AnswerCard from '../../widgets/tuning/AnswerCard.vue';
 import TermsAndCommits from '../../widgets/history/TermsAndCommits.vue';
@@ -27,14 +28,14 @@ const lab = useLabStore();
 const view = useViewStore();
 const measurement = useMeasurementStore();
 const subject = useSubjectStore();
+const tuning = useTuningStore();
 
-const MIN_LOWER_PX = 176;
+const MIN_LOWER_PX = 150;
 const MIN_UPPER_PX = 280;
+// These sizes only bound the resizer. A measured size that chose the layout would change itself, and flicker.
 const size = useSize(useTemplateRef<HTMLElement>('root'));
 const lowerSize = useSize(useTemplateRef<HTMLElement>('lower'));
 const maxLowerPx = computed(() => Math.max(MIN_LOWER_PX, size.value.height - MIN_UPPER_PX));
-const sideSize = useSize(useTemplateRef<HTMLElement>('side'));
-const upperSize = useSize(useTemplateRef<HTMLElement>('upper'));
 const isRingEnlarged = ref(false);
 
 /** The choice of panels. It waits while the user types, because another window can end the cluster or open a lesson. */
@@ -47,9 +48,10 @@ const cluster = computed<ClusterSnapshot | null>(
   (last = null) => lab.view.cluster ?? (isCovered() ? last : null),
 );
 
-/** Whether the left column needs more height than the upper row has, and so extends into the lower row. */
-const isTall = computed(() => sideSize.value.height > upperSize.value.height + 1);
-const nodes = computed(() => lab.cluster?.nodes.length ?? 0);
+/** The settings count the nodes, because a cluster that restarts has none. */
+const nodes = computed(() =>
+  lab.scenario === null ? tuning.settings.nodes : (lab.cluster?.nodes.length ?? 0),
+);
 const style = computed(() =>
   view.lowerPanelPx === null
     ? { '--nodes': nodes.value }
@@ -61,22 +63,18 @@ const style = computed(() =>
   <div
     ref="root"
     class="live"
-    :class="{ 'with-logs': view.lowerRow === 'logs', tall: isTall, projected: isRingEnlarged }"
+    :class="{
+      'with-logs': view.lowerRow === 'logs',
+      unfolded: view.moreSettingsOpen,
+      projected: isRingEnlarged,
+    }"
     :style="style"
   >
-    <div ref="upper" class="upper-row"></div>
-    <ScenarioNotice v-if="panels.scenario !== null" class="first" :name="panels.scenario" />
-    <div
-      v-show="panels.scenario === null"
-      ref="side"
-      class="side"
-      :style="{ '--spare': `${size.height - sideSize.height}px` }"
-    >
-      <template v-if="panels.scenario === null">
-        <ControlPanel class="settings" />
-        <AnswerCard v-if="panels.elects" class="result" />
-        <KindCard v-else-if="subject.run !== null" class="result" :run="subject.run" />
-      </template>
+    <ScenarioNotice v-if="panels.scenario !== null" :name="panels.scenario" />
+    <div v-else class="side pane-column">
+      <ControlPanel class="settings" />
+      <AnswerCard v-if="panels.elects" class="result" />
+      <KindCard v-else-if="subject.run !== null" class="result" :run="subject.run" />
     </div>
     <ComparisonCard v-if="panels.scenario === null" />
     <ClusterRing
@@ -110,11 +108,12 @@ const style = computed(() =>
 </template>
 
 <style scoped>
+/* Only the window's size and the user's choices set the tracks. Content that does not fit scrolls inside its card. */
 .live {
-  --usual: clamp(200px, 40vh - 60px, 420px);
+  --usual: clamp(200px, min(40vh - 60px, 100vh - 600px), 420px);
   --lower: var(--usual);
-  --side: clamp(252px, 22.5vw, 380px);
-  --ring: clamp(266px, 40vw - 172px, 580px);
+  --side: clamp(var(--least-side, 252px), 22.5vw, 380px);
+  --ring: clamp(250px, 40vw - 172px, 580px);
 
   container: live / size;
   display: grid;
@@ -127,23 +126,27 @@ const style = computed(() =>
 
 /* Give each log a legible row, as far as the cards above can spare the height. */
 .with-logs {
-  --lower: max(var(--usual), min(var(--nodes, 0) * 25px + 106px, 46%));
+  --lower: max(var(--usual), min(var(--nodes) * 25px + 106px, 46%));
 }
 
-.upper-row,
-.first {
-  grid-area: 1 / 1;
+/* The left column takes both rows if the upper one is too short for its two cards. */
+.unfolded {
+  --least-side: 288px;
+  --side-rows: 3;
+  --lower-start: 2;
+}
+
+@media (height < 780px), (width < 1240px) and (height < 880px) {
+  .live {
+    --usual: clamp(150px, 50vh - 136px, 280px);
+    --side-rows: 3;
+    --lower-start: 2;
+    --remark-lines: 3;
+  }
 }
 
 .side {
-  display: flex;
-  flex-direction: column;
-  grid-area: 1 / 1 / -1;
-  align-self: start;
-  gap: var(--gap);
-  min-width: 0;
-  min-height: calc(100% - var(--lower) - var(--gap));
-  max-height: 100%;
+  grid-area: 1 / 1 / span var(--side-rows, 1);
 }
 
 .settings {
@@ -152,14 +155,7 @@ const style = computed(() =>
 
 /* If both cards cannot fit, they scroll, and the large figure stays in view. */
 .result {
-  flex: 1 1 auto;
-  min-height: 96px;
-}
-
-/* The card fills its column without adding to the height from which `isTall` is derived. */
-.tall .result:not(.enlarged) {
-  margin-bottom: calc(-1 * var(--spare));
-  padding-bottom: var(--spare);
+  flex: 1 0 96px;
 }
 
 .wide {
@@ -177,18 +173,18 @@ const style = computed(() =>
   gap: var(--gap);
 }
 
-.tall :is(.edge, .lower) {
-  grid-column-start: 2;
+.side ~ :is(.edge, .lower) {
+  grid-column-start: var(--lower-start, 1);
 }
 
 /* The lower row stays beneath the enlarged ring, and is magnified with it. */
 .projected {
   --lower: 32vh !important;
+  --lower-start: 1 !important;
   --beneath: calc(var(--lower) + var(--gap));
 }
 
 .projected .lower {
-  grid-column-start: 1;
   visibility: visible;
 }
 

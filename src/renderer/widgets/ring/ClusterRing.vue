@@ -261,7 +261,7 @@ header {
   --site: color-mix(in srgb, var(--inset) 60%, var(--inset-strong));
 
   position: relative;
-  flex: 1;
+  flex: 1 1 150px;
   min-height: 0;
   touch-action: none;
 }

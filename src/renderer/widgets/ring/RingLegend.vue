@@ -6,7 +6,7 @@ import UiTip from '../ui/UiTip.vue';
   <UiTip
     text="Each shape is a real datagram in its sender’s colour. It is shown for at least 250 ms, although delivery on loopback takes about 0.05 ms. A cross marks a rejection or a lost datagram."
   >
-    <ul class="legend" aria-label="Message legend">
+    <ul class="legend" tabindex="0" aria-label="Message legend">
       <li>
         <svg viewBox="-6 -6 12 12" aria-hidden="true"><circle class="fill" r="3.6" /></svg>heartbeat
       </li>
@@ -41,13 +41,16 @@ import UiTip from '../ui/UiTip.vue';
 </template>
 
 <style scoped>
+/* In a short card, the legend scrolls before the ring shrinks. */
 .legend {
   display: flex;
   flex-wrap: wrap;
-  flex: none;
+  flex: 0 1000 auto;
   justify-content: center;
   gap: 0 12px;
+  min-height: 1lh;
   padding: 0 8px;
+  overflow: hidden auto;
   color: var(--text-faint);
   font-size: var(--size-small);
   line-height: 18px;

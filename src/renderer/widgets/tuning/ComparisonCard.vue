@@ -31,8 +31,8 @@ const actions = useActions();
 const { verdict, warning, note } = useVerdictWords();
 const enlarged = ref(false);
 
-/** The explanation, split so that every second part is a range, which must not break at its dash. */
-const why = computed(() => verdict.value.why.split(/([\d.]+–[\d.]+(?: ms|%))/));
+/** Splits a sentence so that every second part is a range, which must not break at its dash. */
+const partsOf = (sentence: string): string[] => sentence.split(/([\d.]+–[\d.]+(?: ms|%))/);
 
 const main = computed((): LabAction => {
   const { step } = verdicts.judgement;
@@ -69,9 +69,13 @@ function ignoreSecondClick(event: MouseEvent): void {
         </template>
       </div>
       <div class="verdict selectable" role="status">
-        <h2 class="headline">{{ verdict.headline }}</h2>
+        <h2 class="headline">
+          <span v-for="(part, i) in partsOf(verdict.headline)" :key="i" :class="{ range: i % 2 }">{{
+            part
+          }}</span>
+        </h2>
         {{ ' ' }}<strong v-if="tuning.faults !== null && !measurement.running">Without faults: </strong
-        ><span v-for="(part, i) in why" :key="i" :class="{ range: i % 2 }">{{ part }}</span>
+        ><span v-for="(part, i) in partsOf(verdict.why)" :key="i" :class="{ range: i % 2 }">{{ part }}</span>
       </div>
     </header>
     <div class="rows" tabindex="0" role="group" aria-label="Ranges">
@@ -137,14 +141,17 @@ header > :deep(.enlarge) {
   white-space: normal;
 }
 
+.main :deep(.words) {
+  white-space: normal;
+}
+
 .main :deep(.long kbd) {
   display: none;
 }
 
 .rows {
   flex: none;
-  max-height: 42%;
-  overflow: hidden auto;
+  overflow: auto hidden;
   container: ranges / inline-size;
 }
 
@@ -161,12 +168,16 @@ header > :deep(.enlarge) {
 .comparison > .curve {
   --zoom: 1;
 
-  flex: 1 0 130px;
+  flex: 1 0 112px;
 }
 
 @media (width < 1160px) {
   .main {
-    width: 124px;
+    width: 104px;
+  }
+
+  .main :deep(kbd) {
+    display: none;
   }
 }
 </style>

@@ -202,6 +202,8 @@ function onToggle({ target }: Event): void {
 }
 
 .enlarged > * {
+  --remark-lines: 8;
+
   width: min(100%, 420px);
   margin-inline: auto;
 }
@@ -275,9 +277,13 @@ header :deep(.button:not(:disabled, .icon-only)) {
 }
 
 .halves {
-  display: grid;
-  grid-template-columns: minmax(0, 0.85fr) minmax(0, 1fr);
-  gap: 12px;
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--row-gap) 12px;
+}
+
+.halves > div {
+  flex: auto;
 }
 
 @media (height < 720px) {

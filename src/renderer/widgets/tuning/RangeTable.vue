@@ -346,4 +346,22 @@ button::after {
     width: 4.5em;
   }
 }
+
+@container ranges (width < 440px) {
+  .steady {
+    font-size: var(--size-small);
+  }
+
+  .steady :is(th, td) {
+    padding-inline: 2px;
+  }
+
+  .steady thead :is(.rate, .median, .bad, .pause) {
+    width: 4.2em;
+  }
+
+  .steady thead .p99 {
+    width: 3em;
+  }
+}
 </style>

@@ -34,7 +34,7 @@ const restartLabel = computed(() => {
     </button>
     <button type="button" class="button small-button quiet" @click="tuning.keep()">Cancel</button>
   </div>
-  <div v-else class="foot" role="status">
+  <div v-else class="foot" role="status" :tabindex="remarks.length > 0 ? 0 : undefined">
     <p v-for="remark in remarks" :key="remark.text" class="remark" :class="remark.level">
       <component :is="ICONS[remark.level]" :size="14" aria-hidden="true" /><span>{{ remark.text }}</span>
     </p>
@@ -42,18 +42,21 @@ const restartLabel = computed(() => {
 </template>
 
 <style scoped>
+/* The room is reserved, because a remark can come and go with the machine's load. */
 .foot {
-  padding-bottom: 4px;
-}
-
-.foot:empty {
-  display: contents;
+  flex: none;
+  height: calc(var(--remark-lines, 2) * 1lh);
+  margin: calc(-1 * var(--row-gap)) 0 3px;
+  overflow: hidden auto;
+  font-size: var(--size-small);
+  line-height: 16px;
 }
 
 .restart {
   display: flex;
   align-items: center;
   gap: 6px;
+  overflow: visible;
 }
 
 .restart .apply {
@@ -65,8 +68,6 @@ const restartLabel = computed(() => {
 .remark {
   display: flex;
   gap: 7px;
-  font-size: var(--size-small);
-  line-height: 1.35;
 }
 
 .remark + .remark {

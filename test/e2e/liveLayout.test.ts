@@ -1,0 +1,115 @@
+import { join } from 'node:path';
+import type { Browser } from 'playwright-core';
+import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
+import { LabWindow } from './labWindow';
+import { ARTIFACTS, ENDED_WELL, launchChromium, QUIET, serveLab, type ServedLab } from './support';
+
+/** The page of the smallest desktop window, inside a frame and below a menu bar. */
+const SMALLEST = { width: 1008, height: 540 };
+const HEIGHTS = Array.from({ length: 28 }, (_, step) => SMALLEST.height + 20 * step);
+const SIZES = [SMALLEST.width, 1438].flatMap((width) => HEIGHTS.map((height) => ({ width, height })));
+
+let lab: ServedLab;
+let browser: Browser;
+let window: LabWindow;
+let atRest: Record<string, string[]>;
+
+beforeAll(async () => {
+  lab = await serveLab({ cluster: { ...QUIET, latency: { kind: 'fixed', ms: 15 } } });
+  browser = await launchChromium();
+  window = await LabWindow.open(browser, lab.url);
+  // A ResizeObserver loop is reported only as this event.
+  await window.page.evaluate(() => addEventListener('error', ({ message }) => console.error(message)));
+  await window.verdict.getByText(/^Recommended/).waitFor();
+});
+
+afterEach(() => {
+  expect(window.errors).toEqual([]);
+});
+
+afterAll(async () => {
+  await browser.close();
+  expect(await lab.end()).toBe(ENDED_WELL);
+});
+
+/** Runs in the page: the boxes of the panels, after the page's own observers have seen the window's size. */
+async function panelBoxes(): Promise<string[]> {
+  await new Promise<void>((resolve) => {
+    new ResizeObserver((_, observer) => {
+      observer.disconnect();
+      setTimeout(resolve);
+    }).observe(document.body);
+  });
+  return [...document.querySelectorAll('.live .card, .ring .stage, footer.status')].map((panel) => {
+    const { x, y, width, height } = panel.getBoundingClientRect();
+    return `${width} × ${height} at ${x}, ${y}`;
+  });
+}
+
+/** Runs in the page: the boxes whose content is too wide, or too tall although they are not meant to scroll. */
+function cutOff(): string[] {
+  const scrolling = '.answer, .comparison, .foot';
+  return [...document.querySelectorAll(`html, .rail, .live, .live .card, .rows, .main, ${scrolling}`)]
+    .filter((box) => {
+      const scrolls = box.matches(scrolling) && getComputedStyle(box).overflowY === 'auto';
+      return box.scrollWidth > box.clientWidth + 1 || (!scrolls && box.scrollHeight > box.clientHeight + 1);
+    })
+    .map((box) => `${box.localName} ${box.className}`);
+}
+
+/** Returns the panels' boxes at each size, and asserts that nothing is cut off there. */
+async function layouts(): Promise<Record<string, string[]>> {
+  const boxes: Record<string, string[]> = {};
+  for (const size of SIZES) {
+    const name = `${size.width} × ${size.height}`;
+    await window.page.setViewportSize(size);
+    boxes[name] = await window.page.evaluate(panelBoxes);
+    await expect.poll(() => window.page.evaluate(cutOff), { message: name }).toEqual([]);
+  }
+  return boxes;
+}
+
+it('nothing is cut off at any height from the smallest to 1080 px', async () => {
+  atRest = await layouts();
+  expect(atRest['1438 × 1080']).toHaveLength(8);
+});
+
+it('a fault moves no panel at any height', async () => {
+  await window.button('Crash leader').click();
+  await window
+    .field('Split-vote rate')
+    .getByText(/with . down/)
+    .first()
+    .waitFor();
+  expect(await layouts()).toEqual(atRest);
+});
+
+it('long sentences move no panel at any height', async () => {
+  const texts = window.page.locator(
+    '.settings .foot, .answer, .comparison .verdict, .faults p, .status .event',
+  );
+  expect(await texts.count()).toBe(5);
+  await texts.evaluateAll((all) =>
+    all.forEach((text) => text.setAttribute('data-more', ' and more'.repeat(60))),
+  );
+  await window.page.evaluate(() => {
+    const sheet = new CSSStyleSheet();
+    sheet.replaceSync('[data-more]::after { content: attr(data-more); }');
+    document.adoptedStyleSheets = [sheet];
+  });
+  expect(await layouts()).toEqual(atRest);
+  await window.page.evaluate(() => void (document.adoptedStyleSheets = []));
+});
+
+it('a measurement moves no panel at any height', async () => {
+  await window.button(/^Restart .$/).click();
+  await window.button(/^Restart .$/).waitFor({ state: 'detached' });
+  await window.button('Measurement options').click();
+  await window.page.getByRole('group', { name: 'Crash mode' }).getByText('kill').click();
+  await window.set('Trials', 100_000);
+  await window.ranges.first().waitFor();
+  expect(await layouts()).toEqual(atRest);
+  await window.page.setViewportSize(SMALLEST);
+  await window.page.screenshot({ path: join(ARTIFACTS, 'smallest-window.png') });
+  await window.button('Stop').click();
+});
