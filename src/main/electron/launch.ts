@@ -33,7 +33,9 @@ export async function launch(out: string): Promise<void> {
     const { lab, browser, showWindow, nodesStarted } = await setupDesktop({ out, runsFolder, log });
     setupLifecycle(() => lab.close(), browser);
     failures.offer(browser);
-    await showWindow();
+    const window = await showWindow();
+    // Electron begins to quit only later, when the start would already have been reported as ready.
+    if (window.isDestroyed()) launcher.tell('closed');
     failures.launched();
     await nodesStarted().then(
       () => {
