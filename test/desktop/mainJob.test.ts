@@ -49,7 +49,7 @@ it('the page has a secure origin of its own, and gets no Node, permission or sec
 it.skipIf(IS_ROOT)('the page runs in the sandbox (needs a user other than root)', async () => {
   const metrics = await window.app.evaluate(({ app }) => app.getAppMetrics());
   const { pid, sandboxed } = metrics.find(({ type }) => type === 'Tab')!;
-  // Electron reports `sandboxed` only on macOS and Windows. On Linux, the sandbox is a user and PID namespace.
+  // Electron reports `sandboxed` only on macOS and Windows. On Linux, the sandbox has a PID namespace.
   const depth = async (of: number) =>
     /^NSpid:.*/m.exec(await readFile(`/proc/${of}/status`, 'utf8'))![0].split('\t').length;
   expect(process.platform === 'linux' ? (await depth(pid)) > (await depth(process.pid)) : sandboxed).toBe(
@@ -113,10 +113,21 @@ it('Export saves the measured ranges as CSV, and E the trials of the better one'
   expect(new Set(trials.map((row) => row['election_timeout_max_ms']))).toEqual(new Set(['500']));
 });
 
+it('the application menu starts a measurement, and Stop ends it and allows sleep again', async () => {
+  await window.set('to', 200);
+  await expectEvent(window.page, 'election timeout 150–500 ms → 150–200 ms');
+  await window.chooseInMenu('measure');
+  await expect.poll(() => folder.calls('sleep').at(-1)).toBe('prevent-app-suspension');
+  await window.button(/^Stop/).first().click();
+  await window.field('Measuring').waitFor({ state: 'detached' });
+  await expect.poll(() => folder.calls('sleep').at(-1)).toBe('allowed');
+});
+
 it('a copy button writes to the system’s clipboard', async () => {
   await window.app.evaluate(({ clipboard }) => clipboard.writeText('nothing yet'));
   for (const name of ['Experiments', 'File', 'Copy']) await window.button(name).click();
   await expect.poll(() => window.app.evaluate(({ clipboard }) => clipboard.readText())).toContain('cluster');
+  await window.page.keyboard.press('Escape');
   await window.button('Live').click();
 });
 
