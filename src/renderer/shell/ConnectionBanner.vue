@@ -29,5 +29,6 @@ const lab = useLabStore();
   padding: 9px 14px;
   border-radius: var(--radius);
   box-shadow: var(--shadow-float);
+  visibility: visible;
 }
 </style>

@@ -115,7 +115,7 @@ const style = computed(() =>
   --side: clamp(var(--least-side, 252px), 22.5vw, 380px);
   --ring: clamp(250px, 40vw - 172px, 580px);
 
-  container: live / size;
+  contain: size;
   display: grid;
   flex: 1;
   grid-template: minmax(0, 1fr) var(--gap) var(--lower) / var(--side) minmax(0, 1fr) var(--ring);
