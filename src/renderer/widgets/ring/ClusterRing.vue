@@ -2,6 +2,7 @@
 import { computed, useTemplateRef } from 'vue';
 import { type ClusterSnapshot, votersOf } from '../../../shared/cluster/clusterSnapshot';
 import { majorityOf, type NodeId } from '../../../shared/basics/ids';
+import { share } from '../../basics/share';
 import { useLabStore } from '../../state/cluster/labStore';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { useViewStore } from '../../state/view/viewStore';
@@ -11,7 +12,7 @@ import { groupsOf, isolatedNodes } from './linkFaults';
 import { isCrowded } from './inspectorPlace';
 import { ARC_GAP_PX } from './layout';
 import LeaderlessTime from './LeaderlessTime.vue';
-import { cutSummary, linkLines } from './linkLines';
+import { cutSummary, linkLines, type LinkLine } from './linkLines';
 import NodeInspector from './NodeInspector.vue';
 import PartitionButton from './PartitionButton.vue';
 import PartitionDialog from './PartitionDialog.vue';
@@ -28,6 +29,7 @@ import { ringNodes } from './ringNodes';
 import RingNotes from './RingNotes.vue';
 import RingSiteAreas from './RingSiteAreas.vue';
 import RingSiteLabels from './RingSiteLabels.vue';
+import RingTracks from './RingTracks.vue';
 import SpeedMenu from './SpeedMenu.vue';
 import TimeBar from './TimeBar.vue';
 import { useLinkDrag } from './useLinkDrag';
@@ -50,7 +52,9 @@ const { layout, bySite, sited, place, inspectorRows } = useRingLayout(() => prop
 const voters = computed(() => votersOf(props.cluster).length);
 const isolated = computed(() => isolatedNodes(props.cluster.nodes, props.cluster.links));
 const groups = computed(() => groupsOf(props.cluster.nodes, props.cluster.links));
-const lines = computed(() => linkLines(layout.value, props.cluster.links, isolated.value));
+const lines = computed<readonly LinkLine[]>((last) =>
+  share(last, linkLines(layout.value, props.cluster.links, isolated.value)),
+);
 const cuts = computed(() => cutSummary(groups.value, lines.value));
 const faultsBlocked = computed(() =>
   measurement.running || lab.following ? 'A measurement is running: faults would spoil it.' : null,
@@ -109,6 +113,7 @@ function click(node: NodeId, event: MouseEvent): void {
         aria-hidden="true"
       >
         <RingLinks :lines="lines" :leader="cluster.leader" :crowded="crowded" @open="menu.openLink" />
+        <RingTracks :nodes="nodes" :radius="layout.radius" />
         <line
           v-if="drag !== null && dragStart !== undefined"
           class="drag-line"

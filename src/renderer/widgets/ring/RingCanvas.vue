@@ -8,7 +8,6 @@ import { useLabStore } from '../../state/cluster/labStore';
 import { useMomentStore } from '../../state/cluster/momentStore';
 import { prefersReducedMotion } from '../../basics/motion';
 import { drawRing } from './drawRing';
-import { isCrowded } from './inspectorPlace';
 import type { RingLayout } from './layout';
 
 /** Canvas for the animated parts of the cluster ring: election timer arcs and messages in flight. */
@@ -16,8 +15,6 @@ const props = defineProps<{ layout: RingLayout }>();
 
 /** Redraw interval with reduced motion, ms. Only the timer arcs are animated, not the messages. */
 const CALM_INTERVAL_MS = 250;
-/** Redraw interval for large clusters, ms. Their frames cost more, and the nodes need the CPU. */
-const CROWDED_INTERVAL_MS = 30;
 
 const lab = useLabStore();
 const moment = useMomentStore();
@@ -27,6 +24,9 @@ const canvas = useTemplateRef<HTMLCanvasElement>('canvas');
 /** Reading the zoom recalculates styles, so it is not read for each frame. */
 const zoom = computed(() => props.layout.width && zoomOf(canvas.value));
 
+/** Inputs of the last draw. They stay the same while the view is paused or the connection is lost. */
+let drawn: readonly unknown[] = [];
+
 function draw(localMs: number): void {
   const element = canvas.value;
   const context = element?.getContext('2d') ?? null;
@@ -35,24 +35,30 @@ function draw(localMs: number): void {
   const cluster = lab.view.latest;
   if (element === null || context === null || nowMs === null || cluster === null) return;
   const ratio = window.devicePixelRatio * zoom.value;
+  // In a paused view, messages do not move, so they are drawn even with reduced motion.
+  const hidesMessages = prefersReducedMotion() && (!lab.viewPaused || moment.playing);
+  const inputs = [nowMs, cluster, lab.buffers.messages, hidesMessages, props.layout, ratio, colours.value];
+  if (inputs.every((input, i) => input === drawn[i])) return;
+  drawn = inputs;
   const width = Math.round(props.layout.width * ratio);
   const height = Math.round(props.layout.height * ratio);
   if (element.width !== width || element.height !== height) {
     element.width = width;
     element.height = height;
   }
-  // In a paused view, messages do not move, so they are drawn even with reduced motion.
-  const still = lab.viewPaused && !moment.playing;
-  const messages = prefersReducedMotion() && !still ? [] : lab.buffers.messages.at(nowMs);
+  const messages = hidesMessages ? [] : lab.buffers.messages.at(nowMs);
   drawRing(context, props.layout, cluster, messages, nowMs, colours.value);
+}
+
+function forget(): void {
+  drawn = [];
 }
 
 let stop: (() => void) | null = null;
 onMounted(() => {
   stop = drawLoop.add({
     get intervalMs() {
-      if (prefersReducedMotion()) return CALM_INTERVAL_MS;
-      return isCrowded(props.layout.places.length) ? CROWDED_INTERVAL_MS : 0;
+      return prefersReducedMotion() ? CALM_INTERVAL_MS : 0;
     },
     draw,
   });
@@ -63,15 +69,19 @@ onBeforeUnmount(() => {
 </script>
 
 <template>
-  <canvas ref="canvas" aria-hidden="true"></canvas>
+  <!-- A size in whole pixels spares the compositor from resampling each frame. -->
+  <canvas
+    ref="canvas"
+    aria-hidden="true"
+    @contextrestored="forget"
+    :style="{ width: `${layout.width}px`, height: `${layout.height}px` }"
+  ></canvas>
 </template>
 
 <style scoped>
 canvas {
   position: absolute;
   inset: 0;
-  width: 100%;
-  height: 100%;
   pointer-events: none;
 }
 </style>

@@ -5,7 +5,7 @@ import { MAX_TIMEOUT_MS } from '../../../shared/cluster/settings';
 import { colourOf, faded, type Colours } from '../ui/colours';
 import type { DrawnMessage } from '../../state/cluster/messagesInFlight';
 import { learnt, nodeState } from './nodeLook';
-import { ARC_GAP_PX, type Place, type RingLayout } from './layout';
+import { ARC_GAP_PX, arcWidthPx, type Place, type RingLayout } from './layout';
 
 /** Shape that identifies a message's type in the cluster ring. The colour identifies the sender. */
 export type MessageShape =
@@ -75,21 +75,10 @@ export function drawRing(
     if (place === undefined) continue;
     const look = nodeState(node, leader);
     const colour = colourOf(colours, node.id);
-    if (look === 'crashed' || look === 'starting') continue;
-    if (look === 'leader') drawArc(context, place, layout.radius, 1, colour);
-    else if (look === 'oldLeader') drawArc(context, place, layout.radius, 1, colour, [2, 4]);
-    else if (look === 'learner') {
-      drawArc(context, place, layout.radius, 1, colours.inset);
-      drawArc(context, place, layout.radius, learnt(node, nodes) ?? 0, colour, [3, 3]);
-    } else {
-      drawArc(context, place, layout.radius, 1, colours.inset);
-      drawArc(
-        context,
-        place,
-        layout.radius,
-        timeoutLeft(node, nowMs, timersHeld) ?? 0,
-        look === 'paused' ? colours.faint : colour,
-      );
+    if (look === 'learner') drawArc(context, place, layout.radius, learnt(node, nodes) ?? 0, colour, [3, 3]);
+    else if (look !== 'leader' && look !== 'oldLeader') {
+      const left = timeoutLeft(node, nowMs, timersHeld) ?? 0;
+      drawArc(context, place, layout.radius, left, look === 'paused' ? colours.faint : colour);
     }
   }
   const size = layout.radius > 28 ? Math.max(4.6, layout.radius / 9) : 3.4;
@@ -107,7 +96,7 @@ function drawArc(
   if (left <= 0) return;
   context.beginPath();
   context.arc(place.x, place.y, radius + ARC_GAP_PX, -Math.PI / 2, -Math.PI / 2 + left * 2 * Math.PI);
-  context.lineWidth = dash.length > 0 ? 2 : radius > 28 ? 4 : 3;
+  context.lineWidth = dash.length > 0 ? 2 : arcWidthPx(radius);
   context.lineCap = left === 1 ? 'butt' : 'round';
   context.setLineDash(dash);
   context.strokeStyle = colour;

@@ -179,3 +179,8 @@ export function wordsBox(place: Place, radius: number): Box {
     bottom: y + WORDS_BELOW_PX,
   };
 }
+
+/** Returns the width of the timer arc around a node of this radius. */
+export function arcWidthPx(radius: number): number {
+  return radius > 28 ? 4 : 3;
+}

@@ -16,7 +16,6 @@ export interface Colours {
   readonly faint: string;
   readonly line: string;
   readonly lineStrong: string;
-  readonly inset: string;
   readonly accent: string;
   readonly warn: string;
   readonly bad: string;
@@ -63,7 +62,6 @@ function readColours(): Colours {
     faint: resolve('--text-faint'),
     line: resolve('--line'),
     lineStrong: resolve('--line-strong'),
-    inset: resolve('--inset-strong'),
     accent: resolve('--accent'),
     warn: resolve('--warn'),
     bad: resolve('--bad'),
