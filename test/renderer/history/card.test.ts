@@ -62,6 +62,21 @@ it('a paused plot stands still, and marks the moment that the ring shows', async
   expect(plot().innerHTML).not.toBe(before);
 });
 
+it('a plot that only scrolls is drawn about once a second, and a crash without that delay', async () => {
+  const { pass, press } = await start({ settings: FIRST_SETTINGS });
+  await pass(1500);
+  const stepsUntilRedraw = async () => {
+    const before = plot().innerHTML;
+    let steps = 0;
+    for (; steps < 20 && plot().innerHTML === before; steps++) await pass(99);
+    return steps;
+  };
+  await stepsUntilRedraw();
+  expect(await stepsUntilRedraw()).toBeOneOf([9, 10]);
+  await press('k');
+  expect(await stepsUntilRedraw()).toBeLessThanOrEqual(2);
+});
+
 it('a fast measurement is drawn at most twice a second, and stays beside the crash before it', async () => {
   const { lab, pass } = await crashed();
   const pictures = new Set<string>();

@@ -17,8 +17,8 @@ import { historyChart, TITLE } from './historyChart';
 import HistoryPlot from './HistoryPlot.vue';
 import { sceneOf } from './scene';
 
-/** Interval between redraws, ms: usually, and while a fast measurement or sweep needs the processor. */
-const REDRAW_MS = { usual: 125, resting: 900 };
+/** Interval between redraws, ms: while there is something to follow, and while the plot only scrolls or must be cheap. */
+const REDRAW_MS = { eventful: 125, calm: 900 };
 const TERMS_MODES = [
   { value: 'lanes', name: 'a lane per node' },
   { value: 'lines', name: 'lines of term over time' },
@@ -49,13 +49,29 @@ const mode = computed({
   set: (value) => (view.commitMode = value),
 });
 
+/** The state that the lanes show. It stays the same while the plot only scrolls. */
+const roles = computed(() =>
+  lab.cluster?.nodes.map(({ process, role, currentTerm }) => `${process} ${role} ${currentTerm}`).join(),
+);
 /** The history and the cluster as of the last redraw. The buffers are not reactive, so this sets the plot's pace. */
-const sample = () => ({ sections: lab.buffers.sections, nowMs: lab.buffers.nowMs, cluster: lab.cluster });
+const sample = () => ({
+  sections: lab.buffers.sections,
+  nowMs: lab.buffers.nowMs,
+  cluster: lab.cluster,
+  events: lab.events,
+  roles: roles.value,
+});
 const drawn = shallowRef(sample());
+
+function isEventful(): boolean {
+  if (lab.following || drawLoop.restMs > 0) return false;
+  return lab.isStudied || lab.events !== drawn.value.events || roles.value !== drawn.value.roles;
+}
+
 watch(
   () => lab.view,
   () => {
-    const intervalMs = lab.following || drawLoop.restMs > 0 ? REDRAW_MS.resting : REDRAW_MS.usual;
+    const intervalMs = isEventful() ? REDRAW_MS.eventful : REDRAW_MS.calm;
     const { sections, nowMs } = lab.buffers;
     if (sections !== drawn.value.sections || Math.abs(nowMs - drawn.value.nowMs) >= intervalMs)
       drawn.value = sample();
