@@ -13,14 +13,18 @@ export interface LoopReadings {
   readonly drawP95Ms: number | null;
 }
 
+/**
+ * Least time between frames, ms, which gives 30 and 10 frames per second on a 60 Hz display. Most of a frame's cost is
+ * compositing, however little it changes. At 20 per second, heartbeats that are 75 ms apart seem to run backwards.
+ */
+const FRAME_GAP_MS = { focused: 26, unfocused: 92 };
 /** Drawing time per frame after which throttled drawings are deferred, so that they spread over frames, ms. */
 const BUDGET_MS = 4;
-const RESTING_CHART_MS = 750;
+/** Interval between redraws of a chart while the loop is throttled, ms. */
+const RESTING_CHART_MS = 1900;
 /** Factor by which a rest outlasts `restMs` if no data arrives to end it. */
 const REST_SLACK = 1.5;
 const READINGS_KEPT = 240;
-/** Cap on the frame times kept for the FPS count, which bounds memory if frames are not paced by a display. */
-const MOST_FPS = 1000;
 
 /**
  * The window's single animation loop. Each frame runs the per-frame drawings, then the due throttled ones, most overdue
@@ -34,6 +38,8 @@ export class DrawLoop {
   readonly #frameTimes: number[] = [];
   readonly #costs: number[] = [];
   #running = false;
+  /** Earliest time of the next frame. */
+  #dueMs = -Infinity;
   #rest: ReturnType<typeof setTimeout> | null = null;
 
   constructor(
@@ -41,6 +47,7 @@ export class DrawLoop {
       requestAnimationFrame(callback);
     },
     private readonly nowMs: () => number = () => performance.now(),
+    private readonly hasFocus: () => boolean = () => document.hasFocus(),
   ) {}
 
   /** Registers a drawing, and returns a function that removes it. */
@@ -55,8 +62,12 @@ export class DrawLoop {
     };
   }
 
-  /** Ends a rest at once. Called when new data arrives, so that canvases and elements are painted in one frame. */
+  /** Reports new data. A throttled loop then draws at once, so that canvases and elements are painted in one frame. */
   readonly wake = (): void => {
+    if (this.restMs > 0) this.#endRest();
+  };
+
+  readonly #endRest = (): void => {
     if (this.#rest === null) return;
     clearTimeout(this.#rest);
     this.#rest = null;
@@ -76,9 +87,14 @@ export class DrawLoop {
       this.#running = false;
       return;
     }
-    if (this.restMs === 0) this.request(this.#frame);
-    else this.#rest = setTimeout(this.wake, REST_SLACK * this.restMs);
+    // After a rest, Chromium may first deliver the display's previous frame. Drawing it would make the pace uneven.
+    if (localMs < this.#dueMs) {
+      this.request(this.#frame);
+      return;
+    }
     const begun = this.nowMs();
+    this.#dueMs = localMs + (this.hasFocus() ? FRAME_GAP_MS.focused : FRAME_GAP_MS.unfocused);
+    this.#rest = setTimeout(this.#endRest, this.restMs > 0 ? REST_SLACK * this.restMs : this.#dueMs - begun);
     const due = [...this.#drawings].filter(
       ([{ intervalMs, isChart }, last]) =>
         localMs - last >= (isChart === true && this.restMs > 0 ? RESTING_CHART_MS : intervalMs),
@@ -99,8 +115,7 @@ export class DrawLoop {
 
   #note(localMs: number, costMs: number): void {
     this.#frameTimes.push(localMs);
-    while ((this.#frameTimes[0] ?? localMs) <= localMs - 1000 || this.#frameTimes.length > MOST_FPS)
-      this.#frameTimes.shift();
+    while ((this.#frameTimes[0] ?? localMs) <= localMs - 1000) this.#frameTimes.shift();
     this.#costs.push(costMs);
     if (this.#costs.length > READINGS_KEPT) this.#costs.shift();
   }

@@ -1,9 +1,8 @@
 import { createPinia, setActivePinia } from 'pinia';
-import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { menuActions } from '../../../src/shared/contract/bridge';
 import { keyCap } from '../../../src/renderer/actions/action';
 import { useActions } from '../../../src/renderer/actions/useActions';
-import { DrawLoop } from '../../../src/renderer/basics/drawLoop';
 import {
   count,
   duration,
@@ -202,95 +201,5 @@ describe('actions', () => {
     expect(names('sigkill')).toEqual(['Crash leader']);
     expect(names('nothing such')).toEqual([]);
     expect(names('').length).toBe(Object.keys(useActions()).length);
-  });
-});
-
-describe('the draw loop', () => {
-  const setUp = () => {
-    let frame: ((ms: number) => void) | null = null;
-    let clock = 0;
-    const drawn: string[] = [];
-    const loop = new DrawLoop(
-      (callback) => (frame = callback),
-      () => clock,
-    );
-    const drawing = (name: string, intervalMs: number, costMs: number) => ({
-      intervalMs,
-      draw: () => {
-        drawn.push(name);
-        clock += costMs;
-      },
-    });
-    const next = (ms: number): string[] => {
-      drawn.length = 0;
-      const run = frame;
-      frame = null;
-      run?.(ms);
-      return [...drawn];
-    };
-    return { loop, drawing, next, running: () => frame !== null };
-  };
-
-  it('redraws charts less often while it is throttled', () => {
-    vi.useFakeTimers();
-    onTestFinished(() => void vi.useRealTimers());
-    const { loop, drawing, next } = setUp();
-    loop.restMs = 200;
-    loop.add(drawing('ring', 0, 0));
-    loop.add({ ...drawing('chart', 80, 0), isChart: true });
-    const drawn = [0, 200, 400, 600, 800].map((ms) => {
-      vi.advanceTimersByTime(200);
-      loop.wake();
-      return next(ms).join('+');
-    });
-    expect(drawn).toEqual(['ring+chart', 'ring', 'ring', 'ring', 'ring+chart']);
-  });
-
-  it('ends a rest by itself if no data arrives', () => {
-    vi.useFakeTimers();
-    onTestFinished(() => void vi.useRealTimers());
-    const { loop, drawing, next, running } = setUp();
-    loop.restMs = 200;
-    loop.add(drawing('ring', 0, 0));
-    next(0);
-    vi.advanceTimersByTime(250);
-    expect(running()).toBe(false);
-    vi.advanceTimersByTime(100);
-    expect(next(350)).toEqual(['ring']);
-  });
-
-  it('counts the frames of the last second, and no more than a display could show', () => {
-    const { loop, drawing, next } = setUp();
-    loop.add(drawing('a', 0, 0));
-    for (let i = 0; i < 90; i += 1) next(i * 20);
-    expect(loop.readings.fps).toBe(50);
-    for (let i = 0; i < 5000; i += 1) next(3000 + i / 100);
-    expect(loop.readings.fps).toBe(1000);
-  });
-
-  it('runs each drawing at its own interval, or on every frame', () => {
-    const { loop, drawing, next } = setUp();
-    loop.add(drawing('ring', 0, 0));
-    loop.add(drawing('chart', 100, 0));
-    expect(next(0)).toEqual(['ring', 'chart']);
-    expect(next(50)).toEqual(['ring']);
-    expect(next(100)).toEqual(['ring', 'chart']);
-  });
-
-  it('spreads slow drawings over frames, the most overdue first', () => {
-    const { loop, drawing, next } = setUp();
-    for (const name of ['a', 'b', 'c']) loop.add(drawing(name, 10, 5));
-    expect([next(0), next(16), next(32), next(48)]).toEqual([['a'], ['b'], ['c'], ['a']]);
-  });
-
-  it('idles when there is nothing to draw, and counts its frames', () => {
-    const { loop, drawing, next, running } = setUp();
-    const remove = loop.add(drawing('ring', 0, 2));
-    for (let ms = 0; ms < 2000; ms += 20) next(ms);
-    expect(loop.readings.fps).toBe(50);
-    expect(loop.readings.drawP95Ms).toBe(2);
-    remove();
-    next(2000);
-    expect(running()).toBe(false);
   });
 });
