@@ -12,6 +12,8 @@ import { appCommand, expectNoErrors, type AppOptions } from './appProcess';
 export class DesktopWindow extends LabWindow {
   readonly #process: ChildProcess;
   readonly #exited: Promise<unknown>;
+  /** Chromium's helper processes outlive a killed app, and write to its profile. They share its output pipes. */
+  readonly #helpersExited: Promise<unknown>;
 
   private constructor(
     readonly app: ElectronApplication,
@@ -22,6 +24,7 @@ export class DesktopWindow extends LabWindow {
     super(page);
     this.#process = app.process();
     this.#exited = once(this.#process, 'exit');
+    this.#helpersExited = once(this.#process, 'close');
   }
 
   /** The caller must call `end`. */
@@ -87,6 +90,7 @@ export class DesktopWindow extends LabWindow {
   /** Quits the app unless it has exited, and checks the page and the log for errors. */
   async end(): Promise<void> {
     if (this.#process.exitCode === null && this.#process.signalCode === null) await this.app.close();
+    await this.#helpersExited;
     this.expectNoErrors();
   }
 
