@@ -21,6 +21,19 @@ afterEach(() => {
 });
 afterAll(() => window.end().finally(() => folder.remove()));
 
+/** Runs in the page. The result receives each distinct layout of Live's panels, as of every later frame. */
+function watchLayouts(): string[] {
+  const layouts: string[] = [];
+  const panels = [...document.querySelectorAll('.live .card')];
+  const look = (): void => {
+    const layout = JSON.stringify(panels.map((panel) => panel.getBoundingClientRect()));
+    if (!layouts.includes(layout)) layouts.push(layout);
+    requestAnimationFrame(look);
+  };
+  look();
+  return layouts;
+}
+
 it('the app shows five running nodes and a leader, and tells its launcher that it is ready', async () => {
   await expect.poll(() => folder.stages()).toEqual(['started', 'window', 'ready']);
   expect(await window.leader()).toMatch(/[A-E]/);
@@ -84,11 +97,12 @@ it('a typed range retunes the running cluster', async () => {
   await expectEvent(window.page, 'election timeout 150–300 ms → 150–190 ms');
 });
 
-it('Compare measures two ranges and applies the better, and blocks sleep only meanwhile', async () => {
+it('Compare applies the better of two ranges, moves no panel, and blocks sleep only meanwhile', async () => {
   await window.verdict.getByText(/^Recommended: 150–500 ms/).waitFor();
   const main = window.field('Comparison').locator('.primary');
   expect(await main.innerText()).toMatch(/^Compare/);
   expect(folder.calls('sleep')).toEqual([]);
+  const layouts = await window.page.evaluateHandle(watchLayouts);
   // A machine that is too slow for a p99 within the time limit is offered the comparison again.
   do {
     await main.click();
@@ -98,6 +112,7 @@ it('Compare measures two ranges and applies the better, and blocks sleep only me
   } while (!(await main.innerText()).startsWith('Export'));
   await window.verdict.getByText(/^150–500 ms is best/).waitFor();
   expect(await window.field('to').inputValue()).toBe('500');
+  expect(await layouts.jsonValue()).toEqual([expect.stringContaining('width')]);
   await expect.poll(() => folder.calls('sleep').join()).toMatch(/^(prevent-app-suspension,allowed,?)+$/);
   await window.page.screenshot({ path: join(ARTIFACTS, 'electron-comparison.png') });
 });
