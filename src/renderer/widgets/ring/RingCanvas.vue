@@ -7,7 +7,7 @@ import { drawLoop } from '../../basics/drawLoop';
 import { useLabStore } from '../../state/cluster/labStore';
 import { useMomentStore } from '../../state/cluster/momentStore';
 import { prefersReducedMotion } from '../../basics/motion';
-import { drawRing } from './drawRing';
+import { animatedBox, drawRing } from './drawRing';
 import type { RingLayout } from './layout';
 
 /** Canvas for the animated parts of the cluster ring: election timer arcs and messages in flight. */
@@ -21,6 +21,7 @@ const moment = useMomentStore();
 const colours = useColours();
 const canvas = useTemplateRef<HTMLCanvasElement>('canvas');
 
+const box = computed(() => animatedBox(props.layout));
 /** Reading the zoom recalculates styles, so it is not read for each frame. */
 const zoom = computed(() => props.layout.width && zoomOf(canvas.value));
 
@@ -40,8 +41,8 @@ function draw(localMs: number): void {
   const inputs = [nowMs, cluster, lab.buffers.messages, hidesMessages, props.layout, ratio, colours.value];
   if (inputs.every((input, i) => input === drawn[i])) return;
   drawn = inputs;
-  const width = Math.round(props.layout.width * ratio);
-  const height = Math.round(props.layout.height * ratio);
+  const width = Math.round(box.value.width * ratio);
+  const height = Math.round(box.value.height * ratio);
   if (element.width !== width || element.height !== height) {
     element.width = width;
     element.height = height;
@@ -69,19 +70,22 @@ onBeforeUnmount(() => {
 </script>
 
 <template>
-  <!-- A size in whole pixels spares the compositor from resampling each frame. -->
   <canvas
     ref="canvas"
     aria-hidden="true"
+    :style="{
+      left: `${box.left}px`,
+      top: `${box.top}px`,
+      width: `${box.width}px`,
+      height: `${box.height}px`,
+    }"
     @contextrestored="forget"
-    :style="{ width: `${layout.width}px`, height: `${layout.height}px` }"
   ></canvas>
 </template>
 
 <style scoped>
 canvas {
   position: absolute;
-  inset: 0;
   pointer-events: none;
 }
 </style>

@@ -57,7 +57,29 @@ export function timeoutLeft(node: NodeSnapshot, nowMs: number, timersHeld = fals
   return Math.min(1, Math.max(0, (deadline - nowMs) / (deadline - from)));
 }
 
-/** Draws the election timer arcs and the messages in flight. Called once per frame, outside Vue's rendering. */
+/** Room beyond the middle of an arc for its stroke, and for a chosen message between small nodes. */
+const MARGIN_PX = 6;
+
+/** Returns the box, in whole pixels, that holds all arcs and messages. A larger or fractional box costs more to composite. */
+export function animatedBox({
+  places,
+  radius,
+}: RingLayout): Record<'left' | 'top' | 'width' | 'height', number> {
+  if (places.length === 0) return { left: 0, top: 0, width: 0, height: 0 };
+  const reachPx = radius + ARC_GAP_PX + MARGIN_PX;
+  const xs = places.map(({ x }) => x);
+  const ys = places.map(({ y }) => y);
+  const left = Math.floor(Math.min(...xs) - reachPx);
+  const top = Math.floor(Math.min(...ys) - reachPx);
+  return {
+    left,
+    top,
+    width: Math.ceil(Math.max(...xs) + reachPx) - left,
+    height: Math.ceil(Math.max(...ys) + reachPx) - top,
+  };
+}
+
+/** Draws the election timer arcs and the messages in flight, on a canvas that covers `animatedBox`. */
 export function drawRing(
   context: CanvasRenderingContext2D,
   layout: RingLayout,
@@ -66,9 +88,10 @@ export function drawRing(
   nowMs: number,
   colours: Colours,
 ): void {
-  const ratio = context.canvas.width / layout.width;
-  context.setTransform(ratio, 0, 0, ratio, 0, 0);
-  context.clearRect(0, 0, layout.width, layout.height);
+  const { left, top, width, height } = animatedBox(layout);
+  const ratio = context.canvas.width / width;
+  context.setTransform(ratio, 0, 0, ratio, -left * ratio, -top * ratio);
+  context.clearRect(left, top, width, height);
   const places = new Map(layout.places.map((place) => [place.id, place]));
   for (const node of nodes) {
     const place = places.get(node.id);
@@ -77,8 +100,8 @@ export function drawRing(
     const colour = colourOf(colours, node.id);
     if (look === 'learner') drawArc(context, place, layout.radius, learnt(node, nodes) ?? 0, colour, [3, 3]);
     else if (look !== 'leader' && look !== 'oldLeader') {
-      const left = timeoutLeft(node, nowMs, timersHeld) ?? 0;
-      drawArc(context, place, layout.radius, left, look === 'paused' ? colours.faint : colour);
+      const remaining = timeoutLeft(node, nowMs, timersHeld) ?? 0;
+      drawArc(context, place, layout.radius, remaining, look === 'paused' ? colours.faint : colour);
     }
   }
   const size = layout.radius > 28 ? Math.max(4.6, layout.radius / 9) : 3.4;
