@@ -19,7 +19,8 @@ describe.each<{ kind: string; env: Record<string, string> }>([
   it('have their stderr in the log when they cannot start, and the window stays open', async () => {
     const folder = AppFolder.forTest();
     const root = await buildNodesWith(folder, `throw new Error('broken ' + (process.type ?? 'child'));`);
-    const expectedErrors = /^(raft-lab node [A-C]|Raft Lab cannot start its nodes): /;
+    // After the stored three nodes fail, the lab tries the default five.
+    const expectedErrors = /^(raft-lab node [A-E]|Raft Lab cannot start its nodes): /;
     const window = await DesktopWindow.forTest(folder, { root, env, expectedErrors });
     await expect
       .poll(() => folder.calls('dialog'))
