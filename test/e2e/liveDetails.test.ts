@@ -122,9 +122,11 @@ it('a hint in the settings cuts nothing off', async () => {
   await page.locator('.remark').first().waitFor();
   const hiddenPx = () =>
     page
-      .locator('.live .card, .settings .foot')
+      .locator('.live .card')
       .evaluateAll((cards) => cards.map((card) => card.scrollHeight - card.clientHeight));
-  await expect.poll(hiddenPx).toEqual(Array(7).fill(0));
+  await expect.poll(hiddenPx).toEqual(Array(6).fill(0));
+  const hint = await boxOf(page.locator('.remark', { hasText: 'All timeouts are equal' }));
+  expect(hint.height).toBeLessThanOrEqual((await boxOf(page.locator('.settings .foot'))).height);
   await field('to').fill('800');
   await page.keyboard.press('Enter');
 });

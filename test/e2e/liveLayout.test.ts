@@ -19,7 +19,11 @@ beforeAll(async () => {
   browser = await launchChromium();
   window = await LabWindow.open(browser, lab.url);
   // A ResizeObserver loop is reported only as this event.
-  await window.page.evaluate(() => addEventListener('error', ({ message }) => console.error(message)));
+  await window.page.evaluate(() => {
+    addEventListener('error', ({ message }) => {
+      console.error(message);
+    });
+  });
   await window.verdict.getByText(/^Recommended/).waitFor();
 });
 
@@ -89,10 +93,8 @@ it('long sentences move no panel at any height', async () => {
     '.settings .foot, .answer, .comparison .verdict, .faults p, .status .event',
   );
   expect(await texts.count()).toBe(5);
-  await texts.evaluateAll((all) =>
-    all.forEach((text) => text.setAttribute('data-more', ' and more'.repeat(60))),
-  );
-  await window.page.evaluate(() => {
+  await texts.evaluateAll((all) => {
+    for (const text of all) text.setAttribute('data-more', ' and more'.repeat(60));
     const sheet = new CSSStyleSheet();
     sheet.replaceSync('[data-more]::after { content: attr(data-more); }');
     document.adoptedStyleSheets = [sheet];

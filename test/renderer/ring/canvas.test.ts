@@ -7,7 +7,9 @@ const { start } = oneWindow();
 
 it('a paused ring is repainted only when it shows another moment', async () => {
   const add = vi.spyOn(drawLoop, 'add').mockReturnValue(() => undefined);
-  onTestFinished(() => add.mockRestore());
+  onTestFinished(() => {
+    add.mockRestore();
+  });
   const { pass, press } = await start({ settings: FIRST_SETTINGS });
   await pass(1500);
   const canvas = document.querySelector<HTMLCanvasElement>('.ring canvas')!;

@@ -141,6 +141,9 @@ const style = computed(() =>
     --usual: clamp(150px, 50vh - 136px, 280px);
     --side-rows: 3;
     --lower-start: 2;
+  }
+
+  .live:not(.unfolded) {
     --remark-lines: 3;
   }
 }
@@ -155,7 +158,7 @@ const style = computed(() =>
 
 /* If both cards cannot fit, they scroll, and the large figure stays in view. */
 .result {
-  flex: 1 0 96px;
+  flex: 1 0 90px;
 }
 
 .wide {

@@ -170,6 +170,13 @@ h2 {
   }
 }
 
+/* A long legend in a short card scrolls, and leaves room for the plot. */
+.key {
+  flex: none;
+  max-height: 42%;
+  overflow: hidden auto;
+}
+
 .plot {
   position: relative;
   display: flex;

@@ -169,6 +169,13 @@ function open(index: number): void {
   line-height: 18px;
 }
 
+/* An empty first item lets the first real one wrap too. */
+.about::before {
+  content: '';
+  height: 100%;
+  margin-right: -10px;
+}
+
 li {
   display: flex;
   align-items: center;

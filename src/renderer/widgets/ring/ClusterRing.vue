@@ -256,8 +256,9 @@ header {
 }
 
 .enlarged > :deep(.legend) {
-  flex-direction: column;
-  place-self: start center;
+  flex-flow: column;
+  justify-content: start;
+  place-self: stretch center;
   gap: 3px;
   margin-top: 8px;
 }
