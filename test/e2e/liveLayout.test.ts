@@ -18,10 +18,10 @@ beforeAll(async () => {
   lab = await serveLab({ cluster: { ...QUIET, latency: { kind: 'fixed', ms: 15 } } });
   browser = await launchChromium();
   window = await LabWindow.open(browser, lab.url);
-  // A ResizeObserver loop is reported only as this event.
+  // A ResizeObserver loop raises this event without an exception, so Playwright would not report it.
   await window.page.evaluate(() => {
     addEventListener('error', ({ message }) => {
-      console.error(message);
+      throw new Error(message);
     });
   });
   await window.verdict.getByText(/^Recommended/).waitFor();
