@@ -54,7 +54,7 @@ const overlay = computed(() => ({
   manualMs: subject.manual.flatMap(({ downtimeMs, reachable, cluster: { nodes } }) =>
     reachable >= nodes - 1 ? downtimeMs : [],
   ),
-  manualRange: tuning.faults === null ? rangeInWords(tuning.settings) : 'From a healthy cluster',
+  manualRange: tuning.faults === null ? rangeInWords(tuning.settings) : 'Without faults',
 }));
 const predictedMs = computed(() => prediction.shown.downtimesMs);
 /** Placeholder text for an empty downtime chart: why there is no data, or how to start a measurement. */

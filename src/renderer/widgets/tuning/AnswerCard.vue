@@ -259,6 +259,15 @@ header :deep(.button) {
   text-align: right;
 }
 
+/* A narrow card has no room for the button beside the summary. */
+@media (width < 1240px) {
+  .last {
+    height: auto;
+    margin-left: -8px;
+    text-align: left;
+  }
+}
+
 .last :deep(.button) {
   position: relative;
   color: var(--accent);
