@@ -1,12 +1,14 @@
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { parseArgs } from 'node:util';
+import { findElectron } from './lib/electron.mjs';
 import { findOrFetchElectron } from './lib/electronDownload.mjs';
 import { ensureInstalled } from './lib/install.mjs';
 import { PACKAGING, withoutEmptySigningVariables } from './lib/packaging.mjs';
 import { main, ROOT, say, SetupError } from './lib/project.mjs';
 import { run, TO_STDERR } from './lib/run.mjs';
 import { setUp } from './lib/setup.mjs';
+import { makeStandIn } from './lib/standInElectron.mjs';
 
 const USAGE = `npm run package             an installer for this system, in dist/desktop: .deb and AppImage, .dmg or .exe
 npm run package -- --check  only puts the app together, without an installer, in dist/check`;
@@ -16,9 +18,12 @@ await main(async () => {
   const { check, help } = readArguments();
   if (help) return void process.stdout.write(`${USAGE}\n`);
   await setUp();
-  const electron = await electronHere();
+  const lacksElectron = check && (await findElectron(ROOT)) === null;
+  if (lacksElectron) say('Electron is not on this machine, so the app gets a placeholder and cannot be run.');
+  const electron = lacksElectron ? await makeStandIn(join(ROOT, 'dist/stand-in')) : await electronHere();
   await ensureInstalled(PACKAGING);
-  const words = check ? ['--dir', '-c.directories.output=dist/check'] : [];
+  const target = lacksElectron ? ['--linux', 'dir', '--x64'] : ['--dir'];
+  const words = check ? [...target, '-c.directories.output=dist/check'] : [];
   const code = await run(
     process.execPath,
     [
@@ -50,7 +55,9 @@ function readArguments() {
 async function electronHere() {
   const fetched = await findOrFetchElectron(ROOT);
   if (fetched.path === null) {
-    throw new SetupError(`Electron's binary ${fetched.why}, so the app cannot be packaged.`);
+    throw new SetupError(
+      `Electron's binary ${fetched.why}, so no installer can be built. \`npm run package -- --check\` does everything else.`,
+    );
   }
   const dist = join(ROOT, 'node_modules/electron/dist');
   return existsSync(dist) ? dist : dirname(fetched.path);

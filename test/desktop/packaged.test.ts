@@ -1,4 +1,4 @@
-import { readdir } from 'node:fs/promises';
+import { readdir, rm } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
@@ -76,5 +76,16 @@ describe.runIf(process.platform === 'linux' && process.arch === 'x64')('the pack
     expect(await readdir(folder.profile, { recursive: true })).toEqual(['runs']);
     // An added file, such as the nodes' code cache, would break the signature of a macOS bundle.
     expect(await readdir(APP, { recursive: true })).toEqual(installed);
+  });
+
+  it('can be assembled without Electron, around a placeholder', async () => {
+    await rm(APP, { recursive: true });
+    let log = '';
+    const code = await run(process.execPath, ['scripts/package.mjs', '--check'], {
+      env: { ...process.env, ELECTRON_EXEC_PATH: join(APP, 'missing') },
+      onOutput: (text) => (log += text),
+    });
+    expect([code, log]).toEqual([0, expect.stringContaining('gets a placeholder')]);
+    expect(asar.listPackage(join(APP, 'resources/app.asar'))).toContain('/out/main/index.js');
   });
 });
