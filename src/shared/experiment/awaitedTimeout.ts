@@ -25,7 +25,7 @@ export function awaitedTimeoutMs(experiment: Experiment): number {
 
   // Place 0 is skipped, because the node with the shortest timeout may be the leader that crashes.
   const majority = majorityOf(cluster.nodes);
-  // Of any majority of followers, the one with the most complete log can win.
+  // The follower with the most complete log in any majority can win.
   const candidateMs = maximumsMs[logsMayDiffer(experiment) ? majority : 1] ?? longestMs;
   // With CheckQuorum, a voter refuses until its own minimum has passed, and a refused candidate waits once more.
   const refusingMs = cluster.checkQuorum ? (minimumsMs[majority] ?? longestMs) : 0;

@@ -32,7 +32,7 @@ const tuning = useTuningStore();
 
 const MIN_LOWER_PX = 150;
 const MIN_UPPER_PX = 280;
-// These sizes only bound the resizer. A measured size that chose the layout would change itself, and flicker.
+// Both sizes only bound the resizer. A measured size that chose the layout would change itself, and flicker.
 const size = useSize(useTemplateRef<HTMLElement>('root'));
 const lowerSize = useSize(useTemplateRef<HTMLElement>('lower'));
 const maxLowerPx = computed(() => Math.max(MIN_LOWER_PX, size.value.height - MIN_UPPER_PX));
