@@ -1,5 +1,7 @@
-import type { Component } from 'vue';
+import { nextTick, watch, type Component } from 'vue';
+import { useTuningStore } from '../state/tuning/tuningStore';
 import { useToastStore } from '../state/view/toastStore';
+import { applyTypedText } from '../state/view/typedText';
 
 /** A user action, shared by buttons, menus, keyboard shortcuts and the command palette. */
 export interface LabAction {
@@ -17,8 +19,28 @@ export interface LabAction {
   run(): void;
 }
 
-/** Runs an action, or shows a toast with the reason why it is unavailable. */
+/**
+ * Applies what was typed, and then runs an action, or shows a toast with the reason why it is unavailable. Invalid text
+ * prevents an action on the cluster, which would otherwise use a value that the user meant to replace.
+ */
 export function perform(action: LabAction): void {
+  const { isApplied, problem } = applyTypedText();
+  if (action.group === 'View') runUnlessBlocked(action);
+  else if (problem !== null) useToastStore().problem(problem);
+  else if (isApplied) void runAfterEdit(action);
+  else runUnlessBlocked(action);
+}
+
+/** A typed number of nodes starts a new cluster, for which the action is meant. */
+async function runAfterEdit(action: LabAction): Promise<void> {
+  const tuning = useTuningStore();
+  await nextTick();
+  if (tuning.isStarting)
+    await new Promise((resolve) => watch(() => tuning.isStarting, resolve, { once: true }));
+  runUnlessBlocked(action);
+}
+
+function runUnlessBlocked(action: LabAction): void {
   const why = action.blocked();
   if (why === null) action.run();
   else useToastStore().problem(why);

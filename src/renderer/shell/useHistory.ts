@@ -4,6 +4,7 @@ import { useLabStore } from '../state/cluster/labStore';
 import { useDiagnosisStore } from '../state/diagnosis/diagnosisStore';
 import { useRunsStore } from '../state/runs/runsStore';
 import { hashOf, placeOf, type Place } from './address';
+import { applyTypedText } from '../state/view/typedText';
 import { useViewStore } from '../state/view/viewStore';
 
 /** Syncs the URL hash with the open screen, run or sweep, so that Back, Forward and reload work. */
@@ -67,7 +68,11 @@ export function useHistory(): void {
     );
   }
 
-  const onPop = (): void => void go(placeOf(location.hash));
+  function onPop(): void {
+    applyTypedText();
+    view.manualPage = null;
+    void go(placeOf(location.hash));
+  }
   onMounted(() => {
     window.addEventListener('popstate', onPop);
   });

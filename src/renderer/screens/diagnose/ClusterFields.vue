@@ -3,10 +3,15 @@ import { useId } from 'vue';
 import { MAX_NODES } from '../../../shared/basics/ids';
 import { useDiagnosisStore } from '../../state/diagnosis/diagnosisStore';
 import NumberField from '../../widgets/ui/NumberField.vue';
+import { useFieldText } from '../../widgets/ui/useFieldText';
 
 /** This component has optional fields for the configuration and node count, which override those in the logs. */
 const store = useDiagnosisStore();
 const id = useId();
+const present = useFieldText(
+  () => store.present,
+  (text) => (store.present = text),
+);
 </script>
 
 <template>
@@ -14,11 +19,13 @@ const id = useId();
     <label :for="id">Current configuration</label>
     <textarea
       :id="id"
-      v-model.lazy="store.present"
+      v-model="present.text"
       class="code-field"
       rows="3"
       spellcheck="false"
       placeholder="From the logs. Or paste flags or a file, and leave the field."
+      @focus="present.focus"
+      @blur="present.blur"
     ></textarea>
     <div class="field-grid">
       <NumberField

@@ -17,7 +17,11 @@ const name = useFieldText(
   () => props.labels.name,
   (text) => [props.labels.name, ''].includes(text.trim()) || save({ name: text.trim() }),
 );
-const tags = useFieldText(() => props.labels.tags.join(', '), takeTags);
+const tags = useFieldText(
+  () => props.labels.tags.join(', '),
+  takeTags,
+  (): string => tagsProblem.value,
+);
 const note = useFieldText(
   () => props.labels.note,
   (text) => save({ note: text }),

@@ -32,8 +32,9 @@ const field = useFieldText(
   (text) => {
     if (props.problemOf(text) === '') emit('take', text);
   },
+  (): string => problem.value && `“${field.text}” is not valid for “${props.label}”. ${problem.value}`,
 );
-const problem = computed(() => props.problemOf(field.text));
+const problem = computed((): string => props.problemOf(field.text));
 const wrong = computed(() => problem.value !== '');
 
 // Enter and Escape blur the input so that shortcuts work again. Browsers continue the tab order from there.

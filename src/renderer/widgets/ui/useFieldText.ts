@@ -1,12 +1,18 @@
-import { nextTick, reactive, ref, watch } from 'vue';
+import { nextTick, onScopeDispose, reactive, ref, watch } from 'vue';
+import { typingFields, type TypingField } from '../../state/view/typedText';
 
 /**
  * The text of a field, which follows `saved` except while the field has the focus. Bind `text` with `v-model`, and
  * `focus` and `blur` to the events of the same names.
  *
  * @param take applies an edited text. The field then shows `saved` again, unless `take` returns false.
+ * @param problem returns why the present text is invalid, or '' if it is valid
  */
-export function useFieldText(saved: () => string, take: (text: string) => unknown) {
+export function useFieldText(
+  saved: () => string,
+  take: (text: string) => unknown,
+  problem = (): string => '',
+) {
   const text = ref(saved());
   const hasFocus = ref(false);
   /** The text without the user's edits. `saved` may have moved on, and must not be overwritten with this. */
@@ -16,7 +22,7 @@ export function useFieldText(saved: () => string, take: (text: string) => unknow
     text.value = unedited = saved();
   }
   watch(saved, () => {
-    if (!hasFocus.value) revert();
+    if (!hasFocus.value || saved() === text.value) revert();
   });
 
   function apply(): void {
@@ -34,6 +40,10 @@ export function useFieldText(saved: () => string, take: (text: string) => unknow
     hasFocus.value = false;
     apply();
   }
+
+  const field: TypingField = { isEdited: () => hasFocus.value && text.value !== unedited, problem, apply };
+  typingFields.add(field);
+  onScopeDispose(() => typingFields.delete(field));
 
   return reactive({ text, hasFocus, revert, apply, blur, focus: () => (hasFocus.value = true) });
 }
