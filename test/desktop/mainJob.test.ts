@@ -117,12 +117,15 @@ it('Compare applies the better of two ranges, moves no panel, and blocks sleep o
   await window.page.screenshot({ path: join(ARTIFACTS, 'electron-comparison.png') });
 });
 
-it('Export saves the measured ranges as CSV, and E the trials of the better one', async () => {
+it('Export and its shortcuts save the measured ranges, and its menu the trials of the better one', async () => {
   const ranges = await window.export('Export comparison');
   expect(ranges).toMatchObject([
     { label: '150-190 ms', best_measured: 'false', current: 'false' },
     { label: '150-500 ms', best_measured: 'true', current: 'true' },
   ]);
+  expect(folder.calls('save').at(-1)).toMatch(/ranges-5-nodes-150-190-ms-vs-150-500-ms\.csv$/);
+  expect(await window.export('Export')).toEqual(ranges);
+  for (const key of ['e', 'Control+e']) expect(await window.exportByKey(key)).toEqual(ranges);
   const trials = await window.exportTrials();
   expect(trials).toHaveLength(Number(ranges[1]!['trials']));
   expect(new Set(trials.map((row) => row['election_timeout_max_ms']))).toEqual(new Set(['500']));

@@ -91,11 +91,17 @@ export class LabWindow {
     return this.saved(() => this.button(button).click());
   }
 
-  /** The rows of the CSV that `E` saves. */
+  /** The rows of the trials CSV of the result on screen. */
   async exportTrials(): Promise<Row[]> {
-    // The chart says when the run has loaded. Unlike a click, a key press does not wait for that.
+    // The chart says when the run has loaded.
     await this.page.getByRole('img', { name: /^Downtime after/ }).waitFor();
-    return this.saved(() => this.page.keyboard.press('e'));
+    await this.button('More export options').click();
+    return this.exportItem(/^Trials/);
+  }
+
+  /** The rows of the CSV that a shortcut saves. */
+  exportByKey(key: string): Promise<Row[]> {
+    return this.saved(() => this.page.keyboard.press(key));
   }
 
   async exportTable(): Promise<Row[]> {

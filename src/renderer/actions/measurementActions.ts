@@ -203,14 +203,14 @@ export function measurementActions() {
     export: {
       id: 'export',
       get title() {
-        // Say "trials" on the Live screen, where another button exports the table of ranges.
+        if (exports.hasComparison) return 'Export table';
         if (view.screen === 'live' && exports.ofSubject.length > 0) return 'Export trials';
         return `Export ${exports.primary?.format ?? 'CSV'}`;
       },
       get about() {
         const { primary, name } = exports;
         if (primary === null) return 'Saves the run or sweep on screen.';
-        return `Saves ${exports.ofSubject.length > 0 ? `“${name}”` : primary.title.toLowerCase()}: ${primary.about}.`;
+        return `Saves ${exports.ofSubject.includes(primary) ? `“${name}”` : `the ${primary.title.toLowerCase()}`}: ${primary.about}.`;
       },
       group: 'Measure',
       keys: ['e', 'mod+e'],

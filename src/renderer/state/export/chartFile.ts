@@ -14,9 +14,14 @@ interface ChartFile {
   readonly rows: number | null;
 }
 
+/** Turns the description of a chart or table into a portable file name. */
+export function fileNameFor(description: string, format: ChartFormat): string {
+  return `${slug(description, LONGEST_NAME, 'chart')}.${format}`;
+}
+
 /** Renders a chart as a PNG, SVG or CSV file. @throws Error with a message for the user, e.g. if there is no data */
 export async function chartFile(chart: Chart<Figure>, name: string, format: ChartFormat): Promise<ChartFile> {
-  const fileName = `${slug(name, LONGEST_NAME, 'chart')}.${format}`;
+  const fileName = fileNameFor(name, format);
   switch (format) {
     case 'svg':
       return {

@@ -5,7 +5,7 @@ import type { Chart, Figure } from '../../../shared/figures/plot';
 import { download, save } from './download';
 import { useToastStore } from '../view/toastStore';
 import type { CsvTable } from '../../../shared/basics/csv';
-import { chartFile, csvBlob, type ChartFormat } from './chartFile';
+import { chartFile, csvBlob, fileNameFor, type ChartFormat } from './chartFile';
 
 export function useSaving() {
   const toasts = useToastStore();
@@ -22,8 +22,8 @@ export function useSaving() {
     handedOver(fileName, rows);
   }
 
-  function saveTable(name: string, table: CsvTable): void {
-    saveFile(`${name}.csv`, csvBlob(table), table.rows.length);
+  function saveTable(description: string, table: CsvTable): void {
+    saveFile(fileNameFor(description, 'csv'), csvBlob(table), table.rows.length);
   }
 
   /** Downloads a file that the lab has offered. @throws Error with a message for the user if it cannot be fetched */

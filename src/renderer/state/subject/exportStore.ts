@@ -18,6 +18,7 @@ import { useSweepStore } from '../experiments/sweepStore';
 import { useSaving } from '../export/saving';
 import { usePreferencesStore } from '../preferences/preferencesStore';
 import { useComparisonStore } from '../runs/comparisonStore';
+import { useTuningStore } from '../tuning/tuningStore';
 import { useViewStore } from '../view/viewStore';
 import type { RangeRow } from '../../../shared/pools/rangeRows';
 import { useSubjectStore } from './subjectStore';
@@ -58,6 +59,7 @@ export const useExportStore = defineStore('export', () => {
   const lab = useLabStore();
   const view = useViewStore();
   const subject = useSubjectStore();
+  const tuning = useTuningStore();
   const table = useTableStore();
   const comparison = useComparisonStore();
   const sweeps = useSweepStore();
@@ -91,14 +93,15 @@ export const useExportStore = defineStore('export', () => {
 
   /** Returns the exports of a table of timeout ranges and of its trials, or none if no row is measured. */
   function ofRanges(
-    fileName: string,
+    title: string,
     rows: readonly RangeRow[],
     completeRows = () => Promise.resolve(rows),
   ): Export[] {
     const parts = rows.flatMap(({ measured }) => measured?.parts.map(({ of }) => of) ?? []);
     if (parts.length === 0) return [];
     const saveTable = async () => {
-      saving.saveTable(fileName, rangesTable(await completeRows()));
+      const labels = rows.filter(({ measured }) => measured !== null).map(({ label }) => label);
+      saving.saveTable(`${title} ${labels.join(' vs ')}`, rangesTable(await completeRows()));
     };
     const saveTrials = () => saveOffer((api) => api.exportPool({ parts, kind: 'trials' }));
     return [
@@ -153,7 +156,9 @@ export const useExportStore = defineStore('export', () => {
   });
 
   const ofLiveRanges = computed(() =>
-    view.screen === 'live' ? ofRanges('ranges', table.rows, table.withForecasts) : [],
+    view.screen === 'live'
+      ? ofRanges(`ranges ${plural(tuning.settings.nodes, 'node')}`, table.rows, table.withForecasts)
+      : [],
   );
   const manual = computed((): Export | null =>
     view.screen !== 'live' || subject.manual.length === 0
@@ -163,14 +168,20 @@ export const useExportStore = defineStore('export', () => {
           format: 'CSV',
           about: `${plural(subject.manual.length, 'election')} that you caused`,
           save: () => {
-            saving.saveTable('manual-elections', manualTable(subject.manual));
+            saving.saveTable(`manual elections ${subject.settingsName}`, manualTable(subject.manual));
           },
         },
   );
 
-  /** The export that the `E` shortcut saves, or null. Without a run, it is Live's table, or else its manual elections. */
+  /** Whether the Live screen's table compares anything: it has at least two measured rows. */
+  const hasComparison = computed(
+    () => view.screen === 'live' && table.rows.filter(({ measured }) => measured !== null).length > 1,
+  );
+
+  /** The export of the Export button, its shortcuts and the File menu, or null if there is nothing to save. */
   const primary = computed(
     () =>
+      (hasComparison.value ? ofLiveRanges.value[0] : undefined) ??
       ofSubject.value.find(({ isPrimary }) => isPrimary) ??
       ofSubject.value[0] ??
       (subject.result === null ? (ofLiveRanges.value[0] ?? manual.value) : null),
@@ -182,10 +193,9 @@ export const useExportStore = defineStore('export', () => {
     primary.value === null && subject.onScreen.type === 'none' ? subject.onScreen.why : null,
   );
 
-  /** Whether the Live screen's table compares anything: it has at least two measured rows. */
-  const hasComparison = computed(
-    () => view.screen === 'live' && table.rows.filter(({ measured }) => measured !== null).length > 1,
-  );
+  /** Adds the run or the settings on screen to the name of a chart's file. */
+  const chartName = (chart: string): string =>
+    view.screen === 'live' || subject.onScreen.type === 'run' ? `${chart} ${name.value}` : chart;
 
-  return { ofSubject, ofLiveRanges, hasComparison, manual, primary, name, blocked };
+  return { chartName, ofSubject, ofLiveRanges, hasComparison, manual, primary, name, blocked };
 });

@@ -4,6 +4,7 @@ import { toValue } from 'vue';
 import type { Chart, Figure } from '../../../shared/figures/plot';
 import type { ChartFormat } from '../../state/export/chartFile';
 import { useSaving } from '../../state/export/saving';
+import { useExportStore } from '../../state/subject/exportStore';
 import MenuItem from '../ui/MenuItem.vue';
 import UiMenu from '../ui/UiMenu.vue';
 
@@ -15,7 +16,8 @@ const props = defineProps<{
 }>();
 
 const { saveChart } = useSaving();
-const save = (format: ChartFormat) => saveChart(toValue(props.chart), props.fileName, format);
+const save = (format: ChartFormat) =>
+  saveChart(toValue(props.chart), useExportStore().chartName(props.fileName), format);
 </script>
 
 <template>

@@ -15,9 +15,7 @@ const actions = useActions();
 const view = useViewStore();
 /** On Live the button keeps one label, and so its size, whichever file it saves. */
 const main = computed(() =>
-  view.screen === 'live'
-    ? { ...(exports.hasComparison ? actions.exportRanges : actions.export), title: 'Export', keys: [] }
-    : actions.export,
+  view.screen === 'live' ? { ...actions.export, title: 'Export', keys: [] } : actions.export,
 );
 const ICONS = { CSV: FileSpreadsheet, JSON: FileJson, HTML: FileText };
 const groups = computed(() =>
@@ -44,7 +42,7 @@ const groups = computed(() =>
           <span class="grow"
             >{{ one.title }} <span class="faint small">{{ one.format }} · {{ one.about }}</span></span
           >
-          <kbd v-if="one.isPrimary" aria-hidden="true">E</kbd>
+          <kbd v-if="one === exports.primary" aria-hidden="true">E</kbd>
         </MenuItem>
       </DropdownMenuGroup>
     </UiMenu>
