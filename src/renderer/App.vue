@@ -5,6 +5,7 @@ import { perform } from './actions/action';
 import { useActions } from './actions/useActions';
 import { useSaving } from './state/export/saving';
 import { useLabStore } from './state/cluster/labStore';
+import PartitionDialog from './widgets/ring/PartitionDialog.vue';
 import SafetyDialog from './widgets/safety/SafetyDialog.vue';
 import CommandPalette from './shell/CommandPalette.vue';
 import ConnectionBanner from './shell/ConnectionBanner.vue';
@@ -84,6 +85,7 @@ onBeforeUnmount(() => {
     <KeysDialog />
     <ManualDialog v-if="view.manualPage !== null" :start="view.manualPage" @close="view.manualPage = null" />
     <CommandPalette />
+    <PartitionDialog />
     <TrialDialog />
     <SafetyDialog />
     <ProgramsDialog />

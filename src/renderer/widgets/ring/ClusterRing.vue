@@ -15,7 +15,6 @@ import LeaderlessTime from './LeaderlessTime.vue';
 import { cutSummary, linkLines, type LinkLine } from './linkLines';
 import NodeInspector from './NodeInspector.vue';
 import PartitionButton from './PartitionButton.vue';
-import PartitionDialog from './PartitionDialog.vue';
 import PauseButton from './PauseButton.vue';
 import RingCanvas from './RingCanvas.vue';
 import RingHint from './RingHint.vue';
@@ -182,7 +181,6 @@ function click(node: NodeId, event: MouseEvent): void {
     <RingLegend v-if="hasLegend" />
     <slot />
     <TimeBar v-if="lab.viewPaused" />
-    <PartitionDialog />
     <RingMenus
       :cluster="running"
       :subject="menu.subject.value"
