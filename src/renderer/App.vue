@@ -11,6 +11,7 @@ import CommandPalette from './shell/CommandPalette.vue';
 import ConnectionBanner from './shell/ConnectionBanner.vue';
 import DropHint from './shell/DropHint.vue';
 import EventsDrawer from './shell/EventsDrawer.vue';
+import FilePickers from './shell/FilePickers.vue';
 import KeysDialog from './shell/KeysDialog.vue';
 import NavRail from './shell/NavRail.vue';
 import { SCREENS } from './shell/screens';
@@ -90,6 +91,7 @@ onBeforeUnmount(() => {
     <SafetyDialog />
     <ProgramsDialog />
     <ReplacementDialog />
+    <FilePickers />
     <DropHint />
     <ToastList />
   </TooltipProvider>

@@ -2,6 +2,7 @@ import type { LabAction } from './action';
 import { faultActions } from './faultActions';
 import { logActions } from './logActions';
 import { measurementActions } from './measurementActions';
+import { openActions } from './openActions';
 import { scenarioActions } from './scenarioActions';
 import { timeActions } from './timeActions';
 import { viewActions } from './viewActions';
@@ -12,7 +13,8 @@ export type ActionId =
   | keyof ReturnType<typeof timeActions>
   | keyof ReturnType<typeof scenarioActions>
   | keyof ReturnType<typeof logActions>
-  | keyof ReturnType<typeof viewActions>;
+  | keyof ReturnType<typeof viewActions>
+  | keyof ReturnType<typeof openActions>;
 
 export function useActions(): Readonly<Record<ActionId, LabAction>> {
   return {
@@ -22,5 +24,6 @@ export function useActions(): Readonly<Record<ActionId, LabAction>> {
     ...logActions(),
     ...timeActions(),
     ...viewActions(),
+    ...openActions(),
   };
 }

@@ -4,6 +4,7 @@ import { computed, ref, useTemplateRef } from 'vue';
 import { sizeInWords } from '../../../shared/basics/limits';
 import { plainLine } from '../../../shared/basics/plainLine';
 import { fileUses } from '../../../shared/blocks/diagnosisBlocks';
+import { openActions } from '../../actions/openActions';
 import { plural } from '../../basics/format';
 import { useDiagnosisStore } from '../../state/diagnosis/diagnosisStore';
 import { chosenFiles } from '../../state/diagnosis/logFiles';
@@ -11,7 +12,7 @@ import PasteDialog from './PasteDialog.vue';
 import UiButton from '../../widgets/ui/UiButton.vue';
 
 const store = useDiagnosisStore();
-const filePicker = useTemplateRef<HTMLInputElement>('filePicker');
+const { openLogs } = openActions();
 const folderPicker = useTemplateRef<HTMLInputElement>('folderPicker');
 const addButton = useTemplateRef<HTMLButtonElement>('addButton');
 const isPasting = ref(false);
@@ -44,7 +45,7 @@ function remove(name: string | null): void {
 
 <template>
   <div class="button-row" role="group" aria-label="Add logs">
-    <button ref="addButton" type="button" class="button small-button" @click="filePicker?.click()">
+    <button ref="addButton" type="button" class="button small-button" @click="openLogs.run()">
       <FilePlus :size="13" aria-hidden="true" />Files
     </button>
     <button type="button" class="button small-button" @click="folderPicker?.click()">
@@ -53,7 +54,6 @@ function remove(name: string | null): void {
     <button type="button" class="button small-button" @click="isPasting = true">
       <ClipboardPaste :size="13" aria-hidden="true" />Paste
     </button>
-    <input ref="filePicker" type="file" multiple hidden aria-label="Log files" @change="picked" />
     <input ref="folderPicker" type="file" webkitdirectory hidden aria-label="Log folder" @change="picked" />
     <PasteDialog v-model:open="isPasting" @paste-text="store.paste" />
   </div>

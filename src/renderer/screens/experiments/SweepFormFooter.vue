@@ -1,18 +1,20 @@
 <script setup lang="ts">
 import { FileCode, Play } from '@lucide/vue';
 import { computed, ref } from 'vue';
+import { openActions } from '../../actions/openActions';
 import { count, plural, UNKNOWN } from '../../basics/format';
+import ActionButton from '../../widgets/ui/ActionButton.vue';
 import UiButton from '../../widgets/ui/UiButton.vue';
 import UiTip from '../../widgets/ui/UiTip.vue';
 import { inputOf } from '../../state/experiments/draft';
 import { useDraftStore } from '../../state/experiments/draftStore';
 import { estimateInWords } from './estimate';
-import LoadFile from './LoadFile.vue';
 import SweepFileDialog from './SweepFileDialog.vue';
 import { useSweepStore } from '../../state/experiments/sweepStore';
 
 const form = useDraftStore();
 const sweeps = useSweepStore();
+const { openSweep } = openActions();
 defineProps<{
   /** Reason why the sweep cannot be started, or null if it can. */
   blocked: string | null;
@@ -35,7 +37,7 @@ const time = computed(() => {
 <template>
   <footer class="wrap-row">
     <p class="size small"><strong>{{ size }}</strong> <span class="faint">{{ time }}</span></p>
-    <LoadFile />
+    <ActionButton :action="openSweep" label="Load" />
     <UiButton
       :icon="FileCode"
       tip="Shows this sweep as a file that you can save or run in a terminal."

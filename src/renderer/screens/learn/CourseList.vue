@@ -1,8 +1,7 @@
 <script setup lang="ts">
 import { FolderOpen } from '@lucide/vue';
 import { computed, nextTick, useTemplateRef, watch } from 'vue';
-import { textOfFile } from '../../../shared/basics/decodeText';
-import { messageOf } from '../../../shared/basics/errors';
+import { openActions } from '../../actions/openActions';
 import { useCourseStore } from '../../state/scenario/courseStore';
 import { useScenarioStore } from '../../state/scenario/scenarioStore';
 import { useToastStore } from '../../state/view/toastStore';
@@ -14,7 +13,7 @@ const scenarios = useScenarioStore();
 const view = useViewStore();
 const toasts = useToastStore();
 const root = useTemplateRef<HTMLElement>('root');
-const input = useTemplateRef<HTMLInputElement>('input');
+const { openScenario } = openActions();
 
 const others = computed(() => course.scenarios.filter(({ lesson, own }) => lesson === null && !own));
 const own = computed(() => course.scenarios.filter((each) => each.lesson === null && each.own));
@@ -30,17 +29,6 @@ watch(
   },
   { immediate: true },
 );
-
-async function openFile(): Promise<void> {
-  const file = input.value?.files?.[0];
-  if (file === undefined) return;
-  try {
-    await scenarios.open({ fileName: file.name, text: await textOfFile(file, 'scenario', file.name) });
-  } catch (error) {
-    scenarios.problem = messageOf(error);
-  }
-  if (input.value !== null) input.value.value = '';
-}
 
 function reset(): void {
   toasts.undoable('Progress reset', course.reset());
@@ -88,18 +76,9 @@ function reset(): void {
           >
         </p>
         <button type="button" class="button" @click="view.manualPage = 'scenarios'">How to write one</button>
-        <button type="button" class="button" :disabled="scenarios.opening" @click="input?.click()">
+        <button type="button" class="button" :disabled="scenarios.opening" @click="openScenario.run()">
           <FolderOpen :size="14" aria-hidden="true" />Open file
         </button>
-        <input
-          ref="input"
-          class="unseen"
-          type="file"
-          tabindex="-1"
-          aria-label="Scenario file"
-          accept=".yaml,.yml,.json"
-          @change="openFile"
-        />
       </div>
     </div>
   </div>

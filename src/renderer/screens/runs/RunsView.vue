@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ArrowLeft, GitCompareArrows, RefreshCw, Search, Upload } from '@lucide/vue';
-import { computed, onBeforeUnmount, onMounted, ref, useTemplateRef, watch } from 'vue';
+import { computed, onBeforeUnmount, onMounted, ref, watch } from 'vue';
+import { openActions } from '../../actions/openActions';
 import { useLabStore } from '../../state/cluster/labStore';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import UiButton from '../../widgets/ui/UiButton.vue';
@@ -19,13 +20,7 @@ const store = useRunsStore();
 const measurement = useMeasurementStore();
 const subject = useSubjectStore();
 const dropping = ref(false);
-const picker = useTemplateRef<HTMLInputElement>('picker');
-
-function picked(event: Event): void {
-  if (!(event.target instanceof HTMLInputElement)) return;
-  void store.importFiles([...(event.target.files ?? [])]);
-  event.target.value = '';
-}
+const { openTrials } = openActions();
 
 /** Clears the drop highlight when a drag leaves the screen, but not when it moves between child elements. */
 function left({ currentTarget, relatedTarget }: DragEvent): void {
@@ -107,15 +102,7 @@ onBeforeUnmount(store.close);
         >
           Compare{{ store.chosen.length === 0 ? '' : ` ${store.chosen.length}` }}
         </UiButton>
-        <UiButton
-          :icon="Upload"
-          small
-          tip="Imports a trials CSV as a run. You can also drop the file here."
-          @click="picker?.click()"
-        >
-          Import
-        </UiButton>
-        <input ref="picker" type="file" accept=".csv,text/csv" multiple hidden @change="picked" />
+        <UiButton :icon="Upload" small :tip="openTrials.about" @click="openTrials.run()"> Import </UiButton>
         <UiButton
           :icon="RefreshCw"
           small

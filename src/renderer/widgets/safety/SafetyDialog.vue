@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { FolderOpen, TriangleAlert } from '@lucide/vue';
 import { DialogContent } from 'reka-ui';
-import { computed, onBeforeUnmount, ref, useTemplateRef, watch } from 'vue';
+import { computed, onBeforeUnmount, ref, watch } from 'vue';
 import { inSeries } from '../../../shared/basics/format';
 import { MAX_NODES, nodeLetter, serverIds } from '../../../shared/basics/ids';
 import { propertyTable } from '../../../shared/blocks/safetyBlocks';
@@ -9,6 +9,7 @@ import { undecidedInWords } from '../../../shared/safety/eventWords';
 import { resultsOf } from '../../../shared/safety/safetyReport';
 import { shownResults } from '../../../shared/safety/shownResults';
 import type { TraceEvent } from '../../../shared/safety/traceView';
+import { openActions } from '../../actions/openActions';
 import { count, plural } from '../../basics/format';
 import EventDiagram from './EventDiagram.vue';
 import { nodesIn } from './eventLanes';
@@ -19,7 +20,7 @@ import DialogFrame from '../ui/DialogFrame.vue';
 import DialogHeader from '../ui/DialogHeader.vue';
 
 const safety = useSafetyStore();
-const picker = useTemplateRef<HTMLInputElement>('picker');
+const { openTrace } = openActions();
 const chosen = ref(0);
 const dropping = ref(false);
 
@@ -80,19 +81,10 @@ watch(
   },
 );
 
-function check(files: FileList | null | undefined): void {
-  const all = Array.from(files ?? []);
-  if (all.length > 0 && !safety.isReading) void safety.checkFiles(all);
-}
-
-function picked(): void {
-  check(picker.value?.files);
-  if (picker.value !== null) picker.value.value = '';
-}
-
 function dropped(event: DragEvent): void {
   dropping.value = false;
-  check(event.dataTransfer?.files);
+  const files = Array.from(event.dataTransfer?.files ?? []);
+  if (files.length > 0 && !safety.isReading) void safety.checkFiles(files);
 }
 </script>
 
@@ -114,18 +106,9 @@ function dropped(event: DragEvent): void {
         >
           The running cluster
         </button>
-        <button type="button" class="button" :disabled="safety.isReading" @click="picker?.click()">
+        <button type="button" class="button" :disabled="safety.isReading" @click="openTrace.run()">
           <FolderOpen :size="15" aria-hidden="true" />{{ safety.isReading ? 'Checking…' : 'Check a trace' }}
         </button>
-        <input
-          ref="picker"
-          type="file"
-          hidden
-          multiple
-          accept=".jsonl,.ndjson,.json,.edn,.log,.txt"
-          aria-label="Trace"
-          @change="picked"
-        />
       </DialogHeader>
       <p v-if="problem !== null" class="notice problem selectable" role="alert">{{ problem }}</p>
       <div class="parts flex-column">
