@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { app, powerSaveBlocker, type BrowserWindow } from 'electron';
+import { app, powerSaveBlocker, session, type BrowserWindow } from 'electron';
 import type { Cluster } from '../../lab/cluster/cluster';
 import { childSpawner } from '../../lab/spawn/childSpawner';
 import type { Spawner } from '../../lab/spawn/spawner';
@@ -71,6 +71,8 @@ export async function setupDesktop({ out, runsFolder, log, askForPath }: Desktop
   const origin = pageOrigin(app.isPackaged, process.env);
   const isBuiltPage = origin === APP_ORIGIN;
   await app.whenReady();
+  // From its first use, a session downloads a dictionary per language, even if no window checks spelling.
+  session.defaultSession.setSpellCheckerLanguages([]);
   const lab = await openLab({
     host: 'electron',
     spawner: await nodeSpawner(join(out, 'main/node.cjs'), log),
