@@ -8,6 +8,7 @@ import { formatJson, parseJson } from '../../lab/runs/jsonFile';
 import { writeOutput } from '../../lab/runs/outputFile';
 import { LabError } from '../../shared/basics/errors';
 import { measuredSystemSchema } from '../../shared/cluster/wantedCluster';
+import { userDataFolder } from './userDataFolder';
 
 const FORMAT = 1;
 const fileSchema = z.object({
@@ -30,12 +31,8 @@ export interface ProgramStorage {
  * shared: opening one must never execute a program that it names.
  */
 export function programsPath(platform = process.platform, env = process.env, home = homedir()): string {
-  const usual =
-    platform === 'win32'
-      ? (env['APPDATA'] ?? join(home, 'AppData', 'Roaming'))
-      : join(home, platform === 'darwin' ? 'Library/Application Support' : '.config');
   const given = env['XDG_CONFIG_HOME'] ?? '';
-  return join(given === '' ? usual : given, 'raft-lab', 'programs.json');
+  return join(given === '' ? userDataFolder(platform, env, home) : join(given, 'raft-lab'), 'programs.json');
 }
 
 export function programsFile(path = programsPath()): ProgramStorage {

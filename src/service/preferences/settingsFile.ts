@@ -38,8 +38,7 @@ export function settingsFile(folder: string): PreferenceStorage {
     const invalid = [...new Set(parsed.error.issues.map(({ path }) => String(path[0])))];
     const valid = Object.entries(file ?? {}).filter(([section]) => !invalid.includes(section));
     const kept = preferencesSchema.parse(Object.fromEntries(valid));
-    const aside = join(folder, `settings.damaged-${new Date().toISOString().replace(/[:.]/g, '-')}.json`);
-    await renameFile(path, aside);
+    const aside = await moveDamagedAside(path);
     const reset = file === null ? 'all settings' : inSeries(invalid);
     onDamage(`The settings file is damaged and was moved to ${aside}. Defaults are used for ${reset}.`);
     await write(kept);
@@ -56,4 +55,11 @@ export function settingsFile(folder: string): PreferenceStorage {
         return sections;
       }),
   };
+}
+
+/** Renames a damaged JSON file, so that the next write does not destroy what it holds. Returns the new path. */
+export async function moveDamagedAside(path: string): Promise<string> {
+  const aside = path.replace(/\.json$/, `.damaged-${new Date().toISOString().replace(/[:.]/g, '-')}.json`);
+  await renameFile(path, aside);
+  return aside;
 }

@@ -1,9 +1,10 @@
-import { listRuns } from '../../../lab/runs/library';
+import { hasRuns, listRuns } from '../../../lab/runs/library';
 import { searchRuns } from '../../../shared/results/runs/search';
 import { cleanUpAfterKilledLabs } from '../../../service/folders';
 import { command, several } from '../../../terminal/commandLine/command';
 import { runForJson } from '../../../shared/results/runs/title';
 import { json, runs as runsFlag, runsFolderOf } from '../../../terminal/flags/output';
+import { pointToDesktopResults } from '../printed/desktopResults';
 import { runLine } from '../printed/library';
 import { note, print } from '../../../terminal/io/output';
 
@@ -16,9 +17,10 @@ export const runs = command({
     await cleanUpAfterKilledLabs(folder);
     const found = searchRuns(await listRuns(folder), words.join(' '));
     if (flags.json) print(JSON.stringify(found.map(runForJson), null, 2));
-    else if (found.length === 0)
+    else if (found.length === 0) {
       note(`No runs in ${folder}${words.length === 0 ? '' : ' match these words'}.`);
-    else print(found.map(runLine).join('\n'));
+      await pointToDesktopResults('runs', folder, hasRuns);
+    } else print(found.map(runLine).join('\n'));
     return 0;
   },
 });

@@ -4,6 +4,7 @@ import { searchSweeps } from '../../../shared/sweep/sweepList';
 import { cleanUpAfterKilledLabs } from '../../../service/folders';
 import { command, several } from '../../../terminal/commandLine/command';
 import { json, runs, runsFolderOf } from '../../../terminal/flags/output';
+import { pointToDesktopResults } from '../printed/desktopResults';
 import { sweepLine } from '../printed/library';
 import { note, print } from '../../../terminal/io/output';
 
@@ -16,9 +17,14 @@ export const sweeps = command({
     const folder = sweepsFolderFor(runsFolderOf(flags));
     const found = searchSweeps(await listSweeps(folder), words.join(' '));
     if (flags.json) print(JSON.stringify(found, null, 2));
-    else if (found.length === 0)
+    else if (found.length === 0) {
       note(`No sweeps in ${folder}${words.length === 0 ? '' : ' match these words'}.`);
-    else print(found.map(sweepLine).join('\n'));
+      await pointToDesktopResults('sweeps', runsFolderOf(flags), hasSweeps);
+    } else print(found.map(sweepLine).join('\n'));
     return 0;
   },
 });
+
+async function hasSweeps(runsFolder: string): Promise<boolean> {
+  return (await listSweeps(sweepsFolderFor(runsFolder))).length > 0;
+}
