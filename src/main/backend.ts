@@ -80,6 +80,8 @@ export interface LabOptions {
   readonly host: Hello['host'];
   readonly spawner: Spawner;
   readonly runsFolder: string;
+  /** The runs folder whose settings and own scenarios are used. Defaults to `runsFolder`. */
+  readonly settingsFolder?: string;
   /** Prevents system sleep. Defaults to running the operating system's command for that. */
   readonly blockSleep?: BlockSleep;
   /** Storage for the paths of other systems' programs. Defaults to the user's own file. */
@@ -90,6 +92,7 @@ export function labBackend({
   host,
   spawner: forking,
   runsFolder,
+  settingsFolder = runsFolder,
   blockSleep = systemSleepBlocker(),
   programs = programsFile(),
 }: LabOptions): LabBackend<Cluster> {
@@ -126,7 +129,7 @@ export function labBackend({
     files,
     blockSleep,
     programs,
-    preferences: settingsFile(runsFolder),
+    preferences: settingsFile(settingsFolder),
     hello: {
       version: VERSION,
       host,

@@ -6,6 +6,7 @@ import type { ListedCommand } from '../terminal/commandLine/command';
 export interface ToolContext extends ServiceParts<Cluster> {
   readonly spawner: Spawner;
   readonly runsFolder: string;
+  readonly settingsFolder?: string;
   readonly scenariosFolder: string;
 }
 

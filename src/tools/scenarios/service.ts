@@ -4,8 +4,18 @@ import { scenariosFolderFor } from './library';
 import { OpenScenario } from './openScenario';
 import { scenarioBackend } from './scenarioCluster';
 
-export function startService({ spawner, scenariosFolder, runsFolder, live, jobs }: ToolContext): ToolService {
-  const backend = scenarioBackend(spawner, { shipped: scenariosFolder, own: scenariosFolderFor(runsFolder) });
+export function startService({
+  spawner,
+  scenariosFolder,
+  runsFolder,
+  settingsFolder = runsFolder,
+  live,
+  jobs,
+}: ToolContext): ToolService {
+  const backend = scenarioBackend(spawner, {
+    shipped: scenariosFolder,
+    own: scenariosFolderFor(settingsFolder),
+  });
   const scenario = new OpenScenario(backend, live, jobs);
   return { calls: scenario.calls, scenario };
 }
