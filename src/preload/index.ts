@@ -50,6 +50,9 @@ const bridge: Bridge = {
       ipcRenderer.off(ipcChannel.saved, onSaved);
     };
   },
+  showSaved(path) {
+    ipcRenderer.send(ipcChannel.showSaved, path);
+  },
   pathOf: (file) => webUtils.getPathForFile(file),
 };
 contextBridge.exposeInMainWorld('raftLab', bridge);

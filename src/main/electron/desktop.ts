@@ -8,17 +8,19 @@ import { openLab } from '../openLab';
 import { writableFolder } from '../../service/folders';
 import type { BlockSleep } from '../../service/jobs/sleepBlocker';
 import type { LabService } from '../../service/labService';
+import { DesktopFile } from '../../service/preferences/desktopFile';
 import { listStaticFiles } from '../../service/windows/staticFiles';
 import type { AppLog } from './appLog';
 import { setupAppScheme, setupDevServer } from './appScheme';
 import { BrowserFallback } from './browserFallback';
 import { newCodeCacheFolder } from './codeCache';
 import { setupConnections } from './connections';
-import { setupDownloads, type AskForPath } from './downloads';
+import { setupDownloads } from './downloads';
 import { setupLockdown } from './lockdown';
 import { setupMenu } from './menu';
 import { setupOpenedFiles } from './openedFiles';
 import { pageOrigin } from './pageOrigin';
+import { saveDialog, type AskForPath } from './saveDialog';
 import { withinLimit } from './timeLimit';
 import { unpacked } from './unpacked';
 import { utilitySpawner } from './utilitySpawner';
@@ -83,7 +85,11 @@ export async function setupDesktop({ out, runsFolder, log, askForPath }: Desktop
   if (isBuiltPage) setupAppScheme(await listStaticFiles(join(out, 'renderer')), lab.files);
   else setupDevServer(origin, lab.files);
   setupLockdown(origin);
-  setupDownloads(setupOpenedFiles(origin), askForPath);
+  const remembered = new DesktopFile(app.getPath('userData'), (problem) => {
+    lab.alert(problem);
+  });
+  await remembered.load();
+  setupDownloads(origin, setupOpenedFiles(origin), askForPath ?? saveDialog(remembered));
   setupMenu();
   const connected = setupConnections(lab, origin);
   return {

@@ -1,7 +1,7 @@
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, extname, join } from 'node:path';
-import { BrowserWindow, dialog, session, type WebContents } from 'electron';
+import { join } from 'node:path';
+import { ipcMain, session, shell, type WebContents } from 'electron';
 import { readPieces } from '../../lab/basics/inputFile';
 import { removeDataFolder } from '../../lab/cluster/dataFolder';
 import { writeOutput } from '../../lab/runs/outputFile';
@@ -9,23 +9,24 @@ import { messageOf } from '../../shared/basics/errors';
 import { ipcChannel } from '../../shared/contract/bridge';
 import type { SavedFile } from '../../shared/results/export';
 import { checkOutput } from '../../service/protectedFiles';
+import { isOurWindow } from './connections';
 import type { InputsAt } from './openedFiles';
-
-/** Resolves to null if the user cancels, or has closed the window. */
-export type AskForPath = (defaultPath: string, contents: WebContents) => Promise<string | null>;
+import type { AskForPath } from './saveDialog';
 
 /**
  * Saves the window's downloads by the same rules as the command line's outputs, and tells the window each outcome.
  * Electron's own save dialog would let Chromium replace any file, so a download goes to a temporary folder first.
  */
-export function setupDownloads(inputsAt: InputsAt, askForPath: AskForPath = showSaveDialog): void {
+export function setupDownloads(origin: string, inputsAt: InputsAt, askForPath: AskForPath): void {
   const savedPaths = new Set<string>();
-  let lastFolder = '';
+  ipcMain.on(ipcChannel.showSaved, (event, path: unknown) => {
+    if (isOurWindow(event, origin) && typeof path === 'string' && savedPaths.has(path))
+      shell.showItemInFolder(path);
+  });
 
   async function save(download: string, fileName: string, contents: WebContents): Promise<SavedFile> {
-    const path = await askForPath(join(lastFolder, fileName), contents);
+    const path = await askForPath(fileName, contents);
     if (path === null) return { fileName, state: 'cancelled' };
-    lastFolder = dirname(path);
     await checkOutput(path, savedPaths.has(path) ? [] : await inputsAt(path));
     await writeOutput(path, readPieces(download));
     savedPaths.add(path);
@@ -57,19 +58,4 @@ export function setupDownloads(inputsAt: InputsAt, askForPath: AskForPath = show
       fail(error);
     }
   });
-}
-
-async function showSaveDialog(defaultPath: string, contents: WebContents): Promise<string | null> {
-  const window = contents.isDestroyed() ? null : BrowserWindow.fromWebContents(contents);
-  if (window === null) return null;
-  const extension = extname(defaultPath).slice(1);
-  const { canceled, filePath } = await dialog.showSaveDialog(window, {
-    defaultPath,
-    filters: [
-      { name: extension.toUpperCase(), extensions: [extension] },
-      { name: 'All files', extensions: ['*'] },
-    ],
-    properties: ['createDirectory', 'showOverwriteConfirmation'],
-  });
-  return canceled ? null : filePath;
 }

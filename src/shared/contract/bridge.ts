@@ -26,6 +26,7 @@ export const ipcChannel = {
   menuAction: 'raft-lab:menu-action',
   opened: 'raft-lab:opened',
   saved: 'raft-lab:saved',
+  showSaved: 'raft-lab:show-saved',
 } as const;
 
 /** Actions that the application menu sends to the window, which also binds most of them to keyboard shortcuts. */
@@ -55,6 +56,8 @@ export interface Bridge {
   onMenuAction(listener: (action: MenuAction) => void): () => void;
   /** Calls the listener with a `SavedFile` after each download. Returns a function that unsubscribes. */
   onSaved(listener: (file: unknown) => void): () => void;
+  /** Shows a file that the window has saved in the system's file manager. */
+  showSaved(path: string): void;
   pathOf(file: File): string;
 }
 

@@ -39,10 +39,12 @@ export function useSaving() {
     const file = parsed.data;
     switch (file.state) {
       case 'completed':
-        toasts.done(`${file.fileName} saved as ${file.path}`);
+        toasts.done(`Saved as ${file.path}`, {
+          label: 'Show in folder',
+          run: () => window.raftLab?.showSaved(file.path),
+        });
         break;
       case 'cancelled':
-        toasts.problem(`${file.fileName} was not saved: you cancelled it.`);
         break;
       case 'failed':
         toasts.problem(`${file.fileName} was not saved. ${file.problem}`);

@@ -44,8 +44,8 @@ export const useToastStore = defineStore('toasts', () => {
     toasts,
     dismiss,
     isShown: (id: number): boolean => toasts.value.some((toast) => toast.id === id),
-    done: (text: string) => {
-      show('done', text);
+    done: (text: string, next: ToastAction | null = null) => {
+      show('done', text, next);
     },
     /** Shows a toast with an Undo button, and returns the toast's ID. */
     undoable: (text: string, undo: () => void): number => show('done', text, { label: 'Undo', run: undo }),
