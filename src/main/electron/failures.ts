@@ -1,24 +1,42 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { inspect } from 'node:util';
-import { app, dialog } from 'electron';
+import { app, type WebContents } from 'electron';
 import { messageOf } from '../../shared/basics/errors';
 import type { AppLog } from './appLog';
 import type { BrowserFallback } from './browserFallback';
+import { ask } from './dialogs';
 import type { Launcher } from './launcher';
 
-type Browser = Pick<BrowserFallback, 'open'>;
+type Browser = Pick<BrowserFallback, 'isInUse' | 'open'>;
 
 const BROWSER_BUTTON = 'Open in Browser';
 const BUTTON_HINT = 'In your browser, Raft Lab keeps running until one minute after you close its last tab.';
 const COMMAND_HINT =
   'To use Raft Lab in your browser instead, run "raft-lab serve --open" from its npm package, or "npm start -- --browser" in a clone.';
 
+/** The window is reloaded without a question, unless it has crashed this often within this time. */
+const REPEATED_CRASHES = { count: 3, withinMs: 5 * 60_000 } as const;
+
+class PageCrash extends Error {
+  readonly #contents: WebContents;
+
+  constructor(contents: WebContents, reason: string, exitCode: number) {
+    super(`The window's process exited (${reason}, exit code ${exitCode}).`);
+    this.#contents = contents;
+  }
+
+  reload(): void {
+    if (!this.#contents.isDestroyed()) this.#contents.reload();
+  }
+}
+
 /** Calls `listener` for every error that nothing else handles, in place of Electron's own dialog. */
 export function onUnhandledFailure(listener: (error: unknown) => void): void {
   process.on('uncaughtException', listener);
   process.on('unhandledRejection', listener);
-  app.on('render-process-gone', (_event, _contents, { reason, exitCode }) => {
+  app.on('render-process-gone', (_event, contents, { reason, exitCode }) => {
     if (reason === 'clean-exit') return;
-    listener(new Error(`The window's process exited (${reason}, exit code ${exitCode}).`));
+    listener(new PageCrash(contents, reason, exitCode));
   });
   app.on('web-contents-created', (_event, contents) => {
     contents.on('preload-error', (_failure, path, cause) => {
@@ -32,6 +50,8 @@ export class FailureReporter {
   /** Suppresses error dialogs on quit: a logout kills the renderer and the nodes, and a dialog would block it. */
   #isQuitting = false;
   #browser: Browser | null = null;
+  #alert: ((message: string) => void) | null = null;
+  #crashesMs: readonly number[] = [];
   readonly #shownTitles = new Set<string>();
 
   constructor(
@@ -44,8 +64,9 @@ export class FailureReporter {
     });
   }
 
-  /** Adds a button for the browser to later dialogs. */
-  offer(browser: Browser): void {
+  /** Adds a button for the browser to later dialogs. @param alert shows a message in the window */
+  offer(browser: Browser, alert: (message: string) => void): void {
+    this.#alert = alert;
     this.#browser = browser;
   }
 
@@ -66,7 +87,8 @@ export class FailureReporter {
         else app.exit(1);
         return;
       case 'running':
-        await this.#report('Raft Lab has encountered an error', error, this.#browser);
+        if (error instanceof PageCrash) await this.#recover(error);
+        else await this.#report('Raft Lab has encountered an error', error, this.#browser);
         return;
       case 'exiting':
         this.log.write(inspect(error));
@@ -87,6 +109,31 @@ export class FailureReporter {
     if (!this.#leaveToLauncher(error)) await this.#report('Raft Lab cannot start its nodes', error, null);
   }
 
+  async #recover(crash: PageCrash): Promise<void> {
+    this.log.write(crash.message);
+    // A reload from inside `render-process-gone` can crash the main process.
+    await nextTurn();
+    if (this.#isQuitting) return;
+    const nowMs = performance.now();
+    this.#crashesMs = [...this.#crashesMs.filter((atMs) => nowMs - atMs < REPEATED_CRASHES.withinMs), nowMs];
+    if (this.#crashesMs.length >= REPEATED_CRASHES.count && !(await this.#wantsReload(crash))) return;
+    this.#alert?.('The window crashed and was reloaded. The cluster and any measurement kept running.');
+    crash.reload();
+  }
+
+  async #wantsReload(crash: PageCrash): Promise<boolean> {
+    const chosen = await ask({
+      type: 'error',
+      message: 'The window of Raft Lab keeps crashing',
+      detail: this.#detail(crash, `${BUTTON_HINT} If you quit, finished trials are kept.`),
+      buttons: ['Quit', BROWSER_BUTTON, 'Reload'],
+      safe: 'Reload',
+    });
+    if (chosen === 'Quit') app.quit();
+    const hasMoved = chosen === BROWSER_BUTTON && (await this.#openBrowser());
+    return !hasMoved && !this.#isQuitting;
+  }
+
   /** Exits if a launcher is waiting, which then opens the browser. A dialog would delay that, and may be invisible. */
   #leaveToLauncher(error: unknown): boolean {
     if (!this.launcher.isWaiting) return false;
@@ -99,7 +146,7 @@ export class FailureReporter {
   }
 
   /**
-   * Logs an error and shows it in a dialog, once per title: the dialog blocks the main process, and errors may repeat.
+   * Logs an error and shows it in a dialog, once per title, because errors may repeat.
    * Returns whether the lab has moved to the browser.
    */
   async #report(title: string, error: unknown, browser: Browser | null): Promise<boolean> {
@@ -108,19 +155,27 @@ export class FailureReporter {
     this.#shownTitles.add(title);
     // There is no message box before the app is ready.
     await app.whenReady();
-    const { path } = this.log;
-    const details = path === null ? 'No log file could be written.' : `Details are in ${path}`;
-    const buttons = browser === null ? ['Close'] : [BROWSER_BUTTON, 'Close'];
-    const chosen = dialog.showMessageBoxSync({
+    // On macOS, a dialog without a window blocks the main process, and so the lab that the browser shows.
+    if (process.platform === 'darwin' && this.#browser?.isInUse === true) return false;
+    const chosen = await ask({
       type: 'error',
       message: title,
-      detail: [messageOf(error), browser === null ? COMMAND_HINT : BUTTON_HINT, details].join('\n\n'),
-      buttons,
-      cancelId: buttons.length - 1,
-      noLink: true,
+      detail: this.#detail(error, browser === null ? COMMAND_HINT : BUTTON_HINT),
+      buttons: browser === null ? ['Close'] : [BROWSER_BUTTON, 'Close'],
+      safe: 'Close',
     });
-    if (browser === null || buttons[chosen] !== BROWSER_BUTTON) return false;
-    return browser.open().then(
+    return chosen === BROWSER_BUTTON && this.#openBrowser();
+  }
+
+  #detail(error: unknown, hint: string): string {
+    const { path } = this.log;
+    const details = path === null ? 'No log file could be written.' : `Details are in ${path}`;
+    return [messageOf(error), hint, details].join('\n\n');
+  }
+
+  async #openBrowser(): Promise<boolean> {
+    if (this.#browser === null) return false;
+    return this.#browser.open().then(
       () => true,
       (cause: unknown) => this.#report('Raft Lab cannot open your browser', cause, null),
     );

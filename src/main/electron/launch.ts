@@ -32,7 +32,9 @@ export async function launch(out: string): Promise<void> {
     const runsFolder = process.env['RAFT_LAB_RUNS'] ?? join(userData, 'runs');
     const { lab, browser, showWindow, nodesStarted } = await setupDesktop({ out, runsFolder, log });
     setupLifecycle(() => lab.close(), browser);
-    failures.offer(browser);
+    failures.offer(browser, (message) => {
+      lab.alert(message);
+    });
     const window = await showWindow();
     // Electron begins to quit only later, when the start would already have been reported as ready.
     if (window.isDestroyed()) launcher.tell('closed');
