@@ -27,9 +27,19 @@ window.addEventListener(
   true,
 );
 
+let saveEdits = (): Promise<void> => Promise.resolve();
+ipcRenderer.on(ipcChannel.saveEdits, () => {
+  void saveEdits().finally(() => {
+    ipcRenderer.send(ipcChannel.editsSaved);
+  });
+});
+
 const bridge: Bridge = {
   connect() {
     ipcRenderer.send(ipcChannel.connect);
+  },
+  beforeLeaving(save) {
+    saveEdits = save;
   },
   onMenuAction(listener) {
     const onAction = (_event: IpcRendererEvent, name: unknown) => {

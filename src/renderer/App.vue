@@ -3,7 +3,6 @@ import { TooltipProvider } from 'reka-ui';
 import { defineAsyncComponent, onBeforeUnmount, onMounted } from 'vue';
 import { perform } from './actions/action';
 import { useActions } from './actions/useActions';
-import { useSaving } from './state/export/saving';
 import { useLabStore } from './state/cluster/labStore';
 import PartitionDialog from './widgets/ring/PartitionDialog.vue';
 import SafetyDialog from './widgets/safety/SafetyDialog.vue';
@@ -21,6 +20,7 @@ import StatusBar from './shell/StatusBar.vue';
 import ToastList from './shell/ToastList.vue';
 import TopBar from './shell/TopBar.vue';
 import { useHistory } from './shell/useHistory';
+import { useHost } from './shell/useHost';
 import { useViewStore } from './state/view/viewStore';
 import TrialDialog from './widgets/timeline/TrialDialog.vue';
 import { meaningOf, pressOf } from './actions/shortcuts';
@@ -31,6 +31,7 @@ const lab = useLabStore();
 const view = useViewStore();
 const actions = useActions();
 useHistory();
+useHost();
 const list = Object.values(actions);
 
 function onKey(event: KeyboardEvent): void {
@@ -52,7 +53,6 @@ function onKey(event: KeyboardEvent): void {
   }
 }
 
-const saving = useSaving();
 let endings: readonly ((() => void) | undefined)[] = [];
 onMounted(() => {
   window.addEventListener('keydown', onKey);
@@ -63,7 +63,6 @@ onMounted(() => {
     window.raftLab?.onMenuAction((id) => {
       perform(actions[id]);
     }),
-    window.raftLab?.onSaved(saving.heard),
   ];
 });
 onBeforeUnmount(() => {

@@ -31,7 +31,7 @@ export async function launch(out: string): Promise<void> {
     const { setupDesktop } = await import('./desktop');
     const runsFolder = process.env['RAFT_LAB_RUNS'] ?? join(userData, 'runs');
     const { lab, browser, showWindow, nodesStarted } = await setupDesktop({ out, runsFolder, log });
-    setupLifecycle(() => lab.close(), browser);
+    setupLifecycle(lab, browser);
     failures.offer(browser, (message) => {
       lab.alert(message);
     });

@@ -25,6 +25,8 @@ export const ipcChannel = {
   port: PORT_MESSAGE,
   menuAction: 'raft-lab:menu-action',
   opened: 'raft-lab:opened',
+  saveEdits: 'raft-lab:save-edits',
+  editsSaved: 'raft-lab:edits-saved',
   saved: 'raft-lab:saved',
   showSaved: 'raft-lab:show-saved',
 } as const;
@@ -52,6 +54,8 @@ export type MenuAction = (typeof menuActions)[number];
 /** The complete API that Electron's preload script exposes on `window`. */
 export interface Bridge {
   connect(): void;
+  /** Sets the function that the app awaits before it closes or reloads the page. */
+  beforeLeaving(saveEdits: () => Promise<void>): void;
   /** Subscribes to application menu actions. Returns a function that unsubscribes. */
   onMenuAction(listener: (action: MenuAction) => void): () => void;
   /** Calls the listener with a `SavedFile` after each download. Returns a function that unsubscribes. */

@@ -8,6 +8,7 @@ import {
 } from '../../../shared/contract/bridge';
 import { labThrough, type LabApi } from '../../../shared/contract/calls';
 import type { LabFrame, WindowApi } from '../../../shared/contract/contract';
+import { trackEdit } from './pendingEdits';
 
 export type ConnectionState =
   | { readonly kind: 'connecting' }
@@ -88,7 +89,9 @@ export function connectOver(
   start();
 
   return labThrough((name, given) =>
-    lab === null ? Promise.reject(new Error('The lab is not connected.')) : lab[name](...given),
+    lab === null
+      ? Promise.reject(new Error('The lab is not connected.'))
+      : trackEdit(name, lab[name](...given)),
   );
 }
 

@@ -1,0 +1,22 @@
+import { onScopeDispose } from 'vue';
+import { editsStored } from '../state/cluster/pendingEdits';
+import { useSaving } from '../state/export/saving';
+import { applyTypedText } from '../state/view/typedText';
+
+/** Connects the page to the desktop app or the browser around it. Either host saves typed text before it closes. */
+export function useHost(): void {
+  const bridge = window.raftLab;
+  if (bridge === undefined) {
+    const onUnload = (): void => void applyTypedText();
+    window.addEventListener('beforeunload', onUnload);
+    onScopeDispose(() => {
+      window.removeEventListener('beforeunload', onUnload);
+    });
+    return;
+  }
+  bridge.beforeLeaving(() => {
+    applyTypedText();
+    return editsStored();
+  });
+  onScopeDispose(bridge.onSaved(useSaving().heard));
+}
