@@ -41,6 +41,11 @@ const bridge: Bridge = {
   beforeLeaving(save) {
     saveEdits = save;
   },
+  reportState(state) {
+    ipcRenderer.send(ipcChannel.pageState, state);
+  },
+  otherRunsFolders: () => ipcRenderer.invoke(ipcChannel.otherRunsFolders),
+  switchRunsFolder: (path) => ipcRenderer.invoke(ipcChannel.switchRunsFolder, path),
   onMenuAction(listener) {
     const onAction = (_event: IpcRendererEvent, name: unknown) => {
       const action = menuActions.find((known) => known === name);

@@ -53,20 +53,11 @@ function onKey(event: KeyboardEvent): void {
   }
 }
 
-let endings: readonly ((() => void) | undefined)[] = [];
 onMounted(() => {
   window.addEventListener('keydown', onKey);
-  endings = [
-    () => {
-      window.removeEventListener('keydown', onKey);
-    },
-    window.raftLab?.onMenuAction((id) => {
-      perform(actions[id]);
-    }),
-  ];
 });
 onBeforeUnmount(() => {
-  for (const end of endings) end?.();
+  window.removeEventListener('keydown', onKey);
 });
 </script>
 

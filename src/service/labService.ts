@@ -311,7 +311,7 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
     const kind = this.jobs.running;
     if (kind === null) return null;
     const run = this.measurement.progress;
-    const { sweep } = this.sweeps;
+    const sweep = this.sweeps.sweep?.progress;
     if (kind === 'measurement' && run?.state === 'running') {
       const expectedMs = run.remainingMs === null ? undefined : run.elapsedMs + run.remainingMs;
       return { kind, share: progressOf(run).share, expectedMs };

@@ -3,7 +3,8 @@ import { net, protocol } from 'electron';
 import type { OutgoingFile } from '../../lab/runs/outgoingFile';
 import { APP_ORIGIN, APP_SCHEME } from '../../shared/contract/bridge';
 import { OFFER_PATH } from '../../shared/results/export';
-import { headersOf, type FileOffers } from '../../service/windows/fileOffers';
+import { headersOf } from '../../service/windows/fileOffers';
+import type { HostedLab } from '../../service/windows/rpc';
 import type { StaticFile } from '../../service/windows/staticFiles';
 import { SECURITY_HEADERS } from '../../service/windows/webPolicy';
 
@@ -15,7 +16,7 @@ export function registerAppScheme(): void {
 }
 
 /** Serves the built renderer files and offered downloads at app://lab/…, and answers other requests with 404. */
-export function setupAppScheme(files: ReadonlyMap<string, StaticFile>, offers: FileOffers): void {
+export function setupAppScheme(files: ReadonlyMap<string, StaticFile>, offers: HostedLab['files']): void {
   protocol.handle(APP_SCHEME, async ({ url, method }) => {
     const path = method === 'GET' ? pathOf(url, APP_ORIGIN) : null;
     if (path === null) return notFound();
@@ -28,7 +29,7 @@ export function setupAppScheme(files: ReadonlyMap<string, StaticFile>, offers: F
 }
 
 /** Intercepts http requests in development: serves offered downloads and passes the rest of `origin` to its server. */
-export function setupDevServer(origin: string, offers: FileOffers): void {
+export function setupDevServer(origin: string, offers: HostedLab['files']): void {
   protocol.handle('http', async (request) => {
     const path = request.method === 'GET' ? pathOf(request.url, origin) : null;
     if (path === null) return notFound();
@@ -37,7 +38,7 @@ export function setupDevServer(origin: string, offers: FileOffers): void {
   });
 }
 
-function offerAt(path: string, offers: FileOffers): Response {
+function offerAt(path: string, offers: HostedLab['files']): Response {
   const offered = offers.take(path);
   if (offered === undefined) return notFound();
   return new Response(bodyOf(offered), { headers: { ...SECURITY_HEADERS, ...headersOf(offered) } });

@@ -23,7 +23,7 @@ export function setupConnections(lab: HostedLab, origin: string): Promise<void> 
   return connected;
 }
 
-export function isOurWindow({ senderFrame }: IpcMainEvent, origin: string): boolean {
+export function isOurWindow({ senderFrame }: Pick<IpcMainEvent, 'senderFrame'>, origin: string): boolean {
   return senderFrame !== null && senderFrame.parent === null && senderFrame.origin === origin;
 }
 

@@ -1,8 +1,10 @@
 import { join } from 'node:path';
 import { app } from 'electron';
+import { ownRunsFolder } from '../../service/preferences/userDataFolder';
 import { VERSION } from '../../service/version';
 import { AppLog } from './appLog';
 import { FailureReporter, onUnhandledFailure } from './failures';
+import { presetGtkTheme } from './gtkTheme';
 import { Launcher } from './launcher';
 import { setupLifecycle } from './lifecycle';
 import { isOnlyInstance } from './singleInstance';
@@ -27,15 +29,14 @@ export async function launch(out: string): Promise<void> {
     }
     log.info(`Raft Lab ${VERSION} is starting on ${process.platform}-${process.arch}`);
     launcher.tell('started');
+    const runsFolder = process.env['RAFT_LAB_RUNS'];
+    const unsetGtkTheme = presetGtkTheme(runsFolder ?? ownRunsFolder(userData));
     // Imported inside the try block so that a damaged installation is reported like any other failure.
     const { setupDesktop } = await import('./desktop');
-    const runsFolder = process.env['RAFT_LAB_RUNS'] ?? join(userData, 'runs');
-    const { lab, browser, showWindow, nodesStarted } = await setupDesktop({ out, runsFolder, log });
-    setupLifecycle(lab, browser);
-    failures.offer(browser, (message) => {
-      lab.alert(message);
-    });
-    const window = await showWindow();
+    const { lab, browser, showWindow, nodesStarted, close } = await setupDesktop({ out, runsFolder, log });
+    setupLifecycle({ job: () => lab.job, close }, browser);
+    failures.offer(browser, lab.alert);
+    const window = await showWindow().finally(unsetGtkTheme);
     // Electron begins to quit only later, when the start would already have been reported as ready.
     if (window.isDestroyed()) launcher.tell('closed');
     failures.launched();

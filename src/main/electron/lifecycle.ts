@@ -5,7 +5,7 @@ import { saveEdits } from './pageEdits';
 import { mayStop } from './runningJob';
 
 interface ClosingLab {
-  readonly job: JobStatus | null;
+  job(): JobStatus | null;
   close(): Promise<void>;
 }
 
@@ -46,15 +46,15 @@ export function setupLifecycle(lab: ClosingLab, browser: Pick<BrowserFallback, '
 }
 
 /** Only closing the window asks. A signal or a logout calls `app.quit`, which destroys the window without `close`. */
-function quitOnClose(window: BrowserWindow, lab: ClosingLab): void {
+function quitOnClose(window: Electron.BrowserWindow, lab: ClosingLab): void {
   let isAsking = false;
   window.on('close', (event) => {
     event.preventDefault();
     if (isAsking) return;
     isAsking = true;
     // The taskbar can close a minimised window, whose dialog would be hidden.
-    if (lab.job !== null && window.isMinimized()) window.restore();
-    void mayStop(lab.job, 'quit').then((isAllowed) => {
+    if (lab.job() !== null && window.isMinimized()) window.restore();
+    void mayStop(lab.job(), 'quit').then((isAllowed) => {
       isAsking = false;
       if (isAllowed) app.quit();
     });

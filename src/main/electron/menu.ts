@@ -1,88 +1,147 @@
-import { app, BrowserWindow, Menu, type MenuItemConstructorOptions, type NavigationHistory } from 'electron';
-import { ipcChannel, type MenuAction } from '../../shared/contract/bridge';
+import { app, Menu, nativeTheme, shell, type BrowserWindow } from 'electron';
+import type { DesktopFile } from '../../service/preferences/desktopFile';
+import { same } from '../../shared/basics/same';
+import { ipcChannel, menuActions, type MenuAction, type OfferedFolder } from '../../shared/contract/bridge';
+import { pageStateSchema, type PageState } from '../../shared/contract/pageState';
+import { showAbout } from './about';
+import type { AppLog } from './appLog';
+import { isOurWindow } from './connections';
+import { menuTemplate, type MenuContent } from './menuTemplate';
+import { saveEdits } from './pageEdits';
+import type { RunsFolders } from './runsFolders';
+import { zoom } from './windowPlace';
 
-/** Installs the application menu. Its lab actions are sent to the window, which performs them. */
-export function setupMenu(): void {
-  const isMac = process.platform === 'darwin';
-  const template: MenuItemConstructorOptions[] = [
-    ...(isMac ? [{ label: app.name, role: 'appMenu' } as const] : []),
-    {
-      label: 'File',
-      submenu: [
-        action('Export…', 'export', 'CmdOrCtrl+E'),
-        action('Choose programs…', 'showPrograms'),
-        { type: 'separator' },
-        { role: isMac ? 'close' : 'quit' },
-      ],
-    },
-    { role: 'editMenu' },
-    {
-      label: 'Cluster',
-      submenu: [
-        action('Crash the leader', 'crashLeader', 'K'),
-        action('Restart all crashed', 'restartAll', 'R'),
-        action('Add a node', 'addNode', 'N'),
-        action('Partition the leader from the rest', 'partitionLeader', 'P'),
-        action('Partition into groups…', 'partition', 'G'),
-        action('Heal all', 'heal', 'H'),
-        { type: 'separator' },
-        action('Align timers (force a split vote)', 'alignTimers', 'A'),
-        action('Spread timers', 'spreadTimers', 'S'),
-        { type: 'separator' },
-        action('Measure', 'measure', 'M'),
-      ],
-    },
-    {
-      label: 'View',
-      submenu: [
-        action('Pause view', 'pauseView', 'Space'),
-        action('Find an action', 'commandPalette', 'CmdOrCtrl+K'),
-        { type: 'separator' },
-        {
-          label: 'Back',
-          accelerator: isMac ? 'Cmd+[' : 'Alt+Left',
-          click: () => historyInFront()?.goBack(),
-        },
-        {
-          label: 'Forward',
-          accelerator: isMac ? 'Cmd+]' : 'Alt+Right',
-          click: () => historyInFront()?.goForward(),
-        },
-        { type: 'separator' },
-        { role: 'resetZoom' },
-        { role: 'zoomIn' },
-        { role: 'zoomOut' },
-        { role: 'togglefullscreen' },
-      ],
-    },
-    { role: 'windowMenu' },
-    {
-      role: 'help',
-      submenu: [action('Manual', 'showManual', 'F1'), action('Keyboard shortcuts', 'showKeys', '?')],
-    },
-  ];
-  Menu.setApplicationMenu(Menu.buildFromTemplate(template));
+const FIELD_ITEMS = ['undo', 'redo', 'cut', 'paste', 'delete', 'selectAll'];
+const OWNERS: Readonly<Record<OfferedFolder['owner'], string>> = {
+  app: 'The &app’s',
+  'command line': 'The &command line’s',
+};
+
+export interface MenuOptions {
+  readonly origin: string;
+  readonly folders: RunsFolders;
+  readonly remembered: DesktopFile;
+  readonly log: Pick<AppLog, 'path'>;
+  /** Shows a problem in the window. */
+  readonly alert: (message: string) => void;
 }
 
-/**
- * Creates a menu item that sends an action to the window. The accelerator is displayed but not registered, because the
- * window handles these keys itself, except in text fields. macOS displays only registered accelerators, so it gets
- * none.
- */
-function action(label: string, name: MenuAction, accelerator?: string): MenuItemConstructorOptions {
-  return {
-    id: name,
-    label,
-    ...(process.platform === 'darwin' ? {} : { accelerator, registerAccelerator: false }),
-    click: () => {
-      windowInFront()?.webContents.send(ipcChannel.menuAction, name);
-    },
+/** Installs the application menu, whose items and theme follow what the window's page reports. */
+export function setupMenu(window: BrowserWindow, options: MenuOptions): void {
+  const { origin, folders } = options;
+  const page = window.webContents;
+  const commands = commandsOf(window, options);
+  /** Null while no page runs. */
+  let state: PageState | null = null;
+  let offered: readonly OfferedFolder[] = [];
+  let menu: Electron.Menu;
+
+  async function perform(action: MenuAction): Promise<void> {
+    // A click has toggled a check mark, which only the page may change.
+    update();
+    // A page may open a file dialog only after a user gesture, and Chromium does not count a menu item as one.
+    await page.executeJavaScript('', true);
+    page.send(ipcChannel.menuAction, action);
+  }
+
+  function install(): void {
+    const otherRunsFolders = offered.map(({ owner, path }) => ({
+      label: `${OWNERS[owner]}: ${path.replaceAll('&', '&&')}`,
+      click: () => void folders.switchTo(path),
+    }));
+    menu = Menu.buildFromTemplate(
+      menuTemplate({ perform: (action) => void perform(action), commands, otherRunsFolders }),
+    );
+    update();
+    Menu.setApplicationMenu(menu);
+  }
+
+  /** Changes the items in place, because a new menu would close the one that the user has open. */
+  function update(): void {
+    const enable = (id: string, enabled = false) =>
+      Object.assign(menu.getMenuItemById(id) ?? {}, { enabled });
+    for (const id of menuActions) enable(id, state?.available.includes(id));
+    for (const id of FIELD_ITEMS) enable(id, state?.isTyping);
+    enable('copy', state !== null && (state.isTyping || state.hasSelection));
+    enable('back', state?.hasDialog === false && page.navigationHistory.canGoBack());
+    enable('forward', state?.hasDialog === false && page.navigationHistory.canGoForward());
+    Object.assign(menu.getMenuItemById('pauseView') ?? {}, { checked: state?.isViewPaused === true });
+  }
+
+  function follow(next: PageState | null): void {
+    state = next;
+    if (next !== null && next.theme !== nativeTheme.themeSource) nativeTheme.themeSource = next.theme;
+    update();
+  }
+
+  async function offerFolders(): Promise<void> {
+    const others = await folders.others();
+    if (window.isDestroyed() || same(others, offered)) return;
+    offered = others;
+    install();
+  }
+
+  install();
+  page.ipc.on(ipcChannel.pageState, (event, reported: unknown) => {
+    if (isOurWindow(event, origin)) follow(pageStateSchema.parse(reported));
+  });
+  page.on('did-navigate-in-page', update);
+  page.on('did-navigate', () => {
+    follow(null);
+    void offerFolders();
+  });
+  page.on('render-process-gone', () => {
+    follow(null);
+  });
+  window.on('focus', () => void offerFolders());
+  // Electron, unlike a browser, ignores the mouse's back and forward buttons by default.
+  window.on('app-command', (_event, command) => {
+    if (state?.hasDialog !== false) return;
+    if (command === 'browser-backward') commands.back();
+    if (command === 'browser-forward') commands.forward();
+  });
+  // macOS still shows the menu after the lab has moved to the browser.
+  window.once('closed', () => {
+    Menu.setApplicationMenu(Menu.buildFromTemplate([{ label: app.name, submenu: [{ role: 'quit' }] }]));
+  });
+}
+
+function commandsOf(
+  window: BrowserWindow,
+  { folders, remembered, log, alert }: MenuOptions,
+): MenuContent['commands'] {
+  const page = window.webContents;
+  async function open(path: string): Promise<void> {
+    const problem = await shell.openPath(path);
+    if (problem !== '') alert(`${path} cannot be opened: ${problem}`);
+  }
+  const zoomTo = (direction: Parameters<typeof zoom>[2]) => () => {
+    zoom(window, remembered, direction);
   };
-}
-
-const windowInFront = () => BrowserWindow.getFocusedWindow() ?? BrowserWindow.getAllWindows()[0];
-
-/** Returns the navigation history of the focused (or first) window, or undefined if there is no window. */
-function historyInFront(): NavigationHistory | undefined {
-  return windowInFront()?.webContents.navigationHistory;
+  return {
+    showRunsFolder: () => open(folders.current),
+    chooseRunsFolder: () => folders.choose(),
+    // Unlike `app.quit`, closing the window asks about a running job.
+    quit: () => {
+      window.close();
+    },
+    back: () => {
+      page.navigationHistory.goBack();
+    },
+    forward: () => {
+      page.navigationHistory.goForward();
+    },
+    reload: async () => {
+      await saveEdits(page);
+      if (!page.isDestroyed()) page.reload();
+    },
+    resetZoom: zoomTo('reset'),
+    zoomIn: zoomTo('in'),
+    zoomOut: zoomTo('out'),
+    openLog: async () => {
+      if (log.path === null) alert('No log file could be written.');
+      else await open(log.path);
+    },
+    about: showAbout,
+  };
 }

@@ -41,8 +41,10 @@ export function saveDialog(remembered: Pick<DesktopFile, 'state' | 'update'>): A
 
 function startFolder(last: string | undefined): string {
   if (last !== undefined && existsSync(last)) return last;
-  const downloads = app.getPath('downloads');
-  return existsSync(downloads) ? downloads : app.getPath('home');
+  const home = app.getPath('home');
+  // A Linux system without XDG user folders names the home folder as Downloads.
+  const downloads = [app.getPath('downloads'), join(home, 'Downloads')];
+  return downloads.find((folder) => folder !== home && existsSync(folder)) ?? home;
 }
 
 function unusedPath(wanted: string): string {

@@ -82,9 +82,9 @@ export async function selfTest(out: string, argv: readonly string[]): Promise<vo
     const desktop = await step('set up the lab', async () => {
       const { setupDesktop } = await import('./desktop');
       const askForPath = (): Promise<string> => Promise.resolve(join(profile, 'export.csv'));
-      return setupDesktop({ out, runsFolder: join(profile, 'runs'), log, askForPath });
+      return setupDesktop({ out, log, askForPath });
     });
-    cleanups.unshift(() => withinLimit(desktop.lab.close(), CLOSE_MS, 'The lab did not close.'));
+    cleanups.unshift(() => withinLimit(desktop.close(), CLOSE_MS, 'The lab did not close.'));
     const { runSteps } = await import('./selfTestSteps');
     return runSteps(desktop, step);
   }

@@ -44,7 +44,7 @@ export async function runSteps({ lab, showWindow, nodesStarted }: Desktop, step:
   });
   const client = await step('start the nodes', async () => {
     await nodesStarted();
-    await lab.api.startCluster(SETTINGS);
+    await lab.service.api.startCluster(SETTINGS);
     return new LabClient(lab);
   });
   const { api } = client;

@@ -6,7 +6,7 @@ import { pipeline } from 'node:stream/promises';
 import type { OutgoingFile } from '../../lab/runs/outgoingFile';
 import { LabError, messageOf } from '../../shared/basics/errors';
 import { OFFER_PATH } from '../../shared/results/export';
-import { headersOf, type FileOffers } from '../../service/windows/fileOffers';
+import { headersOf } from '../../service/windows/fileOffers';
 import { serveLab, type HostedLab } from '../../service/windows/rpc';
 import { acceptSockets } from './sockets';
 import { Gate, urlOf } from './gate';
@@ -67,7 +67,7 @@ export async function startBrowserHost({
 interface Served {
   readonly gate: Gate;
   readonly files: ReadonlyMap<string, StaticFile>;
-  readonly offers: FileOffers;
+  readonly offers: HostedLab['files'];
 }
 
 async function answer(

@@ -1,10 +1,12 @@
 <script setup lang="ts">
 import { CircleHelp } from '@lucide/vue';
+import { computed } from 'vue';
 import { useActions } from '../actions/useActions';
 import ActionItem from '../widgets/ui/ActionItem.vue';
 import MenuChoices from '../widgets/ui/MenuChoices.vue';
 import UiMenu from '../widgets/ui/UiMenu.vue';
 import { SCREENS } from './screens';
+import { useLabStore } from '../state/cluster/labStore';
 import { SCREEN_NAMES, THEMES, useViewStore } from '../state/view/viewStore';
 
 const view = useViewStore();
@@ -12,6 +14,8 @@ const actions = useActions();
 
 const IN_RAIL = SCREEN_NAMES.filter((screen) => SCREENS[screen].partOf === undefined);
 const themes = THEMES.map((value) => ({ value, name: value }));
+const lab = useLabStore();
+const hasGtkMenus = computed(() => window.raftLab !== undefined && lab.hello?.platform === 'linux');
 </script>
 
 <template>
@@ -45,6 +49,7 @@ const themes = THEMES.map((value) => ({ value, name: value }));
       <ActionItem :action="actions.showKeys" />
       <ActionItem :action="actions.commandPalette" />
       <MenuChoices v-model="view.theme" label="Theme" :options="themes" />
+      <p v-if="hasGtkMenus" class="menu-label">The menu bar follows at the next start.</p>
     </UiMenu>
   </nav>
 </template>

@@ -2,6 +2,7 @@ import { onScopeDispose } from 'vue';
 import { editsStored } from '../state/cluster/pendingEdits';
 import { useSaving } from '../state/export/saving';
 import { applyTypedText } from '../state/view/typedText';
+import { useAppMenu } from './useAppMenu';
 
 /** Connects the page to the desktop app or the browser around it. Either host saves typed text before it closes. */
 export function useHost(): void {
@@ -19,4 +20,5 @@ export function useHost(): void {
     return editsStored();
   });
   onScopeDispose(bridge.onSaved(useSaving().heard));
+  useAppMenu(bridge);
 }

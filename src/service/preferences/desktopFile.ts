@@ -5,6 +5,7 @@ import { formatJson, parseJson } from '../../lab/runs/jsonFile';
 import { writeWhole } from '../../lab/runs/wholeFile';
 import { messageOf } from '../../shared/basics/errors';
 import { moveDamagedAside } from './settingsFile';
+import { ownRunsFolder } from './userDataFolder';
 
 const FORMAT = 1;
 const FILE_NAME = 'desktop.json';
@@ -27,8 +28,6 @@ const stateSchema = z
 const fileSchema = stateSchema.extend({ format: z.literal(FORMAT) }).loose();
 
 export type DesktopState = z.infer<typeof stateSchema>;
-
-export const ownRunsFolder = (userData: string): string => join(userData, 'runs');
 
 /** Returns the runs folder that the desktop app last switched to, if any, and its own. Changes no file. */
 export async function desktopRunsFolders(userData: string): Promise<string[]> {

@@ -8,3 +8,5 @@ export function userDataFolder(platform = process.platform, env = process.env, h
   const given = env['XDG_CONFIG_HOME'] ?? '';
   return join(given === '' ? join(home, '.config') : given, 'raft-lab');
 }
+
+export const ownRunsFolder = (userData: string): string => join(userData, 'runs');

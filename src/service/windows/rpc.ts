@@ -17,7 +17,7 @@ export interface Channel {
 
 export interface HostedLab {
   /** Exported files that are waiting for a window to download them. */
-  readonly files: FileOffers;
+  readonly files: Pick<FileOffers, 'take'>;
   /** Connects a window, which then receives frames until the connection is closed. */
   connect(window: WindowApi): Connection;
 }

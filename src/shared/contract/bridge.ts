@@ -1,5 +1,6 @@
 import { LabError } from '../basics/errors';
 import { isRecord } from '../basics/isRecord';
+import type { PageState } from './pageState';
 
 /**
  * This file defines the transport between a window and the lab. Both variants carry birpc (`LabApi` to the lab,
@@ -23,6 +24,9 @@ export const PORT_MESSAGE = 'raft-lab:port';
 export const ipcChannel = {
   connect: 'raft-lab:connect',
   port: PORT_MESSAGE,
+  pageState: 'raft-lab:page-state',
+  otherRunsFolders: 'raft-lab:other-runs-folders',
+  switchRunsFolder: 'raft-lab:switch-runs-folder',
   menuAction: 'raft-lab:menu-action',
   opened: 'raft-lab:opened',
   saveEdits: 'raft-lab:save-edits',
@@ -43,6 +47,11 @@ export const menuActions = [
   'spreadTimers',
   'addNode',
   'measure',
+  'openTrials',
+  'openSweep',
+  'openScenario',
+  'openLogs',
+  'openTrace',
   'export',
   'showPrograms',
   'showManual',
@@ -51,11 +60,21 @@ export const menuActions = [
 ] as const;
 export type MenuAction = (typeof menuActions)[number];
 
+export interface OfferedFolder {
+  readonly path: string;
+  readonly owner: 'app' | 'command line';
+}
+
 /** The complete API that Electron's preload script exposes on `window`. */
 export interface Bridge {
   connect(): void;
   /** Sets the function that the app awaits before it closes or reloads the page. */
   beforeLeaving(saveEdits: () => Promise<void>): void;
+  reportState(state: PageState): void;
+  /** Lists the runs folders that the app can switch to without asking for a path. */
+  otherRunsFolders(): Promise<readonly OfferedFolder[]>;
+  /** Switches to one of `otherRunsFolders`, or with null to a folder that the user chooses, and reloads the page. */
+  switchRunsFolder(path: string | null): Promise<void>;
   /** Subscribes to application menu actions. Returns a function that unsubscribes. */
   onMenuAction(listener: (action: MenuAction) => void): () => void;
   /** Calls the listener with a `SavedFile` after each download. Returns a function that unsubscribes. */

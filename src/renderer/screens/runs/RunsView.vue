@@ -11,6 +11,7 @@ import ApplyButton from '../../widgets/measurement/ApplyButton.vue';
 import CompareView from './CompareView.vue';
 import RunDetail from '../../widgets/measurement/RunDetail.vue';
 import OpeningRun from './OpeningRun.vue';
+import RunsFolder from './RunsFolder.vue';
 import RunsTable from './RunsTable.vue';
 import TagsMenu from './TagsMenu.vue';
 import { useRunsStore } from '../../state/runs/runsStore';
@@ -106,7 +107,7 @@ onBeforeUnmount(store.close);
         <UiButton
           :icon="RefreshCw"
           small
-          :tip="`Reload runs from ${lab.hello?.runsFolder ?? 'the folder'}`"
+          tip="Reads the runs folder again."
           aria-label="Refresh"
           @click="store.list"
         />
@@ -122,6 +123,7 @@ onBeforeUnmount(store.close);
         </p>
         <RunsTable v-else @open="store.open" />
       </section>
+      <RunsFolder />
     </template>
   </div>
 </template>
