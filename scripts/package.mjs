@@ -1,21 +1,22 @@
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { parseArgs } from 'node:util';
 import { findElectron } from './lib/electron.mjs';
 import { findOrFetchElectron } from './lib/electronDownload.mjs';
 import { ensureInstalled } from './lib/install.mjs';
+import { makeLinuxArchive } from './lib/linuxArchive.mjs';
+import { readPackageArguments, USAGE } from './lib/packageArguments.mjs';
 import { PACKAGING, withoutEmptySigningVariables } from './lib/packaging.mjs';
 import { main, ROOT, say, SetupError } from './lib/project.mjs';
 import { run, TO_STDERR } from './lib/run.mjs';
 import { setUp } from './lib/setup.mjs';
 import { makeStandIn } from './lib/standInElectron.mjs';
 
-const USAGE = `npm run package             an installer for this system, in dist/desktop: .deb and AppImage, .dmg or .exe
-npm run package -- --check  only puts the app together, without an installer, in dist/check`;
-
 /** Makes installers with electron-builder, which packaging/ has for itself. */
 await main(async () => {
-  const { check, help } = readArguments();
+  const { check, help, targetFlags, wantsArchive } = readPackageArguments(
+    process.argv.slice(2),
+    process.platform,
+  );
   if (help) return void process.stdout.write(`${USAGE}\n`);
   await setUp();
   const lacksElectron = check && (await findElectron(ROOT)) === null;
@@ -23,7 +24,7 @@ await main(async () => {
   const electron = lacksElectron ? await makeStandIn(join(ROOT, 'dist/stand-in')) : await electronHere();
   await ensureInstalled(PACKAGING);
   const target = lacksElectron ? ['--linux', 'dir', '--x64'] : ['--dir'];
-  const words = check ? [...target, '-c.directories.output=dist/check'] : [];
+  const words = check ? [...target, '-c.directories.output=dist/check'] : targetFlags;
   const code = await run(
     process.execPath,
     [
@@ -36,20 +37,10 @@ await main(async () => {
     { stdio: [...TO_STDERR], env: withoutEmptySigningVariables(process.env) },
   );
   if (code !== 0) throw new SetupError(`electron-builder failed (exit code ${code}); its output is above.`);
-  say(`Made: ${join(ROOT, check ? 'dist/check' : 'dist/desktop')}`);
+  const output = join(ROOT, check ? 'dist/check' : 'dist/desktop');
+  if (wantsArchive) say(`Archived the app in ${await makeLinuxArchive(output)}`);
+  say(`Made: ${output}`);
 });
-
-function readArguments() {
-  try {
-    const options = /** @type {const} */ ({
-      check: { type: 'boolean', default: false },
-      help: { type: 'boolean', default: false },
-    });
-    return parseArgs({ options }).values;
-  } catch {
-    throw new SetupError(`npm run package accepts only --check, after \`--\`.\n${USAGE}`, 2);
-  }
-}
 
 /** The folder that has Electron's binary for this system. */
 async function electronHere() {

@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
+import { readPackageArguments } from '../../scripts/lib/packageArguments.mjs';
 import { withoutEmptySigningVariables } from '../../scripts/lib/packaging.mjs';
 
 it('electron-builder gets no empty signing variable', () => {
@@ -17,4 +18,27 @@ it('the release workflow gives Apple’s secrets to macOS alone', async () => {
     .filter(({ env }) => /secrets\.(CSC|APPLE)_/.test(JSON.stringify(env ?? {})))
     .map((step) => step.if);
   expect(conditions).toEqual(["runner.os == 'macOS'"]);
+});
+
+it.each([
+  ['', 'linux', '', false],
+  ['tar.gz', 'linux', '--linux dir', true],
+  ['deb appimage deb', 'linux', '--linux deb AppImage', false],
+  ['dmg', 'darwin', '--mac dmg', false],
+  ['exe', 'win32', '--win nsis', false],
+] as const)('the targets "%s" on %s reach electron-builder as "%s"', (line, platform, flags, isArchived) => {
+  const { targetFlags, wantsArchive } = readPackageArguments(line.match(/\S+/g) ?? [], platform);
+  expect([targetFlags.join(' '), wantsArchive]).toEqual([flags, isArchived]);
+});
+
+it.each([
+  ['rpm', 'linux', 'Unknown target "rpm".'],
+  ['deb dmg', 'linux', 'The target dmg can be built only on macOS.'],
+  ['tar.gz', 'win32', 'The target tar.gz can be built only on Linux.'],
+  ['--check deb', 'linux', 'takes no target'],
+  ['--target deb', 'linux', 'accepts only targets or --check'],
+] as const)('npm run package -- %s is refused on %s', (line, platform, problem) => {
+  expect(() => readPackageArguments(line.split(' '), platform)).toThrow(
+    expect.objectContaining({ exitCode: 2, message: expect.stringContaining(problem) }),
+  );
 });
