@@ -13,8 +13,14 @@ const PATIENCE_MS = 240_000;
 /** Time for charts to be drawn and tooltips to fade, ms. */
 const SETTLE_MS = 1000;
 
-/** What the installers show, made of the window's own icon: electron-builder wants it this large, px. */
-const ICON = { from: join(ROOT, 'src/renderer/icon.svg'), to: join(ROOT, 'packaging/icon.png'), size: 1024 };
+/** The icons drawn from the page's own, px: one for macOS and Windows, and for Linux sizes of the hicolor theme. */
+const ICONS = [
+  { path: 'packaging/icon.png', size: 1024 },
+  ...[16, 24, 32, 48, 64, 128, 256, 512].map((size) => ({
+    path: `src/main/electron/icons/${size}x${size}.png`,
+    size,
+  })),
+];
 
 /** `npm run pictures`, or `npm run pictures -- map icon` for some: from the built window, in a Chromium. */
 await main(async () => {
@@ -30,7 +36,7 @@ await main(async () => {
   const args = process.getuid?.() === 0 ? ['--no-sandbox'] : [];
   const browser = await chromium.launch({ executablePath, args });
   try {
-    if (wanted.includes('icon')) await drawIcon(browser);
+    if (wanted.includes('icon')) for (const icon of ICONS) await drawIcon(browser, icon);
     for (const [name, prepare] of Object.entries(SCENES)) {
       if (!wanted.includes(name)) continue;
       await onNewLab(async (address) => {
@@ -50,17 +56,16 @@ await main(async () => {
   }
 });
 
-/** @param {import('playwright-core').Browser} browser */
-async function drawIcon(browser) {
-  const { from, to, size } = ICON;
+/** @param {import('playwright-core').Browser} browser @param {{ path: string, size: number }} icon */
+async function drawIcon(browser, { path, size }) {
   const page = await browser.newPage({ viewport: { width: size, height: size } });
-  const svg = await readFile(from, 'base64');
+  const svg = await readFile(join(ROOT, 'src/renderer/icon.svg'), 'base64');
   await page.setContent(
     `<style>body { margin: 0 } img { display: block; width: 100vw }</style><img src="data:image/svg+xml;base64,${svg}">`,
   );
-  await page.screenshot({ path: to, omitBackground: true });
+  await page.screenshot({ path: join(ROOT, path), omitBackground: true });
   await page.close();
-  say('packaging/icon.png');
+  say(path);
 }
 
 /** A lab without earlier runs, for as long as `work` takes. @param {(address: string) => Promise<void>} work */
