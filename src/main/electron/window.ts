@@ -1,5 +1,6 @@
 import { BrowserWindow, nativeTheme } from 'electron';
 import type { DesktopFile } from '../../service/preferences/desktopFile';
+import { appIconPath } from './appIcon';
 import type { AppLog } from './appLog';
 import { keepPlace, placeFor } from './windowPlace';
 
@@ -19,6 +20,7 @@ export function createWindow(
 ): BrowserWindow {
   const window = new BrowserWindow({
     title: 'Raft Lab',
+    icon: appIconPath(),
     ...placeFor(remembered.state.bounds),
     backgroundColor: nativeTheme.shouldUseDarkColors ? GROUND.dark : GROUND.light,
     darkTheme: nativeTheme.shouldUseDarkColors,
