@@ -1,14 +1,14 @@
 import { launch } from './lib/launch.mjs';
-import { main, ROOT } from './lib/project.mjs';
+import { builtApp, serveFlags } from './lib/openApp.mjs';
+import { main } from './lib/project.mjs';
 import { runSelfTest } from './lib/selfTest.mjs';
 
 await main(() =>
   launch('npm start', {
-    electron: (binary) => ({ command: binary, args: [ROOT] }),
+    electron: builtApp,
     selfTest: runSelfTest,
-    async browser({ port, open }) {
-      const flags = [...(port === undefined ? [] : ['--port', port]), ...(open ? ['--open'] : [])];
-      process.argv.splice(2, Infinity, 'serve', ...flags);
+    async browser(options) {
+      process.argv.splice(2, Infinity, 'serve', ...serveFlags(options));
       await import(new URL('../out/main/cli.js', import.meta.url).href);
     },
   }),

@@ -1,7 +1,7 @@
 import { readdirSync, statSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { findElectron } from './electron.mjs';
 import { say, SetupError } from './project.mjs';
 import { describeExit, exitCodeOf, run } from './run.mjs';
@@ -11,10 +11,17 @@ const STALL_LIMIT_S = 60;
 /** Without a terminal, progress takes a new line for every so many megabytes. */
 const LOGGED_STEP_MB = 10;
 
-/** @param {string} root @returns {ReturnType<typeof fetchElectron>} */
-export async function findOrFetchElectron(root) {
+/**
+ * @param {string} root
+ * @param {typeof fetchElectron} [fetch]
+ * @returns {ReturnType<typeof fetchElectron>}
+ */
+export async function findOrFetchElectron(root, fetch = fetchElectron) {
   const path = await findElectron(root);
-  return path === null ? fetchElectron(root) : { path };
+  if (path !== null) return { path: resolve(path) };
+  // The variable would also hide a downloaded binary.
+  const given = process.env['ELECTRON_EXEC_PATH'];
+  return given ? { path: null, why: `is not at ${given}, which ELECTRON_EXEC_PATH names` } : fetch(root);
 }
 
 /**
@@ -97,7 +104,7 @@ function bytesIn(folder) {
 }
 
 /** @param {string} log */
-function firstError(log) {
+export function firstError(log) {
   return log
     .split('\n')
     .find((line) => /error/i.test(line))

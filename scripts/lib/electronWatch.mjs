@@ -10,8 +10,8 @@ import { noticingStopSignal } from './stopSignal.mjs';
 /**
  * @typedef {import('../../src/main/electron/launcher').LaunchReport} LaunchReport
  * @typedef {import('node:child_process').ChildProcess} ChildProcess
- * @typedef {{ command: string, args: readonly string[], env?: NodeJS.ProcessEnv }} ElectronCommand Electron, or a
- *   program that starts Electron and exits with it. `env` adds to the inherited environment.
+ * @typedef {{ command: string, args: readonly string[], env?: NodeJS.ProcessEnv, cwd?: string }} ElectronCommand
+ *   Electron, or a program that starts Electron and exits with it. `env` adds to the inherited environment.
  */
 
 /** A start hangs if the app reports no new stage for this long. */
@@ -28,7 +28,7 @@ const EXIT_LIMIT_S = 5;
  *   if this process got a signal such as Ctrl+C; `report` is the app's last
  * @throws {Error} if the program cannot be started
  */
-export async function watchElectron({ command, args, env }) {
+export async function watchElectron({ command, args, env, cwd }) {
   const folder = await mkdtemp(join(tmpdir(), 'raft-lab-launch-'));
   const file = join(folder, 'stages.jsonl');
   /** @type {ReturnType<typeof watchStart> | undefined} */
@@ -36,6 +36,7 @@ export async function watchElectron({ command, args, env }) {
   try {
     const { code, stopSignal } = await noticingStopSignal((stopped) =>
       run(command, args, {
+        cwd,
         env: { ...electronEnvironment(), ...env, RAFT_LAB_LAUNCH_FILE: file },
         onSpawn: (child) => (watch = watchStart(child, file, stopped)),
       }),

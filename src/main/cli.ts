@@ -18,6 +18,7 @@ if (words[0] === '--version' || words[0] === '-v') {
   await runAsProcess(() =>
     runCli(words, {
       nodeEntry: join(OUT, 'main/node.cjs'),
+      launcherEntry: join(OUT, '../scripts/app.mjs'),
       rendererFolder: join(OUT, 'renderer'),
       scenariosFolder: join(OUT, '../scenarios'),
     }),

@@ -24,6 +24,7 @@ describe('an invalid argument', () => {
     [['up', '--latency', 'gamma:1']],
     [['reproduce', 'thesis-wan', '--engine', 'processes']],
     [['serve', '--port', 'http']],
+    [['app', '--no-browser', '--port', '0']],
     [['run', 'missing.yaml']],
     [['fly']],
     [[]],

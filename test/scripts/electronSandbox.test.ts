@@ -2,7 +2,7 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { tryElectron } from '../../scripts/lib/launch.mjs';
+import { tryElectron } from '../../scripts/lib/openApp.mjs';
 
 const SANDBOX_ABORT =
   '[7:0101/120000.000000:FATAL:setuid_sandbox_host.cc:166] The SUID sandbox helper binary was found, but is not ' +
@@ -39,7 +39,7 @@ describe.runIf(process.platform === 'linux')('an Electron that aborts at startup
     ['npm run dev, where the signal is lost', inShell('exec 2>/dev/null; "$0" app || exit 1')],
   ])('because of its sandbox is reported with the signal, cause and fix by %s', async (command, host) => {
     await abortWith(SANDBOX_ABORT, 'TRAP');
-    expect(await tryElectron(command, host)).toBe(
+    expect(await tryElectron(`${command} -- --browser`, host)).toBe(
       'Electron exited before Raft Lab was ready (signal SIGTRAP)',
     );
     expect(printed).toContain('restricts user namespaces');
@@ -52,7 +52,7 @@ describe.runIf(process.platform === 'linux')('an Electron that aborts at startup
 
   it('for another reason is reported with its signal and no sandbox advice', async () => {
     await abortWith('Missing X server', 'SEGV');
-    expect(await tryElectron('npm start', start)).toBe(
+    expect(await tryElectron('npm start -- --browser', start)).toBe(
       'Electron exited before Raft Lab was ready (signal SIGSEGV)',
     );
     expect(printed).toBe('');

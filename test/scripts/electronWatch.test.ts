@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { tryElectron } from '../../scripts/lib/launch.mjs';
+import { tryElectron } from '../../scripts/lib/openApp.mjs';
 
 /** `tell` reports a stage. `hold` makes the process deaf to SIGTERM, and runs its argument when the test says so. */
 const PRELUDE = `
@@ -45,7 +45,7 @@ afterEach(async () => {
 async function start(program: string, before: readonly string[] = []): Promise<string | undefined> {
   const app = join(folder, 'app.cjs');
   await writeFile(app, `${PRELUDE}\n${program}`);
-  return tryElectron('npm start', (command) => ({ command, args: [...before, app] }));
+  return tryElectron('npm start -- --browser', (command) => ({ command, args: [...before, app] }));
 }
 
 /** Returns the stand-in's pid once it holds. Not `expect.poll`, which advances the fake clock. */
@@ -96,7 +96,7 @@ describe('the browser opens', () => {
   });
 
   it('if the binary cannot be executed', async () => {
-    const why = await tryElectron('npm start', () => ({ command: folder, args: [] }));
+    const why = await tryElectron('npm start -- --browser', () => ({ command: folder, args: [] }));
     expect(why).toMatch(/^Electron could not be started \(.+\)$/);
   });
 

@@ -54,6 +54,10 @@ const CORE: Readonly<Record<string, ListedCommand>> = {
     about: 'Write a single-page HTML report of a run, comparison or sweep, or a CSV of runs',
     load: async () => (await import('./commands/report')).report,
   },
+  app: {
+    about: 'Open the desktop app, or your browser if that fails; the first start downloads Electron',
+    load: async () => (await import('./commands/app')).app,
+  },
   serve: {
     about: 'Serve the window to a browser on this machine',
     load: async () => (await import('./commands/serve')).serve,

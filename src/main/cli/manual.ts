@@ -34,7 +34,7 @@ export async function printManual(): Promise<number> {
     '.RI [ flags ]',
     '.SH DESCRIPTION',
     'Starts real Raft clusters on this machine, measures the split-vote rate and the downtime,',
-    'and compares them with a prediction. \\fBraft-lab serve\\fR opens the window in a browser.',
+    'and compares them with a prediction. \\fBraft-lab app\\fR opens the desktop app.',
     '.SH COMMANDS',
     ...commands.flat(),
     '.SH ENVIRONMENT',

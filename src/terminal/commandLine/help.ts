@@ -25,6 +25,7 @@ export const EXIT_CODES: readonly Row[] = [
 export const ENVIRONMENT: readonly Row[] = [
   ['RAFT_LAB_RUNS', 'Runs folder for all commands (default: ./runs). Sweeps are stored next to it.'],
   ['RAFT_LAB_QUEUE_PASSWORD', 'Queue password for worker and sweep --on, if the address has none.'],
+  ['ELECTRON_EXEC_PATH', 'Electron binary for app, which then downloads none.'],
   ['ETCDCTL_*', 'Connection flags for watch, as in etcdctl: ETCDCTL_ENDPOINTS, ETCDCTL_PASSWORD, …'],
 ];
 

@@ -8,6 +8,8 @@ export const EXIT_UNDECIDED = 3;
 export interface CliContext {
   /** Path of the built node entry script, out/main/node.cjs. */
   readonly nodeEntry: string;
+  /** Path of the desktop app's launcher, scripts/app.mjs. */
+  readonly launcherEntry: string;
   /** Folder of the built web UI, out/renderer. */
   readonly rendererFolder: string;
   /** Folder of the bundled scenarios. */

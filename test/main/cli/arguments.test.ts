@@ -213,7 +213,7 @@ describe('a wrong argument gets one sentence with what is allowed', () => {
     ['measure --kind steady --precision 0.01 --engine simulation', 'steady does not force an election'],
     [
       'launch',
-      'Unknown command "launch". Available commands: up, measure, sweep, run, schema, predict, runs, sweeps, label, compare, import, report, serve, advise, diagnose, watch, check, scenario, reproduce, worker.',
+      'Unknown command "launch". Available commands: up, measure, sweep, run, schema, predict, runs, sweeps, label, compare, import, report, app, serve, advise, diagnose, watch, check, scenario, reproduce, worker.',
     ],
     ['mesure', 'Unknown command "mesure". Did you mean measure?'],
     ['', 'Specify a command: up, measure, sweep, run, schema, predict, runs'],

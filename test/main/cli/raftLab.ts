@@ -11,7 +11,12 @@ import type { Experiment } from '../../../src/shared/experiment/experiment';
 import type { Sweep } from '../../../src/shared/sweep/sweep';
 
 /** No test here starts nodes or serves the window. */
-const CONTEXT = { nodeEntry: '/nowhere/node.cjs', rendererFolder: '/nowhere', scenariosFolder: 'scenarios' };
+const CONTEXT = {
+  nodeEntry: '/nowhere/node.cjs',
+  launcherEntry: '/nowhere/app.mjs',
+  rendererFolder: '/nowhere',
+  scenariosFolder: 'scenarios',
+};
 
 export interface Said {
   readonly code: number;
