@@ -30,8 +30,10 @@ jobs:
         if: runner.os == 'Linux'
         run: |
           sudo apt-get update
-          sudo apt-get install -y --no-install-recommends xvfb
-          Xvfb :99 -screen 0 1440x900x24 >/dev/null 2>&1 &
+          sudo apt-get install -y --no-install-recommends xvfb openbox x11-utils
+          Xvfb :99 -screen 0 1440x900x24 -noreset >/dev/null 2>&1 &
+          until xprop -display :99 -root >/dev/null 2>&1; do sleep 0.2; done
+          DISPLAY=:99 openbox >/dev/null 2>&1 &
           echo DISPLAY=:99 >> "$GITHUB_ENV"
           # Ubuntu denies user namespaces, which the sandbox needs, to programs without an AppArmor profile.
           sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0

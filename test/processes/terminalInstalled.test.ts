@@ -1,9 +1,13 @@
-import { spawnSync } from 'node:child_process';
-import { readdir, readFile, writeFile } from 'node:fs/promises';
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { cp, mkdtemp, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import lock from '../../package-lock.json';
+import manifest from '../../package.json';
 import { builtFrom } from '../../scripts/lib/commit.mjs';
+import { mockRegistry } from './mockRegistry';
 import { scratchFolder } from './support';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
@@ -83,3 +87,106 @@ describe('a packed raft-lab', () => {
     expect(JSON.parse(stdout)).toMatchObject({ trials: 50 });
   });
 });
+
+describe.runIf(process.platform === 'linux')('raft-lab app in that package (Linux)', () => {
+  const { version, engines } = lock.packages['node_modules/electron'];
+  const BINARY = `#!/bin/sh\necho "opened $1"\necho '{"stage":"ready"}' > "$RAFT_LAB_LAUNCH_FILE"\nexit $APP_EXIT`;
+  const INSTALLER = `const fs = require('node:fs');
+    if (process.env.DOWNLOAD_FAILS) console.error('TypeError: fetch failed'), process.exit(1);
+    fs.mkdirSync(__dirname + '/dist');
+    fs.writeFileSync(__dirname + '/dist/electron', ${JSON.stringify(BINARY)}, { mode: 0o755 });
+    fs.writeFileSync(__dirname + '/path.txt', 'electron');`;
+  let registry: Awaited<ReturnType<typeof mockRegistry>>;
+  let home: string;
+
+  beforeEach(async () => {
+    const electron = { name: 'electron', version, engines };
+    registry = await mockRegistry(electron, { 'install.js': INSTALLER });
+    home = await mkdtemp(join(folder.path, 'home-'));
+    await writeFile(join(home, 'xdg-open'), '#!/bin/sh\necho "$1" > "$HOME/opened"', { mode: 0o755 });
+  });
+
+  /** Runs the command until it exits, or has served the window's page. */
+  async function app(variables: NodeJS.ProcessEnv = {}, ...flags: string[]) {
+    const env = { PATH: `${home}:${process.env['PATH']!}`, HOME: home, DISPLAY: 'mock', ...variables };
+    const child = spawn(join(folder.path, 'node_modules/.bin/raft-lab'), ['app', ...flags], {
+      cwd: home,
+      env: { ...env, npm_config_registry: registry.url, npm_config_engine_strict: 'true' },
+    });
+    const closed = once(child, 'close');
+    let printed = '';
+    for (const stream of [child.stdout, child.stderr]) stream.on('data', (text) => (printed += String(text)));
+    const address = () => /^Raft Lab: (\S+)\n/m.exec(printed)?.[1];
+    try {
+      await expect.poll(() => address() ?? child.exitCode).not.toBeNull();
+      const isServed =
+        child.exitCode === null && (await fetch(address()!, { redirect: 'manual' })).status < 400;
+      child.kill();
+      await closed;
+      return { printed, isServed, code: child.exitCode };
+    } finally {
+      child.kill();
+    }
+  }
+
+  const OPENED = { code: 0, isServed: false, printed: expect.stringMatching(/^opened .*\/raft-lab\/$/m) };
+  const served = (why: RegExp) => ({ isServed: true, printed: expect.stringMatching(why) });
+
+  it('fetches the locked version of Electron into the user’s cache, once', async () => {
+    expect(await Promise.all([app(), app()])).toEqual([OPENED, OPENED]);
+    expect(await readdir(join(home, '.cache/raft-lab'))).toEqual([`electron-${version}-${process.arch}`]);
+    registry.isDown = true;
+    expect(await app()).toEqual({ ...OPENED, printed: expect.stringMatching(/^opened /) });
+  });
+
+  it('opens the browser if the registry or the download fails, and tries again at the next start', async () => {
+    registry.isDown = true;
+    expect(await app()).toMatchObject(served(/`raft-lab app --browser`.*\n.*could not be fetched \(.*503/));
+    await expect.poll(() => readFile(join(home, 'opened'), 'utf8')).toMatch(/^http:\/\/127\.0\.0\.1:/);
+    registry.isDown = false;
+    expect(await app({ DOWNLOAD_FAILS: '1' })).toMatchObject(served(/fetch failed\): the lab opens in your/));
+    expect(await app()).toEqual(OPENED);
+  });
+
+  it('runs the Electron of ELECTRON_EXEC_PATH, and passes its exit code on', async () => {
+    await writeFile(join(home, 'mine'), BINARY, { mode: 0o755 });
+    const { code, printed } = await app({ ELECTRON_EXEC_PATH: 'mine', APP_EXIT: '3' });
+    expect([code, registry.requests]).toEqual([3, 0]);
+    expect(printed).toContain('To use your browser instead, run `raft-lab app --browser`.');
+  });
+
+  it.each([
+    [{ ELECTRON_EXEC_PATH: 'gone' }, [], /is not at gone, which ELECTRON_EXEC_PATH names/],
+    [{ XDG_CACHE_HOME: '/dev/null' }, [], /could not be fetched \(ENOTDIR/],
+    [{ DISPLAY: '' }, [], /^No display is available/],
+    [{}, ['--browser'], /^Raft Lab: /],
+    [{}, ['--no-open'], /^Raft Lab: /],
+    [{}, ['--port', '0'], /^Raft Lab: /],
+  ])('serves the browser without a download, given %j and %j', async (env, flags, why) => {
+    expect(await app(env, ...flags)).toMatchObject(served(why));
+    expect(registry.requests).toBe(0);
+  });
+});
+
+it.skipIf(process.platform === 'win32')(
+  'raft-lab has its man page when installed from a git URL',
+  async () => {
+    // The repository has the build in place of the sources, whose build would need a registry.
+    const repository = join(folder.path, 'repository');
+    const filter = (path: string) => !/\.(map|cache)\b/.test(path);
+    for (const name of ['scripts', 'out/main'])
+      await cp(join(ROOT, name), join(repository, name), { recursive: true, filter });
+    await writeFile(join(repository, 'scripts/build.mjs'), '');
+    await writeFile(join(repository, 'package.json'), JSON.stringify({ ...manifest, devDependencies: {} }));
+    const commit = '-c user.name=test -c user.email=test@example.org commit --no-gpg-sign -m all';
+    for (const line of ['init', 'add --force .', commit])
+      execFileSync('git', line.split(' '), { cwd: repository, stdio: 'pipe' });
+    const prefix = join(folder.path, 'from-git');
+    const url = `git+${pathToFileURL(repository).href}`;
+    const { status, stderr } = npm(folder.path, 'install', '--prefix', prefix, '--offline', url);
+    expect(status, stderr).toBe(0);
+    expect(await readFile(join(prefix, 'node_modules/raft-lab', ...manifest.man), 'utf8')).toContain(
+      '.SS "app"\n',
+    );
+  },
+);
