@@ -12,7 +12,7 @@ export const app = command({
       'any free port',
       integer({ min: 0, max: 65_535 }, 'Use your browser, with this port on 127.0.0.1'),
     ),
-    open: onOff('Only print the address for your browser', true),
+    open: onOff('With --no-open, only print the address for your browser', true),
   },
   examples: ['app', 'app --browser'],
   async run({ browser, port, open }, _, context, typed) {
