@@ -12,8 +12,10 @@ import App from './App.vue';
 import type { Connect } from './state/cluster/connection';
 import { useLabStore } from './state/cluster/labStore';
 import { reportVisibility } from './state/cluster/visibility';
+import { setupMagnification } from './styles/magnification';
 
 export function createLabWindow(connect: Connect): VueApp {
+  setupMagnification();
   const pinia = createPinia();
   const app = createApp(App);
   app.use(pinia);
