@@ -3,6 +3,7 @@ import { computed, onBeforeUnmount, onMounted, ref, useId, useTemplateRef } from
 import { drawLoop } from '../../basics/drawLoop';
 import { count } from '../../basics/format';
 import { useLabStore } from '../../state/cluster/labStore';
+import { vSelectOnFirstClick } from '../ui/selectOnFirstClick';
 import UiButton from '../ui/UiButton.vue';
 import { useLogsStore } from '../../state/logs/logsStore';
 import { useFocus } from './useFocus';
@@ -86,6 +87,7 @@ function goTo(): void {
             :id="id"
             ref="field"
             v-model="wanted"
+            v-select-on-first-click
             inputmode="numeric"
             autocomplete="off"
             placeholder="go to entry"

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, useId, useTemplateRef } from 'vue';
+import { vSelectOnFirstClick } from './selectOnFirstClick';
 import UiTip from './UiTip.vue';
 import { useFieldText } from './useFieldText';
 
@@ -70,6 +71,7 @@ function nudge(event: KeyboardEvent, direction: 1 | -1): void {
           :id="id"
           ref="input"
           v-model="field.text"
+          v-select-on-first-click
           type="text"
           :inputmode="inputmode"
           :placeholder="placeholder"
