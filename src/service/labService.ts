@@ -350,6 +350,8 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
       nowMs,
       wallMs: Date.now(),
       cluster: cluster?.snapshot() ?? null,
+      // The first window always starts a cluster, but reads the saved settings first.
+      isStarting: !this.started || this.live.isStarting,
       ...(followed && { followed }),
       safety: cluster?.safety.counts ?? null,
       logReader: cluster?.logs ?? null,

@@ -69,6 +69,28 @@ describe('a window that connects first', () => {
     expect(frames.at(-1)!.cluster!.leader).toBe(1);
   });
 
+  it('is told that a cluster is starting until it runs or fails, also on a restart', async () => {
+    const hold = () => (backend.starting = new Promise((resolve) => setTimeout(resolve, 200)));
+    const states = () => [
+      ...new Set(
+        frames
+          .splice(0)
+          .map(({ cluster, isStarting }) => (isStarting ? 'starting' : cluster ? 'running' : 'none')),
+      ),
+    ];
+    void hold();
+    const { frames } = open();
+    await pass(100);
+    await expect(lab.act({ type: 'heal' })).rejects.toThrow('The cluster is starting');
+    await pass(300);
+    expect(states()).toEqual(['starting', 'running']);
+
+    void hold();
+    backend.failStart = new Error('no ports');
+    await Promise.all([expect(lab.startCluster(DEFAULT_SETTINGS)).rejects.toThrow('no ports'), pass(400)]);
+    expect(states()).toEqual(['starting', 'none']);
+  });
+
   it('shares the cluster with the next window, and keeps it after a reload', async () => {
     const first = open();
     await pass(100);

@@ -31,6 +31,7 @@ export class ClusterHost<C extends LiveCluster> {
   private before: { readonly wanted: WantedCluster | null } | null = null;
   private turn: Promise<void> = Promise.resolve();
   private readonly changes = new Set<Promise<unknown>>();
+  private pendingStarts = 0;
   private closed = false;
 
   constructor(
@@ -45,10 +46,19 @@ export class ClusterHost<C extends LiveCluster> {
     return this.current?.cluster ?? null;
   }
 
+  get isStarting(): boolean {
+    return this.pendingStarts > 0;
+  }
+
   /** Returns the live cluster. @throws LabError `not-running` if there is none */
   require(): C {
     if (this.cluster === null) {
-      throw new LabError('not-running', 'No cluster is running: start one first.');
+      throw new LabError(
+        'not-running',
+        this.isStarting
+          ? 'The cluster is starting: try again in a moment.'
+          : 'No cluster is running: start one first.',
+      );
     }
     return this.cluster;
   }
@@ -79,12 +89,21 @@ export class ClusterHost<C extends LiveCluster> {
 
   /** Replaces the live cluster with a new one. If the settings are rejected, the current cluster keeps running. */
   async launch(wanted: WantedCluster): Promise<void> {
-    await this.replace(await this.backend.prepareCluster(wanted), null);
+    await this.countAsStart(async () => this.replace(await this.backend.prepareCluster(wanted), null));
   }
 
   /** Replaces the live cluster with a scenario's cluster, remembering the previous settings for `endScenario`. */
   async launchForScenario(start: () => Promise<StartedCluster<C>>): Promise<void> {
-    await this.replace(start, { wanted: this.usual });
+    await this.countAsStart(() => this.replace(start, { wanted: this.usual }));
+  }
+
+  private async countAsStart(work: () => Promise<void>): Promise<void> {
+    this.pendingStarts += 1;
+    try {
+      await work();
+    } finally {
+      this.pendingStarts -= 1;
+    }
   }
 
   /** Stops the scenario's cluster and starts a cluster with the previous settings, if there was one. */

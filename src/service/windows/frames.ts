@@ -26,6 +26,7 @@ export interface FrameSource {
   readonly nowMs: number;
   readonly wallMs: number;
   readonly cluster: ClusterSnapshot | null;
+  readonly isStarting?: boolean;
   readonly followed?: FollowedCluster;
   readonly safety: SafetyCounts | null;
   /** Reader of the live cluster's logs, or null if no cluster is running. */

@@ -31,6 +31,8 @@ export interface LabFrame {
   /** The lab's wall-clock time at `nowMs`, in Unix ms. */
   readonly wallMs: number;
   readonly cluster: ClusterSnapshot | null;
+  /** Whether a new live cluster is on its way. */
+  readonly isStarting?: boolean;
   /** The cluster to draw instead of the live one. `messages`, `facts` and `traceEvery` then describe this cluster. */
   readonly followed?: FollowedCluster;
   /** Counts of the safety checks since the cluster started, or null if no cluster is running. */
