@@ -25,7 +25,7 @@ export function faultActions() {
     lab.connection.kind !== 'connected'
       ? 'The lab is not connected.'
       : lab.running === null
-        ? 'No cluster is running.'
+        ? lab.whyNoCluster
         : null;
   const noFaults = (): string | null =>
     noCluster() ?? (measurement.running ? 'Faults cannot be injected while a measurement is running.' : null);

@@ -29,7 +29,7 @@ export function timeActions() {
     noCluster() ?? (lab.viewPaused && moment.isFirst ? 'There is no earlier history.' : null);
   const nothingAfter = (): string | null =>
     lab.viewPaused && !moment.isLast ? null : 'This is the latest moment.';
-  const noCluster = (): string | null => (lab.running === null ? 'No cluster is running.' : null);
+  const noCluster = (): string | null => (lab.running === null ? lab.whyNoCluster : null);
   const notSlower = (): string | null =>
     noCluster() ??
     whyNotDone('slowMotion', lab.running?.system) ??

@@ -48,6 +48,12 @@ export const useLabStore = defineStore('lab', () => {
   const events = computed(() => view.value.events);
   /** Current snapshot of the live cluster, even while the view is paused or follows a measured cluster. */
   const running = shallowRef<LabView['cluster']>(null);
+  /** Whether the lab is starting a cluster, which is assumed until its first frame. */
+  const isStarting = ref(true);
+  /** The sentence to show while `running` is null. */
+  const whyNoCluster = computed(() =>
+    isStarting.value ? 'The cluster is starting.' : 'No cluster is running.',
+  );
   const following = computed(() => view.value.followed !== undefined);
   /** The newest logs of the cluster that is shown. */
   const presentLogs = computed(() => (pausedClusterEnded.value ? null : newest.value.logs));
@@ -91,6 +97,7 @@ export const useLabStore = defineStore('lab', () => {
       shown,
     );
     running.value = frame.followed ? share(running.value, frame.cluster) : next.cluster;
+    isStarting.value = frame.isStarting ?? false;
     newest.value = keepsLogs || next.logs === null ? next : { ...next, logs: null };
     if (frame.cluster === null) pausedClusterEnded.value = viewPaused.value;
     history.add(shown, newest.value);
@@ -167,6 +174,8 @@ export const useLabStore = defineStore('lab', () => {
     hello,
     view,
     running,
+    isStarting,
+    whyNoCluster,
     following,
     scenario,
     cluster,
