@@ -200,6 +200,9 @@ export class FakeLab implements LabApi {
     this.#coalesced += frames;
   }
 
+  /** Whether frames announce a cluster that this window did not ask for. */
+  isStarting = false;
+
   frame(): LabFrame {
     const measure = this.comparison?.progress() ?? this.#progress();
     const facts = this.cluster?.facts.splice(0) ?? [];
@@ -218,6 +221,7 @@ export class FakeLab implements LabApi {
       facts,
       safety: this.cluster && countsOf(this.safety.report),
       traceEvery: 1,
+      isStarting: this.isStarting,
       scenario: this.scenarios.progress,
       measure,
       sweep: this.sweeps.progress(),

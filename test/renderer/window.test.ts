@@ -26,6 +26,17 @@ describe('at launch, the window', () => {
     );
   });
 
+  it('says that the cluster is starting for as long as the lab starts it', async () => {
+    const { lab, pass, press, text } = await start();
+    await lab.stopCluster();
+    lab.isStarting = true;
+    await pass(100);
+    for (const key of ['k', 'm', '.']) await press(key);
+    expect(text()).toContain('Starting 5 node processes…');
+    expect(text()).toContain('The cluster is starting.');
+    expect(document.body.innerHTML).not.toContain('No cluster is running');
+  });
+
   it('offers to start a cluster when none is running', async () => {
     const { lab, pass, text, button } = await start();
     await lab.stopCluster();

@@ -83,7 +83,7 @@ const stall = input('stallMs', 'stalls', () => form.value.stallMs);
 const preVote = field('preVote');
 const checkQuorum = field('checkQuorum');
 
-const noCluster = computed(() => (lab.running === null ? 'No cluster is running.' : ''));
+const noCluster = computed(() => (lab.running === null ? lab.whyNoCluster : ''));
 
 /** The form as last copied from the live cluster, with remarks on unmeasured values. Null before the first copy. */
 const taken = shallowRef<{ readonly form: EnvironmentForm; readonly remarks: readonly string[] } | null>(

@@ -149,7 +149,7 @@ function rename(event: Event): void {
             :icon="Radio"
             look="quiet"
             small
-            :tip="form.live === null ? 'No cluster is running.' : 'Copies the settings of the live cluster.'"
+            :tip="form.live === null ? lab.whyNoCluster : 'Copies the settings of the live cluster.'"
             :aria-disabled="form.live === null"
             @click="form.takeLive()"
           >

@@ -20,11 +20,7 @@ const view = useViewStore();
 onMounted(() => measured.follow());
 
 const waiting = computed(
-  () =>
-    tuning.isStarting ||
-    lab.scenario !== null ||
-    lab.connection.kind !== 'connected' ||
-    lab.view.frames === 0,
+  () => tuning.isStarting || lab.scenario !== null || lab.connection.kind !== 'connected' || lab.isStarting,
 );
 const words = computed(() =>
   lab.connection.kind === 'connecting'

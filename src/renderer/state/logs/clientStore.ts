@@ -62,7 +62,7 @@ export const useClientStore = defineStore('client', () => {
   /** Reason why the command in the form cannot be sent, or null if it can. */
   const problem = computed(() => {
     if (lab.connection.kind !== 'connected') return 'The lab is not connected.';
-    if (lab.running === null) return 'No cluster is running.';
+    if (lab.running === null) return lab.whyNoCluster;
     if (draft.key === '') return 'A command needs a key.';
     if (clientCommandSchema.safeParse(command.value).success) return null;
     return 'Keys are limited to 200 characters, and values to 2,000.';

@@ -106,7 +106,7 @@ export const useMeasurementStore = defineStore('measurement', () => {
   function whyNot(wanted: MeasurementOptions): string | null {
     if (lab.connection.kind !== 'connected') return 'The lab is not connected.';
     const cluster = lab.running;
-    if (cluster === null) return 'No cluster is running.';
+    if (cluster === null) return lab.whyNoCluster;
     if (scenarios.progress !== null) return 'A scenario is open: leave it to measure.';
     if (cluster.slowdown > 1) return NOT_IN_SLOW_MOTION;
     return unfit(wanted, cluster.settings);

@@ -14,6 +14,7 @@ import { count, plural } from '../../basics/format';
 import EventDiagram from './EventDiagram.vue';
 import { nodesIn } from './eventLanes';
 import BlockTable from '../blocks/BlockTable.vue';
+import { useLabStore } from '../../state/cluster/labStore';
 import { useSafetyStore } from '../../state/safety/safetyStore';
 import ViolationCard from './ViolationCard.vue';
 import DialogFrame from '../ui/DialogFrame.vue';
@@ -21,6 +22,7 @@ import DialogHeader from '../ui/DialogHeader.vue';
 
 const safety = useSafetyStore();
 const { openTrace } = openActions();
+const lab = useLabStore();
 const chosen = ref(0);
 const dropping = ref(false);
 
@@ -113,7 +115,7 @@ function dropped(event: DragEvent): void {
       <p v-if="problem !== null" class="notice problem selectable" role="alert">{{ problem }}</p>
       <div class="parts flex-column">
         <p v-if="safety.report === null" class="soft">
-          No cluster is running. Drop the files of a Raft trace or a Jepsen history here to check them.
+          {{ lab.whyNoCluster }} Drop the files of a Raft trace or a Jepsen history here to check them.
         </p>
         <template v-else-if="safety.problem === null">
           <div v-if="warnings.length > 0" class="notice warnings selectable" role="status">

@@ -4,10 +4,12 @@ import { computed } from 'vue';
 import { PROPERTIES, type SafetyProperty } from '../../../shared/safety/violation';
 import { plural } from '../../basics/format';
 import UiTip from '../ui/UiTip.vue';
+import { useLabStore } from '../../state/cluster/labStore';
 import { useSafetyStore } from '../../state/safety/safetyStore';
 
 /** This component says that the safety checks pass, or shows the number of violations. Its tip counts the checks. */
 const safety = useSafetyStore();
+const lab = useLabStore();
 
 const SHOWN = ['electionSafety', 'stateMachineSafety', 'linearizability'] as const satisfies SafetyProperty[];
 
@@ -15,7 +17,7 @@ const violations = computed(() => safety.counts?.violations ?? 0);
 const told = computed(() => {
   const checked = safety.counts?.checked;
   if (checked === undefined)
-    return 'No cluster is running. Click to check traces from other Raft implementations.';
+    return `${lab.whyNoCluster} Click to check traces from other Raft implementations.`;
   const parts = SHOWN.map((property) => plural(checked[property], ...PROPERTIES[property].checked));
   return `${violations.value === 0 ? 'No safety violations' : 'Safety violations found'} in ${parts.join(', ')}.`;
 });
