@@ -3,23 +3,35 @@ import { Crown, TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
 import { nodeLetter } from '../../shared/basics/ids';
 import type { ClusterSnapshot } from '../../shared/cluster/clusterSnapshot';
+import { repairAdvice } from '../state/cluster/repairAdvice';
+import { useMeasurementStore } from '../state/measurement/measurementStore';
 import { colourToken } from '../widgets/ui/colours';
 import UiTip from '../widgets/ui/UiTip.vue';
 import { leaderStatus } from './leaderStatus';
 
 const props = defineProps<{ cluster: ClusterSnapshot }>();
+const measurement = useMeasurementStore();
 
 const TIPS = {
   leading: 'The current leader and term. Every election starts a new term.',
   electing: 'A majority is connected, but has no leader yet. A leader that is cut off from it cannot commit.',
-  noMajority:
-    'Nothing commits until a majority of the voters are running and can reach each other. Heal the links, or restart or resume nodes.',
+  noMajority: 'Nothing commits until a majority of the voters are running and can reach each other.',
 };
 const status = computed(() => leaderStatus(props.cluster));
+const tip = computed(() => {
+  const { kind } = status.value;
+  if (kind !== 'noMajority' || measurement.repairable === null) return TIPS[kind];
+  // Repairs act on the running cluster, which a paused view may no longer show.
+  const advice = repairAdvice(
+    measurement.repairable,
+    (repaired) => leaderStatus(repaired).kind !== 'noMajority',
+  );
+  return `${TIPS[kind]} ${advice}`.trimEnd();
+});
 </script>
 
 <template>
-  <UiTip :text="TIPS[status.kind]">
+  <UiTip :text="tip">
     <span class="leadership pill" :class="status.kind">
       <template v-if="status.kind === 'leading'">
         <Crown

@@ -7,6 +7,7 @@ import type { WindowPreferences } from '../../../shared/contract/preferences';
 import { NOT_IN_SLOW_MOTION } from '../../../shared/cluster/slowMotion';
 import { ownAmong, ownConditionsOf, type OwnConditions } from '../../../shared/experiment/ownConditions';
 import { useLabStore } from '../cluster/labStore';
+import { keepIfSameFaults } from '../cluster/repairAdvice';
 import { share } from '../../basics/share';
 import { usePreferencesStore } from '../preferences/preferencesStore';
 import { useScenarioStore } from '../scenario/scenarioStore';
@@ -100,6 +101,10 @@ export const useMeasurementStore = defineStore('measurement', () => {
     if (isRunning(run) && run !== null) return share(last, ownAmong(run.experiment.conditions));
     return lab.running === null ? null : share(last, ownConditionsOf(lab.running));
   });
+  /** The live cluster as of its last change of faults. Null during a measurement, which refuses repairs. */
+  const repairable = computed<typeof lab.running>((last = null) =>
+    keepIfSameFaults(last, running.value ? null : lab.running),
+  );
   /** Why nothing can be measured now, or null. */
   const blocked = computed(() => whyNot(options));
 
@@ -133,6 +138,7 @@ export const useMeasurementStore = defineStore('measurement', () => {
     running,
     starting,
     own,
+    repairable,
     blocked,
     agreementOf,
     compare,

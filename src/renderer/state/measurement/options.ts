@@ -11,7 +11,9 @@ import { KIND_TRAITS, KIND_WORDS, type ExperimentKind } from '../../../shared/ex
 import { duration, plural } from '../../../shared/basics/format';
 import type { Proportion } from '../../../shared/basics/estimates';
 import { majorityOf } from '../../../shared/basics/ids';
-import type { OwnConditions } from '../../../shared/experiment/ownConditions';
+import type { ClusterSnapshot } from '../../../shared/cluster/clusterSnapshot';
+import { repairAdvice } from '../cluster/repairAdvice';
+import { ownConditionsOf, type OwnConditions } from '../../../shared/experiment/ownConditions';
 import {
   irreplaceableLeaders,
   participants,
@@ -178,12 +180,22 @@ export function unfit(
   return whyNoLeader(kind, cluster);
 }
 
-/** Why a cluster with these faults could not elect a leader after a crash, and what to do; null if it could. */
-export function whyNoSurvival(nodes: number, own: OwnConditions): string | null {
+/**
+ * Why a cluster with these faults could not elect a leader after a crash; null if it could.
+ *
+ * @param live the cluster that has the faults, for advice on undoing them. `own` does not tell a pause from a crash.
+ */
+export function whyNoSurvival(
+  nodes: number,
+  own: OwnConditions,
+  live: ClusterSnapshot | null = null,
+): string | null {
   if (nodes < 3)
     return `A cluster of ${plural(nodes, 'node')} cannot survive a crash: no majority is left. Use at least 3 nodes.`;
   const danger = dangerOf(nodes, own);
-  return danger && `${danger} Restart nodes (R) or heal the network (H).`;
+  if (danger === null || live === null) return danger;
+  const advice = repairAdvice(live, (repaired) => dangerOf(nodes, ownConditionsOf(repaired)) === null);
+  return `${danger} ${advice}`.trimEnd();
 }
 
 /** Says how faults keep a cluster from having a leader, now or after a crash; null if they do not. */

@@ -104,7 +104,7 @@ export const useSubjectStore = defineStore('subject', () => {
     if (lab.scenario !== null) return 'A scenario is open: leave it to measure.';
     if (result.value === null)
       return (
-        whyNoSurvival(tuning.settings.nodes, tuning.setup.own) ??
+        whyNoSurvival(tuning.settings.nodes, tuning.setup.own, measurement.repairable) ??
         `These settings have not been measured${tuning.faults === null ? '' : ` with ${tuning.faults}`}: press M.`
       );
     if (run.value === null) return problem.value ?? 'Loading the run…';
