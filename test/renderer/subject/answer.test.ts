@@ -241,6 +241,28 @@ const faults = () => textOf('Faults of the live cluster');
 const rows = () => document.querySelector('table.ranges tbody').textContent;
 const figure = () => textOf('Split-vote rate');
 
+it.each([
+  ['pause', 'Resume B in its menu.'],
+  ['crash', 'Restart B (R).'],
+  ['isolate', 'Heal the network (H).'],
+] as const)('after “%s” on one of three nodes, the advice is “%s”', async (type, advice) => {
+  const { lab, pass } = await live({ nodes: 3 });
+  await lab.act({ type, node: 2 });
+  await pass(1000);
+  expect(document.querySelector('.answer p.warning-text')!.textContent).toBe(
+    `The cluster cannot survive a crash: only 2 of 3 nodes take part. ${advice}`,
+  );
+});
+
+it('the advice follows a paused node that then crashes, although the same node stays down', async () => {
+  const { lab, pass } = await live({ nodes: 3 });
+  for (const node of [2, 3]) await lab.act({ type: 'pause', node });
+  await pass(100);
+  await lab.act({ type: 'crash', node: 2 });
+  await pass(1000);
+  expect(figure()).toContain('or commit. Restart B (R) and resume C in its menu.');
+});
+
 it('the large figure follows each further crash, and the table stays without faults', async () => {
   const { press, pass, button } = await live();
   const [table, healthy] = [rows(), card()];

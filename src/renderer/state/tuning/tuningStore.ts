@@ -155,7 +155,9 @@ export const useTuningStore = defineStore('tuning', () => {
   }
 
   const whyUnsurvivable = ({ own }: Setup): string | null =>
-    KIND_TRAITS[measurement.options.kind].struck ? whyNoSurvival(settings.value.nodes, own) : null;
+    KIND_TRAITS[measurement.options.kind].struck
+      ? whyNoSurvival(settings.value.nodes, own, measurement.repairable)
+      : null;
   const unsurvivable = computed(() => whyUnsurvivable(setup.value));
 
   function whyUnmeasurable(measured: Setup): string | null {
