@@ -1,35 +1,46 @@
 <script setup lang="ts">
 import { ArrowLeft } from '@lucide/vue';
 import { DialogContent } from 'reka-ui';
-import { computed, nextTick, ref, shallowRef, useTemplateRef } from 'vue';
+import { computed, nextTick, onBeforeUnmount, onMounted, ref, shallowRef, useTemplateRef } from 'vue';
+import { keyCap } from '../../actions/action';
+import { pressOf } from '../../actions/shortcuts';
 import { plural } from '../../basics/format';
 import DialogFrame from '../ui/DialogFrame.vue';
 import DialogHeader from '../ui/DialogHeader.vue';
 import ManualPage from './ManualPage.vue';
 import { GROUPS, PAGES } from './pages';
 import { search } from './search';
+import { useMatches } from './useMatches';
 
 const props = defineProps<{ start: string }>();
 const emit = defineEmits<{ close: [] }>();
 const reader = useTemplateRef<HTMLElement>('reader');
+const field = useTemplateRef<HTMLInputElement>('field');
+const matches = useMatches(reader);
 
 interface Visit {
   readonly place: string;
   readonly query: string;
+  /** Whether the query's hits are listed. Otherwise the page is shown, with the query's matches marked. */
+  readonly isListing: boolean;
   readonly scrollTop: number;
 }
 
 const place = ref(props.start);
 const query = ref('');
+const isListing = ref(false);
 const earlier = shallowRef<readonly Visit[]>([]);
 const name = computed(() => place.value.split('#')[0] ?? '');
 const page = computed(() => PAGES.get(name.value));
-const hits = computed(() => (query.value.trim() === '' ? null : search(query.value)));
+const hits = computed(() => (isListing.value ? search(query.value, name.value) : null));
 
-function go(to: string): void {
+function go(to: string, marked = ''): void {
   const scrollTop = reader.value?.scrollTop ?? 0;
-  earlier.value = [...earlier.value, { place: place.value, query: query.value, scrollTop }];
-  void show({ place: to, query: '', scrollTop: null });
+  earlier.value = [
+    ...earlier.value,
+    { place: place.value, query: query.value, isListing: isListing.value, scrollTop },
+  ];
+  void show({ place: to, query: marked, isListing: false, scrollTop: null });
 }
 
 function back(): void {
@@ -38,30 +49,56 @@ function back(): void {
   if (visit !== undefined) void show(visit);
 }
 
-/** Shows a manual page or search. If `to.scrollTop` is null, scrolls to the anchor in `to.place`. */
+/** Shows a manual page or search. If `to.scrollTop` is null, scrolls to the section `to.place` and its match. */
 async function show(to: Omit<Visit, 'scrollTop'> & { readonly scrollTop: number | null }): Promise<void> {
   place.value = to.place;
   query.value = to.query;
+  isListing.value = to.isListing;
   await nextTick();
   const element = reader.value;
   if (element === null) return;
   const anchor = to.place.split('#')[1];
-  const section = [...element.querySelectorAll('section')]
-    .slice(1)
-    .find(({ dataset }) => dataset['anchor'] === anchor);
+  const [first, ...others] = element.querySelectorAll('section');
+  const section = others.find(({ dataset }) => dataset['anchor'] === anchor);
   element.scrollTop = to.scrollTop ?? section?.offsetTop ?? 0;
+  matches.mark(to.isListing ? '' : to.query, section ?? first);
+  if (to.scrollTop === null) matches.reveal();
   element.focus({ preventScroll: true });
 }
 
 function begin(event: Event): void {
   event.preventDefault();
-  void show({ place: props.start, query: '', scrollTop: null });
+  void show({ place: props.start, query: '', isListing: false, scrollTop: null });
 }
 
-function openFirstHit(): void {
-  const first = hits.value?.[0];
-  if (first !== undefined) go(first.place);
+function listHits(): void {
+  isListing.value = query.value.trim() !== '';
+  matches.clear();
+  reader.value?.scrollTo({ top: 0 });
 }
+
+/** Opens the first hit of the list, or moves to another match on the page. */
+function advance({ shiftKey, isComposing }: KeyboardEvent): void {
+  if (isComposing) return;
+  const first = hits.value?.[0];
+  if (first === undefined) matches.step(shiftKey ? -1 : 1);
+  else go(first.place, query.value);
+}
+
+function focusSearch(event: KeyboardEvent): void {
+  const { key, mod, alt } = pressOf(event);
+  if (!mod || alt || key.toLowerCase() !== 'f') return;
+  event.preventDefault();
+  field.value?.focus();
+  field.value?.select();
+}
+
+onMounted(() => {
+  window.addEventListener('keydown', focusSearch);
+});
+onBeforeUnmount(() => {
+  window.removeEventListener('keydown', focusSearch);
+});
 </script>
 
 <template>
@@ -76,16 +113,25 @@ function openFirstHit(): void {
         >
           <ArrowLeft :size="13" aria-hidden="true" />Back
         </button>
-        <form class="field" role="search" @submit.prevent="openFirstHit">
+        <div class="field" role="search">
           <input
+            ref="field"
             v-model="query"
             aria-label="Search the manual"
-            placeholder="Search"
+            :placeholder="`Search (${keyCap('mod+f')})`"
             maxlength="200"
             autocomplete="off"
-            @input="reader?.scrollTo({ top: 0 })"
+            @input="listHits"
+            @keydown.enter="advance"
           />
-        </form>
+          <span
+            v-if="matches.ranges.length > 0"
+            class="unit"
+            role="status"
+            title="Enter: next match. Shift+Enter: previous match."
+            >{{ matches.current + 1 }} of {{ matches.ranges.length }}</span
+          >
+        </div>
       </DialogHeader>
       <div
         ref="reader"
@@ -93,10 +139,18 @@ function openFirstHit(): void {
         tabindex="0"
         role="region"
         :aria-label="hits ? 'Search results' : page?.title"
+        @keydown.enter.self="advance"
+        @load.capture="matches.reveal"
       >
         <template v-if="hits !== null">
           <p class="soft" role="status">{{ plural(hits.length, 'section') }} found</p>
-          <button v-for="hit in hits" :key="hit.place" type="button" class="hit" @click="go(hit.place)">
+          <button
+            v-for="hit in hits"
+            :key="hit.place"
+            type="button"
+            class="hit"
+            @click="go(hit.place, query)"
+          >
             <strong>{{ hit.title }}</strong><span class="soft">{{ hit.excerpt }}</span>
           </button>
         </template>
@@ -140,6 +194,7 @@ function openFirstHit(): void {
 
 .field {
   width: 260px;
+  white-space: nowrap;
 }
 
 .field input::placeholder {

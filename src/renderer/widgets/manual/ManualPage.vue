@@ -49,6 +49,16 @@ const Sections = () =>
   list-style: revert;
 }
 
+.page :deep(::highlight(match)) {
+  background-color: light-dark(#ffe58f, #5c4a14);
+  color: var(--text);
+}
+
+.page :deep(::highlight(current-match)) {
+  background-color: var(--accent);
+  color: var(--on-accent);
+}
+
 .page :deep(a) {
   color: var(--accent);
 }

@@ -18,14 +18,20 @@ const SECTIONS = GROUPS.flatMap(({ pages }) => pages).flatMap((page) =>
   })),
 );
 
-/** Returns the manual sections that contain every query word. Title matches rank first, then whole-phrase matches. */
-export function search(query: string): readonly Hit[] {
-  const words = query.toLowerCase().split(/\s+/).filter(Boolean);
+export const wordsOf = (query: string): string[] => query.toLowerCase().split(/\s+/).filter(Boolean);
+
+/**
+ * Returns the manual sections that contain every query word. Sections of `openPage` that contain the whole phrase rank
+ * first, then title matches, then other whole-phrase matches.
+ */
+export function search(query: string, openPage = ''): readonly Hit[] {
+  const words = wordsOf(query);
   const phrase = words.join(' ');
   return SECTIONS.flatMap(({ place, title, text }) => {
     const [head, body] = [title.toLowerCase(), text.toLowerCase()];
     if (!words.every((word) => head.includes(word) || body.includes(word))) return [];
-    const rank = words.every((word) => head.includes(word)) ? 0 : body.includes(phrase) ? 1 : 2;
+    const isHere = place.startsWith(`${openPage}#`) && (head.includes(phrase) || body.includes(phrase));
+    const rank = isHere ? -1 : words.every((word) => head.includes(word)) ? 0 : body.includes(phrase) ? 1 : 2;
     const from = Math.max(0, body.indexOf(body.includes(phrase) ? phrase : (words[0] ?? '')) - BEFORE);
     const to = from + BEFORE + AFTER;
     const excerpt = `${from > 0 ? '…' : ''}${text.slice(from, to)}${to < text.length ? '…' : ''}`;

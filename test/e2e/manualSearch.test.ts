@@ -1,0 +1,68 @@
+import type { Browser, Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { LabWindow } from './labWindow';
+import { ENDED_WELL, launchChromium, QUIET, serveLab, type ServedLab } from './support';
+
+let lab: ServedLab;
+let browser: Browser;
+let window: LabWindow;
+let page: Page;
+
+beforeAll(async () => {
+  lab = await serveLab({ cluster: QUIET });
+  browser = await launchChromium();
+  window = await LabWindow.open(browser, lab.url);
+  page = window.page;
+});
+
+afterAll(async () => {
+  await browser.close();
+  expect(await lab.end()).toBe(ENDED_WELL);
+  expect(window.errors).toEqual([]);
+});
+
+const position = () => page.getByRole('search').getByRole('status').innerText();
+
+/** The text of the current match, or null if it is not in view. */
+const visibleMatch = () =>
+  page.evaluate(() => {
+    const [range] = CSS.highlights.get('current-match') ?? [];
+    if (!(range instanceof Range)) return null;
+    const { x, y, height } = range.getClientRects()[0]!;
+    return document.elementFromPoint(x + 1, y + height / 2) === range.startContainer.parentElement
+      ? String(range)
+      : null;
+  });
+
+async function find(shortcut: string, query: string): Promise<void> {
+  await page.keyboard.press(shortcut);
+  await page.keyboard.type(query);
+  await page.keyboard.press('Enter');
+}
+
+it('Ctrl+F finds a word on the open page first, and Enter brings each match into view', async () => {
+  await page.keyboard.press('F1');
+  const title = await page.locator('article h3').innerText();
+  const count = (await page.locator('article').innerText()).match(/leader/gi)!.length;
+  expect(count).toBeGreaterThan(5);
+  await find('Control+f', 'LEADER');
+  expect(await page.locator('article h3').innerText()).toBe(title);
+  for (let n = 1; n <= count; n++) {
+    expect(await position()).toBe(`${n} of ${count}`);
+    await expect.poll(visibleMatch).toMatch(/^leader$/i);
+    await page.keyboard.press('Enter');
+  }
+  await page.keyboard.press('Shift+Enter');
+  expect(await position()).toBe(`${count} of ${count}`);
+});
+
+it.each([
+  ['a phrase across markup, with brackets', 'crash leader (k)', /^Crash leader \(K\)$/],
+  ['separate words on another page', 'starttimers heartbeat', /^(startTimers|heartbeat)$/i],
+])('Cmd+F replaces the query and shows %s', async (_what, query, match) => {
+  await find('Meta+f', query);
+  await expect.poll(visibleMatch).toMatch(match);
+  await window.button('Back').click();
+  await page.getByRole('region', { name: 'Search results' }).waitFor();
+  expect(await visibleMatch()).toBeNull();
+});
