@@ -69,5 +69,8 @@ const bridge: Bridge = {
     ipcRenderer.send(ipcChannel.showSaved, path);
   },
   pathOf: (file) => webUtils.getPathForFile(file),
+  async chooseFolder() {
+    await ipcRenderer.invoke(ipcChannel.chooseFolder);
+  },
 };
 contextBridge.exposeInMainWorld('raftLab', bridge);

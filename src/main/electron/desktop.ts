@@ -17,6 +17,7 @@ import { setupConnections } from './connections';
 import { setupContextMenu } from './contextMenu';
 import { DesktopLab } from './desktopLab';
 import { setupDownloads } from './downloads';
+import { setupFolderDialog } from './folderDialog';
 import { setupLockdown } from './lockdown';
 import { setupMenu } from './menu';
 import { setupOpenedFiles } from './openedFiles';
@@ -121,6 +122,7 @@ export async function setupDesktop(options: DesktopOptions): Promise<Desktop> {
   else setupDevServer(origin, lab.files);
   setupLockdown(origin);
   setupDownloads(origin, setupOpenedFiles(origin), askForPath ?? saveDialog(remembered));
+  setupFolderDialog(origin);
   const connected = setupConnections(lab, origin);
   return {
     lab,

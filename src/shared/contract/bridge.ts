@@ -22,6 +22,7 @@ export const APP_ORIGIN = `${APP_SCHEME}://${APP_HOST}`;
 export const PORT_MESSAGE = 'raft-lab:port';
 
 export const ipcChannel = {
+  chooseFolder: 'raft-lab:choose-folder',
   connect: 'raft-lab:connect',
   port: PORT_MESSAGE,
   pageState: 'raft-lab:page-state',
@@ -82,6 +83,8 @@ export interface Bridge {
   /** Shows a file that the window has saved in the system's file manager. */
   showSaved(path: string): void;
   pathOf(file: File): string;
+  /** Asks for a folder and gives it to the page's `webkitdirectory` input. Does nothing if the user cancels. */
+  chooseFolder(): Promise<void>;
 }
 
 declare global {

@@ -11,7 +11,7 @@ export function mockElectron() {
     exit: vi.fn(),
     whenReady: () => Promise.resolve(),
   });
-  const ipcMain = new EventEmitter();
+  const ipcMain = Object.assign(new EventEmitter(), { handle: vi.fn() });
   const protocol = {
     registerSchemesAsPrivileged: vi.fn(),
     handle: vi.fn<(scheme: string, answer: (request: Request) => Promise<Response>) => void>(),

@@ -30,7 +30,7 @@ afterEach(() => {
 
 it('the preload script exposes four functions and no Electron API', () => {
   expect([...exposed.keys()]).toEqual(['raftLab']);
-  expect(Object.keys(bridge)).toEqual(['connect', 'onMenuAction', 'onSaved', 'pathOf']);
+  expect(Object.keys(bridge)).toEqual(['connect', 'onMenuAction', 'onSaved', 'pathOf', 'chooseFolder']);
 });
 
 it('connect requests a connection to the lab and passes its port only to the app’s page', () => {
