@@ -59,6 +59,7 @@ it('the window diagnoses a folder that is dropped on Live', async () => {
   await region('What happened')
     .getByText(/^1 election in .*fsync of 3 s on the leader/)
     .waitFor();
+  expect(await region('Source').innerText()).toContain('Your browser may say “upload”');
   expect(await region('Source').innerText()).toMatch(/etcd-17\/truth\.json\s+Not used/);
   expect(await region('Elections').getByRole('list', { name: 'Log lines' }).innerText()).toMatch(
     /etcd-17\/m1\.log:\d+/,

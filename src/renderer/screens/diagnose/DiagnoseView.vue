@@ -17,6 +17,10 @@ const SOURCES = [
   { value: 'logs', name: 'Logs' },
   { value: 'watch', name: 'Watch etcd' },
 ] as const;
+const LOGS_PRIVACY =
+  window.raftLab === undefined
+    ? 'Your browser may say “upload”, but files go only to the lab on this machine, and are not stored.'
+    : 'Everything stays on this machine. Files are neither uploaded nor stored.';
 
 function onPaste(event: ClipboardEvent): void {
   const { target, clipboardData } = event;
@@ -49,7 +53,7 @@ onBeforeUnmount(() => {
         <Lock :size="13" aria-hidden="true" />
         {{
           store.source === 'logs'
-            ? 'Everything stays on this machine. Files are neither uploaded nor stored.'
+            ? LOGS_PRIVACY
             : 'The lab connects only to this cluster, and changes no key, member or setting. The password is not stored.'
         }}
       </p>

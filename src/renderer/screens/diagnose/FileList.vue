@@ -5,12 +5,15 @@ import { sizeInWords } from '../../../shared/basics/limits';
 import { plainLine } from '../../../shared/basics/plainLine';
 import { fileUses } from '../../../shared/blocks/diagnosisBlocks';
 import { openActions } from '../../actions/openActions';
+import { isFirstClick } from '../../actions/action';
 import { plural } from '../../basics/format';
+import { useLabStore } from '../../state/cluster/labStore';
 import { useDiagnosisStore } from '../../state/diagnosis/diagnosisStore';
 import { chosenFiles } from '../../state/diagnosis/logFiles';
 import PasteDialog from './PasteDialog.vue';
 import UiButton from '../../widgets/ui/UiButton.vue';
 
+const lab = useLabStore();
 const store = useDiagnosisStore();
 const { openLogs } = openActions();
 const folderPicker = useTemplateRef<HTMLInputElement>('folderPicker');
@@ -26,6 +29,11 @@ const rows = computed(() => {
       uses.get(name) ?? { name, words: sizeInWords(Math.ceil(file.size / 1000) * 1000), isUnused: false },
   );
 });
+
+function chooseFolder(event: MouseEvent): void {
+  if (window.raftLab === undefined) folderPicker.value?.click();
+  else if (isFirstClick(event)) window.raftLab.chooseFolder().catch(lab.report);
+}
 
 function picked({ target }: Event): void {
   if (!(target instanceof HTMLInputElement)) return;
@@ -48,7 +56,7 @@ function remove(name: string | null): void {
     <button ref="addButton" type="button" class="button small-button" @click="openLogs.run()">
       <FilePlus :size="13" aria-hidden="true" />Files
     </button>
-    <button type="button" class="button small-button" @click="folderPicker?.click()">
+    <button type="button" class="button small-button" @click="chooseFolder">
       <FolderPlus :size="13" aria-hidden="true" />Folder
     </button>
     <button type="button" class="button small-button" @click="isPasting = true">
