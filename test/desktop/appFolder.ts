@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { ROOT } from '../../scripts/lib/project.mjs';
 
-/** What systemProbe.cjs records: message boxes, paths from the save dialog, opened addresses and sleep blockers. */
-export type CallKind = 'dialog' | 'save' | 'browser' | 'sleep';
+/** What systemProbe.cjs records: message boxes, paths from the save dialog, opened addresses and paths, and so on. */
+export type CallKind = 'dialog' | 'save' | 'browser' | 'shown' | 'sleep' | 'taskbar';
 
 /** Changes the text of a file. Null removes the file. */
 export type Change = ((text: string) => string) | null;

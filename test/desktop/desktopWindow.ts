@@ -2,6 +2,7 @@ import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { _electron, type ElectronApplication, type Page } from 'playwright-core';
 import { expect, onTestFinished } from 'vitest';
+import type { AppCommand } from '../../src/main/electron/menuTemplate';
 import type { MenuAction } from '../../src/shared/contract/bridge';
 import { LabWindow } from '../e2e/labWindow';
 import { PATIENCE_MS } from '../e2e/support';
@@ -57,21 +58,37 @@ export class DesktopWindow extends LabWindow {
     return Array.from(details.matchAll(/(?<=pid )\d+/g), Number);
   }
 
-  /** Clicks an item of the application menu, which Playwright's keys bypass. */
-  async chooseInMenu(action: MenuAction): Promise<void> {
-    await this.app.evaluate(
-      ({ Menu }, id) => Menu.getApplicationMenu()!.getMenuItemById(id)!.click(),
-      action,
-    );
+  isEnabledInMenu(item: MenuAction | AppCommand | 'paste'): Promise<boolean> {
+    return this.app.evaluate(({ Menu }, id) => Menu.getApplicationMenu()!.getMenuItemById(id)!.enabled, item);
   }
 
-  /** Closes the window as its close button does, and resolves to the app's exit code. */
-  async close(): Promise<number | null> {
+  /** Clicks an item of the application menu, which Playwright's keys bypass, as soon as the item is enabled. */
+  async chooseInMenu(item: MenuAction | AppCommand): Promise<void> {
+    await expect.poll(() => this.isEnabledInMenu(item)).toBe(true);
+    await this.app.evaluate(({ Menu }, id) => Menu.getApplicationMenu()!.getMenuItemById(id)!.click(), item);
+  }
+
+  /** Sets the answers to the next dialogs. A null button shows the real message box, and a null path cancels. */
+  async willAnswer(next: { buttons?: (string | null)[]; paths?: (string | null)[] }): Promise<void> {
+    await this.app.evaluate((_electron, given) => Object.assign(globalThis.answers, given), next);
+  }
+
+  /** Closes the window as its close button does. */
+  async clickClose(): Promise<void> {
     await this.app.evaluate(({ BrowserWindow }) => {
       setImmediate(() => {
         BrowserWindow.getAllWindows()[0]!.close();
       });
     });
+  }
+
+  /** Closes the window, and resolves to the app's exit code. */
+  async close(): Promise<number | null> {
+    await this.clickClose();
+    return this.exitCode();
+  }
+
+  async exitCode(): Promise<number | null> {
     await this.#exited;
     return this.#process.exitCode;
   }

@@ -29,7 +29,7 @@ describe('a failed launch', () => {
     [
       'an error is not caught',
       'main/index.js',
-      (text) => `${text}\nsetImmediate(() => { throw new Error('nobody catches this'); });`,
+      (text) => `${text}\nglobalThis.setImmediate(() => { throw new Error('nobody catches this'); });`,
       'nobody catches this',
     ],
   ])('names the log in a dialog and exits with 1 when %s', async (_case, file, change, problem) => {

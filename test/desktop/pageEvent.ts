@@ -5,6 +5,6 @@ export function atPageEvent(event: string, code: string): Change {
   return (text) => `${text}
     import { app as appUnderTest } from 'electron';
     appUnderTest.on('browser-window-created', (_event, window) => {
-      window.webContents.once('${event}', () => setImmediate(() => { ${code} }));
+      window.webContents.once('${event}', () => globalThis.setImmediate(() => { ${code} }));
     });`;
 }

@@ -1,8 +1,8 @@
 // Loaded into Electron's main process before the app. Records what the app asks of the operating system, and answers
 // the dialogs, which Playwright cannot reach.
-const { appendFileSync, mkdtempSync } = require('node:fs');
-const { basename, join } = require('node:path');
-const { dialog, powerSaveBlocker, shell } = require('electron');
+const { appendFileSync, mkdirSync } = require('node:fs');
+const { join } = require('node:path');
+const { app, dialog, powerSaveBlocker, shell } = require('electron');
 
 const { folder, button } = JSON.parse(process.env['RAFT_LAB_TEST_PROBE'] ?? '');
 
@@ -11,18 +11,44 @@ function record(kind, text) {
   appendFileSync(join(folder, `${kind}.jsonl`), `${JSON.stringify(text)}\n`);
 }
 
+/** The user's next answers, which `DesktopWindow.willAnswer` sets. */
+const answers = (globalThis.answers = { buttons: [], paths: [] });
+const { showMessageBox } = dialog;
+
 Object.assign(dialog, {
-  showMessageBoxSync({ message, detail, buttons, cancelId }) {
+  async showMessageBox(...given) {
+    const { message, detail, buttons, cancelId } = given.at(-1);
     record('dialog', `${message}: ${detail}`);
-    return buttons.includes(button) ? buttons.indexOf(button) : cancelId;
+    const chosen = answers.buttons.length > 0 ? answers.buttons.shift() : button;
+    if (chosen === null) return showMessageBox(...given);
+    return { response: buttons.includes(chosen) ? buttons.indexOf(chosen) : cancelId };
   },
   async showSaveDialog(_window, { defaultPath }) {
-    const filePath = join(mkdtempSync(join(folder, 'saved-')), basename(defaultPath));
+    const filePath = answers.paths.length > 0 ? answers.paths.shift() : defaultPath;
     record('save', filePath);
-    return { canceled: false, filePath };
+    return { canceled: filePath === null, filePath: filePath ?? '' };
+  },
+  async showOpenDialog() {
+    const filePaths = answers.paths.splice(0, 1);
+    return { canceled: filePaths.length === 0, filePaths };
   },
 });
 
+mkdirSync(join(folder, 'Downloads'), { recursive: true });
+app.setPath('downloads', join(folder, 'Downloads'));
+app.on('browser-window-created', (_event, window) => {
+  const { setProgressBar } = window;
+  window.setProgressBar = (share) => {
+    record('taskbar', String(share));
+    setProgressBar.call(window, share);
+  };
+});
+
+shell.showItemInFolder = (path) => record('shown', path);
+shell.openPath = async (path) => {
+  record('shown', path);
+  return '';
+};
 shell.openExternal = async (url) => record('browser', url);
 
 const { start, stop } = powerSaveBlocker;

@@ -1,0 +1,18 @@
+import { cp } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { DesktopWindow } from './desktopWindow';
+
+const RELEASED = join(import.meta.dirname, '../fixtures/released/format-8');
+export const RUN_ID = '2027-01-01T02-50-21Z-capped';
+
+/** Fills a folder with the runs, sweeps and settings that 0.5.0 stored. */
+export async function copyReleasedTo(folder: string): Promise<void> {
+  for (const name of ['runs', 'sweeps'])
+    await cp(join(RELEASED, name), join(folder, name), { recursive: true });
+}
+
+export async function openReleasedRun(window: DesktopWindow): Promise<void> {
+  await window.button('Runs').click();
+  await window.page.getByText('capped', { exact: true }).click();
+  await window.field('Name of the run').waitFor();
+}
