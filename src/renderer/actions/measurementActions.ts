@@ -203,7 +203,7 @@ export function measurementActions() {
     export: {
       id: 'export',
       get title() {
-        if (exports.hasComparison) return 'Export table';
+        if (exports.primary === exports.ofLiveRanges[0]) return 'Export table';
         if (view.screen === 'live' && exports.ofSubject.length > 0) return 'Export trials';
         return `Export ${exports.primary?.format ?? 'CSV'}`;
       },

@@ -181,7 +181,8 @@ export const useExportStore = defineStore('export', () => {
   /** The export of the Export button, its shortcuts and the File menu, or null if there is nothing to save. */
   const primary = computed(
     () =>
-      (hasComparison.value ? ofLiveRanges.value[0] : undefined) ??
+      // The table leaves out a run with faults, so such a run comes first.
+      (hasComparison.value && tuning.faults === null ? ofLiveRanges.value[0] : undefined) ??
       ofSubject.value.find(({ isPrimary }) => isPrimary) ??
       ofSubject.value[0] ??
       (subject.result === null ? (ofLiveRanges.value[0] ?? manual.value) : null),
