@@ -1,6 +1,7 @@
 import { release } from 'node:os';
 import { clipboard } from 'electron';
 import { VERSION } from '../../service/version';
+import { appIconPath } from './appIcon';
 import { ask } from './dialogs';
 
 /** Shows the versions that a bug report needs. */
@@ -13,6 +14,13 @@ export async function showAbout(): Promise<void> {
     `Node.js ${node}`,
     `${process.platform}-${process.arch} ${release()}`,
   ].join('\n');
-  const answer = await ask({ type: 'info', message, detail, buttons: ['Copy', 'Close'], safe: 'Close' });
+  const answer = await ask({
+    type: 'info',
+    icon: appIconPath(),
+    message,
+    detail,
+    buttons: ['Copy', 'Close'],
+    safe: 'Close',
+  });
   if (answer === 'Copy') await clipboard.writeText(`${message}\n${detail}`);
 }

@@ -1,3 +1,5 @@
+import { keyCap } from '../actions/action';
+
 /** Keyboard shortcuts that apply only in one part of the UI, for display in the shortcuts dialog. */
 export const PLACE_KEYS: readonly {
   readonly place: string;
@@ -22,6 +24,13 @@ export const PLACE_KEYS: readonly {
     keys: [
       { caps: ['Enter'], does: 'Send it' },
       { caps: ['↑', '↓'], does: 'Command history' },
+    ],
+  },
+  {
+    place: 'In the manual',
+    keys: [
+      { caps: [keyCap('mod+f')], does: 'Search' },
+      { caps: ['Enter'], does: 'Next match' },
     ],
   },
   {
