@@ -6,7 +6,6 @@ import type { Hello, LabApi, WindowApi } from '../shared/contract/contract';
 import type { Prediction, PredictRequest } from '../shared/predict/prediction';
 import { FIRST_SETTINGS, type Retune } from '../shared/cluster/settings';
 import type { WantedCluster } from '../shared/cluster/wantedCluster';
-import { progressOf } from '../shared/results/progress';
 import type { SafetyReport } from '../shared/safety/safetyReport';
 import { monotonicMs } from '../shared/basics/time';
 import { ClusterHost, type ClusterBackend } from './cluster/clusterHost';
@@ -21,7 +20,8 @@ import type { FrameSource } from './windows/frames';
 import type { RunningCluster } from '../lab/predict/machineModel';
 import type { LiveCluster } from './cluster/liveCluster';
 import { MeasurementJob, type MeasurementBackend } from './jobs/measurementJob';
-import { JobQueue, type JobStatus } from './jobs/jobQueue';
+import { JobQueue } from './jobs/jobQueue';
+import { jobStatus, type JobStatus } from './jobs/jobStatus';
 import type { BlockSleep } from './jobs/sleepBlocker';
 import type { Connection, HostedLab } from './windows/rpc';
 import { SweepJobs, type SweepStorage } from './jobs/sweepJobs';
@@ -309,16 +309,7 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
   /** The running job, or null if there is none. */
   get job(): JobStatus | null {
     const kind = this.jobs.running;
-    if (kind === null) return null;
-    const run = this.measurement.progress;
-    const sweep = this.sweeps.sweep?.progress;
-    if (kind === 'measurement' && run?.state === 'running') {
-      const expectedMs = run.remainingMs === null ? undefined : run.elapsedMs + run.remainingMs;
-      return { kind, share: progressOf(run).share, expectedMs };
-    }
-    if (kind === 'sweep' && sweep?.state === 'running')
-      return { kind, share: sweep.trialsDone / Math.max(1, sweep.trialsDone, sweep.trialsTotal) };
-    return { kind };
+    return kind && jobStatus(kind, this.measurement.progress, this.sweeps.sweep?.progress);
   }
 
   /** Shows a warning in every window, including one that connects in the next few seconds. */

@@ -1,5 +1,5 @@
 import type { Cluster } from '../../lab/cluster/cluster';
-import type { JobStatus } from '../../service/jobs/jobQueue';
+import type { JobStatus } from '../../service/jobs/jobStatus';
 import type { LabService } from '../../service/labService';
 import type { Connection, HostedLab } from '../../service/windows/rpc';
 import type { WindowApi } from '../../shared/contract/contract';

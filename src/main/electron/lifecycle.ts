@@ -1,5 +1,5 @@
 import { app, BrowserWindow } from 'electron';
-import type { JobStatus } from '../../service/jobs/jobQueue';
+import type { JobStatus } from '../../service/jobs/jobStatus';
 import type { BrowserFallback } from './browserFallback';
 import { saveEdits } from './pageEdits';
 import { mayStop } from './runningJob';

@@ -1,5 +1,6 @@
 import type { BrowserWindow } from 'electron';
-import type { JobKind, JobStatus } from '../../service/jobs/jobQueue';
+import type { JobKind } from '../../service/jobs/jobQueue';
+import type { JobStatus } from '../../service/jobs/jobStatus';
 import { ask } from './dialogs';
 
 /** A measurement up to this long is stopped without a question, ms. */

@@ -9,14 +9,6 @@ const KINDS = {
 } as const;
 export type JobKind = keyof typeof KINDS;
 
-export interface JobStatus {
-  readonly kind: JobKind;
-  /** Progress from 0 to 1, if known. */
-  readonly share?: number;
-  /** A measurement's estimated time from start to end, if known. */
-  readonly expectedMs?: number | undefined;
-}
-
 export interface Job {
   /** Resource that the job uses exclusively: the live cluster, the whole machine for its own processes, or neither. */
   readonly needs: 'cluster' | 'machine' | 'nothing';
