@@ -803,7 +803,7 @@ describe('in the window', () => {
       expect((element.getAttribute('aria-label') ?? element.textContent).trim(), element.outerHTML).not.toBe(
         '',
       );
-    for (const input of document.querySelectorAll('input'))
+    for (const input of document.querySelectorAll('input:not([hidden])'))
       expect(document.querySelector(`label[for="${input.id}"]`) ?? input.closest('label')).not.toBeNull();
   });
 });

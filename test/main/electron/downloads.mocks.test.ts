@@ -12,6 +12,7 @@ vi.mock('electron', async () => (await import('./mockElectron')).mockElectron())
 const electron = (await import('electron')) as unknown as ReturnType<typeof mockElectron>;
 const { setupDownloads } = await import('../../../src/main/electron/downloads');
 const { setupOpenedFiles } = await import('../../../src/main/electron/openedFiles');
+const { saveDialog } = await import('../../../src/main/electron/saveDialog');
 
 let folder: string;
 
@@ -20,7 +21,17 @@ beforeEach(async () => {
   electron.ipcMain.removeAllListeners();
   electron.session.defaultSession.removeAllListeners();
   vi.clearAllMocks();
-  setupDownloads(setupOpenedFiles(APP_ORIGIN));
+  await mkdir(join(folder, 'Downloads'));
+  const state = {};
+  electron.app.getPath.mockReturnValue(folder);
+  electron.dialog.showMessageBox.mockImplementation((_window, { buttons }) =>
+    Promise.resolve({ response: buttons.indexOf('Replace') }),
+  );
+  setupDownloads(
+    APP_ORIGIN,
+    setupOpenedFiles(APP_ORIGIN),
+    saveDialog({ state, update: (change) => Object.assign(state, change) }),
+  );
 });
 afterEach(() => rm(folder, { recursive: true }));
 
@@ -56,10 +67,29 @@ describe('a file that the window saves', () => {
     expect(await readFile(path, 'utf8')).toBe('exported');
     expect(await saveAs(null)).toEqual({ fileName: 'trials.csv', state: 'cancelled' });
     expect(electron.dialog.showSaveDialog.mock.calls.map(([, { defaultPath }]) => defaultPath)).toEqual([
-      'trials.csv',
+      join(folder, 'Downloads/trials.csv'),
       join(folder, 'trials.csv'),
     ]);
   });
+
+  it.each([
+    ['linux', 'mine.csv', 'mine.csv', 1],
+    ['win32', 'mine.csv', 'mine.csv', 0],
+    ['darwin', 'mine.txt', 'mine.txt', 0],
+    ['darwin', 'mine', 'mine.csv', 1],
+    ['win32', 'latency 0.3', 'latency 0.3.csv', 1],
+  ])(
+    'on %s, named %j, replaces %j after %d questions of the app’s own',
+    async (platform, typed, name, questions) => {
+      await writeFile(join(folder, name), 'an earlier export');
+      const spy = vi.spyOn(process, 'platform', 'get').mockReturnValue(platform);
+      const saved = await saveAs(join(folder, typed)).finally(() => {
+        spy.mockRestore();
+      });
+      expect(saved).toMatchObject({ path: join(folder, name) });
+      expect(electron.dialog.showMessageBox).toHaveBeenCalledTimes(questions);
+    },
+  );
 
   it('does not replace a file of a stored run', async () => {
     await writeFile(join(folder, 'experiment.json'), '{ "startedAt": "2026-11-21T07:56:12Z" }');

@@ -19,10 +19,10 @@ const { setupLifecycle } = await import('../../../src/main/electron/lifecycle');
 
 const log = { path: '/logs/raft-lab.log', write: vi.fn<(text: string) => void>() };
 const browser = { open: vi.fn(() => Promise.resolve()) };
-const dialogs = () => electron.dialog.showMessageBoxSync.mock.calls.map(([options]) => options);
+const dialogs = () => electron.dialog.showMessageBox.mock.calls.map(([options]) => options);
 const chooseBrowser = () =>
-  electron.dialog.showMessageBoxSync.mockImplementationOnce(({ buttons }) =>
-    buttons!.indexOf('Open in Browser'),
+  electron.dialog.showMessageBox.mockImplementationOnce(({ buttons }) =>
+    Promise.resolve({ response: buttons.indexOf('Open in Browser') }),
   );
 
 let folder: string;
@@ -40,7 +40,7 @@ afterEach(async () => {
 
 function reporter(launcher = new Launcher(undefined, log)) {
   const failures = new FailureReporter(log, launcher);
-  failures.offer(browser);
+  failures.offer(browser, vi.fn());
   return failures;
 }
 
@@ -153,7 +153,7 @@ it('in the browser, the app outlives its window, and quits a minute after its la
   const lab = new FakeLab();
   const fallback = new BrowserFallback(lab, folder);
   const window = new electron.BrowserWindow({});
-  setupLifecycle(() => Promise.resolve(), fallback);
+  setupLifecycle({ job: () => null, close: () => Promise.resolve() }, fallback);
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   await fallback.open();
   expect(window.isDestroyed()).toBe(true);

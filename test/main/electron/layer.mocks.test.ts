@@ -18,8 +18,7 @@ const { setupAppScheme } = await import('../../../src/main/electron/appScheme');
 const { setupConnections } = await import('../../../src/main/electron/connections');
 const { setupLifecycle } = await import('../../../src/main/electron/lifecycle');
 const { isAllowedOutside, setupLockdown } = await import('../../../src/main/electron/lockdown');
-const { setupMenu } = await import('../../../src/main/electron/menu');
-const { openWindow } = await import('../../../src/main/electron/window');
+const { createWindow, loadPage } = await import('../../../src/main/electron/window');
 const { listStaticFiles } = await import('../../../src/service/windows/staticFiles');
 const { utilitySpawner } = await import('../../../src/main/electron/utilitySpawner');
 
@@ -205,10 +204,14 @@ describe('lockdown', () => {
 });
 
 describe('the window', () => {
+  async function openWindow() {
+    const window = createWindow('/preload.cjs', { state: {}, update: vi.fn() }, log);
+    await loadPage(window, `${APP_ORIGIN}/`);
+    return window;
+  }
+
   it('is sandboxed and isolated, shows our page, and appears without ready-to-show', async () => {
-    const window = (await openWindow('/preload.cjs', APP_ORIGIN, log)) as unknown as InstanceType<
-      typeof electron.BrowserWindow
-    >;
+    const window = (await openWindow()) as unknown as InstanceType<typeof electron.BrowserWindow>;
     expect(window.options.webPreferences).toMatchObject({
       preload: '/preload.cjs',
       sandbox: true,
@@ -231,15 +234,15 @@ describe('the window', () => {
       { width: 960, height: 492, minWidth: 960, minHeight: 492 },
     ],
   ])('fits a work area of %j', async (workAreaSize, sizes) => {
-    electron.screen.getPrimaryDisplay.mockReturnValueOnce({ workAreaSize });
-    await openWindow('/preload.cjs', APP_ORIGIN, log);
+    electron.screen.getPrimaryDisplay.mockReturnValueOnce({ workArea: { x: 0, y: 0, ...workAreaSize } });
+    await openWindow();
     expect(electron.BrowserWindow.all.at(-1)!.options).toMatchObject(sizes);
   });
 
   it.each(['hide', 'minimize'] as const)('comes to the front at a second start after %s()', async (leave) => {
     electron.BrowserWindow.all.length = 0;
-    const window = await openWindow('/preload.cjs', APP_ORIGIN, log);
-    setupLifecycle(() => Promise.resolve(), browser);
+    const window = await openWindow();
+    setupLifecycle({ job: () => null, close: () => Promise.resolve() }, browser);
     window[leave]();
     electron.app.emit('second-instance');
     expect([window.isVisible(), window.isFocused()]).toEqual([true, true]);
@@ -247,7 +250,7 @@ describe('the window', () => {
 
   it('may be closed while its page loads', async () => {
     electron.BrowserWindow.loading.mockReturnValueOnce(new Promise(() => undefined));
-    const opening = openWindow('/preload.cjs', APP_ORIGIN, log);
+    const opening = openWindow();
     const window = electron.BrowserWindow.all.at(-1)!;
     void window.closeWith(window.webContents);
     expect((await opening).isDestroyed()).toBe(true);
@@ -255,63 +258,24 @@ describe('the window', () => {
 
   it('reports a page that fails to load', async () => {
     electron.BrowserWindow.loading.mockRejectedValueOnce(new Error('ERR_FAILED'));
-    await expect(openWindow('/preload.cjs', APP_ORIGIN, log)).rejects.toThrow('ERR_FAILED');
+    await expect(openWindow()).rejects.toThrow('ERR_FAILED');
   });
 
   it('logs the page’s errors', async () => {
-    const { webContents } = await openWindow('/preload.cjs', APP_ORIGIN, log);
+    const { webContents } = await openWindow();
     webContents.emit('console-message', { level: 'info', message: 'fine', sourceId: 'a.js', lineNumber: 1 });
     webContents.emit('console-message', { level: 'error', message: 'boom', sourceId: 'a.js', lineNumber: 2 });
     expect(log.write.mock.calls).toEqual([['window: boom (a.js:2)']]);
   });
 
-  it('receives menu actions, and handles its own keyboard shortcuts', () => {
-    setupMenu();
-    const [menu] = electron.Menu.buildFromTemplate.mock.calls[0] as [Electron.MenuItemConstructorOptions[]];
-    const items = menu.flatMap(({ submenu }) => (Array.isArray(submenu) ? submenu : []));
-    const actions = items.filter(({ id }) => id !== undefined);
-    expect(
-      actions.every(
-        ({ accelerator, registerAccelerator }) => accelerator === undefined || registerAccelerator === false,
-      ),
-    ).toBe(true);
-    const crash = actions.find(({ id }) => id === 'crashLeader')!;
-    (crash.click as () => void)();
-    const [window] = electron.BrowserWindow.all;
-    expect(window!.webContents.send).toHaveBeenCalledWith(ipcChannel.menuAction, 'crashLeader');
-  });
-
-  it('goes back and forward between screens, by the menu and by the buttons of a mouse', async () => {
-    const window = (await openWindow('/preload.cjs', APP_ORIGIN, log)) as unknown as InstanceType<
-      typeof electron.BrowserWindow
-    >;
-    electron.BrowserWindow.all.splice(0, Infinity, window);
-    setupMenu();
-    const [menu] = electron.Menu.buildFromTemplate.mock.calls[0] as [Electron.MenuItemConstructorOptions[]];
-    const items = menu.flatMap(({ submenu }) => (Array.isArray(submenu) ? submenu : []));
-    const { goBack, goForward } = window.webContents.navigationHistory;
-    (items.find(({ label }) => label === 'Back')!.click as () => void)();
-    expect(goBack).toHaveBeenCalledOnce();
-    window.emit('app-command', {}, 'browser-forward');
-    expect(goForward).toHaveBeenCalledOnce();
-  });
-});
-
-describe('quitting the app', () => {
-  it('waits for the lab to shut down, and shuts it down only once', async () => {
-    const ends: (() => void)[] = [];
-    setupLifecycle(() => new Promise((resolve) => ends.push(resolve)), browser);
-    const first = { preventDefault: vi.fn() };
-    electron.app.emit('before-quit', first);
-    electron.app.emit('before-quit', { preventDefault: vi.fn() });
-    expect(first.preventDefault).toHaveBeenCalled();
-    expect(ends).toHaveLength(1);
-    const quit = new Promise<void>((resolve) => electron.app.quit.mockImplementationOnce(resolve));
-    ends[0]!();
-    await quit;
-    const last = { preventDefault: vi.fn() };
-    electron.app.emit('before-quit', last);
-    expect(last.preventDefault).not.toHaveBeenCalled();
+  it('is moved and shrunk onto a display if its own has gone', () => {
+    createWindow('/preload.cjs', { state: { bounds: { x: -2500, y: 900, width: 1100, height: 1300 } } }, log);
+    expect(electron.BrowserWindow.all.at(-1)!.options).toMatchObject({
+      x: 0,
+      y: 0,
+      width: 1100,
+      height: WORK_AREA.height,
+    });
   });
 });
 

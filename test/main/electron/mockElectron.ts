@@ -9,6 +9,7 @@ export function mockElectron() {
     name: 'Raft Lab',
     quit: vi.fn(),
     exit: vi.fn(),
+    getPath: vi.fn<(name: string) => string>(),
     whenReady: () => Promise.resolve(),
   });
   const ipcMain = Object.assign(new EventEmitter(), { handle: vi.fn() });
@@ -27,7 +28,7 @@ export function mockElectron() {
     protocol,
     session: { defaultSession },
     dialog: {
-      showMessageBoxSync: vi.fn(({ cancelId }: Electron.MessageBoxSyncOptions) => cancelId),
+      showMessageBox: vi.fn((...given) => Promise.resolve({ response: given.at(-1).cancelId })),
       showSaveDialog:
         vi.fn<
           (parent: unknown, options: Electron.SaveDialogOptions) => Promise<Electron.SaveDialogReturnValue>
@@ -36,8 +37,10 @@ export function mockElectron() {
     shell: { openExternal: vi.fn(async (_url: string) => Promise.resolve()) },
     MessageChannelMain: MockChannel,
     BrowserWindow: MockWindow,
-    Menu: { buildFromTemplate: vi.fn((template: unknown) => template), setApplicationMenu: vi.fn() },
-    screen: { getPrimaryDisplay: vi.fn(() => ({ workAreaSize: WORK_AREA })) },
+    screen: {
+      getPrimaryDisplay: vi.fn(() => ({ workArea: { x: 0, y: 0, ...WORK_AREA } })),
+      getDisplayMatching: () => ({ workArea: { x: 0, y: 0, ...WORK_AREA } }),
+    },
     nativeTheme: { shouldUseDarkColors: true },
     utilityProcess: {
       fork: vi.fn(
@@ -83,11 +86,15 @@ class MockWindow extends NativeWindow {
   static getAllWindows = () => MockWindow.all;
   static fromWebContents = (contents: unknown) =>
     MockWindow.all.find(({ webContents }) => webContents === contents) ?? null;
-  static getFocusedWindow = (): MockWindow | null => MockWindow.all[0] ?? null;
   readonly webContents = Object.assign(new NativeContents(), {
     send: vi.fn(),
-    navigationHistory: { goBack: vi.fn(), goForward: vi.fn() },
+    ipc: new EventEmitter(),
+    isCrashed: () => false,
+    isLoading: () => false,
   });
+  readonly isFullScreen = () => false;
+  readonly isMaximized = () => false;
+  readonly getBounds = () => ({ x: 0, y: 0, ...WORK_AREA });
   readonly loadURL = vi.fn(() => this.webContents.load(MockWindow.loading()));
 
   constructor(readonly options: Electron.BrowserWindowConstructorOptions) {

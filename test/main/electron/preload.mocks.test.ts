@@ -28,9 +28,20 @@ afterEach(() => {
   vi.clearAllMocks();
 });
 
-it('the preload script exposes four functions and no Electron API', () => {
+it('the preload script exposes its own functions and no Electron API', () => {
   expect([...exposed.keys()]).toEqual(['raftLab']);
-  expect(Object.keys(bridge)).toEqual(['connect', 'onMenuAction', 'onSaved', 'pathOf', 'chooseFolder']);
+  expect(Object.keys(bridge).sort()).toEqual([
+    'beforeLeaving',
+    'chooseFolder',
+    'connect',
+    'onMenuAction',
+    'onSaved',
+    'otherRunsFolders',
+    'pathOf',
+    'reportState',
+    'showSaved',
+    'switchRunsFolder',
+  ]);
 });
 
 it('connect requests a connection to the lab and passes its port only to the app’s page', () => {

@@ -52,7 +52,7 @@ async function selfTest(fault?: string): Promise<string> {
   const saved = { fileName: 'trials.csv', path, state, problem: 'The disk is full.' };
   const desktop = {
     lab: {
-      api,
+      service: { api },
       connect({ frame }) {
         show = frame;
         sendFrame();

@@ -47,7 +47,7 @@ describe('the files to diagnose', () => {
     const { press, text } = await start();
     await press('d');
     expect(text()).toContain('Drop the members’ logs');
-    expect(text()).toContain('Everything stays on this machine');
+    expect(text()).toContain('files go only to the lab on this machine');
     expect(location.hash).toBe('#/diagnose');
   });
 
@@ -73,7 +73,7 @@ describe('the files to diagnose', () => {
     const { lab } = await diagnosed(STALLS);
     const config = document.querySelector<HTMLTextAreaElement>('.cluster textarea')!;
     config.value = '--election-timeout=5000';
-    config.dispatchEvent(new Event('change'));
+    for (const event of ['input', 'blur']) config.dispatchEvent(new Event(event));
     await type(document.querySelector<HTMLInputElement>('.cluster input')!, '5');
     await eventually(() => {
       expect(lab.diagnosis.requests.at(-1)).toEqual({ files: ['all.log'], present: config.value, nodes: 5 });

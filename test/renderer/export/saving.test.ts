@@ -49,7 +49,7 @@ describe('the message after saving a file', () => {
     expect(texts()).toEqual(['done: trials.csv saved to your downloads — 3 rows']);
   });
 
-  it('in Electron gives the path, or reports a cancellation or the reason for a failure', () => {
+  it('in Electron gives the path or the reason for a failure, and nothing after a cancellation', () => {
     vi.stubGlobal('raftLab', {});
     const { saveFile, heard } = useSaving();
     saveFile('trials.csv', NOTHING, 3);
@@ -60,8 +60,7 @@ describe('the message after saving a file', () => {
     heard({ ...file, state: 'failed', problem: 'The disk is full.' });
     heard({ state: 'of no kind' });
     expect(texts()).toEqual([
-      'done: trials.csv saved as /home/me/trials.csv',
-      'problem: trials.csv was not saved: you cancelled it.',
+      'done: Saved as /home/me/trials.csv',
       'problem: trials.csv was not saved. The disk is full.',
     ]);
   });

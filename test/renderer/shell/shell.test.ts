@@ -1,5 +1,6 @@
 import { createPinia, setActivePinia } from 'pinia';
 import { beforeEach, describe, expect, it } from 'vitest';
+import { menuTemplate } from '../../../src/main/electron/menuTemplate';
 import { menuActions } from '../../../src/shared/contract/bridge';
 import { keyCap } from '../../../src/renderer/actions/action';
 import { useActions } from '../../../src/renderer/actions/useActions';
@@ -177,9 +178,15 @@ describe('actions', () => {
     setActivePinia(createPinia());
   });
 
-  it('exist for every command of the application menu', () => {
-    const actions: Readonly<Record<string, unknown>> = useActions();
-    for (const id of menuActions) expect(actions[id]).toBeDefined();
+  it('are in the application menu with one of their own keys, which the menu leaves to the page', () => {
+    const actions = useActions();
+    const flat = (items) => items.flatMap((item) => [item, ...flat(item.submenu ?? [])]);
+    const items = flat(menuTemplate({ otherRunsFolders: [] }, false));
+    for (const id of menuActions) {
+      const { accelerator, registerAccelerator } = items.find((item) => item.id === id);
+      expect(accelerator?.replace('CmdOrCtrl', 'mod').toLowerCase()).toBe(actions[id].keys.at(-1));
+      expect(registerAccelerator).toBe(false);
+    }
   });
 
   it('have the ID under which they are registered', () => {

@@ -42,6 +42,11 @@ async function measure(trials: number, request = {}) {
   return lab.runs.at(-1)!;
 }
 
+async function exportTrials(): Promise<void> {
+  await press('More export options');
+  await press(/^Trials CSV/);
+}
+
 async function press(name: string | RegExp): Promise<void> {
   await click(opened().button(name));
   await opened().pass(500);
@@ -95,7 +100,7 @@ describe('the table, charts and Export', () => {
     await retune(300);
     const rate = percent(wide.summary.splitVoteRate.value);
     expect(rates()).toEqual([rate, rate]);
-    await window.press('e');
+    await exportTrials();
     expect(lastCall('exportRun')).toEqual({ runId: wide.runId, kind: 'trials' });
   });
 
@@ -147,7 +152,7 @@ describe('the table, charts and Export', () => {
     const [older, newer] = [await measure(2), await measure(3, { fast: true })];
     await click(rows().find((row) => row.closest('th')!.textContent.includes('kill'))!);
     await window.pass(100);
-    await window.press('e');
+    await exportTrials();
     expect(lastCall('exportRun')).toMatchObject({ runId: older.runId });
     for (const { runId } of [older, newer]) await window.lab.deleteRun(runId);
     await press('Runs');
@@ -272,7 +277,7 @@ describe('the tuning curve', () => {
     expect(points()).toEqual([210, 270, 300, 360, 480, 500, 630].map((maxMs) => `150–${maxMs} ms`));
     await press('150–210 ms');
     expect(window.lab.cluster!.settings.electionTimeoutMaxMs).toBe(210);
-    await window.press('e');
+    await exportTrials();
     expect(lastCall('exportSweepCell')).toMatchObject({ cell: 0 });
     await press(/^Export$/);
     expect((await saved.at(-1)!.text()).match(/(?<=(true|false),)\d+,\d+/g)?.slice(0, 4)).toEqual([

@@ -1,0 +1,66 @@
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import type { mockElectron } from './mockElectron';
+
+vi.mock('electron', async () => (await import('./mockElectron')).mockElectron());
+
+const electron = (await import('electron')) as unknown as ReturnType<typeof mockElectron>;
+const { setupLifecycle } = await import('../../../src/main/electron/lifecycle');
+
+beforeEach(() => {
+  electron.app.removeAllListeners();
+  electron.BrowserWindow.all.length = 0;
+  vi.clearAllMocks();
+  vi.useFakeTimers();
+});
+afterEach(() => vi.useRealTimers());
+
+function running(job, close = () => Promise.resolve()) {
+  setupLifecycle({ job: () => job, close }, { isInUse: false });
+  const window = new electron.BrowserWindow({});
+  electron.app.emit('browser-window-created', {}, window);
+  return window;
+}
+
+function isPrevented(emitter, name: string): boolean {
+  const preventDefault = vi.fn();
+  emitter.emit(name, { preventDefault });
+  return preventDefault.mock.calls.length > 0;
+}
+
+it.each([
+  [null, 0],
+  [{ kind: 'measurement', expectedMs: 30_000 }, 0],
+  [{ kind: 'measurement', expectedMs: 90_000 }, 1],
+  [{ kind: 'measurement' }, 1],
+  [{ kind: 'figure16' }, 1],
+])('two clicks on Close during %j ask %d times', async (job, questions) => {
+  const window = running(job);
+  expect([isPrevented(window, 'close'), isPrevented(window, 'close')]).toEqual([true, true]);
+  await vi.runAllTimersAsync();
+  expect(electron.dialog.showMessageBox).toHaveBeenCalledTimes(questions);
+  expect(electron.app.quit).toHaveBeenCalledTimes(1 - questions);
+});
+
+it('a logout on Windows quits without a question', () => {
+  running({ kind: 'sweep' }).emit('session-end');
+  expect(electron.app.quit).toHaveBeenCalledOnce();
+  expect(electron.dialog.showMessageBox).not.toHaveBeenCalled();
+});
+
+it('a quit gives up on a page that hangs, closes the lab once, and waits for the lab', async () => {
+  const ends: (() => void)[] = [];
+  const window = running(null, () => new Promise((resolve) => ends.push(resolve)));
+  expect([isPrevented(electron.app, 'before-quit'), isPrevented(electron.app, 'before-quit')]).toEqual([
+    true,
+    true,
+  ]);
+  await vi.advanceTimersByTimeAsync(1000);
+  expect([window.isDestroyed(), ends.length]).toEqual([false, 0]);
+  await vi.runAllTimersAsync();
+  expect([window.isDestroyed(), ends.length]).toEqual([true, 1]);
+  expect(electron.app.quit).not.toHaveBeenCalled();
+  ends[0]!();
+  await vi.runAllTimersAsync();
+  expect(electron.app.quit).toHaveBeenCalledOnce();
+  expect(isPrevented(electron.app, 'before-quit')).toBe(false);
+});
