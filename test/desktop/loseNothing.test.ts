@@ -133,13 +133,11 @@ describe('closing the window', () => {
       axes: [{ parameter: 'latency', values: '1..9/1' }],
       stop: { trials: 1_000_000 },
     };
-    await window
-      .field('Sweep or experiment file')
-      .setInputFiles({
-        name: 'long.json',
-        mimeType: 'application/json',
-        buffer: Buffer.from(JSON.stringify(sweep)),
-      });
+    await window.field('Sweep or experiment file').setInputFiles({
+      name: 'long.json',
+      mimeType: 'application/json',
+      buffer: Buffer.from(JSON.stringify(sweep)),
+    });
     await window.button('Start sweep').click();
     const progress = () => Number(folder.calls('taskbar').at(-1));
     await expect.poll(progress).toSatisfy((share: number) => share > 0 && share < 1);
