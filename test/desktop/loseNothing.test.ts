@@ -44,7 +44,7 @@ it('an export proposes an unused name, and replaces a file only after a question
   expect((await readdir(downloads)).sort()).toEqual([`${RUN_ID}-compact-2.csv`, `${RUN_ID}-compact.csv`]);
   expect(folder.calls('dialog')).toEqual([]);
   await window.button('Show in folder').last().click();
-  await expect.poll(() => folder.calls('shown')).toEqual([join(downloads, `${RUN_ID}-compact-2.csv`)]);
+  await expect.poll(() => folder.calls('shown')).toEqual([downloads]);
 
   const mine = join(folder.path, 'mine');
   await writeFile(`${mine}.csv`, 'precious');

@@ -1,7 +1,7 @@
 // Loaded into Electron's main process before the app. Records what the app asks of the operating system, and answers
 // the dialogs, which Playwright cannot reach.
 const { appendFileSync, mkdirSync } = require('node:fs');
-const { join } = require('node:path');
+const { dirname, join } = require('node:path');
 const { app, dialog, powerSaveBlocker, shell } = require('electron');
 
 const { folder, button } = JSON.parse(process.env['RAFT_LAB_TEST_PROBE'] ?? '');
@@ -44,7 +44,7 @@ app.on('browser-window-created', (_event, window) => {
   };
 });
 
-shell.showItemInFolder = (path) => record('shown', path);
+shell.showItemInFolder = (path) => record('shown', dirname(path));
 shell.openPath = async (path) => {
   record('shown', path);
   return '';

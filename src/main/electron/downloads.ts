@@ -1,6 +1,6 @@
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { ipcMain, session, shell, type WebContents } from 'electron';
 import { readPieces } from '../../lab/basics/inputFile';
 import { removeDataFolder } from '../../lab/cluster/dataFolder';
@@ -20,8 +20,7 @@ import type { AskForPath } from './saveDialog';
 export function setupDownloads(origin: string, inputsAt: InputsAt, askForPath: AskForPath): void {
   const savedPaths = new Set<string>();
   ipcMain.on(ipcChannel.showSaved, (event, path: unknown) => {
-    if (isOurWindow(event, origin) && typeof path === 'string' && savedPaths.has(path))
-      shell.showItemInFolder(path);
+    if (isOurWindow(event, origin) && typeof path === 'string' && savedPaths.has(path)) showInFolder(path);
   });
 
   async function save(download: string, fileName: string, contents: WebContents): Promise<SavedFile> {
@@ -58,4 +57,10 @@ export function setupDownloads(origin: string, inputsAt: InputsAt, askForPath: A
       fail(error);
     }
   });
+}
+
+/** On a Linux desktop without a file manager on D-Bus, `showItemInFolder` opens the folder above the right one. */
+function showInFolder(path: string): void {
+  if (process.platform === 'linux') void shell.openPath(dirname(path));
+  else shell.showItemInFolder(path);
 }
