@@ -6,7 +6,7 @@ import { listRuns } from '../../src/lab/runs/library';
 import { expectEvent } from '../e2e/labWindow';
 import { AppFolder } from './appFolder';
 import { DesktopWindow } from './desktopWindow';
-import { copyReleasedTo, openReleasedRun } from './releasedProfile';
+import { copyReleasedTo, openReleasedRun, RUN_ID } from './releasedProfile';
 
 const expectFolder = (window: DesktopWindow, path: string) =>
   window.page.getByText(`Runs folder: ${path}`, { exact: true }).waitFor();
@@ -42,9 +42,11 @@ it('a chosen folder gets new runs and is remembered, while the settings of 0.5.0
   const window = await start(folder.runs);
   await openReleasedRun(window);
   await writeFile(join(folder.path, 'file'), '');
-  await window.willAnswer({ paths: [join(folder.path, 'file'), chosen] });
+  await window.willAnswer({ paths: [join(folder.path, 'file'), join(folder.runs, RUN_ID), chosen] });
   await window.chooseInMenu('chooseRunsFolder');
   await window.field('Messages').getByText('choose a writable folder').waitFor();
+  await window.chooseInMenu('chooseRunsFolder');
+  await window.field('Messages').getByText('is a single run').waitFor();
   await window.chooseInMenu('chooseRunsFolder');
   await expectFolder(window, chosen);
   await window.chooseInMenu('measure');

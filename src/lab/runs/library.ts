@@ -27,10 +27,14 @@ export async function listRuns(runsFolder: string): Promise<RunInfo[]> {
     .sort((a, b) => b.startedAt.localeCompare(a.startedAt) || b.runId.localeCompare(a.runId));
 }
 
+export async function isRun(runsFolder: string, name: string): Promise<boolean> {
+  return (await openRun(runsFolder, name).catch(() => null)) !== null;
+}
+
 /** Whether a folder holds a run. Reads no trials, and is false for a folder that cannot be read. */
 export async function hasRuns(runsFolder: string): Promise<boolean> {
   for (const name of await readdir(runsFolder).catch(() => [])) {
-    if ((await openRun(runsFolder, name).catch(() => null)) !== null) return true;
+    if (await isRun(runsFolder, name)) return true;
   }
   return false;
 }

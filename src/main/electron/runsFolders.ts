@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
+import { basename, dirname } from 'node:path';
 import { dialog, type BrowserWindow } from 'electron';
-import { hasRuns } from '../../lab/runs/library';
+import { hasRuns, isRun } from '../../lab/runs/library';
 import { writableFolder } from '../../service/folders';
 import type { DesktopFile } from '../../service/preferences/desktopFile';
 import { messageOf } from '../../shared/basics/errors';
@@ -84,6 +85,9 @@ export class RunsFolders {
     this.#isSwitching = true;
     const { lab, remembered, own } = this.options;
     try {
+      // New runs inside a run's folder would be deleted with that run.
+      if (await isRun(dirname(path), basename(path)))
+        throw new Error(`${path} is a single run: choose the folder that contains it.`);
       const folder = await writableFolder(path);
       if (folder !== this.current) {
         if (!(await mayStop(lab.job, 'switch folders'))) return;
