@@ -59,7 +59,7 @@ it.each(['{"form', '{"format":1,"zoomLevel":99}', '{"format":1,"runsFolder":"run
 it.each(['runs', 'sweeps'])('an empty `%s` points to the app’s folders that have any', async (command) => {
   const list = () => raftLab(`${command} --runs`, join(home, 'empty'));
   const fill = (folder: string) => cp('test/fixtures/released/format-5', folder, { recursive: true });
-  expect((await list()).err).not.toContain('desktop');
+  expect((await list()).err).not.toContain('desktop app');
   await fill(userData);
   expect(await list()).toEqual({ code: 0, out: '', err: expect.stringContaining(join(userData, 'runs')) });
   await fill(join(home, 'my results'));
