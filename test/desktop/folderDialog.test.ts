@@ -13,7 +13,7 @@ it('Diagnose opens a folder in a dialog of its own, ignores a cancel, and lets n
   });
   const log = join(logs, 'etcd/m1.log');
   const original = await readFile(log, 'utf8');
-  const window = await DesktopWindow.forTest(folder);
+  const window = await DesktopWindow.forTest(folder, { button: 'Replace' });
   const { page } = window;
   const dialogs = await window.app.evaluateHandle(
     ({ dialog }, { logs, log }) => {
