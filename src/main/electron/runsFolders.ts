@@ -33,7 +33,7 @@ export interface RunsFoldersOptions {
   readonly origin: string;
   /** The folder that the app uses unless the user switches. */
   readonly own: string;
-  /** Where the command line may have left runs. */
+  /** The folders in which the command line may have left runs. */
   readonly ofCommandLine: readonly string[];
 }
 

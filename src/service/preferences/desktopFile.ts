@@ -41,7 +41,7 @@ async function read(path: string): Promise<DesktopState | null> {
   return text === null ? {} : parseJson(text, fileSchema);
 }
 
-/** What the desktop app remembers about this computer, in its user data folder. Only one app runs per folder. */
+/** Stores the window's place and the chosen folders. The file needs no lock, because one app runs per profile. */
 export class DesktopFile {
   readonly #path: string;
   #state: DesktopState = {};

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { windowPreferencesSchema } from './preferences';
 
-/** What the page tells the desktop app, so that the application menu and the system's dialogs match the page. */
+/** The page's state as reported to the desktop app, whose menu and dialogs follow that state. */
 export const pageStateSchema = z.object({
   /** The IDs of the menu's actions that can run now. */
   available: z.array(z.string()),
