@@ -79,6 +79,12 @@ describe.skipIf(process.platform === 'win32')('.ci/run (needs bash)', () => {
     expect([status, lines.at(-1)]).toEqual([1, tally]);
   });
 
+  it('names the failures of every stage at the end', () => {
+    const failing = (name) => `echo failed: ${name}; echo 2 passed, 1 failed; exit 1`;
+    const { lines } = ciRun({ FIRST_TIER: failing('first'), DESKTOP: failing('last') });
+    expect(lines.slice(-3)).toEqual(['failed: first', 'failed: last', '9 passed, 2 failed']);
+  });
+
   it('uses the data that RAFT_LAB_TEST_DATA names in a lone clone', () => {
     const { lines } = ciRun({ RAFT_LAB_TEST_DATA: '/data' });
     expect(lines).toContain('data: /data');
