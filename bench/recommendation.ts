@@ -6,7 +6,7 @@ import { clusterQuestion } from '../src/shared/predict/adviceInputs';
 import { atMost, told, type Figure } from './figure';
 
 const LIMIT_S = 2;
-const SAMPLE = { elections: 20_000, seed: 1, budgetMs: Infinity };
+const SAMPLE = { elections: 20_000, seed: 1, budgetEvents: Infinity };
 const CLUSTERS = [
   { nodes: 5, ms: 15, loss: 0, preVote: false },
   { nodes: 3, ms: 0, loss: 0, preVote: false },

@@ -34,18 +34,18 @@ const NO_THEORY: Prediction['theory'] = { splitProbability: null, meanDowntimeMs
 
 /**
  * Predicts the outcome of leader crashes with these settings: formulas, simulated elections and spurious elections. If
- * `budgetMs` allows too few elections, the simulation overruns it and eventually gives no result.
+ * `budgetEvents` allows too few elections, the simulation overruns it and eventually gives no result.
  *
  * @param running the cluster whose machine delays are used, or null for an ideal machine
- * @param budgetMs see `SampleSize`
+ * @param budgetEvents see `SampleSize`
  */
 export function computePrediction(
   request: PredictRequest & SimulatedSettings,
   running: RunningCluster | null,
-  budgetMs?: number,
+  budgetEvents?: number,
 ): Prediction {
   const { settings, system, elections, timerNoise, timerQuantumMs, candidateTimeout } = request;
-  if (system !== undefined) return predictSystem(system, request, running, budgetMs);
+  if (system !== undefined) return predictSystem(system, request, running, budgetEvents);
   const machine = machineModel(settings, timedCluster(running));
   const { conditions, leftOut = [] } = conditionsIn(running, settings.nodes);
   const down = request.down ?? downIn(running, settings.nodes);
@@ -79,7 +79,7 @@ export function computePrediction(
   try {
     if (down.length > 0) requireEnoughNodes('leader-crash', settings.nodes, settings.nodes - down.length);
     const leader = request.leader ?? conditions?.leader;
-    const simulated = simulate({ ...request, down, leader }, timedCluster(running), budgetMs);
+    const simulated = simulate({ ...request, down, leader }, timedCluster(running), budgetEvents);
     const tooFew = whyTooFew(simulated.summary.trials, elections);
     if (tooFew === null) return { ...calculated, assumptions, simulated };
     // The formulas ignore message loss. They help explain a simulation, but would mislead on their own.
@@ -101,11 +101,11 @@ export function computePrediction(
 function simulate(
   request: PredictRequest & SimulatedSettings,
   timed: RunningCluster | null,
-  budgetMs: number | undefined,
+  budgetEvents: number | undefined,
 ): SimulatedCrashes {
   const { settings, elections, seed } = request;
   const [timeouts, environment] = [timeoutsOf(settings), clusterEnvironment(settings, request)];
-  const size = { elections, seed, budgetMs };
+  const size = { elections, seed, budgetEvents };
   if (timed === null) return predictedCrashes(timeouts, environment, size);
   const { lossBursts, extraEntries } = timed.environment ?? IDEAL;
   const ideal = crashExperiment(timingIn(timeouts, environment), failoverEnvironment(environment), {

@@ -7,7 +7,7 @@ import { MAX_LOSS } from '../../shared/predict/advice';
 import type { SimulatedCrashes } from '../../shared/predict/prediction';
 import type { ClusterTiming } from '../../shared/systems/elections';
 import type { FailoverEnvironment } from '../simulation/failoverDelays';
-import { simulateTrials } from '../simulation/simulateTrials';
+import { TrialChains } from '../simulation/simulateTrials';
 import { SummaryBuilder } from '../trial/summary';
 import { stopRule, type SampleSize } from './sampleSize';
 
@@ -17,8 +17,6 @@ import { stopRule, type SampleSize } from './sampleSize';
  */
 const MOST_LOST_COMMANDS = 1.2;
 const MOST_OVERTAKEN_COMMANDS = 15;
-/** Cost of one crash on the Raft core under such a load, per node, in events of the failover model. */
-const EVENTS_PER_NODE = 300;
 
 /** Whether the failover model departs from the Raft core with these settings, or cannot simulate them. */
 export function needsCore(timing: Omit<ClusterTiming, 'nodes'>, environment: FailoverEnvironment): boolean {
@@ -40,17 +38,17 @@ export function needsCore(timing: Omit<ClusterTiming, 'nodes'>, environment: Fai
  * @throws LabError `bad-argument` if no leader lasts until its crash
  */
 export function coreCrashes(experiment: Experiment, size: SampleSize): SimulatedCrashes {
-  const trials = simulateTrials({ experiment });
+  const chains = new TrialChains({ experiment });
   const isDone = stopRule(size);
   const builder = new SummaryBuilder();
   const downtimesMs: number[] = [];
   let crashes = 0;
-  for (const { trial } of trials) {
+  for (const { trial } of chains.trials(0, experiment.trials)) {
     builder.add(trial);
     crashes += 1;
     if (trial.downtimeMs !== null) downtimesMs.push(trial.downtimeMs);
-    const events = crashes * experiment.cluster.nodes * EVENTS_PER_NODE;
-    if (isDone({ crashes, capped: crashes - downtimesMs.length, events })) break;
+    // A step of the Raft core costs about as much as an event of the failover model.
+    if (isDone({ crashes, capped: crashes - downtimesMs.length, events: chains.steps })) break;
   }
   return { summary: builder.summary(null), downtimesMs: downtimesMs.sort((a, b) => a - b) };
 }

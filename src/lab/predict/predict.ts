@@ -31,16 +31,16 @@ const thread = entry === null ? null : new WorkerThread<PredictCalls>(entry);
  * from source.
  *
  * @param running the live cluster, for its machine's delays, or null if there is none
- * @param budgetMs time budget for simulation; see `computePrediction`
+ * @param budgetEvents limit on the work of the simulation; see `computePrediction`
  */
 export async function predict(
   request: PredictRequest,
   running: RunningCluster | null,
-  budgetMs?: number,
+  budgetEvents?: number,
 ): Promise<Prediction> {
   return thread === null
-    ? computePrediction(request, running, budgetMs)
-    : thread.ask((calls) => calls.predict(request, running, budgetMs));
+    ? computePrediction(request, running, budgetEvents)
+    : thread.ask((calls) => calls.predict(request, running, budgetEvents));
 }
 
 /** Runs `recommendRange` in the same thread as `predict`, so that together they use at most one processor. */

@@ -25,14 +25,14 @@ export function predictSystem(
   system: MeasuredSystem,
   request: PredictRequest & SimulatedSettings,
   running: RunningCluster | null,
-  budgetMs?: number,
+  budgetEvents?: number,
 ): Prediction {
   const setting = systemSetting(system, request.settings);
   const { leftOut } = conditionsIn(running, request.settings.nodes);
   const spurious = expectedSpuriousOf(system, request.settings, leftOut, request);
   return 'problem' in setting
     ? { theory, assumptions: [setting.problem], spurious, simulated: null }
-    : predictSetting({ system, setting, spurious }, request, running, budgetMs);
+    : predictSetting({ system, setting, spurious }, request, running, budgetEvents);
 }
 
 interface Modelled {
@@ -46,7 +46,7 @@ export function predictSetting(
   { system, setting, spurious }: Modelled,
   { settings, elections, seed, down: given, leader }: PredictRequest & SimulatedSettings,
   running: RunningCluster | null,
-  budgetMs?: number,
+  budgetEvents?: number,
 ): Prediction {
   const { nodes, latency, places, loss } = settings;
   const { clientLoadPerSecond } = plainLoad(settings);
@@ -76,7 +76,7 @@ export function predictSetting(
     ...crashCaveat(SYSTEMS[system]),
   ];
   if (elections === 0) return { theory, assumptions, spurious, simulated: null };
-  const simulated = modelledCrashes(setting.elections, environment, { elections, seed, budgetMs });
+  const simulated = modelledCrashes(setting.elections, environment, { elections, seed, budgetEvents });
   const tooFew = whyTooFew(simulated.summary.trials, elections);
   return tooFew === null
     ? { theory, assumptions, spurious, simulated }

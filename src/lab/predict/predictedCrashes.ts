@@ -69,8 +69,8 @@ export function predictedCrashes(
   size = USUAL_SAMPLE,
 ): SimulatedCrashes {
   const [timing, environment] = [timingIn(timeouts, given), failoverEnvironment(given)];
-  const { elections, seed, budgetMs = 'work' } = size;
-  const key = JSON.stringify([timing, environment, elections, seed, String(budgetMs)]);
+  const { elections, seed, budgetEvents = 'work' } = size;
+  const key = JSON.stringify([timing, environment, elections, seed, String(budgetEvents)]);
   const crashes =
     kept.get(key) ??
     (needsCore(timing, environment)

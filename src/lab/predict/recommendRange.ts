@@ -79,14 +79,13 @@ export function chooseRange(question: RangeQuestion): Chosen {
 /**
  * Recommends an election timeout range for plain Raft. Used by the Live screen, `predict` and the advisor.
  *
- * @param size the sample behind the current range's figures. Those of other ranges have no time budget, and so are
- * limited in work.
+ * @param size the sample behind the current range's figures. Those of other ranges have the default budget.
  * @throws LabError `bad-argument` for ranges per node, or a loss above `MAX_LOSS`
  */
 export function recommendRange(question: RangeQuestion, size: SampleSize = USUAL_SAMPLE): Recommendation {
   const { environment } = question;
   const { choice, lacksHeadroom, ...chosen } = chooseRange(question);
-  const limited = { ...size, budgetMs: undefined };
+  const limited = { ...size, budgetEvents: undefined };
   const shown = (point: AdvicePoint): AdvicePoint => withShownFigures(point, environment, limited);
   const current = withShownFigures(chosen.current, environment, size);
   if (choice === null) {

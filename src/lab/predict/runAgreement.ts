@@ -30,13 +30,13 @@ export interface ComparableRun {
 export type Predict = (
   request: PredictRequest,
   running: RunningCluster,
-  budgetMs: number,
+  budgetEvents: number,
 ) => Prediction | Promise<Prediction>;
 
 /** A run is compared with as many simulated elections as it has trials, within these bounds. */
 const ELECTIONS = { least: 10_000, most: 100_000 };
-/** Time budget for the simulation, ms. Large clusters therefore get fewer elections. */
-const BUDGET_MS = 4000;
+/** Limit on the simulation's work: a few seconds. Large clusters therefore get fewer elections. */
+const BUDGET_EVENTS = 5_000_000;
 const SEED = 1;
 const MOST_DOWNTIMES = 1000;
 
@@ -67,7 +67,7 @@ export async function agreementOfRun(run: ComparableRun, predict: Predict): Prom
       // Imported trials record only how many nodes were absent, not which.
       ...(down.length === absent && { conditions: { down: [...down], leader } }),
     },
-    BUDGET_MS,
+    BUDGET_EVENTS,
   );
   if (prediction.simulated === null) return null;
   const { summary, downtimesMs } = prediction.simulated;

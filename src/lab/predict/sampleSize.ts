@@ -4,10 +4,10 @@ export interface SampleSize {
   readonly elections: number;
   readonly seed: number;
   /**
-   * Real time after which the simulation stops, ms. If undefined, its work is limited instead, so that the result
-   * depends only on the inputs and is the same wherever it is shown.
+   * The work after which the simulation stops, in events of the failover model. Defaults to `MOST_EVENTS`, with at least
+   * `FEWEST_CRASHES`. A limit on time would make the result depend on how busy the machine is.
    */
-  readonly budgetMs?: number | undefined;
+  readonly budgetEvents?: number | undefined;
 }
 
 export interface Progress {
@@ -31,17 +31,16 @@ export const FEWEST_CRASHES = 400;
 const MOST_CAPPED = 500;
 /** Simulated elections needed for a result, unless fewer were requested. A tiny sample may be all split votes. */
 const FEWEST_ELECTIONS = 100;
-/** Multiple of the time budget that a simulation may use to reach `FEWEST_ELECTIONS` on a busy machine. */
+/** Multiple of the budget that a simulation may use to reach `FEWEST_ELECTIONS`. */
 const MOST_BUDGETS = 5;
 
-/** Returns the test that ends a simulation of this size, which starts now. */
-export function stopRule({ elections, budgetMs }: SampleSize): (progress: Progress) => boolean {
-  const startedMs = performance.now();
+/** Returns the test that ends a simulation of this size. */
+export function stopRule({ elections, budgetEvents }: SampleSize): (progress: Progress) => boolean {
   return ({ crashes, capped, events }) => {
     if (crashes >= elections || capped >= Math.max(MOST_CAPPED, crashes / 2)) return true;
-    if (budgetMs === undefined) return events >= MOST_EVENTS && crashes >= FEWEST_CRASHES;
+    if (budgetEvents === undefined) return events >= MOST_EVENTS && crashes >= FEWEST_CRASHES;
     const budgets = crashes < FEWEST_ELECTIONS ? MOST_BUDGETS : 1;
-    return performance.now() - startedMs > budgets * budgetMs;
+    return events > budgets * budgetEvents;
   };
 }
 
@@ -49,5 +48,5 @@ export function stopRule({ elections, budgetMs }: SampleSize): (progress: Progre
 export function whyTooFew(elections: number, wanted: number): string | null {
   return elections >= Math.min(wanted, FEWEST_ELECTIONS)
     ? null
-    : `no simulation (too few elections finished in time: ${elections})`;
+    : `no simulation (too few elections finished within the limit on work: ${elections})`;
 }

@@ -61,7 +61,7 @@ export class PartSimulator {
 }
 
 /** Simulates any trials of a run, and before them as many of their chain as it takes to know their leader. */
-class TrialChains {
+export class TrialChains {
   readonly #simulator: TrialSimulator;
   readonly #leaders: Leaders;
   readonly #length: number;
@@ -73,6 +73,11 @@ class TrialChains {
     this.#simulator = new TrialSimulator(simulation);
     this.#leaders = new Leaders(simulation.experiment);
     this.#length = chainLength(simulation.experiment);
+  }
+
+  /** The work so far, in steps of the virtual cluster. */
+  get steps(): number {
+    return this.#simulator.cluster.steps;
   }
 
   *trials(from: number, to: number): Generator<FinishedTrial, void> {

@@ -74,6 +74,8 @@ interface Node {
 export class VirtualCluster {
   readonly #delays: DelayModel;
   readonly #observer: ClusterObserver;
+  /** Number of events and timers handled, over all trials. */
+  steps = 0;
   readonly #queue = new EventQueue<Message | Persisted | Reading | Planned>();
   /** Running or paused nodes, indexed by node id like the disks and timers. */
   #nodes: (Node | undefined)[] = [];
@@ -204,6 +206,7 @@ export class VirtualCluster {
   /** Advances virtual time to the next event and handles it. */
   advance(): void {
     // On a tie, a message precedes a timer, because it was sent earlier.
+    this.steps += 1;
     if (this.#queue.nextMs <= this.nextTimerMs) this.#deliver();
     else this.#tick();
   }

@@ -1,5 +1,5 @@
 import { mean, sampleVariance } from 'simple-statistics';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { predict } from '../../../src/lab/predict/predict';
 import type { RunningCluster } from '../../../src/lab/predict/machineModel';
 import { computePrediction } from '../../../src/lab/predict/computePrediction';
@@ -7,7 +7,7 @@ import type { PredictRequest } from '../../../src/shared/predict/prediction';
 import { DEFAULT_SETTINGS, type ClusterSettings } from '../../../src/shared/cluster/settings';
 import { usualSettings } from '../../../src/shared/systems/measured';
 
-const NO_HURRY = 60_000;
+const NO_HURRY = Infinity;
 
 function requestFor(settings: Partial<ClusterSettings> = {}, elections = 500): PredictRequest {
   return { settings: { ...DEFAULT_SETTINGS, ...settings }, elections, seed: 1 };
@@ -54,27 +54,17 @@ describe('a prediction of leader crashes', () => {
     expect(downtimes()).toEqual(downtimes());
   });
 
-  it('stops at its time budget, and reports how many elections it simulated', () => {
-    let nowMs = 0;
-    // Each look at the time takes a millisecond: one at the start, one after each election.
-    const now = vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 1));
-    const { simulated } = computePrediction(requestFor({}, 100_000), null, 250);
-    now.mockRestore();
-    expect(simulated!.summary.trials).toBe(251);
+  it('simulates elections in proportion to its budget, and exceeds it for up to a hundred', () => {
+    const trials = (budget) =>
+      computePrediction(requestFor({}, 100_000), null, budget).simulated!.summary.trials;
+    expect(trials(40_000) / trials(20_000)).toBeCloseTo(2, 1);
+    expect(trials((30 * 20_000) / trials(20_000))).toBe(100);
   });
 
-  it('exceeds its time budget to simulate up to a hundred elections', () => {
-    let nowMs = 0;
-    const now = vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 1));
-    const { simulated } = computePrediction(requestFor({}, 100_000), null, 30);
-    now.mockRestore();
-    expect(simulated!.summary.trials).toBe(100);
-  });
-
-  it('omits the simulation if too few elections finished in time', () => {
+  it('omits the simulation if its budget allows too few elections', () => {
     const { simulated, assumptions, theory } = computePrediction(requestFor({}, 100_000), null, -1);
     expect(simulated).toBeNull();
-    expect(assumptions.at(-1)).toBe('no simulation (too few elections finished in time: 1)');
+    expect(assumptions.at(-1)).toBe('no simulation (too few elections finished within the limit on work: 1)');
     expect(theory.splitProbability).not.toBeNull();
   });
 
@@ -82,7 +72,7 @@ describe('a prediction of leader crashes', () => {
     expect(computePrediction(requestFor({}, 5), null, NO_HURRY).simulated!.summary.trials).toBe(5);
   });
 
-  it('without a time budget limits its work, so that a large cluster gets fewer elections', () => {
+  it('by default limits its work, so that a large cluster gets fewer elections', () => {
     const trials = (nodes) =>
       computePrediction(requestFor({ ...latency15, nodes }, 20_000), null).simulated!.summary.trials;
     expect(trials(5)).toBe(20_000);
@@ -133,11 +123,8 @@ describe.each([undefined, 'etcd'] as const)('batches of elections (system: %s)',
   });
 
   it('end with their budget', () => {
-    let nowMs = 0;
-    const now = vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 1));
-    const { simulated } = computePrediction({ ...request, elections: 5000 }, null, 110);
-    now.mockRestore();
-    expect(simulated!.summary.trials).toBe(111);
+    const { simulated } = computePrediction({ ...request, elections: 5000 }, null, 5000);
+    expect(simulated!.summary.trials).toBeLessThan(1000);
     expect(computePrediction(request, null, -1).simulated).toBeNull();
   });
 });

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { computePrediction } from '../../../src/lab/predict/computePrediction';
 import { agreementOfRun, type ComparableRun } from '../../../src/lab/predict/runAgreement';
 import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
@@ -51,6 +51,18 @@ describe('a run compared with its prediction', () => {
     expect(compared!.predicted.downtimesMs).toEqual(
       compared!.predicted.downtimesMs.toSorted((a, b) => a - b),
     );
+  });
+
+  it('has the same prediction on a busy machine, and after other predictions', async () => {
+    const run = runOf(20);
+    const first = await agreementOfRun(run, computePrediction);
+    await agreement({ ...run, summary: null });
+    let nowMs = 0;
+    const now = vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 20));
+    const again = await agreementOfRun(run, computePrediction);
+    now.mockRestore();
+    expect(again).toEqual(first);
+    expect(again!.predicted.elections).toBe(10_000);
   });
 
   it('differs when the disk was slower than it was measured to be', async () => {

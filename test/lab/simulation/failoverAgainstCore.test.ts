@@ -52,8 +52,8 @@ describe('the failover model is within 5% of the Raft core at p50 and p99', () =
   ])('%s', (_, elections, changes) => {
     const { timing, environment } = clusterWith(changes);
     const experiment = crashExperiment(timing, environment, { trials: elections, seed: 3 });
-    const core = coreCrashes(experiment, { elections, seed: 3, budgetMs: Infinity });
-    const size = { elections: 3 * elections, seed: 1, budgetMs: Infinity };
+    const core = coreCrashes(experiment, { elections, seed: 3, budgetEvents: Infinity });
+    const size = { elections: 3 * elections, seed: 1, budgetEvents: Infinity };
     const model = modelledCrashes(labElections(timing), environment, size);
     const error = (read) => Math.abs(read(model.summary) / read(core.summary) - 1);
 

@@ -57,7 +57,7 @@ describe('the leader of a simulated trial', () => {
 
   it('leaves the split-vote rate of sites within its interval', () => {
     const yaml = 'cluster: { places: us-east+us-east+london+india+singapore, electionTimeout: 300-1500 }\n';
-    const exact = forecastOf(simulated(yaml), { elections: 100_000, seed: 1, budgetMs: Infinity }).usual;
+    const exact = forecastOf(simulated(yaml), { elections: 100_000, seed: 1, budgetEvents: Infinity }).usual;
     const covered = Array.from({ length: 20 }, (_, seed) => {
       const { low, high } = summarise(
         trialsOf(simulated(`${yaml}seed: ${seed}\ntrials: 2000`)),

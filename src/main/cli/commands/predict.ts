@@ -129,10 +129,10 @@ export const predict = command({
     requireEnoughNodes('leader-crash', settings.nodes, settings.nodes - (given.down?.length ?? 0));
     const request = { settings, system, elections: trials, seed: flags.seed, ...given };
     noteDefaults({ ...flags, system });
-    // The CLI sets no time budget, so a slow simulation is not cut short.
-    const predictionOf = (asked: typeof request, budgetMs?: number): Prediction =>
+    // The CLI sets no limit on work, so a slow simulation is not cut short.
+    const predictionOf = (asked: typeof request, budgetEvents?: number): Prediction =>
       id === undefined || modelled === null
-        ? computePrediction(asked, null, budgetMs)
+        ? computePrediction(asked, null, budgetEvents)
         : predictSetting(
             {
               system: id,
@@ -141,7 +141,7 @@ export const predict = command({
             },
             asked,
             null,
-            budgetMs,
+            budgetEvents,
           );
     const prediction = predictionOf(request, Infinity);
     const isRecommended = id === undefined && trials > 0 && !hasNodeTimeouts(settings);
@@ -216,7 +216,11 @@ function simulatedSettings(
 function recommendationFor(request: PredictRequest & SimulatedSettings): Recommendation | null {
   const { settings, elections, seed } = request;
   try {
-    return recommendRange(clusterQuestion(settings, null, request), { elections, seed, budgetMs: Infinity });
+    return recommendRange(clusterQuestion(settings, null, request), {
+      elections,
+      seed,
+      budgetEvents: Infinity,
+    });
   } catch (error) {
     if (!(error instanceof LabError)) throw error;
     note(error.message);
