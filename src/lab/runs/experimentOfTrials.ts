@@ -13,6 +13,7 @@ import type { TrialRecord } from '../../shared/results/trialRecord';
 import { columnOf, type CsvValue } from '../../shared/basics/csv';
 import { SAME_IN_A_RUN } from '../../shared/results/trialColumns';
 import { experimentSetup } from '../trial/trialContext';
+import { joinedParts } from './experimentParts';
 import { DEFAULT_CONDITIONS_LABEL, SUMMARISED_SETTINGS, VALUE_COLUMNS } from './settingColumns';
 import { asWritten, plainValue, type SettingFields } from './trialsCsv';
 
@@ -49,9 +50,16 @@ export function experimentOfTrials(file: TrialsFile): RecoveredExperiment {
       'bad-file',
       `Line ${json.line}, column experiment: ${why}. Clear this field to import the settings from the other columns only.`,
     );
+  const text = joinedParts(fields);
+  if (text === null) {
+    throw new LabError(
+      'bad-file',
+      `Line ${json.line}, column experiment: the settings continue in rows that are missing. Export the run again and keep its first rows, or copy the run's folder.`,
+    );
+  }
   let written: unknown;
   try {
-    written = parseLimitedJson(json.text, `Line ${json.line}, column experiment`);
+    written = parseLimitedJson(text, `Line ${json.line}, column experiment`);
   } catch (error) {
     if (error instanceof LimitError) throw error;
     throw refuse('this is not valid JSON; a spreadsheet may have truncated it');

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { LabError } from '../../shared/basics/errors';
 import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
 import { digestOfRun } from './digestFile';
+import { joinedParts } from './experimentParts';
 import { experimentOfTrials, type RecoveredExperiment } from './experimentOfTrials';
 import { noSuchRun, RUN_FILES, runFolderOf } from './folder';
 import { readJson } from './jsonFile';
@@ -83,7 +84,7 @@ async function experimentLeft(folder: string, runId: string): Promise<RecoveredE
     const reader = new TrialReader();
     for await (const lines of readLines(join(folder, RUN_FILES.trials))) {
       const [first] = reader.read(lines);
-      if (first === undefined) continue;
+      if (first === undefined || joinedParts(reader.settingFields()) === null) continue;
       const { summary } = await digestOfRun(folder);
       const fields = reader.settingFields();
       return experimentOfTrials({ first, fields, name: nameIn(runId), trials: summary.trials, summary });

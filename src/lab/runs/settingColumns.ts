@@ -3,6 +3,7 @@ import type { Experiment } from '../../shared/experiment/experiment';
 import { nonDefaults } from '../../shared/settings/describe';
 import { COLUMN_ORDER } from '../../shared/settings/setting';
 import { SETTINGS } from '../../shared/settings/settings';
+import { inParts } from './experimentParts';
 import type { ExperimentFile } from './runFiles';
 
 /** This file defines the columns of trials.csv that hold run settings rather than fields of a trial record. */
@@ -69,14 +70,14 @@ function conditionsLabel(experiment: Experiment): string {
 
 /** The setting columns of a trials.csv row as CSV text, with a comma before each field. */
 export interface RowSettings {
-  /** Setting fields of the first CSV row. Only this row holds the experiment's JSON, which can be tens of kilobytes. */
-  readonly first: string;
+  /** Setting fields of the rows that hold the experiment's JSON: the first, and more if the JSON is long. */
+  readonly leading: readonly string[];
   readonly later: string;
   /** The fields of `APPENDED_COLUMNS`, which end every row. */
   readonly end: string;
 }
 
-export const WITHOUT_SETTINGS: RowSettings = { first: '', later: '', end: '' };
+export const WITHOUT_SETTINGS: RowSettings = { leading: [], later: '', end: '' };
 
 export type RunSettings = Pick<ExperimentFile, 'experiment' | 'versions' | 'unknownSettings'>;
 
@@ -85,8 +86,9 @@ export function rowSettings({ experiment, versions, unknownSettings = [] }: RunS
   const valueOf = ({ path, of }: SettingColumn) => (unknownSettings.includes(path) ? null : of(experiment));
   const fields = (values: CsvValue[]) => (values.length === 0 ? '' : csvRows([[null, ...values]]).trimEnd());
   const inner = [...REPEATED_COLUMNS.map(valueOf), versions.system ?? null];
+  const parts = unknownSettings.length === 0 ? inParts(asAsciiJson(experiment), experiment.trials) : [];
   return {
-    first: fields([...inner, unknownSettings.length === 0 ? asAsciiJson(experiment) : null]),
+    leading: parts.map((part) => fields([...inner, part])),
     later: fields([...inner, null]),
     end: fields(APPENDED_COLUMNS.map(valueOf)),
   };

@@ -20,12 +20,13 @@ interface SharedFields {
 export class TrialWriter {
   readonly #laterSettings: Buffer;
   readonly #rowEnd: Buffer;
-  #settings: Buffer;
+  /** The setting fields of the leading rows that are still to be written, last first. */
+  readonly #leadingSettings: Buffer[];
   #shared: SharedFields | null = null;
 
-  constructor({ first, later, end }: RowSettings) {
+  constructor({ leading, later, end }: RowSettings) {
     this.#rowEnd = Buffer.from(`${end}\r\n`);
-    this.#settings = Buffer.from(first);
+    this.#leadingSettings = leading.map((fields) => Buffer.from(fields)).reverse();
     this.#laterSettings = Buffer.from(later);
   }
 
@@ -43,11 +44,10 @@ export class TrialWriter {
       writeElection(csv, trial);
       csv.raw(shared.engineAndKind);
       writeOptionalFields(csv, trial);
-      csv.raw(this.#settings);
+      csv.raw(this.#leadingSettings.pop() ?? this.#laterSettings);
       csv.timeField(trial.addedDelayMs);
       csv.numberField(splitVoteOf(trial));
       csv.raw(this.#rowEnd);
-      this.#settings = this.#laterSettings;
     }
     return csv.content;
   }

@@ -21,6 +21,7 @@ import {
   toMicroseconds,
   type Line,
 } from './csvLines';
+import { partName } from './experimentParts';
 import { APPENDED_COLUMNS, SETTING_COLUMN_NAMES } from './settingColumns';
 
 /**
@@ -171,8 +172,9 @@ export class TrialReader {
     else this.#takeSetting(this.#header[at] ?? '', textOfCsv(text.trim()));
   }
 
-  #takeSetting(name: string, text: string): void {
-    if (text === '' || !(SETTING_COLUMN_NAMES.includes(name) || APPENDED_NAMES.includes(name))) return;
+  #takeSetting(column: string, text: string): void {
+    if (text === '' || !(SETTING_COLUMN_NAMES.includes(column) || APPENDED_NAMES.includes(column))) return;
+    const name = column === 'experiment' ? partName(text) : column;
     const above = this.#settings.get(name);
     if (above === undefined) this.#settings.set(name, { text, line: this.#line });
     else if (plainValue(above.text) !== plainValue(text)) {

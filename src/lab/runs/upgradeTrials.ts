@@ -55,25 +55,25 @@ function missingFields(names: readonly string[], settings: RowSettings): RowSett
   if (names.length > splitVoteAt || names.some((name, at) => name !== TRIALS_COLUMN_NAMES[at])) return null;
   if (names.length >= SETTINGS_FROM_COLUMN + SETTING_COLUMN_NAMES.length) {
     const padding = ','.repeat(splitVoteAt - names.length);
-    return { ...settings, first: padding, later: padding };
+    return { ...settings, leading: [], later: padding };
   }
   const missing = TRIAL_COLUMNS.slice(names.length, SETTINGS_FROM_COLUMN);
   if (names.length > SETTINGS_FROM_COLUMN || !missing.every(({ mayBeEmpty }) => mayBeEmpty)) return null;
   const before = ','.repeat(missing.length);
   const after = ','.repeat(TRIAL_COLUMNS.length - SETTINGS_FROM_COLUMN);
-  return { ...settings, first: before + settings.first + after, later: before + settings.later + after };
+  const padded = (fields: string): string => before + fields + after;
+  return { ...settings, leading: settings.leading.map(padded), later: padded(settings.later) };
 }
 
 /** Appends fields to each row, and leaves the existing fields as they are, byte for byte. */
-function appending(reader: TrialReader, { first, later, end }: RowSettings): Upgrade {
-  let fields = first;
+function appending(reader: TrialReader, { leading, later, end }: RowSettings): Upgrade {
+  const pending = [...leading];
   return (rows) => {
     let text = '';
     for (const row of rows.split(/\r?\n/).slice(0, -1)) {
       const [trial] = reader.read(`${row}\n`);
       if (trial === undefined) continue;
-      text += `${row}${fields},${splitVoteOf(trial) ?? ''}${end}\r\n`;
-      fields = later;
+      text += `${row}${pending.shift() ?? later},${splitVoteOf(trial) ?? ''}${end}\r\n`;
     }
     return text;
   };

@@ -80,7 +80,7 @@ export class CellFolder {
     if (!text.startsWith(TRIALS_HEADER)) await upgradeTrialsFile(this.#of('trials'), this.#file);
     if (trials.length > 0) {
       const settings = rowSettings(this.#file);
-      this.#writer = new TrialWriter({ ...settings, first: settings.later });
+      this.#writer = new TrialWriter({ ...settings, leading: settings.leading.slice(trials.length) });
     }
     const terms = (await this.#text('terms')) ?? '';
     await this.#cut('terms', termsBefore(trials.length, terms), TERMS_HEADER);

@@ -231,3 +231,21 @@ describe.each([50, 51, 66])('a stored trials.csv of an earlier version, with %i 
     expect(await readFile(path, 'utf8')).toBe(whole);
   });
 });
+
+describe('an experiment that is too long for a cell of Excel', () => {
+  const long = { ...LARGE, conditions: { ...LARGE.conditions, slowDisks: [] } };
+
+  it('continues in later rows, and is imported whole in any order of rows', async () => {
+    const [header, ...rows] = quotedRows(await csvOf(long));
+    expect(JSON.stringify(long).length).toBeGreaterThan(64_000);
+    expect(Math.max(...rows.flat().map(({ length }) => length))).toBeLessThanOrEqual(32_767);
+    expect((await imported(csvRows([header, ...rows.toReversed()]))).experiment).toEqual(long);
+    await expect(imported(csvRows([header, ...rows.slice(0, 2)]))).rejects.toThrow('rows that are missing');
+  });
+
+  it('is recovered if experiment.json is lost', async () => {
+    const runId = await record(long);
+    await rm(join(folder, runId, 'experiment.json'));
+    expect((await runInfo(folder, runId)).experiment).toEqual(long);
+  });
+});
