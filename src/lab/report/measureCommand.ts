@@ -38,6 +38,8 @@ export function measureWords(experiment: Experiment): readonly string[] | null {
   const roundTrips = Object.values(cluster.places?.roundTrips ?? {}).flatMap((row) => Object.values(row));
   const unsaid =
     kind !== 'leader-crash' ||
+    // The flag only turns the usual stretch on or off.
+    ![1, usualStretch(experiment)].includes(stretchOf(experiment).factor) ||
     (precision !== null && precision.minTrials !== Math.min(DEFAULT_MIN_TRIALS, trials)) ||
     !isDeepStrictEqual(conditions, {
       ...DEFAULT_CONDITIONS,

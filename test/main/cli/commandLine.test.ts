@@ -92,3 +92,10 @@ it('words are quoted for a shell where they need it', () => {
     "--name 'it'\\''s <b>' --latency uniform:30:40",
   );
 });
+
+it('a stretch that no flag can state leaves only the experiment file to repeat a run', () => {
+  const words = (stretch) => measureWords({ ...experimentIn('--fast --latency 0.3'), stretch });
+  expect(words(2)).toBeNull();
+  expect(words(1)).toContain('--no-stretch');
+  expect(words('auto')).toContain('--fast');
+});
