@@ -1,18 +1,14 @@
 import type { Experiment } from '../experiment/experiment';
 import type { RunSummary } from '../results/runStatistics';
+import { surprisesIn } from '../results/surprises';
 import { stretchOf } from '../experiment/stretching';
 import { cellExperiments, experimentOfCell } from '../sweep/grid';
 import type { SweepData } from '../sweep/sweepData';
-import {
-  addedDelayInWords,
-  addedDelayOf,
-  narrowRangesWarning,
-  type DelayedExperiment,
-} from '../predict/addedDelay';
+import { addedDelayInWords, addedDelayOf, narrowRangesWarning } from '../predict/addedDelay';
 import { delayInWords } from '../delays/delayWords';
 import { isNone } from '../delays/distribution';
 
-/** This file builds remarks on a result from real nodes: how they were hosted, and how the machine affected it. */
+/** This file builds remarks on a result of a run or a sweep, chiefly on how its nodes were hosted and the machine's effect. */
 
 const FAST =
   'Fast mode: many clusters shared one process per node, and a crash dropped the leader’s instance instead of killing its process.';
@@ -47,10 +43,11 @@ export function remarksOnRun(experiment: Experiment, summary: Pick<RunSummary, '
 }
 
 export function remarksOnSweep({ sweep, cells }: Pick<SweepData, 'sweep' | 'cells'>): string[] {
-  const measured = cells.flatMap(({ cell, summary }): DelayedExperiment[] => {
-    const experiment = summary.addedDelayMs === undefined ? null : experimentOfCell(sweep, cell);
+  const results = cells.flatMap(({ cell, summary }) => {
+    const experiment = experimentOfCell(sweep, cell);
     return experiment === null ? [] : [{ experiment, summary }];
   });
+  const measured = results.filter(({ summary }) => summary.addedDelayMs !== undefined);
   const narrow = narrowRangesWarning(measured);
   const [most] = measured
     .flatMap(({ experiment, summary }) => addedDelayOf(experiment, summary) ?? [])
@@ -59,6 +56,7 @@ export function remarksOnSweep({ sweep, cells }: Pick<SweepData, 'sweep' | 'cell
     most === undefined ? [] : [`In the most affected cell, the machine added ${addedDelayInWords(most)}.`];
   const varied = sweep.axes.map(({ parameter }) => parameter);
   return [
+    ...surprisesIn(results),
     ...(narrow === null ? [] : [narrow]),
     ...(sweep.base.fast === true
       ? [

@@ -13,6 +13,7 @@ import type { RateCaveats } from '../predict/rateCaveats';
 import { whyNotCompared } from '../predict/unpredicted';
 import { FAILED_TERM_IN_WORDS, FAILED_TERM_CLASSES } from '../results/failedTerms';
 import { hasHeadlineRate, tooFewInWords } from '../results/headlineRate';
+import { surprisesIn } from '../results/surprises';
 import { furtherMetricsOf } from '../results/metrics';
 import { missedPrecisionInWords } from '../results/missedPrecision';
 import {
@@ -83,9 +84,10 @@ export function runBlocks(run: RunResult): Block[] {
   );
 }
 
-/** Builds caveats on a result: unknown outcomes, skipped faults, and effects of the machine or of fast mode. */
+/** Builds caveats on a result: unknown outcomes, skipped faults, and effects of settings, the machine or fast mode. */
 export function caveatBlocks(experiment: Experiment | null, summary: RunSummary): Block[] {
   return blocksOf(
+    experiment && text(surprisesIn([{ experiment, summary }])),
     text(unknownOutcomesInWords(summary.splitVoteRate), 'warn'),
     text(skippedFaultsInWords(summary), 'warn'),
     experiment && text(remarksOnRun(experiment, summary)),

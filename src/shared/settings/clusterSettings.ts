@@ -209,7 +209,8 @@ export const CLUSTER_SETTINGS = {
   }),
   preVote: setting('preVote', {
     label: 'PreVote',
-    about: 'Before starting an election, a node checks whether it could win (thesis §9.6).',
+    about:
+      'Before starting an election, a node checks whether it could win (thesis §9.6). Built-in nodes with a live leader refuse only if CheckQuorum is on too.',
     path: 'cluster.preVote',
     flag: { group: 'Cluster', takes: 'switch' },
     listed: 'inFull',

@@ -141,7 +141,7 @@ function onToggle({ target }: Event): void {
               :disabled="fixed('preVote') !== null"
               :tip="
                 fixed('preVote') ??
-                'A node checks that it could win before it starts an election, so a partitioned node does not rejoin with a higher term (thesis §9.6). With CheckQuorum, such a node cannot depose a healthy leader.'
+                'A node checks that it could win before it starts an election, so a partitioned node does not rejoin with a higher term (thesis §9.6). Such a node can still depose a healthy leader unless CheckQuorum is on too.'
               "
             />
           </div>
