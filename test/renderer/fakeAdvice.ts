@@ -57,7 +57,7 @@ export function fakeAdvice(request: AdviceRequest): Advice {
     forSplitLimit: null,
     badDay: BAD_DAY,
     trade: 'Half the split votes.',
-    tradeParts: { lead: '', effect: 'half the split votes', untried: '' },
+    tradeParts: { lead: '', effect: 'half the split votes', proviso: '' },
     warnings: recommended.feasible ? [] : ['No setting meets all goals here.'],
     why: ['Downtime is the limit.'],
     alternatives: [
@@ -107,7 +107,7 @@ export function fakeRecommendation({ settings }): Recommendation {
     forSplitLimit: null,
     badDay: BAD_DAY,
     trade: 'A range: a trade.',
-    tradeParts: { lead: 'A range', effect: 'a trade', untried: '' },
+    tradeParts: { lead: 'A range', effect: 'a trade', proviso: '' },
     warnings: [],
     why: [],
   };

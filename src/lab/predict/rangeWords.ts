@@ -18,7 +18,9 @@ import {
   type TradeParts,
 } from '../../shared/predict/advice';
 import { goalInWords, NO_LOST_HEARTBEAT, settingInWords } from '../../shared/predict/adviceFigures';
+import { JITTER } from '../../shared/predict/caveatWords';
 import { splitVotesInWords } from '../../shared/predict/predictedRate';
+import type { OtherRate } from '../../shared/predict/rateCaveats';
 import {
   isNarrow,
   NEGLIGIBLE_SPLITS,
@@ -38,6 +40,13 @@ const FRACTIONS = [
   'an eighth of',
 ];
 
+export interface JitteredChoice {
+  /** The current range's split votes with the usual jitter. */
+  readonly rate: OtherRate;
+  /** The setting to use with that jitter, or null if the current one is still kept. */
+  readonly better: AdvicePoint | null;
+}
+
 interface Finding
   extends
     Pick<Choice, 'point' | 'preferred' | 'forSplitLimit'>,
@@ -55,6 +64,8 @@ interface Finding
   readonly widerOnBadDay: BadDay | null;
   /** The minimum timeout that keeps healthy leaders on a bad day, if the recommended one does not; otherwise null. */
   readonly badDayMinMs: number | null;
+  /** Null unless the current range is kept, and owes its few split votes to a constant latency. */
+  readonly jittered: JitteredChoice | null;
 }
 
 export function recommendationInWords(
@@ -73,7 +84,7 @@ export function recommendationInWords(
 }
 
 export function tradeOf(parts: TradeParts): Pick<Recommendation, 'trade' | 'tradeParts'> {
-  return { trade: `${parts.lead}: ${parts.effect}. ${parts.untried}`.trim(), tradeParts: parts };
+  return { trade: `${parts.lead}: ${parts.effect}. ${parts.proviso}`.trim(), tradeParts: parts };
 }
 
 /** Says what speaks against the ranges on both sides, as a tuning curve shows that each side wins on one figure. */
@@ -87,16 +98,36 @@ function whyKept({ current: { minMs, maxMs }, point, preferred, fragileWidthMs }
 }
 
 function trade(finding: Finding): TradeParts {
-  const { current, recommended } = finding;
+  const { current, recommended, jittered } = finding;
+  if (jittered !== null) return keptWithoutJitter(current, jittered);
   if (recommended === current) {
     // Only a downtime goal makes the search try shorter minimums.
-    const untried = Number.isFinite(finding.goal.p99DowntimeMs)
+    const proviso = Number.isFinite(finding.goal.p99DowntimeMs)
       ? ''
       : 'Shorter minimums were not tried: they let briefer pauses depose the leader.';
-    return { lead: `Keep ${rangeInWords(current)}`, effect: whyKept(finding), untried };
+    return { lead: `Keep ${rangeInWords(current)}`, effect: whyKept(finding), proviso };
   }
-  const inWords = recommended.heartbeatMs === current.heartbeatMs ? rangeInWords : settingInWords;
-  return { lead: inWords(recommended), effect: effectOfChange(current, recommended), untried: '' };
+  return {
+    lead: changeInWords(current, recommended),
+    effect: effectOfChange(current, recommended),
+    proviso: '',
+  };
+}
+
+function changeInWords(from: AdvicePoint, to: AdvicePoint): string {
+  return to.heartbeatMs === from.heartbeatMs ? rangeInWords(to) : settingInWords(to);
+}
+
+function keptWithoutJitter(current: AdvicePoint, { rate, better }: JitteredChoice): TradeParts {
+  const advice =
+    better === null
+      ? 'but no other range is clearly better'
+      : `so use ${changeInWords(current, better)} if your latency varies`;
+  return {
+    lead: `Keep ${rangeInWords(current)}${better === null ? '' : ' only without jitter'}`,
+    effect: `it splits ${splitVotesInWords(current.outlook)} of elections at a constant latency`,
+    proviso: `With ${JITTER} it splits ${splitVotesInWords(rate)}, ${advice}.`,
+  };
 }
 
 function effectOfChange(current: AdvicePoint, { outlook: to }: AdvicePoint): string {

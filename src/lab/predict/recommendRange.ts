@@ -1,6 +1,7 @@
 import { LabError } from '../../shared/basics/errors';
 import { percentTick } from '../../shared/basics/format';
 import { hasNodeTimeouts, NO_RECOMMENDATION } from '../../shared/cluster/nodeTimeouts';
+import { withUsualJitter } from '../../shared/delays/jitter';
 import { slowestLink } from '../../shared/delays/places';
 import {
   DEFAULT_TIMEOUTS,
@@ -13,12 +14,18 @@ import {
   type Recommendation,
 } from '../../shared/predict/advice';
 import type { RangeEnvironment, RangeQuestion } from '../../shared/predict/adviceInputs';
-import { isWorthChanging, voteRoundTripMs, type ComparedRange } from '../../shared/results/rangeRule';
-import { USUAL_SAMPLE } from './predictedCrashes';
+import {
+  isWorthChanging,
+  splitsClearlyLess,
+  voteRoundTripMs,
+  type ComparedRange,
+} from '../../shared/results/rangeRule';
+import { crashesIfAny, USUAL_SAMPLE } from './predictedCrashes';
 import { RangeModel } from './rangeModel';
 import { FINE } from './rangeSample';
 import { RangeSearch, type Choice } from './rangeSearch';
-import { recommendationInWords, tradeOf } from './rangeWords';
+import { recommendationInWords, tradeOf, type JitteredChoice } from './rangeWords';
+import { jitterCaveat } from './rateCaveats';
 import type { SampleSize } from './sampleSize';
 import { badDayOf, minimumForBadDay, withShownFigures } from './shownFigures';
 
@@ -52,7 +59,7 @@ interface Chosen extends Pick<Recommendation, 'current' | 'recommended'> {
  *
  * @throws LabError `bad-argument` for ranges per node, or a loss above `MAX_LOSS`
  */
-export function chooseRange(question: RangeQuestion): Chosen {
+export function chooseRange(question: RangeQuestion, modelOf = rangeModel): Chosen {
   const { environment, current: timeouts = DEFAULT_TIMEOUTS } = question;
   if (hasNodeTimeouts(environment)) throw new LabError('bad-argument', NO_RECOMMENDATION);
   if (environment.loss > MAX_LOSS) {
@@ -60,7 +67,7 @@ export function chooseRange(question: RangeQuestion): Chosen {
     throw new LabError('bad-argument', noRange(reason).trade);
   }
   const goal = goalsInForce(question);
-  const model = rangeModel(environment);
+  const model = modelOf(environment);
   const search = new RangeSearch(model, goal, timeouts);
   const choice = search.best();
   const current = search.point(timeouts, FINE);
@@ -122,8 +129,22 @@ export function recommendRange(question: RangeQuestion, size: SampleSize = USUAL
     farthestVoteMs: voteRoundTripMs(slowestLink(environment), environment.persist),
     checkQuorum: environment.checkQuorum,
     lacksHeadroom,
+    jittered: keeps ? choiceWithJitter(question, current) : null,
   });
   return { ...found, ...words };
+}
+
+/** Repeats the choice with the usual jitter, if the current range then splits clearly more votes; otherwise null. */
+function choiceWithJitter(question: RangeQuestion, current: AdvicePoint): JitteredChoice | null {
+  const { environment } = question;
+  const { withJitter: rate } = jitterCaveat(environment, (links, size) => crashesIfAny(current, links, size));
+  if (rate === undefined || !splitsClearlyLess(rate.splitVotes, current.outlook.splitVotes)) return null;
+  // A model of its own leaves the cached one to the tuning curves.
+  const chosen = chooseRange(
+    { ...question, environment: withUsualJitter(environment) },
+    (jittered) => new RangeModel({ ...jittered, clientLoadPerSecond: 0 }),
+  );
+  return chosen.choice && { rate, better: chosen.recommended === chosen.current ? null : chosen.recommended };
 }
 
 function resultOf(point: AdvicePoint, model: RangeModel): ComparedRange {
@@ -137,6 +158,6 @@ function noRange(reason: string): Pick<Recommendation, 'trade' | 'tradeParts'> {
   return tradeOf({
     lead: 'No range is recommended',
     effect: `${reason}. Fix the network first`,
-    untried: '',
+    proviso: '',
   });
 }

@@ -247,8 +247,8 @@ export interface TradeParts {
   readonly lead: string;
   /** A clause with the benefits and costs of that setting. */
   readonly effect: string;
-  /** A sentence on the settings that were not tried, or ''. */
-  readonly untried: string;
+  /** A sentence on the limits of the advice, or ''. */
+  readonly proviso: string;
 }
 
 /** The recommended election timeout range for generic Raft, compared with the current one. */

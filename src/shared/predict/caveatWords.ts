@@ -3,7 +3,7 @@ import { USUAL_JITTER } from '../delays/jitter';
 import { splitVotesInWords } from './predictedRate';
 import type { OtherRate, RateCaveats } from './rateCaveats';
 
-const JITTER = `±${percentTick(USUAL_JITTER)} of jitter`;
+export const JITTER = `±${percentTick(USUAL_JITTER)} of jitter`;
 
 /** Formats the caveats for the terminal and reports. */
 export function caveatsInWords({ withJitter, onOwnTicks }: RateCaveats, range: RangeMs): string[] {

@@ -21,8 +21,8 @@ export interface LiveRecommendation {
   readonly fragileWidthMs: number;
   readonly warnings: readonly string[];
   readonly verdict: VerdictWords;
-  /** A sentence on the settings that were not tried, or ''. */
-  readonly untried: string;
+  /** A sentence on the limits of the advice, or ''. */
+  readonly proviso: string;
   /**
    * Reason for changing the minimum timeout or heartbeat, for keeping a fragile range, or for another system's verdict
    * other than `keep`. Otherwise null.
@@ -41,7 +41,7 @@ export async function builtInRecommendation(
       settings,
       target,
     });
-  const { lead, effect, untried } = tradeParts;
+  const { lead, effect, proviso } = tradeParts;
   const settingsAt = (timeouts: Timeouts) => ({ ...settings, ...timingAt(timeouts, settings) });
   const changesPace = recommended.minMs !== current.minMs || recommended.heartbeatMs !== current.heartbeatMs;
   return {
@@ -54,7 +54,7 @@ export async function builtInRecommendation(
       changesPace || recommended.maxMs !== current.maxMs
         ? { headline: `Recommended: ${lead}`, why: asSentence(`${effect} (predicted)`) }
         : { headline: lead, why: asSentence(effect) },
-    untried,
+    proviso,
     reason: changesPace || recommended.maxMs - recommended.minMs < fragileWidthMs ? (why[0] ?? null) : null,
   };
 }
@@ -92,7 +92,7 @@ export async function systemRecommendation(
       headline: advice.headline,
       why: `The advisor’s verdict for ${advice.description.name} (${setting.inShort}).`,
     },
-    untried: '',
+    proviso: '',
     // The later sentences quote the advisor's downtimes, which assume another disk and load than the card's figure.
     reason: advice.verdict === 'keep' ? null : (advice.why[0] ?? null),
   };

@@ -77,7 +77,7 @@ export function useVerdictWords() {
     const { headline, why } = current.verdict;
     return {
       headline,
-      why: `${(answers.other === null && confirmation()) || why} ${current.untried}`.trim(),
+      why: `${(answers.other === null && confirmation()) || why} ${current.proviso}`.trim(),
     };
   }
 
