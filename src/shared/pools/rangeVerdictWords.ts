@@ -1,8 +1,16 @@
-import { duration, percent, plural, rangeInWords } from '../basics/format';
+import { duration, inSeries, percent, plural, rangeInWords } from '../basics/format';
 import { same } from '../basics/same';
 import type { Timeouts } from '../predict/advice';
 import { settingInWords } from '../predict/adviceFigures';
-import { splitsMore, type JudgedRange, type Loss, type RangesVerdict } from '../predict/measuredRanges';
+import {
+  exceedsBeyondChance,
+  exchangeIn,
+  type Exchange,
+  type JudgedRange,
+  type Loser,
+  type RangesVerdict,
+} from '../predict/measuredRanges';
+import { SAME_P99 } from '../results/rangeRule';
 
 export interface VerdictWords {
   /** The result, without a full stop. */
@@ -16,73 +24,144 @@ export interface VerdictSubjects {
   readonly current: Timeouts;
   /** The range that the prediction recommends, or null. */
   readonly recommended: Timeouts | null;
+  /** Returns a range's predicted p99 downtime on a bad day, ms, if the table beside the verdict shows one. */
+  readonly badDayMsOf?: (range: JudgedRange) => number | undefined;
 }
 
-/** Why a range loses, as the predicate of a sentence about that range. */
-const LOSSES: Readonly<Record<Loss, (range: JudgedRange, best: JudgedRange) => string>> = {
-  splits: (range, best) =>
-    `splits more votes: ${percent(range.splits.value)} against ${percent(best.splits.value)}`,
-  p99: ({ p99 }, best) =>
-    p99.value < Infinity
-      ? `has a longer p99 downtime: ${duration(p99.value)} against ${duration(best.p99.value)}`
-      : 'has a longer p99 downtime',
-  fragile: () => 'is fragile: it ends below twice its minimum, and splits too many votes on a bad day',
-  target: () => 'has not met the target',
-  unproven: () => 'is under a second, which crashes cannot show to be stable',
-  unstable: () => 'is predicted not to keep a stable leader',
-};
+interface Context extends VerdictSubjects {
+  readonly nameOf: (range: JudgedRange) => string;
+}
 
-/** Words a verdict in at most three sentences: the result, its reason, and what else the user should weigh. */
-export function verdictInWords({ best, losers }: RangesVerdict, subjects: VerdictSubjects): VerdictWords {
+/** Words a verdict. A figure that seems to speak against it is named as a cost, or as within chance. */
+export function verdictInWords(verdict: RangesVerdict, subjects: VerdictSubjects): VerdictWords {
+  const { best, losers } = verdict;
   const { chosen, current, recommended } = subjects;
   const all = [...best, ...losers.map(({ range }) => range)];
   const nameOf = ({ timeouts }: JudgedRange): string => {
     const isAmbiguous = all.filter((one) => rangeInWords(one.timeouts) === rangeInWords(timeouts)).length > 1;
     return (isAmbiguous ? settingInWords : rangeInWords)(timeouts);
   };
+  const context = { ...subjects, nameOf };
   const lostAt = (timeouts: Timeouts | null) => losers.find(({ range }) => same(range.timeouts, timeouts));
-  const lost = lostAt(current) ?? lostAt(recommended) ?? losers.at(-1);
-  const reason = lost ? `${nameOf(lost.range)} ${LOSSES[lost.loss](lost.range, chosen)}.` : '';
+  const lostCurrent = lostAt(current);
 
   const tied = best.filter((range) => range !== chosen);
   const [other] = tied;
   if (other === undefined) {
-    const gain = lost && gainInWords(lost.loss, chosen, lost.range, nameOf(lost.range));
-    const longer = lost && longerMedian(chosen, lost.range);
-    const cost = longer ? ` ${nameOf(chosen)} has ${longer}.` : '';
-    const isSteadier = lost?.range.risk === null && pauseOf(lost.range) > pauseOf(chosen);
-    const caveat = isSteadier ? ` But ${nameOf(lost.range)} survives a longer pause of the leader.` : '';
-    return { headline: `${nameOf(chosen)} is best`, why: (gain ?? reason + cost) + caveat };
+    const lost = lostCurrent ?? lostAt(recommended) ?? losers.at(-1);
+    return { headline: `${nameOf(chosen)} is best`, why: lost ? whyBest(lost, context) : '' };
   }
 
-  const costly = best.find((range) => best.some((rival) => splitsMore(rival, range)));
-  const whyTied = costly
-    ? `${nameOf(costly)} splits fewer votes, but has a much longer median.`
-    : `${tied.length > 1 ? 'None' : 'Neither'} measured clearly better.`;
+  const exchange = exchangeIn(verdict);
   const keeping = same(chosen.timeouts, current) ? 'keeping ' : '';
-  const favours = same(chosen.timeouts, recommended)
-    ? ` The prediction favours ${keeping}${nameOf(chosen)}.`
-    : '';
   return {
-    headline: `${nameOf(chosen)} ties with ${tied.length === 1 ? nameOf(other) : plural(tied.length, 'range')}`,
-    why: (lostAt(current) ? reason : whyTied) + favours,
+    headline: exchange?.isTradeOff
+      ? `A trade-off between ${plural(best.length, 'range')}`
+      : `${nameOf(chosen)} ties with ${tied.length === 1 ? nameOf(other) : plural(tied.length, 'range')}`,
+    why: sentences(
+      exchange === null ? whyAlike(best) : exchangeInWords(exchange, best, context),
+      lostCurrent && whyLost(lostCurrent, context),
+      same(chosen.timeouts, recommended) && `The prediction favours ${keeping}${nameOf(chosen)}.`,
+    ),
   };
 }
 
-/** Says what the best range gains over one that lost on its figures, and at what cost; undefined for other losses. */
-function gainInWords(loss: Loss, best: JudgedRange, lost: JudgedRange, lostName: string): string | undefined {
-  const splits = `${percent(best.splits.value)} split votes against ${percent(lost.splits.value)}`;
-  const cost = longerMedian(best, lost) ?? (splitsMore(best, lost) ? splits : null);
-  const ending = ` at ${lostName}${cost === null ? '' : `, for ${cost}`}.`;
-  if (loss === 'splits') return splits + ending;
-  return loss === 'p99' && lost.p99.value < Infinity
-    ? `A p99 downtime of ${duration(best.p99.value)} against ${duration(lost.p99.value)}${ending}`
-    : undefined;
+const sentences = (...all: readonly (string | false | undefined)[]): string => all.filter(Boolean).join(' ');
+
+function whyBest(lost: Loser, context: Context): string {
+  const { chosen, nameOf } = context;
+  const { range } = lost;
+  const gain = gainOver(lost, chosen);
+  const cost = costOf(chosen, range);
+  const isSteadier = range.risk === null && pauseOf(range) > pauseOf(chosen);
+  return sentences(
+    gain === null
+      ? sentences(whyLost(lost, context), cost && `${nameOf(chosen)} has ${cost}.`)
+      : `${gain} at ${nameOf(range)}${cost && `, for ${cost}`}.`,
+    (gain !== null || chosen.p99.value > range.p99.value) && tailInWords(range, context),
+    isSteadier && `But ${nameOf(range)} survives a longer pause of the leader.`,
+  );
 }
 
-function longerMedian(best: JudgedRange, other: JudgedRange): string | null {
-  const longerMs = best.p50Ms - other.p50Ms;
-  return longerMs >= 1 && longerMs < Infinity ? `a median ${duration(longerMs)} longer` : null;
+/** Names the figure by which the best range beats a loser, or returns null if that lost for another reason. */
+function gainOver({ range, loss, to }: Loser, best: JudgedRange): string | null {
+  if (!to.includes(best)) return null;
+  if (loss === 'splits') return splitsAgainst(best, range);
+  return loss === 'p99' && range.p99.value < Infinity
+    ? `A p99 downtime of ${duration(best.p99.value)} against ${duration(range.p99.value)}`
+    : null;
 }
+
+/** Lists the figures in which a range is worse than another; '' if there is none. */
+function costOf(range: JudgedRange, other: JudgedRange): string {
+  // The difference is that of the rounded medians, which the table shows.
+  const longerMs = Math.round(range.p50Ms) - Math.round(other.p50Ms);
+  const costs = [
+    longerMs >= 1 && longerMs < Infinity && `a median ${duration(longerMs)} longer`,
+    exceedsBeyondChance(range.p99, other.p99) &&
+      `a p99 ${duration(range.p99.value - other.p99.value)} longer`,
+    exceedsBeyondChance(range.splits, other.splits) && splitsAgainst(range, other),
+  ];
+  return inSeries(costs.filter((cost) => cost !== false));
+}
+
+/** Says whether the p99s of the best range and another are within chance, and how their bad days differ. */
+function tailInWords(other: JudgedRange, { chosen, badDayMsOf }: Context): string {
+  const isWithinChance = other.p99.value < Infinity && !differIn('p99', [chosen, other]);
+  const [ownMs, otherMs] = [badDayMsOf?.(chosen), badDayMsOf?.(other)];
+  return sentences(
+    isWithinChance && 'The p99s do not differ beyond chance.',
+    ownMs !== undefined &&
+      otherMs !== undefined &&
+      Math.max(ownMs, otherMs) > SAME_P99 * Math.min(ownMs, otherMs) &&
+      `${ownMs < otherMs ? 'On' : 'But on'} a bad day, its predicted p99 is ${duration(ownMs)} against ${duration(otherMs)}.`,
+  );
+}
+
+function whyLost({ range, loss, to }: Loser, { chosen, nameOf }: Context): string {
+  const rival = to.includes(chosen) ? chosen : (to[0] ?? chosen);
+  const than = rival === chosen ? '' : ` than ${nameOf(rival)}`;
+  const name = nameOf(range);
+  switch (loss) {
+    case 'splits':
+      return `${name} splits more votes${than}: ${percent(range.splits.value)} against ${percent(rival.splits.value)}.`;
+    case 'p99':
+      return range.p99.value < Infinity
+        ? `${name} has a longer p99 downtime${than}: ${duration(range.p99.value)} against ${duration(rival.p99.value)}.`
+        : `${name} has a longer p99 downtime${than}.`;
+    case 'fragile':
+      return `${name} is fragile: it ends below twice its minimum, and splits too many votes on a bad day.`;
+    case 'target':
+      return `${name} has not met the target.`;
+    case 'unproven':
+      return `${name} is under a second, which crashes cannot show to be stable.`;
+    case 'unstable':
+      return `${name} is predicted not to keep a stable leader.`;
+  }
+}
+
+function whyAlike(tied: readonly JudgedRange[]): string {
+  return differIn('splits', tied) || differIn('p99', tied)
+    ? 'Their split votes and p99s differ too little to decide yet.'
+    : 'Their split votes and p99s do not differ beyond chance. More trials may decide.';
+}
+
+function exchangeInWords(
+  { fastest, fewestSplits, isTradeOff }: Exchange,
+  tied: readonly JudgedRange[],
+  { nameOf, badDayMsOf }: Context,
+): string {
+  if (!isTradeOff)
+    return `${nameOf(fewestSplits)} splits fewer votes than ${nameOf(fastest)}, for ${costOf(fewestSplits, fastest)}. More trials may show whether that pays.`;
+  const ownMs = badDayMsOf?.(fewestSplits) ?? Infinity;
+  const suitsBadDays = tied.every((range) => range === fewestSplits || ownMs < (badDayMsOf?.(range) ?? 0));
+  return `Take ${nameOf(fastest)} for the fastest usual failover (median ${duration(fastest.p50Ms)}), or ${nameOf(fewestSplits)} for the fewest split votes (${percent(fewestSplits.splits.value)})${suitsBadDays ? ' and for bad days' : ''}.`;
+}
+
+const differIn = (figure: 'splits' | 'p99', ranges: readonly JudgedRange[]): boolean =>
+  ranges.some((a) => ranges.some((b) => exceedsBeyondChance(a[figure], b[figure])));
+
+const splitsAgainst = (range: JudgedRange, other: JudgedRange): string =>
+  `${percent(range.splits.value)} split votes against ${percent(other.splits.value)}`;
 
 const pauseOf = ({ timeouts }: JudgedRange): number => timeouts.minMs - timeouts.heartbeatMs;

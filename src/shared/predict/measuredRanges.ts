@@ -31,11 +31,18 @@ export interface JudgedRange extends Pick<Stability, 'risk' | 'isFragile'> {
 
 export type Loss = NonNullable<Stability['risk']> | 'target' | 'p99' | 'splits' | 'fragile';
 
+export interface Loser<Range extends JudgedRange = JudgedRange> {
+  readonly range: Range;
+  readonly loss: Loss;
+  /** The rivals that it loses to, which need not include the best range. */
+  readonly to: readonly Range[];
+}
+
 export interface RangesVerdict<Range extends JudgedRange = JudgedRange> {
   /** The best range, or several that tie. Empty if only fragile ranges are left. */
   readonly best: readonly Range[];
   /** The other ranges, each with the reason why it loses, in the order of the rule's steps. */
-  readonly losers: readonly { readonly range: Range; readonly loss: Loss }[];
+  readonly losers: readonly Loser<Range>[];
 }
 
 export type RangeFigures = Pick<RunSummary, 'capped' | 'splitVoteRate' | 'downtimeIntervals'> & {
@@ -49,6 +56,8 @@ export type RangeFigures = Pick<RunSummary, 'capped' | 'splitVoteRate' | 'downti
 const BEYOND_LONGEST = 1.5;
 /** The factor by which the median downtime may grow for each halving of the split-vote rate. */
 const MEDIAN_PER_HALVING = 1.075;
+/** A median up to this multiple of another may be longer by chance. */
+const SAME_MEDIAN = 1.03;
 /** Split votes below this rate lie beyond the p99, so a further halving is worth nothing. */
 const BEYOND_P99 = 0.01;
 /** A rate counts as at least this share of its upper bound, or luck in a small sample would pass for several halvings. */
@@ -90,11 +99,25 @@ function isSlower({ p99, isFragile }: JudgedRange, rival: JudgedRange): boolean 
   return p99.low > rival.p99.high && p99.low > allowed * rival.p99.value;
 }
 
-/** Whether a rate is enough above another to change a range for, with the difference's 95% confidence interval (Newcombe) above 0. */
-export function splitsMore({ splits: a }: JudgedRange, { splits: b }: JudgedRange): boolean {
-  return (
-    splitsClearlyLess(a.value, b.value) && a.value - b.value > Math.hypot(a.value - a.low, b.high - b.value)
-  );
+/** Whether the 95% confidence interval (Newcombe) of the difference between two estimates lies above 0. */
+export function exceedsBeyondChance(a: Bounded, b: Bounded): boolean {
+  return a.value - b.value > Math.hypot(a.value - a.low, b.high - b.value);
+}
+
+/** Whether a rate is enough above another to change a range for. */
+function splitsMore({ splits: a }: JudgedRange, { splits: b }: JudgedRange): boolean {
+  return splitsClearlyLess(a.value, b.value) && exceedsBeyondChance(a, b);
+}
+
+/** Whether a measured p99 may be off by more than the margin within which two count as equal. */
+export function isP99Uncertain({
+  downtimeMs: { p99 },
+  downtimeIntervals,
+}: Pick<RangeFigures, 'downtimeIntervals'> & {
+  readonly downtimeMs: { readonly p99: number | null };
+}): boolean {
+  const { low, high } = downtimeIntervals?.p99 ?? {};
+  return p99 !== null && ((high ?? Infinity) > SAME_P99 * p99 || SAME_P99 * (low ?? 0) < p99);
 }
 
 /**
@@ -104,8 +127,12 @@ export function splitsMore({ splits: a }: JudgedRange, { splits: b }: JudgedRang
 function isWorthMedian(range: JudgedRange, rival: JudgedRange): boolean {
   const ratio =
     range.splits.value / Math.max(rival.splits.value, OF_UPPER_BOUND * rival.splits.high, BEYOND_P99);
-  return rival.p50Ms <= range.p50Ms * MEDIAN_PER_HALVING ** Math.log2(ratio);
+  return rival.p50Ms <= allowedMedianMs(range, ratio);
 }
+
+/** @param ratio a range's split-vote rate divided by its rival's */
+const allowedMedianMs = ({ p50Ms }: JudgedRange, ratio: number): number =>
+  p50Ms * MEDIAN_PER_HALVING ** Math.log2(ratio);
 
 /** The steps of the rule. Each returns why a range loses to a rival, and orders ranges by one figure, so has no circles. */
 const STEPS: readonly ((range: JudgedRange, rival: JudgedRange) => Loss | null)[] = [
@@ -124,13 +151,14 @@ const STEPS: readonly ((range: JudgedRange, rival: JudgedRange) => Loss | null)[
  * can lose, and is otherwise left out.
  */
 export function judgeRanges<Range extends JudgedRange>(ranges: readonly Range[]): RangesVerdict<Range> {
-  const losers: { range: Range; loss: Loss }[] = [];
+  const losers: Loser<Range>[] = [];
   let left = ranges;
   for (const step of STEPS) {
     const rivals = left.filter(hasP99);
     for (const range of left) {
-      const [loss] = rivals.flatMap((rival) => step(range, rival) ?? []);
-      if (loss !== undefined) losers.push({ range, loss });
+      const to = rivals.filter((rival) => step(range, rival) !== null);
+      const [loss] = to.flatMap((rival) => step(range, rival) ?? []);
+      if (loss !== undefined) losers.push({ range, loss, to });
     }
     left = left.filter((range) => !losers.some((loser) => loser.range === range));
   }
@@ -160,3 +188,27 @@ export function chosenRange<Range extends JudgedRange>(
   });
   return favourite ?? preferredRange(results)?.range;
 }
+
+/** Two tied ranges, of which one has the shorter median and the other fewer split votes, both beyond chance. */
+export interface Exchange {
+  readonly fastest: JudgedRange;
+  readonly fewestSplits: JudgedRange;
+  /** Whether the tie holds at any rates within their confidence intervals, so that more trials are no remedy. */
+  readonly isTradeOff: boolean;
+}
+
+/** Returns the two ends of a tie, or null if there is no tie or neither end clearly gives anything up. */
+export function exchangeIn({ best }: RangesVerdict): Exchange | null {
+  const [fastest] = best.toSorted((a, b) => a.p50Ms - b.p50Ms);
+  const [fewestSplits] = best.toSorted((a, b) => a.splits.value - b.splits.value);
+  if (fastest === undefined || fewestSplits === undefined) return null;
+  const { splits, p50Ms } = fewestSplits;
+  if (p50Ms <= SAME_MEDIAN * fastest.p50Ms || !exceedsBeyondChance(fastest.splits, splits)) return null;
+  const mayWin =
+    splitsClearlyLess(fastest.splits.high, splits.low) &&
+    p50Ms <= allowedMedianMs(fastest, fastest.splits.high / Math.max(splits.low, BEYOND_P99));
+  return { fastest, fewestSplits, isTradeOff: !mayWin };
+}
+
+export const isTradeOff = (verdict: RangesVerdict | null): boolean =>
+  verdict !== null && exchangeIn(verdict)?.isTradeOff === true;

@@ -35,6 +35,10 @@ function evidenceOf(runs, currentMs = 300, recommendedMs = 500): Evidence {
 }
 const [usual, wider] = [storedRun(300, 58, 1000), storedRun(500, 12, 1000, 455)];
 const tying = storedRun(500, 50, 1000);
+const slow = {
+  ...wider,
+  summary: { ...wider.summary, downtimeMs: { ...wider.summary.downtimeMs, p50: 400 } },
+};
 
 it.each([
   ['nothing is measured', evidenceOf([]), 'compare', 'compare', 500],
@@ -42,6 +46,8 @@ it.each([
   ['the recommended range is best', evidenceOf([usual, wider]), 'use', 'use', 500],
   ['the current range is best', evidenceOf([usual, wider], 500), 'export', 'settle', 500],
   ['the current range ties with the recommended one', evidenceOf([usual, tying]), 'measureMore', 'more', 500],
+  ['the tie is a trade-off', evidenceOf([usual, slow]), 'use', 'use', 500],
+  ['the recommended range of a trade-off is current', evidenceOf([usual, slow], 500), 'export', 'more', 500],
   ['the recommended range is current and ties', evidenceOf([usual, tying], 500), 'measureMore', 'more', 500],
   [
     'a measured range beats the prediction',

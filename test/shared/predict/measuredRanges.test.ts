@@ -4,6 +4,7 @@ import { seededRandom } from '../../../src/node/random';
 import {
   bestMeasured,
   chosenRange,
+  isP99Uncertain,
   judgeRanges,
   measuredFigures,
 } from '../../../src/shared/predict/measuredRanges';
@@ -39,11 +40,11 @@ function range(
 const usual = range(150, 300, 0.058, 460);
 const wider = range(150, 500, 0.012, 455);
 const bestOf = (ranges) => bestMeasured(ranges)?.best.map(({ id }) => id);
-function words(ranges, current = usual, recommended = wider) {
+function words(ranges, current = usual, recommended = wider, badDays = {}) {
   const verdict = bestMeasured(ranges)!;
   const chosen = chosenRange(verdict, [recommended.id, current.id])!;
   const subjects = { chosen, current: current.timeouts, recommended: recommended.timeouts };
-  const { headline, why } = verdictInWords(verdict, subjects);
+  const { headline, why } = verdictInWords(verdict, { ...subjects, badDayMsOf: ({ id }) => badDays[id] });
   return `${headline}. ${why}`;
 }
 
@@ -169,41 +170,89 @@ it('in random tables, the verdict has no circles and does not depend on the orde
 it.each([
   [
     [range(150, 300, 0.069, 460, { p50: 212 }), range(150, 500, 0.015, 455, { p50: 233 })],
-    '150–500 ms is best. 1.5% split votes against 6.9% at 150–300 ms, for a median 21 ms longer.',
+    '150–500 ms is best. 1.5% split votes against 6.9% at 150–300 ms, for a median 21 ms longer. The p99s do not differ beyond chance.',
   ],
-  [[usual, wider], '150–500 ms is best. 1.2% split votes against 5.8% at 150–300 ms.'],
+  [
+    [usual, wider],
+    '150–500 ms is best. 1.2% split votes against 5.8% at 150–300 ms. The p99s do not differ beyond chance.',
+  ],
   [
     [wider, range(300, 700, 0.008, 760)],
     '150–500 ms is best. A p99 downtime of 455 ms against 760 ms at 300–700 ms. But 300–700 ms survives a longer pause of the leader.',
   ],
   [
     [range(150, 900, 0.002, 690), usual, wider, range(150, 200, 0.3, 800)],
-    '150–500 ms is best. 1.2% split votes against 5.8% at 150–300 ms.',
+    '150–500 ms is best. 1.2% split votes against 5.8% at 150–300 ms. The p99s do not differ beyond chance.',
   ],
   [
     [usual, range(150, 500, 0.05, 455)],
-    '150–500 ms ties with 150–300 ms. Neither measured clearly better. The prediction favours 150–500 ms.',
+    '150–500 ms ties with 150–300 ms. Their split votes and p99s do not differ beyond chance. More trials may decide. The prediction favours 150–500 ms.',
   ],
   [
     [usual, range(150, 500, 0.025, 455, { p50: 290 })],
-    '150–500 ms ties with 150–300 ms. 150–500 ms splits fewer votes, but has a much longer median. The prediction favours 150–500 ms.',
+    'A trade-off between 2 ranges. Take 150–300 ms for the fastest usual failover (median 230 ms), or 150–500 ms for the fewest split votes (2.5%). The prediction favours 150–500 ms.',
   ],
   [
     [usual, wider, range(150, 450, 0.015, 450)],
-    '150–500 ms ties with 150–450 ms. 150–300 ms splits more votes: 5.8% against 1.2%. The prediction favours 150–500 ms.',
+    '150–500 ms ties with 150–450 ms. Their split votes and p99s do not differ beyond chance. More trials may decide. 150–300 ms splits more votes: 5.8% against 1.2%. The prediction favours 150–500 ms.',
   ],
   [
     [wider, range(50, 300, 0.012, 300, { risk: 'unstable' })],
-    '150–500 ms is best. 50–300 ms is predicted not to keep a stable leader.',
+    '150–500 ms is best. 50–300 ms is predicted not to keep a stable leader. 150–500 ms has a p99 155 ms longer.',
   ],
   [
     [wider, range(150, 250, 0.012, 400)],
-    '150–500 ms is best. 150–250 ms is fragile: it ends below twice its minimum, and splits too many votes on a bad day.',
+    '150–500 ms is best. 150–250 ms is fragile: it ends below twice its minimum, and splits too many votes on a bad day. 150–500 ms has a p99 55 ms longer.',
   ],
-])('the verdict on table %# has at most three sentences', (ranges, expected) => {
+  [
+    [usual, range(150, 500, 0.025, 455, { p50: 256 })],
+    '150–500 ms ties with 150–300 ms. 150–500 ms splits fewer votes than 150–300 ms, for a median 26 ms longer. More trials may show whether that pays. The prediction favours 150–500 ms.',
+  ],
+  [
+    [range(150, 300, 0.08, 520), range(150, 350, 0.05, 450), range(150, 500, 0.01, 500)],
+    '150–500 ms is best. 150–300 ms has a longer p99 downtime than 150–350 ms: 520 ms against 450 ms.',
+  ],
+])('the verdict on table %# accounts for its figures', (ranges, expected) => {
   expect(words(ranges)).toBe(expected);
 });
 
 it('a tie says when the prediction favours keeping the current range', () => {
   expect(words([usual, range(150, 500, 0.05, 455)], usual, usual)).toMatch(/favours keeping 150–300 ms\.$/);
+});
+
+it('a best range with the longer p99 says that this is within chance, and names its bad day', () => {
+  const ranges = [
+    { ...usual, p99: { value: 477, low: 440, high: 600 } },
+    { ...wider, p99: { value: 543, low: 420, high: 675 } },
+  ];
+  const withBadDay = (ms) => words(ranges, usual, wider, { '150-300': 964, '150-500': ms });
+  expect(withBadDay(755)).toMatch(
+    /beyond chance\. On a bad day, its predicted p99 is 755 ms against 964 ms\.$/,
+  );
+  expect(withBadDay(1200)).toContain('But on a bad day');
+  expect(withBadDay(950)).not.toContain('bad day');
+});
+
+it('a trade-off advises the widest range for bad days only if the table shows that', () => {
+  const ranges = [
+    range(150, 300, 0.21, 800, { p50: 240 }),
+    range(150, 450, 0.12, 800, { p50: 280 }),
+    range(150, 900, 0.05, 850, { p50: 400 }),
+  ];
+  const withBadDay = (ms) =>
+    words(ranges, usual, ranges[1], { '150-300': 1900, '150-450': 1500, '150-900': ms });
+  expect(withBadDay(1400)).toBe(
+    'A trade-off between 3 ranges. Take 150–300 ms for the fastest usual failover (median 240 ms), or 150–900 ms for the fewest split votes (5.0%) and for bad days. The prediction favours 150–450 ms.',
+  );
+  expect(withBadDay(1600)).not.toContain('bad days');
+});
+
+it.each([
+  [500, 480, 520, false],
+  [500, 470, 520, true],
+  [500, 480, 530, true],
+  [500, 480, null, true],
+  [null, null, null, false],
+])('a p99 of %s ms within %s and %s is uncertain: %s', (p99, low, high, expected) => {
+  expect(isP99Uncertain({ downtimeMs: { p99 }, downtimeIntervals: { p99: { low, high } } })).toBe(expected);
 });

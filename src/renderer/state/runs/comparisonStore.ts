@@ -90,6 +90,7 @@ export const useComparisonStore = defineStore('comparison', () => {
           label,
           detail: detail.filter(Boolean).join('; '),
           measured,
+          isTradeOff: comparison.value?.ranges?.isTradeOff,
           standing: standingOf(runId),
         },
       ];

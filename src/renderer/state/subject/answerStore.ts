@@ -3,6 +3,7 @@ import { computed } from 'vue';
 import type { Proportion } from '../../../shared/basics/estimates';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { addedDelayOf } from '../../../shared/predict/addedDelay';
+import { isP99Uncertain } from '../../../shared/predict/measuredRanges';
 import { hasHeadlineRate } from '../../../shared/results/headlineRate';
 import { verdictOn, type TargetVerdict } from '../../../shared/results/target';
 import { percent } from '../../basics/format';
@@ -31,6 +32,7 @@ export interface Answer {
   readonly splitVotes: Proportion;
   readonly p50Ms: number | null;
   readonly p99Ms: number | null;
+  readonly isP99Uncertain?: boolean;
   /** The verdict on the target; null without a target. */
   readonly verdict: TargetVerdict | null;
 }
@@ -57,7 +59,14 @@ export const useAnswerStore = defineStore('answer', () => {
       const { splitVoteRate, downtimeMs } = pool.summary;
       const source = results.runningIds.includes(pool.id) ? 'measuring' : 'measured';
       const rate = percent(splitVoteRate.value);
-      return { source, rate, ...judged(splitVoteRate), p50Ms: downtimeMs.p50, p99Ms: downtimeMs.p99 };
+      return {
+        source,
+        rate,
+        ...judged(splitVoteRate),
+        p50Ms: downtimeMs.p50,
+        p99Ms: downtimeMs.p99,
+        isP99Uncertain: isP99Uncertain(pool.summary),
+      };
     }
     const { splitShare, splitVotes, p50Ms, p99Ms } = predicted;
     if (splitShare === null && splitVotes.n === 0) return null;

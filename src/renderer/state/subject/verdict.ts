@@ -4,6 +4,7 @@ import { settingsOf } from '../../../shared/experiment/liveSettings';
 import {
   bestMeasured,
   chosenRange,
+  isTradeOff,
   judgeRanges,
   type JudgedRange,
   type RangesVerdict,
@@ -126,7 +127,8 @@ function stepOf(evidence: Evidence, known: Known, isOverruled: boolean): Step {
     if (!sameTimeouts(rival, current) && !isMeasured(rival, known) && !isOverruled) return 'compare';
   }
   if (!isCurrentMeasured) return 'measure';
-  const standing = standingIn(measured, poolAt(current, compared)?.id ?? '');
-  if (standing === 'tied') return kind === 'leader-crash' ? 'measureMore' : 'measure';
-  return chosen === undefined || standing === 'best' ? 'export' : 'use';
+  const id = poolAt(current, compared)?.id ?? '';
+  if (standingIn(measured, id) === 'tied' && !isTradeOff(measured))
+    return kind === 'leader-crash' ? 'measureMore' : 'measure';
+  return chosen === undefined || chosen.id === id ? 'export' : 'use';
 }

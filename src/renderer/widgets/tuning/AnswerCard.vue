@@ -131,7 +131,8 @@ const warnings = computed(() =>
         </UiTip>
         <p v-if="answer.p50Ms !== null" class="downtime selectable">
           Downtime <strong>{{ duration(answer.p50Ms) }}</strong> median<template v-if="answer.p99Ms !== null"
-            >, <strong>{{ duration(answer.p99Ms) }}</strong> at&nbsp;p99</template
+            >, <span v-if="answer.isP99Uncertain">≈{{ duration(answer.p99Ms) }}</span
+            ><strong v-else>{{ duration(answer.p99Ms) }}</strong> at&nbsp;p99</template
           >
         </p>
       </template>

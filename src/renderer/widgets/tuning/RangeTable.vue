@@ -1,15 +1,15 @@
 <script setup lang="ts">
 import { TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
-import { badDayInWords } from '../../../shared/blocks/adviceBlocks';
 import type { RangeRow } from '../../../shared/pools/rangeRows';
-import { deposesLeaders, timeoutsOf } from '../../../shared/predict/advice';
+import { isP99Uncertain } from '../../../shared/predict/measuredRanges';
 import { splitVotesInWords } from '../../../shared/predict/predictedRate';
 import { hasHeadlineRate } from '../../../shared/results/headlineRate';
 import { count, duration, interval, percent } from '../../basics/format';
 import { colourStyle } from '../ui/colours';
 import UiTip from '../ui/UiTip.vue';
 import { PAUSE_ABOUT } from './predictionRows';
+import { badDayOf, bounds, inMs, riskOf, RISKS } from './rangeCells';
 
 /** Table with a row per timeout range or compared run. With `onSelect`, each measured row is a button. */
 const props = defineProps<{
@@ -39,7 +39,11 @@ const columns = computed(() => {
       'The share of leader crashes with a split vote, and its 95% confidence interval.',
     ],
     ['median', `median${ofWhat}, ms`, 'The median downtime after a leader crash.'],
-    ['p99', `p99${ofWhat}, ms`, 'The downtime that 99 of 100 leader crashes stay under.'],
+    [
+      'p99',
+      `p99${ofWhat}, ms`,
+      'The downtime that 99 of 100 leader crashes stay under. ≈ marks a figure that rests on so few slow trials that it may be off by more than 5%.',
+    ],
     areRanges.value && [
       'bad',
       'p99, bad\u00a0day',
@@ -50,37 +54,13 @@ const columns = computed(() => {
   ].filter((column) => column !== false);
 });
 
-const inMs = (ms: number | null): string => duration(ms).replace(/ ms$/, '');
-function bounds({ downtimeMs, downtimeIntervals }: NonNullable<RangeRow['measured']>['summary']): string {
-  const { low = null, high = null } = downtimeIntervals?.p99 ?? {};
-  if (low === null || downtimeMs.p99 === null) return '';
-  return high === null ? `≥${inMs(low)}` : `${inMs(low)}–${inMs(high)}`;
-}
-
 /** The heading names the unit of a range, which leaves room for the row's tags. */
 const labelOf = ({ label }: RangeRow): string => (areRanges.value ? label.replace(/ ms$/, '') : label);
 
-function merit({ standing, isRecommended, isCurrent }: RangeRow): string {
+function merit({ standing, isTradeOff, isRecommended, isCurrent }: RangeRow): string {
+  if (standing === 'tied' && isTradeOff) return 'trade-off';
   if (standing === 'best' || standing === 'tied') return standing;
   return isRecommended && !isCurrent && !hasVerdict.value ? 'recommended' : '';
-}
-
-const RISKS = {
-  unstable: 'Predicted to depose healthy leaders, or to time out before votes return.',
-  unproven: 'Under a second, which leader crashes cannot show to be stable.',
-  fragile: 'Ends below twice its minimum, and splits too many votes on a bad day.',
-};
-const riskOf = ({ stability }: RangeRow): keyof typeof RISKS | null =>
-  stability?.risk ?? (stability?.isFragile ? 'fragile' : null);
-
-function badDayOf({ settings, forecast }: RangeRow): { text: string; tip: string; isUnstable: boolean } {
-  const { badDay } = forecast ?? {};
-  if (!badDay || settings === undefined) return { text: '', tip: '', isUnstable: false };
-  return {
-    text: badDay.p99DowntimeMs === null ? 'fails' : inMs(badDay.p99DowntimeMs),
-    tip: badDayInWords(timeoutsOf(settings), badDay),
-    isUnstable: deposesLeaders(badDay),
-  };
 }
 </script>
 
@@ -129,7 +109,10 @@ function badDayOf({ settings, forecast }: RangeRow): { text: string; tip: string
           </td>
           <td>{{ inMs(row.measured.summary.downtimeMs.p50) }}</td>
           <td :title="bounds(row.measured.summary) && `95% CI ${bounds(row.measured.summary)} ms`">
-            <strong>{{ inMs(row.measured.summary.downtimeMs.p99) }}</strong>
+            <span v-if="isP99Uncertain(row.measured.summary)" class="soft"
+              >≈{{ inMs(row.measured.summary.downtimeMs.p99) }}</span
+            >
+            <strong v-else>{{ inMs(row.measured.summary.downtimeMs.p99) }}</strong>
             <small class="bounds of-p99">{{ bounds(row.measured.summary) }}</small>
           </td>
         </template>
@@ -184,7 +167,7 @@ function badDayOf({ settings, forecast }: RangeRow): { text: string; tip: string
 }
 
 .steady thead .p99 {
-  width: 8.4em;
+  width: 9em;
 }
 
 .steady thead :is(.bad, .pause) {
@@ -269,7 +252,7 @@ table:not(.steady) .detail {
 }
 
 /* Tooltips lie above the button that covers the row. */
-td[title] strong,
+td[title] > *,
 td.bad span,
 small.risk {
   position: relative;
@@ -333,7 +316,7 @@ button::after {
   }
 
   .steady thead .p99 {
-    width: 3.5em;
+    width: 3.9em;
   }
 }
 
@@ -361,7 +344,7 @@ button::after {
   }
 
   .steady thead .p99 {
-    width: 3em;
+    width: 3.4em;
   }
 }
 </style>

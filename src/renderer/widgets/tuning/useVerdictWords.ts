@@ -91,6 +91,8 @@ export function useVerdictWords() {
       chosen: measured.chosen,
       current: timeoutsOf(tuning.settings),
       recommended,
+      badDayMsOf: ({ id }) =>
+        table.rows.find((row) => row.id === id)?.forecast?.badDay?.p99DowntimeMs ?? undefined,
     });
   });
 
