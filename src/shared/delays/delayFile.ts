@@ -22,7 +22,7 @@ export type { DelayFacts, DelayRole };
 
 const ODD_SPACE = /[\u00A0\u2028\u2029]/g;
 
-export interface DelayFile extends Pick<Measured, 'choices' | 'episode'> {
+export interface DelayFile extends Pick<Measured, 'choices' | 'episode' | 'hasSeveralHosts'> {
   readonly facts: DelayFacts;
   readonly delay: Distribution;
   /** A description of how the file was interpreted, shown to the user. */
@@ -33,7 +33,7 @@ export interface DelayFile extends Pick<Measured, 'choices' | 'episode'> {
  * Parses delays from a table, Prometheus metrics, a log, or the output of ping, ioping or fio.
  *
  * @param role the purpose of the delays; for `latency`, round-trip times are halved
- * @param wanted the column, histogram or fio job to read, if the file has several
+ * @param wanted the column, histogram, pinged host or fio job to read, if the file has several
  * @param keepsRoundTrips whether round-trip times stay whole, for a field that takes a round trip
  * @throws LabError `bad-file` with the offending line or the available choices
  */
@@ -50,13 +50,13 @@ export function readDelayFile(
   )
     checkSize('The file', saved.length, 'colouredDelays');
   const text = saved.replaceAll(COLOR_CODE, '').replaceAll(ODD_SPACE, ' ');
-  const { delay, facts, isRoundTrip, what, notes, choices, episode } =
+  const { delay, facts, isRoundTrip, what, notes, choices, episode, hasSeveralHosts } =
     readMetricsPage(text, role, wanted) ??
     readFioOutput(text, role, wanted) ??
     readStallLog(text, role) ??
-    readIopingOutput(text) ??
-    readPingOutput(text, role) ??
-    readTable(text, wanted);
+    readIopingOutput(text, role) ??
+    readPingOutput(text, role, wanted) ??
+    readTable(text, role, wanted);
   const isHalved = role === 'latency' && isRoundTrip && !keepsRoundTrips;
   return {
     delay: isHalved ? scaledDelay(delay, 0.5) : delay,
@@ -64,6 +64,7 @@ export function readDelayFile(
     readAs: plainLine([`${what}${isHalved ? ', halved to get the one-way delay' : ''}`, ...notes].join('; ')),
     ...(choices && { choices }),
     ...(episode && { episode }),
+    ...(hasSeveralHosts && { hasSeveralHosts }),
   };
 }
 
@@ -80,7 +81,7 @@ function checkLines(text: string): void {
   }
 }
 
-function readTable(text: string, wanted?: string): Measured {
+function readTable(text: string, role: DelayRole, wanted?: string): Measured {
   refuseLog(text, wanted);
   const { valuesMs, name, isRoundTrip, isBare, summaryLines, missing } = delayColumnIn(text, wanted);
   const of = name === null ? '' : ` of column ${name}`;
@@ -91,6 +92,9 @@ function readTable(text: string, wanted?: string): Measured {
     isRoundTrip,
     what: `${plural(valuesMs.length, 'value')}${of}${isBare ? ', assumed to be ms' : ''}`,
     notes: [
+      ...(isRoundTrip && role !== 'latency'
+        ? ['its name suggests a network’s round trips, so check that this is the right file']
+        : []),
       ...(firstSummary === undefined ? [] : [`${summaries}, starting at line ${firstSummary}`]),
       ...(missing === 0 ? [] : [`${plural(missing, 'row')} without a value skipped`]),
     ],

@@ -35,6 +35,7 @@ export interface Measured {
   readonly notes: readonly string[];
   /** Set for ping output with slow or lost pings in a row. */
   readonly episode?: Episode | undefined;
+  readonly hasSeveralHosts?: true;
   /** Set if the file has parts that clearly differ. The first is the one that was used. */
   readonly choices?: readonly FileChoice[];
 }

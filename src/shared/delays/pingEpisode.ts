@@ -49,12 +49,14 @@ interface Row {
  * that drain a queue therefore count once. Pings lost in a row add one interval each.
  */
 export function longestEpisode(all: readonly PingSeries[]): Episode | undefined {
-  return all
-    .flatMap(episodesIn)
-    .reduce<Episode | undefined>(
-      (longest, one) => (one.pauseMs > (longest?.pauseMs ?? 0) ? one : longest),
-      undefined,
-    );
+  return longestOf(all.flatMap(episodesIn));
+}
+
+export function longestOf(episodes: readonly Episode[]): Episode | undefined {
+  return episodes.reduce<Episode | undefined>(
+    (longest, one) => (one.pauseMs > (longest?.pauseMs ?? 0) ? one : longest),
+    undefined,
+  );
 }
 
 function episodesIn(series: PingSeries): Episode[] {

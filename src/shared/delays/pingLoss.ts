@@ -12,7 +12,7 @@ const UNIX_SUMMARY = /(?:^|\s)(\d+) [^\d,]+, (\d+) [^\d,]+,.{0,200}(?:\d ?%|%\d)
 const WINDOWS_SUMMARY = /= (\d+)[^\s\d=][^\d=]+= (\d+)[^\s\d=][^\d=]+= \d+(?: ?[(（]|,|\s*$)/;
 const FPING_SUMMARY = /xmt\/rcv\/%(?:loss|return) = (\d+)\/(\d+)/;
 
-const RUN_START = /\bH?PING6?[ (]/;
+export const RUN_START = /\bH?PING6?[ (]/;
 
 /** The lines of one run of ping, up to and including its summary. */
 export interface PingRun {

@@ -4,9 +4,11 @@ import { percent, plural } from '../basics/format';
 import { withDecimalPoint } from '../basics/numberFormat';
 import { durationMs } from '../basics/quantity';
 import { listed, type DelayRole, type Measured } from './measured';
-import { longestEpisode, type PingSeries } from './pingEpisode';
+import { answersToUse, type Answers, type HostAnswers } from './pingComparison';
+import { longestEpisode } from './pingEpisode';
+import { linesByHost } from './pingHosts';
 import { inEnglish } from './pingLanguages';
-import { lossInPing, runsIn, type PingLoss } from './pingLoss';
+import { lossInPing, runsIn, type PingLoss, type PingRun } from './pingLoss';
 import { seriesIn, USUAL_INTERVAL } from './pingSeries';
 
 /**
@@ -37,37 +39,65 @@ const DISK_REQUEST = /\brequest=\d+ time=([\d.]+ (?:ns|us|ms|s))\s*$/;
 /** Matches output that has only averages: the last line of `ping -q`, or the header of an mtr table. */
 const SUMMARY = /\bmin\/avg\/max\b|\bLoss%.{0,100}\bAvg\b.{0,100}\bBest\b/;
 
-/** Parses round-trip times from ping, hping, fping or tcping. Null for any other text. @throws LabError `bad-file` */
-export function readPingOutput(text: string, role: DelayRole): Measured | null {
+const INSTEAD_OF_PING = {
+  write: 'Give it as the latency. For disk syncs, use fio.',
+  stall: 'Give it as the latency, where its slow episodes count too. For stalls, use a server’s log.',
+};
+
+/**
+ * Parses round-trip times from ping, hping, fping or tcping. Returns null for any other text.
+ *
+ * @param wanted the host to read, if the file has several
+ * @throws LabError `bad-file`
+ */
+export function readPingOutput(text: string, role: DelayRole, wanted?: string): Measured | null {
   if (!MAY_BE_PING.test(text)) return null;
   const all = inEnglish(text.split(/\r\n|\n|\r/), MAX_ANSWER_LENGTH);
   const lines = all.filter((line) => !DUPLICATE.test(line));
-  const { valuesMs, loss, series } = answersInRows(lines) ?? answersInLines(lines);
-  if (valuesMs.length === 0) {
-    if (SUMMARY.test(text) || (loss?.isFromSummary === true && /\bping/i.test(text))) throw noAnswers(loss);
-    return null;
-  }
+  const runs = timedRuns(lines);
+  const pooled = answersInRows(lines) ?? answersInRuns(runs);
+  const hasSummary = (): boolean =>
+    SUMMARY.test(text) || (pooled.loss?.isFromSummary === true && /\bping/i.test(text));
+  if (pooled.valuesMs.length === 0 && !hasSummary()) return null;
+  if (role !== 'latency')
+    throw new LabError('bad-file', `This is ping output, which measures a network. ${INSTEAD_OF_PING[role]}`);
+  const {
+    valuesMs,
+    loss,
+    series,
+    from,
+    remarks = [],
+    choices,
+  } = answersToUse(pooled, answersByHost(runs), wanted);
+  if (valuesMs.length === 0) throw noAnswers(loss);
   const { delay, facts, notes } = listed(valuesMs);
   const duplicates = all.length - lines.length;
-  const episode = role === 'latency' ? longestEpisode(series) : undefined;
+  const episode = longestEpisode(series);
   return {
     ...(episode && { episode }),
+    ...(choices && { choices }),
+    ...(from !== undefined && { hasSeveralHosts: true }),
     delay,
-    facts: { ...facts, ...(loss !== null && role === 'latency' && { loss: oneWayLoss(loss) }) },
+    facts: { ...facts, ...(loss !== null && { loss: oneWayLoss(loss) }) },
     isRoundTrip: true,
-    what: plural(valuesMs.length, 'ping response'),
+    what: `${plural(valuesMs.length, 'ping response')}${from === undefined ? '' : ` from ${from}`}`,
     notes: [
       ...notes,
       ...(loss !== null && loss.lost > 0 ? [lossInWords(loss)] : []),
       ...(duplicates > 0 ? [`${plural(duplicates, 'duplicate')} skipped`] : []),
+      ...remarks,
     ],
   };
 }
 
-interface Answers {
-  readonly valuesMs: readonly number[];
-  readonly loss: PingLoss | null;
-  readonly series: readonly PingSeries[];
+/** Returns the answers of each host, or none if the file has only one. */
+function answersByHost(runs: readonly PingRun[]): HostAnswers[] {
+  const hosts = linesByHost(runs);
+  if (hosts.size < 2) return [];
+  return Array.from(hosts, ([host, lines]) => ({
+    host,
+    ...(answersInRows(lines) ?? answersInRuns(timedRuns(lines))),
+  }));
 }
 
 /** Parses the per-host rows of `fping -C`, or returns null. Without -q, the same replies also appear one per line. */
@@ -85,7 +115,8 @@ function answersInRows(lines: readonly string[]): Answers | null {
   const cells = rows.flat();
   const valuesMs = cells.filter((cell) => cell !== '-').map(Number);
   const loss = { sent: cells.length, lost: cells.length - valuesMs.length, isFromSummary: true };
-  if (valuesMs.length === 0) return null;
+  // Dashes alone are a host that never answered, unless they are part of some other text.
+  if (valuesMs.length === 0 && rows.length < lines.filter((line) => line.trim() !== '').length) return null;
   const series = rows.map((row) => ({
     ...USUAL_INTERVAL,
     replies: row.flatMap((cell, number) => (cell === '-' ? [] : { number, ms: Number(cell) })),
@@ -93,17 +124,21 @@ function answersInRows(lines: readonly string[]): Answers | null {
   return { valuesMs, loss, series };
 }
 
-function answersInLines(lines: readonly string[]): Answers {
+function timedRuns(lines: readonly string[]): PingRun[] {
   const times = lines.map((line) => {
     if (line.length > MAX_ANSWER_LENGTH) return null;
     const [, amount, unit = ''] = ANSWER.exec(line) ?? ANSWER_FROM.exec(line) ?? [];
     return amount === undefined ? null : durationMs(withDecimalPoint(amount) + unit);
   });
-  const runs = runsIn(lines.map((text, at) => ({ text, ms: times[at] ?? null })));
+  return runsIn(lines.map((text, at) => ({ text, ms: times[at] ?? null })));
+}
+
+function answersInRuns(runs: readonly PingRun[]): Answers {
+  const valuesMs = runs.flatMap(({ lines }) => lines.flatMap(({ ms }) => ms ?? []));
   return {
-    valuesMs: times.filter((ms) => ms !== null),
+    valuesMs,
     loss: lossInPing(runs),
-    series: times.some((ms) => ms !== null) ? seriesIn(runs.map((run) => run.lines)) : [],
+    series: valuesMs.length > 0 ? seriesIn(runs.map((run) => run.lines)) : [],
   };
 }
 
@@ -127,12 +162,17 @@ function noAnswers(loss: PingLoss | null): LabError {
   );
 }
 
-/** Parses disk request latencies from ioping output. Returns null for any other text. */
-export function readIopingOutput(text: string): Measured | null {
+/** Parses disk request latencies from ioping output. Null for any other text. @throws LabError `bad-file` */
+export function readIopingOutput(text: string, role: DelayRole): Measured | null {
   if (!text.includes('request=')) return null;
   const valuesMs = text
     .split(/\r\n|\n|\r/)
     .flatMap((line) => durationMs(DISK_REQUEST.exec(line)?.[1] ?? '') ?? []);
   if (valuesMs.length === 0) return null;
+  if (role === 'latency')
+    throw new LabError(
+      'bad-file',
+      'This is ioping output, which measures a disk. For network latency, use ping.',
+    );
   return { ...listed(valuesMs), isRoundTrip: false, what: plural(valuesMs.length, 'ioping request') };
 }

@@ -69,7 +69,7 @@ describe('delays in a table', () => {
 
   it('come with a note on the rows that were skipped', () => {
     expect(readDelayFile('ms\n1\nNA\n2', 'write').readAs).toContain('1 row without a value skipped');
-    expect(readDelayFile(sampleInput('delays-total-row.csv'), 'write').readAs).toBe(
+    expect(readDelayFile(sampleInput('delays-total-row.csv'), 'latency', undefined, true).readAs).toBe(
       '5 values of column rtt_ms; 1 summary row skipped, starting at line 7',
     );
   });
@@ -160,14 +160,16 @@ describe('round trips in a tool’s output', () => {
   ])('are halved to one-way delays: %s', (_tool, text) => {
     expect(delaysIn(text)).toEqual([7.6, 8]);
     const [what] = readDelayFile(text, 'latency').readAs.split('; ');
-    expect(what).toBe('2 ping responses, halved to get the one-way delay');
+    const hosts = text.includes('10.0.0.3') ? ' from 2 hosts' : '';
+    expect(what).toBe(`2 ping responses${hosts}, halved to get the one-way delay`);
   });
 
   it('are not halved when read as write times', () => {
     expect(readDelayFile('rtt_ms\n3\n', 'write')).toEqual({
       delay: { kind: 'empirical', samplesMs: [3] },
       facts: { count: 1 },
-      readAs: '1 value of column rtt_ms',
+      readAs:
+        '1 value of column rtt_ms; its name suggests a network’s round trips, so check that this is the right file',
     });
   });
 });
