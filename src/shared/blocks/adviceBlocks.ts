@@ -17,7 +17,6 @@ import {
   deposesLeaders,
   FAILOVER_GOALS,
   type Advice,
-  type AdviceEnvironment,
   type AdvicePoint,
   type BadDay,
   type GoalName,
@@ -27,6 +26,7 @@ import {
 } from '../predict/advice';
 import { adviceFigures, settingInWords, systemFigures, type AdviceFigure } from '../predict/adviceFigures';
 import { sourceOf } from '../predict/evidence';
+import { nodesInWords, type Inputs } from '../predict/inputSources';
 import { splitVotesInWords } from '../predict/predictedRate';
 import { caveatsInWords } from '../predict/caveatWords';
 import { spuriousWhileChanging, type JudgedSetting, type SystemAdvice } from '../predict/systemAdvice';
@@ -164,14 +164,15 @@ export function tradeBlocks(
   );
 }
 
-export function environmentInWords(environment: AdviceEnvironment): string {
-  const { nodes, latency, places, persist, loss } = environment;
+export function environmentInWords(request: Inputs): string {
+  const { environment } = request;
+  const { latency, places, persist, loss } = environment;
   const oneWay = `one way ${delayInWords(latency)}`;
   const network = places
     ? [placesInWords(places), ...(hasLatencyLink(environment) ? [`within a site, ${oneWay}`] : [])]
     : [oneWay];
   const assumed = [`write ${delayInWords(persist)}`, ...switchesInWords(environment)];
-  return [`${nodes} nodes`, ...network, `loss ${percent(loss)}`, ...assumed].join(' · ');
+  return [nodesInWords(request), ...network, `loss ${percent(loss)}`, ...assumed].join(' · ');
 }
 
 /** Builds a row for a figure of the recommended range. A simulated figure's interval decides its verdict. */

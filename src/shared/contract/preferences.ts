@@ -81,6 +81,7 @@ const advisorSchema = z.object({
     writesPerSecond: amount.optional(),
     entered: z.array(z.enum(INPUT_NAMES)).optional(),
     files: z.partialRecord(z.enum(['latency', 'write', 'stall']), delayFileSchema.nullable()).optional(),
+    pairFiles: z.array(delayFileSchema).optional(),
   }),
   presentKeys: z.partialRecord(systemIdSchema, adviceRequestSchema.shape.present.unwrap()),
 });

@@ -78,6 +78,17 @@ export function roundTripOf(
   return ownValue(ownValue(roundTrips, a), b) ?? ownValue(ownValue(roundTrips, b), a) ?? null;
 }
 
+/** Returns the round trip of each direction between two sites, and within each site that has its own. */
+export function roundTripsInUse(places: Places): RoundTrip[] {
+  const sites = [...new Set(places.sites)];
+  return sites.flatMap((a) =>
+    sites.flatMap((b): RoundTrip[] => {
+      const delay = roundTripOf(places, a, b);
+      return delay === null ? [] : [[a, b, delay]];
+    }),
+  );
+}
+
 export function siteOf({ sites }: Pick<Places, 'sites'>, node: NodeId): string {
   return sites[(node - 1) % sites.length] ?? '';
 }

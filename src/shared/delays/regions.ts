@@ -42,3 +42,6 @@ function numberOf(site: string): number {
   const name = site.trim().toLowerCase().replaceAll(/\s+/g, '-');
   return ROUND_TRIPS_MS.findIndex(([known]) => known === name);
 }
+
+/** The window's round trip between unrecognised sites, which are assumed to be zones of one region. */
+export const UNKNOWN_ROUND_TRIP_MS = 1;

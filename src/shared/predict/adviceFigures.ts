@@ -23,13 +23,13 @@ import {
   type Timeouts,
 } from './advice';
 import {
-  basisOf,
   ENVIRONMENT_INPUTS,
   FAILOVER_INPUTS,
   sourceOf,
   STABILITY_INPUTS,
   type Observation,
 } from './evidence';
+import { areAssumed, basisOf } from './inputSources';
 import { predictedPercent, splitVotesInWords } from './predictedRate';
 import { verdictOn, type JudgedSetting, type SystemAdvice } from './systemAdvice';
 
@@ -104,10 +104,10 @@ export function adviceFigures(
     ? 'from the assumed heartbeat'
     : 'from the settings';
   const goal = goalsInForce(request);
-  const failover = basisOf(request.evidence, FAILOVER_INPUTS);
+  const failover = basisOf(request, FAILOVER_INPUTS);
   const bases: Record<GoalName, string> = {
     p99DowntimeMs: failover,
-    spuriousPerDay: basisOf(request.evidence, STABILITY_INPUTS),
+    spuriousPerDay: basisOf(request, STABILITY_INPUTS),
     splitVotes: failover,
     heartbeatsPerSecond: settings,
   };
@@ -149,12 +149,8 @@ export function systemFigures(
   { setting, point, verified }: JudgedSetting,
 ): readonly AdviceFigure[] {
   const { outlook } = point;
-  const { evidence } = request;
-  const observed = evidence?.observed;
-  const inputs = basisOf(
-    evidence,
-    setting.elections.diskStallsLeader ? ENVIRONMENT_INPUTS : STABILITY_INPUTS,
-  );
+  const observed = request.evidence?.observed;
+  const inputs = basisOf(request, setting.elections.diskStallsLeader ? ENVIRONMENT_INPUTS : STABILITY_INPUTS);
   const judged = ({ name, goal }: AdviceFigure): AdviceFigure['goal'] =>
     goal && name !== 'pause'
       ? { ...goal, verdict: verdictOn(goalsInForce(request), name, outlook, verified) }
@@ -172,7 +168,8 @@ export function systemFigures(
       return { ...figure, value: perDay(observed.perDay), basis: `observed${periodOf(observed)}` };
     }
     const isExtrapolated = (outlook.spurious.unexplained ?? 0) > 0;
-    return { ...figure, basis: isExtrapolated ? 'observed elections; assumed stall length' : inputs };
+    const assumed = areAssumed(request, 'stalls') ? 'stall length' : 'fall with the timeout';
+    return { ...figure, basis: isExtrapolated ? `observed elections; assumed ${assumed}` : inputs };
   });
 }
 

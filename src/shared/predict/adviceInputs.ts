@@ -4,9 +4,9 @@ import { MS_PER_DAY } from '../basics/quantity';
 import { plainLoad } from '../cluster/load';
 import { hasNodeTimeouts } from '../cluster/nodeTimeouts';
 import type { ClusterSettings } from '../cluster/settings';
-import type { DelayFacts } from '../delays/delayFile';
 import { delayWithTail } from '../delays/delayTail';
 import { NO_DELAY, sampleCount, type Distribution } from '../delays/distribution';
+import { worstOf, type LinkFaults, type LinkFile } from '../delays/linkFiles';
 import {
   ASSUMED_STALLS,
   DEFAULT_GOAL,
@@ -27,17 +27,17 @@ import {
 import type { SimulatedSettings } from './prediction';
 import { assumedWrite } from '../experiment/chargedWrites';
 
-export interface DelayInput {
-  readonly delay: Distribution;
-  /** Statistics of the file that the delay was read from, if any. */
-  readonly facts?: DelayFacts | null | undefined;
+export interface DelayInput extends LinkFile {
   readonly assumedPart?: Evidence['assumedPart'];
-  readonly episode?: Evidence['episode'];
 }
 
 /** The advisor inputs that the user supplied. Missing inputs are assumed. */
 export interface AdviceInputs {
   readonly latency?: DelayInput | undefined;
+  /** The files of single links, such as pairs of sites. Their loss and episodes count like those of `latency`. */
+  readonly links?: readonly LinkFile[] | undefined;
+  /** Whether the node count was typed, or follows from a configuration or a list of sites. */
+  readonly hasNodeCount?: boolean;
   readonly persist?: DelayInput | undefined;
   readonly stall?: DelayInput | undefined;
   readonly loss?: number | undefined;
@@ -135,8 +135,11 @@ export function resolveInputs(
   readonly conditions: Assumed & Pick<AdviceEnvironment, 'writesPerSecond'>;
   readonly evidence: Evidence;
 } {
-  const { latency, persist, stall, timing = [] } = given;
-  const loss = numberInput(given.loss, latency?.facts?.loss);
+  const { latency, persist, stall, links = [], timing = [] } = given;
+  const pings = [latency, ...links];
+  const { loss: highestLoss, episode } = worstOf(pings);
+  const lowestLoss = Math.min(...pings.flatMap((file) => file?.facts?.loss ?? []));
+  const loss = numberInput(given.loss, highestLoss);
   const writeRate = numberInput(given.writesPerSecond, rateIn(persist, 'count', 1000, MAX_WRITES_PER_SECOND));
   const stallRate = numberInput(given.stallsPerDay, rateIn(stall, 'count', MS_PER_DAY, MAX_STALLS_PER_DAY));
   const syncs = persist && (persist.facts ? persist.facts.count : sampleCount(persist.delay));
@@ -160,20 +163,21 @@ export function resolveInputs(
         writeRate: writeRate.source,
         stalls: delaySource(stall),
         stallRate: stallRate.source,
+        nodes: given.hasNodeCount === true ? 'entered' : 'assumed',
         ...Object.fromEntries(timing.map((input) => [input, 'entered'] as const)),
       },
       ...(syncs != null && { syncs }),
       ...(2 * (stall?.facts?.syncs ?? 0) > (stall?.facts?.count ?? Infinity) && { stallsAreSyncs: true }),
       ...(observed && { observed }),
-      ...(latency?.episode && { episode: latency.episode }),
+      ...(episode && { episode }),
+      ...(loss.source === 'measured' && lowestLoss < (highestLoss ?? 0) && { lowestLoss }),
       ...(latency?.assumedPart && { assumedPart: latency.assumedPart }),
     },
   };
 }
 
 /** @throws LabError `bad-file` if a file shows more loss than the advisor models */
-export function checkMeasuredLoss(facts: DelayFacts | null | undefined): void {
-  const loss = facts?.loss ?? 0;
+export function checkMeasuredLoss({ loss = 0 }: LinkFaults): void {
   if (loss <= MAX_LOSS) return;
   throw new LabError(
     'bad-file',

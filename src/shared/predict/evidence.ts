@@ -1,12 +1,12 @@
 import { z } from 'zod';
-import { inSeries } from '../basics/format';
 import { episodeSchema } from '../delays/pingEpisode';
 
 export const ENVIRONMENT_INPUTS = ['latency', 'loss', 'persist', 'writeRate', 'stalls', 'stallRate'] as const;
+export type EnvironmentInput = (typeof ENVIRONMENT_INPUTS)[number];
 /** The current timeouts of a generic implementation. A system's come from its configuration. */
 export const TIMING_INPUTS = ['range', 'heartbeat'] as const;
 export type TimingInput = (typeof TIMING_INPUTS)[number];
-export const INPUT_NAMES = [...ENVIRONMENT_INPUTS, ...TIMING_INPUTS] as const;
+export const INPUT_NAMES = [...ENVIRONMENT_INPUTS, ...TIMING_INPUTS, 'nodes'] as const;
 export type InputName = (typeof INPUT_NAMES)[number];
 
 /** Sources of an advisor input: `measured` from samples or a histogram, `entered` by the user, or `assumed`. */
@@ -30,10 +30,14 @@ export const evidenceSchema = z.strictObject({
   /** Set if most of the measured stalls were slow disk syncs. */
   stallsAreSyncs: z.literal(true).optional(),
   observed: observationSchema.optional(),
-  /** The longest episode of slow or lost pings in the measured latency. */
+  /** The longest episode of slow or lost pings on any link. */
   episode: episodeSchema.optional(),
   /** The part of an entered latency that is assumed, if the user gave only the median or only the p99. */
   assumedPart: z.enum(['median', 'tail']).optional(),
+  /** The distinct sources of the round trips of sites. Built-in ones are assumed. */
+  betweenSites: z.array(z.enum(SOURCES)).optional(),
+  /** The lowest loss among the ping files, if another has more. Every link gets the highest. */
+  lowestLoss: z.number().min(0).max(1).optional(),
   /** Set if round trips between sites took the spread of the latency. */
   spreadsBetweenSites: z.literal(true).optional(),
   /** Set if the user gave a latency that affects no link. Its source then counts as assumed. */
@@ -52,28 +56,14 @@ export function latencySourceOf(evidence: Evidence | undefined): string {
   return evidence?.assumedPart ? PARTLY_ENTERED[evidence.assumedPart] : sourceOf(evidence, 'latency');
 }
 
-export const FAILOVER_INPUTS: readonly InputName[] = ['latency', 'loss', 'persist'];
-/** The advisor inputs on which spurious elections depend, in systems where a slow disk does not stall the leader. */
-export const STABILITY_INPUTS: readonly InputName[] = ['latency', 'loss', 'stalls', 'stallRate'];
-
-const LABELS: Readonly<Record<InputName, string>> = {
-  latency: 'latency',
-  loss: 'loss',
-  persist: 'disk',
-  writeRate: 'write rate',
-  stalls: 'stall length',
-  stallRate: 'stall rate',
-  range: 'range',
-  heartbeat: 'heartbeat',
-};
-
-/** Summarizes the sources of the given inputs, such as "measured disk; assumed latency and loss". */
-export function basisOf(evidence: Evidence | undefined, inputs: readonly InputName[]): string {
-  return SOURCES.flatMap((source) => {
-    const labels = inputs
-      .filter((input) => sourceOf(evidence, input) === source)
-      .map((input) => LABELS[input]);
-    if (labels.length === inputs.length) return [`all inputs ${source}`];
-    return labels.length === 0 ? [] : [`${source} ${inSeries(labels)}`];
-  }).join('; ');
+/** Names the source of the round trips between sites, or each source if the pairs differ. */
+export function betweenSitesSourceOf(evidence: Evidence | undefined): string {
+  const sources = evidence?.betweenSites ?? [];
+  return sources.length > 1
+    ? sources.map((source) => `some ${source}`).join(', ')
+    : (sources[0] ?? 'assumed');
 }
+
+export const FAILOVER_INPUTS: readonly EnvironmentInput[] = ['latency', 'loss', 'persist'];
+/** The advisor inputs on which spurious elections depend, in systems where a slow disk does not stall the leader. */
+export const STABILITY_INPUTS: readonly EnvironmentInput[] = ['latency', 'loss', 'stalls', 'stallRate'];

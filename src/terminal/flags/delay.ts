@@ -1,7 +1,6 @@
 import { existsSync } from 'node:fs';
 import { dirname, isAbsolute, join } from 'node:path';
 import { LabError, messageOf } from '../../shared/basics/errors';
-import { percent } from '../../shared/basics/format';
 import { plainLine } from '../../shared/basics/plainLine';
 import {
   readDelayFile,
@@ -10,6 +9,7 @@ import {
   type DelayRole,
 } from '../../shared/delays/delayFile';
 import { parseDistribution, type Distribution } from '../../shared/delays/distribution';
+import { unusedFaults, worstOf } from '../../shared/delays/linkFiles';
 import type { DelayUse, ReadDelays } from '../../shared/sweep/namedFiles';
 import { flag, type Flag } from '../commandLine/flag';
 import { note } from '../io/output';
@@ -29,42 +29,25 @@ export function delay(about: string): Flag<Distribution | undefined> {
 
 /** Defines a flag for a one-way network delay. Round-trip times read from a file are halved. */
 export function oneWayDelay(about: string): Flag<Distribution | undefined> {
-  return flag('<delay>', about, (text, name) => latencyIn(text, name).delay);
+  return flag('<delay>', about, (text, name) => onlyDelay(delayIn(text, name, 'latency'), name));
 }
 
-/** Like `oneWayDelay`, but the value also carries what else its file shows. */
-export function oneWayDelayWithFacts(about: string): Flag<GivenDelay | undefined> {
-  return flag('<delay>', about, latencyIn);
-}
-
-function latencyIn(text: string, name: string): GivenDelay {
-  const given = delayIn(text, name, 'latency');
-  noteLoss(given, name, '--loss');
-  return given;
-}
-
-function noteLoss({ facts }: GivenDelay, name: string, setting: string): void {
-  const loss = facts?.loss ?? 0;
-  if (loss > 0)
-    note(`${name} reads only the delays from this file. To apply its loss, use ${setting} ${percent(loss)}.`);
+/** Returns a file's delays, and prints a note on its loss and episode, which the caller does not use. */
+function onlyDelay(given: GivenDelay, name: string, lossSetting = '--loss'): Distribution {
+  const unused = unusedFaults(worstOf([given]), name, `use ${lossSetting}`);
+  if (unused !== null) note(unused);
+  return given.delay;
 }
 
 /** Returns the reader of the files that a flag's value names, such as one for each pair of sites. */
 export function filesOfFlag(name: string): ReadDelays {
-  return (file, use) => {
-    const given = delayFromFile(file, use);
-    noteLoss(given, name, '--loss');
-    return given.delay;
-  };
+  return (file, use) => onlyDelay(delayFromFile(file, use), name);
 }
 
 /** Returns the reader of the files that an experiment or sweep file names, by paths relative to its own folder. */
 export function filesBeside(path: string): ReadDelays {
-  return (file, use) => {
-    const given = delayFromFile(isAbsolute(file) ? file : join(dirname(path), file), use);
-    noteLoss(given, path, 'loss:');
-    return given.delay;
-  };
+  return (file, use) =>
+    onlyDelay(delayFromFile(isAbsolute(file) ? file : join(dirname(path), file), use), path, 'loss:');
 }
 
 export interface GivenDelay extends Pick<DelayFile, 'episode'> {
@@ -88,19 +71,24 @@ function delayIn(text: string, name: string, role: DelayRole): GivenDelay {
   }
 }
 
-function delayFromFile(given: string, use: DelayRole | DelayUse): GivenDelay {
+/** Reads `FILE` or `FILE#PART`. @throws LabError `bad-file` */
+export function delayFromFile(given: string, use: DelayRole | DelayUse): GivenDelay {
   const { path = given, column } = (existsSync(given) ? undefined : WITH_COLUMN.exec(given)?.groups) ?? {};
   const {
     delay: read,
     facts,
     choices,
     episode,
+    hasSeveralHosts,
   } = readFlagFile(path, 'delays', (text) => {
     if (use !== 'roundTrip') return readDelayFile(text, use, column);
     const whole = readDelayFile(text, 'latency', column, true);
     return { ...whole, readAs: `${whole.readAs}; used as round trips` };
   });
   const fastest = choices?.at(-1);
-  if (fastest) note(plainLine(`To use another job, add its number: empirical:${path}#${fastest.value}`));
+  const how = hasSeveralHosts
+    ? 'To give each pair of sites its own host in --places, or to use another, add its name'
+    : 'To use another job, add its number';
+  if (fastest) note(plainLine(`${how}: empirical:${path}#${fastest.value}`));
   return { delay: read, facts, episode };
 }

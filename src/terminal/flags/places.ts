@@ -1,12 +1,13 @@
 import { existsSync } from 'node:fs';
 import { LabError } from '../../shared/basics/errors';
+import { filesInUse } from '../../shared/delays/linkFiles';
 import { readPlacesMatrix } from '../../shared/delays/placesMatrix';
-import { formatPlaces, PAIR_START, unusedRoundTrips } from '../../shared/delays/placesText';
+import { formatPlaces, PAIR_START, parsePlaces, unusedRoundTrips } from '../../shared/delays/placesText';
 import { SETTINGS } from '../../shared/settings/settings';
-import { textWithFilesRead } from '../../shared/sweep/namedFiles';
-import { QUOTE_LISTS } from '../commandLine/flag';
+import { textWithFilesRead, type ReadDelays } from '../../shared/sweep/namedFiles';
+import { QUOTE_LISTS, type Flag } from '../commandLine/flag';
 import { note } from '../io/output';
-import { filesOfFlag } from './delay';
+import { delayFromFile, filesOfFlag, type GivenDelay } from './delay';
 import { readFlagFile } from './flagFile';
 import { settingFlags, type SettingFlag } from './settings';
 
@@ -19,14 +20,37 @@ const TABLE_FILE = /\.(?:csv|tsv|txt|md)$/i;
 export const PLACES_FLAG: SettingFlag = {
   ...TYPED,
   about: `${TYPED.about}; a ping file per pair: a:b=empirical:FILE; or a CSV matrix of round trips: FILE, or a+a+b@FILE`,
+  read: (texts, name) => placesIn(texts, name, filesOfFlag(name)),
+};
+
+export interface GivenPlaces {
+  /** The setting as text, with the samples of its files. */
+  readonly text: string;
+  readonly files: readonly GivenDelay[];
+}
+
+/** `--places` for a command that also handles the loss and episodes in the files of its pairs. */
+export const PLACES_WITH_FILES: Flag<GivenPlaces | undefined> = {
+  ...PLACES_FLAG,
+  absent: undefined,
   read: (texts, name) => {
-    texts.forEach(refuseSpacedSites);
-    const typed = texts.length === 1 ? texts.map((text) => asTyped(text.trim(), name)) : texts;
-    const places = TYPED.read(typed, name);
-    for (const sentence of typed.flatMap(unusedRoundTrips)) note(`${name}: ${sentence}`);
-    return places;
+    const files: GivenDelay[] = [];
+    const text = placesIn(texts, name, (path, use) => {
+      const file = delayFromFile(path, use);
+      files.push(file);
+      return file.delay;
+    });
+    return text === undefined ? undefined : { text, files: filesInUse(files, parsePlaces(text)) };
   },
 };
+
+function placesIn(texts: readonly string[], name: string, read: ReadDelays): string | undefined {
+  texts.forEach(refuseSpacedSites);
+  const typed = texts.length === 1 ? texts.map((text) => asTyped(text.trim(), name, read)) : texts;
+  const places = TYPED.read(typed, name);
+  for (const sentence of typed.flatMap(unusedRoundTrips)) note(`${name}: ${sentence}`);
+  return places;
+}
 
 /** A site's name may contain spaces, so `a b c` cannot be read as three sites. */
 function refuseSpacedSites(text: string): void {
@@ -35,8 +59,8 @@ function refuseSpacedSites(text: string): void {
   throw new LabError('bad-argument', `--places names only one site, "${sites}". ${QUOTE_LISTS}`);
 }
 
-function asTyped(text: string, name: string): string {
-  const withSamples = textWithFilesRead(text, filesOfFlag(name), 'places');
+function asTyped(text: string, name: string, read: ReadDelays): string {
+  const withSamples = textWithFilesRead(text, read, 'places');
   // An error quotes the text as it was typed, without the samples.
   if (withSamples !== text && SETTINGS.places.accepts(withSamples)) return withSamples;
   const { sites, path = text } = (existsSync(text) ? undefined : WITH_SITES.exec(text)?.groups) ?? {};

@@ -6,6 +6,7 @@ import {
   goalsInForce,
   timingAt,
   type Advice,
+  type AdvicePoint,
   type AdviceRequest,
   type Alternative,
 } from '../../shared/predict/advice';
@@ -15,6 +16,7 @@ import { crashesIfAny, USUAL_SAMPLE } from '../../lab/predict/predictedCrashes';
 import { rateCaveatsOf } from '../../lab/predict/rateCaveats';
 import { chooseRange, recommendRange } from '../../lab/predict/recommendRange';
 import { withShownFigures } from '../../lab/predict/shownFigures';
+import { modeledCause } from './causes';
 import { binding, otherGoals } from './goals';
 import { leadersAdvice } from './leaders';
 import { linkWarnings } from './linkWords';
@@ -28,7 +30,8 @@ export function computeAdvice(request: AdviceRequest): Advice {
   const goal = goalsInForce(request);
   const size = { ...USUAL_SAMPLE, seed };
   const recommendation = recommendRange(request, size);
-  const { recommended, forSplitLimit, warnings, why } = recommendation;
+  const { recommended, forSplitLimit, warnings, current } = recommendation;
+  const why = [...recommendation.why, ...assumedCause(request, current)];
   const { summary, downtimesMs = [] } = crashesIfAny(recommended, environment, size) ?? {};
   const { trials: crashes = 0, capped = 0, splitVoteRate } = summary ?? {};
   const split = splitVoteRate?.successes ?? 0;
@@ -68,6 +71,16 @@ export function computeAdvice(request: AdviceRequest): Advice {
     leaders: leadersAdvice(request, timing),
     assumptions: assumptionsOf(request),
   };
+}
+
+/** Returns a remark if the current timeouts are unstable because of an input that nobody gave. */
+function assumedCause(request: AdviceRequest, { outlook: { spurious } }: AdvicePoint): string[] {
+  if (spurious.perDay <= request.goal.spuriousPerDay) return [];
+  const { assumption, remedy } = modeledCause(
+    spurious.network > spurious.stalls ? 'network' : 'stalls',
+    request,
+  );
+  return assumption === undefined ? [] : [remedy];
 }
 
 function wayOut(alternatives: readonly Alternative[]): string {

@@ -4,6 +4,7 @@ import { medianOf, p99Of } from '../../shared/delays/delayTail';
 import { slowestLink } from '../../shared/delays/places';
 import { goalInWords, NO_LOST_HEARTBEAT } from '../../shared/predict/adviceFigures';
 import { sourceOf } from '../../shared/predict/evidence';
+import { areAssumed } from '../../shared/predict/inputSources';
 import type { JudgedSetting } from '../../shared/predict/systemAdvice';
 import type { Guideline, HeartbeatGuideline, Network } from '../../shared/systems/guideline';
 import { candidatesFor, DEFAULT_SHAPE, timeoutOf } from './candidates';
@@ -34,7 +35,7 @@ function departureFrom(guideline: Guideline, network: Network, finding: Finding)
     case 'heartbeat':
       return otherHeartbeat(guideline, network, finding);
     case 'network':
-      return guideline.allows(network) ? null : otherNetwork(network);
+      return guideline.allows(network) ? null : otherNetwork(network, finding);
     default:
       return unreachable(guideline);
   }
@@ -69,7 +70,7 @@ function reasonAgainst(vendor: JudgedSetting, { advised, judge }: Finding): stri
   }
   const pause = `survives a pause of ${duration(theirs.survivesPauseMs)} instead of ${duration(ours.survivesPauseMs)}, ${NO_LOST_HEARTBEAT}`;
   return timeoutOf(vendor.setting) > timeoutOf(advised.setting)
-    ? `it meets the goals with the delays given; the latter leaves more margin for worse ones, at ${downtime}`
+    ? `it meets the goals with the delays ${areAssumed(judge.request, 'latency') ? 'assumed' : 'given'}; the latter leaves more margin for worse ones, at ${downtime}`
     : `no goal calls for a shorter one; the latter gives ${downtime}, but ${pause}`;
 }
 
@@ -90,7 +91,12 @@ function otherHeartbeat(
     : null;
 }
 
-function otherNetwork({ roundTripMs, roundTripP99Ms, loss }: Network): string {
-  const lost = loss === 0 ? '' : ` with ${percent(loss)} loss`;
-  return `Your slowest round trip is ${duration(roundTripMs)} (p99 ${duration(roundTripP99Ms)})${lost}; the advice covers only elections on that network, not write latency or throughput.`;
+function otherNetwork(
+  { roundTripMs, roundTripP99Ms, loss }: Network,
+  { judge: { request } }: Finding,
+): string {
+  const whose = areAssumed(request, 'latency') ? 'The slowest assumed' : 'Your slowest';
+  const lost =
+    loss === 0 ? '' : ` with ${percent(loss)} ${areAssumed(request, 'loss') ? 'assumed ' : ''}loss`;
+  return `${whose} round trip is ${duration(roundTripMs)} (p99 ${duration(roundTripP99Ms)})${lost}; the advice covers only elections on that network, not write latency or throughput.`;
 }

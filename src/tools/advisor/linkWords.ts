@@ -1,9 +1,9 @@
-import { duration, inSeries } from '../../shared/basics/format';
+import { duration, inSeries, percent } from '../../shared/basics/format';
 import { medianOf, p99Of } from '../../shared/delays/delayTail';
 import { delayInWords } from '../../shared/delays/delayWords';
 import { constantPairs, hasLatencyLink, pairsBetweenSites } from '../../shared/delays/places';
 import type { AdviceRequest } from '../../shared/predict/advice';
-import { latencySourceOf } from '../../shared/predict/evidence';
+import { betweenSitesSourceOf, latencySourceOf } from '../../shared/predict/evidence';
 
 /** Describes the delay of the links and its source: one sentence, or with sites one for each kind of link. */
 export function linkAssumptions({ environment, evidence }: AdviceRequest): readonly string[] {
@@ -14,7 +14,7 @@ export function linkAssumptions({ environment, evidence }: AdviceRequest): reado
   const isUsed = hasLatencyLink(environment);
   const excessMs = 2 * (p99Of(latency) - medianOf(latency));
   return [
-    `One-way latency between ${nodes} nodes: half the round trip between sites${isUsed ? `; within a site, ${delay}` : ''}.`,
+    `One-way latency between ${nodes} nodes: half the round trip between sites (${betweenSitesSourceOf(evidence)})${isUsed ? `; within a site, ${delay}` : ''}.`,
     ...(evidence?.spreadsBetweenSites
       ? [
           `Spread between sites: each round trip without a distribution of its own keeps its median, and its p99 is ${duration(excessMs)} longer (${source}).${isUsed ? '' : ` The median round trip of ${duration(2 * medianOf(latency))} applies to no link, and only serves to measure that spread.`}`,
@@ -23,7 +23,7 @@ export function linkAssumptions({ environment, evidence }: AdviceRequest): reado
   ];
 }
 
-/** Returns warnings about an entered latency that no link has, and about links between sites that never vary. */
+/** Returns warnings about an entered latency that no link has, unequal loss, and links between sites that never vary. */
 export function linkWarnings({ environment, evidence }: AdviceRequest): readonly string[] {
   const constant = constantPairs(environment);
   const which =
@@ -34,6 +34,11 @@ export function linkWarnings({ environment, evidence }: AdviceRequest): readonly
     ...(evidence?.latencyIsUnused
       ? ['The latency that you gave has no effect: every link has the round trip of its sites.']
       : []),
+    ...(evidence?.lowestLoss === undefined
+      ? []
+      : [
+          `The pings show a loss of ${percent(evidence.lowestLoss)} to ${percent(environment.loss)} each way. The model gives every link the highest, which can overstate the elections. To try another rate, enter it (--loss).`,
+        ]),
     ...(constant.length > 0
       ? [
           `The round trips ${which} are assumed constant, so no heartbeat on them is late. To let them vary, enter the median and p99 of one round trip, or ping output.`,

@@ -17,9 +17,10 @@ import {
   type Verification,
 } from '../../shared/predict/advice';
 import { goalInWords, NO_LOST_HEARTBEAT, periodOf } from '../../shared/predict/adviceFigures';
-import type { SystemAdvice, Verdict } from '../../shared/predict/systemAdvice';
+import type { SystemAdvice } from '../../shared/predict/systemAdvice';
 import { crashCaveat, timedFailureOf } from '../../shared/systems/system';
 import { candidatesFor, DEFAULT_SHAPE, timeoutOf } from './candidates';
+import { mainCause, modeledCause, SAME_SETTINGS } from './causes';
 import { slowDiskWarning } from './slowDisk';
 import { hasUnmodeledSlowDisk, type Finding } from './warnings';
 
@@ -27,54 +28,6 @@ type Explained = Pick<SystemAdvice, 'verdict' | 'headline' | 'why'>;
 
 /** Multiple of the default timeout beyond which raising the timeout is recommended only as a stopgap. */
 export const STOPGAP_FACTOR = 10;
-/** Fraction of the elections that the model must leave unexplained before their cause is reported as unknown. */
-const MOSTLY_UNEXPLAINED = 0.8;
-
-const SAME_SETTINGS = 'Give every server the same settings';
-
-const CAUSES = {
-  mix: {
-    verdict: 'adjust',
-    headline: SAME_SETTINGS,
-    remedy:
-      'The main cause is the mix of settings: the shortest timeout would be stable if every server had it.',
-  },
-  disk: {
-    verdict: 'fix-disk',
-    headline: 'Fix the disk first',
-    remedy:
-      'The main cause is slow disk syncs. Writes wait for them at any timeout: put the log on a faster or dedicated disk.',
-  },
-  network: {
-    verdict: 'fix-network',
-    headline: 'Fix the network first',
-    remedy:
-      'The main cause is lost or late heartbeats. Look for packet loss and congestion between the servers.',
-  },
-  stalls: {
-    verdict: 'fix-stalls',
-    headline: 'Fix the stalls first',
-    remedy:
-      'The main cause is server stalls. Look for CPU throttling, swapping, garbage collection and blocked I/O.',
-  },
-  unexplained: {
-    verdict: 'find-cause',
-    headline: 'Find the cause of the elections first',
-    remedy:
-      'The inputs do not explain most of these elections. Measure disk syncs and stalls, and rule out restarts, which no timeout prevents.',
-  },
-} as const satisfies Record<string, { verdict: Verdict; headline: string; remedy: string }>;
-
-function mainCause({ present, judge, mixed }: Finding): (typeof CAUSES)[keyof typeof CAUSES] {
-  const rate = present.point.outlook.spurious;
-  const stalls = judge.request.evidence?.stallsAreSyncs === true ? CAUSES.disk : CAUSES.stalls;
-  if (rate.perDay <= judge.goal.spuriousPerDay) return stalls;
-  if (mixed && judge.isStable(mixed.shortest)) return CAUSES.mix;
-  if ((rate.unexplained ?? 0) > MOSTLY_UNEXPLAINED * rate.perDay) return CAUSES.unexplained;
-  const names = ['disk', 'network', 'stalls'] as const;
-  const main = names.reduce((most, name) => (rate[name] > rate[most] ? name : most));
-  return main === 'stalls' ? stalls : CAUSES[main];
-}
 
 export function verdictOf(finding: Finding): Explained {
   const explained = withDifferences(explain(finding), finding);
@@ -150,7 +103,7 @@ function undecided({ judge, advised }: Finding, subject: string): readonly strin
 function kept(finding: Finding): Explained {
   const { judge, present } = finding;
   if (hasUnmodeledSlowDisk(finding) && (judge.observed?.most ?? Infinity) > judge.goal.spuriousPerDay) {
-    const { verdict, headline } = CAUSES.disk;
+    const { verdict, headline } = modeledCause('disk', judge.request);
     return {
       verdict,
       headline,
@@ -232,14 +185,24 @@ function changed(finding: Finding): Explained {
     `With the recommended settings ${pause}.`,
     `${isSlower ? 'The cost:' : 'Also,'} ${downtime}.`,
   ];
+  const { verdict, headline, assumption } = mainCause(finding);
   if (
     judge.isStable(present.setting) ||
     timeoutOf(advised.setting) <= STOPGAP_FACTOR * timeoutOf(system.installed)
   ) {
-    return { verdict: 'raise', headline: 'Raise the timeouts', why };
+    const proviso =
+      assumption === undefined || hasOtherReason(finding) ? '' : `, if your cluster has ${assumption}`;
+    return { verdict: 'raise', headline: `Raise the timeouts${proviso}`, why };
   }
-  const { verdict, headline } = mainCause(finding);
   return { verdict, headline: `${headline}, and raise the timeouts until then`, why };
+}
+
+/** Whether anything but the model's rate of spurious elections speaks against the present setting. */
+function hasOtherReason({ judge, present }: Finding): boolean {
+  return (
+    (judge.observed?.least ?? 0) > judge.goal.spuriousPerDay ||
+    judge.goalsWith('fails', present).some((name) => name !== 'spuriousPerDay')
+  );
 }
 
 function infeasible(finding: Finding): Explained {
@@ -255,8 +218,9 @@ function infeasible(finding: Finding): Explained {
       why,
     };
   }
-  const { verdict, headline } = mainCause(finding);
-  return { verdict, headline: `${headline}: no setting meets the goals`, why };
+  const { verdict, headline, assumption } = mainCause(finding);
+  const proviso = assumption === undefined ? '' : ` with ${assumption}`;
+  return { verdict, headline: `${headline}: no setting meets the goals${proviso}`, why };
 }
 
 /** Describes the downtime at the shortest stable timeout, or reports that no timeout is stable. */

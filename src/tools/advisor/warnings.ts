@@ -6,7 +6,9 @@ import { syncsPerDay } from '../../shared/predict/advice';
 import { NO_LOST_HEARTBEAT, periodOf } from '../../shared/predict/adviceFigures';
 import { episodeWarning } from '../../shared/predict/episodeWarning';
 import { sourceOf } from '../../shared/predict/evidence';
+import { areAssumed } from '../../shared/predict/inputSources';
 import type { JudgedSetting } from '../../shared/predict/systemAdvice';
+import type { ElectionRules } from '../../shared/systems/elections';
 import type { RaftSystem } from '../../shared/systems/system';
 import { poissonInterval } from '../../lab/statistics/poisson';
 import { timeoutOf } from './candidates';
@@ -71,9 +73,10 @@ function slowSyncsPerDay({ judge, present, advised }: Finding): number {
   );
 }
 
-/** Whether disk syncs outlast the election timeout too often, in a system whose model ignores slow syncs. */
+/** Whether measured or entered syncs outlast the election timeout too often, in a system whose model ignores them. */
 export function hasUnmodeledSlowDisk(finding: Finding): boolean {
   return (
+    !areAssumed(finding.judge.request, 'persist') &&
     !finding.advised.setting.elections.diskStallsLeader &&
     slowSyncsPerDay(finding) > finding.judge.goal.spuriousPerDay
   );
@@ -84,10 +87,16 @@ function unmodeledDisk(finding: Finding): string | null {
   return `Some disk syncs take longer than the election timeout (${perDay(slowSyncsPerDay(finding))}). Writes wait for them, and they are not counted as elections here. ${finding.system.slowDisk}`;
 }
 
+/** Returns the inputs that say for how long a leader can be silent. */
+function pauseInputs({ diskStallsLeader }: ElectionRules): ('stalls' | 'persist')[] {
+  return diskStallsLeader ? ['stalls', 'persist'] : ['stalls'];
+}
+
 function bursts({ judge, advised: { setting, point } }: Finding): string | null {
   if (!judge.isStable(setting) || judge.initialPerDay(setting.elections) <= judge.goal.spuriousPerDay)
     return null;
-  return `Some stalls outlast the ${duration(point.outlook.survivesPauseMs)} that the leader survives ${NO_LOST_HEARTBEAT}. Followers keep their random timeouts for a whole term, so such stalls can cause an election after a restart, and none once the followers have picked longer timeouts.`;
+  const isAssumed = areAssumed(judge.request, ...pauseInputs(setting.elections));
+  return `Some ${isAssumed ? 'of the assumed ' : ''}stalls outlast the ${duration(point.outlook.survivesPauseMs)} that the leader survives ${NO_LOST_HEARTBEAT}. Followers keep their random timeouts for a whole term, so such stalls can cause an election after a restart, and none once the followers have picked longer timeouts.`;
 }
 
 /** Whether the observed election count shows that the recommended setting meets the spurious-election goal. */
@@ -142,11 +151,10 @@ function thinEvidence(finding: Finding): string | null {
   }
   const knowsStalls = sourceOf(evidence, 'stalls') === 'measured' || judge.pauseMs > 0;
   if (evidence?.observed !== undefined || knowsStalls) return null;
-  const unknown =
-    slowDiskWarning(judge.request) === null
-      ? `${usesDisk ? 'Stalls and slow disk syncs' : 'Stalls'} are a common cause of elections, and none were measured`
-      : 'Stalls are a common cause of elections, and their length was not measured';
-  return `${unknown}, so this does not show that the cluster is stable. If it changes leaders, enter the elections that you see per day.`;
+  const source = sourceOf(evidence, 'stalls');
+  const pauses =
+    usesDisk && sourceOf(evidence, 'persist') === source ? 'Stalls and slow disk syncs' : 'Stalls';
+  return `${pauses} are a common cause of elections. Their length was ${source}, not measured, so this does not show that the cluster is stable. If it changes leaders, enter the elections that you see per day.`;
 }
 
 function lostTerms({ advised: { setting, point, lostTermRate }, judge }: Finding): string | null {

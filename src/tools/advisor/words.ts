@@ -14,7 +14,7 @@ function inputsOf(request: AdviceRequest): readonly string[] {
   const source = (input: InputName): string => `(${sourceOf(evidence, input)})`;
   return [
     ...linkAssumptions(request),
-    `Loss: ${threeDigits(100 * loss)}% ${source('loss')}.`,
+    `Loss: ${threeDigits(100 * loss)}% ${source('loss')}${environment.places && loss > 0 ? ', on every link' : ''}.`,
     `Durable write: ${delayInWords(persist)} ${source('persist')}.`,
     stalls.perDay === 0
       ? `Nodes never stall ${source('stallRate')}${sourceOf(evidence, 'stalls') === 'assumed' ? '' : ', so the stall length has no effect'}. Real ones do: garbage collection and slow disks are a common cause of elections.`

@@ -219,7 +219,7 @@ it('the advisor starts with three inputs, and the folded ones state their values
   expect(texts('.form summary span')).toEqual([
     'up to 1 spurious election per day',
     'survive a stall of 1500 ms',
-    '5 nodes (default)',
+    '5 nodes (assumed)',
     'round trip 2 ms, p99 5 ms (median entered, tail assumed)',
     'loss 0.01% (assumed)',
     'writes 3 ms, p99 40 ms (entered)',

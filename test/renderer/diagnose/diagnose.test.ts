@@ -244,7 +244,7 @@ describe('the remedy', () => {
     });
     await shows('Raise the timeouts');
     expect(useAdvisorStore().request.pauseMs).toBeGreaterThanOrEqual(3400);
-    expect(opened().text()).not.toMatch(/Keep your settings|none were measured/);
+    expect(opened().text()).not.toMatch(/Keep your settings|assumed, not measured/);
     await click(button('Undo'));
     expect(useAdvisorStore().inputs).toEqual(before);
   });

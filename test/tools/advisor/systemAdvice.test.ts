@@ -134,7 +134,7 @@ describe('a slow disk', () => {
     const { headline, warnings } = adviceFor(system, { persist: delay('40') });
     expect(headline).toBe('Fix the slow disk, and keep the defaults');
     expect(warnings[0]).toMatch(/^The disk is slow: its syncs take 40 ms at p99.*faster or dedicated disk/);
-    expect(warnings.join()).not.toContain('none were measured');
+    expect(warnings.join()).not.toContain('slow disk syncs are a common cause');
   });
 
   it.each([

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { remedyFor } from '../../../src/tools/diagnose/remedy/remedy';
 import type { Findings, OtherFile } from '../../../src/shared/diagnosis/findings';
+import { lossy, ONE_WAY_LOSS, pings } from '../../shared/delays/pings';
 import { election, findingsOf, HOUR_MS, lasting, stalled, START_MS } from './findings';
 
 const NO_SETTINGS: Pick<Findings, 'settings'> = { settings: { evidence: [] } };
@@ -297,6 +298,15 @@ describe('files other than logs', () => {
       'todo.txt': null,
     });
     expect(advice?.request.evidence?.sources).toMatchObject({ persist: 'measured', latency: 'measured' });
+  });
+
+  it('give the loss of a ping file that is not the slowest', () => {
+    const far = { name: 'far.txt', text: '64 bytes from 192.0.2.2: icmp_seq=1 ttl=57 time=30 ms' };
+    const near = { name: 'near.txt', text: pings('192.0.2.1', lossy(2)) };
+    expect(remedyFor(findingsOf([]), [far, near]).advice?.request.environment).toMatchObject({
+      latency: { samplesMs: [15] },
+      loss: ONE_WAY_LOSS,
+    });
   });
 
   it('can prompt a change, without a claim that it prevents any election in the logs', () => {

@@ -26,7 +26,9 @@ import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { hasNodeTimeouts } from '../../../shared/cluster/nodeTimeouts';
 import { hasClients } from '../../../shared/cluster/load';
 import { formatDistribution } from '../../../shared/delays/distribution';
-import { delayWithFacts, oneWayDelayWithFacts } from '../../../terminal/flags/delay';
+import { unusedFaults, worstOf } from '../../../shared/delays/linkFiles';
+import { delayWithFacts } from '../../../terminal/flags/delay';
+import { PLACES_WITH_FILES } from '../../../terminal/flags/places';
 import type { SettingFlag } from '../../../terminal/flags/settings';
 import { leastStable } from '../../../shared/systems/elections';
 import { measuredSystemSchema } from '../../../shared/cluster/wantedCluster';
@@ -82,7 +84,8 @@ export const predict = command({
   takes: nothing,
   flags: withSystemDefaults({
     ...CLUSTER_FLAGS,
-    latency: { ...CLUSTER_FLAGS.latency, ...oneWayDelayWithFacts(CLUSTER_FLAGS.latency.about) },
+    latency: { ...CLUSTER_FLAGS.latency, ...delayWithFacts('latency', CLUSTER_FLAGS.latency.about) },
+    places: PLACES_WITH_FILES,
     electionTimeout: CELL_FLAGS.electionTimeout,
     ...SIMULATED_FLAGS,
     ...grouped('Cluster', {
@@ -114,12 +117,13 @@ export const predict = command({
     'predict --system etcd --election-timeout 500 --latency 10',
     'predict --system etcd --pre-vote --node-timeout C=10000',
   ],
-  run({ trials, system: id, latency, ...read }, _, __, ___, texts) {
+  run({ trials, system: id, latency, places, ...read }, _, __, ___, texts) {
     const system = measuredSystemSchema.safeParse(id).data;
     const ownRanges = id === undefined ? texts.get('nodeTimeout') : undefined;
     const flags = {
       ...read,
       latency: latency && formatDistribution(latency.delay),
+      places: places?.text,
       nodeTimeout: ownRanges && CELL_FLAGS.nodeTimeout.read(ownRanges, '--node-timeout'),
     };
     const modelled = id === undefined ? null : systemCluster(id, flags, texts);
@@ -146,7 +150,10 @@ export const predict = command({
     const prediction = predictionOf(request, Infinity);
     const isRecommended = id === undefined && trials > 0 && !hasNodeTimeouts(settings);
     const recommendation = isRecommended ? recommendationFor(request) : null;
-    if (latency?.episode) noteEpisode(latency.episode, request, recommendation, rules);
+    const { loss, episode } = worstOf([latency, ...(places?.files ?? [])]);
+    const unusedLoss = unusedFaults({ loss }, 'predict', 'use --loss');
+    if (unusedLoss !== null && flags.loss === undefined) note(unusedLoss);
+    if (episode) noteEpisode(episode, request, recommendation, rules);
     const caveats =
       prediction.simulated === null
         ? {}

@@ -2,9 +2,11 @@
 import { Radio } from '@lucide/vue';
 import { computed, shallowRef } from 'vue';
 import { MAX_NODES } from '../../../shared/basics/ids';
+import type { DelayFile } from '../../../shared/delays/delayFile';
 import { medianOf, p99Of, whyNoTail } from '../../../shared/delays/delayTail';
 import { hasLatencyLink } from '../../../shared/delays/places';
 import { ASSUMED_WRITES_PER_SECOND, MAX_WRITES_PER_SECOND } from '../../../shared/predict/advice';
+import { checkMeasuredLoss } from '../../../shared/predict/adviceInputs';
 import type { InputName } from '../../../shared/predict/evidence';
 import { useLabStore } from '../../state/cluster/labStore';
 import NumberField from '../../widgets/ui/NumberField.vue';
@@ -17,6 +19,7 @@ import {
   inputsOf,
   unmeasuredTails,
   withEntered,
+  withPlaces,
   withPreset,
   withRoundTrip,
   withRoundTripP99,
@@ -40,10 +43,21 @@ function field<K extends keyof EnvironmentForm>(key: K) {
 const nodes = computed({
   get: () => form.value.nodes,
   set: (value) => {
-    form.value = { ...form.value, nodes: Math.round(value) };
+    form.value = withEntered({ ...form.value, nodes: Math.round(value) }, 'nodes');
   },
 });
-const places = field('places');
+
+/** The files loaded in the Sites dialog since it was last applied. */
+const pairFiles: DelayFile[] = [];
+const places = computed({
+  get: () => form.value.places,
+  set: (value) => (form.value = withPlaces(form.value, value, pairFiles.splice(0))),
+});
+
+function keepPairFile(file: DelayFile): void {
+  checkMeasuredLoss(file.facts);
+  pairFiles.push(file);
+}
 
 const used = computed(() => inputsOf(form.value).environment);
 const files = computed(() => form.value.files ?? {});
@@ -130,7 +144,7 @@ function takeCluster(): void {
     >
       {{ preset.name }}
     </UiButton>
-    <PlacesButton v-model="places" :nodes="form.nodes" />
+    <PlacesButton v-model="places" :nodes="form.nodes" :keep-file="keepPairFile" />
   </div>
   <MeasurementFiles v-model="form" />
   <div class="pairs">

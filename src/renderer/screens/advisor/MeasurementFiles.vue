@@ -6,7 +6,7 @@ import { messageOf } from '../../../shared/basics/errors';
 import { readDelayFile, type DelayRole } from '../../../shared/delays/delayFile';
 import type { FileChoice } from '../../../shared/delays/measured';
 import { checkMeasuredLoss } from '../../../shared/predict/adviceInputs';
-import { withFile, type EnvironmentForm } from '../../state/advisor/environment';
+import { pairFilesOf, withFile, type EnvironmentForm } from '../../state/advisor/environment';
 import SelectField from '../../widgets/ui/SelectField.vue';
 
 /** This component loads measured delays. A file replaces the matching fields and keeps the distribution's tail. */
@@ -24,7 +24,7 @@ interface Source {
   readonly text: string;
 }
 
-/** The last fio output whose jobs differ. Its text is not stored, so the choice ends with this component. */
+/** The last file whose jobs or hosts differ. Its text is not stored, so the choice ends with this component. */
 const differing = shallowRef<{
   readonly role: DelayRole;
   readonly source: Source;
@@ -95,13 +95,16 @@ async function load(role: DelayRole, { target }: Event): Promise<void> {
     <div v-if="choice?.role === role" class="field-grid job">
       <SelectField
         :model-value="choice.chosen"
-        label="fio job"
+        :label="role === 'latency' ? 'Host' : 'fio job'"
         :options="choice.choices"
-        tip="The jobs in this file differ. They are listed with the slowest first."
+        tip="The measurements in this file differ. They are listed with the slowest first."
         @update:model-value="use(role, choice.source, $event)"
       />
     </div>
   </template>
+  <p v-for="({ readAs }, at) in pairFilesOf(form)" :key="at" class="small soft">
+    <strong>Sites</strong> {{ readAs }}
+  </p>
 </template>
 
 <style scoped>

@@ -5,6 +5,7 @@ import { MAX_ELECTIONS_PER_DAY } from '../../../shared/predict/evidence';
 import { SYSTEMS } from '../../../shared/systems';
 import { clusterSizeIn } from '../../../shared/systems/clusterSize';
 import { SYSTEM_CHOICES, useAdvisorStore } from '../../state/advisor/advisorStore';
+import { withEntered } from '../../state/advisor/environment';
 import NumberField from '../../widgets/ui/NumberField.vue';
 import SelectField from '../../widgets/ui/SelectField.vue';
 
@@ -24,7 +25,7 @@ const text = computed<string>({
 function adoptSize(nodes: number | null, before: number | null): void {
   if (nodes === null || nodes === before || nodes < 3 || nodes > MAX_NODES || advisor.form.places !== null)
     return;
-  advisor.form = { ...advisor.form, nodes };
+  advisor.form = withEntered({ ...advisor.form, nodes }, 'nodes');
 }
 
 function observe(perDay: number | null): void {

@@ -35,6 +35,8 @@ function formOf({ environment, evidence }: AdviceRequest): EnvironmentForm {
   return {
     ...FIRST_ENVIRONMENT,
     nodes,
+    // A diagnosis assumes three nodes, so the form's default of five can come only from its files.
+    entered: ['nodes'],
     preVote,
     checkQuorum,
     roundTripMs: rounded(2 * medianOf(latency)),

@@ -1,3 +1,4 @@
+import { same } from '../../../shared/basics/same';
 import {
   ASSUMED_STALLS,
   DEFAULT_TIMEOUTS,
@@ -15,6 +16,8 @@ import {
 } from '../../../shared/predict/evidence';
 import type { DelayFile, DelayRole } from '../../../shared/delays/delayFile';
 import type { ClusterSnapshot } from '../../../shared/cluster/clusterSnapshot';
+import { filesInUse, worstOf } from '../../../shared/delays/linkFiles';
+import { UNKNOWN_ROUND_TRIP_MS } from '../../../shared/delays/regions';
 import { placesFor, type Places } from '../../../shared/delays/places';
 import { delayWithTail, medianOf, p99Of } from '../../../shared/delays/delayTail';
 
@@ -44,6 +47,8 @@ export interface EnvironmentForm {
   readonly entered?: InputName[] | undefined;
   /** Measurement files loaded per kind of delay. A file overrides the form's fields for that delay. */
   readonly files?: Partial<Record<DelayRole, DelayFile | null>> | undefined;
+  /** Files loaded for pairs of sites. A file counts while a pair has its samples. */
+  readonly pairFiles?: DelayFile[] | undefined;
 }
 
 export interface EnvironmentPreset {
@@ -116,6 +121,8 @@ export function inputsOf(
       latency:
         files.latency ??
         ifEntered('latency', { delay: typed.latency, assumedPart: form.assumesTail ? 'tail' : undefined }),
+      links: pairFilesOf(form),
+      hasNodeCount: entered.includes('nodes') || nodes !== FIRST_ENVIRONMENT.nodes || places !== null,
       persist: files.write ?? ifEntered('persist', { delay: typed.persist }),
       stall: files.stall ?? ifEntered('stalls', { delay: typed.stalls.duration }),
       loss: ifEntered('loss', typed.loss),
@@ -126,16 +133,35 @@ export function inputsOf(
     },
     typed,
   );
-  return withSiteLinks({
-    environment: {
-      nodes,
-      ...(places && { places: placesFor(places, nodes) }),
-      ...conditions,
-      preVote,
-      checkQuorum,
+  return withSiteLinks(
+    {
+      environment: {
+        nodes,
+        ...(places && { places: placesFor(places, nodes) }),
+        ...conditions,
+        preVote,
+        checkQuorum,
+      },
+      evidence,
     },
-    evidence,
-  });
+    UNKNOWN_ROUND_TRIP_MS,
+  );
+}
+
+export function pairFilesOf({ pairFiles = [], places, nodes }: EnvironmentForm): DelayFile[] {
+  return filesInUse(pairFiles, places && placesFor(places, nodes));
+}
+
+/** Sets the sites, with the files just loaded for their pairs. A loss in those replaces one that the user entered. */
+export function withPlaces(
+  form: EnvironmentForm,
+  places: Places | null,
+  loaded: readonly DelayFile[],
+): EnvironmentForm {
+  const all = filesInUse([...(form.pairFiles ?? []), ...loaded], places);
+  const pairFiles = all.filter((file, at) => all.findIndex((other) => same(other, file)) === at);
+  const placed = { ...form, places, pairFiles };
+  return worstOf(filesInUse(loaded, places)).loss === undefined ? placed : withoutEntered(placed, 'loss');
 }
 
 /** Enters the median round trip. The p99 counts as entered only if it was before. */
@@ -178,6 +204,7 @@ export function environmentOfCluster(cluster: Cluster, form: EnvironmentForm): E
   return {
     ...withEntered(
       form,
+      'nodes',
       'latency',
       'loss',
       ...TIMING_INPUTS,

@@ -4,9 +4,14 @@ import type { Distribution } from '../../../shared/delays/distribution';
 import { hasLatencyLink } from '../../../shared/delays/places';
 import { GOAL_NAMES, goalsInForce, type AdviceRequest } from '../../../shared/predict/advice';
 import { goalInWords } from '../../../shared/predict/adviceFigures';
-import { latencySourceOf, sourceOf, type InputName } from '../../../shared/predict/evidence';
+import {
+  betweenSitesSourceOf,
+  latencySourceOf,
+  sourceOf,
+  type InputName,
+} from '../../../shared/predict/evidence';
+import { nodesInWords } from '../../../shared/predict/inputSources';
 import { switchesInWords } from '../../../shared/settings/assumptions';
-import { FIRST_ENVIRONMENT } from './environment';
 
 /** Lists the goals that are in force, one line each. */
 export function goalLines(request: AdviceRequest): string[] {
@@ -22,14 +27,15 @@ export function goalLines(request: AdviceRequest): string[] {
 
 /** Summarises the environment, one line per input with its source. */
 export function environmentLines({ environment, evidence, system }: AdviceRequest): string[] {
-  const { nodes, places, latency, persist, loss, stalls } = environment;
+  const { places, latency, persist, loss, stalls } = environment;
   const from = (input: InputName, words: string): string => `${words} (${sourceOf(evidence, input)})`;
   const spread = (delay: Distribution, factor = 1): string =>
     `${threeDigits(factor * medianOf(delay))} ms, p99 ${threeDigits(factor * p99Of(delay))} ms`;
   const sites = places ? ` in ${plural(new Set(places.sites).size, 'site')}` : '';
   const link = `${places ? 'within a site' : 'round trip'} ${spread(latency, 2)} (${latencySourceOf(evidence)})`;
   return [
-    `${nodes} nodes${sites || (nodes === FIRST_ENVIRONMENT.nodes ? ' (default)' : '')}`,
+    `${nodesInWords({ environment, evidence })}${sites}`,
+    ...(places ? [`round trips between sites (${betweenSitesSourceOf(evidence)})`] : []),
     ...(hasLatencyLink(environment) ? [link] : []),
     from('loss', `loss ${percentTick(loss)}`),
     from('persist', `writes ${spread(persist)}`),

@@ -2,7 +2,7 @@
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue';
 import { FileUp } from '@lucide/vue';
 import { textOfFile } from '../../../shared/basics/decodeText';
-import { readDelayFile } from '../../../shared/delays/delayFile';
+import { readDelayFile, type DelayFile } from '../../../shared/delays/delayFile';
 import { delayInShort } from '../../../shared/delays/delayWords';
 import {
   distributionLabel,
@@ -11,6 +11,8 @@ import {
   type Distribution,
 } from '../../../shared/delays/distribution';
 import { messageOf } from '../../../shared/basics/errors';
+import { unusedFaults, worstOf } from '../../../shared/delays/linkFiles';
+import { useToastStore } from '../../state/view/toastStore';
 import TextField from './TextField.vue';
 
 /** Field for a delay distribution, typed in the command line's syntax or loaded from a file of measurements. */
@@ -23,6 +25,8 @@ const props = defineProps<{
   oneWay?: boolean;
   /** Whether the delay is a network's round trip. Without this or `oneWay`, a file is read as disk writes. */
   roundTrip?: boolean;
+  /** Takes a loaded file for its loss and episodes, or throws to refuse it. Without this, they are named as unused. */
+  keepFile?: ((file: DelayFile) => void) | undefined;
 }>();
 const model = defineModel<Distribution>({ required: true });
 
@@ -69,9 +73,13 @@ async function takeFile(): Promise<void> {
   try {
     const role = props.oneWay || props.roundTrip ? 'latency' : 'write';
     const read = readDelayFile(await textOfFile(file, 'delays'), role, undefined, props.roundTrip);
+    const how = `${file.name}: ${read.readAs}.`;
+    props.keepFile?.({ ...read, readAs: how });
+    const unused = props.keepFile ? null : unusedFaults(worstOf([read]), 'This field', 'set Loss to');
     model.value = read.delay;
     await nextTick();
-    readAs.value = `${file.name}: ${read.readAs}.`;
+    readAs.value = unused === null ? how : `${how} ${unused}`;
+    if (unused !== null || read.hasSeveralHosts) useToastStore().problem(readAs.value);
   } catch (error) {
     fileProblem.value = `${file.name}: ${messageOf(error)}`;
   }

@@ -2,12 +2,18 @@
 import { MapPin } from '@lucide/vue';
 import { ref } from 'vue';
 import { serverIds } from '../../../shared/basics/ids';
+import type { DelayFile } from '../../../shared/delays/delayFile';
 import type { Places } from '../../../shared/delays/places';
 import { placesInWords } from '../../../shared/delays/placesText';
 import PlacesDialog from './PlacesDialog.vue';
 import UiButton from './UiButton.vue';
 
-defineProps<{ nodes: number; disabled?: boolean }>();
+defineProps<{
+  nodes: number;
+  disabled?: boolean;
+  /** See `DistributionField`. */
+  keepFile?: ((file: DelayFile) => void) | undefined;
+}>();
 const model = defineModel<Places | null>({ required: true });
 const open = ref(false);
 </script>
@@ -26,5 +32,11 @@ const open = ref(false);
     :disabled="disabled"
     @click="open = true"
   />
-  <PlacesDialog v-model:open="open" :places="model" :ids="serverIds(nodes)" @apply="model = $event.places" />
+  <PlacesDialog
+    v-model:open="open"
+    :places="model"
+    :ids="serverIds(nodes)"
+    :keep-file="keepFile"
+    @apply="model = $event.places"
+  />
 </template>

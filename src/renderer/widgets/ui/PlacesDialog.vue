@@ -3,6 +3,7 @@ import { TriangleAlert } from '@lucide/vue';
 import { computed, shallowRef, watch } from 'vue';
 import { serverIds, type NodeId } from '../../../shared/basics/ids';
 import { same } from '../../../shared/basics/same';
+import type { DelayFile } from '../../../shared/delays/delayFile';
 import { delayInShort } from '../../../shared/delays/delayWords';
 import type { Distribution } from '../../../shared/delays/distribution';
 import type { Places } from '../../../shared/delays/places';
@@ -19,6 +20,8 @@ const props = defineProps<{
   ids: readonly NodeId[];
   /** The cluster's latency. If given, the dialog also edits it, as the latency within a site. */
   latency?: Distribution | undefined;
+  /** See `DistributionField`. */
+  keepFile?: ((file: DelayFile) => void) | undefined;
 }>();
 const emit = defineEmits<{ apply: [change: { places: Places | null; latency?: Distribution }] }>();
 const open = defineModel<boolean>('open', { required: true });
@@ -95,6 +98,7 @@ function apply(places: Places | null): void {
             :label="`${a.name} – ${b.name}`"
             tip="The round-trip time between these sites. A message takes half of it."
             round-trip
+            :keep-file="keepFile"
             @update:model-value="draft = withRoundTrip(draft, a, b, $event)"
           />
           <span class="small faint" :class="{ 'warning-text': source === 'assumed' }">{{ source }}</span>

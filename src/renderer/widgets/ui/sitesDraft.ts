@@ -1,7 +1,7 @@
 import { asSentence } from '../../../shared/basics/format';
 import { serverIds } from '../../../shared/basics/ids';
 import { same } from '../../../shared/basics/same';
-import type { Distribution } from '../../../shared/delays/distribution';
+import { sampleCount, type Distribution } from '../../../shared/delays/distribution';
 import {
   placesSchema,
   roundTripOf,
@@ -11,7 +11,7 @@ import {
   type RoundTrip,
 } from '../../../shared/delays/places';
 import { completedPlaces } from '../../../shared/delays/placesText';
-import { knownRoundTripMs, REGIONS } from '../../../shared/delays/regions';
+import { knownRoundTripMs, REGIONS, UNKNOWN_ROUND_TRIP_MS } from '../../../shared/delays/regions';
 import { sitesInUse } from './linkEdits';
 
 /** This file holds the form of the Sites dialog. A site has a key, so that it keeps its round trips when renamed. */
@@ -31,11 +31,10 @@ export interface SitesDraft {
 
 export interface DraftRoundTrip {
   readonly delay: Distribution;
-  readonly source: 'entered' | 'built in' | 'assumed';
+  readonly source: 'measured' | 'entered' | 'built in' | 'assumed';
 }
 
-/** Default round-trip time between unrecognised sites, which are assumed to be zones of one region. */
-const UNKNOWN: Distribution = { kind: 'fixed', ms: 1 };
+const UNKNOWN: Distribution = { kind: 'fixed', ms: UNKNOWN_ROUND_TRIP_MS };
 
 export function draftOf(places: Places, nodes: number): SitesDraft {
   const names = sitesInUse(places, nodes);
@@ -60,7 +59,8 @@ function defaultRoundTrip(a: DraftSite, b: DraftSite): DraftRoundTrip {
 
 export function roundTripBetween({ entered }: SitesDraft, a: DraftSite, b: DraftSite): DraftRoundTrip {
   const own = entered.findLast(({ from, to }) => from === a.key && to === b.key);
-  return own === undefined ? defaultRoundTrip(a, b) : { delay: own.delay, source: 'entered' };
+  if (own === undefined) return defaultRoundTrip(a, b);
+  return { delay: own.delay, source: sampleCount(own.delay) === null ? 'entered' : 'measured' };
 }
 
 export function withRoundTrip(
@@ -137,7 +137,7 @@ export function placesOf(
   const roundTrips = sites.flatMap((a) =>
     sites.flatMap((b): RoundTrip[] => {
       const { delay, source } = roundTripBetween(draft, a, b);
-      return a === b && source !== 'entered' ? [] : [[a.name, b.name, delay]];
+      return a === b && source !== 'entered' && source !== 'measured' ? [] : [[a.name, b.name, delay]];
     }),
   );
   const names = draft.homes.map((home) => sites.find(({ key }) => key === home)?.name ?? '');

@@ -17,6 +17,7 @@ import { ASSUMED_CONDITIONS, checkMeasuredLoss, resolveInputs } from '../../../s
 import { withSiteLinks } from '../../../shared/predict/adviceLinks';
 import { MAX_ELECTIONS_PER_DAY, TIMING_INPUTS, type Observation } from '../../../shared/predict/evidence';
 import { formatDistribution } from '../../../shared/delays/distribution';
+import { worstOf } from '../../../shared/delays/linkFiles';
 import { parsePlaces } from '../../../shared/delays/placesText';
 import { LabError } from '../../../shared/basics/errors';
 import { MAX_NODES } from '../../../shared/basics/ids';
@@ -228,7 +229,7 @@ function printVerdict(flags: Values<typeof FLAGS>, system: SystemId): boolean {
  */
 function votersIn(present: string | undefined, { places }: Values<typeof FLAGS>): number | undefined {
   const voters = clusterSizeIn(present ?? '');
-  const sites = parsePlaces(places ?? '')?.sites.length;
+  const sites = parsePlaces(places?.text ?? '')?.sites.length;
   if (voters !== null && sites !== undefined && voters !== sites) {
     note(
       `The cluster size of ${voters} in --present has no effect: --places lists ${sites} servers. List the site of each server, or add --nodes.`,
@@ -252,11 +253,14 @@ function presentOf(given: string): string | undefined {
 function requestOf(flags: Values<typeof FLAGS>, assumed = ASSUMED_CONDITIONS): AdviceRequest {
   const { persist, stall, loss, stallsPerDay, preVote, checkQuorum } = flags;
   const stated = { p99DowntimeMs: flags.goalP99, splitVotes: flags.maxSplit };
-  if (loss === undefined) checkMeasuredLoss(flags.latency?.facts);
-  const places = parsePlaces(flags.places ?? '');
+  const links = flags.places?.files ?? [];
+  if (loss === undefined) checkMeasuredLoss(worstOf([flags.latency, ...links]));
+  const places = parsePlaces(flags.places?.text ?? '');
   const { conditions, evidence } = resolveInputs(
     {
       latency: latencyOf(flags),
+      links,
+      hasNodeCount: flags.nodes !== undefined || places !== null,
       persist,
       stall,
       loss,

@@ -20,7 +20,7 @@ import { blocksAsText } from '../../../terminal/io/blockLines';
 export function adviceAsText(advice: Advice): string {
   return blocksAsText([
     recommendationLead(advice, isAssumedHeartbeat(advice.request, advice.recommended.heartbeatMs)),
-    text(environmentInWords(advice.request.environment), 'soft'),
+    text(environmentInWords(advice.request), 'soft'),
     text(
       'This range is for your own implementation. For etcd, Consul or another system, add --for <system>.',
     ),
@@ -35,12 +35,16 @@ export function systemAdviceAsText(advice: SystemAdvice): string {
   const { present, evidence } = advice.request;
   const missing = [
     ...(present === undefined ? ['--present FILE'] : []),
+    ...(evidence?.sources.nodes === 'assumed' ? ['--nodes N'] : []),
     ...(evidence?.observed === undefined ? ['--elections-per-day N'] : []),
     ...(evidence?.sources.persist === 'assumed' ? ['--persist empirical:FILE'] : []),
   ];
   const hint = missing.length === 0 ? [] : [`To replace assumptions, add ${missing.join(', ')}.`];
   const { preVote, checkQuorum } = advice.present.setting.timing;
-  const assumed = environmentInWords({ ...advice.request.environment, preVote, checkQuorum });
+  const assumed = environmentInWords({
+    evidence,
+    environment: { ...advice.request.environment, preVote, checkQuorum },
+  });
   return blocksAsText([
     verdictBlocks(advice, text(assumed, 'soft')),
     judgedSettings(advice).map(({ block }) => block),

@@ -4,6 +4,7 @@ import { readDelayFile, type DelayFile } from '../../../shared/delays/delayFile'
 import { longerThan } from '../../../shared/delays/delayTail';
 import { WAL_FSYNC } from '../../../shared/delays/etcdMetrics';
 import { fioJobsIn } from '../../../shared/delays/fioReport';
+import { worstOf } from '../../../shared/delays/linkFiles';
 import { readPingOutput } from '../../../shared/delays/pingOutput';
 import { isMetricsPage } from '../../../shared/delays/prometheus';
 import type { OtherFileUse } from '../../../shared/diagnosis/diagnosis';
@@ -31,7 +32,10 @@ const NOT_TEXT = 'It is not a known log, and is binary or too large for anything
 /** Thresholds for ranking measurement files by their fraction of longer delays. The first difference decides. */
 const THRESHOLDS_MS = [1000, 100, 10, 1];
 
-/** Finds metrics pages and the output of fio and ping. Of several files of one kind, the slowest is used. */
+/**
+ * Finds metrics pages and the output of fio and ping. Of several files of one kind, the slowest is used,
+ * with the highest loss and the longest episode of any.
+ */
 export function measuredFiles(system: LoggedSystem, files: readonly OtherFile[]): MeasuredFiles {
   const measurements: Measurement[] = [];
   const refused: OtherFileUse[] = [];
@@ -53,13 +57,26 @@ export function measuredFiles(system: LoggedSystem, files: readonly OtherFile[])
   const slowest = (kind: Measurement['of']) =>
     measurements.filter(({ of }) => of === kind).sort(slowestFirst)[0];
   const used = { disk: slowest('disk'), network: slowest('network') };
+  const { loss, episode } = worstOf(measurements);
   const uses = measurements.map((measurement): OtherFileUse => {
     const { name, of, readAs } = measurement;
-    return measurement === used[of]
-      ? { name, usedAs: of, detail: asSentence(readAs) }
-      : unusedFile(name, `The ${of} in ${used[of]?.name ?? ''} is at least as slow.`);
+    if (measurement === used[of]) return { name, usedAs: of, detail: asSentence(readAs) };
+    const slower = `The ${of} in ${used[of]?.name ?? ''} is at least as slow.`;
+    const hasFaults = (measurement.facts.loss ?? 0) > 0 || measurement.episode !== undefined;
+    return hasFaults
+      ? {
+          name,
+          usedAs: of,
+          detail: `${asSentence(readAs)} ${slower} Only the loss and episodes of this file count.`,
+        }
+      : unusedFile(name, slower);
   });
-  return { ...used, uses: [...uses, ...refused], rest };
+  const network = used.network && {
+    ...used.network,
+    facts: { ...used.network.facts, ...(loss !== undefined && { loss }) },
+    episode,
+  };
+  return { disk: used.disk, network, uses: [...uses, ...refused], rest };
 }
 
 /**

@@ -1,0 +1,98 @@
+import { inSeries } from '../../shared/basics/format';
+import type { EnvironmentInput } from '../../shared/predict/evidence';
+import { areAssumed, inputsFrom, type Inputs } from '../../shared/predict/inputSources';
+import type { Verdict } from '../../shared/predict/systemAdvice';
+import type { Finding } from './warnings';
+
+/** This file names the cause of spurious elections. A cause is a finding only if its input was measured or entered. */
+
+export interface Cause {
+  readonly verdict: Verdict;
+  readonly headline: string;
+  readonly remedy: string;
+  /** Set if the cause is only an assumption, such as "the assumed stall length". */
+  readonly assumption?: string;
+}
+
+/** Fraction of the elections that the model must leave unexplained before their cause is reported as unknown. */
+const MOSTLY_UNEXPLAINED = 0.8;
+
+export const SAME_SETTINGS = 'Give every server the same settings';
+
+const MIX: Cause = {
+  verdict: 'adjust',
+  headline: SAME_SETTINGS,
+  remedy:
+    'The main cause is the mix of settings: the shortest timeout would be stable if every server had it.',
+};
+const UNEXPLAINED: Cause = {
+  verdict: 'find-cause',
+  headline: 'Find the cause of the elections first',
+  remedy:
+    'The inputs do not explain most of these elections. Measure disk syncs and stalls, and rule out restarts, which no timeout prevents.',
+};
+
+const MODELED = {
+  disk: {
+    what: 'slow disk syncs',
+    fix: 'Writes wait for them at any timeout: put the log on a faster or dedicated disk.',
+    measure: 'Measure the disk with fio, and load its output (--persist).',
+  },
+  network: {
+    what: 'lost or late heartbeats',
+    fix: 'Look for packet loss and congestion between the servers.',
+    measure: 'Measure the network with ping, and load its output (--latency).',
+  },
+  stalls: {
+    what: 'server stalls',
+    fix: 'Look for CPU throttling, swapping, garbage collection and blocked I/O.',
+    measure: 'Measure how long and how often your servers pause, and enter that (--stall, --stalls-per-day).',
+  },
+} as const;
+type Modeled = keyof typeof MODELED;
+
+/** Returns the inputs that show a cause to exist, and those that only set how often it strikes. */
+function inputsOf(name: Modeled, { environment }: Inputs): Record<'shown' | 'rate', EnvironmentInput[]> {
+  if (name === 'disk') return { shown: ['persist'], rate: ['writeRate'] };
+  if (name === 'stalls') return { shown: ['stalls'], rate: ['stallRate'] };
+  return { shown: environment.loss > 0 ? ['latency', 'loss'] : ['latency'], rate: [] };
+}
+
+export function modeledCause(name: Modeled, request: Inputs): Cause {
+  const { shown, rate } = inputsOf(name, request);
+  const assumed = inputsFrom('assumed', request, [...shown, ...rate]);
+  const assumption = `the assumed ${inSeries(assumed)}`;
+  if (!areAssumed(request, ...shown))
+    return foundCause(name, request, assumed.length > 0 ? `, given ${assumption}` : '');
+  return {
+    verdict: 'find-cause',
+    headline: `Measure the ${name} first`,
+    remedy: `The model’s elections come mostly from ${assumption}, and yours may differ. ${MODELED[name].measure}`,
+    assumption,
+  };
+}
+
+function foundCause(modeled: Modeled, { evidence }: Inputs, proviso = ''): Cause {
+  const name = modeled === 'stalls' && evidence?.stallsAreSyncs === true ? 'disk' : modeled;
+  const { what, fix } = MODELED[name];
+  return {
+    verdict: `fix-${name}`,
+    headline: `Fix the ${name} first`,
+    remedy: `The main cause is ${what}${proviso}. ${fix}`,
+  };
+}
+
+/** Returns the main reason why the present setting is unstable. */
+export function mainCause({ present, judge, mixed }: Finding): Cause {
+  const rate = present.point.outlook.spurious;
+  const stallToSurvive = foundCause('stalls', judge.request);
+  if (rate.perDay <= judge.goal.spuriousPerDay) return stallToSurvive;
+  if (mixed && judge.isStable(mixed.shortest)) return MIX;
+  if ((rate.unexplained ?? 0) > MOSTLY_UNEXPLAINED * rate.perDay) return UNEXPLAINED;
+  const names = ['disk', 'network', 'stalls'] as const;
+  const main = names.reduce((most, name) => (rate[name] > rate[most] ? name : most));
+  const cause = modeledCause(main, judge.request);
+  return cause.assumption === undefined || judge.survivesPause(present.setting)
+    ? cause
+    : { ...stallToSurvive, remedy: cause.remedy };
+}

@@ -1,0 +1,49 @@
+// @module-tag slow
+import { expect, it } from 'vitest';
+import { ASSUMED_STALLS } from '../../../src/shared/predict/advice';
+import { systemAdvice } from '../../../src/tools/advisor/systemAdvice';
+import { delay, requestFor, type Given } from './requests';
+
+const present = 'HeartbeatTimeout: 90ms\nElectionTimeout: 90ms\nLeaderLeaseTimeout: 45ms';
+const withShortTimeouts = (given: Given) => systemAdvice(requestFor('hashicorp-raft', { present, ...given }));
+const stall = { delay: ASSUMED_STALLS.duration };
+const goal = { p99DowntimeMs: 300 };
+
+it('the same stalls are a finding if they were entered, and something to measure if not', () => {
+  const entered = withShortTimeouts({ goal, stall });
+  expect(entered).toMatchObject({
+    verdict: 'fix-stalls',
+    headline: 'Fix the stalls first: no setting meets the goals',
+  });
+  expect(entered.why.join()).toContain('The main cause is server stalls, given the assumed stall rate.');
+  const assumed = withShortTimeouts({ goal });
+  expect(assumed).toMatchObject({
+    verdict: 'find-cause',
+    headline: expect.stringMatching(/^Measure the stalls first.*assumed/),
+  });
+  expect(assumed.why.join()).not.toContain('main cause');
+});
+
+it.each<[Given, string]>([
+  [{}, 'Raise the timeouts, if your cluster has the assumed stall length and stall rate'],
+  [{ stall }, 'Raise the timeouts'],
+  [{ observed: { perDay: 4 } }, 'Raise the timeouts'],
+])('a raise is conditional only if assumptions alone call for it: %j', (given, headline) => {
+  expect(withShortTimeouts(given).headline).toBe(headline);
+});
+
+it('an assumed disk is not called slow', () => {
+  const request = requestFor('consul', { persist: delay('5+1%:20000') });
+  expect(systemAdvice(request).verdict).toBe('fix-disk');
+  expect(systemAdvice({ ...request, evidence: { sources: {} } }).headline).toBe('Keep the defaults');
+});
+
+it.each<[Given, string, string]>([
+  [{}, 'Stalls and slow disk syncs', 'assumed'],
+  [{ persist: { ...delay('empirical:1/2'), facts: {} } }, 'Stalls', 'assumed'],
+  [{ stall }, 'Stalls', 'entered'],
+])('the warning on thin evidence follows the sources: %j', (given, what, source) => {
+  expect(systemAdvice(requestFor('etcd', given)).warnings.join()).toContain(
+    `${what} are a common cause of elections. Their length was ${source}, not measured`,
+  );
+});
