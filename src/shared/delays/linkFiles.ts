@@ -1,7 +1,7 @@
-import { percent } from '../basics/format';
+import { duration, percent } from '../basics/format';
 import { formatDistribution, type Distribution } from './distribution';
 import type { DelayFacts } from './measured';
-import { episodeInWords, longestOf, type Episode } from './pingEpisode';
+import { longestOf, type Episode } from './pingEpisode';
 import { roundTripsInUse, type Places } from './places';
 
 /** This file handles the loss and episodes of ping files: a caller uses them with `worstOf`, or names them as unused. */
@@ -51,8 +51,7 @@ export function unusedFaults(
     ...(loss > 0 ? [`To apply its loss, ${setLoss} ${percent(loss)}.`] : []),
     ...(episode
       ? [
-          episodeInWords(episode),
-          'Delays are drawn independently here; the advisor checks a timeout against the episode.',
+          `An episode of ${episode.pings} slow or lost pings in a row, a pause of about ${duration(episode.pauseMs)}, is not reproduced; the advisor checks it.`,
         ]
       : []),
   ].join(' ');

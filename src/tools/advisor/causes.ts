@@ -36,26 +36,28 @@ const MODELED = {
   disk: {
     what: 'slow disk syncs',
     fix: 'Writes wait for them at any timeout: put the log on a faster or dedicated disk.',
-    measure: 'Measure the disk with fio, and load its output (--persist).',
+    measure: 'Measure the disk with fio, and load its output (--persist, or Environment in the window).',
   },
   network: {
     what: 'lost or late heartbeats',
     fix: 'Look for packet loss and congestion between the servers.',
-    measure: 'Measure the network with ping, and load its output (--latency).',
+    measure: 'Measure the network with ping, and load its output (--latency, or Environment in the window).',
   },
   stalls: {
     what: 'server stalls',
     fix: 'Look for CPU throttling, swapping, garbage collection and blocked I/O.',
-    measure: 'Measure how long and how often your servers pause, and enter that (--stall, --stalls-per-day).',
+    measure:
+      'Measure how long and how often your servers pause, and enter that (--stall and --stalls-per-day, or Environment in the window).',
   },
 } as const;
 type Modeled = keyof typeof MODELED;
 
 /** Returns the inputs that show a cause to exist, and those that only set how often it strikes. */
-function inputsOf(name: Modeled, { environment }: Inputs): Record<'shown' | 'rate', EnvironmentInput[]> {
+function inputsOf(name: Modeled, request: Inputs): Record<'shown' | 'rate', EnvironmentInput[]> {
   if (name === 'disk') return { shown: ['persist'], rate: ['writeRate'] };
   if (name === 'stalls') return { shown: ['stalls'], rate: ['stallRate'] };
-  return { shown: environment.loss > 0 ? ['latency', 'loss'] : ['latency'], rate: [] };
+  if (request.environment.loss === 0) return { shown: ['latency'], rate: [] };
+  return { shown: areAssumed(request, 'loss') ? ['latency', 'loss'] : ['loss'], rate: [] };
 }
 
 export function modeledCause(name: Modeled, request: Inputs): Cause {

@@ -37,7 +37,7 @@ export function linkWarnings({ environment, evidence }: AdviceRequest): readonly
     ...(evidence?.lowestLoss === undefined
       ? []
       : [
-          `The pings show a loss of ${percent(evidence.lowestLoss)} to ${percent(environment.loss)} each way. The model gives every link the highest, which can overstate the elections. To try another rate, enter it (--loss).`,
+          `The pings show a loss of ${percent(evidence.lowestLoss)} to ${percent(environment.loss)} each way. The model gives every link the highest, which can overstate the elections. To try another rate, enter it as the loss.`,
         ]),
     ...(constant.length > 0
       ? [

@@ -54,7 +54,7 @@ it.each(['predict --trials 0', 'measure --engine simulation --trials 2'])(
   async (line) => {
     const { err } = await raftLab(`${line} --places`, pairs('clean', 'lossy', 'slow'));
     expect(err).toContain('use --loss 5.1%');
-    expect(err).toContain('3 pings in a row were slow');
+    expect(err).toMatch(/3 (slow or lost )?pings in a row.*about 2000 ms/);
   },
 );
 
@@ -66,5 +66,5 @@ it('an experiment file names the loss and the episode of its ping files', async 
   );
   const { err } = await raftLab('run', path);
   expect(err).toContain('use loss: 5.1%');
-  expect(err).toContain('3 pings in a row were slow');
+  expect(err).toContain('3 slow or lost pings in a row');
 });

@@ -49,5 +49,5 @@ it('a latency field names the loss and the episode that it does not use', async 
   await settle();
   await load(open.field('Latency, one way'), [...lossy(20), ...withEpisode(20).fill(2020, 20, 28)]);
   expect(open.text()).toContain('set Loss to 2.5%');
-  expect(open.text()).toContain('8 pings in a row were slow');
+  expect(open.text()).toContain('8 slow or lost pings in a row');
 });

@@ -79,7 +79,8 @@ async function takeFile(): Promise<void> {
     model.value = read.delay;
     await nextTick();
     readAs.value = unused === null ? how : `${how} ${unused}`;
-    if (unused !== null || read.hasSeveralHosts) useToastStore().problem(readAs.value);
+    if (read.hasSeveralHosts) useToastStore().problem(readAs.value);
+    else if (unused !== null) useToastStore().problem(`${file.name}: ${unused}`);
   } catch (error) {
     fileProblem.value = `${file.name}: ${messageOf(error)}`;
   }
