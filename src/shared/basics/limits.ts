@@ -40,6 +40,9 @@ export const MAX_FIO_REPORTS = 10_000;
 export const MAX_VARIABLES = 100;
 /** Maximum characters read for one configuration, whose text is read again for each server with values of its own. */
 export const MAX_CONFIGURATION_READING = 30_000_000;
+/** Maximum number of hosts in an Ansible inventory, counted once for each time that they are listed. */
+export const MAX_INVENTORY_HOSTS = 20_000;
+export const MAX_INVENTORY_GROUPS = 1000;
 /** Maximum CSV line length, in characters. It is large because one trials CSV row holds the whole experiment. */
 export const MAX_CSV_LINE = 8_000_000;
 /** Maximum length of a trace line, or of one operation in a Jepsen history. */

@@ -142,6 +142,11 @@ export function etcdDefinition(
       deployment.rollout ??
       'Restart one member at a time, the leader last, after transferring leadership (etcdctl move-leader).',
     names: NAMES,
+    lookalikes: {
+      'election-interval': 'election-timeout',
+      'tick-interval': 'etcd-heartbeat-interval',
+      'election-timeout': 'election-interval',
+    },
     defaultKeys: { ...defaults, preVote: etcdPreVote(version).enabled },
     elections,
     nearest: (wanted) => ({

@@ -34,10 +34,21 @@ const BETWEEN = [
 const UNREADABLE = String.raw`["']?(?:==|[ \t]*(?:::|->|[~;＝：]|==(?=[ \t]*["']?\d\w*["']?[ \t]*$))[ \t]*["']?(?=\d))`;
 
 const MAX_NAME_LENGTH = 200;
+const MAX_VALUE_LENGTH = 200;
+/** Captures a value as it was written: `5000`, `3s`, `3 * time.Second`, `${TIMEOUT:-5000}`. */
+const WRITTEN = /^[\s\\"'`]*((?:\$\{[\w:-]+\}|\([\w. *]+\)| ?[*+] ?|[\w.$µ-])+)/;
+
+export interface Assignment {
+  readonly value: number;
+  /** The name and the value as they were written: `ETCD_ELECTION_TIMEOUT=5000`. */
+  readonly words: string;
+}
 
 export interface KeySyntax {
   /** Regex patterns for each key's alternative names, by precedence. A key without an entry matches its own name. */
   readonly names?: Readonly<Record<string, readonly string[]>>;
+  /** For a key, the name of the same option in a related product, which this system does not read. */
+  readonly lookalikes?: Readonly<Record<string, string>>;
   /** The unit of a number written without one, in ms. Defaults to 1. */
   readonly bareMs?: number;
 }
@@ -54,6 +65,8 @@ export class KeysInText {
   readonly isLog: boolean;
   readonly read = new Set<string>();
   readonly defaulted = new Set<string>();
+  /** The value that the text gave to each numeric key that was asked for, or null if the key took its default. */
+  readonly values = new Map<string, number | null>();
   /** The first error found in the text, such as an unreadable value of a requested key, or null if there is none. */
   problem: string | null = null;
   readonly #layers: readonly (readonly string[])[];
@@ -89,17 +102,45 @@ export class KeysInText {
   readonly numberAt: NumberAt = (key, otherwise) => {
     const value = this.#inferred.get(key) ?? this.find(key);
     if (value === undefined) this.defaulted.add(key);
+    if (!this.values.has(key)) this.values.set(key, value ?? null);
     return value ?? otherwise;
   };
 
   /** Returns a key's numeric value, or undefined if the text does not set it. */
   find(key: string): number | undefined {
-    for (const names of this.#syntax.names?.[key] ?? [namesOf(key)]) {
+    const value = this.#lookUp(key);
+    if (value !== undefined) this.values.set(key, value);
+    return value;
+  }
+
+  /** Lists every number that any section assigns to a key, and on request to names that only resemble it. */
+  assignmentsOf(key: string, withSimilar: boolean): Assignment[] {
+    const { lookalikes, bareMs = 1 } = this.#syntax;
+    const similar = withSimilar ? [key, lookalikes?.[key]].filter((name) => name !== undefined) : [];
+    const names = [...this.#namesOf(key), ...similar.map(namesLike)];
+    const pattern = new RegExp(`${BEFORE}(${names.join('|')})(?:${BETWEEN})`, withSimilar ? 'gim' : 'gm');
+    return this.#layers.flat().flatMap((section) =>
+      [...section.matchAll(pattern)].flatMap(({ 0: found, 1: name = '', index }) => {
+        const start = index + found.length;
+        const rest = section.slice(start, start + MAX_VALUE_LENGTH);
+        const value = valueAtStart(rest, bareMs, this.#resolve);
+        const words = `${shownName(name, key)}=${WRITTEN.exec(rest)?.[1] ?? value}`;
+        return Number.isNaN(value) ? [] : [{ value, words }];
+      }),
+    );
+  }
+
+  #namesOf(key: string): readonly string[] {
+    return this.#syntax.names?.[key] ?? [namesOf(key)];
+  }
+
+  #lookUp(key: string): number | undefined {
+    for (const names of this.#namesOf(key)) {
       const found = this.#valuesOf(names);
       const [first] = found;
       if (first === undefined) continue;
       this.read.add(key);
-      const name = /^[\w.-]+$/.test(first.name) ? first.name : key;
+      const name = shownName(first.name, key);
       const other = found.find(({ value }) => value !== first.value);
       if (found.some(({ value }) => Number.isNaN(value)))
         this.problem ??= `${name} has no numeric value in this text.`;
@@ -113,7 +154,7 @@ export class KeysInText {
 
   /** Returns a boolean option's value, or undefined if it is absent. A flag without a value is true. */
   switchAt(key: string): boolean | undefined {
-    const value = this.find(key);
+    const value = this.#lookUp(key);
     if (value !== undefined) return value !== 0;
     if (!new RegExp(String.raw`(?<![\w-])--?${key}(?![\w=-])`).test(this.applying)) return undefined;
     this.read.add(key);
@@ -155,6 +196,14 @@ export class KeysInText {
     this.#variables.set(name, value);
     return value;
   };
+}
+
+const shownName = (found: string, key: string): string => (/^[\w.-]+$/.test(found) ? found : key);
+
+/** Returns a pattern, to be matched in any case, for names that contain the words of a key. */
+export function namesLike(key: string): string {
+  const words = key.split(/[-_.]|(?<=[a-z])(?=[A-Z])/).join('[-_. ]?');
+  return String.raw`[\w.-]{0,60}${words}[\w-]{0,20}`;
 }
 
 /** Shortens very long runs of white space, on which many patterns take quadratic time. Keeps line starts. */

@@ -116,6 +116,7 @@ function definitionOf(product: Product, installation: Installation): SystemDefin
         ? `# ${name} ${formatVersion([preVoteSince[0], preVoteSince[1] - 1])}`
         : `${product.preVoteSwitch} = true`,
     needs: `a whole ${key} ${acceptsAnyMultiplier ? 'of 1 or more' : `from 1 to ${LARGEST_MULTIPLIER}`}`,
+    lookalikes: { raft_multiplier: 'performance_multiplier', performance_multiplier: 'raft_multiplier' },
     names: {
       // Also match the prefixed names in Ansible roles, and camel case.
       raft_multiplier: ['(?:(?:consul|nomad)_(?:performance_)?)?raft_multiplier|[rR]aftMultiplier'],

@@ -33,6 +33,7 @@ export interface RaftSystem {
   readonly maxGrowth?: number;
   /** Set if followers notice a crashed process at once, so that the timeout applies only to a leader that goes silent. */
   readonly noticesCrash?: true;
+  readonly syntax: KeySyntax;
   readonly installed: SystemSetting;
   /** Returns the valid setting closest to the wanted timing. */
   nearest(wanted: WantedTiming): SystemSetting;
@@ -62,6 +63,8 @@ export interface Configuration {
   readonly setting: SystemSetting;
   /** True if the text sets no timing option, so that the defaults are assumed. */
   readonly isAssumed: boolean;
+  /** The value that the text gave to each option, or null if the option took its default. */
+  readonly values: ReadonlyMap<string, number | null>;
   /** Sentences that explain which values the text set, and which are defaults or inferred. */
   readonly origin: readonly string[];
 }
@@ -92,7 +95,9 @@ export interface WantedTiming {
 export type Mark = (key: string) => string;
 
 export interface SystemDefinition<Keys>
-  extends KeySyntax, Omit<RaftSystem, 'installed' | 'nearest' | 'configuration' | 'read' | 'guidelines'> {
+  extends
+    KeySyntax,
+    Omit<RaftSystem, 'syntax' | 'installed' | 'nearest' | 'configuration' | 'read' | 'guidelines'> {
   readonly guidelines?: readonly Guideline[];
   readonly defaultKeys: Keys;
   elections(keys: Keys): ElectionRules;
@@ -177,6 +182,7 @@ export function defineSystem<Keys>(definition: SystemDefinition<Keys>): RaftSyst
     ...(maxGrowth !== undefined && { maxGrowth }),
     ...(noticesCrash && { noticesCrash }),
     ...(preVoteOff !== undefined && { preVoteOff }),
+    syntax: definition,
     installed: settingOf(definition, definition.defaultKeys),
     nearest: (wanted) => settingOf(definition, definition.nearest(withoutRoundingErrors(wanted))),
     configuration,
@@ -212,7 +218,7 @@ function configurationOf<Keys>(
   given: KeysInText,
   isOneOfSeveral: boolean,
 ): Configuration | Problem {
-  const { text, defaulted } = given;
+  const { text, defaulted, values } = given;
   const variant = base.variant?.(given) ?? { origin: [] };
   const definition = { ...base, ...variant, id: base.id };
   const system = defineSystem(definition);
@@ -231,7 +237,7 @@ function configurationOf<Keys>(
     ...originOf(given, name),
     ...variant.origin,
   ];
-  if (text.trim() === '') return { system, setting: installed, isAssumed, origin };
+  if (text.trim() === '') return { system, setting: installed, isAssumed, values, origin };
   if (given.isLog && defaulted.size > 0) {
     return {
       problem: `This text has log or metrics lines, and does not show ${[...defaulted].join(', ')}. Provide only the configuration of ${name}, or a startup log that has these values.`,
@@ -255,7 +261,7 @@ function configurationOf<Keys>(
   const setting = settingOf(definition, keys, (key) => (defaulted.has(key) ? ' (default)' : ''));
   const reliance = definition.reliesOn?.(keys) ?? null;
   if (reliance !== null) origin.push(reliance);
-  if (timingSchema.safeParse(setting.timing).success) return { system, setting, isAssumed, origin };
+  if (timingSchema.safeParse(setting.timing).success) return { system, setting, isAssumed, values, origin };
   return {
     problem: `${setting.inShort} is out of range: the lab supports timeouts from 1 to ${MAX_TIMEOUT_MS} ms.`,
   };

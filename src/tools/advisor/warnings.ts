@@ -27,6 +27,8 @@ export interface Finding {
   readonly isAssumed: boolean;
   /** Set if the servers differ. `present` then has the weakest combination of their settings. */
   readonly mixed?: MixedSettings | undefined;
+  /** A warning that names the timeouts in the configuration that were not used. */
+  readonly unused?: string | undefined;
   readonly advised: JudgedSetting;
 }
 
@@ -38,7 +40,7 @@ export function warningsOf(found: Finding): readonly string[] {
   const finding = found.advised.point.feasible ? found : { ...found, advised: found.present };
   return [
     ({ judge }: Finding) => siteLossWarning(judge.request.environment),
-    assumedTimeouts,
+    unreadTimeouts,
     belowDefault,
     ({ judge }: Finding) => slowDiskWarning(judge.request),
     ({ judge }: Finding) => linkWarnings(judge.request),
@@ -52,7 +54,8 @@ export function warningsOf(found: Finding): readonly string[] {
   ].flatMap((warning) => warning(finding) ?? []);
 }
 
-function assumedTimeouts({ isAssumed, present, advised }: Finding): string | null {
+function unreadTimeouts({ isAssumed, unused, present, advised }: Finding): string | null {
+  if (unused !== undefined) return unused;
   if (!isAssumed || advised.setting.text === present.setting.text) return null;
   return 'No timeouts were given, so the defaults are assumed. If your servers use other values, enter them before applying this: they may be longer than the recommended ones.';
 }

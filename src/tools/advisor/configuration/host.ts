@@ -1,12 +1,24 @@
+import { LimitError, MAX_CONFIGURATION_READING } from '../../../shared/basics/limits';
+
 /** A host, service or command that a configuration lists. It need not run the system in question. */
 export interface Host {
   readonly name: string;
+  /** A `machine` of an inventory may run several systems. A `template` may stand for any number of servers. */
+  readonly form?: 'machine' | 'template';
   /** The names of the host's images, programs, roles or groups, as far as the text gives them. */
   readonly kinds: readonly string[];
   /** The words of the host's command and environment, which tell a server from a client. */
   readonly command?: string;
   /** The sections that apply to this host in particular. An earlier layer overrides a later one. */
   readonly layers: readonly (readonly string[])[];
-  /** The sections that apply to every host unless it overrides them. */
+  /** The sections that apply unless the host overrides them. They do not show that it runs the system. */
   readonly shared: readonly string[];
+}
+
+/** @throws LimitError if reading a configuration once for each host takes too many characters */
+export function checkReading(characters: number): void {
+  if (characters > MAX_CONFIGURATION_READING)
+    throw new LimitError(
+      'This text lists too many hosts for its length. Provide only the servers that differ.',
+    );
 }

@@ -1,8 +1,8 @@
 import { isRecord } from '../../../shared/basics/isRecord';
-import { isLogLine } from '../../../shared/systems/logLines';
-import { withoutComments } from '../../../shared/systems/withoutComments';
 import type { Host } from './host';
 import { inventoryHosts } from './inventory';
+import { iniInventory, yamlInventory } from './inventoryFile';
+import { scriptCommands } from './script';
 import { sectionsOf } from './sections';
 import { tableRows } from './tableRows';
 import { composeServices, kubernetesWorkloads } from './workloads';
@@ -19,9 +19,9 @@ export function hostsIn(text: string, trees: readonly unknown[] | null): readonl
     () => composeServices(documents),
     () => kubernetesWorkloads(documents),
     () => namedDocuments(documents),
-    () => inventoryHosts(trees === null ? text : documents),
+    () => inventoryHosts(trees === null ? iniInventory(text) : yamlInventory(documents)),
     () => (trees === null ? tableInstances(text) : []),
-    () => (trees === null ? namedCommands(text) : []),
+    () => (trees === null ? scriptCommands(text) : []),
   ];
   for (const read of readers) {
     const hosts = read();
@@ -83,38 +83,4 @@ function tableInstances(text: string): Host[] {
     host.layers[0].push(line);
   }
   return [...hosts.values()];
-}
-
-/** Captures the name that a command gives to its server or container. */
-const NAME_FLAG = /(?<![\w-])--?(?:name|node|node-name)[= ]+["']?([\w.-]+)/;
-
-/** Captures the name in a word that may be a program or an image: `/usr/bin/etcd`, `quay.io/coreos/etcd:v3.5.9`. */
-const PROGRAM = /^(?:[\w./-]*\/)?([a-z][\w-]*)(?::[\w.-]+)?$/;
-/** Matches the words of a container's command line that look like a program, but are not the one that it runs. */
-const NO_PROGRAM =
-  /(?<!\S)(?:sudo|docker|podman|run|--(?:name|hostname|link|net|network|restart)[ \t]+\S+)(?!\S)/g;
-
-/** The commands in a script that start servers with different names. */
-function namedCommands(text: string): Host[] {
-  if (text.split('\n').some(isLogLine)) return [];
-  // A flag at the start of a line continues a command whose backslashes were lost.
-  const lines = withoutComments(text)
-    .replaceAll(/\\\n|\n(?=[ \t]{0,100}--?[a-z])/g, ' ')
-    .split('\n');
-  const commands = lines.flatMap((command) => {
-    const name = NAME_FLAG.exec(command)?.[1];
-    return name === undefined ? [] : [{ name, command }];
-  });
-  if (new Set(commands.map(({ name }) => name)).size < 2) return [];
-  const shared = [lines.filter((line) => !NAME_FLAG.test(line)).join('\n')];
-  return commands.map(({ name, command }) => ({
-    name,
-    kinds: command
-      .replaceAll(NO_PROGRAM, '')
-      .split(/\s+/)
-      .flatMap((word) => PROGRAM.exec(word)?.[1] ?? []),
-    command,
-    layers: [[command]],
-    shared,
-  }));
 }

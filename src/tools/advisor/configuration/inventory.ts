@@ -1,66 +1,107 @@
-import { isRecord } from '../../../shared/basics/isRecord';
-import { withoutComments } from '../../../shared/systems/withoutComments';
-import type { Host } from './host';
-import { sectionsOf } from './sections';
+import { LabError } from '../../../shared/basics/errors';
+import { MAX_INVENTORY_GROUPS, tooMany } from '../../../shared/basics/limits';
+import { checkReading, type Host } from './host';
+import { checkHostCount, hostsNamedBy } from './hostRanges';
+import type { GroupPart, InventoryFile } from './inventoryFile';
 
 interface Group {
   readonly name: string;
-  readonly hosts: [name: string, variables: readonly string[]][];
-  readonly variables: string[];
+  readonly variables: string;
+  /** Length of the longest chain of parents, up to `all`. */
+  readonly depth: number;
+  readonly priority: number;
+  readonly ancestors: readonly Group[];
 }
 
-/** Lists the hosts of an Ansible inventory, given as INI text or YAML documents. Host variables override a group's. */
-export function inventoryHosts(inventory: string | readonly unknown[]): Host[] {
-  const groups =
-    typeof inventory === 'string'
-      ? groupsInIni(inventory)
-      : inventory.flatMap((tree) => groupsInYaml(tree, []));
-  const shared = groups.filter(({ name }) => name === 'all').flatMap(({ variables }) => variables);
-  const hosts = new Map<string, Host & { kinds: string[]; layers: [string[], string[]] }>();
-  for (const group of groups) {
-    const ofGroup = group.variables.join('\n');
-    for (const [name, variables] of group.hosts) {
-      const host = hosts.get(name) ?? { name, kinds: [], layers: [[], []], shared };
-      hosts.set(name, host);
-      host.layers[0].push(variables.join('\n'));
-      if (group.name === 'all') continue;
-      host.kinds.push(group.name);
-      host.layers[1].push(ofGroup);
-    }
-  }
-  return [...hosts.values()].map((host) =>
-    host.kinds.length > 0 ? host : { ...host, kinds: ['ungrouped'] },
-  );
-}
+const PRIORITY = /\bansible_group_priority ?= ?["']?(-?\d+)/;
 
-/** @param inherited the variables of the enclosing groups other than `all` */
-function groupsInYaml(tree: unknown, inherited: readonly string[]): Group[] {
-  return Object.entries(isRecord(tree) ? tree : {}).flatMap(([name, group]) => {
-    if (!isRecord(group)) return [];
-    const { hosts, vars, children } = group;
-    const variables = [...inherited, ...sectionsOf(vars)];
-    const own = Object.entries(isRecord(hosts) ? hosts : {}).map(([host, set]): Group['hosts'][number] => [
-      host,
-      sectionsOf(set),
-    ]);
-    return [{ name, hosts: own, variables }, ...groupsInYaml(children, name === 'all' ? [] : variables)];
+/**
+ * Lists the hosts of an Ansible inventory, each with its own variables and then those of its groups and their parents.
+ *
+ * @throws LabError for an invalid range of hosts, a group that contains itself, or an inventory beyond the limits
+ */
+export function inventoryHosts({ parts, loose }: InventoryFile): Host[] {
+  const listed = hostsByName(parts);
+  if (listed.size === 0) return [];
+  const groupCalled = groupLookup(parts);
+  const shared = [[...loose, groupCalled('all').variables].join('\n')];
+  let characters = 0;
+  return [...listed].map(([name, { groupNames, variables }]) => {
+    const own = (groupNames.size > 0 ? [...groupNames] : ['ungrouped']).map(groupCalled);
+    const groups = withAncestors(own)
+      .filter((group) => group.name !== 'all')
+      .sort(strongestFirst);
+    characters += groups.reduce(
+      (sum, group) => sum + group.name.length + group.variables.length,
+      variables.length,
+    );
+    checkReading(characters);
+    return {
+      name,
+      form: 'machine',
+      kinds: groups.map((group) => group.name),
+      layers: [[variables], ...groups.map((group) => [group.variables])],
+      shared,
+    };
   });
 }
 
-function groupsInIni(text: string): Group[] {
-  if (!/^[\w.-]+[ \t]+\w+=|^\[[\w-]+:vars\]/m.test(text) || !/^\[[\w:-]+\]/m.test(text)) return [];
-  const groups = new Map<string, Group>();
-  let [name, part] = ['all', ''];
-  for (const line of withoutComments(text).split('\n')) {
-    const header = /^\[([\w-]+)(?::(\w+))?\]/.exec(line);
-    if (header !== null) [name = '', part = ''] = header.slice(1);
-    const group = groups.get(name) ?? { name, hosts: [], variables: [] };
-    groups.set(name, group);
-    if (header !== null || line.trim() === '' || part === 'children') continue;
-    const host = /^\s*([\w.:[\]-]+)(?=\s*$|\s+\w+=)/.exec(line)?.[1];
-    if (part === 'vars') group.variables.push(line);
-    else if (host === undefined) return [];
-    else group.hosts.push([host, [line]]);
+/** Orders groups by the precedence of their variables (ansible/ansible lib/ansible/inventory/helpers.py). */
+function strongestFirst(a: Group, b: Group): number {
+  return b.depth - a.depth || b.priority - a.priority || (a.name < b.name ? 1 : -1);
+}
+
+function withAncestors(groups: readonly Group[]): Group[] {
+  return [...new Set(groups.flatMap((group) => [group, ...group.ancestors]))];
+}
+
+interface Listing {
+  readonly groupNames: Set<string>;
+  variables: string;
+}
+
+function hostsByName(parts: readonly GroupPart[]): Map<string, Listing> {
+  const listed = new Map<string, Listing>();
+  let count = 0;
+  for (const part of parts) {
+    for (const { pattern, variables } of part.hosts) {
+      for (const name of hostsNamedBy(pattern)) {
+        checkHostCount(++count);
+        const host = listed.get(name) ?? { groupNames: new Set(), variables: '' };
+        listed.set(name, host);
+        host.variables += `\n${variables}`;
+        if (part.name !== 'all') host.groupNames.add(part.name);
+      }
+    }
   }
-  return [...groups.values()];
+  return listed;
+}
+
+/** Returns a function that assembles a group from its parts, once. */
+function groupLookup(parts: readonly GroupPart[]): (name: string) => Group {
+  if (parts.length > MAX_INVENTORY_GROUPS) throw tooMany('This inventory', MAX_INVENTORY_GROUPS, 'groups');
+  // An entry is null while its parents are being assembled, to detect cycles.
+  const known = new Map<string, Group | null>();
+  return function groupCalled(name: string): Group {
+    const cached = known.get(name);
+    if (cached) return cached;
+    if (cached === null)
+      throw new LabError(
+        'bad-file',
+        `The group ${JSON.stringify(name)} is among its own children. Remove it there.`,
+      );
+    known.set(name, null);
+    const parents = parts.filter(({ children }) => children.includes(name)).map((part) => part.name);
+    const ancestors = name === 'all' ? [] : withAncestors(['all', ...parents].map(groupCalled));
+    const variables = parts.flatMap((part) => (part.name === name ? part.variables : [])).join('\n');
+    const group = {
+      name,
+      variables,
+      ancestors,
+      depth: Math.max(0, ...ancestors.map(({ depth }) => depth + 1)),
+      priority: Number(PRIORITY.exec(variables)?.[1] ?? 1),
+    };
+    known.set(name, group);
+    return group;
+  };
 }

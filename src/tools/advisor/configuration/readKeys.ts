@@ -1,11 +1,13 @@
-import { checkSize, LimitError, MAX_CONFIGURATION_READING } from '../../../shared/basics/limits';
+import { LabError } from '../../../shared/basics/errors';
+import { checkSize } from '../../../shared/basics/limits';
 import { same } from '../../../shared/basics/same';
 import { SYSTEMS, type SystemId } from '../../../shared/systems';
-import type { Host } from './host';
+import { checkReading, type Host } from './host';
 import { hostsIn } from './hosts';
 import { mixedSettings, namesOf, shortestFirst, type MixedSettings } from './mixedSettings';
 import { sectionsIn, treesIn } from './sections';
 import { serversAmong } from './servers';
+import { unusedTimeouts } from './unusedTimeouts';
 import type {
   Configuration as OneConfiguration,
   Problem,
@@ -15,7 +17,11 @@ import type {
 export interface Configuration extends OneConfiguration {
   /** Set if the text lists servers that differ. `setting` is then the one with the shortest timeout. */
   readonly mixed?: MixedSettings;
+  /** A warning that names the timing values in the text that no server got. Undefined if all were used. */
+  readonly unused?: string;
 }
+
+type Named<T> = T & { readonly name: string };
 
 /** The fixed cost of reading one host, in the characters of `MAX_CONFIGURATION_READING`. */
 const HOST_COST = 5000;
@@ -32,37 +38,35 @@ export function readConfiguration(id: SystemId, pasted: string): Configuration |
     checkSize('This text', pasted.length, 'configuration');
     const text = asYaml(asTyped(pasted));
     const trees = treesIn(text);
-    const whole = SYSTEMS[id].configuration(text, sectionsIn(text, 0, trees));
+    const sections = sectionsIn(text, 0, trees);
     const hosts = hostsIn(text, trees);
-    if (
-      trees === null &&
-      hosts.length === 0 &&
-      LISTS_HOSTS.test(text) &&
-      'origin' in whole &&
-      !whole.isAssumed
-    )
-      return { ...whole, origin: [UNPARSED_HOSTS, ...whole.origin] };
-    return byServer(id, text, hosts, whole);
+    const servers = readServers(id, text, hosts);
+    if ('problem' in servers) return servers;
+    const read = combined(servers, SYSTEMS[id].configuration(text, sections));
+    if ('problem' in read) return read;
+    const unused = unusedTimeouts(text, sections, servers.length > 0 ? servers : [read]);
+    const isUnparsed = trees === null && hosts.length === 0 && LISTS_HOSTS.test(text) && !read.isAssumed;
+    return {
+      ...read,
+      ...(isUnparsed && { origin: [UNPARSED_HOSTS, ...read.origin] }),
+      ...(unused !== null && { unused }),
+    };
   } catch (error) {
-    if (error instanceof LimitError) return { problem: error.message };
+    if (error instanceof LabError) return { problem: error.message };
     throw error;
   }
 }
 
-/** Reads a text once for each of its servers. Returns `whole` if it lists none, or if that is what they all have. */
-function byServer(
+/** Reads a text once for each of the system's servers among its hosts. */
+function readServers(
   id: SystemId,
   text: string,
   hosts: readonly Host[],
-  whole: OneConfiguration | Problem,
-): Configuration | Problem {
+): Named<OneConfiguration>[] | Problem {
   let characters = 0;
   const spend = (texts: readonly string[]): void => {
     characters += texts.reduce((sum, { length }) => sum + length, HOST_COST);
-    if (characters > MAX_CONFIGURATION_READING)
-      throw new LimitError(
-        'This text lists too many hosts for its length. Provide only the servers that differ.',
-      );
+    checkReading(characters);
   };
   const read = (context: string, [own = [], ...inherited]: Host['layers']): OneConfiguration | Problem => {
     spend([context]);
@@ -74,8 +78,8 @@ function byServer(
   };
   const known = new Map<string, OneConfiguration | Problem>();
   const all = serversAmong(id, hosts, setsTiming).map(({ name, layers, shared }) => {
-    const key = JSON.stringify(layers);
-    spend([key, ...(known.has(key) ? [] : shared)]);
+    const key = JSON.stringify([layers, shared]);
+    spend([key]);
     const own = known.get(key) ?? read(text, [...layers, shared]);
     known.set(key, own);
     return { ...own, name };
@@ -84,14 +88,22 @@ function byServer(
   const refused = all.find((server) => 'problem' in server);
   if (refused !== undefined)
     return { problem: `${servers.length > 0 ? `${namesOf([refused])}: ` : ''}${refused.problem}` };
+  return servers;
+}
+
+/** Combines the servers' configurations. Returns `whole` if there are none, or if that is what they all have. */
+function combined(
+  servers: readonly Named<OneConfiguration>[],
+  whole: OneConfiguration | Problem,
+): Configuration | Problem {
   const [shortest] = servers.toSorted(shortestFirst);
   if (shortest === undefined) return whole;
-  const { system, setting, isAssumed, origin } = shortest;
+  const { system, setting, isAssumed, values, origin } = shortest;
   const mixed = mixedSettings(servers);
-  if (mixed !== undefined) return { system, setting, isAssumed: false, origin, mixed };
+  if (mixed !== undefined) return { system, setting, isAssumed: false, values, origin, mixed };
   if ('problem' in whole ? isAssumed : same(whole.setting.elections, setting.elections)) return whole;
   const scope = `Only the values that apply to ${namesOf(servers)} were used.`;
-  return { system, setting, isAssumed, origin: [...origin, scope] };
+  return { system, setting, isAssumed, values, origin: [...origin, scope] };
 }
 
 export function readKeys(id: SystemId, pasted: string): SystemSetting | Problem {

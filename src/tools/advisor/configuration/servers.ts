@@ -1,8 +1,9 @@
 import type { SystemId } from '../../../shared/systems';
 import type { Host } from './host';
+import { inventoryServers } from './inventoryServers';
 
 interface Signs {
-  /** Matches the name of the system's image, program, role or inventory group. */
+  /** Matches the name of the system's image, program or role. */
   readonly kind: RegExp;
   /** Matches the command of a server. Unless `client` is set, a host without it is a client if another host has it. */
   readonly server?: RegExp;
@@ -46,6 +47,12 @@ export function serversAmong(
   hosts: readonly Host[],
   setsTiming: (host: Host) => boolean,
 ): readonly Host[] {
+  const machines = inventoryServers(
+    id,
+    hosts.filter(({ form }) => form === 'machine'),
+    setsTiming,
+  );
+  if (machines.length > 0) return machines;
   const runs = ({ kinds }: Host, signs?: Signs): boolean => kinds.some((kind) => signs?.kind.test(kind));
   const named = new Set(hosts.filter((host) => runs(host, SIGNS[id])));
   const unnamed = hosts.filter(

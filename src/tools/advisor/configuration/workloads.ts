@@ -81,6 +81,7 @@ function hostsOf(
   const shared = [...objects].flatMap(([name, sections]) => (name !== '' && named.has(name) ? [] : sections));
   return workloads.map(({ name, trees }, at) => ({
     name,
+    ...(valuesAt(/^(?:replicas|scale|template)$/, trees).length > 0 && { form: 'template' }),
     kinds: valuesAt(/^(?:image|build)$/, trees).map((image) =>
       image.replace(/^.*\/(?=.)/, '').replace(/[:@].*/, ''),
     ),

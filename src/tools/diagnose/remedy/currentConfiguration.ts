@@ -64,7 +64,7 @@ export function currentConfiguration(
     candidates.map(({ name, read }) => {
       if ('problem' in read) return unusedFile(name, read.problem);
       if (read === chosen) return { name, usedAs: 'configuration', detail: read.origin.join(' ') };
-      if (read.isAssumed) return unusedFile(name, 'It has no timeouts.');
+      if (read.isAssumed) return unusedFile(name, read.unused ?? 'It has no timeouts.');
       return unusedFile(name, `It sets ${read.setting.inShort}. Another source takes precedence.`);
     });
 
@@ -76,7 +76,7 @@ export function currentConfiguration(
       source: read.isAssumed ? 'assumed' : 'given',
       assumption: null,
       voters: clusterSizeIn(given),
-      notes: [...differences(read), ...differs],
+      notes: [...notesOn(read), ...differs],
       uses: uses(null),
     };
   }
@@ -98,12 +98,14 @@ export function currentConfiguration(
     source: hasTimeout ? 'logs' : file === undefined || read.isAssumed ? 'assumed' : 'file',
     assumption: file === undefined ? assumption : null,
     voters: usable.map((one) => clusterSizeIn(one.read.text)).find((size) => size !== null) ?? null,
-    notes: [...differences(file?.read), ...notes, ...conflicts],
+    notes: [...notesOn(file?.read), ...notes, ...conflicts],
     uses: uses(file?.read ?? null),
   };
 }
 
-const differences = (read?: Read): string[] => (read?.mixed ? [read.mixed.words.join(' ')] : []);
+function notesOn(read: Read | undefined): string[] {
+  return [read?.mixed?.words.join(' '), read?.unused].filter((note) => note !== undefined);
+}
 
 const timeoutOf = ({ setting }: Read): number => configuredTimeoutMs(setting.elections);
 
@@ -137,7 +139,7 @@ function readGiven(findings: Findings, given: string, logged: Read | null): Read
   const alone = readConfiguration(findings.system, given);
   if ('problem' in alone) throw new LabError('bad-argument', alone.problem);
   const read = withVersion(findings, alone.isAssumed && logged !== null ? `${logged.text}\n${given}` : given);
-  return 'problem' in read ? { ...alone, text: given } : read;
+  return 'problem' in read ? { ...alone, text: given } : { ...read, unused: alone.unused };
 }
 
 function readFile(findings: Findings, text: string): Read | Problem {

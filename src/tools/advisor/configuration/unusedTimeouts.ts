@@ -1,0 +1,38 @@
+import { inSeries, plural } from '../../../shared/basics/format';
+import { KeysInText } from '../../../shared/systems/keysInText';
+import type { Configuration } from '../../../shared/systems/system';
+
+const MOST_NAMED = 6;
+
+/**
+ * Returns a warning that names the timing values in a text that no server got, or null if there are none. The raw text
+ * is searched too, so that a value is found even if a parser or a reader of hosts dropped it.
+ *
+ * @param servers the configuration of each server, or the one that all have
+ */
+export function unusedTimeouts(
+  text: string,
+  sections: readonly string[],
+  servers: readonly Configuration[],
+): string | null {
+  const [first] = servers;
+  if (first === undefined) return null;
+  const given = new KeysInText(text, [...new Set([...sections, text])], first.system.syntax);
+  const unused = new Map<string, string>();
+  const replaced = new Set<string>();
+  for (const key of new Set(servers.flatMap(({ values }) => [...values.keys()]))) {
+    const used = new Set(servers.map(({ values }) => values.get(key)));
+    const hasDefault = used.has(null);
+    for (const { value, words } of given.assignmentsOf(key, hasDefault)) {
+      if (used.has(value)) continue;
+      unused.set(`${key} ${value}`, words);
+      if (hasDefault) replaced.add(key);
+    }
+  }
+  if (unused.size === 0) return null;
+  const all = [...new Set(unused.values())];
+  const more = all.length > MOST_NAMED ? [plural(all.length - MOST_NAMED, 'other value')] : [];
+  const subject = `${inSeries([...all.slice(0, MOST_NAMED), ...more])} in the configuration ${all.length > 1 ? 'were' : 'was'} not used`;
+  if (replaced.size === 0) return `${subject}: other values in it take precedence.`;
+  return `${subject}: the text does not show that a server of ${first.system.name} reads ${all.length > 1 ? 'them' : 'it'}. If one does, this answer does not apply: enter just ${inSeries([...replaced].map((key) => `${key}=VALUE`))}.`;
+}
