@@ -50,6 +50,7 @@ import type { PreferenceStorage } from '../../src/service/preferences/settingsFi
 import { StoredPreferences } from '../../src/service/preferences/storedPreferences';
 import { memoryStorage } from '../service/memoryStorage';
 import { advise, adviseTradeOff } from '../../src/tools/advisor/advise';
+import { clusterSizeIn } from '../../src/tools/advisor/configuration/clusterSize';
 import type { SystemAdvice } from '../../src/shared/predict/systemAdvice';
 import { fakeAdvice, fakeRecommendation, fakeTradeOff } from './fakeAdvice';
 import { forecastOf, rateCaveatsIn } from '../../src/lab/predict/forecast';
@@ -493,6 +494,10 @@ export class FakeLab implements LabApi {
 
   adviseTradeOff(request: AdviceRequest) {
     return Promise.resolve(request.system === undefined ? fakeTradeOff(request) : adviseTradeOff(request));
+  }
+
+  configuredNodes({ system, present }) {
+    return Promise.resolve(clusterSizeIn(system, present));
   }
 
   adviseRange(request: AdviceRequest) {

@@ -165,6 +165,10 @@ export class FakeLab implements HostedLab, LabApi {
     return Promise.reject(new Error('not here'));
   }
 
+  async configuredNodes(): Promise<never> {
+    return Promise.reject(new Error('not here'));
+  }
+
   async adviseRange(): Promise<never> {
     return Promise.reject(new Error('not here'));
   }

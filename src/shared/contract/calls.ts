@@ -218,6 +218,10 @@ export const CALLS = {
   predict: call(predictRequestSchema).answers<Prediction>(),
   /** Recommends a timeout range for built-in nodes with these settings. Fails if loss exceeds 50%. */
   recommend: call(recommendRequestSchema).answers<Recommendation>(),
+  /** Returns the number of voters in a system's configuration, or null if it gives no reliable number. */
+  configuredNodes: call(adviceRequestSchema.pick({ system: true, present: true }).required()).answers<
+    number | null
+  >(),
   /** Chooses ranges per node with which these nodes win elections. */
   prefer: call(preferRequestSchema).answers<ClusterSettings>(),
   /** Calculates the stability of a cluster's leader. It is brief enough to be called during a measurement. */

@@ -1,5 +1,6 @@
 import type { ToolService } from '../../service/toolService';
 import { Advisor } from './advisor';
+import { clusterSizeIn } from './configuration/clusterSize';
 
 export function startService(): ToolService {
   const advisor = new Advisor();
@@ -9,6 +10,7 @@ export function startService(): ToolService {
       advise: (request) => advisor.advise(request),
       adviseTradeOff: (request) => advisor.tradeOff(request),
       adviseRange: (request) => advisor.range(request),
+      configuredNodes: ({ system, present }) => Promise.resolve(clusterSizeIn(system, present)),
       stopAdvising: stop,
     },
     close: stop,

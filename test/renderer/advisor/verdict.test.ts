@@ -276,6 +276,12 @@ it('the advisor takes the cluster size from a configuration, and keeps one that 
   expect(lastCall('advise')).toMatchObject({ environment: { nodes: 7 } });
 });
 
+it('the advisor takes the cluster size from an inventory', async () => {
+  await chooseEtcd();
+  await paste('etcd:\n  hosts:\n    e[1:3]:\n  vars: {etcd_election_timeout: 2000}');
+  expect(lastCall('advise')).toMatchObject({ environment: { nodes: 3 } });
+});
+
 it('the advisor draws no trade-off for a system without timeout settings', async () => {
   await click(open.button('NATS'));
   expect(open.text()).toMatch(/NATS[^:]*: Keep/);

@@ -2,27 +2,32 @@
 import { computed, useId } from 'vue';
 import { MAX_NODES } from '../../../shared/basics/ids';
 import { MAX_ELECTIONS_PER_DAY } from '../../../shared/predict/evidence';
-import { SYSTEMS } from '../../../shared/systems';
-import { clusterSizeIn } from '../../../shared/systems/clusterSize';
+import { SYSTEMS, type SystemId } from '../../../shared/systems';
 import { SYSTEM_CHOICES, useAdvisorStore } from '../../state/advisor/advisorStore';
 import { withEntered } from '../../state/advisor/environment';
+import { useLabStore } from '../../state/cluster/labStore';
 import NumberField from '../../widgets/ui/NumberField.vue';
 import SelectField from '../../widgets/ui/SelectField.vue';
 
 const advisor = useAdvisorStore();
+const lab = useLabStore();
 const id = useId();
 const system = computed(() => advisor.request.system);
 const text = computed<string>({
   get: () => (system.value === undefined ? '' : (advisor.presentKeys[system.value] ?? '')),
   set: (pasted) => {
     if (system.value === undefined) return;
-    adoptSize(clusterSizeIn(pasted), clusterSizeIn(text.value));
+    // The request for advice fails for the same reasons, and reports them.
+    adoptSize(system.value, pasted, text.value).catch(() => undefined);
     advisor.presentKeys = { ...advisor.presentKeys, [system.value]: pasted };
   },
 });
 
 /** Takes the cluster's size from the configuration when that changes, so that a size typed later stays. */
-function adoptSize(nodes: number | null, before: number | null): void {
+async function adoptSize(chosen: SystemId, pasted: string, earlier: string): Promise<void> {
+  const sizeIn = (present: string): Promise<number | null> =>
+    lab.lab().configuredNodes({ system: chosen, present });
+  const [nodes, before] = await Promise.all([sizeIn(pasted), sizeIn(earlier)]);
   if (nodes === null || nodes === before || nodes < 3 || nodes > MAX_NODES || advisor.form.places !== null)
     return;
   advisor.form = withEntered({ ...advisor.form, nodes }, 'nodes');

@@ -38,7 +38,7 @@ import {
 } from '../../../terminal/commandLine/flag';
 import { checked } from '../../../terminal/flags/checked';
 import { plural } from '../../../shared/basics/format';
-import { clusterSizeIn } from '../../../shared/systems/clusterSize';
+import { clusterSizeIn } from '../configuration/clusterSize';
 import { configurationIn } from './configurationFlag';
 import { delayWithFacts } from '../../../terminal/flags/delay';
 import { CLUSTER_FLAGS } from '../../../terminal/flags/cluster';
@@ -212,7 +212,7 @@ function printVerdict(flags: Values<typeof FLAGS>, system: SystemId): boolean {
   for (const key of SWITCHES) if (!flags[key]) requireSwitch(system, key, false);
   const present = flags.present === undefined ? undefined : presentOf(flags.present);
   const request = {
-    ...requestOf({ ...flags, nodes: flags.nodes ?? votersIn(present, flags) }),
+    ...requestOf({ ...flags, nodes: flags.nodes ?? votersIn(system, present, flags) }),
     system,
     present,
   };
@@ -227,8 +227,12 @@ function printVerdict(flags: Values<typeof FLAGS>, system: SystemId): boolean {
  *
  * @throws LabError `bad-argument` for fewer than 3 voters
  */
-function votersIn(present: string | undefined, { places }: Values<typeof FLAGS>): number | undefined {
-  const voters = clusterSizeIn(present ?? '');
+function votersIn(
+  system: SystemId,
+  present: string | undefined,
+  { places }: Values<typeof FLAGS>,
+): number | undefined {
+  const voters = clusterSizeIn(system, present ?? '');
   const sites = parsePlaces(places?.text ?? '')?.sites.length;
   if (voters !== null && sites !== undefined && voters !== sites) {
     note(

@@ -22,3 +22,8 @@ export function checkReading(characters: number): void {
       'This text lists too many hosts for its length. Provide only the servers that differ.',
     );
 }
+
+/** Returns a name without the numbers or the last letter that tell like hosts apart: `etcd-` for `etcd-2`. */
+export function stemOf(name: string): string {
+  return name.replaceAll(/\d+|(?<![a-z])[a-z]$/gi, '');
+}

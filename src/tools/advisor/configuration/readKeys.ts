@@ -5,6 +5,7 @@ import { SYSTEMS, type SystemId } from '../../../shared/systems';
 import { checkReading, type Host } from './host';
 import { hostsIn } from './hosts';
 import { mixedSettings, namesOf, shortestFirst, type MixedSettings } from './mixedSettings';
+import { LISTS_HOSTS, repaired } from './pastedText';
 import { sectionsIn, treesIn } from './sections';
 import { serversAmong } from './servers';
 import { unusedTimeouts } from './unusedTimeouts';
@@ -25,7 +26,6 @@ type Named<T> = T & { readonly name: string };
 
 /** The fixed cost of reading one host, in the characters of `MAX_CONFIGURATION_READING`. */
 const HOST_COST = 5000;
-const LISTS_HOSTS = /^[ \t]*(?:services|tikv_servers|pd_servers):[ \t]*$/m;
 const UNPARSED_HOSTS =
   'This text is not valid YAML, so its hosts were not told apart: the last value of each option is applied to every server. If they differ, correct the YAML.';
 
@@ -36,7 +36,7 @@ const UNPARSED_HOSTS =
 export function readConfiguration(id: SystemId, pasted: string): Configuration | Problem {
   try {
     checkSize('This text', pasted.length, 'configuration');
-    const text = asYaml(asTyped(pasted));
+    const text = repaired(pasted);
     const trees = treesIn(text);
     const sections = sectionsIn(text, 0, trees);
     const hosts = hostsIn(text, trees);
@@ -109,33 +109,4 @@ function combined(
 export function readKeys(id: SystemId, pasted: string): SystemSetting | Problem {
   const read = readConfiguration(id, pasted);
   return 'problem' in read ? read : read.setting;
-}
-
-/** Repairs a pasted list of hosts, which is read properly only as valid YAML: drops fences and prompts, expands tabs. */
-function asYaml(text: string): string {
-  if (!LISTS_HOSTS.test(text) && !/^kind: /m.test(text)) return text;
-  return text
-    .replaceAll(/^(?:```\w*[ \t]*|\$ cat \S+[ \t]*)$/gm, '')
-    .replaceAll(/^\t+/gm, (tabs) => '  '.repeat(tabs.length));
-}
-
-/** Matches a Helm or Ansible placeholder, such as `{{ .Values.timeout | default 5000 }}`; captures the default. */
-const TEMPLATE = /\{\{(?=[^{}]*\}\})(?:[^{}]*?\bdefault[ (]*["']?(\d\w*))?[^{}]*\}\}/g;
-
-/** Normalizes typographic quotes, dashes and spaces, and rewrites template placeholders as shell variables. */
-function asTyped(text: string): string {
-  return (
-    text
-      .replaceAll(/\r\n?|[\u2028\u2029]/g, '\n')
-      .replace(/^\uFEFF/, '')
-      .replaceAll(/[“”„]/g, '"')
-      .replaceAll(/[‘’]/g, "'")
-      .replaceAll(/(?<=^|\s)[–—](?=\w)/gm, '--')
-      // Drop lines that hold only a template directive; rewrite other placeholders as `${template:-default}`.
-      .replaceAll(/^[ \t]*\{\{[^{}]*\}\}[ \t]*$/gm, '')
-      .replaceAll(TEMPLATE, (_all, otherwise: string | undefined) =>
-        otherwise === undefined ? '${template}' : `\${template:-${otherwise}}`,
-      )
-      .replaceAll(/[\u00A0\uFEFF]/g, ' ')
-  );
 }

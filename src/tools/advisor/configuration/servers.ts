@@ -1,5 +1,5 @@
 import type { SystemId } from '../../../shared/systems';
-import type { Host } from './host';
+import { stemOf, type Host } from './host';
 import { inventoryServers } from './inventoryServers';
 
 interface Signs {
@@ -62,7 +62,7 @@ export function serversAmong(
   const setters = unnamed.filter(setsTiming);
   // Without a kind, hosts are alike if their names differ only in a number or a letter at the end.
   const likenesses = ({ kinds, name }: Host): readonly string[] =>
-    kinds.length > 0 ? kinds : [` ${name.replace(/(?:\d{1,9}|(?<![a-z])[a-z])$/i, '')}`];
+    kinds.length > 0 ? kinds : [` ${stemOf(name)}`];
   const wanted = new Set(setters.flatMap(likenesses));
   const alike = new Set(unnamed.filter((host) => likenesses(host).some((likeness) => wanted.has(likeness))));
   return withoutClients(

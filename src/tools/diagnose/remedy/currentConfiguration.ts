@@ -4,7 +4,7 @@ import type { Findings } from '../../../shared/diagnosis/findings';
 import { SYSTEMS } from '../../../shared/systems';
 import { configuredTimeoutMs } from '../../../shared/systems/elections';
 import { readConfiguration, type Configuration } from '../../advisor/configuration/readKeys';
-import { clusterSizeIn } from '../../../shared/systems/clusterSize';
+import { clusterSizeIn } from '../../advisor/configuration/clusterSize';
 import { TRAITS } from '../systemTraits';
 import type { Problem } from '../../../shared/systems/system';
 import {
@@ -75,7 +75,7 @@ export function currentConfiguration(
       ...read,
       source: read.isAssumed ? 'assumed' : 'given',
       assumption: null,
-      voters: clusterSizeIn(given),
+      voters: clusterSizeIn(findings.system, given),
       notes: [...notesOn(read), ...differs],
       uses: uses(null),
     };
@@ -97,7 +97,9 @@ export function currentConfiguration(
     ...read,
     source: hasTimeout ? 'logs' : file === undefined || read.isAssumed ? 'assumed' : 'file',
     assumption: file === undefined ? assumption : null,
-    voters: usable.map((one) => clusterSizeIn(one.read.text)).find((size) => size !== null) ?? null,
+    voters:
+      usable.map((one) => clusterSizeIn(findings.system, one.read.text)).find((size) => size !== null) ??
+      null,
     notes: [...notesOn(file?.read), ...notes, ...conflicts],
     uses: uses(file?.read ?? null),
   };

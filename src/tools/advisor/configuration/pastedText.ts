@@ -1,0 +1,35 @@
+export const LISTS_HOSTS = /^[ \t]*(?:services|tikv_servers|pd_servers):[ \t]*$/m;
+
+/** Undoes the changes that editors, web pages and templates make to a configuration. */
+export function repaired(pasted: string): string {
+  return asYaml(asTyped(pasted));
+}
+
+/** Repairs a pasted list of hosts, which is read properly only as valid YAML: drops fences and prompts, expands tabs. */
+function asYaml(text: string): string {
+  if (!LISTS_HOSTS.test(text) && !/^kind: |^[ \t]+hosts:[ \t]*$/m.test(text)) return text;
+  return text
+    .replaceAll(/^(?:```\w*[ \t]*|\$ cat \S+[ \t]*)$/gm, '')
+    .replaceAll(/^\t+/gm, (tabs) => '  '.repeat(tabs.length));
+}
+
+/** Matches a Helm or Ansible placeholder, such as `{{ .Values.timeout | default 5000 }}`; captures the default. */
+const TEMPLATE = /\{\{(?=[^{}]*\}\})(?:[^{}]*?\bdefault[ (]*["']?(\d\w*))?[^{}]*\}\}/g;
+
+/** Normalizes typographic quotes, dashes and spaces, and rewrites template placeholders as shell variables. */
+function asTyped(text: string): string {
+  return (
+    text
+      .replaceAll(/\r\n?|[\u2028\u2029]/g, '\n')
+      .replace(/^\uFEFF/, '')
+      .replaceAll(/[“”„]/g, '"')
+      .replaceAll(/[‘’]/g, "'")
+      .replaceAll(/(?<=^|\s)[–—](?=\w)/gm, '--')
+      // Drop lines that hold only a template directive; rewrite other placeholders as `${template:-default}`.
+      .replaceAll(/^[ \t]*\{\{[^{}]*\}\}[ \t]*$/gm, '')
+      .replaceAll(TEMPLATE, (_all, otherwise: string | undefined) =>
+        otherwise === undefined ? '${template}' : `\${template:-${otherwise}}`,
+      )
+      .replaceAll(/[\u00A0\uFEFF]/g, ' ')
+  );
+}
