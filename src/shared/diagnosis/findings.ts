@@ -185,6 +185,8 @@ export interface Findings {
   readonly version: string | null;
   /** The number of voting members, or null if neither the logs nor the user state it. */
   readonly clusterSize: number | null;
+  /** If no size is stated: the odd number of voters that the last logged count of votes implies. */
+  readonly impliedSize?: number;
   /** The members that are certainly different servers. Elections can also name one by an address or ID. */
   readonly members: readonly LoggedMember[];
   readonly files: readonly FileSummary[];

@@ -97,10 +97,10 @@ export function lacksLogs({ members, clusterSize }: Findings): boolean {
 /** The longest time between two reports on a peer that stays unreachable. etcd probes every 5 s. */
 const REPORT_INTERVAL_MS = 15_000;
 
-/** Returns the stated number of voters, or else the number that the logs name, but at least three. */
-export function votersIn({ unreachable, members, clusterSize }: Findings): number {
+/** Returns the stated number of voters, or else the number that the logs name or imply, but at least three. */
+export function votersIn({ unreachable, members, clusterSize, impliedSize = 0 }: Findings): number {
   const present = members.filter(({ isRemoved }) => isRemoved !== true).length;
-  return clusterSize ?? Math.max(3, present, unreachable.length + 1);
+  return clusterSize ?? Math.max(3, present, impliedSize, unreachable.length + 1);
 }
 
 /** Whether so many members are unreachable at once that no majority remains. */

@@ -1,5 +1,6 @@
+import { majorityOf } from '../../../shared/basics/ids';
 import { is, isTimeout, leaderIn, type EventOf } from './events';
-import { eventsBetween, placeAfter, stretchAt, type Member } from './member';
+import { eventsBetween, placeAfter, stretchAt, type LogEvent, type Member } from './member';
 import { DISORDER_MS } from './streamLines';
 
 /** Time after a member's start in which a logged configuration may be an old one from its stored log. */
@@ -10,16 +11,22 @@ const SETTLED_MS = 1000;
 const USUAL_SIZE = 3;
 
 type Statement = EventOf<'voters'>;
+type Tally = EventOf<'majority'>;
 
 /** The number of voters over time. A logged number holds from its line on, never for earlier times. */
 export class ClusterSize {
   readonly #members: readonly Member[];
   readonly #given: number | null;
   readonly #statements: Statement[] = [];
+  readonly #tallies: readonly Tally[];
+  readonly #leaderships: readonly LogEvent[];
 
   constructor(members: readonly Member[], given: number | undefined) {
     this.#given = given ?? null;
     this.#members = members.filter(({ isCounted }) => isCounted);
+    const events = members.flatMap(({ log }) => log?.events ?? []).sort((a, b) => a.atMs - b.atMs);
+    this.#tallies = events.filter(is('majority'));
+    this.#leaderships = events.filter((event) => leaderIn(event) !== null);
     for (const { event, isReplayed } of members
       .flatMap(settledIn)
       .sort((a, b) => a.event.atMs - b.event.atMs)) {
@@ -36,15 +43,47 @@ export class ClusterSize {
     return this.#statements[placeAfter(this.#statements, ms) - 1]?.sign.count ?? null;
   }
 
-  /** Returns the logged or else the given number of voters at `ms`, unless more members had appeared by then. */
+  /** Returns the logged or else the given number of voters at `ms`, unless the logs show more members or votes. */
   statedAt(ms: number): number | null {
     const count = this.loggedAt(ms) ?? this.#given;
-    return count !== null && count >= this.#seenBy(ms) ? count : null;
+    if (count === null || count < this.#seenBy(ms)) return null;
+    return majorityOf(count) >= (this.#tallyAt(ms)?.sign.votes ?? 0) ? count : null;
   }
 
-  /** Returns the stated number of voters at `ms`, or else an estimate from the members that had appeared by then. */
+  /** Returns the stated number of voters at `ms`, or else an estimate from the members and votes in the logs. */
   at(ms: number): number {
-    return this.statedAt(ms) ?? Math.max(USUAL_SIZE, this.#seenBy(ms + DISORDER_MS));
+    return this.statedAt(ms) ?? Math.max(USUAL_SIZE, this.#seenBy(ms + DISORDER_MS), this.impliedAt(ms) ?? 0);
+  }
+
+  /** Returns a note if the logs show more voters than the user gave. */
+  get notes(): string[] {
+    if (this.#given === null || this.statedAt(Infinity) !== null || this.at(Infinity) <= this.#given)
+      return [];
+    return [
+      `The logs show more voters than the ${this.#given} given, so the diagnosis assumes ${this.at(Infinity)}.`,
+    ];
+  }
+
+  /** Returns the odd number of voters whose majority is the logged count of votes, or null. There may be one fewer. */
+  impliedAt(ms: number): number | null {
+    const tally = this.#tallyAt(ms);
+    return tally === undefined ? null : 2 * tally.sign.votes - 1;
+  }
+
+  /** Returns the condition to append to a claim that rests on at most `voters` voters. Empty if the logs show that. */
+  conditionAt(ms: number, voters: number): string {
+    const tally = this.#tallyAt(ms)?.sign;
+    const isCounted = tally?.votes === majorityOf(voters) && tally.isLowerBound !== true;
+    return isCounted || this.statedAt(ms) !== null ? '' : `, if there are ${voters} voters`;
+  }
+
+  /** Finds the count of votes that applies at `ms`. A later one does if no leader could change the voters before it. */
+  #tallyAt(ms: number): Tally | undefined {
+    const ledMs = this.#leaderships[placeAfter(this.#leaderships, ms - 1)]?.atMs ?? Infinity;
+    const place = placeAfter(this.#statements, ms);
+    const untilMs = Math.min(ledMs, this.#statements[place]?.atMs ?? Infinity);
+    const tally = this.#tallies[placeAfter(this.#tallies, untilMs) - 1];
+    return tally && tally.atMs >= (this.#statements[place - 1]?.atMs ?? -Infinity) ? tally : undefined;
   }
 
   #seenBy(ms: number): number {

@@ -22,9 +22,11 @@ export function electionIn(episode: Episode, complaints: Complaints, hasTimeline
   const verdict = verdictOn(episode);
   const atMs = timeOf(won.first.event);
   const failed = failedTermsIn(episode, verdict);
-  const isTimed = atMs !== null && verdict.isWithheld !== true && verdict.cause !== 'startup';
-  const outage = isTimed ? outageBefore(episode) : null;
-  const leaderless = isTimed ? leaderlessIn(episode, verdict) : null;
+  const isTimed = atMs !== null && verdict.isWithheld !== true;
+  const isStartup = verdict.cause === 'startup';
+  // JetStream's reports of a missing leader count at startup too, unlike the timeouts of a member that waits for peers.
+  const outage = isTimed && (!isStartup || episode.cluster.system === 'nats') ? outageBefore(episode) : null;
+  const leaderless = isTimed && !isStartup ? leaderlessIn(episode, verdict) : null;
   const account = verdict.isWithheld === true ? null : accountBefore(episode, verdict, complaints);
   // A single member may have been cut off, so its time without a leader is the cluster's only if it went on to win.
   const isOfCluster = outage !== null && (outage.isOfCluster || outage.since.member === won.leader);

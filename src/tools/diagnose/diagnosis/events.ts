@@ -40,9 +40,11 @@ export function leaderIn(event: LogEvent): Member | null {
   return sign.type === 'follows' || factIn(event, 'leaderRecognised') ? peer : null;
 }
 
+export const hasLeader = (event: LogEvent): boolean => leaderIn(event) !== null || is('led')(event);
+
 /** Returns the events after the last one that shows that the member had a leader. */
 export function sinceLastLeader(events: readonly LogEvent[]): readonly LogEvent[] {
-  const named = events.findLastIndex((event) => leaderIn(event) !== null);
+  const named = events.findLastIndex(hasLeader);
   const lost = events.findLastIndex(
     (event) =>
       (event.sign.type === 'leaderLost' && event.sign.timedOut === true) || isTransferCandidacy(event),

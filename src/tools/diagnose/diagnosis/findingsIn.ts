@@ -108,10 +108,13 @@ function findingsOf(
   const isTold =
     unresolved !== null && (unresolved.isCutOff === true || unresolved.summary.includes('terms rose'));
   const unexplainedTerms = isTold ? null : churnIn(events, toldTerms);
+  const clusterSize = cluster.size.statedAt(Infinity);
+  const impliedSize = clusterSize === null ? cluster.size.impliedAt(Infinity) : null;
   return {
     system,
     version: events.findLast(is('version'))?.sign.version ?? null,
-    clusterSize: cluster.size.statedAt(Infinity),
+    clusterSize,
+    ...(impliedSize !== null && { impliedSize }),
     members: members
       .filter(({ isCounted }) => isCounted)
       .map(({ name, log, isRemoved }) => ({
@@ -131,7 +134,7 @@ function findingsOf(
     cutOff: cutOffIn(members),
     otherGroups,
     stalls: stallsIn(cluster, terms, elections),
-    notes: notesOn(cluster, streams, offsets, elections),
+    notes: [...cluster.size.notes, ...notesOn(cluster, streams, offsets, elections)],
   };
 }
 

@@ -8,6 +8,7 @@ import { NEARBY_MS, SLACK_MS, type Cluster } from './episode';
 import { HANDOVER_LEAD_MS, hasTimedOut } from './handover';
 import { is, isTimeout, namesLostLeader, reportsIn } from './events';
 import { eventsBetween, isCompleteSince, mayHaveLog, type LogEvent, type Member } from './member';
+import { lacksMetaLeader, neverLed } from './noMetaLeader';
 import { outageOf, unbrokenMs } from './outage';
 import { churnIn, isJump, jumpIn } from './termChurn';
 import { byPeer, failuresInWords, isRefused, isSilent, type PeerReports } from './unreachable';
@@ -34,6 +35,7 @@ const NETWORK_OR_STALL: readonly Cause[] = ['partition', 'leader-stall', 'follow
 export function lossIn(cluster: Cluster, troubles: readonly Trouble[], untilMs: number): Loss {
   const leader = troubles.find(({ exit }) => exit !== undefined);
   const found =
+    neverLed(cluster, troubles) ??
     lostQuorum(cluster, troubles, untilMs) ??
     (leader?.exit && byExit(cluster, leader, leader.exit, untilMs)) ??
     troubles.flatMap((trouble) => byRejections(cluster, trouble, untilMs) ?? [])[0] ??
@@ -123,9 +125,10 @@ function lostQuorum(cluster: Cluster, troubles: readonly Trouble[], untilMs: num
   const signs = [first, ...witness.timeouts, ...reports.flatMap(([, own]) => own)];
   const ms = unbrokenMs(signs.filter(({ atMs }) => atMs >= first.atMs));
   const length = ms < 1000 ? '' : ` for at least ${duration(ms, 'rough')}`;
+  const condition = size.conditionAt(first.atMs, voters);
   return {
-    summary: `the ${areDown ? 'cluster' : `member ${witness.member.name}`} had no quorum${length}: ${failuresInWords(reports)}`,
-    what: `a loss of quorum in which members ${areDown ? 'refused connections' : 'could not be reached'}`,
+    summary: `the ${areDown ? 'cluster' : `member ${witness.member.name}`} had no quorum${length}${condition}: ${failuresInWords(reports)}`,
+    what: `a loss of quorum in which members ${areDown ? 'refused connections' : 'could not be reached'}${condition}`,
     candidates: areDown ? ['crash', 'shutdown', 'partition'] : ANY_FAULT,
     wouldDecide: `${absentStep(reports, untilMs < Infinity)} ${NO_MAJORITY}`,
     outageMs: ms,
@@ -277,15 +280,21 @@ function byTimeouts(cluster: Cluster, troubles: readonly Trouble[], untilMs: num
   const isUnplanned = troubles.some(({ timeouts }) => hasTimedOut(cluster, timeouts));
   const followers = troubles.filter(({ member }) => member !== leader);
   const names = inSeries(followers.map(({ member }) => member.name));
+  const candidates = [...ANY_FAULT, ...(isUnplanned ? [] : (['transfer'] as const))];
+  const subject = `the ${followers.length === 1 ? 'member' : 'members'} ${names}`;
+  if (lacksMetaLeader(cluster)) {
+    const wouldDecide = `Check that a majority of the servers is running. Their logs, and earlier lines of ${names}, would show whether there was a leader before.`;
+    return { summary: `${subject} had no metadata leader`, what: null, candidates, wouldDecide };
+  }
   const alone = followers.length === 1 ? ` If the leader kept running, check the network of ${names}.` : '';
   const isThere = leader !== null && mayHaveLog(leader, cluster.members);
   return {
     summary:
       followers.length === 0
         ? `the leader ${leader?.name ?? ''} stepped down`
-        : `the ${followers.length === 1 ? 'member' : 'members'} ${names} stopped hearing from the leader`,
+        : `${subject} stopped hearing from the leader`,
     what: null,
-    candidates: [...ANY_FAULT, ...(isUnplanned ? [] : (['transfer'] as const))],
+    candidates,
     wouldDecide: `Add ${isThere ? 'more of ' : ''}the log of ${leader === null ? 'the leader' : `the leader ${leader.name}`}, from a minute before that time: it shows whether the leader stalled, restarted or lost its peers.${alone}`,
   };
 }

@@ -18,12 +18,14 @@ export interface Outage {
 }
 
 const FEWEST_SIGNS = 3;
+/** JetStream reports a missing leader only once in several failed elections. */
+const FEWEST_NATS_REPORTS = 2;
 /** Shortest time without a leader that counts as an outage if no member is known to be down. */
-const LASTING_MS = 10_000;
+export const LASTING_MS = 10_000;
 
 /** Returns the loss of quorum that this election ended, or null if the logs show none. */
 export function outageBefore(episode: Episode): Outage | null {
-  const { members, system } = episode.cluster;
+  const { members, system, size } = episode.cluster;
   for (const witness of members) {
     const alone = sinceLastStart(sinceLastLeader(episode.before(witness)));
     const timeouts = lastRunOf(alone.filter(isTimeout), episode.atMs);
@@ -39,7 +41,7 @@ export function outageBefore(episode: Episode): Outage | null {
     if (episode.voters - down.length >= episode.majority) continue;
     const names = inSeries(down.map(({ name }) => name));
     const ms = Math.round(episode.atMs - since.atMs);
-    const summary = `there was no quorum for at least ${duration(ms, 'rough')}, while ${names} ${down.length > 1 ? 'were' : 'was'} down`;
+    const summary = `there was no quorum for at least ${duration(ms, 'rough')}, while ${names} ${down.length > 1 ? 'were' : 'was'} down${size.conditionAt(episode.atMs, episode.voters)}`;
     return { since, ms, isOfCluster: true, summary };
   }
   // The witness is the only member with a log, or else the winner, which is unlikely to have been cut off.
@@ -65,7 +67,8 @@ export function outageOf(system: LoggedSystem, events: readonly LogEvent[], end?
   const last = end ?? all.at(-1);
   const signs = lastRunOf(all, last?.atMs ?? 0);
   const [since] = signs;
-  if (since === undefined || last === undefined || signs.length < FEWEST_SIGNS) return null;
+  const fewest = system === 'nats' && !signs.some(isTimeout) ? FEWEST_NATS_REPORTS : FEWEST_SIGNS;
+  if (since === undefined || last === undefined || signs.length < fewest) return null;
   const ms = Math.round(last.atMs - since.atMs);
   const { member } = since;
   const votes = events.filter((event) => factIn(event, 'voteCounted'));

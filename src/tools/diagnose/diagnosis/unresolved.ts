@@ -8,6 +8,7 @@ import { NEARBY_MS, SLACK_MS, type Cluster } from './episode';
 import { selfReferenceIn, WHOLE_LOGS, withheld } from './invariants';
 import { endsTerm, followsUnseenExit } from './leaderExit';
 import { lossIn } from './lostLeader';
+import { lastingLackIn } from './noMetaLeader';
 import { factIn, is, isTimeout, leaderIn, showsLeading, sinceLastLeader, termOf } from './events';
 import { eventsBetween, stretchAt, quoted, type LogEvent, type Member } from './member';
 import { ANY_FAULT, FOLLOWERS_ONLY, type Loss, type Trouble } from './verdict';
@@ -40,7 +41,7 @@ export function unresolvedIn(
     .flatMap((member) => sinceLastLeader(member.log?.events ?? []).filter(is('leaderLost')))
     .find(({ member, peer }) => peer !== null && peer !== member)?.peer;
   const troubles = members
-    .map((member) => troubleOf(member, last, isPartial, member === missed))
+    .map((member) => troubleOf(cluster, member, last, isPartial, member === missed))
     .filter(({ exit, timeouts, other }) => exit !== undefined || timeouts.length > 0 || other !== undefined);
   // Each refusal of a vote shows one timeout of a member whose own log is missing.
   const timeouts =
@@ -134,6 +135,7 @@ function isolation(troubles: readonly Trouble[]): Loss {
 
 /** @param isMissed whether another member logged the loss of this one as its leader */
 function troubleOf(
+  { system }: Cluster,
   member: Member,
   last: WonTerm | undefined,
   isPartial: boolean,
@@ -164,7 +166,8 @@ function troubleOf(
     (termOf(event) ?? 0) > (last === undefined ? 0 : (last.term ?? Infinity));
   const other =
     running.findLast((event) => showsElection(event) && isLater(event)) ??
-    (last === undefined ? running.find(is('leaderLost')) : undefined);
+    (last === undefined ? running.find(is('leaderLost')) : undefined) ??
+    (system === 'nats' ? lastingLackIn(open) : undefined);
   return { member, exit, timeouts: open.filter(isTimeout), other, events: since };
 }
 
@@ -202,6 +205,7 @@ function inWords({ member, exit, timeouts, other }: Trouble): string {
     ...(term === null ? [] : [`moved to term ${term}`]),
   ];
   const last = other === undefined ? null : termOf(other);
-  const state = last === null ? 'lost its leader' : `was without one in term ${last}`;
+  const lack = other?.peer === null ? 'reported having none' : 'lost its leader';
+  const state = last === null ? lack : `was without one in term ${last}`;
   return `${exit === undefined ? '' : 'the leader '}${member.name} ${deeds.length === 0 ? state : inSeries(deeds)}`;
 }

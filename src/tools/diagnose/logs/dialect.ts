@@ -22,6 +22,8 @@ export type Sign =
   | { readonly type: 'version'; readonly version: string }
   | { readonly type: 'timing'; readonly timing: LoggedTiming }
   | { readonly type: 'voters'; readonly count: number }
+  /** A candidate needed `votes` votes to win, or at least that many if `isLowerBound`. */
+  | { readonly type: 'majority'; readonly votes: number; readonly isLowerBound?: true }
   /** Whether a server votes. A hint is a field that keeps a server's first role after its promotion. */
   | { readonly type: 'role'; readonly alias: string; readonly isLearner: boolean; readonly isHint?: boolean }
   | { readonly type: 'removed'; readonly peer: string }
@@ -73,6 +75,8 @@ export type Sign =
   /** In logs without terms: the member won an election, or follows `peer` (`isNews` if logged once per election). */
   | { readonly type: 'won' }
   | { readonly type: 'follows'; readonly peer: string; readonly isNews?: boolean }
+  /** The member has a leader, which the line does not name. */
+  | { readonly type: 'led' }
   | { readonly type: 'fact'; readonly fact: Fact };
 
 /** Whether the sign's peer must differ from its writer. Refusals are exempt, because NATS also dials its own route. */

@@ -31,6 +31,13 @@ const CAMPAIGNS: Rules = {
   [`${ID} became candidate at term`]: null,
   [`${ID} became follower at term`]: null,
   [`${ID} received Msg(?:Pre)?VoteResp`]: null,
+  [String.raw`${ID} \[(?:quorum|q):(\d+)\] has received`]: ([votes]) => [
+    { type: 'majority', votes: Number(votes) },
+  ],
+  // Fewer than three votes show no more than the three voters that are assumed anyway.
+  [`${ID} has received ([3-9]) Msg(?:Pre)?VoteResp votes`]: ([votes]) => [
+    { type: 'majority', votes: Number(votes), isLowerBound: true },
+  ],
   [`${ID} ${LOG} (?:cast|rejected|ignored) Msg(?:Pre)?Vote`]: null,
   [String.raw`${ID} switched to configuration voters=\(([\d ]+)\)`]: ([ids = ''], line) => [
     { type: 'voters', count: ids.trim().split(/ +/).length },

@@ -13,6 +13,14 @@ const ADDRESS = String.raw`[\w.:[\]-]+:\d+`;
 
 // The rules cover hashicorp/raft, with and without structured logging, and then what the products log themselves.
 
+const NEEDED = /needed"?[=:] ?(\d+)/i;
+/** Captures a winner's votes. A candidate stops counting as soon as it has a majority. */
+const TALLY = /tally"?[=:] ?(\d+)/i;
+
+function majorityIn(line: string, count: RegExp): Sign[] {
+  return ifKnown(count.exec(line)?.[1], (votes) => ({ type: 'majority', votes: Number(votes) }));
+}
+
 const ERRORS: Rules = {
   [String.raw`rejecting (?:pre-)?vote (?:request )?(?:from (\S+) )?since (we have a leader|our last)`]: (
     [from, why],
@@ -57,7 +65,8 @@ const CAMPAIGNS: Rules = {
     return ifKnown(leader, (peer) => ({ type: 'leaderLost', peer, timedOut: true }));
   },
   'election timeout reached': null,
-  'pre-vote ': () => [{ type: 'timing', timing: { preVote: true } }],
+  'pre-vote ': (_, line) => [{ type: 'timing', timing: { preVote: true } }, ...majorityIn(line, NEEDED)],
+  '(?:calculated )?votes(?: needed|: needed|")': (_, line) => majorityIn(line, NEEDED),
   [String.raw`duplicate requestVote for same term.*?(?:term=|"term":|^|: )(\d+)(?![\d-])`]: ([term]) => [
     { type: 'rival', term: Number(term) },
   ],
@@ -76,7 +85,7 @@ const OTHERS: Rules = {
   ],
   'updating configuration': (_, line) => configurationIn(line, null),
   [`${NODE}entering leader state`]: (_, line) => [...writer(line), { type: 'won' }],
-  'election won': null,
+  'election won': (_, line) => majorityIn(line, TALLY),
   'not part of stable configuration': 'leaderLost',
   'failed to contact quorum of nodes': 'quorumLost',
   'peer (?:.{1,200} )?has newer term': (_, line) =>

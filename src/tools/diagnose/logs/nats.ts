@@ -16,6 +16,7 @@ const ERRORS: Rules = {
 
 const CAMPAIGNS: Rules = {
   'JetStream (?:cluster no metadata leader|has not established contact with a meta leader)': 'leaderLost',
+  'Healthcheck failed: \\W*JetStream has not established contact with a meta leader': 'leaderLost',
   'Switching to follower': null,
   '(?:Sending out|Received a) voteRequest': null,
   '(?:Sending|Received) a voteResponse': null,
@@ -29,6 +30,7 @@ const OTHERS: Rules = {
   [String.raw`Listening for route connections on (\S+)`]: writerAs('address'),
   'JetStream cluster bootstrapping': 'bootstrapping',
   'Trapped "(?:terminated|interrupt)"|Initiating Shutdown|Entering lame duck mode': 'stopping',
+  'JetStream cluster new remote metadata leader': 'led',
   'Self is new JetStream cluster metadata leader': 'won',
   [String.raw`JetStream cluster new metadata leader: ([^\s/]+)`]: ([peer = '']) => [
     { type: 'aliases', aliases: [peer], name: peer },

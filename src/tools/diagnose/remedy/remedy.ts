@@ -43,7 +43,8 @@ export function remedyFor(
     const measured = measuredFiles(findings.system, otherFiles);
     const configuration = currentConfiguration(findings, measured.rest, given.present);
     const stated = given.nodes ?? findings.clusterSize ?? configuration.voters;
-    const size = stated ?? findings.members.filter(({ isRemoved }) => isRemoved !== true).length;
+    const named = findings.members.filter(({ isRemoved }) => isRemoved !== true).length;
+    const size = stated ?? Math.max(named, findings.impliedSize ?? 0);
     if (stated === 1 && findings.members.length <= 1)
       return {
         ...NO_ADVICE,
