@@ -108,6 +108,7 @@ describe('a parser does not hang on long repetitive input:', () => {
     ['a word in fio', readDelays, `fio-3.1\n${long('f')}`],
     ['GC pauses', readDelays, long('GC(0) Pause ')],
     ['spaces after a key', readEtcd, `election-timeout${long(' ')}x`],
+    ['a variable that grows', readEtcd, `etcd --name a\n${long('O="$O x"\n')}etcd --name b`],
     ['open comments', readEtcd, long(' /*;')],
     ['escaped quotes', readEtcd, long('\\"')],
     ['a variable’s name', readEtcd, `ETCD_${long('A')}`],

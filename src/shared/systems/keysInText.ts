@@ -200,10 +200,14 @@ export class KeysInText {
 
 const shownName = (found: string, key: string): string => (/^[\w.-]+$/.test(found) ? found : key);
 
-/** Returns a pattern, to be matched in any case, for names that contain the words of a key. */
-export function namesLike(key: string): string {
-  const words = key.split(/[-_.]|(?<=[a-z])(?=[A-Z])/).join('[-_. ]?');
-  return String.raw`[\w.-]{0,60}${words}[\w-]{0,20}`;
+/** Returns a pattern, to be matched in any case, for the words of a key with any separators. */
+export function wordsOf(key: string): string {
+  return key.split(/[-_.]|(?<=[a-z])(?=[A-Z])/).join('[-_. ]?');
+}
+
+/** Returns a pattern for a key with a prefix or a unit. A name with more words is taken to be another option. */
+function namesLike(key: string): string {
+  return String.raw`(?:\w{1,40}-?)?${wordsOf(key)}(?:[-_]?(?:ms|millis|secs?|seconds))?`;
 }
 
 /** Shortens very long runs of white space, on which many patterns take quadratic time. Keeps line starts. */

@@ -1,4 +1,4 @@
-import { namesLike, type KeysInText } from './keysInText';
+import { wordsOf, type KeysInText } from './keysInText';
 
 /** Matches directives that load settings from another file or source. */
 const INCLUDE = /\b(?:config-(?:file|dir)|ETCD_CONFIG_FILE|EnvironmentFile|env_file|envFrom|valueFrom)\b/;
@@ -27,5 +27,5 @@ export function originOf(given: KeysInText, system: string): string[] {
 
 /** Finds a mention of the key in another spelling or an unsupported syntax, or returns undefined. */
 function similarTo(key: string, text: string): string | undefined {
-  return new RegExp(String.raw`(?<![\w.-])${namesLike(key)}`, 'i').exec(text)?.[0];
+  return new RegExp(String.raw`(?<![\w.-])[\w.-]{0,60}${wordsOf(key)}[\w-]{0,20}`, 'i').exec(text)?.[0];
 }

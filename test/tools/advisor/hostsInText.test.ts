@@ -56,6 +56,7 @@ describe('in an Ansible inventory,', () => {
       `etcd: {hosts: {"e[1:2]": , far: {${T}: 9000}}}\np: {children: {etcd: }, vars: {${T}: 5000}}`,
       { e1: 5000, e2: 5000, far: 9000 },
     ],
+    ['the system’s group alone means the defaults', 'etcd:\n  hosts:\n    e[1:3]:', 1000],
     ['appended group_vars apply', `etcd: {hosts: {a: , b: }}\n---\n${T}: 5000`, 5000],
   ])('%s', (_rule, text, expected) => {
     expect(timeouts(text)).toEqual(expected);

@@ -82,6 +82,12 @@ it.each<[SystemId, string, string]>([
   expect(readConfiguration(id, text)).toMatchObject({ unused: expect.stringContaining(words) });
 });
 
+it('TiKV’s options are not taken for misspelt options of PD', () => {
+  const text = 'server_configs:\n  tikv: {raft-election-timeout-ticks: 20, raft-base-tick-interval: 2s}';
+  const { system, unused } = readConfiguration('etcd', text) as Configuration;
+  expect([system.name, unused]).toEqual(['PD', undefined]);
+});
+
 it('the advice warns of an unused timeout', () => {
   const present = '[etcd]\na\n[web]\nw etcd_election_timeout=5000';
   expect(systemAdvice(requestFor('etcd', { present })).warnings[0]).toMatch(

@@ -7,7 +7,7 @@ export function repaired(pasted: string): string {
 
 /** Repairs a pasted list of hosts, which is read properly only as valid YAML: drops fences and prompts, expands tabs. */
 function asYaml(text: string): string {
-  if (!LISTS_HOSTS.test(text) && !/^kind: |^[ \t]+hosts:[ \t]*$/m.test(text)) return text;
+  if (!LISTS_HOSTS.test(text) && !/^kind: /m.test(text)) return text;
   return text
     .replaceAll(/^(?:```\w*[ \t]*|\$ cat \S+[ \t]*)$/gm, '')
     .replaceAll(/^\t+/gm, (tabs) => '  '.repeat(tabs.length));

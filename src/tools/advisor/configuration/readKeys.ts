@@ -42,7 +42,10 @@ export function readConfiguration(id: SystemId, pasted: string): Configuration |
     const hosts = hostsIn(text, trees);
     const servers = readServers(id, text, hosts);
     if ('problem' in servers) return servers;
-    const read = combined(servers, SYSTEMS[id].configuration(text, sections));
+    const hasOwnGroup = hosts.some(
+      ({ form, kinds }) => form === 'machine' && kinds.some((kind) => kind.includes(id)),
+    );
+    const read = combined(servers, SYSTEMS[id].configuration(text, sections), hasOwnGroup);
     if ('problem' in read) return read;
     const unused = unusedTimeouts(text, sections, servers.length > 0 ? servers : [read]);
     const isUnparsed = trees === null && hosts.length === 0 && LISTS_HOSTS.test(text) && !read.isAssumed;
@@ -91,17 +94,23 @@ function readServers(
   return servers;
 }
 
-/** Combines the servers' configurations. Returns `whole` if there are none, or if that is what they all have. */
+/**
+ * Combines the servers' configurations. Returns `whole` if there are none, or if that is what they all have.
+ *
+ * @param isRecognised whether the text is known to belong to the system, even if no server sets an option
+ */
 function combined(
   servers: readonly Named<OneConfiguration>[],
   whole: OneConfiguration | Problem,
+  isRecognised: boolean,
 ): Configuration | Problem {
   const [shortest] = servers.toSorted(shortestFirst);
   if (shortest === undefined) return whole;
   const { system, setting, isAssumed, values, origin } = shortest;
   const mixed = mixedSettings(servers);
   if (mixed !== undefined) return { system, setting, isAssumed: false, values, origin, mixed };
-  if ('problem' in whole ? isAssumed : same(whole.setting.elections, setting.elections)) return whole;
+  if ('problem' in whole ? isAssumed && !isRecognised : same(whole.setting.elections, setting.elections))
+    return whole;
   const scope = `Only the values that apply to ${namesOf(servers)} were used.`;
   return { system, setting, isAssumed, values, origin: [...origin, scope] };
 }

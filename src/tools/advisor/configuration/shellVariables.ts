@@ -2,8 +2,9 @@ const WORD = /(?:"[^"]*"|'[^']*'|\$\([^()]*\)|\S)+/g;
 const DECLARES = /^(?:export|declare|readonly)$/;
 const ASSIGNMENT = /^(\w+)=(.*)/;
 const REFERENCE = /\$(?:(\w+)|\{(\w+)(?::?-\w*)?\})/g;
-/** Matches a value that is substituted for a reference to it. Longer ones could double with each assignment. */
-const SHORT_VALUE = /^["']?([\w.]{1,20})["']?$/;
+/** Length of the longest value that is substituted for a reference. Longer ones could double with each assignment. */
+const MAX_SUBSTITUTED = 20;
+const PLAIN_VALUE = /^["']?([\w.]+)["']?$/;
 
 /** The variables of a shell, as a script's statements change them one after another. */
 export class ShellVariables {
@@ -40,7 +41,8 @@ export class ShellVariables {
   #expanded(value: string): string {
     return value.replaceAll(REFERENCE, (reference, bare: string | undefined, braced: string) => {
       const known = this.#values.get(bare ?? braced) ?? '';
-      return SHORT_VALUE.exec(known)?.[1] ?? reference;
+      if (known.length > MAX_SUBSTITUTED) return reference;
+      return PLAIN_VALUE.exec(known)?.[1] ?? reference;
     });
   }
 
