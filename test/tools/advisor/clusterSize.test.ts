@@ -28,6 +28,7 @@ it.each<[string, number | null, SystemId, string]>([
     'etcd',
     '[db]\nn[1:3]\n[web]\nw\n[all:vars]\netcd_election_timeout=2000',
   ],
+  ['an inventory in a fence', 3, 'etcd', '```yaml\netcd:\n  hosts:\n    e[1:3]:\n```'],
   ['an excerpt of an inventory', null, 'etcd', '[etcd]\ne1'],
   ['more stores than replicas', null, 'tikv', '[tikv_servers]\nk[1:6]'],
   ['like services', 3, 'vault', compose('v1', 'v2', 'v3')],

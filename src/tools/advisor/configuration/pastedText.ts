@@ -7,10 +7,11 @@ export function repaired(pasted: string): string {
 
 /** Repairs a pasted list of hosts, which is read properly only as valid YAML: drops fences and prompts, expands tabs. */
 function asYaml(text: string): string {
-  if (!LISTS_HOSTS.test(text) && !/^kind: /m.test(text)) return text;
-  return text
-    .replaceAll(/^(?:```\w*[ \t]*|\$ cat \S+[ \t]*)$/gm, '')
-    .replaceAll(/^\t+/gm, (tabs) => '  '.repeat(tabs.length));
+  const content = text.replaceAll(/^(?:```\w*[ \t]*|\$ cat \S+[ \t]*)$/gm, '');
+  if (LISTS_HOSTS.test(text) || /^kind: /m.test(text))
+    return content.replaceAll(/^\t+/gm, (tabs) => '  '.repeat(tabs.length));
+  // An inventory keeps its tabs: a wrong guess of their width would move variables to another group.
+  return /^ +hosts: *$/m.test(text) ? content : text;
 }
 
 /** Matches a Helm or Ansible placeholder, such as `{{ .Values.timeout | default 5000 }}`; captures the default. */
