@@ -166,7 +166,11 @@ function disturbancesOf(
   { cause, member, stall, lostAtMs, evidence }: Verdict,
 ): TracedDisturbance[] {
   if (member?.isCounted !== true) return [];
-  const mark = (ms: number | undefined, text: string, effect: TracedDisturbance['effect']) =>
+  const mark = (
+    ms: number | undefined,
+    text: string,
+    effect: TracedDisturbance['effect'],
+  ): TracedDisturbance[] =>
     ms === undefined ? [] : [{ atMs: ms - episode.atMs, node: member.node, text, effect }];
   const own = (type: LogEvent['sign']['type']): number | undefined =>
     evidence.find((event) => event?.member === member && event.sign.type === type)?.atMs;

@@ -42,7 +42,11 @@ const CONFUSING = ['cluster-id', 'member-id', 'duplicate'];
  * @throws LabError `bad-file` for logs of several clusters, unless the logs themselves report mismatched or duplicate
  * IDs
  */
-export function findingsIn(system: LoggedSystem, streams: readonly LogStream[], nodes: number | undefined) {
+export function findingsIn(
+  system: LoggedSystem,
+  streams: readonly LogStream[],
+  nodes: number | undefined,
+): Omit<Findings, 'files'> {
   const dated = streams.flatMap(({ lastTime }) => (lastTime?.hasYear === true ? [lastTime.ms] : []));
   const nearMs = dated.length > 0 ? Math.max(...dated) : Date.now();
   try {

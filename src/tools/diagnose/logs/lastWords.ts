@@ -23,9 +23,12 @@ const HINT = /panic: |fatal error: |SIG|systemd\[1\]: |ut of memory|ovsdb-server
 export function lastWordsIn(text: string): LastWords | null {
   if (!HINT.test(text)) return null;
   const report = REPORT.exec(text);
-  const type = report?.[1] === undefined ? 'died' : 'stopping';
-  if (report !== null) return { start: report.index, sign: { type }, isReport: true };
+  if (report !== null) {
+    const type = report[1] === undefined ? 'died' : 'stopping';
+    return { start: report.index, sign: { type }, isReport: true };
+  }
   const own = OWN.exec(text);
-  const sign: Sign | undefined = own?.[1] === undefined ? undefined : { type: 'died' };
-  return own && { start: own.index, sign, isReport: false };
+  if (own === null) return null;
+  const sign: Sign | undefined = own[1] === undefined ? undefined : { type: 'died' };
+  return { start: own.index, sign, isReport: false };
 }

@@ -111,7 +111,13 @@ function notesOn(read: Read | undefined): string[] {
 
 const timeoutOf = ({ setting }: Read): number => configuredTimeoutMs(setting.elections);
 
-function fromLogs(findings: Findings) {
+interface LoggedSettings extends Pick<CurrentConfiguration, 'notes' | 'assumption'> {
+  readonly logged: Read;
+  /** True if the logs state the election timeout. */
+  readonly hasTimeout: boolean;
+}
+
+function fromLogs(findings: Findings): LoggedSettings {
   const defaults = withVersion(findings, '');
   if ('problem' in defaults) throw new LabError('bad-file', defaults.problem);
   const implied = impliedTiming(findings, defaults.setting);
