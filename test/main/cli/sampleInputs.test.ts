@@ -29,6 +29,7 @@ const SETS = [
   'production',
   'networks',
   'first-steps',
+  'evidence',
 ];
 const CASES = SETS.flatMap((set) => {
   const cases = z.array(sampleCase).parse(JSON.parse(readFileSync(fixturePath(`${set}/cases.json`), 'utf8')));
