@@ -124,7 +124,7 @@ function keptWithoutJitter(current: AdvicePoint, { rate, better }: JitteredChoic
       ? 'but no other range is clearly better'
       : `so use ${changeInWords(current, better)} if your latency varies`;
   return {
-    lead: `Keep ${rangeInWords(current)}${better === null ? '' : ' only without jitter'}`,
+    lead: `Keep ${rangeInWords(current)}${better === null ? '' : ' without jitter'}`,
     effect: `it splits ${splitVotesInWords(current.outlook)} of elections at a constant latency`,
     proviso: `With ${JITTER} it splits ${splitVotesInWords(rate)}, ${advice}.`,
   };

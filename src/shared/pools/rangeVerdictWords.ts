@@ -114,7 +114,7 @@ function tailInWords(other: JudgedRange, { chosen, badDayMsOf }: Context): strin
     ownMs !== undefined &&
       otherMs !== undefined &&
       Math.max(ownMs, otherMs) > SAME_P99 * Math.min(ownMs, otherMs) &&
-      `${ownMs < otherMs ? 'On' : 'But on'} a bad day, its predicted p99 is ${duration(ownMs)} against ${duration(otherMs)}.`,
+      `Predicted bad-day p99: ${duration(ownMs)} against ${duration(otherMs)}.`,
   );
 }
 
@@ -155,7 +155,7 @@ function exchangeInWords(
     return `${nameOf(fewestSplits)} splits fewer votes than ${nameOf(fastest)}, for ${costOf(fewestSplits, fastest)}. More trials may show whether that pays.`;
   const ownMs = badDayMsOf?.(fewestSplits) ?? Infinity;
   const suitsBadDays = tied.every((range) => range === fewestSplits || ownMs < (badDayMsOf?.(range) ?? 0));
-  return `Take ${nameOf(fastest)} for the fastest usual failover (median ${duration(fastest.p50Ms)}), or ${nameOf(fewestSplits)} for the fewest split votes (${percent(fewestSplits.splits.value)})${suitsBadDays ? ' and for bad days' : ''}.`;
+  return `Take ${nameOf(fastest)} for a shorter median, or ${nameOf(fewestSplits)} for fewer split votes${suitsBadDays ? ' and for bad days' : ''}.`;
 }
 
 const differIn = (figure: 'splits' | 'p99', ranges: readonly JudgedRange[]): boolean =>

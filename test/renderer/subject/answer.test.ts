@@ -83,7 +83,7 @@ it.each([0, 100])(
   async (load) => {
     const predict = (request) => computePrediction(request, null);
     await live({ latency: { kind: 'fixed', ms: 80 }, clientLoadPerSecond: load }, [], { predict });
-    const [, headline] = /median, (\d+) ms at p99/.exec(card())!;
+    const [, headline] = /median, (\d+) ms p99/.exec(card())!;
     expect(Number(headline) / 4239).toBeCloseTo(1, 1);
     expect(card()).toContain(`instead of ${headline} ms`);
   },
@@ -441,7 +441,7 @@ it.each([
     3,
     /^Split votes at 150–300 ms ?[\d.]+% ?Predicted.*Stopped after 3 trials; a rate needs 20\. 23 trials were unfinished\..*stopped too early/,
   ],
-  [400, /^Split votes at 150–300 ms ?0% ?Measured.*at p99 ?23 trials were unfinished\./],
+  [400, /^Split votes at 150–300 ms ?0% ?Measured.*ms p99 ?23 trials were unfinished\./],
 ])(
   'a run stopped after %i trials has a headline rate only if they are more than a handful',
   async (trials, expected) => {

@@ -190,7 +190,7 @@ it.each([
   ],
   [
     [usual, range(150, 500, 0.025, 455, { p50: 290 })],
-    'A trade-off between 2 ranges. Take 150–300 ms for the fastest usual failover (median 230 ms), or 150–500 ms for the fewest split votes (2.5%). The prediction favours 150–500 ms.',
+    'A trade-off between 2 ranges. Take 150–300 ms for a shorter median, or 150–500 ms for fewer split votes. The prediction favours 150–500 ms.',
   ],
   [
     [usual, wider, range(150, 450, 0.015, 450)],
@@ -226,11 +226,9 @@ it('a best range with the longer p99 says that this is within chance, and names 
     { ...wider, p99: { value: 543, low: 420, high: 675 } },
   ];
   const withBadDay = (ms) => words(ranges, usual, wider, { '150-300': 964, '150-500': ms });
-  expect(withBadDay(755)).toMatch(
-    /beyond chance\. On a bad day, its predicted p99 is 755 ms against 964 ms\.$/,
-  );
-  expect(withBadDay(1200)).toContain('But on a bad day');
-  expect(withBadDay(950)).not.toContain('bad day');
+  expect(withBadDay(755)).toMatch(/beyond chance\. Predicted bad-day p99: 755 ms against 964 ms\.$/);
+  expect(withBadDay(1200)).toContain('1200 ms against 964 ms');
+  expect(withBadDay(950)).not.toContain('bad-day');
 });
 
 it('a trade-off advises the widest range for bad days only if the table shows that', () => {
@@ -242,7 +240,7 @@ it('a trade-off advises the widest range for bad days only if the table shows th
   const withBadDay = (ms) =>
     words(ranges, usual, ranges[1], { '150-300': 1900, '150-450': 1500, '150-900': ms });
   expect(withBadDay(1400)).toBe(
-    'A trade-off between 3 ranges. Take 150–300 ms for the fastest usual failover (median 240 ms), or 150–900 ms for the fewest split votes (5.0%) and for bad days. The prediction favours 150–450 ms.',
+    'A trade-off between 3 ranges. Take 150–300 ms for a shorter median, or 150–900 ms for fewer split votes and for bad days. The prediction favours 150–450 ms.',
   );
   expect(withBadDay(1600)).not.toContain('bad days');
 });

@@ -132,7 +132,7 @@ const warnings = computed(() =>
         <p v-if="answer.p50Ms !== null" class="downtime selectable">
           Downtime <strong>{{ duration(answer.p50Ms) }}</strong> median<template v-if="answer.p99Ms !== null"
             >, <span v-if="answer.isP99Uncertain">≈{{ duration(answer.p99Ms) }}</span
-            ><strong v-else>{{ duration(answer.p99Ms) }}</strong> at&nbsp;p99</template
+            ><strong v-else>{{ duration(answer.p99Ms) }}</strong>&nbsp;p99</template
           >
         </p>
       </template>

@@ -171,6 +171,12 @@ header > :deep(.enlarge) {
   flex: 1 0 112px;
 }
 
+@media (width < 1250px) {
+  .verdict {
+    min-height: calc(4lh + 25px);
+  }
+}
+
 @media (width < 1160px) {
   .main {
     width: 104px;

@@ -58,7 +58,7 @@ const columns = computed(() => {
 const labelOf = ({ label }: RangeRow): string => (areRanges.value ? label.replace(/ ms$/, '') : label);
 
 function merit({ standing, isTradeOff, isRecommended, isCurrent }: RangeRow): string {
-  if (standing === 'tied' && isTradeOff) return 'trade-off';
+  if (standing === 'tied' && isTradeOff) return 'option';
   if (standing === 'best' || standing === 'tied') return standing;
   return isRecommended && !isCurrent && !hasVerdict.value ? 'recommended' : '';
 }
@@ -339,8 +339,12 @@ button::after {
     padding-inline: 2px;
   }
 
-  .steady thead :is(.rate, .median, .bad, .pause) {
+  .steady thead :is(.median, .bad, .pause) {
     width: 4.2em;
+  }
+
+  .steady thead .rate {
+    width: 3.8em;
   }
 
   .steady thead .p99 {
