@@ -59,6 +59,7 @@ interface Finding
   readonly farthestVoteMs: number;
   readonly checkQuorum: boolean;
   readonly lacksHeadroom: boolean;
+  readonly areStallsAssumed: boolean;
   readonly badDay: BadDay;
   /** The preferred range on a bad day, if a fragile one is kept; otherwise null. */
   readonly widerOnBadDay: BadDay | null;
@@ -185,7 +186,8 @@ function priceInWords(goal: AdviceGoal, { outlook }: AdvicePoint, needed: Advice
   return `Staying safely below ${percentTick(goal.splitVotes)} split votes takes ${rangeInWords(needed)}, which raises the p99 downtime from ${duration(outlook.p99DowntimeMs)} to ${duration(needed.outlook.p99DowntimeMs)}.`;
 }
 
-function whyPace({ goal, current, recommended, shortestMinMs, lacksHeadroom }: Finding): string[] {
+function whyPace(finding: Finding): string[] {
+  const { goal, current, recommended, shortestMinMs, lacksHeadroom, areStallsAssumed } = finding;
   const { minMs, heartbeatMs } = recommended;
   if (minMs === current.minMs && heartbeatMs === current.heartbeatMs) return [];
   if (minMs < current.minMs) {
@@ -203,13 +205,14 @@ function whyPace({ goal, current, recommended, shortestMinMs, lacksHeadroom }: F
     'and the',
   );
   const { spurious } = current.outlook;
+  const stalls = areStallsAssumed ? 'the assumed stalls' : 'stalls';
   const reasons = [
     ...(current.minMs < shortestMinMs ? [`a vote can take ${duration(shortestMinMs)} to return`] : []),
     ...(meets(goal, 'heartbeatsPerSecond', current.outlook) ? [] : ['heartbeats exceed their limit']),
     ...(meets(goal, 'spuriousPerDay', current.outlook)
       ? []
       : [
-          `the current timeouts are predicted to depose healthy leaders (${predictedPerDay(spurious.perDay)}, mostly by ${spurious.network > spurious.stalls ? 'late or lost heartbeats' : 'stalls'})`,
+          `the current timeouts are predicted to depose healthy leaders (${predictedPerDay(spurious.perDay)}, mostly by ${spurious.network > spurious.stalls ? 'late or lost heartbeats' : stalls})`,
         ]),
   ];
   const spare = `${percentTick(HEADROOM - 1)} headroom`;

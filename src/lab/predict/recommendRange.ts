@@ -1,9 +1,11 @@
 import { LabError } from '../../shared/basics/errors';
 import { percentTick } from '../../shared/basics/format';
+import { same } from '../../shared/basics/same';
 import { hasNodeTimeouts, NO_RECOMMENDATION } from '../../shared/cluster/nodeTimeouts';
 import { withUsualJitter } from '../../shared/delays/jitter';
 import { slowestLink } from '../../shared/delays/places';
 import {
+  ASSUMED_STALLS,
   DEFAULT_TIMEOUTS,
   deposesLeaders,
   GOAL_NAMES,
@@ -129,6 +131,7 @@ export function recommendRange(question: RangeQuestion, size: SampleSize = USUAL
     farthestVoteMs: voteRoundTripMs(slowestLink(environment), environment.persist),
     checkQuorum: environment.checkQuorum,
     lacksHeadroom,
+    areStallsAssumed: same(environment.stalls, ASSUMED_STALLS),
     jittered: keeps ? choiceWithJitter(question, current) : null,
   });
   return { ...found, ...words };

@@ -339,3 +339,9 @@ it('25 nodes keep their range only without jitter, and are told the range that j
     new RegExp(`^Keep 150–300 ms without jitter: .* splits 9\\.\\d%, so use 150–${recommended.maxMs} ms`),
   );
 });
+
+it('a raised minimum blames stalls as assumed unless they were stated', () => {
+  const short = { ...range(40, 80), heartbeatMs: 20, latencyMs: 1 };
+  expect(choose(short).why[0]).toContain('mostly by the assumed stalls');
+  expect(choose(short, {}, { stall: { kind: 'fixed', ms: 100 } }).why[0]).toContain('mostly by stalls');
+});
