@@ -7,7 +7,12 @@ import { stabilityIn } from '../../../src/lab/predict/stability';
 import { parsePlaces } from '../../../src/shared/delays/placesText';
 import { experimentIn } from '../../main/cli/raftLab';
 import { DEFAULT_SETTINGS, MAX_TIMEOUT_MS, type ClusterSettings } from '../../../src/shared/cluster/settings';
-import { DEFAULT_GOAL, FAILOVER_GOALS, type AdviceGoal } from '../../../src/shared/predict/advice';
+import {
+  ASSUMED_STALLS,
+  DEFAULT_GOAL,
+  FAILOVER_GOALS,
+  type AdviceGoal,
+} from '../../../src/shared/predict/advice';
 import { clusterEnvironment, clusterQuestion } from '../../../src/shared/predict/adviceInputs';
 
 function questionOf(
@@ -343,5 +348,7 @@ it('25 nodes keep their range only without jitter, and are told the range that j
 it('a raised minimum blames stalls as assumed unless they were stated', () => {
   const short = { ...range(40, 80), heartbeatMs: 20, latencyMs: 1 };
   expect(choose(short).why[0]).toContain('mostly by the assumed stalls');
-  expect(choose(short, {}, { stall: { kind: 'fixed', ms: 100 } }).why[0]).toContain('mostly by stalls');
+  expect(
+    choose(short, {}, { stalls: { ...ASSUMED_STALLS, duration: { kind: 'fixed', ms: 100 } } }).why[0],
+  ).toContain('mostly by stalls');
 });
