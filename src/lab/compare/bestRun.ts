@@ -6,7 +6,7 @@ import { judgedRange } from '../../shared/pools/rangeRows';
 import { verdictInWords } from '../../shared/pools/rangeVerdictWords';
 import type { Result } from '../../shared/pools/result';
 import { timeoutsOf } from '../../shared/predict/advice';
-import { bestMeasured, chosenRange, isTradeOff } from '../../shared/predict/measuredRanges';
+import { bestMeasured, chosenRange } from '../../shared/predict/measuredRanges';
 import type { BestRange } from '../../shared/results/runs/comparison';
 import { stabilityIn } from '../predict/stability';
 
@@ -35,6 +35,5 @@ export function bestRun(results: readonly Result[], baseline: Result): BestRange
     why,
     best: verdict.best.map(({ id }) => id),
     losers: verdict.losers.map(({ range }) => range.id),
-    isTradeOff: isTradeOff(verdict),
   };
 }

@@ -125,8 +125,8 @@ function keptWithoutJitter(current: AdvicePoint, { rate, better }: JitteredChoic
       ? 'but no other range is clearly better'
       : `so use ${changeInWords(current, better)} if your latency varies`;
   return {
-    lead: `Keep ${rangeInWords(current)}${better === null ? '' : ' without jitter'}`,
-    effect: `it splits ${splitVotesInWords(current.outlook)} of elections at a constant latency`,
+    lead: `Keep ${rangeInWords(current)}${better === null ? '' : ' if latency is constant'}`,
+    effect: `${better === null ? 'at a constant latency it' : 'it then'} splits ${splitVotesInWords(current.outlook)} of elections`,
     proviso: `With ${JITTER} it splits ${splitVotesInWords(rate)}, ${advice}.`,
   };
 }

@@ -35,8 +35,6 @@ export interface RangeRow {
   /** Trials of earlier runs that a running row gains when it ends. */
   readonly earlierTrials?: number | undefined;
   readonly standing?: Standing | undefined;
-  /** Whether the tied rows are a trade-off, which more trials would not settle. */
-  readonly isTradeOff?: boolean | undefined;
   readonly stability?: Stability | undefined;
   readonly forecast?: Forecast | undefined;
   /** The colour of the row's range in charts. */

@@ -44,23 +44,33 @@ export function verdictInWords(verdict: RangesVerdict, subjects: VerdictSubjects
   const context = { ...subjects, nameOf };
   const lostAt = (timeouts: Timeouts | null) => losers.find(({ range }) => same(range.timeouts, timeouts));
   const lostCurrent = lostAt(current);
+  // A loser with the fewest split votes looks like the winner, so its loss is always explained.
+  const tempting = losers.find(({ range }) =>
+    best.every(({ splits }) => exceedsBeyondChance(splits, range.splits)),
+  );
+  const explainedBeside = (lost: Loser | undefined) =>
+    tempting !== lost && tempting && whyLost(tempting, context);
 
   const tied = best.filter((range) => range !== chosen);
   const [other] = tied;
   if (other === undefined) {
     const lost = lostCurrent ?? lostAt(recommended) ?? losers.at(-1);
-    return { headline: `${nameOf(chosen)} is best`, why: lost ? whyBest(lost, context) : '' };
+    return {
+      headline: `${nameOf(chosen)} is best`,
+      why: sentences(lost && whyBest(lost, context), explainedBeside(lost)),
+    };
   }
 
   const exchange = exchangeIn(verdict);
   const keeping = same(chosen.timeouts, current) ? 'keeping ' : '';
+  const rivals = tied.length === 1 ? nameOf(other) : plural(tied.length, 'range');
+  const undecided = exchange === null ? `${nameOf(chosen)} ties with ${rivals}` : 'No clear best yet';
   return {
-    headline: exchange?.isTradeOff
-      ? `A trade-off between ${plural(best.length, 'range')}`
-      : `${nameOf(chosen)} ties with ${tied.length === 1 ? nameOf(other) : plural(tied.length, 'range')}`,
+    headline: exchange?.isTradeOff ? `A trade-off between ${plural(best.length, 'range')}` : undecided,
     why: sentences(
       exchange === null ? whyAlike(best) : exchangeInWords(exchange, best, context),
       lostCurrent && whyLost(lostCurrent, context),
+      explainedBeside(lostCurrent),
       same(chosen.timeouts, recommended) && `The prediction favours ${keeping}${nameOf(chosen)}.`,
     ),
   };
@@ -110,7 +120,7 @@ function tailInWords(other: JudgedRange, { chosen, badDayMsOf }: Context): strin
   const isWithinChance = other.p99.value < Infinity && !differIn('p99', [chosen, other]);
   const [ownMs, otherMs] = [badDayMsOf?.(chosen), badDayMsOf?.(other)];
   return sentences(
-    isWithinChance && 'The p99s do not differ beyond chance.',
+    isWithinChance && 'The p99 gap is within chance.',
     ownMs !== undefined &&
       otherMs !== undefined &&
       Math.max(ownMs, otherMs) > SAME_P99 * Math.min(ownMs, otherMs) &&
@@ -152,7 +162,7 @@ function exchangeInWords(
   { nameOf, badDayMsOf }: Context,
 ): string {
   if (!isTradeOff)
-    return `${nameOf(fewestSplits)} splits fewer votes than ${nameOf(fastest)}, for ${costOf(fewestSplits, fastest)}. More trials may show whether that pays.`;
+    return `${nameOf(fewestSplits)} splits fewer votes than ${nameOf(fastest)}, for ${costOf(fewestSplits, fastest)}. More trials may show which is better.`;
   const ownMs = badDayMsOf?.(fewestSplits) ?? Infinity;
   const suitsBadDays = tied.every((range) => range === fewestSplits || ownMs < (badDayMsOf?.(range) ?? 0));
   return `Take ${nameOf(fastest)} for a shorter median, or ${nameOf(fewestSplits)} for fewer split votes${suitsBadDays ? ' and for bad days' : ''}.`;

@@ -341,7 +341,9 @@ it('25 nodes keep their range only without jitter, and are told the range that j
   const { recommended } = choose({ nodes: 25, latency: { kind: 'uniform', minMs: 12, maxMs: 18 } });
   expect(recommended.maxMs).toBeGreaterThan(500);
   expect(ask({ nodes: 25 }).trade).toMatch(
-    new RegExp(`^Keep 150–300 ms without jitter: .* splits 9\\.\\d%, so use 150–${recommended.maxMs} ms`),
+    new RegExp(
+      `^Keep 150–300 ms if latency is constant: .* splits 9\\.\\d%, so use 150–${recommended.maxMs} ms`,
+    ),
   );
 });
 

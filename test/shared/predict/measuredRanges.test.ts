@@ -170,11 +170,11 @@ it('in random tables, the verdict has no circles and does not depend on the orde
 it.each([
   [
     [range(150, 300, 0.069, 460, { p50: 212 }), range(150, 500, 0.015, 455, { p50: 233 })],
-    '150–500 ms is best. 1.5% split votes against 6.9% at 150–300 ms, for a median 21 ms longer. The p99s do not differ beyond chance.',
+    '150–500 ms is best. 1.5% split votes against 6.9% at 150–300 ms, for a median 21 ms longer. The p99 gap is within chance.',
   ],
   [
     [usual, wider],
-    '150–500 ms is best. 1.2% split votes against 5.8% at 150–300 ms. The p99s do not differ beyond chance.',
+    '150–500 ms is best. 1.2% split votes against 5.8% at 150–300 ms. The p99 gap is within chance.',
   ],
   [
     [wider, range(300, 700, 0.008, 760)],
@@ -182,7 +182,7 @@ it.each([
   ],
   [
     [range(150, 900, 0.002, 690), usual, wider, range(150, 200, 0.3, 800)],
-    '150–500 ms is best. 1.2% split votes against 5.8% at 150–300 ms. The p99s do not differ beyond chance.',
+    '150–500 ms is best. 1.2% split votes against 5.8% at 150–300 ms. The p99 gap is within chance. 150–900 ms has a longer p99 downtime: 690 ms against 455 ms.',
   ],
   [
     [usual, range(150, 500, 0.05, 455)],
@@ -206,7 +206,7 @@ it.each([
   ],
   [
     [usual, range(150, 500, 0.025, 455, { p50: 256 })],
-    '150–500 ms ties with 150–300 ms. 150–500 ms splits fewer votes than 150–300 ms, for a median 26 ms longer. More trials may show whether that pays. The prediction favours 150–500 ms.',
+    'No clear best yet. 150–500 ms splits fewer votes than 150–300 ms, for a median 26 ms longer. More trials may show which is better. The prediction favours 150–500 ms.',
   ],
   [
     [range(150, 300, 0.08, 520), range(150, 350, 0.05, 450), range(150, 500, 0.01, 500)],
@@ -226,7 +226,7 @@ it('a best range with the longer p99 says that this is within chance, and names 
     { ...wider, p99: { value: 543, low: 420, high: 675 } },
   ];
   const withBadDay = (ms) => words(ranges, usual, wider, { '150-300': 964, '150-500': ms });
-  expect(withBadDay(755)).toMatch(/beyond chance\. Predicted bad-day p99: 755 ms against 964 ms\.$/);
+  expect(withBadDay(755)).toMatch(/within chance\. Predicted bad-day p99: 755 ms against 964 ms\.$/);
   expect(withBadDay(1200)).toContain('1200 ms against 964 ms');
   expect(withBadDay(950)).not.toContain('bad-day');
 });

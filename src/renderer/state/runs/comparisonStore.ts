@@ -90,7 +90,6 @@ export const useComparisonStore = defineStore('comparison', () => {
           label,
           detail: detail.filter(Boolean).join('; '),
           measured,
-          isTradeOff: comparison.value?.ranges?.isTradeOff,
           standing: standingOf(runId),
         },
       ];

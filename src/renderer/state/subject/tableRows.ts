@@ -4,7 +4,6 @@ import { isAlike, type Pool } from '../../../shared/pools/pool';
 import { rangeRows, standingIn, type RangeRow } from '../../../shared/pools/rangeRows';
 import { sameTimeouts } from '../../../shared/pools/setup';
 import { timeoutsOf, type Timeouts } from '../../../shared/predict/advice';
-import { isTradeOff } from '../../../shared/predict/measuredRanges';
 import { poolAt, type Judgement } from './verdict';
 
 export type TableRow = RangeRow & { readonly settings: ClusterSettings; readonly measured: Pool | null };
@@ -42,7 +41,6 @@ export function tableRows({ current, pools, isRunning, judgement }: TableContent
       isCurrent: sameTimeouts(settings, current),
       isRecommended: standsForRange && advised !== null && sameTimeouts(settings, advised),
       standing: standingIn(verdict, id),
-      isTradeOff: isTradeOff(verdict),
     };
   });
 }

@@ -109,7 +109,7 @@ header {
 
 /* The usual verdicts fit the least height, so that the table keeps its place. */
 .verdict {
-  min-height: calc(3lh + 25px);
+  min-height: calc(4lh + 25px);
   line-height: 1.34;
 }
 
@@ -169,12 +169,6 @@ header > :deep(.enlarge) {
   --zoom: 1;
 
   flex: 1 0 112px;
-}
-
-@media (width < 1250px) {
-  .verdict {
-    min-height: calc(4lh + 25px);
-  }
 }
 
 @media (width < 1160px) {

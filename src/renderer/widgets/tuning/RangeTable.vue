@@ -57,9 +57,9 @@ const columns = computed(() => {
 /** The heading names the unit of a range, which leaves room for the row's tags. */
 const labelOf = ({ label }: RangeRow): string => (areRanges.value ? label.replace(/ ms$/, '') : label);
 
-function merit({ standing, isTradeOff, isRecommended, isCurrent }: RangeRow): string {
-  if (standing === 'tied' && isTradeOff) return 'option';
-  if (standing === 'best' || standing === 'tied') return standing;
+function merit({ standing, isRecommended, isCurrent }: RangeRow): string {
+  if (standing === 'tied') return 'option';
+  if (standing === 'best') return standing;
   return isRecommended && !isCurrent && !hasVerdict.value ? 'recommended' : '';
 }
 </script>

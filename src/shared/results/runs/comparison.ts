@@ -105,8 +105,6 @@ export interface BestRange {
   /** Ids of the best run, or of several that tie. */
   readonly best: readonly string[];
   readonly losers: readonly string[];
-  /** Whether the tied runs are a trade-off, which more trials would not settle. */
-  readonly isTradeOff: boolean;
 }
 
 export interface Comparison {
