@@ -2,7 +2,12 @@ import { comparedTrials } from '../../shared/results/timeLimits';
 import type { Counts } from '../../shared/basics/estimates';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { timeoutsOf } from '../../shared/predict/advice';
-import { bestMeasured, measuredFigures, type RangesVerdict } from '../../shared/predict/measuredRanges';
+import {
+  bestMeasured,
+  isWorthMedian,
+  measuredFigures,
+  type RangesVerdict,
+} from '../../shared/predict/measuredRanges';
 import type { Stability } from '../../shared/predict/stability';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import { hasHigherRate, hasLongerP99, type Downtimes } from '../statistics/sequentialDifference';
@@ -17,6 +22,11 @@ export interface Contestant {
 
 /** Number of new trials between two looks at the results, which keeps the looks cheap. */
 const LOOK_EVERY = 10;
+/**
+ * A win on split votes ends a comparison only if it holds with this multiple of the winner's median. The trials that are
+ * still running would often turn a narrower win into a tie.
+ */
+const MEDIAN_MARGIN = 1.02;
 
 /** The running comparison of two timeout ranges: which is better, and whether more trials are needed to say so. */
 export class RangeContest {
@@ -71,7 +81,10 @@ export class RangeContest {
     if (lost.range.isFragile && this.winner === winner) return true;
     switch (lost.loss) {
       case 'splits':
-        return hasHigherRate(splitsOf(loser), splitsOf(winner));
+        return (
+          hasHigherRate(splitsOf(loser), splitsOf(winner)) &&
+          lost.to.some((rival) => isWorthMedian(lost.range, { ...rival, p50Ms: MEDIAN_MARGIN * rival.p50Ms }))
+        );
       case 'p99':
         return hasLongerP99(downtimesOf(loser), downtimesOf(winner));
       // Stability does not depend on the trials, and the verdict on a target is a sequential test itself.

@@ -124,7 +124,7 @@ export function isP99Uncertain({
  * Whether a rival's fewer split votes are worth its median. A few hundred trials seldom show that a p99 is a fifth
  * longer, but they give the median to about 2%.
  */
-function isWorthMedian(range: JudgedRange, rival: JudgedRange): boolean {
+export function isWorthMedian(range: JudgedRange, rival: JudgedRange): boolean {
   const ratio =
     range.splits.value / Math.max(rival.splits.value, OF_UPPER_BOUND * rival.splits.high, BEYOND_P99);
   return rival.p50Ms <= allowedMedianMs(range, ratio);

@@ -14,11 +14,12 @@ function contestant(settings, fast = true) {
 }
 
 /** Feeds both ranges a trial at a time, and returns the number of trials per range at the decision, or null. */
-function play(ranges, laws: { splitsEvery: number; longestMs: number }[], most = 2000) {
+function play(ranges, laws: { splitsEvery: number; longestMs: number; usualMs?: number }[], most = 2000) {
   const contest = new RangeContest(ranges, null);
   for (let n = 1; n <= most; n++) {
-    for (const [at, { splitsEvery, longestMs }] of laws.entries()) {
-      const downtimeMs = 150 + ((longestMs - 150) * ((n * 37) % 100)) / 100;
+    for (const [at, { splitsEvery, longestMs, usualMs }] of laws.entries()) {
+      const spreadMs = 150 + ((longestMs - 150) * ((n * 37) % 100)) / 100;
+      const downtimeMs = n % 10 === 0 ? spreadMs : (usualMs ?? spreadMs);
       contest.add(ranges[at], [
         trialWith({ trial: n, downtimeMs, splitTerms: Number(n % splitsEvery === 0) }),
       ]);
@@ -38,6 +39,22 @@ it.each([
   const { contest, decidedAt } = play(ranges, [law(2), law(100)]);
   expect([decidedAt, contest.winner]).toEqual([trials, ranges[1]]);
 });
+
+it.each([
+  [216, 500],
+  [223, null],
+])(
+  'a third of the split votes at a median of %i ms against 200 ms ends a comparison at %s trials',
+  (medianMs, trials) => {
+    const ranges = pair();
+    const laws = [
+      { ...law(2), usualMs: 200 },
+      { ...law(6), usualMs: medianMs },
+    ];
+    const { contest, decidedAt } = play(ranges, laws, 600);
+    expect([decidedAt, contest.winner]).toEqual([trials, ranges[1]]);
+  },
+);
 
 it('a clearly longer p99 decides against the range with fewer split votes', () => {
   const ranges = pair();
