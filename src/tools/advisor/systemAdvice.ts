@@ -62,7 +62,7 @@ export function systemAlternatives(request: SystemRequest): readonly Alternative
 export function findingFor(request: SystemRequest): Finding & Pick<SystemAdvice, 'origin'> {
   const configuration = readConfiguration(request.system, request.present ?? '');
   if ('problem' in configuration) throw new LabError('bad-argument', configuration.problem);
-  const { system, setting, isAssumed, origin, mixed, unused } = configuration;
+  const { system, setting, isAssumed, origin, mixed, unused, isDefaultInDoubt } = configuration;
   const judge = new SystemJudge(request, mixed?.weakest ?? setting);
   const present = mixed ? judge.judgeMixed(mixed) : judge.judge(setting);
   const best = bestSetting(system, setting, judge);
@@ -76,6 +76,7 @@ export function findingFor(request: SystemRequest): Finding & Pick<SystemAdvice,
     present,
     mixed,
     unused,
+    isDefaultInDoubt,
     advised: isKept ? present : judge.judge(best),
   };
 }

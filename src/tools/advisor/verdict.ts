@@ -31,7 +31,12 @@ export const STOPGAP_FACTOR = 10;
 
 export function verdictOf(finding: Finding): Explained {
   const explained = withDifferences(explain(finding), finding);
-  return { ...explained, why: [...explained.why, ...crashCaveat(finding.system)] };
+  const doubt = finding.isDefaultInDoubt ? 'Check the unused value first. If the default applies: ' : '';
+  return {
+    ...explained,
+    headline: doubt + explained.headline,
+    why: [...explained.why, ...crashCaveat(finding.system)],
+  };
 }
 
 /** Puts the differences between servers first, whatever the verdict on their timeouts is. */

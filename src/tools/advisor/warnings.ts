@@ -11,6 +11,7 @@ import type { JudgedSetting } from '../../shared/predict/systemAdvice';
 import type { ElectionRules } from '../../shared/systems/elections';
 import type { RaftSystem } from '../../shared/systems/system';
 import { poissonInterval } from '../../lab/statistics/poisson';
+import type { UnusedTimeouts } from './configuration/unusedTimeouts';
 import { timeoutOf } from './candidates';
 import type { MixedSettings } from './configuration/mixedSettings';
 import { linkWarnings } from './linkWords';
@@ -19,7 +20,7 @@ import { slowDiskWarning } from './slowDisk';
 import type { SystemJudge } from './systemJudge';
 
 /** The advisor's result for one system, from which the verdict and warnings are written. */
-export interface Finding {
+export interface Finding extends UnusedTimeouts {
   readonly system: RaftSystem;
   readonly judge: SystemJudge;
   readonly present: JudgedSetting;
@@ -27,8 +28,6 @@ export interface Finding {
   readonly isAssumed: boolean;
   /** Set if the servers differ. `present` then has the weakest combination of their settings. */
   readonly mixed?: MixedSettings | undefined;
-  /** A warning that names the timeouts in the configuration that were not used. */
-  readonly unused?: string | undefined;
   readonly advised: JudgedSetting;
 }
 

@@ -94,3 +94,11 @@ it('the advice warns of an unused timeout', () => {
     /^etcd_election_timeout=5000 in the configuration was not used.*this answer does not apply/,
   );
 });
+
+it.each([
+  ['[etcd]\na\n[web]\nw etcd_election_timeout=5000', true],
+  ['--election-timeout=5000 --election-timeout=2000', false],
+])('the verdict on %j depends on a doubtful default: %s', (present, isInDoubt) => {
+  const { headline } = systemAdvice(requestFor('etcd', { present }));
+  expect(headline.startsWith('Check the unused value first. If the default applies: ')).toBe(isInDoubt);
+});

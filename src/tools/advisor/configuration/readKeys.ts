@@ -8,18 +8,16 @@ import { mixedSettings, namesOf, shortestFirst, type MixedSettings } from './mix
 import { LISTS_HOSTS, repaired } from './pastedText';
 import { sectionsIn, treesIn } from './sections';
 import { serversAmong } from './servers';
-import { unusedTimeouts } from './unusedTimeouts';
+import { unusedTimeouts, type UnusedTimeouts } from './unusedTimeouts';
 import type {
   Configuration as OneConfiguration,
   Problem,
   SystemSetting,
 } from '../../../shared/systems/system';
 
-export interface Configuration extends OneConfiguration {
+export interface Configuration extends OneConfiguration, UnusedTimeouts {
   /** Set if the text lists servers that differ. `setting` is then the one with the shortest timeout. */
   readonly mixed?: MixedSettings;
-  /** A warning that names the timing values in the text that no server got. Undefined if all were used. */
-  readonly unused?: string;
 }
 
 type Named<T> = T & { readonly name: string };
@@ -52,7 +50,7 @@ export function readConfiguration(id: SystemId, pasted: string): Configuration |
     return {
       ...read,
       ...(isUnparsed && { origin: [UNPARSED_HOSTS, ...read.origin] }),
-      ...(unused !== null && { unused }),
+      ...unused,
     };
   } catch (error) {
     if (error instanceof LabError) return { problem: error.message };

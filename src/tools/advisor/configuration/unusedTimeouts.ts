@@ -4,9 +4,16 @@ import type { Configuration } from '../../../shared/systems/system';
 
 const MOST_NAMED = 6;
 
+export interface UnusedTimeouts {
+  /** A warning that names the timing values in the text that no server got. Undefined if all were used. */
+  readonly unused?: string | undefined;
+  /** Whether a server was given the default of an option for which the text has an unused value. */
+  readonly isDefaultInDoubt?: boolean | undefined;
+}
+
 /**
- * Returns a warning that names the timing values in a text that no server got, or null if there are none. The raw text
- * is searched too, so that a value is found even if a parser or a reader of hosts dropped it.
+ * Finds the timing values in a text that no server got. The raw text is searched too, so that a value is
+ * found even if a parser or a reader of hosts dropped it.
  *
  * @param servers the configuration of each server, or the one that all have
  */
@@ -14,9 +21,9 @@ export function unusedTimeouts(
   text: string,
   sections: readonly string[],
   servers: readonly Configuration[],
-): string | null {
+): UnusedTimeouts {
   const [first] = servers;
-  if (first === undefined) return null;
+  if (first === undefined) return {};
   const given = new KeysInText(text, [...new Set([...sections, text])], first.system.syntax);
   const unused = new Map<string, string>();
   const replaced = new Set<string>();
@@ -29,10 +36,13 @@ export function unusedTimeouts(
       if (hasDefault) replaced.add(key);
     }
   }
-  if (unused.size === 0) return null;
+  if (unused.size === 0) return {};
   const all = [...new Set(unused.values())];
   const more = all.length > MOST_NAMED ? [plural(all.length - MOST_NAMED, 'other value')] : [];
   const subject = `${inSeries([...all.slice(0, MOST_NAMED), ...more])} in the configuration ${all.length > 1 ? 'were' : 'was'} not used`;
-  if (replaced.size === 0) return `${subject}: other values in it take precedence.`;
-  return `${subject}: the text does not show that a server of ${first.system.name} reads ${all.length > 1 ? 'them' : 'it'}. If one does, this answer does not apply: enter just ${inSeries([...replaced].map((key) => `${key}=VALUE`))}.`;
+  if (replaced.size === 0) return { unused: `${subject}: other values in it take precedence.` };
+  return {
+    isDefaultInDoubt: true,
+    unused: `${subject}: the text does not show that a server of ${first.system.name} reads ${all.length > 1 ? 'them' : 'it'}. If one does, this answer does not apply: enter just ${inSeries([...replaced].map((key) => `${key}=VALUE`))}.`,
+  };
 }

@@ -147,7 +147,9 @@ function readGiven(findings: Findings, given: string, logged: Read | null): Read
   const alone = readConfiguration(findings.system, given);
   if ('problem' in alone) throw new LabError('bad-argument', alone.problem);
   const read = withVersion(findings, alone.isAssumed && logged !== null ? `${logged.text}\n${given}` : given);
-  return 'problem' in read ? { ...alone, text: given } : { ...read, unused: alone.unused };
+  return 'problem' in read
+    ? { ...alone, text: given }
+    : { ...read, unused: alone.unused, isDefaultInDoubt: alone.isDefaultInDoubt };
 }
 
 function readFile(findings: Findings, text: string): Read | Problem {
