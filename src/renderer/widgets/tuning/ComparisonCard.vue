@@ -168,7 +168,7 @@ header > :deep(.enlarge) {
 .comparison > .curve {
   --zoom: 1;
 
-  flex: 1 0 112px;
+  flex: 1 0 94px;
 }
 
 @media (width < 1160px) {
