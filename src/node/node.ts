@@ -132,7 +132,7 @@ export class RaftNode {
     const onDatagram = this.gate.datagrams(this.inbound.receive);
     const { clusterId, stretch } = this.config;
     if (this.host.shared)
-      return Promise.resolve(this.host.shared.attach(clusterId, onDatagram, new Stretch(stretch)));
+      return Promise.resolve(this.host.shared.attach(clusterId, onDatagram, new Stretch(stretch ?? 1)));
     return openUdp({ port: this.config.port, onDatagram }).catch(() => openUdp({ port: 0, onDatagram }));
   }
 

@@ -1,4 +1,3 @@
-import { REAL_TIME } from '../../src/lab/basics/clusterClock';
 import type { ComparedRange, CompareTask, OpenedComparison } from '../../src/service/jobs/comparison';
 import { ClusterEvents } from '../../src/lab/cluster/clusterEvents';
 import { TraceRequests } from '../../src/lab/cluster/traceRequests';
@@ -25,6 +24,7 @@ import { summarise } from '../../src/lab/trial/summary';
 import type { ClusterSettings, Retune } from '../../src/shared/cluster/settings';
 import type { WantedCluster } from '../../src/shared/cluster/wantedCluster';
 import { memoryStorage } from './memoryStorage';
+import { REAL_TIME } from '../clusterClock';
 
 /** A cluster that does what it is told and nothing more. */
 export class FakeCluster implements LiveCluster {
@@ -35,7 +35,7 @@ export class FakeCluster implements LiveCluster {
       this.isWatched = isWatched;
     },
   };
-  readonly events = new ClusterEvents();
+  readonly events = new ClusterEvents(REAL_TIME);
   readonly safety = new ClusterSafety(this.events);
   readonly acts: Action[] = [];
   readonly retunes: Retune[] = [];

@@ -16,5 +16,3 @@ export class ClusterClock extends Stretch {
     return sleepUntil(this.realMs(atMs));
   }
 }
-
-export const REAL_TIME = new ClusterClock();

@@ -2,7 +2,7 @@ import type { Detour } from '../../shared/cluster/clientCommand';
 import type { Answer, Outcome } from '../../shared/cluster/control/toLab';
 import type { ClientRequest } from '../../shared/cluster/control/toNode';
 import type { NodeId } from '../../shared/basics/ids';
-import { REAL_TIME } from '../basics/clusterClock';
+import type { ClusterClock } from '../basics/clusterClock';
 import { MAX_CLIENTS } from '../../shared/cluster/load';
 import type { Acknowledgement } from './clusterEvents';
 import { encodeCommand, type ClientStamp, type Command } from '../../node/kv/command';
@@ -72,7 +72,7 @@ export class Clients {
 
   constructor(
     port: ClientPort,
-    private readonly clock = REAL_TIME,
+    private readonly clock: ClusterClock,
   ) {
     this.#port = port;
     for (let client = MAX_CLIENTS - 1; client >= 0; client -= 1) this.#free.push(client);

@@ -104,7 +104,7 @@ export class Cluster {
   #stopped = false;
 
   private constructor(options: ClusterOptions) {
-    this.clock = new ClusterClock(options.stretch);
+    this.clock = new ClusterClock(options.stretch ?? 1);
     this.events = new ClusterEvents(this.clock);
     this.safety = new ClusterSafety(this.events);
     this.diskLogs = new DiskLogs(this.clock);

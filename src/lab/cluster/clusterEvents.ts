@@ -4,7 +4,7 @@ import type { LogReport } from '../../shared/cluster/logReport';
 import type { StampedFact } from '../../shared/cluster/facts';
 import type { NodeId } from '../../shared/basics/ids';
 import type { ClientEvent } from '../../shared/safety/clientEvent';
-import { REAL_TIME } from '../basics/clusterClock';
+import type { ClusterClock } from '../basics/clusterClock';
 import type { DelaySamples } from './machineDelayLog';
 import type { NewEvent } from './electionReporter';
 
@@ -55,7 +55,7 @@ export class ClusterEvents {
   #lastAcknowledged: Acknowledgement | null = null;
   #eventCount = 0;
 
-  constructor(private readonly clock = REAL_TIME) {}
+  constructor(private readonly clock: ClusterClock) {}
 
   onEvent(listener: (event: LabEvent) => void): () => void {
     return this.#events.add(listener);

@@ -1,5 +1,5 @@
 import type { LogIndex, NodeId, Term } from '../../shared/basics/ids';
-import { REAL_TIME } from '../basics/clusterClock';
+import type { ClusterClock } from '../basics/clusterClock';
 import type { LogReport, LogWrite } from '../../shared/cluster/logReport';
 
 /** Number of a node's most recent writes whose times are kept. Older ones are dropped in batches. */
@@ -32,7 +32,7 @@ export class DiskLog {
   #compactedIndex: LogIndex = 0;
   #toldMs = 0;
 
-  constructor(private readonly clock = REAL_TIME) {}
+  constructor(private readonly clock: ClusterClock) {}
 
   get lastIndex(): LogIndex {
     return this.#lastIndex;
@@ -150,7 +150,7 @@ export function agree(one: Term, other: Term): boolean {
 export class DiskLogs {
   readonly #logs = new Map<NodeId, DiskLog>();
 
-  constructor(private readonly clock = REAL_TIME) {}
+  constructor(private readonly clock: ClusterClock) {}
 
   take(report: LogReport): void {
     this.of(report.node).take(report);

@@ -1,4 +1,4 @@
-import { REAL_TIME } from '../basics/clusterClock';
+import type { ClusterClock } from '../basics/clusterClock';
 import { LOAD_KEYS } from '../../shared/cluster/loadKeys';
 import type { ClientEvent, ClientOperation } from '../../shared/safety/clientEvent';
 import { decodeResult } from '../../node/kv/result';
@@ -25,7 +25,7 @@ export class KeyedLoad {
 
   constructor(
     tell: (event: ClientEvent) => void,
-    private readonly clock = REAL_TIME,
+    private readonly clock: ClusterClock,
   ) {
     this.#tell = tell;
   }

@@ -4,7 +4,7 @@ import type { Distribution } from '../../shared/delays/distribution';
 import { linkDelays } from '../../shared/delays/places';
 import type { NodeId } from '../../shared/basics/ids';
 import type { LossBursts } from '../../shared/cluster/lossBursts';
-import { REAL_TIME } from '../basics/clusterClock';
+import type { ClusterClock } from '../basics/clusterClock';
 import { linkSnapshots, NO_FAULTS, rulesOf, type LinkFaults } from './linkFaults';
 import { slowedLink } from './slowMotion';
 import type { Tuning } from './tuning';
@@ -23,7 +23,7 @@ export class Network {
     servers: () => readonly NodeId[],
     tuning: Pick<Tuning, 'settings' | 'placesById' | 'slowdown'>,
     send: (node: NodeId, message: ToNode) => void,
-    private readonly clock = REAL_TIME,
+    private readonly clock: ClusterClock,
   ) {
     this.#servers = servers;
     this.#tuning = tuning;

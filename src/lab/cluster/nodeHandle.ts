@@ -4,7 +4,7 @@ import type { NodeConfig, ToNode } from '../../shared/cluster/control/toNode';
 import type { LogReport } from '../../shared/cluster/logReport';
 import { LabError } from '../../shared/basics/errors';
 import { nodeLetter, type NodeId } from '../../shared/basics/ids';
-import { REAL_TIME } from '../basics/clusterClock';
+import type { ClusterClock } from '../basics/clusterClock';
 import type { Spawner } from '../spawn/spawner';
 import { NodeProcess } from './nodeProcess';
 import type { Dropped, DropPlan } from '../../shared/cluster/control/hosted';
@@ -58,7 +58,7 @@ export class NodeHandle {
     id: NodeId,
     spawner: Spawner,
     listener: NodeListener,
-    private readonly clock = REAL_TIME,
+    private readonly clock: ClusterClock,
   ) {
     this.id = id;
     this.#spawner = spawner;

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Detour } from '../../shared/cluster/clientCommand';
 import type { Answer } from '../../shared/cluster/control/toLab';
 import type { NodeId } from '../../shared/basics/ids';
-import { REAL_TIME } from '../basics/clusterClock';
+import type { ClusterClock } from '../basics/clusterClock';
 import { NO_LOAD, usesKeys, type Load } from '../../shared/cluster/load';
 import type { ClientEvent } from '../../shared/safety/clientEvent';
 import { setFineTimeout } from '../../node/fineTimeout';
@@ -70,8 +70,8 @@ export class Workload {
   constructor(
     port: WorkloadPort,
     random: Random,
-    private readonly isHosted = false,
-    private readonly clock = REAL_TIME,
+    private readonly isHosted: boolean,
+    private readonly clock: ClusterClock,
   ) {
     this.#port = port;
     this.#random = random;

@@ -76,7 +76,7 @@ export class Instances {
       this.#end(id);
       return;
     }
-    const { stretch = new Stretch() } = this.#running.get(id) ?? {};
+    const { stretch = new Stretch(1) } = this.#running.get(id) ?? {};
     // The heartbeat is scheduled first, so it is sent even if the crash is due at the same moment.
     if (plan.heartbeat) this.#handle(id, { type: 'heartbeat', atMs: stretch.clusterMs(fromMs) });
     const scheduledMs = stretch.clusterMs(fromMs) + plan.afterMs;
@@ -107,7 +107,7 @@ export class Instances {
   #start(id: number, config: NodeConfig): void {
     const { absorbedMs = this.#hosting.absorbedMs } = config;
     const clock = new InstanceClock(this.clock, absorbedMs, config.durability === 'fsync');
-    const stretch = new Stretch(config.stretch);
+    const stretch = new Stretch(config.stretch ?? 1);
     const node = new RaftNode(
       config,
       {

@@ -1,4 +1,4 @@
-import { Stretch } from '../../shared/basics/stretch';
+import type { Stretch } from '../../shared/basics/stretch';
 import type { Clock } from '../clock';
 import { openUdp, type UdpOptions, type UdpSocket } from '../transport/udp';
 import { clusterIdOf, dueMsOf, HEADER_BYTES, MAX_DATAGRAM_BYTES } from '../transport/wireFormat';
@@ -40,7 +40,7 @@ export class SharedSocket {
   }
 
   /** @param stretch that of the cluster, in whose time its datagrams are due */
-  attach(clusterId: number, onDatagram: UdpOptions['onDatagram'], stretch = new Stretch()): UdpSocket {
+  attach(clusterId: number, onDatagram: UdpOptions['onDatagram'], stretch: Stretch): UdpSocket {
     this.#listeners.set(clusterId, onDatagram);
     return {
       port: this.socket.port,

@@ -4,7 +4,7 @@
  * but the factor.
  */
 export class Stretch {
-  constructor(readonly factor = 1) {}
+  constructor(readonly factor: number) {}
 
   clusterMs(realMs: number): number {
     return realMs / this.factor;

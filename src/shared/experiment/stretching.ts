@@ -87,7 +87,7 @@ function factorFor(experiment: Experiment, electedMs: number): number {
 /** Returns the stretch with which an experiment runs. Results stored without one ran in real time. */
 export function stretchOf(experiment: Experiment): Stretch {
   const { stretch } = experiment;
-  return new Stretch(stretch === 'auto' ? usualStretch(experiment) : stretch);
+  return new Stretch(stretch === 'auto' ? usualStretch(experiment) : (stretch ?? 1));
 }
 
 /** Gives a new fast experiment the factor that it states, or else the usual one. @throws as `requireStretchable` */

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { DiskLog, firstDifference } from '../../../src/lab/cluster/diskLogs';
 import type { LogWrite } from '../../../src/shared/cluster/logReport';
+import { REAL_TIME } from '../../clusterClock';
 
 function write(fromIndex: number, terms: readonly number[], more: Partial<LogWrite> = {}): LogWrite {
   return {
@@ -15,7 +16,7 @@ function write(fromIndex: number, terms: readonly number[], more: Partial<LogWri
 
 /** Writes of one process after each other. */
 function logOf(...writes: readonly LogWrite[]): DiskLog {
-  const log = new DiskLog();
+  const log = new DiskLog(REAL_TIME);
   log.take({ started: false, writes: [...writes], appliedIndex: 0, compactedIndex: 0 });
   return log;
 }

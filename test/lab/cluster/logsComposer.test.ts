@@ -5,6 +5,7 @@ import type { NodeId } from '../../../src/shared/basics/ids';
 import type { ProcessState } from '../../../src/shared/cluster/clusterSnapshot';
 import type { LogAnswer, NodeStatus } from '../../../src/shared/cluster/control/toLab';
 import type { EntryView } from '../../../src/shared/cluster/logView';
+import { REAL_TIME } from '../../clusterClock';
 
 const STATUS: NodeStatus = {
   role: 'follower',
@@ -32,7 +33,7 @@ let composer: LogsComposer;
 
 beforeEach(() => {
   nodes = [1, 2, 3].map((id) => ({ id, process: 'running', starts: 1, status: STATUS }));
-  disks = new DiskLogs();
+  disks = new DiskLogs(REAL_TIME);
   composer = new LogsComposer({ nodes, disks } satisfies ComposerPort);
 });
 

@@ -11,6 +11,7 @@ import type { NodeId } from '../../../src/shared/basics/ids';
 import type { ClientEvent } from '../../../src/shared/safety/clientEvent';
 import { MAX_COMMAND_BYTES } from '../../../src/node/transport/wireFormat';
 import { MAX_VALUE_BYTES, type Load } from '../../../src/shared/cluster/load';
+import { REAL_TIME } from '../../clusterClock';
 
 const OK: Outcome = { ok: true, index: 1, term: 1, result: new Uint8Array([0]) };
 
@@ -62,7 +63,7 @@ let detours: Detour[];
 beforeEach(() => {
   vi.useFakeTimers();
   port = new Scripted();
-  workload = new Workload(port, seededRandom(1));
+  workload = new Workload(port, seededRandom(1), false, REAL_TIME);
   ends = [];
   detours = [];
 });
@@ -431,7 +432,7 @@ it('Poisson arrivals come at the same rate, but not evenly', () => {
 
 describe('a light load on hosted clusters', () => {
   const hosted = (seed) => {
-    const one = new Workload(port, seededRandom(seed), true);
+    const one = new Workload(port, seededRandom(seed), true, REAL_TIME);
     one.setLoad({ clientLoadPerSecond: 2 });
     return one;
   };

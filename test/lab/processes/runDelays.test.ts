@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { ClusterEvents } from '../../../src/lab/cluster/clusterEvents';
 import { RunDelays } from '../../../src/lab/processes/runDelays';
+import { REAL_TIME } from '../../clusterClock';
 
 const votes = (delayMs: number) => ({
   atMs: 0,
@@ -11,7 +12,7 @@ const votes = (delayMs: number) => ({
 });
 
 function runOf(trials: readonly { readonly delayMs: number; readonly clean: boolean }[]) {
-  const events = new ClusterEvents();
+  const events = new ClusterEvents(REAL_TIME);
   const delays = new RunDelays();
   const clusterDelays = delays.of({ events });
   for (const { delayMs, clean } of trials) {
@@ -35,7 +36,7 @@ describe('the machine delays of a run', () => {
 
   it('include round trips and writes even without elections', () => {
     const delays = new RunDelays();
-    const events = new ClusterEvents();
+    const events = new ClusterEvents(REAL_TIME);
     const clusterDelays = delays.of({ events });
     events.samples({ ...votes(1), requestMs: [], voteDelayMs: [] });
     clusterDelays.trialEnded(true);

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { REAL_TIME } from '../../../src/lab/basics/clusterClock';
 import { ClusterEvents } from '../../../src/lab/cluster/clusterEvents';
 import { TraceRequests } from '../../../src/lab/cluster/traceRequests';
 import { TracedClusters } from '../../../src/lab/processes/trialTracing';
 import { trialWith } from '../trial/trials';
+import { REAL_TIME } from '../../clusterClock';
 
 it.each([
   ['all clusters with processes of their own', undefined, [20, 20, 20], 100],
@@ -19,7 +19,7 @@ it.each([
   const clusters = Array.from({ length: 20 }, () => ({
     hosting,
     clock: REAL_TIME,
-    events: new ClusterEvents(),
+    events: new ClusterEvents(REAL_TIME),
     traces: new TraceRequests(() => undefined),
   }));
   const tracings = clusters.flatMap((cluster) => traced.follow(cluster as never) ?? []);

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { REAL_TIME } from '../../../src/lab/basics/clusterClock';
 import { monotonicMs } from '../../../src/shared/basics/time';
 import type { TrialAttempt } from '../../../src/lab/processes/trialAttempt';
 import { batchesOf, extraEntriesOf, makeLogsUnequal } from '../../../src/lab/processes/unequalLogs';
 import { NO_DELAY } from '../../../src/shared/delays/distribution';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
+import { REAL_TIME } from '../../clusterClock';
 
 const PAPER = [3, 3, 2, 1, 0];
 

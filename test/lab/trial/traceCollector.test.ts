@@ -4,10 +4,11 @@ import { TraceCollector } from '../../../src/lab/trial/traceCollector';
 import type { MessageTrace } from '../../../src/shared/cluster/control/toLab';
 import type { StampedFact } from '../../../src/shared/cluster/facts';
 import { trialRecord } from '../../service/trialRecord';
+import { REAL_TIME } from '../../clusterClock';
 
 const ORIGIN_MS = 5000;
 
-const tracedCluster = () => ({ events: new ClusterEvents(), traceEvery: 1 });
+const tracedCluster = () => ({ events: new ClusterEvents(REAL_TIME), traceEvery: 1 });
 
 const fact = (atMs: number): StampedFact => ({ atMs, node: 2, fact: { type: 'termAdvanced', term: 2 } });
 const message = (atMs: number, delayMs: number | null): MessageTrace => ({

@@ -2,6 +2,7 @@ import { beforeEach, expect, it } from 'vitest';
 import { SharedSocket } from '../../../src/node/hosting/sharedSocket';
 import { WireCodec } from '../../../src/node/transport/codec';
 import { MAX_DATAGRAM_BYTES } from '../../../src/node/transport/wireFormat';
+import { REAL_TIME } from '../../clusterClock';
 
 let shared: SharedSocket;
 let sent: [Buffer, number][];
@@ -27,7 +28,9 @@ const datagramOf = (clusterId, dueMs = 1015) =>
 
 it('the datagrams of a turn travel together, and each reaches its own cluster while that is attached', async () => {
   const received: unknown[] = [];
-  const [a, b, c] = [7, 8, 9].map((id) => shared.attach(id, (...what) => received.push([id, ...what])));
+  const [a, b, c] = [7, 8, 9].map((id) =>
+    shared.attach(id, (...what) => received.push([id, ...what]), REAL_TIME),
+  );
   a!.send(datagramOf(7), 2);
   b!.send(datagramOf(8), 2);
   c!.send(datagramOf(9), 2);
@@ -40,13 +43,13 @@ it('the datagrams of a turn travel together, and each reaches its own cluster wh
 });
 
 it('a datagram that is nearly due does not wait for the end of the turn', () => {
-  shared.attach(7, () => undefined).send(datagramOf(7, 1001), 2);
+  shared.attach(7, () => undefined, REAL_TIME).send(datagramOf(7, 1001), 2);
   expect(sent).toHaveLength(1);
 });
 
 it('a batch stays within the size limit and loses nothing', () => {
   let received = 0;
-  const socket = shared.attach(7, () => (received += 1));
+  const socket = shared.attach(7, () => (received += 1), REAL_TIME);
   for (let count = 0; count < 4000; count += 1) socket.send(datagramOf(7), 2);
   shared.flush();
   for (const [batch] of sent) arrive(batch, 1);
@@ -56,7 +59,7 @@ it('a batch stays within the size limit and loses nothing', () => {
 
 it('bytes that are not a batch reach no node', () => {
   const received: unknown[] = [];
-  shared.attach(7, (datagram) => received.push(datagram));
+  shared.attach(7, (datagram) => received.push(datagram), REAL_TIME);
   for (const fill of [0, 1, 255])
     for (const length of [0, 1, 2, 5, 300]) arrive(Buffer.alloc(length, fill), 1);
   expect(received).toEqual([]);

@@ -1,4 +1,3 @@
-import { monotonicMs } from '../../../shared/basics/time';
 import { crashTogether, recoverTogether } from '../../faults/processActions';
 import type { FinishedTrial } from '../../trial/finishedTrial';
 import type { TrialAttempt } from '../trialAttempt';
@@ -14,12 +13,12 @@ export async function coldStart(attempt: TrialAttempt): Promise<FinishedTrial> {
   const { cluster, nodes, experiment } = attempt;
   await crashTogether(cluster, nodes);
   const recovered = await recoverTogether(cluster, nodes);
-  const scheduledMs = monotonicMs() + REST_MS;
+  const scheduledMs = cluster.clock.nowMs() + REST_MS;
   attempt.beginAt(scheduledMs);
   try {
     await attempt.at(scheduledMs, () => {
       attempt.requireAlive(nodes);
-      const happenedMs = monotonicMs();
+      const happenedMs = cluster.clock.nowMs();
       recovered.start();
       attempt.disturbed({ scheduledMs, happenedMs, oldLeader: null, oldTerm: recovered.term });
     });

@@ -11,13 +11,13 @@ export async function leaderPartition(attempt: TrialAttempt): Promise<FinishedTr
   const { scheduledMs } = attempt.schedule({ noticeMs: LEAD_MS });
   await attempt.at(scheduledMs - LEAD_MS, () => {
     attempt.requireLeader('cut');
-    const happenedMs = linksChangeAtMs(scheduledMs);
+    const happenedMs = linksChangeAtMs(attempt, scheduledMs);
     void isolate(cluster, leader, happenedMs);
     attempt.disturbed({ scheduledMs, happenedMs, oldLeader: leader, oldTerm: term });
   });
   const healMs = scheduledMs + (experiment.outageMs ?? 0);
   const returnedMs = await attempt.at(healMs - LEAD_MS, () => {
-    const atMs = linksChangeAtMs(healMs);
+    const atMs = linksChangeAtMs(attempt, healMs);
     if (cluster.network.faults.isolated.has(leader) && cluster.servers.includes(leader))
       void rejoin(cluster, leader, atMs);
     attempt.faultsChanged(atMs);

@@ -1,4 +1,3 @@
-import { monotonicMs } from '../../../shared/basics/time';
 import { pause, resume } from '../../faults/processActions';
 import type { FinishedTrial } from '../../trial/finishedTrial';
 import type { TrialAttempt } from '../trialAttempt';
@@ -12,14 +11,14 @@ export async function leaderPause(attempt: TrialAttempt): Promise<FinishedTrial>
   const { scheduledMs } = schedule;
   await attempt.at(scheduledMs, () => {
     attempt.requireLeader('pause');
-    const happenedMs = monotonicMs();
+    const happenedMs = cluster.clock.nowMs();
     pause(cluster, leader);
     attempt.leaderFellSilent(schedule, happenedMs);
   });
   const returnedMs = await attempt.at(scheduledMs + (experiment.outageMs ?? 0), () => {
     if (cluster.members.all[leader - 1]?.process === 'paused') resume(cluster, leader);
     attempt.faultsChanged();
-    return monotonicMs();
+    return cluster.clock.nowMs();
   });
   return await untilReturned(attempt, { scheduledMs, returnedMs, what: 'pause' });
 }

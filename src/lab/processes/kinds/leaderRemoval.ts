@@ -1,4 +1,3 @@
-import { monotonicMs } from '../../../shared/basics/time';
 import { perform } from '../../faults/actions';
 import type { FinishedTrial } from '../../trial/finishedTrial';
 import type { TrialAttempt } from '../trialAttempt';
@@ -8,7 +7,7 @@ export async function leaderRemoval(attempt: TrialAttempt): Promise<FinishedTria
   const schedule = attempt.schedule();
   const { removed } = await attempt.at(schedule.scheduledMs, () => {
     attempt.requireLeader('removal');
-    const happenedMs = monotonicMs();
+    const happenedMs = cluster.clock.nowMs();
     const removal = perform(cluster, { type: 'remove', node: leadership.leader });
     attempt.leaderFellSilent(schedule, happenedMs);
     return { removed: removal };

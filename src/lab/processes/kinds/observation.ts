@@ -1,5 +1,4 @@
 import type { NodeId } from '../../../shared/basics/ids';
-import { monotonicMs } from '../../../shared/basics/time';
 import { clientColumns } from '../../trial/clientMetrics';
 import { finishObservation, type FinishedTrial } from '../../trial/finishedTrial';
 import { SpuriousCauses } from '../../trial/spuriousCause';
@@ -13,14 +12,14 @@ const REPORTED_AFTER_MS = 100;
 
 /** Runs a trial that observes the cluster for `observeMs`, with no disturbance except the fault schedule. */
 export async function observation(attempt: TrialAttempt): Promise<FinishedTrial> {
-  const { experiment, leadership } = attempt;
+  const { cluster, experiment, leadership } = attempt;
   const { leader, term } = leadership;
   const heartbeats = new HeartbeatLog(attempt);
   try {
     const { scheduledMs } = attempt.schedule();
     const fromMs = await attempt.at(scheduledMs, () => {
       attempt.requireLeader('observation');
-      const happenedMs = monotonicMs();
+      const happenedMs = cluster.clock.nowMs();
       attempt.disturbed({ scheduledMs, happenedMs, oldLeader: leader, oldTerm: term });
       return happenedMs;
     });

@@ -1,6 +1,5 @@
 import { seededRandom } from '../../../node/random';
 import type { NodeId } from '../../../shared/basics/ids';
-import { monotonicMs } from '../../../shared/basics/time';
 import { derivedSeed } from '../../basics/seeds';
 import { LEAD_MS } from '../../cluster/network';
 import { isolate, rejoin } from '../../faults/linkActions';
@@ -18,14 +17,14 @@ export async function rejoinAfterPartition(attempt: TrialAttempt): Promise<Finis
   const { leader, term } = leadership;
   const isolated = drawFollower(attempt);
   attempt.allowElectionsOf(isolated);
-  const cutMs = monotonicMs() + LEAD_MS;
+  const cutMs = cluster.clock.nowMs() + LEAD_MS;
   void isolate(cluster, isolated, cutMs);
   attempt.faultsChanged(cutMs);
 
   const { scheduledMs } = attempt.schedule({ waitMs: experiment.outageMs ?? 0, noticeMs: LEAD_MS });
   const returnedMs = await attempt.at(scheduledMs - LEAD_MS, () => {
     attempt.requireLeader('return');
-    const atMs = linksChangeAtMs(scheduledMs);
+    const atMs = linksChangeAtMs(attempt, scheduledMs);
     void rejoin(cluster, isolated, atMs);
     return atMs;
   });

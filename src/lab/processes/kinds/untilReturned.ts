@@ -1,4 +1,3 @@
-import { monotonicMs } from '../../../shared/basics/time';
 import type { FinishedTrial, KindColumns } from '../../trial/finishedTrial';
 import type { TrialAttempt } from '../trialAttempt';
 
@@ -47,6 +46,6 @@ function longestTimeoutMs({ experiment }: TrialAttempt): number {
 }
 
 /** Returns when a link change sent now can take effect: at `wantedMs`, or on delivery if later. Monotonic ms. */
-export function linksChangeAtMs(wantedMs: number): number {
-  return Math.max(wantedMs, monotonicMs() + DELIVERY_MS);
+export function linksChangeAtMs({ cluster }: TrialAttempt, wantedMs: number): number {
+  return Math.max(wantedMs, cluster.clock.nowMs() + DELIVERY_MS);
 }

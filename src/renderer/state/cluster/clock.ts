@@ -8,7 +8,7 @@ const FORGET = 0.01;
 
 /** Returns a frame's time on the clock of the cluster that it shows, ms. */
 export function shownNowMs({ nowMs, followed }: Pick<LabFrame, 'nowMs' | 'followed'>): number {
-  return new Stretch(followed?.stretch).clusterMs(nowMs);
+  return new Stretch(followed?.stretch ?? 1).clusterMs(nowMs);
 }
 
 /**
@@ -17,7 +17,7 @@ export function shownNowMs({ nowMs, followed }: Pick<LabFrame, 'nowMs' | 'follow
  */
 export class LabClock {
   #offsetMs: number | null = null;
-  #stretch = new Stretch();
+  #stretch = new Stretch(1);
   /** The lab's wall-clock time minus its monotonic time, ms; null before the first frame. */
   #wallOffsetMs: number | null = null;
   /** Override that maps local time to lab time while the clock is frozen or replaying; null while it runs live. */
@@ -25,7 +25,7 @@ export class LabClock {
 
   /** Updates the clock offsets from a frame that arrived at `localMs` (`performance.now()`). */
   heard({ nowMs, wallMs, followed }: Pick<LabFrame, 'nowMs' | 'wallMs' | 'followed'>, localMs: number): void {
-    this.#stretch = new Stretch(followed?.stretch);
+    this.#stretch = new Stretch(followed?.stretch ?? 1);
     this.#wallOffsetMs = wallMs - nowMs;
     const offset = nowMs - localMs;
     const known = this.#offsetMs;

@@ -64,7 +64,7 @@ export class LiveBuffers {
     // A new live cluster drops its predecessor's history, but not a measurement that has only just ended.
     const from = isReplaced ? kept.findLastIndex(({ measured }) => measured === null) + 1 : 0;
     const measured = serial === undefined ? null : { serial, sinceMs: last?.measured?.sinceMs ?? this.nowMs };
-    const stretch = new Stretch(followed?.stretch);
+    const stretch = new Stretch(followed?.stretch ?? 1);
     const section = new Section(cluster, measured, stretch.clusterMs(this.nowMs), stretch);
     this.sections = [...kept.slice(from), section];
     this.messages.clear();

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../shared/basics/ids';
-import { Stretch as ClockStretch } from '../../../shared/basics/stretch';
+import type { Stretch as ClockStretch } from '../../../shared/basics/stretch';
 import type { ClusterSnapshot, NodeSnapshot } from '../../../shared/cluster/clusterSnapshot';
 import type { MessageTrace } from '../../../shared/cluster/control/toLab';
 import type { StampedFact } from '../../../shared/cluster/facts';
@@ -70,7 +70,7 @@ export class Section {
     public cluster: ClusterSnapshot,
     readonly measured: Measured | null,
     nowMs: number,
-    readonly stretch = new ClockStretch(),
+    readonly stretch: ClockStretch,
   ) {
     this.fromMs = nowMs;
     this.toMs = nowMs;
