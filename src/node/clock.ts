@@ -4,7 +4,7 @@ import { NAP_MS, rest, timerResolution } from './timerResolution';
 
 export interface Timer {
   /**
-   * Sets or moves the deadline (monotonic ms; Infinity clears it). The action runs once, at that time or soon after.
+   * Sets or moves the deadline (ms on its clock; Infinity clears it). The action runs once, at that time or soon after.
    * @param mayBeLate if true, the clock need not poll for this deadline, so it may be only as accurate as `setTimeout`
    */
   set(dueMs: number, mayBeLate?: boolean): void;
@@ -12,7 +12,7 @@ export interface Timer {
 }
 
 export interface Clock {
-  /** Returns monotonic time in fractional ms, comparable across all processes on the machine. */
+  /** Returns fractional ms: the machine's monotonic time, or the cluster's time for a `stretchedClock`. */
   nowMs(): number;
   timer(action: () => void): Timer;
   /** Runs the action once at `dueMs`, or in the next turn of the event loop if that time has passed. */

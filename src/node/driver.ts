@@ -14,7 +14,7 @@ import { MAX_COMMAND_BYTES, type Arrival, type Envelope } from './transport/wire
 /** A message handled at least this late is reported as a stall of its sender or recipient, ms. */
 const LATE_MESSAGE_MS = 10;
 
-/** Receives events and timings from the driver that runs the Raft core. Times are monotonic ms. */
+/** Receives events and timings from the driver that runs the Raft core. Times are cluster ms. */
 export interface Observer {
   fact(fact: Fact, atMs: number): void;
   /** Reports the time from an empty AppendEntries to its reply, including simulated link delays. */

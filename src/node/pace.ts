@@ -5,7 +5,7 @@ const LONGEST_GAP_MS = 20;
 /** Weight of the newest gap in the moving average. About twenty rapid proposals are needed to count as busy. */
 const WEIGHT = 1 / 16;
 
-/** Tracks the moving average of the time between proposals. Times are monotonic ms. */
+/** Tracks the moving average of the time between proposals. Times are cluster ms. */
 export class Pace {
   #lastMs = -Infinity;
   #meanGapMs = LONGEST_GAP_MS;

@@ -47,7 +47,7 @@ export class DiskLog {
     return this.#compactedIndex;
   }
 
-  /** When the lab last received a report of this log, monotonic ms. */
+  /** When the lab last received a report of this log, cluster ms. */
   get toldMs(): number {
     return this.#toldMs;
   }
@@ -62,7 +62,7 @@ export class DiskLog {
     return run?.fromIndex === index && run.hasNoOp;
   }
 
-  /** Returns when the entry became durable, monotonic ms, or null if that is unknown. */
+  /** Returns when the entry became durable, cluster ms, or null if that is unknown. */
   sinceMs(index: LogIndex): number | null {
     return index > this.#lastIndex ? null : (runAt(this.#writes, index)?.sinceMs ?? null);
   }

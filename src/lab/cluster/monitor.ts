@@ -39,7 +39,7 @@ export class Monitor {
   /** The leader's commit index each time it rose, oldest first. */
   readonly #commits: { readonly atMs: number; readonly index: number }[] = [];
 
-  /** @param startedMs when the cluster's processes were started, monotonic ms */
+  /** @param startedMs when the cluster's processes were started, cluster ms */
   constructor(startedMs: number) {
     this.#settledMs = startedMs + STARTING_MS;
   }

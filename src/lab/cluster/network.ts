@@ -9,7 +9,7 @@ import { linkSnapshots, NO_FAULTS, rulesOf, type LinkFaults } from './linkFaults
 import { slowedLink } from './slowMotion';
 import type { Tuning } from './tuning';
 
-/** Delay between sending a change and its taking effect, normally long enough for every node to receive it, ms. */
+/** Delay between sending a change and its taking effect, in which every node normally receives it, cluster ms. */
 export const LEAD_MS = 8;
 
 export class Network {
@@ -58,7 +58,7 @@ export class Network {
 
   /**
    * Replaces the link faults on all nodes simultaneously, at `atMs` or by default as soon as possible.
-   * @returns when the change takes effect, monotonic ms
+   * @returns when the change takes effect, cluster ms
    */
   change(faults: LinkFaults, atMs?: number): number {
     this.#faults = faults;
@@ -70,7 +70,7 @@ export class Network {
     return this.#lossBursts;
   }
 
-  /** Sets bursty packet loss on every link. @returns when the change takes effect, monotonic ms */
+  /** Sets bursty packet loss on every link. @returns when the change takes effect, cluster ms */
   setLossBursts(lossBursts: LossBursts | null): number {
     this.#lossBursts = lossBursts;
     return this.refresh();
@@ -79,7 +79,7 @@ export class Network {
   /**
    * Sends every node its current link rules, after a change of settings or to undo `impose`.
    * @param applyAtMs when the rules take effect; by default `LEAD_MS` from now
-   * @returns `applyAtMs`, monotonic ms
+   * @returns `applyAtMs`, cluster ms
    */
   refresh(applyAtMs = this.clock.nowMs() + LEAD_MS): number {
     this.#sendRules(applyAtMs, (node) => this.rules(node));

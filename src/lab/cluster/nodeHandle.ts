@@ -38,7 +38,7 @@ const INITIAL_STATUS: NodeStatus = {
 /** The lab's handle to one node, across restarts. States: starting → running ⇄ paused; any of them → crashed. */
 export class NodeHandle {
   readonly id: NodeId;
-  /** The time of the node's latest report, monotonic ms. */
+  /** The time of the node's latest report, cluster ms. */
   reportedMs = -Infinity;
   readonly #spawner: Spawner;
   readonly #listener: NodeListener;
@@ -91,7 +91,7 @@ export class NodeHandle {
     return this.#starts;
   }
 
-  /** When the node last resumed from a pause, monotonic ms; −Infinity if it never did. */
+  /** When the node last resumed from a pause, cluster ms; −Infinity if it never did. */
   get resumedMs(): number {
     return this.#resumedMs;
   }

@@ -37,7 +37,7 @@ interface ReportingCluster {
 }
 
 export class NodeReports implements NodeListener {
-  /** Delay samples reported before this time are discarded, as they may span a suspension or freeze, monotonic ms. */
+  /** Delay samples reported before this time are discarded, as they may span a suspension or freeze, cluster ms. */
   delaysFromMs = -Infinity;
 
   constructor(

@@ -17,7 +17,7 @@ export interface HeartbeatTiming {
 
 /** Measures the stalls of a cluster's leaders by the lateness of their heartbeats. */
 export class StallLog {
-  /** When each leader's next heartbeat is due, monotonic ms. */
+  /** When each leader's next heartbeat is due, cluster ms. */
   readonly #dueMs = new Map<NodeId, number>();
   readonly #byMinute = new Map<number, StallTally>();
   #untaken = new StallTally();

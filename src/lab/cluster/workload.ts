@@ -35,7 +35,7 @@ export interface WorkloadPort extends ClientPort {
   stalled?(fromMs: number, forMs: number): void;
   /** Called with each call and result of the load's operations that are recorded for the consistency checks. */
   client(event: ClientEvent): void;
-  /** The end of the last suspension or freeze, monotonic ms. Commands that were due meanwhile are not sent. */
+  /** The end of the last suspension or freeze, cluster ms. Commands that were due meanwhile are not sent. */
   resumedMs(): number;
 }
 

@@ -18,7 +18,7 @@ const HELD_LONGER_MS = 25;
 
 type Timeouts = Pick<ClusterSettings, 'electionTimeoutMinMs' | 'preVote'>;
 
-/** The schedule of a forced split vote. Times are monotonic ms. */
+/** The schedule of a forced split vote. Times are cluster ms. */
 export interface Alignment {
   /** Time at which the leader is cut off and all other links are delayed (`heldRules`). */
   readonly holdFromMs: number;
@@ -71,7 +71,7 @@ export function heldRules(
   });
 }
 
-/** Spaces the followers' election deadlines evenly over the timeout range. Deadlines are monotonic ms. */
+/** Spaces the followers' election deadlines evenly over the timeout range. Deadlines are cluster ms. */
 export function spreadDeadlines(
   nowMs: number,
   followers: readonly NodeId[],

@@ -1,7 +1,10 @@
 import { monotonicMs, watchUntil } from '../../shared/basics/time';
 import { setFineTimeout } from '../../node/fineTimeout';
 
-/** Runs an action at a time (monotonic ms). Returns a function that cancels it. */
+/**
+ * Runs an action at a time, and returns a function that cancels the action. The alarms of this file take monotonic ms;
+ * `TrialRunner` wraps them so that a trial's alarms take cluster ms.
+ */
 export type SetAlarm = (atMs: number, action: () => void) => () => void;
 
 interface Alarm {

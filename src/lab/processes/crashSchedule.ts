@@ -28,7 +28,7 @@ export function disturbanceOffsetMs({ seed, cluster, conditions }: Experiment, t
     : crashOffset * cluster.heartbeatMs;
 }
 
-/** When a disturbance is to happen, monotonic ms. */
+/** When a disturbance is to happen, cluster ms. */
 export interface Schedule {
   /** Time of the leader's last heartbeat before the disturbance, which resets the followers' election timers. */
   readonly heartbeatMs: number;

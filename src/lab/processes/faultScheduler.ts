@@ -16,7 +16,7 @@ import { untilFound } from './waiting';
 
 type Scheduled = FaultSchedule[number];
 
-/** A scheduled fault's due time and actual start time, monotonic ms. `beganMs` is null until it starts. */
+/** A scheduled fault's due time and actual start time, cluster ms. `beganMs` is null until it starts. */
 interface FaultTime {
   readonly dueMs: number;
   beganMs: number | null;

@@ -3,7 +3,7 @@ import type { Experiment } from '../../shared/experiment/experiment';
 import { absorbableMs, stretchOf } from '../../shared/experiment/stretching';
 import { mostPerSecond } from '../../shared/cluster/load';
 
-/** Maximum lag of a hosted node's clock behind real time, ms. Clients and fault schedules run on real time. */
+/** Maximum lag of a hosted node's clock behind the cluster's, real ms. Clients and fault schedules do not lag. */
 const MOST_ABSORBED_MS = 20;
 /** Upper bound on a host process's timer slack, ms. More slack saves little CPU time. */
 const MOST_SLACK_MS = 5;

@@ -20,10 +20,10 @@ import { hasClients } from '../../shared/cluster/load';
 import { shortestRange } from '../../shared/cluster/nodeTimeouts';
 import { settingsOf } from '../../shared/experiment/liveSettings';
 
-/** Advance notice given to the leader for a scheduled heartbeat, ms. */
+/** Advance notice given to the leader for a scheduled heartbeat, cluster ms. */
 const NOTICE_MS = 2;
 
-/** Time to wait for a node's report at the trial's time cap before treating the node as stalled, ms. */
+/** Time to wait for a node's report at the trial's time cap before treating the node as stalled, cluster ms. */
 const REPORT_PATIENCE_MS = 1000;
 /** Maximum retries of a trial after a host process stalls. After that, the trial is kept as contaminated. */
 const STALL_RETRIES = 3;
@@ -38,6 +38,7 @@ export interface TrialAttemptOptions {
   readonly learners: readonly NodeId[];
   readonly leadership: Leadership;
   readonly context: Omit<TrialContext, 'faults' | 'skipped'>;
+  /** Takes cluster ms. */
   readonly setAlarm: SetAlarm;
   readonly replacements: ReplacementProcesses;
   readonly signal: AbortSignal;
@@ -68,7 +69,7 @@ export class TrialAttempt {
   #mayElect: NodeId | null = null;
   /** The cluster membership revision last recorded in the fault history. */
   #revision: number;
-  /** Node events before this time are ignored, monotonic ms. */
+  /** Node events before this time are ignored, cluster ms. */
   #fromMs = -Infinity;
   readonly #beganMs: number;
   #hasSilentNode = false;
@@ -139,7 +140,7 @@ export class TrialAttempt {
     return schedule;
   }
 
-  /** Runs `action` at `atMs` (monotonic ms). @throws the signal's reason if it aborts first */
+  /** Runs `action` at `atMs` (cluster ms). @throws the signal's reason if it aborts first */
   async at<T>(atMs: number, action: () => T): Promise<T> {
     // An action after the disturbance ends an outage, so track its lateness like that of a scheduled fault.
     const began = this.observer.disturbance && this.#faultScheduler.expect(atMs);

@@ -55,7 +55,7 @@ export function untilFound<T>(
   });
 }
 
-/** Runs `action` at `atMs` (monotonic ms). @throws the signal's reason if it aborts first */
+/** Runs `action` at `atMs` on the clock of `setAlarm`. @throws the signal's reason if it aborts first */
 export function runAt<T>(setAlarm: SetAlarm, atMs: number, action: () => T, signal: AbortSignal): Promise<T> {
   return new Promise((resolve, reject) => {
     const cancel = setAlarm(atMs, () => {

@@ -48,7 +48,7 @@ export class TraceCollector {
   /**
    * Registers a finished trial, whose trace is completed by the next call.
    *
-   * @param originMs the run's start, monotonic ms
+   * @param originMs the run's start, cluster ms
    * @returns the previous trial's trace, or null for the first trial
    */
   next(record: TrialRecord, originMs: number): TrialTrace | null {

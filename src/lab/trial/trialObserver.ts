@@ -4,7 +4,7 @@ import type { NodeWait } from '../cluster/clusterEvents';
 import { TermLedger } from './termLedger';
 import { LeadershipTracker, type Leadership, type Stability } from './leadershipTracker';
 
-/** The fault that a trial applied to the cluster. Times are ms on the node events' clock, monotonic or virtual. */
+/** The fault that a trial applied to the cluster. Times are cluster ms, or virtual ms in a simulation. */
 export interface Disturbance {
   /** Scheduled time of the disturbance, chosen independently of earlier trials. */
   readonly scheduledMs: number;

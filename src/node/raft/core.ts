@@ -39,7 +39,7 @@ import type {
  * perform. It has no I/O, no clock, and no randomness except the generator it is given. The UDP node, the simulator and
  * the conformance tests all drive this class.
  *
- * Times are monotonic ms as floats. `nowMs` must never decrease.
+ * Times are fractional ms on the caller's clock. `nowMs` must never decrease.
  */
 export class RaftCore {
   readonly #state: RaftState;

@@ -6,7 +6,7 @@ import type { CompactingStorage } from './storage';
 
 interface Write {
   readonly sequence: number;
-  /** Earliest time at which the write may be reported as durable, monotonic ms. */
+  /** Earliest time at which the write may be reported as durable, cluster ms. */
   readonly dueMs: number;
 }
 

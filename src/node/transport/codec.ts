@@ -42,7 +42,7 @@ export class WireCodec {
 
   /**
    * Encodes a message as an authenticated datagram.
-   * @param dueUs when the link's simulated delay ends, monotonic µs
+   * @param dueUs when the link's simulated delay ends, in µs on the cluster's clock
    * @throws RangeError if the message does not fit in a datagram, or a number does not fit its field
    */
   encode(envelope: Envelope, dueUs = 0): Buffer {

@@ -35,7 +35,7 @@ export class Outbound {
 
   constructor(private readonly parts: OutboundParts) {}
 
-  /** @param sentMs start of the link's simulated delay, monotonic ms; the delay overlaps encoding and sending */
+  /** @param sentMs start of the link's simulated delay, cluster ms; the delay overlaps encoding and sending */
   send(envelope: Envelope, sentMs: number): void {
     const { codec, conditioner, ports, socket, nowMs, onRequest, onVoteLost } = this.parts;
     const { message } = envelope;

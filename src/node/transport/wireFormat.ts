@@ -58,7 +58,7 @@ export interface Envelope {
 }
 
 /**
- * A received message. `dueUs` is when its simulated link delay ends, in µs on the machine's monotonic clock; 0 means
+ * A received message. `dueUs` is when its simulated link delay ends, in µs on the cluster's clock; 0 means
  * immediately. The recipient does the waiting, so the message arrives even if its sender is killed meanwhile.
  */
 export interface Arrival extends Envelope {

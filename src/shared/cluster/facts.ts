@@ -74,7 +74,7 @@ export const factSchema = z.discriminatedUnion('type', [
 export type Fact = Readonly<z.infer<typeof factSchema>>;
 export type FactOf<T extends Fact['type']> = Extract<Fact, { type: T }>;
 
-/** A fact with its time (monotonic ms, comparable between the processes of one machine) and its node. */
+/** A fact with its time (cluster ms, comparable between the nodes of one cluster) and its node. */
 export interface StampedFact {
   readonly atMs: number;
   readonly node: number;

@@ -6,7 +6,7 @@ export type LabEventKind = 'fault' | 'election' | 'retune' | 'measure' | 'warnin
 /** A human-readable event-log entry, shown in both the window and the terminal. */
 export interface LabEvent {
   readonly sequence: number;
-  /** Time of the event in monotonic ms, the time axis of the live charts. */
+  /** Time of the event in cluster ms, the time axis of the live charts. */
   readonly atMs: number;
   readonly kind: LabEventKind;
   readonly node: NodeId | null;
@@ -22,7 +22,7 @@ export interface LabEvent {
   /** Details of the failover, if the event is a leader election caused by a fault. */
   readonly failover?: {
     readonly cause: string;
-    /** Time of the fault, monotonic ms. */
+    /** Time of the fault, cluster ms. */
     readonly faultMs: number;
     readonly leader: NodeId;
     readonly term: number;

@@ -12,7 +12,7 @@ export const logWriteSchema = z.object({
   terms: numbers,
   /** CRC-32 of each entry's command; 0 for a new leader's no-op. */
   digests: numbers,
-  /** Time at which the write became durable, monotonic ms. Null for entries recovered from disk at startup. */
+  /** Time at which the write became durable, cluster ms. Null for entries recovered from disk at startup. */
   durableMs: z.number().nullable(),
   /** The write's place in the node's sequence of events: how many facts of the same report came before it. */
   factsBefore: z.int(),

@@ -41,7 +41,7 @@ export type FollowerProgress = Readonly<z.infer<typeof followerProgressSchema>>;
 /** One node's log, as the node itself knew it at `atMs`. */
 export interface NodeLog {
   readonly id: NodeId;
-  /** Time at which the log was read, monotonic ms. The log of a crashed or paused node is not updated. */
+  /** Time at which the log was read, cluster ms. The log of a crashed or paused node is not updated. */
   readonly atMs: number;
   /** The entries from `LogsView.fromIndex` on. Fewer than requested if the log ends sooner. */
   readonly entries: readonly EntryView[];
@@ -75,7 +75,7 @@ export interface EntryHolders {
   readonly holders: readonly {
     readonly node: NodeId;
     readonly term: Term;
-    /** Time at which the entry became durable on this node, monotonic ms. Null if that was before tracking began. */
+    /** Time at which the entry became durable on this node, cluster ms. Null if that was before tracking began. */
     readonly sinceMs: number | null;
     /** Whether this node knows the entry to be committed. */
     readonly committed: boolean;

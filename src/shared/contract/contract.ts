@@ -26,7 +26,7 @@ export interface FollowedCluster {
 /** A state update from the lab to a window. At most 30 are sent per second, with at most 2 unacknowledged. */
 export interface LabFrame {
   readonly sequence: number;
-  /** The lab's monotonic time when the frame was built, ms: the "now" for the frame's other timestamps. */
+  /** The lab's monotonic time when the frame was built, ms. A followed cluster's times are in cluster ms. */
   readonly nowMs: number;
   /** The lab's wall-clock time at `nowMs`, in Unix ms. */
   readonly wallMs: number;

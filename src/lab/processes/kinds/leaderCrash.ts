@@ -16,7 +16,7 @@ export async function leaderCrash(attempt: TrialAttempt): Promise<FinishedTrial>
   return attempt.finish();
 }
 
-/** Kills or pauses the leader, and returns the scheduled time of the crash, monotonic ms. */
+/** Kills or pauses the leader, and returns the scheduled time of the crash, cluster ms. */
 async function killOrPause(attempt: TrialAttempt): Promise<number> {
   const { cluster, experiment, leadership } = attempt;
   const { leader } = leadership;
@@ -31,7 +31,7 @@ async function killOrPause(attempt: TrialAttempt): Promise<number> {
   return schedule.scheduledMs;
 }
 
-/** Drops the leader's instance from its host process, and returns the scheduled time of the crash, monotonic ms. */
+/** Drops the leader's instance from its host process, and returns the scheduled time of the crash, cluster ms. */
 async function drop(attempt: TrialAttempt): Promise<number> {
   const { cluster, experiment, trial, leadership, signal } = attempt;
   attempt.requireLeader('crash');

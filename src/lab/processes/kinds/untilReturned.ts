@@ -4,7 +4,7 @@ import type { TrialAttempt } from '../trialAttempt';
 /** Time allowed for a control message to reach a node, ms. */
 const DELIVERY_MS = 3;
 
-/** The return of a node that was paused or cut off. Times are monotonic ms. */
+/** The return of a node that was paused or cut off. Times are cluster ms. */
 export interface Return {
   /** Scheduled time of the disturbance, from which the trial's time cap is measured. */
   readonly scheduledMs: number;
@@ -45,7 +45,7 @@ function longestTimeoutMs({ experiment }: TrialAttempt): number {
   );
 }
 
-/** Returns when a link change sent now can take effect: at `wantedMs`, or on delivery if later. Monotonic ms. */
+/** Returns when a link change sent now can take effect: at `wantedMs`, or on delivery if later. Cluster ms. */
 export function linksChangeAtMs({ cluster }: TrialAttempt, wantedMs: number): number {
   return Math.max(wantedMs, cluster.clock.nowMs() + DELIVERY_MS);
 }

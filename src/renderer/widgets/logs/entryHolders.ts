@@ -11,7 +11,7 @@ export interface Holder {
   readonly has: 'onDisk' | 'inMemory' | 'snapshot' | 'other' | 'nothing';
   /** Description of the conflicting entry, e.g. "x←8 of term 3" or "the no-op of term 3"; null if there is none. */
   readonly instead: string | null;
-  /** Time at which the node stored the entry on disk, monotonic ms, or null if unknown. */
+  /** Time at which the node stored the entry on disk, cluster ms, or null if unknown. */
   readonly sinceMs: number | null;
   readonly committed: boolean;
 }

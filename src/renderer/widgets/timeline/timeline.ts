@@ -10,7 +10,7 @@ export interface LoggedTrace extends Omit<TrialTrace, 'runId' | 'record'> {
   readonly members: readonly LoggedMember[];
 }
 
-/** Timeline of an election that the window has watched. Its times are the lab's monotonic time. */
+/** Timeline of an election that the window has watched. Its times are cluster ms. */
 export interface WatchedTrace extends Omit<TrialTrace, 'runId' | 'record' | 'startsWith'> {
   readonly spans: readonly Span[];
   readonly voters: readonly NodeId[];

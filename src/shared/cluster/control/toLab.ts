@@ -5,7 +5,7 @@ import { logNewsSchema } from '../logReport';
 import { entryViewSchema, followerProgressSchema } from '../logView';
 import { portSchema } from './toNode';
 
-/** This file defines the messages from a node process to the lab. Times are monotonic ms. */
+/** This file defines the messages from a node process to the lab. Times are cluster ms. */
 
 export const membershipSchema = z.object({
   voters: z.array(nodeIdSchema),

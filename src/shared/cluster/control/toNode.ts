@@ -6,7 +6,7 @@ import { durabilitySchema, timingSchema } from '../settings';
 
 /**
  * This file defines the control channel from the lab to one node process (IPC, structured clone). Raft traffic between
- * nodes uses UDP instead. Times are monotonic ms (`monotonicMs`), shared by all processes on a machine.
+ * nodes uses UDP instead. Times are cluster ms (see `Stretch`), on which the lab and the nodes agree.
  */
 
 /** Maximum number of log entries that one request can read for display. */
@@ -99,7 +99,7 @@ export const toNodeSchema = z.discriminatedUnion('type', [
   z.object({ type: z.literal('persist'), delay: distributionSchema }),
   z.object({ type: z.literal('links'), applyAtMs: z.number(), links: z.array(linkRuleSchema) }),
   z.object({ type: z.literal('campaign') }),
-  /** Makes the leader send a heartbeat to all followers at `atMs` (monotonic ms), or immediately if omitted. */
+  /** Makes the leader send a heartbeat to all followers at `atMs` (cluster ms), or immediately if omitted. */
   z.object({ type: z.literal('heartbeat'), atMs: z.optional(z.number()) }),
   z.object({ type: z.literal('transfer'), target: nodeIdSchema }),
   /** Adds or removes a server. Ignored unless the node is a leader that is ready for a change, so the lab retries. */
