@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { mean } from 'simple-statistics';
 import { ASSUMED_WRITE } from '../src/shared/experiment/chargedWrites';
-import { MAX_TRIALS } from '../src/shared/experiment/experiment';
+import { MAX_TRIALS } from '../src/shared/experiment/fields';
 import { buildBaseline } from './commandCost';
 import { biasOf } from './fastBias';
 import { atLeast, atMost, told, type Figure } from './figure';

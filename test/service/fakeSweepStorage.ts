@@ -1,7 +1,7 @@
 import { summarise } from '../../src/lab/trial/summary';
 import type { OnCluster } from '../../src/service/cluster/measuredClusters';
 import type { OpenedSweep, SweepStorage } from '../../src/service/jobs/sweepJobs';
-import type { Engine } from '../../src/shared/experiment/experiment';
+import type { Engine } from '../../src/shared/experiment/fields';
 import type { SweepCell, SweepData } from '../../src/shared/sweep/sweepData';
 import { sweepSchema, type Sweep } from '../../src/shared/sweep/sweep';
 

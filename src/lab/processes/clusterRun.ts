@@ -1,5 +1,6 @@
 import type { EarlyEnd, MeasurementProgress } from '../../shared/contract/measurement';
-import { MAX_TRIALS, type Experiment } from '../../shared/experiment/experiment';
+import type { Experiment } from '../../shared/experiment/experiment';
+import { MAX_TRIALS } from '../../shared/experiment/fields';
 import { KIND_TRAITS } from '../../shared/experiment/experimentKinds';
 import type { RunSummary } from '../../shared/results/runStatistics';
 import { RunLog, type Recorder } from '../runs/runLog';

@@ -6,7 +6,8 @@ import { DEFAULT_SETTINGS, type ClusterSettings } from '../../shared/cluster/set
 import { MAX_CLIENT_LOAD } from '../../shared/cluster/load';
 import { distributionLabel, parseDistribution } from '../../shared/delays/distribution';
 import { formatPlaces, parsePlaces } from '../../shared/delays/placesText';
-import { crashOf, experimentSchema, type Experiment, MAX_TRIALS } from '../../shared/experiment/experiment';
+import { crashOf, experimentSchema, type Experiment } from '../../shared/experiment/experiment';
+import { MAX_TRIALS } from '../../shared/experiment/fields';
 import { KIND_TRAITS } from '../../shared/experiment/experimentKinds';
 import type { RunSummary } from '../../shared/results/runStatistics';
 import type { TrialRecord } from '../../shared/results/trialRecord';

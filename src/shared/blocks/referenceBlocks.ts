@@ -1,5 +1,5 @@
 import { count, rangeInWords } from '../basics/format';
-import type { Engine } from '../experiment/experiment';
+import type { Engine } from '../experiment/fields';
 import { FAILED } from '../figures/thesisWanFigure';
 import { FIGURE_16_LINES, type DowntimeStatistics, type Figure16Line } from '../reference/figure16';
 import {

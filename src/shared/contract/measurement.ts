@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { environmentSchema } from '../experiment/environment';
-import { crashModeSchema, MAX_TRIALS, seedSchema, type Experiment } from '../experiment/experiment';
+import type { Experiment } from '../experiment/experiment';
+import { crashModeSchema, MAX_TRIALS, seedSchema } from '../experiment/fields';
 import { experimentKindSchema } from '../experiment/experimentKinds';
 import { precisionSchema } from '../experiment/precision';
 import type { Timeouts } from '../predict/advice';

@@ -4,7 +4,8 @@ import { wantedClusterSchema } from '../cluster/wantedCluster';
 import { distributionSchema } from '../delays/distribution';
 import { episodeSchema } from '../delays/pingEpisode';
 import { placesSchema } from '../delays/places';
-import { crashModeSchema, experimentSchema, MAX_TRIALS, seedSchema } from '../experiment/experiment';
+import { experimentSchema } from '../experiment/experiment';
+import { crashModeSchema, MAX_TRIALS, seedSchema } from '../experiment/fields';
 import { experimentKindSchema } from '../experiment/experimentKinds';
 import {
   adviceEnvironmentSchema,

@@ -4,7 +4,8 @@ import { delayQuantile } from '../delays/delayTail';
 import type { Distribution } from '../delays/distribution';
 import { linkDelays } from '../delays/places';
 import { awaitedTimeoutMs } from './awaitedTimeout';
-import { MAX_STRETCH, type Experiment } from './experiment';
+import type { Experiment } from './experiment';
+import { MAX_STRETCH } from './fields';
 import { electionMs } from './trialCap';
 
 /**

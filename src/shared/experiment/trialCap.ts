@@ -1,7 +1,8 @@
 import { serverIds } from '../basics/ids';
 import { medianOf } from '../delays/delayTail';
 import { typicalLink } from '../delays/places';
-import { DEFAULT_TRIAL_CAP_MS, type Experiment } from './experiment';
+import type { Experiment } from './experiment';
+import { DEFAULT_TRIAL_CAP_MS } from './fields';
 import { KIND_TRAITS } from './experimentKinds';
 import { MAX_TRIAL_MS } from './faultSchedule';
 

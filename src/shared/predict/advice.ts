@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { FILE_LIMITS } from '../basics/limits';
 import { distributionSchema } from '../delays/distribution';
-import { seedSchema } from '../experiment/experiment';
+import { seedSchema } from '../experiment/fields';
 import type { Proportion } from '../basics/estimates';
 import { MS_PER_DAY } from '../basics/quantity';
 import { MAX_NODES, type NodeId } from '../basics/ids';

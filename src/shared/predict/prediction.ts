@@ -3,7 +3,7 @@ import type { AdviceEnvironment, SpuriousRate } from './advice';
 import type { Proportion } from '../basics/estimates';
 import { conditionsSchema } from '../experiment/conditions';
 import type { Environment } from '../experiment/environment';
-import { seedSchema } from '../experiment/experiment';
+import { seedSchema } from '../experiment/fields';
 import type { RunSummary } from '../results/runStatistics';
 import { targetSchema } from '../results/target';
 import { MAX_NODES, nodeIdSchema, type NodeId } from '../basics/ids';

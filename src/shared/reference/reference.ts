@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { seedSchema, type Engine } from '../experiment/experiment';
+import { seedSchema, type Engine } from '../experiment/fields';
 import { FIGURE_16_LINES, type DowntimeStatistics, type Figure16Line } from './figure16';
 import type { Step } from '../basics/histogram';
 import type { ReferenceVerdict } from './verdict';

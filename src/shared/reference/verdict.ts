@@ -1,4 +1,4 @@
-import type { Engine } from '../experiment/experiment';
+import type { Engine } from '../experiment/fields';
 
 /** The verdicts on a reproduction. Of several verdicts, the earliest in this list stands for all. */
 const VERDICTS = ['differs', 'not-comparable', 'too-few', 'reproduced'] as const;

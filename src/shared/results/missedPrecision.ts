@@ -1,5 +1,5 @@
 import { count, percentTick, plural, threeDigits } from '../basics/format';
-import { MAX_TRIALS } from '../experiment/experiment';
+import { MAX_TRIALS } from '../experiment/fields';
 import type { Precision } from '../experiment/precision';
 import type { RunSummary } from './runStatistics';
 import { countsOf, halfWidthOf, isTooUncertain, trialsForPrecision, wantedHalfWidth } from './stopRule';

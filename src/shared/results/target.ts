@@ -2,7 +2,7 @@ import { gammaln } from 'simple-statistics';
 import { z } from 'zod';
 import type { Counts } from '../basics/estimates';
 import { extremesOf, fewestTrials } from '../basics/proportion';
-import { MAX_TRIALS } from '../experiment/experiment';
+import { MAX_TRIALS } from '../experiment/fields';
 import { DEFAULT_MAX_TRIALS, DEFAULT_MIN_TRIALS } from '../experiment/precision';
 
 /** Allowed range of the target: the highest split-vote rate that the user accepts, as a fraction. */

@@ -1,7 +1,8 @@
 import { z } from 'zod';
 import { columnOf } from '../basics/csv';
 import { nodeIdSchema } from '../basics/ids';
-import { engineSchema, recordedCrashSchema } from '../experiment/experiment';
+import { recordedCrashSchema } from '../experiment/experiment';
+import { engineSchema } from '../experiment/fields';
 import { experimentKindSchema, KIND_TRAITS } from '../experiment/experimentKinds';
 import { SKIPPED_FAULTS_COLUMN } from '../experiment/skippedFaults';
 

@@ -2,13 +2,8 @@ import { rangeInWords } from '../basics/format';
 import { MAX_NODES, nodeLetter, serverIds, type NodeId } from '../basics/ids';
 import type { NodeTimeout } from '../cluster/settings';
 import type { Conditions } from '../experiment/conditions';
-import {
-  crashModeSchema,
-  crashOf,
-  DEFAULT_OBSERVE_MS,
-  DEFAULT_OUTAGE_MS,
-  type Experiment,
-} from '../experiment/experiment';
+import { crashOf, type Experiment } from '../experiment/experiment';
+import { crashModeSchema, DEFAULT_OBSERVE_MS, DEFAULT_OUTAGE_MS } from '../experiment/fields';
 import { EXPERIMENT_KINDS, KIND_TRAITS, KIND_WORDS } from '../experiment/experimentKinds';
 import { MAX_TRIAL_MS } from '../experiment/faultSchedule';
 import { setting } from './setting';

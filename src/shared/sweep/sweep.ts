@@ -1,5 +1,6 @@
 import { z } from 'zod';
-import { experimentSchema, MAX_TRIALS } from '../experiment/experiment';
+import { experimentSchema } from '../experiment/experiment';
+import { MAX_TRIALS } from '../experiment/fields';
 import {
   downtimePrecisionShape,
   precisionShape,

@@ -1,12 +1,7 @@
 import type { z } from 'zod';
 import { LabError } from '../../shared/basics/errors';
-import {
-  engineSchema,
-  experimentSchema,
-  MAX_SEED,
-  MAX_TRIALS,
-  type Experiment,
-} from '../../shared/experiment/experiment';
+import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
+import { engineSchema, MAX_SEED, MAX_TRIALS } from '../../shared/experiment/fields';
 import { durationMs } from '../../shared/basics/quantity';
 import { issueInWords, oneOf } from '../../shared/basics/issues';
 import { clusterSettingsSchema, type ClusterSettings } from '../../shared/cluster/settings';

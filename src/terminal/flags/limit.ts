@@ -3,7 +3,7 @@ import { boundsInWords, count, percent, percentTick, plural } from '../../shared
 import { fewestTrials } from '../../shared/basics/proportion';
 import { isInnerQuantile } from '../../shared/basics/quantile';
 import { durationMs, plainNumber, shareIn } from '../../shared/basics/quantity';
-import { MAX_TRIALS } from '../../shared/experiment/experiment';
+import { MAX_TRIALS } from '../../shared/experiment/fields';
 import { PRECISE_QUANTILES } from '../../shared/experiment/precision';
 import type { RunSummary } from '../../shared/results/runStatistics';
 import { targetSchema } from '../../shared/results/target';

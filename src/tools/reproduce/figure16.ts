@@ -8,7 +8,8 @@ import {
 } from '../../shared/reference/reference';
 import { verdictOf } from '../../shared/reference/verdict';
 import { IDEAL, type Environment } from '../../shared/experiment/environment';
-import { experimentSchema, type Engine, type Experiment } from '../../shared/experiment/experiment';
+import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
+import type { Engine } from '../../shared/experiment/fields';
 import { DEFAULT_SETTINGS } from '../../shared/cluster/settings';
 import { shareAtOrBelow } from '../../lab/statistics/ecdf';
 import { quantile, quantileInterval } from '../../shared/basics/quantile';

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { LabError } from '../../shared/basics/errors';
 import { issuesInWords } from '../../shared/basics/issues';
 import { trialRecordSchema } from '../../shared/results/trialColumns';
-import { MAX_TRIALS } from '../../shared/experiment/experiment';
+import { MAX_TRIALS } from '../../shared/experiment/fields';
 import { sweepSchema } from '../../shared/sweep/sweep';
 import { unpackForeignTrials, type PackedTrials } from '../../lab/trial/packedTrials';
 import type { FinishedTrial } from '../../lab/trial/finishedTrial';

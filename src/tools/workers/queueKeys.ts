@@ -1,6 +1,6 @@
 import type { Redis } from 'ioredis';
 import type { z } from 'zod';
-import type { Engine } from '../../shared/experiment/experiment';
+import type { Engine } from '../../shared/experiment/fields';
 import { editionId, type Edition } from './edition';
 
 /** Prefix of all Redis keys, including BullMQ's. */

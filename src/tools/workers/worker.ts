@@ -4,7 +4,7 @@ import { Worker, WaitingError, type Job } from 'bullmq';
 import type { Redis } from 'ioredis';
 import { messageOf } from '../../shared/basics/errors';
 import { plainLine } from '../../shared/basics/plainLine';
-import type { Engine } from '../../shared/experiment/experiment';
+import type { Engine } from '../../shared/experiment/fields';
 import { queueInWords } from '../../shared/sweep/queueAddress';
 import type { SetAlarm } from '../../lab/processes/alarmClock';
 import { SIMULATOR_POOL, type SimulatorPool } from '../../lab/simulation/simulatorPool';

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { encodeTerms, TERMS_HEADER } from '../../../src/lab/runs/termsCsv';
 import { parseTrials, RECORDS_HEADER, asWritten, TRIALS_HEADER } from '../../../src/lab/runs/trialsCsv';
 import { LabError } from '../../../src/shared/basics/errors';
-import { crashModeSchema, engineSchema } from '../../../src/shared/experiment/experiment';
+import { crashModeSchema, engineSchema } from '../../../src/shared/experiment/fields';
 import { splitVoteOf, TRIAL_COLUMNS } from '../../../src/shared/results/trialColumns';
 import type { TermRecord, TrialRecord } from '../../../src/shared/results/trialRecord';
 import { EXPERIMENT_KINDS } from '../../../src/shared/experiment/experimentKinds';

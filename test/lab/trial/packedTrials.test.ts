@@ -4,7 +4,8 @@ import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
 import { packTrials, TrialPacker, unpackTrials } from '../../../src/lab/trial/packedTrials';
 import type { FinishedTrial } from '../../../src/lab/trial/finishedTrial';
 import { outcomeKindSchema } from '../../../src/shared/results/trialColumns';
-import { crashModeSchema, engineSchema, experimentSchema } from '../../../src/shared/experiment/experiment';
+import { experimentSchema } from '../../../src/shared/experiment/experiment';
+import { crashModeSchema, engineSchema } from '../../../src/shared/experiment/fields';
 import { EXPERIMENT_KINDS } from '../../../src/shared/experiment/experimentKinds';
 import {
   failedTermClassSchema,

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { JobQueue } from '../../../src/service/jobs/jobQueue';
 import { SweepJobs } from '../../../src/service/jobs/sweepJobs';
-import type { Engine } from '../../../src/shared/experiment/experiment';
+import type { Engine } from '../../../src/shared/experiment/fields';
 import { FakeSweepStorage, sweepOf } from '../fakeSweepStorage';
 
 let told: string[];

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { wilson } from '../../../src/shared/basics/proportion';
-import { MAX_TRIALS } from '../../../src/shared/experiment/experiment';
+import { MAX_TRIALS } from '../../../src/shared/experiment/fields';
 import {
   fewestTrialsToMeet,
   TARGET_CONFIDENCE,

@@ -2,7 +2,8 @@
 import { computed } from 'vue';
 import { serverIds } from '../../../shared/basics/ids';
 import type { Environment } from '../../../shared/experiment/environment';
-import { MAX_SEED, type Experiment } from '../../../shared/experiment/experiment';
+import type { Experiment } from '../../../shared/experiment/experiment';
+import { MAX_SEED } from '../../../shared/experiment/fields';
 import type { CommonSettings } from '../../../shared/cluster/settings';
 import { openLoad } from '../../../shared/cluster/load';
 import { settingsOf } from '../../../shared/experiment/liveSettings';

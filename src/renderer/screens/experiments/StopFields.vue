@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { MAX_TRIALS } from '../../../shared/experiment/experiment';
+import { MAX_TRIALS } from '../../../shared/experiment/fields';
 import type { PrecisionOf } from '../../../shared/experiment/precision';
 import HalfWidthField from '../../widgets/ui/HalfWidthField.vue';
 import NumberField from '../../widgets/ui/NumberField.vue';

@@ -2,7 +2,7 @@
 import { Plus, Radio } from '@lucide/vue';
 import { computed, useId } from 'vue';
 import { mostPerSecond } from '../../../shared/cluster/load';
-import { whyNotFast } from '../../../shared/experiment/experiment';
+import { whyNotFast } from '../../../shared/experiment/contradictions';
 import { crowdedRemark } from '../../../shared/experiment/concurrency';
 import { KIND_TRAITS } from '../../../shared/experiment/experimentKinds';
 import { mostClientLoad } from '../../../shared/sweep/grid';

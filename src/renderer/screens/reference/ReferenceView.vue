@@ -8,7 +8,7 @@ import {
   thesisWanTable,
 } from '../../../shared/blocks/referenceBlocks';
 import { thesisWanFigure } from '../../../shared/figures/thesisWanFigure';
-import type { Engine } from '../../../shared/experiment/experiment';
+import type { Engine } from '../../../shared/experiment/fields';
 import { FIGURE_16_RANDOMISED } from '../../../shared/reference/reference';
 import { figure16Rows, thesisWanRows } from '../../../shared/reference/referenceRows';
 import { count } from '../../basics/format';

@@ -1,6 +1,7 @@
 import { LabError } from '../../../shared/basics/errors';
 import { asSentence } from '../../../shared/basics/format';
-import { experimentSchema, whyNotFast, type Experiment } from '../../../shared/experiment/experiment';
+import { whyNotFast } from '../../../shared/experiment/contradictions';
+import { experimentSchema, type Experiment } from '../../../shared/experiment/experiment';
 import { SIMULATION_SEED } from '../../../shared/experiment/seed';
 import { KIND_TRAITS, type ExperimentKind } from '../../../shared/experiment/experimentKinds';
 import type { ExperimentFrame } from '../../../shared/settings/setting';

@@ -1,6 +1,7 @@
 import { defineStore } from 'pinia';
 import { computed, shallowRef } from 'vue';
-import type { Engine, Experiment } from '../../../shared/experiment/experiment';
+import type { Experiment } from '../../../shared/experiment/experiment';
+import type { Engine } from '../../../shared/experiment/fields';
 import type { ExperimentKind } from '../../../shared/experiment/experimentKinds';
 import { SIMULATION_SEED } from '../../../shared/experiment/seed';
 import type { CommonSettings } from '../../../shared/cluster/settings';

@@ -1,12 +1,8 @@
 import type { Distribution } from '../../../shared/delays/distribution';
 import type { MeasurementRequest } from '../../../shared/contract/measurement';
-import {
-  DEFAULT_OBSERVE_MS,
-  DEFAULT_OUTAGE_MS,
-  whyNotFast,
-  type CrashMode,
-  type Experiment,
-} from '../../../shared/experiment/experiment';
+import { whyNotFast } from '../../../shared/experiment/contradictions';
+import type { Experiment } from '../../../shared/experiment/experiment';
+import { DEFAULT_OBSERVE_MS, DEFAULT_OUTAGE_MS, type CrashMode } from '../../../shared/experiment/fields';
 import { KIND_TRAITS, KIND_WORDS, type ExperimentKind } from '../../../shared/experiment/experimentKinds';
 import { duration, plural } from '../../../shared/basics/format';
 import type { Proportion } from '../../../shared/basics/estimates';

@@ -2,7 +2,7 @@ import { defineStore } from 'pinia';
 import { computed, ref, shallowRef } from 'vue';
 import { defaultSeed, SIMULATION_SEED } from '../../../shared/experiment/seed';
 import type { LabApi } from '../../../shared/contract/contract';
-import type { Engine } from '../../../shared/experiment/experiment';
+import type { Engine } from '../../../shared/experiment/fields';
 import { FIGURE_16_LINES } from '../../../shared/reference/figure16';
 import {
   FIGURE_16_TRIALS,

@@ -2,7 +2,7 @@
 import { ChevronDown, Square } from '@lucide/vue';
 import { PopoverContent, PopoverPortal, PopoverRoot, PopoverTrigger } from 'reka-ui';
 import { computed, ref } from 'vue';
-import { DEFAULT_TRIAL_CAP_MS, MAX_SEED, MAX_TRIALS } from '../../../shared/experiment/experiment';
+import { DEFAULT_TRIAL_CAP_MS, MAX_SEED, MAX_TRIALS } from '../../../shared/experiment/fields';
 import { EXPERIMENT_KINDS, KIND_TRAITS, KIND_WORDS } from '../../../shared/experiment/experimentKinds';
 import { DEFAULT_MIN_TRIALS } from '../../../shared/experiment/precision';
 import { MAX_TRIAL_MS } from '../../../shared/experiment/faultSchedule';

@@ -1,6 +1,7 @@
 import { delayInWords } from '../../delays/delayWords';
 import { placesInWords } from '../../delays/placesText';
-import { DEFAULT_OUTAGE_MS, experimentSchema, type Experiment } from '../../experiment/experiment';
+import { experimentSchema, type Experiment } from '../../experiment/experiment';
+import { DEFAULT_OUTAGE_MS } from '../../experiment/fields';
 import { KIND_WORDS } from '../../experiment/experimentKinds';
 import { percentTick, plural, rangeInWords } from '../../basics/format';
 import { SYSTEMS } from '../../systems';

@@ -17,12 +17,8 @@ import {
 } from '../../../shared/reference/reference';
 import { figure16Rows, thesisWanRows } from '../../../shared/reference/referenceRows';
 import { overallVerdict } from '../../../shared/reference/verdict';
-import {
-  engineSchema,
-  MAX_TRIALS,
-  type Engine,
-  type Experiment,
-} from '../../../shared/experiment/experiment';
+import type { Experiment } from '../../../shared/experiment/experiment';
+import { engineSchema, MAX_TRIALS, type Engine } from '../../../shared/experiment/fields';
 import { defaultSeed } from '../../../shared/experiment/seed';
 import { oneOf } from '../../../shared/basics/issues';
 import { defaultRunsFolder, writableFolder } from '../../../service/folders';

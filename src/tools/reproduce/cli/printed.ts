@@ -6,7 +6,7 @@ import {
   REFERENCE_VERDICTS,
   thesisWanTable,
 } from '../../../shared/blocks/referenceBlocks';
-import type { Engine } from '../../../shared/experiment/experiment';
+import type { Engine } from '../../../shared/experiment/fields';
 import {
   FIGURE_16_TRIALS,
   figure16Tolerance,
