@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { z } from 'zod';
-import { SCENES } from '../../scripts/lib/scenes.mjs';
+import { SCENES } from '../../scripts/pictures/scenes.mjs';
 import { MANUAL_PAGES } from '../../src/renderer/state/view/viewStore';
 
 const ROOT = new URL('../../', import.meta.url);

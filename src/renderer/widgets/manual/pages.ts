@@ -23,7 +23,7 @@ const TEXTS = import.meta.glob<string>(['../../../../README.md', '../../../../do
   import: 'default',
   eager: true,
 });
-const PICTURES = import.meta.glob<string>('../../../../docs/*.{png,svg}', {
+const PICTURES = import.meta.glob<string>('../../../../docs/*.{gif,png,svg}', {
   query: '?url',
   import: 'default',
   eager: true,

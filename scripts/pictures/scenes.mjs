@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { ROOT } from './project.mjs';
+import { ROOT } from '../lib/project.mjs';
 
 /** @typedef {import('playwright-core').Page} Page */
 
@@ -13,6 +13,14 @@ async function enter(page, label, value) {
   await field.fill(String(value));
   await field.press('Enter');
   await field.blur();
+}
+
+/** @param {Page} page @param {Record<string, number>} keys each key, and the seconds to wait after it */
+async function pressInTurn(page, keys) {
+  for (const [key, seconds] of Object.entries(keys)) {
+    await page.keyboard.press(key);
+    await page.waitForTimeout(1000 * seconds);
+  }
 }
 
 /** Compares the current and the recommended range until one is best. @param {Page} page */
@@ -43,11 +51,8 @@ export const SCENES = {
   live: async (page) => {
     await compareRanges(page);
     await page.waitForTimeout(4000);
-    // Crash, restart, partition and heal, each with the seconds until the next.
-    for (const [key, seconds] of Object.entries({ k: 4, r: 4, p: 5, h: 3 })) {
-      await page.keyboard.press(key);
-      await page.waitForTimeout(1000 * seconds);
-    }
+    // Crash, restart, partition and heal.
+    await pressInTurn(page, { k: 4, r: 4, p: 5, h: 3 });
     await page.getByText('5 processes on loopback UDP').waitFor();
   },
   'own-cluster': async (page) => {
@@ -122,5 +127,27 @@ export const SCENES = {
     for (const box of await page.locator('tbody input').all()) await box.click();
     await press(page, /^Compare \d/);
     await page.getByRole('heading', { name: /is best/ }).waitFor();
+  },
+};
+
+/**
+ * The README's animation: a retuned range, a crash and a partition. Only `play` is recorded.
+ *
+ * @type {Readonly<Record<'prepare' | 'play', (page: Page) => Promise<void>>>}
+ */
+export const TOUR = {
+  prepare: async (page) => {
+    await page.getByRole('button', { name: /^Compare with / }).waitFor();
+    await page.waitForTimeout(8000);
+  },
+  play: async (page) => {
+    await page.waitForTimeout(1500);
+    const field = page.getByRole('textbox', { name: 'to', exact: true });
+    await field.selectText();
+    await field.pressSequentially('500', { delay: 250 });
+    await field.press('Enter');
+    await field.blur();
+    await page.waitForTimeout(3000);
+    await pressInTurn(page, { k: 3, r: 2, p: 4, h: 3 });
   },
 };
