@@ -5,7 +5,6 @@ import { missingForElectron } from './scripts/lib/electron.mjs';
 import { mutate } from './scripts/lib/mutate.mjs';
 import { hasPackaging } from './scripts/lib/packaging.mjs';
 import { ROOT } from './scripts/lib/project.mjs';
-import { hasRedis } from './scripts/lib/redis.mjs';
 import { BUSY_MACHINE_FLAGS, COMPUTING_FLAGS, FAST_NODE_START } from './scripts/lib/steps.mjs';
 import { filesOf } from './scripts/lib/tiers.mjs';
 
@@ -14,9 +13,6 @@ const electronOnly = (await missingForElectron(ROOT)) === null ? [] : ['test/des
 
 /** What puts installers together, with packages that a clone does without. */
 const packagingOnly = hasPackaging() ? [] : ['test/desktop/packaged.test.ts'];
-
-/** What shares sweeps by a real Redis. */
-const redisOnly = hasRedis() ? [] : ['test/processes/{sharedSweep,lostQueue}.test.ts'];
 
 /**
  * Time limits only end what hangs, because a busy machine may take long over any test. The limit of a wait is shorter
@@ -102,7 +98,7 @@ export default defineConfig({
         test: {
           name: 'processes',
           include: ['test/processes/**/*.test.ts'],
-          exclude: [...redisOnly, ...otherTier],
+          exclude: otherTier,
           sequence: { groupOrder: 1 },
           maxWorkers: CORES + 1,
           isolate: false,

@@ -5,17 +5,16 @@ import { NO_CHROMIUM, requireChromium, workingChromium } from './lib/chromium.mj
 import { missingForElectron } from './lib/electron.mjs';
 import { hasPackaging } from './lib/packaging.mjs';
 import { main, messageOf, ROOT, SetupError } from './lib/project.mjs';
-import { hasRedis } from './lib/redis.mjs';
 import { setUp } from './lib/setup.mjs';
 import { runStep, stepResult } from './lib/steps.mjs';
-import { findSystems } from './lib/systems.mjs';
-import { runVitest, sum, tallyLines } from './lib/tally.mjs';
+import { runVitest, skipsInWords, sum, tallyLines } from './lib/tally.mjs';
 import { filesOf } from './lib/tiers.mjs';
 import { timingLines } from './lib/timing.mjs';
 
 /** @typedef {import('./lib/tiers.mjs').Tier} Tier */
 /** @typedef {import('./lib/timing.mjs').Timed} Timed */
-/** @typedef {import('./lib/tally.mjs').Tally & { files?: readonly Timed[] }} Result */
+/** @typedef {{ files?: readonly Timed[], skips?: readonly (string | null)[] }} Details */
+/** @typedef {import('./lib/tally.mjs').Tally & Details} Result */
 
 /** What `npm run test:all` runs besides Vitest. Each command counts as one test. */
 const COMMANDS = ['npm run check', 'npm exec -- raft-lab --version', 'npm run compatibility'];
@@ -46,6 +45,7 @@ await main(async () => {
   await (only.length === 0 ? sharingModules(() => runTiers(tiers)) : runOnly(only));
   const total = sum(stages);
   const files = stages.flatMap((result) => result.files ?? []);
+  for (const phrase of skipsInWords(stages.flatMap(({ skips }) => skips ?? []))) notRun(phrase);
   if (only.length > 0 || tiers.includes('rest')) sayWhatIsMissing();
   else notRun(`${filesOf('rest').length} slower test files, which \`npm run test:all\` runs`);
   process.stdout.write(timingLines([...stages, { name: 'total', ms: performance.now() }], files));
@@ -145,12 +145,8 @@ function runInChromium(env, { isOptional }) {
 
 /** Names the tests whose requirements this machine lacks. vitest.config.ts excludes them by the same rules. */
 function sayWhatIsMissing() {
-  if (!hasRedis()) notRun('sweeps on several machines, as there is no redis-server here');
   if (wantsDesktop && missingForDesktop !== null)
     notRun(`the desktop app (test/desktop), as there is no ${missingForDesktop} here`);
   else if (wantsDesktop && !hasPackaging())
     notRun('the app as it is installed (`npm run package -- --check` fetches what it needs)');
-  for (const [system, path] of findSystems()) {
-    if (path === null) notRun(`tests with real ${system}, which is not installed here`);
-  }
 }

@@ -16,7 +16,7 @@ import { COMPUTING_FLAGS } from './steps.mjs';
  * @typedef {{ name: string, status: string, message: string, startTime: number, endTime: number,
  *   assertionResults: readonly TestResult[] }} FileResult
  * @typedef {{ status: string, ancestorTitles: readonly string[], title: string,
- *   failureMessages: readonly string[] }} TestResult
+ *   failureMessages: readonly string[], meta: { missing?: string } }} TestResult
  */
 
 const PROGRESS_REPORTER = './scripts/lib/progressReporter.mjs';
@@ -55,9 +55,27 @@ export function countReport(report, exitCode) {
   return { passed: numPassedTests, failures };
 }
 
-/** A line for each test that needs what this machine lacks. @param {string} report vitest's JSON text */
-export function skippedLines(report) {
-  return filesIn(report).flatMap(skippedIn).join('');
+/**
+ * The reason for each skipped test: the requirement that `needs` of test/needs.ts found missing, or null.
+ *
+ * @param {string} report vitest's JSON text
+ */
+export function skipReasons(report) {
+  return filesIn(report)
+    .flatMap(({ assertionResults }) => assertionResults)
+    .filter(({ status }) => status === 'skipped')
+    .map(({ meta }) => meta.missing ?? null);
+}
+
+/** One phrase per reason, such as "3 tests that need etcd". @param {readonly (string | null)[]} reasons */
+export function skipsInWords(reasons) {
+  return [...new Set(reasons)].map((reason) => {
+    const count = reasons.filter((one) => one === reason).length;
+    const [tests, need] = count === 1 ? ['1 test', 'needs'] : [`${count} tests`, 'need'];
+    return reason === null
+      ? `${tests} left out by a filter, by \`skip\` or after a failure`
+      : `${tests} that ${need} ${reason}`;
+  });
 }
 
 /** @param {string} report vitest's JSON text */
@@ -71,13 +89,6 @@ export function fileTimes(report) {
 /** @param {string} report @returns {readonly FileResult[]} */
 function filesIn(report) {
   return JSON.parse(report).testResults;
-}
-
-/** @param {FileResult} result */
-function skippedIn({ assertionResults }) {
-  return assertionResults
-    .filter(({ status }) => status === 'skipped')
-    .map(({ ancestorTitles, title }) => `not run: ${[...ancestorTitles, title].join(' > ')}\n`);
 }
 
 /** @param {string} path */
@@ -104,7 +115,7 @@ function firstLine(text) {
 }
 
 /**
- * Runs Vitest with its output shown. Resolves to the tally and the duration of each file.
+ * Runs Vitest with its output shown. Resolves to the tally, the duration of each file and the reasons for skips.
  *
  * @param {readonly string[]} args
  * @param {{ env?: NodeJS.ProcessEnv, lowPriority?: boolean }} [options] `env` adds variables; `lowPriority` is as for
@@ -128,8 +139,8 @@ export async function runVitest(args, { env = {}, lowPriority = false } = {}) {
       { env: { ...process.env, ...env }, lowPriority },
     );
     const report = await readFile(reportPath, 'utf8').catch(() => null);
-    if (report !== null) process.stdout.write(skippedLines(report));
-    return { ...countReport(report, code), files: report === null ? [] : fileTimes(report) };
+    const details = report === null ? {} : { files: fileTimes(report), skips: skipReasons(report) };
+    return { ...countReport(report, code), ...details };
   } finally {
     await rm(folder, { recursive: true, force: true });
   }

@@ -16,6 +16,7 @@ import {
 import { runNodeCase } from './node';
 import { runReconcileCase } from './reconcile';
 import { runScenarioCase } from './scenario';
+import { needs } from '../needs';
 
 const runners: Record<Kind, (raw: unknown) => void> = {
   node: (raw) => {
@@ -46,7 +47,9 @@ function orFail<T>(title: string, read: () => T): T | null {
   }
 }
 
-if (PUBLISHED_CASES === null) it.skip('published conformance cases (RAFT_LAB_TEST_DATA)');
+it('the published conformance cases are among those below', needs('RAFT_LAB_TEST_DATA'), () => {
+  expect(conformanceFolders()).toContain(PUBLISHED_CASES);
+});
 
 for (const folder of conformanceFolders()) {
   describe(basename(folder), () => {

@@ -6,10 +6,10 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { findElectron } from '../../scripts/lib/electron.mjs';
 import { ROOT } from '../../scripts/lib/project.mjs';
 import { AppFolder, errorsIn } from './appFolder';
-import { IS_ROOT } from './appProcess';
-import { APP_WINDOW, HAS_X11, x11Windows } from './x11Window';
+import { APP_WINDOW, x11Windows } from './x11Window';
+import { needs } from '../needs';
 
-describe.runIf(HAS_X11 && !IS_ROOT)('raft-lab app (needs X11, xprop and a user other than root)', () => {
+describe('raft-lab app', needs('X11 and xprop', 'a user other than root'), () => {
   it('opens the desktop app from a read-only installation, with its icon and the released profile', async () => {
     const { path } = AppFolder.forTest();
     const prefix = join(path, 'prefix');

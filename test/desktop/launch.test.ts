@@ -2,8 +2,9 @@ import { chmod, readFile, rm } from 'node:fs/promises';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { QUIET, storeCluster } from '../e2e/support';
 import { AppFolder, type Change } from './appFolder';
-import { IS_ROOT, startApp } from './appProcess';
+import { startApp } from './appProcess';
 import { atPageEvent } from './pageEvent';
+import { needs } from '../needs';
 
 let folder: AppFolder;
 
@@ -47,9 +48,7 @@ describe('a failed launch', () => {
     expect(app.process.exitCode).toBeNull();
   });
 
-  const canDenyWrites = !IS_ROOT && process.platform !== 'win32';
-
-  it.runIf(canDenyWrites)('names a read-only profile, and logs elsewhere (POSIX, not root)', async () => {
+  it('names a read-only profile, and logs elsewhere', needs('POSIX', 'a user other than root'), async () => {
     await rm(folder.runs, { recursive: true });
     await chmod(folder.profile, 0o555);
     expect(await startApp(folder).exitCode).toBe(1);

@@ -5,8 +5,8 @@ import { expectEvent } from '../e2e/labWindow';
 import { ARTIFACTS } from '../e2e/support';
 import { isAlive } from '../processes/support';
 import { AppFolder } from './appFolder';
-import { IS_ROOT } from './appProcess';
 import { DesktopWindow } from './desktopWindow';
+import { needs } from '../needs';
 
 /** Launch, tune and measure, and export, in a new profile. Each test continues from the one before. */
 let folder: AppFolder;
@@ -59,7 +59,7 @@ it('the page has a secure origin of its own, and gets no Node, permission or sec
   });
 });
 
-it.skipIf(IS_ROOT)('the page runs in the sandbox (needs a user other than root)', async () => {
+it('the page runs in the sandbox', needs('a user other than root'), async () => {
   const metrics = await window.app.evaluate(({ app }) => app.getAppMetrics());
   const { pid, sandboxed } = metrics.find(({ type }) => type === 'Tab')!;
   // Electron reports `sandboxed` only on macOS and Windows. On Linux, the sandbox has a PID namespace.

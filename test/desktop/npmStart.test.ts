@@ -3,12 +3,12 @@ import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { ARTIFACTS } from '../e2e/support';
 import { AppFolder, errorsIn } from './appFolder';
-import { IS_ROOT } from './appProcess';
 import { npmStart } from './npmStart';
 import { PASSED, readSelfTest } from './selfTest';
+import { needs } from '../needs';
 
 // `npm start` never turns the sandbox off.
-describe.skipIf(IS_ROOT)('npm start (needs a user other than root)', () => {
+describe('npm start', needs('a user other than root'), () => {
   let folder: AppFolder;
   let env: NodeJS.ProcessEnv;
 
@@ -32,12 +32,9 @@ describe.skipIf(IS_ROOT)('npm start (needs a user other than root)', () => {
     expect(await readSelfTest(join(ARTIFACTS, 'self-test/result.json'))).toMatchObject(PASSED);
   });
 
-  it.runIf(process.platform === 'linux')(
-    'opens the browser if the profile is read-only (Linux)',
-    async () => {
-      await mkdir(join(folder.path, 'raft-lab'), { mode: 0o555 });
-      const { printed } = await npmStart(env);
-      expect(printed).toMatch(/profile folder .* cannot be written to .*: the lab opens in your browser/);
-    },
-  );
+  it('opens the browser if the profile is read-only', needs('Linux'), async () => {
+    await mkdir(join(folder.path, 'raft-lab'), { mode: 0o555 });
+    const { printed } = await npmStart(env);
+    expect(printed).toMatch(/profile folder .* cannot be written to .*: the lab opens in your browser/);
+  });
 });

@@ -9,7 +9,8 @@ import { run } from '../../scripts/lib/run.mjs';
 import { AppFolder } from './appFolder';
 import { startApp } from './appProcess';
 import { PASSED, selfTest } from './selfTest';
-import { APP_WINDOW, HAS_X11, x11Windows } from './x11Window';
+import { APP_WINDOW, x11Windows } from './x11Window';
+import { needs } from '../needs';
 
 const NAME = `raft-lab-${version}-linux-x64`;
 const ARCHIVE = join(ROOT, `dist/desktop/${NAME}.tar.gz`);
@@ -23,7 +24,7 @@ interface Fuses {
 }
 
 // On the other systems, release.yml runs the packaged app's self-test.
-describe.runIf(process.platform === 'linux' && process.arch === 'x64')('the packaged app (Linux x64)', () => {
+describe('the packaged app', needs('Linux', 'x64'), () => {
   let asar: Asar;
   let fuses: Fuses;
   /** Has the extracted archive, and what recordFpm.cjs saves. */
@@ -116,19 +117,16 @@ describe.runIf(process.platform === 'linux' && process.arch === 'x64')('the pack
 
   const desktopEntry = () => readFile(join(built.path, 'usr/share/applications/raft-lab.desktop'), 'utf8');
 
-  it.runIf(HAS_X11)(
-    'has a window with an icon and its desktop entry’s class (needs X11 and xprop)',
-    async () => {
-      const folder = AppFolder.forTest();
-      const started = startApp(folder, {
-        packaged: executable,
-        env: { RAFT_LAB_LAUNCH_FILE: folder.launchFile },
-      });
-      await expect.poll(() => folder.stages()).toContain('ready');
-      await expect.poll(() => x11Windows(started.process.pid!)).toEqual([APP_WINDOW]);
-      expect(await desktopEntry()).toContain(`\nStartupWMClass=${APP_WINDOW.classes[1]}\n`);
-    },
-  );
+  it('has a window with an icon and its desktop entry’s class', needs('X11 and xprop'), async () => {
+    const folder = AppFolder.forTest();
+    const started = startApp(folder, {
+      packaged: executable,
+      env: { RAFT_LAB_LAUNCH_FILE: folder.launchFile },
+    });
+    await expect.poll(() => folder.stages()).toContain('ready');
+    await expect.poll(() => x11Windows(started.process.pid!)).toEqual([APP_WINDOW]);
+    expect(await desktopEntry()).toContain(`\nStartupWMClass=${APP_WINDOW.classes[1]}\n`);
+  });
 
   it('has a .deb that depends on ALSA and GBM, beside electron-builder’s defaults', async () => {
     const words: string[] = JSON.parse(await readFile(join(built.path, 'fpm.json'), 'utf8'));

@@ -1,10 +1,4 @@
-import { execFileSync, spawnSync } from 'node:child_process';
-
-/** In a Wayland session, Electron opens no X11 window. */
-export const HAS_X11 =
-  process.platform === 'linux' &&
-  !process.env['WAYLAND_DISPLAY'] &&
-  spawnSync('xprop', ['-root']).status === 0;
+import { execFileSync } from 'node:child_process';
 
 const xprop = (...words: string[]) => execFileSync('xprop', words, { encoding: 'utf8' });
 

@@ -10,6 +10,7 @@ import { ROOT } from '../../scripts/lib/project.mjs';
 import { SOCKET_PATH } from '../../src/shared/contract/bridge';
 import { OFFER_PATH } from '../../src/shared/results/export';
 import { firstMatch, launchChromium, newPage, QUIET, storeCluster } from './support';
+import { needs } from '../needs';
 
 const IS_WINDOWS = process.platform === 'win32';
 const COPIED = [
@@ -66,8 +67,9 @@ async function edit(path: string, change: (text: string) => string): Promise<voi
   await writeFile(file, change(await readFile(file, 'utf8')));
 }
 
-it.skipIf(IS_WINDOWS)(
+it(
   'npm run dev gives Electron the dev server, and Ctrl+C ends both',
+  needs('POSIX'),
   async ({ onTestFinished }) => {
     const electron = join(project, 'electron');
     const script = '#!/bin/sh\necho "loading $ELECTRON_RENDERER_URL"\nexec sleep 3600\n';
@@ -152,5 +154,5 @@ describe('npm run dev in the browser', () => {
     expect((await fetch(`${url.origin}/@fs/${file}`)).status).toBe(403);
   });
 
-  it.skipIf(IS_WINDOWS)('leaves no process after Ctrl+C', () => expectCtrlCEndsAll(dev));
+  it('leaves no process after Ctrl+C', needs('POSIX'), () => expectCtrlCEndsAll(dev));
 });

@@ -4,12 +4,13 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { etcd } from '../../src/lab/systems/etcd';
 import { findProgram } from '../../src/lab/systems/program';
-import { isInstalled } from '../processes/support';
 import { LabWindow } from './labWindow';
 import { ARTIFACTS, launchChromium, QUIET, serveLab } from './support';
+import { needs } from '../needs';
 
-it.runIf(isInstalled(etcd) && process.platform !== 'win32')(
+it(
   'a missing program leads to the dialog, and the one chosen there is run and recorded',
+  needs('etcd', 'POSIX'),
   async () => {
     const folder = await mkdtemp(join(tmpdir(), 'raft-lab-programs-'));
     onTestFinished(() => rm(folder, { recursive: true, force: true }));

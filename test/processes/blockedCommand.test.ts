@@ -4,8 +4,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { startIn } from './terminal';
+import { needs } from '../needs';
 
-it.skipIf(process.platform === 'win32')('a signal ends a command whose input blocks forever', async () => {
+it('a signal ends a command whose input blocks forever', needs('POSIX'), async () => {
   const folder = await mkdtemp(join(tmpdir(), 'raft-lab-blocked-'));
   const pipe = join(folder, 'trials.csv');
   execFileSync('mkfifo', [pipe]);

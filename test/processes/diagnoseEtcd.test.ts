@@ -1,13 +1,13 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { etcd } from '../../src/lab/systems/etcd';
 import { post } from '../../src/lab/systems/post';
 import { findSyncGate } from '../../src/lab/systems/syncGate';
 import type { Diagnosis } from '../../src/shared/diagnosis/diagnosis';
 import { raftLab } from '../main/cli/raftLab';
 import { etcdMembers, type EtcdMember } from './etcdMembers';
-import { isInstalled, scratchFolder, until } from './support';
+import { scratchFolder, until } from './support';
+import { needs } from '../needs';
 
 const STALL_MS = 3000;
 
@@ -49,8 +49,9 @@ async function stallDisk(member: EtcdMember): Promise<void> {
   await written;
 }
 
-it.runIf(isInstalled(etcd) && process.platform === 'linux')(
+it(
   'the advice for a disk stall that deposed a real etcd leader keeps it through the same stall',
+  needs('etcd', 'Linux'),
   async () => {
     const folder = await scratchFolder();
     onTestFinished(folder.remove);

@@ -11,10 +11,11 @@ import type { Spawner } from '../../src/lab/spawn/spawner';
 import { parseExperiment } from '../../src/shared/sweep/experimentFile';
 import { verdictOn } from '../../src/shared/results/target';
 import type { TrialRecord } from '../../src/shared/results/trialRecord';
-import { CAN_SIGNAL, isAlive, spawner, scratchFolder, until } from './support';
+import { isAlive, spawner, scratchFolder, until } from './support';
 import { finishIn, startIn } from './terminal';
 import { withWarmHosts } from '../../src/lab/spawn/warmHosts';
 import { BoundedMean } from '../../src/lab/statistics/boundedMean';
+import { needs } from '../needs';
 
 type Row = Record<string, string>;
 
@@ -226,8 +227,9 @@ function midway(action: (pid: number) => void) {
   };
 }
 
-it.runIf(CAN_SIGNAL).each([30_000, 2500])(
+it.each([30_000, 2500])(
   'a host that stalls for 3 s decides no trial with a cap of %d ms',
+  needs('POSIX'),
   async (capMs) => {
     const { summary, trials, events } = await runFast(
       `trials: 60\ntrialCapMs: ${capMs}\ncluster: { nodes: 3, electionTimeout: 150-450, latency: 15 }`,
@@ -244,8 +246,9 @@ it.runIf(CAN_SIGNAL).each([30_000, 2500])(
   },
 );
 
-it.runIf(CAN_SIGNAL)(
+it(
   'a host that stays stopped is replaced, and every cluster keeps all its nodes',
+  needs('POSIX'),
   async () => {
     const { trials, events, pids } = await runFast(
       'trials: 60\ncluster: { latency: 15 }',
@@ -257,7 +260,7 @@ it.runIf(CAN_SIGNAL)(
   },
 );
 
-it.runIf(CAN_SIGNAL)('a run can be interrupted while a host is stopped', async () => {
+it('a run can be interrupted while a host is stopped', needs('POSIX'), async () => {
   const interrupt = new AbortController();
   const stopBoth = midway((pid) => {
     process.kill(pid, 'SIGSTOP');
@@ -361,8 +364,9 @@ it('a range that is too narrow is reported before the first trial', async () => 
   expect(events[0]).toMatch(/^150–155 ms is too narrow for this machine/);
 });
 
-it.runIf(CAN_SIGNAL && process.platform === 'linux')(
+it(
   'a fast sweep whose lab is killed leaves no process, and resumes as a fast sweep',
+  needs('POSIX', 'Linux'),
   async () => {
     await writeFile(
       join(folder.path, 'sweep.yaml'),
@@ -390,8 +394,9 @@ it.runIf(CAN_SIGNAL && process.platform === 'linux')(
   },
 );
 
-it.runIf(CAN_SIGNAL)(
+it(
   'without fast mode, a trial that a stopped node takes to its cap is not clean',
+  needs('POSIX'),
   async () => {
     const nodes = new Map<number, number>();
     const stopping: Spawner = {

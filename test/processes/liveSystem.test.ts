@@ -9,7 +9,8 @@ import { systemSpawner } from '../../src/lab/systems/systemSpawner';
 import { startScratchCluster } from '../../src/service/cluster/scratchCluster';
 import type { StartedCluster } from '../../src/service/cluster/liveCluster';
 import { usualSettings } from '../../src/shared/systems/measured';
-import { isInstalled, scratchFolder, until } from './support';
+import { scratchFolder, until } from './support';
+import { needs } from '../needs';
 
 let started: StartedCluster<Cluster> | null = null;
 afterEach(async () => {
@@ -17,8 +18,9 @@ afterEach(async () => {
   started = null;
 });
 
-it.runIf(isInstalled(etcd))(
+it(
   'a live etcd cluster shows roles, terms and pids, and supports crashes, pauses and cut links',
+  needs('etcd'),
   async () => {
     const settings = { ...usualSettings('etcd'), electionTimeoutMinMs: 500, heartbeatMs: 50 };
     started = await startScratchCluster(await systemSpawner('etcd'), settings);
@@ -70,7 +72,7 @@ it.runIf(isInstalled(etcd))(
   },
 );
 
-it.runIf(isInstalled(etcd))('a member whose port has been taken restarts on another port', async () => {
+it('a member whose port has been taken restarts on another port', needs('etcd'), async () => {
   const folder = await scratchFolder();
   onTestFinished(folder.remove);
   const program = join(folder.path, 'etcd');

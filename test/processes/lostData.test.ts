@@ -1,5 +1,4 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
 import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -8,6 +7,7 @@ import { listRuns } from '../../src/lab/runs/library';
 import { deleteRun, restoreRun } from '../../src/lab/runs/trash';
 import { endedPid, leaveLock } from '../lab/locks';
 import { finishIn, startIn, type Started } from './terminal';
+import { needs } from '../needs';
 
 const SIMULATE = 'measure --engine simulation --trials 200';
 
@@ -44,7 +44,7 @@ async function pathsWith(part: string): Promise<string[]> {
   return paths.filter((path) => path.includes(part));
 }
 
-describe.skipIf(process.platform === 'win32')('a lab that is stopped or killed', () => {
+describe('a lab that is stopped or killed', needs('POSIX'), () => {
   it('keeps its sweep locked while it is stopped, and not after SIGKILL', async () => {
     const first = start('sweep --engine simulation --vary latency=1,5 --trials 1000000');
     await expect.poll(() => pathsWith('trials.csv')).not.toEqual([]);
@@ -100,7 +100,7 @@ describe.skipIf(process.platform === 'win32')('a lab that is stopped or killed',
   });
 });
 
-describe.runIf(existsSync('/dev/full'))('an output write failure', () => {
+describe('an output write failure', needs('/dev/full'), () => {
   it.each(['--version', 'help', `${SIMULATE} --json`])('gives exit code 1: %s', (line) => {
     const { status, stderr } = shell(`lab ${line} >/dev/full`);
     expect(stderr).toContain('Cannot write to standard output (ENOSPC');

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { startRedis } from '../redisServer';
 import { startIn } from './terminal';
+import { needs } from '../needs';
 
 it.for([
   ['gone', 'idle'],
@@ -11,8 +12,8 @@ it.for([
   ['frozen', 'busy'],
 ])(
   'a signal stops a worker and its sweep cleanly if Redis is %s and the worker %s',
-  async ([fault, state], { skip }) => {
-    skip(process.platform === 'win32', 'needs POSIX signals');
+  needs('POSIX', 'redis-server'),
+  async ([fault, state]) => {
     const folder = await mkdtemp(join(tmpdir(), 'raft-lab-lost-queue-'));
     const redis = await startRedis();
     const worker = startIn(folder, 'worker', redis.address, '--threads', '1');

@@ -7,7 +7,8 @@ import { startScratchCluster } from '../../src/service/cluster/scratchCluster';
 import type { ClusterSettings } from '../../src/shared/cluster/settings';
 import type { MeasuredSystem } from '../../src/shared/cluster/wantedCluster';
 import { usualSettings } from '../../src/shared/systems/measured';
-import { isInstalled, until } from './support';
+import { until } from './support';
+import { needs } from '../needs';
 
 /** `watchMs` is several of the system's elections. NATS has no clients: without a leader it commits nothing. */
 const SYSTEMS: Readonly<Record<MeasuredSystem, { keys: Partial<ClusterSettings>; watchMs: number }>> = {
@@ -20,8 +21,9 @@ const SYSTEMS: Readonly<Record<MeasuredSystem, { keys: Partial<ClusterSettings>;
 for (const system of Object.keys(SYSTEMS) as MeasuredSystem[]) {
   const { keys, watchMs } = SYSTEMS[system];
 
-  it.runIf(isInstalled(ADAPTERS[system]))(
+  it(
     `a minority of ${system} elects nobody and commits nothing, also across restarts`,
+    needs(ADAPTERS[system].name),
     async () => {
       const settings = { ...usualSettings(system), nodes: 3, ...keys };
       const { cluster, end } = await startScratchCluster(await systemSpawner(system), settings);

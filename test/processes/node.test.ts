@@ -7,7 +7,8 @@ import { encodeCommand } from '../../src/node/kv/command';
 import type { NodeConfig } from '../../src/shared/cluster/control/toNode';
 import { monotonicMs } from '../../src/shared/basics/time';
 import { configOf, NodeProcess } from './nodeProcess';
-import { CAN_SIGNAL, NODE_ENTRY, scratchFolder } from './support';
+import { NODE_ENTRY, scratchFolder } from './support';
+import { needs } from '../needs';
 
 let folder: { path: string; remove: () => Promise<void> };
 let walPath: string;
@@ -183,7 +184,7 @@ describe('a node', () => {
     expect(await node.exited).toEqual({ code: 0, signal: null });
   });
 
-  it.runIf(CAN_SIGNAL)('ignores signals that a terminal sends to the whole process group', async () => {
+  it('ignores signals that a terminal sends to the whole process group', needs('POSIX'), async () => {
     const { node } = await soleLeader();
     node.child.kill('SIGINT');
     node.child.kill('SIGQUIT');

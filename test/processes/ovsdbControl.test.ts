@@ -6,7 +6,8 @@ import { Cluster } from '../../src/lab/cluster/cluster';
 import { ovsdb } from '../../src/lab/systems/ovsdb';
 import { systemSpawner } from '../../src/lab/systems/systemSpawner';
 import { usualSettings } from '../../src/shared/systems/measured';
-import { isInstalled, scratchFolder } from './support';
+import { scratchFolder } from './support';
+import { needs } from '../needs';
 
 async function startIn(subfolder: string): Promise<Cluster> {
   const folder = await scratchFolder();
@@ -27,19 +28,16 @@ function spyOnSetup() {
   return started;
 }
 
-it.runIf(isInstalled(ovsdb))(
-  'OVSDB’s control socket is reachable under a folder path of any length',
-  async () => {
-    const started = spyOnSetup();
-    await startIn(join('a long name '.repeat(15), 'é'.repeat(100)));
-    await expect.poll(() => started.mock.calls).toHaveLength(3);
-    await Promise.all(started.mock.results.map(({ value }) => value as Promise<void>));
-    // The setup also resolves when its member has ended.
-    expect(started.mock.calls.map(([, ended]) => ended.aborted)).toEqual([false, false, false]);
-  },
-);
+it('OVSDB’s control socket is reachable under a folder path of any length', needs('OVSDB'), async () => {
+  const started = spyOnSetup();
+  await startIn(join('a long name '.repeat(15), 'é'.repeat(100)));
+  await expect.poll(() => started.mock.calls).toHaveLength(3);
+  await Promise.all(started.mock.results.map(({ value }) => value as Promise<void>));
+  // The setup also resolves when its member has ended.
+  expect(started.mock.calls.map(([, ended]) => ended.aborted)).toEqual([false, false, false]);
+});
 
-it.runIf(isInstalled(ovsdb))('a member whose setup fails exits and reports the reason', async () => {
+it('a member whose setup fails exits and reports the reason', needs('OVSDB'), async () => {
   spyOnSetup().mockRejectedValue(new Error('its control socket cannot be used'));
   const cluster = await startIn('data');
   const told: string[] = [];
@@ -48,7 +46,7 @@ it.runIf(isInstalled(ovsdb))('a member whose setup fails exits and reports the r
   await expect.poll(() => cluster.snapshot().nodes.every(({ process }) => process === 'crashed')).toBe(true);
 });
 
-it.runIf(isInstalled(ovsdb))('a running OVSDB cluster adopts a new election timeout', async () => {
+it('a running OVSDB cluster adopts a new election timeout', needs('OVSDB'), async () => {
   const started = spyOnSetup();
   const cluster = await startIn('data');
   await expect.poll(() => cluster.members.leader).not.toBeNull();

@@ -5,6 +5,7 @@ import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { bundle } from './bundle';
 import { scratchFolder } from './support';
+import { needs } from '../needs';
 
 let folder: Awaited<ReturnType<typeof scratchFolder>>;
 let program: string;
@@ -26,7 +27,7 @@ async function under(limit: string, what: string): Promise<{ said: string; left:
   return { said: stdout, left: await readdir(path) };
 }
 
-describe.skipIf(process.platform === 'win32')('under tight resource limits,', () => {
+describe('under tight resource limits,', needs('POSIX'), () => {
   // In the shell's blocks of 512 or 1024 bytes.
   it.each([
     ['a run', 'run', 1],

@@ -15,6 +15,7 @@ import { parseQueueAddress } from '../../src/shared/sweep/queueAddress';
 import { sweepSchema, type Sweep } from '../../src/shared/sweep/sweep';
 import { eventually } from '../eventually';
 import { startRedis, type RedisServer } from '../redisServer';
+import { needs } from '../needs';
 
 let redis: RedisServer;
 let folder: string;
@@ -105,7 +106,7 @@ async function bytesOnOneMachine(sweep: Sweep): Promise<Record<string, string>> 
   return bytesOf(log.folder);
 }
 
-describe('a sweep distributed across machines', () => {
+describe('a sweep distributed across machines', needs('redis-server'), () => {
   it.each([
     { stop: { trials: 300 } },
     { stop: { halfWidth: 0.05, minTrials: 100, maxTrials: 2000 } },

@@ -6,6 +6,7 @@ import { delimiter, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { JobQueue, type Job } from '../../src/service/jobs/jobQueue';
 import { holderCommands, systemSleepBlocker } from '../../src/service/jobs/sleepBlocker';
+import { needs } from '../needs';
 
 describe('the job queue', () => {
   let told: string[];
@@ -101,21 +102,18 @@ describe('the system sleep blocker', () => {
     expect(holderCommands('win32', 42)[0]?.at(-1)).toMatch(/State\(2147483649\); Wait-Process -Id 42$/);
   });
 
-  it.runIf(process.platform === 'linux')(
-    'runs during a measurement, and ends if the lab is killed',
-    async () => {
-      const file = join(folder, 'told');
-      const standIn = `#!/bin/sh\necho "$1" > '${file}'\nshift 3\n"$@"\necho released >> '${file}'\n`;
-      await writeFile(join(folder, 'systemd-inhibit'), standIn, { mode: 0o755 });
-      const words = ['measure', '--engine', 'simulation', '--kind', 'steady', '--trials', '1000000'];
-      const lab = spawn(process.execPath, ['out/main/cli.js', ...words, '--out', folder], {
-        env: { ...process.env, PATH: `${folder}${delimiter}${process.env['PATH'] ?? ''}` },
-        stdio: 'ignore',
-      });
-      onTestFinished(() => void lab.kill('SIGKILL'));
-      await expect.poll(() => readFile(file, 'utf8')).toBe('--what=idle:sleep\n');
-      lab.kill('SIGKILL');
-      await expect.poll(() => readFile(file, 'utf8')).toBe('--what=idle:sleep\nreleased\n');
-    },
-  );
+  it('runs during a measurement, and ends if the lab is killed', needs('Linux'), async () => {
+    const file = join(folder, 'told');
+    const standIn = `#!/bin/sh\necho "$1" > '${file}'\nshift 3\n"$@"\necho released >> '${file}'\n`;
+    await writeFile(join(folder, 'systemd-inhibit'), standIn, { mode: 0o755 });
+    const words = ['measure', '--engine', 'simulation', '--kind', 'steady', '--trials', '1000000'];
+    const lab = spawn(process.execPath, ['out/main/cli.js', ...words, '--out', folder], {
+      env: { ...process.env, PATH: `${folder}${delimiter}${process.env['PATH'] ?? ''}` },
+      stdio: 'ignore',
+    });
+    onTestFinished(() => void lab.kill('SIGKILL'));
+    await expect.poll(() => readFile(file, 'utf8')).toBe('--what=idle:sleep\n');
+    lab.kill('SIGKILL');
+    await expect.poll(() => readFile(file, 'utf8')).toBe('--what=idle:sleep\nreleased\n');
+  });
 });

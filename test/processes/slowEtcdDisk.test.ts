@@ -10,7 +10,8 @@ import { membersFor, systemSpawner } from '../../src/lab/systems/systemSpawner';
 import { startScratchCluster } from '../../src/service/cluster/scratchCluster';
 import { parseExperiment } from '../../src/shared/sweep/experimentFile';
 import { usualSettings } from '../../src/shared/systems/measured';
-import { isInstalled, scratchFolder, until } from './support';
+import { scratchFolder, until } from './support';
+import { needs } from '../needs';
 
 const OWN_NODES = childSpawner('unused');
 
@@ -24,7 +25,7 @@ it('a slow disk for etcd reports that it needs Linux on other platforms', async 
   });
 });
 
-describe.runIf(isInstalled(etcd) && process.platform === 'linux')('a slow disk for etcd', () => {
+describe('a slow disk for etcd', needs('etcd', 'Linux'), () => {
   async function start(): Promise<{ cluster: Cluster; leader: number }> {
     const spawner = await systemSpawner('etcd', undefined, { slowDisks: true });
     const started = await startScratchCluster(spawner, { ...usualSettings('etcd'), preVote: true });

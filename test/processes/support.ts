@@ -4,10 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { onTestFinished } from 'vitest';
-import { findSystems } from '../../scripts/lib/systems.mjs';
 import { Cluster, type ClusterOptions } from '../../src/lab/cluster/cluster';
 import { childSpawner } from '../../src/lab/spawn/childSpawner';
-import type { SystemAdapter } from '../../src/lab/systems/adapter';
 import type { LabEvent } from '../../src/shared/cluster/labEvent';
 import { DEFAULT_SETTINGS, type ClusterSettings } from '../../src/shared/cluster/settings';
 
@@ -17,19 +15,6 @@ export const WORKER_ENTRY = fileURLToPath(new URL('../../out/main/worker.js', im
 
 /** Forks real nodes. */
 export const spawner = childSpawner(NODE_ENTRY);
-
-/**
- * Is this system's program here? npm test names those that are not.
- * @throws Error for a system that it does not know
- */
-export function isInstalled({ name }: SystemAdapter): boolean {
-  const found = findSystems().find(([system]) => system === name);
-  if (found === undefined) throw new Error(`scripts/lib/systems.mjs does not look for ${name}`);
-  return found[1] !== null;
-}
-
-/** On Windows, `kill` terminates a process whatever the signal, so no test can send Ctrl+C there. */
-export const CAN_SIGNAL = process.platform !== 'win32';
 
 /** An empty folder, and its removal. */
 export async function scratchFolder(): Promise<{ path: string; remove: () => Promise<void> }> {

@@ -10,7 +10,6 @@ import { loadTrials } from '../../src/lab/runs/library';
 import { etcd } from '../../src/lab/systems/etcd';
 import { freePort } from '../../src/lab/systems/freePort';
 import { MemberProcess } from '../../src/lab/systems/memberProcess';
-import { nats } from '../../src/lab/systems/nats';
 import { ovsdb } from '../../src/lab/systems/ovsdb';
 import { findProgram } from '../../src/lab/systems/program';
 import { systemSpawner } from '../../src/lab/systems/systemSpawner';
@@ -18,7 +17,8 @@ import { experimentSchema } from '../../src/shared/experiment/experiment';
 import { timingOf, type ClusterSettings } from '../../src/shared/cluster/settings';
 import type { MeasuredSystem } from '../../src/shared/cluster/wantedCluster';
 import { usualSettings } from '../../src/shared/systems/measured';
-import { isInstalled, scratchFolder } from './support';
+import { scratchFolder } from './support';
+import { needs } from '../needs';
 
 /** With short timeouts, and the least time in which their followers can miss a leader, ms. */
 const MEASURED = [
@@ -49,7 +49,7 @@ async function measure(system: MeasuredSystem, trials: number, keys: Partial<Clu
   });
 }
 
-it.runIf(isInstalled(nats))('NATS elects a new metadata leader when the current one is killed', async () => {
+it('NATS elects a new metadata leader when the current one is killed', needs('NATS'), async () => {
   const { runFolder } = await measure('nats', 1);
   const [trial] = await loadTrials(folder.path, basename(runFolder!));
   expect(trial?.outcome).toBe('recovered');
@@ -58,8 +58,9 @@ it.runIf(isInstalled(nats))('NATS elects a new metadata leader when the current 
 });
 
 for (const { system, adapter, keys, leastMs } of MEASURED) {
-  it.runIf(isInstalled(adapter))(
+  it(
     `${adapter.name} is measured like built-in nodes: leader kills, terms, client downtime`,
+    needs(adapter.name),
     async () => {
       const summary = await measure(system, 3, keys);
       // Among the clients' commands are some that read, and hear what it holds.
@@ -86,8 +87,9 @@ for (const { system, adapter, keys, leastMs } of MEASURED) {
     },
   );
 
-  it.runIf(isInstalled(adapter))(
+  it(
     `${adapter.name} applies a retried write once, and re-executes a retried read`,
+    needs(adapter.name),
     async () => {
       const peerPort = await freePort();
       const setup = {

@@ -1,8 +1,9 @@
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { CAN_SIGNAL, isAlive, scratchFolder, until } from './support';
+import { isAlive, scratchFolder, until } from './support';
 import { finishIn, startIn, startWith } from './terminal';
+import { needs } from '../needs';
 
 let folder: Awaited<ReturnType<typeof scratchFolder>>;
 
@@ -112,7 +113,7 @@ describe('measure', () => {
     expect(out).toMatch(/Saved to \S+-short/);
   });
 
-  it.runIf(CAN_SIGNAL)('keeps finished trials and leaves no node running after Ctrl+C', async () => {
+  it('keeps finished trials and leaves no node running after Ctrl+C', needs('POSIX'), async () => {
     const lab = start(
       ...'measure --nodes 3 --election-timeout 50-100 --trials 5000 --concurrency 1 --out stopped --json'.split(
         ' ',
@@ -133,8 +134,9 @@ describe('measure', () => {
     expect(lab.err()).toContain(`Stopped: ${trials} of 5000 trials were saved.`);
   });
 
-  it.runIf(CAN_SIGNAL)(
+  it(
     'run as a sweep and stopped by Ctrl+C quotes its folder in the resume command',
+    needs('POSIX'),
     async () => {
       const flags = '--engine simulation --vary latency=1,2 --trials 1000000 --concurrency 1 --out';
       const lab = start('sweep', ...flags.split(' '), 'my sweeps');
@@ -168,8 +170,9 @@ describe('when parallel clusters with clients compete for the machine,', () => {
 });
 
 describe('up', () => {
-  it.runIf(CAN_SIGNAL)(
+  it(
     'prints events, kills and restarts the leader on SIGQUIT, and stops on SIGINT',
+    needs('POSIX'),
     async () => {
       const lab = start(
         ...'up --nodes 3 --election-timeout 500-1000 --heartbeat 75 --restart-after 200 --persist 2'.split(
@@ -215,7 +218,7 @@ describe('up', () => {
 });
 
 describe('serve', () => {
-  it.runIf(CAN_SIGNAL)('prints its address and ends with Ctrl+C', async () => {
+  it('prints its address and ends with Ctrl+C', needs('POSIX'), async () => {
     await mkdir(join(folder.path, 'served'), { recursive: true });
     const lab = start('serve');
     await until('the address', () => /http:\/\/127\.0\.0\.1:\d+\/\?token=\S+/.test(lab.out()));
@@ -226,7 +229,7 @@ describe('serve', () => {
     expect(await lab.ended).toEqual({ code: 0, signal: null });
   });
 
-  it.runIf(CAN_SIGNAL)('reports in one sentence that its port is in use', async () => {
+  it('reports in one sentence that its port is in use', needs('POSIX'), async () => {
     const first = start('serve');
     await until('the address', () => /http:\/\/\S+/.test(first.out()));
     const { port } = new URL(/http:\/\/\S+/.exec(first.out())![0]);

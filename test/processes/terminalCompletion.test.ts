@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { needs } from '../needs';
 
 const CLI = fileURLToPath(new URL('../../out/main/cli.js', import.meta.url));
 let folder: string;
@@ -64,7 +65,6 @@ const SHELLS: Readonly<Record<string, (words: readonly string[]) => string[]>> =
 describe.each(Object.entries(SHELLS))('tab completion in %s proposes', (name, line) => {
   const [shell = ''] = name.split(' ');
   // The test's launcher is a POSIX shell script with POSIX paths.
-  const isHere = process.platform !== 'win32' && run(shell, '--version').status === 0;
   const proposed = (...words: string[]): string[] => {
     const { stdout, stderr } = run(shell, ...line(words));
     expect(stderr).toBe('');
@@ -74,7 +74,7 @@ describe.each(Object.entries(SHELLS))('tab completion in %s proposes', (name, li
       .map((each) => each.split(/[\t:]/)[0] ?? '');
   };
 
-  it.runIf(isHere)('commands, flags and the values of flags', () => {
+  it('commands, flags and the values of flags', needs('POSIX', shell), () => {
     expect(proposed('me')).toEqual(['measure']);
     expect(proposed('diagnose', '--replay-on', 'e')).toEqual(['etcd']);
     expect(proposed('measure', '--elec')).toEqual(['--election-timeout']);

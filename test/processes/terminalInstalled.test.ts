@@ -9,6 +9,7 @@ import manifest from '../../package.json';
 import { builtFrom } from '../../scripts/lib/commit.mjs';
 import { mockRegistry } from './mockRegistry';
 import { scratchFolder } from './support';
+import { needs } from '../needs';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 let folder: Awaited<ReturnType<typeof scratchFolder>>;
@@ -54,25 +55,14 @@ describe('a packed raft-lab', () => {
     expect(installedLab('--version').stdout).toMatch(new RegExp(`^raft-lab/\\S+ \\S+ node-v\\S+${from}\\n$`));
   });
 
-  it.skipIf(process.platform === 'win32')(
-    'is on the PATH and has a man page after a global install',
-    async () => {
-      const [file = ''] = (await readdir(folder.path)).filter((name) => name.endsWith('.tgz'));
-      const prefix = join(folder.path, 'prefix');
-      const { status, stderr } = npm(
-        folder.path,
-        'install',
-        '--global',
-        '--prefix',
-        prefix,
-        '--offline',
-        file,
-      );
-      expect(status, stderr).toBe(0);
-      expect(await readdir(join(prefix, 'bin'))).toEqual(['raft-lab']);
-      expect(await readFile(join(prefix, 'share/man/man1/raft-lab.1'), 'utf8')).toMatch(/^\.TH RAFT-LAB 1 /);
-    },
-  );
+  it('is on the PATH and has a man page after a global install', needs('POSIX'), async () => {
+    const [file = ''] = (await readdir(folder.path)).filter((name) => name.endsWith('.tgz'));
+    const prefix = join(folder.path, 'prefix');
+    const { status, stderr } = npm(folder.path, 'install', '--global', '--prefix', prefix, '--offline', file);
+    expect(status, stderr).toBe(0);
+    expect(await readdir(join(prefix, 'bin'))).toEqual(['raft-lab']);
+    expect(await readFile(join(prefix, 'share/man/man1/raft-lab.1'), 'utf8')).toMatch(/^\.TH RAFT-LAB 1 /);
+  });
 
   it('measures five crashes of real nodes', () => {
     const line = 'measure --nodes 3 --election-timeout 50-100 --durability memory --trials 5 --json';
@@ -88,7 +78,7 @@ describe('a packed raft-lab', () => {
   });
 });
 
-describe.runIf(process.platform === 'linux')('raft-lab app in that package (Linux)', () => {
+describe('raft-lab app in that package', needs('Linux'), () => {
   const { version, engines } = lock.packages['node_modules/electron'];
   const BINARY = `#!/bin/sh\necho "opened $1"\necho '{"stage":"ready"}' > "$RAFT_LAB_LAUNCH_FILE"\nexit $APP_EXIT`;
   const INSTALLER = `const fs = require('node:fs');
@@ -168,25 +158,22 @@ describe.runIf(process.platform === 'linux')('raft-lab app in that package (Linu
   });
 });
 
-it.skipIf(process.platform === 'win32')(
-  'raft-lab has its man page when installed from a git URL',
-  async () => {
-    // The repository has the build in place of the sources, whose build would need a registry.
-    const repository = join(folder.path, 'repository');
-    const filter = (path: string) => !/\.(map|cache)\b/.test(path);
-    for (const name of ['scripts', 'out/main'])
-      await cp(join(ROOT, name), join(repository, name), { recursive: true, filter });
-    await writeFile(join(repository, 'scripts/build.mjs'), '');
-    await writeFile(join(repository, 'package.json'), JSON.stringify({ ...manifest, devDependencies: {} }));
-    const commit = '-c user.name=test -c user.email=test@example.org commit --no-gpg-sign -m all';
-    for (const line of ['init', 'add --force .', commit])
-      execFileSync('git', line.split(' '), { cwd: repository, stdio: 'pipe' });
-    const prefix = join(folder.path, 'from-git');
-    const url = `git+${pathToFileURL(repository).href}`;
-    const { status, stderr } = npm(folder.path, 'install', '--prefix', prefix, '--offline', url);
-    expect(status, stderr).toBe(0);
-    expect(await readFile(join(prefix, 'node_modules/raft-lab', ...manifest.man), 'utf8')).toContain(
-      '.SS "app"\n',
-    );
-  },
-);
+it('raft-lab has its man page when installed from a git URL', needs('POSIX'), async () => {
+  // The repository has the build in place of the sources, whose build would need a registry.
+  const repository = join(folder.path, 'repository');
+  const filter = (path: string) => !/\.(map|cache)\b/.test(path);
+  for (const name of ['scripts', 'out/main'])
+    await cp(join(ROOT, name), join(repository, name), { recursive: true, filter });
+  await writeFile(join(repository, 'scripts/build.mjs'), '');
+  await writeFile(join(repository, 'package.json'), JSON.stringify({ ...manifest, devDependencies: {} }));
+  const commit = '-c user.name=test -c user.email=test@example.org commit --no-gpg-sign -m all';
+  for (const line of ['init', 'add --force .', commit])
+    execFileSync('git', line.split(' '), { cwd: repository, stdio: 'pipe' });
+  const prefix = join(folder.path, 'from-git');
+  const url = `git+${pathToFileURL(repository).href}`;
+  const { status, stderr } = npm(folder.path, 'install', '--prefix', prefix, '--offline', url);
+  expect(status, stderr).toBe(0);
+  expect(await readFile(join(prefix, 'node_modules/raft-lab', ...manifest.man), 'utf8')).toContain(
+    '.SS "app"\n',
+  );
+});

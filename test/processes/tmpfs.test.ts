@@ -1,11 +1,11 @@
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { isInMemory } from '../../src/lab/cluster/dataFolder';
 import { temporaryFolderOnDisk } from '../../src/service/folders';
 import { finishIn } from './terminal';
+import { needs } from '../needs';
 
-describe.runIf(existsSync('/dev/shm') && (await isInMemory('/dev/shm')))('logs on a tmpfs', () => {
+describe('logs on a tmpfs', needs('Linux', 'a tmpfs at /dev/shm'), () => {
   it('cause one warning if fsync is requested', async () => {
     const cwd = mkdtempSync('/dev/shm/raft-lab-test-');
     onTestFinished(() => {

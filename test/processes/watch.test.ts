@@ -3,13 +3,13 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { createSecureContext, type SecureContext } from 'node:tls';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { etcd } from '../../src/lab/systems/etcd';
 import { freePort } from '../../src/lab/systems/freePort';
 import { HttpConnection } from '../../src/tools/watch/httpConnection';
 import type { Watched } from '../../src/tools/watch/watchEtcd';
 import { etcdMembers, makeCertificate, type EtcdMember } from './etcdMembers';
-import { isInstalled, scratchFolder, until } from './support';
+import { scratchFolder, until } from './support';
 import { startIn, type Started } from './terminal';
+import { needs } from '../needs';
 
 const PASSWORD = 'correct-horse';
 const CLIENT_TLS = '--cacert ca.crt --cert root.crt --key root.key';
@@ -84,7 +84,7 @@ async function finish(watch: Started): Promise<string> {
   return watch.out();
 }
 
-describe.runIf(isInstalled(etcd))('watch on real etcd', () => {
+describe('watch on real etcd', needs('etcd'), () => {
   it('uses client certificates, and falls back to metrics once auth makes the gateway refuse them', async () => {
     const address = await tlsMember();
     const endpoints = `--endpoints ${address}`;

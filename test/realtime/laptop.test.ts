@@ -8,6 +8,7 @@ import { perform } from '../../src/lab/faults/actions';
 import type { StampedFact } from '../../src/shared/cluster/facts';
 import { scratchFolder, startCluster, until } from '../processes/support';
 import { startIn } from '../processes/terminal';
+import { needs } from '../needs';
 
 async function folder(): Promise<string> {
   const { path, remove } = await scratchFolder();
@@ -15,7 +16,7 @@ async function folder(): Promise<string> {
   return path;
 }
 
-describe.skipIf(process.platform === 'win32')('a machine that sleeps during a measurement', () => {
+describe('a machine that sleeps during a measurement', needs('POSIX'), () => {
   it('repeats the trial, reports it, and records no data from the sleep', async () => {
     const cwd = await folder();
     const words = [

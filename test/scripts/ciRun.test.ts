@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { delimiter, dirname, join, resolve } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { ROOT } from '../../scripts/lib/project.mjs';
+import { needs } from '../needs';
 
 const THIRD_PARTY = [
   'conformance/cases.json',
@@ -25,7 +26,7 @@ const PROGRAMS = {
   esac`,
 };
 
-describe.skipIf(process.platform === 'win32')('.ci/run (needs bash)', () => {
+describe('.ci/run', needs('POSIX'), () => {
   let folder: string;
 
   async function write(path: string, text = ''): Promise<void> {

@@ -10,6 +10,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { fetchElectron } from '../../scripts/lib/electronDownload.mjs';
 import { ROOT } from '../../scripts/lib/project.mjs';
+import { needs } from '../needs';
 
 /** Electron's real installer downloads from a mirror on loopback. Only the unzipping is replaced. */
 const PART = Buffer.alloc(10e6);
@@ -119,21 +120,18 @@ it('a failed download is explained in one line', async () => {
   });
 });
 
-it.skipIf(process.platform === 'win32')(
-  'Ctrl+C ends the command, and the next start tries again',
-  async () => {
-    const script = `
+it('Ctrl+C ends the command, and the next start tries again', needs('POSIX'), async () => {
+  const script = `
     import { fetchElectron } from './scripts/lib/electronDownload.mjs';
     import { main } from './scripts/lib/project.mjs';
     await main(() => fetchElectron(process.argv[1]));`;
-    const command = spawn(process.execPath, ['--input-type=module', '-e', script, root], {
-      cwd: ROOT,
-      stdio: 'ignore',
-      detached: true,
-    });
-    await nextRequest();
-    process.kill(-command.pid!, 'SIGINT');
-    expect(await once(command, 'exit')).toEqual([130, null]);
-    await expectNextAttemptSucceeds();
-  },
-);
+  const command = spawn(process.execPath, ['--input-type=module', '-e', script, root], {
+    cwd: ROOT,
+    stdio: 'ignore',
+    detached: true,
+  });
+  await nextRequest();
+  process.kill(-command.pid!, 'SIGINT');
+  expect(await once(command, 'exit')).toEqual([130, null]);
+  await expectNextAttemptSucceeds();
+});

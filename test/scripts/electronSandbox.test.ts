@@ -3,12 +3,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { tryElectron } from '../../scripts/lib/openApp.mjs';
+import { needs } from '../needs';
 
 const SANDBOX_ABORT =
   '[7:0101/120000.000000:FATAL:setuid_sandbox_host.cc:166] The SUID sandbox helper binary was found, but is not ' +
   "configured correctly. You need to make sure that /home/o'neil/dist/chrome-sandbox is owned by root and has mode 4755.";
 
-describe.runIf(process.platform === 'linux')('an Electron that aborts at startup', () => {
+describe('an Electron that aborts at startup', needs('Linux'), () => {
   let folder: string;
   let printed: string;
 

@@ -10,8 +10,16 @@ import { findElectron } from '../../scripts/lib/electron.mjs';
 import { ensureInstalled, isInstalled } from '../../scripts/lib/install.mjs';
 import { exclusively, lockPath } from '../../scripts/lib/lock.mjs';
 import { ROOT, SetupError } from '../../scripts/lib/project.mjs';
-import { countReport, fileTimes, skippedLines, sum, tallyLines } from '../../scripts/lib/tally.mjs';
+import {
+  countReport,
+  fileTimes,
+  skipReasons,
+  skipsInWords,
+  sum,
+  tallyLines,
+} from '../../scripts/lib/tally.mjs';
 import { timingLines } from '../../scripts/lib/timing.mjs';
+import { needs } from '../needs';
 
 let root: string;
 
@@ -139,7 +147,7 @@ describe('the install check', () => {
       await expect(installWith("fs.renameSync('ready', 'node_modules');")).resolves.toBeUndefined();
     });
 
-    it.skipIf(process.platform === 'win32')('explains that there is no npm', async () => {
+    it('explains that there is no npm', needs('POSIX'), async () => {
       vi.stubEnv('npm_execpath', undefined).stubEnv('PATH', root);
       await expect(ensureInstalled(root)).rejects.toThrow(/^npm could not be started .*: install npm/);
     });
@@ -334,11 +342,17 @@ describe("the tally of vitest's report", () => {
     expect(tallyLines(countReport(text, code)).split('\n')).toEqual([...lines, '']);
   });
 
-  it('names each test that was skipped', () => {
-    const skipped = { ...passed, status: 'skipped', ancestorTitles: ['fish'], title: 'completes' };
-    expect(skippedLines(report(1, file('passed', '', [passed, skipped])))).toBe(
-      'not run: fish > completes\n',
-    );
+  it('counts the skipped tests once per reason', () => {
+    const skipped = (missing) => ({ ...passed, status: 'skipped', meta: { missing } });
+    const files = [
+      file('passed', '', [passed, skipped('etcd'), skipped('fish')]),
+      file('passed', '', [skipped('etcd'), skipped(undefined)]),
+    ];
+    expect(skipsInWords(skipReasons(report(1, ...files)))).toEqual([
+      '2 tests that need etcd',
+      '1 test that needs fish',
+      '1 test left out by a filter, by `skip` or after a failure',
+    ]);
   });
 
   it('ends with the time of each stage, and of the ten slowest files', () => {

@@ -1,9 +1,9 @@
-import { existsSync } from 'node:fs';
 import { mkdtemp, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { writableFolder } from '../../src/service/folders';
+import { needs } from '../needs';
 
 let base: string;
 
@@ -30,7 +30,7 @@ describe('a results folder', () => {
     }
   });
 
-  it.runIf(existsSync('/proc/self'))('is refused immediately where no folder can be created', async () => {
+  it('is refused immediately where no folder can be created', needs('Linux'), async () => {
     await expect(writableFolder('/proc/nowhere/below')).rejects.toThrow(/^Results cannot be written to /);
   });
 });

@@ -1,13 +1,13 @@
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { writeOutput } from '../../../src/lab/runs/outputFile';
 import { writeWhole } from '../../../src/lab/runs/wholeFile';
+import { needs } from '../../needs';
 
 const IS_MAC = process.platform === 'darwin';
-const HAS_ACLS = IS_MAC || spawnSync('setfacl', ['--version']).status === 0;
 
 let folder: string;
 let path: string;
@@ -27,10 +27,10 @@ function access(): string {
   return execFileSync('/bin/ls', ['-lne', path], { encoding: 'utf8' }).replace(/(?<=^.{10}).*/, '');
 }
 
-describe.runIf(HAS_ACLS).each([
+describe.each([
   ['an output', writeOutput],
   ['a stored file', writeWhole],
-])('%s with an ACL (needs setfacl)', (_what, write) => {
+])('%s with an ACL', needs('setfacl or macOS'), (_what, write) => {
   async function expectSameAccess(): Promise<void> {
     const before = access();
     for (const text of ['new', 'x']) {

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { writeOutput } from '../../../src/lab/runs/outputFile';
+import { needs } from '../../needs';
 
 let folder: string;
 
@@ -12,7 +13,7 @@ beforeEach(async () => {
 });
 afterEach(() => rm(folder, { recursive: true }));
 
-describe.skipIf(process.platform === 'win32')('an output file chosen by the user', () => {
+describe('an output file chosen by the user', needs('POSIX'), () => {
   it('is written through a symbolic link, even a dangling one', async () => {
     const symbolic = join(folder, 'link');
     await symlink('target', symbolic);
@@ -43,7 +44,7 @@ describe.skipIf(process.platform === 'win32')('an output file chosen by the user
     expect(await readFile(other, 'utf8')).toBe('new');
   });
 
-  it.runIf(process.geteuid?.() === 0)('keeps its owner and group when root replaces it', async () => {
+  it('keeps its owner and group when root replaces it', needs('root'), async () => {
     const path = join(folder, 'report');
     await writeFile(path, 'old');
     await chown(path, 1234, 5678);

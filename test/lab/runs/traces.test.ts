@@ -5,6 +5,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { cutTraces, loadTrace, TraceRecorder } from '../../../src/lab/runs/traces';
 import { threeServers } from '../../renderer/timeline/trace';
 import { eventually } from '../../eventually';
+import { needs } from '../../needs';
 
 let runs: string;
 beforeEach(async () => {
@@ -35,7 +36,7 @@ describe('the traces of a run', () => {
     expect(await loadTrace(runs, 'run-1', 13)).toEqual(trace(13));
   });
 
-  it.runIf(process.platform === 'linux')('leave no file open after a trace is read', async () => {
+  it('leave no file open after a trace is read', needs('Linux'), async () => {
     const recorder = await TraceRecorder.open(join(runs, 'run-1'));
     for (const trial of [1, 2]) await recorder.append(trace(trial));
     await loadTrace(runs, 'run-1', 1);

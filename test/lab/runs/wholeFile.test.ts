@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { writeWhole } from '../../../src/lab/runs/wholeFile';
+import { needs } from '../../needs';
 
 let folder: string;
 beforeEach(async () => {
@@ -35,7 +36,7 @@ it('a failed writeWhole keeps the old content and leaves no partial file', async
   expect(await readdir(folder)).toEqual(['taken']);
 });
 
-describe.skipIf(process.platform === 'win32')('a file that writeWhole replaces', () => {
+describe('a file that writeWhole replaces', needs('POSIX'), () => {
   it('keeps its mode and owner, unless the caller sets a mode', async () => {
     const path = join(folder, 'settings.json');
     await writeWhole(path, 'old');

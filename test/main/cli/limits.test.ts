@@ -1,5 +1,4 @@
 // @module-tag slow
-import { existsSync } from 'node:fs';
 import { cp, mkdtemp, readdir, rm, symlink, truncate, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -12,6 +11,7 @@ import { makeDataFolder } from '../../../src/service/folders';
 import { textOfFile } from '../../../src/shared/basics/decodeText';
 import { FILE_LIMITS } from '../../../src/shared/basics/limits';
 import { raftLab } from './raftLab';
+import { needs } from '../../needs';
 
 let folder: string;
 let path: string;
@@ -51,7 +51,7 @@ describe.each(READERS)('%s', (command) => {
     await expectRefusal(command, reason);
   });
 
-  it.runIf(existsSync('/dev/zero'))('refuses a device that never ends', async () => {
+  it('refuses a device that never ends', needs('POSIX'), async () => {
     await symlink('/dev/zero', path);
     await expectRefusal(command, reason);
   });
@@ -115,7 +115,7 @@ it('stored JSON that is nested too deeply is treated as damaged', async () => {
   expect(await readJson(path, z.array(z.unknown()))).toBe('damaged');
 });
 
-it.runIf(existsSync('/dev/zero'))('a run whose files are devices is still listed', async () => {
+it('a run whose files are devices is still listed', needs('POSIX'), async () => {
   const run = join(folder, 'runs', 'run');
   await cp('test/fixtures/inputs/runs/ok', run, { recursive: true });
   for (const name of await readdir(run)) {

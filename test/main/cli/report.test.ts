@@ -13,6 +13,7 @@ import { formatTrials } from '../../lab/runs/recordsCsv';
 import { trialWith } from '../../lab/trial/trials';
 import { trialRecord } from '../../service/trialRecord';
 import { raftLab } from './raftLab';
+import { needs } from '../../needs';
 
 let folder: string;
 beforeEach(async () => {
@@ -81,10 +82,10 @@ describe('the output of raft-lab report', () => {
     expect(await Promise.all(runs.map(contents))).toEqual(before);
   });
 
-  it.skipIf(process.platform === 'win32').each([
+  it.each([
     ['symbolic', symlink],
     ['hard', link],
-  ])('does not reach a run through a %s link', async (_kind, makeLink) => {
+  ])('does not reach a run through a %s link', needs('POSIX'), async (_kind, makeLink) => {
     const runs = [await recorded('reported'), await recorded('other')];
     const before = await Promise.all(runs.map(contents));
     for (const run of runs) {
@@ -97,17 +98,14 @@ describe('the output of raft-lab report', () => {
     expect(await Promise.all(runs.map(contents))).toEqual(before);
   });
 
-  it.skipIf(process.platform === 'win32')(
-    'does not follow a report.html that links to the trials',
-    async () => {
-      const run = await recorded('shared');
-      await symlink('trials.csv', join(run, 'report.html'));
-      expect(await raftLab('report', run)).toMatchObject({
-        code: 2,
-        err: expect.stringContaining('trials.csv'),
-      });
-    },
-  );
+  it('does not follow a report.html that links to the trials', needs('POSIX'), async () => {
+    const run = await recorded('shared');
+    await symlink('trials.csv', join(run, 'report.html'));
+    expect(await raftLab('report', run)).toMatchObject({
+      code: 2,
+      err: expect.stringContaining('trials.csv'),
+    });
+  });
 
   it('spares the trials of a reported run that has lost its other files', async () => {
     const run = await recorded('damaged');

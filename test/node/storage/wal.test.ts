@@ -22,6 +22,7 @@ import { openMemory } from '../../../src/node/storage/storage';
 import { blockingIo, openWal, type WalIo } from '../../../src/node/storage/wal';
 import { DOZEN, persistSequences, stateAfter } from './persists';
 import { removeAbandonedLogs } from './abandonedLogs';
+import { needs } from '../../needs';
 
 let folder: string;
 let path: string;
@@ -316,7 +317,7 @@ function openFlags(): number {
   return parseInt(/flags:\s*(\d+)/.exec(readFileSync(`/proc/self/fdinfo/${fd!}`, 'utf8'))![1]!, 8);
 }
 
-it.runIf(process.platform === 'linux')('Linux syncs each write itself, after a compaction too', async () => {
+it('Linux syncs each write itself, after a compaction too', needs('Linux'), async () => {
   let onDurable = (): void => undefined;
   const compacted = new Promise<void>((resolve) => (onDurable = resolve));
   const { wal } = openWal({ path, durability: 'fsync', onDurable, onError: failed });

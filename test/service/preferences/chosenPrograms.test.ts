@@ -8,6 +8,7 @@ import { programsFile, programsPath } from '../../../src/service/preferences/pro
 import { absolutePathOf } from '../../../src/service/preferences/typedPath';
 import { sweepSchema } from '../../../src/shared/sweep/sweep';
 import { usualSettings } from '../../../src/shared/systems/measured';
+import { needs } from '../../needs';
 
 it('a typed path may start with ~, and must not be relative', () => {
   expect(absolutePathOf('~/bin/etcd')).toBe(join(homedir(), 'bin', 'etcd'));
@@ -24,7 +25,7 @@ it.each([
 });
 
 // The stand-in for etcd is a shell script.
-describe.skipIf(process.platform === 'win32')('a chosen program', () => {
+describe('a chosen program', needs('POSIX'), () => {
   let folder: string;
   let path: string;
   const backend = () =>

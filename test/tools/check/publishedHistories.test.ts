@@ -3,11 +3,13 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { raftLab } from '../../main/cli/raftLab';
 import { thirdPartyPath } from '../../testData';
+import { needs } from '../../needs';
 
 const FOLDER = thirdPartyPath('histories');
 
-it.skipIf(FOLDER === null)(
-  'histories of Porcupine and Knossos get their published verdicts (RAFT_LAB_TEST_DATA)',
+it(
+  'histories of Porcupine and Knossos get their published verdicts',
+  needs('RAFT_LAB_TEST_DATA'),
   async () => {
     const verdicts = Object.entries(JSON.parse(readFileSync(join(FOLDER!, 'verdicts.json'), 'utf8')));
     expect(verdicts).not.toEqual([]);

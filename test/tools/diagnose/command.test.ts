@@ -18,12 +18,12 @@ import type { Diagnosis } from '../../../src/shared/diagnosis/diagnosis';
 import { parseSweep } from '../../../src/shared/sweep/experimentFile';
 import { requireWellFormed } from '../../markup';
 import { raftLab } from '../../main/cli/raftLab';
+import { needs } from '../../needs';
 
 const incident = (name: string): string =>
   fileURLToPath(new URL(`../../fixtures/incidents/${name}`, import.meta.url));
 const SLOW_DISK = incident('etcd-17');
 const logOf = (member: string): Buffer => readFileSync(join(SLOW_DISK, `${member}.log`));
-const CAN_LINK = process.platform !== 'win32';
 
 const root = mkdtempSync(join(tmpdir(), 'raft-lab-diagnose-'));
 afterAll(() => {
@@ -98,7 +98,7 @@ describe('the input of diagnose', () => {
     });
   });
 
-  it.runIf(CAN_LINK)('that is reached twice is read once', async () => {
+  it('that is reached twice is read once', needs('POSIX'), async () => {
     const folder = folderWithLogs();
     symlinkSync('m1.log', join(folder, 'z.log'));
     expect((await diagnosed(folder, join(folder, 'm2.log'))).files).toHaveLength(3);
@@ -115,13 +115,13 @@ describe('the input of diagnose', () => {
     expect(await refusal(SLOW_DISK, emptyFolder())).toMatch(/has no files/);
   });
 
-  it.runIf(CAN_LINK).each(['.', 'loop'])('is refused with a link to %s', async (target) => {
+  it.each(['.', 'loop'])('is refused with a link to %s', needs('POSIX'), async (target) => {
     const folder = folderWithLogs();
     symlinkSync(target, join(folder, 'loop'));
     expect(await refusal(folder)).toMatch(/loop is a symbolic link loop/);
   });
 
-  it.runIf(CAN_LINK && process.getuid?.() !== 0)('is refused if it cannot be read', async () => {
+  it('is refused if it cannot be read', needs('POSIX', 'a user other than root'), async () => {
     const folder = folderWithLogs();
     chmodSync(join(folder, 'm2.log'), 0);
     expect(await refusal(folder)).toMatch(/m2\.log cannot be read/);
@@ -147,7 +147,7 @@ describe('the input of diagnose', () => {
     expect(await refusal(SLOW_DISK, '--csv', join(run, 'trials.csv'))).toMatch(/of the stored run/);
   });
 
-  it.runIf(CAN_LINK)('is refused if two outputs are one file', async () => {
+  it('is refused if two outputs are one file', needs('POSIX'), async () => {
     const folder = emptyFolder();
     symlinkSync('a', join(folder, 'b'));
     expect(await refusal(SLOW_DISK, '--csv', join(folder, 'a'), '--report', join(folder, 'b'))).toMatch(

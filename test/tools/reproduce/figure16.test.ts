@@ -21,6 +21,7 @@ import { SortedSamples } from '../../../src/lab/statistics/sortedSamples';
 import { seededRandom } from '../../../src/node/random';
 import { overallVerdict } from '../../../src/shared/reference/verdict';
 import { thirdPartyPath } from '../../testData';
+import { needs } from '../../needs';
 
 const TRIALS = 5000;
 const RANDOMISED = FIGURE_16_LINES.filter((line) => line.minMs < line.maxMs);
@@ -125,7 +126,7 @@ describe('Raft paper, Figure 16', () => {
     expect(compareWithFigure16(line, { all, clean: all }).verdict).toBe(verdict);
   });
 
-  describe.skipIf(PUBLISHED === null)('published trials (RAFT_LAB_TEST_DATA)', () => {
+  describe('published trials', needs('RAFT_LAB_TEST_DATA'), () => {
     it.each(WITH_TRIALS)('line %s: the KS distance is at most 0.08', (name) => {
       const published = readTrials(readPublished('fig16-trials.csv')).get(name)!;
       expect(kolmogorovSmirnov(simulated.get(name)!, published)!.distance).toBeLessThanOrEqual(0.08);

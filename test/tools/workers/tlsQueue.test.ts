@@ -7,7 +7,6 @@ import { join } from 'node:path';
 import { createServer, rootCertificates } from 'node:tls';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { hasRedis } from '../../../scripts/lib/redis.mjs';
 import { connectQueue } from '../../../src/tools/workers/connection';
 import { runWorker } from '../../../src/tools/workers/worker';
 import { freePort } from '../../../src/lab/systems/freePort';
@@ -17,8 +16,9 @@ import { VERSION } from '../../../src/service/version';
 import { parseQueueAddress } from '../../../src/shared/sweep/queueAddress';
 import { raftLab } from '../../main/cli/raftLab';
 import { startRedis, type RedisServer } from '../../redisServer';
+import { needs } from '../../needs';
 
-describe.runIf(hasRedis())('a queue with TLS and its own certificate', () => {
+describe('a queue with TLS and its own certificate', needs('redis-server'), () => {
   let folder: string;
   let redis: RedisServer;
   let address: string;
