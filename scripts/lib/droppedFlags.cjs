@@ -13,8 +13,10 @@ const FLAGS = {
 
 /**
  * Returns a script's arguments with the flags that npm took for its own, and removes those from `env`. Some versions of
- * npm's PowerShell shim drop `--` (npm/cli#7375). npm then turns `--self-test` into `npm_config_self_test=true`,
+ * npm's PowerShell shim drop `--` (npm/cli#7375). npm 11 turns `--self-test` into `npm_config_self_test=true`,
  * `--no-open` into an empty `npm_config_open`, and `--port 80` into `npm_config_port=true` and the argument `80`.
+ * npm 12 refuses unknown flags before the script starts (npm/cli#9276), so only those that npm also has, such as
+ * `--browser`, get here.
  *
  * @param {string} script
  * @param {readonly string[]} words

@@ -85,10 +85,17 @@ describe('flags that npm took because the shell dropped `--`', () => {
     expect(env).toEqual({});
   });
 
-  it('reach the script through the real npm', () => {
+  it('reach the script through the real npm, or are refused by npm 12', () => {
     const options = { cwd: ROOT, encoding: 'utf8', shell: process.platform === 'win32' } as const;
-    const { status, stderr } = spawnSync('npm', ['start', '--self-test', '--no-open'], options);
-    expect([status, stderr]).toEqual([2, expect.stringContaining('--self-test tests no browser')]);
+    // `npm test --silent` passes its log level on, which would hide npm's refusal.
+    const words = ['start', '--loglevel=error', '--self-test', '--no-open'];
+    const { status, stderr } = spawnSync('npm', words, options);
+    const refuses = Number.parseInt(spawnSync('npm', ['--version'], options).stdout, 10) >= 12;
+    expect([status, stderr]).toEqual(
+      refuses
+        ? [1, expect.stringContaining('EUNKNOWNCONFIG')]
+        : [2, expect.stringContaining('--self-test tests no browser')],
+    );
   });
 });
 
