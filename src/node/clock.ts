@@ -114,6 +114,9 @@ export function thrifty(slackMs: number): Approach {
  * polls with short sleeps, and busy-waits for the last millisecond. Postponing a deadline, as each heartbeat does,
  * starts no new poll or timeout.
  *
+ * `setTimeout` alone rounds to whole milliseconds, which would raise the split-vote rate from 0.2% to 7% at 0.1 ms of
+ * latency and a range 5 ms wide.
+ *
  * Datagrams that arrive before a deadline are handled before its action runs. A process that was stopped therefore
  * reads the heartbeats in its socket before it decides that its leader has failed.
  */

@@ -64,6 +64,9 @@ function pathOf(loss: number, tail: Path['longerThan'], quantile: (share: number
 /**
  * Returns the probability that the heartbeat sent at time 0 arrives and that no other (sent at ±H, ±2H, … for interval
  * H) arrives within `waitMs` after it, given that its delay is `arrivalMs`.
+ *
+ * Each other heartbeat must be lost, early or late. With loss p, delay distribution F, arrival d and wait t, that is
+ * the product over k ≠ 0 of p + (1 − p) · (F(d − kH) + 1 − F(d + t − kH)).
  */
 export function silenceAfter(path: Path, rules: ElectionRules, arrivalMs: number, waitMs: number): number {
   const { heartbeatMs, retransmits } = rules;

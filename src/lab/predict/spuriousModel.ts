@@ -50,8 +50,8 @@ interface Seat {
 /**
  * Calculates the rate of elections against a healthy leader, which may be a few per year: too rare to simulate. Delays
  * and losses are independent between messages, so the expected number of silences longer than a timeout is a product
- * over the heartbeats that would have ended them. See docs/advisor.md for the derivation. The simulation agrees where
- * the rate is high enough to count.
+ * over the heartbeats that would have ended them (`silenceAfter`). The simulation agrees where the rate is high
+ * enough to count.
  */
 export class SpuriousModel {
   readonly #environment: SpuriousEnvironment;

@@ -11,7 +11,7 @@ export interface Remark {
   readonly isRuleOfThumb?: boolean;
 }
 
-/** Assumed one-way delay of loopback if none has been measured, ms (docs/prediction.md). */
+/** Assumed one-way delay of loopback if none has been measured, ms. */
 export const LOOPBACK_ONE_WAY_MS = 0.05;
 /** A range narrower than this many one-way delays gets a warning. The thesis (§9.3) advises about ten. */
 const RANGE_TOO_NARROW_IN_DELAYS = 8;
