@@ -3,7 +3,7 @@ import type { Experiment } from '../../../src/shared/experiment/experiment';
 import { simulated, summaryOf, trialsOf } from './experiments';
 
 const SPLITS = { trials: 5000 };
-/** Four survivors at 0.1 ms one way and a range 5 ms wide (docs/measuring.md): an exact clock splits 0.23%. */
+/** Four survivors at 0.1 ms one way and a range 5 ms wide (src/node/clock.ts): an exact clock splits 0.23%. */
 const NARROW = {
   electionTimeoutMinMs: 150,
   electionTimeoutMaxMs: 155,

@@ -67,7 +67,7 @@ describe('a timeout per member', () => {
 
   it('lets a member of etcd with twice the timeout win as often as on real etcd', async () => {
     const { downtimeMs, wins } = await simulated('--system etcd --pre-vote --node-timeout C=2100 --leader A');
-    // Real members had a median of 2575 ms, and C won 39 of 81 elections (docs/measurements.md).
+    // Real members had a median of 2575 ms, and C won 39 of 81 elections.
     expect(downtimeMs.p50 / 2575).toBeCloseTo(1, 1);
     expect(wins.C.value).toBeGreaterThan(wilson(39, 81).low);
     expect(wins.C.value).toBeLessThan(wilson(39, 81).high);
