@@ -23,6 +23,8 @@ function installedLab(...words: string[]): { status: number | null; stdout: stri
   return spawnSync(process.execPath, [lab, ...words], { cwd: folder.path, encoding: 'utf8' });
 }
 
+const isNpm12 = () => Number.parseInt(npm(folder.path, '--version').stdout, 10) >= 12;
+
 beforeAll(async () => {
   folder = await scratchFolder();
 });
@@ -61,7 +63,9 @@ describe('a packed raft-lab', () => {
     const { status, stderr } = npm(folder.path, 'install', '--global', '--prefix', prefix, '--offline', file);
     expect(status, stderr).toBe(0);
     expect(await readdir(join(prefix, 'bin'))).toEqual(['raft-lab']);
-    expect(await readFile(join(prefix, 'share/man/man1/raft-lab.1'), 'utf8')).toMatch(/^\.TH RAFT-LAB 1 /);
+    // npm 12 leaves man pages in the package.
+    const manFolder = isNpm12() ? 'lib/node_modules/raft-lab/out/share' : 'share/man/man1';
+    expect(await readFile(join(prefix, manFolder, 'raft-lab.1'), 'utf8')).toMatch(/^\.TH RAFT-LAB 1 /);
   });
 
   it('measures five crashes of real nodes', () => {
@@ -171,7 +175,8 @@ it('raft-lab has its man page when installed from a git URL', needs('POSIX'), as
     execFileSync('git', line.split(' '), { cwd: repository, stdio: 'pipe' });
   const prefix = join(folder.path, 'from-git');
   const url = `git+${pathToFileURL(repository).href}`;
-  const { status, stderr } = npm(folder.path, 'install', '--prefix', prefix, '--offline', url);
+  const allowed = isNpm12() ? ['--allow-git=all'] : [];
+  const { status, stderr } = npm(folder.path, 'install', ...allowed, '--prefix', prefix, '--offline', url);
   expect(status, stderr).toBe(0);
   expect(await readFile(join(prefix, 'node_modules/raft-lab', ...manifest.man), 'utf8')).toContain(
     '.SS "app"\n',
