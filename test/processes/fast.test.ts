@@ -197,13 +197,11 @@ it('fast mode offers each of its clusters to a window for display', async () => 
 });
 
 it('the death of a host loses no trial', async () => {
-  let isKilled = false;
   // Between two trials, a death interrupts nothing if a busy machine runs a single cluster.
-  const { summary, events, pids } = await runFast('trials: 80\ncluster: { latency: 15 }', (trials, pid) => {
-    if (isKilled || trials.length < 20) return;
-    isKilled = true;
-    process.kill(pid, 'SIGKILL');
-  });
+  const { summary, events, pids } = await runFast(
+    'trials: 80\ncluster: { latency: 15 }',
+    midway((pid) => process.kill(pid, 'SIGKILL')),
+  );
   expect(events).toContainEqual(expect.stringMatching(/process that hosts node [A-E] died/));
   expect(pids).toHaveLength(6);
   expect(summary.startedOver).toBeGreaterThan(0);
