@@ -1,4 +1,3 @@
-// @module-tag essential
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { perform } from '../../src/lab/faults/actions';
 import type { Cluster } from '../../src/lab/cluster/cluster';

@@ -1,4 +1,3 @@
-// @module-tag essential
 import { expect, it } from 'vitest';
 import { perform } from '../../src/lab/faults/actions';
 import { resultsOf } from '../../src/shared/safety/safetyReport';

@@ -1,4 +1,3 @@
-// @module-tag essential
 import { expect, it, onTestFinished } from 'vitest';
 import { runSideBySide } from '../../src/lab/processes/runSideBySide';
 import { loadTrials } from '../../src/lab/runs/library';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it, vi } from 'vitest';
 import type { Action } from '../../src/shared/cluster/action';
 import { PRESETS } from '../../src/shared/systems/presets';

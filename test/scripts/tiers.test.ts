@@ -1,3 +1,4 @@
+// @module-tag slow
 import { execFileSync } from 'node:child_process';
 import { relative, sep } from 'node:path';
 import { expect, it } from 'vitest';
@@ -35,5 +36,5 @@ it('the two tiers together run every test file once', () => {
   expect(first).toEqual(filesOf('first').sort());
   expect([...first, ...rest].sort()).toEqual(all);
   const inNoProject = filesOf('rest').filter((path) => !all.includes(path));
-  expect(inNoProject.filter((path) => !/^test\/desktop\/|sharedSweep|lostQueue/.test(path))).toEqual([]);
+  expect(inNoProject.filter((path) => !path.startsWith('test/desktop/'))).toEqual([]);
 });

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Acknowledgement } from '../../../src/lab/cluster/clusterEvents';
 import type { JobEnd } from '../../../src/lab/cluster/clients';

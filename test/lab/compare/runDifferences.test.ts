@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { runDifferences, type SampledRun } from '../../../src/lab/compare/runDifferences';
 import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';

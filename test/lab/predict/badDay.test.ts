@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { recommendRange } from '../../../src/lab/predict/recommendRange';
 import { badDayOf } from '../../../src/lab/predict/shownFigures';

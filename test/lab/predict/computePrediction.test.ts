@@ -1,3 +1,4 @@
+// @module-tag slow
 import { mean, sampleVariance } from 'simple-statistics';
 import { describe, expect, it } from 'vitest';
 import { predict } from '../../../src/lab/predict/predict';

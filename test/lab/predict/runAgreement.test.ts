@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it, vi } from 'vitest';
 import { computePrediction } from '../../../src/lab/predict/computePrediction';
 import { agreementOfRun, type ComparableRun } from '../../../src/lab/predict/runAgreement';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { TrialNumbers } from '../../../src/lab/processes/trialNumbers';
 import { GRACE_MS } from '../../../src/lab/runs/grace';

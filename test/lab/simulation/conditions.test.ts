@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import type { Experiment } from '../../../src/shared/experiment/experiment';
 import { simulated, summaryOf, trialsOf } from './experiments';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { forecastOf } from '../../../src/lab/predict/forecast';
 import { simulateTrial, simulateTrials } from '../../../src/lab/simulation/simulateTrials';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { AdviceRequest } from '../../../src/shared/predict/advice';
 import type { MeasuredDelays } from '../../../src/shared/cluster/clusterSnapshot';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { useAdvisorStore } from '../../../src/renderer/state/advisor/advisorStore';
 import { p99Of } from '../../../src/shared/delays/delayTail';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it, vi } from 'vitest';
 import { useAdvisorStore } from '../../../src/renderer/state/advisor/advisorStore';
 import { useDiagnosisStore } from '../../../src/renderer/state/diagnosis/diagnosisStore';

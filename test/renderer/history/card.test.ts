@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, it } from 'vitest';
 import { useLabStore } from '../../../src/renderer/state/cluster/labStore';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { nodeLetter } from '../../../src/shared/basics/ids';
 import { useLabStore } from '../../../src/renderer/state/cluster/labStore';

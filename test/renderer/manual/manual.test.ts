@@ -1,3 +1,4 @@
+// @module-tag slow
 import { mount } from '@vue/test-utils';
 import { describe, expect, it, vi } from 'vitest';
 import { SCREENS } from '../../../src/renderer/shell/screens';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it, vi } from 'vitest';
 import type { RunInfo } from '../../../src/shared/results/runs/run';
 import { sortedRuns } from '../../../src/renderer/state/runs/sorting';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { useActions } from '../../../src/renderer/actions/useActions';
 import { useMeasurementStore } from '../../../src/renderer/state/measurement/measurementStore';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, it } from 'vitest';
 import { wilson } from '../../../src/shared/basics/proportion';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';

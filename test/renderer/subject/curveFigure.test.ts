@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, it } from 'vitest';
 import { predictCurve } from '../../../src/lab/predict/predictCurve';
 import { MAXIMUM } from '../../../src/renderer/state/subject/curveStore';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { parse } from 'csv-parse/sync';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { recommendRange } from '../../../src/lab/predict/recommendRange';

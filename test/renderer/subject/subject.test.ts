@@ -1,3 +1,4 @@
+// @module-tag slow
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { SafetyOfRun } from '../../../src/lab/processes/runSafety';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';

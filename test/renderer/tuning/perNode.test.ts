@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { computePrediction } from '../../../src/lab/predict/computePrediction';
 import { preferencesOf } from '../../../src/renderer/state/tuning/preference';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { wilson } from '../../../src/shared/basics/proportion';
 import { MAX_TRIALS } from '../../../src/shared/experiment/fields';

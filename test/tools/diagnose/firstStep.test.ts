@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { headlineOf } from '../../../src/shared/diagnosis/headline';
 import { asFiles, findingsOf, incident, linesOf } from './incidents';

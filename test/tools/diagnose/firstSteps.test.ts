@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { A, at, B, C, consul, etcd, probe, told, toldWith } from './told';
 

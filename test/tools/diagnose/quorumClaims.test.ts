@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { A, B, C, consul, etcd, nats, probe, told, toldWith } from './told';
 

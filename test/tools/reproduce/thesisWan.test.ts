@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { thesisWanRows } from '../../../src/shared/reference/referenceRows';
 import { reproduceThesisWan } from '../../../src/tools/reproduce/thesisWan';
