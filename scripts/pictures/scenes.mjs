@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { ROOT } from '../lib/project.mjs';
+import { ROOT, SetupError } from '../lib/project.mjs';
 
 /** @typedef {import('playwright-core').Page} Page */
 
@@ -26,11 +26,13 @@ async function pressInTurn(page, keys) {
 /** Compares the current and the recommended range until one is best. @param {Page} page */
 async function compareRanges(page) {
   await press(page, /^Compare with /);
-  const next = page.getByRole('button', { name: /^(Export comparison|Measure 30 s more)/ });
+  const next = page.getByRole('button', { name: /^(Export comparison|Measure 30 s more|Use \d)/ });
   while ((await next.innerText()).startsWith('Measure')) {
     await next.click();
     await next.waitFor({ state: 'detached' });
   }
+  if ((await next.innerText()).startsWith('Use'))
+    throw new SetupError('By chance, the comparison ended in a trade-off. Take this picture again.');
 }
 
 /** Makes up the output of ping for a link whose round trips begin at `leastMs` and have a short tail. @param {number} leastMs */

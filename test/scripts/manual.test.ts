@@ -1,6 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import { decode } from 'modern-gif';
 import { expect, it } from 'vitest';
 import { z } from 'zod';
+import { MAX_ANIMATION_BYTES } from '../../scripts/pictures/animation.mjs';
 import { SCENES } from '../../scripts/pictures/scenes.mjs';
 import { MANUAL_PAGES } from '../../src/renderer/state/view/viewStore';
 
@@ -41,3 +43,10 @@ it.each(Object.entries(MANUAL_PAGES))(
     expect(Object.keys(SCENES)).toContain(picture);
   },
 );
+
+it('the README shows an animation that is within its size limit', () => {
+  const [, path] = /^!\[.+\]\((.+\.gif)\)$/m.exec(read('README.md'))!;
+  const gif = readFileSync(new URL(`../../${path}`, import.meta.url));
+  expect(decode(gif).frames.length).toBeGreaterThan(1);
+  expect(gif.length).toBeLessThan(MAX_ANIMATION_BYTES);
+});
