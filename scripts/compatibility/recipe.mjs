@@ -29,9 +29,16 @@ const LAN = '--fast --nodes 3 --latency 0.3';
 
 const SITES = '--places us-east+us-east+london+india --jitter 2 --election-timeout 700-1400';
 
-const PINGS = ['oslo:riga', 'oslo:rome', 'riga:rome'].map(
-  (pair) => `${pair}=empirical:${join(ROOT, 'test/fixtures/networks', `${pair.replace(':', '-')}.txt`)}`,
-);
+/** Three sites with measured round trips. @param {(pair: string) => string} fileOf a name in test/fixtures/networks */
+function measuredSites(fileOf) {
+  const pairs = ['oslo:riga', 'oslo:rome', 'riga:rome'].map(
+    (pair) => `${pair}=empirical:${join(ROOT, 'test/fixtures/networks', fileOf(pair))}`,
+  );
+  return [
+    ...words(`measure ${SIMULATED} --election-timeout 700-1400 --trials 20 --places`),
+    `oslo+riga+rome@${pairs.join(',')}`,
+  ];
+}
 
 const STORED = {
   real: words(`measure ${REAL} --trials 3`),
@@ -39,10 +46,9 @@ const STORED = {
   slowed: words(`measure ${LAN} --trials 10`),
   unslowed: words(`measure ${LAN} --no-stretch --trials 10`),
   'slowed-sweep': words(`sweep ${LAN} --vary election-timeout=150-300,150-500 --trials 3`),
-  pings: [
-    ...words(`measure ${SIMULATED} --election-timeout 700-1400 --trials 20 --places`),
-    `oslo+riga+rome@${PINGS.join(',')}`,
-  ],
+  pings: measuredSites((pair) => `${pair.replace(':', '-')}.txt`),
+  // The `experiment` field of this run's CSV continues in a second row.
+  'long-pings': measuredSites(() => 'many-round-trips.csv'),
   crash: words(`measure ${SIMULATED} --down 1 --timer-quantum 1 --trials 50`),
   pause: words(`measure ${SIMULATED} --kind leader-pause --trials 20`),
   steady: words(`measure ${SIMULATED} --kind steady --observe 1000 --load 50 --trials 3`),
@@ -65,6 +71,8 @@ const STORED = {
 /** The flags of `label` for the run named `real`. */
 export const LABEL = ['--tags', 'lan,été', '--note', 'Three "real" crashes.', '--pin'];
 
+const PAIR_DELAY = { kind: 'empirical', samplesMs: [43, 44, 45, 47] };
+
 /** Sections of the settings that replace or add to those of the earlier sets. */
 export const NEW_SETTINGS = {
   cluster: {
@@ -84,9 +92,30 @@ export const NEW_SETTINGS = {
     durability: 'fsync',
     clientLoadPerSecond: 2,
   },
+  advisor: {
+    system: 'etcd',
+    goal: { p99DowntimeMs: 9000, spuriousPerDay: 1, splitVotes: 0.01, heartbeatsPerSecond: null },
+    form: {
+      nodes: 3,
+      places: { sites: ['oslo', 'oslo', 'rome'], roundTrips: { oslo: { rome: PAIR_DELAY } } },
+      roundTripMs: 1.5,
+      roundTripP99Ms: 5,
+      persistMs: 3,
+      persistP99Ms: 15,
+      lossPercent: 0.01,
+      stallsPerDay: 24,
+      stallMs: 20,
+      preVote: true,
+      checkQuorum: true,
+      entered: ['nodes'],
+      pairFiles: [{ delay: PAIR_DELAY, facts: { count: 4, loss: 0.2 }, readAs: '4 round trips' }],
+    },
+    presentKeys: { etcd: '--election-timeout=2000 --heartbeat-interval=200' },
+  },
 };
 
 const BORROWED = {
+  'inputs/excerpt.log': 'causes/consul-twice.log',
   'inputs/fio.json': 'inputs/fio.json',
   'logs/m1.log': 'incidents/etcd-17/m1.log',
   'logs/m2.log': 'incidents/etcd-17/m2.log',
@@ -170,6 +199,10 @@ function callsOn(folder) {
       args: words(`import ${folder('pings')}/trials.csv --json`),
       values: String.raw`^summary\.(trials|splitVoteRate\.\w+)$`,
     },
+    importLongPings: {
+      args: words(`import ${folder('long-pings')}/trials.csv --json`),
+      values: String.raw`^summary\.(trials|splitVoteRate\.\w+)$`,
+    },
     preferredCsv: {
       args: words(`report ${folder('preferred-sweep')} --csv ranges --out new/preferred.csv`),
       table: 'new/preferred.csv',
@@ -201,6 +234,7 @@ function callsOn(folder) {
       files: true,
       values: String.raw`^(system|elections\.\d+\.(term|leader|cause))$`,
     },
+    diagnoseExcerpt: { args: words('diagnose inputs/excerpt.log --json'), values: '^impliedSize$' },
     watch: {
       args: words('watch --system etcd --endpoints MOCK_ETCD --every 50 --for 500 --json'),
       byChance: true,

@@ -42,6 +42,21 @@ it('desktop.json keeps what a change leaves out, including the keys of a later v
   expect(problems).toEqual([]);
 });
 
+it('a desktop.json of version 0.6.0 opens whole', async () => {
+  const stored = {
+    isMaximized: false,
+    bounds: { x: 1, y: 20, width: 1024, height: 600 },
+    zoomLevel: 0.5,
+    runsFolder: join(home, 'runs'),
+    saveFolder: join(home, 'Downloads'),
+  };
+  await writeFile(join(userData, 'desktop.json'), JSON.stringify({ format: 1, ...stored }));
+  const file = new DesktopFile(userData, (problem) => problems.push(problem));
+  await file.load();
+  expect(file.state).toMatchObject(stored);
+  expect(problems).toEqual([]);
+});
+
 it.each(['{"form', '{"format":1,"zoomLevel":99}', '{"format":1,"runsFolder":"runs"}'])(
   'a desktop.json of %s is reported and moved aside',
   async (text) => {
