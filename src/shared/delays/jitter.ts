@@ -14,9 +14,15 @@ export function withJitter<T extends Links>(links: T, jitterMs: number): T {
   return withLinkDelays(links, (delay, messages) => varied(delay, () => messages * jitterMs));
 }
 
-/** Lets each constant link vary by `USUAL_JITTER` of its length. */
+/** Lets each link that is constant, or has less jitter, vary by `USUAL_JITTER` of its length. */
 export function withUsualJitter<T extends Links>(links: T): T {
-  return withLinkDelays(links, (delay) => varied(delay, (ms) => USUAL_JITTER * ms));
+  return withLinkDelays(links, (delay) => varied(withoutSmallJitter(delay), (ms) => USUAL_JITTER * ms));
+}
+
+function withoutSmallJitter(delay: Distribution): Distribution {
+  if (delay.kind !== 'uniform') return delay;
+  const ms = (delay.minMs + delay.maxMs) / 2;
+  return delay.maxMs - ms < USUAL_JITTER * ms ? { kind: 'fixed', ms } : delay;
 }
 
 /** Returns the longest one-way delay among the constant links, which is the most jitter that they can take. */

@@ -99,7 +99,7 @@ export function voteRoundTripMs(link: Distribution, persist: Distribution): numb
 const BAD_WRITE_MS = 10;
 
 /**
- * Returns the delays of a bad day: twice the latency, jitter on constant links, and writes of 10 ms or twice their
+ * Returns the delays of a bad day: twice the latency, at least the usual jitter, and writes of 10 ms or twice their
  * usual time, if longer.
  */
 export function onBadDay(

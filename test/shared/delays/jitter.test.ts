@@ -56,3 +56,10 @@ describe('jitter', () => {
     expect(splitJitter(mixed)).toEqual({ constant: mixed, jitterMs: 0 });
   });
 });
+
+it('the usual jitter is a floor: it widens a smaller jitter, and leaves a larger one', () => {
+  const usualAround = (minMs, maxMs) =>
+    withUsualJitter({ latency: { kind: 'uniform', minMs, maxMs } }).latency;
+  expect(usualAround(39, 41)).toEqual({ kind: 'uniform', minMs: 32, maxMs: 48 });
+  expect(usualAround(20, 60)).toEqual({ kind: 'uniform', minMs: 20, maxMs: 60 });
+});
