@@ -15,6 +15,8 @@ import { MAX_LOSS, timeoutsOf } from '../../shared/predict/advice';
 import { clusterEnvironment } from '../../shared/predict/adviceInputs';
 import type { SimulatedSettings } from '../../shared/predict/prediction';
 import { TAIL_SHARE, voteRoundTripMs } from '../../shared/results/rangeRule';
+import { Hardships } from './hardships';
+import { minimumsFrom } from './paces';
 import { failoverEnvironment, rulesIn } from './predictedCrashes';
 import { simulateFailovers } from './simulateFailovers';
 
@@ -66,7 +68,7 @@ export function preferLeaders(
 
   const farthest = slowestLink(usual);
   const voteMs = voteRoundTripMs(farthest, given.persist ?? ASSUMED_WRITE);
-  const minMs = Math.max(usualMinMs, roundedUp(voteMs));
+  const minMs = withMargins(Math.max(usualMinMs, roundedUp(voteMs)), usual, preferred, given);
   const heartbeatMs = Math.min(usual.heartbeatMs, usualHeartbeatMs(minMs));
   const candidate = (range: TimeoutRange, othersMinMs: number, othersWidthMs: number): ClusterSettings =>
     withNodeTimeouts(
@@ -107,6 +109,26 @@ export function preferLeaders(
   });
   const shape = shapes[shares.indexOf(Math.max(...shares))];
   return shape === undefined ? usual : bestOf(widthsMs.map(shape), tried);
+}
+
+/**
+ * Raises a minimum timeout until the links allow a preferred leader to last after the loss of a site and on a bad day.
+ * Stalls and lost messages are left to the user's own minimum and heartbeat.
+ */
+function withMargins(
+  fromMs: number,
+  usual: ClusterSettings,
+  preferred: readonly NodeId[],
+  given: SimulatedSettings,
+): number {
+  const environment = clusterEnvironment(withNodeTimeouts(usual, []), given);
+  const stalls = { ...environment.stalls, perDay: 0 };
+  const hardships = new Hardships({ ...environment, preferred, stalls, loss: 0 });
+  const holds = (minMs: number): boolean => {
+    const heartbeatMs = Math.min(usual.heartbeatMs, usualHeartbeatMs(minMs));
+    return hardships.areSurvived(rulesIn({ minMs, maxMs: minMs, heartbeatMs }, environment));
+  };
+  return minimumsFrom(fromMs).find(holds) ?? fromMs;
 }
 
 interface Trial {

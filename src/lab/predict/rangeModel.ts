@@ -4,8 +4,15 @@ import { splitProbability } from '../../shared/cluster/splitProbability';
 import { medianOf } from '../../shared/delays/delayTail';
 import { decidingLink, typicalLink } from '../../shared/delays/places';
 import { scaledDelay } from '../../shared/delays/scaledDelay';
-import { HEADROOM, type Outlook, type SpuriousRate, type Timeouts } from '../../shared/predict/advice';
+import {
+  HEADROOM,
+  type Outlook,
+  type Pace,
+  type SpuriousRate,
+  type Timeouts,
+} from '../../shared/predict/advice';
 import type { RangeEnvironment } from '../../shared/predict/adviceInputs';
+import type { Weakness } from '../../shared/predict/hardship';
 import {
   FLAT_FROM_SPLITS,
   preferredRange,
@@ -16,13 +23,11 @@ import {
 } from '../../shared/results/rangeRule';
 import { onTicks, type ElectionRules } from '../../shared/systems/elections';
 import { fragileWidthMs } from './fragility';
+import { Hardships } from './hardships';
 import { failoverEnvironment, rulesIn, stabilityRulesIn } from './predictedCrashes';
 import { RangeSample, ROUGH, STAGES, type RangeEstimate } from './rangeSample';
 import { SpuriousRates } from './spuriousModel';
 import { survivesPauseMs } from './stallModel';
-
-/** A minimum timeout with its heartbeat interval: timeouts that lack only the width of the range. */
-export type Pace = Omit<Timeouts, 'maxMs'>;
 
 /** Minimum number of range widths that get the largest sample in the search for the lowest p99 downtime. */
 const FAVOURITES = 3;
@@ -40,6 +45,11 @@ export function withWidth({ minMs, heartbeatMs }: Pace, widthMs: number): Timeou
   return { minMs, maxMs: Number((minMs + widthMs).toPrecision(12)), heartbeatMs };
 }
 
+/** Returns the shortest minimum timeout within which votes return after any one crash on a usual day. */
+export function usualVoteMs(environment: RangeEnvironment): number {
+  return Math.max(1, voteRoundTripMs(decidingLink(environment), environment.persist));
+}
+
 /**
  * Compares timeouts for plain Raft in one environment, and caches its simulations. Its figures choose a range; those
  * that are shown for a setting come from `shownFigures`.
@@ -52,17 +62,19 @@ export class RangeModel {
   readonly #spurious: SpuriousRates;
   /** The same with stalls that are longer by `HEADROOM`. */
   readonly #withHeadroom: SpuriousRates;
+  readonly #hardships: Hardships;
   readonly #samples = new Map<string, RangeSample>();
   readonly #fragileWidthsMs = new Map<string, number>();
 
   constructor(environment: RangeEnvironment) {
     this.environment = environment;
-    this.shortestMinMs = Math.max(1, voteRoundTripMs(decidingLink(environment), environment.persist));
+    this.shortestMinMs = usualVoteMs(environment);
     this.#contentionMs = medianOf(typicalLink(environment)) + medianOf(environment.persist);
     const { stalls, timerNoise } = environment;
     const longer = { ...stalls, duration: scaledDelay(stalls.duration, HEADROOM) };
     this.#spurious = new SpuriousRates(environment, timerNoise);
     this.#withHeadroom = new SpuriousRates({ ...environment, stalls: longer }, timerNoise);
+    this.#hardships = new Hardships(environment);
   }
 
   get samples(): number {
@@ -170,6 +182,11 @@ export class RangeModel {
   /** Returns the spurious elections per day if every stall is longer by `HEADROOM`. */
   spuriousWithHeadroom(timeouts: Timeouts): number {
     return this.#withHeadroom.rate(this.#rules(timeouts)).perDay;
+  }
+
+  /** See `Hardships.weaknessesOf`. */
+  weaknessesOf(timeouts: Timeouts, limitPerDay: number): Weakness[] {
+    return this.#hardships.weaknessesOf(this.#rules(timeouts), limitPerDay);
   }
 
   survivesPauseMs(timeouts: Timeouts): number {

@@ -9,18 +9,23 @@ import {
   room,
   type AdviceGoal,
   type AdvicePoint,
+  type Pace,
   type Timeouts,
 } from '../../shared/predict/advice';
+import {
+  CONCESSIONS,
+  curedWeaknesses,
+  isWithin,
+  type Concession,
+  type Weakness,
+} from '../../shared/predict/hardship';
 import { isNarrow, preferredRange, type RangeResult } from '../../shared/results/rangeRule';
-import { withWidth, type Pace, type RangeModel } from './rangeModel';
+import { minimumsFrom, pacesAt } from './paces';
+import { withWidth, type RangeModel } from './rangeModel';
 import { FINE, ROUGH } from './rangeSample';
 
 /** Safety margin: a changed setting aims for this fraction of the limit on split votes or spurious elections. */
 const MARGIN = 1 / 2;
-/** Shorter heartbeat intervals to try, as divisors of the minimum timeout. */
-const HEARTBEATS_IN_MINIMUM = [2, 3, 4, 5, 6, 10];
-const ROUND_HEARTBEATS = [1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 6, 7.5];
-const SHORTEST_HEARTBEAT_MS = 0.5;
 /** A limit on split votes costs too much if it multiplies the p99 downtime by more than this. */
 const TOO_COSTLY = 2;
 /** A candidate whose rough p99 estimate exceeds the goal by this factor is not given a larger sample. */
@@ -35,6 +40,8 @@ export interface Choice {
   readonly forSplitLimit: AdvicePoint | null;
   /** The lowest p99 downtime among the range widths compared at this minimum timeout and heartbeat interval. */
   readonly lowestP99Ms: number;
+  /** The best range without the downtime goal's lower minimum. Undefined unless the minimum was lowered. */
+  readonly unlowered?: AdvicePoint;
 }
 
 /**
@@ -57,17 +64,35 @@ export class RangeSearch {
   /** The preferred timeouts; null if no range elects a leader after 99% of crashes. */
   best(): Choice | null {
     const { model, current, goal } = this;
-    const longer = roundBetween(current.minMs, MAX_TIMEOUT_MS / 2).filter((ms) => ms > current.minMs);
-    const usable = [current.minMs, ...longer].filter(
-      (ms) => ms >= model.shortestMinMs && ms < MAX_TIMEOUT_MS,
-    );
-    const paces = usable.flatMap((ms) => this.#paces(ms));
+    const paces = this.#pacesFromCurrent();
     const calmest = paces.at(-1) ?? { minMs: MAX_TIMEOUT_MS / 2, heartbeatMs: MAX_TIMEOUT_MS / 4 };
-    const usual = this.#firstStable(paces, FINE) ?? this.#choose(calmest, FINE);
+    const usual = this.#steadiest(paces, FINE) ?? this.#choose(calmest, FINE);
     const isLimited = goal.p99DowntimeMs < Infinity && usual !== null && !usual.point.feasible;
     if (!isLimited) return usual;
     // Headroom yields to a downtime goal, as in the advice for a system.
-    return (this.#needsHeadroom ? new RangeSearch(model, goal, current, false) : this).#lowered(usual);
+    const search = this.#needsHeadroom ? new RangeSearch(model, goal, current, false) : this;
+    const lowered = search.#lowered(usual);
+    return lowered === usual ? usual : { ...lowered, unlowered: usual.preferred };
+  }
+
+  weaknessesOf(timeouts: Timeouts): Weakness[] {
+    return this.model.weaknessesOf(timeouts, this.goal.spuriousPerDay);
+  }
+
+  /**
+   * Returns the weakness that forced the search on to the chosen minimum and heartbeat: that of the last setting before
+   * them which is stable on a usual day. Null if the usual day alone decided.
+   */
+  decidingWeakness(chosen: Timeouts): Weakness | null {
+    const paces = this.#pacesFromCurrent();
+    const at = paces.findIndex((pace) => isSamePace(pace, chosen));
+    const passed = paces
+      .slice(0, Math.max(0, at))
+      .map((pace) => withWidth(pace, chosen.maxMs - chosen.minMs));
+    const last = [this.current, ...passed].findLast(
+      (timeouts) => timeouts.minMs >= this.model.shortestMinMs && this.#isUsuallyStable(timeouts),
+    );
+    return (last && curedWeaknesses(this.weaknessesOf(last), this.weaknessesOf(chosen))[0]) ?? null;
   }
 
   /**
@@ -93,31 +118,31 @@ export class RangeSearch {
     return { ...timeouts, outlook, feasible };
   }
 
-  /**
-   * Returns the heartbeat intervals to try with this minimum timeout: the allowed one nearest to the current
-   * interval (scaled down for a lower minimum), then shorter ones.
-   */
-  #paces(minMs: number): Pace[] {
-    const { current, goal, model } = this;
-    const baseMs = Math.min(minMs, current.minMs);
-    const limitMs = (1000 * (model.environment.nodes - 1)) / (goal.heartbeatsPerSecond ?? Infinity);
-    const floorMs = Math.max(SHORTEST_HEARTBEAT_MS, limitMs);
-    const roundDown = (ms: number): number => roundBetween(ms / 2, ms, ROUND_HEARTBEATS).at(-1) ?? ms;
-    const firstMs =
-      minMs < current.minMs ? roundDown((current.heartbeatMs * minMs) / current.minMs) : current.heartbeatMs;
-    const shorter = HEARTBEATS_IN_MINIMUM.map((n) => roundDown(baseMs / n)).filter((ms) => ms < firstMs);
-    const slowestMs = roundBetween(floorMs, 2 * floorMs)[0] ?? floorMs;
-    const allowed = [firstMs, ...shorter].map((ms) => (ms < floorMs ? slowestMs : ms));
-    return [...new Set(allowed)]
-      .filter((ms) => (ms === firstMs ? ms < minMs : ms <= minMs / 2))
-      .map((heartbeatMs) => ({ minMs, heartbeatMs }));
+  #pacesFromCurrent(): Pace[] {
+    return minimumsFrom(this.current.minMs)
+      .filter((ms) => ms >= this.model.shortestMinMs)
+      .flatMap((ms) => this.#paces(ms));
   }
 
-  #isStable(timeouts: Timeouts): boolean {
+  #paces(minMs: number): Pace[] {
     const { current, goal, model } = this;
-    const isCurrent = timeouts.minMs === current.minMs && timeouts.heartbeatMs === current.heartbeatMs;
-    const margin = isCurrent || timeouts.minMs < current.minMs ? 1 : MARGIN;
+    const limitMs = (1000 * (model.environment.nodes - 1)) / (goal.heartbeatsPerSecond ?? Infinity);
+    return pacesAt(minMs, current, limitMs);
+  }
+
+  #isUsuallyStable(timeouts: Timeouts): boolean {
+    const { current, goal, model } = this;
+    const margin = isSamePace(timeouts, current) || timeouts.minMs < current.minMs ? 1 : MARGIN;
     return model.spurious(timeouts).perDay <= margin * goal.spuriousPerDay && this.hasHeadroom(timeouts);
+  }
+
+  /** Like `#firstStable`, and gives up the bad day, and then a lost site, only if no pace holds there. */
+  #steadiest(paces: readonly Pace[], size: number): Choice | null {
+    for (const concession of CONCESSIONS) {
+      const choice = this.#firstStable(paces, size, concession);
+      if (choice !== null) return choice;
+    }
+    return null;
   }
 
   /**
@@ -125,7 +150,9 @@ export class RangeSearch {
    * Spurious elections depend on the range's width, and the width on the pace, so the two are iterated in turn. Small
    * samples come first, as most paces are discarded.
    */
-  #firstStable(paces: readonly Pace[], size: number): Choice | null {
+  #firstStable(paces: readonly Pace[], size: number, concession: Concession): Choice | null {
+    const isStable = (timeouts: Timeouts): boolean =>
+      this.#isUsuallyStable(timeouts) && isWithin(concession, this.weaknessesOf(timeouts));
     let stage = ROUGH;
     for (let at = 0; at >= 0;) {
       const pace = paces[at];
@@ -133,14 +160,17 @@ export class RangeSearch {
       if (choice === null) return null;
       const widthMs = choice.point.maxMs - choice.point.minMs;
       const from = at;
-      at = paces.findIndex((other, i) => i >= from && this.#isStable(withWidth(other, widthMs)));
+      at = paces.findIndex((other, i) => i >= from && isStable(withWidth(other, widthMs)));
       if (at === from && stage === size) return choice;
       if (at === from) stage = size;
     }
     return null;
   }
 
-  /** Lowers the minimum timeout to the largest round value that meets all goals, or else returns the closest choice. */
+  /**
+   * Lowers the minimum timeout to the largest round value that meets all goals, or else returns the closest choice. The
+   * leader after the loss of a site is given up only for goals that are then met.
+   */
   #lowered(usual: Choice): Choice {
     const { model, goal } = this;
     const shortfall = ({ point }: Choice): number =>
@@ -148,14 +178,15 @@ export class RangeSearch {
     let nearest = usual;
     for (const minMs of roundBetween(model.shortestMinMs, usual.point.minMs).reverse()) {
       if (minMs === usual.point.minMs) continue;
-      const rough = this.#firstStable(this.#paces(minMs), ROUGH);
+      const rough = this.#steadiest(this.#paces(minMs), ROUGH);
       if (rough === null) break;
       const mayFit = rough.lowestP99Ms <= ROUGH_ERROR * goal.p99DowntimeMs && shortfall(rough) < Math.log(2);
-      const choice = mayFit ? this.#firstStable(this.#paces(minMs), FINE) : rough;
+      const choice = mayFit ? this.#steadiest(this.#paces(minMs), FINE) : rough;
       if (mayFit && choice?.point.feasible === true) return choice;
-      if (choice !== null && shortfall(choice) < shortfall(nearest)) nearest = choice;
+      const keepsSites = choice !== null && isWithin('bad-day', this.weaknessesOf(choice.point));
+      if (keepsSites && shortfall(choice) < shortfall(nearest)) nearest = choice;
     }
-    return (nearest === usual ? null : this.#firstStable(this.#paces(nearest.point.minMs), FINE)) ?? usual;
+    return (nearest === usual ? null : this.#steadiest(this.#paces(nearest.point.minMs), FINE)) ?? usual;
   }
 
   #choose(pace: Pace, size: number): Choice | null {
@@ -205,4 +236,8 @@ export class RangeSearch {
     }
     return fromMs;
   }
+}
+
+function isSamePace(a: Pace, b: Pace): boolean {
+  return a.minMs === b.minMs && a.heartbeatMs === b.heartbeatMs;
 }

@@ -19,6 +19,7 @@ import {
 } from '../../shared/predict/advice';
 import { goalInWords, NO_LOST_HEARTBEAT, settingInWords } from '../../shared/predict/adviceFigures';
 import { JITTER } from '../../shared/predict/caveatWords';
+import { hardshipsInWords, weaknessInWords, type Weakness } from '../../shared/predict/hardship';
 import { splitVotesInWords } from '../../shared/predict/predictedRate';
 import type { OtherRate } from '../../shared/predict/rateCaveats';
 import {
@@ -47,6 +48,15 @@ export interface JitteredChoice {
   readonly better: AdvicePoint | null;
 }
 
+export interface Weaknesses {
+  /** The weaknesses of the current range that the recommended one does not have. */
+  readonly cured: readonly Weakness[];
+  /** The weaknesses of the recommended range. Empty unless a downtime goal needs a shorter minimum, or no setting holds. */
+  readonly left: readonly Weakness[];
+  /** See `RangeSearch.decidingWeakness`. */
+  readonly deciding: Weakness | null;
+}
+
 interface Finding
   extends
     Pick<Choice, 'point' | 'preferred' | 'forSplitLimit'>,
@@ -55,16 +65,14 @@ interface Finding
   /** The goals that the recommended setting misses. */
   readonly missed: readonly GoalName[];
   readonly shortestMinMs: number;
-  /** The round trip of a vote on the slowest link, which is longer than `shortestMinMs` if no crash needs that link. */
-  readonly farthestVoteMs: number;
-  readonly checkQuorum: boolean;
   readonly lacksHeadroom: boolean;
   readonly areStallsAssumed: boolean;
   readonly badDay: BadDay;
   /** The preferred range on a bad day, if a fragile one is kept; otherwise null. */
   readonly widerOnBadDay: BadDay | null;
-  /** The minimum timeout that keeps healthy leaders on a bad day, if the recommended one does not; otherwise null. */
-  readonly badDayMinMs: number | null;
+  readonly weaknesses: Weaknesses;
+  /** The best range without the downtime goal, if the minimum was lowered for that goal; otherwise null. */
+  readonly unlowered: AdvicePoint | null;
   /** Null unless the current range is kept, and owes its few split votes to a constant latency. */
   readonly jittered: JitteredChoice | null;
 }
@@ -74,13 +82,8 @@ export function recommendationInWords(
 ): Pick<Recommendation, 'trade' | 'tradeParts' | 'warnings' | 'why'> {
   return {
     ...tradeOf(trade(finding)),
-    warnings: [...warnings(finding), ...(finding.checkQuorum ? farVotes(finding) : [])],
-    why: [
-      ...whyPace(finding),
-      whyWidth(finding),
-      ...(finding.checkQuorum ? [] : farVotes(finding)),
-      ...badDayRemedy(finding),
-    ],
+    warnings: [...givenUp(finding), ...warnings(finding)],
+    why: [...whyPace(finding), whyWidth(finding)],
   };
 }
 
@@ -99,7 +102,7 @@ function whyKept({ current: { minMs, maxMs }, point, preferred, fragileWidthMs }
 }
 
 function trade(finding: Finding): TradeParts {
-  const { current, recommended, jittered } = finding;
+  const { current, recommended, jittered, weaknesses } = finding;
   if (jittered !== null) return keptWithoutJitter(current, jittered);
   if (recommended === current) {
     // Only a downtime goal makes the search try shorter minimums.
@@ -110,7 +113,10 @@ function trade(finding: Finding): TradeParts {
   }
   return {
     lead: changeInWords(current, recommended),
-    effect: effectOfChange(current, recommended),
+    effect:
+      weaknesses.deciding === null
+        ? effectOfChange(current, recommended)
+        : effectOfHolding(weaknesses.cured[0] ?? weaknesses.deciding, current, recommended),
     proviso: '',
   };
 }
@@ -129,6 +135,23 @@ function keptWithoutJitter(current: AdvicePoint, { rate, better }: JitteredChoic
     effect: `${better === null ? 'at a constant latency it' : 'it then'} splits ${splitVotesInWords(current.outlook)} of elections`,
     proviso: `With ${JITTER} it splits ${splitVotesInWords(rate)}, ${advice}.`,
   };
+}
+
+/** Names the hardship that a change is for, and the downtime that it costs on a usual day. */
+function effectOfHolding(weakness: Weakness, current: AdvicePoint, { outlook: to }: AdvicePoint): string {
+  const from = current.outlook;
+  const gain = `keeps a stable leader even ${hardshipsInWords([weakness])}`;
+  if (from.p50DowntimeMs === null || to.p50DowntimeMs === null)
+    return `${gain}; ${rangeInWords(current)} does not reliably keep or elect a leader`;
+  const longerMs = Math.round(to.p50DowntimeMs) - Math.round(from.p50DowntimeMs);
+  const [fromMs, toMs] = [from.p99DowntimeMs ?? Infinity, to.p99DowntimeMs ?? 0];
+  const costs = [
+    ...(longerMs > 0 ? [`a median ${duration(longerMs)}`] : []),
+    ...(toMs > SAME_P99 * fromMs ? [`a p99 ${duration(toMs - fromMs)}`] : []),
+  ];
+  return costs.length > 0
+    ? `${gain}, for ${inSeries(costs)} longer than at ${rangeInWords(current)}`
+    : `${gain}, and fails over at least as fast as ${rangeInWords(current)}`;
 }
 
 function effectOfChange(current: AdvicePoint, { outlook: to }: AdvicePoint): string {
@@ -166,6 +189,16 @@ function splitsInWords(before: Outlook, after: Outlook): string {
     : `${splitVotesInWords(after)} split votes instead of ${splitVotesInWords(before)}`;
 }
 
+/** Says under which hardships the recommended range keeps no stable leader, and why it is recommended all the same. */
+function givenUp({ recommended, unlowered, weaknesses: { left } }: Finding): string[] {
+  if (left.length === 0) return [];
+  const [range, when] = [rangeInWords(recommended), hardshipsInWords(left)];
+  if (unlowered === null) return [`No setting keeps a stable leader ${when}, and nor does ${range}.`];
+  return [
+    `For your downtime goal, ${range} gives up a stable leader ${when}. Without that goal, use ${settingInWords(unlowered)}, whose p99 downtime is ${duration(unlowered.outlook.p99DowntimeMs)}.`,
+  ];
+}
+
 function warnings({ goal, recommended, forSplitLimit, shortestMinMs, missed: all }: Finding): string[] {
   const missed = all.filter((name) => name !== 'splitVotes' || forSplitLimit === null);
   const isTooSlow = recommended.minMs < shortestMinMs || goal.p99DowntimeMs < shortestMinMs;
@@ -188,6 +221,7 @@ function priceInWords(goal: AdviceGoal, { outlook }: AdvicePoint, needed: Advice
 
 function whyPace(finding: Finding): string[] {
   const { goal, current, recommended, shortestMinMs, lacksHeadroom, areStallsAssumed } = finding;
+  const { deciding } = finding.weaknesses;
   const { minMs, heartbeatMs } = recommended;
   if (minMs === current.minMs && heartbeatMs === current.heartbeatMs) return [];
   if (minMs < current.minMs) {
@@ -214,35 +248,20 @@ function whyPace(finding: Finding): string[] {
       : [
           `the current timeouts are predicted to depose healthy leaders (${predictedPerDay(spurious.perDay)}, mostly by ${spurious.network > spurious.stalls ? 'late or lost heartbeats' : stalls})`,
         ]),
+    ...(deciding === null ? [] : [weaknessInWords(deciding, 'a smaller change')]),
   ];
   const spare = `${percentTick(HEADROOM - 1)} headroom`;
   if (reasons.length > 0)
     return [
       `The ${changed}, because ${inSeries(reasons)}.${lacksHeadroom ? ` The stated stall gets ${spare}.` : ''}`,
     ];
+  if (finding.unlowered !== null && !lacksHeadroom)
+    return [`The ${changed} as far as the downtime goal allows.`];
   return [
     lacksHeadroom
       ? `The ${changed}, to survive the stated stall with ${spare}.`
       : `The ${changed}, to keep spurious elections below ${threeDigits(goal.spuriousPerDay)} per day.`,
   ];
-}
-
-function farVotes({ recommended: { minMs }, shortestMinMs, farthestVoteMs, checkQuorum }: Finding): string[] {
-  if (minMs < shortestMinMs || minMs >= farthestVoteMs) return [];
-  const effect = checkQuorum
-    ? 'CheckQuorum can then depose every leader'
-    : 'Candidates can then time out before they win';
-  return [
-    `The farthest vote takes ${duration(farthestVoteMs)}, longer than the minimum. It is needed only after more than one crash, such as the loss of a site. ${effect}: to be safe from that too, use a minimum above ${duration(farthestVoteMs)}.`,
-  ];
-}
-
-function badDayRemedy({ badDayMinMs }: Finding): string[] {
-  return badDayMinMs === null
-    ? []
-    : [
-        `To keep healthy leaders on a bad day too, use a minimum of ${badDayMinMs} ms, which slows down failover.`,
-      ];
 }
 
 function whyWidth(finding: Finding): string {

@@ -3,11 +3,9 @@ import { percentTick } from '../../shared/basics/format';
 import { same } from '../../shared/basics/same';
 import { hasNodeTimeouts, NO_RECOMMENDATION } from '../../shared/cluster/nodeTimeouts';
 import { withUsualJitter } from '../../shared/delays/jitter';
-import { slowestLink } from '../../shared/delays/places';
 import {
   ASSUMED_STALLS,
   DEFAULT_TIMEOUTS,
-  deposesLeaders,
   GOAL_NAMES,
   goalsInForce,
   MAX_LOSS,
@@ -16,20 +14,16 @@ import {
   type Recommendation,
 } from '../../shared/predict/advice';
 import type { RangeEnvironment, RangeQuestion } from '../../shared/predict/adviceInputs';
-import {
-  isWorthChanging,
-  splitsClearlyLess,
-  voteRoundTripMs,
-  type ComparedRange,
-} from '../../shared/results/rangeRule';
+import { curedWeaknesses } from '../../shared/predict/hardship';
+import { isWorthChanging, splitsClearlyLess, type ComparedRange } from '../../shared/results/rangeRule';
 import { crashesIfAny, USUAL_SAMPLE } from './predictedCrashes';
 import { RangeModel } from './rangeModel';
 import { FINE } from './rangeSample';
 import { RangeSearch, type Choice } from './rangeSearch';
-import { recommendationInWords, tradeOf, type JitteredChoice } from './rangeWords';
+import { recommendationInWords, tradeOf, type JitteredChoice, type Weaknesses } from './rangeWords';
 import { jitterCaveat } from './rateCaveats';
 import type { SampleSize } from './sampleSize';
-import { badDayOf, minimumForBadDay, withShownFigures } from './shownFigures';
+import { badDayOf, withShownFigures } from './shownFigures';
 
 /** Maximum samples in the cached model, which bounds its memory to a few tens of MB. */
 const MOST_SAMPLES = 600;
@@ -54,6 +48,7 @@ interface Chosen extends Pick<Recommendation, 'current' | 'recommended'> {
   readonly choice: Choice | null;
   /** Whether the current timeouts lack the headroom for a stated stall that the new ones have. */
   readonly lacksHeadroom: boolean;
+  readonly weaknesses: Weaknesses;
 }
 
 /**
@@ -73,16 +68,25 @@ export function chooseRange(question: RangeQuestion, modelOf = rangeModel): Chos
   const search = new RangeSearch(model, goal, timeouts);
   const choice = search.best();
   const current = search.point(timeouts, FINE);
-  if (choice === null)
-    return { current, recommended: { ...current, feasible: false }, choice, lacksHeadroom: false };
+  const ofCurrent = search.weaknessesOf(current);
+  const ifKept = { cured: [], left: ofCurrent, deciding: null };
+  if (choice === null) {
+    const recommended = { ...current, feasible: false };
+    return { current, recommended, choice, lacksHeadroom: false, weaknesses: ifKept };
+  }
   const { point } = choice;
   const lacksHeadroom = !search.hasHeadroom(current) && search.hasHeadroom(point);
+  const left = search.weaknessesOf(point);
+  const cured = curedWeaknesses(ofCurrent, left);
   const isAllowed =
     current.minMs >= model.shortestMinMs &&
     !lacksHeadroom &&
+    cured.length === 0 &&
     GOAL_NAMES.every((name) => meets(goal, name, current.outlook) || !meets(goal, name, point.outlook));
   const keeps = isAllowed && !isWorthChanging(resultOf(current, model), resultOf(point, model));
-  return { current, recommended: keeps ? current : point, choice, lacksHeadroom };
+  if (keeps) return { current, recommended: current, choice, lacksHeadroom, weaknesses: ifKept };
+  const weaknesses = { cured, left, deciding: search.decidingWeakness(point) };
+  return { current, recommended: point, choice, lacksHeadroom, weaknesses };
 }
 
 /**
@@ -93,7 +97,7 @@ export function chooseRange(question: RangeQuestion, modelOf = rangeModel): Chos
  */
 export function recommendRange(question: RangeQuestion, size: SampleSize = USUAL_SAMPLE): Recommendation {
   const { environment } = question;
-  const { choice, lacksHeadroom, ...chosen } = chooseRange(question);
+  const { choice, lacksHeadroom, weaknesses, ...chosen } = chooseRange(question);
   const limited = { ...size, budgetEvents: undefined };
   const shown = (point: AdvicePoint): AdvicePoint => withShownFigures(point, environment, limited);
   const current = withShownFigures(chosen.current, environment, size);
@@ -125,11 +129,10 @@ export function recommendRange(question: RangeQuestion, size: SampleSize = USUAL
     point: choice.point,
     preferred: choice.point.maxMs > choice.preferred.maxMs ? shown(choice.preferred) : choice.preferred,
     widerOnBadDay: keepsFragile ? badDayOf(choice.preferred, environment, limited) : null,
-    badDayMinMs: deposesLeaders(found.badDay) ? minimumForBadDay(recommended, environment) : null,
+    weaknesses,
+    unlowered: choice.unlowered ? shown(choice.unlowered) : null,
     goal: goalsInForce(question),
     shortestMinMs: rangeModel(environment).shortestMinMs,
-    farthestVoteMs: voteRoundTripMs(slowestLink(environment), environment.persist),
-    checkQuorum: environment.checkQuorum,
     lacksHeadroom,
     areStallsAssumed: same(environment.stalls, ASSUMED_STALLS),
     jittered: keeps ? choiceWithJitter(question, current) : null,

@@ -1,16 +1,8 @@
-import { roundBetween } from '../../shared/basics/roundNumbers';
 import { hasNodeTimeouts } from '../../shared/cluster/nodeTimeouts';
-import { MAX_TIMEOUT_MS } from '../../shared/cluster/settings';
 import { splitProbability } from '../../shared/cluster/splitProbability';
 import { medianOf } from '../../shared/delays/delayTail';
 import { typicalLink } from '../../shared/delays/places';
-import {
-  deposesLeaders,
-  type AdvicePoint,
-  type BadDay,
-  type FailoverFigures,
-  type Timeouts,
-} from '../../shared/predict/advice';
+import type { AdvicePoint, BadDay, FailoverFigures, Timeouts } from '../../shared/predict/advice';
 import type { RangeEnvironment } from '../../shared/predict/adviceInputs';
 import { likelySplitShare } from '../../shared/predict/predictedRate';
 import { onBadDay } from '../../shared/results/rangeRule';
@@ -59,19 +51,4 @@ export function badDayOf(timeouts: Timeouts, environment: RangeEnvironment, size
     ...shownFigures(timeouts, slower, { ...size, elections: Math.min(size.elections, BAD_DAY_CRASHES) }),
     spuriousPerDay: new RangeModel(slower).spurious(timeouts).perDay,
   };
-}
-
-/**
- * Returns the lowest round minimum timeout above the given one at which, on a bad day, votes return in time and leaders
- * last at the same heartbeat interval. It holds for any range that ends at twice that minimum or later. Null if none does.
- */
-export function minimumForBadDay(
-  { minMs: fromMs, heartbeatMs }: Timeouts,
-  environment: RangeEnvironment,
-): number | null {
-  const model = new RangeModel({ ...environment, ...onBadDay(environment) });
-  const lasts = (minMs: number): boolean =>
-    !deposesLeaders({ spuriousPerDay: model.spurious({ minMs, maxMs: 2 * minMs, heartbeatMs }).perDay });
-  const minimums = roundBetween(Math.max(fromMs, model.shortestMinMs), MAX_TIMEOUT_MS / 2);
-  return minimums.find((minMs) => minMs > fromMs && lasts(minMs)) ?? null;
 }

@@ -109,11 +109,8 @@ export class SpuriousModel {
   #amongLeaders(rules: ElectionRules, newTermsPerDay: number): number {
     const { preferred = [] } = this.#environment;
     const nearestMs = Math.min(...this.#seats.map((seat) => seat.majorityRoundTripMs));
-    const widthMs = Math.max(1, waitQuantile(rules.follower, 1) - waitQuantile(rules.follower, 0));
     const terms = this.#seats.map(({ nodes, majorityRoundTripMs, followers }) => {
-      // A node that is farther from a majority wins only if no rival times out while its requests are under way.
-      const handicapMs = (rules.preVote ? 2 : 1) * (majorityRoundTripMs - nearestMs);
-      const wins = nodes.length * Math.max(0, 1 - handicapMs / widthMs) ** this.#followers;
+      const wins = nodes.length * beatsRival(rules, majorityRoundTripMs - nearestMs) ** this.#followers;
       const perDay = this.#withFailedStarts(rules, followers, this.#networkPerDay(rules, followers));
       const isPreferred = nodes.some((node) => preferred.includes(node));
       return { perDay, isPreferred, time: wins / (1 + perDay / newTermsPerDay) };
@@ -208,6 +205,17 @@ export class SpuriousModel {
     const spuriousShare = fails + ((1 - fails) * perDay) / endsPerDay;
     return Math.max(perDay, spuriousShare / meanTermDays);
   }
+}
+
+/**
+ * Returns the chance that a rival leaves a node the time to win. A node that is farther from a majority wins only if no
+ * rival times out while its requests are under way.
+ *
+ * @param fartherMs the node's round trip to a majority, less that of the best-placed node
+ */
+export function beatsRival({ follower, preVote }: ElectionRules, fartherMs: number): number {
+  const widthMs = Math.max(1, waitQuantile(follower, 1) - waitQuantile(follower, 0));
+  return Math.max(0, 1 - ((preVote ? 2 : 1) * fartherMs) / widthMs);
 }
 
 /** Calculates the spurious election rate of the links and of the machines' own delay, and uses the higher one. */

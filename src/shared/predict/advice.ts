@@ -88,6 +88,9 @@ export const timeoutsSchema = z
   .refine(({ minMs, maxMs }) => minMs <= maxMs, 'the minimum election timeout must not exceed the maximum');
 export type Timeouts = z.infer<typeof timeoutsSchema>;
 
+/** A minimum timeout with its heartbeat interval: timeouts that lack only the width of the range. */
+export type Pace = Omit<Timeouts, 'maxMs'>;
+
 export function timeoutsOf({ electionTimeoutMinMs, electionTimeoutMaxMs, heartbeatMs }: Timing): Timeouts {
   return { minMs: electionTimeoutMinMs, maxMs: electionTimeoutMaxMs, heartbeatMs };
 }

@@ -54,8 +54,8 @@ describe('on a bad day', () => {
     ['slow writes alone outlast the minimum', '15', { nodes: 5, writeMs: 50 }, true],
     ['slow replies meet no CheckQuorum', '36', { checkQuorum: false }, false],
   ])('the calculation and the Raft core agree if %s', (_, latency, more, deposes) => {
-    // A distribution gets no jitter on a bad day, which would blur these limits.
-    const cluster = clusterOf(`uniform:${latency}:${latency}`, 150, 500, more);
+    // A normal distribution gets no jitter on a bad day, which would blur these limits.
+    const cluster = clusterOf(`normal:${latency}:0`, 150, 500, more);
     expect([deposesLeaders(cluster.badDay), simulated(cluster, 2, 20_000) > 0]).toEqual([deposes, deposes]);
   });
 
@@ -88,12 +88,18 @@ describe('on a bad day', () => {
   });
 });
 
-it('a recommendation that deposes leaders on a bad day says so, and names a minimum that does not', () => {
-  const { settings } = clusterOf('lognormal:75:0.3', 150, 300);
-  const { recommended, badDay, why } = recommendRange(clusterQuestion(settings, null), SMALL);
-  expect(badDayInWords(recommended, badDay!)).toMatch(
-    /, 250–1000 ms has .*, and deposes healthy leaders \(spurious elections: \d\d per day\)\.$/,
-  );
-  expect(why.at(-1)).toContain('on a bad day too, use a minimum of 500 ms');
-  expect(deposesLeaders(clusterOf('lognormal:75:0.3', 500, 1000).badDay)).toBe(false);
-});
+it.each([
+  ['lognormal:75:0.3', 250, 1000],
+  ['40', 150, 900],
+])(
+  'at a latency of %s, the recommended range keeps its leader on a bad day, unlike %i–%i ms',
+  (latency, ...range) => {
+    const before = clusterOf(latency, ...range);
+    const { recommended, badDay, trade } = recommendRange(clusterQuestion(before.settings, null), SMALL);
+    const { minMs, maxMs, heartbeatMs } = recommended;
+    expect(trade).toMatch(/: keeps a stable leader even on a bad day, for a median [\d.]+ ms/);
+    expect(badDayInWords(before.settings, before.badDay)).toContain('deposes healthy leaders');
+    expect(deposesLeaders(badDay)).toBe(false);
+    expect(simulated(clusterOf(latency, minMs, maxMs, { heartbeatMs }), 10, 60_000)).toBe(0);
+  },
+);

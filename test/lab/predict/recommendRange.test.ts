@@ -324,12 +324,13 @@ describe('one distant node', () => {
     return choose({ nodes: places.sites.length, places, latencyMs: 0.3, preVote: true, checkQuorum: true });
   };
 
-  it('does not raise the minimum if every crash leaves a near majority, but is named', () => {
-    const { recommended, warnings } = at('frankfurt+frankfurt+amsterdam+amsterdam+singapore');
-    expect(recommended).toMatchObject({ minMs: 150, maxMs: 300 });
-    expect(warnings.join(' ')).toMatch(
-      /The farthest vote takes 175 ms.*loss of a site\. CheckQuorum can then/,
-    );
+  it('does not raise the minimum if the loss of any site leaves a near majority', () => {
+    const { recommended, warnings } = at('frankfurt+paris+amsterdam+london+singapore');
+    expect([recommended.minMs, warnings]).toEqual([150, []]);
+  });
+
+  it('raises the minimum if the loss of a site makes its vote necessary', () => {
+    expect(at('frankfurt+frankfurt+amsterdam+amsterdam+singapore').recommended.minMs).toBeGreaterThan(175);
   });
 
   it('raises the minimum if a crash makes its vote necessary', () => {

@@ -37,10 +37,10 @@ describe('advise', () => {
     expect(out).toContain('Current heartbeat interval: 75 ms (assumed)');
   });
 
-  it('says when the recommended range deposes healthy leaders on a bad day', async () => {
-    expect((await raftLab('advise --nodes 3 --round-trip 150')).out).toMatch(
-      /On a bad day .*, 250–1000 ms .* deposes healthy leaders/,
-    );
+  it('recommends a minimum with which healthy leaders last on a bad day', async () => {
+    const { out } = await raftLab('advise --nodes 3 --round-trip 150');
+    expect(out).toMatch(/keeps a stable leader even on a bad day/);
+    expect(out).not.toContain('deposes healthy leaders');
   });
 
   it.each(['--goal-p99 3000', '--stall 8000'])(

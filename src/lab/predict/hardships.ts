@@ -1,0 +1,142 @@
+import { majorityOf } from '../../shared/basics/ids';
+import { medianOf } from '../../shared/delays/delayTail';
+import type { Distribution } from '../../shared/delays/distribution';
+import { USUAL_JITTER, withUsualJitter } from '../../shared/delays/jitter';
+import { majorityLink, runningNodes, withLinkDelays } from '../../shared/delays/places';
+import { siteLosses } from '../../shared/delays/siteLoss';
+import { DEFAULT_GOAL } from '../../shared/predict/advice';
+import type { Hardship, Weakness } from '../../shared/predict/hardship';
+import { onBadDay, voteRoundTripMs } from '../../shared/results/rangeRule';
+import { waitQuantile, type ElectionRules } from '../../shared/systems/elections';
+import { once } from './linkSilences';
+import { beatsRival, SpuriousRates, type SpuriousEnvironment } from './spuriousModel';
+
+/**
+ * This file decides whether a setting keeps a leader after the loss of a site and on a bad day (docs/advisor.md). Every
+ * recommendation, and every verdict on measured ranges, asks here. The two hardships are never combined.
+ */
+
+export type HardshipEnvironment = SpuriousEnvironment & {
+  readonly persist: Distribution;
+  readonly timerNoise?: Distribution | undefined;
+};
+
+/** A node that is left under a hardship. */
+interface Survivor {
+  /** The median round trip to its nearest majority. */
+  readonly roundTripMs: number;
+  /** The time in which it hears from that majority: their votes, or on a bad day their first replies. */
+  readonly replyMs: number;
+}
+
+interface Case {
+  readonly hardship: Hardship;
+  /** The best-placed node first. */
+  readonly survivors: readonly Survivor[];
+  readonly spurious: () => SpuriousRates;
+}
+
+export class Hardships {
+  /** The lost sites, the one with the slowest votes first, and then the bad day. */
+  readonly #cases: readonly Case[];
+
+  /** @param beforeBadDay the environment that a bad day slows down */
+  constructor(usual: HardshipEnvironment, beforeBadDay = usual) {
+    const { persist } = usual;
+    // A candidate writes its own vote before it asks for others.
+    const voteMs = (link: Distribution): number =>
+      Math.max(medianOf(persist) + jitteredReplyMs(link, persist), voteRoundTripMs(link, persist));
+    const lostSites = siteLosses(usual)
+      .filter(({ spareNodes }) => spareNodes >= 0)
+      .map(({ site, nodes: down }) =>
+        caseOf({ kind: 'lost-site', site }, withUsualJitter({ ...usual, down }), voteMs),
+      )
+      .sort((a, b) => nearestMs(b) - nearestMs(a));
+    const slow = { ...beforeBadDay, ...onBadDay(beforeBadDay) };
+    const badDay = caseOf({ kind: 'bad-day' }, slow, (link) => jitteredReplyMs(link, slow.persist));
+    this.#cases = usual.nodes > 1 ? [...lostSites, badDay] : [];
+  }
+
+  /**
+   * Returns each hardship under which these rules keep no stable leader. Lost sites come before the bad day.
+   *
+   * @param limitPerDay the most spurious elections per day. A bad day is rare, so its limit is at least the default.
+   */
+  weaknessesOf(rules: ElectionRules, limitPerDay: number = DEFAULT_GOAL.spuriousPerDay): Weakness[] {
+    return this.#cases.flatMap(
+      (one) => lateReplies(one, rules) ?? deposedLeaders(one, rules, limitPerDay) ?? [],
+    );
+  }
+
+  /** Whether `weaknessesOf` is empty. Quicker, as it stops at the first weakness and tries the cheap tests first. */
+  areSurvived(rules: ElectionRules, limitPerDay: number = DEFAULT_GOAL.spuriousPerDay): boolean {
+    return (
+      this.#cases.every((one) => lateReplies(one, rules) === null) &&
+      this.#cases.every((one) => deposedLeaders(one, rules, limitPerDay) === null)
+    );
+  }
+}
+
+/**
+ * After the loss of a site, the best-placed node must get its votes before it times out. If leaders step down for lack
+ * of replies, every node that can win must get them in time. A bad day asks only that the best-placed leader lasts.
+ */
+function lateReplies({ hardship, survivors }: Case, rules: ElectionRules): Weakness | null {
+  const { follower, stepsDown } = rules;
+  const [nearest] = survivors;
+  if (nearest === undefined) return null;
+  const isSiteLost = hardship.kind === 'lost-site';
+  const winners = survivors.filter((one) => beatsRival(rules, one.roundTripMs - nearest.roundTripMs) > 0);
+  const replyMs = Math.max(...(isSiteLost ? winners : [nearest]).map((one) => one.replyMs));
+  if (stepsDown !== null && waitQuantile(stepsDown, 0) < replyMs) return { ...hardship, replyMs };
+  return isSiteLost && waitQuantile(follower, 0) < nearest.replyMs
+    ? { ...hardship, replyMs: nearest.replyMs }
+    : null;
+}
+
+function deposedLeaders(
+  { hardship, spurious }: Case,
+  rules: ElectionRules,
+  limitPerDay: number,
+): Weakness | null {
+  const spuriousPerDay = spurious().rate(rules).perDay;
+  const mostPerDay = Math.max(limitPerDay, hardship.kind === 'bad-day' ? DEFAULT_GOAL.spuriousPerDay : 0);
+  return spuriousPerDay > mostPerDay ? { ...hardship, spuriousPerDay } : null;
+}
+
+/**
+ * Returns the hardships of another system. Its advice has headroom for stalls, slow syncs and late heartbeats already,
+ * so those are not counted again: a bad day doubles only the median delays, and no node stalls.
+ */
+export function systemHardships(environment: HardshipEnvironment): Hardships {
+  const { stalls, persist } = environment;
+  const usual = { ...environment, stalls: { ...stalls, perDay: 0 }, persist: atMedian(persist) };
+  return new Hardships(usual, { ...withLinkDelays(usual, atMedian), loss: 0 });
+}
+
+const atMedian = (delay: Distribution): Distribution => ({ kind: 'fixed', ms: medianOf(delay) });
+
+/** @param replyMsOf takes the link by which a node completes its nearest majority */
+function caseOf(
+  hardship: Hardship,
+  environment: HardshipEnvironment,
+  replyMsOf: (link: Distribution) => number,
+): Case {
+  const running = runningNodes(environment, majorityOf(environment.nodes));
+  const survivors = running
+    .map((node) => majorityLink(environment, node, running))
+    .map((link) => ({ roundTripMs: 2 * medianOf(link), replyMs: replyMsOf(link) }))
+    .sort((a, b) => a.roundTripMs - b.roundTripMs);
+  return {
+    hardship,
+    survivors,
+    spurious: once(() => new SpuriousRates(environment, environment.timerNoise)),
+  };
+}
+
+const nearestMs = ({ survivors }: Case): number => survivors[0]?.replyMs ?? 0;
+
+/** Returns the time for a request, a write and the reply at their medians, with one message late by `USUAL_JITTER`. */
+function jitteredReplyMs(link: Distribution, persist: Distribution): number {
+  return (2 + USUAL_JITTER) * medianOf(link) + medianOf(persist);
+}

@@ -1,0 +1,54 @@
+import { duration, inSeries, percentTick, predictedPerDay } from '../basics/format';
+import { USUAL_JITTER } from '../delays/jitter';
+
+/** A condition worse than the usual day, under which a recommended range must still keep a leader. */
+export type Hardship = { readonly kind: 'lost-site'; readonly site: string } | { readonly kind: 'bad-day' };
+
+/** The hardship under which a setting does not keep a stable leader, with the figure that shows it. */
+export type Weakness = Hardship &
+  (
+    | {
+        /** The time that a majority can take to reply, which exceeds the timeout. */
+        readonly replyMs: number;
+      }
+    | { readonly spuriousPerDay: number }
+  );
+
+/** What a setting may give up, from least to most. A search accepts the next only if no setting holds without it. */
+export const CONCESSIONS = ['nothing', 'bad-day', 'lost-site'] as const;
+export type Concession = (typeof CONCESSIONS)[number];
+
+export function isWithin(concession: Concession, weaknesses: readonly Hardship[]): boolean {
+  return weaknesses.every(({ kind }) => CONCESSIONS.indexOf(kind) <= CONCESSIONS.indexOf(concession));
+}
+
+/** Returns the weaknesses of one setting that another does not have. */
+export function curedWeaknesses(before: readonly Weakness[], after: readonly Weakness[]): Weakness[] {
+  return before.filter((one) =>
+    after.every((other) => hardshipsInWords([one]) !== hardshipsInWords([other])),
+  );
+}
+
+/** With more lost sites than this, only their number is given. */
+const MOST_SITES_NAMED = 2;
+
+/** Formats hardships as an adverbial, such as "without london or tokyo, or on a bad day". */
+export function hardshipsInWords(hardships: readonly Hardship[]): string {
+  const sites = [...new Set(hardships.flatMap((one) => (one.kind === 'lost-site' ? one.site : [])))];
+  const named = sites.length > MOST_SITES_NAMED ? `any one of ${sites.length} sites` : inSeries(sites, 'or');
+  return [
+    ...(sites.length > 0 ? [`without ${named}`] : []),
+    ...(hardships.some(({ kind }) => kind === 'bad-day') ? ['on a bad day'] : []),
+  ].join(', or ');
+}
+
+/** Formats a weakness as a clause that names its assumptions. */
+export function weaknessInWords(weakness: Weakness, subject: string): string {
+  const when =
+    weakness.kind === 'lost-site'
+      ? `${hardshipsInWords([weakness])}, and with ±${percentTick(USUAL_JITTER)} of jitter,`
+      : `${hardshipsInWords([weakness])}, with twice the latency,`;
+  return 'replyMs' in weakness
+    ? `${when} a majority can take ${duration(weakness.replyMs)} to reply`
+    : `${when} ${subject} would depose healthy leaders (${predictedPerDay(weakness.spuriousPerDay)})`;
+}
