@@ -8,7 +8,7 @@ import type { ElectionRules } from '../../shared/systems/elections';
 import { note } from '../../terminal/io/output';
 
 /**
- * Warns if an episode of slow pings outlasts the pause that the recommended range survives, or else the given settings.
+ * Warns if an episode of slow pings outlasts the pause that the given settings or the recommended range survive.
  *
  * @param rules those of a system that is only modelled
  */
@@ -20,6 +20,7 @@ export function noteEpisode(
 ): void {
   const warning = episodeWarning(episode, {
     stall: stalls.duration,
+    currentPauseMs: recommendation?.current.outlook.survivesPauseMs,
     survivesPauseMs:
       recommendation?.recommended.outlook.survivesPauseMs ??
       (rules

@@ -225,24 +225,25 @@ export function assumptionSection({ assumptions }: Pick<Advice, 'assumptions'>):
 }
 
 /**
- * Builds the blocks for a system's verdict, reasons and warnings. The loss of a majority comes before the verdict.
+ * Builds the blocks for a system's verdict, reasons and warnings. The loss of a majority, and what the advice
+ * gives up, come before the verdict.
  *
  * @param subtitle the blocks that follow the headline
  */
 export function verdictBlocks(
-  { request, description, verdict, headline, why, guidance, warnings, advised }: SystemAdvice,
+  { request, description, verdict, headline, why, guidance, givenUp, warnings, advised }: SystemAdvice,
   subtitle: readonly Block[] = [],
 ): Block[] {
-  const siteLoss = siteLossWarning(request.environment);
+  const first = [siteLossWarning(request.environment), givenUp].filter((warning) => warning !== null);
   const tone = verdict === 'keep' ? 'good' : advised.point.feasible ? 'warn' : 'bad';
   return blocksOf(
-    text(siteLoss, 'warn'),
+    text(first, 'warn'),
     lead({ text: `${description.name}: ${headline}.`, tone }),
     subtitle,
     text(why),
     text(guidance),
     text(
-      warnings.filter((warning) => warning !== siteLoss).map((warning) => `Note: ${warning}`),
+      warnings.filter((warning) => !first.includes(warning)).map((warning) => `Note: ${warning}`),
       'warn',
     ),
   );

@@ -6,18 +6,22 @@ import { episodeInWords, type Episode } from '../delays/pingEpisode';
 export interface Survival {
   /** The pause that the leader survives with the settings in question. */
   readonly survivesPauseMs: number;
+  /** The pause that the leader survives today, if the settings in question are a change. */
+  readonly currentPauseMs?: number | undefined;
   /** The duration of the stalls that the figures include. */
   readonly stall: Distribution;
   /** The field of the window that takes the episode, if the text is also shown there. */
   readonly field?: string;
 }
 
-/** Returns a warning if an episode of slow pings outlasts the pause that the leader survives, otherwise null. */
+/** Returns a warning if an episode of slow pings outlasts the pause that the leader survives now or after a change. */
 export function episodeWarning(
   episode: Episode | undefined,
-  { survivesPauseMs, stall, field }: Survival,
+  { survivesPauseMs, currentPauseMs = survivesPauseMs, stall, field }: Survival,
 ): string | null {
-  if (episode === undefined || episode.pauseMs <= survivesPauseMs) return null;
+  if (episode === undefined || episode.pauseMs <= Math.min(survivesPauseMs, currentPauseMs)) return null;
+  if (episode.pauseMs <= survivesPauseMs)
+    return `${episodeInWords(episode)} The leader survives that only with the recommended timeouts.`;
   const step = 10 ** Math.max(0, Math.floor(Math.log10(episode.pauseMs)) - 1);
   const stallMs = Math.ceil(episode.pauseMs / step) * step;
   const found = `${episodeInWords(episode)} That is longer than the ${duration(survivesPauseMs)} pause that the leader survives, and no faster heartbeat cures it.`;

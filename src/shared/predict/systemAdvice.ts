@@ -59,6 +59,8 @@ export interface SystemAdvice extends AdviceBase {
   readonly description: Pick<RaftSystem, 'name' | 'place' | 'rollout' | 'notes' | 'validation'>;
   readonly verdict: Verdict;
   readonly headline: string;
+  /** The warning that the advised setting fails after the loss of a site or on a bad day, or null. Also in `warnings`. */
+  readonly givenUp: string | null;
   /** Warnings about gaps in the evidence, and about risks that no goal covers. */
   readonly warnings: readonly string[];
   /** Remarks on where the advice departs from the vendor's guidelines, and why. */

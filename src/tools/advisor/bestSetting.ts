@@ -80,7 +80,8 @@ function stableWithHeadroomMs(
     (setting) =>
       HEADROOM * timeoutOf(setting) >= floorMs / HEADROOM &&
       judge.survivesPause(setting) &&
-      MODEL_ERROR * judge.initialPerDay(setting.elections) <= judge.goal.spuriousPerDay,
+      MODEL_ERROR * judge.initialPerDay(setting.elections) <= judge.goal.spuriousPerDay &&
+      judge.survivesHardships(setting),
   );
   return stable === undefined ? Infinity : HEADROOM * timeoutOf(stable);
 }

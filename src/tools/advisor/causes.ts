@@ -88,7 +88,8 @@ function foundCause(modeled: Modeled, { evidence }: Inputs, proviso = ''): Cause
 export function mainCause({ present, judge, mixed }: Finding): Cause {
   const rate = present.point.outlook.spurious;
   const stallToSurvive = foundCause('stalls', judge.request);
-  if (rate.perDay <= judge.goal.spuriousPerDay) return stallToSurvive;
+  if (rate.perDay <= judge.goal.spuriousPerDay)
+    return judge.survivesPause(present.setting) ? foundCause('network', judge.request) : stallToSurvive;
   if (mixed && judge.isStable(mixed.shortest)) return MIX;
   if ((rate.unexplained ?? 0) > MOSTLY_UNEXPLAINED * rate.perDay) return UNEXPLAINED;
   const names = ['disk', 'network', 'stalls'] as const;

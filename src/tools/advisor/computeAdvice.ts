@@ -59,6 +59,7 @@ export function computeAdvice(request: AdviceRequest): Advice {
       slowDiskWarning(request),
       episodeWarning(request.evidence?.episode, {
         survivesPauseMs: recommended.outlook.survivesPauseMs,
+        currentPauseMs: current.outlook.survivesPauseMs,
         stall: environment.stalls.duration,
         field: 'Mean stall duration',
       }),

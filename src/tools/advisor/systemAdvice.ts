@@ -1,18 +1,20 @@
 import { LabError } from '../../shared/basics/errors';
 import { goalsInForce, type AdviceRequest, type Alternative } from '../../shared/predict/advice';
+import { CONCESSIONS, type Concession } from '../../shared/predict/hardship';
 import type { JudgedSetting, SystemAdvice } from '../../shared/predict/systemAdvice';
 import type { SystemId } from '../../shared/systems';
 import type { SystemSetting } from '../../shared/systems/system';
 import { failoverRules } from './configuration/mixedSettings';
 import { readConfiguration } from './configuration/readKeys';
 import { bestSetting } from './bestSetting';
+import { candidatesFor, DEFAULT_SHAPE } from './candidates';
 import { changePlan } from './changePlan';
 import { binding, otherGoals } from './goals';
 import { guidanceOf } from './guidance';
 import { leadersAdvice } from './leaders';
 import { SystemJudge } from './systemJudge';
 import { checkInWords, verdictOf } from './verdict';
-import { warningsOf, type Finding } from './warnings';
+import { givenUp, warningsOf, type Finding } from './warnings';
 import { systemAssumptions } from './words';
 
 export type SystemRequest = AdviceRequest & { readonly system: SystemId };
@@ -32,6 +34,7 @@ export function systemAdvice(request: SystemRequest, finding = findingFor(reques
     system: request.system,
     description: { name, place, rollout, notes, validation },
     ...verdictOf(finding),
+    givenUp: givenUp(finding),
     warnings: warningsOf(finding),
     guidance: guidanceOf(finding),
     binds: binding(judge.goal, advised.point),
@@ -59,11 +62,28 @@ export function systemAlternatives(request: SystemRequest): readonly Alternative
   });
 }
 
-export function findingFor(request: SystemRequest): Finding & Pick<SystemAdvice, 'origin'> {
+type FindingWithOrigin = Finding & Pick<SystemAdvice, 'origin'>;
+
+/** Finds the setting to advise. It gives up the bad day, and then a lost site, only if that meets the goals. */
+export function findingFor(request: SystemRequest): FindingWithOrigin {
+  const strict = findingWith('nothing', request);
+  if (strict.advised.point.feasible) return strict;
+  const { system, present, judge } = strict;
+  const inTheWay = [present.setting, ...candidatesFor(system, present.setting, DEFAULT_SHAPE)]
+    .filter((setting) => judge.isUsuallyStable(setting))
+    .flatMap((setting) => judge.weaknessesOf(setting)[0]?.kind ?? []);
+  for (const concession of CONCESSIONS.filter((one) => inTheWay.some((kind) => kind === one))) {
+    const finding = findingWith(concession, request);
+    if (finding.advised.point.feasible) return finding;
+  }
+  return strict;
+}
+
+function findingWith(concession: Concession, request: SystemRequest): FindingWithOrigin {
   const configuration = readConfiguration(request.system, request.present ?? '');
   if ('problem' in configuration) throw new LabError('bad-argument', configuration.problem);
   const { system, setting, isAssumed, origin, mixed, unused, isDefaultInDoubt } = configuration;
-  const judge = new SystemJudge(request, mixed?.weakest ?? setting);
+  const judge = new SystemJudge(request, mixed?.weakest ?? setting, concession);
   const present = mixed ? judge.judgeMixed(mixed) : judge.judge(setting);
   const best = bestSetting(system, setting, judge);
   // The shortest setting on every server is a change only if that mends a goal which the mix misses.

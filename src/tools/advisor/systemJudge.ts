@@ -13,9 +13,11 @@ import {
   type SpuriousRate,
   type Verification,
 } from '../../shared/predict/advice';
+import { isWithin, type Concession, type Weakness } from '../../shared/predict/hardship';
 import { verdictOn, type JudgedSetting } from '../../shared/predict/systemAdvice';
 import type { ElectionRules } from '../../shared/systems/elections';
 import type { SystemSetting } from '../../shared/systems/system';
+import { systemHardships, type Hardships } from '../../lab/predict/hardships';
 import { simulateFailovers, type FailoverCounts } from '../../lab/predict/simulateFailovers';
 import { SpuriousRates } from '../../lab/predict/spuriousModel';
 import { survivesPauseMs } from '../../lab/predict/stallModel';
@@ -54,12 +56,17 @@ export class SystemJudge {
   readonly pauseMs: number;
   readonly #presentPauseMs: number;
   readonly #spurious: SpuriousRates;
+  readonly #hardships: Hardships;
+  readonly #concession: Concession;
   readonly #crashes: number;
   /** Cache of evaluated settings, by their text. Simulations that stopped early are not cached. */
   readonly #known = new Map<string, JudgedSetting>();
 
-  /** @param present the setting in use when the user observed elections */
-  constructor(request: AdviceRequest, present: SystemSetting) {
+  /**
+   * @param present the setting in use when the user observed elections
+   * @param concession the worst hardship that a feasible setting may fail
+   */
+  constructor(request: AdviceRequest, present: SystemSetting, concession: Concession = 'nothing') {
     const { environment, evidence, pauseMs = 0 } = request;
     const syncs = { perDay: syncsPerDay(environment), duration: environment.persist };
     this.request = request;
@@ -68,6 +75,8 @@ export class SystemJudge {
     this.observed = evidence?.observed ? observedRange(evidence.observed, environment.nodes) : null;
     this.#presentPauseMs = Math.max(1, survivesPauseMs(present.elections));
     this.#spurious = new SpuriousRates({ ...environment, syncs });
+    this.#hardships = systemHardships(environment);
+    this.#concession = concession;
     this.#crashes = FAILOVER_GOALS.some((name) => this.goal[name] < Infinity) ? CRASHES_FOR_A_GOAL : CRASHES;
   }
 
@@ -99,8 +108,22 @@ export class SystemJudge {
     return survivesPauseMs(elections) >= this.pauseMs;
   }
 
-  isStable(setting: SystemSetting): boolean {
+  /** See `Hardships.weaknessesOf`. If fewer elections were observed than modelled, their limit rises in proportion. */
+  weaknessesOf({ elections }: SystemSetting): Weakness[] {
+    const overstated = this.observed && this.modeled(elections).perDay / this.spurious(elections).perDay;
+    return this.#hardships.weaknessesOf(elections, this.goal.spuriousPerDay * Math.max(1, overstated || 1));
+  }
+
+  survivesHardships(setting: SystemSetting): boolean {
+    return isWithin(this.#concession, this.weaknessesOf(setting));
+  }
+
+  isUsuallyStable(setting: SystemSetting): boolean {
     return this.survivesPause(setting) && this.spurious(setting.elections).perDay <= this.goal.spuriousPerDay;
+  }
+
+  isStable(setting: SystemSetting): boolean {
+    return this.isUsuallyStable(setting) && this.survivesHardships(setting);
   }
 
   heartbeatsPerSecond({ heartbeatMs }: ElectionRules): number {
@@ -184,6 +207,7 @@ export class SystemJudge {
       outlook,
       feasible:
         this.survivesPause(setting) &&
+        this.survivesHardships(setting) &&
         GOAL_NAMES.every((name) => verdictOn(this.goal, name, outlook, verified) !== 'fails'),
     };
     const judged = { setting, point, verified, lostTermRate: counts.withLostTerm / counts.crashes };

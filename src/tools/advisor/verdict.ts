@@ -17,6 +17,12 @@ import {
   type Verification,
 } from '../../shared/predict/advice';
 import { goalInWords, NO_LOST_HEARTBEAT, periodOf } from '../../shared/predict/adviceFigures';
+import {
+  curedWeaknesses,
+  hardshipsInWords,
+  weaknessInWords,
+  type Weakness,
+} from '../../shared/predict/hardship';
 import type { SystemAdvice } from '../../shared/predict/systemAdvice';
 import { crashCaveat, timedFailureOf } from '../../shared/systems/system';
 import { candidatesFor, DEFAULT_SHAPE, timeoutOf } from './candidates';
@@ -197,9 +203,18 @@ function changed(finding: Finding): Explained {
   ) {
     const proviso =
       assumption === undefined || hasOtherReason(finding) ? '' : `, if your cluster has ${assumption}`;
-    return { verdict: 'raise', headline: `Raise the timeouts${proviso}`, why };
+    const cured = onlyWeakness(finding);
+    const aim = cured === undefined ? '' : `, to keep a stable leader even ${hardshipsInWords([cured])}`;
+    return { verdict: 'raise', headline: `Raise the timeouts${aim}${proviso}`, why };
   }
   return { verdict, headline: `${headline}, and raise the timeouts until then`, why };
+}
+
+/** Returns the first weakness that the advice cures, if the present setting is stable on a usual day. */
+function onlyWeakness({ judge, present, advised }: Finding): Weakness | undefined {
+  if (judge.isStable(present.setting) || !judge.isUsuallyStable(present.setting)) return undefined;
+  const left = advised.point.feasible ? judge.weaknessesOf(advised.setting) : [];
+  return curedWeaknesses(judge.weaknessesOf(present.setting), left)[0];
 }
 
 /** Whether anything but the model's rate of spurious elections speaks against the present setting. */
@@ -222,6 +237,12 @@ function infeasible(finding: Finding): Explained {
       headline: 'No setting meets the goals: keep your settings, and relax a goal',
       why,
     };
+  }
+  const weakness = onlyWeakness(finding);
+  if (weakness !== undefined && system.needs !== null) {
+    const aim = `to keep a stable leader ${hardshipsInWords([weakness])}`;
+    const headline = `No setting meets the goals: relax a goal, and raise the timeouts ${aim}`;
+    return { verdict: 'relax-goals', headline, why };
   }
   const { verdict, headline, assumption } = mainCause(finding);
   const proviso = assumption === undefined ? '' : ` with ${assumption}`;
@@ -259,7 +280,9 @@ function problemsOf(finding: Finding): readonly string[] {
       : `${predictedPerDay(spurious.perDay)} according to the model`;
   const missed = judge.goalsWith('fails', present);
   const others = missed.filter((name) => name !== 'spuriousPerDay' && goal[name] !== Infinity);
+  const weakness = onlyWeakness(finding);
   return [
+    ...(weakness === undefined ? [] : [`The timeouts are too short: ${weaknessInWords(weakness, subject)}.`]),
     ...(judge.survivesPause(present.setting)
       ? []
       : [`With ${subject}, a stall of ${duration(judge.pauseMs)} can cause an election.`]),

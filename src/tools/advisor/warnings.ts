@@ -6,6 +6,7 @@ import { syncsPerDay } from '../../shared/predict/advice';
 import { NO_LOST_HEARTBEAT, periodOf } from '../../shared/predict/adviceFigures';
 import { episodeWarning } from '../../shared/predict/episodeWarning';
 import { sourceOf } from '../../shared/predict/evidence';
+import { hardshipsInWords } from '../../shared/predict/hardship';
 import { areAssumed } from '../../shared/predict/inputSources';
 import type { JudgedSetting } from '../../shared/predict/systemAdvice';
 import type { ElectionRules } from '../../shared/systems/elections';
@@ -39,6 +40,7 @@ export function warningsOf(found: Finding): readonly string[] {
   const finding = found.advised.point.feasible ? found : { ...found, advised: found.present };
   return [
     ({ judge }: Finding) => siteLossWarning(judge.request.environment),
+    givenUp,
     unreadTimeouts,
     belowDefault,
     ({ judge }: Finding) => slowDiskWarning(judge.request),
@@ -53,15 +55,24 @@ export function warningsOf(found: Finding): readonly string[] {
   ].flatMap((warning) => warning(finding) ?? []);
 }
 
+export function givenUp({ judge, advised: { setting, point } }: Finding): string | null {
+  const left = point.feasible ? judge.weaknessesOf(setting) : [];
+  if (left.length === 0) return null;
+  return judge.goal.p99DowntimeMs < Infinity
+    ? `For your downtime goal, this advice gives up a stable leader ${hardshipsInWords(left)}.`
+    : `No setting keeps a stable leader ${hardshipsInWords(left)}.`;
+}
+
 function unreadTimeouts({ isAssumed, unused, present, advised }: Finding): string | null {
   if (unused !== undefined) return unused;
   if (!isAssumed || advised.setting.text === present.setting.text) return null;
   return 'No timeouts were given, so the defaults are assumed. If your servers use other values, enter them before applying this: they may be longer than the recommended ones.';
 }
 
-function episode({ judge: { request }, advised }: Finding): string | null {
+function episode({ judge: { request }, present, advised }: Finding): string | null {
   return episodeWarning(request.evidence?.episode, {
     survivesPauseMs: advised.point.outlook.survivesPauseMs,
+    currentPauseMs: present.point.outlook.survivesPauseMs,
     stall: request.environment.stalls.duration,
     field: 'Stall to survive',
   });

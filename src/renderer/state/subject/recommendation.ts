@@ -87,7 +87,7 @@ export async function systemRecommendation(
     outlook: point.outlook,
     forTarget: null,
     fragileWidthMs: 0,
-    warnings: [],
+    warnings: advice.givenUp === null ? [] : [advice.givenUp],
     verdict: {
       headline: advice.headline,
       why: `The advisor’s verdict for ${advice.description.name} (${setting.inShort}).`,
