@@ -1,3 +1,4 @@
+import { capitalised } from '../../shared/basics/format';
 import { canonical } from '../../shared/basics/same';
 import { KIND_TRAITS } from '../../shared/experiment/experimentKinds';
 import { taskOf } from '../../shared/pools/method';
@@ -7,12 +8,13 @@ import { verdictInWords } from '../../shared/pools/rangeVerdictWords';
 import type { Result } from '../../shared/pools/result';
 import { timeoutsOf } from '../../shared/predict/advice';
 import { bestMeasured, chosenRange } from '../../shared/predict/measuredRanges';
+import { whyAllUnstable } from '../../shared/predict/stability';
 import type { BestRange } from '../../shared/results/runs/comparison';
 import { stabilityIn } from '../predict/stability';
 
 /**
  * Names the best of several runs by the rule and in the words of the Live screen. Returns null unless each run has
- * other timeouts and they differ in nothing else, or if the rule leaves no range.
+ * other timeouts and they differ in nothing else, or if the rule leaves only fragile ranges.
  */
 export function bestRun(results: readonly Result[], baseline: Result): BestRange | null {
   const kinds = (keyOf: (result: Result) => unknown): number =>
@@ -23,9 +25,13 @@ export function bestRun(results: readonly Result[], baseline: Result): BestRange
     kinds((result) => [taskOf(result.experiment), wayOf(result)]) === 1 &&
     kinds(({ experiment }) => timeoutsOf(experiment.cluster)) === results.length;
   if (!areRivals) return null;
-  const verdict = bestMeasured(
-    results.map((result) => judgedRange(result, stabilityIn(result.experiment), null)),
-  );
+  const judged = results.map((result) => judgedRange(result, stabilityIn(result.experiment), null));
+  const unstable = whyAllUnstable(judged);
+  if (unstable !== null) {
+    const losers = judged.map(({ id }) => id);
+    return { headline: 'No range is recommended.', why: capitalised(unstable), best: [], losers };
+  }
+  const verdict = bestMeasured(judged);
   const chosen = verdict && chosenRange(verdict);
   if (!chosen) return null;
   const current = timeoutsOf(baseline.experiment.cluster);

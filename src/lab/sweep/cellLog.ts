@@ -1,12 +1,13 @@
 import type { MeasuredStalls } from '../../shared/delays/measuredStalls';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { settingsOf } from '../../shared/experiment/liveSettings';
-import type { SweepCellState } from '../../shared/sweep/sweepData';
+import type { Stability } from '../../shared/predict/stability';
+import type { SweepCell, SweepCellState } from '../../shared/sweep/sweepData';
 import type { SweepStop } from '../../shared/sweep/sweep';
 import type { RunSummary } from '../../shared/results/runStatistics';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import { expectedSpuriousPerDay, measuredStallsPerDay } from '../predict/expectedSpurious';
-import { isFragileIn } from '../predict/stability';
+import { stabilityIn } from '../predict/stability';
 import { asWritten } from '../runs/trialsCsv';
 import type { FinishedTrial } from '../trial/finishedTrial';
 import { SummaryBuilder } from '../trial/summary';
@@ -134,10 +135,10 @@ export function cellState(stop: SweepStop, counted: TrialCounts, problem: string
 }
 
 /** Cache of what depends only on a cell's settings. Each takes some ms, and cells are sent to the UI often. */
-const known = new WeakMap<Experiment, { readonly assumed: number | null; readonly isFragile: boolean }>();
+const known = new WeakMap<Experiment, { readonly assumed: number | null; readonly stability: Stability }>();
 
 /**
- * Adds the calculated rate of spurious elections, and whether the range is fragile, to the summary of a cell that has trials.
+ * Returns a cell's summary with the calculated rate of spurious elections, and its range's stability, if it has trials.
  *
  * @param stalls the stalls measured over the whole sweep, or undefined if not measured
  */
@@ -145,19 +146,18 @@ export function withCalculated(
   summary: RunSummary,
   experiment: Experiment,
   stalls: MeasuredStalls | undefined,
-): RunSummary {
-  if (summary.trials === 0) return summary;
-  const { assumed, isFragile } = known.get(experiment) ?? {
+): Pick<SweepCell, 'summary' | 'stability'> {
+  if (summary.trials === 0) return { summary };
+  const { assumed, stability } = known.get(experiment) ?? {
     assumed: expectedSpuriousPerDay(experiment),
-    isFragile: isFragileIn(experiment),
+    stability: stabilityIn(experiment),
   };
-  known.set(experiment, { assumed, isFragile });
+  known.set(experiment, { assumed, stability });
   if (assumed === null || stalls === undefined)
-    return { ...summary, isFragile, calculatedSpuriousPerDay: assumed };
+    return { summary: { ...summary, calculatedSpuriousPerDay: assumed }, stability };
+  const calculatedSpuriousPerDay = assumed + measuredStallsPerDay(settingsOf(experiment), stalls);
   return {
-    ...summary,
-    isFragile,
-    calculatedSpuriousPerDay: assumed + measuredStallsPerDay(settingsOf(experiment), stalls),
-    stallsObservedMs: stalls.observedMs,
+    summary: { ...summary, calculatedSpuriousPerDay, stallsObservedMs: stalls.observedMs },
+    stability,
   };
 }

@@ -145,9 +145,11 @@ async function loadCell(
   const counted = await summaryOf(join(folder, CELLS_FOLDER), cellRunId(cell));
   const state = cellState(sweep.stop, countsOf(counted), problem);
   const resolved = cellOf(sweep, cell);
-  const summary =
-    'illegal' in resolved ? counted : withCalculated(counted, resolved.experiment, stand?.stalls);
-  return { cell, values: valuesOf(sweep.axes, cell), state, problem, summary };
+  const results =
+    'illegal' in resolved
+      ? { summary: counted }
+      : withCalculated(counted, resolved.experiment, stand?.stalls);
+  return { cell, values: valuesOf(sweep.axes, cell), state, problem, ...results };
 }
 
 async function summaryOf(cellsFolder: string, runId: string): Promise<RunSummary> {

@@ -283,12 +283,12 @@ export class SweepLog {
   cell(cell: number): SweepCell {
     const { values, log, folder, experiment } = this.#require(cell);
     const { state, problem } = log;
-    const summary = withCalculated(
+    const results = withCalculated(
       log.summary(log.trials === 0 ? null : folder.path),
       experiment,
       this.#savedStalls,
     );
-    return { cell, values, state, problem, summary };
+    return { cell, values, state, problem, ...results };
   }
 
   get data(): SweepData {

@@ -11,7 +11,7 @@ import { withUnit } from '../settings/valueForms';
 import type { SweepAxis } from '../sweep/axis';
 import { cellAt, cellInWords, experimentOfCell, gridSize, placesOf, valuesOf } from '../sweep/grid';
 import { FEW_CALCULATED_SPURIOUS, FEW_SPURIOUS_ELECTIONS, kneesOf, type KneeCriterion } from '../sweep/knee';
-import { caveatsOf, preferredCells, rangeAxis, whyNonePreferred } from '../sweep/preferredCells';
+import { caveatsOf, gapsInWords, preferredCells, rangeAxis, whyNonePreferred } from '../sweep/preferredCells';
 import { axisLook, axisTitle, headlinesOf } from '../sweep/readings';
 import type { Sweep } from '../sweep/sweep';
 import type { SweepCell, SweepData } from '../sweep/sweepData';
@@ -130,7 +130,9 @@ export function recommendedSection(
       text: 'Recommended range',
       detail: 'the best by p99 downtime and split votes, from twice the minimum',
     },
-    found.length > 0 ? found : text(`None: ${whyNonePreferred(sweep)}`),
+    found.length > 0
+      ? [...found, ...text(gapsInWords(sweep, cells))]
+      : text(`None: ${whyNonePreferred(sweep, cells)}`),
   );
 }
 

@@ -5,7 +5,7 @@ import { timeoutsOf } from '../predict/advice';
 import { measuredFigures, type JudgedRange, type RangesVerdict } from '../predict/measuredRanges';
 import type { ColourName } from '../figures/look';
 import type { Forecast } from '../predict/forecast';
-import type { Stability } from '../predict/stability';
+import type { Risks, Stability } from '../predict/stability';
 import type { RunSummary } from '../results/runStatistics';
 import { wayOf, type Pool } from './pool';
 import type { Result } from './result';
@@ -96,13 +96,15 @@ export function comparablePools(
 /** @param target the highest acceptable split-vote rate, or null */
 export function judgedRange(
   { id, experiment, summary }: Result,
-  { risk, isFragile }: Pick<Stability, 'risk' | 'isFragile'>,
+  { risk, hardship, remedy, isFragile }: Risks,
   target: number | null,
 ): JudgedRange {
   return {
     id,
     timeouts: timeoutsOf(experiment.cluster),
     risk,
+    hardship,
+    remedy,
     isFragile,
     ...measuredFigures(summary, target),
   };

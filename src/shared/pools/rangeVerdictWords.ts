@@ -1,5 +1,6 @@
 import { duration, inSeries, percent, plural, rangeInWords } from '../basics/format';
 import { same } from '../basics/same';
+import { hardshipsInWords } from '../predict/hardship';
 import type { Timeouts } from '../predict/advice';
 import { settingInWords } from '../predict/adviceFigures';
 import {
@@ -10,6 +11,7 @@ import {
   type Loser,
   type RangesVerdict,
 } from '../predict/measuredRanges';
+import { instabilityInWords } from '../predict/stability';
 import { SAME_P99 } from '../results/rangeRule';
 
 export interface VerdictWords {
@@ -83,6 +85,8 @@ function whyBest(lost: Loser, context: Context): string {
   const { range } = lost;
   const gain = gainOver(lost, chosen);
   const cost = costOf(chosen, range);
+  if (lost.loss === 'unstable' && range.hardship !== undefined)
+    return `It is predicted to keep a stable leader ${hardshipsInWords([range.hardship])}, unlike ${nameOf(range)}${cost && `, for ${cost}`}.`;
   const isSteadier = range.risk === null && pauseOf(range) > pauseOf(chosen);
   return sentences(
     gain === null
@@ -146,7 +150,7 @@ function whyLost({ range, loss, to }: Loser, { chosen, nameOf }: Context): strin
     case 'unproven':
       return `${name} is under a second, which crashes cannot show to be stable.`;
     case 'unstable':
-      return `${name} is predicted not to keep a stable leader.`;
+      return `${name} ${instabilityInWords([range])}.`;
   }
 }
 

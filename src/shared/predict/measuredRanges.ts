@@ -1,5 +1,5 @@
 import type { Timeouts } from './advice';
-import type { Stability } from './stability';
+import type { Risks } from './stability';
 import { preferredRange, SAME_P99, splitsClearlyLess } from '../results/rangeRule';
 import type { RunSummary } from '../results/runStatistics';
 import { verdictOn } from '../results/target';
@@ -17,7 +17,7 @@ interface Bounded {
 }
 
 /** A measured or predicted timeout range, with the figures by which it is judged. */
-export interface JudgedRange extends Pick<Stability, 'risk' | 'isFragile'> {
+export interface JudgedRange extends Risks {
   readonly id: string;
   readonly timeouts: Timeouts;
   readonly splits: Bounded;
@@ -29,7 +29,7 @@ export interface JudgedRange extends Pick<Stability, 'risk' | 'isFragile'> {
   readonly lacksTarget: boolean;
 }
 
-export type Loss = NonNullable<Stability['risk']> | 'target' | 'p99' | 'splits' | 'fragile';
+export type Loss = NonNullable<Risks['risk']> | 'target' | 'p99' | 'splits' | 'fragile';
 
 export interface Loser<Range extends JudgedRange = JudgedRange> {
   readonly range: Range;
@@ -39,7 +39,7 @@ export interface Loser<Range extends JudgedRange = JudgedRange> {
 }
 
 export interface RangesVerdict<Range extends JudgedRange = JudgedRange> {
-  /** The best range, or several that tie. Empty if only fragile ranges are left. */
+  /** The best range, or several that tie. Empty if only unstable or fragile ranges are left. */
   readonly best: readonly Range[];
   /** The other ranges, each with the reason why it loses, in the order of the rule's steps. */
   readonly losers: readonly Loser<Range>[];
@@ -86,13 +86,6 @@ export function measuredFigures(
 }
 
 const hasP99 = ({ p99 }: JudgedRange): boolean => p99.value < Infinity;
-const RISKS = [null, 'unproven', 'unstable'];
-
-/** A wider range is no remedy for an unstable leader, so risks count only between minimums or heartbeats. */
-const isRiskier = (range: JudgedRange, rival: JudgedRange): boolean =>
-  RISKS.indexOf(range.risk) > RISKS.indexOf(rival.risk) &&
-  (range.timeouts.minMs !== rival.timeouts.minMs ||
-    range.timeouts.heartbeatMs !== rival.timeouts.heartbeatMs);
 
 function isSlower({ p99, isFragile }: JudgedRange, rival: JudgedRange): boolean {
   const allowed = rival.isFragile && !isFragile ? BEYOND_FRAGILE : SAME_P99;
@@ -136,7 +129,8 @@ const allowedMedianMs = ({ p50Ms }: JudgedRange, ratio: number): number =>
 
 /** The steps of the rule. Each returns why a range loses to a rival, and orders ranges by one figure, so has no circles. */
 const STEPS: readonly ((range: JudgedRange, rival: JudgedRange) => Loss | null)[] = [
-  (range, rival) => (isRiskier(range, rival) ? range.risk : null),
+  (range) => (range.risk === 'unstable' ? 'unstable' : null),
+  (range, rival) => (range.risk === 'unproven' && rival.risk === null ? 'unproven' : null),
   (range, rival) => (hasP99(range) && range.lacksTarget && !rival.lacksTarget ? 'target' : null),
   (range, rival) => (isSlower(range, rival) ? 'p99' : null),
   (range, rival) => {

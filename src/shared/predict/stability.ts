@@ -1,10 +1,5 @@
-import { shortestRange } from '../cluster/nodeTimeouts';
-import type { WantedCluster } from '../cluster/wantedCluster';
-import type { Distribution } from '../delays/distribution';
-import { decidingLink } from '../delays/places';
-import { voteRoundTripMs } from '../results/rangeRule';
-import { SHORTEST_USUAL_TIMEOUT_MS } from '../systems/elections';
-import { DEFAULT_GOAL } from './advice';
+import type { Pace } from './advice';
+import { hardshipsInWords, type Hardship } from './hardship';
 
 /** A timeout range's tolerance of pauses and slow writes. It is calculated, because leader crashes cannot show it. */
 export interface Stability {
@@ -15,22 +10,39 @@ export interface Stability {
    * return, or it is shorter than the advisor accepts for another system without evidence from production.
    */
   readonly risk: 'unstable' | 'unproven' | null;
+  /** The first hardship under which the range is unstable. Undefined if it is stable, or unstable on a usual day. */
+  readonly hardship?: Hardship | undefined;
+  /** The nearest minimum and heartbeat that are stable. Set only for an unstable range of the built-in nodes. */
+  readonly remedy?: Pace | undefined;
   /** See `FRAGILE_SPLITS`. Never true for another system, whose width is not a setting. */
   readonly isFragile: boolean;
 }
 
+/** The parts of a range's stability that decide a verdict on measured ranges, and explain it. */
+export type Risks = Omit<Stability, 'survivesPauseMs'>;
+
+/** Formats the fault of unstable ranges as a predicate: "is predicted not to keep a stable leader without london". */
+export function instabilityInWords(ranges: readonly Pick<Stability, 'hardship'>[]): string {
+  const hardships = ranges.flatMap(({ hardship }) => hardship ?? []);
+  return `is predicted not to keep a stable leader ${hardshipsInWords(hardships)}`.trimEnd();
+}
+
 /**
- * @param persist the duration of a durable write
- * @param spuriousPerDay calculated elections against a healthy leader
+ * Explains why no range is recommended if all are unstable, and what to try instead. Null if there is a stable one.
+ *
+ * @returns sentences, of which the first begins in lower case
  */
-export function riskOf(
-  { system, ...settings }: WantedCluster,
-  persist: Distribution,
-  spuriousPerDay: number,
-): Stability['risk'] {
-  const { minMs } = shortestRange(settings);
-  const isUnstable =
-    spuriousPerDay > DEFAULT_GOAL.spuriousPerDay || minMs < voteRoundTripMs(decidingLink(settings), persist);
-  const isUnproven = system !== undefined && minMs < SHORTEST_USUAL_TIMEOUT_MS;
-  return isUnstable ? 'unstable' : isUnproven ? 'unproven' : null;
+export function whyAllUnstable(ranges: readonly Risks[]): string | null {
+  // The hardest remedy also suits the other ranges, and their clusters if those differ.
+  const [worst] = ranges.toSorted(
+    ({ remedy: a }, { remedy: b }) =>
+      (b?.minMs ?? 0) - (a?.minMs ?? 0) || (a?.heartbeatMs ?? 0) - (b?.heartbeatMs ?? 0),
+  );
+  if (worst === undefined || ranges.some(({ risk }) => risk !== 'unstable')) return null;
+  const { remedy } = worst;
+  const advice =
+    remedy === undefined
+      ? 'a longer minimum or a shorter heartbeat'
+      : `a minimum of ${remedy.minMs} ms with a heartbeat of ${remedy.heartbeatMs} ms`;
+  return `every range ${instabilityInWords(ranges)}. Try ${advice}.`;
 }

@@ -142,8 +142,6 @@ export interface RunSummary extends Readonly<z.infer<typeof runSummarySchema>> {
   readonly calculatedSpuriousPerDay?: number | null;
   /** How long the stalls behind `calculatedSpuriousPerDay` were measured, ms. Undefined if they are only assumed. */
   readonly stallsObservedMs?: number;
-  /** `Stability.isFragile` of a sweep cell's range. Undefined if the cell has no trials. */
-  readonly isFragile?: boolean;
 }
 
 /** Whether a stored summary counts capped trials as "no split vote", as versions up to 0.3.0 did. */

@@ -4,7 +4,14 @@ import { sweepAssumptions } from './baseFacts';
 import { effectInWords, type SweepAnswer } from './effect';
 import { experimentOfCell, gridSize } from './grid';
 import { axesAcross, labelOf, linesAlong, linesInWords } from './lines';
-import { caveatsOf, preferredCells, rangeAxis, whyNonePreferred, type PreferredCell } from './preferredCells';
+import {
+  caveatsOf,
+  gapsInWords,
+  preferredCells,
+  rangeAxis,
+  whyNonePreferred,
+  type PreferredCell,
+} from './preferredCells';
 import { remarksOnSettings } from './settingRemarks';
 import type { Sweep } from './sweep';
 import type { SweepCell } from './sweepData';
@@ -62,7 +69,7 @@ function rangesInWords(sweep: Sweep, results: readonly (SweepCell | null)[], alo
   const { axes } = sweep;
   const preferred = preferredCells(sweep, results);
   if (preferred.length === 0)
-    return { headline: 'No range is recommended.', why: capitalised(whyNonePreferred(sweep)) };
+    return { headline: 'No range is recommended.', why: capitalised(whyNonePreferred(sweep, results)) };
   const lines = linesAlong(axes, along);
   const where = (isMeant: (range: PreferredCell) => boolean): string => {
     const cells = preferred.filter(isMeant).map(({ cell }) => cell);
@@ -85,11 +92,10 @@ function rangesInWords(sweep: Sweep, results: readonly (SweepCell | null)[], alo
   const doubts = [...new Set(preferred.flatMap(caveatsOf))].map((caveat) =>
     [where((range) => caveatsOf(range).includes(caveat)).trim(), `${caveat}.`].filter(Boolean).join(', '),
   );
-  const gaps = lines.filter((line) => preferred.every(({ cell }) => !line.includes(cell)));
   const why = [
     'This is the best balance of p99 downtime and split votes among the ranges tried.',
     ...doubts.map(capitalised),
-    ...(gaps.length > 0 ? [`No range is recommended${linesInWords(axes, along, gaps)}.`] : []),
+    ...gapsInWords(sweep, results),
   ];
   return { headline: `Use ${advice}.`, why: why.join(' ') };
 }

@@ -74,15 +74,12 @@ export function kneeLook(
 function recommendedLook(sweep: Sweep, cells: readonly (SweepCell | null)[], along: number): KneeLook {
   const preferred = preferredCells(sweep, cells);
   if (preferred.length === 0)
-    return { ...NOTHING, sentence: `No range is recommended: ${whyNonePreferred(sweep)}` };
+    return { ...NOTHING, sentence: `No range is recommended: ${whyNonePreferred(sweep, cells)}` };
   const chance = preferred.every(({ isCertain }) => isCertain) ? '' : DASHED;
-  const unstable = preferred.every(({ isStable }) => isStable)
-    ? ''
-    : ' Some of them do not keep a leader stable: raise the minimum or shorten the heartbeat.';
   return {
     cells: new Map(preferred.map(({ cell, isCertain }) => [cell, isCertain])),
     name: 'recommended range',
-    sentence: `${outlined(sweep.axes, along)}: the recommended range, the best by p99 downtime and split votes among those that end at twice their minimum or later${chance}.${unstable}`,
+    sentence: `${outlined(sweep.axes, along)}: the recommended range, the best by p99 downtime and split votes among the stable ones that end at twice their minimum or later${chance}.`,
   };
 }
 

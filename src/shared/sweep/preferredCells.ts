@@ -1,12 +1,12 @@
 import type { Experiment } from '../experiment/experiment';
-import { settingsOf } from '../experiment/liveSettings';
 import { chosenRange, judgeRanges, measuredFigures, type JudgedRange } from '../predict/measuredRanges';
 import { timeoutsOf } from '../predict/advice';
-import { riskOf } from '../predict/stability';
+import { whyAllUnstable } from '../predict/stability';
 import { isNarrow, SAME_P99, WORSE_P99 } from '../results/rangeRule';
 import { inSentence } from '../settings/describe';
 import type { SettingId } from '../settings/settings';
 import { cellExperiments } from './grid';
+import { linesAlong, linesInWords } from './lines';
 import { metricsOf } from './readings';
 import type { Sweep } from './sweep';
 import type { SweepCell } from './sweepData';
@@ -23,8 +23,6 @@ export interface PreferredCell {
   readonly isCertain: boolean;
   /** Whether no wider timeout range with the same minimum was tried. */
   readonly isWidest: boolean;
-  /** False if the minimum timeout is shorter than a vote's round trip, or causes too many spurious elections. */
-  readonly isStable: boolean;
 }
 
 /** A cell as a contestant in the choice of a range. */
@@ -78,45 +76,68 @@ function preferredAmong(line: readonly JudgedCell[]): PreferredCell | null {
   const isCertain =
     (verdict.best.length === 1 && rivals.length > 0 && rivals.every(({ p99 }) => p99.value < Infinity)) ||
     (chosen.p99.high <= WORSE_P99 * lowestMs && wider.every(({ p99 }) => p99.low > SAME_P99 * lowestMs));
-  const isStable = chosen.risk !== 'unstable';
-  return { cell: chosen.cell, minMs, maxMs, isStable, isCertain, isWidest: wider.length === 0 };
+  return { cell: chosen.cell, minMs, maxMs, isCertain, isWidest: wider.length === 0 };
 }
 
-function judged({ cell, summary }: SweepCell, experiment: Experiment): JudgedCell {
-  const { cluster, system, environment } = experiment;
+function judged({ cell, summary, stability }: SweepCell, { cluster }: Experiment): JudgedCell {
   return {
     id: String(cell),
     cell,
     timeouts: timeoutsOf(cluster),
-    risk: riskOf(
-      { ...settingsOf(experiment), system },
-      environment.persist,
-      summary.calculatedSpuriousPerDay ?? 0,
-    ),
-    isFragile: summary.isFragile === true,
+    ...(stability ?? { risk: null, isFragile: false }),
     ...measuredFigures(summary, null),
   };
 }
 
+/**
+ * Returns sentences on the values of the other axes that have no preferred cell, for a sweep that has some. Empty if
+ * every value has one.
+ */
+export function gapsInWords(sweep: Sweep, cells: readonly (SweepCell | null)[]): string[] {
+  const along = rangeAxis(sweep);
+  if (along === null) return [];
+  const preferred = preferredCells(sweep, cells);
+  const gaps = linesAlong(sweep.axes, along).filter((line) =>
+    preferred.every(({ cell }) => !line.includes(cell)),
+  );
+  const unstable = competingCells(sweep, cells)
+    .filter((line) => whyAllUnstable(line) !== null)
+    .flat();
+  const isUnstable = (line: readonly number[]): boolean => unstable.some(({ cell }) => line.includes(cell));
+  const sentence = (lines: typeof gaps, end: string): string[] =>
+    lines.length === 0 ? [] : [`No range is recommended${linesInWords(sweep.axes, along, lines)}${end}`];
+  return [
+    ...sentence(gaps.filter(isUnstable), `: ${whyAllUnstable(unstable) ?? ''}`),
+    ...sentence(
+      gaps.filter((line) => !isUnstable(line)),
+      '.',
+    ),
+  ];
+}
+
 /** Explains why a sweep over timeout ranges has no preferred cell. */
-export function whyNonePreferred(sweep: Sweep): string {
+export function whyNonePreferred(sweep: Sweep, cells: readonly (SweepCell | null)[]): string {
   const along = rangeAxis(sweep);
   const unused = along === null ? null : unusedAxisInWords(sweep, along);
   if (unused !== null) return inSentence(unused);
+  const tried = competingCells(sweep, cells)
+    .flat()
+    .filter(({ cell }) => cells[cell]?.stability !== undefined);
+  const unstable = whyAllUnstable(tried);
+  if (unstable !== null) return unstable;
   const ranges = cellExperiments(sweep).map((experiment) => experiment?.cluster ?? []);
   const areNarrow = ranges
     .flat()
     .every(({ electionTimeoutMinMs: minMs, electionTimeoutMaxMs: maxMs }) => isNarrow(minMs, maxMs - minMs));
   return areNarrow
     ? 'every range ends below twice its minimum, and is fragile on a bad day or has too few trials. Add wider ranges.'
-    : 'only fragile ranges have a p99 downtime near the lowest, or the trials are too few. Try one that ends at twice its minimum, with at least 100 trials.';
+    : 'only fragile or unstable ranges have a p99 downtime near the lowest, or the trials are too few. Try one that ends at twice its minimum, with at least 100 trials.';
 }
 
 /** Reasons to doubt a preferred cell, one clause each. */
-export function caveatsOf({ isCertain, isWidest, isStable }: PreferredCell): string[] {
+export function caveatsOf({ isCertain, isWidest }: PreferredCell): string[] {
   return [
     ...(isCertain ? [] : ['more trials could change this']),
     ...(isWidest ? ['no wider range was tried at this minimum'] : []),
-    ...(isStable ? [] : ['leaders are not stable: raise the minimum or shorten the heartbeat']),
   ];
 }

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { Stability } from '../predict/stability';
 import type { RunSummary } from '../results/runStatistics';
 import { labelChangeSchema, type Labelled } from '../results/labels';
 import type { Origin } from '../results/runs/run';
@@ -15,6 +16,8 @@ export interface SweepCell {
   readonly values: readonly string[];
   readonly state: SweepCellState;
   readonly summary: RunSummary;
+  /** The calculated stability of the cell's range. Undefined if the cell has no trials. */
+  readonly stability?: Stability;
   readonly problem: string | null;
 }
 

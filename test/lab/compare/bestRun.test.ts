@@ -7,6 +7,7 @@ import { RunRecorder } from '../../../src/lab/runs/recorder';
 import { SummaryBuilder } from '../../../src/lab/trial/summary';
 import { differenceBlocks } from '../../../src/shared/blocks/comparisonBlocks';
 import { DEFAULT_SETTINGS } from '../../../src/shared/cluster/settings';
+import { parsePlaces } from '../../../src/shared/delays/placesText';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { trialWith } from '../trial/trials';
 
@@ -56,6 +57,16 @@ it('a faster but fragile range is not best, and ranges that measure alike tie', 
   const usual = await stored(300, 200);
   expect((await compared([await stored(200, 160), usual])).lead).toBe('150–300 ms is best.');
   expect((await compared([await stored(320, 202), usual])).lead).toMatch(/ ties with /);
+});
+
+it('a quicker range that fails without a site is not best, even if no other range holds', async () => {
+  const regions = { places: parsePlaces('us-east+london+singapore'), preVote: true, checkQuorum: true };
+  const from = (electionTimeoutMinMs) => ({ cluster: { ...regions, electionTimeoutMinMs } });
+  const quick = await stored(600, 400, from(150));
+  expect((await compared([quick, await stored(900, 700, from(300))])).lead).toBe('300–900 ms is best.');
+  const { ranges, lead } = await compared([quick, await stored(700, 500, from(200))]);
+  expect([lead, ranges.best]).toEqual(['No range is recommended.', []]);
+  expect(ranges.why).toMatch(/without london\. Try a minimum of 300 ms/);
 });
 
 it('the verdict follows the choice of clean trials', async () => {

@@ -74,7 +74,8 @@ describe('a simulated sweep', () => {
     expect(cell).toMatchObject({ values: ['150-300', '5'], state: 'done', problem: null });
     const run = await loadRun(join(log.folder, 'cells'), 'cell-0004');
     expect(run.summary.trials).toBe(120);
-    const calculated = { calculatedSpuriousPerDay: expect.any(Number) as number, isFragile: false };
+    const calculated = { calculatedSpuriousPerDay: expect.any(Number) as number };
+    expect(cell.stability).toMatchObject({ risk: null, isFragile: false });
     expect({ ...run.summary, ...calculated }).toEqual(cell.summary);
     expect(run.experiment.cluster).toMatchObject({ electionTimeoutMaxMs: 300, latency: { ms: 5 } });
   });

@@ -22,7 +22,7 @@ describe('an experiment with ranges per node', () => {
       lateHeartbeats: [{ lateMs: 600, intervalMs: 75, count: 1 }],
     };
     const [assumed = NaN, measured = NaN] = [undefined, oneStallAnHour].map(
-      (stalls) => withCalculated(summary, experiment, stalls).calculatedSpuriousPerDay,
+      (stalls) => withCalculated(summary, experiment, stalls).summary.calculatedSpuriousPerDay,
     );
     expect(measured - assumed).toBeCloseTo(24, 6);
   });

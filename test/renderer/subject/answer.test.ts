@@ -74,9 +74,9 @@ it('Live names the write time, PreVote and CheckQuorum, and what a bad day is', 
   expect(card()).not.toContain('deposed');
 });
 
-it('Live names the range that deposes healthy leaders only on a bad day', async () => {
+it('Live marks a range that deposes healthy leaders only on a bad day as unstable', async () => {
   await live({ nodes: 3, latency: { kind: 'fixed', ms: 70 }, preVote: true, checkQuorum: true });
-  expect(card()).toMatch(/On a bad day, healthy leaders are deposed at 150–300 ms \(/);
+  expect(document.querySelector('small.risk').title).toMatch(/depose healthy leaders.*, on a bad day\.$/);
 });
 
 it.each([0, 100])(

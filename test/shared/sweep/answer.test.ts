@@ -7,14 +7,15 @@ import { sweepSchema } from '../../../src/shared/sweep/sweep';
 import { base, cell, empty, summary } from './grid';
 
 /** @param summaryOf takes a cell's value on each axis, as numbers where they are numbers */
-function answer(axes, summaryOf, metric = 'split') {
+function answer(axes, summaryOf, metric = 'split', stabilityOf = () => undefined) {
   const sweep = sweepSchema.parse({
     base,
     axes: Object.entries(axes).map(([parameter, values]) => ({ parameter, values })),
   });
-  const cells = Array.from({ length: gridSize(sweep.axes) }, (_, i) =>
-    cell(i, summaryOf(...valuesOf(sweep.axes, i).map((value) => Number.parseFloat(value) || value)), sweep),
-  );
+  const cells = Array.from({ length: gridSize(sweep.axes) }, (_, i) => {
+    const values = valuesOf(sweep.axes, i).map((value) => Number.parseFloat(value) || value);
+    return { ...cell(i, summaryOf(...values), sweep), stability: stabilityOf(...values) };
+  });
   return sweepAnswer(sweep, cells, metricOf(metric, metricsOf(sweep)));
 }
 
@@ -67,9 +68,32 @@ describe('the answer of a sweep over ranges', () => {
     );
   });
 
+  it('says for which values no range is stable, and what to try there', () => {
+    const unstable = {
+      risk: 'unstable',
+      hardship: { kind: 'bad-day' },
+      remedy: { minMs: 200, heartbeatMs: 75 },
+    };
+    const { headline, why } = answer(
+      { timeoutWidth, latency: '5,40' },
+      (width) => withBest(width, 350),
+      'split',
+      (_, latency) => ({ risk: null, isFragile: false, ...(latency === 40 && unstable) }),
+    );
+    expect(headline).toBe('Use 150–500 ms (350 ms wide) for latency 5 ms.');
+    expect(why).toContain(
+      'No range is recommended for latency 40 ms: every range is predicted not to keep a stable leader on a bad day. Try a minimum of 200 ms with a heartbeat of 75 ms.',
+    );
+  });
+
   it('recommends no fragile range', () => {
     expect(
-      answer({ timeoutWidth: '20,50' }, (width) => ({ ...withBest(width, 50), isFragile: true })),
+      answer(
+        { timeoutWidth: '20,50' },
+        (width) => withBest(width, 50),
+        'split',
+        () => ({ risk: null, isFragile: true }),
+      ),
     ).toEqual({
       headline: 'No range is recommended.',
       why: expect.stringMatching(/^Every range ends below twice its minimum/),

@@ -1,38 +1,27 @@
 import { expect, it } from 'vitest';
-import { isFragileIn } from '../../../src/lab/predict/stability';
+import { stabilityIn } from '../../../src/lab/predict/stability';
 import { experimentOfCell } from '../../../src/shared/sweep/grid';
 import { preferredCells, whyNonePreferred } from '../../../src/shared/sweep/preferredCells';
 import { sweepSchema } from '../../../src/shared/sweep/sweep';
 import { base, cell, summary } from './grid';
 
 /** @param p99sMs by range, such as `150-300` */
-function preferred(
-  p99sMs,
-  { errorMs = 5, perDay = (_range): number => 0, latencyMs = 15, kind = 'leader-crash' } = {},
-) {
+function preferred(p99sMs, { errorMs = 5, cluster = {}, latencyMs = 15, kind = 'leader-crash' } = {}) {
   const sweep = sweepSchema.parse({
     base: {
       engine: 'simulation',
       kind,
-      cluster: { ...base.cluster, latency: { kind: 'fixed', ms: latencyMs } },
+      cluster: { ...base.cluster, latency: { kind: 'fixed', ms: latencyMs }, ...cluster },
     },
     axes: [{ parameter: 'electionTimeout', values: Object.keys(p99sMs) }],
   });
-  const cells = Object.entries<number>(p99sMs).map(([range, p99], i) => {
+  const cells = Object.entries<number>(p99sMs).map(([, p99], i) => {
     const downtimeIntervals = {
       p50: { low: null, high: null },
       p99: { low: p99 - errorMs, high: p99 + errorMs },
     };
-    return cell(
-      i,
-      {
-        ...summary(10, 1000, p99),
-        downtimeIntervals,
-        calculatedSpuriousPerDay: perDay(range),
-        isFragile: isFragileIn(experimentOfCell(sweep, i)),
-      },
-      sweep,
-    );
+    const stability = stabilityIn(experimentOfCell(sweep, i));
+    return { ...cell(i, { ...summary(10, 1000, p99), downtimeIntervals }, sweep), stability };
   });
   return preferredCells(sweep, cells);
 }
@@ -40,9 +29,7 @@ function preferred(
 const CURVE = { '150-600': 506, '150-250': 525, '150-450': 444, '150-500': 455, '150-300': 460 };
 
 it('a sweep prefers the widest range within 5% of the lowest p99, in any order of its values', () => {
-  expect(preferred(CURVE)).toEqual([
-    { cell: 3, minMs: 150, maxMs: 500, isCertain: true, isWidest: false, isStable: true },
-  ]);
+  expect(preferred(CURVE)).toEqual([{ cell: 3, minMs: 150, maxMs: 500, isCertain: true, isWidest: false }]);
 });
 
 it('a sweep prefers a narrow range that has margin on a bad day', () => {
@@ -54,7 +41,7 @@ it('a sweep prefers no fragile range, and says so if it tried no other', () => {
   expect(preferred({ '150-200': 176, '150-300': 231, '150-400': 300 })).toMatchObject([{ maxMs: 300 }]);
   expect(preferred({ '150-200': 176, '150-250': 200 })).toEqual([]);
   const narrow = sweepSchema.parse({ base, axes: [{ parameter: 'timeoutWidth', values: '50,100' }] });
-  expect(whyNonePreferred(narrow)).toMatch(/^every range ends below twice its minimum/);
+  expect(whyNonePreferred(narrow, [])).toMatch(/^every range ends below twice its minimum/);
 });
 
 it('the preferred range is uncertain while a wider range may be as fast', () => {
@@ -70,14 +57,14 @@ it('the preferred range keeps the base’s minimum, although a shorter one fails
 
 it('the minimum is raised while votes return too late or leaders are deposed', () => {
   const ranges = { '150-950': 1300, '200-1200': 1468, '400-1400': 1900 };
-  expect(preferred(ranges, { latencyMs: 80 })).toMatchObject([{ minMs: 200, isStable: true }]);
-  const perDay = (range) => (range.startsWith('400') ? 0.1 : 30);
-  expect(preferred(ranges, { perDay })).toMatchObject([{ minMs: 400, isStable: true }]);
+  expect(preferred(ranges, { latencyMs: 80 })).toMatchObject([{ minMs: 200 }]);
+  expect(preferred(ranges, { latencyMs: 80, cluster: { checkQuorum: true } })).toMatchObject([
+    { minMs: 400 },
+  ]);
 });
 
-it('width is no remedy for spurious elections: the best range is marked as unstable', () => {
-  const perDay = (range) => (range === '150-600' ? 0.9 : 1.2);
-  expect(preferred(CURVE, { perDay })).toMatchObject([{ maxMs: 500, isStable: false }]);
+it('nothing is preferred if every range deposes healthy leaders', () => {
+  expect(preferred(CURVE, { cluster: { loss: 0.02 } })).toEqual([]);
 });
 
 it('nothing is preferred without a p99, or without elections', () => {

@@ -20,7 +20,13 @@ import { flagOf } from '../../../shared/settings/settings';
 import { sweepAssumptions } from '../../../shared/sweep/baseFacts';
 import { experimentOfCell } from '../../../shared/sweep/grid';
 import { machinesInWords, type SweepMachine } from '../../../shared/sweep/machines';
-import { caveatsOf, preferredCells, rangeAxis, whyNonePreferred } from '../../../shared/sweep/preferredCells';
+import {
+  caveatsOf,
+  gapsInWords,
+  preferredCells,
+  rangeAxis,
+  whyNonePreferred,
+} from '../../../shared/sweep/preferredCells';
 import { headlinesOf } from '../../../shared/sweep/readings';
 import type { Sweep } from '../../../shared/sweep/sweep';
 import type { SweepCell, SweepData, SweepProgress } from '../../../shared/sweep/sweepData';
@@ -64,6 +70,8 @@ export function sweepAsJson(data: SweepData, folder: string): string {
   const badDays = badDaysOf(data);
   const recommended = preferredCells(sweep, cells).map((one) => ({
     ...one,
+    // Scripts may read this key, although an unstable range is never recommended.
+    isStable: true,
     badDay: badDays.get(one.cell) ?? null,
   }));
   const whole = {
@@ -93,7 +101,9 @@ export function sweepAsLines(data: SweepData): string {
   return [
     `# ${baseLine(sweep)}`,
     ...cells.map((cell) => lineOf(sweep, cell) + (marks.get(cell.cell) ?? '')),
-    ...(hasNone ? [`# No range is recommended: ${whyNonePreferred(sweep)}`] : []),
+    ...(hasNone
+      ? [`# No range is recommended: ${whyNonePreferred(sweep, cells)}`]
+      : gapsInWords(sweep, cells).map((gap) => `# ${gap}`)),
     ...machinesInWords(machines),
   ].join('\n');
 }

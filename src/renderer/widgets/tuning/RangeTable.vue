@@ -9,7 +9,7 @@ import { count, duration, interval, percent } from '../../basics/format';
 import { colourStyle } from '../ui/colours';
 import UiTip from '../ui/UiTip.vue';
 import { PAUSE_ABOUT } from './predictionRows';
-import { badDayOf, bounds, inMs, riskOf, RISKS } from './rangeCells';
+import { badDayOf, bounds, inMs, riskInWords, riskOf } from './rangeCells';
 
 /** Table with a row per timeout range or compared run. With `onSelect`, each measured row is a button. */
 const props = defineProps<{
@@ -92,9 +92,7 @@ function merit({ standing, isRecommended, isCurrent }: RangeRow): string {
           <small v-if="row.isRunning">measuring</small>
           <small v-else-if="merit(row)" class="merit">{{ merit(row) }}</small>
           <small v-if="row.isCurrent && !row.isRunning">current</small>
-          <small v-if="riskOf(row)" class="risk" :title="RISKS[riskOf(row) ?? 'fragile']">{{
-            riskOf(row)
-          }}</small>
+          <small v-if="riskOf(row)" class="risk" :title="riskInWords(row)">{{ riskOf(row) }}</small>
           <small v-if="row.detail" class="detail">{{ row.detail }}</small>
         </th>
         <td v-if="row.measured && !hasHeadlineRate(row.measured.summary)" colspan="3" class="soft">

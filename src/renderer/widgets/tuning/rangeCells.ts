@@ -1,6 +1,7 @@
 import { badDayInWords } from '../../../shared/blocks/adviceBlocks';
 import type { RangeRow } from '../../../shared/pools/rangeRows';
 import { deposesLeaders, timeoutsOf } from '../../../shared/predict/advice';
+import { hardshipsInWords } from '../../../shared/predict/hardship';
 import { duration } from '../../basics/format';
 
 export const inMs = (ms: number | null): string => duration(ms).replace(/ ms$/, '');
@@ -14,13 +15,18 @@ export function bounds({
   return high === null ? `≥${inMs(low)}` : `${inMs(low)}–${inMs(high)}`;
 }
 
-export const RISKS = {
-  unstable: 'Predicted to depose healthy leaders, or to time out before votes return.',
-  unproven: 'Under a second, which leader crashes cannot show to be stable.',
-  fragile: 'Ends below twice its minimum, and splits too many votes on a bad day.',
+const RISKS = {
+  unstable: 'Predicted to depose healthy leaders, or to time out before votes return',
+  unproven: 'Under a second, which leader crashes cannot show to be stable',
+  fragile: 'Ends below twice its minimum, and splits too many votes on a bad day',
 };
 export const riskOf = ({ stability }: RangeRow): keyof typeof RISKS | null =>
   stability?.risk ?? (stability?.isFragile ? 'fragile' : null);
+
+export function riskInWords(row: RangeRow): string {
+  const hardship = row.stability?.hardship;
+  return `${RISKS[riskOf(row) ?? 'fragile']}${hardship ? `, ${hardshipsInWords([hardship])}` : ''}.`;
+}
 
 export function badDayOf({ settings, forecast }: RangeRow): {
   text: string;

@@ -4,8 +4,8 @@ import { withheldVotes, withheldVotesInWords } from '../../../shared/cluster/wit
 import type { RangeRow } from '../../../shared/pools/rangeRows';
 import { verdictInWords, type VerdictWords } from '../../../shared/pools/rangeVerdictWords';
 import { sameTimeouts } from '../../../shared/pools/setup';
-import { deposesLeaders, timeoutsOf } from '../../../shared/predict/advice';
-import { inSeries, predictedPerDay, rangeInWords } from '../../basics/format';
+import { timeoutsOf } from '../../../shared/predict/advice';
+import { inSeries, rangeInWords } from '../../basics/format';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { useAnswerStore } from '../../state/subject/answerStore';
 import { usePredictionStore } from '../../state/subject/predictionStore';
@@ -105,9 +105,7 @@ export function useVerdictWords() {
       : null;
   });
   const warning = computed(() =>
-    [...(advised.value?.warnings ?? []), tooFewInWords(table.rows), deposedInWords(table.rows)]
-      .join(' ')
-      .trim(),
+    [...(advised.value?.warnings ?? []), tooFewInWords(table.rows)].join(' ').trim(),
   );
   const note = computed(() => advised.value?.reason ?? '');
 
@@ -128,17 +126,4 @@ function tooFewInWords(rows: readonly RangeRow[]): string {
   return names.length === 0
     ? ''
     : `A verdict on ${inSeries(names)} needs ${TRIALS_FOR_P99} trials${names.length > 1 ? ' of each' : ''}.`;
-}
-
-/** Names the current or advised ranges that are predicted to lose healthy leaders only on a bad day; '' if none is. */
-function deposedInWords(rows: readonly RangeRow[]): string {
-  const clauses = rows.flatMap(({ label, forecast, isCurrent, isRecommended, stability }) => {
-    const isNews = (isCurrent === true || isRecommended === true) && stability?.risk !== 'unstable';
-    return isNews && forecast?.badDay && deposesLeaders(forecast.badDay)
-      ? `${label} (${predictedPerDay(forecast.badDay.spuriousPerDay)})`
-      : [];
-  });
-  return clauses.length === 0
-    ? ''
-    : `On a bad day, healthy leaders are deposed at ${inSeries([...new Set(clauses)])}.`;
 }

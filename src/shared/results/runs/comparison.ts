@@ -102,7 +102,7 @@ export interface RunDifference {
 export interface BestRange {
   readonly headline: string;
   readonly why: string;
-  /** Ids of the best run, or of several that tie. */
+  /** Ids of the best run, or of several that tie. Empty if every range is unstable. */
   readonly best: readonly string[];
   readonly losers: readonly string[];
 }
