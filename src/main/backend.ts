@@ -164,8 +164,8 @@ export function labBackend({
         },
       };
     },
-    openComparison: (ranges, target) =>
-      openComparison(ranges, target, {
+    openComparison: (ranges, rule) =>
+      openComparison(ranges, rule, {
         createRun,
         foldersOf: async (parts) => (await openParts(parts)).map(({ folder }) => folder),
         untilQuiet: () => predicting,

@@ -7,11 +7,12 @@ import { summaryBuilderOf } from '../lab/runs/pool';
 import type { RunRecorder } from '../lab/runs/recorder';
 import type { TraceRecorder } from '../lab/runs/traces';
 import type { Spawner } from '../lab/spawn/spawner';
-import type { ComparedRange, OpenedComparison } from '../service/jobs/comparison';
+import type { ComparedRange, ComparisonRule, OpenedComparison } from '../service/jobs/comparison';
+import { monotonicMs } from '../shared/basics/time';
 import type { TrialsOf } from '../shared/contract/calls';
 import type { MeasurementProgress } from '../shared/contract/measurement';
 import type { Experiment } from '../shared/experiment/experiment';
-import { timeLimitMs } from '../shared/results/timeLimits';
+import { continuedLimitMs, timeLimitMs } from '../shared/results/timeLimits';
 
 interface NewRun {
   readonly recorder: RunRecorder;
@@ -37,7 +38,7 @@ export const alertOn =
 /** Reads the earlier trials of two ranges, and creates a run for each range that is not measured yet. */
 export async function openComparison(
   ranges: readonly ComparedRange[],
-  target: number | null,
+  { target, mayContinue }: ComparisonRule,
   { createRun, foldersOf, untilQuiet }: ComparisonParts,
 ): Promise<OpenedComparison<Cluster>> {
   const contestants = await Promise.all(
@@ -46,7 +47,6 @@ export async function openComparison(
       return { ...range, stability: stabilityIn(range.experiment), trials };
     }),
   );
-  const contest = new RangeContest(contestants, target);
   const runs: (NewRun & { readonly range: (typeof contestants)[number] })[] = [];
   try {
     for (const range of contestants)
@@ -61,17 +61,20 @@ export async function openComparison(
       await untilQuiet();
       const [first] = runs;
       const experiments = ranges.map(({ experiment }) => experiment);
+      const usualMs = timeLimitMs(first?.range.experiment.fast, experiments);
+      const startedMs = monotonicMs();
+      const contest = new RangeContest(contestants, target, () => monotonicMs() - startedMs >= usualMs);
       const sides = runs.map(({ recorder, traces, range }) => ({
         recorder,
         traces,
         experiment: range.experiment,
-        until: { timeLimitMs: timeLimitMs(range.experiment.fast, experiments) },
+        until: { timeLimitMs: mayContinue === true ? continuedLimitMs(usualMs) : usualMs },
         onProgress: (progress: MeasurementProgress) => {
           contest.add(range, progress.newTrials);
           onProgress(progress);
         },
       }));
-      const options = { signal, onCluster, onEvent: alertOn(cluster), isDecided: () => contest.isDecided };
+      const options = { signal, onCluster, onEvent: alertOn(cluster), isDecided: () => contest.isOver };
       const summaries =
         first === undefined
           ? []

@@ -9,7 +9,7 @@ import { scratchFolder, spawner } from './support';
 const MAXIMA = [450, 600];
 
 /** Runs two ranges until each has `least` trials. Returns the maximum timeout of each trial, in order of arrival. */
-async function runUntil(least: number, method) {
+async function runUntil(least: number, method, isUndone = (_arrived) => false) {
   const { path, remove } = await scratchFolder();
   onTestFinished(remove);
   const arrived: number[] = [];
@@ -30,7 +30,7 @@ async function runUntil(least: number, method) {
     }),
   );
   const countOf = (maxMs) => arrived.filter((one) => one === maxMs).length;
-  const isDecided = () => MAXIMA.every((maxMs) => countOf(maxMs) >= least);
+  const isDecided = () => MAXIMA.every((maxMs) => countOf(maxMs) >= least) && !isUndone(arrived);
   const summaries = await runSideBySide(runs, { spawner, signal: new AbortController().signal, isDecided });
   for (const [at, { recorder }] of runs.entries()) {
     const stored = (await loadTrials(path, recorder.runId)).map((trial) => trial.electionTimeoutMaxMs);
@@ -45,6 +45,16 @@ it('two fast runs share the clusters, so their trials arrive mixed', async () =>
   const changes = arrived.filter((maxMs, at) => at > 0 && maxMs !== arrived[at - 1]).length;
   expect(changes).toBeGreaterThanOrEqual(3);
   expect(arrived.length).toBeLessThan(5000);
+});
+
+it('both runs continue if a trial that was still running undoes the decision', async () => {
+  let decidedAt;
+  const arrived = await runUntil(20, { fast: true }, ({ length }) => {
+    decidedAt ??= length;
+    return length > decidedAt && length < decidedAt + 200;
+  });
+  expect(arrived.length).toBeGreaterThanOrEqual(decidedAt + 200);
+  expect(new Set(arrived.slice(decidedAt + 100))).toEqual(new Set(MAXIMA));
 });
 
 it('two runs with a process per node take turns of ten trials', async () => {

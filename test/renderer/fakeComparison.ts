@@ -22,6 +22,7 @@ export class FakeComparison {
       done: summary.trials,
       total: experiment.trials,
       elapsedMs: 7500,
+      timeLimitMs: this.request.mayContinue ? 120_000 : 30_000,
       remainingMs: null,
       problem: null,
     }));

@@ -4,8 +4,10 @@ import type { Experiment } from '../../shared/experiment/experiment';
 import { timeoutsOf } from '../../shared/predict/advice';
 import {
   bestMeasured,
+  exchangeIn,
   isWorthMedian,
   measuredFigures,
+  type Loser,
   type RangesVerdict,
 } from '../../shared/predict/measuredRanges';
 import type { Stability } from '../../shared/predict/stability';
@@ -31,30 +33,53 @@ const MEDIAN_MARGIN = 1.02;
 /** The running comparison of two timeout ranges: which is better, and whether more trials are needed to say so. */
 export class RangeContest {
   #sinceLook = 0;
+  /** The range that a sequential test has shown to be better. Later trials can undo its win. */
+  #proven: Contestant | undefined;
+  #hasWinner = false;
+  /** Whether the comparison was about to end with a winner at some time. */
+  #wasWon = false;
   #isDecided = false;
+  #lacksTrials = true;
 
-  /** @param target the highest acceptable split-vote rate, or null */
+  /**
+   * @param target the highest acceptable split-vote rate, or null
+   * @param isLate whether the usual time limit has passed
+   */
   constructor(
     private readonly ranges: readonly Contestant[],
     private readonly target: number | null,
+    private readonly isLate: () => boolean = () => false,
   ) {}
 
-  /** Whether each range has its minimum of trials, and a sequential test has confirmed that one loses. Stays true. */
+  /** Whether each range has its minimum of trials, and one loses by a sequential test and by all trials since. */
   get isDecided(): boolean {
     return this.#isDecided;
+  }
+
+  /**
+   * Whether no further trial should start. After the usual time limit, an undecided comparison continues only while a
+   * range lacks its minimum of trials, a win was undone, or more trials may still name a best range.
+   */
+  get isOver(): boolean {
+    return this.#isDecided || (this.isLate() && !this.#lacksTrials);
   }
 
   add(range: Contestant, trials: readonly TrialRecord[]): void {
     for (const trial of trials) range.trials.add(trial);
     this.#sinceLook += trials.length;
-    if (this.#isDecided || this.#sinceLook < LOOK_EVERY) return;
+    // Once the comparison is over, any of the trials that are still running can be its last.
+    if (this.#sinceLook < (this.isOver ? 1 : LOOK_EVERY)) return;
     this.#sinceLook = 0;
-    this.#isDecided = this.#look();
+    this.#look();
   }
 
   /** Returns the better range, or undefined if the ranges tie or the trials are too few for a verdict. */
   get winner(): Contestant | undefined {
-    const [best, tied] = this.#verdict()?.best ?? [];
+    return this.#winnerOf(this.#verdict());
+  }
+
+  #winnerOf(verdict: RangesVerdict | null): Contestant | undefined {
+    const [best, tied] = verdict?.best ?? [];
     return best === undefined || tied !== undefined ? undefined : this.ranges[Number(best.id)];
   }
 
@@ -69,16 +94,27 @@ export class RangeContest {
     );
   }
 
-  #look(): boolean {
+  #look(): void {
     const isShort = ({ trials, experiment }: Contestant): boolean =>
       trials.counted.trials < comparedTrials(experiment.fast);
-    if (this.ranges.some(isShort)) return false;
-    const [lost] = this.#verdict()?.losers ?? [];
-    const loser = this.ranges[Number(lost?.range.id)];
-    const winner = this.ranges.find((range) => range !== loser);
-    if (lost === undefined || loser === undefined || winner === undefined) return false;
+    if (this.ranges.some(isShort)) return;
+    this.#wasWon ||= this.#hasWinner && this.isOver;
+    const verdict = this.#verdict();
+    const winner = this.#winnerOf(verdict);
+    const [lost] = verdict?.losers ?? [];
+    if (winner !== undefined && lost !== undefined && winner !== this.#proven && this.#isProven(lost, winner))
+      this.#proven = winner;
+    this.#hasWinner = winner !== undefined;
+    // If both ranges lose, it is for being unstable or fragile, which no trial changes.
+    this.#isDecided = winner === undefined ? verdict?.best.length === 0 : winner === this.#proven;
+    const mayFindBest = verdict !== null && exchangeIn(verdict)?.isTradeOff === false;
+    this.#lacksTrials = winner === undefined && (this.#wasWon || mayFindBest);
+  }
+
+  #isProven(lost: Loser, winner: Contestant): boolean {
+    const loser = this.ranges[Number(lost.range.id)];
     // A fragile range cannot become the best, whatever further trials show.
-    if (lost.range.isFragile && this.winner === winner) return true;
+    if (loser === undefined || lost.range.isFragile) return true;
     switch (lost.loss) {
       case 'splits':
         return (

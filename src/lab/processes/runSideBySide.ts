@@ -15,7 +15,7 @@ export interface SideBySideOptions extends Pick<
   PlacementOptions,
   'spawner' | 'signal' | 'onEvent' | 'onCluster'
 > {
-  /** Ends all runs early once it returns true. */
+  /** Ends all runs early if it returns true, and still does once the trials that were running have been added. */
   readonly isDecided: () => boolean;
 }
 
@@ -72,9 +72,14 @@ export async function runSideBySide(
   try {
     const dataFolder = await makeNodeData(runs[0]?.recorder.folder ?? '');
     for (const { run } of sides) run.log.begin();
-    await onParallelClusters({ ...options, dataFolder, experiments, maxClusters: Infinity }, work).finally(
-      () => removeDataFolder(dataFolder),
-    );
+    try {
+      do {
+        await onParallelClusters({ ...options, dataFolder, experiments, maxClusters: Infinity }, work);
+        for (const { run } of sides) await run.log.recordWaiting();
+      } while (!options.signal.aborted && sides.some(({ run }) => run.wantsTrials));
+    } finally {
+      await removeDataFolder(dataFolder);
+    }
     return await Promise.all(sides.map(({ run }) => run.end(options.signal.aborted ? 'stopped' : 'done')));
   } catch (error) {
     await Promise.all(sides.map(({ run }) => run.log.fail(error)));

@@ -133,6 +133,11 @@ export class RunLog {
     if (counted.length > 0) await this.add(counted);
   }
 
+  /** Records the trials that wait for a possible cut-off, if none is due. Call it when no trial is running. */
+  async recordWaiting(): Promise<void> {
+    if (!this.#grace.hasBegun) await this.#release(Infinity);
+  }
+
   /** Records the last trials that count. Call it when no trial is running any more. */
   async #close(): Promise<void> {
     clearInterval(this.#ticker);
@@ -223,6 +228,7 @@ export class RunLog {
       elapsedMs,
       remainingMs: state === 'running' ? this.#remainingMs(endsBy) : null,
       endsBy,
+      ...(this.#timeLimitMs < Infinity && { timeLimitMs: this.#timeLimitMs }),
       share: this.#share,
       summary: this.summary,
       newTrials,

@@ -31,9 +31,9 @@ import type { LabAction } from './action';
 
 const ABOUT_OFFER: Readonly<Record<Offer['kind'], string>> = {
   compare:
-    'Crashes leaders on real nodes with the current range and another, side by side and without faults. A range that is clearly better is applied.',
+    'Crashes leaders on real nodes with the current range and another, side by side and without faults. It continues by itself while the trials are too few. A range that is clearly better is applied.',
   more: 'Adds trials to both tied ranges. A range that turns out clearly better is applied.',
-  use: 'Applies the range that measured best.',
+  use: 'Applies the range that the verdict advises.',
   measure: 'Measures the current range on real nodes, without the live cluster’s faults.',
   settle:
     'Crashes leaders on real nodes with the recommended range: until your target is met or missed, or without a target until the split-vote rate is known to ± 1 point from at least 1,000 trials.',

@@ -7,6 +7,8 @@ import type { Measurement } from './measurement';
 
 export type ComparedRange = RangeComparison['ranges'][number] & { readonly experiment: Experiment };
 
+export type ComparisonRule = Pick<RangeComparison, 'target' | 'mayContinue'>;
+
 export interface CompareTask<C> {
   /** The live cluster, which rests during the comparison. */
   readonly cluster: C;

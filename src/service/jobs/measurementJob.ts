@@ -30,7 +30,7 @@ import type { ClusterHost } from '../cluster/clusterHost';
 import type { LiveCluster } from '../cluster/liveCluster';
 import type { OnCluster } from '../cluster/measuredClusters';
 import type { Windows } from '../windows/windows';
-import { runTogether, type ComparedRange, type OpenedComparison } from './comparison';
+import { runTogether, type ComparedRange, type ComparisonRule, type OpenedComparison } from './comparison';
 import type { JobQueue } from './jobQueue';
 import { Measurement } from './measurement';
 import { connectedToMajority } from '../../shared/experiment/participants';
@@ -62,7 +62,7 @@ export interface MeasurementBackend<C> {
   /** Creates the run folder for an experiment. */
   openRun(experiment: Experiment): Promise<OpenedRun<C>>;
   /** @param target the highest acceptable split-vote rate, or null */
-  openComparison(ranges: readonly ComparedRange[], target: number | null): Promise<OpenedComparison<C>>;
+  openComparison(ranges: readonly ComparedRange[], rule: ComparisonRule): Promise<OpenedComparison<C>>;
 }
 
 interface Controls {
@@ -140,7 +140,7 @@ export class MeasurementJob<C extends LiveCluster> {
     return { runId };
   }
 
-  private async compareRanges({ ranges, target, ...method }: RangeComparison): Promise<void> {
+  private async compareRanges({ ranges, target, mayContinue, ...method }: RangeComparison): Promise<void> {
     this.jobs.requireIdle('compare ranges');
     this.controls.requireNoScenario('compare ranges');
     await this.jobs.start('measurement', async (opening) => {
@@ -150,7 +150,7 @@ export class MeasurementJob<C extends LiveCluster> {
         const settings = { ...snapshot.settings, ...timingAt(range.timeouts, snapshot.settings) };
         return { ...range, experiment: experimentOn({ ...snapshot, settings }, request) };
       });
-      const { runs, compare } = await this.backend.openComparison(withExperiments, target);
+      const { runs, compare } = await this.backend.openComparison(withExperiments, { target, mayContinue });
       return {
         needs: 'cluster',
         run: async (signal) => {

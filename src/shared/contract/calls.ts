@@ -127,6 +127,8 @@ const rangeComparisonSchema = z
     flush: measurementRequestSchema.shape.flush,
     /** The highest acceptable split-vote rate, or null for no limit. */
     target: targetSchema.nullable(),
+    /** Whether the comparison continues past its usual time limit while it lacks trials. Defaults to false. */
+    mayContinue: z.boolean().optional(),
   })
   .refine(({ ranges }) => ranges.some(({ isMeasured }) => !isMeasured), {
     path: ['ranges'],

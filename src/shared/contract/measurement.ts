@@ -80,6 +80,8 @@ export interface MeasurementProgress {
   /** Estimated time remaining, or null if there is no estimate yet. */
   readonly remainingMs: number | null;
   readonly endsBy?: EndsBy;
+  /** The time after which no trial starts. Undefined if the run has no such limit, or has not begun. */
+  readonly timeLimitMs?: number;
   /** Progress towards the nearer limit, 0 to 1. Unlike `done` ÷ `total`, it never falls. */
   readonly share?: number;
   readonly summary: RunSummary;

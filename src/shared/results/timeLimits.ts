@@ -6,6 +6,8 @@ import type { Experiment } from '../experiment/experiment';
 const USUAL_LIMIT_MS = { fast: 30_000, other: 600_000 } as const;
 const USUAL_MAX_MS = 1500;
 const MINUTE_MS = 60_000;
+/** The time up to which a comparison continues while it lacks trials, unless its usual limit is longer. */
+const CONTINUED_MS = 2 * MINUTE_MS;
 
 /**
  * Returns the time limit of a quick measurement or a comparison, ms. A trial lasts a few election timeouts, so the limit
@@ -18,6 +20,11 @@ export function timeLimitMs(fast: boolean | undefined, experiments: readonly Exp
   const minutes = (usualMs * Math.max(...experiments.map(awaitedTimeoutMs))) / USUAL_MAX_MS / MINUTE_MS;
   if (minutes * MINUTE_MS <= usualMs) return usualMs;
   return MINUTE_MS * Math.ceil(roundBetween(minutes, 2 * minutes, [1, 1.5, 2, 3, 4, 5, 7])[0] ?? minutes);
+}
+
+/** Returns the time limit of a comparison that may continue past its usual limit, ms. */
+export function continuedLimitMs(usualMs: number): number {
+  return Math.max(usualMs, CONTINUED_MS);
 }
 
 /**

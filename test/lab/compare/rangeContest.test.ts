@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { RangeContest } from '../../../src/lab/compare/rangeContest';
 import { stabilityOf } from '../../../src/lab/predict/stability';
 import { SummaryBuilder } from '../../../src/lab/trial/summary';
@@ -14,8 +14,13 @@ function contestant(settings, fast = true) {
 }
 
 /** Feeds both ranges a trial at a time, and returns the number of trials per range at the decision, or null. */
-function play(ranges, laws: { splitsEvery: number; longestMs: number; usualMs?: number }[], most = 2000) {
-  const contest = new RangeContest(ranges, null);
+function play(
+  ranges,
+  laws: { splitsEvery: number; longestMs: number; usualMs?: number }[],
+  most = 2000,
+  isLate = false,
+) {
+  const contest = new RangeContest(ranges, null, () => isLate);
   for (let n = 1; n <= most; n++) {
     for (const [at, { splitsEvery, longestMs, usualMs }] of laws.entries()) {
       const spreadMs = 150 + ((longestMs - 150) * ((n * 37) % 100)) / 100;
@@ -71,6 +76,32 @@ it('equal ranges are never decided, and the tie has no winner to apply', () => {
 it('a range that deposes healthy leaders loses although it fails over sooner', () => {
   const ranges = [contestant({ electionTimeoutMinMs: 80 }), contestant({})];
   expect(play(ranges, [law(100, 300), law(20)]).contest.winner).toBe(ranges[1]);
+});
+
+describe('past its usual time limit, a comparison', () => {
+  const laws = (medianMs) => [
+    { ...law(10), usualMs: 200 },
+    { ...law(25), usualMs: medianMs },
+  ];
+
+  it.each([
+    ['continues while a range has fewer than 500 trials', [law(2), law(100)], 300, false],
+    ['continues while more trials may show a best range', laws(226), 600, false],
+    ['ends with a trade-off', laws(280), 600, true],
+    ['ends with ranges that measure alike', [law(50), law(50)], 600, true],
+  ])('%s', (_, given, trials, isOver) => {
+    const { contest } = play(pair(), given, trials, true);
+    expect([contest.isOver, contest.isDecided]).toEqual([isOver, false]);
+  });
+});
+
+it.each([false, true])('a comparison continues if its last trials undo the win (late: %s)', (isLate) => {
+  const ranges = pair();
+  const { contest } = play(ranges, [law(10), law(50)], 2000, isLate);
+  expect([contest.isOver, contest.winner]).toEqual([true, ranges[1]]);
+  for (let n = 0; n < 100 && contest.winner !== undefined; n++)
+    contest.add(ranges[1], [trialWith({ downtimeMs: 300, splitTerms: 1 })]);
+  expect([contest.isOver, contest.winner]).toEqual([false, undefined]);
 });
 
 it('too few trials name no winner', () => {

@@ -10,7 +10,7 @@ import { NO_SPREAD, spreadOf, type DowntimeSpread } from '../../../shared/result
 import { share } from '../../basics/share';
 
 /** Chart data of one measurement, whether running, finished or loaded from disk. */
-export interface Measurement extends Pick<MeasurementProgress, 'endsBy' | 'share'> {
+export interface Measurement extends Pick<MeasurementProgress, 'endsBy' | 'share' | 'timeLimitMs'> {
   readonly runId: string;
   readonly state: MeasurementProgress['state'];
   readonly experiment: Experiment;
