@@ -26,6 +26,8 @@ export interface VerdictSubjects {
   readonly current: Timeouts;
   /** The range that the prediction recommends, or null. */
   readonly recommended: Timeouts | null;
+  /** The range that ties with `chosen`, if that tie confirms the recommendation. See `confirmedAgainst`. */
+  readonly confirmedAgainst?: JudgedRange | undefined;
   /** Returns a range's predicted p99 downtime on a bad day, ms, if the table beside the verdict shows one. */
   readonly badDayMsOf?: (range: JudgedRange) => number | undefined;
 }
@@ -63,6 +65,15 @@ export function verdictInWords(verdict: RangesVerdict, subjects: VerdictSubjects
     };
   }
 
+  if (subjects.confirmedAgainst !== undefined)
+    return {
+      headline: `${nameOf(chosen)} is confirmed`,
+      why: sentences(
+        whyConfirmed(subjects.confirmedAgainst, context),
+        lostCurrent && whyLost(lostCurrent, context),
+      ),
+    };
+
   const exchange = exchangeIn(verdict);
   const keeping = same(chosen.timeouts, current) ? 'keeping ' : '';
   const rivals = tied.length === 1 ? nameOf(other) : plural(tied.length, 'range');
@@ -94,6 +105,19 @@ function whyBest(lost: Loser, context: Context): string {
       : `${gain} at ${nameOf(range)}${cost && `, for ${cost}`}.`,
     (gain !== null || chosen.p99.value > range.p99.value) && tailInWords(range, context),
     isSteadier && `But ${nameOf(range)} survives a longer pause of the leader.`,
+  );
+}
+
+function whyConfirmed(rival: JudgedRange, context: Context): string {
+  const { chosen, nameOf } = context;
+  const shorterMs = Math.round(rival.p50Ms) - Math.round(chosen.p50Ms);
+  const gain =
+    chosen.splits.value < rival.splits.value
+      ? `${splitsAgainst(chosen, rival)} at ${nameOf(rival)}`
+      : `a median ${duration(shorterMs)} shorter than at ${nameOf(rival)}`;
+  return sentences(
+    `The recommended range has ${gain}, for ${costOf(chosen, rival)}.`,
+    tailInWords(rival, context),
   );
 }
 

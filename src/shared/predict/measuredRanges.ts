@@ -1,4 +1,5 @@
 import type { Timeouts } from './advice';
+import { TOLERANCE } from './agreement';
 import type { Risks } from './stability';
 import { preferredRange, SAME_P99, splitsClearlyLess } from '../results/rangeRule';
 import type { RunSummary } from '../results/runStatistics';
@@ -206,3 +207,22 @@ export function exchangeIn({ best }: RangesVerdict): Exchange | null {
 
 export const isTradeOff = (verdict: RangesVerdict | null): boolean =>
   verdict !== null && exchangeIn(verdict)?.isTradeOff === true;
+
+/**
+ * Returns the range against which a tie confirms the recommended one, or undefined if it does not. The recommended range
+ * must be one end of the exchange, and no slower than predicted. More trials can only favour the end with fewer split
+ * votes, so the faster end is confirmed only by a trade-off.
+ *
+ * @param predictedP50Ms the recommended range's predicted median downtime
+ */
+export function confirmedAgainst(
+  verdict: RangesVerdict,
+  recommended: JudgedRange,
+  predictedP50Ms: number,
+): JudgedRange | undefined {
+  const exchange = exchangeIn(verdict);
+  if (exchange === null || recommended.p50Ms > (1 + TOLERANCE.downtime.share) * predictedP50Ms)
+    return undefined;
+  if (recommended === exchange.fewestSplits) return exchange.fastest;
+  return recommended === exchange.fastest && exchange.isTradeOff ? exchange.fewestSplits : undefined;
+}

@@ -28,6 +28,7 @@ function evidenceOf(runs, currentMs = 300, recommendedMs = 500): Evidence {
     recommendation: { settings, outlook, forTarget: null, warnings: [], trade: '', reason: null },
     isPending: false,
     recommended: settings,
+    recommendedP50Ms: outlook.p50DowntimeMs,
     pools: poolsFrom(runs),
     isOwn: () => true,
     stabilityOf,
@@ -74,6 +75,28 @@ it.each([
   const judgement = judge(evidence);
   expect([judgement.step, offerOf(evidence, judgement).kind]).toEqual([step, kind]);
   expect(judgement.advised!.electionTimeoutMaxMs).toBe(advisedMs);
+});
+
+it('a tie that confirms the recommended range leads to that range instead of more trials', () => {
+  const calm = storedRun(500, 25, 1000, 455);
+  const runs = [
+    usual,
+    { ...calm, summary: { ...calm.summary, downtimeMs: { ...calm.summary.downtimeMs, p50: 262 } } },
+  ];
+  const predicting = (recommendedP50Ms) => judge({ ...evidenceOf(runs), recommendedP50Ms });
+  expect(predicting(260)).toMatchObject({ step: 'use', confirmedAgainst: { id: usual.runId } });
+  expect(predicting(233)).toMatchObject({ step: 'measureMore', confirmedAgainst: undefined });
+});
+
+it.each([
+  ['tie', tying],
+  ['have a best range', wider],
+])('until the first prediction arrives, no range is advised although stored runs %s', (_, rival) => {
+  const pending = { recommendation: null, recommended: null, recommendedP50Ms: null, isPending: true };
+  expect(judge({ ...evidenceOf([usual, rival]), ...pending })).toMatchObject({
+    advised: null,
+    verdict: null,
+  });
 });
 
 it.each([

@@ -1,9 +1,10 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { proportionOf, wilson } from '../../../src/shared/basics/proportion';
 import { seededRandom } from '../../../src/node/random';
 import {
   bestMeasured,
   chosenRange,
+  confirmedAgainst,
   isP99Uncertain,
   judgeRanges,
   measuredFigures,
@@ -106,9 +107,47 @@ it('trials of unknown outcome do not win on split votes', () => {
   expect(bestOf([usual, { ...wider, ...measuredFigures(summary, null) }])).toHaveLength(2);
 });
 
-it('a wider range is no remedy for an unstable leader', () => {
+it('an unstable range is never best, even if it is the quickest or all others are unstable too', () => {
   const unstable = range(150, 500, 0.012, 455, { risk: 'unstable' });
-  expect(bestOf([unstable, range(150, 900, 0.002, 690)])).toEqual(['150-500']);
+  expect(bestOf([unstable, range(150, 900, 0.002, 690)])).toEqual(['150-900']);
+  expect(bestOf([unstable, range(150, 900, 0.002, 690, { risk: 'unstable' })])).toEqual([]);
+});
+
+it('a win over a range that fails without a site gives the reason and the cost in one sentence', () => {
+  const quick = {
+    ...range(150, 600, 0.1, 1200, { p50: 515, risk: 'unstable' }),
+    hardship: { kind: 'lost-site', site: 'london' },
+  };
+  const steady = range(300, 900, 0.1, 1220, { p50: 691 });
+  expect(words([quick, steady], quick, steady)).toBe(
+    '300–900 ms is best. It is predicted to keep a stable leader without london, unlike 150–600 ms, for a median 176 ms longer.',
+  );
+});
+
+describe('a trade-off', () => {
+  const [quick, calm] = [range(150, 300, 0.2, 800), range(150, 450, 0.11, 780, { p50: 272 })];
+  function verdictOn(recommended, predictedP50Ms) {
+    const verdict = bestMeasured([quick, calm]);
+    const subjects = { chosen: recommended, current: quick.timeouts, recommended: recommended.timeouts };
+    return verdictInWords(verdict, {
+      ...subjects,
+      confirmedAgainst: confirmedAgainst(verdict, recommended, predictedP50Ms),
+    });
+  }
+
+  it('confirms the recommended range at its predicted cost', () => {
+    expect(verdictOn(calm, 271)).toEqual({
+      headline: '150–450 ms is confirmed',
+      why: 'The recommended range has 11.0% split votes against 20.0% at 150–300 ms, for a median 42 ms longer. The p99 gap is within chance.',
+    });
+    expect(verdictOn(quick, 230).why).toMatch(
+      /has a median 42 ms shorter than at 150–450 ms, for 20.0% split/,
+    );
+  });
+
+  it('does not confirm a range that is slower than predicted', () => {
+    expect(verdictOn(calm, 250).headline).toBe('A trade-off between 2 ranges');
+  });
 });
 
 it('of ranges that tie, the preferred one is recommended, or else the widest with nearly the lowest p99', () => {

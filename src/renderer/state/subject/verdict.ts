@@ -4,6 +4,7 @@ import { settingsOf } from '../../../shared/experiment/liveSettings';
 import {
   bestMeasured,
   chosenRange,
+  confirmedAgainst,
   isTradeOff,
   judgeRanges,
   type JudgedRange,
@@ -27,6 +28,8 @@ export interface Evidence {
   readonly isPending: boolean;
   /** The recommended settings or, while they are pending after a change of the range, the previous ones. */
   readonly recommended: ClusterSettings | null;
+  /** The predicted median downtime of `recommended`, or null. */
+  readonly recommendedP50Ms: number | null;
   /** The finished pools without faults, newest first. */
   readonly pools: readonly Pool[];
   /** Whether a new measurement would join a pool. */
@@ -44,6 +47,8 @@ export interface Judgement {
   readonly compared: readonly Pool[];
   /** The verdict of the measurements, or null while the prediction is shown instead. */
   readonly verdict: (RangesVerdict & { readonly chosen: JudgedRange }) | null;
+  /** The range that ties with the recommended one, if the measurements confirm the latter. */
+  readonly confirmedAgainst: JudgedRange | undefined;
   /** A measured range that is better than the prediction for the recommended one, if that is not measured. */
   readonly overruling: JudgedRange | undefined;
   /** The one range that the screen advises, or null if there is none yet. */
@@ -56,21 +61,27 @@ export function poolAt(settings: ClusterSettings | null, among: readonly Pool[])
 
 /** Decides which range the Live screen advises, on what grounds, and what the user should do next. */
 export function judge(evidence: Evidence): Judgement {
-  const { current, recommended } = evidence;
+  const { current, recommended, isPending } = evidence;
   const compared = comparablePools(evidence.pools, evidence.isOwn);
   const judged = judgedRanges(compared, evidence);
-  const measured = bestMeasured(judged);
+  // Stored runs arrive before the first prediction, which can overturn their verdict.
+  const measured = isPending && recommended === null ? null : bestMeasured(judged);
   const preferredIds = [recommended, current].map((settings) => poolAt(settings, compared)?.id);
   const chosen = measured === null ? undefined : chosenRange(measured, preferredIds);
-  const known = { compared, judged, measured, chosen };
+  const predictedP50Ms = chosen?.id === preferredIds[0] ? evidence.recommendedP50Ms : null;
+  const confirmed =
+    measured && chosen && predictedP50Ms !== null
+      ? confirmedAgainst(measured, chosen, predictedP50Ms)
+      : undefined;
+  const known = { compared, judged, measured, chosen, isConfirmed: confirmed !== undefined };
   const overruling = overrulingRange(evidence, known);
   const step = stepOf(evidence, known, overruling !== undefined);
 
-  const isPredicted = step === 'decideTarget' || (step === 'compare' && !evidence.isPending);
+  const isPredicted = step === 'decideTarget' || (step === 'compare' && !isPending);
   const verdict = isPredicted || measured === null || chosen === undefined ? null : { ...measured, chosen };
   const best = verdict?.chosen ?? overruling;
   const advised = best === undefined ? recommended : withTimeouts(current, best.timeouts);
-  return { step, compared, verdict, overruling, advised };
+  return { step, compared, verdict, confirmedAgainst: confirmed, overruling, advised };
 }
 
 interface Known {
@@ -78,6 +89,7 @@ interface Known {
   readonly judged: readonly JudgedRange[];
   readonly measured: RangesVerdict | null;
   readonly chosen: JudgedRange | undefined;
+  readonly isConfirmed: boolean;
 }
 
 /** Returns the pools with their figures, or none until the stability of all is known. */
@@ -116,7 +128,7 @@ function isTargetOpen({ recommendation, target }: Evidence, { judged, compared }
 
 function stepOf(evidence: Evidence, known: Known, isOverruled: boolean): Step {
   const { current, kind, recommendation, isPending } = evidence;
-  const { compared, measured, chosen } = known;
+  const { compared, measured, chosen, isConfirmed } = known;
   if (!KIND_TRAITS[kind].elects) return 'measure';
   // Measure could not add the current range to a verdict on trials of another method, so any method counts then.
   const isCurrentMeasured = isMeasured(current, known, measured === null ? compared : evidence.pools);
@@ -128,7 +140,7 @@ function stepOf(evidence: Evidence, known: Known, isOverruled: boolean): Step {
   }
   if (!isCurrentMeasured) return 'measure';
   const id = poolAt(current, compared)?.id ?? '';
-  if (standingIn(measured, id) === 'tied' && !isTradeOff(measured))
+  if (standingIn(measured, id) === 'tied' && !isTradeOff(measured) && !isConfirmed)
     return kind === 'leader-crash' ? 'measureMore' : 'measure';
   return chosen === undefined || chosen.id === id ? 'export' : 'use';
 }

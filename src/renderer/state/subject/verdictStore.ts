@@ -1,7 +1,7 @@
 import { defineStore } from 'pinia';
 import { computed } from 'vue';
 import { experimentOf } from '../../../shared/pools/setup';
-import { timeLimitMs } from '../../../shared/results/timeLimits';
+import { continuedLimitMs, timeLimitMs } from '../../../shared/results/timeLimits';
 import { useMeasurementStore } from '../measurement/measurementStore';
 import { asMeasured, requestOf } from '../measurement/options';
 import { useTuningStore } from '../tuning/tuningStore';
@@ -28,6 +28,7 @@ export const useVerdictStore = defineStore('verdict', () => {
     recommendation: recommendation.current,
     isPending: recommendation.current === null && recommendation.whyNone === null,
     recommended: recommendation.recent?.settings ?? null,
+    recommendedP50Ms: recommendation.recent?.outlook.p50DowntimeMs ?? null,
     pools: ranges.pools.filter((pool) => !ranges.isRunning(pool)),
     isOwn: subject.isOwn,
     stabilityOf: ranges.stabilityOf,
@@ -44,7 +45,8 @@ export const useVerdictStore = defineStore('verdict', () => {
     const experiments = [tuning.settings, taken.rival].map((settings) =>
       experimentOf({ ...tuning.healthy, settings }),
     );
-    return timeLimitMs(options.value.fast, experiments);
+    const usualMs = timeLimitMs(options.value.fast, experiments);
+    return taken.kind === 'compare' ? continuedLimitMs(usualMs) : usualMs;
   });
 
   async function takeOffer(): Promise<void> {
@@ -53,7 +55,10 @@ export const useVerdictStore = defineStore('verdict', () => {
     else if (taken.kind === 'measure') await answers.measureHealthy();
     else if (taken.kind === 'settle') await answers.applyAndSettle(taken.settings);
     else if (taken.rival !== null)
-      await tuning.measure(comparisonOf(evidence.value, taken.rival, options.value));
+      await tuning.measure({
+        ...comparisonOf(evidence.value, taken.rival, options.value),
+        mayContinue: taken.kind === 'compare',
+      });
   }
 
   return { judgement, offer, limitMs, takeOffer };

@@ -91,6 +91,7 @@ export function useVerdictWords() {
       chosen: measured.chosen,
       current: timeoutsOf(tuning.settings),
       recommended,
+      confirmedAgainst: verdicts.judgement.confirmedAgainst,
       badDayMsOf: ({ id }) =>
         table.rows.find((row) => row.id === id)?.forecast?.badDay?.p99DowntimeMs ?? undefined,
     });
