@@ -48,9 +48,9 @@ it('two fast runs share the clusters, so their trials arrive mixed', async () =>
 });
 
 it('both runs continue if a trial that was still running undoes the decision', async () => {
-  let decidedAt;
+  let decidedAt = 0;
   const arrived = await runUntil(20, { fast: true }, ({ length }) => {
-    decidedAt ??= length;
+    decidedAt ||= length;
     return length > decidedAt && length < decidedAt + 200;
   });
   expect(arrived.length).toBeGreaterThanOrEqual(decidedAt + 200);

@@ -7,7 +7,12 @@ import { sweepSchema } from '../../../src/shared/sweep/sweep';
 import { base, cell, empty, summary } from './grid';
 
 /** @param summaryOf takes a cell's value on each axis, as numbers where they are numbers */
-function answer(axes, summaryOf, metric = 'split', stabilityOf = () => undefined) {
+function answer(
+  axes,
+  summaryOf,
+  metric = 'split',
+  stabilityOf = (..._values): object | undefined => undefined,
+) {
   const sweep = sweepSchema.parse({
     base,
     axes: Object.entries(axes).map(([parameter, values]) => ({ parameter, values })),
