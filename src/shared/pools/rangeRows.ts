@@ -30,6 +30,8 @@ export interface RangeRow {
   readonly isCurrent?: boolean;
   /** Whether this is the one range that the lab advises, by measurement or else by prediction. */
   readonly isRecommended?: boolean | undefined;
+  /** Whether the row ties with others, but the measurements confirm that it is the one to use. */
+  readonly isConfirmed?: boolean;
   /** Whether the row is still gaining trials. */
   readonly isRunning?: boolean;
   /** Trials of earlier runs that a running row gains when it ends. */

@@ -85,6 +85,13 @@ it('a tie that confirms the recommended range leads to that range instead of mor
   ];
   const predicting = (recommendedP50Ms) => judge({ ...evidenceOf(runs), recommendedP50Ms });
   expect(predicting(260)).toMatchObject({ step: 'use', confirmedAgainst: { id: usual.runId } });
+  const content = {
+    current: upTo(300),
+    pools: poolsFrom(runs),
+    isRunning: () => false,
+    judgement: predicting(260),
+  };
+  expect(tableRows(content).map(({ isConfirmed }) => isConfirmed)).toEqual([false, true]);
   expect(predicting(233)).toMatchObject({ step: 'measureMore', confirmedAgainst: undefined });
 });
 

@@ -13,7 +13,7 @@ export interface TableContent {
   /** The pools of the cluster's other settings, without faults, finished or running. */
   readonly pools: readonly Pool[];
   readonly isRunning: (pool: Pool | null) => boolean;
-  readonly judgement: Pick<Judgement, 'compared' | 'verdict' | 'advised'>;
+  readonly judgement: Pick<Judgement, 'compared' | 'verdict' | 'confirmedAgainst' | 'advised'>;
 }
 
 /**
@@ -40,6 +40,7 @@ export function tableRows({ current, pools, isRunning, judgement }: TableContent
       isRunning: isRunning(pool),
       isCurrent: sameTimeouts(settings, current),
       isRecommended: standsForRange && advised !== null && sameTimeouts(settings, advised),
+      isConfirmed: judgement.confirmedAgainst !== undefined && id === verdict?.chosen.id,
       standing: standingIn(verdict, id),
     };
   });

@@ -57,7 +57,8 @@ const columns = computed(() => {
 /** The heading names the unit of a range, which leaves room for the row's tags. */
 const labelOf = ({ label }: RangeRow): string => (areRanges.value ? label.replace(/ ms$/, '') : label);
 
-function merit({ standing, isRecommended, isCurrent }: RangeRow): string {
+function merit({ standing, isRecommended, isCurrent, isConfirmed }: RangeRow): string {
+  if (props.rows.some((row) => row.isConfirmed)) return isConfirmed === true ? 'confirmed' : '';
   if (standing === 'tied') return 'option';
   if (standing === 'best') return standing;
   return isRecommended && !isCurrent && !hasVerdict.value ? 'recommended' : '';
