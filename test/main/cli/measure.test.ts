@@ -184,16 +184,16 @@ describe('the default write time of a simulation', () => {
     writeFileSync(file, `engine: simulation\ntrials: 10\n${fields}`);
     expect((await raftLab('run', file, '--out', folder)).out.includes(REMARK)).toBe(isRemarked);
     writeFileSync(file, `base: { engine: simulation, ${fields} }\naxes: [{ parameter: loss, values: 0 }]`);
-    expect((await raftLab('sweep --trials 10', file, '--out', folder)).err.includes(REMARK)).toBe(isRemarked);
+    expect((await raftLab('sweep --trials 10', file, '--out', folder)).out.includes(REMARK)).toBe(isRemarked);
   });
 
-  it('heads a sweep, which counts the cells that it changes', async () => {
-    const { out, err } = await raftLab(
-      'sweep --engine simulation --vary latency=1,15 --trials 10 --out',
-      folder,
-    );
+  it('heads a sweep, whose result counts the cells that it changes', async () => {
+    const sweep = 'sweep --engine simulation --vary latency=1,15 --trials 10';
+    const { out, err } = await raftLab(`${sweep} --out`, folder);
     expect(out.split('\n')[0]).toBe('# simulation · write 0 ms · PreVote off · CheckQuorum off · seed 1');
-    expect(err).toContain('by more than a fifth in 1 of 2 cells');
+    expect(out).toMatch(/\n# Simulated writes take no time .* by more than a fifth in 1 of 2 cells\./);
+    expect(err).not.toContain(REMARK);
+    expect((await raftLab(`${sweep} --json --out`, folder)).err).toContain(REMARK);
   });
 });
 

@@ -134,7 +134,7 @@ async function runAndPrint(
   log: SweepLog,
   asJson: boolean,
   run: RunSweep,
-  remark: string | null,
+  onWrites: string | null,
 ): Promise<number> {
   const stop = new AbortController();
   const takeOff = onInterrupt(() => {
@@ -155,11 +155,11 @@ async function runAndPrint(
       },
     });
     display.end();
-    print(report(log, asJson));
+    print(report(log, asJson, onWrites));
     // Piped output leaves out the folder, so it is reported on stderr.
     if (!asJson && !process.stdout.isTTY) note(`Saved to ${log.folder}`);
     for (const sentence of [...skippedInSweep(log.data.cells), ...remarksOnSweep(log.data)]) note(sentence);
-    for (const sentence of [unknownOutcomesInSweep(log.data.cells), remark])
+    for (const sentence of [unknownOutcomesInSweep(log.data.cells), asJson ? onWrites : null])
       if (sentence !== null) note(sentence);
     noteMissedPrecision(log.data);
     for (const sentence of log.isComplete ? sweepCaveats(log.data) : []) note(sentence);
@@ -247,8 +247,8 @@ function sweepOfFile({ path, text }: SweepSource, given: Partial<Values<typeof S
   return trialCap !== undefined || statesCap(text, path) ? wanted : withDefaultCapOfCells(wanted);
 }
 
-function report(log: SweepLog, asJson: boolean): string {
+function report(log: SweepLog, asJson: boolean, onWrites: string | null): string {
   if (asJson) return sweepAsJson(log.data, log.folder);
   const { isTTY, columns } = process.stdout;
-  return isTTY ? sweepAsMap(log.data, log.folder, columns) : sweepAsLines(log.data);
+  return isTTY ? sweepAsMap(log.data, log.folder, columns, onWrites) : sweepAsLines(log.data, onWrites);
 }

@@ -86,8 +86,12 @@ export function sweepAsJson(data: SweepData, folder: string): string {
   return JSON.stringify(machines === undefined ? whole : { ...whole, machines }, null, 2);
 }
 
-/** Formats a sweep for piped output: its settings after `#`, one line per cell, then a comparison of any machines. */
-export function sweepAsLines(data: SweepData): string {
+/**
+ * Formats a sweep for piped output: its settings after `#`, one line per cell, then a comparison of any machines.
+ *
+ * @param onWrites the remark on instant writes, or null
+ */
+export function sweepAsLines(data: SweepData, onWrites: string | null = null): string {
   const { sweep, cells, machines = [] } = data;
   const badDays = badDaysOf(data);
   const marks = new Map(
@@ -104,6 +108,7 @@ export function sweepAsLines(data: SweepData): string {
     ...(hasNone
       ? [`# No range is recommended: ${whyNonePreferred(sweep, cells)}`]
       : gapsInWords(sweep, cells).map((gap) => `# ${gap}`)),
+    ...(onWrites === null ? [] : [`# ${onWrites}`]),
     ...machinesInWords(machines),
   ].join('\n');
 }
@@ -132,7 +137,12 @@ function lineOf(sweep: Sweep, cell: SweepCell): string {
   ].join('  ');
 }
 
-export function sweepAsMap(data: SweepData, folder: string, columns: number): string {
+export function sweepAsMap(
+  data: SweepData,
+  folder: string,
+  columns: number,
+  onWrites: string | null = null,
+): string {
   const { sweep, cells, trialsDone, machines = [] } = data;
   const [rows, ...others] = sweep.axes;
   const across = others.at(-1);
@@ -146,7 +156,7 @@ export function sweepAsMap(data: SweepData, folder: string, columns: number): st
     kneeSections(data),
     winnersSection(data),
     failureBlocks(data),
-    text([...machinesInWords(machines), `Saved to ${folder}`]),
+    text([onWrites, ...machinesInWords(machines), `Saved to ${folder}`]),
   ];
   return blocksAsText(blocks, columns);
 }
