@@ -1,6 +1,11 @@
 import type { Recommendation } from '../../shared/predict/advice';
 import type { RangeQuestion } from '../../shared/predict/adviceInputs';
-import type { PredictRequest, Prediction, PreferRequest } from '../../shared/predict/prediction';
+import type {
+  PredictRequest,
+  Prediction,
+  PreferRequest,
+  SimulatedSettings,
+} from '../../shared/predict/prediction';
 import type { CurveLine, CurveRequest } from '../../shared/predict/curve';
 import type { ClusterSettings } from '../../shared/cluster/settings';
 import type { Experiment } from '../../shared/experiment/experiment';
@@ -34,7 +39,7 @@ const thread = entry === null ? null : new WorkerThread<PredictCalls>(entry);
  * @param budgetEvents limit on the work of the simulation; see `computePrediction`
  */
 export async function predict(
-  request: PredictRequest,
+  request: PredictRequest & SimulatedSettings,
   running: RunningCluster | null,
   budgetEvents?: number,
 ): Promise<Prediction> {

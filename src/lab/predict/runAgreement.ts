@@ -1,9 +1,15 @@
 import type { RunAgreement } from '../../shared/predict/agreement';
 import { predictedSplitShare } from '../../shared/predict/predictedRate';
 import type { MachineDelays } from '../../shared/delays/machineDelays';
-import type { PredictRequest, Prediction } from '../../shared/predict/prediction';
+import {
+  PREDICTED_ELECTIONS,
+  type PredictRequest,
+  type Prediction,
+  type SimulatedSettings,
+} from '../../shared/predict/prediction';
 import { splitVoteRateOf } from '../../shared/results/unknownOutcomes';
 import { thin } from '../../shared/basics/histogram';
+import { withPredictedWrite } from '../../shared/experiment/chargedWrites';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { settingsOf } from '../../shared/experiment/liveSettings';
 import { nonParticipants } from '../../shared/experiment/participants';
@@ -28,9 +34,9 @@ export interface ComparableRun {
 }
 
 export type Predict = (
-  request: PredictRequest,
+  request: PredictRequest & SimulatedSettings,
   running: RunningCluster,
-  budgetEvents: number,
+  budgetEvents?: number,
 ) => Prediction | Promise<Prediction>;
 
 /** A run is compared with as many simulated elections as it has trials, within these bounds. */
@@ -44,7 +50,7 @@ const UNKNOWN_MACHINE: MachineDelays = { roundTripMs: null, persistMs: null };
 
 /**
  * Compares a run on real nodes with simulated elections that use the same election rules, settings and number of
- * servers, and the delays measured on the run's machine.
+ * servers, and the delays measured on the run's machine. Adds the prediction for the settings alone.
  * @returns null if there is nothing to compare: no trials, a simulated run, a kind other than leader crash, conditions
  * that predictions do not model (`whyNotCompared`), or settings that cannot be simulated
  */
@@ -57,22 +63,22 @@ export async function agreementOfRun(run: ComparableRun, predict: Predict): Prom
   const { leader } = conditions;
   const down = nonParticipants(cluster.nodes, conditions);
   const elections = Math.min(ELECTIONS.most, Math.max(ELECTIONS.least, trials.length));
-  const prediction = await predict(
-    { settings: settingsOf(experiment), system, elections, seed: SEED },
-    {
-      settings: settingsOf(experiment),
-      measured: machine,
-      environment,
-      absent,
-      // Imported trials record only how many nodes were absent, not which.
-      ...(down.length === absent && { conditions: { down: [...down], leader } }),
-    },
-    BUDGET_EVENTS,
-  );
-  if (prediction.simulated === null) return null;
-  const { summary, downtimesMs } = prediction.simulated;
+  const settings = settingsOf(experiment);
+  const running: RunningCluster = {
+    settings,
+    measured: machine,
+    environment,
+    absent,
+    // Imported trials record only how many nodes were absent, not which.
+    ...(down.length === absent && { conditions: { down: [...down], leader } }),
+  };
+  const onMachine = await predict({ settings, system, elections, seed: SEED }, running, BUDGET_EVENTS);
+  if (onMachine.simulated === null) return null;
+  const predicted = await predictedFor(experiment, running, predict);
+  if (predicted === null) return null;
+  const { summary, downtimesMs } = onMachine.simulated;
   const { capped, downtimeMs } = summary;
-  const splitVoteRate = predictedSplitShare(prediction) ?? summary.splitVoteRate.value;
+  const splitVoteRate = predictedSplitShare(onMachine) ?? summary.splitVoteRate.value;
   const against = (measured: readonly ComparedTrial[]) =>
     agreementOf(measuredTrials(measured), { downtimesMs, capped, splitVoteRate });
   const all = against(trials);
@@ -81,14 +87,34 @@ export async function agreementOfRun(run: ComparableRun, predict: Predict): Prom
     all,
     clean: cleanTrials.length === trials.length ? all : against(cleanTrials),
     machine,
-    predicted: {
-      elections: summary.trials,
-      splitVoteRate,
-      wins: summary.wins,
-      downtimeMs,
-      downtimesMs: thin(downtimesMs, MOST_DOWNTIMES),
-      assumptions: prediction.assumptions,
-    },
+    predicted,
+    withMachine: { elections: summary.trials, splitVoteRate, downtimeMs },
+  };
+}
+
+/** Predicts a run's settings without its machine's delays, from the same sample as Live and `predict`. */
+async function predictedFor(
+  experiment: Experiment,
+  running: RunningCluster,
+  predict: Predict,
+): Promise<RunAgreement['predicted'] | null> {
+  const { environment } = withPredictedWrite(experiment);
+  const { persist, lossBursts, extraEntries } = environment;
+  // Only the Raft core simulates loss bursts and unequal logs, so it gets them with an ideal machine.
+  const separatesMachine = lossBursts === null && extraEntries.length === 0;
+  const { settings } = running;
+  const prediction = await predict(
+    { settings, system: experiment.system, persist, elections: PREDICTED_ELECTIONS, seed: SEED },
+    { ...running, measured: UNKNOWN_MACHINE, environment, separatesMachine },
+  );
+  if (prediction.simulated === null) return null;
+  const { summary, downtimesMs } = prediction.simulated;
+  return {
+    elections: summary.trials,
+    splitVoteRate: predictedSplitShare(prediction),
+    wins: summary.wins,
+    downtimeMs: summary.downtimeMs,
+    downtimesMs: thin(downtimesMs, MOST_DOWNTIMES),
   };
 }
 

@@ -2,6 +2,7 @@ import { capitalised, count, duration, percent } from '../../shared/basics/forma
 import { facts, lead, type Block, type Parts } from '../../shared/blocks/blocks';
 import { readingCell } from '../../shared/blocks/cells';
 import { KIND_TRAITS, trialsInWords } from '../../shared/experiment/experimentKinds';
+import { predictedPercent } from '../../shared/predict/predictedRate';
 import { hasHeadlineRate, tooFewInWords } from '../../shared/results/headlineRate';
 import { headlinesOfKind, metricsOfRun, type MetricId } from '../../shared/results/metrics';
 import type { RunReport } from './runReport';
@@ -26,8 +27,10 @@ export function headline(report: RunReport): Parts<Block> {
 function predictedInWords(id: MetricId, { theory, agreement }: RunReport): string | null {
   const predicted = agreement?.predicted;
   if (id === 'split') {
-    const expected = predicted?.splitVoteRate ?? theory?.splitProbability ?? null;
-    return expected === null ? null : `${agreement === null ? 'theory' : 'predicted'} ${percent(expected)}`;
+    if (predicted !== undefined)
+      return `predicted ${predictedPercent(predicted.splitVoteRate, predicted.elections)}`;
+    const expected = theory?.splitProbability ?? null;
+    return expected === null ? null : `theory ${percent(expected)}`;
   }
   return predicted !== undefined && (id === 'p50' || id === 'p99')
     ? `predicted ${duration(predicted.downtimeMs[id])}`

@@ -13,7 +13,7 @@ export function downtimeInWords(
   if (excess !== null) {
     const where =
       excess.at === 'share'
-        ? `${percent(excess.measuredShare)} of trials take at most ${duration(excess.atMs)}, against ${percent(excess.predictedShare)} predicted (95% CI of the gap ±${(100 * ks.limit).toFixed(1)} points)`
+        ? `${percent(excess.measuredShare)} of trials take at most ${duration(excess.atMs)}, against ${percent(excess.predictedShare)} simulated (95% CI of the gap ±${(100 * ks.limit).toFixed(1)} points)`
         : quantileInWords(excess.at, comparison[excess.at]);
     return `differs, ${excess.direction} than the model: ${where}`;
   }
@@ -46,8 +46,8 @@ function quantileInWords(
   name: 'p50' | 'p99',
   { predictedMs, differenceMs, lowMs, highMs }: QuantileComparison,
 ): string {
-  if (predictedMs === null) return `the predicted ${name} is beyond the time cap`;
-  if (differenceMs === null) return `${name} beyond the time cap, against ${duration(predictedMs)} predicted`;
+  if (predictedMs === null) return `the simulated ${name} is beyond the time cap`;
+  if (differenceMs === null) return `${name} beyond the time cap, against ${duration(predictedMs)} simulated`;
   const inMs = (ms: number): string => signed(ms, Math.abs(ms) < 100 ? 1 : 0);
   const range = `${lowMs === null ? '−∞' : inMs(lowMs)} to ${highMs === null ? '+∞' : inMs(highMs)}`;
   return `${name} ${inMs(differenceMs)} ms (95% CI ${range}, tolerance ±${toleranceAt(predictedMs).toFixed(1)} ms)`;

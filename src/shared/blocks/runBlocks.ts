@@ -159,7 +159,7 @@ function downtimeTable({
 }
 
 export function agreementSection(agreement: RunAgreement): Block | null {
-  const { all, clean, machine, predicted } = agreement;
+  const { all, clean, machine, withMachine } = agreement;
   const measured = machineFacts(machine).map(([what, ms]) => `${what} ${decimal(ms, 2)} ms`);
   const rows = (which: string, { verdict, downtimeInWords, splitVoteRate, splitVotesInWords }: Agreement) =>
     [
@@ -169,7 +169,10 @@ export function agreementSection(agreement: RunAgreement): Block | null {
   return section(
     {
       text: 'Compared with the model',
-      detail: [`${count(predicted.elections)} simulated elections`, ...measured].join(' · '),
+      detail: [
+        `${count(withMachine.elections)} simulated elections with the machine’s delays`,
+        ...measured,
+      ].join(' · '),
     },
     facts(
       clean.trials === all.trials

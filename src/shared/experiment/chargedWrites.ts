@@ -18,10 +18,14 @@ export function assumedWrite({ durability }: CommonSettings): Distribution | und
   return durability === 'fsync' ? ASSUMED_WRITE : undefined;
 }
 
-/** Returns an experiment on real nodes as a prediction simulates it. Other systems' writes take no time. */
+/**
+ * Returns an experiment on real nodes as a prediction simulates it: with its own write time, or else the assumed one.
+ * Other systems' writes take no time.
+ */
 export function withPredictedWrite(experiment: Experiment): Experiment {
   const { system, cluster, environment } = experiment;
-  const persist = (system === undefined ? assumedWrite(cluster) : undefined) ?? NO_DELAY;
+  const assumed = system === undefined && isNone(environment.persist) ? assumedWrite(cluster) : undefined;
+  const persist = assumed ?? environment.persist;
   return { ...experiment, engine: 'simulation', environment: { ...environment, persist } };
 }
 

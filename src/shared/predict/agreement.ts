@@ -72,12 +72,15 @@ export interface RateComparison {
   } | null;
 }
 
-/** A run compared with its prediction, both for all trials and for clean trials only. */
+/** A run compared with a simulation that has its machine's delays, both for all trials and for clean trials only. */
 export interface RunAgreement {
   readonly all: Agreement;
   readonly clean: Agreement;
-  /** The machine's own delays, as included in the prediction. */
+  /** The machine's own delays, as included in `withMachine`. */
   readonly machine: MachineDelays;
+  /** The simulation that `all` and `clean` are compared with. */
+  readonly withMachine: Pick<RunAgreement['predicted'], 'elections' | 'splitVoteRate' | 'downtimeMs'>;
+  /** The prediction for the run's settings, as Live and `predict` give it: without the machine's delays. */
   readonly predicted: {
     readonly elections: number;
     /** Predicted split-vote rate, 0 to 1. See `likelySplitShare`. */
@@ -86,7 +89,6 @@ export interface RunAgreement {
     readonly downtimeMs: DowntimeQuantiles;
     /** Up to 1000 evenly spaced quantiles of the simulated downtimes, in ascending order. */
     readonly downtimesMs: readonly number[];
-    readonly assumptions: readonly string[];
   };
 }
 

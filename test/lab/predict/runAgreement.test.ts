@@ -1,14 +1,19 @@
 // @module-tag slow
 import { describe, expect, it, vi } from 'vitest';
 import { computePrediction } from '../../../src/lab/predict/computePrediction';
+import { runningCluster } from '../../../src/lab/predict/machineModel';
 import { agreementOfRun, type ComparableRun } from '../../../src/lab/predict/runAgreement';
 import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
 import { experimentSchema, type Experiment } from '../../../src/shared/experiment/experiment';
 import { DEFAULT_SETTINGS } from '../../../src/shared/cluster/settings';
 import { adviceOnDifference } from '../../../src/shared/predict/agreement';
+import { withFast } from '../../../src/shared/experiment/chargedWrites';
+import { NO_FAULTS } from '../../../src/shared/pools/setup';
+import { PREDICTED_ELECTIONS } from '../../../src/shared/predict/prediction';
 import { CAPPED, trialWith } from '../trial/trials';
 
 const settings = { ...DEFAULT_SETTINGS, latency: { kind: 'fixed', ms: 15 } } as const;
+const IN_MEMORY = { ...settings, durability: 'memory' } as const;
 const MACHINE = { roundTripMs: 30.4, persistMs: 2 };
 
 /** Trials that are simulated on a machine with those delays, and said to come from real nodes. */
@@ -63,7 +68,45 @@ describe('a run compared with its prediction', () => {
     const again = await agreementOfRun(run, computePrediction);
     now.mockRestore();
     expect(again).toEqual(first);
-    expect(again!.predicted.elections).toBe(10_000);
+    expect(again!.withMachine.elections).toBe(10_000);
+  });
+
+  it.each([
+    ['real flushes', { cluster: settings }, settings, []],
+    ['fast mode', withFast(experimentSchema.parse({ cluster: settings }), true), settings, []],
+    ['no disk', { cluster: IN_MEMORY }, IN_MEMORY, []],
+    ['a node down', { cluster: settings, conditions: { down: [5] } }, settings, [5]],
+  ])('shows Live’s prediction for a run with %s, however slow its machine', async (_, given, live, down) => {
+    const run = { ...runOf(5, {}, { down }), experiment: experimentSchema.parse(given) };
+    const machine = { roundTripMs: 40, persistMs: 8 };
+    const { predicted, withMachine } = (await agreementOfRun(
+      { ...run, summary: { machine } },
+      (request, running, budget) =>
+        computePrediction(budget ? { ...request, elections: 1000 } : request, running, budget),
+    ))!;
+    const onLive = computePrediction(
+      { settings: live, elections: PREDICTED_ELECTIONS, seed: 1 },
+      { ...runningCluster(live, MACHINE, { ...NO_FAULTS, down }), separatesMachine: true },
+    ).simulated!.summary;
+    expect(predicted).toMatchObject({
+      elections: onLive.trials,
+      splitVoteRate: onLive.splitVoteRate.value,
+      downtimeMs: onLive.downtimeMs,
+    });
+    expect(withMachine.splitVoteRate).toBeGreaterThan(predicted.splitVoteRate!);
+  });
+
+  it('predicts with a run’s own write time and loss bursts', async () => {
+    const rateWith = async (environment) =>
+      (await agreement({
+        ...runOf(5),
+        experiment: experimentSchema.parse({ cluster: settings, environment }),
+      }))!.predicted;
+    const usual = await rateWith({});
+    const slowDisk = await rateWith({ persist: { kind: 'fixed', ms: 15 } });
+    expect(slowDisk.splitVoteRate).toBeGreaterThan(2 * usual.splitVoteRate!);
+    const bursty = await rateWith({ lossBursts: { meanGapMs: 200, meanLengthMs: 50, loss: 1 } });
+    expect(bursty.downtimeMs.p99).toBeGreaterThan(1.2 * usual.downtimeMs.p99!);
   });
 
   it('differs when the disk was slower than it was measured to be', async () => {

@@ -87,7 +87,7 @@ describe('measured and predicted downtimes', () => {
     const downtimesMs = uniform(2000, 4).map((ms) => (ms > 225 && ms < 248 ? 225 : ms));
     const { downtimeInWords } = agreementOf({ ...measured(2000, 4), downtimesMs }, PREDICTED);
     expect(downtimeInWords).toMatch(
-      /faster than the model: 4[789]\.\d% of trials take at most 225 ms, against 2[456]\.\d% predicted/,
+      /faster than the model: 4[789]\.\d% of trials take at most 225 ms, against 2[456]\.\d% simulated/,
     );
   });
 

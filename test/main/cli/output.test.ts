@@ -163,9 +163,9 @@ describe('the summary beside the prediction', () => {
   it('shows the predicted numbers under the measured ones, with the verdicts', async () => {
     const agreement = await agreementOfRun(run, withoutHurry);
     const text = stripVTControlCharacters(summaryAsText(SUMMARY, EXPERIMENT, agreement));
-    expect(text).toMatch(/Split-vote rate +10\.0% +95% .* · 1 of 10 · predicted <0\.19%\n/);
+    expect(text).toMatch(/Split-vote rate +10\.0% +95% .* · 1 of 10 · predicted 0\.05%\n/);
     expect(text).toMatch(/ {2}predicted +1\d\d\.\d( +[12]\d\d\.\d){3} +1\d\d\.\d\n/);
-    expect(text).toContain('Compared with the model  2000 simulated elections\n');
+    expect(text).toContain('Compared with the model  2000 simulated elections with the machine’s delays\n');
     expect(text).toMatch(/Downtime, clean 9 +differs, slower than the model: /);
     expect(text).toMatch(/Split votes, all 10 +too few trials to tell \(n = 10\)/);
     expect(text).toContain('For this machine, use the measured figures.');

@@ -9,21 +9,20 @@ import { winnersOf } from '../../../shared/results/wins';
 import { winnersAsJson } from './measure';
 
 export function agreementAsJson(agreement: RunAgreement, experiment: Experiment): object {
-  const { all, clean, machine, predicted } = agreement;
-  const { elections, splitVoteRate, downtimeMs } = predicted;
-  const { p50, p90, p95, p99, mean } = downtimeMs;
+  const { all, clean, machine, predicted, withMachine } = agreement;
   return {
     machine,
-    predicted: {
-      elections,
-      splitVoteRate,
-      downtimeMs: { p50, p90, p95, p99, mean },
-      ...winnersAsJson(winnersOf(experiment, predicted)),
-    },
+    predicted: { ...figuresAsJson(predicted), ...winnersAsJson(winnersOf(experiment, predicted)) },
+    withMachine: figuresAsJson(withMachine),
     all: verdictAsJson(all),
     clean: verdictAsJson(clean),
     advice: adviceOnDifference(agreement),
   };
+}
+
+function figuresAsJson({ elections, splitVoteRate, downtimeMs }: RunAgreement['withMachine']): object {
+  const { p50, p90, p95, p99, mean } = downtimeMs;
+  return { elections, splitVoteRate, downtimeMs: { p50, p90, p95, p99, mean } };
 }
 
 function verdictAsJson(agreement: Agreement): object {

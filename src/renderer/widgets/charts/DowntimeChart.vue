@@ -73,7 +73,7 @@ const verdict = computed(() => {
   return {
     icon: ICONS[shown.verdict],
     look: shown.verdict,
-    text: `Measured against predicted: ${shown.downtimeInWords}.`,
+    text: `Measured against the model with the machine’s delays: ${shown.downtimeInWords}.`,
   };
 });
 const reading = computed(() => {
