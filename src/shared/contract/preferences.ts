@@ -47,6 +47,8 @@ const sweepFormSchema = z.object({
   }),
   heartbeat: z.enum(['proportional', 'fixed']),
   hasOwnSeed: z.boolean().optional(),
+  /** If true, the cluster on Live takes the place of the one in `base`. */
+  followsLive: z.boolean().optional(),
 });
 
 const delayFileSchema = z.object({
@@ -65,12 +67,15 @@ const advisorSchema = z.object({
   /** Per system, the longest stall that a setting must survive. */
   pausesMs: z.partialRecord(systemIdSchema, amount.nullable()).optional(),
   goal: adviceGoalSchema,
+  /** If true, the cluster on Live takes the place of `form`. */
+  followsLive: z.boolean().optional(),
   form: z.object({
     nodes: adviceEnvironmentSchema.shape.nodes,
     places: z.nullable(placesSchema),
     roundTripMs: amount,
     roundTripP99Ms: amount,
     assumesTail: z.boolean().optional(),
+    copiedLatency: z.optional(distributionSchema),
     persistMs: amount,
     persistP99Ms: amount,
     lossPercent: amount,
@@ -78,6 +83,7 @@ const advisorSchema = z.object({
     stallMs: amount,
     preVote: z.boolean(),
     checkQuorum: z.boolean(),
+    clientLoadPerSecond: adviceEnvironmentSchema.shape.clientLoadPerSecond,
     current: timeoutsSchema.optional(),
     writesPerSecond: amount.optional(),
     entered: z.array(z.enum(INPUT_NAMES)).optional(),

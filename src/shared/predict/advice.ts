@@ -39,10 +39,17 @@ export type FailoverGoal = (typeof FAILOVER_GOALS)[number];
 export const MAX_WRITES_PER_SECOND = 1_000_000;
 export const MAX_STALLS_PER_DAY = 1_000_000;
 export const MAX_LOSS = 0.5;
+/** The smallest cluster that survives a crash. */
+export const FEWEST_NODES = 3;
+/**
+ * Maximum simulated client load, commands per second. Commands reset the followers' timers as heartbeats do. A higher
+ * load changes downtime by less than 5 ms and is slow to simulate.
+ */
+export const MOST_LOAD = 200;
 
 export const adviceEnvironmentSchema = z
   .strictObject({
-    nodes: z.int().min(3).max(MAX_NODES),
+    nodes: z.int().min(FEWEST_NODES).max(MAX_NODES),
     /** One-way message delay, including its tail. If `places` is set, it applies only within a site. */
     latency: distributionSchema,
     /** The site of each node. If undefined or null, all links have the same latency. */
@@ -60,6 +67,8 @@ export const adviceEnvironmentSchema = z
     }),
     preVote: z.boolean(),
     checkQuorum: z.boolean(),
+    /** Client commands per second, which reset the followers' timers. Not used with `system`. Defaults to none. */
+    clientLoadPerSecond: z.number().min(0).max(MOST_LOAD).optional(),
   })
   .refine(hasNodeForEachSite, MORE_SITES_THAN_NODES);
 export type AdviceEnvironment = z.infer<typeof adviceEnvironmentSchema>;

@@ -13,6 +13,7 @@ import {
   MAX_LOSS,
   MAX_STALLS_PER_DAY,
   MAX_WRITES_PER_SECOND,
+  MOST_LOAD,
   timeoutsOf,
   type AdviceEnvironment,
   type AdviceRequest,
@@ -72,17 +73,11 @@ export const ASSUMED_CONDITIONS: Assumed = {
 /** Everything but the timeouts that a prediction for the built-in nodes depends on. */
 export type RangeEnvironment = AdviceEnvironment &
   Omit<SimulatedSettings, 'persist' | 'stalls'> &
-  Pick<ClusterSettings, 'nodeTimeouts'> & { readonly clientLoadPerSecond?: number };
+  Pick<ClusterSettings, 'nodeTimeouts'>;
 
 export interface RangeQuestion extends Pick<AdviceRequest, 'goal' | 'statedGoals' | 'current'> {
   readonly environment: RangeEnvironment;
 }
-
-/**
- * Maximum simulated client load, commands per second. Commands reset the followers' timers as heartbeats do. A higher
- * load changes downtime by less than 5 ms and is slow to simulate.
- */
-const MOST_LOAD = 200;
 
 export function clusterEnvironment(
   settings: ClusterSettings,

@@ -20,11 +20,19 @@ export function withSiteLinks<T extends LinkedServers>(
   given: Described<T>,
   defaultMs?: number,
 ): Described<T> {
+  return given.environment.places ? withSpread(withSiteSources(given, defaultMs)) : given;
+}
+
+/** Like `withSiteLinks`, but leaves the round trips as they are. */
+export function withSiteSources<T extends LinkedServers>(
+  given: Described<T>,
+  defaultMs?: number,
+): Described<T> {
   const { environment, evidence } = given;
   if (!environment.places) return given;
   const found = roundTripsInUse(environment.places).map((pair) => roundTripSource(pair, defaultMs));
   const betweenSites = SOURCES.filter((source) => found.includes(source));
-  return withSpread({ environment, evidence: { ...evidence, betweenSites } });
+  return { environment, evidence: { ...evidence, betweenSites } };
 }
 
 function roundTripSource([a, b, delay]: RoundTrip, defaultMs?: number): Source {

@@ -1,14 +1,11 @@
 // @module-tag slow
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { AdviceRequest } from '../../../src/shared/predict/advice';
-import type { MeasuredDelays } from '../../../src/shared/cluster/clusterSnapshot';
-import { DEFAULT_SETTINGS, type ClusterSettings } from '../../../src/shared/cluster/settings';
+import { DEFAULT_SETTINGS } from '../../../src/shared/cluster/settings';
 import {
   inputsOf,
   type EnvironmentForm,
-  environmentOfCluster,
   FIRST_ENVIRONMENT,
-  unmeasuredTails,
 } from '../../../src/renderer/state/advisor/environment';
 import { useAdvisorStore } from '../../../src/renderer/state/advisor/advisorStore';
 import { checkedBy } from '../../../src/renderer/state/advisor/liveCheck';
@@ -26,6 +23,7 @@ beforeEach(async () => {
   open = await start({ screen: 'runs', settings: { latency: { kind: 'fixed', ms: 15 } } });
   await open.pass(500);
   useAdvisorStore().system = 'own';
+  useAdvisorStore().form = FIRST_ENVIRONMENT;
   useAdvisorStore().statedGoals = ['p99DowntimeMs', 'splitVotes'];
 });
 afterEach(() => {
@@ -79,7 +77,7 @@ describe('the advisor screen', () => {
 
   it('marks the heartbeat as assumed until it is entered', async () => {
     const advisor = useAdvisorStore();
-    advisor.inputs = { ...advisor.defaults, system: 'own' };
+    advisor.inputs = { ...advisor.defaults, system: 'own', followsLive: false };
     await openAdvisor();
     const enter = async (field, text) => {
       await type(open.field(field), text);
@@ -114,17 +112,6 @@ describe('the advisor screen', () => {
     await settle();
     expect(questions()).toHaveLength(2);
     expect(questions()[1]?.goal).toMatchObject({ p99DowntimeMs: 250, splitVotes: 0.05 });
-  });
-
-  it('copies the live cluster’s environment with one click', async () => {
-    await openAdvisor();
-    await click(open.button('From the live cluster'));
-    vi.advanceTimersByTime(400);
-    await settle();
-    expect(Number(open.field('Round trip, median').value)).toBeGreaterThanOrEqual(30);
-    expect(open.text()).toContain('There were too few durable writes for a p99');
-    await type(open.field('Durable write, p99'), '12');
-    expect(open.text()).not.toContain('too few durable writes');
   });
 
   it('states the range before its check is done, and can be stopped', async () => {
@@ -306,46 +293,5 @@ describe('the environment form', () => {
       kind: 'fixed',
       ms: 0.75,
     });
-  });
-
-  const cluster = (measured: Partial<MeasuredDelays>, settings: Partial<ClusterSettings> = {}) => ({
-    settings: { ...DEFAULT_SETTINGS, ...settings },
-    measured: { roundTripMs: 0.2, roundTripP99Ms: 0.9, persistMs: 0.6, persistP99Ms: 12, ...measured },
-  });
-
-  it('takes medians and 99th percentiles from the cluster as they were measured', () => {
-    expect(environmentOfCluster(cluster({}, { loss: 0.02 }), FIRST_ENVIRONMENT)).toMatchObject({
-      roundTripMs: 0.2,
-      roundTripP99Ms: 0.9,
-      persistMs: 0.6,
-      persistP99Ms: 12,
-      lossPercent: 2,
-      nodes: 5,
-    });
-    expect(unmeasuredTails(cluster({}))).toEqual([]);
-  });
-
-  it('assumes a p99 for delays with too few samples, and reports the assumption', () => {
-    const quiet = cluster({ persistP99Ms: null });
-    expect(environmentOfCluster(quiet, FIRST_ENVIRONMENT)).toMatchObject({ persistMs: 0.6, persistP99Ms: 3 });
-    expect(unmeasuredTails(quiet).join()).toMatch(
-      /^There were too few durable writes for a p99, so it is assumed to be 5 times the median/,
-    );
-    const unknown = cluster({ persistMs: null, persistP99Ms: null, roundTripP99Ms: null });
-    expect(environmentOfCluster(unknown, FIRST_ENVIRONMENT)).toMatchObject({
-      roundTripP99Ms: 0.4,
-      persistMs: FIRST_ENVIRONMENT.persistMs,
-      persistP99Ms: FIRST_ENVIRONMENT.persistP99Ms,
-    });
-    expect(unmeasuredTails(unknown)).toHaveLength(2);
-    expect(
-      unmeasuredTails({ ...unknown, settings: { ...DEFAULT_SETTINGS, durability: 'memory' } }),
-    ).toHaveLength(1);
-  });
-
-  it('derives the p99 round trip from the configured one-way delay, not the measured tail', () => {
-    const latency = { kind: 'uniform', minMs: 10, maxMs: 20 } as const;
-    const far = cluster({ roundTripMs: 30.2, roundTripP99Ms: 38.5 }, { latency });
-    expect(environmentOfCluster(far, FIRST_ENVIRONMENT).roundTripP99Ms).toBe(39.8);
   });
 });

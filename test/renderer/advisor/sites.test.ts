@@ -1,6 +1,7 @@
 // @module-tag slow
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { useAdvisorStore } from '../../../src/renderer/state/advisor/advisorStore';
+import { FIRST_ENVIRONMENT } from '../../../src/renderer/state/advisor/environment';
 import { p99Of } from '../../../src/shared/delays/delayTail';
 import { roundTripOf } from '../../../src/shared/delays/places';
 import { parsePlaces } from '../../../src/shared/delays/placesText';
@@ -14,7 +15,7 @@ beforeEach(async () => {
   await open.pass(500);
   const advisor = useAdvisorStore();
   advisor.system = 'own';
-  advisor.form = { ...advisor.form, places: parsePlaces('a+b+c@107') };
+  advisor.form = { ...FIRST_ENVIRONMENT, places: parsePlaces('a+b+c@107') };
   await click(open.button('Advisor'));
   await settle();
 });

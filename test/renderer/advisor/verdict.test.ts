@@ -6,13 +6,14 @@ import { windowPreferencesSchema } from '../../../src/shared/contract/preference
 import { parsePlaces } from '../../../src/shared/delays/placesText';
 import { DEFAULT_GOAL } from '../../../src/shared/predict/advice';
 import { choose, click, oneWindow, settle, type, type OpenWindow } from '../support';
+import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { eventually } from '../../eventually';
 
 const { start, lastCall } = oneWindow();
 let open: OpenWindow;
 beforeEach(async () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
-  open = await start({ screen: 'advisor' });
+  open = await start({ screen: 'advisor', settings: FIRST_SETTINGS });
   await open.pass(500);
 });
 afterEach(() => {

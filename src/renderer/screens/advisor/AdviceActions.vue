@@ -39,7 +39,7 @@ const tryLive = (timing: Timing): Step => ({
 
 const measureLive = (timing: Timing): Step => ({
   title: `Measure ${advisor.nextTrials(timing)} crashes`,
-  about: 'Times the failovers of the built-in nodes, with the environment’s writes and no clients.',
+  about: 'Times the failovers of the built-in nodes, with the environment’s writes and client load.',
   icon: FlaskConical,
   blocked: advisor.uncheckable,
   run: () => advisor.measureLive(timing),

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { useAdvisorStore } from '../../state/advisor/advisorStore';
 import { environmentLines, goalLines } from '../../state/advisor/inputWords';
+import FollowLive from '../../widgets/ui/FollowLive.vue';
 import ResetButton from '../../widgets/ui/ResetButton.vue';
 import CurrentFields from './CurrentFields.vue';
 import EnvironmentFields from './EnvironmentFields.vue';
@@ -14,9 +15,19 @@ const advisor = useAdvisorStore();
 <template>
   <section class="card form flex-column" aria-label="Goals and environment">
     <SystemFields />
+    <FollowLive
+      v-model="advisor.followsLive"
+      :label="advisor.system === 'own' ? 'Follow the cluster on Live' : 'Follow Live’s nodes and network'"
+      :tip="
+        advisor.system === 'own'
+          ? 'Advises on the cluster that is set on Live, with its split-vote target, until you edit the timeouts or the environment here.'
+          : 'Takes the node count, latency, sites and loss that you changed on Live, until you edit the environment here.'
+      "
+      :remarks="advisor.liveRemarks"
+    />
     <CurrentFields v-if="advisor.system === 'own'" v-model="advisor.form" />
     <FormSection v-model:open="advisor.unfolded.goals" title="Goals" :values="goalLines(advisor.request)">
-      <GoalFields v-model="advisor.goal" v-model:stated="advisor.statedGoals" />
+      <GoalFields v-model="advisor.goal" />
     </FormSection>
     <FormSection
       v-model:open="advisor.unfolded.environment"

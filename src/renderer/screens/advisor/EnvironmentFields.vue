@@ -1,23 +1,21 @@
 <script setup lang="ts">
 import { Radio } from '@lucide/vue';
-import { computed, shallowRef } from 'vue';
+import { computed } from 'vue';
 import { MAX_NODES } from '../../../shared/basics/ids';
 import type { DelayFile } from '../../../shared/delays/delayFile';
 import { medianOf, p99Of, whyNoTail } from '../../../shared/delays/delayTail';
 import { hasLatencyLink } from '../../../shared/delays/places';
-import { ASSUMED_WRITES_PER_SECOND, MAX_WRITES_PER_SECOND } from '../../../shared/predict/advice';
+import { ASSUMED_WRITES_PER_SECOND, MAX_WRITES_PER_SECOND, MOST_LOAD } from '../../../shared/predict/advice';
 import { checkMeasuredLoss } from '../../../shared/predict/adviceInputs';
 import type { InputName } from '../../../shared/predict/evidence';
-import { useLabStore } from '../../state/cluster/labStore';
+import { useAdvisorStore } from '../../state/advisor/advisorStore';
 import NumberField from '../../widgets/ui/NumberField.vue';
 import PlacesButton from '../../widgets/ui/PlacesButton.vue';
 import SwitchRow from '../../widgets/ui/SwitchRow.vue';
 import UiButton from '../../widgets/ui/UiButton.vue';
 import {
   ENVIRONMENTS,
-  environmentOfCluster,
   inputsOf,
-  unmeasuredTails,
   withEntered,
   withPlaces,
   withPreset,
@@ -30,7 +28,7 @@ import MeasurementFiles from './MeasurementFiles.vue';
 /** This component edits the deployment environment, filled from a preset, from the live cluster or by hand. */
 const form = defineModel<EnvironmentForm>({ required: true });
 defineProps<{ hasSystem: boolean }>();
-const lab = useLabStore();
+const advisor = useAdvisorStore();
 
 function field<K extends keyof EnvironmentForm>(key: K) {
   return computed({
@@ -94,16 +92,9 @@ const writeRate = input(
 const loss = input('lossPercent', 'loss', () => 100 * used.value.loss);
 const stallsPerDay = input('stallsPerDay', 'stallRate', () => used.value.stalls.perDay);
 const stall = input('stallMs', 'stalls', () => form.value.stallMs);
+const load = field('clientLoadPerSecond');
 const preVote = field('preVote');
 const checkQuorum = field('checkQuorum');
-
-const noCluster = computed(() => (lab.running === null ? lab.whyNoCluster : ''));
-
-/** The form as last copied from the live cluster, with remarks on unmeasured values. Null before the first copy. */
-const taken = shallowRef<{ readonly form: EnvironmentForm; readonly remarks: readonly string[] } | null>(
-  null,
-);
-const remarks = computed(() => (taken.value?.form === form.value ? taken.value.remarks : []));
 
 const unusedTails = computed(() =>
   [
@@ -111,13 +102,6 @@ const unusedTails = computed(() =>
     { name: 'durable write', reason: whyNoTail(persist.value, persistP99.value) },
   ].flatMap(({ name, reason }) => (reason === null ? [] : `The p99 ${name} has no effect: ${reason}.`)),
 );
-
-function takeCluster(): void {
-  if (lab.running === null) return;
-  const filled = environmentOfCluster(lab.running, form.value);
-  taken.value = { form: filled, remarks: unmeasuredTails(lab.running) };
-  form.value = filled;
-}
 </script>
 
 <template>
@@ -125,15 +109,14 @@ function takeCluster(): void {
     :icon="Radio"
     small
     :tip="
-      noCluster ||
-      'Copies the node count, timeouts, loss, PreVote and CheckQuorum from the running cluster, with its latest measured round-trip and durable write times (median and p99).'
+      hasSystem
+        ? 'Copies the node count, latency, sites and loss that are set on Live.'
+        : 'Copies the settings on Live: nodes, timeouts, latency, sites, loss, write time, load, PreVote and CheckQuorum.'
     "
-    :aria-disabled="noCluster !== ''"
-    @click="takeCluster"
+    @click="advisor.copyLive()"
   >
     From the live cluster
   </UiButton>
-  <p v-for="remark in remarks" :key="remark" class="remark small warning-text" role="status">{{ remark }}</p>
   <div class="button-row" role="group" aria-label="Environment presets">
     <UiButton
       v-for="preset in ENVIRONMENTS"
@@ -209,6 +192,17 @@ function takeCluster(): void {
       :max="MAX_WRITES_PER_SECOND"
       :step="10"
       tip="Log syncs per second on each server. At higher rates, slow syncs stall the leader more often."
+    />
+    <NumberField
+      v-else
+      :model-value="load ?? 0"
+      label="Client load"
+      unit="/s"
+      :min="0"
+      :max="MOST_LOAD"
+      :step="1"
+      :tip="`Commands reset the followers’ timers, so a crash is noticed later. More than ${MOST_LOAD} per second change little.`"
+      @update:model-value="load = $event"
     />
     <NumberField
       v-model="loss"

@@ -6,37 +6,30 @@ import { useAdvisorStore } from '../../state/advisor/advisorStore';
 import NumberField from '../../widgets/ui/NumberField.vue';
 
 const goal = defineModel<AdviceGoal>({ required: true });
-const stated = defineModel<FailoverGoal[]>('stated', { required: true });
 const advisor = useAdvisorStore();
 const system = computed(() => advisor.request.system);
 
-/** Returns the props of an optional goal's field. A failover goal applies only once the user has entered it. */
-function optional(name: FailoverGoal) {
+/**
+ * Returns the props of a failover goal's field. Such a goal applies only once the user has entered it, here or on Live.
+ *
+ * @param scale the field's value per unit of the goal
+ */
+function optional(name: FailoverGoal, scale = 1) {
+  const { goal: limits, statedGoals = [] } = advisor.request;
   return {
+    modelValue: Number((scale * limits[name]).toPrecision(6)),
     optional: 'no limit',
-    empty: !stated.value.includes(name),
+    empty: !statedGoals.includes(name),
     onEnter: (value: number | null) => {
-      stated.value = [...stated.value.filter((other) => other !== name), ...(value === null ? [] : [name])];
+      advisor.stateGoal(name, value === null ? null : value / scale);
     },
   };
 }
 
-const p99 = computed({
-  get: () => goal.value.p99DowntimeMs,
-  set: (p99DowntimeMs) => {
-    goal.value = { ...goal.value, p99DowntimeMs };
-  },
-});
 const spurious = computed({
   get: () => goal.value.spuriousPerDay,
   set: (spuriousPerDay) => {
     goal.value = { ...goal.value, spuriousPerDay };
-  },
-});
-const splitPercent = computed({
-  get: () => Number((100 * goal.value.splitVotes).toPrecision(6)),
-  set: (value) => {
-    goal.value = { ...goal.value, splitVotes: value / 100 };
   },
 });
 /** Maximum heartbeats per second. 0 means no limit. */
@@ -51,7 +44,6 @@ const heartbeats = computed({
 <template>
   <div class="field-grid">
     <NumberField
-      v-model="p99"
       v-bind="optional('p99DowntimeMs')"
       label="Downtime, p99"
       unit="ms"
@@ -70,8 +62,7 @@ const heartbeats = computed({
       tip="Maximum rate of elections started while the leader is alive and connected. 0.0027 is one per year."
     />
     <NumberField
-      v-model="splitPercent"
-      v-bind="optional('splitVotes')"
+      v-bind="optional('splitVotes', 100)"
       label="Split votes"
       unit="%"
       :min="0.0001"

@@ -1,17 +1,9 @@
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
 import { withNodeTimeouts } from '../../../shared/cluster/nodeTimeouts';
-import {
-  DEFAULT_GOAL,
-  FAILOVER_GOALS,
-  type Advice,
-  type AdviceGoal,
-  type AdviceRequest,
-  type FailoverGoal,
-} from '../../../shared/predict/advice';
+import type { Advice, AdviceRequest } from '../../../shared/predict/advice';
 import type { SystemAdvice } from '../../../shared/predict/systemAdvice';
 import type { TradeOff } from '../../../shared/predict/tradeOff';
-import type { WindowPreferences } from '../../../shared/contract/preferences';
 import type { Diagnosis } from '../../../shared/diagnosis/diagnosis';
 import { messageOf } from '../../../shared/basics/errors';
 import type { Timing } from '../../../shared/cluster/settings';
@@ -28,23 +20,19 @@ import { useViewStore } from '../view/viewStore';
 import { useTuningStore } from '../tuning/tuningStore';
 import { useApplying } from '../tuning/useApplying';
 import { NO_FAULTS } from '../../../shared/pools/setup';
-import { usePreferencesStore } from '../preferences/preferencesStore';
 import { diagnosedInputs } from './diagnosedInputs';
-import { FIRST_ENVIRONMENT, inputsOf, type EnvironmentForm } from './environment';
-import { checkedBy, checkedOn } from './liveCheck';
+import { checkedBy, checkedOn, loadIn } from './liveCheck';
 import { rangeOrigin } from './rangeOrigin';
 import type { Measurement } from '../measurement/measurement';
 import { asMeasured, DEFAULT_OPTIONS, requestOf } from '../measurement/options';
-import { NO_LOAD } from '../../../shared/cluster/load';
+import { useAdvisorInputs, type SystemChoice } from './useAdvisorInputs';
 
 /** Advice is requested this long after the last change of the form, ms. */
 const ASK_AFTER_MS = 350;
-const SEED = 1;
 /** Number of real leader crashes in the first check of a recommendation. A repeat uses more, to resolve the p99. */
 export const CHECK_TRIALS = 100;
 const THOROUGH_TRIALS = 1000;
 
-type SystemChoice = SystemId | 'own';
 export const SYSTEM_CHOICES: readonly { readonly value: SystemChoice; readonly name: string }[] = [
   ...systemIdSchema.options.map((value) => ({ value, name: SYSTEMS[value].name })),
   { value: 'own', name: 'My own implementation' },
@@ -56,40 +44,8 @@ export const useAdvisorStore = defineStore('advisor', () => {
   const measure = useMeasurementStore();
   const applying = useApplying();
   const view = useViewStore();
-  const goal = shallowRef<AdviceGoal>(DEFAULT_GOAL);
-  const statedGoals = shallowRef<FailoverGoal[]>([]);
-  /** The Raft system to advise on, or null until the user has chosen one. */
-  const system = ref<SystemChoice | null>(null);
-  const form = shallowRef<EnvironmentForm>(FIRST_ENVIRONMENT);
-  /** The user's current configuration for each system, as pasted text. */
-  const presentKeys = shallowRef<Partial<Record<SystemId, string>>>({});
-  /** Elections per day that the user observes with the current configuration, per system; null if not entered. */
-  const observed = shallowRef<Partial<Record<SystemId, number | null>>>({});
-  /** The longest stall that a setting must survive, ms, per system; null if not entered. */
-  const pausesMs = shallowRef<Partial<Record<SystemId, number | null>>>({});
-  const inputs = computed<NonNullable<WindowPreferences['advisor']>>({
-    get: () => ({
-      system: system.value,
-      goal: goal.value,
-      statedGoals: statedGoals.value,
-      form: form.value,
-      presentKeys: presentKeys.value,
-      observed: observed.value,
-      pausesMs: pausesMs.value,
-    }),
-    set: (given) => {
-      system.value = given.system ?? null;
-      goal.value = given.goal;
-      statedGoals.value =
-        given.statedGoals ?? FAILOVER_GOALS.filter((name) => given.goal[name] !== DEFAULT_GOAL[name]);
-      form.value = given.form;
-      presentKeys.value = given.presentKeys;
-      observed.value = given.observed ?? {};
-      pausesMs.value = given.pausesMs ?? {};
-    },
-  });
-  const defaults = inputs.value;
-  usePreferencesStore().bind('advisor', inputs);
+  const given = useAdvisorInputs();
+  const { inputs, system, request } = given;
   const advice = shallowRef<Advice | SystemAdvice | null>(null);
   /** The trade-off of `advice`, which arrives after it; null until then. */
   const tradeOff = shallowRef<TradeOff | null>(null);
@@ -101,23 +57,6 @@ export const useAdvisorStore = defineStore('advisor', () => {
   const early = shallowRef<string | null>(null);
   let timer: ReturnType<typeof setTimeout> | null = null;
 
-  const request = computed<AdviceRequest>(() => {
-    const common = { goal: goal.value, statedGoals: statedGoals.value, seed: SEED };
-    const id = system.value;
-    const { current } = form.value;
-    if (id === null || id === 'own')
-      return { ...common, ...inputsOf(form.value), ...(current && { current }) };
-    const present = presentKeys.value[id] ?? '';
-    const pauseMs = pausesMs.value[id] ?? null;
-    const perDay = observed.value[id] ?? null;
-    return {
-      ...common,
-      ...inputsOf(form.value, perDay === null ? undefined : { perDay }),
-      system: id,
-      ...(pauseMs !== null && { pauseMs }),
-      ...(present.trim() !== '' && { present }),
-    };
-  });
   const busy = computed(() => pending.value !== null);
   const stale = computed(() => advice.value !== null && !same(advice.value.request, request.value));
   const isComplete = computed(() => advice.value !== null && tradeOff.value !== null && !stale.value);
@@ -172,13 +111,16 @@ export const useAdvisorStore = defineStore('advisor', () => {
 
   /** Requests advice if it is missing or stale, unless the user stopped it or a measurement needs the CPU. */
   function open(): void {
-    if (!isComplete.value && !busy.value && !stopped.value && !measure.running) void ask();
+    const isAsked = pending.value === null ? isComplete.value : same(pending.value, request.value);
+    if (!isAsked && !stopped.value && !measure.running) void ask();
   }
 
   watch([system, request], ([chosen], [before]) => {
     cancelTimer();
     if (chosen === before) {
       if (view.screen === 'advisor') timer = setTimeout(() => void ask(), ASK_AFTER_MS);
+      // A change on Live is a new question, which `open` asks even if the last one was stopped.
+      else stopped.value = false;
       return;
     }
     advice.value = pending.value = problem.value = null;
@@ -286,14 +228,12 @@ export const useAdvisorStore = defineStore('advisor', () => {
       view.screen = 'live';
   }
 
-  /**
-   * Measures real leader crashes with this timing under the advice's assumptions: no clients, and its write latency.
-   */
+  /** Measures real leader crashes with this timing under the advice's assumptions: its load and its write latency. */
   async function measureLive(timing: Timing): Promise<void> {
     const shown = advice.value;
     const trials = nextTrials(timing);
     if (shown === null || uncheckable.value !== null) return;
-    if (!(await applying.apply({ ...clusterWith(timing, shown.request), ...NO_LOAD }))) return;
+    if (!(await applying.apply({ ...clusterWith(timing, shown.request), ...loadIn(shown.request) }))) return;
     await makeWay();
     view.screen = 'live';
     const origin = originOf(timing);
@@ -308,16 +248,7 @@ export const useAdvisorStore = defineStore('advisor', () => {
   }
 
   return {
-    inputs,
-    defaults,
-    system,
-    goal,
-    statedGoals,
-    observed,
-    pausesMs,
-    request,
-    form,
-    presentKeys,
+    ...given,
     advice,
     tradeOff,
     isComplete,

@@ -2,12 +2,11 @@ import { same } from '../../../shared/basics/same';
 import {
   ASSUMED_STALLS,
   DEFAULT_TIMEOUTS,
-  timeoutsOf,
   type AdviceEnvironment,
   type Timeouts,
 } from '../../../shared/predict/advice';
 import { resolveInputs } from '../../../shared/predict/adviceInputs';
-import { withSiteLinks } from '../../../shared/predict/adviceLinks';
+import { withSiteLinks, withSiteSources } from '../../../shared/predict/adviceLinks';
 import {
   TIMING_INPUTS,
   type Evidence,
@@ -15,11 +14,11 @@ import {
   type Observation,
 } from '../../../shared/predict/evidence';
 import type { DelayFile, DelayRole } from '../../../shared/delays/delayFile';
-import type { ClusterSnapshot } from '../../../shared/cluster/clusterSnapshot';
+import type { Distribution } from '../../../shared/delays/distribution';
 import { filesInUse, worstOf } from '../../../shared/delays/linkFiles';
 import { UNKNOWN_ROUND_TRIP_MS } from '../../../shared/delays/regions';
 import { placesFor, type Places } from '../../../shared/delays/places';
-import { delayWithTail, medianOf, p99Of } from '../../../shared/delays/delayTail';
+import { delayWithTail } from '../../../shared/delays/delayTail';
 
 /** The Advisor form's description of a deployment, in the figures that operators have on their dashboards. */
 export interface EnvironmentForm {
@@ -32,6 +31,8 @@ export interface EnvironmentForm {
   readonly roundTripP99Ms: number;
   /** True if the user entered the median round trip and left the p99 as a preset had it. */
   readonly assumesTail?: boolean | undefined;
+  /** The one-way latency as copied from Live, in its own shape. It applies until a round-trip field is edited. */
+  readonly copiedLatency?: Distribution | undefined;
   readonly persistMs: number;
   readonly persistP99Ms: number;
   readonly lossPercent: number;
@@ -40,6 +41,8 @@ export interface EnvironmentForm {
   readonly stallMs: number;
   readonly preVote: boolean;
   readonly checkQuorum: boolean;
+  /** Client commands per second of the user's own implementation. Defaults to none. */
+  readonly clientLoadPerSecond?: number | undefined;
   /** Current timeouts of the user's own implementation. If undefined, the default timeouts are assumed. */
   readonly current?: Timeouts | undefined;
   readonly writesPerSecond?: number | undefined;
@@ -93,17 +96,14 @@ export const FIRST_ENVIRONMENT: EnvironmentForm = {
   checkQuorum: true,
 };
 
-/** Assumed ratio of p99 to median for delays whose p99 has not been measured. */
-const ASSUMED_TAIL = { roundTrip: 2, persist: 5 };
-
 /** Converts the form to the advice's environment and evidence. One-way latency is half the round-trip time. */
 export function inputsOf(
   form: EnvironmentForm,
   observed?: Observation,
 ): { readonly environment: AdviceEnvironment; readonly evidence: Evidence } {
-  const { nodes, places, preVote, checkQuorum, files = {}, entered = [] } = form;
+  const { nodes, places, preVote, checkQuorum, clientLoadPerSecond = 0, files = {}, entered = [] } = form;
   const typed = {
-    latency: delayWithTail(form.roundTripMs / 2, form.roundTripP99Ms / 2),
+    latency: form.copiedLatency ?? delayWithTail(form.roundTripMs / 2, form.roundTripP99Ms / 2),
     persist: delayWithTail(form.persistMs, form.persistP99Ms),
     loss: form.lossPercent / 100,
     stalls: { perDay: form.stallsPerDay, duration: { kind: 'exponential', meanMs: form.stallMs } },
@@ -133,7 +133,9 @@ export function inputsOf(
     },
     typed,
   );
-  return withSiteLinks(
+  // On Live, the latency within a site does not spread to the links between sites.
+  const isCopied = form.copiedLatency !== undefined && !files.latency;
+  return (isCopied ? withSiteSources : withSiteLinks)(
     {
       environment: {
         nodes,
@@ -141,6 +143,7 @@ export function inputsOf(
         ...conditions,
         preVote,
         checkQuorum,
+        ...(clientLoadPerSecond > 0 && { clientLoadPerSecond }),
       },
       evidence,
     },
@@ -164,27 +167,36 @@ export function withPlaces(
   return worstOf(filesInUse(loaded, places)).loss === undefined ? placed : withoutEntered(placed, 'loss');
 }
 
-/** Enters the median round trip. The p99 counts as entered only if it was before. */
+/**
+ * Enters the median round trip. The p99 counts as entered only if it was before. One that was copied from Live keeps its
+ * ratio to the median, so that a constant latency gains no tail.
+ */
 export function withRoundTrip(form: EnvironmentForm, roundTripMs: number): EnvironmentForm {
-  const assumesTail = form.assumesTail === true || !form.entered?.includes('latency');
-  return withEntered({ ...form, roundTripMs, assumesTail }, 'latency');
+  const isCopied = form.copiedLatency !== undefined;
+  const assumesTail = isCopied || form.assumesTail === true || !form.entered?.includes('latency');
+  const ratio = form.roundTripMs === 0 ? 1 : form.roundTripP99Ms / form.roundTripMs;
+  const roundTripP99Ms = isCopied ? ratio * roundTripMs : form.roundTripP99Ms;
+  return withEntered(
+    { ...form, roundTripMs, roundTripP99Ms, assumesTail, copiedLatency: undefined },
+    'latency',
+  );
 }
 
 export function withRoundTripP99(form: EnvironmentForm, roundTripP99Ms: number): EnvironmentForm {
-  return withEntered({ ...form, roundTripP99Ms, assumesTail: false }, 'latency');
+  return withEntered({ ...form, roundTripP99Ms, assumesTail: false, copiedLatency: undefined }, 'latency');
 }
 
 export function withEntered(form: EnvironmentForm, ...inputs: InputName[]): EnvironmentForm {
   return { ...form, entered: [...new Set([...(form.entered ?? []), ...inputs])] };
 }
 
-function withoutEntered(form: EnvironmentForm, ...inputs: InputName[]): EnvironmentForm {
+export function withoutEntered(form: EnvironmentForm, ...inputs: InputName[]): EnvironmentForm {
   return { ...form, entered: (form.entered ?? []).filter((input) => !inputs.includes(input)) };
 }
 
 /** Applies a preset to the form, marking latency, write time and loss as assumed. Loaded files still override it. */
 export function withPreset(form: EnvironmentForm, preset: EnvironmentPreset): EnvironmentForm {
-  return withoutEntered({ ...form, ...preset.form }, 'latency', 'persist', 'loss');
+  return withoutEntered({ ...form, ...preset.form, copiedLatency: undefined }, 'latency', 'persist', 'loss');
 }
 
 const RATE_IN_FILE = { latency: 'loss', write: 'writeRate', stall: 'stallRate' } as const;
@@ -194,80 +206,6 @@ export function withFile(form: EnvironmentForm, role: DelayRole, file: DelayFile
   const loaded = { ...form, files: { ...form.files, [role]: file } };
   const measured = withoutEntered(loaded, RATE_IN_FILE[role]);
   return inputsOf(measured).evidence.sources[RATE_IN_FILE[role]] === 'measured' ? measured : loaded;
-}
-
-type Cluster = Pick<ClusterSnapshot, 'settings' | 'measured'>;
-
-/** Fills the form from the running cluster's settings and measurements. See `unmeasuredTails` for assumed values. */
-export function environmentOfCluster(cluster: Cluster, form: EnvironmentForm): EnvironmentForm {
-  const { nodes, places = null, loss, preVote, checkQuorum } = cluster.settings;
-  return {
-    ...withEntered(
-      form,
-      'nodes',
-      'latency',
-      'loss',
-      ...TIMING_INPUTS,
-      ...(cluster.measured.persistP99Ms === null ? [] : ['persist' as const]),
-    ),
-    ...roundTripsOf(cluster),
-    assumesTail: false,
-    ...writesOf(cluster, form),
-    current: timeoutsOf(cluster.settings),
-    nodes: Math.max(3, nodes),
-    places,
-    lossPercent: rounded(100 * Math.min(0.5, loss)),
-    preVote,
-    checkQuorum,
-  };
-}
-
-function roundTripsOf({
-  settings: { latency, places },
-  measured,
-}: Cluster): Pick<EnvironmentForm, 'roundTripMs' | 'roundTripP99Ms'> {
-  // With sites, use the configured latency, because the measured round trips mix all links.
-  if (places)
-    return { roundTripMs: rounded(2 * medianOf(latency)), roundTripP99Ms: rounded(2 * p99Of(latency)) };
-  const roundTripMs = measured.roundTripMs ?? 2 * medianOf(latency);
-  const ownMs = Math.max(0, roundTripMs - 2 * medianOf(latency));
-  const p99Ms = measured.roundTripP99Ms ?? 2 * p99Of(latency) + ASSUMED_TAIL.roundTrip * ownMs;
-  return {
-    roundTripMs: rounded(roundTripMs),
-    // At least twice the configured one-way p99, because `inputsOf` halves this value to get the one-way p99, and both
-    // directions are rarely slow together.
-    roundTripP99Ms: rounded(Math.max(p99Ms, 2 * p99Of(latency))),
-  };
-}
-
-function writesOf(
-  { settings: { durability }, measured }: Cluster,
-  form: EnvironmentForm,
-): Pick<EnvironmentForm, 'persistMs' | 'persistP99Ms'> {
-  if (durability === 'memory') return { persistMs: 0, persistP99Ms: 0 };
-  const { persistMs, persistP99Ms } = measured;
-  if (persistMs === null) return { persistMs: form.persistMs, persistP99Ms: form.persistP99Ms };
-  return {
-    persistMs: rounded(persistMs),
-    persistP99Ms: rounded(persistP99Ms ?? ASSUMED_TAIL.persist * persistMs),
-  };
-}
-
-/** Returns a message for each p99 that the cluster has not measured yet, stating what is used instead. */
-export function unmeasuredTails({ settings, measured }: Cluster): readonly string[] {
-  const { roundTripP99Ms, persistMs, persistP99Ms } = measured;
-  const sentences: string[] = [];
-  if (roundTripP99Ms === null) {
-    sentences.push('There were too few round trips for a p99, so it is assumed. Try again in a few seconds.');
-  }
-  if (settings.durability !== 'memory' && persistP99Ms === null) {
-    sentences.push(
-      persistMs === null
-        ? 'There have been no durable writes yet, so that field is unchanged.'
-        : `There were too few durable writes for a p99, so it is assumed to be ${ASSUMED_TAIL.persist} times the median. Add client load to collect more.`,
-    );
-  }
-  return sentences;
 }
 
 export const rounded = (value: number): number => Number(value.toPrecision(3));

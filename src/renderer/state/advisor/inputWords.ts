@@ -27,7 +27,7 @@ export function goalLines(request: AdviceRequest): string[] {
 
 /** Summarises the environment, one line per input with its source. */
 export function environmentLines({ environment, evidence, system }: AdviceRequest): string[] {
-  const { places, latency, persist, loss, stalls } = environment;
+  const { places, latency, persist, loss, stalls, clientLoadPerSecond = 0 } = environment;
   const from = (input: InputName, words: string): string => `${words} (${sourceOf(evidence, input)})`;
   const spread = (delay: Distribution, factor = 1): string =>
     `${threeDigits(factor * medianOf(delay))} ms, p99 ${threeDigits(factor * p99Of(delay))} ms`;
@@ -41,6 +41,7 @@ export function environmentLines({ environment, evidence, system }: AdviceReques
     from('persist', `writes ${spread(persist)}`),
     from('stallRate', `stalls ${threeDigits(stalls.perDay)} per day`),
     from('stalls', `stall length p99 ${duration(p99Of(stalls.duration))}`),
+    ...(clientLoadPerSecond > 0 ? [`client load ${threeDigits(clientLoadPerSecond)}/s`] : []),
     ...(system === undefined ? [switchesInWords(environment).join(', ')] : []),
   ];
 }

@@ -7,24 +7,29 @@ import { NO_FAULTS, sameSetup, setupOf } from '../../../shared/pools/setup';
 import { same } from '../../../shared/basics/same';
 import { checkedFacts } from '../../../shared/blocks/adviceBlocks';
 import type { Block } from '../../../shared/blocks/blocks';
-import { hasClients } from '../../../shared/cluster/load';
+import { isSameLoad, NO_LOAD, type Load } from '../../../shared/cluster/load';
+
+/** Returns the client load that an advice assumes. */
+export function loadIn({ environment: { clientLoadPerSecond = 0 } }: AdviceRequest): Load {
+  return { ...NO_LOAD, clientLoadPerSecond };
+}
 
 /**
- * Returns the first of `runs` (newest first) that measured leader crashes with the advice's timing, size, network and
- * write latency, without clients or per-node conditions; null if none did.
+ * Returns the first of `runs` (newest first) that measured leader crashes with the advice's timing, size, network, load
+ * and write latency, without per-node conditions; null if none did.
  */
 export function checkedBy<T extends Measurement>(
-  { timing, request: { environment } }: Pick<Advice, 'timing' | 'request'>,
+  { timing, request }: Pick<Advice, 'timing' | 'request'>,
   runs: readonly (T | null)[],
 ): T | null {
-  const { nodes, latency, places = null, loss, persist } = environment;
+  const { nodes, latency, places = null, loss, persist } = request.environment;
   const wanted = Object.entries({ ...timing, nodes, latency, loss });
   const isIt = ({ experiment: { kind, system, cluster, environment: had, conditions } }: T): boolean => {
     const has = new Map<string, unknown>(Object.entries(cluster));
     return (
       kind === 'leader-crash' &&
       system === undefined &&
-      !hasClients(cluster) &&
+      isSameLoad(cluster, loadIn(request)) &&
       same(had.persist, persist) &&
       same(cluster.places ?? null, places) &&
       nonDefaultConditions(conditions, nodes).length === 0 &&

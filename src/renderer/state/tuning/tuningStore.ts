@@ -72,6 +72,8 @@ export const useTuningStore = defineStore('tuning', () => {
     }),
   );
   const healthy = computed<Setup>((last) => share(last, { ...setup.value, own: NO_FAULTS }));
+  /** The cluster without faults, from which the other screens start. */
+  const wanted = computed<WantedCluster>(() => ({ ...healthy.value.settings, system: healthy.value.system }));
   /** Description of the current setup's faults, or null if it has none. */
   const faults = computed(() =>
     faultsInWords(setup.value, lab.running === null ? [] : votersOf(lab.running)),
@@ -195,6 +197,7 @@ export const useTuningStore = defineStore('tuning', () => {
     needsRestart,
     setup,
     healthy,
+    wanted,
     faults,
     idOf,
     ownRanges,

@@ -93,7 +93,7 @@ function contamination({ summary: { trials, clean, splitVoteRate, cleanOnly } }:
 /** Returns a sentence that states whether real nodes failed over as fast, and split as few votes, as predicted. */
 export function confirmationInWords({ summary }: Pool, predicted: Predicted): string {
   const { p99Ms, splitVotes } = predicted;
-  const advice = 'Give the Advisor this machine’s delays.';
+  const advice = 'Close other programs and measure again.';
   if (p99Ms === null) return '';
   if ((summary.downtimeIntervals?.p99.low ?? 0) > WORSE_P99 * p99Ms)
     return `Real nodes were slower than the predicted p99 of ${duration(p99Ms)}. ${advice}`;

@@ -1,0 +1,121 @@
+import { percentTick, plural } from '../basics/format';
+import { same } from '../basics/same';
+import { isSameLoad, NO_LOAD } from '../cluster/load';
+import { hasNodeTimeouts, withNodeTimeouts } from '../cluster/nodeTimeouts';
+import { FIRST_SETTINGS, type ClusterSettings, type CommonSettings } from '../cluster/settings';
+import type { WantedCluster } from '../cluster/wantedCluster';
+import { NO_DELAY } from '../delays/distribution';
+import { withChargedWrites, withPredictedWrite } from '../experiment/chargedWrites';
+import type { Experiment } from '../experiment/experiment';
+import { asExperimentFields } from '../experiment/liveSettings';
+import { defaultCapMs, withDefaultCap } from '../experiment/trialCap';
+import { SYSTEMS } from '../systems';
+import { FEWEST_NODES, MAX_LOSS, timeoutsOf, type AdviceEnvironment, type Timeouts } from './advice';
+import { clusterEnvironment } from './adviceInputs';
+
+/**
+ * This file converts Live's cluster to an experiment and to the Advisor's inputs. Both take what they simulate from
+ * `clusterEnvironment`, as Live's own predictions do, so that one cluster gets the same figures on every screen.
+ */
+
+/** Returns settings for the built-in nodes. Another system's timing does not carry over, only its nodes and network. */
+export function asBuiltIn({ system, ...settings }: WantedCluster): ClusterSettings {
+  if (system === undefined) return settings;
+  const { nodes, latency, places, loss } = settings;
+  return { ...FIRST_SETTINGS, nodes, latency, ...(places && { places }), loss };
+}
+
+/** Replaces the load and the lease reads with what a prediction simulates for them. */
+function asPredicted(settings: ClusterSettings): ClusterSettings {
+  const { checkQuorum, clientLoadPerSecond = 0 } = clusterEnvironment(settings);
+  const load = { ...NO_LOAD, clientLoadPerSecond };
+  return isSameLoad(settings, load) ? settings : { ...settings, ...load, checkQuorum };
+}
+
+/** Says how a simulation's settings simplify the live cluster's load, in one sentence per difference. */
+export function loadRemarks(
+  settings: ClusterSettings,
+  { checkQuorum, clientLoadPerSecond }: CommonSettings = asPredicted(settings),
+): string[] {
+  return [
+    ...(clientLoadPerSecond === settings.clientLoadPerSecond
+      ? []
+      : [`Live’s load is simulated as ${clientLoadPerSecond} commands per second.`]),
+    ...(checkQuorum === settings.checkQuorum
+      ? []
+      : ['Live’s lease reads count as CheckQuorum, which has the same effect on elections.']),
+  ];
+}
+
+/** Gives an experiment the live cluster's settings and write time. The experiment's engine must suit the system. */
+export function withLiveCluster(experiment: Experiment, { system, ...settings }: WantedCluster): Experiment {
+  const { engine, kind, conditions, environment, trialCapMs } = experiment;
+  const isSimulated = engine === 'simulation';
+  // The rate of commands is the subject of a workload, so it is not capped.
+  const { clientLoadPerSecond } = settings;
+  const rate = kind === 'workload' && clientLoadPerSecond > 0 ? { clientLoadPerSecond } : {};
+  const described: Experiment = {
+    ...experiment,
+    system,
+    ...asExperimentFields(isSimulated ? { ...asPredicted(settings), ...rate } : settings, conditions),
+    environment: { ...environment, persist: NO_DELAY },
+  };
+  const timed = isSimulated ? withPredictedWrite(described) : withChargedWrites(described);
+  return trialCapMs === defaultCapMs(experiment) ? withDefaultCap(timed) : timed;
+}
+
+export const NETWORK_PARTS = ['nodes', 'links', 'loss'] as const;
+/** A part of a cluster that does not depend on the system. `links` are the latency and the sites. */
+export type NetworkPart = (typeof NETWORK_PARTS)[number];
+type Network = Pick<ClusterSettings, 'nodes' | 'latency' | 'places' | 'loss'>;
+
+/** Returns the parts in which two clusters differ. */
+export function differingParts(a: Network, b: Network): NetworkPart[] {
+  const parts = ({ nodes, latency, places = null, loss }: Network) => ({
+    nodes,
+    links: [latency, places],
+    loss,
+  });
+  return NETWORK_PARTS.filter((part) => !same(parts(a)[part], parts(b)[part]));
+}
+
+export interface AdvisedCluster {
+  readonly environment: AdviceEnvironment;
+  readonly current: Timeouts;
+}
+
+/** Returns the live cluster as the Advisor takes it. `networkRemarks` and `timingRemarks` name what differs. */
+export function advisedCluster(live: WantedCluster): AdvisedCluster {
+  const settings = withNodeTimeouts(asBuiltIn(live), []);
+  const nodes = Math.max(FEWEST_NODES, settings.nodes);
+  return {
+    environment: clusterEnvironment({ ...settings, nodes, loss: Math.min(MAX_LOSS, settings.loss) }),
+    current: timeoutsOf(settings),
+  };
+}
+
+/** Says in which of its nodes and network `advisedCluster` departs from the live cluster. */
+export function networkRemarks({ nodes, loss }: WantedCluster): string[] {
+  return [
+    ...(nodes < FEWEST_NODES
+      ? [`Live has ${plural(nodes, 'node')}, too few to survive a crash. The advice is for ${FEWEST_NODES}.`]
+      : []),
+    ...(loss > MAX_LOSS
+      ? [
+          `Live loses ${percentTick(loss)} of messages, which no timeout compensates for. The advice is for ${percentTick(MAX_LOSS)}.`,
+        ]
+      : []),
+  ];
+}
+
+/** Says in which of its timing and load `advisedCluster` departs from the live cluster. */
+export function timingRemarks(live: WantedCluster): string[] {
+  if (live.system !== undefined)
+    return [
+      `Live runs ${SYSTEMS[live.system].name}, so only its nodes and network are taken. The rest are the defaults of the built-in nodes.`,
+    ];
+  return [
+    ...(hasNodeTimeouts(live) ? ['Live has ranges per node. The advice is for one range on all nodes.'] : []),
+    ...loadRemarks(live),
+  ];
+}
