@@ -24,8 +24,12 @@ function inputsOf(request: AdviceRequest): readonly string[] {
 
 const INDEPENDENT = 'Delays, losses and stalls are independent of each other: there are no bursts.';
 
-function failureInWords(noticesCrash = false): string {
-  return `The leader ${noticesCrash ? 'goes silent' : 'crashes'} at a random moment. Logs are equal. No client commands reset the followers’ timers.`;
+function failureInWords(noticesCrash = false, clientLoadPerSecond = 0): string {
+  const commands =
+    clientLoadPerSecond > 0
+      ? `Client commands, ${threeDigits(clientLoadPerSecond)} per second,`
+      : 'No client commands';
+  return `The leader ${noticesCrash ? 'goes silent' : 'crashes'} at a random moment. Logs are equal. ${commands} reset the followers’ timers.`;
 }
 
 export function systemAssumptions(
@@ -58,7 +62,7 @@ export function assumptionsOf(request: AdviceRequest): readonly string[] {
     preVote && checkQuorum
       ? 'PreVote and CheckQuorum protect the leader: a single follower that stops hearing from it cannot depose it.'
       : 'The leader is unprotected: a single follower that misses heartbeats for one timeout deposes it. Enabling both PreVote and CheckQuorum would prevent that.',
-    failureInWords(),
+    failureInWords(false, request.environment.clientLoadPerSecond),
     'Downtime and split votes come from simulated crashes; spurious elections are calculated.',
   ];
 }
