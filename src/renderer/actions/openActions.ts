@@ -55,12 +55,12 @@ export function openActions() {
     openSweep: {
       ...picking('openSweep'),
       title: 'Open a sweep or experiment…',
-      about: 'Loads a sweep file into the form, or an experiment file into the base settings (YAML or JSON).',
+      about: 'Loads a sweep file into the form, or an experiment file as a sweep of one cell (YAML or JSON).',
       input: { label: 'Sweep or experiment file', accept: YAML_OR_JSON },
       async open([file]) {
         const warnings: string[] = [];
         const text = await textOfFile(file, 'experiment', file.name);
-        toasts.done(await form.load(text, file.name, (warning) => warnings.push(warning)));
+        await form.load(text, file.name, (warning) => warnings.push(warning));
         if (warnings.length > 0) toasts.problem(warnings.join('\n'));
         view.screen = 'experiments';
         await sweeps.show([]);

@@ -271,6 +271,7 @@ describe('the Experiments screen', () => {
 describe('the custom sweep form', () => {
   it('validates values as they are typed, marks errors in place, and does not start with errors', async () => {
     const { button, field, text } = await experiments();
+    await click(button('Edit “How wide must the range be?”'));
     await type(field('Values of Latency'), '0..20/5');
     expect(text()).toContain('5 values: 0 5 10 15 20');
     expect(text()).toContain('45 cells');
@@ -285,6 +286,8 @@ describe('the custom sweep form', () => {
     const { button, field, pass } = open;
     await pass(1500);
     await click(button('Experiments'));
+    await click(button('Edit “How wide must the range be?”'));
+    await type(field('Nodes'), '3');
     await click(button('From the live cluster'));
     await type(field('Values of Latency'), '5,10');
     await type(field('Trials per cell'), '50');
@@ -299,6 +302,7 @@ describe('the custom sweep form', () => {
 
   it('has a jitter field once the latency is not varied', async () => {
     const { button, field } = await experiments();
+    await click(button('Edit “How wide must the range be?”'));
     expect(() => field('Jitter')).toThrow('no field');
     await click(button('Do not vary Latency'));
     await type(field('Latency, one way'), '20');
@@ -314,7 +318,8 @@ describe('the custom sweep form', () => {
     const { button, text } = await experiments();
     await click(button('Add a parameter'));
     expect(text()).toContain('4 values: 3 5 7 9');
-    await click(button('Do not vary Latency'));
+    expect(text()).toContain('8 values');
+    await click(button(/^Do not vary .*width/i));
     expect(text()).not.toContain('8 values');
     await click(button('File'));
     await eventually(() => {

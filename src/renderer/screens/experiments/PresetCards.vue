@@ -6,14 +6,19 @@ import { plural } from '../../basics/format';
 import UiButton from '../../widgets/ui/UiButton.vue';
 import UiTip from '../../widgets/ui/UiTip.vue';
 import { useDraftStore } from '../../state/experiments/draftStore';
-import { SWEEP_PRESETS } from '../../state/experiments/sweepPresets';
+import { draftOf, readDraft } from '../../state/experiments/draft';
+import { SWEEP_PRESETS, sweepFor, type SweepPreset } from '../../state/experiments/sweepPresets';
 import { useSweepStore } from '../../state/experiments/sweepStore';
+import { useTuningStore } from '../../state/tuning/tuningStore';
+import { useToastStore } from '../../state/view/toastStore';
 import { useViewStore } from '../../state/view/viewStore';
 
 /** This component shows a card per preset sweep, titled with the question it answers. A click runs the sweep. */
 const sweeps = useSweepStore();
 const view = useViewStore();
 const form = useDraftStore();
+const tuning = useTuningStore();
+const toasts = useToastStore();
 
 const presets = SWEEP_PRESETS.map((preset) => {
   const sweep = sweepSchema.parse(preset.sweep);
@@ -22,8 +27,14 @@ const presets = SWEEP_PRESETS.map((preset) => {
   const grid = sweep.axes.map(({ values }) => values.length).join(' × ');
   const size =
     trials === null ? plural(cells, 'cell') : `${plural(cells, 'cell')}, ${plural(trials, 'trial')}`;
-  return { ...preset, sweep, size, grid: sweep.axes.length > 1 ? `${grid} = ` : '' };
+  return { ...preset, size, grid: sweep.axes.length > 1 ? `${grid} = ` : '' };
 });
+
+function start(preset: SweepPreset): void {
+  const { sweep, problem } = readDraft(draftOf(sweepFor(preset, tuning.wanted)));
+  if (sweep !== null) void sweeps.start(sweep, preset.metric);
+  else toasts.problem(`This question does not suit the cluster on Live. ${problem ?? ''}`);
+}
 </script>
 
 <template>
@@ -33,15 +44,10 @@ const presets = SWEEP_PRESETS.map((preset) => {
         :text="
           sweeps.blocked ??
           sweeps.waitsFor ??
-          'Runs in virtual time and takes a few seconds. The live cluster is not affected.'
+          'Simulates the built-in nodes as they are set on Live, with one range for all and the network of this question. Takes a few seconds.'
         "
       >
-        <button
-          type="button"
-          class="run"
-          :aria-disabled="sweeps.blocked !== null"
-          @click="sweeps.start(preset.sweep, preset.metric)"
-        >
+        <button type="button" class="run" :aria-disabled="sweeps.blocked !== null" @click="start(preset)">
           <strong>{{ preset.question }}</strong>
           <span class="about small soft">{{ preset.about }}</span>
           <span class="size flex-row small faint"
@@ -56,7 +62,7 @@ const presets = SWEEP_PRESETS.map((preset) => {
         look="quiet"
         tip="Loads this sweep into the form for editing."
         :aria-label="`Edit “${preset.question}”`"
-        @click="form.write(preset.sweep)"
+        @click="form.write(sweepFor(preset, tuning.wanted))"
       />
     </article>
     <article class="card preset">

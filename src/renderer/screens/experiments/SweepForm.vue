@@ -8,6 +8,7 @@ import { KIND_TRAITS } from '../../../shared/experiment/experimentKinds';
 import { mostClientLoad } from '../../../shared/sweep/grid';
 import { MAX_AXES } from '../../../shared/sweep/sweep';
 import { useLabStore } from '../../state/cluster/labStore';
+import FollowLive from '../../widgets/ui/FollowLive.vue';
 import SegmentedField from '../../widgets/ui/SegmentedField.vue';
 import ResetButton from '../../widgets/ui/ResetButton.vue';
 import UiButton from '../../widgets/ui/UiButton.vue';
@@ -94,7 +95,12 @@ function rename(event: Event): void {
           @input="rename"
         />
       </span>
-      <ResetButton what="Sweep form" :value="form.draft" :defaults="form.defaults" :set="form.edit" />
+      <ResetButton
+        what="Sweep form"
+        :value="form.draft"
+        :defaults="form.defaults"
+        :set="(draft) => (form.draft = draft)"
+      />
     </header>
     <div class="fields flex-column">
       <section class="stack" aria-label="Vary">
@@ -149,13 +155,18 @@ function rename(event: Event): void {
             :icon="Radio"
             look="quiet"
             small
-            :tip="form.live === null ? lab.whyNoCluster : 'Copies the settings of the live cluster.'"
-            :aria-disabled="form.live === null"
+            tip="Copies the settings on Live, with their write time."
             @click="form.takeLive()"
           >
             From the live cluster
           </UiButton>
         </h3>
+        <FollowLive
+          v-model="form.followsLive"
+          label="Follow the cluster on Live"
+          tip="Sweeps the cluster that is set on Live, with its write time, until you edit that cluster here."
+          :remarks="form.liveRemarks"
+        />
         <div class="field-grid">
           <SystemField
             :model-value="form.draft.base.system"

@@ -50,6 +50,8 @@ export interface SweepDraft {
   readonly heartbeat: Sweep['heartbeat'];
   /** Whether the user or a file chose the base seed. If undefined, any seed but the default counts as chosen. */
   readonly hasOwnSeed?: boolean | undefined;
+  /** Whether the cluster on Live takes the place of the base's; see `withLive`. */
+  readonly followsLive?: boolean | undefined;
 }
 
 /** Whether each start of this sweep draws a new seed. */
@@ -86,6 +88,19 @@ export function draftOf(input: SweepInput): SweepDraft {
     heartbeat: input.heartbeat ?? 'proportional',
     ...(base.engine === 'processes' && { hasOwnSeed: true }),
   };
+}
+
+/** Converts an experiment to a sweep of one cell, with the experiment's own trials or precision. */
+export function draftOfExperiment(experiment: Experiment): SweepDraft {
+  const { name, system, trials, precision } = experiment;
+  // A sweep needs an axis. Other systems derive their range from other settings.
+  const parameter = system === undefined ? 'electionTimeout' : 'nodes';
+  return draftOf({
+    name,
+    base: { ...experiment, precision: null },
+    axes: [{ parameter, values: SETTINGS[parameter].read(experiment) }],
+    stop: precision === null ? { trials } : { ...precision, maxTrials: trials },
+  });
 }
 
 function stopDraftOf(stop: NonNullable<SweepInput['stop']>): StopDraft {
@@ -214,13 +229,16 @@ export function withFrame(draft: SweepDraft, frame: Partial<ExperimentFrame>): S
     base = apply(read(DEFAULTS), base);
   }
   if (base.fast === true && whyNotFast(base) !== null) base = withFast(base, false);
-  if (kind === 'workload' && !hasClients(base.cluster)) {
-    base = { ...base, cluster: { ...base.cluster, clientLoadPerSecond: DEFAULT_LOAD } };
-  }
+  base = withNeededClients(base);
   const free = new Set(freeParameters({ ...draft, base, axes: [] }));
   const axes = draft.axes.filter(({ parameter }) => free.has(parameter));
   const stop: StopDraft = KIND_TRAITS[kind].elects ? draft.stop : { ...draft.stop, rule: 'trials' };
   return { ...draft, base, axes, stop };
+}
+
+export function withNeededClients(base: Experiment): Experiment {
+  if (base.kind !== 'workload' || hasClients(base.cluster)) return base;
+  return { ...base, cluster: { ...base.cluster, clientLoadPerSecond: DEFAULT_LOAD } };
 }
 
 /** Cap on a fixed trial count per cell when the form switches to another Raft system, whose trials take seconds. */

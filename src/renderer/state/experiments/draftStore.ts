@@ -7,27 +7,34 @@ import { SIMULATION_SEED } from '../../../shared/experiment/seed';
 import type { CommonSettings } from '../../../shared/cluster/settings';
 import type { SettingId } from '../../../shared/settings/settings';
 import type { SweepInput } from '../../../shared/sweep/sweep';
-import { useLabStore } from '../cluster/labStore';
+import type { ExperimentFrame } from '../../../shared/settings/setting';
+import { loadRemarks } from '../../../shared/predict/liveCluster';
+import { useTuningStore } from '../tuning/tuningStore';
+import { useToastStore } from '../view/toastStore';
 import { usePreferencesStore } from '../preferences/preferencesStore';
 import {
   draftOf,
+  draftOfExperiment,
   readDraft,
   withAxis,
   withFrame,
-  withSystem,
   type StopDraft,
   type SweepDraft,
 } from './draft';
-import { SWEEP_PRESETS } from './sweepPresets';
+import { afterEdit, NEW_SWEEP, withLive } from './liveDraft';
 import { exampleFor } from './systemSupport';
 
 export const useDraftStore = defineStore('sweepDraft', () => {
-  const lab = useLabStore();
-  const first = SWEEP_PRESETS[0];
-  if (first === undefined) throw new RangeError('there are no presets');
-  const defaults: SweepDraft = { ...draftOf(first.sweep), name: 'My sweep' };
-  const draft = shallowRef(defaults);
-  usePreferencesStore().bind('sweepForm', draft);
+  const tuning = useTuningStore();
+  const toasts = useToastStore();
+  const stored = shallowRef(NEW_SWEEP);
+  usePreferencesStore().bind('sweepForm', stored);
+  const followed = (form: SweepDraft): SweepDraft =>
+    form.followsLive === true ? withLive(form, tuning.wanted) : form;
+  const draft = computed<SweepDraft>({
+    get: () => followed(stored.value),
+    set: (edited) => (stored.value = afterEdit(edited, tuning.wanted)),
+  });
   const reading = computed(() => readDraft(draft.value));
   /** Reason why the sweep in the form cannot be started, or null if it can. */
   const unready = computed(
@@ -57,40 +64,57 @@ export const useDraftStore = defineStore('sweepDraft', () => {
     editBase({ cluster: { ...draft.value.base.cluster, ...change } });
   }
 
+  /** Changes the kind or the engine. The write time and the load that Live's cluster has depend on both. */
+  function setFrame(frame: Partial<ExperimentFrame>): void {
+    draft.value = followed(withFrame(draft.value, frame));
+  }
+
   const setEngine = (engine: Engine): void => {
-    draft.value = withFrame(draft.value, { engine });
+    setFrame({ engine });
   };
 
   const setKind = (kind: ExperimentKind): void => {
-    draft.value = withFrame(draft.value, { kind });
+    setFrame({ kind });
   };
 
+  function replaceUndoably(message: string, next: SweepDraft): void {
+    const before = stored.value;
+    draft.value = next;
+    toasts.undoable(message, () => (stored.value = before));
+  }
+
   /**
-   * Loads a file into the form. An experiment file replaces the base settings, and keeps the axes that still apply.
+   * Replaces the form with a sweep file, or with an experiment file as a sweep of one cell.
    *
-   * @returns a message for the user that describes what was loaded
    * @throws LabError `bad-file`, with one line per problem
    */
-  async function load(text: string, name: string, warn?: (warning: string) => void): Promise<string> {
+  async function load(text: string, name: string, warn?: (warning: string) => void): Promise<void> {
     // Imported on demand, because nothing else here needs the YAML library.
     const { parseEither } = await import('../../../shared/sweep/experimentFile');
     const read = parseEither(text, name, warn);
-    if (read.type === 'sweep') {
-      write(read.sweep);
-      return `Loaded the sweep from ${name}`;
-    }
-    const { kind, engine, system } = read.experiment;
-    draft.value = { ...withFrame(withSystem(draft.value, system), { kind, engine }), base: read.experiment };
-    return `Loaded the base settings from ${name}`;
+    const next = read.type === 'sweep' ? draftOf(read.sweep) : draftOfExperiment(read.experiment);
+    replaceUndoably(`Loaded the ${read.type} from ${name}`, next);
   }
 
-  /** Current settings of the live cluster, or null if none is running or a scenario is open. */
-  const live = computed(() => (lab.scenario === null ? (lab.running?.settings ?? null) : null));
+  /** Says how the base settings depart from the cluster on Live, if they are taken from there. */
+  const departures = computed(() =>
+    draft.value.base.engine === 'simulation' && tuning.wanted.system === undefined
+      ? loadRemarks(tuning.wanted, withLive(draft.value, tuning.wanted).base.cluster)
+      : [],
+  );
+
+  const followsLive = computed({
+    get: () => draft.value.followsLive === true,
+    set: (follows) => {
+      if (!follows) edit({ followsLive: false });
+      else
+        replaceUndoably('The base settings now follow Live', followed({ ...draft.value, followsLive: true }));
+    },
+  });
 
   function takeLive(): void {
-    if (live.value === null) return;
-    draft.value = withSystem(draft.value, lab.running?.system);
-    editCluster(live.value);
+    const message = ['Copied the live cluster’s settings.', ...departures.value].join(' ');
+    replaceUndoably(message, { ...withLive(draft.value, tuning.wanted), followsLive: false });
   }
 
   const addAxis = (): void => {
@@ -119,11 +143,12 @@ export const useDraftStore = defineStore('sweepDraft', () => {
   }
 
   return {
-    defaults,
+    defaults: computed(() => followed(NEW_SWEEP)),
     draft,
     reading,
     unready,
-    live,
+    followsLive,
+    liveRemarks: computed(() => (followsLive.value ? departures.value : [])),
     edit,
     write,
     editBase,

@@ -1,5 +1,7 @@
 import { experimentSchema, type Experiment } from '../../../shared/experiment/experiment';
 import { DEFAULT_SETTINGS, type CommonSettings } from '../../../shared/cluster/settings';
+import type { WantedCluster } from '../../../shared/cluster/wantedCluster';
+import { asBuiltIn, withLiveCluster } from '../../../shared/predict/liveCluster';
 import type { SweepInput } from '../../../shared/sweep/sweep';
 import type { MetricId } from '../../../shared/results/metrics';
 
@@ -9,7 +11,21 @@ export interface SweepPreset {
   readonly about: string;
   /** The metric that the sweep's result map shows initially. */
   readonly metric: MetricId;
+  /** The sweep for a default cluster. `sweepFor` gives it the cluster on Live. */
   readonly sweep: SweepInput;
+}
+
+/**
+ * Returns a question's sweep for the cluster on Live. Every question varies or states the network, which it therefore
+ * keeps, and compares one range on all nodes.
+ */
+export function sweepFor({ sweep }: SweepPreset, live: WantedCluster): SweepInput {
+  const base = experimentSchema.parse(sweep.base);
+  const { latency, places, loss } = base.cluster;
+  return {
+    ...sweep,
+    base: withLiveCluster(base, { ...asBuiltIn(live), latency, places, loss, nodeTimeouts: [] }),
+  };
 }
 
 function simulated(cluster: Partial<CommonSettings>): Experiment {
@@ -90,7 +106,8 @@ export const SWEEP_PRESETS: readonly SweepPreset[] = [
   {
     id: 'loss',
     question: 'How much loss is tolerable?',
-    about: 'Packet loss against cluster size: lost votes are requested again, and every round costs time.',
+    about:
+      'Packet loss against cluster size at 10 ms: lost votes are requested again, and every round costs time.',
     metric: 'p99',
     sweep: {
       name: 'How much loss is tolerable?',

@@ -1,0 +1,244 @@
+// @module-tag slow
+import { describe, expect, it } from 'vitest';
+import { useAdvisorStore } from '../../src/renderer/state/advisor/advisorStore';
+import { FIRST_ENVIRONMENT, inputsOf } from '../../src/renderer/state/advisor/environment';
+import { draftOf } from '../../src/renderer/state/experiments/draft';
+import { useDraftStore } from '../../src/renderer/state/experiments/draftStore';
+import { SWEEP_PRESETS } from '../../src/renderer/state/experiments/sweepPresets';
+import { useMeasurementStore } from '../../src/renderer/state/measurement/measurementStore';
+import { useTuningStore } from '../../src/renderer/state/tuning/tuningStore';
+import { FIRST_SETTINGS, type ClusterSettings } from '../../src/shared/cluster/settings';
+import { preferencesSchema, type Preferences } from '../../src/shared/contract/preferences';
+import { withFast } from '../../src/shared/experiment/chargedWrites';
+import { DEFAULT_GOAL } from '../../src/shared/predict/advice';
+import { clusterQuestion } from '../../src/shared/predict/adviceInputs';
+import { parseExperiment } from '../../src/shared/sweep/experimentFile';
+import { cellExperiments } from '../../src/shared/sweep/grid';
+import { memoryStorage } from '../service/memoryStorage';
+import { click, oneWindow, settle, type } from './support';
+
+const { start, opened, lastCall } = oneWindow();
+const fixed = (ms: number) => ({ kind: 'fixed', ms }) as const;
+const LAN = { nodes: 3, latency: fixed(0.3) };
+
+async function withLive(change: Partial<ClusterSettings> = {}, stored: Preferences = {}) {
+  const settings = { ...FIRST_SETTINGS, ...change };
+  const open = await start({ screen: 'runs', settings, storage: memoryStorage(stored) });
+  await open.pass(300);
+  return { ...open, settings, advisor: useAdvisorStore(), form: useDraftStore() };
+}
+
+async function retune(change): Promise<void> {
+  await useTuningStore().change(change);
+  await opened().pass(300);
+}
+
+/** Closes the window, and opens another on what it stored. */
+async function restart(change: Partial<ClusterSettings>) {
+  await settle();
+  const stored = preferencesSchema.parse(JSON.parse(JSON.stringify(await opened().lab.preferences())));
+  opened().window.unmount();
+  return withLive(change, stored);
+}
+
+const followSwitch = (): HTMLElement =>
+  document.getElementById(
+    [...document.querySelectorAll('label')].find(({ textContent }) => textContent.startsWith('Follow'))!
+      .htmlFor,
+  )!;
+
+describe('the Advisor for an implementation of one’s own', () => {
+  async function own(change: Partial<ClusterSettings> = LAN) {
+    const open = await withLive(change);
+    open.advisor.system = 'own';
+    await click(open.button('Advisor'));
+    return open;
+  }
+
+  it('asks Live’s question, with its target, and again after a change on Live', async () => {
+    const { settings, button } = await own();
+    expect(lastCall('advise')).toMatchObject(clusterQuestion(settings, null));
+    expect(followSwitch().getAttribute('aria-checked')).toBe('true');
+    await click(button('Runs'));
+    useMeasurementStore().target = 0.005;
+    await retune({ preVote: true });
+    await click(button('Advisor'));
+    expect(lastCall('advise')).toMatchObject(clusterQuestion({ ...settings, preVote: true }, 0.005));
+  });
+
+  it('keeps the other values at the first edit, and then ignores Live, also after a restart', async () => {
+    const latency = { kind: 'uniform', minMs: 4, maxMs: 6 } as const;
+    const { settings, field } = await own({ latency });
+    useMeasurementStore().target = 0.005;
+    await type(field('Message loss'), '2');
+    expect(followSwitch().getAttribute('aria-checked')).toBe('false');
+    const { advisor } = await restart(LAN);
+    expect(advisor.request).toMatchObject(clusterQuestion({ ...settings, loss: 0.02 }, 0.005));
+  });
+
+  it('goes on following after a goal is set, and after a restart', async () => {
+    const { field } = await own();
+    await type(field('Downtime, p99'), '900');
+    const { advisor } = await restart({ nodes: 7 });
+    expect(advisor.request).toMatchObject({ environment: { nodes: 7 }, statedGoals: ['p99DowntimeMs'] });
+  });
+
+  it('lets Live’s target be cleared', async () => {
+    const { field, advisor } = await own();
+    useMeasurementStore().target = 0.005;
+    await settle();
+    expect(field('Split votes').value).toBe('0.5');
+    await type(field('Split votes'), '');
+    expect(advisor.request.statedGoals).toEqual([]);
+  });
+
+  it('gives a constant latency no tail when its median is edited', async () => {
+    const { field, advisor } = await own({});
+    await type(field('Round trip, median'), '2');
+    expect(advisor.request.environment.latency).toEqual(fixed(1));
+  });
+
+  it('copies the settings and none of this computer’s timings, keeps the stalls, and can undo that', async () => {
+    const { settings, button, advisor } = await own();
+    const file = { delay: fixed(40), facts: {}, readAs: '' };
+    const before = { ...FIRST_ENVIRONMENT, stallMs: 90, files: { latency: file, write: file } };
+    advisor.form = before;
+    await click(button('From the live cluster'));
+    const { environment } = clusterQuestion(settings, null);
+    const duration = { kind: 'exponential', meanMs: 90 };
+    expect(advisor.request.environment).toEqual({ ...environment, stalls: { perDay: 24, duration } });
+    await click(button('Undo'));
+    expect(advisor.form).toEqual(before);
+  });
+
+  it('follows again when the switch is turned on', async () => {
+    const { settings, advisor } = await own();
+    advisor.form = FIRST_ENVIRONMENT;
+    advisor.stateGoal('splitVotes', 0.2);
+    await settle();
+    await click(followSwitch());
+    expect(advisor.request.environment).toEqual(clusterQuestion(settings, null).environment);
+    expect(advisor.request.statedGoals).toEqual([]);
+  });
+
+  it.each([
+    [{ nodes: 2 }, 'Live has 2 nodes, too few to survive a crash. The advice is for 3.'],
+    [{ loss: 0.6 }, 'Live loses 60% of messages, which no timeout compensates for. The advice is for 50%.'],
+    [{ nodeTimeouts: [{ node: 1, range: { minMs: 100, maxMs: 140 } }] }, 'Live has ranges per node.'],
+    [{ leaseReads: true }, 'Live’s lease reads count as CheckQuorum'],
+    [{ clientLoadPerSecond: 900 }, 'Live’s load is simulated as 200 commands per second.'],
+  ])('says what it cannot take of %j', async (change, remark) => {
+    expect((await own(change)).text()).toContain(remark);
+  });
+
+  it('takes only the nodes and network of another system, and says so', async () => {
+    const { advisor, text } = await own();
+    useTuningStore().planSystem('etcd');
+    await settle();
+    expect(text()).toContain('Live runs etcd, so only its nodes and network are taken.');
+    expect(advisor.request).toMatchObject(clusterQuestion({ ...FIRST_SETTINGS, ...LAN }, null));
+  });
+});
+
+describe('the Advisor for another system', () => {
+  const assumed = inputsOf(FIRST_ENVIRONMENT);
+
+  it.each([
+    [{ preVote: true, clientLoadPerSecond: 50 }, {}, {}],
+    [{ nodes: 3 }, { nodes: 3 }, { nodes: 'entered' }],
+    [
+      { latency: fixed(4), loss: 0.02 },
+      { latency: fixed(4), loss: 0.02 },
+      { latency: 'entered', loss: 'entered' },
+    ],
+    // What "Try it live" leaves on Live.
+    [{ latency: assumed.environment.latency, loss: assumed.environment.loss }, {}, {}],
+  ])('takes from %j only the nodes and network that were changed', async (change, taken, sources) => {
+    const { advisor } = await withLive(change);
+    advisor.system = 'etcd';
+    expect(advisor.request.environment).toEqual({ ...assumed.environment, ...taken });
+    expect(advisor.request.evidence!.sources).toEqual({ ...assumed.evidence.sources, ...sources });
+  });
+});
+
+it('forms that were stored without the choice to follow Live keep their values', async () => {
+  const sweepForm = draftOf(SWEEP_PRESETS[0]!.sweep);
+  const { advisor, form } = await withLive(LAN, {
+    advisor: { system: 'own', goal: DEFAULT_GOAL, form: FIRST_ENVIRONMENT, presentKeys: {} },
+    sweepForm,
+  });
+  expect(advisor.form).toEqual(FIRST_ENVIRONMENT);
+  expect(form.draft).toEqual(sweepForm);
+});
+
+describe('the sweep form', () => {
+  it('follows Live through edits of its axes and trials and a restart, until its cluster is edited', async () => {
+    const first = await withLive(LAN);
+    first.form.setStop({ trials: 77 });
+    first.form.setSeed(9);
+    first.form.addAxis();
+    const { form } = await restart({ latency: fixed(4) });
+    expect(form.reading.sweep).toMatchObject({
+      base: { cluster: { latency: fixed(4) }, environment: { persist: fixed(1) }, seed: 9 },
+      stop: { trials: 77 },
+    });
+    form.editCluster({ preVote: true });
+    await retune({ latency: fixed(8) });
+    expect(form.followsLive).toBe(false);
+    expect(form.draft.base.cluster).toMatchObject({ latency: fixed(4), preVote: true });
+  });
+
+  it('has the write time of Live’s measurement on real nodes, and still follows', async () => {
+    const { form } = await withLive(LAN);
+    const disk = () => [form.draft.base.cluster.durability, form.draft.base.environment.persist];
+    form.setEngine('processes');
+    expect(disk()).toEqual(['fsync', fixed(0)]);
+    form.editBase(withFast(form.draft.base, true));
+    expect(disk()).toEqual(['os', fixed(1)]);
+    form.setEngine('simulation');
+    expect(disk()).toEqual(['fsync', fixed(1)]);
+    expect(form.followsLive).toBe(true);
+  });
+
+  it('runs a prepared question on Live’s cluster', async () => {
+    const { button } = await withLive({ ...LAN, preVote: true });
+    await click(button('Experiments'));
+    await click(button('How wide must the range be?'));
+    expect(lastCall('startSweep')).toMatchObject({
+      base: { cluster: { nodes: 3, preVote: true }, environment: { persist: fixed(1) } },
+    });
+  });
+
+  it('says why a prepared question does not suit Live’s cluster', async () => {
+    const { button, text } = await withLive({ heartbeatMs: 1 });
+    await click(button('Experiments'));
+    await click(button('Which timeouts for which network?'));
+    expect(text()).toMatch(/does not suit the cluster on Live\. .*Heartbeat must be at least 0\.5 ms/);
+    expect(lastCall('startSweep')).toBeUndefined();
+  });
+
+  it.each([
+    '{ name: mine, engine: simulation, trials: 200, cluster: { nodes: 7, electionTimeout: 200-333.5 } }',
+    '{ fast: true, stretch: 1, seed: 4, trials: 300, cluster: { latency: 5 } }',
+    '{ kind: steady, seed: 4, observeMs: 2000, trials: 3, cluster: { heartbeatMs: 20 } }',
+    '{ system: etcd, seed: 4, trials: 120 }',
+    '{ engine: simulation, conditions: { down: [2], nodeTimeouts: [{ node: 1, range: 100-140 }] } }',
+  ])('opens %s as that experiment alone', async (text) => {
+    const { form } = await withLive(LAN);
+    await form.load(text, 'one.yaml');
+    await retune({ preVote: true });
+    const experiment = parseExperiment(text, 'one.yaml');
+    expect(form.reading).toMatchObject({ cells: 1, trials: experiment.trials });
+    expect(cellExperiments(form.reading.sweep!)).toEqual([{ ...experiment, name: expect.any(String) }]);
+  });
+
+  it('stops an opened experiment at its precision, and can undo the opening', async () => {
+    const { form, button } = await withLive(LAN);
+    const before = form.draft;
+    await form.load('{ engine: simulation, trials: 900, precision: { halfWidth: 0.02 } }', 'one.yaml');
+    expect(form.reading.sweep!.stop).toEqual({ halfWidth: 0.02, minTrials: 100, maxTrials: 900 });
+    await settle();
+    await click(button('Undo'));
+    expect(form.draft).toEqual(before);
+  });
+});

@@ -1,0 +1,104 @@
+// @module-tag slow
+import { describe, expect, it } from 'vitest';
+import { recommendRange } from '../../src/lab/predict/recommendRange';
+import { shownFigures } from '../../src/lab/predict/shownFigures';
+import { simulateTrials } from '../../src/lab/simulation/simulateTrials';
+import { FIRST_ENVIRONMENT, inputsOf } from '../../src/renderer/state/advisor/environment';
+import { withLiveSettings } from '../../src/renderer/state/advisor/liveEnvironment';
+import { readDraft } from '../../src/renderer/state/experiments/draft';
+import { NEW_SWEEP, withLive } from '../../src/renderer/state/experiments/liveDraft';
+import { SWEEP_PRESETS, sweepFor } from '../../src/renderer/state/experiments/sweepPresets';
+import { FIRST_SETTINGS, type ClusterSettings } from '../../src/shared/cluster/settings';
+import { parsePlaces } from '../../src/shared/delays/placesText';
+import { adviceRequestSchema, DEFAULT_GOAL, timeoutsOf } from '../../src/shared/predict/advice';
+import { clusterEnvironment, clusterQuestion } from '../../src/shared/predict/adviceInputs';
+import { cellExperiments } from '../../src/shared/sweep/grid';
+import { sweepSchema } from '../../src/shared/sweep/sweep';
+import { usualSettings } from '../../src/shared/systems/measured';
+
+const live = (change: Partial<ClusterSettings>): ClusterSettings => ({ ...FIRST_SETTINGS, ...change });
+const REGIONS = parsePlaces('us-east+london+singapore');
+const LAN = live({ nodes: 3, latency: { kind: 'fixed', ms: 0.3 } });
+const THREE_REGIONS = live({ places: REGIONS, preVote: true, checkQuorum: true });
+const CLUSTERS = Object.entries({
+  'the default cluster': FIRST_SETTINGS,
+  'a LAN': LAN,
+  'three regions': THREE_REGIONS,
+  'jitter and loss': live({ latency: { kind: 'uniform', minMs: 12, maxMs: 18 }, loss: 0.07 }),
+  'jitter within sites only': live({ places: REGIONS, latency: { kind: 'normal', meanMs: 1, sdMs: 0.3 } }),
+  'three sites of one node': live({ nodes: 3, places: REGIONS }),
+  'pinged links': live({ latency: { kind: 'empirical', samplesMs: [1, 2, 2, 3, 40] } }),
+  'logs in memory': live({ durability: 'memory', clientLoadPerSecond: 0 }),
+  'closed-loop clients with leases': live({ clientLoadPerSecond: 0, clients: 8, leaseReads: true }),
+  'long timeouts': live({ electionTimeoutMinMs: 20_000, electionTimeoutMaxMs: 33_000, heartbeatMs: 2000 }),
+});
+
+function adviceRequest(settings: ClusterSettings) {
+  const form = withLiveSettings(FIRST_ENVIRONMENT, settings);
+  return adviceRequestSchema.parse({ goal: DEFAULT_GOAL, ...inputsOf(form), current: form.current, seed: 1 });
+}
+
+/** Returns the cell of a new sweep that has the cluster's own range. */
+function ownCell(settings: ClusterSettings) {
+  const { sweep, problem } = readDraft(withLive(NEW_SWEEP, settings));
+  expect(problem).toBeNull();
+  return cellExperiments(sweep!).find(
+    (cell) => cell!.cluster.electionTimeoutMaxMs === settings.electionTimeoutMaxMs,
+  )!;
+}
+
+describe.each(CLUSTERS)('with %s on Live', (_, settings) => {
+  const { environment, current } = clusterQuestion(settings, null);
+
+  it('the Advisor asks Live’s question', () => {
+    const request = adviceRequest(settings);
+    expect(request.environment).toEqual(environment);
+    expect(request.current).toEqual(current);
+    expect(request.evidence!.latencyIsUnused).toBeUndefined();
+  });
+
+  it('a new sweep has a cell that simulates what Live predicts', () => {
+    const { cluster, environment: simulated } = ownCell(settings);
+    expect(clusterEnvironment(cluster, { persist: simulated.persist })).toEqual(environment);
+    expect(timeoutsOf(cluster)).toEqual(current);
+  });
+
+  it('every prepared question is a valid sweep with Live’s write time and options', () => {
+    const bases = SWEEP_PRESETS.map((preset) => sweepSchema.parse(sweepFor(preset, settings)).base);
+    const { persist, preVote, checkQuorum, nodes } = environment;
+    const taken = { environment: { persist }, cluster: { nodes, preVote, checkQuorum } };
+    expect(bases).toMatchObject(SWEEP_PRESETS.map(() => taken));
+  });
+});
+
+it.each([
+  ['a LAN', LAN],
+  ['three regions', THREE_REGIONS],
+])('%s: Live and the Advisor give one range and rate, and a new sweep agrees', (_, settings) => {
+  const { trade, current, recommended } = recommendRange(clusterQuestion(settings, null));
+  expect(recommendRange(adviceRequest(settings))).toMatchObject({ trade, current, recommended });
+
+  const trials = 4000;
+  const experiment = { ...ownCell(settings), trials };
+  const splits = [...simulateTrials({ experiment })].filter(({ trial }) => trial.splitTerms! > 0).length;
+  const rate = shownFigures(timeoutsOf(settings), clusterEnvironment(settings)).splitVotes;
+  // Three standard deviations of the sweep's sample.
+  expect(Math.abs(splits / trials - rate)).toBeLessThan(3 * Math.sqrt((rate * (1 - rate)) / trials));
+});
+
+it('a new sweep keeps Live’s ranges per node as a condition, and the questions leave them out', () => {
+  const nodeTimeouts = [{ node: 1, range: { minMs: 100, maxMs: 140 } }];
+  const settings = live({ nodeTimeouts });
+  expect(ownCell(settings).conditions.nodeTimeouts).toEqual(nodeTimeouts);
+  expect(sweepSchema.parse(sweepFor(SWEEP_PRESETS[0]!, settings)).base.conditions.nodeTimeouts).toEqual([]);
+});
+
+it.each(['etcd', 'nats', 'ovsdb'] as const)('a new sweep measures %s if Live runs it', (system) => {
+  const cluster = { ...usualSettings(system), latency: LAN.latency };
+  expect(readDraft(withLive(NEW_SWEEP, { ...cluster, system })).sweep?.base).toMatchObject({
+    system,
+    engine: 'processes',
+    cluster,
+    environment: { persist: { ms: 0 } },
+  });
+});
