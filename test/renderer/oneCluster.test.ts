@@ -15,6 +15,7 @@ import { clusterEnvironment, clusterQuestion } from '../../src/shared/predict/ad
 import { cellExperiments } from '../../src/shared/sweep/grid';
 import { sweepSchema } from '../../src/shared/sweep/sweep';
 import { usualSettings } from '../../src/shared/systems/measured';
+import { computeAdvice } from '../../src/tools/advisor/computeAdvice';
 
 const live = (change: Partial<ClusterSettings>): ClusterSettings => ({ ...FIRST_SETTINGS, ...change });
 const REGIONS = parsePlaces('us-east+london+singapore');
@@ -76,7 +77,7 @@ it.each([
   ['three regions', THREE_REGIONS],
 ])('%s: Live and the Advisor give one range and rate, and a new sweep agrees', (_, settings) => {
   const { trade, current, recommended } = recommendRange(clusterQuestion(settings, null));
-  expect(recommendRange(adviceRequest(settings))).toMatchObject({ trade, current, recommended });
+  expect(computeAdvice(adviceRequest(settings))).toMatchObject({ trade, current, recommended });
 
   const trials = 4000;
   const experiment = { ...ownCell(settings), trials };

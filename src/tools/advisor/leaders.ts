@@ -37,7 +37,8 @@ export function leadersAdvice(
   const experimentOf = (crash: Crash): Experiment =>
     crashExperiment(
       { ...timing, preVote, checkQuorum },
-      { ...environment, ...crash },
+      // With clients, a leader must last until its crash, which one far from its majority may not.
+      { ...environment, ...crash, clientLoadPerSecond: 0 },
       { trials: CRASHES_A_SITE, seed },
     );
   const failoverOf = afterCrashOf ?? ((crash: Crash) => afterCrash(experimentOf(crash)));
