@@ -210,10 +210,10 @@ describe('the sweep form', () => {
   });
 
   it('says why a prepared question does not suit Live’s cluster', async () => {
-    const { button, text } = await withLive({ heartbeatMs: 1 });
+    const { button, text } = await withLive({ electionTimeoutMinMs: 59_900, electionTimeoutMaxMs: 60_000 });
     await click(button('Experiments'));
-    await click(button('Which timeouts for which network?'));
-    expect(text()).toMatch(/does not suit the cluster on Live\. .*Heartbeat must be at least 0\.5 ms/);
+    await click(button('How wide must the range be?'));
+    expect(text()).toMatch(/does not suit the cluster on Live\. .*Maximum election timeout must be at most/);
     expect(lastCall('startSweep')).toBeUndefined();
   });
 

@@ -31,7 +31,7 @@ const CLUSTERS = Object.entries({
   'pinged links': live({ latency: { kind: 'empirical', samplesMs: [1, 2, 2, 3, 40] } }),
   'logs in memory': live({ durability: 'memory', clientLoadPerSecond: 0 }),
   'closed-loop clients with leases': live({ clientLoadPerSecond: 0, clients: 8, leaseReads: true }),
-  'long timeouts': live({ electionTimeoutMinMs: 20_000, electionTimeoutMaxMs: 33_000, heartbeatMs: 2000 }),
+  'long timeouts': live({ electionTimeoutMinMs: 20_000, electionTimeoutMaxMs: 33_000, heartbeatMs: 100 }),
 });
 
 function adviceRequest(settings: ClusterSettings) {

@@ -16,16 +16,24 @@ export interface SweepPreset {
 }
 
 /**
- * Returns a question's sweep for the cluster on Live. Every question varies or states the network, which it therefore
- * keeps, and compares one range on all nodes.
+ * Returns a question's sweep for the cluster on Live. A question keeps its own network, which it varies or states, and
+ * its own timeouts if it varies whole ranges. It has no clients, which would double its time.
  */
 export function sweepFor({ sweep }: SweepPreset, live: WantedCluster): SweepInput {
   const base = experimentSchema.parse(sweep.base);
-  const { latency, places, loss } = base.cluster;
-  return {
-    ...sweep,
-    base: withLiveCluster(base, { ...asBuiltIn(live), latency, places, loss, nodeTimeouts: [] }),
+  const { latency, places, loss, electionTimeoutMinMs, electionTimeoutMaxMs, heartbeatMs } = base.cluster;
+  const variesRanges = sweep.axes.some(({ parameter }) => parameter === 'electionTimeout');
+  const cluster: WantedCluster = {
+    ...asBuiltIn(live),
+    ...(variesRanges && { electionTimeoutMinMs, electionTimeoutMaxMs, heartbeatMs }),
+    latency,
+    places,
+    loss,
+    nodeTimeouts: [],
+    clientLoadPerSecond: 0,
+    clients: null,
   };
+  return { ...sweep, base: withLiveCluster(base, cluster) };
 }
 
 function simulated(cluster: Partial<CommonSettings>): Experiment {
