@@ -232,6 +232,16 @@ describe('the sweep form', () => {
     expect(cellExperiments(form.reading.sweep!)).toEqual([{ ...experiment, name: expect.any(String) }]);
   });
 
+  it('shows the figures of an opened experiment without a click on its cell', async () => {
+    const { form, button, pass, text } = await withLive(LAN);
+    await form.load('{ engine: simulation, trials: 200 }', 'one.yaml');
+    await click(button('Experiments'));
+    document.querySelector('form[aria-label="Custom sweep"]')!.dispatchEvent(new Event('submit'));
+    await settle();
+    await pass(5000);
+    expect(text()).toMatch(/200 trials, \d+ clean/);
+  });
+
   it('stops an opened experiment at its precision, and can undo the opening', async () => {
     const { form, button } = await withLive(LAN);
     const before = form.draft;

@@ -81,7 +81,7 @@ it.each([
 
   const trials = 4000;
   const experiment = { ...ownCell(settings), trials };
-  const splits = [...simulateTrials({ experiment })].filter(({ trial }) => trial.splitTerms! > 0).length;
+  const splits = [...simulateTrials({ experiment })].filter(({ trial }) => trial.splitTerms > 0).length;
   const rate = shownFigures(timeoutsOf(settings), clusterEnvironment(settings)).splitVotes;
   // Three standard deviations of the sweep's sample.
   expect(Math.abs(splits / trials - rate)).toBeLessThan(3 * Math.sqrt((rate * (1 - rate)) / trials));

@@ -2,6 +2,7 @@
 import { computed, ref, shallowRef } from 'vue';
 import { sweepAnswer } from '../../../shared/sweep/answer';
 import { arrange, type Arrangement } from '../../../shared/sweep/arrangement';
+import { gridSize } from '../../../shared/sweep/grid';
 import { sweepFigure } from '../../../shared/figures/sweepFigure';
 import CellReadout from './CellReadout.vue';
 import { kneeLook } from '../../../shared/sweep/kneeLook';
@@ -22,7 +23,8 @@ const props = defineProps<{ view: SweepView }>();
 const sweeps = useSweepStore();
 const arrangement = shallowRef<Arrangement>(arrange(props.view.sweep.axes));
 const thresholds = ref<Thresholds>(DEFAULT_THRESHOLDS);
-const selected = ref<number | null>(null);
+/** The cell whose metrics are shown. A sweep of one cell, such as an opened experiment, starts with that cell. */
+const selected = ref<number | null>(gridSize(props.view.sweep.axes) === 1 ? 0 : null);
 const hovered = ref<number | null>(null);
 
 const sweepAxes = computed(() => props.view.sweep.axes);
