@@ -213,7 +213,7 @@ describe('the sweep form', () => {
     const { button, text } = await withLive({ electionTimeoutMinMs: 59_900, electionTimeoutMaxMs: 60_000 });
     await click(button('Experiments'));
     await click(button('How wide must the range be?'));
-    expect(text()).toMatch(/does not suit the cluster on Live\. .*Maximum election timeout must be at most/);
+    expect(text()).toMatch(/does not suit the cluster on Live\. .*Election timeout must be at most 60000 ms/);
     expect(lastCall('startSweep')).toBeUndefined();
   });
 

@@ -27,7 +27,8 @@ it('etcd members replace the built-in nodes, and unsupported actions are disable
 });
 
 it('advice is applied to the live cluster even while a switch to another system is pending', async () => {
-  const { pass, text, button } = await start();
+  // The Advisor takes the size of the pending etcd cluster, and another size would need a restart.
+  const { pass, text, button } = await start({ settings: { nodes: 3 } });
   await pass(1500);
   await showMoreSettings();
   await choose('System', 'etcd');
