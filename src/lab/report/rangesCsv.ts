@@ -12,7 +12,7 @@ import { bestMeasured, chosenRange, type JudgedRange } from '../../shared/predic
 import { damageInWords } from '../../shared/results/runs/comparison';
 import { hasUnknownSettings, type PooledTrials } from '../../shared/results/runs/run';
 import { whyUnused } from '../../shared/settings/unused';
-import { competingCells } from '../../shared/sweep/preferredCells';
+import { competingCells, preferredCells } from '../../shared/sweep/preferredCells';
 import { forecastOf, sampleForEachOf } from '../predict/forecast';
 import { stabilityIn } from '../predict/stability';
 import { loadRun } from '../runs/library';
@@ -32,6 +32,8 @@ interface Stored extends Result {
   readonly parent: string;
   /** How a sweep over ranges judges this cell; null if the sweep leaves it out of its choice. */
   readonly inSweep?: JudgedRange | null;
+  /** Whether that sweep recommends this cell. */
+  readonly isPreferred?: boolean;
 }
 
 /**
@@ -59,7 +61,12 @@ export async function rangesCsv(
       const rivals = pools.filter((pool) => competes(first, pool));
       const judged = comparablePools(rivals).flatMap((pool) => judgedOf(pool, results) ?? []);
       const verdict = bestMeasured(judged);
-      const chosen = verdict && chosenRange(verdict);
+      const chosen =
+        verdict &&
+        chosenRange(
+          verdict,
+          results.flatMap(({ id, isPreferred }) => (isPreferred ? id : [])),
+        );
       return rangeRows(rivals).map(({ measured, ...row }) => ({
         ...row,
         measured,
@@ -100,9 +107,11 @@ async function readSource(
     if (results.length === 0) throw refusal('it has no trials');
     const damage = info.damage === null ? [] : [`Sweep ${id} is damaged: ${info.damage}`];
     const competing = competingCells(info.sweep, cells).flat();
+    const preferred = preferredCells(info.sweep, cells);
     const stored = results.map((result): Stored => {
       const inSweep = competing.find(({ cell }) => same(result.of, { sweepId: info.sweepId, cell })) ?? null;
-      return { ...result, parent, ...(competing.length > 0 && { inSweep }) };
+      const isPreferred = preferred.some(({ cell }) => cell === inSweep?.cell);
+      return { ...result, parent, isPreferred, ...(competing.length > 0 && { inSweep }) };
     });
     return { results: stored, damage };
   }

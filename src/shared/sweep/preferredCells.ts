@@ -1,8 +1,9 @@
+import { same } from '../basics/same';
 import type { Experiment } from '../experiment/experiment';
 import { chosenRange, judgeRanges, measuredFigures, type JudgedRange } from '../predict/measuredRanges';
-import { timeoutsOf } from '../predict/advice';
+import { timeoutsOf, type Timeouts } from '../predict/advice';
 import { whyAllUnstable } from '../predict/stability';
-import { isNarrow, SAME_P99, WORSE_P99 } from '../results/rangeRule';
+import { isNarrow, isWorthChanging, SAME_P99, WORSE_P99 } from '../results/rangeRule';
 import { inSentence } from '../settings/describe';
 import type { SettingId } from '../settings/settings';
 import { cellExperiments } from './grid';
@@ -40,7 +41,8 @@ export function rangeAxis(sweep: Sweep): number | null {
 
 /** Returns the best range's cell for each combination of the other axes' values that has one. */
 export function preferredCells(sweep: Sweep, cells: readonly (SweepCell | null)[]): PreferredCell[] {
-  return competingCells(sweep, cells).flatMap((line) => preferredAmong(line) ?? []);
+  const base = timeoutsOf(sweep.base.cluster);
+  return competingCells(sweep, cells).flatMap((line) => preferredAmong(line, base) ?? []);
 }
 
 /**
@@ -63,19 +65,37 @@ export function competingCells(sweep: Sweep, cells: readonly (SweepCell | null)[
   });
 }
 
-function preferredAmong(line: readonly JudgedCell[]): PreferredCell | null {
+/**
+ * Whether a range that ties with the current one is worth changing to, as a prediction would judge. A tie's longer p99
+ * is put down to chance.
+ *
+ * @param bound `low` gives the rival the benefit of its confidence intervals
+ */
+function isWorthIt(current: JudgedRange, rival: JudgedRange, bound: 'value' | 'low'): boolean {
+  return isWorthChanging(
+    { p99Ms: current.p99.value, splitVotes: current.splits.value },
+    { p99Ms: Math.min(current.p99.value, rival.p99[bound]), splitVotes: rival.splits[bound] },
+  );
+}
+
+/** @param base the range of the sweep's base, which stands for the current one */
+function preferredAmong(line: readonly JudgedCell[], base: Timeouts): PreferredCell | null {
   const verdict = judgeRanges(line);
-  const chosen = chosenRange(verdict);
-  if (chosen === undefined) return null;
+  const widest = chosenRange(verdict);
+  if (widest === undefined) return null;
+  const current = verdict.best.find(({ timeouts }) => same(timeouts, base));
+  const isKept = current !== undefined && current !== widest && !isWorthIt(current, widest, 'value');
+  const chosen = isKept ? current : widest;
   const { minMs, maxMs } = chosen.timeouts;
   const rivals = line.filter(
     (other) => other.timeouts.minMs === minMs && !other.isFragile && other !== chosen,
   );
   const wider = rivals.filter(({ timeouts }) => timeouts.maxMs > maxMs);
   const lowestMs = Math.min(...[chosen, ...rivals].map(({ p99 }) => p99.value));
-  const isCertain =
-    (verdict.best.length === 1 && rivals.length > 0 && rivals.every(({ p99 }) => p99.value < Infinity)) ||
-    (chosen.p99.high <= WORSE_P99 * lowestMs && wider.every(({ p99 }) => p99.low > SAME_P99 * lowestMs));
+  const isCertain = isKept
+    ? !isWorthIt(chosen, widest, 'low')
+    : (verdict.best.length === 1 && rivals.length > 0 && rivals.every(({ p99 }) => p99.value < Infinity)) ||
+      (chosen.p99.high <= WORSE_P99 * lowestMs && wider.every(({ p99 }) => p99.low > SAME_P99 * lowestMs));
   return { cell: chosen.cell, minMs, maxMs, isCertain, isWidest: wider.length === 0 };
 }
 

@@ -6,7 +6,10 @@ import { sweepSchema } from '../../../src/shared/sweep/sweep';
 import { base, cell, summary } from './grid';
 
 /** @param p99sMs by range, such as `150-300` */
-function preferred(p99sMs, { errorMs = 5, cluster = {}, latencyMs = 15, kind = 'leader-crash' } = {}) {
+function preferred(
+  p99sMs,
+  { errorMs = 5, cluster = {}, splits = (_range) => 10, latencyMs = 15, kind = 'leader-crash' } = {},
+) {
   const sweep = sweepSchema.parse({
     base: {
       engine: 'simulation',
@@ -15,21 +18,28 @@ function preferred(p99sMs, { errorMs = 5, cluster = {}, latencyMs = 15, kind = '
     },
     axes: [{ parameter: 'electionTimeout', values: Object.keys(p99sMs) }],
   });
-  const cells = Object.entries<number>(p99sMs).map(([, p99], i) => {
+  const cells = Object.entries<number>(p99sMs).map(([range, p99], i) => {
     const downtimeIntervals = {
       p50: { low: null, high: null },
       p99: { low: p99 - errorMs, high: p99 + errorMs },
     };
     const stability = stabilityIn(experimentOfCell(sweep, i));
-    return { ...cell(i, { ...summary(10, 1000, p99), downtimeIntervals }, sweep), stability };
+    return { ...cell(i, { ...summary(splits(range), 1000, p99), downtimeIntervals }, sweep), stability };
   });
   return preferredCells(sweep, cells);
 }
 
-const CURVE = { '150-600': 506, '150-250': 525, '150-450': 444, '150-500': 455, '150-300': 460 };
+const CURVE = { '150-600': 506, '150-250': 525, '150-450': 444, '150-500': 455, '150-320': 460 };
 
 it('a sweep prefers the widest range within 5% of the lowest p99, in any order of its values', () => {
   expect(preferred(CURVE)).toEqual([{ cell: 3, minMs: 150, maxMs: 500, isCertain: true, isWidest: false }]);
+});
+
+it('a sweep keeps the range of its base, as Live does, unless a range that ties with it is worth a change', () => {
+  const tie = { '150-300': 372, '150-400': 375 };
+  const splitting = (usual, wider) => ({ splits: (range) => (range === '150-300' ? usual : wider) });
+  expect(preferred(tie, splitting(17, 10))).toMatchObject([{ maxMs: 300, isCertain: true }]);
+  expect(preferred(tie, splitting(50, 29))).toMatchObject([{ maxMs: 400 }]);
 });
 
 it('a sweep prefers a narrow range that has margin on a bad day', () => {
@@ -46,7 +56,7 @@ it('a sweep prefers no fragile range, and says so if it tried no other', () => {
 
 it('the preferred range is uncertain while a wider range may be as fast', () => {
   expect(preferred({ ...CURVE, '150-600': 470 })).toMatchObject([{ maxMs: 500, isCertain: false }]);
-  expect(preferred({ '150-300': 460, '150-500': 455 }, { errorMs: 60 })).toMatchObject([
+  expect(preferred({ '150-320': 460, '150-500': 455 }, { errorMs: 60 })).toMatchObject([
     { isCertain: false, isWidest: true },
   ]);
 });

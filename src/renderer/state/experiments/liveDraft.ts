@@ -8,7 +8,7 @@ import { draftOf, withNeededClients, withSystem, type AxisDraft, type SweepDraft
 /** This file starts the sweep form from the cluster on Live. */
 
 /** The range widths of a new sweep at a minimum timeout of 150 ms. They scale with the minimum. */
-const WIDTHS = { atMinMs: 150, ms: [50, 100, 150, 250, 350, 450, 650, 850] };
+const WIDTHS = { atMinMs: 150, ms: [50, 100, 150, 250, 300, 350, 450, 650, 850] };
 
 /** Returns the axes of a new sweep: range widths around the cluster's own, which is one of them. */
 function widthAxes({ cluster, trialCapMs }: Experiment): AxisDraft[] {
