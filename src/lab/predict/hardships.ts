@@ -8,7 +8,7 @@ import { DEFAULT_GOAL } from '../../shared/predict/advice';
 import type { Hardship, Weakness } from '../../shared/predict/hardship';
 import { onBadDay, voteRoundTripMs } from '../../shared/results/rangeRule';
 import { waitQuantile, type ElectionRules } from '../../shared/systems/elections';
-import { once } from './linkSilences';
+import { once, sharedSilences } from './linkSilences';
 import { beatsRival, SpuriousRates, type SpuriousEnvironment } from './spuriousModel';
 
 /**
@@ -46,10 +46,12 @@ export class Hardships {
     // A candidate writes its own vote before it asks for others.
     const voteMs = (link: Distribution): number =>
       Math.max(medianOf(persist) + jitteredReplyMs(link, persist), voteRoundTripMs(link, persist));
+    const jittered = withUsualJitter(usual);
+    const silencesOf = sharedSilences(usual.loss);
     const lostSites = siteLosses(usual)
       .filter(({ spareNodes }) => spareNodes >= 0)
       .map(({ site, nodes: down }) =>
-        caseOf({ kind: 'lost-site', site }, withUsualJitter({ ...usual, down }), voteMs),
+        caseOf({ kind: 'lost-site', site }, { ...jittered, down }, voteMs, silencesOf),
       )
       .sort((a, b) => nearestMs(b) - nearestMs(a));
     const slow = { ...beforeBadDay, ...onBadDay(beforeBadDay) };
@@ -121,6 +123,7 @@ function caseOf(
   hardship: Hardship,
   environment: HardshipEnvironment,
   replyMsOf: (link: Distribution) => number,
+  silencesOf = sharedSilences(environment.loss),
 ): Case {
   const running = runningNodes(environment, majorityOf(environment.nodes));
   const survivors = running
@@ -130,7 +133,7 @@ function caseOf(
   return {
     hardship,
     survivors,
-    spurious: once(() => new SpuriousRates(environment, environment.timerNoise)),
+    spurious: once(() => new SpuriousRates(environment, environment.timerNoise, silencesOf)),
   };
 }
 

@@ -1,5 +1,5 @@
 import { sumSimple as sum } from 'simple-statistics';
-import { NO_DELAY, type Distribution } from '../../shared/delays/distribution';
+import { formatDistribution, NO_DELAY, type Distribution } from '../../shared/delays/distribution';
 import { waitQuantile, type ElectionRules, type Wait } from '../../shared/systems/elections';
 import { oneWay, roundTrip, silenceAfter, silenceIn, silentAt, type Path } from './heartbeatPath';
 import { meanOfFalling, NEGLIGIBLE } from './quadrature';
@@ -15,7 +15,10 @@ export interface ReplyMoment {
   readonly silent: number;
 }
 
-/** Calculates how often one link between a leader and a follower is silent for too long. */
+/**
+ * Calculates how often one link between a leader and a follower is silent for too long. Each result is kept until the
+ * rules change, because every leader's site and every lost site asks about the same links.
+ */
 export class LinkSilences {
   readonly heartbeats: Paths;
   readonly answers: Paths;
@@ -30,7 +33,7 @@ export class LinkSilences {
    *
    * @param longerMs time for which the silence must outlast the timeout, for each of `Path.arrivals`
    */
-  timeouts(rules: ElectionRules, longerMs: readonly number[]): number {
+  readonly timeouts = untilChanged((rules: ElectionRules, longerMs: readonly number[]): number => {
     const perCause = this.heartbeats.causes(rules).map((path) => {
       let total = 0;
       for (const [i, { ms, weight }] of path.arrivals.entries()) {
@@ -41,13 +44,13 @@ export class LinkSilences {
       return total;
     });
     return Math.min(1, sum(perCause));
-  }
+  });
 
   /**
    * Returns the probability that the follower grants a pre-vote, because it has not heard the leader for the whole
    * lease. An upper estimate: it assumes the request comes at the worst point of the heartbeat interval.
    */
-  grants(rules: ElectionRules): number {
+  readonly grants = untilChanged((rules: ElectionRules): number => {
     const { refuses, follower } = rules;
     const wait = refuses === 'until-it-stands' || refuses === null ? follower : refuses;
     const perCause = this.heartbeats.causes(rules).map((path) => {
@@ -61,21 +64,22 @@ export class LinkSilences {
       return most;
     });
     return Math.min(1, sum(perCause));
-  }
+  });
 
   /** Returns the moments of each cause of silence, for a leader that waits `patience` for replies. */
-  replies(rules: ElectionRules, patience: Wait): readonly (readonly ReplyMoment[])[] {
-    return this.answers.causes(rules).map((path) =>
-      path.arrivals.flatMap(({ ms, ranks }) => {
-        const silence = silenceIn(path, rules, ms, waitQuantile(patience, 0));
-        // Replies with equal delays expire in rank order, so that each loss of quorum is counted once.
-        return ranks.map(({ share, weight }) => ({
-          expires: weight * silence.after,
-          silent: silentAt(silence, share),
-        }));
-      }),
-    );
-  }
+  readonly replies = untilChanged(
+    (rules: ElectionRules, patience: Wait): readonly (readonly ReplyMoment[])[] =>
+      this.answers.causes(rules).map((path) =>
+        path.arrivals.flatMap(({ ms, ranks }) => {
+          const silence = silenceIn(path, rules, ms, waitQuantile(patience, 0));
+          // Replies with equal delays expire in rank order, so that each loss of quorum is counted once.
+          return ranks.map(({ share, weight }) => ({
+            expires: weight * silence.after,
+            silent: silentAt(silence, share),
+          }));
+        }),
+      ),
+  );
 
   /** Returns the probability that a new leader has no reply within `patienceMs`. None precedes the follower's write. */
   unanswered(heartbeatMs: number, patienceMs: number, writes: Path['arrivals']): number {
@@ -88,6 +92,28 @@ export class LinkSilences {
     };
     return sum(writes.map(({ ms, weight }) => weight * after(ms))) / sum(writes.map(({ weight }) => weight));
   }
+}
+
+/** Returns a function that gives equal delays one `LinkSilences`, for links with this loss. */
+export function sharedSilences(loss: number): (delay: Distribution) => LinkSilences {
+  const made = new Map<string, LinkSilences>();
+  return (delay) => {
+    const key = formatDistribution(delay);
+    const link = made.get(key) ?? new LinkSilences(delay, loss);
+    made.set(key, link);
+    return link;
+  };
+}
+
+/** Repeats a function's last result for as long as it gets the same objects. */
+function untilChanged<Args extends readonly unknown[], T>(
+  calculate: (...args: Args) => T,
+): (...args: Args) => T {
+  let last: { readonly args: Args; readonly result: T } | undefined;
+  return (...args) => {
+    if (last?.args.every((arg, at) => arg === args[at]) !== true) last = { args, result: calculate(...args) };
+    return last.result;
+  };
 }
 
 interface Paths {

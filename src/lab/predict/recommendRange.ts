@@ -86,7 +86,8 @@ export function chooseRange(question: RangeQuestion, modelOf = rangeModel): Chos
   const keeps = isAllowed && !isWorthChanging(resultOf(current, model), resultOf(point, model));
   if (keeps) return { current, recommended: current, choice, lacksHeadroom, weaknesses: ifKept };
   const weaknesses = { cured, left, deciding: search.decidingWeakness(point) };
-  return { current, recommended: point, choice, lacksHeadroom, weaknesses };
+  const feasible = current.feasible && cured.length === 0;
+  return { current: { ...current, feasible }, recommended: point, choice, lacksHeadroom, weaknesses };
 }
 
 /**

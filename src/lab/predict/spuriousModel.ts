@@ -1,13 +1,13 @@
 import { sumSimple as sum } from 'simple-statistics';
 import type { AdviceEnvironment, SpuriousRate } from '../../shared/predict/advice';
-import { formatDistribution, isNone, NO_DELAY, type Distribution } from '../../shared/delays/distribution';
+import { isNone, NO_DELAY, type Distribution } from '../../shared/delays/distribution';
 import { medianOf, normalTail } from '../../shared/delays/delayTail';
 import { linkDelay, linkDelays, majorityLink, runningNodes, siteOf } from '../../shared/delays/places';
 import { majorityOf, type NodeId } from '../../shared/basics/ids';
 import { waitQuantile, type ElectionRules } from '../../shared/systems/elections';
 import { MS_PER_DAY } from '../../shared/basics/quantity';
 import { oneWay } from './heartbeatPath';
-import { LinkSilences, once } from './linkSilences';
+import { once, sharedSilences, type LinkSilences } from './linkSilences';
 import { quantileOf } from './quadrature';
 import { electionsPerDay, isGuarded, NEW_TERMS_PER_DAY, type Stalls } from './stallModel';
 
@@ -62,15 +62,15 @@ export class SpuriousModel {
   readonly #seats: readonly Seat[];
   readonly #writes = once(() => oneWay(this.#environment.persist ?? NO_DELAY, 0).arrivals);
 
-  constructor(environment: SpuriousEnvironment) {
-    const { nodes, places, loss } = environment;
+  /** @param silencesOf links to share with other models of the same loss */
+  constructor(environment: SpuriousEnvironment, silencesOf = sharedSilences(environment.loss)) {
+    const { nodes, places } = environment;
     const running = runningNodes(environment, majorityOf(nodes));
     this.#environment = environment;
     this.#followers = running.length - 1;
     this.#majority = majorityOf(nodes);
     this.#tooMany = this.#followers + 2 - this.#majority;
     const siteOfNode = (node: NodeId): string => (places ? siteOf(places, node) : '');
-    const silencesOf = cached((delay: Distribution) => new LinkSilences(delay, loss), formatDistribution);
     const toMajorityOf = cached((node: NodeId) => majorityLink(environment, node, running), siteOfNode);
     this.#seats = running
       .filter((node, at) => running.findIndex((other) => siteOfNode(other) === siteOfNode(node)) === at)
@@ -222,12 +222,19 @@ export function beatsRival({ follower, preVote }: ElectionRules, fartherMs: numb
 export class SpuriousRates {
   readonly #models: readonly SpuriousModel[];
 
-  /** @param added the delay that the machines add to every link */
-  constructor(environment: SpuriousEnvironment, added: Distribution = NO_DELAY) {
+  /**
+   * @param added the delay that the machines add to every link
+   * @param silencesOf links to share with other models of the same loss
+   */
+  constructor(
+    environment: SpuriousEnvironment,
+    added: Distribution = NO_DELAY,
+    silencesOf = sharedSilences(environment.loss),
+  ) {
     const machines = { latency: added, places: null, constantMs: medianOf(linkDelays(environment)[0]) };
     this.#models = [
-      new SpuriousModel(environment),
-      ...(isNone(added) ? [] : [new SpuriousModel({ ...environment, ...machines })]),
+      new SpuriousModel(environment, silencesOf),
+      ...(isNone(added) ? [] : [new SpuriousModel({ ...environment, ...machines }, silencesOf)]),
     ];
   }
 

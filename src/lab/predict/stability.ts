@@ -13,7 +13,7 @@ import { onTicks, SHORTEST_USUAL_TIMEOUT_MS, type ElectionRules } from '../../sh
 import { systemSetting } from '../../shared/systems/measured';
 import { expectedSpurious, expectedSpuriousPerDay } from './expectedSpurious';
 import { isFragile } from './fragility';
-import { Hardships, systemHardships } from './hardships';
+import { Hardships, systemHardships, type HardshipEnvironment } from './hardships';
 import { minimumsFrom, pacesAt } from './paces';
 import { stabilityRulesIn } from './predictedCrashes';
 import { usualVoteMs, withWidth } from './rangeModel';
@@ -29,10 +29,10 @@ export function stabilityOf(cluster: WantedCluster, given: SimulatedSettings = {
     setting === null || 'problem' in setting
       ? stabilityRulesIn(timeoutsOf(settings), environment)
       : setting.elections;
-  const hardships =
-    system === undefined
-      ? new Hardships({ ...environment, preferred: preferredNodes(settings) })
-      : systemHardships(environment);
+  const hardships = hardshipsOf(
+    { ...environment, preferred: preferredNodes(settings) },
+    system !== undefined,
+  );
   const isUsuallyStable = lastsOnUsualDay(settings, rules, environment);
   const [hardship] = isUsuallyStable ? hardships.weaknessesOf(onTicks(rules, given.timerQuantumMs)) : [];
   const isUnproven = system !== undefined && shortestRange(settings).minMs < SHORTEST_USUAL_TIMEOUT_MS;
@@ -63,6 +63,18 @@ export function stabilityIn(experiment: Experiment): Stability {
   // Only an experiment has a machine's own latency, and slow syncs that can stall another system's leader.
   const perDay = stability.risk === 'unstable' ? null : expectedSpuriousPerDay(experiment);
   return (perDay ?? 0) > DEFAULT_GOAL.spuriousPerDay ? { ...stability, risk: 'unstable' } : stability;
+}
+
+/** Number of environments whose hardships are cached. A slider and a sweep try many ranges in the same few. */
+const KEPT = 16;
+const kept = new Map<string, Hardships>();
+
+function hardshipsOf(environment: HardshipEnvironment, isSystem: boolean): Hardships {
+  const key = JSON.stringify([environment, isSystem]);
+  const hardships = kept.get(key) ?? (isSystem ? systemHardships(environment) : new Hardships(environment));
+  kept.set(key, hardships);
+  for (const old of [...kept.keys()].slice(0, -KEPT)) kept.delete(old);
+  return hardships;
 }
 
 function lastsOnUsualDay(

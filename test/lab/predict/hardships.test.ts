@@ -24,7 +24,8 @@ function recommendation(flags, p99DowntimeMs?) {
 
 describe('three regions', () => {
   it('get a minimum that holds without London, with the reason and the cost in one sentence', () => {
-    const { recommended, trade, warnings, why } = recommendation(REGIONS);
+    const { current, recommended, trade, warnings, why } = recommendation(REGIONS);
+    expect(current.feasible).toBe(false);
     expect(recommended).toMatchObject({ minMs: 300, heartbeatMs: 75, feasible: true });
     expect(trade).toMatch(
       /^300–\d+ ms: keeps a stable leader even without london, for a median \d+ ms( and a p99 \d+ ms)? longer than at 150–300 ms\.$/,
