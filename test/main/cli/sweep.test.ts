@@ -1,5 +1,6 @@
 import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, it } from 'vitest';
+import { wilson } from '../../../src/shared/basics/proportion';
 import { summarise } from '../../../src/lab/trial/summary';
 import { sweepAsJson, sweepAsLines, sweepAsMap } from '../../../src/main/cli/printed/sweep';
 import { sweepIn } from './raftLab';
@@ -71,7 +72,12 @@ it('a sweep over ranges marks the recommended one in its table, its lines and it
     values: [sweep.axes[0]!.values[cell]!],
     state: 'done' as const,
     problem: null,
-    summary: { ...empty, trials: 1000, downtimeMs: { ...empty.downtimeMs, p99 } },
+    summary: {
+      ...empty,
+      trials: 1000,
+      splitVoteRate: wilson([59, 12, 2][cell], 1000),
+      downtimeMs: { ...empty.downtimeMs, p99 },
+    },
   }));
   const data = {
     sweepId: 'id',
