@@ -40,8 +40,7 @@ export class Hardships {
   /** The lost sites, the one with the slowest votes first, and then the bad day. */
   readonly #cases: readonly Case[];
 
-  /** @param beforeBadDay the environment that a bad day slows down */
-  constructor(usual: HardshipEnvironment, beforeBadDay = usual) {
+  constructor(usual: HardshipEnvironment) {
     const { persist } = usual;
     // A candidate writes its own vote before it asks for others.
     const voteMs = (link: Distribution): number =>
@@ -54,7 +53,7 @@ export class Hardships {
         caseOf({ kind: 'lost-site', site }, { ...jittered, down }, voteMs, silencesOf),
       )
       .sort((a, b) => nearestMs(b) - nearestMs(a));
-    const slow = { ...beforeBadDay, ...onBadDay(beforeBadDay) };
+    const slow = { ...usual, ...onBadDay(usual) };
     const badDay = caseOf({ kind: 'bad-day' }, slow, (link) => jitteredReplyMs(link, slow.persist));
     this.#cases = usual.nodes > 1 ? [...lostSites, badDay] : [];
   }
@@ -107,13 +106,17 @@ function deposedLeaders(
 }
 
 /**
- * Returns the hardships of another system. Its advice has headroom for stalls, slow syncs and late heartbeats already,
- * so those are not counted again: a bad day doubles only the median delays, and no node stalls.
+ * Returns the hardships of another system, at the median delays and without loss or stalls. Its advice has headroom for
+ * those already, and the model of TCP under loss is an upper estimate that would multiply its timeouts.
  */
 export function systemHardships(environment: HardshipEnvironment): Hardships {
   const { stalls, persist } = environment;
-  const usual = { ...environment, stalls: { ...stalls, perDay: 0 }, persist: atMedian(persist) };
-  return new Hardships(usual, { ...withLinkDelays(usual, atMedian), loss: 0 });
+  return new Hardships({
+    ...withLinkDelays(environment, atMedian),
+    loss: 0,
+    stalls: { ...stalls, perDay: 0 },
+    persist: atMedian(persist),
+  });
 }
 
 const atMedian = (delay: Distribution): Distribution => ({ kind: 'fixed', ms: medianOf(delay) });

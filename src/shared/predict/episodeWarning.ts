@@ -20,12 +20,15 @@ export function episodeWarning(
   { survivesPauseMs, currentPauseMs = survivesPauseMs, stall, field }: Survival,
 ): string | null {
   if (episode === undefined || episode.pauseMs <= Math.min(survivesPauseMs, currentPauseMs)) return null;
+  const isEntered = longerThan(episode.pauseMs - 1, stall) >= 0.5;
   if (episode.pauseMs <= survivesPauseMs)
-    return `${episodeInWords(episode)} The leader survives that only with the recommended timeouts.`;
+    return isEntered
+      ? null
+      : `${episodeInWords(episode)} The leader survives that only with the recommended timeouts.`;
   const step = 10 ** Math.max(0, Math.floor(Math.log10(episode.pauseMs)) - 1);
   const stallMs = Math.ceil(episode.pauseMs / step) * step;
   const found = `${episodeInWords(episode)} That is longer than the ${duration(survivesPauseMs)} pause that the leader survives, and no faster heartbeat cures it.`;
-  if (longerThan(episode.pauseMs - 1, stall) >= 0.5) return found;
+  if (isEntered) return found;
   const where = field === undefined ? '' : `, or ${field} in the window`;
   return `${found} The figures treat delays and losses as independent, so enter the episode as a stall: --stall ${stallMs}${where}.`;
 }

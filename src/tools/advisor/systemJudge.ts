@@ -108,10 +108,8 @@ export class SystemJudge {
     return survivesPauseMs(elections) >= this.pauseMs;
   }
 
-  /** See `Hardships.weaknessesOf`. If fewer elections were observed than modelled, their limit rises in proportion. */
   weaknessesOf({ elections }: SystemSetting): Weakness[] {
-    const overstated = this.observed && this.modeled(elections).perDay / this.spurious(elections).perDay;
-    return this.#hardships.weaknessesOf(elections, this.goal.spuriousPerDay * Math.max(1, overstated || 1));
+    return this.#hardships.weaknessesOf(elections, this.goal.spuriousPerDay);
   }
 
   survivesHardships(setting: SystemSetting): boolean {
