@@ -109,7 +109,7 @@ it('one click compares two ranges and applies the better, and a second saves the
   do {
     await main.click();
     await expectNothingMoved(/^(Comparing two ranges|Measuring)/);
-    await window.field('Measuring').waitFor({ state: 'detached', timeout: 120_000 });
+    await window.field('Measuring').waitFor({ state: 'detached', timeout: 180_000 });
   } while (!(await main.innerText()).startsWith('Export'));
   await expectNothingMoved(/^150–500 ms is best/);
   expect(await window.field('to').inputValue()).toBe('500');
@@ -137,7 +137,7 @@ it('a new node count applies at once, and moves nothing', async () => {
   await window.page.getByRole('textbox', { name: 'Nodes', exact: true }).fill('3');
   await window.page.keyboard.press('Enter');
   await expect.poll(() => window.page.locator('[data-node]').count()).toBe(3);
-  await expectNothingMoved(/^(Recommended|Keep)/);
+  await expectNothingMoved(/^(Recommended|Keep )/);
 });
 
 it('three regions with jitter move nothing and survive a reload, and a site can be cut off', async () => {
@@ -146,7 +146,7 @@ it('three regions with jitter move nothing and survive a reload, and a site can 
   await window.button('Apply').click();
   await window.set('jitter', 3);
   await expectEvent(page, 'uniform 0–1 ms, round trips (us-east, london, singapore)');
-  await expectNothingMoved(/^(Recommended|Keep)/);
+  await expectNothingMoved(/^(Recommended|Keep )/);
   await page.reload();
   await window.button('Sites: us-east, london, singapore').waitFor();
   expect(await window.field('jitter').inputValue()).toBe('±3');

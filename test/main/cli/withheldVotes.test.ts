@@ -115,7 +115,10 @@ it('predict says that the cluster’s range has no effect if every node has its 
 });
 
 it('advise gives no commit latency for a site whose leader CheckQuorum deposes', async () => {
-  const { out } = await raftLab('advise --places frankfurt+frankfurt+amsterdam+amsterdam+singapore');
+  // Only a downtime goal keeps the minimum below the round trip to Singapore.
+  const { out } = await raftLab(
+    'advise --places frankfurt+frankfurt+amsterdam+amsterdam+singapore --goal-p99 620',
+  );
   expect(out).toMatch(/singapore \(E\) +no leader lasts/);
   expect(out).toMatch(/frankfurt \(A, B\) +kept .* no leader lasts/);
 });

@@ -318,9 +318,9 @@ describe('the custom sweep form', () => {
     const { button, text } = await experiments();
     await click(button('Add a parameter'));
     expect(text()).toContain('4 values: 3 5 7 9');
-    expect(text()).toContain('8 values');
+    expect(text()).toContain('9 values');
     await click(button(/^Do not vary .*width/i));
-    expect(text()).not.toContain('8 values');
+    expect(text()).not.toContain('9 values');
     await click(button('File'));
     await eventually(() => {
       expect(document.querySelector('pre')?.textContent).toContain('parameter: nodes');

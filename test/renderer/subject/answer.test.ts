@@ -62,6 +62,7 @@ it('Live shows the recommended range as a trade-off, and one key compares it wit
     crash: 'kill',
     fast: true,
     target: null,
+    mayContinue: true,
   });
 });
 

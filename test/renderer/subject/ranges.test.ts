@@ -288,6 +288,7 @@ describe('a comparison on real nodes', () => {
     lab.comparison!.runs = [wider, usual];
     await pass(100);
     expect(verdict()).toMatch(/^Comparing two ranges If 150–500 ms is clearly better than 150–300 ms/);
+    expect(document.body.textContent).toContain('up to 113 s left');
     const colours = () => useTableStore().rows.map(({ colour }) => colour);
     const during = colours();
     expect(table()).toEqual([

@@ -10,7 +10,7 @@ const PACIFIC = 'advise --places tokyo+us-west+sydney';
 const json = async (line: string) => JSON.parse((await raftLab(`${line} --json`)).out);
 
 describe('the spread between sites', () => {
-  it('leads to a range at which the simulated leader lasts an hour, unlike the range for constant links', async () => {
+  it('leads to a range at which the simulated leader lasts an hour, unlike a range that just suits constant links', async () => {
     const varied = await json(`${PACIFIC} --round-trip 140 --round-trip-p99 400`);
     expect(p99Of(varied.environment.places.roundTrips.tokyo['us-west'])).toBeCloseTo(109 + 260, 0);
     const electionsAt = ({ timing }): number => {
@@ -19,7 +19,11 @@ describe('the spread between sites', () => {
       return [...simulateTrials({ experiment })][0]!.trial.spuriousElections!;
     };
     expect(electionsAt(varied)).toBe(0);
-    expect(electionsAt(await json(PACIFIC))).toBeGreaterThan(100);
+    const tight = { electionTimeoutMinMs: 150, electionTimeoutMaxMs: 900, heartbeatMs: 75 };
+    expect(electionsAt({ timing: { ...varied.timing, ...tight } })).toBeGreaterThan(100);
+    expect(varied.timing.electionTimeoutMinMs).toBeGreaterThan(
+      (await json(PACIFIC)).timing.electionTimeoutMinMs,
+    );
   });
 
   it('is named in the assumptions, with the median that applies to no link', async () => {

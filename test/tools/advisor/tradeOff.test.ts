@@ -116,7 +116,7 @@ describe('the trade-off of a system', () => {
 });
 
 describe('the trade-off of a generic range', () => {
-  const { advice, tradeOff, chart } = asked({ form: { nodes: 5, roundTripMs: 70, roundTripP99Ms: 110 } });
+  const { advice, tradeOff, chart } = asked({ form: { nodes: 5, roundTripMs: 40, roundTripP99Ms: 60 } });
 
   it('passes through the recommended range, and scales the maximum and the heartbeat with the minimum', () => {
     const { minMs, maxMs, heartbeatMs, outlook } = advice.recommended;
