@@ -69,10 +69,9 @@ function unreadTimeouts({ isAssumed, unused, present, advised }: Finding): strin
   return 'No timeouts were given, so the defaults are assumed. If your servers use other values, enter them before applying this: they may be longer than the recommended ones.';
 }
 
-function episode({ judge: { request }, present, advised }: Finding): string | null {
+function episode({ judge: { request }, advised }: Finding): string | null {
   return episodeWarning(request.evidence?.episode, {
     survivesPauseMs: advised.point.outlook.survivesPauseMs,
-    currentPauseMs: present.point.outlook.survivesPauseMs,
     stall: request.environment.stalls.duration,
     field: 'Stall to survive',
   });
