@@ -102,6 +102,7 @@ export function fakeRecommendation({ settings }): Recommendation {
   const current = { ...timeoutsOf(settings), outlook, feasible: true };
   const recommended = { ...current, maxMs: current.minMs + 350 };
   return {
+    hardship: null,
     current,
     recommended,
     forSplitLimit: null,

@@ -19,7 +19,12 @@ import {
 } from '../../shared/predict/advice';
 import { goalInWords, NO_LOST_HEARTBEAT, settingInWords } from '../../shared/predict/adviceFigures';
 import { JITTER } from '../../shared/predict/caveatWords';
-import { hardshipsInWords, weaknessInWords, type Weakness } from '../../shared/predict/hardship';
+import {
+  hardshipsInWords,
+  weaknessInWords,
+  type Hardship,
+  type Weakness,
+} from '../../shared/predict/hardship';
 import { splitVotesInWords } from '../../shared/predict/predictedRate';
 import type { OtherRate } from '../../shared/predict/rateCaveats';
 import {
@@ -60,7 +65,7 @@ export interface Weaknesses {
 interface Finding
   extends
     Pick<Choice, 'point' | 'preferred' | 'forSplitLimit'>,
-    Pick<Recommendation, 'current' | 'recommended' | 'fragileWidthMs'> {
+    Pick<Recommendation, 'current' | 'recommended' | 'hardship' | 'fragileWidthMs'> {
   readonly goal: AdviceGoal;
   /** The goals that the recommended setting misses. */
   readonly missed: readonly GoalName[];
@@ -102,7 +107,7 @@ function whyKept({ current: { minMs, maxMs }, point, preferred, fragileWidthMs }
 }
 
 function trade(finding: Finding): TradeParts {
-  const { current, recommended, jittered, weaknesses } = finding;
+  const { current, recommended, jittered, hardship } = finding;
   if (jittered !== null) return keptWithoutJitter(current, jittered);
   if (recommended === current) {
     // Only a downtime goal makes the search try shorter minimums.
@@ -114,9 +119,9 @@ function trade(finding: Finding): TradeParts {
   return {
     lead: changeInWords(current, recommended),
     effect:
-      weaknesses.deciding === null
+      hardship === null
         ? effectOfChange(current, recommended)
-        : effectOfHolding(weaknesses.cured[0] ?? weaknesses.deciding, current, recommended),
+        : effectOfHolding(hardship, current, recommended),
     proviso: '',
   };
 }
@@ -138,9 +143,9 @@ function keptWithoutJitter(current: AdvicePoint, { rate, better }: JitteredChoic
 }
 
 /** Names the hardship that a change is for, and the downtime that it costs on a usual day. */
-function effectOfHolding(weakness: Weakness, current: AdvicePoint, { outlook: to }: AdvicePoint): string {
+function effectOfHolding(hardship: Hardship, current: AdvicePoint, { outlook: to }: AdvicePoint): string {
   const from = current.outlook;
-  const gain = `keeps a stable leader even ${hardshipsInWords([weakness])}`;
+  const gain = `keeps a stable leader even ${hardshipsInWords([hardship])}`;
   if (from.p50DowntimeMs === null || to.p50DowntimeMs === null)
     return `${gain}; ${rangeInWords(current)} does not reliably keep or elect a leader`;
   const longerMs = Math.round(to.p50DowntimeMs) - Math.round(from.p50DowntimeMs);

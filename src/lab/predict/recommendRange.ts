@@ -108,6 +108,7 @@ export function recommendRange(question: RangeQuestion, size: SampleSize = USUAL
       recommended: { ...current, feasible: false },
       forSplitLimit: null,
       badDay: null,
+      hardship: null,
       fragileWidthMs: current.minMs,
       ...noRange('at every width, more than 1% of simulated crashes elect no leader'),
       warnings: ['No setting meets all goals here.'],
@@ -121,6 +122,7 @@ export function recommendRange(question: RangeQuestion, size: SampleSize = USUAL
     recommended,
     forSplitLimit: choice.forSplitLimit && shown(choice.forSplitLimit),
     badDay: badDayOf(recommended, environment, limited),
+    hardship: weaknesses.deciding && (weaknesses.cured[0] ?? weaknesses.deciding),
     fragileWidthMs: rangeModel(environment).fragileWidthMs(recommended),
   };
   const keepsFragile = keeps && current.maxMs - current.minMs < found.fragileWidthMs;

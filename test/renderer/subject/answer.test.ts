@@ -78,6 +78,10 @@ it('Live names the write time, PreVote and CheckQuorum, and what a bad day is', 
 it('Live marks a range that deposes healthy leaders only on a bad day as unstable', async () => {
   await live({ nodes: 3, latency: { kind: 'fixed', ms: 70 }, preVote: true, checkQuorum: true });
   expect(document.querySelector('small.risk').title).toMatch(/depose healthy leaders.*, on a bad day\.$/);
+  expect(card()).toMatch(
+    /Keeps a stable leader even on a bad day, for a median .* \(predicted\)\. A bad day has twice/,
+  );
+  expect(card()).not.toContain('The minimum is raised');
 });
 
 it.each([0, 100])(

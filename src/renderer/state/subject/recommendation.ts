@@ -6,6 +6,8 @@ import type { LabApi } from '../../../shared/contract/calls';
 import type { VerdictWords } from '../../../shared/pools/rangeVerdictWords';
 import { timeoutsOf, timingAt, type Outlook, type Timeouts } from '../../../shared/predict/advice';
 import { ASSUMED_CONDITIONS, clusterQuestion } from '../../../shared/predict/adviceInputs';
+import { JITTER } from '../../../shared/predict/caveatWords';
+import type { Hardship } from '../../../shared/predict/hardship';
 import type { JudgedRange } from '../../../shared/predict/measuredRanges';
 import { SYSTEMS } from '../../../shared/systems';
 import { configuredTimeoutMs } from '../../../shared/systems/elections';
@@ -25,10 +27,15 @@ export interface LiveRecommendation {
   readonly proviso: string;
   /**
    * Reason for changing the minimum timeout or heartbeat, for keeping a fragile range, or for another system's verdict
-   * other than `keep`. Otherwise null.
+   * other than `keep`. Null if there is none, or the verdict gives it.
    */
   readonly reason: string | null;
 }
+
+const ASSUMED: Readonly<Record<Hardship['kind'], string>> = {
+  'lost-site': `That allows for ${JITTER}.`,
+  'bad-day': 'A bad day has twice the latency.',
+};
 
 /** Requests a recommendation for the built-in nodes. @param target highest acceptable split-vote rate, or null */
 export async function builtInRecommendation(
@@ -36,7 +43,7 @@ export async function builtInRecommendation(
   settings: ClusterSettings,
   target: number | null,
 ): Promise<LiveRecommendation> {
-  const { current, recommended, forSplitLimit, warnings, tradeParts, why, fragileWidthMs } =
+  const { current, recommended, forSplitLimit, warnings, tradeParts, why, hardship, fragileWidthMs } =
     await lab.recommend({
       settings,
       target,
@@ -44,6 +51,7 @@ export async function builtInRecommendation(
   const { lead, effect, proviso } = tradeParts;
   const settingsAt = (timeouts: Timeouts) => ({ ...settings, ...timingAt(timeouts, settings) });
   const changesPace = recommended.minMs !== current.minMs || recommended.heartbeatMs !== current.heartbeatMs;
+  const needsReason = changesPace || recommended.maxMs - recommended.minMs < fragileWidthMs;
   return {
     settings: settingsAt(recommended),
     outlook: recommended.outlook,
@@ -54,8 +62,8 @@ export async function builtInRecommendation(
       changesPace || recommended.maxMs !== current.maxMs
         ? { headline: `Recommended: ${lead}`, why: asSentence(`${effect} (predicted)`) }
         : { headline: lead, why: asSentence(effect) },
-    proviso,
-    reason: changesPace || recommended.maxMs - recommended.minMs < fragileWidthMs ? (why[0] ?? null) : null,
+    proviso: hardship === null ? proviso : ASSUMED[hardship.kind],
+    reason: needsReason && hardship === null ? (why[0] ?? null) : null,
   };
 }
 

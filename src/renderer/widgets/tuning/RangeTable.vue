@@ -92,7 +92,10 @@ function merit({ standing, isRecommended, isCurrent, isConfirmed }: RangeRow): s
           <template v-else>{{ labelOf(row) }}<span v-if="areRanges" class="unseen"> ms</span></template>
           <small v-if="row.isRunning">measuring</small>
           <small v-else-if="merit(row)" class="merit">{{ merit(row) }}</small>
-          <small v-if="row.isCurrent && !row.isRunning">current</small>
+          <!-- Beside the column of pauses, a second tag would wrap. The row's colour marks it as current too. -->
+          <small v-if="row.isCurrent && !row.isRunning" :class="{ unseen: hasPauses && riskOf(row) }"
+            >current</small
+          >
           <small v-if="riskOf(row)" class="risk" :title="riskInWords(row)">{{ riskOf(row) }}</small>
           <small v-if="row.detail" class="detail">{{ row.detail }}</small>
         </th>
