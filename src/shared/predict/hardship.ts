@@ -14,7 +14,7 @@ export type Weakness = Hardship &
     | { readonly spuriousPerDay: number }
   );
 
-/** What a setting may give up, from least to most. A search accepts the next only if no setting holds without it. */
+/** The hardships that a setting may fail, from least to most serious. A search accepts one only as a last resort. */
 export const CONCESSIONS = ['nothing', 'bad-day', 'lost-site'] as const;
 export type Concession = (typeof CONCESSIONS)[number];
 
