@@ -9,6 +9,7 @@ import {
   type GoalName,
 } from '../predict/advice';
 import { inUnit } from '../predict/adviceFigures';
+import { hardshipsInWords } from '../predict/hardship';
 import type { TradeOff, TradePoint } from '../predict/tradeOff';
 import { SYSTEMS } from '../systems';
 import { timedFailureOf } from '../systems/system';
@@ -157,13 +158,16 @@ function panelOf(
 }
 
 /** Returns the timeouts that the advisor avoids whatever the line shows, with the reason as the legend's entry. */
-function tooShort({ line, unprovenBelowMs }: TradeOff, { pauseMs = 0 }: AdviceRequest) {
-  const unproven = { name: 'short and unproven', untilMs: unprovenBelowMs };
+function tooShort({ line, unprovenBelowMs, unstable }: TradeOff, { pauseMs = 0 }: AdviceRequest) {
+  const doubtful =
+    unstable !== undefined && unstable.untilMs > unprovenBelowMs
+      ? { name: `unstable ${hardshipsInWords([unstable.hardship])}`, untilMs: unstable.untilMs }
+      : { name: 'short and unproven', untilMs: unprovenBelowMs };
   const near = line.find(({ outlook }) => outlook.survivesPauseMs >= pauseMs) ?? line.at(-1);
-  if (pauseMs === 0 || near === undefined) return unproven;
+  if (pauseMs === 0 || near === undefined) return doubtful;
   // The pause that a setting survives grows in proportion along the line.
   const untilMs = (near.timeoutMs * pauseMs) / near.outlook.survivesPauseMs;
-  return untilMs > unprovenBelowMs ? { name: `deposed by a ${duration(pauseMs)} stall`, untilMs } : unproven;
+  return untilMs > doubtful.untilMs ? { name: `deposed by a ${duration(pauseMs)} stall`, untilMs } : doubtful;
 }
 
 /**

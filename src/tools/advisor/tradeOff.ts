@@ -1,8 +1,9 @@
 import { multiplesOf, niceStep } from '../../shared/basics/histogram';
 import { MAX_TIMEOUT_MS, timingSchema } from '../../shared/cluster/settings';
-import { goalsInForce, type Advice, type AdvicePoint } from '../../shared/predict/advice';
+import { goalsInForce, type Advice, type AdviceGoal, type AdvicePoint } from '../../shared/predict/advice';
 import { settingInWords } from '../../shared/predict/adviceFigures';
 import { sourceOf } from '../../shared/predict/evidence';
+import type { Weakness } from '../../shared/predict/hardship';
 import type { JudgedSetting } from '../../shared/predict/systemAdvice';
 import type { TradeOff, TradePoint } from '../../shared/predict/tradeOff';
 import { SHORTEST_USUAL_TIMEOUT_MS } from '../../shared/systems/elections';
@@ -36,10 +37,14 @@ export function systemTradeOff({ system, judge, present, isAssumed, advised }: F
     (other) => timeoutOf(other) >= timeoutOf(setting) && judge.isStable(other),
   );
   const provenMs = isUnproven(present.setting, judge) ? Infinity : timeoutOf(present.setting);
+  const line = system.needs === null ? [] : lineAround(marked, scaled, stable && timeoutOf(stable));
+  const weaknessesOf = ({ timeoutMs }: TradePoint): Weakness[] =>
+    judge.weaknessesOf(scaledSetting(system, setting, timeoutMs / timeoutOf(setting)));
   return {
     ...marked,
     isCurrentAssumed: isAssumed,
-    line: system.needs === null ? [] : lineAround(marked, scaled, stable && timeoutOf(stable)),
+    line,
+    unstable: unstablePart(line, judge.goal, weaknessesOf),
     addsPreVote: scaledSetting(system, setting, 1).elections.preVote && !present.setting.elections.preVote,
     unprovenBelowMs: Math.min(SHORTEST_USUAL_TIMEOUT_MS, timeoutOf(system.installed), provenMs),
   };
@@ -64,13 +69,28 @@ export function rangeTradeOff({ request, current, recommended }: Advice): TradeO
       : pointOf(search.point(timeouts, FINE));
   };
   const isCurrentAssumed = sourceOf(request.evidence, 'range') === 'assumed';
+  const line = lineAround(marked, scaled);
   return {
     ...marked,
     isCurrentAssumed,
-    line: lineAround(marked, scaled),
+    line,
+    unstable: unstablePart(line, request.goal, (point) => search.weaknessesOf(point)),
     addsPreVote: false,
     unprovenBelowMs: 0,
   };
+}
+
+/** Returns the part of a line that lies below the goal for spurious elections, but fails a hardship. */
+function unstablePart(
+  line: readonly TradePoint[],
+  goal: AdviceGoal,
+  weaknessesOf: (point: TradePoint) => readonly Weakness[],
+): TradeOff['unstable'] {
+  const calm = line.filter(({ outlook }) => outlook.spurious.perDay <= goal.spuriousPerDay);
+  const at = calm.findLastIndex((point) => weaknessesOf(point).length > 0);
+  const last = calm[at];
+  const [hardship] = last === undefined ? [] : weaknessesOf(last);
+  return last && hardship && { hardship, untilMs: (calm[at + 1] ?? last).timeoutMs };
 }
 
 /**

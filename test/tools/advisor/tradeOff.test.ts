@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { FIRST_ENVIRONMENT, inputsOf } from '../../../src/renderer/state/advisor/environment';
 import { figureSvg } from '../../../src/shared/figures/figureSvg';
 import { tradeOffFigure } from '../../../src/shared/figures/tradeOffFigure';
+import { parsePlaces } from '../../../src/shared/delays/placesText';
 import { DEFAULT_GOAL } from '../../../src/shared/predict/advice';
 import { systemIdSchema } from '../../../src/shared/systems';
 import { advise, adviseTradeOff } from '../../../src/tools/advisor/advise';
@@ -134,4 +135,15 @@ describe('the trade-off of a generic range', () => {
     );
     expect(layer(chart, `recommended, 150–${advice.recommended.maxMs} ms`).points).toHaveLength(1);
   });
+});
+
+it('the trade-off shades the minimums that suit a usual day, but fail without a site', () => {
+  const { advice, tradeOff, chart } = asked({
+    form: { nodes: 5, places: parsePlaces('us-east+london+singapore') },
+  });
+  expect(tradeOff.unstable).toMatchObject({
+    hardship: { site: 'london' },
+    untilMs: advice.recommended.minMs,
+  });
+  expect(layer(chart, 'unstable without london')).toBeDefined();
 });
