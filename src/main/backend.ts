@@ -179,7 +179,10 @@ export function labBackend({
       },
       open: async (sweepId) => openSweep(await SweepLog.resume(sweepsFolder, sweepId)),
       load: (sweepId) => loadSweep(sweepsFolder, sweepId),
-      delete: (sweepId) => deleteSweep(sweepsFolder, sweepId),
+      delete: async (sweepId) => {
+        files.requireUnused(sweepId);
+        return deleteSweep(sweepsFolder, sweepId);
+      },
     },
     close: async () => {
       await Promise.all([spawner.close(), SIMULATOR_POOL.close()]);
@@ -196,7 +199,10 @@ export function labBackend({
       loadPool: async (parts) => poolTrials(await openParts(parts)),
       readSoFar: (runId) => Promise.resolve(reading.get(runId) ?? null),
       relabelRun: (change) => relabelRun(runsFolder, change),
-      deleteRun: async (runId) => ({ undoToken: await deleteRun(runsFolder, runId) }),
+      deleteRun: async (runId) => {
+        files.requireUnused(runId);
+        return { undoToken: await deleteRun(runsFolder, runId) };
+      },
       restoreRun: (undoToken) => restoreRun(runsFolder, undoToken),
       importRun: async (request) =>
         runInfo(runsFolder, await importRun(runsFolder, request, { version: VERSION })),
@@ -213,14 +219,16 @@ export function labBackend({
       },
       predictCurve: (request) => tracked(curve(request)),
       agreement: (runId) => tracked(agreementOnDisk(runsFolder, runId, predict)),
-      exportRun: async (request) => files.offer(await exportRun(runsFolder, request, makeReport)),
+      exportRun: async (request) =>
+        files.offer(await exportRun(runsFolder, request, makeReport), [request.runId]),
       exportPool: async ({ parts, kind }) => {
-        const runs = await openParts(parts);
-        return files.offer(
-          await exportTogether(runs, kind, `${runs[0]?.runId ?? ''}-and-${runs.length - 1}-more`),
-        );
+        const sources = parts.map((of) => ('runId' in of ? of.runId : of.sweepId));
+        return files.offer(await exportTogether(await openParts(parts), kind), sources);
       },
-      exportComparison: async (request) => files.offer(await exportComparison(runsFolder, request, VERSION)),
+      exportComparison: (request) => {
+        const sources = [...request.runIds, ...(request.pooled?.flat() ?? [])];
+        return Promise.resolve(files.offer(exportComparison(runsFolder, request, VERSION), sources));
+      },
       restoreSweep: (undoToken) => restoreSweep(sweepsFolder, undoToken),
       relabelSweep: (change) => relabelSweep(sweepsFolder, change),
       shareSweeps: (choice) => machines.choose(choice),
@@ -228,8 +236,9 @@ export function labBackend({
       listSweeps: () => listSweeps(sweepsFolder),
       loadSweepCell: (request) => loadSweepCell(sweepsFolder, request),
       exportSweepCell: async (request) =>
-        files.offer(await exportSweepCell(sweepsFolder, request, makeCellReport)),
-      exportSweep: async (request) => files.offer(await exportSweep(sweepsFolder, request, makeSweepReport)),
+        files.offer(await exportSweepCell(sweepsFolder, request, makeCellReport), [request.sweepId]),
+      exportSweep: async (request) =>
+        files.offer(await exportSweep(sweepsFolder, request, makeSweepReport), [request.sweepId]),
     },
   };
 }

@@ -56,14 +56,8 @@ const bridge: Bridge = {
       ipcRenderer.off(ipcChannel.menuAction, onAction);
     };
   },
-  onSaved(listener) {
-    const onSaved = (_event: IpcRendererEvent, file: unknown) => {
-      listener(file);
-    };
-    ipcRenderer.on(ipcChannel.saved, onSaved);
-    return () => {
-      ipcRenderer.off(ipcChannel.saved, onSaved);
-    };
+  save(offerPath) {
+    ipcRenderer.send(ipcChannel.save, offerPath);
   },
   showSaved(path) {
     ipcRenderer.send(ipcChannel.showSaved, path);

@@ -42,7 +42,6 @@ export interface LabBackend<C extends LiveCluster> extends ClusterBackend<C>, Me
   close(): Promise<void>;
   /** API calls that need no live cluster. */
   readonly features: LabFeatures;
-  /** Exported files that are waiting for a window to download them. */
   readonly files: FileOffers;
 }
 
@@ -197,7 +196,7 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
     if (!this.started) this.firstStart ??= this.startFirstCluster();
     // Ignore a failure here: it has already been reported to the windows.
     this.firstStart?.catch(() => undefined);
-    const ownTools = this.tools.flatMap((tool) => tool.connect?.() ?? []);
+    const perWindow = [this.files.connect(), ...this.tools.flatMap((tool) => tool.connect?.() ?? [])];
     const api: Partial<LabApi> = {
       ...this.api,
       watchLogs: async (range) => {
@@ -210,13 +209,13 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
         return Promise.resolve();
       },
     };
-    for (const { calls } of [...this.tools, ...ownTools]) Object.assign(api, calls);
+    for (const { calls } of [...this.tools, ...perWindow]) Object.assign(api, calls);
     return {
       // test/main/openLab.test.ts checks that the tools answer all remaining calls.
       api: api as LabApi,
       close: () => {
         opened.close();
-        for (const tool of ownTools) tool.close();
+        for (const part of perWindow) part.close();
         this.live.watch();
       },
     };

@@ -113,13 +113,16 @@ export class DesktopWindow extends LabWindow {
 
   protected override async savedPath(click: () => Promise<void>): Promise<string> {
     // The message that names the file is shown only briefly.
-    const outcomes = await this.page.evaluateHandle(() => {
-      const heard: unknown[] = [];
-      window.raftLab!.onSaved((file) => heard.push(file));
-      return heard;
+    const messages = await this.page.evaluateHandle(() => {
+      const shown: string[] = [];
+      new MutationObserver((changes) => {
+        for (const { addedNodes } of changes)
+          shown.push(...Array.from(addedNodes, (node) => node.textContent!));
+      }).observe(document.querySelector('[aria-label="Messages"]')!, { childList: true });
+      return shown;
     });
     await click();
-    await expect.poll(() => outcomes.jsonValue()).toMatchObject([{ state: 'completed' }]);
+    await expect.poll(() => messages.jsonValue()).toContainEqual(expect.stringMatching(/^Saved as /));
     return this.folder.calls('save').at(-1)!;
   }
 }

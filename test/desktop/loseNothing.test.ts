@@ -6,7 +6,7 @@ import { listSweeps } from '../../src/lab/sweep/library';
 import { QUIET, storeCluster } from '../e2e/support';
 import { AppFolder } from './appFolder';
 import { DesktopWindow } from './desktopWindow';
-import { copyReleasedTo, openReleasedRun, RUN_ID } from './releasedProfile';
+import { copyReleasedTo, FILE_NAME, openReleasedRun, RUN_ID } from './releasedProfile';
 
 let folder: AppFolder;
 
@@ -41,7 +41,10 @@ it('an export proposes an unused name, and replaces a file only after a question
   const downloads = join(folder.path, 'Downloads');
   await window.export(/^Export/);
   await window.export(/^Export/);
-  expect((await readdir(downloads)).sort()).toEqual([`${RUN_ID}-compact-2.csv`, `${RUN_ID}-compact.csv`]);
+  expect((await readdir(downloads)).sort()).toEqual([
+    `${FILE_NAME}-compact-2.csv`,
+    `${FILE_NAME}-compact.csv`,
+  ]);
   expect(folder.calls('dialog')).toEqual([]);
   await window.button('Show in folder').last().click();
   await expect.poll(() => folder.calls('shown')).toEqual([downloads]);
@@ -61,7 +64,7 @@ it('an export proposes an unused name, and replaces a file only after a question
   const again = await DesktopWindow.forTest(folder);
   await openReleasedRun(again);
   await again.export(/^Export/);
-  expect(folder.calls('save').at(-1)).toBe(join(folder.path, `${RUN_ID}-compact.csv`));
+  expect(folder.calls('save').at(-1)).toBe(join(folder.path, `${FILE_NAME}-compact.csv`));
 });
 
 describe('typed text', () => {

@@ -3,7 +3,6 @@ import { FileExchange } from '../../src/tools/diagnose/fileExchange';
 import type { LabApi } from '../../src/shared/contract/calls';
 import type { WatchEntry, WatchRequest, WatchSummary } from '../../src/shared/contract/watching';
 import type { Diagnosis } from '../../src/shared/diagnosis/diagnosis';
-import { OFFER_PATH } from '../../src/shared/results/export';
 
 export const WATCH_START_MS = Date.UTC(2026, 0, 5, 8);
 
@@ -34,13 +33,6 @@ export class FakeDiagnosis {
     },
     sendChunk: (chunk) => this.#exchange!.calls.supplyChunk(chunk),
     closeDiagnosis: () => Promise.resolve(this.#exchange?.close()),
-    exportDiagnosis: () =>
-      Promise.resolve({
-        fileName: 'diagnosis.html',
-        mimeType: 'text/html',
-        path: `${OFFER_PATH}report`,
-        rows: null,
-      }),
     startWatch: (request) => {
       this.watchRequests.push(request);
       this.#summary = null;

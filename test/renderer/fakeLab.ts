@@ -7,7 +7,7 @@ import type { Hello, LabApi, LabFrame } from '../../src/shared/contract/contract
 import type { MeasurementProgress, MeasurementRequest } from '../../src/shared/contract/measurement';
 import type { PredictRequest, Prediction } from '../../src/shared/predict/prediction';
 import type { ImportRequest, Relabel, RunData, RunInfo } from '../../src/shared/results/runs/run';
-import { type ExportRequest, type FileOffer, OFFER_PATH } from '../../src/shared/results/export';
+import type { ExportRequest, FileOffer } from '../../src/shared/results/export';
 import { medianOf } from '../../src/shared/delays/delayTail';
 import { formatDistribution } from '../../src/shared/delays/distribution';
 import type { RunAgreement } from '../../src/shared/predict/agreement';
@@ -60,6 +60,7 @@ import { stabilityOf } from '../../src/lab/predict/stability';
 import { FakeComparison } from './fakeComparison';
 import { FakeCluster } from './fakeCluster';
 import { FakeDiagnosis } from './fakeDiagnosis';
+import { FakeExports } from './fakeExports';
 import { FakeScenarios } from './fakeScenarios';
 import { FakeSweeps, HERE } from './fakeSweeps';
 import { threeServers } from './timeline/trace';
@@ -113,12 +114,17 @@ export class FakeLab implements LabApi {
   readonly safety = new SafetyChecker();
   /** The safety checks that measurements report. */
   runSafety: RunSafety | undefined;
+  readonly exports = new FakeExports();
+  readonly exportFromWindow = this.exports.calls.exportFromWindow;
+  readonly supplyExport = this.exports.calls.supplyExport;
+  readonly followExport = this.exports.calls.followExport;
+  readonly cancelExport = this.exports.calls.cancelExport;
   readonly scenarios = new FakeScenarios();
   readonly diagnosis = new FakeDiagnosis();
   readonly startDiagnosis = this.diagnosis.calls.startDiagnosis;
   readonly sendChunk = this.diagnosis.calls.sendChunk;
   readonly closeDiagnosis = this.diagnosis.calls.closeDiagnosis;
-  readonly exportDiagnosis = this.diagnosis.calls.exportDiagnosis;
+  readonly exportDiagnosis = () => this.exports.offer('diagnosis.html');
   readonly startWatch = this.diagnosis.calls.startWatch;
   readonly watchProgress = this.diagnosis.calls.watchProgress;
   readonly stopWatch = this.diagnosis.calls.stopWatch;
@@ -737,24 +743,14 @@ export class FakeLab implements LabApi {
 
   exportComparison(request: ComparisonRequest): Promise<FileOffer> {
     this.calls.push({ name: 'exportComparison', argument: request });
-    return Promise.resolve({
-      fileName: 'comparison.html',
-      mimeType: 'text/html',
-      path: '/files/comparison',
-      rows: null,
-    });
+    return this.exports.offer('comparison.html');
   }
 
   exportRun({ runId, kind }: ExportRequest): Promise<FileOffer> {
     this.calls.push({ name: 'exportRun', argument: { runId, kind } });
     const run = this.runs.find((candidate) => candidate.runId === runId);
     const isCsv = kind === 'trials' || kind === 'terms';
-    return Promise.resolve({
-      fileName: `${kind}.${isCsv ? 'csv' : 'json'}`,
-      mimeType: isCsv ? 'text/csv' : 'application/json',
-      path: `${OFFER_PATH}${kind}`,
-      rows: isCsv ? (run?.summary.trials ?? 0) : null,
-    });
+    return this.exports.offer(`${kind}.${isCsv ? 'csv' : 'json'}`, isCsv ? (run?.summary.trials ?? 0) : null);
   }
 
   readonly loadPool: LabApi['loadPool'] = (parts) => {
@@ -765,12 +761,7 @@ export class FakeLab implements LabApi {
   };
   readonly exportPool: LabApi['exportPool'] = (argument) => {
     this.calls.push({ name: 'exportPool', argument });
-    return Promise.resolve({
-      fileName: 'pool.csv',
-      mimeType: 'text/csv',
-      path: `${OFFER_PATH}pool`,
-      rows: null,
-    });
+    return this.exports.offer('pool.csv');
   };
 
   readonly startSweep: LabApi['startSweep'] = (sweep) => {
@@ -791,11 +782,11 @@ export class FakeLab implements LabApi {
   readonly restoreSweep: LabApi['restoreSweep'] = (undoToken) => this.sweeps.restoreSweep(undoToken);
   readonly exportSweep: LabApi['exportSweep'] = (request) => {
     this.calls.push({ name: 'exportSweep', argument: request });
-    return this.sweeps.exportSweep(request);
+    return this.exports.offer(request.kind === 'sweep' ? 'sweep.yaml' : `${request.kind}.csv`, 4);
   };
   readonly exportSweepCell: LabApi['exportSweepCell'] = (request) => {
     this.calls.push({ name: 'exportSweepCell', argument: request });
-    return this.sweeps.exportSweepCell(request);
+    return this.exports.offer(`cell-${request.cell}.csv`, 4);
   };
 
   #progress(): MeasurementProgress | null {

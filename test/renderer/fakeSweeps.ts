@@ -1,14 +1,12 @@
 import type { CallName, QueueChoice, LabApi } from '../../src/shared/contract/calls';
 import type { RunData } from '../../src/shared/results/runs/run';
 import type { Labelled } from '../../src/shared/results/labels';
-import { OFFER_PATH, type FileOffer } from '../../src/shared/results/export';
 import type { RunSummary } from '../../src/shared/results/runStatistics';
 import type {
   RelabelSweep,
   SweepCell,
   SweepCellRequest,
   SweepData,
-  SweepExportRequest,
   SweepInfo,
   SweepProgress,
 } from '../../src/shared/sweep/sweepData';
@@ -35,7 +33,7 @@ const CELL_MS = 33;
 /** Sweeps whose cells are worked out at once, one after another as time passes. */
 export class FakeSweeps implements Pick<
   LabApi,
-  Extract<CallName, `${string}Sweep${string}` | 'sweepQueueAddress'>
+  Exclude<Extract<CallName, `${string}Sweep${string}` | 'sweepQueueAddress'>, `export${string}`>
 > {
   readonly kept: Kept[] = [];
   queueAddress: string | null = null;
@@ -160,16 +158,6 @@ export class FakeSweeps implements Pick<
       rates: [],
       trials: [],
     });
-  }
-
-  exportSweepCell({ cell }: SweepCellRequest): Promise<FileOffer> {
-    const fileName = `cell-${cell}.csv`;
-    return Promise.resolve({ fileName, mimeType: 'text/csv', path: `${OFFER_PATH}1/${fileName}`, rows: 4 });
-  }
-
-  exportSweep({ kind }: SweepExportRequest): Promise<FileOffer> {
-    const fileName = kind === 'sweep' ? 'sweep.yaml' : `${kind}.csv`;
-    return Promise.resolve({ fileName, mimeType: 'text/csv', path: `${OFFER_PATH}1/${fileName}`, rows: 4 });
   }
 
   relabelSweep({ sweepId, ...labels }: RelabelSweep): Promise<SweepInfo> {

@@ -33,7 +33,10 @@ export function stubBrowser(): void {
     },
   );
   // happy-dom would fetch an export from its default address, localhost:3000.
-  vi.stubGlobal('fetch', () => Promise.resolve(new Response('')));
+  vi.spyOn(HTMLAnchorElement.prototype, 'click').mockImplementation(function (this: HTMLAnchorElement) {
+    if (this.download === '')
+      this.dispatchEvent(new MouseEvent('click', { bubbles: true, cancelable: true }));
+  });
   // No style sheet is loaded here, but happy-dom searches the document for one at every call.
   vi.stubGlobal('getComputedStyle', (element: HTMLElement) => element.style);
   vi.spyOn(HTMLCanvasElement.prototype, 'getContext').mockImplementation(function (this: HTMLCanvasElement) {

@@ -639,21 +639,14 @@ describe('measuring in the window', () => {
 
   it('exports the trials with E and says how many rows it wrote', async () => {
     const saved: string[] = [];
-    const fetched: unknown[] = [];
-    vi.stubGlobal('fetch', (path: unknown) => {
-      fetched.push(path);
-      return Promise.resolve(new Response('run_id,trial\r\n'));
-    });
-    vi.spyOn(URL, 'createObjectURL').mockReturnValue('blob:trials');
     vi.spyOn(HTMLAnchorElement.prototype, 'click').mockImplementation(function (this: HTMLAnchorElement) {
-      saved.push(this.download);
+      saved.push(this.pathname, this.download);
     });
     const { pass, press, text, lab } = await measured(3);
     await pass(4000);
     await press('e');
     expect(lastCall('exportRun')).toEqual({ runId: lab.runs[0]!.runId, kind: 'trials' });
-    expect(fetched).toEqual(['/files/trials']);
-    expect(saved).toEqual(['trials.csv']);
+    expect(saved).toEqual(['/files/trials.csv', 'trials.csv']);
     expect(text()).toContain('trials.csv saved to your downloads — 3 rows');
   });
 

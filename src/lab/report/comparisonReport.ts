@@ -4,7 +4,7 @@ import { comparedNumbers, differenceBlocks, differenceTable } from '../../shared
 import { comparedFigure, splitRatesFigure } from '../../shared/figures/comparedFigure';
 import type { Comparison, ComparisonRequest } from '../../shared/results/runs/comparison';
 import { compareRuns } from '../compare/compareRuns';
-import { textFile, type OutgoingFile } from '../runs/outgoingFile';
+import { MIME_TYPES, textFile, type OutgoingFile } from '../runs/outgoingFile';
 import { GLOSSARY } from './glossary';
 import { shellLine } from './measureCommand';
 import { dayInWords, reportPage } from './reportPage';
@@ -26,16 +26,16 @@ export async function readComparisonReport(
   return { comparison: await compareRuns(runsFolder, request), trials: request.trials, ...by };
 }
 
-/** Exports the comparison report as an HTML file. @throws LabError `no-such-run`, `bad-file` */
-export async function exportComparison(
+/** Exports the comparison report as an HTML file. Reading the file throws LabError `no-such-run` or `bad-file`. */
+export function exportComparison(
   runsFolder: string,
   request: ComparisonRequest,
   version: string,
-): Promise<OutgoingFile> {
+): OutgoingFile {
   const madeAt = new Date().toISOString();
-  const report = await readComparisonReport(runsFolder, request, { madeAt, version });
+  const report = readComparisonReport(runsFolder, request, { madeAt, version });
   const fileName = `${madeAt.slice(0, 10)}-comparison.html`;
-  return textFile(fileName, 'text/html;charset=utf-8', comparisonReportPage(report));
+  return textFile(fileName, MIME_TYPES.html, report.then(comparisonReportPage));
 }
 
 export function comparisonReportPage({ comparison, trials, madeAt, version }: ComparisonReport): string {

@@ -3,7 +3,7 @@ import { readTrials } from './readTrials';
 import type { ExperimentFile } from './runFiles';
 
 /**
- * Streams a run as one JSON document: experiment.json, the summary (null before the first trial) and all trials. The
+ * Streams a run as one JSON document: experiment.json, the summary and the trials that the summary counts. The
  * trials are never all in memory.
  *
  * @param trialsPath path of the run's trials.csv
@@ -11,15 +11,21 @@ import type { ExperimentFile } from './runFiles';
  */
 export async function* runAsJson(
   file: ExperimentFile,
-  summary: RunSummary | null,
+  summary: RunSummary,
   trialsPath: string,
 ): AsyncGenerator<string> {
   // Omit `runFolder` from the export: the local path is private.
-  const head = JSON.stringify({ ...file, summary: summary && { ...summary, runFolder: null } }, null, 2);
+  const head = JSON.stringify({ ...file, summary: { ...summary, runFolder: null } }, null, 2);
   yield `${head.slice(0, head.lastIndexOf('\n'))},\n  "trials": [`;
   let separator = '\n    ';
+  let left = summary.trials;
   for await (const trials of readTrials(trialsPath)) {
-    yield trials.map((trial) => separatorThen(JSON.stringify(trial))).join('');
+    yield trials
+      .slice(0, left)
+      .map((trial) => separatorThen(JSON.stringify(trial)))
+      .join('');
+    left -= trials.length;
+    if (left <= 0) break;
   }
   yield '\n  ]\n}\n';
 

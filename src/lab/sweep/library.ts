@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { RunData } from '../../shared/results/runs/run';
@@ -15,7 +16,8 @@ import { cellOf, gridSize, valuesOf } from '../../shared/sweep/grid';
 import { originOf } from '../runs/runFiles';
 import { readAbout, writeAbout } from '../runs/about';
 import { TRIALS_HEADER } from '../runs/trialsCsv';
-import { textFile, type OutgoingFile } from '../runs/outgoingFile';
+import { MIME_TYPES, outgoingFile, textFile, type OutgoingFile, type Prepared } from '../runs/outgoingFile';
+import { storedRows } from '../runs/storedRows';
 import { fewAtOnce } from '../runs/fewAtOnce';
 import { isSystemError, RUN_FILES } from '../runs/folder';
 import { stateOfRun } from '../runs/damage';
@@ -40,8 +42,6 @@ import {
   type SweepStand,
 } from './sweepFiles';
 import { upgradedRows } from '../runs/upgradeTrials';
-
-const CSV = 'text/csv;charset=utf-8';
 
 /** Lists the folder's sweeps, newest first. Skips other subfolders, and returns [] if the folder is missing. */
 export async function listSweeps(sweepsFolder: string): Promise<SweepInfo[]> {
@@ -185,40 +185,36 @@ export async function exportSweep(
   const file = await readSweepFile(sweepsFolder, sweepId);
   const { sweep } = file;
   switch (kind) {
-    case 'cells': {
-      const { cells } = await loadSweep(sweepsFolder, sweepId);
-      const plan = planCells(sweep);
-      const rows = cells.flatMap((cell) => {
-        const experiment = plan[cell.cell]?.experiment;
-        return experiment === undefined ? [] : [{ ...cell, runId: cellRunId(cell.cell), experiment }];
-      });
-      return { ...textFile(`${sweepId}-cells.csv`, CSV, formatCells(sweep.axes, rows)), rows: rows.length };
-    }
+    case 'cells':
+      return outgoingFile(`${sweepId}-cells.csv`, MIME_TYPES.csv, allCells(sweepsFolder, sweepId));
     case 'trials': {
       const folder = join(sweepFolderOf(sweepsFolder, sweepId), CELLS_FOLDER);
-      const open = () => allTrials(folder, file);
-      return { fileName: `${sweepId}-trials.csv`, mimeType: CSV, rows: null, open };
+      return outgoingFile(`${sweepId}-trials.csv`, MIME_TYPES.csv, allTrials(folder, file));
     }
     case 'sweep':
-      return textFile(`${sweepId}.json`, 'application/json', formatJson(sweep));
+      return textFile(`${sweepId}.json`, MIME_TYPES.json, formatJson(sweep));
     case 'report':
-      return textFile(`${sweepId}.html`, 'text/html;charset=utf-8', await makeReport(sweepsFolder, sweepId));
+      return textFile(`${sweepId}.html`, MIME_TYPES.html, makeReport(sweepsFolder, sweepId));
   }
 }
 
-/** Streams the trials of all cells as one CSV file. Their run ids match those in cells.csv. */
-async function* allTrials(
-  cellsFolder: string,
-  { sweep, versions }: SweepFile,
-): AsyncGenerator<string | Uint8Array> {
-  yield TRIALS_HEADER;
-  for (const { cell, experiment } of planCells(sweep)) {
-    try {
-      yield* upgradedRows(join(cellsFolder, cellRunId(cell), RUN_FILES.trials), { experiment, versions });
-    } catch (error) {
-      if (!isSystemError(error, 'ENOENT')) throw error;
-    }
-  }
+async function allCells(sweepsFolder: string, sweepId: string): Promise<Prepared> {
+  const { sweep, cells } = await loadSweep(sweepsFolder, sweepId);
+  const plan = planCells(sweep);
+  const rows = cells.flatMap((cell) => {
+    const experiment = plan[cell.cell]?.experiment;
+    return experiment === undefined ? [] : [{ ...cell, runId: cellRunId(cell.cell), experiment }];
+  });
+  return { rows: rows.length, open: () => [formatCells(sweep.axes, rows)] };
+}
+
+/** Prepares the trials of all cells as one CSV file. Their run ids match those in cells.csv. */
+function allTrials(cellsFolder: string, { sweep, versions }: SweepFile): Promise<Prepared> {
+  const sources = planCells(sweep).flatMap(({ cell, experiment }) => {
+    const path = join(cellsFolder, cellRunId(cell), RUN_FILES.trials);
+    return existsSync(path) ? { path, read: () => upgradedRows(path, { experiment, versions }) } : [];
+  });
+  return storedRows(TRIALS_HEADER, sources);
 }
 
 /**

@@ -118,10 +118,10 @@ export async function setupDesktop(options: DesktopOptions): Promise<Desktop> {
   session.defaultSession.setSpellCheckerLanguages([]);
   const { lab, remembered, own } = await openRemembered(options);
   nativeTheme.themeSource = (await lab.service.api.preferences()).theme ?? 'system';
-  if (isBuiltPage) setupAppScheme(await listStaticFiles(join(out, 'renderer')), lab.files);
-  else setupDevServer(origin, lab.files);
+  if (isBuiltPage) setupAppScheme(await listStaticFiles(join(out, 'renderer')));
+  else setupDevServer(origin);
   setupLockdown(origin);
-  setupDownloads(origin, setupOpenedFiles(origin), askForPath ?? saveDialog(remembered));
+  setupDownloads(origin, lab, setupOpenedFiles(origin), askForPath ?? saveDialog(remembered));
   setupFolderDialog(origin);
   const connected = setupConnections(lab, origin);
   return {
@@ -131,7 +131,7 @@ export async function setupDesktop(options: DesktopOptions): Promise<Desktop> {
       const window = createWindow(join(out, 'preload/index.cjs'), remembered, log);
       const ofCommandLine = [join(out, '../runs'), resolve('runs')];
       const folders = new RunsFolders(window, { lab, remembered, origin, own, ofCommandLine });
-      setupMenu(window, { origin, folders, remembered, log, alert: lab.alert });
+      setupMenu(window, { origin, folders, remembered, log, lab });
       setupContextMenu(window);
       showProgress(window, lab);
       const loaded = loadPage(window, `${origin}/`);

@@ -9,7 +9,6 @@ type OpenService = (runsFolder: string) => Promise<Service>;
 
 /** The desktop app's lab. A service keeps one runs folder for life, so a switch of folders replaces the service. */
 export class DesktopLab implements HostedLab {
-  readonly files: HostedLab['files'] = { take: (path) => this.#service.files.take(path) };
   #service: Service;
   #runsFolder: string;
   #switched: Promise<unknown> = Promise.resolve();
@@ -33,6 +32,10 @@ export class DesktopLab implements HostedLab {
 
   get runsFolder(): string {
     return this.#runsFolder;
+  }
+
+  get files(): HostedLab['files'] {
+    return this.#service.files;
   }
 
   get job(): JobStatus | null {

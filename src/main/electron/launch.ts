@@ -34,7 +34,7 @@ export async function launch(out: string): Promise<void> {
     // Imported inside the try block so that a damaged installation is reported like any other failure.
     const { setupDesktop } = await import('./desktop');
     const { lab, browser, showWindow, nodesStarted, close } = await setupDesktop({ out, runsFolder, log });
-    setupLifecycle({ job: () => lab.job, close }, browser);
+    setupLifecycle({ lab, close }, browser);
     failures.offer(browser, lab.alert);
     const window = await showWindow().finally(unsetGtkTheme);
     // Electron begins to quit only later, when the start would already have been reported as ready.

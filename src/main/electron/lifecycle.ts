@@ -1,11 +1,19 @@
 import { app, BrowserWindow } from 'electron';
 import type { JobStatus } from '../../service/jobs/jobStatus';
 import type { BrowserFallback } from './browserFallback';
+import { finishExports, type ExportingLab } from './finishExports';
 import { saveEdits } from './pageEdits';
 import { mayStop } from './runningJob';
 
-interface ClosingLab {
-  job(): JobStatus | null;
+/** Time that an export has to finish after a signal, ms. */
+const SIGNAL_GRACE_MS = 4000;
+
+interface OpenLab extends ExportingLab {
+  readonly job: JobStatus | null;
+}
+
+interface ClosingApp {
+  readonly lab: OpenLab;
   close(): Promise<void>;
 }
 
@@ -13,7 +21,11 @@ interface ClosingLab {
  * Focuses the window on a second launch, and closes the lab and quits on a signal or when the window closes. Once the
  * lab has moved to the browser, a second launch opens a tab, and the app runs without a window.
  */
-export function setupLifecycle(lab: ClosingLab, browser: Pick<BrowserFallback, 'isInUse' | 'open'>): void {
+export function setupLifecycle(
+  desktop: ClosingApp,
+  browser: Pick<BrowserFallback, 'isInUse' | 'open'>,
+): void {
+  const { lab } = desktop;
   let state: 'running' | 'ending' | 'ended' = 'running';
   app.on('second-instance', () => {
     if (browser.isInUse) void browser.open();
@@ -30,6 +42,9 @@ export function setupLifecycle(lab: ClosingLab, browser: Pick<BrowserFallback, '
   });
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
     process.on(signal, () => {
+      setTimeout(() => {
+        for (const transfer of lab.files.writing) transfer.cancel();
+      }, SIGNAL_GRACE_MS).unref();
       app.quit();
     });
   }
@@ -38,7 +53,7 @@ export function setupLifecycle(lab: ClosingLab, browser: Pick<BrowserFallback, '
     event.preventDefault();
     if (state === 'ending') return;
     state = 'ending';
-    void end(lab).finally(() => {
+    void end(desktop).finally(() => {
       state = 'ended';
       app.quit();
     });
@@ -46,15 +61,15 @@ export function setupLifecycle(lab: ClosingLab, browser: Pick<BrowserFallback, '
 }
 
 /** Only closing the window asks. A signal or a logout calls `app.quit`, which destroys the window without `close`. */
-function quitOnClose(window: Electron.BrowserWindow, lab: ClosingLab): void {
+function quitOnClose(window: Electron.BrowserWindow, lab: OpenLab): void {
   let isAsking = false;
   window.on('close', (event) => {
     event.preventDefault();
     if (isAsking) return;
     isAsking = true;
     // The taskbar can close a minimised window, whose dialog would be hidden.
-    if (lab.job() !== null && window.isMinimized()) window.restore();
-    void mayStop(lab.job(), 'quit').then((isAllowed) => {
+    if ((lab.job !== null || lab.files.writing.length > 0) && window.isMinimized()) window.restore();
+    void mayQuit(lab).then((isAllowed) => {
       isAsking = false;
       if (isAllowed) app.quit();
     });
@@ -65,10 +80,15 @@ function quitOnClose(window: Electron.BrowserWindow, lab: ClosingLab): void {
   });
 }
 
-async function end(lab: ClosingLab): Promise<void> {
+async function mayQuit(lab: OpenLab): Promise<boolean> {
+  return (await finishExports(lab, 'quit')) && mayStop(lab.job, 'quit');
+}
+
+async function end(desktop: ClosingApp): Promise<void> {
+  await finishExports(desktop.lab, 'quit');
   for (const window of BrowserWindow.getAllWindows()) {
     await saveEdits(window.webContents);
     if (!window.isDestroyed()) window.destroy();
   }
-  await lab.close();
+  await desktop.close();
 }

@@ -6,6 +6,7 @@ import { pageStateSchema, type PageState } from '../../shared/contract/pageState
 import { showAbout } from './about';
 import type { AppLog } from './appLog';
 import { isOurWindow } from './connections';
+import { finishExports, type ExportingLab } from './finishExports';
 import { menuTemplate, type MenuContent } from './menuTemplate';
 import { saveEdits } from './pageEdits';
 import type { RunsFolders } from './runsFolders';
@@ -22,8 +23,7 @@ export interface MenuOptions {
   readonly folders: RunsFolders;
   readonly remembered: DesktopFile;
   readonly log: Pick<AppLog, 'path'>;
-  /** Shows a problem in the window. */
-  readonly alert: (message: string) => void;
+  readonly lab: ExportingLab;
 }
 
 /** Installs the application menu, whose items and theme follow what the window's page reports. */
@@ -108,12 +108,12 @@ export function setupMenu(window: BrowserWindow, options: MenuOptions): void {
 
 function commandsOf(
   window: BrowserWindow,
-  { folders, remembered, log, alert }: MenuOptions,
+  { folders, remembered, log, lab }: MenuOptions,
 ): MenuContent['commands'] {
   const page = window.webContents;
   async function open(path: string): Promise<void> {
     const problem = await shell.openPath(path);
-    if (problem !== '') alert(`${path} cannot be opened: ${problem}`);
+    if (problem !== '') lab.alert(`${path} cannot be opened: ${problem}`);
   }
   const zoomTo = (direction: Parameters<typeof zoom>[2]) => () => {
     zoom(window, remembered, direction);
@@ -132,6 +132,7 @@ function commandsOf(
       page.navigationHistory.goForward();
     },
     reload: async () => {
+      if (!(await finishExports(lab, 'reload'))) return;
       await saveEdits(page);
       if (!page.isDestroyed()) page.reload();
     },
@@ -139,7 +140,7 @@ function commandsOf(
     zoomIn: zoomTo('in'),
     zoomOut: zoomTo('out'),
     openLog: async () => {
-      if (log.path === null) alert('No log file could be written.');
+      if (log.path === null) lab.alert('No log file could be written.');
       else await open(log.path);
     },
     about: showAbout,

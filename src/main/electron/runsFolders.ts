@@ -8,6 +8,7 @@ import { messageOf } from '../../shared/basics/errors';
 import { ipcChannel, type OfferedFolder } from '../../shared/contract/bridge';
 import { isOurWindow } from './connections';
 import type { DesktopLab } from './desktopLab';
+import { finishExports } from './finishExports';
 import { saveEdits } from './pageEdits';
 import { mayStop } from './runningJob';
 
@@ -90,6 +91,7 @@ export class RunsFolders {
         throw new Error(`${path} is a single run: choose the folder that contains it.`);
       const folder = await writableFolder(path);
       if (folder !== this.current) {
+        if (!(await finishExports(lab, 'switch folders'))) return;
         if (!(await mayStop(lab.job, 'switch folders'))) return;
         await this.#reopenIn(folder);
       }

@@ -9,7 +9,6 @@ import type { NodeLog } from '../../shared/cluster/logView';
 import { DEFAULT_SETTINGS, type ClusterSettings } from '../../shared/cluster/settings';
 import type { LabApi, LabFrame } from '../../shared/contract/contract';
 import type { MeasurementRequest } from '../../shared/contract/measurement';
-import { savedFileSchema } from '../../shared/results/export';
 import type { HostedLab } from '../../service/windows/rpc';
 import type { Desktop } from './desktop';
 
@@ -104,23 +103,17 @@ async function measure(client: LabClient, mode: Pick<MeasurementRequest, 'fast'>
 async function measureAndExport(client: LabClient, { webContents }: BrowserWindow): Promise<Findings> {
   const runId = await measure(client);
   const { path } = await client.api.exportRun({ runId, kind: 'trials' });
-  const saved = savedFileSchema.parse(await webContents.executeJavaScript(savingScript(path), true));
-  if (saved.state !== 'completed')
+  await webContents.executeJavaScript(`window.raftLab.save(${JSON.stringify(path)})`);
+  let saved = await client.api.followExport(path);
+  while (saved.state === 'choosing' || saved.state === 'saving') saved = await client.api.followExport(path);
+  if (saved.state !== 'completed' || saved.savedAs === null)
     throw new Error(`The CSV was not saved. ${saved.state === 'failed' ? saved.problem : ''}`);
-  const rows = parse<Record<string, string>>(await readFile(saved.path), { columns: true, bom: true });
+  const rows = parse<Record<string, string>>(await readFile(saved.savedAs), { columns: true, bom: true });
   if (rows.length !== TRIALS)
     throw new Error(`The exported CSV has ${rows.length} trials instead of ${TRIALS}.`);
   const maxTimerLateMs = Math.max(...rows.map((row) => Number(row['max_timer_late_ms'])));
   if (Number.isNaN(maxTimerLateMs)) throw new Error('The exported CSV has no timer lateness.');
   return { maxTimerLateMs };
-}
-
-/** A script for the page that saves an offered file as the Export button does, and resolves to the outcome. */
-function savingScript(offerPath: string): string {
-  return `fetch(${JSON.stringify(offerPath)}).then((response) => response.blob()).then((blob) => new Promise((resolve) => {
-    window.raftLab.onSaved(resolve);
-    Object.assign(document.createElement('a'), { href: URL.createObjectURL(blob), download: 'trials.csv' }).click();
-  }))`;
 }
 
 class LabClient {

@@ -3,10 +3,10 @@ import { readFile } from 'node:fs/promises';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { pipeline } from 'node:stream/promises';
-import type { OutgoingFile } from '../../lab/runs/outgoingFile';
+import { isSystemError } from '../../lab/runs/folder';
 import { LabError, messageOf } from '../../shared/basics/errors';
 import { OFFER_PATH } from '../../shared/results/export';
-import { headersOf } from '../../service/windows/fileOffers';
+import type { Destination, FileTransfer } from '../../service/windows/fileTransfer';
 import { serveLab, type HostedLab } from '../../service/windows/rpc';
 import { acceptSockets } from './sockets';
 import { Gate, urlOf } from './gate';
@@ -85,19 +85,35 @@ async function answer(
     response.writeHead(303, { ...SECURITY_HEADERS, Location: '/', 'Set-Cookie': gate.setCookie });
     response.end();
   } else if (url.pathname.startsWith(OFFER_PATH) && request.method === 'GET') {
-    await sendOffer(response, offers.take(url.pathname));
+    await sendOffer(response, offers.offeredAt(url.pathname));
   } else {
     await sendFile(response, files.get(url.pathname), request.method === 'HEAD');
   }
 }
 
-async function sendOffer(response: ServerResponse, file: OutgoingFile | undefined): Promise<void> {
-  if (file === undefined) {
+async function sendOffer(response: ServerResponse, transfer: FileTransfer | undefined): Promise<void> {
+  if (transfer === undefined) {
     refuse(response, 404, 'This file was already downloaded, or its link has expired: export it again.');
     return;
   }
-  response.writeHead(200, { ...SECURITY_HEADERS, ...headersOf(file) });
-  await pipeline(file.open(), response);
+  const { fileName, mimeType } = transfer.file;
+  response.writeHead(200, {
+    ...SECURITY_HEADERS,
+    'Content-Type': mimeType,
+    // RFC 6266: the browser saves the file under this name, and never renders it as a page.
+    'Content-Disposition': `attachment; filename*=UTF-8''${encodeURIComponent(fileName)}`,
+  });
+  // The headers open the browser's save dialog, which must not wait for the content.
+  response.flushHeaders();
+  const browser: Destination = async (content, signal) => {
+    await pipeline(content, response, { signal }).catch((error: unknown) => {
+      if (isSystemError(error, 'ERR_STREAM_PREMATURE_CLOSE'))
+        throw new Error('The browser stopped the download.');
+      throw error;
+    });
+    return null;
+  };
+  await transfer.saveTo(() => Promise.resolve(browser));
 }
 
 async function sendFile(

@@ -1,9 +1,11 @@
 <script setup lang="ts">
-import { CircleAlert, CircleCheck, X } from '@lucide/vue';
+import { CircleAlert, CircleCheck, Download, X } from '@lucide/vue';
+import { useSaving } from '../state/export/saving';
 import { useToastStore } from '../state/view/toastStore';
 import UiButton from '../widgets/ui/UiButton.vue';
 
 const store = useToastStore();
+const saving = useSaving();
 </script>
 
 <template>
@@ -23,6 +25,12 @@ const store = useToastStore();
         {{ toast.action.label }}
       </button>
       <UiButton :icon="X" look="quiet" aria-label="Dismiss" @click="store.dismiss(toast.id)" />
+    </li>
+    <li v-for="[path, { fileName, share }] in saving.slow" :key="path" class="floating">
+      <Download :size="16" aria-hidden="true" />
+      <span>Saving {{ fileName }}…</span>
+      <progress v-bind="share === null ? {} : { value: share }" :aria-label="`Saving ${fileName}`" />
+      <button type="button" class="button small-button" @click="saving.cancel(path)">Cancel</button>
     </li>
   </ol>
 </template>
@@ -55,6 +63,13 @@ li > svg {
 li > span {
   padding: 2px 0 0;
   overflow-wrap: anywhere;
+}
+
+progress {
+  flex: none;
+  align-self: center;
+  width: 110px;
+  accent-color: var(--accent);
 }
 
 .done > svg {

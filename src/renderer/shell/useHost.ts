@@ -8,7 +8,12 @@ import { useAppMenu } from './useAppMenu';
 export function useHost(): void {
   const bridge = window.raftLab;
   if (bridge === undefined) {
-    const onUnload = (): void => void applyTypedText();
+    const saving = useSaving();
+    const onUnload = (event: Event): void => {
+      applyTypedText();
+      // The browser then asks whether to leave.
+      if (saving.unsent > 0) event.preventDefault();
+    };
     window.addEventListener('beforeunload', onUnload);
     onScopeDispose(() => {
       window.removeEventListener('beforeunload', onUnload);
@@ -19,6 +24,5 @@ export function useHost(): void {
     applyTypedText();
     return editsStored();
   });
-  onScopeDispose(bridge.onSaved(useSaving().heard));
   useAppMenu(bridge);
 }

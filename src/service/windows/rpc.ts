@@ -16,8 +16,7 @@ export interface Channel {
 }
 
 export interface HostedLab {
-  /** Exported files that are waiting for a window to download them. */
-  readonly files: Pick<FileOffers, 'take'>;
+  readonly files: FileOffers;
   /** Connects a window, which then receives frames until the connection is closed. */
   connect(window: WindowApi): Connection;
 }

@@ -32,7 +32,7 @@ export const ipcChannel = {
   opened: 'raft-lab:opened',
   saveEdits: 'raft-lab:save-edits',
   editsSaved: 'raft-lab:edits-saved',
-  saved: 'raft-lab:saved',
+  save: 'raft-lab:save',
   showSaved: 'raft-lab:show-saved',
 } as const;
 
@@ -78,8 +78,8 @@ export interface Bridge {
   switchRunsFolder(path: string | null): Promise<void>;
   /** Subscribes to application menu actions. Returns a function that unsubscribes. */
   onMenuAction(listener: (action: MenuAction) => void): () => void;
-  /** Calls the listener with a `SavedFile` after each download. Returns a function that unsubscribes. */
-  onSaved(listener: (file: unknown) => void): () => void;
+  /** Opens the save dialog for a `FileOffer`, and has the lab write the file. `followExport` gives the outcome. */
+  save(offerPath: string): void;
   /** Shows a file that the window has saved in the system's file manager. */
   showSaved(path: string): void;
   pathOf(file: File): string;

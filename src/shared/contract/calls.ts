@@ -28,7 +28,11 @@ import {
 import {
   exportKindSchema,
   exportRequestSchema,
+  fileNameSchema,
+  offerPathSchema,
   poolExportKindSchema,
+  windowContentSchema,
+  type ExportStatus,
   type FileOffer,
 } from '../results/export';
 import { comparisonRequestSchema, type Comparison } from '../results/runs/comparison';
@@ -280,6 +284,13 @@ export const CALLS = {
   exportRun: call(exportRequestSchema).answers<FileOffer>(),
   exportPool: call(z.strictObject({ parts: poolSchema, kind: poolExportKindSchema })).answers<FileOffer>(),
   exportComparison: call(comparisonRequestSchema).answers<FileOffer>(),
+  /** Offers a file of this name, whose content this window then sends with `supplyExport`. */
+  exportFromWindow: call(fileNameSchema).answers<FileOffer>(),
+  supplyExport: call(z.strictObject({ path: offerPathSchema, content: windowContentSchema })),
+  /** Returns an export's outcome as soon as there is one, or else its progress after a quarter of a second. */
+  followExport: call(offerPathSchema).answers<ExportStatus>(),
+  /** Stops an export, and removes the part that is written. */
+  cancelExport: call(offerPathSchema),
 
   /**
    * Starts a sweep, whose progress is reported in frames. It is queued while another sweep or a measurement runs. A

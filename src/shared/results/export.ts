@@ -28,22 +28,40 @@ export type ExportRequest = z.infer<typeof exportRequestSchema>;
 export const OFFER_PATH = '/files/';
 
 /**
- * A pending download, served on the window's own origin. The file is fetched separately from the RPC response because a
- * long run's trials can be hundreds of megabytes, too much to hold as one string.
+ * An export that waits for its destination. The content does not pass through the window, because a long run's trials
+ * can be hundreds of megabytes.
  */
 export interface FileOffer {
   readonly fileName: string;
-  readonly mimeType: string;
-  /** The download's URL path, starting with OFFER_PATH. Valid for one fetch, unless newer offers evict it first. */
+  /** Identifies the export, and is the URL path from which a browser can download the file once. */
   readonly path: string;
-  /** Number of data rows, excluding the header. Null if the file is not a table. */
-  readonly rows: number | null;
 }
 
-/** The result of saving a file from the desktop app's window. */
-export const savedFileSchema = z.discriminatedUnion('state', [
-  z.object({ fileName: z.string(), state: z.literal('completed'), path: z.string() }),
-  z.object({ fileName: z.string(), state: z.literal('cancelled') }),
-  z.object({ fileName: z.string(), state: z.literal('failed'), problem: z.string() }),
-]);
-export type SavedFile = z.infer<typeof savedFileSchema>;
+export const offerPathSchema = z.string().startsWith(OFFER_PATH).max(100);
+
+export const fileNameSchema = z
+  .string()
+  .max(200)
+  .regex(/^[^/\\\p{Cc}]+\.\w+$/u, 'must be a file name with an extension, and without a folder');
+
+/** The content of a file that the window makes itself, such as a chart or a table. */
+export const windowContentSchema = z.strictObject({
+  text: z.string(),
+  encoding: z.enum(['utf8', 'base64']),
+  /** Number of data rows, excluding the header. Null if the file is not a table. */
+  rows: z.int().min(0).nullable(),
+});
+export type WindowContent = Readonly<z.infer<typeof windowContentSchema>>;
+
+export type ExportOutcome =
+  /** `savedAs` is the file's path, or null if a browser has received the file. */
+  | { readonly state: 'completed'; readonly savedAs: string | null; readonly rows: number | null }
+  | { readonly state: 'cancelled' }
+  | { readonly state: 'failed'; readonly problem: string };
+
+export type ExportStatus =
+  /** The save dialog is open. */
+  | { readonly state: 'choosing' }
+  /** `share` is the fraction of the rows that are written, or null if that is unknown. */
+  | { readonly state: 'saving'; readonly share: number | null }
+  | ExportOutcome;

@@ -1,6 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import {
   comparisonReportPage,
@@ -75,7 +76,7 @@ describe('the report of several runs', () => {
   it('is refused if a run no longer exists', async () => {
     const runIds = [await recorded('a', 150), '2026-01-01T00-00-00Z-gone'];
     await expect(
-      exportComparison(folder, { runIds, baseline: runIds[0]!, trials: 'all' }, '1.2.3'),
+      text(exportComparison(folder, { runIds, baseline: runIds[0]!, trials: 'all' }, '1.2.3').open()),
     ).rejects.toThrow(/There is no run "2026-01-01T00-00-00Z-gone"/);
   });
 });

@@ -27,6 +27,7 @@ const runJsonSchema = experimentFileSchema.extend({
 });
 
 const experiment = experimentSchema.parse({ name: 'Crash, ünder = load!', seed: 42 });
+const NAME = 'crash-under-load-5-nodes-150-300-ms';
 
 let runsFolder: string;
 beforeEach(async () => {
@@ -71,10 +72,10 @@ describe('an exported CSV', () => {
     const { runId, folder } = await record(3);
     const file = await exported(runId, 'trials');
     expect(file).toMatchObject({
-      fileName: `${runId}-trials.csv`,
+      fileName: `${NAME}-trials.csv`,
       mimeType: 'text/csv;charset=utf-8',
-      rows: 3,
     });
+    expect(await file.rows).toBe(3);
     expect(await contentOf(file)).toBe(await readFile(join(folder, 'trials.csv'), 'utf8'));
     expect(await textOf(runId, 'terms')).toContain('2>2');
   });
@@ -97,22 +98,42 @@ describe('an exported CSV', () => {
     const { runId, folder } = await record(2);
     const whole = await readFile(join(folder, 'trials.csv'), 'utf8');
     await appendFile(join(folder, 'trials.csv'), `${runId},2,42,5,4,15`);
-    expect((await exported(runId, 'trials')).rows).toBe(2);
+    expect(await (await exported(runId, 'trials')).rows).toBe(2);
     expect(await textOf(runId, 'trials')).toBe(whole);
   });
 
+  it.each(['trials', 'compact', 'terms', 'json'] as const)(
+    'of the kind %s omits the rows that a running job adds after the request',
+    async (kind) => {
+      const { runId, folder } = await record(2);
+      const before = await textOf(runId, kind);
+      const file = await exported(runId, kind);
+      await file.rows;
+      for (const path of [join(folder, 'trials.csv'), join(folder, 'terms.csv')])
+        await appendFile(path, `${(await readFile(path, 'utf8')).split('\r\n').at(-2)}\r\n`);
+      expect(await contentOf(file)).toBe(before);
+      expect(await textOf(runId, kind)).not.toBe(before);
+    },
+  );
+
   it('is only a header for a run without trials', async () => {
     const { runId } = await record(0);
-    expect((await exported(runId, 'trials')).rows).toBe(0);
+    expect(await (await exported(runId, 'trials')).rows).toBe(0);
     expect(await textOf(runId, 'trials')).toMatch(/^run_id,trial,.*\r\n$/);
   });
 });
 
 describe('the exported report', () => {
+  it('has its name before it is rendered', async () => {
+    const { runId } = await record(1);
+    const file = await exportRun(runsFolder, { runId, kind: 'report' }, () => new Promise(() => undefined));
+    expect(file.fileName).toBe(`${NAME}.html`);
+  });
+
   it('is the page rendered for the run', async () => {
     const { runId } = await record(1);
     const file = await exported(runId, 'report');
-    expect(file).toMatchObject({ fileName: `${runId}.html`, mimeType: 'text/html;charset=utf-8' });
+    expect(file).toMatchObject({ fileName: `${NAME}.html`, mimeType: 'text/html;charset=utf-8' });
     expect(await contentOf(file)).toBe(`report of ${runId} in ${runsFolder}`);
   });
 });

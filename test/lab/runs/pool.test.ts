@@ -50,9 +50,9 @@ it.each([
   async (kind, columns) => {
     const runs = [await stored(1, 50), await stored(2, 20)];
     const { splitVoteRate } = (await poolTrials(runs)).summary;
-    const file = await exportTogether(runs, kind, 'both');
+    const file = await exportTogether(runs, kind);
     const rows = await rowsOf(file);
-    expect([file.rows, rows.length, splitVoteRate.n]).toEqual([70, 70, 70]);
+    expect([await file.rows, rows.length, splitVoteRate.n]).toEqual([70, 70, 70]);
     expect(Object.keys(rows[0]!)).toHaveLength(columns);
     expect(splitVoteRate.successes).toBeGreaterThan(10);
     expect(rows.reduce((sum, row) => sum + Number(row['split_vote']), 0)).toBe(splitVoteRate.successes);

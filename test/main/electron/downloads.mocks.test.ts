@@ -1,9 +1,9 @@
-import { EventEmitter } from 'node:events';
-import { existsSync, writeFileSync } from 'node:fs';
-import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { link, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { outgoingFile, textFile } from '../../../src/lab/runs/outgoingFile';
+import { FileOffers } from '../../../src/service/windows/fileOffers';
 import { APP_ORIGIN, ipcChannel } from '../../../src/shared/contract/bridge';
 import type { mockElectron } from './mockElectron';
 
@@ -14,6 +14,8 @@ const { setupDownloads } = await import('../../../src/main/electron/downloads');
 const { setupOpenedFiles } = await import('../../../src/main/electron/openedFiles');
 const { saveDialog } = await import('../../../src/main/electron/saveDialog');
 
+const files = new FileOffers();
+const senderFrame = { origin: APP_ORIGIN, parent: null };
 let folder: string;
 
 beforeEach(async () => {
@@ -29,28 +31,25 @@ beforeEach(async () => {
   );
   setupDownloads(
     APP_ORIGIN,
+    { files },
     setupOpenedFiles(APP_ORIGIN),
     saveDialog({ state, update: (change) => Object.assign(state, change) }),
   );
 });
 afterEach(() => rm(folder, { recursive: true }));
 
-/** Downloads a file as Chromium does, answers the save dialog, and returns what the window is told. */
-async function saveAs(filePath: string | null, state = 'completed'): Promise<unknown> {
+/** Saves a file as the window does, answers the save dialog, and returns the outcome. */
+function saveAs(filePath: string | null, file = textFile('trials.csv', 'text/csv', 'exported')) {
   const { webContents } = new electron.BrowserWindow({});
   electron.dialog.showSaveDialog.mockResolvedValue({ canceled: filePath === null, filePath: filePath ?? '' });
-  const item = Object.assign(new EventEmitter(), { getFilename: () => 'trials.csv', setSavePath: vi.fn() });
-  electron.session.defaultSession.emit('will-download', {}, item, webContents);
-  const download = item.setSavePath.mock.calls[0]![0];
-  writeFileSync(download, 'exported');
-  item.emit('done', {}, state);
-  await expect.poll(() => webContents.send.mock.calls).toEqual([[ipcChannel.saved, expect.anything()]]);
-  expect(existsSync(dirname(download))).toBe(false);
-  return webContents.send.mock.calls[0]![1];
+  const { path } = files.offer(file);
+  const { ended } = files.offeredAt(path)!;
+  electron.ipcMain.emit(ipcChannel.save, { senderFrame, sender: webContents }, path);
+  return ended;
 }
 
 function open(path: string): void {
-  electron.ipcMain.emit(ipcChannel.opened, { senderFrame: { origin: APP_ORIGIN, parent: null } }, [path]);
+  electron.ipcMain.emit(ipcChannel.opened, { senderFrame }, [path]);
 }
 
 async function expectRefused(path: string, reason: string): Promise<void> {
@@ -63,9 +62,9 @@ describe('a file that the window saves', () => {
   it('is written where the user chooses, and the next dialog opens there', async () => {
     const path = join(folder, 'mine.csv');
     await writeFile(path, 'an earlier export');
-    expect(await saveAs(path)).toEqual({ fileName: 'trials.csv', state: 'completed', path });
+    expect(await saveAs(path)).toEqual({ state: 'completed', savedAs: path, rows: null });
     expect(await readFile(path, 'utf8')).toBe('exported');
-    expect(await saveAs(null)).toEqual({ fileName: 'trials.csv', state: 'cancelled' });
+    expect(await saveAs(null)).toEqual({ state: 'cancelled' });
     expect(electron.dialog.showSaveDialog.mock.calls.map(([, { defaultPath }]) => defaultPath)).toEqual([
       join(folder, 'Downloads/trials.csv'),
       join(folder, 'trials.csv'),
@@ -86,7 +85,7 @@ describe('a file that the window saves', () => {
       const saved = await saveAs(join(folder, typed)).finally(() => {
         spy.mockRestore();
       });
-      expect(saved).toMatchObject({ path: join(folder, name) });
+      expect(saved).toMatchObject({ savedAs: join(folder, name) });
       expect(electron.dialog.showMessageBox).toHaveBeenCalledTimes(questions);
     },
   );
@@ -105,12 +104,37 @@ describe('a file that the window saves', () => {
   it('may be saved beside the opened logs, also a second time', async () => {
     open(folder);
     const path = join(folder, 'elections.csv');
-    expect([await saveAs(path), await saveAs(path)]).toMatchObject([{ path }, { path }]);
+    expect([await saveAs(path), await saveAs(path)]).toMatchObject([{ savedAs: path }, { savedAs: path }]);
   });
 
-  it('is reported as failed if the download or the write fails', async () => {
-    expect(await saveAs(join(folder, 'a.csv'), 'interrupted')).toMatchObject({ state: 'failed' });
-    expect(electron.dialog.showSaveDialog).not.toHaveBeenCalled();
+  it('gets its dialog before its content is ready', async () => {
+    const file = textFile('report.html', 'text/html', new Promise(() => undefined));
+    expect(await saveAs(null, file)).toEqual({ state: 'cancelled' });
+  });
+
+  it('leaves the old file whole if the content fails, also where it would be written in place', async () => {
+    const path = join(folder, 'a.csv');
+    await writeFile(path, 'precious');
+    await link(path, join(folder, 'hard link'));
+    const file = textFile('a.csv', 'text/csv', Promise.reject(new Error('The run is gone.')));
+    expect(await saveAs(path, file)).toEqual({ state: 'failed', problem: 'The run is gone.' });
+    expect(await readFile(path, 'utf8')).toBe('precious');
+  });
+
+  it.each(['cancelled', 'failed'])('leaves nothing behind if it has %s midway', async (state) => {
+    async function* open() {
+      yield 'a\r\n';
+      await expect.poll(() => readdir(join(folder, 'Downloads'))).toHaveLength(1);
+      if (state === 'failed') throw new Error('Line 2 cannot be read.');
+      files.writing[0]!.cancel();
+      yield '1\r\n';
+    }
+    const file = outgoingFile('a.csv', 'text/csv', Promise.resolve({ rows: 1, open }));
+    expect(await saveAs(join(folder, 'Downloads/a.csv'), file)).toMatchObject({ state });
+    await expect.poll(() => readdir(join(folder, 'Downloads'))).toEqual([]);
+  });
+
+  it('is reported as failed if the write fails', async () => {
     expect(await saveAs(join(folder, 'missing/a.csv'))).toMatchObject({
       problem: expect.stringMatching(/^Cannot write to /),
     });

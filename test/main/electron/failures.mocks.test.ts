@@ -153,7 +153,7 @@ it('in the browser, the app outlives its window, and quits a minute after its la
   const lab = new FakeLab();
   const fallback = new BrowserFallback(lab, folder);
   const window = new electron.BrowserWindow({});
-  setupLifecycle({ job: () => null, close: () => Promise.resolve() }, fallback);
+  setupLifecycle({ lab, close: () => Promise.resolve() }, fallback);
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   await fallback.open();
   expect(window.isDestroyed()).toBe(true);

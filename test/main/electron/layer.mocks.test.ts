@@ -4,7 +4,6 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { textFile } from '../../../src/lab/runs/outgoingFile';
 import { FileOffers } from '../../../src/service/windows/fileOffers';
 import { APP_ORIGIN, ipcChannel } from '../../../src/shared/contract/bridge';
 import { WORK_AREA } from './platformRules.mjs';
@@ -101,8 +100,7 @@ describe('app://', () => {
   it('serves the built window under a strict policy, and nothing outside it', async () => {
     const folder = await mkdtemp(join(tmpdir(), 'raft-lab-scheme-'));
     await writeFile(join(folder, 'index.html'), '<title>Raft Lab</title>');
-    const offers = new FileOffers();
-    setupAppScheme(await listStaticFiles(folder), offers);
+    setupAppScheme(await listStaticFiles(folder));
     const [scheme, answer] = electron.protocol.handle.mock.calls[0]!;
     expect(scheme).toBe('app');
     // A Request knows only web addresses: what counts here is that it has a url and a method.
@@ -120,11 +118,6 @@ describe('app://', () => {
       expect((await get(url)).status).toBe(404);
     }
     expect((await get('app://lab/', 'POST')).status).toBe(404);
-    const { path } = offers.offer(textFile('a.csv', 'text/csv', 'a,b\r\n'));
-    const offered = await get(`app://lab${path}`);
-    expect(offered.headers.get('content-disposition')).toBe("attachment; filename*=UTF-8''a.csv");
-    expect(await offered.text()).toBe('a,b\r\n');
-    expect((await get(`app://lab${path}`)).status).toBe(404);
     await rm(folder, { recursive: true });
   });
 });
@@ -242,7 +235,7 @@ describe('the window', () => {
   it.each(['hide', 'minimize'] as const)('comes to the front at a second start after %s()', async (leave) => {
     electron.BrowserWindow.all.length = 0;
     const window = await openWindow();
-    setupLifecycle({ job: () => null, close: () => Promise.resolve() }, browser);
+    setupLifecycle({ lab: { job: null, files: new FileOffers() }, close: () => Promise.resolve() }, browser);
     window[leave]();
     electron.app.emit('second-instance');
     expect([window.isVisible(), window.isFocused()]).toEqual([true, true]);

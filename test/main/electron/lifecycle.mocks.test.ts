@@ -1,4 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { textFile } from '../../../src/lab/runs/outgoingFile';
+import { FileOffers } from '../../../src/service/windows/fileOffers';
 import type { mockElectron } from './mockElectron';
 
 vi.mock('electron', async () => (await import('./mockElectron')).mockElectron());
@@ -6,7 +8,11 @@ vi.mock('electron', async () => (await import('./mockElectron')).mockElectron())
 const electron = (await import('electron')) as unknown as ReturnType<typeof mockElectron>;
 const { setupLifecycle } = await import('../../../src/main/electron/lifecycle');
 
+const alert = vi.fn();
+let files: FileOffers;
+
 beforeEach(() => {
+  files = new FileOffers();
   electron.app.removeAllListeners();
   electron.BrowserWindow.all.length = 0;
   vi.clearAllMocks();
@@ -15,7 +21,7 @@ beforeEach(() => {
 afterEach(() => vi.useRealTimers());
 
 function running(job, close = () => Promise.resolve()) {
-  setupLifecycle({ job: () => job, close }, { isInUse: false });
+  setupLifecycle({ lab: { job, files, alert }, close }, { isInUse: false });
   const window = new electron.BrowserWindow({});
   electron.app.emit('browser-window-created', {}, window);
   return window;
@@ -63,4 +69,41 @@ it('a quit gives up on a page that hangs, closes the lab once, and waits for the
   await vi.runAllTimersAsync();
   expect(electron.app.quit).toHaveBeenCalledOnce();
   expect(isPrevented(electron.app, 'before-quit')).toBe(false);
+});
+
+async function beingWritten() {
+  const transfer = files.offeredAt(files.offer(textFile('big.csv', 'text/csv', '')).path)!;
+  const write = { transfer };
+  void transfer.saveTo(() =>
+    Promise.resolve(() => new Promise((finish, fail) => Object.assign(write, { finish, fail }))),
+  );
+  await vi.advanceTimersByTimeAsync(0);
+  return write;
+}
+
+it.each([
+  ['quits when the file is complete', (write) => write.finish('/big.csv'), 1],
+  ['quits when the user cancels, even if the drive hangs', (write) => write.transfer.cancel(), 1],
+  ['keeps the window if the file fails', (write) => write.fail(new Error('The disk is full.')), 0],
+])('closing the window during an export %s', async (_title, end, quits) => {
+  const write = await beingWritten();
+  expect(isPrevented(running(null), 'close')).toBe(true);
+  await vi.advanceTimersByTimeAsync(60_000);
+  expect(alert.mock.calls).toEqual([['Raft Lab will quit after saving big.csv.']]);
+  expect(electron.app.quit).not.toHaveBeenCalled();
+  end(write);
+  await vi.advanceTimersByTimeAsync(2000);
+  expect(electron.app.quit).toHaveBeenCalledTimes(quits);
+});
+
+it('a quit from the system closes the window and the lab only after an export', async () => {
+  const write = await beingWritten();
+  const close = vi.fn(() => Promise.resolve());
+  const window = running(null, close);
+  isPrevented(electron.app, 'before-quit');
+  await vi.advanceTimersByTimeAsync(60_000);
+  expect([window.isDestroyed(), close.mock.calls.length]).toEqual([false, 0]);
+  write.finish('/big.csv');
+  await vi.advanceTimersByTimeAsync(60_000);
+  expect([window.isDestroyed(), close.mock.calls.length]).toEqual([true, 1]);
 });

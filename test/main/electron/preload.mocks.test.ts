@@ -35,10 +35,10 @@ it('the preload script exposes its own functions and no Electron API', () => {
     'chooseFolder',
     'connect',
     'onMenuAction',
-    'onSaved',
     'otherRunsFolders',
     'pathOf',
     'reportState',
+    'save',
     'showSaved',
     'switchRunsFolder',
   ]);
@@ -62,14 +62,9 @@ it('onMenuAction delivers known menu actions until unsubscribed', () => {
   expect(heard).toEqual(['heal']);
 });
 
-it('onSaved delivers the outcome of saved files until unsubscribed', () => {
-  const heard: unknown[] = [];
-  const stop = bridge.onSaved((file) => heard.push(file));
-  const file = { fileName: 'trials.csv', path: '/tmp/trials.csv', state: 'completed' };
-  ipcRenderer.emit(ipcChannel.saved, {}, file);
-  stop();
-  ipcRenderer.emit(ipcChannel.saved, {}, file);
-  expect(heard).toEqual([file]);
+it('save asks the app to save an offered file', () => {
+  bridge.save('/files/1');
+  expect(ipcRenderer.send).toHaveBeenLastCalledWith(ipcChannel.save, '/files/1');
 });
 
 it('the paths of dropped and picked files are reported to the app', () => {

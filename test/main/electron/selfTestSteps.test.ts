@@ -42,6 +42,7 @@ async function selfTest(fault?: string): Promise<string> {
       return { runId };
     },
     exportRun: () => ({ path: '/files/1' }),
+    followExport: () => saved,
     listScenarios: () => ({ scenarios: fault === 'the scenarios are missing' ? [] : [{}] }),
   };
   const folder = mkdtempSync(join(tmpdir(), 'raft-lab-steps-'));
@@ -49,7 +50,7 @@ async function selfTest(fault?: string): Promise<string> {
   const path = join(folder, 'export.csv');
   writeFileSync(path, `max_timer_late_ms\n1\n${fault === 'the export lacks a trial' ? '' : '3\n'}`);
   const state = fault === 'the export cannot be saved' ? 'failed' : 'completed';
-  const saved = { fileName: 'trials.csv', path, state, problem: 'The disk is full.' };
+  const saved = { savedAs: path, state, problem: 'The disk is full.' };
   const desktop = {
     lab: {
       service: { api },
@@ -61,7 +62,7 @@ async function selfTest(fault?: string): Promise<string> {
     },
     showWindow: () => ({
       isVisible: () => fault !== 'the window is hidden',
-      webContents: { executeJavaScript: () => saved },
+      webContents: { executeJavaScript: vi.fn() },
     }),
     nodesStarted: vi.fn(),
   };

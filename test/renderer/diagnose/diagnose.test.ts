@@ -223,11 +223,9 @@ describe('the diagnosed elections', () => {
   });
 
   it('are saved as CSV with the E key', async () => {
-    const { press, text } = await diagnosed(STALLS);
-    const made = vi.spyOn(URL, 'createObjectURL').mockReturnValue('blob:x');
-    vi.spyOn(HTMLAnchorElement.prototype, 'click').mockReturnValue();
+    const { press, text, lab } = await diagnosed(STALLS);
     await press('e');
-    expect(await (made.mock.lastCall![0] as Blob).text()).toMatch(/^term,time,leader/);
+    expect(lab.exports.files[0]!.text).toMatch(/^term,time,leader/);
     expect(text()).toContain('elections.csv saved to your downloads — 3 rows');
   });
 });

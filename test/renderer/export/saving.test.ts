@@ -1,10 +1,12 @@
 import { createPinia, setActivePinia } from 'pinia';
-import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { chartFile } from '../../../src/renderer/state/export/chartFile';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { useLabStore } from '../../../src/renderer/state/cluster/labStore';
 import { useSaving } from '../../../src/renderer/state/export/saving';
 import { useToastStore } from '../../../src/renderer/state/view/toastStore';
 import { splitRatesFigure } from '../../../src/shared/figures/comparedFigure';
 import type { Chart } from '../../../src/shared/figures/plot';
+import { FakeLab } from '../fakeLab';
+import { settle, stubBrowser } from '../support';
 
 const chart: Chart = {
   ...splitRatesFigure([]),
@@ -17,65 +19,100 @@ const chart: Chart = {
   }),
 };
 
+let lab: FakeLab;
+beforeEach(async () => {
+  stubBrowser();
+  setActivePinia(createPinia());
+  lab = new FakeLab();
+  useLabStore().connect(lab.connect);
+  await settle();
+});
+afterEach(() => {
+  vi.restoreAllMocks();
+  vi.unstubAllGlobals();
+});
+
+async function messages(): Promise<string[]> {
+  await settle();
+  return useToastStore().toasts.map(({ kind, text }) => `${kind}: ${text}`);
+}
+
 describe('an exported chart file', () => {
-  it('has a name that is valid on every operating system', async () => {
-    expect((await chartFile(chart, 'Ünsplit =votes 🗳', 'svg')).fileName).toBe('unsplit-votes.svg');
-    expect((await chartFile(chart, '🗳', 'svg')).fileName).toBe('chart.svg');
+  it('has a name that is valid on every operating system', () => {
+    for (const name of ['Ünsplit =votes 🗳', '🗳']) useSaving().saveChart(chart, name, 'svg');
+    expect(lab.exports.files.map(({ fileName }) => fileName)).toEqual(['unsplit-votes.svg', 'chart.svg']);
   });
 
   it('contains the chart’s points, with units in the header and no spreadsheet formulas', async () => {
-    const { content, rows } = await chartFile(chart, 'runs', 'csv');
-    expect(rows).toBe(2);
-    expect(await content.text()).toBe('run,downtime_ms\r\n\'=1+1,-1.5\r\n"a, ""b""",\r\n');
+    useSaving().saveChart(chart, 'runs', 'csv');
+    expect(await messages()).toEqual(['done: runs.csv saved to your downloads — 2 rows']);
+    expect(lab.exports.files[0]!.text).toBe('run,downtime_ms\r\n\'=1+1,-1.5\r\n"a, ""b""",\r\n');
   });
 
   it('is not created for a chart without data', async () => {
-    const empty = { ...chart, data: () => ({ columns: { x: String }, rows: [] }) };
-    await expect(chartFile(empty, 'runs', 'csv')).rejects.toThrow('There is no data in this chart yet.');
+    useSaving().saveChart({ ...chart, data: () => ({ columns: { x: String }, rows: [] }) }, 'runs', 'csv');
+    expect(await messages()).toEqual([
+      'problem: runs.csv was not saved. There is no data in this chart yet.',
+    ]);
+    expect(lab.exports.files).toEqual([]);
+  });
+
+  it('is cancelled with the reason if its picture cannot be drawn', async () => {
+    const broken = {
+      ...chart,
+      get layers(): never {
+        throw new Error('The chart is gone.');
+      },
+    };
+    useSaving().saveChart(broken, 'runs', 'svg');
+    expect(await messages()).toEqual(['problem: runs.svg was not saved. The chart is gone.']);
+    expect(await lab.followExport(lab.exports.files[0]!.path)).toEqual({ state: 'cancelled' });
+  });
+
+  it('is saved by the browser alone once the lab has ended', async () => {
+    const made = vi.spyOn(URL, 'createObjectURL').mockReturnValue('blob:x');
+    lab.lose();
+    useSaving().saveChart(chart, 'runs', 'csv');
+    expect(await messages()).toEqual(['done: runs.csv saved to your downloads — 2 rows']);
+    expect(await made.mock.lastCall![0].text()).toMatch(/^run,downtime_ms/);
   });
 });
 
-const NOTHING = new Blob([]);
+describe('an export in the desktop app', () => {
+  const save = vi.fn();
+  beforeEach(() => vi.stubGlobal('raftLab', { save }));
 
-describe('the message after saving a file', () => {
-  beforeEach(() => {
-    setActivePinia(createPinia());
-    vi.unstubAllGlobals();
-  });
-  const texts = (): string[] => useToastStore().toasts.map(({ kind, text }) => `${kind}: ${text}`);
-
-  it('in a browser points to the downloads', () => {
-    useSaving().saveFile('trials.csv', NOTHING, 3);
-    expect(texts()).toEqual(['done: trials.csv saved to your downloads — 3 rows']);
+  it('opens its dialog before its content is ready', async () => {
+    useSaving().saveTable('ranges', new Promise(() => undefined));
+    expect(await messages()).toEqual([]);
+    expect(save.mock.calls).toEqual([[lab.exports.files[0]!.path]]);
   });
 
-  it('in Electron gives the path or the reason for a failure, and nothing after a cancellation', () => {
-    vi.stubGlobal('raftLab', {});
-    const { saveFile, heard } = useSaving();
-    saveFile('trials.csv', NOTHING, 3);
-    expect(texts()).toEqual([]);
-    const file = { fileName: 'trials.csv', path: '/home/me/trials.csv' };
-    heard({ ...file, state: 'completed' });
-    heard({ ...file, path: '', state: 'cancelled' });
-    heard({ ...file, state: 'failed', problem: 'The disk is full.' });
-    heard({ state: 'of no kind' });
-    expect(texts()).toEqual([
-      'done: Saved as /home/me/trials.csv',
-      'problem: trials.csv was not saved. The disk is full.',
-    ]);
+  it.each([
+    [{ state: 'completed', savedAs: '/home/me/a.csv', rows: 3 }, ['done: Saved as /home/me/a.csv — 3 rows']],
+    [{ state: 'failed', problem: 'The disk is full.' }, ['problem: a.csv was not saved. The disk is full.']],
+    [{ state: 'cancelled' }, []],
+  ])('reports the outcome %j', async (outcome, expected) => {
+    lab.followExport = () => Promise.resolve(outcome);
+    useSaving().saveText('a.csv', '');
+    expect(await messages()).toEqual(expected);
   });
 
-  it('names a picture that could not be created, and the reason', async () => {
-    await useSaving().saveChart(
-      {
-        ...chart,
-        get layers(): never {
-          throw new Error('The chart is gone.');
-        },
-      },
-      'runs',
-      'svg',
-    );
-    expect(texts()).toEqual(['problem: The SVG was not saved. The chart is gone.']);
+  it('shows its progress from a second after the dialog until it ends', async () => {
+    const now = vi.spyOn(performance, 'now').mockReturnValue(0);
+    let answer;
+    lab.followExport = () => new Promise((resolve) => (answer = resolve));
+    const shownAt = async (ms, status) => {
+      now.mockReturnValue(ms);
+      answer(status);
+      await settle();
+      return [...useSaving().slow.values()];
+    };
+    useSaving().saveText('a.csv', '');
+    await settle();
+    expect(await shownAt(5000, { state: 'choosing' })).toEqual([]);
+    expect(await shownAt(5900, { state: 'saving', share: 0.1 })).toEqual([]);
+    expect(await shownAt(6000, { state: 'saving', share: 0.2 })).toEqual([{ fileName: 'a.csv', share: 0.2 }]);
+    expect(await shownAt(7000, { state: 'cancelled' })).toEqual([]);
   });
 });

@@ -1,6 +1,6 @@
 // @module-tag slow
 import { parse } from 'csv-parse/sync';
-import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { recommendRange } from '../../../src/lab/predict/recommendRange';
 import { useRunsStore } from '../../../src/renderer/state/runs/runsStore';
 import { useCurveStore } from '../../../src/renderer/state/subject/curveStore';
@@ -13,14 +13,7 @@ import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
 import { click, oneWindow, settle } from '../support';
 import { storedRun } from './storedRun';
 
-const { start, lastCall } = oneWindow();
-
-let saved;
-beforeEach(() => {
-  saved = [];
-  vi.spyOn(URL, 'createObjectURL').mockImplementation((blob) => `blob:${saved.push(blob)}`);
-  vi.spyOn(HTMLAnchorElement.prototype, 'click').mockReturnValue();
-});
+const { start, opened, lastCall } = oneWindow();
 
 const recommendations = new Map();
 function recommend(request) {
@@ -46,8 +39,8 @@ const table = () =>
   [...document.querySelectorAll('table.ranges tbody tr')].map((row) =>
     [...row.children].map((cell) => textOf(cell)).join(' | '),
   );
-const lastCsv = async () =>
-  parse<Record<string, string>>(await saved.at(-1).text(), { columns: true, bom: true });
+const lastCsv = () =>
+  parse<Record<string, string>>(opened().lab.exports.files.at(-1)!.text!, { columns: true, bom: true });
 const three = () => [
   storedRun(300, 58, 1000),
   storedRun(500, 12, 1000, 455),
@@ -88,7 +81,7 @@ describe('the table on Live', () => {
   it('can be exported while only another range is measured, with predictions and the pause', async () => {
     const { button } = await live([storedRun(200, 380, 1000, 870)]);
     await click(button(/^Export$/));
-    const [row, ...others] = await lastCsv();
+    const [row, ...others] = lastCsv();
     expect([row, others]).toMatchObject([
       { label: '150-200 ms', pause_survived_ms: '75', fragile: 'true' },
       [],
@@ -102,7 +95,7 @@ describe('the table on Live', () => {
   it('exports one row per range, and all their trials', async () => {
     const { button } = await live(three());
     await click(button(/^Export$/));
-    expect(await lastCsv()).toMatchObject([
+    expect(lastCsv()).toMatchObject([
       { label: '150-300 ms', split: '58', current: 'true', recommended: 'false', best_measured: 'false' },
       {
         label: '150-500 ms',
@@ -228,7 +221,7 @@ describe('the verdict and the main action', () => {
     expect(text()).not.toMatch(/[★✓◆]/);
     await click(button('More export options'));
     await click(button('Table CSV'));
-    const rows = await lastCsv();
+    const rows = lastCsv();
     const isListed = rows.some(({ label }) => label === `${advised.replace('–', '-')} ms`);
     expect(rows.map((row) => row['recommended'])).toEqual(
       rows.map(({ label }) => (isListed ? String(label === `${advised.replace('–', '-')} ms`) : '')),
@@ -247,10 +240,10 @@ describe('the verdict and the main action', () => {
     const { button } = await live([usual, wider], WIDER);
     button('Export comparison').dispatchEvent(new MouseEvent('click', { bubbles: true, detail: 2 }));
     await settle();
-    expect(saved).toHaveLength(0);
+    expect(opened().lab.exports.files).toHaveLength(0);
     button('Export comparison').dispatchEvent(new MouseEvent('click', { bubbles: true, detail: 1 }));
     await settle();
-    expect(saved).toHaveLength(1);
+    expect(opened().lab.exports.files).toHaveLength(1);
   });
 });
 
@@ -328,7 +321,7 @@ it('a window that opens during a measurement shows and exports all trials of the
   await pass(3000);
   expect(table()[0]).toMatch(/^150–300 ms .* \| 5$/);
   await click(button(/^Export$/));
-  expect(await lastCsv()).toMatchObject([{ trials: '5' }, { detail: 'measuring' }]);
+  expect(lastCsv()).toMatchObject([{ trials: '5' }, { detail: 'measuring' }]);
 });
 
 it('a run with a fault gets no row and takes no part in the verdict', async () => {
@@ -372,11 +365,7 @@ describe('a comparison under Runs', () => {
       '300–700 ms',
     ]);
     await press('e');
-    expect((await lastCsv()).map((row) => row['pooled_runs'])).toEqual([
-      'run-300 run-300-2',
-      'run-500',
-      'run-700',
-    ]);
+    expect(lastCsv().map((row) => row['pooled_runs'])).toEqual(['run-300 run-300-2', 'run-500', 'run-700']);
   });
 
   it('keeps runs apart if all are equal', async () => {

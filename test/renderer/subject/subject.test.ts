@@ -1,5 +1,5 @@
 // @module-tag slow
-import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { SafetyOfRun } from '../../../src/lab/processes/runSafety';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { percent } from '../../../src/shared/basics/format';
@@ -13,13 +13,6 @@ import type { FakeOptions } from '../fakeLab';
 import { choose, click, oneWindow, type, type OpenWindow, showMoreSettings } from '../support';
 
 const { start, opened, lastCall } = oneWindow();
-
-let saved: Blob[];
-beforeEach(() => {
-  saved = [];
-  vi.spyOn(URL, 'createObjectURL').mockImplementation((blob) => `blob:${saved.push(blob as Blob)}`);
-  vi.spyOn(HTMLAnchorElement.prototype, 'click').mockReturnValue();
-});
 
 async function live(options: FakeOptions = {}): Promise<OpenWindow> {
   const open = await start({ settings: FIRST_SETTINGS, ...options });
@@ -95,7 +88,7 @@ describe('the table, charts and Export', () => {
     expect(rates()).toEqual(['n/a', undefined]);
     await window.press('e');
     expect(lastCall('exportRun')).toBeUndefined();
-    expect(await saved.at(-1)!.text()).toContain('\n150-300 ms,');
+    expect(opened().lab.exports.files.at(-1)!.text!).toContain('\n150-300 ms,');
     const narrow = await measure(5);
     expect(narrow.summary.splitVoteRate.value).not.toBe(wide.summary.splitVoteRate.value);
     await retune(300);
@@ -281,12 +274,12 @@ describe('the tuning curve', () => {
     await exportTrials();
     expect(lastCall('exportSweepCell')).toMatchObject({ cell: 0 });
     await press(/^Export$/);
-    expect((await saved.at(-1)!.text()).match(/(?<=(true|false),)\d+,\d+/g)?.slice(0, 4)).toEqual([
-      '60,400',
-      '120,400',
-      '150,2',
-      '210,400',
-    ]);
+    expect(
+      opened()
+        .lab.exports.files.at(-1)!
+        .text!.match(/(?<=(true|false),)\d+,\d+/g)
+        ?.slice(0, 4),
+    ).toEqual(['60,400', '120,400', '150,2', '210,400']);
     await type(window.field('Loss'), '1');
     expect(points()).toEqual([]);
   });
@@ -312,7 +305,10 @@ it('manual elections with the settings on screen are marked in the histogram, an
   await window.pass(100);
   expect(textOf('[aria-label="Downtime"] .key li:last-child')).toBe('150–300 ms, 1 manual election');
   await window.press('e');
-  expect((await saved[0]!.text()).match(/crash,[\d.]+,B/g)).toEqual(['crash,231.5,B', 'crash,500,B']);
+  expect(opened().lab.exports.files[0]!.text!.match(/crash,[\d.]+,B/g)).toEqual([
+    'crash,231.5,B',
+    'crash,500,B',
+  ]);
 });
 
 describe('after a restart', () => {

@@ -57,7 +57,7 @@ describe('a diagnosis', () => {
       { term: 3, leader: 'm1', cause: 'leader-stall' },
     ]);
     const { path } = await api.exportDiagnosis();
-    expect(await text(lab.files.take(path)!.open())).toContain('m2.log');
+    expect(await text(lab.files.offeredAt(path)!.file.open())).toContain('m2.log');
     await expect(other.api.exportDiagnosis()).rejects.toThrow('no diagnosis');
   });
 

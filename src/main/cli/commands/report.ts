@@ -102,7 +102,7 @@ async function csvFile(found: readonly Kept[], flags: Values<typeof FLAGS>): Pro
     );
   const runs = await Promise.all(found.map(({ folder }) => openRun(dirname(folder), basename(folder))));
   const states = await Promise.all(runs.map(async (run) => ({ ...run, ...(await stateOfRun(run)) })));
-  const file = await exportTogether(runs, flags.csv === 'full' ? 'trials' : 'compact', '');
+  const file = await exportTogether(runs, flags.csv === 'full' ? 'trials' : 'compact');
   return {
     content: await textOf(file.open()),
     path: `${flags.csv ?? ''}.csv`,

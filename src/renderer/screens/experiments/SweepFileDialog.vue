@@ -12,7 +12,7 @@ const props = defineProps<{ sweep: SweepInput }>();
 const open = defineModel<boolean>('open', { required: true });
 
 const toasts = useToastStore();
-const { saveFile } = useSaving();
+const { saveText } = useSaving();
 const text = ref('');
 
 watch(open, async (shown) => {
@@ -29,7 +29,7 @@ async function copy(): Promise<void> {
 }
 
 function download(): void {
-  saveFile(fileNameOf(props.sweep), new Blob([text.value], { type: 'application/yaml' }), null);
+  saveText(fileNameOf(props.sweep), text.value);
 }
 </script>
 

@@ -28,7 +28,7 @@ import { overall, progressInWords } from './words';
 const reference = useReferenceStore();
 const view = useViewStore();
 const measured = useMeasuredStore();
-const { saveFile } = useSaving();
+const { saveText } = useSaving();
 onMounted(() => measured.follow());
 
 const WHICH: readonly { readonly value: ReferenceName; readonly name: string }[] = [
@@ -93,8 +93,7 @@ function saveCsv(): void {
     reference.open === 'figure-16'
       ? figure16Rows(reference.figure16.flatMap((line) => line?.comparison ?? []))
       : thesisWanRows(reference.thesisWan.flatMap((setting) => setting ?? []));
-  const content = new Blob([csvRows(rows)], { type: 'text/csv;charset=utf-8' });
-  saveFile(`${reference.open}.csv`, content, rows.length - 1);
+  saveText(`${reference.open}.csv`, csvRows(rows), rows.length - 1);
 }
 </script>
 

@@ -17,7 +17,7 @@ export const useReplayStore = defineStore('replay', () => {
   const logs = useDiagnosisStore();
   const sweeps = useSweepStore();
   const view = useViewStore();
-  const { saveFile } = useSaving();
+  const { saveText } = useSaving();
   const engine = ref<ReplayEngine>('simulation');
   const sweepId = ref<string | null>(null);
   /** The replay sweep's result, kept even after another sweep starts; null if there is none. */
@@ -40,8 +40,7 @@ export const useReplayStore = defineStore('replay', () => {
 
   function save(): void {
     if (logs.diagnosis === null) return;
-    const text = replayFile(logs.diagnosis, engine.value);
-    saveFile(FILE_NAME, new Blob([text], { type: 'application/yaml' }), null);
+    saveText(FILE_NAME, replayFile(logs.diagnosis, engine.value));
   }
 
   async function run(): Promise<void> {

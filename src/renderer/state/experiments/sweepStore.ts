@@ -4,9 +4,8 @@ import type { LabApi } from '../../../shared/contract/calls';
 import type { RunData } from '../../../shared/results/runs/run';
 import { FAST_FRAME_MS } from '../../../shared/contract/measurement';
 import { messageOf } from '../../../shared/basics/errors';
-import type { RelabelSweep, SweepExportKind, SweepInfo } from '../../../shared/sweep/sweepData';
+import type { RelabelSweep, SweepInfo } from '../../../shared/sweep/sweepData';
 import type { Sweep } from '../../../shared/sweep/sweep';
-import { useSaving } from '../export/saving';
 import { useLabStore } from '../cluster/labStore';
 import { useReplacementStore } from '../cluster/replacementStore';
 import { drawLoop } from '../../basics/drawLoop';
@@ -23,7 +22,6 @@ export const useSweepStore = defineStore('sweep', () => {
   const measurement = useMeasurementStore();
   const toasts = useToastStore();
   const replacement = useReplacementStore();
-  const saving = useSaving();
 
   /** The running or most recent sweep, or null if there is none. */
   const latest = shallowRef<SweepView | null>(null);
@@ -236,14 +234,6 @@ export const useSweepStore = defineStore('sweep', () => {
     openCell.value = null;
   }
 
-  async function exportAs(kind: SweepExportKind): Promise<void> {
-    const sweepId = openId.value;
-    if (sweepId === null) return;
-    await lab.attempt(async (api) => {
-      await saving.saveOffer(await api.exportSweep({ sweepId, kind }));
-    });
-  }
-
   return {
     latest,
     queue,
@@ -275,6 +265,5 @@ export const useSweepStore = defineStore('sweep', () => {
     show,
     showCell,
     closeCell,
-    exportAs,
   };
 });

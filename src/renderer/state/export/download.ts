@@ -1,30 +1,24 @@
-import type { FileOffer } from '../../../shared/results/export';
+import type { FileOffer, WindowContent } from '../../../shared/results/export';
 
-export function save(fileName: string, content: Blob): void {
-  const url = URL.createObjectURL(content);
-  const link = document.createElement('a');
-  link.href = url;
-  link.download = fileName;
-  link.click();
-  // Revoke the URL after a delay, because revoking it immediately can cancel the download.
-  setTimeout(() => {
-    URL.revokeObjectURL(url);
-  }, 10_000);
+/** Revoking a blob's URL immediately can cancel its download. */
+const REVOKE_MS = 10_000;
+
+/** Opens the desktop app's save dialog, or starts the browser's download, which outlives the page. */
+export function download({ fileName, path }: FileOffer): void {
+  if (window.raftLab === undefined) clickLink(path, fileName);
+  else window.raftLab.save(path);
 }
 
-/**
- * Fetches a file that the lab has offered and saves it as a download, as a blob outside the JavaScript heap.
- *
- * @throws Error with a message for the user if the file cannot be fetched
- */
-export async function download(offer: FileOffer): Promise<void> {
-  // The transfer can fail midway if the run is deleted or the disk fails.
-  const content = await fetch(offer.path)
-    .then((answer) => (answer.ok ? answer.blob() : null))
-    .catch(() => null);
-  if (content === null)
-    throw new Error(
-      `${offer.fileName} could not be downloaded, so nothing was saved. Try exporting it again.`,
-    );
-  save(offer.fileName, content);
+/** Has the browser save content without the lab. */
+export function downloadOffline(fileName: string, { text, encoding }: WindowContent): void {
+  const bytes = encoding === 'utf8' ? text : Uint8Array.from(atob(text), (byte) => byte.charCodeAt(0));
+  const url = URL.createObjectURL(new Blob([bytes], { type: 'application/octet-stream' }));
+  clickLink(url, fileName);
+  setTimeout(() => {
+    URL.revokeObjectURL(url);
+  }, REVOKE_MS);
+}
+
+function clickLink(href: string, fileName: string): void {
+  Object.assign(document.createElement('a'), { href, download: fileName }).click();
 }

@@ -14,7 +14,7 @@ import { useMomentStore } from '../cluster/momentStore';
 export const useSafetyStore = defineStore('safety', () => {
   const lab = useLabStore();
   const moment = useMomentStore();
-  const { saveFile } = useSaving();
+  const { saveText } = useSaving();
   const counts = shallowRef<SafetyCounts | null>(null);
   const open = ref(false);
   const ofCluster = shallowRef<SafetyReport | null>(null);
@@ -81,8 +81,7 @@ export const useSafetyStore = defineStore('safety', () => {
   }
 
   function save({ property, events }: Violation): void {
-    const content = new Blob([asTrace(events)], { type: 'application/jsonl' });
-    saveFile(`${property}.jsonl`, content, null);
+    saveText(`${property}.jsonl`, asTrace(events));
   }
 
   return {

@@ -1,20 +1,17 @@
 import { defineStore } from 'pinia';
 import { computed, ref } from 'vue';
-import type { LabApi, TrialsOf } from '../../../shared/contract/calls';
-import type { Diagnosis } from '../../../shared/diagnosis/diagnosis';
+import type { TrialsOf } from '../../../shared/contract/calls';
 import { electionsCsv } from '../../../shared/diagnosis/electionsCsv';
 import {
   poolExportKindSchema,
   trialsCsvSchema,
   type ExportKind,
-  type FileOffer,
   type TrialsCsv,
 } from '../../../shared/results/export';
+import { clustersInName } from '../../../shared/results/exportName';
 import type { SweepExportKind } from '../../../shared/sweep/sweepData';
 import { plural } from '../../basics/format';
-import { useLabStore } from '../cluster/labStore';
 import { useWatchStore } from '../diagnosis/watchStore';
-import { useSweepStore } from '../experiments/sweepStore';
 import { useSaving } from '../export/saving';
 import { usePreferencesStore } from '../preferences/preferencesStore';
 import { useComparisonStore } from '../runs/comparisonStore';
@@ -56,18 +53,14 @@ const OF_SWEEP: readonly (Described & { readonly kind: SweepExportKind })[] = [
 ];
 
 export const useExportStore = defineStore('export', () => {
-  const lab = useLabStore();
   const view = useViewStore();
   const subject = useSubjectStore();
   const tuning = useTuningStore();
   const table = useTableStore();
   const comparison = useComparisonStore();
-  const sweeps = useSweepStore();
   const watched = useWatchStore();
-  const saving = useSaving();
+  const { saveOffer, saveTable, saveText } = useSaving();
 
-  const saveOffer = (ask: (api: LabApi) => Promise<FileOffer>) =>
-    lab.attempt(async (api) => saving.saveOffer(await ask(api)));
   const saveRun = (of: TrialsOf, kind: ExportKind) =>
     saveOffer((api) =>
       'runId' in of ? api.exportRun({ ...of, kind }) : api.exportSweepCell({ ...of, kind }),
@@ -99,20 +92,15 @@ export const useExportStore = defineStore('export', () => {
   ): Export[] {
     const parts = rows.flatMap(({ measured }) => measured?.parts.map(({ of }) => of) ?? []);
     if (parts.length === 0) return [];
-    const saveTable = async () => {
-      const labels = rows.filter(({ measured }) => measured !== null).map(({ label }) => label);
-      saving.saveTable(`${title} ${labels.join(' vs ')}`, rangesTable(await completeRows()));
+    const saveRows = () => {
+      const clusters = clustersInName(rows.flatMap(({ measured }) => measured?.experiment ?? []));
+      saveTable(`${title} ${clusters}`, completeRows().then(rangesTable));
     };
     const saveTrials = () => saveOffer((api) => api.exportPool({ parts, kind: 'trials' }));
     return [
-      { title: 'Table', format: 'CSV', about: 'rate and downtime of each row', save: saveTable },
+      { title: 'Table', format: 'CSV', about: 'rate and downtime of each row', save: saveRows },
       { title: 'All trials', format: 'CSV', about: 'one row per trial of the table', save: saveTrials },
     ];
-  }
-
-  function saveElections(diagnosis: Diagnosis): void {
-    const content = new Blob([electionsCsv(diagnosis)], { type: 'text/csv;charset=utf-8' });
-    saving.saveFile('elections.csv', content, diagnosis.elections.length);
   }
 
   const ofSubject = computed((): readonly Export[] => {
@@ -121,7 +109,10 @@ export const useExportStore = defineStore('export', () => {
       case 'run':
         return ofRun(shown.of, shown.parts ?? []);
       case 'sweep':
-        return OF_SWEEP.map((one) => ({ ...one, save: () => sweeps.exportAs(one.kind) }));
+        return OF_SWEEP.map(({ kind, ...described }) => ({
+          ...described,
+          save: () => saveOffer((api) => api.exportSweep({ sweepId: shown.sweepId, kind })),
+        }));
       case 'comparison':
         return [
           ...ofRanges('comparison', comparison.rows),
@@ -134,7 +125,7 @@ export const useExportStore = defineStore('export', () => {
             format: 'CSV',
             about: 'one row per election',
             save: () => {
-              saveElections(shown.diagnosis);
+              saveText('elections.csv', electionsCsv(shown.diagnosis), shown.diagnosis.elections.length);
             },
           },
           { ...REPORT, save: () => saveOffer((api) => api.exportDiagnosis()) },
@@ -146,7 +137,7 @@ export const useExportStore = defineStore('export', () => {
             format: 'CSV',
             about: 'one row per leader change or pause',
             save: () => {
-              saving.saveTable('watch', watched.table());
+              saveTable('watch', watched.table());
             },
           },
         ];
@@ -156,9 +147,7 @@ export const useExportStore = defineStore('export', () => {
   });
 
   const ofLiveRanges = computed(() =>
-    view.screen === 'live'
-      ? ofRanges(`ranges ${plural(tuning.settings.nodes, 'node')}`, table.rows, table.withForecasts)
-      : [],
+    view.screen === 'live' ? ofRanges('ranges', table.rows, table.withForecasts) : [],
   );
   const manual = computed((): Export | null =>
     view.screen !== 'live' || subject.manual.length === 0
@@ -168,7 +157,7 @@ export const useExportStore = defineStore('export', () => {
           format: 'CSV',
           about: `${plural(subject.manual.length, 'election')} that you caused`,
           save: () => {
-            saving.saveTable(`manual elections ${subject.settingsName}`, manualTable(subject.manual));
+            saveTable(`manual elections ${subject.settingsName}`, manualTable(subject.manual));
           },
         },
   );

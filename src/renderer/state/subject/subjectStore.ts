@@ -35,7 +35,7 @@ export type Subject =
       /** All runs whose trials are pooled, starting with `of`. Set only on the Live screen. */
       readonly parts?: readonly TrialsOf[];
     }
-  | { readonly type: 'sweep'; readonly name: string }
+  | { readonly type: 'sweep'; readonly name: string; readonly sweepId: string }
   | { readonly type: 'comparison'; readonly name: string; readonly request: ComparisonRequest }
   | { readonly type: 'diagnosis'; readonly name: string; readonly diagnosis: Diagnosis }
   | { readonly type: 'watch'; readonly name: string }
@@ -157,7 +157,7 @@ export const useSubjectStore = defineStore('subject', () => {
     const { open, openCell } = sweeps;
     if (open === null) return none('Open a sweep first.');
     const name = sweeps.nameOf(open);
-    if (openCell === null) return { type: 'sweep', name };
+    if (openCell === null) return { type: 'sweep', name, sweepId: open.sweepId };
     const cell = measurementOf(openCell.run);
     if (cell === null) return none('This cell has no trials yet.');
     const of = { sweepId: open.sweepId, cell: openCell.number };

@@ -2,7 +2,7 @@
 import { Ellipsis, FileImage, FileSpreadsheet, ImageDown } from '@lucide/vue';
 import { toValue } from 'vue';
 import type { Chart, Figure } from '../../../shared/figures/plot';
-import type { ChartFormat } from '../../state/export/chartFile';
+import type { ChartFormat } from '../../state/export/fileContent';
 import { useSaving } from '../../state/export/saving';
 import { useExportStore } from '../../state/subject/exportStore';
 import MenuItem from '../ui/MenuItem.vue';
@@ -16,8 +16,9 @@ const props = defineProps<{
 }>();
 
 const { saveChart } = useSaving();
-const save = (format: ChartFormat) =>
+function save(format: ChartFormat): void {
   saveChart(toValue(props.chart), useExportStore().chartName(props.fileName), format);
+}
 </script>
 
 <template>
