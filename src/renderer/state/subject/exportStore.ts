@@ -147,7 +147,7 @@ export const useExportStore = defineStore('export', () => {
   });
 
   const ofLiveRanges = computed(() =>
-    view.screen === 'live' ? ofRanges('ranges', table.rows, table.withForecasts) : [],
+    view.screen === 'live' ? ofRanges('ranges', table.rows, table.obtainRows) : [],
   );
   const manual = computed((): Export | null =>
     view.screen !== 'live' || subject.manual.length === 0

@@ -8,6 +8,7 @@ import type { Pool } from '../../../shared/pools/pool';
 import {
   clusterOf,
   sameButTimeouts,
+  sameTimeouts,
   setupKey,
   setupOf,
   withTimeouts,
@@ -81,6 +82,13 @@ export const useRangesStore = defineStore('ranges', () => {
   });
   const stabilityOf = (settings: ClusterSettings) => stabilities.answerTo(setupAt(settings));
 
+  /** Resolves to a `stabilityOf` for the pools at the time of the call, once the lab has calculated them all. */
+  async function obtainStabilities(): Promise<typeof stabilityOf> {
+    const all = pools.value.map(({ experiment }) => settingsOf(experiment));
+    const known = await Promise.all(all.map((settings) => stabilities.obtain(setupAt(settings))));
+    return (settings) => known[all.findIndex((other) => sameTimeouts(other, settings))];
+  }
+
   /** Applies a row's settings to the live cluster and shows its trials. */
   async function select(id: string): Promise<void> {
     const pool = pools.value.find((one) => one.id === id);
@@ -89,5 +97,5 @@ export const useRangesStore = defineStore('ranges', () => {
     subject.selectedId = id;
   }
 
-  return { pools, points, isRunning, setupAt, stabilityOf, select };
+  return { pools, points, isRunning, setupAt, stabilityOf, obtainStabilities, select };
 });

@@ -1,6 +1,7 @@
 import { defineStore } from 'pinia';
 import { computed } from 'vue';
 import type { ColourName } from '../../../shared/figures/look';
+import type { Pool } from '../../../shared/pools/pool';
 import { beyondSetup, sameTimeouts, setupKey, setupOf, type Setup } from '../../../shared/pools/setup';
 import { timeoutsOf, type Timeouts } from '../../../shared/predict/advice';
 import type { Forecast } from '../../../shared/predict/forecast';
@@ -15,6 +16,7 @@ import { useSubjectStore } from './subjectStore';
 import { rivalPool, tableRows, type TableContent, type TableRow } from './tableRows';
 import { useMaySimulate } from './useLabAnswer';
 import { useLabCache } from './useLabCache';
+import { judge } from './verdict';
 import { useVerdictStore } from './verdictStore';
 
 /** Store for the Live screen's table of timeout ranges, with each row's predictions and colour. */
@@ -52,7 +54,7 @@ export const useTableStore = defineStore('table', () => {
   }
 
   const maySimulate = useMaySimulate();
-  const { answerTo: forecastOf, whenComplete } = useLabCache({
+  const forecasts = useLabCache({
     wanted: () => bare.value.flatMap((row) => setupOfRow(row) ?? []),
     keyOf: setupKey,
     ask: ({ settings, system, own }) => lab.lab().forecast({ settings, system, faults: own }),
@@ -79,19 +81,42 @@ export const useTableStore = defineStore('table', () => {
       return {
         ...row,
         stability: ranges.stabilityOf(row.settings),
-        forecast: setup === null ? undefined : (forecastOf(setup) ?? earlyForecast(row)),
+        forecast: setup === null ? undefined : (forecasts.answerTo(setup) ?? earlyForecast(row)),
         colour: colourOf(timeoutsOf(row.settings)),
       };
     }),
   );
 
-  /** Resolves with the rows once they have all the predictions that the lab can make now. */
-  const withForecasts = (): Promise<readonly TableRow[]> => whenComplete().then(() => rows.value);
+  async function obtainForecast(row: TableRow): Promise<Forecast | undefined> {
+    const setup = setupOfRow(row);
+    return setup === null ? undefined : ((await forecasts.obtain(setup)) ?? row.forecast);
+  }
+
+  /**
+   * Resolves to the measured rows at the time of the call, with the verdict and the predictions that were still pending.
+   * During a measurement the lab predicts nothing, so the rows then keep what the screen shows.
+   */
+  async function obtainRows(): Promise<readonly TableRow[]> {
+    const { current, pools } = content.value;
+    const shown = rows.value.filter(({ measured }) => measured !== null);
+    const [evidence, predicted] = await Promise.all([
+      verdicts.obtainEvidence(),
+      Promise.all(shown.map(obtainForecast)),
+    ]);
+    const isRunning = (pool: Pool | null) => pool !== null && !evidence.pools.includes(pool);
+    return tableRows({ current, pools, isRunning, judgement: judge(evidence) })
+      .filter(({ measured }) => measured !== null)
+      .map((row) => ({
+        ...row,
+        stability: evidence.stabilityOf(row.settings),
+        forecast: predicted[shown.findIndex(({ id }) => id === row.id)],
+      }));
+  }
 
   /** The trials that the histogram draws beside those on screen. Beside trials with faults, those without. */
   const rival = computed(() =>
     tuning.faults === null ? rivalPool(content.value, measurement.compared) : subject.healthy,
   );
 
-  return { rows, rival, colourOf, withForecasts };
+  return { rows, rival, colourOf, obtainRows };
 });

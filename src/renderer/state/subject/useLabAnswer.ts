@@ -51,7 +51,7 @@ export function useLabAnswer<Details, Answer>(
       ? (whyNoSurvival(tuning.settings.nodes, NO_FAULTS) ?? whyNot())
       : 'A scenario is open.',
   );
-  const { latest, answerTo, refusalOf } = useLabCache({
+  const { latest, answerTo, refusalOf, obtain } = useLabCache({
     wanted: () => (whyUnasked.value === null ? [question.value] : []),
     keyOf: (asked) => setupKey(asked.setup) + JSON.stringify(asked.details),
     ask: (asked) => ask(asked.setup, asked.details),
@@ -69,6 +69,8 @@ export function useLabAnswer<Details, Answer>(
         current.value ?? (last && sameButTimeouts(last.question.setup, tuning.healthy) ? last.answer : null)
       );
     }),
+    /** Resolves to the answer for the settings at the time of the call, or to null if they have none. */
+    obtain: async () => (whyUnasked.value === null ? ((await obtain(question.value)) ?? null) : null),
     /** Reason why there is no answer; null if one exists or is pending. */
     whyNone: computed(() => whyUnasked.value ?? refusalOf(question.value)),
   };

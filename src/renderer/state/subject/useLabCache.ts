@@ -52,18 +52,25 @@ export function useLabCache<Question, Answer>({
   watch([mayAsk, () => keyed.value.map(({ key }) => key).join()], () => {
     refusals.clear();
   });
+  const next = computed(() => missing.value.find(({ key }) => !refusals.has(key)));
   watchEffect(() => {
-    if (!mayAsk() || pending.size > 0) return;
-    const next = missing.value.find(({ key }) => !refusals.has(key));
-    if (next !== undefined) void request(next);
+    if (mayAsk() && pending.size === 0 && next.value !== undefined) void request(next.value);
   });
+
+  /** Asks at once unless the answer is known, whatever the screen wants later. Resolves to undefined if refused. */
+  async function obtain(question: Question): Promise<Answer | undefined> {
+    const key = keyOf(question);
+    if (!answers.has(key)) await request({ question, key });
+    return answers.get(key);
+  }
 
   return {
     latest,
     answerTo: (question: Question): Answer | undefined => answers.get(keyOf(question)),
     refusalOf: (question: Question): string | null => refusals.get(keyOf(question)) ?? null,
-    /** Resolves once the lab has answered or refused every wanted question. */
-    whenComplete: (): Promise<unknown> => Promise.all(missing.value.map(request)),
+    /** Whether the lab has answered or refused every wanted question. */
+    isComplete: computed(() => next.value === undefined),
+    obtain,
     forget: (isOutdated: (answer: Answer) => boolean): void => {
       for (const [key, answer] of answers) if (isOutdated(answer)) answers.delete(key);
     },

@@ -37,6 +37,24 @@ export const useVerdictStore = defineStore('verdict', () => {
   const offer = computed(() => offerOf(evidence.value, judgement.value));
   const options = computed(() => asMeasured(measurement.options, tuning.system));
 
+  /** Resolves to the evidence at the time of the call, completed with the answers that were still pending. */
+  async function obtainEvidence(): Promise<Evidence> {
+    const shown = evidence.value;
+    const own = shown.pools.filter(shown.isOwn);
+    const [answer, stabilityOf] = await Promise.all([recommendation.obtain(), ranges.obtainStabilities()]);
+    return {
+      ...shown,
+      ...(answer && {
+        recommendation: answer,
+        isPending: false,
+        recommended: answer.settings,
+        recommendedP50Ms: answer.outlook.p50DowntimeMs,
+      }),
+      isOwn: (pool) => own.includes(pool),
+      stabilityOf,
+    };
+  }
+
   /** The time limit of the offer's measurement, ms; undefined if it has none. */
   const limitMs = computed(() => {
     const taken = offer.value;
@@ -61,5 +79,5 @@ export const useVerdictStore = defineStore('verdict', () => {
       });
   }
 
-  return { judgement, offer, limitMs, takeOffer };
+  return { judgement, obtainEvidence, offer, limitMs, takeOffer };
 });
