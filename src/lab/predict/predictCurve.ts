@@ -1,3 +1,4 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { roundBetween } from '../../shared/basics/roundNumbers';
 import { hasNodeTimeouts, shortestRange } from '../../shared/cluster/nodeTimeouts';
 import { MAX_TIMEOUT_MS } from '../../shared/cluster/settings';
@@ -34,9 +35,10 @@ let remembered = { key: '', samples: new Map<number, CurveSample[]>() };
 
 /**
  * Predicts the tuning curve. All samples use the same random numbers, so the curve is smooth. The current and the
- * recommended range are among them, with the figures that are shown for them elsewhere.
+ * recommended range are among them, with the figures that are shown for them elsewhere. A curve takes seconds, so
+ * the thread answers its other calls between two samples.
  */
-export function predictCurve(request: CurveRequest): CurveLine {
+export function predictCurve(request: CurveRequest): Promise<CurveLine> {
   return request.system === undefined ? rangeLine(request) : systemLine(request.system, request);
 }
 
@@ -46,7 +48,7 @@ function sampleBetween(nodes: number): SampleSize {
   return { ...USUAL_SAMPLE, elections: Math.max(LEAST_CRASHES, Math.round(share * USUAL_SAMPLE.elections)) };
 }
 
-function rangeLine({ settings, target, untilMs }: CurveRequest): CurveLine {
+async function rangeLine({ settings, target, untilMs }: CurveRequest): Promise<CurveLine> {
   const question = clusterQuestion(settings, target);
   const current = timeoutsOf(settings);
   const isPerNode = hasNodeTimeouts(settings);
@@ -94,6 +96,7 @@ function rangeLine({ settings, target, untilMs }: CurveRequest): CurveLine {
   const line = marked.flatMap(shownSample);
   // Going from wide to narrow spares the costliest ranges, in which most votes split.
   for (const timeouts of thinned(shown, settings.nodes).reverse()) {
+    await nextTurn();
     const sample = line.find(({ maxMs }) => maxMs === timeouts.maxMs) ?? otherSample(timeouts)[0];
     if (sample !== undefined && !line.includes(sample)) line.push(sample);
     if (sample === undefined || sample.splitVotes.low > MOST_SPLITS) break;
@@ -107,20 +110,20 @@ function thinned(all: readonly Timeouts[], nodes: number): Timeouts[] {
   return all.filter((_, i) => (all.length - 1 - i) % every === 0);
 }
 
-function systemLine(system: MeasuredSystem, { settings, untilMs }: CurveRequest): CurveSample[] {
+async function systemLine(system: MeasuredSystem, { settings, untilMs }: CurveRequest): Promise<CurveLine> {
   const { electionTimeoutMinMs: timeoutMs } = settings;
   const endMs = Math.max(untilMs, BEYOND * timeoutMs);
   const timeoutsMs = new Set([...roundBetween(timeoutMs / 5, endMs), timeoutMs].sort((a, b) => a - b));
-  return [...timeoutsMs].flatMap((electionTimeoutMinMs) => {
+  const line: CurveSample[] = [];
+  for (const electionTimeoutMinMs of timeoutsMs) {
+    await nextTurn();
     const varied = asSystemHasThem(system, { ...settings, electionTimeoutMinMs });
-    if (varied.electionTimeoutMaxMs > MAX_TIMEOUT_MS) return [];
+    if (varied.electionTimeoutMaxMs > MAX_TIMEOUT_MS) continue;
     const size = electionTimeoutMinMs === timeoutMs ? USUAL_SAMPLE : sampleBetween(settings.nodes);
-    return sampleOf(
-      timeoutsOf(varied),
-      predictSystem(system, { settings: varied, ...size }, null).simulated,
-      0,
-    );
-  });
+    const { simulated } = predictSystem(system, { settings: varied, ...size }, null);
+    line.push(...sampleOf(timeoutsOf(varied), simulated, 0));
+  }
+  return line;
 }
 
 /** @param ifNone the formula's split-vote rate; see `likelySplitShare` */

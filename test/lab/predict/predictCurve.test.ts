@@ -11,10 +11,10 @@ const curveOf = (settings, more = {}) => predictCurve({ settings, target: null, 
 
 it.each([{}, { nodes: 3 }, fixed(1), { nodes: 3, ...fixed(80) }])(
   'with %o the curve passes through the recommended range, and does not zigzag',
-  (changed) => {
+  async (changed) => {
     const settings = { ...FIRST_SETTINGS, ...changed };
     const { minMs, maxMs, outlook } = recommendRange(clusterQuestion(settings, null)).recommended;
-    const line = curveOf(settings, { untilMs: 2 * maxMs });
+    const line = await curveOf(settings, { untilMs: 2 * maxMs });
     expect(new Set(line.map((sample) => sample.minMs))).toEqual(new Set([minMs]));
     expect(line.find((sample) => sample.maxMs === maxMs)).toMatchObject({
       p99Ms: outlook.p99DowntimeMs,
@@ -30,50 +30,59 @@ it.each([{}, { nodes: 3 }, fixed(1), { nodes: 3, ...fixed(80) }])(
   },
 );
 
-it('the curve reaches a long timeout with a bounded number of samples', () => {
-  const line = curveOf(FIRST_SETTINGS, { untilMs: 15_000 });
+it('the curve reaches a long timeout with a bounded number of samples', async () => {
+  const line = await curveOf(FIRST_SETTINGS, { untilMs: 15_000 });
   expect(line.at(-1)!.maxMs).toBeGreaterThanOrEqual(15_000);
   expect(line.length).toBeLessThanOrEqual(24 + 2);
 });
 
-it.each([151, 333, 777])('the curve has a sample at the current range of 150–%i ms', (maxMs) => {
+it.each([151, 333, 777])('the curve has a sample at the current range of 150–%i ms', async (maxMs) => {
   const settings = { ...FIRST_SETTINGS, electionTimeoutMaxMs: maxMs };
   const { current, recommended } = recommendRange(clusterQuestion(settings, null));
-  const line = curveOf(settings, { untilMs: maxMs });
+  const line = await curveOf(settings, { untilMs: maxMs });
   const maximums = line.map((sample) => sample.maxMs);
   expect(maximums).toEqual([...new Set(maximums)].sort((a, b) => a - b));
   expect(maximums).toContain(recommended.maxMs);
   expect(line[maximums.indexOf(maxMs)]).toMatchObject({ p99Ms: current.outlook.p99DowntimeMs });
 });
 
-it('the curve of 25 nodes simulates few crashes, and its split votes still fall', () => {
-  const line = curveOf({ ...FIRST_SETTINGS, nodes: 25 });
+it('the curve of 25 nodes simulates few crashes, and its split votes still fall', async () => {
+  const line = await curveOf({ ...FIRST_SETTINGS, nodes: 25 });
   expect(line.reduce((sum, { crashes }) => sum + crashes, 0)).toBeLessThan(25_000);
   const rates = line.map(({ splitVotes }) => splitVotes.value).filter((rate) => rate > 0.001);
   expect(rates.length).toBeGreaterThan(3);
   expect(rates).toEqual(rates.toSorted((a, b) => b - a));
 });
 
-it('etcd’s curve has a sample at a current timeout that is not round', () => {
+it('etcd’s curve has a sample at a current timeout that is not round', async () => {
   const settings = asSystemHasThem('etcd', { ...usualSettings('etcd'), electionTimeoutMinMs: 1300 });
-  const line = curveOf(settings, { system: 'etcd', untilMs: 1300 });
+  const line = await curveOf(settings, { system: 'etcd', untilMs: 1300 });
   expect(line.map(({ minMs }) => minMs)).toContain(1300);
 });
 
-it('etcd’s curve has only timeouts that etcd accepts', () => {
-  const line = curveOf(usualSettings('etcd'), { system: 'etcd', untilMs: 1000 });
+it('etcd’s curve has only timeouts that etcd accepts', async () => {
+  const line = await curveOf(usualSettings('etcd'), { system: 'etcd', untilMs: 1000 });
   expect([line[0]!.minMs, line.at(-1)!.minMs]).toEqual([500, 2000]);
 });
 
-it('the curve has the recommended heartbeat where the current one exceeds the minimum timeout', () => {
-  const line = curveOf({ ...FIRST_SETTINGS, heartbeatMs: 200 });
+it('the curve has the recommended heartbeat where the current one exceeds the minimum timeout', async () => {
+  const line = await curveOf({ ...FIRST_SETTINGS, heartbeatMs: 200 });
   expect(line.length).toBeGreaterThan(5);
   expect(line.filter(({ minMs, heartbeatMs }) => heartbeatMs >= minMs)).toEqual([]);
 });
 
-it('moving the current range along the curve changes none of its other points', () => {
+it('moving the current range along the curve changes none of its other points', async () => {
   const at = (electionTimeoutMaxMs) =>
     curveOf({ ...FIRST_SETTINGS, electionTimeoutMaxMs }, { untilMs: 1000 });
-  const usual = at(300);
-  for (const maxMs of [163, 625]) expect(at(maxMs).filter((sample) => sample.maxMs !== maxMs)).toEqual(usual);
+  const usual = await at(300);
+  for (const maxMs of [163, 625])
+    expect((await at(maxMs)).filter((sample) => sample.maxMs !== maxMs)).toEqual(usual);
+});
+
+it('the thread answers other calls between the samples of a curve', async () => {
+  let turns = 0;
+  const timer = setInterval(() => turns++, 0);
+  await curveOf({ ...FIRST_SETTINGS, nodes: 3, ...fixed(7) });
+  clearInterval(timer);
+  expect(turns).toBeGreaterThan(2);
 });

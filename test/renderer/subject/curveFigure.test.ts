@@ -8,9 +8,9 @@ import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { scaleOf } from '../../../src/shared/figures/axis';
 
 const range = (maxMs, minMs = 150) => ({ minMs, maxMs, heartbeatMs: 75 });
-function figureAt(maxMs) {
+async function figureAt(maxMs) {
   const settings = { ...FIRST_SETTINGS, electionTimeoutMaxMs: maxMs };
-  const line = predictCurve({ settings, target: null, untilMs: 1000 });
+  const line = await predictCurve({ settings, target: null, untilMs: 1000 });
   const marks = { current: range(maxMs), recommended: range(500), target: null };
   const colourOf = (timeouts) => (timeouts.maxMs === 500 ? 'node3' : 'accent');
   return curveFigure({
@@ -26,8 +26,8 @@ function figureAt(maxMs) {
 }
 const layerOf = ({ layers }, name) => layers.find((layer) => layer.name === name);
 
-it('the curves have the slider’s scale, shade the fragile ranges, and mark two ranges in their colours', () => {
-  const figure = figureAt(300);
+it('the curves have the slider’s scale, shade the fragile ranges, and mark two ranges in their colours', async () => {
+  const figure = await figureAt(300);
   for (const panel of [figure, figure.beneath]) {
     expect(panel.x).toMatchObject({ label: 'maximum timeout, ms', min: 0, max: 1000 });
     expect(['fragile', '150–300 ms', '150–500 ms'].map((name) => layerOf(panel, name))).toMatchObject([
@@ -38,13 +38,13 @@ it('the curves have the slider’s scale, shade the fragile ranges, and mark two
   }
 });
 
-it.each([151, 900])('a current maximum of %i ms leaves the axes as they are', (maxMs) => {
+it.each([151, 900])('a current maximum of %i ms leaves the axes as they are', async (maxMs) => {
   const endsOf = ({ x, y, beneath }) => [x, y, beneath.y].map(({ min, max }) => [min, max]);
-  expect(endsOf(figureAt(maxMs))).toEqual(endsOf(figureAt(300)));
+  expect(endsOf(await figureAt(maxMs))).toEqual(endsOf(await figureAt(300)));
 });
 
-it('a p99 that is 10% longer than the lowest is visibly higher', () => {
-  const { beneath } = figureAt(300);
+it('a p99 that is 10% longer than the lowest is visibly higher', async () => {
+  const { beneath } = await figureAt(300);
   const lowest = layerOf(beneath, 'predicted').points.toSorted((a, b) => a.y - b.y)[0];
   const height = scaleOf(beneath.y, 0, 1);
   expect(lowest.x).toBe(500);

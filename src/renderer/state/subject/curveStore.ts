@@ -20,6 +20,7 @@ import { useToastStore } from '../view/toastStore';
 import type { Pool } from '../../../shared/pools/pool';
 import { useRangesStore } from './rangesStore';
 import { useRecommendationStore } from './recommendationStore';
+import { useTableStore } from './tableStore';
 import { scaleEndMs } from './timeoutScale';
 import { useLabAnswer } from './useLabAnswer';
 import { useVerdictStore } from './verdictStore';
@@ -46,6 +47,7 @@ export const useCurveStore = defineStore('curve', () => {
   const ranges = useRangesStore();
   const recommendation = useRecommendationStore();
   const verdicts = useVerdictStore();
+  const table = useTableStore();
   const sweeps = useSweepStore();
   const applying = useApplying();
   const toasts = useToastStore();
@@ -80,6 +82,7 @@ export const useCurveStore = defineStore('curve', () => {
     () => ({ target: measurement.target, untilMs: untilMs.value }),
     ({ settings, system }, details) => lab.lab().predictCurve({ settings, system, ...details }),
     () => whyNoCurve.value,
+    () => table.isComplete,
   );
   /** The predicted samples, which have the recommended minimum and heartbeat. */
   const line = computed(() => predicted.recent.value ?? []);
@@ -159,7 +162,7 @@ export const useCurveStore = defineStore('curve', () => {
     else toasts.problem(asSentence(parsed.error.issues[0]?.message ?? ''));
   }
 
-  const isPending = computed(() => predicted.current.value === null && predicted.whyNone.value === null);
+  const isPending = computed(() => !predicted.isComplete.value);
 
   return {
     axis,

@@ -118,5 +118,8 @@ export const useTableStore = defineStore('table', () => {
     tuning.faults === null ? rivalPool(content.value, measurement.compared) : subject.healthy,
   );
 
-  return { rows, rival, colourOf, obtainRows };
+  /** Whether no row and no predicted cell is still to come. */
+  const isComplete = computed(() => recommendation.isComplete && forecasts.isComplete.value);
+
+  return { rows, isComplete, rival, colourOf, obtainRows };
 });

@@ -35,11 +35,13 @@ export function useMaySimulate(): ComputedRef<boolean> {
  *
  * @param details returns the inputs of `ask` besides the setup
  * @param whyNot returns why the current settings have no answer, or null if they may have one
+ * @param isTurn returns false while more urgent answers are missing
  */
 export function useLabAnswer<Details, Answer>(
   details: () => Details,
   ask: (setup: Setup, details: Details) => Promise<Answer>,
   whyNot: () => string | null,
+  isTurn: () => boolean = () => true,
 ) {
   const lab = useLabStore();
   const tuning = useTuningStore();
@@ -51,17 +53,18 @@ export function useLabAnswer<Details, Answer>(
       ? (whyNoSurvival(tuning.settings.nodes, NO_FAULTS) ?? whyNot())
       : 'A scenario is open.',
   );
-  const { latest, answerTo, refusalOf, obtain } = useLabCache({
+  const { latest, answerTo, refusalOf, isComplete, obtain } = useLabCache({
     wanted: () => (whyUnasked.value === null ? [question.value] : []),
     keyOf: (asked) => setupKey(asked.setup) + JSON.stringify(asked.details),
     ask: (asked) => ask(asked.setup, asked.details),
-    mayAsk: () => maySimulate.value,
+    mayAsk: () => maySimulate.value && isTurn(),
   });
   const current = computed(() => (lab.scenario === null ? (answerTo(question.value) ?? null) : null));
   watch(current, (answer) => answer !== null && (latest.value = { question: question.value, answer }));
 
   return {
     current,
+    isComplete,
     /** The current answer or, while it is pending, the last one if only timeouts changed, to keep charts stable. */
     recent: computed(() => {
       const last = latest.value;
