@@ -1,8 +1,9 @@
-import { capitalised, count, duration, percent, plural } from '../basics/format';
-import { ecdf, type Step } from '../basics/histogram';
+import { capitalised, count, duration, plural } from '../basics/format';
+import { ecdf } from '../basics/histogram';
 import type { DowntimeSpread } from '../results/spread';
 import { bandAround, bulkOf, curve, FRACTION_AXIS, timeAxis } from './distribution';
-import type { Chart, ChartData } from './plot';
+import { distributionData } from './distributionData';
+import type { Chart } from './plot';
 
 export interface DowntimeFigure {
   /** The name of `spread` in the legend. */
@@ -56,19 +57,12 @@ export function downtimeFigure(figure: DowntimeFigure): Chart {
     isSampled: true,
     data: () =>
       distributionData([
-        [name, spread.steps],
-        ['predicted', predicted],
+        {
+          name,
+          steps: spread.steps,
+          bins: { start, width, counts, shares: counts.map((n) => n / spread.trials) },
+        },
+        { name: 'predicted', steps: predicted },
       ]),
-  };
-}
-
-/** Lists named distribution functions of downtime. Each but that of manual elections starts with a row at 0. */
-export function distributionData(curves: readonly (readonly [string, readonly Step[]])[]): ChartData {
-  return {
-    columns: { curve: String, downtime_ms: duration, share_at_or_below: percent },
-    rows: curves.flatMap(([of, steps]) => [
-      ...(of === 'manual' ? [] : steps.slice(0, 1).map((step) => [of, step.x, 0])),
-      ...steps.map((step) => [of, step.x, step.y]),
-    ]),
   };
 }

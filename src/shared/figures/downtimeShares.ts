@@ -1,8 +1,9 @@
 import { duration, percent, percentTick, plural } from '../basics/format';
 import { ecdf, niceStep, type Histogram, type Step } from '../basics/histogram';
-import type { DowntimeSpread } from '../results/spread';
+import { hasEveryTrial, type DowntimeSpread } from '../results/spread';
 import { TAIL, timeAxis } from './distribution';
-import { distributionData, PREDICTED_STEPS } from './downtimeFigure';
+import { distributionData, type Bins, type Distribution } from './distributionData';
+import { PREDICTED_STEPS } from './downtimeFigure';
 import { seriesLook, type ColourName } from './look';
 import type { Chart, Layer } from './plot';
 import type { Point } from './svg';
@@ -83,6 +84,17 @@ export function downtimeShares(figure: DowntimeShares): { readonly chart: Chart;
     return { kind: 'dots', name: markName, shape, points, colour: 'ink', size: 3.5 };
   };
   const bars = sharesOf(spread.steps).map(({ x, y }) => ({ x: x + width / 2, y }));
+  const binsOf = (steps: readonly Step[]): Bins => ({
+    start,
+    width,
+    shares: sharesOf(steps).map(({ y }) => y),
+  });
+  const binned = (one: NamedSpread): Distribution => {
+    const { steps, trials } = one.spread;
+    const bins = binsOf(steps);
+    const counts = bins.shares.map((share) => Math.round(share * trials));
+    return { name: one.name, steps, bins: hasEveryTrial(one.spread) ? { ...bins, counts } : bins };
+  };
   const names = isComparison ? `${name} and ${rival?.name ?? ''}` : name;
   const chart: Chart = {
     title: 'Downtime',
@@ -125,11 +137,11 @@ export function downtimeShares(figure: DowntimeShares): { readonly chart: Chart;
     },
     data: () =>
       distributionData([
-        ['measured', spread.steps],
-        [rival?.name ?? '', rivalSteps],
-        ['predicted', ecdf(figure.predictedMs, PREDICTED_STEPS)],
-        ['manual', ecdf(manualMs, Infinity)],
-        ...pinned.map((run) => [run.name, run.spread.steps] as const),
+        binned({ name: 'measured', spread }),
+        ...(rival === null ? [] : [binned(rival)]),
+        { name: 'predicted', steps: ecdf(figure.predictedMs, PREDICTED_STEPS), bins: binsOf(predicted) },
+        { name: 'manual', steps: ecdf(manualMs, Infinity) },
+        ...pinned.map(binned),
       ]),
   };
   return { chart, bins: { start, width, counts: bars.map(({ y }) => Math.round(y * spread.trials)) } };

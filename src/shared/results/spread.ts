@@ -24,3 +24,8 @@ export const NO_SPREAD: DowntimeSpread = { trials: 0, bins: null, steps: [] };
 export function spreadOf(sortedMs: ArrayLike<number>, trials: number): DowntimeSpread {
   return { trials, bins: histogram(sortedMs, BINS), steps: ecdf(sortedMs, STEPS, trials) };
 }
+
+/** Whether `steps` has a point for every trial that was not capped. */
+export function hasEveryTrial({ steps, trials }: DowntimeSpread): boolean {
+  return steps.length === Math.round((steps.at(-1)?.y ?? 0) * trials);
+}

@@ -80,8 +80,16 @@ it('a manual election that is far longer than the others is marked at the end of
 
 it('the CSV lists the distribution function of both ranges', () => {
   const { columns, rows } = shares([100], { rival: named('150–300 ms', [200]) }).chart.data();
-  expect(Object.keys(columns)).toEqual(['curve', 'downtime_ms', 'share_at_or_below']);
-  expect(rows.map((row) => row.join())).toEqual([
+  expect(Object.keys(columns)).toEqual([
+    'curve',
+    'downtime_ms',
+    'share_at_or_below',
+    'bin_from_ms',
+    'bin_to_ms',
+    'bin_share',
+    'bin_trials',
+  ]);
+  expect(rows.filter((row) => row[3] === null).map((row) => row.slice(0, 3).join())).toEqual([
     'measured,100,0',
     'measured,100,1',
     '150–300 ms,200,0',
@@ -95,4 +103,28 @@ it('the table has each range’s share in the same bin', () => {
     ['downtime', 'own', 'rival'],
     ['100 to 105 ms', '50.0%', '100%'],
   ]);
+});
+
+it('the CSV has the bins that are drawn for both ranges', () => {
+  const { chart } = shares([101, 102, 103, 151], { rival: named('150–300 ms', [199]) });
+  expect(
+    chart
+      .data()
+      .rows.filter((row) => row[5] > 0)
+      .map((row) => row.join()),
+  ).toEqual([
+    'measured bins,105,0.75,100,105,0.75,3',
+    'measured bins,155,1,150,155,0.25,1',
+    '150–300 ms bins,200,1,195,200,1,1',
+  ]);
+});
+
+it('the CSV counts no trials in bins that come from a thinned distribution', () => {
+  const all = Array.from({ length: 5000 }, (_, i) => 100 + Math.sqrt(i));
+  const bins = shares(all)
+    .chart.data()
+    .rows.filter(([curve]) => curve === 'measured bins');
+  expect(new Set(bins.map((row) => row[6]))).toEqual(new Set([null]));
+  for (const [, , , from, to, share] of bins)
+    expect(Math.abs(share - all.filter((ms) => ms >= from && ms < to).length / 5000)).toBeLessThan(0.002);
 });

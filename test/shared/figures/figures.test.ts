@@ -98,12 +98,28 @@ describe('the downtime figure', () => {
     expect(chart.layers.findLast(({ kind }) => kind === 'line')!.points.at(-1)).toEqual({ x: 300, y: 0.75 });
     expect(tableOf(chart).head).toEqual(['downtime, ms', 'trials per 10 ms', 'measured']);
     expect(tableOf(chart).rows.at(-1)).toEqual(['310 ms', '1', '75.0%']);
-    expect(Object.keys(chart.data().columns)).toEqual(['curve', 'downtime_ms', 'share_at_or_below']);
-    expect(chart.data().rows.map((row) => row.join())).toEqual([
-      'measured,100,0',
-      'measured,100,0.25',
-      'measured,200,0.5',
-      'measured,300,0.75',
+    expect(Object.keys(chart.data().columns)).toEqual([
+      'curve',
+      'downtime_ms',
+      'share_at_or_below',
+      'bin_from_ms',
+      'bin_to_ms',
+      'bin_share',
+      'bin_trials',
+    ]);
+    expect(
+      chart
+        .data()
+        .rows.filter((row) => row[6] !== 0)
+        .map((row) => row.join()),
+    ).toEqual([
+      'measured,100,0,,,,',
+      'measured,100,0.25,,,,',
+      'measured,200,0.5,,,,',
+      'measured,300,0.75,,,,',
+      'measured bins,110,0.25,100,110,0.25,1',
+      'measured bins,210,0.5,200,210,0.25,1',
+      'measured bins,310,0.75,300,310,0.25,1',
     ]);
   });
 

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue';
 import { histogram, shareAt } from '../../../shared/basics/histogram';
+import { edgeOf } from '../../../shared/figures/distributionData';
 import { downtimeFigure } from '../../../shared/figures/downtimeFigure';
 import { spreadOf } from '../../../shared/results/spread';
 import { count, duration, percent, plural } from '../../basics/format';
@@ -35,6 +36,13 @@ const basis = computed(() => {
   ].join(' · ');
 });
 
+function binAround(ms: number): number[] {
+  const { bins } = spread.value;
+  if (bins === null) return [];
+  const bin = Math.floor((ms - bins.start) / bins.width);
+  return [edgeOf(bins, bin), edgeOf(bins, bin + 1)];
+}
+
 const chart = computed(() => ({
   ...downtimeFigure({
     name: basis.value,
@@ -43,8 +51,8 @@ const chart = computed(() => ({
     words: { time: props.title.toLowerCase(), counted: 'election' },
   }),
   data: () => ({
-    columns: { time_ms: (ms: number) => duration(ms, 'rough') },
-    rows: props.history.gapsMs.map((ms) => [ms]),
+    columns: { time_ms: (ms: number) => duration(ms, 'rough'), bin_from_ms: duration, bin_to_ms: duration },
+    rows: props.history.gapsMs.map((ms) => [ms, ...binAround(ms)]),
   }),
 }));
 </script>
