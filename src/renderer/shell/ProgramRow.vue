@@ -21,7 +21,7 @@ async function apply(): Promise<void> {
   try {
     const path = typed.value.trim();
     status.value = await lab.lab().chooseProgram({ system: status.value.system, path: path || null });
-    typed.value = status.value.chosen ?? '';
+    if (typed.value.trim() === path) typed.value = status.value.chosen ?? '';
     refusal.value = '';
   } catch (error) {
     refusal.value = messageOf(error);

@@ -23,13 +23,19 @@ const text = computed<string>({
   },
 });
 
+/** The size that was last taken from a configuration, as opposed to one that the user typed. */
+let adopted: number | null = null;
+
 /** Takes the cluster's size from the configuration when that changes, so that a size typed later stays. */
 async function adoptSize(chosen: SystemId, pasted: string, earlier: string): Promise<void> {
   const sizeIn = (present: string): Promise<number | null> =>
     lab.lab().configuredNodes({ system: chosen, present });
+  const typed = advisor.form.nodes;
   const [nodes, before] = await Promise.all([sizeIn(pasted), sizeIn(earlier)]);
+  if (system.value !== chosen || (advisor.form.nodes !== typed && advisor.form.nodes !== adopted)) return;
   if (nodes === null || nodes === before || nodes < 3 || nodes > MAX_NODES || advisor.form.places !== null)
     return;
+  adopted = nodes;
   advisor.form = withEntered({ ...advisor.form, nodes }, 'nodes');
 }
 

@@ -21,7 +21,7 @@ watch(open, async (shown) => {
 
 async function copy(): Promise<void> {
   try {
-    await navigator.clipboard.writeText(text.value);
+    await navigator.clipboard.writeText(text.value || (await sweepFile(props.sweep)));
     toasts.done('Copied to the clipboard');
   } catch {
     toasts.problem('Clipboard access is blocked. Select the text and copy it manually.');
@@ -29,7 +29,7 @@ async function copy(): Promise<void> {
 }
 
 function download(): void {
-  saveText(fileNameOf(props.sweep), text.value);
+  saveText(fileNameOf(props.sweep), text.value || sweepFile(props.sweep));
 }
 </script>
 

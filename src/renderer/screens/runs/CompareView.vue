@@ -11,7 +11,7 @@ import BlockList from '../../widgets/blocks/BlockList.vue';
 import ChartCard from '../../widgets/charts/ChartCard.vue';
 import RangeTable from '../../widgets/tuning/RangeTable.vue';
 
-const { baseline, trials, comparison, problem, rows } = storeToRefs(useComparisonStore());
+const { baseline, trials, comparison, isPending, problem, rows } = storeToRefs(useComparisonStore());
 
 const WHICH = [
   { value: 'all' as const, name: 'all trials' },
@@ -25,7 +25,7 @@ const isCalm = computed(() => comparison.value?.runs.every(({ steps }) => steps.
 <template>
   <p v-if="problem" class="card empty-list" role="alert">{{ problem }}</p>
   <p v-else-if="comparison === null" class="card empty-list soft" role="status">Comparing…</p>
-  <div v-else class="compare panes">
+  <div v-else class="compare panes" :aria-busy="isPending">
     <section class="card sheet selectable full-row" aria-label="Compared runs">
       <header>
         <h2>Split votes and downtime</h2>
@@ -68,6 +68,13 @@ const isCalm = computed(() => comparison.value?.runs.every(({ steps }) => steps.
 </template>
 
 <style scoped>
+/* The delay keeps a quick reply from flickering. */
+.compare[aria-busy='true'] {
+  opacity: 0.55;
+  transition: opacity var(--calm);
+  transition-delay: 200ms;
+}
+
 .compare {
   grid-template: max-content minmax(min-content, 1fr) max-content / minmax(0, 1.15fr) minmax(0, 1fr);
   grid-auto-flow: dense;

@@ -199,7 +199,7 @@ export const useAdvisorStore = defineStore('advisor', () => {
           { ...DEFAULT_OPTIONS, kind: 'leader-crash', until: 'trials', trials: CHECK_TRIALS },
           wanted.system,
         ),
-        tuning.setup,
+        { settings: wanted, system: wanted.system, own: NO_FAULTS },
       ),
     );
   }
@@ -233,18 +233,18 @@ export const useAdvisorStore = defineStore('advisor', () => {
     const shown = advice.value;
     const trials = nextTrials(timing);
     if (shown === null || uncheckable.value !== null) return;
-    if (!(await applying.apply({ ...clusterWith(timing, shown.request), ...loadIn(shown.request) }))) return;
+    const settings = { ...clusterWith(timing, shown.request), ...loadIn(shown.request) };
+    const origin = originOf(timing);
+    const { persist } = shown.request.environment;
+    const check = requestOf(
+      asMeasured({ ...measure.options, kind: 'leader-crash', until: 'trials', trials, persist }, undefined),
+      { settings, system: undefined, own: NO_FAULTS },
+    );
+    if (!(await applying.apply(settings))) return;
     await makeWay();
     view.screen = 'live';
-    const origin = originOf(timing);
     if (origin !== null) useToastStore().done(origin);
-    const { persist } = shown.request.environment;
-    await measure.start(
-      requestOf(
-        asMeasured({ ...measure.options, kind: 'leader-crash', until: 'trials', trials, persist }, undefined),
-        tuning.setup,
-      ),
-    );
+    await measure.start(check);
   }
 
   return {

@@ -10,6 +10,7 @@ import { useLabStore } from '../cluster/labStore';
 import { useReplacementStore } from '../cluster/replacementStore';
 import { drawLoop } from '../../basics/drawLoop';
 import { share } from '../../basics/share';
+import { turns } from '../../basics/turns';
 import { useMeasurementStore } from '../measurement/measurementStore';
 import { useDeletions } from '../view/deletions';
 import { useToastStore } from '../view/toastStore';
@@ -34,6 +35,9 @@ export const useSweepStore = defineStore('sweep', () => {
   const listProblem = ref<string | null>(null);
   const starting = ref(false);
   const metric = ref<MetricId>('split');
+
+  const nextListing = turns();
+  const nextOpening = turns();
 
   const running = computed(() => latest.value?.state === 'running');
   /** Whether a running sweep is timing real nodes on this machine. */
@@ -87,8 +91,11 @@ export const useSweepStore = defineStore('sweep', () => {
   });
 
   async function readList(): Promise<void> {
+    const turn = nextListing();
     try {
-      list.value = await lab.lab().listSweeps();
+      const infos = await lab.lab().listSweeps();
+      if (!turn.accept()) return;
+      list.value = infos;
       listProblem.value = null;
     } catch (error) {
       // Keep an already loaded list. While disconnected, a banner explains the failure, so no toast is needed.
@@ -194,8 +201,11 @@ export const useSweepStore = defineStore('sweep', () => {
 
   /** Opens a sweep, loading it from disk unless it is the running or most recent one. */
   async function openSweep(sweepId: string): Promise<void> {
+    const turn = nextOpening();
     await lab.attempt(async (api) => {
-      if (latest.value?.sweepId !== sweepId) loaded.value = sweepViewOf(await api.loadSweep(sweepId));
+      const stored = latest.value?.sweepId === sweepId ? null : await api.loadSweep(sweepId);
+      if (!turn.isLatest()) return;
+      if (stored !== null) loaded.value = sweepViewOf(stored);
       openId.value = sweepId;
       openCell.value = null;
     });
@@ -203,7 +213,7 @@ export const useSweepStore = defineStore('sweep', () => {
 
   function close(): void {
     openId.value = null;
-    openCell.value = null;
+    closeCell();
     void readList();
   }
 
@@ -213,24 +223,28 @@ export const useSweepStore = defineStore('sweep', () => {
     const known = open.value?.cells[number] ?? null;
     // A cell without trials has no run to open; its status is shown beside the map.
     if (known === null || known.summary.trials === 0) return;
+    const turn = nextOpening();
     await lab.attempt(async (api) => {
       const run = await api.loadSweepCell({ sweepId, cell: number });
-      if (openId.value === sweepId) openCell.value = { number, run };
+      if (turn.isLatest()) openCell.value = { number, run };
     });
   }
 
   /** Opens the sweep and cell named by URL path segments, or closes them if the segments are missing. */
   async function show([sweepId, cell]: readonly string[]): Promise<void> {
     if (sweepId === undefined) {
+      nextOpening();
       if (openId.value !== null) close();
       return;
     }
     if (openId.value !== sweepId) await openSweep(sweepId);
+    if (openId.value !== sweepId) return;
     if (cell === undefined) closeCell();
     else await showCell(Number(cell));
   }
 
   function closeCell(): void {
+    nextOpening();
     openCell.value = null;
   }
 

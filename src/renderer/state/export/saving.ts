@@ -108,8 +108,11 @@ export const useSaving = defineStore('saving', () => {
   }
 
   /** @param rows number of data rows, if the text is a table */
-  function saveText(fileName: string, text: string, rows: number | null = null): void {
-    void saveContent(fileName, Promise.resolve(textContent(text, rows)));
+  function saveText(fileName: string, text: string | Promise<string>, rows: number | null = null): void {
+    void saveContent(
+      fileName,
+      Promise.resolve(text).then((whole) => textContent(whole, rows)),
+    );
   }
 
   function saveTable(description: string, table: CsvTable | Promise<CsvTable>): void {

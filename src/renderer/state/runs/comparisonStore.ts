@@ -1,6 +1,7 @@
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
 import { messageOf } from '../../../shared/basics/errors';
+import { same } from '../../../shared/basics/same';
 import type { Comparison, ComparisonRequest } from '../../../shared/results/runs/comparison';
 import { titleParts } from '../../../shared/results/runs/title';
 import { winsOf } from '../../../shared/results/wins';
@@ -18,6 +19,8 @@ export const useComparisonStore = defineStore('comparison', () => {
   const baseline = ref('');
   const trials = ref<ComparisonRequest['trials']>('all');
   const comparison = shallowRef<Comparison | null>(null);
+  /** The request that `comparison` answers. */
+  const answered = shallowRef<ComparisonRequest | null>(null);
   const problem = shallowRef<string | null>(null);
 
   /** Groups of compared runs with equal settings, to be pooled. If all runs are equal, they are compared separately. */
@@ -40,7 +43,7 @@ export const useComparisonStore = defineStore('comparison', () => {
     () => {
       baseline.value = '';
       trials.value = 'all';
-      comparison.value = null;
+      comparison.value = answered.value = null;
     },
     { flush: 'sync' },
   );
@@ -51,7 +54,7 @@ export const useComparisonStore = defineStore('comparison', () => {
       problem.value = null;
       try {
         const answer = await lab.lab().compareRuns(wanted);
-        if (wanted === request.value) comparison.value = answer;
+        if (wanted === request.value) [comparison.value, answered.value] = [answer, wanted];
       } catch (error) {
         if (wanted === request.value) problem.value = messageOf(error);
       }
@@ -73,6 +76,7 @@ export const useComparisonStore = defineStore('comparison', () => {
       const detail = [
         isNamed && info.name,
         runIds.length > 1 && `${runIds.length} equal runs pooled`,
+        answered.value?.trials === 'clean' && 'clean trials only',
         repeats > 0 && `${plural(repeats, 'run')} with a repeated seed not counted`,
       ];
       const { p50, p99 } = downtimeMs;
@@ -96,5 +100,8 @@ export const useComparisonStore = defineStore('comparison', () => {
     }),
   );
 
-  return { baseline, trials, request, comparison, problem, rows };
+  /** Whether the figures for the chosen runs, baseline and trials are still missing. */
+  const isPending = computed(() => !same(answered.value, request.value));
+
+  return { isPending, baseline, trials, request, comparison, problem, rows };
 });

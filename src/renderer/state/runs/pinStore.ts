@@ -2,6 +2,7 @@ import { defineStore } from 'pinia';
 import { shallowRef } from 'vue';
 import type { RunData, RunInfo } from '../../../shared/results/runs/run';
 import type { DowntimeSpread } from '../../../shared/results/spread';
+import { turns } from '../../basics/turns';
 import { useLabStore } from '../cluster/labStore';
 
 /** A pinned run, whose downtime curve is drawn behind the current measurement's. */
@@ -15,14 +16,14 @@ const MOST_DRAWN = 3;
 export const usePinStore = defineStore('pins', () => {
   const lab = useLabStore();
   const pinned = shallowRef<readonly PinnedRun[]>([]);
-  let newestTurn = 0;
+  const nextTurn = turns();
 
   /** Loads the curves of up to `MOST_DRAWN` pinned runs, skipping any that cannot be read. */
   async function follow(runs: readonly RunInfo[]): Promise<void> {
-    const turn = ++newestTurn;
+    const turn = nextTurn();
     const wanted = runs.filter((run) => run.pinned).slice(0, MOST_DRAWN);
     const drawn = await Promise.all(wanted.map((run) => drawnOf(run).catch(() => null)));
-    if (turn === newestTurn) pinned.value = drawn.filter((run) => run !== null);
+    if (turn.isLatest()) pinned.value = drawn.filter((run) => run !== null);
   }
 
   async function drawnOf({ runId, name }: RunInfo): Promise<PinnedRun | null> {

@@ -5,6 +5,7 @@ import { messageOf } from '../../../shared/basics/errors';
 import { MOST_COMPARED } from '../../../shared/results/runs/comparison';
 import { searchRuns } from '../../../shared/results/runs/search';
 import { textOfFile } from '../../../shared/basics/decodeText';
+import { turns } from '../../basics/turns';
 import { useLabStore } from '../cluster/labStore';
 import { measurementOf, type Measurement } from '../measurement/measurement';
 import { useDeletions } from '../view/deletions';
@@ -43,9 +44,13 @@ export const useRunsStore = defineStore('runs', () => {
   const found = computed(() => sortedRuns(searchRuns(all.value ?? [], query.value), order.value));
   const tags = computed(() => tagsOf(all.value ?? []));
 
+  const nextListing = turns();
+
   async function list(): Promise<void> {
+    const turn = nextListing();
     try {
       const runs = await lab.lab().listRuns();
+      if (!turn.accept()) return;
       problem.value = null;
       all.value = runs;
       void pins.follow(runs);
@@ -65,18 +70,19 @@ export const useRunsStore = defineStore('runs', () => {
     chosen.value = on ? [...chosen.value, runId] : chosen.value.filter((one) => one !== runId);
   }
 
-  let wanted: RunInfo | null = null;
+  const nextOpening = turns();
 
   /** Loads and opens a run, publishing the progress of a slow load in `opening`. */
   async function open(info: RunInfo): Promise<void> {
-    wanted = info;
-    const isWanted = () => wanted === info;
+    const turn = nextOpening();
+    let isLoading = true;
     const asking = setInterval(() => {
       void lab
         .lab()
         .readSoFar(info.runId)
         .then((share) => {
-          if (isWanted() && share !== null) opening.value = { info, share: Math.min(1, share) };
+          if (turn.isLatest() && isLoading && share !== null)
+            opening.value = { info, share: Math.min(1, share) };
         })
         .catch(() => undefined);
     }, ASK_MS);
@@ -84,21 +90,23 @@ export const useRunsStore = defineStore('runs', () => {
       const run = measurementOf(await api.loadRun(info.runId));
       if (run === null)
         throw new Error(`${info.name} has no trials: it was stopped before the first one ended.`);
-      if (isWanted()) opened.value = { info, run };
+      if (turn.isLatest()) opened.value = { info, run };
     });
     clearInterval(asking);
-    if (isWanted()) wanted = opening.value = null;
+    isLoading = false;
+    if (turn.isLatest()) opening.value = null;
     // Refresh the list on failure, because the run may have been deleted outside this window.
     if (!found) await list();
   }
 
   function close(): void {
-    wanted = opening.value = opened.value = compared.value = null;
+    nextOpening();
+    opening.value = opened.value = compared.value = null;
   }
 
   /** Opens the run or comparison named by URL path segments. For a missing run, shows a message and the list. */
   async function show(what: readonly string[]): Promise<void> {
-    if (what.join() === shown.value.join()) return;
+    if (what.length > 0 && what.join() === shown.value.join()) return;
     close();
     const [first, ...others] = what;
     if (first === undefined) return;
@@ -106,7 +114,9 @@ export const useRunsStore = defineStore('runs', () => {
       compared.value = others;
       return;
     }
+    const turn = nextOpening();
     if (all.value === null) await list();
+    if (!turn.isLatest()) return;
     const info = all.value?.find(({ runId }) => runId === first);
     if (info !== undefined) await open(info);
     else if (all.value !== null) toasts.problem(`The run ${first} no longer exists.`);

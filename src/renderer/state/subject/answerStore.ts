@@ -17,6 +17,7 @@ import {
   requestToDecide,
 } from '../measurement/options';
 import { useTuningStore } from '../tuning/tuningStore';
+import { useToastStore } from '../view/toastStore';
 import type { Pool } from '../../../shared/pools/pool';
 import { predictedRate, type Predicted } from './predicted';
 import { usePredictionStore } from './predictionStore';
@@ -142,7 +143,12 @@ export const useAnswerStore = defineStore('answer', () => {
 
   /** Applies the settings (null keeps the tuning panel's), then measures until the result is conclusive. */
   async function applyAndSettle(settings: ClusterSettings | null): Promise<void> {
-    if (settings === null || (await tuning.commit(settings))) await settle();
+    if (settings === null) return settle();
+    const applied = tuning.commit(settings);
+    const wanted = tuning.healthy;
+    if (!(await applied)) return;
+    if (sameSetup(wanted, tuning.healthy)) await settle();
+    else useToastStore().problem('Nothing was measured, because the settings have changed since the click.');
   }
 
   return {

@@ -99,7 +99,7 @@ export const useExportStore = defineStore('export', () => {
     const saveTrials = () => saveOffer((api) => api.exportPool({ parts, kind: 'trials' }));
     return [
       { title: 'Table', format: 'CSV', about: 'rate and downtime of each row', save: saveRows },
-      { title: 'All trials', format: 'CSV', about: 'one row per trial of the table', save: saveTrials },
+      { title: 'All trials', format: 'CSV', about: 'one row per trial of these runs', save: saveTrials },
     ];
   }
 

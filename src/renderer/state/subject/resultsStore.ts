@@ -31,7 +31,7 @@ export const useResultsStore = defineStore('results', () => {
     async (runId) => {
       if (runId === undefined) return;
       await runs.list();
-      listedAfter.value = runId;
+      if (runId === measurement.current?.runId) listedAfter.value = runId;
     },
   );
 
@@ -76,7 +76,7 @@ export const useResultsStore = defineStore('results', () => {
         .lab()
         .loadSweep(sweepId)
         .catch(() => null);
-      storedCells.set(sweepId, data);
+      if (sweeps.infoOf(sweepId)?.trialsDone === trialsDone) storedCells.set(sweepId, data);
     }
   });
   const latestSweepId = computed(() => sweeps.latest?.sweepId);

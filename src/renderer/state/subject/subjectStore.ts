@@ -146,6 +146,7 @@ export const useSubjectStore = defineStore('subject', () => {
     }
     const { request } = comparison;
     if (request === null) return none('Open a run first.');
+    if (comparison.isPending) return none(comparison.problem ?? 'The runs are still being compared.');
     return {
       type: 'comparison',
       name: `Comparison of ${plural(runs.compared?.length ?? 0, 'run')}`,

@@ -60,6 +60,8 @@ export function useLabCache<Question, Answer>({
   /** Asks at once unless the answer is known, whatever the screen wants later. Resolves to undefined if refused. */
   async function obtain(question: Question): Promise<Answer | undefined> {
     const key = keyOf(question);
+    // An earlier request may be refused for a measurement that has ended since.
+    if (pending.has(key)) await pending.get(key);
     if (!answers.has(key)) await request({ question, key });
     return answers.get(key);
   }

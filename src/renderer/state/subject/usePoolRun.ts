@@ -1,6 +1,7 @@
 import { computed, shallowRef, watch, type ComputedRef } from 'vue';
 import { messageOf } from '../../../shared/basics/errors';
 import type { Pool } from '../../../shared/pools/pool';
+import { turns } from '../../basics/turns';
 import { useLabStore } from '../cluster/labStore';
 import { measurementOf, type Measurement } from '../measurement/measurement';
 import { useMeasurementStore } from '../measurement/measurementStore';
@@ -13,17 +14,19 @@ export function usePoolRun(pool: ComputedRef<Pool | null>) {
   const poolId = computed(() => pool.value?.id);
   const fromFrames = computed(() => measurement.runs.find(({ runId }) => runId === poolId.value));
   const loaded = shallowRef<{ id: string; run: Measurement | null; problem: string | null } | null>(null);
+  const nextTurn = turns();
   watch(
     [poolId, () => pool.value?.parts[0]?.summary, () => fromFrames.value === undefined],
     async () => {
       if (pool.value === null || fromFrames.value !== undefined) return;
       const { id, of } = pool.value;
+      const turn = nextTurn();
       const api = lab.lab();
       const outcome = await ('runId' in of ? api.loadRun(of.runId) : api.loadSweepCell(of)).then(
         (data) => ({ id, run: measurementOf(data), problem: null }),
         (error: unknown) => ({ id, run: null, problem: messageOf(error) }),
       );
-      if (poolId.value === id) loaded.value = outcome;
+      if (poolId.value === id && turn.accept()) loaded.value = outcome;
     },
     { immediate: true },
   );

@@ -55,10 +55,12 @@ export function useEdits() {
   });
 
   lab.onFrame(({ cluster, measure }) => {
-    const answered = requests.value.filter(({ isAnswered }) => isAnswered);
+    // A request that was answered before an earlier one stays, or the earlier value would reappear.
+    const firstOpen = requests.value.findIndex(({ isAnswered }) => !isAnswered);
+    const answered = firstOpen === -1 ? requests.value : requests.value.slice(0, firstOpen);
     if (answered.length > 0) {
       reported.value = { ...base.value, settings: withRequests(base.value.settings, answered) };
-      requests.value = requests.value.filter(({ isAnswered }) => !isAnswered);
+      requests.value = requests.value.slice(answered.length);
     }
     if (cluster === null || lab.scenario !== null) return;
     // A trial may briefly change the node count, so a running measurement's settings are shown instead.

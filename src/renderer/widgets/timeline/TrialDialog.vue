@@ -39,7 +39,7 @@ const story = computed(() => {
   <TimelineDialog
     v-if="timeline.choice !== null"
     of="trial"
-    :title="`Trial ${count(timeline.trial ?? 0)} · ${timeline.choice.runName}`"
+    :title="`Trial ${count(timeline.trace?.record.trial ?? timeline.trial ?? 0)} · ${timeline.choice.runName}`"
     :story="story || 'Every timeout, vote and message of one trial.'"
     :order="timeline.choice.about"
     :selection="selection"

@@ -20,8 +20,9 @@ const problem = computed(() =>
 
 async function save(): Promise<void> {
   const { settings, system } = tuning.setup;
-  if (!(await preferences.savePreset({ name: name.value, cluster: { ...settings, system } }))) return;
-  toasts.done(`Preset “${name.value}” saved`);
+  const preset = { name: name.value, cluster: { ...settings, system } };
+  if (!(await preferences.savePreset(preset))) return;
+  toasts.done(`Preset “${preset.name}” saved`);
   open.value = false;
   text.value = '';
 }

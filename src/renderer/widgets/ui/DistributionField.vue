@@ -68,8 +68,9 @@ function take(typed: string): void {
 }
 
 async function takeFile(): Promise<void> {
-  const file = chooser.value?.files?.[0];
-  if (chooser.value === null || file === undefined) return;
+  const input = chooser.value;
+  const file = input?.files?.[0];
+  if (input === null || file === undefined) return;
   try {
     const role = props.oneWay || props.roundTrip ? 'latency' : 'write';
     const read = readDelayFile(await textOfFile(file, 'delays'), role, undefined, props.roundTrip);
@@ -85,7 +86,7 @@ async function takeFile(): Promise<void> {
     fileProblem.value = `${file.name}: ${messageOf(error)}`;
   }
   // Reset the input so that the same file can be chosen again after it is corrected.
-  chooser.value.value = '';
+  input.value = '';
 }
 </script>
 
