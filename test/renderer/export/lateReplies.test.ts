@@ -1,0 +1,144 @@
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { useSweepStore } from '../../../src/renderer/state/experiments/sweepStore';
+import { useComparisonStore } from '../../../src/renderer/state/runs/comparisonStore';
+import { useRunsStore } from '../../../src/renderer/state/runs/runsStore';
+import { useAnswerStore } from '../../../src/renderer/state/subject/answerStore';
+import { useCurveStore } from '../../../src/renderer/state/subject/curveStore';
+import { useExportStore } from '../../../src/renderer/state/subject/exportStore';
+import { useTableStore } from '../../../src/renderer/state/subject/tableStore';
+import { useVerdictStore } from '../../../src/renderer/state/subject/verdictStore';
+import { useTuningStore } from '../../../src/renderer/state/tuning/tuningStore';
+import { useViewStore } from '../../../src/renderer/state/view/viewStore';
+import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
+import { sweepSchema } from '../../../src/shared/sweep/sweep';
+import { settle, stubBrowser } from '../support';
+import { connectDelayed } from './delayedLab';
+import { MarkedLab, markOf } from './markedLab';
+
+const WIDER = { ...FIRST_SETTINGS, electionTimeoutMaxMs: 500 };
+let lab: MarkedLab;
+/** The calls whose replies wait for `release`. */
+let late: string[];
+let waiting: (() => void)[];
+
+beforeEach(() => {
+  stubBrowser();
+  [lab, late, waiting] = [new MarkedLab(), [], []];
+});
+afterEach(() => {
+  vi.restoreAllMocks();
+  vi.unstubAllGlobals();
+});
+
+async function pass(): Promise<void> {
+  for (let frame = 0; frame < 5; frame++) await lab.tell().then(settle);
+}
+
+async function open(...measured): Promise<void> {
+  lab.runs.push(...measured.map((settings) => lab.newRun(settings)));
+  onTestFinished(
+    connectDelayed(lab, (name) =>
+      late.includes(name) ? new Promise((resolve) => waiting.push(resolve)) : undefined,
+    ),
+  );
+  useCurveStore();
+  await pass();
+}
+
+/** Delivers the waiting replies, the newest first. */
+async function release(): Promise<void> {
+  await settle();
+  late = [];
+  for (const reply of waiting.splice(0).reverse()) {
+    reply();
+    await pass();
+  }
+}
+
+const asked = (name: string) => lab.calls.filter((call) => call.name === name).length;
+
+it('a table that is exported before its verdict and predictions equals the complete one', async () => {
+  late = ['predict', 'recommend', 'forecast', 'stability'];
+  await open(FIRST_SETTINGS, WIDER);
+  useExportStore().primary!.save();
+  await useTuningStore().change({ latency: { kind: 'fixed', ms: 40 } });
+  await release();
+  await useTuningStore().change({ latency: FIRST_SETTINGS.latency });
+  await pass();
+  useExportStore().primary!.save();
+  await pass();
+  const [early, complete] = lab.exports.files;
+  expect(early!.text).toContain('150-500 ms,,true,true,false');
+  expect(early!.text).toBe(complete!.text);
+});
+
+it('the table’s cells come before the curves, and stay when Compare applies its winner', async () => {
+  late = ['forecast'];
+  await open();
+  expect([asked('forecast'), asked('predictCurve')]).toEqual([1, 0]);
+  await release();
+  expect([asked('forecast'), asked('predictCurve')]).toEqual([2, 1]);
+  await useVerdictStore().takeOffer();
+  await pass();
+  late = ['predict', 'recommend', 'forecast'];
+  lab.end('done');
+  await pass();
+  expect(useTableStore().rows).toMatchObject([
+    { isCurrent: false, forecast: { badDay: { p99DowntimeMs: markOf(FIRST_SETTINGS) } } },
+    { isCurrent: true, forecast: { badDay: { p99DowntimeMs: markOf(WIDER) } } },
+  ]);
+});
+
+it('a range that is typed while the recommended one is applied is not measured in its place', async () => {
+  await open();
+  late = ['retune'];
+  void useAnswerStore().applyAndSettle(WIDER);
+  void useTuningStore().change({ electionTimeoutMaxMs: 400 });
+  await release();
+  expect(lab.isMeasuring).toBe(false);
+});
+
+it('a comparison cannot be exported while its figures are those of other trials', async () => {
+  await open(FIRST_SETTINGS, WIDER);
+  useViewStore().screen = 'runs';
+  useRunsStore().compared = lab.runs.map(({ runId }) => runId);
+  await pass();
+  late = ['compareRuns'];
+  useComparisonStore().trials = 'clean';
+  expect(useExportStore().blocked).toBe('The runs are still being compared.');
+  await release();
+  useExportStore().primary!.save();
+  await pass();
+  expect(lab.exports.files[0]!.text).toContain('clean trials only');
+});
+
+it('a run does not open after the user has gone back to the list', async () => {
+  await open(FIRST_SETTINGS);
+  late = ['loadRun'];
+  void useRunsStore().show([lab.runs[0]!.runId]);
+  await useRunsStore().show([]);
+  await release();
+  expect(useRunsStore().opened).toBeNull();
+});
+
+it('the sweep and the cell that were clicked last stay open', async () => {
+  const sweep = sweepSchema.parse({
+    base: { engine: 'simulation' },
+    axes: [{ parameter: 'nodes', values: [3, 5] }],
+    stop: { trials: 10 },
+  });
+  const ids = [];
+  for (const name of ['first', 'second', 'latest']) {
+    ids.push((await lab.startSweep({ ...sweep, name })).sweepId);
+    for (let i = 0; i < 20; i++) lab.sweeps.advance(1000);
+  }
+  await open();
+  const sweeps = useSweepStore();
+  late = ['loadSweep'];
+  for (const id of ids.slice(0, 2)) void sweeps.openSweep(id);
+  await release();
+  late = ['loadSweepCell'];
+  for (const cell of [0, 1]) void sweeps.showCell(cell);
+  await release();
+  expect(sweeps.shown).toEqual([ids[1], '1']);
+});

@@ -1,0 +1,243 @@
+// @module-tag slow
+import { parse } from 'csv-parse/sync';
+import fc from 'fast-check';
+import { afterEach, expect, it, vi } from 'vitest';
+import { useMeasurementStore } from '../../../src/renderer/state/measurement/measurementStore';
+import { useRunsStore } from '../../../src/renderer/state/runs/runsStore';
+import { useAnswerStore } from '../../../src/renderer/state/subject/answerStore';
+import { useCurveStore } from '../../../src/renderer/state/subject/curveStore';
+import { useExportStore } from '../../../src/renderer/state/subject/exportStore';
+import { useSubjectStore } from '../../../src/renderer/state/subject/subjectStore';
+import { useTableStore } from '../../../src/renderer/state/subject/tableStore';
+import { useVerdictStore } from '../../../src/renderer/state/subject/verdictStore';
+import { useTuningStore } from '../../../src/renderer/state/tuning/tuningStore';
+import { useViewStore } from '../../../src/renderer/state/view/viewStore';
+import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
+import { settle, stubBrowser } from '../support';
+import { connectDelayed } from './delayedLab';
+import { MarkedLab, markOf } from './markedLab';
+
+const WALKS = Number(process.env['RAFT_LAB_SEEDS'] ?? 150);
+const fixed = (ms) => ({ latency: { kind: 'fixed', ms } });
+
+/** What the user has asked for, against which the files and the list of runs are checked. */
+interface Model {
+  readonly tables: { cluster; rows: { maxMs: number; runs: string }[]; isPredicted: boolean }[];
+  /** The runs whose deletion the window has confirmed. */
+  readonly deleted: Set<string>;
+}
+
+interface Real {
+  readonly lab: MarkedLab;
+  readonly replies: fc.Scheduler;
+}
+
+function expectOwnFigures({ deleted }: Model): void {
+  const { settings } = useTuningStore();
+  const unlessPending = (value) => [undefined, null, value];
+  expect(unlessPending(markOf(settings))).toContain(useAnswerStore().answer?.p50Ms);
+  expect(unlessPending(markOf(settings))).toContain(useSubjectStore().run?.summary.downtimeMs.p50);
+  for (const { label, measured, forecast, stability } of useTableStore().rows) {
+    const mark = markOf({ ...settings, electionTimeoutMaxMs: Number(/–(\d+)/.exec(label)![1]) });
+    const figures = [
+      measured?.summary.downtimeMs.p50,
+      forecast?.usual?.p50DowntimeMs,
+      stability?.survivesPauseMs,
+    ];
+    for (const figure of figures) expect(unlessPending(mark)).toContain(figure);
+    expect(measured?.ids.filter((id) => deleted.has(id)) ?? [], 'deleted runs in the table').toEqual([]);
+  }
+  expect(
+    useRunsStore()
+      .found.map(({ runId }) => runId)
+      .filter((id) => deleted.has(id)),
+    'deleted runs in the list',
+  ).toEqual([]);
+}
+
+function expectOwnFiles({ tables }: Model, { lab }: Real): void {
+  expect(lab.exports.files).toHaveLength(tables.length);
+  for (const [at, { cluster, rows, isPredicted }] of tables.entries()) {
+    const { fileName, text } = lab.exports.files[at]!;
+    const ranges = new Set(rows.map(({ maxMs }) => `150-${maxMs}-ms`));
+    expect(fileName).toBe(`ranges-${cluster.nodes}-nodes-${[...ranges].join('-vs-')}.csv`);
+    expect(parse(text!, { columns: true, cast: true }), 'the rows of the file').toMatchObject(
+      rows.map(({ maxMs, runs }) => {
+        const mark = markOf({ ...cluster, electionTimeoutMaxMs: maxMs });
+        return {
+          nodes: cluster.nodes,
+          latency: cluster.latency.ms,
+          election_timeout_max_ms: maxMs,
+          current: String(maxMs === cluster.electionTimeoutMaxMs),
+          pooled_runs: runs,
+          downtime_p50_ms: mark,
+          pause_survived_ms: mark,
+          bad_day_downtime_p99_ms: isPredicted ? mark : expect.toBeOneOf([mark, '']),
+        };
+      }),
+    );
+  }
+}
+
+/** A step of the user or of the lab. Nobody waits for an action's replies. */
+function step(
+  title: string,
+  act: (model: Model, real: Real) => unknown,
+  check = () => true,
+): fc.AsyncCommand<Model, Real> {
+  return {
+    check,
+    toString: () => title,
+    async run(model, real) {
+      await act(model, real);
+      await settle();
+      expectOwnFigures(model);
+    },
+  };
+}
+
+const onLive = () => useViewStore().screen === 'live';
+
+const exportTable = step(
+  'export the table',
+  ({ tables }, { lab }) => {
+    const rows = useTableStore().rows.flatMap(({ settings, measured }) =>
+      measured === null
+        ? []
+        : { maxMs: settings.electionTimeoutMaxMs, runs: measured.parts.map(({ id }) => id).join(' ') },
+    );
+    tables.push({ cluster: useTuningStore().settings, rows, isPredicted: !lab.isMeasuring });
+    useExportStore().ofLiveRanges[0]!.save();
+  },
+  () => useExportStore().ofLiveRanges.length > 0,
+);
+
+const exportTrials = step(
+  'export the trials',
+  (_model, { lab }) => {
+    useExportStore().ofSubject[0]!.save();
+    const { name, argument } = lab.calls.at(-1)!;
+    const runs = (name === 'exportPool' ? argument.parts : [argument]).map(({ runId }) =>
+      lab.measured.get(runId),
+    );
+    expect(1000 * runs.length).toBe(useSubjectStore().run!.summary.trials);
+    for (const { experiment } of runs)
+      expect(markOf(experiment.cluster)).toBe(markOf(useTuningStore().settings));
+  },
+  () => onLive() && useExportStore().ofSubject.length > 0,
+);
+
+const deleteRun = (at: number) =>
+  step(`delete run ${at}`, ({ deleted }, { lab }) => {
+    const info = useRunsStore().found[at];
+    if (lab.runs.some(({ runId }) => runId === info?.runId))
+      void useRunsStore()
+        .remove(info!)
+        .then(() => deleted.add(info!.runId));
+  });
+
+const show = (screen) =>
+  step(`show ${screen}`, () => {
+    useViewStore().screen = screen;
+    if (screen === 'runs') void useRunsStore().list();
+  });
+
+async function deliver({ lab, replies }: Real, most: number): Promise<void> {
+  await lab.tell();
+  await settle();
+  for (let left = most; left > 0 && replies.count() > 0; left--) {
+    await replies.waitNext(1);
+    await lab.tell();
+    await settle();
+  }
+}
+
+const EDITS = [
+  ...[15, 20, 25].map(fixed),
+  ...[300, 400, 500].map((electionTimeoutMaxMs) => ({ electionTimeoutMaxMs })),
+  { nodes: 3 },
+  { nodes: 5 },
+];
+const someReplies = fc
+  .integer({ min: 0, max: 12 })
+  .map((most) => step(`${most} replies`, (_model, real) => deliver(real, most)));
+const STEPS = [
+  fc
+    .constantFrom(...EDITS)
+    .map((edit) => step(`enter ${JSON.stringify(edit)}`, () => void useTuningStore().edit(edit), onLive)),
+  fc.constantFrom(
+    step('Measure', () => void useTuningStore().measure()),
+    step('Compare', () => void useVerdictStore().takeOffer(), onLive),
+  ),
+  fc.constantFrom(
+    step('Stop', () => void useMeasurementStore().stop()),
+    step('the measurement ends', (_model, { lab }) => {
+      lab.end('done');
+    }),
+  ),
+  fc.constantFrom(exportTable, exportTable, exportTrials),
+  fc.nat(5).map(deleteRun),
+  fc.constantFrom('live', 'live', 'runs', 'advisor').map(show),
+  someReplies,
+  someReplies,
+];
+
+/** Starts a window on stored comparisons, of which nothing is predicted yet, and takes the steps. */
+async function walk(replies: fc.Scheduler, steps, sabotage = () => undefined): Promise<Model> {
+  stubBrowser();
+  const lab = new MarkedLab();
+  for (const [ms, electionTimeoutMaxMs] of [
+    [15, 300],
+    [15, 500],
+    [20, 300],
+    [20, 400],
+  ])
+    lab.runs.push(lab.newRun({ ...FIRST_SETTINGS, ...fixed(ms), electionTimeoutMaxMs }));
+  const [model, real] = [
+    { tables: [], deleted: new Set<string>() },
+    { lab, replies },
+  ];
+  const close = connectDelayed(lab, (name) => replies.schedule(Promise.resolve(), name));
+  try {
+    useCurveStore();
+    sabotage();
+    while (useRunsStore().all === null) await deliver(real, 1);
+    await fc.asyncModelRun(() => ({ model, real }), steps);
+    lab.end('done');
+    await deliver(real, Infinity);
+    expectOwnFigures(model);
+    expectOwnFiles(model, real);
+    expect(useRunsStore().all).toHaveLength(lab.runs.length);
+    return model;
+  } finally {
+    close();
+  }
+}
+
+const ofWalks = (check) =>
+  fc.asyncProperty(fc.scheduler(), fc.commands(STEPS, { maxCommands: 50, size: 'max' }), check);
+
+afterEach(() => {
+  vi.restoreAllMocks();
+  vi.unstubAllGlobals();
+});
+
+it('files and figures belong to the settings that they name, in whatever order the lab replies', async () => {
+  let files = 0;
+  const property = ofWalks(async (replies, steps) => {
+    files += (await walk(replies, steps)).tables.length;
+  });
+  await fc.assert(property, { seed: 1, numRuns: WALKS });
+  expect(files).toBeGreaterThan(WALKS / 3);
+});
+
+it('the walks catch an export that reads the table after its wait', async () => {
+  const readLate = () => {
+    const table = useTableStore();
+    const { obtainRows } = table;
+    table.obtainRows = () => obtainRows().then(obtainRows);
+  };
+  const property = ofWalks(async (replies, steps) => void (await walk(replies, steps, readLate)));
+  const { errorInstance } = await fc.check(property, { seed: 1, numRuns: WALKS, endOnFailure: true });
+  expect(String(errorInstance)).toContain('the rows of the file');
+});
