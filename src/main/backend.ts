@@ -213,10 +213,10 @@ export function labBackend({
       recommend: ({ settings, target }) => tracked(recommend(clusterQuestion(settings, target))),
       prefer: (request) => tracked(prefer(request)),
       stability: (cluster) => Promise.resolve(stabilityOf(cluster)),
-      forecast: async ({ settings, system, faults = NO_FAULTS }) => {
-        const experiment = experimentOf({ settings, system, own: faults });
-        return { ...(await tracked(forecast(experiment))), caveats: await tracked(caveats(experiment)) };
-      },
+      forecast: ({ settings, system, faults: own = NO_FAULTS }) =>
+        tracked(forecast(experimentOf({ settings, system, own }))),
+      rateCaveats: ({ settings, system, faults: own = NO_FAULTS }) =>
+        tracked(caveats(experimentOf({ settings, system, own }))),
       predictCurve: (request) => tracked(curve(request)),
       agreement: (runId) => tracked(agreementOnDisk(runsFolder, runId, predict)),
       exportRun: async (request) =>

@@ -79,6 +79,7 @@ export type LabFeatures = Pick<
   | 'prefer'
   | 'stability'
   | 'forecast'
+  | 'rateCaveats'
   | 'predictCurve'
   | 'exportRun'
   | 'exportPool'

@@ -434,14 +434,14 @@ export class FakeLab implements LabApi {
     this.calls.push({ name: 'forecast', argument: request });
     const { settings, system, faults: own = NO_FAULTS } = request;
     const key = JSON.stringify(request);
-    if (!forecasts.has(key)) {
-      const experiment = experimentOf({ settings, system, own });
-      // Few tests have nine nodes, and the others are spared these simulations.
-      const caveats = settings.nodes === 9 ? rateCaveatsIn(experiment) : {};
-      forecasts.set(key, { ...forecastOf(experiment, { elections: 500, seed: 1 }), caveats });
-    }
+    if (!forecasts.has(key))
+      forecasts.set(key, forecastOf(experimentOf({ settings, system, own }), { elections: 500, seed: 1 }));
     return Promise.resolve(forecasts.get(key));
   };
+
+  /** Few tests have nine nodes, and the others are spared these simulations. */
+  readonly rateCaveats: LabApi['rateCaveats'] = ({ settings, system, faults: own = NO_FAULTS }) =>
+    Promise.resolve(settings.nodes === 9 ? rateCaveatsIn(experimentOf({ settings, system, own })) : {});
 
   stopMeasure(): Promise<void> {
     if (this.#measuring !== null) this.#finish(this.#measuring, 'stopped');

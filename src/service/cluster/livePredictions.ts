@@ -6,7 +6,10 @@ import { DEFAULT_CONDITIONS } from '../../shared/experiment/conditions';
 import type { Prediction, PredictRequest } from '../../shared/predict/prediction';
 import type { LiveCluster } from './liveCluster';
 
-export type LivePredictions = Pick<LabApi, 'predict' | 'recommend' | 'prefer' | 'forecast' | 'predictCurve'>;
+export type LivePredictions = Pick<
+  LabApi,
+  'predict' | 'recommend' | 'prefer' | 'forecast' | 'rateCaveats' | 'predictCurve'
+>;
 
 /** The window only draws the simulated downtimes, for which this many quantiles suffice. */
 const MOST_DOWNTIMES = 2000;
@@ -52,6 +55,7 @@ export function livePredictions(
     recommend: (request) => unlessMeasuring(() => backend.features.recommend(request)),
     prefer: (request) => unlessMeasuring(() => backend.features.prefer(request)),
     forecast: (request) => unlessMeasuring(() => backend.features.forecast(request)),
+    rateCaveats: (request) => unlessMeasuring(() => backend.features.rateCaveats(request)),
     predictCurve: (request) => unlessMeasuring(() => backend.features.predictCurve(request)),
   };
 }

@@ -59,6 +59,7 @@ import {
 import { sweepSchema } from '../sweep/sweep';
 import { chunkSchema, diagnosisRequestSchema, type ReadingStep } from './diagnosing';
 import { forecastRequestSchema, type Forecast } from '../predict/forecast';
+import type { RateCaveats } from '../predict/rateCaveats';
 import type { Stability } from '../predict/stability';
 import { targetSchema } from '../results/target';
 import { measurementRequestSchema } from './measurement';
@@ -234,6 +235,8 @@ export const CALLS = {
   stability: call(wantedClusterSchema).answers<Stability>(),
   /** Predicts one row of the table of ranges. */
   forecast: call(forecastRequestSchema).answers<Forecast>(),
+  /** Predicts the split-vote rate with jitter, where that differs notably. */
+  rateCaveats: call(forecastRequestSchema).answers<RateCaveats>(),
   predictCurve: call(curveRequestSchema).answers<CurveLine>(),
   /** Runs the advisor in a worker thread, for a few seconds. A newer request cancels an older one, which fails. */
   advise: call(adviceRequestSchema).answers<Advice | SystemAdvice>(),

@@ -1,6 +1,5 @@
 import { predictRequestSchema } from './prediction';
 import type { BadDay, FailoverFigures } from './advice';
-import type { RateCaveats } from './rateCaveats';
 
 export const forecastRequestSchema = predictRequestSchema.pick({
   settings: true,
@@ -14,6 +13,4 @@ export interface Forecast {
   readonly usual: FailoverFigures | null;
   /** Null as for `usual`, and for another system. */
   readonly badDay: BadDay | null;
-  /** Present only on the Live screen. */
-  readonly caveats?: RateCaveats;
 }

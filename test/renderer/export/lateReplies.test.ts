@@ -8,6 +8,7 @@ import { useExportStore } from '../../../src/renderer/state/subject/exportStore'
 import { useTableStore } from '../../../src/renderer/state/subject/tableStore';
 import { useVerdictStore } from '../../../src/renderer/state/subject/verdictStore';
 import { useTuningStore } from '../../../src/renderer/state/tuning/tuningStore';
+import { useToastStore } from '../../../src/renderer/state/view/toastStore';
 import { useViewStore } from '../../../src/renderer/state/view/viewStore';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { sweepSchema } from '../../../src/shared/sweep/sweep';
@@ -70,6 +71,17 @@ it('a table that is exported before its verdict and predictions equals the compl
   const [early, complete] = lab.exports.files;
   expect(early!.text).toContain('150-500 ms,,true,true,false');
   expect(early!.text).toBe(complete!.text);
+});
+
+it('an export during a measurement says that it lacks predictions', async () => {
+  await lab.measure();
+  await open(WIDER);
+  useExportStore().ofLiveRanges[0]!.save();
+  await pass();
+  expect(useToastStore().toasts.map(({ text }) => text)).toEqual([
+    'The exported table lacks some predictions. Nothing is simulated during a measurement.',
+    expect.stringContaining('2 rows'),
+  ]);
 });
 
 it('the table’s cells come before the curves, and stay when Compare applies its winner', async () => {

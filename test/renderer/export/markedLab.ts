@@ -1,4 +1,5 @@
-import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
+import { FIRST_SETTINGS, type ClusterSettings } from '../../../src/shared/cluster/settings';
+import { medianOf } from '../../../src/shared/delays/delayTail';
 import { stabilityOf } from '../../../src/lab/predict/stability';
 import { fakeRecommendation } from '../fakeAdvice';
 import { FakeComparison } from '../fakeComparison';
@@ -6,8 +7,8 @@ import { FakeLab, fakePrediction } from '../fakeLab';
 import { storedRun } from '../subject/storedRun';
 
 /** A number that only these settings have. Every median and pause of a `MarkedLab` is the mark of its settings. */
-export const markOf = ({ nodes, latency, electionTimeoutMaxMs }) =>
-  electionTimeoutMaxMs + latency.ms + nodes / 10;
+export const markOf = ({ nodes, latency, electionTimeoutMaxMs }: ClusterSettings) =>
+  electionTimeoutMaxMs + medianOf(latency) + nodes / 10;
 
 const STABLE = stabilityOf(FIRST_SETTINGS);
 

@@ -237,7 +237,9 @@ it('the walks catch an export that reads the table after its wait', async () => 
     const { obtainRows } = table;
     table.obtainRows = () => obtainRows().then(obtainRows);
   };
-  const property = ofWalks(async (replies, steps) => void (await walk(replies, steps, readLate)));
+  const property = ofWalks(async (replies, steps) => {
+    await walk(replies, steps, readLate);
+  });
   const { errorInstance } = await fc.check(property, { seed: 1, numRuns: WALKS, endOnFailure: true });
   expect(String(errorInstance)).toContain('the rows of the file');
 });

@@ -12,6 +12,7 @@ import { asMeasured, taskInWords } from '../../state/measurement/options';
 import { usePinStore } from '../../state/runs/pinStore';
 import { usePredictionStore } from '../../state/subject/predictionStore';
 import { useSubjectStore } from '../../state/subject/subjectStore';
+import { useAgreement } from '../../state/subject/useAgreement';
 import { usePoolRun } from '../../state/subject/usePoolRun';
 import { useTableStore } from '../../state/subject/tableStore';
 import { useTuningStore } from '../../state/tuning/tuningStore';
@@ -24,6 +25,7 @@ const prediction = usePredictionStore();
 const subject = useSubjectStore();
 const tuning = useTuningStore();
 const table = useTableStore();
+const agreement = useAgreement();
 const rival = usePoolRun(computed(() => table.rival));
 
 const kind = computed(() => measurement.options.kind);
@@ -79,7 +81,7 @@ const invitation = computed(() => {
     :current="subject.run"
     :overlay="overlay"
     :predicted-ms="predictedMs"
-    :agreement="prediction.agreement"
+    :agreement="agreement"
     :timelines="subject.result?.of ?? null"
     :empty="invitation"
     @unpin="pins.unpin"

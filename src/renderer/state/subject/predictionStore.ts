@@ -89,19 +89,6 @@ export const usePredictionStore = defineStore('prediction', () => {
     (last) => exact.value ?? (tuning.dragging && !standIn.value?.simulated ? last : standIn.value),
   );
 
-  const comparableId = computed(() => {
-    const of = subject.result?.of;
-    return of !== undefined && 'runId' in of && subject.run !== null ? of.runId : undefined;
-  });
-  watch(
-    () => (isPaused.value || tuning.dragging || !isShown.value ? undefined : comparableId.value),
-    (runId) => {
-      if (runId !== undefined) void measurement.compare(runId);
-    },
-    { immediate: true },
-  );
-  const agreement = computed(() => measurement.agreementOf(comparableId.value));
-
   function predictionOf(setup: Setup, measured: Pool | null, known: Prediction | undefined): Predicted {
     const why =
       lab.scenario === null
@@ -120,7 +107,6 @@ export const usePredictionStore = defineStore('prediction', () => {
   return {
     healthy,
     shown,
-    agreement,
     addedDelayMs: computed(() => estimate.value?.addedDelayMs),
     spurious: computed(() => estimate.value?.spurious ?? null),
     /** Whether the prediction for the running cluster is still to come. */

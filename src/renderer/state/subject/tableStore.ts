@@ -8,6 +8,7 @@ import type { Forecast } from '../../../shared/predict/forecast';
 import { useLabStore } from '../cluster/labStore';
 import { useMeasurementStore } from '../measurement/measurementStore';
 import { useTuningStore } from '../tuning/tuningStore';
+import { useToastStore } from '../view/toastStore';
 import { usePredictionStore } from './predictionStore';
 import { colourKey, rangeColours, type RangeColours } from './rangeColours';
 import { useRangesStore } from './rangesStore';
@@ -24,6 +25,7 @@ export const useTableStore = defineStore('table', () => {
   const lab = useLabStore();
   const tuning = useTuningStore();
   const measurement = useMeasurementStore();
+  const toasts = useToastStore();
   const ranges = useRangesStore();
   const subject = useSubjectStore();
   const verdicts = useVerdictStore();
@@ -89,7 +91,11 @@ export const useTableStore = defineStore('table', () => {
 
   async function obtainForecast(row: TableRow): Promise<Forecast | undefined> {
     const setup = setupOfRow(row);
-    return setup === null ? undefined : ((await forecasts.obtain(setup)) ?? row.forecast);
+    if (setup === null) return undefined;
+    const forecast = await forecasts.obtain(setup);
+    if (forecast === undefined)
+      toasts.problem(`The exported table lacks some predictions. ${forecasts.refusalOf(setup) ?? ''}`);
+    return forecast ?? row.forecast;
   }
 
   /**
@@ -121,5 +127,18 @@ export const useTableStore = defineStore('table', () => {
   /** Whether no row and no predicted cell is still to come. */
   const isComplete = computed(() => recommendation.isComplete && forecasts.isComplete.value);
 
-  return { rows, isComplete, rival, colourOf, obtainRows };
+  const currentSetup = computed(() => {
+    const row = bare.value.find(({ isCurrent }) => isCurrent);
+    return row === undefined ? null : setupOfRow(row);
+  });
+  const allCaveats = useLabCache({
+    wanted: () => (currentSetup.value === null ? [] : [currentSetup.value]),
+    keyOf: setupKey,
+    ask: ({ settings, system, own }) => lab.lab().rateCaveats({ settings, system, faults: own }),
+    mayAsk: () => maySimulate.value && isComplete.value,
+  });
+  /** What jitter would do to the current range's split-vote rate. */
+  const caveats = computed(() => (currentSetup.value && allCaveats.answerTo(currentSetup.value)) ?? {});
+
+  return { rows, caveats, isComplete, rival, colourOf, obtainRows };
 });

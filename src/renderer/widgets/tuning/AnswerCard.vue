@@ -53,11 +53,7 @@ const range = computed(() =>
   hasOwnRanges.value ? 'with ranges per node' : `at ${rangeInWords(tuning.settings)}`,
 );
 const answer = computed(() => answers.answer);
-const jitter = computed(() =>
-  tuning.faults === null
-    ? jitterInShort(table.rows.find(({ isCurrent }) => isCurrent)?.forecast?.caveats ?? {})
-    : null,
-);
+const jitter = computed(() => (tuning.faults === null ? jitterInShort(table.caveats) : null));
 const isMeasured = computed(() => answer.value !== null && answer.value.source !== 'predicted');
 const showsSplitVote = computed(() => !measurement.running && actions.splitVoteTimeline.blocked() === null);
 const trial = computed(() => KIND_WORDS[measurement.options.kind].trial);

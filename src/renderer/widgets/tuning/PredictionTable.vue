@@ -5,6 +5,7 @@ import { agreementSection } from '../../../shared/blocks/runBlocks';
 import { KIND_TRAITS, KIND_WORDS } from '../../../shared/experiment/experimentKinds';
 import { duration, UNKNOWN } from '../../basics/format';
 import { usePredictionStore } from '../../state/subject/predictionStore';
+import { useAgreement } from '../../state/subject/useAgreement';
 import { useRangesStore } from '../../state/subject/rangesStore';
 import { useSubjectStore } from '../../state/subject/subjectStore';
 import { useTuningStore } from '../../state/tuning/tuningStore';
@@ -15,6 +16,7 @@ const tuning = useTuningStore();
 const ranges = useRangesStore();
 const subject = useSubjectStore();
 const prediction = usePredictionStore();
+const agreement = useAgreement();
 
 const kind = computed(() => subject.result?.experiment.kind ?? 'leader-crash');
 const heading = computed(() =>
@@ -24,7 +26,7 @@ const heading = computed(() =>
 );
 const summary = computed(() => (KIND_TRAITS[kind.value].elects ? (subject.result?.summary ?? null) : null));
 const blocks = computed(() => {
-  const { shown, agreement } = prediction;
+  const { shown } = prediction;
   const rows = predictionRows(shown, summary.value).map(({ name, about, predicted, measured }) => [
     { text: name, tip: about },
     { text: predicted, tip: shown.source },
@@ -43,7 +45,7 @@ const blocks = computed(() => {
       predicted !== UNKNOWN && [{ text: 'stalls', isMinor: true }, stalls],
     ]),
     text(shown.whyNone, 'soft'),
-    agreement && agreementSection(agreement),
+    agreement.value && agreementSection(agreement.value),
   ];
 });
 </script>
