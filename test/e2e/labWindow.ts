@@ -114,7 +114,8 @@ export class LabWindow {
     return this.saved(() => this.choose(item));
   }
 
-  private async saved(click: () => Promise<void>): Promise<Row[]> {
+  /** The rows of the CSV that an action saves. */
+  async saved(click: () => Promise<void>): Promise<Row[]> {
     return parse<Row>(await readFile(await this.savedPath(click), 'utf8'), { columns: true });
   }
 
