@@ -3,6 +3,7 @@ import { checker } from './checker';
 import { desktop } from './desktop';
 import { diagnosis } from './diagnosis';
 import { coarseTimers } from './coarseTimers';
+import { exportTable } from './exportTable';
 import { fast, fastWindow } from './fast';
 import { fastBias } from './fastBias';
 import { fastAgainstKill } from './fastAgainstKill';
@@ -36,6 +37,7 @@ const BENCHES: Readonly<Record<string, () => Promise<Figure[]>>> = {
   fast,
   'fast-window': fastWindow,
   desktop,
+  export: exportTable,
   'fast-bias': fastBias,
   'fast-against-kill': fastAgainstKill,
   replication,
@@ -46,8 +48,8 @@ const BENCHES: Readonly<Record<string, () => Promise<Figure[]>>> = {
   window,
   stability,
 };
-/** Benchmarks that take up to half an hour run only when named. */
-const ON_REQUEST = ['desktop', 'stability', 'fast-bias', 'fast-against-kill'];
+/** Benchmarks that take up to half an hour, or need a display, run only when named. */
+const ON_REQUEST = ['desktop', 'export', 'stability', 'fast-bias', 'fast-against-kill'];
 
 const wanted = process.argv.slice(2);
 const unknown = wanted.filter((name) => !Object.hasOwn(BENCHES, name));

@@ -1,6 +1,6 @@
 import { mkdir, mkdtemp } from 'node:fs/promises';
 import { join } from 'node:path';
-import { _electron } from 'playwright-core';
+import { _electron, type ElectronApplication } from 'playwright-core';
 import { electronEnvironment, findElectron } from '../scripts/lib/electron.mjs';
 import { listRuns } from '../src/lab/runs/library';
 import { DEFAULT_OPTIONS } from '../src/renderer/state/measurement/options';
@@ -36,21 +36,9 @@ export async function measureOnDesktop(
   folder: string,
   plan: DesktopPlan,
 ): Promise<MeasuredOnDesktop> {
-  const executablePath = await findElectron(ROOT);
-  if (executablePath === null)
-    throw new Error('Electron is missing: run "npm start" once, or set ELECTRON_EXEC_PATH.');
   const profile = await mkdtemp(join(folder, 'profile-'));
   const runs = join(profile, 'runs');
-  await storeSettings(runs, plan);
-  const app = await _electron.launch({
-    executablePath,
-    args: [root, `--user-data-dir=${profile}`],
-    env: {
-      ...electronEnvironment(),
-      RAFT_LAB_RUNS: runs,
-      ...(plan.utilityProcesses === true && { ELECTRON_FORCE_IS_PACKAGED: '1' }),
-    },
-  });
+  const app = await launchDesktop(root, profile, plan);
   try {
     const page = await app.firstWindow();
     await page
@@ -71,12 +59,34 @@ export async function measureOnDesktop(
   }
 }
 
+/** Starts the desktop app of the project in `root` on the folder `runs` of a profile. */
+export async function launchDesktop(
+  root: string,
+  profile: string,
+  plan: DesktopPlan,
+): Promise<ElectronApplication> {
+  const executablePath = await findElectron(ROOT);
+  if (executablePath === null)
+    throw new Error('Electron is missing: run "npm start" once, or set ELECTRON_EXEC_PATH.');
+  const runs = join(profile, 'runs');
+  await storeSettings(runs, plan);
+  return _electron.launch({
+    executablePath,
+    args: [root, `--user-data-dir=${profile}`],
+    env: {
+      ...electronEnvironment(),
+      RAFT_LAB_RUNS: runs,
+      ...(plan.utilityProcesses === true && { ELECTRON_FORCE_IS_PACKAGED: '1' }),
+    },
+  });
+}
+
 async function storeSettings(runs: string, { cluster, trials }: DesktopPlan): Promise<void> {
   const settings = {
     cluster: { ...FIRST_SETTINGS, ...cluster },
     measurement: { ...DEFAULT_OPTIONS, ...(trials !== undefined && { until: 'trials' as const, trials }) },
   };
-  await mkdir(runs);
+  await mkdir(runs, { recursive: true });
   await settingsFile(runs).update(() => settings, console.error);
 }
 
