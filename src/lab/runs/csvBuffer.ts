@@ -1,4 +1,4 @@
-import { csvText } from '../../shared/basics/csv';
+import { AMBIGUOUS_DECIMALS, csvText, withSafeDecimals } from '../../shared/basics/csv';
 import { toMicroseconds } from './csvLines';
 
 const COMMA = 0x2c;
@@ -42,7 +42,7 @@ export class CsvBuffer {
   number(value: number): void {
     let rest = value | 0;
     if (rest !== value || rest < 0) {
-      this.ascii(String(value));
+      this.ascii(withSafeDecimals(String(value)));
       return;
     }
     this.#reserve(INT32_DIGITS);
@@ -62,7 +62,7 @@ export class CsvBuffer {
     if (value !== null) this.number(value);
   }
 
-  /** Appends a comma and a time in ms, rounded to the microsecond and without trailing zeros. */
+  /** Appends a comma and a time in ms, rounded to the microsecond, in the form that `csvRows` gives it. */
   timeField(ms: number | null): void {
     this.#byte(COMMA);
     if (ms !== null) this.#time(ms);
@@ -86,7 +86,7 @@ export class CsvBuffer {
 
   #time(ms: number): void {
     if (!(ms >= 0 && ms < MAX_INT32)) {
-      this.ascii(String(toMicroseconds(ms)));
+      this.number(toMicroseconds(ms));
       return;
     }
     const us = Math.round(ms * 1000);
@@ -94,7 +94,9 @@ export class CsvBuffer {
     this.number(whole);
     let fraction = (us - whole * 1000) | 0;
     if (fraction > 0) this.#byte(PERIOD);
+    const decimalsFrom = this.#length;
     for (; fraction > 0; fraction = (fraction % 100) * 10) this.#byte(ZERO + ((fraction / 100) | 0));
+    if (this.#length - decimalsFrom === AMBIGUOUS_DECIMALS) this.#byte(ZERO);
   }
 
   #byte(byte: number): void {

@@ -69,7 +69,7 @@ describe('trials.csv', () => {
 
   it('rounds times to the microsecond, and nothing else', () => {
     const row = formatTrials([trialWith({ downtimeMs: 200.123456789, loss: 0.00012345 })]);
-    expect(row).toContain(',200.123,');
+    expect(row).toContain(',200.1230,');
     expect(row).toContain(',0.00012345,');
   });
 
