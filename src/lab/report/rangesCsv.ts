@@ -1,5 +1,5 @@
 import { basename, dirname } from 'node:path';
-import { csvRows } from '../../shared/basics/csv';
+import { versionedCsv } from '../../shared/basics/csv';
 import { LabError } from '../../shared/basics/errors';
 import { same } from '../../shared/basics/same';
 import { KIND_TRAITS, KIND_WORDS } from '../../shared/experiment/experimentKinds';
@@ -81,7 +81,7 @@ export async function rangesCsv(
     ids.filter((id) => !parts.some((part) => part.id === id)),
   );
   return {
-    content: csvRows([columns, ...rows]),
+    content: versionedCsv([columns, ...rows], version),
     warnings: [
       ...read.flatMap(({ damage }) => damage),
       ...uncounted.map((id) => `${id} is not counted: it repeats the settings and seed of another result.`),

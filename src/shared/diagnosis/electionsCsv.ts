@@ -1,4 +1,4 @@
-import { csvRows, type CsvValue } from '../basics/csv';
+import { csvRows, type CsvTable, type CsvValue } from '../basics/csv';
 import { plainLine } from '../basics/plainLine';
 import type { Diagnosis } from './diagnosis';
 import type { Election } from './findings';
@@ -23,9 +23,7 @@ const COLUMNS: Readonly<Record<string, (election: Election, isPrevented: boolean
   evidence: ({ evidence }) => evidence.map(({ file, line, text }) => `${file}:${line}: ${text}`).join(' | '),
 };
 
-export const CSV_HEADER = Object.keys(COLUMNS).join(',');
-
-export function electionsCsv({ elections, remedy: { change } }: Diagnosis): string {
+export function electionsTable({ elections, remedy: { change } }: Diagnosis): CsvTable {
   const prevented = new Set(change?.prevented);
   const rows = elections.map((election, place) =>
     Object.values(COLUMNS).map((read) => {
@@ -33,5 +31,10 @@ export function electionsCsv({ elections, remedy: { change } }: Diagnosis): stri
       return typeof value === 'string' ? plainLine(value) : value;
     }),
   );
-  return csvRows([Object.keys(COLUMNS), ...rows]);
+  return { columns: Object.keys(COLUMNS), rows };
+}
+
+export function electionsCsv(diagnosis: Diagnosis): string {
+  const { columns, rows } = electionsTable(diagnosis);
+  return csvRows([columns, ...rows]);
 }

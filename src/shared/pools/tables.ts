@@ -59,6 +59,7 @@ export function rangesTable(rows: readonly RangeRow[]): CsvTable {
         ...predictedRow(row),
         node_timeouts: nodeTimeoutsField(experiment.conditions),
         wins: winnersInCsv(winnersOf(experiment, summary)),
+        persist: distributionLabel(experiment.environment.persist),
       };
     }),
   );

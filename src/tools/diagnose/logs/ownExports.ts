@@ -1,5 +1,5 @@
-import { CSV_HEADER } from '../../../shared/diagnosis/electionsCsv';
 import { REPLAY_HEADING } from '../../../shared/diagnosis/replayFile';
+import { ownCsvOf } from '../../../shared/results/ownCsv';
 
 const HEAD_BYTES = 2000;
 
@@ -9,8 +9,9 @@ const HEAD_BYTES = 2000;
  */
 export function isOwnExport(firstChunk: Uint8Array): boolean {
   const head = new TextDecoder().decode(firstChunk.subarray(0, HEAD_BYTES));
+  const [firstLine = ''] = head.split('\n', 1);
   return (
-    head.startsWith(CSV_HEADER) ||
+    ownCsvOf(firstLine) !== null ||
     head.startsWith(REPLAY_HEADING) ||
     (head.startsWith('<!doctype html>') && head.includes('· Raft Lab</title>'))
   );

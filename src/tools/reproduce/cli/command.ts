@@ -5,7 +5,7 @@ import { reproduceFigure16 } from '../runFigure16';
 import { reproduceThesisWan } from '../thesisWan';
 import { makeRunFolder } from '../../../lab/runs/folder';
 import { writeOutput } from '../../../lab/runs/outputFile';
-import { csvRows } from '../../../shared/basics/csv';
+import { versionedCsv } from '../../../shared/basics/csv';
 import { LabError } from '../../../shared/basics/errors';
 import { FIGURE_16_LINES, type Figure16Line } from '../../../shared/reference/figure16';
 import {
@@ -181,7 +181,7 @@ async function figure16(job: Figure16Job): Promise<Reproduction['verdict']> {
   }).finally(() => {
     display.end();
   });
-  await writeOutput(join(folder, 'figure-16.csv'), csvRows(figure16Rows(comparisons)));
+  await writeOutput(join(folder, 'figure-16.csv'), versionedCsv(figure16Rows(comparisons), VERSION));
   const isWhole = comparisons.length === lines.length && problems.length === 0 && !signal.aborted;
   const reproduction = {
     engine,
@@ -206,7 +206,7 @@ function progressInWords(progress: Figure16Progress, engine: Engine): string {
 
 async function thesisWan({ trials, seed, signal, folder, asJson }: Job): Promise<Reproduction['verdict']> {
   const comparisons = await reproduceThesisWan({ trials, seed, signal });
-  await writeOutput(join(folder, 'thesis-wan.csv'), csvRows(thesisWanRows(comparisons)));
+  await writeOutput(join(folder, 'thesis-wan.csv'), versionedCsv(thesisWanRows(comparisons), VERSION));
   const isWhole = comparisons.length === THESIS_WAN_SETTINGS.length;
   const reproduction: Reproduction = {
     verdict: isWhole ? overallVerdict(comparisons.map(({ verdict }) => verdict)) : null,
