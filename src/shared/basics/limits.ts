@@ -45,6 +45,8 @@ export const MAX_INVENTORY_HOSTS = 20_000;
 export const MAX_INVENTORY_GROUPS = 1000;
 /** Maximum CSV line length, in characters. It is large because one trials CSV row holds the whole experiment. */
 export const MAX_CSV_LINE = 8_000_000;
+/** Maximum number of samples restored from a thinned experiment: enough for a full list on every link of 25 nodes. */
+export const MAX_RESTORED_SAMPLES = 1_250_000;
 /** Maximum length of a trace line, or of one operation in a Jepsen history. */
 export const MAX_TRACE_LINE = 4_000_000;
 export const MAX_TRACE_NAME = 100;

@@ -4,7 +4,7 @@ import { durationMs, plainNumber, rangeMs, shareIn } from '../basics/quantity';
 import { bucketsOfSamples, histogramCount, histogramQuantile, type Bucket } from './histogram';
 
 export const LONGEST_DELAY_MS = 60_000;
-const MOST_SAMPLES = 2000;
+export const MOST_SAMPLES = 2000;
 /** Significant digits kept of a spike probability, so that it survives a round trip through a percentage. */
 const SHARE_DIGITS = 9;
 /** Maximum number of samples listed in a label. Larger sets are summarized by their count and median. */
