@@ -13,6 +13,7 @@ import { withPredictedWrite } from '../../shared/experiment/chargedWrites';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { settingsOf } from '../../shared/experiment/liveSettings';
 import { nonParticipants } from '../../shared/experiment/participants';
+import { hasUnknownSettings } from '../../shared/results/runs/run';
 import type { RunSummary } from '../../shared/results/runStatistics';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import { whyNotCompared } from '../../shared/predict/unpredicted';
@@ -128,8 +129,9 @@ export async function agreementOnDisk(
   runId: string,
   predict: Predict,
 ): Promise<RunAgreement | null> {
-  const { experiment } = await runInfo(runsFolder, runId);
-  return isComparable(experiment) ? agreementOfRun(await loadWholeRun(runsFolder, runId), predict) : null;
+  const info = await runInfo(runsFolder, runId);
+  if (hasUnknownSettings(info) || !isComparable(info.experiment)) return null;
+  return agreementOfRun(await loadWholeRun(runsFolder, runId), predict);
 }
 
 function isComparable(experiment: Experiment): boolean {

@@ -2,7 +2,7 @@ import type { RunAgreement } from '../../shared/predict/agreement';
 import { slowestLink } from '../../shared/delays/places';
 import { medianOf } from '../../shared/delays/delayTail';
 import type { Experiment } from '../../shared/experiment/experiment';
-import type { RunInfo } from '../../shared/results/runs/run';
+import { hasUnknownSettings, type RunInfo } from '../../shared/results/runs/run';
 import type { DowntimeQuantiles, RunSummary } from '../../shared/results/runStatistics';
 import type { Proportion, QuantileInterval } from '../../shared/basics/estimates';
 import type { TrialRecord } from '../../shared/results/trialRecord';
@@ -69,6 +69,7 @@ export async function readRunReport(
 ): Promise<RunReport> {
   const { file } = await openRun(runsFolder, runId);
   const run = await loadWholeRun(runsFolder, runId);
+  if (hasUnknownSettings(run)) return runReportOf(file, run, { theory: null, agreement: null });
   const report = runReportOf(file, run, {
     theory: await theoryOf(file.experiment, run, predict),
     agreement: await agreementOfRun(run, predict),
