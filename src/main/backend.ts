@@ -14,6 +14,7 @@ import { exportComparison } from '../lab/report/comparisonReport';
 import { readRunReport } from '../lab/report/runReport';
 import { readSweepReport, sweepReportPage } from '../lab/report/sweepReport';
 import { exportRun, exportTogether, type MakeReport } from '../lab/runs/exportRun';
+import { fewAtOnce } from '../lab/runs/fewAtOnce';
 import { importRun } from '../lab/runs/importRun';
 import { listRuns, loadRun, relabelRun, runInfo } from '../lab/runs/library';
 import { openRun } from '../lab/runs/openRun';
@@ -177,7 +178,7 @@ export function labBackend({
         const { systemVersion } = await membersOf(sweep);
         return openSweep(await SweepLog.create(sweepsFolder, sweep, VERSION, systemVersion));
       },
-      open: async (sweepId) => openSweep(await SweepLog.resume(sweepsFolder, sweepId)),
+      open: async (sweepId) => openSweep(await SweepLog.resume(sweepsFolder, sweepId, VERSION)),
       load: (sweepId) => loadSweep(sweepsFolder, sweepId),
       delete: async (sweepId) => {
         files.requireUnused(sweepId);
@@ -205,7 +206,9 @@ export function labBackend({
       },
       restoreRun: (undoToken) => restoreRun(runsFolder, undoToken),
       importRun: async (request) =>
-        runInfo(runsFolder, await importRun(runsFolder, request, { version: VERSION })),
+        fewAtOnce(await importRun(runsFolder, request, { version: VERSION }), (runId) =>
+          runInfo(runsFolder, runId),
+        ),
       compareRuns: (request) => compareRuns(runsFolder, request),
       traceTrial: (request) => traceTrial({ runs: runsFolder, sweeps: sweepsFolder }, request),
       tracedTrials: (of) => tracedTrials({ runs: runsFolder, sweeps: sweepsFolder }, of),

@@ -2,13 +2,13 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { TERMS_HEADER } from '../../src/lab/runs/termsCsv';
 import { TRIALS_HEADER } from '../../src/lab/runs/trialsCsv';
-import { formatCells } from '../../src/lab/sweep/cellsCsv';
 import { summarise } from '../../src/lab/trial/summary';
 import { experimentSchema } from '../../src/shared/experiment/experiment';
+import { cellsCsvOf } from './sweep/cellsCsvOf';
 
 const page = readFileSync(new URL('../../docs/files.md', import.meta.url), 'utf8');
 const section = (title: string): string => page.split(/^## /m).find((text) => text.startsWith(title)) ?? '';
-const cells = formatCells(
+const cells = cellsCsvOf(
   [],
   [
     {

@@ -1,4 +1,3 @@
-import { importRun } from '../../src/lab/runs/importRun';
 import { listRuns } from '../../src/lab/runs/library';
 import { RunRecorder } from '../../src/lab/runs/recorder';
 import { RECORDS_HEADER } from '../../src/lab/runs/trialsCsv';
@@ -9,6 +8,7 @@ import { experimentSchema } from '../../src/shared/experiment/experiment';
 import { sweepSchema } from '../../src/shared/sweep/sweep';
 import { trialWith } from '../lab/trial/trials';
 import { formatTrials } from '../lab/runs/recordsCsv';
+import { importOne } from '../lab/runs/importOne';
 
 /** Does something in a folder with as large, or as many, files as the shell lets it, and says what came of it. */
 const [what = '', folder = ''] = process.argv.slice(2);
@@ -26,7 +26,7 @@ async function attempt(): Promise<unknown> {
     case 'import': {
       const trials = Array.from({ length: 1000 }, (_, trial) => trialWith({ trial }));
       const text = RECORDS_HEADER + formatTrials(trials);
-      return await importRun(folder, { fileName: 'trials.csv', text }, { version: VERSION });
+      return await importOne(folder, { fileName: 'trials.csv', text }, { version: VERSION });
     }
     case 'runs': {
       for (let run = 0; run < MANY; run += 1) {

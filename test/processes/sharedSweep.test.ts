@@ -1,4 +1,4 @@
-import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
+import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
@@ -16,6 +16,7 @@ import { sweepSchema, type Sweep } from '../../src/shared/sweep/sweep';
 import { eventually } from '../eventually';
 import { startRedis, type RedisServer } from '../redisServer';
 import { needs } from '../needs';
+import { bytesOf } from '../lab/sweep/bytesOf';
 
 let redis: RedisServer;
 let folder: string;
@@ -89,17 +90,6 @@ async function share(log: SweepLog, signal = NEVER): Promise<readonly string[]> 
   return said;
 }
 
-/** All that a sweep measured, byte for byte. */
-async function bytesOf(sweep: string): Promise<Record<string, string>> {
-  const texts: Record<string, string> = { cells: await readFile(join(sweep, 'cells.csv'), 'utf8') };
-  for (const cell of await readdir(join(sweep, 'cells'))) {
-    for (const file of ['trials.csv', 'terms.csv']) {
-      texts[`${cell}/${file}`] = await readFile(join(sweep, 'cells', cell, file), 'utf8');
-    }
-  }
-  return texts;
-}
-
 async function bytesOnOneMachine(sweep: Sweep): Promise<Record<string, string>> {
   const log = await SweepLog.create(folder, sweep, '1.2.3');
   await runSweep(log, { spawner: NO_NODES, signal: NEVER });
@@ -136,7 +126,7 @@ describe('a sweep distributed across machines', needs('redis-server'), () => {
     });
     await share(log, stop.signal);
     expect(log.progress.state).toBe('stopped');
-    const resumed = await SweepLog.resume(folder, log.sweepId);
+    const resumed = await SweepLog.resume(folder, log.sweepId, '1.2.3');
     await share(resumed);
     expect(await bytesOf(log.folder)).toEqual(expected);
     expect(worker.said[0]).toBe(`Waiting for sweeps at ${redis.address}, as only.`);

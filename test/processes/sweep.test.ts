@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { scratchFolder, until } from './support';
 import { finishIn, startIn } from './terminal';
+import { bytesOf } from '../lab/sweep/bytesOf';
 
 let scratch: Awaited<ReturnType<typeof scratchFolder>>;
 
@@ -91,8 +92,5 @@ it('a simulated sweep that is killed and resumed is byte-identical to an uninter
   expect((await finishIn(scratch.path, 'sweep', '--resume', sweep)).code).toBe(0);
 
   const whole = sweepIn('whole') ?? '';
-  for (const file of ['cells.csv', ...linesOf(whole).keys()]) {
-    const path = file === 'cells.csv' ? file : join('cells', file);
-    expect(readFileSync(join(sweep, path), 'latin1'), file).toBe(readFileSync(join(whole, path), 'latin1'));
-  }
+  expect(await bytesOf(sweep)).toEqual(await bytesOf(whole));
 });

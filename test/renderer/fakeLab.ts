@@ -577,7 +577,7 @@ export class FakeLab implements LabApi {
     return Promise.resolve();
   }
 
-  importRun(request: ImportRequest): Promise<RunInfo> {
+  importRun(request: ImportRequest): Promise<RunInfo[]> {
     this.calls.push({ name: 'importRun', argument: request });
     return Promise.reject(new Error('Line 3, column trial: there is a trial 1 above.'));
   }

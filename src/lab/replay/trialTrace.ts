@@ -86,9 +86,10 @@ function isAsWritten(replayed: TrialRecord, written: TrialRecord): boolean {
 async function anotherTrial(trial: number, folder: string, file: ExperimentFile): Promise<LabError> {
   const { imported } = await readAbout(folder);
   const by = imported === null ? `Raft Lab ${file.versions.raftLab}` : 'another version of Raft Lab';
-  const why = hasUnknownSettings(file)
-    ? 'its run was imported from a CSV, which does not have all settings'
-    : `it was simulated by ${by}, and this version simulates differently`;
+  const why =
+    hasUnknownSettings(file) || file.thinned
+      ? `its run was ${imported === null ? 'rebuilt' : 'imported'} from a CSV, which does not have all ${file.thinned ? 'samples of its delays' : 'settings'}`
+      : `it was simulated by ${by}, and this version simulates differently`;
   return new LabError(
     'unsupported',
     `Trial ${trial} cannot be replayed: ${why}. Its results are still valid.`,

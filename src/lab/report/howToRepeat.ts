@@ -38,6 +38,8 @@ function whatComes(report: RunReport): string {
   if (hasUnknownSettings(report.file)) {
     return '. Its trials CSV does not have all settings. The missing ones have their defaults here, so results may differ';
   }
+  if (report.file.thinned)
+    return '. Its measured delays come from a thinned copy, so results may differ slightly';
   if (experiment.engine !== 'simulation')
     return '. Crashes occur at the same times, but real processes never behave exactly alike';
   const isVersionKnown = report.imported === null && report.damage?.settings !== 'rebuilt';

@@ -3,9 +3,11 @@ import { section, table, text, type Block } from '../../shared/blocks/blocks';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { KIND_WORDS } from '../../shared/experiment/experimentKinds';
 import { precisionInWords } from '../../shared/experiment/precision';
+import { inexactSettingsInWords } from '../../shared/results/runs/inexactSettings';
+import { hasUnknownSettings } from '../../shared/results/runs/run';
 import { plannedTrials } from '../../shared/results/stopRule';
 import { SYSTEMS } from '../../shared/systems';
-import { describeSettings, unknownSettingsInWords } from '../../shared/settings/describe';
+import { describeSettings } from '../../shared/settings/describe';
 import type { RunReport } from './runReport';
 
 export function settingsSection(report: RunReport): Block | null {
@@ -14,13 +16,15 @@ export function settingsSection(report: RunReport): Block | null {
     ...describeSettings(experiment, 'full', unknownSettings).map(
       ({ label, value, about }) => [label, value ?? UNKNOWN, about] as const,
     ),
-    trialsRow(experiment, report.summary.trials),
+    hasUnknownSettings(report.file)
+      ? (['Trials', count(report.summary.trials), 'The CSV does not say how many were planned.'] as const)
+      : trialsRow(experiment, report.summary.trials),
   ];
   return section(
     'Settings',
     text([
       `${KIND_WORDS[experiment.kind].about} ${serversInWords(report.file)}`,
-      unknownSettingsInWords(unknownSettings),
+      inexactSettingsInWords([report.file]),
     ]),
     table(
       ['Setting', 'Value', 'Description'],

@@ -12,7 +12,7 @@ const text = z.string().transform(plainLine);
 const aboutSchema = z.object({
   format: z.literal(1),
   ...labelsSchema.shape,
-  imported: z.object({ fileName: text, runId: text }).nullable().default(null),
+  imported: z.object({ fileName: text, runId: text, sweepId: text.optional() }).nullable().default(null),
 });
 export type About = Omit<z.infer<typeof aboutSchema>, 'format'>;
 

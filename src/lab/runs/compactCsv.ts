@@ -1,9 +1,11 @@
 import { join } from 'node:path';
-import { columnOf, csvRows } from '../../shared/basics/csv';
+import { columnOf, csvRows, VERSION_COLUMN } from '../../shared/basics/csv';
 import { withDelayLabels } from '../../shared/delays/distribution';
 import { SPLIT_VOTE_COLUMN, splitVoteOf, type TrialField } from '../../shared/results/trialColumns';
 import { RUN_FILES } from './folder';
-import { readTrials } from './readTrials';
+import type { OpenRun } from './openRun';
+import { readTrialRows } from './readTrials';
+import { measuringVersion, SWEEP_COLUMN } from './settingColumns';
 
 /** Identifier columns of the compact CSV, the subset of trials.csv that a plot usually needs. */
 
@@ -18,22 +20,31 @@ const VALUES = [
   'heartbeatMs',
   'latency',
   'crashMode',
+  'engine',
+  'outcome',
+  'preVote',
+  'checkQuorum',
+  'loss',
 ] as const satisfies readonly TrialField[];
 
-export const COMPACT_HEADER = csvRows([[...IDS.map(columnOf), SPLIT_VOTE_COLUMN, ...VALUES.map(columnOf)]]);
+export const COMPACT_HEADER = csvRows([
+  [...IDS.map(columnOf), SPLIT_VOTE_COLUMN, ...VALUES.map(columnOf), VERSION_COLUMN, SWEEP_COLUMN],
+]);
 
-/** Yields the compact CSV rows of the run in `folder`. @throws LabError `bad-file` */
-export async function* compactRows(folder: string): AsyncGenerator<string> {
+/** Yields the compact CSV rows of a run. @throws LabError `bad-file` */
+export async function* compactRows({ folder, file }: OpenRun): AsyncGenerator<string> {
   let latency: string | null = null;
-  for await (const trials of readTrials(join(folder, RUN_FILES.trials))) {
-    if (trials[0] === undefined) continue;
+  for await (const rows of readTrialRows(join(folder, RUN_FILES.trials))) {
+    if (rows[0] === undefined) continue;
     // Runs stored by 0.4.0 list every sample of the round trips between sites.
-    latency ??= withDelayLabels(trials[0].latency);
+    latency ??= withDelayLabels(rows[0].trial.latency);
     yield csvRows(
-      trials.map((trial) => [
+      rows.map(({ trial, settings }) => [
         ...IDS.map((field) => trial[field]),
         splitVoteOf(trial),
         ...VALUES.map((field) => (field === 'latency' ? latency : trial[field])),
+        settings.get(VERSION_COLUMN) ?? measuringVersion(file),
+        settings.get(SWEEP_COLUMN) ?? file.sweepId ?? null,
       ]),
     );
   }

@@ -4,7 +4,7 @@ import { LabError, messageOf } from '../../shared/basics/errors';
 import { issuesInWords } from '../../shared/basics/issues';
 import { DEFAULT_SETTINGS, type ClusterSettings } from '../../shared/cluster/settings';
 import { MAX_CLIENT_LOAD } from '../../shared/cluster/load';
-import { distributionLabel, parseDistribution } from '../../shared/delays/distribution';
+import { distributionLabel, parseDistribution, withDelayLabels } from '../../shared/delays/distribution';
 import { formatPlaces, parsePlaces } from '../../shared/delays/placesText';
 import { crashOf, experimentSchema, type Experiment } from '../../shared/experiment/experiment';
 import { MAX_TRIALS } from '../../shared/experiment/fields';
@@ -13,17 +13,20 @@ import type { RunSummary } from '../../shared/results/runStatistics';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import { columnOf, type CsvValue } from '../../shared/basics/csv';
 import { SAME_IN_A_RUN } from '../../shared/results/trialColumns';
+import { SETTINGS } from '../../shared/settings/settings';
 import { experimentSetup } from '../trial/trialContext';
+import { experimentInField, type ExperimentCopy } from './experimentField';
 import { joinedParts } from './experimentParts';
+import type { SettingFields } from './rowsOfRun';
 import { DEFAULT_CONDITIONS_LABEL, SUMMARISED_SETTINGS, VALUE_COLUMNS } from './settingColumns';
-import { asWritten, plainValue, type SettingFields } from './trialsCsv';
+import { asWritten, plainValue, type TrialRow } from './trialsCsv';
 
 /** Tolerance for comparing imported numbers, which spreadsheets round to about ten digits. */
 const RELATIVE_TOLERANCE = 1e-6;
 const DEFAULTS = experimentSchema.parse({});
 
 export interface TrialsFile {
-  readonly first: TrialRecord;
+  readonly first: TrialRow;
   readonly fields: SettingFields;
   readonly name: string;
   /** Lower bound on the number of trials requested, since the file may lack rows. */
@@ -31,33 +34,27 @@ export interface TrialsFile {
   readonly summary: RunSummary;
 }
 
-export interface RecoveredExperiment {
-  readonly experiment: Experiment;
+export interface RecoveredExperiment extends ExperimentCopy {
   /** Paths of the settings that the CSV did not record. */
   readonly unknownSettings: readonly string[];
 }
 
 /**
- * Recovers the experiment of a trials CSV from its `experiment` column, or else from the other columns.
+ * Recovers the experiment of a trials CSV from its `experiment` column. Uses the other columns if that field, or a
+ * part of it, is missing.
  *
  * @throws LabError `bad-file` if the experiment is invalid or the columns contradict each other
  */
 export function experimentOfTrials(file: TrialsFile): RecoveredExperiment {
   const { fields, name, trials } = file;
   const json = fields.get('experiment');
-  if (json === undefined) return fromColumns(file);
+  const text = joinedParts(fields);
+  if (json === undefined || text === null) return fromColumns(file);
   const refuse = (why: string): LabError =>
     new LabError(
       'bad-file',
       `Line ${json.line}, column experiment: ${why}. Clear this field to import the settings from the other columns only.`,
     );
-  const text = joinedParts(fields);
-  if (text === null) {
-    throw new LabError(
-      'bad-file',
-      `Line ${json.line}, column experiment: the settings continue in rows that are missing. Export the run again and keep its first rows, or copy the run's folder.`,
-    );
-  }
   let written: unknown;
   try {
     written = parseLimitedJson(text, `Line ${json.line}, column experiment`);
@@ -65,22 +62,27 @@ export function experimentOfTrials(file: TrialsFile): RecoveredExperiment {
     if (error instanceof LimitError) throw error;
     throw refuse('this is not valid JSON; a spreadsheet may have truncated it');
   }
-  const parsed = experimentSchema.safeParse(written);
-  if (!parsed.success) throw refuse(issuesInWords(parsed.error));
-  const contradiction = contradictionOf(parsed.data, file);
+  const copy = experimentInField(written);
+  if ('problem' in copy) throw refuse(copy.problem);
+  const contradiction = contradictionOf(copy, file);
   if (contradiction !== null) throw refuse(contradiction);
-  const requested = Math.min(MAX_TRIALS, Math.max(trials, parsed.data.trials));
-  return { experiment: { ...parsed.data, name, trials: requested }, unknownSettings: [] };
+  const requested = Math.min(MAX_TRIALS, Math.max(trials, copy.experiment.trials));
+  return { ...copy, experiment: { ...copy.experiment, name, trials: requested }, unknownSettings: [] };
 }
 
 /** Describes the first column whose value differs from the experiment, or returns null if all match. */
-function contradictionOf(experiment: Experiment, { first, fields }: TrialsFile): string | null {
+function contradictionOf({ experiment, thinned }: ExperimentCopy, file: TrialsFile): string | null {
+  const { fields } = file;
+  const first = file.first.trial;
   const { cluster, seed, engine, kind } = experiment;
   const crashMode = crashOf(experiment);
   const { latencyLabel } = experimentSetup(experiment);
   // Up to 0.4.0, the column listed every sample of the round trips between sites.
   const inFull = cluster.places && `${distributionLabel(cluster.latency)} ${formatPlaces(cluster.places)}`;
-  const latency = first.latency === inFull ? inFull : latencyLabel;
+  // Thinning can move the median of a histogram.
+  const isAlike =
+    thinned === true && withoutMedians(withDelayLabels(first.latency)) === withoutMedians(latencyLabel);
+  const latency = first.latency === inFull || isAlike ? first.latency : latencyLabel;
   const expected = asWritten({ ...first, ...cluster, latency, seed, crashMode, engine, kind });
   const differing = [
     ...SAME_IN_A_RUN.map((field) => ({
@@ -95,6 +97,10 @@ function contradictionOf(experiment: Experiment, { first, fields }: TrialsFile):
   return `it has ${JSON.stringify(wanted)} where column ${name} has ${JSON.stringify(found)}`;
 }
 
+function withoutMedians(label: string): string {
+  return label.replaceAll(/ median=[\d.e-]+/g, '');
+}
+
 function isSame(a: CsvValue, b: CsvValue): boolean {
   if (typeof a !== 'number' || typeof b !== 'number' || Number.isInteger(b)) return a === b;
   return Math.abs(a - b) <= RELATIVE_TOLERANCE * Math.max(1, b);
@@ -104,14 +110,16 @@ function valueIn(fields: SettingFields, column: string): CsvValue {
   return plainValue(fields.get(column)?.text ?? '');
 }
 
-function fromColumns({ first, fields, name, trials, summary }: TrialsFile): RecoveredExperiment {
+function fromColumns({ first: row, fields, name, trials, summary }: TrialsFile): RecoveredExperiment {
+  const first = row.trial;
+  const { unknown: unknownLinks, ...links } = linksOf(row);
   const cluster: Record<string, unknown> = {
     ...DEFAULT_SETTINGS,
     nodes: first.nodes,
     electionTimeoutMinMs: first.electionTimeoutMinMs,
     electionTimeoutMaxMs: first.electionTimeoutMaxMs,
     heartbeatMs: first.heartbeatMs,
-    ...latencyOf(first.latency),
+    ...links,
     loss: first.loss,
     preVote: first.preVote,
     checkQuorum: first.checkQuorum,
@@ -138,14 +146,21 @@ function fromColumns({ first, fields, name, trials, summary }: TrialsFile): Reco
     else cluster[clusterKey] = value;
   }
   const parsed = experimentSchema.safeParse(given);
-  if (!parsed.success) throw new LabError('bad-file', `Line 2: ${issuesInWords(parsed.error)}.`);
-  return { experiment: parsed.data, unknownSettings: missingSettings(parsed.data, fields) };
+  if (!parsed.success) throw new LabError('bad-file', `Line ${row.line}: ${issuesInWords(parsed.error)}.`);
+  return {
+    experiment: parsed.data,
+    unknownSettings: [...unknownLinks, ...missingSettings(parsed.data, fields)],
+  };
 }
 
 function missingSettings(experiment: Experiment, fields: SettingFields): string[] {
   const missing = VALUE_COLUMNS.filter(({ name, of }) => !fields.has(name) && of(experiment) !== null);
   const hasDefaults = valueIn(fields, 'conditions') === DEFAULT_CONDITIONS_LABEL;
-  return [...missing.map(({ path }) => path), ...(hasDefaults ? [] : SUMMARISED_SETTINGS)];
+  return [
+    ...missing.map(({ path }) => path),
+    ...(hasDefaults ? [] : SUMMARISED_SETTINGS),
+    ...(experiment.fast === true ? ['stretch'] : []),
+  ];
 }
 
 /** Returns a trial's observation period, or null if its kind ends at recovery or the row lacks the value. */
@@ -163,21 +178,28 @@ function clientLoadOf({ kind }: TrialRecord, { clients }: RunSummary): number {
   return Math.min(MAX_CLIENT_LOAD, Math.max(1, acknowledged));
 }
 
-/** Parses the `latency` column. Throws for a measured distribution, whose label omits the values. */
-function latencyOf(text: string): Pick<ClusterSettings, 'latency' | 'places'> {
-  if (/(empirical|histogram)\(/.test(text)) {
-    throw new LabError(
-      'bad-file',
-      `Line 2, column latency: ${text} refers to measured values that are not in this file. Export the run again and keep its first row, or copy the run's folder.`,
-    );
-  }
+interface Links extends Pick<ClusterSettings, 'latency' | 'places'> {
+  /** Paths of those of the two settings that hold placeholders. */
+  readonly unknown: readonly string[];
+}
+
+/** Parses the `latency` column. A setting with measured delays is unknown, because their label omits the values. */
+function linksOf({ trial, line }: TrialRow): Links {
+  const isLabel = (text: string): boolean => /(empirical|histogram)\(/.test(text);
+  const [within = '', ...rest] = trial.latency.split(/ (?!median=)/);
+  const sites = rest.join(' ');
   try {
-    const [latency = '', ...sites] = text.split(' ');
-    const places = parsePlaces(sites.join(' '));
-    return places === null
-      ? { latency: parseDistribution(text) }
-      : { latency: parseDistribution(latency), places };
+    const places = isLabel(sites) ? null : parsePlaces(sites);
+    const latency = places === null && !isLabel(sites) ? trial.latency : within;
+    return {
+      latency: isLabel(latency) ? DEFAULT_SETTINGS.latency : parseDistribution(latency),
+      ...(places !== null && { places }),
+      unknown: [
+        ...(isLabel(latency) ? [SETTINGS.latency.path] : []),
+        ...(isLabel(sites) ? [SETTINGS.places.path] : []),
+      ],
+    };
   } catch (error) {
-    throw new LabError('bad-file', `Line 2, column latency: ${messageOf(error)}`, { cause: error });
+    throw new LabError('bad-file', `Line ${line}, column latency: ${messageOf(error)}`, { cause: error });
   }
 }

@@ -1,27 +1,6 @@
-/** This file spreads an experiment's JSON over the first rows of trials.csv if one spreadsheet cell cannot hold it. */
+/** This file reads a long experiment as 0.6.0 wrote it: in numbered parts, in the first rows of trials.csv. */
 
-/** The most characters that a cell holds in Excel. */
-const CELL_LIMIT = 32_767;
-/** Length of a part, which leaves room for its label. */
-const PART_LENGTH = 32_000;
 const LABEL = /^part (\d{1,4}) of (\d{1,4}): /;
-
-/**
- * Returns the `experiment` fields of the first rows. Parts are numbered, so that sorting the rows does no harm.
- *
- * @param rows the number of rows planned. With fewer rows than parts, the JSON stays whole, so that none of it is lost.
- */
-export function inParts(json: string, rows: number): string[] {
-  if (json.length <= CELL_LIMIT) return [json];
-  // A reader trims the spaces at the end of a field.
-  const text = json.replaceAll(' ', '\\u0020');
-  const length = Math.ceil(text.length / PART_LENGTH);
-  if (length > rows) return [json];
-  return Array.from(
-    { length },
-    (_, at) => `part ${at + 1} of ${length}: ${text.slice(at * PART_LENGTH, (at + 1) * PART_LENGTH)}`,
-  );
-}
 
 /** Returns the name under which a reader keeps an `experiment` field: the column's own, unless it is a later part. */
 export function partName(field: string): string {

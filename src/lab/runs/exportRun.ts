@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { withSafeDecimals } from '../../shared/basics/csv';
 import type { ExportRequest, PoolExportKind } from '../../shared/results/export';
 import { runsInName } from '../../shared/results/exportName';
 import { readAbout } from './about';
@@ -40,7 +41,7 @@ export async function exportRun(
       return exportTogether([run], kind);
     case 'terms': {
       const path = join(folder, RUN_FILES.terms);
-      const rows = storedRows(TERMS_HEADER, [{ path, read: () => withoutHeader(path) }]);
+      const rows = storedRows(TERMS_HEADER, [{ path, read: () => termRows(path) }]);
       return outgoingFile(`${name}-terms.csv`, MIME_TYPES.csv, rows);
     }
     case 'summary':
@@ -67,9 +68,9 @@ export async function exportTogether(runs: readonly OpenRun[], kind: PoolExportK
     const json = poolTrials(runs).then(({ summary }) => formatJson(summary));
     return textFile(`${name}-summary.json`, MIME_TYPES.json, json);
   }
-  const sources = runs.map(({ folder, file }) => {
-    const path = join(folder, RUN_FILES.trials);
-    return { path, read: () => (kind === 'compact' ? compactRows(folder) : upgradedRows(path, file)) };
+  const sources = runs.map((run) => {
+    const path = join(run.folder, RUN_FILES.trials);
+    return { path, read: () => (kind === 'compact' ? compactRows(run) : upgradedRows(path, run.file)) };
   });
   const header = kind === 'compact' ? COMPACT_HEADER : TRIALS_HEADER;
   return outgoingFile(`${name}-${kind}.csv`, MIME_TYPES.csv, storedRows(header, sources));
@@ -86,10 +87,11 @@ async function nameOf(runs: readonly OpenRun[]): Promise<string> {
   return runsInName(await Promise.all(named));
 }
 
-async function* withoutHeader(path: string): AsyncGenerator<string> {
+/** Streams the rows of a terms.csv. Those stored by 0.6.0 or earlier lack safe decimals. */
+async function* termRows(path: string): AsyncGenerator<string> {
   let isFirst = true;
   for await (const lines of readLines(path)) {
-    yield isFirst ? lines.slice(endOfLineAt(lines, 0)) : lines;
+    yield withSafeDecimals(isFirst ? lines.slice(endOfLineAt(lines, 0)) : lines);
     isFirst = false;
   }
 }

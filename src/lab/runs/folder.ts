@@ -1,4 +1,4 @@
-import { access, mkdir } from 'node:fs/promises';
+import { access, appendFile, mkdir } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { removePath } from '../../node/storage/busyFiles';
 import { LabError, messageOf } from '../../shared/basics/errors';
@@ -13,6 +13,9 @@ export const RUN_FILES = {
   about: 'about.json',
 } as const;
 
+/** Subfolder of a sweep that holds the run folders of its cells. */
+export const CELLS_FOLDER = 'cells';
+
 const LONGEST_SLUG = 48;
 
 export function slugOf(name: string): string {
@@ -22,6 +25,16 @@ export function slugOf(name: string): string {
 /** Builds a run id that sorts by time and is a portable file name: `2026-11-21T07-56-12Z-leader-crash`. */
 export function runIdOf(startedAt: Date, name: string): string {
   return `${startedAt.toISOString().slice(0, 19).replaceAll(':', '-')}Z-${slugOf(name)}`;
+}
+
+/** Returns the part of a run's or sweep's id that comes from its name. */
+export function nameIn(runId: string): string {
+  return runId.replace(/^.*?Z-/, '').slice(0, 80);
+}
+
+/** Whether a run id is that of a sweep's cell, which is unique only within its sweep. */
+export function isCellId(runId: string): boolean {
+  return /^cell-\d+$/.test(runId);
 }
 
 /**
@@ -115,6 +128,13 @@ export function isThere(path: string): Promise<boolean> {
     () => true,
     () => false,
   );
+}
+
+/** Appends to a file, which is created if needed. @throws LabError `io` */
+export async function appendTo(path: string, content: string | Uint8Array): Promise<void> {
+  await appendFile(path, content).catch((error: unknown) => {
+    throw cannotWrite(path, error);
+  });
 }
 
 export function cannotWrite(path: string, cause: unknown): LabError {

@@ -103,7 +103,7 @@ export async function relabelRun(runsFolder: string, { runId, ...labels }: Relab
 
 async function infoOf(run: OpenRun, { summary, damage }: RunState): Promise<RunInfo> {
   const { runId, folder, file, settings } = run;
-  const { startedAt, experiment, unknownSettings = [] } = file;
+  const { startedAt, experiment, unknownSettings = [], thinned } = file;
   const begunAs = titleOfRun({ ...experiment, name: file.name === '' ? experiment.kind : file.name });
   const { name = begunAs, tags, note, pinned, imported } = await readAbout(folder);
   return {
@@ -112,6 +112,7 @@ async function infoOf(run: OpenRun, { summary, damage }: RunState): Promise<RunI
     startedAt,
     experiment,
     unknownSettings,
+    ...(thinned && { thinned }),
     summary,
     origin: imported === null && settings === 'whole' ? originOf(file) : undefined,
     tags,

@@ -1,17 +1,17 @@
 import { stat } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { LabError } from '../../shared/basics/errors';
 import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
 import { digestOfRun } from './digestFile';
 import { joinedParts } from './experimentParts';
 import { experimentOfTrials, type RecoveredExperiment } from './experimentOfTrials';
-import { noSuchRun, RUN_FILES, runFolderOf } from './folder';
+import { CELLS_FOLDER, isCellId, nameIn, noSuchRun, RUN_FILES, runFolderOf } from './folder';
 import { readJson } from './jsonFile';
-import { readLines } from './readTrials';
+import { readTrialRows } from './readTrials';
 import { experimentFileSchema, type ExperimentFile } from './runFiles';
 import { readAbout } from './about';
 import { SETTINGS_NOT_IN_RECORDS } from './settingColumns';
-import { TrialReader } from './trialsCsv';
+import { RowsOfRun } from './rowsOfRun';
 
 export interface OpenRun {
   readonly runId: string;
@@ -28,18 +28,30 @@ export interface OpenRun {
 export async function openRun(runsFolder: string, runId: string): Promise<OpenRun> {
   const folder = runFolderOf(runsFolder, runId);
   const file = await readJson(join(folder, RUN_FILES.experiment), experimentFileSchema);
+  const sweep = sweepOfCell(runsFolder, runId);
   if (typeof file !== 'string')
-    return { runId, folder, file: await withUnknownSettings(folder, file), settings: 'whole' };
+    return {
+      runId,
+      folder,
+      file: await withUnknownSettings(folder, { ...sweep, ...file }),
+      settings: 'whole',
+    };
   const startedAt = await startOf(folder, runId);
   if (startedAt === null) throw noSuchRun(runsFolder, runId);
   const left = await experimentLeft(folder, runId);
-  const { experiment, unknownSettings } = left ?? lostExperiment(runId);
+  const recovered = left ?? lostExperiment(runId);
   return {
     runId,
     folder,
-    file: { ...UNKNOWN_RECORD, runId, startedAt, ...fieldsOf(experiment), unknownSettings },
+    file: { ...UNKNOWN_RECORD, runId, startedAt, ...fieldsOf(recovered.experiment), ...recovered, ...sweep },
     settings: left === null ? 'lost' : 'rebuilt',
   };
+}
+
+/** Finds a cell's sweep by its folder, since the cells of 0.6.0 and earlier do not record it. */
+function sweepOfCell(runsFolder: string, runId: string): Pick<ExperimentFile, 'sweepId'> {
+  const parent = resolve(runsFolder);
+  return isCellId(runId) && basename(parent) === CELLS_FOLDER ? { sweepId: basename(dirname(parent)) } : {};
 }
 
 /** Fills in `unknownSettings` for an imported run without that field, whose CSV had no setting columns. */
@@ -81,19 +93,28 @@ async function startOf(folder: string, runId: string): Promise<string | null> {
 /** Recovers a run's experiment from trials.csv, or returns null if that is impossible. */
 async function experimentLeft(folder: string, runId: string): Promise<RecoveredExperiment | null> {
   try {
-    const reader = new TrialReader();
-    for await (const lines of readLines(join(folder, RUN_FILES.trials))) {
-      const [first] = reader.read(lines);
-      if (first === undefined || joinedParts(reader.settingFields()) === null) continue;
-      const { summary } = await digestOfRun(folder);
-      const fields = reader.settingFields();
-      return experimentOfTrials({ first, fields, name: nameIn(runId), trials: summary.trials, summary });
-    }
-    return null;
+    const rows = await leadingRows(join(folder, RUN_FILES.trials));
+    if (rows === null) return null;
+    const { first, fields } = rows;
+    const { summary } = await digestOfRun(folder);
+    return experimentOfTrials({ first, fields, name: nameIn(runId), trials: summary.trials, summary });
   } catch (error) {
     if (error instanceof LabError) return null;
     throw error;
   }
+}
+
+/** Reads a trials.csv up to the row that completes its experiment, or else to its end. Null if it has no rows. */
+async function leadingRows(path: string): Promise<RowsOfRun | null> {
+  let run: RowsOfRun | null = null;
+  for await (const rows of readTrialRows(path)) {
+    for (const row of rows) {
+      run ??= new RowsOfRun(row);
+      run.add(row);
+      if (joinedParts(run.fields)) return run;
+    }
+  }
+  return run;
 }
 
 function lostExperiment(runId: string): RecoveredExperiment {
@@ -101,8 +122,4 @@ function lostExperiment(runId: string): RecoveredExperiment {
     experiment: experimentSchema.parse({ name: nameIn(runId) }),
     unknownSettings: SETTINGS_NOT_IN_RECORDS,
   };
-}
-
-function nameIn(runId: string): string {
-  return runId.replace(/^.*?Z-/, '').slice(0, 80);
 }

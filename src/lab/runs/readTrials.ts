@@ -6,7 +6,7 @@ import { foreignCsv } from './foreignCsv';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import { wholeLines } from './csvLines';
 import { isSystemError, RUN_FILES } from './folder';
-import { parseTrials, TrialReader } from './trialsCsv';
+import { parseTrials, TrialReader, type TrialRow } from './trialsCsv';
 
 /** Read buffer size: a few hundred rows, so that parsing blocks the event loop for only a few milliseconds. */
 const READ_BYTES = 1 << 16;
@@ -23,6 +23,12 @@ export async function* readTrials(
 ): AsyncGenerator<TrialRecord[]> {
   const reader = new TrialReader();
   for await (const lines of readLines(path, onRead)) yield reader.read(lines);
+}
+
+/** Streams the rows of a trials.csv like `readTrials`, with their settings. @throws LabError `bad-file` */
+export async function* readTrialRows(path: string): AsyncGenerator<TrialRow[]> {
+  const reader = new TrialReader();
+  for await (const lines of readLines(path)) yield reader.readRows(lines);
 }
 
 /**

@@ -33,8 +33,12 @@ export const experimentFileSchema = z.object({
   startedAt: z.iso.datetime(),
   seed: z.int(),
   experiment: experimentSchema,
-  /** Paths of the settings that an imported run's CSV did not record. */
+  /** Paths of the settings that an imported run's CSV did not record. Undefined unless the settings come from a CSV. */
   unknownSettings: z.array(z.string()).readonly().optional(),
+  /** Set if the experiment comes from a CSV in which its measured delays were thinned. */
+  thinned: z.literal(true).optional(),
+  /** The sweep of which this run is a cell. */
+  sweepId: z.string().optional(),
   ...recordedOnShape,
 });
 export type ExperimentFile = z.infer<typeof experimentFileSchema>;

@@ -1,9 +1,9 @@
-import { csvRows, type CsvValue } from '../../shared/basics/csv';
+import { csvRows, VERSION_COLUMN, type CsvValue } from '../../shared/basics/csv';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { nonDefaults } from '../../shared/settings/describe';
 import { COLUMN_ORDER } from '../../shared/settings/setting';
 import { SETTINGS } from '../../shared/settings/settings';
-import { inParts } from './experimentParts';
+import { experimentField } from './experimentField';
 import type { ExperimentFile } from './runFiles';
 
 /** This file defines the columns of trials.csv that hold run settings rather than fields of a trial record. */
@@ -55,6 +55,11 @@ export const SETTING_COLUMN_NAMES = [
   'experiment',
 ];
 
+export const SWEEP_COLUMN = 'sweep_id';
+
+/** The columns of trials.csv that follow `split_vote`. */
+export const END_COLUMN_NAMES = [VERSION_COLUMN, SWEEP_COLUMN, ...APPENDED_COLUMNS.map(({ name }) => name)];
+
 /** The settings that the column `conditions` summarises, by path. */
 export const SUMMARISED_SETTINGS = ['conditions', 'environment'];
 
@@ -68,40 +73,40 @@ function conditionsLabel(experiment: Experiment): string {
   return label.length > MAX_LABEL_LENGTH ? `${label.slice(0, MAX_LABEL_LENGTH - 1)}…` : label;
 }
 
-/** The setting columns of a trials.csv row as CSV text, with a comma before each field. */
+/** The values of a run's setting columns in trials.csv. */
 export interface RowSettings {
-  /** Setting fields of the rows that hold the experiment's JSON: the first, and more if the JSON is long. */
-  readonly leading: readonly string[];
-  readonly later: string;
-  /** The fields of `APPENDED_COLUMNS`, which end every row. */
-  readonly end: string;
+  /** The values of `SETTING_COLUMN_NAMES` in the first row, which holds the experiment's JSON. */
+  readonly first: readonly CsvValue[];
+  readonly later: readonly CsvValue[];
+  /** The values of `END_COLUMN_NAMES`. */
+  readonly end: readonly CsvValue[];
 }
 
-export const WITHOUT_SETTINGS: RowSettings = { leading: [], later: '', end: '' };
+export const WITHOUT_SETTINGS: RowSettings = { first: [], later: [], end: [] };
 
-export type RunSettings = Pick<ExperimentFile, 'experiment' | 'versions' | 'unknownSettings'>;
+export type RunSettings = Pick<
+  ExperimentFile,
+  'experiment' | 'versions' | 'unknownSettings' | 'thinned' | 'sweepId'
+>;
 
-/** Encodes a run's setting columns for trials.csv. Unknown settings become empty fields. */
-export function rowSettings({ experiment, versions, unknownSettings = [] }: RunSettings): RowSettings {
+/** Returns a run's setting columns for trials.csv. Unknown settings become empty fields. */
+export function rowSettings(run: RunSettings, version = measuringVersion(run)): RowSettings {
+  const { experiment, versions, unknownSettings = [], sweepId = null } = run;
   const valueOf = ({ path, of }: SettingColumn) => (unknownSettings.includes(path) ? null : of(experiment));
-  const fields = (values: CsvValue[]) => (values.length === 0 ? '' : csvRows([[null, ...values]]).trimEnd());
   const inner = [...REPEATED_COLUMNS.map(valueOf), versions.system ?? null];
-  const parts = unknownSettings.length === 0 ? inParts(asAsciiJson(experiment), experiment.trials) : [];
   return {
-    leading: parts.map((part) => fields([...inner, part])),
-    later: fields([...inner, null]),
-    end: fields(APPENDED_COLUMNS.map(valueOf)),
+    first: [...inner, unknownSettings.length === 0 ? experimentField(run) : null],
+    later: [...inner, null],
+    end: [version, sweepId, ...APPENDED_COLUMNS.map(valueOf)],
   };
 }
 
-/**
- * Serialises an experiment as ASCII-only JSON, which survives any encoding that a spreadsheet saves in. Omits the name,
- * which an import takes from the file name, and a simulation's thread count, which must not change the output.
- */
-function asAsciiJson(experiment: Experiment): string {
-  const concurrency = experiment.engine === 'simulation' ? undefined : experiment.concurrency;
-  return JSON.stringify({ ...experiment, name: undefined, concurrency }).replaceAll(
-    /[^ -~]/g,
-    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
-  );
+/** Returns the version of Raft Lab that began a run. Null for an imported or rebuilt run, where only rows can tell. */
+export function measuringVersion({ versions, unknownSettings }: RunSettings): string | null {
+  return unknownSettings === undefined ? versions.raftLab : null;
+}
+
+/** Encodes values that continue a CSV row, with a comma before each. */
+export function followingFields(values: readonly CsvValue[]): string {
+  return csvRows([[null, ...values]]).trimEnd();
 }

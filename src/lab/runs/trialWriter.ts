@@ -1,10 +1,12 @@
-import { csvText } from '../../shared/basics/csv';
+import { csvText, VERSION_COLUMN } from '../../shared/basics/csv';
 import { splitVoteOf } from '../../shared/results/trialColumns';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import { CsvBuffer } from './csvBuffer';
-import type { RowSettings } from './settingColumns';
+import { END_COLUMN_NAMES, followingFields, type RowSettings } from './settingColumns';
+import type { TrialRow } from './trialsCsv';
 
 const TYPICAL_ROW_BYTES = 320;
+const VERSION_AT = END_COLUMN_NAMES.indexOf(VERSION_COLUMN);
 
 /** Pre-encoded CSV fields that are the same in all trials of a run. */
 interface SharedFields {
@@ -19,37 +21,59 @@ interface SharedFields {
  */
 export class TrialWriter {
   readonly #laterSettings: Buffer;
-  readonly #rowEnd: Buffer;
-  /** The setting fields of the leading rows that are still to be written, last first. */
-  readonly #leadingSettings: Buffer[];
+  readonly #end: RowSettings['end'];
+  /** The encoded ends of rows, by the version that a row names itself. */
+  readonly #rowEnds = new Map<string | undefined, Buffer>();
+  #nextSettings: Buffer;
   #shared: SharedFields | null = null;
 
-  constructor({ leading, later, end }: RowSettings) {
-    this.#rowEnd = Buffer.from(`${end}\r\n`);
-    this.#leadingSettings = leading.map((fields) => Buffer.from(fields)).reverse();
-    this.#laterSettings = Buffer.from(later);
+  constructor({ first, later, end }: RowSettings) {
+    this.#end = end;
+    this.#nextSettings = Buffer.from(followingFields(first));
+    this.#laterSettings = Buffer.from(followingFields(later));
   }
 
   /** Encodes trials as the next rows of trials.csv. */
   encode(trials: readonly TrialRecord[]): Buffer {
     const csv = new CsvBuffer(trials.length * TYPICAL_ROW_BYTES);
-    for (const trial of trials) {
-      const shared = (this.#shared ??= sharedFieldsOf(trial));
-      csv.raw(shared.runId);
-      csv.numberField(trial.trial);
-      csv.numberField(trial.seed);
-      csv.numberField(trial.nodes);
-      csv.numberField(trial.alive);
-      csv.raw(shared.cluster);
-      writeElection(csv, trial);
-      csv.raw(shared.engineAndKind);
-      writeOptionalFields(csv, trial);
-      csv.raw(this.#leadingSettings.pop() ?? this.#laterSettings);
-      csv.timeField(trial.addedDelayMs);
-      csv.numberField(splitVoteOf(trial));
-      csv.raw(this.#rowEnd);
-    }
+    const rowEnd = this.#rowEnd();
+    for (const trial of trials) this.#write(csv, trial, rowEnd);
     return csv.content;
+  }
+
+  /** Encodes rows read from a CSV. Each keeps its version, since another version may have resumed a sweep. */
+  encodeRows(rows: readonly TrialRow[]): Buffer {
+    const csv = new CsvBuffer(rows.length * TYPICAL_ROW_BYTES);
+    for (const { trial, settings } of rows)
+      this.#write(csv, trial, this.#rowEnd(settings.get(VERSION_COLUMN)));
+    return csv.content;
+  }
+
+  #rowEnd(version?: string): Buffer {
+    const known = this.#rowEnds.get(version);
+    if (known !== undefined) return known;
+    const values = version === undefined ? this.#end : this.#end.with(VERSION_AT, version);
+    const rowEnd = Buffer.from(`${followingFields(values)}\r\n`);
+    this.#rowEnds.set(version, rowEnd);
+    return rowEnd;
+  }
+
+  #write(csv: CsvBuffer, trial: TrialRecord, rowEnd: Buffer): void {
+    const shared = (this.#shared ??= sharedFieldsOf(trial));
+    csv.raw(shared.runId);
+    csv.numberField(trial.trial);
+    csv.numberField(trial.seed);
+    csv.numberField(trial.nodes);
+    csv.numberField(trial.alive);
+    csv.raw(shared.cluster);
+    writeElection(csv, trial);
+    csv.raw(shared.engineAndKind);
+    writeOptionalFields(csv, trial);
+    csv.raw(this.#nextSettings);
+    this.#nextSettings = this.#laterSettings;
+    csv.timeField(trial.addedDelayMs);
+    csv.numberField(splitVoteOf(trial));
+    csv.raw(rowEnd);
   }
 }
 

@@ -21,8 +21,7 @@ import {
   toMicroseconds,
   type Line,
 } from './csvLines';
-import { partName } from './experimentParts';
-import { APPENDED_COLUMNS, SETTING_COLUMN_NAMES } from './settingColumns';
+import { END_COLUMN_NAMES, SETTING_COLUMN_NAMES } from './settingColumns';
 
 /**
  * trials.csv follows RFC 4180, with one header line, units in the column names, empty fields for values that do not
@@ -52,19 +51,23 @@ const RECORD_COLUMN_NAMES = TRIAL_COLUMNS.map(({ name }) => name);
 
 /** Index of the first setting column in trials.csv. Newer trial columns follow the settings, so no column moves. */
 export const SETTINGS_FROM_COLUMN = RECORD_COLUMN_NAMES.indexOf(columnOf('addedDelayMs'));
-const APPENDED_NAMES = APPENDED_COLUMNS.map(({ name }) => name);
 export const TRIALS_COLUMN_NAMES = [
   ...RECORD_COLUMN_NAMES.toSpliced(SETTINGS_FROM_COLUMN, 0, ...SETTING_COLUMN_NAMES),
   SPLIT_VOTE_COLUMN,
-  ...APPENDED_NAMES,
+  ...END_COLUMN_NAMES,
 ];
 
 export const TRIALS_HEADER = csvRows([TRIALS_COLUMN_NAMES]);
 /** CSV header for trial rows written without the setting columns. */
 export const RECORDS_HEADER = csvRows([[...RECORD_COLUMN_NAMES, SPLIT_VOTE_COLUMN]]);
 
-/** Non-empty values of a CSV's setting columns by column name, each with the line where it first appears. */
-export type SettingFields = ReadonlyMap<string, { readonly text: string; readonly line: number }>;
+export interface TrialRow {
+  readonly trial: TrialRecord;
+  /** The row's 1-based line number. */
+  readonly line: number;
+  /** The row's non-empty setting fields by column name. Successive rows with equal fields share one map. */
+  readonly settings: ReadonlyMap<string, string>;
+}
 
 /**
  * Parses the text of a trials.csv. Columns are matched by name, and unknown columns are ignored. A last line without a
@@ -89,9 +92,7 @@ export class TrialReader {
   /** Trial column at each CSV position, or undefined for other columns. Null until the header is read. */
   #places: readonly (TrialColumn | undefined)[] | null = null;
   #header: readonly string[] = [];
-  readonly #settings = new Map<string, { text: string; line: number }>();
-  #conflict: LabError | null = null;
-  readonly #check: (trial: TrialRecord, line: number) => void;
+  #settings: TrialRow['settings'] = new Map();
   /** Number of the next line to read, starting at 1. */
   #line = 1;
   /** Field texts of the previous row. Most fields repeat from row to row and are not parsed again. */
@@ -100,20 +101,6 @@ export class TrialReader {
   /** Parsed values of the current row's fields that differ from the previous row. */
   readonly #changed = new Map<TrialField, unknown>();
 
-  /** @param check called with each parsed trial and its 1-based line number */
-  constructor(check: (trial: TrialRecord, line: number) => void = () => undefined) {
-    this.#check = check;
-  }
-
-  /**
-   * Returns the setting values in the rows read so far.
-   * @throws LabError `bad-file` if the rows have conflicting settings
-   */
-  settingFields(): SettingFields {
-    if (this.#conflict !== null) throw this.#conflict;
-    return this.#settings;
-  }
-
   /**
    * Parses the next lines of the CSV file into trials.
    *
@@ -121,7 +108,12 @@ export class TrialReader {
    * @throws LabError `bad-file` with the line and column that cannot be parsed
    */
   read(text: string): TrialRecord[] {
-    const trials: TrialRecord[] = [];
+    return this.readRows(text).map(({ trial }) => trial);
+  }
+
+  /** Parses the next lines like `read`, and returns each trial with its line and settings. */
+  readRows(text: string): TrialRow[] {
+    const rows: TrialRow[] = [];
     for (const row of rowsIn(text)) {
       const isArray = Array.isArray(row);
       if (isArray ? row.every((field) => field.trim() === '') : isEmpty(row)) {
@@ -134,11 +126,11 @@ export class TrialReader {
       } else {
         if (isArray) this.#takeFields(row, this.#places);
         else this.#takeLine(row, this.#places);
-        trials.push(this.#trial());
+        rows.push({ trial: this.#trial(), line: this.#line, settings: this.#settings });
       }
       this.#line += 1;
     }
-    return trials;
+    return rows;
   }
 
   #takeFields(fields: readonly string[], places: readonly (TrialColumn | undefined)[]): void {
@@ -173,16 +165,11 @@ export class TrialReader {
   }
 
   #takeSetting(column: string, text: string): void {
-    if (text === '' || !(SETTING_COLUMN_NAMES.includes(column) || APPENDED_NAMES.includes(column))) return;
-    const name = column === 'experiment' ? partName(text) : column;
-    const above = this.#settings.get(name);
-    if (above === undefined) this.#settings.set(name, { text, line: this.#line });
-    else if (plainValue(above.text) !== plainValue(text)) {
-      this.#conflict ??= new LabError(
-        'bad-file',
-        `Line ${this.#line}, column ${name}: it differs from line ${above.line}. A file must contain a single run.`,
-      );
-    }
+    if (!SETTING_COLUMN_NAMES.includes(column) && !END_COLUMN_NAMES.includes(column)) return;
+    const settings = new Map(this.#settings);
+    if (text === '') settings.delete(column);
+    else settings.set(column, text);
+    this.#settings = settings;
   }
 
   #trial(): TrialRecord {
@@ -193,7 +180,6 @@ export class TrialReader {
         : withChanges(this.#last, changed, this.#line);
     changed.clear();
     this.#last = trial;
-    this.#check(trial, this.#line);
     return trial;
   }
 

@@ -11,6 +11,7 @@ import { trashTokenOf, TRASH } from './trash';
 export interface UnfinishedRun extends NewRunFolder {
   /** Moves the finished run into the runs folder. @throws LabError `io` */
   finish(): Promise<void>;
+  /** Removes the run, even after `finish`. */
   discard(): Promise<void>;
 }
 
@@ -37,6 +38,7 @@ export async function beginUnfinished(
       const finished = join(runsFolder, runId);
       if ((await isThere(finished)) || !(await madeFresh(folder))) continue;
       const lock = await lockResult(folder, 'run');
+      let isFinished = false;
       return {
         runId,
         folder,
@@ -45,10 +47,11 @@ export async function beginUnfinished(
           await renameFile(folder, finished).catch((error: unknown) => {
             throw cannotWrite(runsFolder, error);
           });
+          isFinished = true;
           await removeIfEmpty(trash);
         },
         async discard() {
-          await removeRunFolder(folder);
+          await removeRunFolder(isFinished ? finished : folder);
           await removeIfEmpty(trash);
         },
       };

@@ -1,10 +1,14 @@
+import { encodedField, withSafeDecimals } from '../../shared/basics/csv';
 import { SPLIT_VOTE_COLUMN, splitVoteOf, TRIAL_COLUMNS } from '../../shared/results/trialColumns';
-import { endOfLineAt } from './csvLines';
+import { endOfLineAt, quotedRows } from './csvLines';
 import { readLines } from './readTrials';
-import { rowSettings, SETTING_COLUMN_NAMES, type RowSettings, type RunSettings } from './settingColumns';
+import { followingFields, rowSettings, type RowSettings, type RunSettings } from './settingColumns';
 import { SETTINGS_FROM_COLUMN, TrialReader, TRIALS_COLUMN_NAMES, TRIALS_HEADER } from './trialsCsv';
 import { TrialWriter } from './trialWriter';
 import { writeWhole } from './wholeFile';
+
+const EXPERIMENT_AT = TRIALS_COLUMN_NAMES.indexOf('experiment');
+const SPLIT_VOTE_AT = TRIALS_COLUMN_NAMES.indexOf(SPLIT_VOTE_COLUMN);
 
 /** Converts the next complete rows of a trials.csv to the current columns. */
 type Upgrade = (rows: string) => string | Uint8Array;
@@ -18,7 +22,7 @@ export async function* upgradedRows(path: string, run: RunSettings): AsyncGenera
   let upgrade: Upgrade | null = null;
   for await (const lines of readLines(path)) {
     const start: number = upgrade === null ? endOfLineAt(lines, 0) : 0;
-    upgrade ??= upgradeFrom(lines.slice(0, start), rowSettings(run));
+    upgrade ??= upgradeFrom(lines.slice(0, start), run);
     yield upgrade(lines.slice(start));
   }
 }
@@ -29,52 +33,56 @@ export async function* upgradedTrials(path: string, run: RunSettings): AsyncGene
   yield* upgradedRows(path, run);
 }
 
-export async function needsUpgrade(path: string): Promise<boolean> {
-  for await (const lines of readLines(path)) return !lines.startsWith(TRIALS_HEADER);
-  return false;
-}
-
 /** Atomically rewrites a trials.csv with the current columns. @throws LabError `io` */
 export async function upgradeTrialsFile(path: string, run: RunSettings): Promise<void> {
   await writeWhole(path, upgradedTrials(path, run));
 }
 
-function upgradeFrom(header: string, settings: RowSettings): Upgrade {
+function upgradeFrom(header: string, run: RunSettings): Upgrade {
   if (header === TRIALS_HEADER) return (rows) => rows;
+  const settings = rowSettings(run);
   const reader = new TrialReader();
   reader.read(header);
-  const missing = missingFields(header.trimEnd().split(','), settings);
-  if (missing !== null) return appending(reader, missing);
+  const names = header.trimEnd().split(',');
+  if (lacksOnlyLastColumns(names)) return appending(reader, names.length, settings);
   const writer = new TrialWriter(settings);
-  return (rows) => writer.encode(reader.read(rows));
+  return (rows) => writer.encodeRows(reader.readRows(rows));
 }
 
-/** Returns the CSV fields to append to an old-format row before `split_vote`, or null if rows must be re-encoded. */
-function missingFields(names: readonly string[], settings: RowSettings): RowSettings | null {
-  const splitVoteAt = TRIALS_COLUMN_NAMES.indexOf(SPLIT_VOTE_COLUMN);
-  if (names.length > splitVoteAt || names.some((name, at) => name !== TRIALS_COLUMN_NAMES[at])) return null;
-  if (names.length >= SETTINGS_FROM_COLUMN + SETTING_COLUMN_NAMES.length) {
-    const padding = ','.repeat(splitVoteAt - names.length);
-    return { ...settings, leading: [], later: padding };
-  }
-  const missing = TRIAL_COLUMNS.slice(names.length, SETTINGS_FROM_COLUMN);
-  if (names.length > SETTINGS_FROM_COLUMN || !missing.every(({ mayBeEmpty }) => mayBeEmpty)) return null;
-  const before = ','.repeat(missing.length);
-  const after = ','.repeat(TRIAL_COLUMNS.length - SETTINGS_FROM_COLUMN);
-  const padded = (fields: string): string => before + fields + after;
-  return { ...settings, leading: settings.leading.map(padded), later: padded(settings.later) };
+/** Whether rows with these columns can be completed by appending fields, without encoding them again. */
+function lacksOnlyLastColumns(names: readonly string[]): boolean {
+  return (
+    names.every((name, at) => name === TRIALS_COLUMN_NAMES[at]) &&
+    TRIAL_COLUMNS.slice(names.length, SETTINGS_FROM_COLUMN).every(({ mayBeEmpty }) => mayBeEmpty)
+  );
 }
 
-/** Appends fields to each row, and leaves the existing fields as they are, byte for byte. */
-function appending(reader: TrialReader, { leading, later, end }: RowSettings): Upgrade {
-  const pending = [...leading];
+/** Appends the missing fields to rows of `columns` fields. The existing ones keep their values, except `experiment`. */
+function appending(reader: TrialReader, columns: number, { first, later, end }: RowSettings): Upgrade {
+  const upToSplitVote = Array.from(
+    { length: SPLIT_VOTE_AT },
+    (_, at) => later[at - SETTINGS_FROM_COLUMN] ?? null,
+  );
+  const before = followingFields(upToSplitVote.slice(columns));
+  const after = followingFields(end.slice(Math.max(0, columns - SPLIT_VOTE_AT - 1)));
+  const splitVoteField = (row: string): string =>
+    columns > SPLIT_VOTE_AT ? '' : followingFields(reader.read(`${row}\n`).map(splitVoteOf));
+  let experiment = String(first.at(-1) ?? '');
   return (rows) => {
     let text = '';
-    for (const row of rows.split(/\r?\n/).slice(0, -1)) {
-      const [trial] = reader.read(`${row}\n`);
-      if (trial === undefined) continue;
-      text += `${row}${pending.shift() ?? later},${splitVoteOf(trial) ?? ''}${end}\r\n`;
+    for (const row of rows.split(/\r?\n/)) {
+      if (/^[\s,]*$/.test(row)) continue;
+      text += `${withExperiment(row + before + splitVoteField(row), experiment)}${after}\r\n`;
+      experiment = '';
     }
     return text;
   };
+}
+
+/** Returns a row with safe decimals and the given `experiment` field, which replaces any part that 0.6.0 wrote. */
+function withExperiment(row: string, experiment: string): string {
+  // An experiment or a part of one is quoted, unless it is a last part that is too short for a comma.
+  if (experiment === '' && !row.includes('"') && !row.includes('part ')) return withSafeDecimals(row);
+  const [fields = []] = quotedRows(row);
+  return fields.map((field, at) => encodedField(at === EXPERIMENT_AT ? experiment : field)).join(',');
 }

@@ -2,6 +2,7 @@ import { appendFile, cp, mkdir, readFile, truncate, writeFile } from 'node:fs/pr
 import { join } from 'node:path';
 import { storedSize } from '../basics/inputFile';
 import { removePath } from '../../node/storage/busyFiles';
+import { withSafeDecimals } from '../../shared/basics/csv';
 import { LabError } from '../../shared/basics/errors';
 import type { RunSummary } from '../../shared/results/runStatistics';
 import type { TrialRecord } from '../../shared/results/trialRecord';
@@ -26,12 +27,17 @@ import { BACKUP_FOLDER } from './sweepFiles';
 export class CellFolder {
   readonly path: string;
   readonly #file: ExperimentFile;
+  readonly #version: string;
   #writer: TrialWriter | null = null;
   #ready = false;
   #last: Promise<void> = Promise.resolve();
 
-  /** @param cellsFolder the folder of the sweep's cells, each in a subfolder named after its run id */
-  constructor(cellsFolder: string, file: ExperimentFile) {
+  /**
+   * @param cellsFolder the folder of the sweep's cells, each in a subfolder named after its run id
+   * @param version the version of Raft Lab that measures the new trials, if another one began the sweep
+   */
+  constructor(cellsFolder: string, file: ExperimentFile, version = file.versions.raftLab) {
+    this.#version = version;
     this.path = join(cellsFolder, file.runId);
     this.#file = file;
   }
@@ -47,7 +53,7 @@ export class CellFolder {
       const terms = finished.flatMap((each) => each.terms);
       // Write terms first, so that every stored trial has its terms stored too.
       if (terms.length > 0) await appendFile(this.#of('terms'), encodeTerms(terms));
-      this.#writer ??= new TrialWriter(rowSettings(this.#file));
+      this.#writer ??= new TrialWriter(rowSettings(this.#file, this.#version));
       await appendFile(this.#of('trials'), this.#writer.encode(finished.map(({ trial }) => trial)));
     });
   }
@@ -79,12 +85,13 @@ export class CellFolder {
     await this.#cut('trials', text.slice(0, text.lastIndexOf('\n') + 1), TRIALS_HEADER);
     if (!text.startsWith(TRIALS_HEADER)) await upgradeTrialsFile(this.#of('trials'), this.#file);
     if (trials.length > 0) {
-      const settings = rowSettings(this.#file);
-      this.#writer = new TrialWriter({ ...settings, leading: settings.leading.slice(trials.length) });
+      const settings = rowSettings(this.#file, this.#version);
+      this.#writer = new TrialWriter({ ...settings, first: settings.later });
     }
-    const terms = (await this.#text('terms')) ?? '';
-    await this.#cut('terms', termsBefore(trials.length, terms), TERMS_HEADER);
-
+    const terms = termsBefore(trials.length, (await this.#text('terms')) ?? '');
+    const upgraded = withSafeDecimals(terms);
+    if (upgraded === terms) await this.#cut('terms', terms, TERMS_HEADER);
+    else await writeWhole(this.#of('terms'), upgraded);
     return trials;
   }
 

@@ -1,4 +1,4 @@
-import { columnOf, csvRows, type CsvValue } from '../../shared/basics/csv';
+import { columnOf, csvRows, VERSION_COLUMN, type CsvValue } from '../../shared/basics/csv';
 import { crashOf, type Experiment } from '../../shared/experiment/experiment';
 import type { RunSummary } from '../../shared/results/runStatistics';
 import { distributionLabel, withDelayLabels } from '../../shared/delays/distribution';
@@ -7,7 +7,8 @@ import type { SweepAxis } from '../../shared/sweep/axis';
 import { METRICS, metricOf, type Metric, type MetricId } from '../../shared/results/metrics';
 import { placesLabel } from '../../shared/delays/placesText';
 import { winnersInCsv, winnersOf } from '../../shared/results/wins';
-import { APPENDED_COLUMNS, REPEATED_COLUMNS, type SettingColumn } from '../runs/settingColumns';
+import { APPENDED_COLUMNS, REPEATED_COLUMNS, SWEEP_COLUMN, type SettingColumn } from '../runs/settingColumns';
+import type { SweepFile } from './sweepFiles';
 
 /** The data of one cell that its row in cells.csv is built from. */
 export type CellRow = Pick<SweepCell, 'cell' | 'values' | 'state' | 'summary'> & {
@@ -15,25 +16,29 @@ export type CellRow = Pick<SweepCell, 'cell' | 'values' | 'state' | 'summary'> &
   readonly experiment: Experiment;
 };
 
+interface SweepOfCells extends Pick<SweepFile, 'sweepId' | 'versions'> {
+  readonly sweep: { readonly axes: readonly SweepAxis[] };
+}
+
 type Columns = readonly (readonly [column: string, value: CsvValue])[];
 
 /**
  * Formats cells.csv with one row per cell (long form, for pandas and R): axis values, settings and results. As in
  * trials.csv, unknown values are empty fields. A column that occurs twice keeps its first position and its last value.
  */
-export function formatCells(axes: readonly SweepAxis[], cells: readonly CellRow[]): string {
-  const rows = cells.map((cell) => rowOf(axes, cell));
+export function formatCells(file: SweepOfCells, cells: readonly CellRow[]): string {
+  const rows = cells.map((cell) => rowOf(file, cell));
   const header = [...(rows[0]?.keys() ?? [])];
   return csvRows([header, ...rows.map((row) => header.map((column) => inCsv(row.get(column) ?? null)))]);
 }
 
-function rowOf(axes: readonly SweepAxis[], cell: CellRow): ReadonlyMap<string, CsvValue> {
-  const row = new Map([...cellColumns(axes, cell), ...resultColumns(cell.summary)]);
-  for (const [column, value] of trailingColumns(cell)) if (!row.has(column)) row.set(column, value);
+function rowOf(file: SweepOfCells, cell: CellRow): ReadonlyMap<string, CsvValue> {
+  const row = new Map([...cellColumns(file.sweep.axes, cell), ...resultColumns(cell.summary)]);
+  for (const [column, value] of trailingColumns(file, cell)) if (!row.has(column)) row.set(column, value);
   return row;
 }
 
-function trailingColumns({ experiment, summary }: CellRow): Columns {
+function trailingColumns({ sweepId, versions }: SweepOfCells, { experiment, summary }: CellRow): Columns {
   const { places } = experiment.cluster;
   const valueOf = ({ name, of }: SettingColumn) => [name, of(experiment)] as const;
   return [
@@ -43,6 +48,8 @@ function trailingColumns({ experiment, summary }: CellRow): Columns {
     ['added_delay_ms', summary.addedDelayMs ?? null],
     ...metricColumns(metricOf('replaced', METRICS), summary),
     ['wins', winnersInCsv(winnersOf(experiment, summary))],
+    [VERSION_COLUMN, versions.raftLab],
+    [SWEEP_COLUMN, sweepId],
     ...APPENDED_COLUMNS.map(valueOf),
   ];
 }

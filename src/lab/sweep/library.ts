@@ -186,7 +186,7 @@ export async function exportSweep(
   const { sweep } = file;
   switch (kind) {
     case 'cells':
-      return outgoingFile(`${sweepId}-cells.csv`, MIME_TYPES.csv, allCells(sweepsFolder, sweepId));
+      return outgoingFile(`${sweepId}-cells.csv`, MIME_TYPES.csv, allCells(sweepsFolder, sweepId, file));
     case 'trials': {
       const folder = join(sweepFolderOf(sweepsFolder, sweepId), CELLS_FOLDER);
       return outgoingFile(`${sweepId}-trials.csv`, MIME_TYPES.csv, allTrials(folder, file));
@@ -198,21 +198,23 @@ export async function exportSweep(
   }
 }
 
-async function allCells(sweepsFolder: string, sweepId: string): Promise<Prepared> {
+async function allCells(sweepsFolder: string, sweepId: string, file: SweepFile): Promise<Prepared> {
   const { sweep, cells } = await loadSweep(sweepsFolder, sweepId);
   const plan = planCells(sweep);
   const rows = cells.flatMap((cell) => {
     const experiment = plan[cell.cell]?.experiment;
     return experiment === undefined ? [] : [{ ...cell, runId: cellRunId(cell.cell), experiment }];
   });
-  return { rows: rows.length, open: () => [formatCells(sweep.axes, rows)] };
+  return { rows: rows.length, open: () => [formatCells(file, rows)] };
 }
 
 /** Prepares the trials of all cells as one CSV file. Their run ids match those in cells.csv. */
-function allTrials(cellsFolder: string, { sweep, versions }: SweepFile): Promise<Prepared> {
+function allTrials(cellsFolder: string, { sweep, sweepId, versions }: SweepFile): Promise<Prepared> {
   const sources = planCells(sweep).flatMap(({ cell, experiment }) => {
     const path = join(cellsFolder, cellRunId(cell), RUN_FILES.trials);
-    return existsSync(path) ? { path, read: () => upgradedRows(path, { experiment, versions }) } : [];
+    return existsSync(path)
+      ? { path, read: () => upgradedRows(path, { experiment, sweepId, versions }) }
+      : [];
   });
   return storedRows(TRIALS_HEADER, sources);
 }

@@ -14,7 +14,7 @@ export const SWEEP_FILES = {
   cells: 'cells.csv',
   machines: 'machines.json',
 } as const;
-export const CELLS_FOLDER = 'cells';
+export { CELLS_FOLDER } from '../runs/folder';
 /** Subfolder of a sweep that holds copies of cells from before a repair. */
 export const BACKUP_FOLDER = 'backup';
 

@@ -57,7 +57,7 @@ export class SweepLog {
   readonly stalls = new StallTally();
   #savedStalls: MeasuredStalls | undefined;
   readonly #lock: string;
-  readonly #startedAt: string;
+  readonly #file: SweepFile;
   readonly #cells: readonly LoggedCell[];
   readonly #pace = new Pace(this.originMs);
   #state: SweepProgress['state'] = 'running';
@@ -70,24 +70,30 @@ export class SweepLog {
   #checkpointMs = monotonicMs();
   #changed: (cell: number) => void = () => undefined;
 
-  private constructor(folder: string, file: SweepFile, plan: readonly PlannedCell[], lock: string) {
+  private constructor(
+    folder: string,
+    file: SweepFile,
+    plan: readonly PlannedCell[],
+    lock: string,
+    version: string,
+  ) {
     const { sweepId, sweep, format, startedAt, versions, host } = file;
     this.sweepId = sweepId;
     this.folder = folder;
     this.sweep = sweep;
     this.#lock = lock;
-    this.#startedAt = startedAt;
+    this.#file = file;
     const cellsFolder = join(folder, CELLS_FOLDER);
     this.#cells = plan.map((planned) => {
       const { experiment } = planned;
       const runId = cellRunId(planned.cell);
       const { name, seed } = experiment;
-      const cellFile = { format, runId, name, startedAt, seed, experiment, versions, host };
+      const cellFile = { format, runId, name, startedAt, seed, experiment, sweepId, versions, host };
       return {
         ...planned,
         runId,
         log: new CellLog(sweep.stop),
-        folder: new CellFolder(cellsFolder, cellFile),
+        folder: new CellFolder(cellsFolder, cellFile, version),
       };
     });
     this.#recount();
@@ -119,7 +125,7 @@ export class SweepLog {
         ...recordedHere(version, system),
       };
       await writeWhole(join(folder, SWEEP_FILES.sweep), formatJson(file));
-      const log = new SweepLog(folder, file, plan, lock);
+      const log = new SweepLog(folder, file, plan, lock, version);
       await log.checkpoint();
       return log;
     });
@@ -128,12 +134,13 @@ export class SweepLog {
   /**
    * Reopens a stopped or crashed sweep, recovering all completely written trials.
    *
+   * @param version Raft Lab's version, which the new trials record
    * @throws LabError `no-such-run`, `busy` if the sweep is running, or `bad-file` if its files cannot be read
    */
-  static async resume(sweepsFolder: string, sweepId: string): Promise<SweepLog> {
+  static async resume(sweepsFolder: string, sweepId: string, version: string): Promise<SweepLog> {
     const file = await readSweepFile(sweepsFolder, sweepId);
     const path = sweepFolderOf(sweepsFolder, sweepId);
-    const log = new SweepLog(path, file, planCells(file.sweep), await lockResult(path, 'sweep'));
+    const log = new SweepLog(path, file, planCells(file.sweep), await lockResult(path, 'sweep'), version);
     try {
       log.#savedStalls = (await readStand(path))?.stalls;
       if (log.#savedStalls !== undefined) log.stalls.add(log.#savedStalls);
@@ -248,7 +255,7 @@ export class SweepLog {
       stalls: this.#savedStalls,
     };
     const rows = this.#cells.map((cell) => ({ ...cell, ...this.cell(cell.cell) }));
-    await writeWhole(join(this.folder, SWEEP_FILES.cells), formatCells(this.sweep.axes, rows));
+    await writeWhole(join(this.folder, SWEEP_FILES.cells), formatCells(this.#file, rows));
     await writeWhole(join(this.folder, SWEEP_FILES.progress), formatJson(stand));
   }
 
@@ -296,7 +303,7 @@ export class SweepLog {
     const cells = this.#cells.map(({ cell }) => this.cell(cell));
     return {
       sweepId,
-      startedAt: this.#startedAt,
+      startedAt: this.#file.startedAt,
       sweep,
       complete: this.isComplete,
       cells,

@@ -47,7 +47,7 @@ const CORE: Readonly<Record<string, ListedCommand>> = {
     load: async () => (await import('./commands/compare')).compare,
   },
   import: {
-    about: 'Import a trials CSV as a run',
+    about: 'Import the runs of a trials CSV',
     load: async () => (await import('./commands/import')).importTrials,
   },
   report: {

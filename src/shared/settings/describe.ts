@@ -137,7 +137,7 @@ export function describeSettings(
   return ALL.filter(({ listed, belongsTo, path, isDefault }) => {
     if (listed === 'never' || !belongsTo(experiment)) return false;
     if (which === 'all' || listed === 'always' || (which === 'full' && listed === 'inFull')) return true;
-    return isKnown(path) ? !isDefault(experiment) : path === 'system';
+    return isKnown(path) ? !isDefault(experiment) : path === 'system' || path === SETTINGS.places.path;
   }).map(({ label, about, decides, path, read, valueInWords }) => ({
     label,
     about,

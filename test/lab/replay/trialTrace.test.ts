@@ -2,7 +2,6 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { importRun } from '../../../src/lab/runs/importRun';
 import { loadTrials } from '../../../src/lab/runs/library';
 import { TraceRecorder } from '../../../src/lab/runs/traces';
 import { asWritten, RECORDS_HEADER } from '../../../src/lab/runs/trialsCsv';
@@ -17,6 +16,7 @@ import type { TrialTrace } from '../../../src/shared/results/trace';
 import { fixturePath } from '../../testData';
 import { simulated } from '../simulation/experiments';
 import { formatTrials } from '../runs/recordsCsv';
+import { importOne } from '../runs/importOne';
 
 const VERSION = '1.2.3';
 
@@ -47,7 +47,7 @@ const traced = (runId: string, trial: number): Promise<TrialTrace> =>
 /** The same run from its CSV alone. */
 async function imported(runId: string, edit = (csv: string) => csv): Promise<string> {
   const text = edit(await readFile(join(runsFolder, runId, 'trials.csv'), 'utf8'));
-  return importRun(runsFolder, { fileName: 'x.csv', text }, { version: VERSION });
+  return importOne(runsFolder, { fileName: 'x.csv', text }, { version: VERSION });
 }
 
 it('replaying a trial of a stored simulated run reproduces its record', async () => {

@@ -50,7 +50,7 @@ describe('trials.csv', () => {
         'spurious_asymmetric_link,term_inflation,leader_deposed,client_downtime_ms,acknowledged_commands,' +
         'commit_p50_ms,commit_p99_ms,commit_ms_counts,started_over,host,skipped_faults,' +
         'system,durability,client_load_per_second,arrivals,clients,value_bytes,reads,lease_reads,key_skew,' +
-        'outage_ms,trial_cap_ms,conditions,system_version,experiment,added_delay_ms,split_vote\r\n',
+        'outage_ms,trial_cap_ms,conditions,system_version,experiment,added_delay_ms,split_vote,raft_lab_version,sweep_id\r\n',
     );
   });
 

@@ -7,17 +7,19 @@ import { Readable } from 'node:stream';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { exportRun } from '../../../src/lab/runs/exportRun';
 import { COMPACT_HEADER } from '../../../src/lab/runs/compactCsv';
-import { importFile, importRun } from '../../../src/lab/runs/importRun';
+import { importFile } from '../../../src/lab/runs/importRun';
 import { loadRun, loadTrials, runInfo } from '../../../src/lab/runs/library';
-import { RECORDS_HEADER } from '../../../src/lab/runs/trialsCsv';
+import { TERMS_HEADER } from '../../../src/lab/runs/termsCsv';
+import { RECORDS_HEADER, TRIALS_HEADER } from '../../../src/lab/runs/trialsCsv';
 import { runSimulation } from '../../../src/lab/simulation/runSimulation';
 import { SimulatorPool } from '../../../src/lab/simulation/simulatorPool';
-import { EXPERIMENT_KINDS } from '../../../src/shared/experiment/experimentKinds';
+import { EXPERIMENT_KINDS, KIND_TRAITS } from '../../../src/shared/experiment/experimentKinds';
 import type { NOT_MEASURED } from '../../../src/shared/results/trialColumns';
 import type { TrialRecord } from '../../../src/shared/results/trialRecord';
 import { simulated } from '../simulation/experiments';
 import { trialWith } from '../trial/trials';
 import { formatTrials } from './recordsCsv';
+import { importOne } from './importOne';
 
 const BY = { version: '0.1.0' };
 
@@ -30,7 +32,7 @@ afterEach(async () => {
 });
 
 const csvOf = (trials: readonly TrialRecord[]): string => RECORDS_HEADER + formatTrials(trials);
-const bring = (csv: string): Promise<string> => importRun(runsFolder, { fileName: 'x.csv', text: csv }, BY);
+const bring = (csv: string): Promise<string> => importOne(runsFolder, { fileName: 'x.csv', text: csv }, BY);
 
 /** A simulated run on disk, as a person exports it. */
 async function exported(given: object, load = 0): Promise<{ readonly runId: string; readonly csv: string }> {
@@ -94,6 +96,16 @@ describe('a trials CSV that was exported', () => {
       expect((await runInfo(runsFolder, runId)).experiment).toMatchObject({ kind, engine: 'processes' });
     },
   );
+
+  it.each(EXPERIMENT_KINDS)('is imported if faults and a short cap disturbed it: %s', async (kind) => {
+    const timeline = [{ atMs: 50, action: { type: 'crash', node: 2 } }];
+    const outageMs = KIND_TRAITS[kind].outage ? 100 : null;
+    const { csv } = await exported(
+      { kind, trials: 40, trialCapMs: 420, outageMs, conditions: { timeline } },
+      10,
+    );
+    expect(await loadTrials(runsFolder, await bring(csv))).toHaveLength(40);
+  });
 
   it('preserves the observation time and the number of acknowledged commands', async () => {
     const { csv } = await exported({ kind: 'workload', observeMs: 2000 }, 100);
@@ -168,7 +180,7 @@ describe('a trials CSV that was re-saved', () => {
   ])('is imported intact from %s', async (_program, bytes) => {
     const path = join(runsFolder, 'saved.csv');
     await writeFile(path, bytes);
-    const runId = await importFile(runsFolder, path, BY);
+    const [runId] = await importFile(runsFolder, path, BY);
     expect(await loadTrials(runsFolder, runId)).toEqual(trials.map((trial) => ({ ...trial, runId })));
   });
 });
@@ -191,6 +203,29 @@ describe('nothing is left of an import', () => {
     ['another file', 'a,b\n1,2\n', /Line 1: there is no column run_id/],
     ['a compact CSV', COMPACT_HEADER, /compact CSV.*--csv full/],
     ['a compact CSV from a spreadsheet', COMPACT_HEADER.replaceAll(',', ';'), /compact CSV/],
+    ['a terms CSV', TERMS_HEADER, /is a terms CSV.*--csv full/],
+    ['manual elections', 'recovered_at,cause,downtime_ms,new_leader\n', /is a table of manual elections/],
+    ['a watch', 'time,event,member,term,gap_ms,pause_ms\n', /events in a watched cluster/],
+    ['a chart', 'downtime_ms,share,raft_lab_version\n', /is the data of a chart/],
+    ['trials without a column', TRIALS_HEADER.replace('seed,', ''), /there is no column seed\./],
+    [
+      'a downtime that contradicts the recovery',
+      csvOf([trialWith({ recoveredMs: 1215.83, downtimeMs: 215_828 })]),
+      /^Line 2: downtime_ms is 215828, but .* is 215\.83\. .*thousands separator/,
+    ],
+    ['an election after the recovery', csvOf([trialWith({ electedMs: 1_180_125 })]), /elected_ms is 1180125/],
+    ['a median above the p99', csvOf([trialWith({ commitP50Ms: 3251, commitP99Ms: 9.12 })]), /commit_p50_ms/],
+    [
+      'several runs, of which the last has invalid settings',
+      csvOf([trialWith(), trialWith({ runId: 'other', nodes: 99 })]),
+      /^Line 3: .*nodes/,
+    ],
+    [
+      'more runs than a sweep can have',
+      csvOf(Array.from({ length: 2501 }, (_, run) => trialWith({ runId: `run-${run}` }))),
+      /more than 2,500 runs/,
+    ],
+    ['a row without its run', csvOf([trialWith(), trialWith({ runId: '' })]), /^Line 3, column run_id/],
     ['an empty file', '', /is empty/],
     ['a file without trials', RECORDS_HEADER, /no trials/],
     [
@@ -198,7 +233,7 @@ describe('nothing is left of an import', () => {
       RECORDS_HEADER + good + good,
       /Line 3, column trial: trial 0 already appears above/,
     ],
-    ['two runs in one file', csvOf([trialWith(), trialWith({ trial: 1, seed: 2 })]), /Line 3, column seed/],
+    ['a run with two seeds', csvOf([trialWith(), trialWith({ trial: 1, seed: 2 })]), /Line 3, column seed/],
     [
       'an unknown word',
       RECORDS_HEADER + good.replace(',kill,', ',reboot,'),

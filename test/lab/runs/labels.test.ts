@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { compareRuns } from '../../../src/lab/compare/compareRuns';
 import { RECORDS_HEADER } from '../../../src/lab/runs/trialsCsv';
-import { importRun } from '../../../src/lab/runs/importRun';
 import { listRuns, loadTrials, relabelRun, runInfo } from '../../../src/lab/runs/library';
 import { deleteRun, emptyTrash, restoreRun } from '../../../src/lab/runs/trash';
 import { differenceBlocks } from '../../../src/shared/blocks/comparisonBlocks';
@@ -15,6 +14,7 @@ import { relabelSchema } from '../../../src/shared/results/runs/run';
 import { searchRuns } from '../../../src/shared/results/runs/search';
 import { trialWith } from '../trial/trials';
 import { formatTrials } from './recordsCsv';
+import { importOne } from './importOne';
 
 const BY = { version: '0.1.0' };
 const WEEK_MS = 7 * 24 * 3_600_000;
@@ -33,7 +33,7 @@ const rows = (n: number, given: Partial<TrialRecord> = {}): TrialRecord[] =>
     trialWith({ trial, ...given, downtimeMs: (given.downtimeMs ?? 200) + trial }),
   );
 const bring = (text: string, fileName = 'x-trials.csv'): Promise<string> =>
-  importRun(runsFolder, { fileName, text }, BY);
+  importOne(runsFolder, { fileName, text }, BY);
 
 describe('a run’s labels', () => {
   it('are stored with the run, and an update keeps the other fields', async () => {
@@ -160,19 +160,14 @@ describe('an imported trials CSV', () => {
     ['a word for a number', csvOf(rows(3)).replace(',201,', ',soon,'), /Line 3, column downtime_ms/],
     ['a trial twice', csvOf([...rows(2), ...rows(1)]), /Line 4, column trial: trial 0 already appears above/],
     [
-      'a delay of which it has only the median',
-      csvOf(rows(2, { latency: 'empirical(n=500 median=0.4)+1%:200' })),
-      /Line 2, column latency: empirical\(n=500 .* are not in this file/,
-    ],
-    [
       'more than a delay where one is expected',
       csvOf(rows(2, { latency: '15 oslo' })),
       /Line 2, column latency: .*15 oslo/,
     ],
     [
-      'two runs in one file',
+      'two sizes of cluster in one run',
       csvOf([...rows(2), trialWith({ trial: 2, nodes: 7 })]),
-      /Line 4, column nodes: 7 differs from 5 above/,
+      /Line 4, column nodes: 7 differs from 5 in line 2/,
     ],
   ])('with %s is refused with the error’s location, and nothing is written', async (_, text, words) => {
     await expect(bring(text)).rejects.toMatchObject({ code: 'bad-file' });

@@ -6,10 +6,10 @@ import { rowSettings } from '../../../src/lab/runs/settingColumns';
 import { TRIALS_COLUMN_NAMES, TRIALS_HEADER } from '../../../src/lab/runs/trialsCsv';
 import { TrialWriter } from '../../../src/lab/runs/trialWriter';
 import { upgradedTrials } from '../../../src/lab/runs/upgradeTrials';
-import { formatCells } from '../../../src/lab/sweep/cellsCsv';
 import { summarise } from '../../../src/lab/trial/summary';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { trialWith } from '../trial/trials';
+import { cellsCsvOf } from '../sweep/cellsCsvOf';
 
 // A setting that comes early in the table of settings gets a new column.
 vi.mock('../../../src/shared/settings/setting', async (original) => {
@@ -28,24 +28,29 @@ const trials = [trialWith({ trial: 0 }), trialWith({ trial: 1 })];
 const csv = TRIALS_HEADER + String(new TrialWriter(rowSettings(run)).encode(trials));
 
 it('a new setting’s column comes last in trials.csv', () => {
-  expect(csv).toMatch(/^[^\n]*,experiment,added_delay_ms,split_vote,servers\r\n([^\n]*,0,5\r\n){2}$/);
+  expect(csv).toMatch(
+    /^[^\n]*,experiment,added_delay_ms,split_vote,raft_lab_version,sweep_id,servers\r\n([^\n]*,0,1,,5\r\n){2}$/,
+  );
   expect(TRIALS_COLUMN_NAMES.filter((name) => name === 'servers')).toHaveLength(1);
 });
 
 it('a new setting’s column comes last in cells.csv', () => {
   const summary = summarise(trials, null);
-  const cells = formatCells([], [{ cell: 0, runId: 'a', state: 'done', values: [], experiment, summary }]);
+  const cells = cellsCsvOf([], [{ cell: 0, runId: 'a', state: 'done', values: [], experiment, summary }]);
   expect(cells).toMatch(
-    /^[^\n]*,crash_mode,added_delay_ms,leader_replaced_rate,wins,servers\r\n[^\n]*,5\r\n$/,
+    /^[^\n]*,crash_mode,added_delay_ms,leader_replaced_rate,wins,raft_lab_version,sweep_id,servers\r\n[^\n]*,5\r\n$/,
   );
 });
 
-it.each([1, 2, 3])('a stored trials.csv without its last %i columns gets them on export', async (count) => {
-  const folder = await mkdtemp(join(tmpdir(), 'raft-lab-columns-'));
-  onTestFinished(() => rm(folder, { recursive: true }));
-  const path = join(folder, 'trials.csv');
-  await writeFile(path, csv.replaceAll(new RegExp(`(,\\w*){${count}}\r\n`, 'g'), '\r\n'));
-  let upgraded = '';
-  for await (const piece of upgradedTrials(path, run)) upgraded += String(piece);
-  expect(upgraded).toBe(csv);
-});
+it.each([1, 2, 3, 4, 5])(
+  'a stored trials.csv without its last %i columns gets them on export',
+  async (count) => {
+    const folder = await mkdtemp(join(tmpdir(), 'raft-lab-columns-'));
+    onTestFinished(() => rm(folder, { recursive: true }));
+    const path = join(folder, 'trials.csv');
+    await writeFile(path, csv.replaceAll(new RegExp(`(,\\w*){${count}}\r\n`, 'g'), '\r\n'));
+    let upgraded = '';
+    for await (const piece of upgradedTrials(path, run)) upgraded += String(piece);
+    expect(upgraded).toBe(csv);
+  },
+);

@@ -6,10 +6,11 @@ import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { agreementOnDisk } from '../../../src/lab/predict/runAgreement';
+import { readRunReport } from '../../../src/lab/report/runReport';
 import { writeAbout } from '../../../src/lab/runs/about';
 import { quotedRows } from '../../../src/lab/runs/csvLines';
 import { exportRun } from '../../../src/lab/runs/exportRun';
-import { importRun } from '../../../src/lab/runs/importRun';
 import { runInfo } from '../../../src/lab/runs/library';
 import { RunRecorder } from '../../../src/lab/runs/recorder';
 import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
@@ -20,11 +21,13 @@ import { runLine } from '../../../src/main/cli/printed/library';
 import { csvRows } from '../../../src/shared/basics/csv';
 import { DEFAULT_SETTINGS, timingOf } from '../../../src/shared/cluster/settings';
 import { crashOf, experimentSchema, type Experiment } from '../../../src/shared/experiment/experiment';
+import { differingSettings } from '../../../src/shared/results/runs/differingSettings';
 import type { RunInfo } from '../../../src/shared/results/runs/run';
 import { SETTINGS } from '../../../src/shared/settings/settings';
 import { expandValues } from '../../../src/shared/sweep/values';
 import { usualSettings } from '../../../src/shared/systems/measured';
 import { trialWith } from '../trial/trials';
+import { importOne } from './importOne';
 
 let folder: string;
 beforeEach(async () => {
@@ -43,7 +46,7 @@ const FAULTY = experimentWith({
     timeline: [{ atMs: 50, action: { type: 'heal' } }],
   },
 });
-const SAMPLES = { kind: 'empirical', samplesMs: Array.from({ length: 2000 }, (_, i) => i / 7) };
+const SAMPLES = { kind: 'empirical', samplesMs: Array.from({ length: 500 }, (_, i) => i / 7) };
 const LARGE = experimentWith({
   cluster: {
     ...DEFAULT_SETTINGS,
@@ -72,7 +75,8 @@ async function record(experiment: Experiment): Promise<string> {
     kind,
     crashMode,
   };
-  for (const trial of [0, 1, 2]) await recorder.append(trialWith({ ...shared, trial }), []);
+  for (const trial of [0, 1, 2])
+    await recorder.append(trialWith({ ...shared, trial, observedMs: experiment.observeMs }), []);
   await recorder.close();
   return recorder.runId;
 }
@@ -83,7 +87,7 @@ async function exported(runId: string): Promise<string> {
 }
 
 async function imported(csv: string): Promise<RunInfo> {
-  return runInfo(folder, await importRun(folder, { fileName: 'x.csv', text: csv }, { version: '1' }));
+  return runInfo(folder, await importOne(folder, { fileName: 'x.csv', text: csv }, { version: '1' }));
 }
 
 const csvOf = async (experiment: Experiment): Promise<string> => exported(await record(experiment));
@@ -181,7 +185,7 @@ describe('export and import', () => {
     [/,etcd,/g, ',nats,', 'it has "etcd" where column system has "nats"'],
     [/,1900,100,/g, ',1900,50,', 'it has 100 where column heartbeat_ms has 50'],
     [/,etcd,/, ',nats,', 'Line 3, column system: it differs from line 2'],
-    [/""cluster.*/, '",,0', 'Line 2, column experiment: this is not valid JSON'],
+    [/""cluster.*/, '",,0,1,', 'Line 2, column experiment: this is not valid JSON'],
   ])('refuse a file with %s changed to %s', async (pattern, replacement, message) => {
     await expect(imported((await csvOf(ETCD)).replace(pattern, replacement))).rejects.toThrow(message);
   });
@@ -207,7 +211,7 @@ it('a run imported by an earlier version has an unknown system', async () => {
   expect((await runInfo(folder, runId)).unknownSettings).toContain('system');
 });
 
-describe.each([50, 51, 66])('a stored trials.csv of an earlier version, with %i columns,', (columns) => {
+describe.each([50, 51, 66, 68])('a stored trials.csv of an earlier version, with %i columns,', (columns) => {
   it('is exported with its settings, and is not modified', async () => {
     const runId = await record(ETCD);
     const path = join(folder, runId, 'trials.csv');
@@ -233,19 +237,68 @@ describe.each([50, 51, 66])('a stored trials.csv of an earlier version, with %i 
 });
 
 describe('an experiment that is too long for a cell of Excel', () => {
-  const long = { ...LARGE, conditions: { ...LARGE.conditions, slowDisks: [] } };
-
-  it('continues in later rows, and is imported whole in any order of rows', async () => {
-    const [header, ...rows] = quotedRows(await csvOf(long));
-    expect(JSON.stringify(long).length).toBeGreaterThan(64_000);
-    expect(Math.max(...rows.flat().map(({ length }) => length))).toBeLessThanOrEqual(32_767);
-    expect((await imported(csvRows([header, ...rows.toReversed()]))).experiment).toEqual(long);
-    await expect(imported(csvRows([header, ...rows.slice(0, 2)]))).rejects.toThrow('rows that are missing');
+  const samplesMs = Array.from({ length: 2000 }, (_, i) => Math.sqrt(i));
+  const long = experimentWith({
+    cluster: { ...DEFAULT_SETTINGS, latency: { kind: 'empirical', samplesMs } },
   });
 
-  it('is recovered if experiment.json is lost', async () => {
+  it('is one marked JSON value in the first row, while the run keeps all samples', async () => {
+    const runId = await record(long);
+    const [header, ...rows] = quotedRows(await exported(runId));
+    const [field, ...later] = rows.map((row) => row[header.indexOf('experiment')]);
+    expect(field.length).toBeLessThanOrEqual(32_767);
+    expect(JSON.parse(field)).toMatchObject({ thinned: true, cluster: { latency: { thinnedFrom: 2000 } } });
+    expect(later).toEqual(['', '']);
+    const { experiment, thinned } = await runInfo(folder, runId);
+    expect([experiment, thinned]).toEqual([long, undefined]);
+  });
+
+  it('is imported as approximate, also after a second round trip', async () => {
+    const once = await imported(await csvOf(long));
+    const twice = await imported(await exported(once.runId));
+    expect(runLine(once)).toContain('thinned copy');
+    expect(twice).toMatchObject({ thinned: true, unknownSettings: [] });
+  });
+
+  it('is imported if its latency is a histogram', async () => {
+    const buckets = samplesMs.map((ms) => ({ fromMs: ms, toMs: ms, count: 3 }));
+    const cluster = { ...DEFAULT_SETTINGS, latency: { kind: 'histogram', buckets } };
+    expect((await imported(await csvOf(experimentWith({ cluster })))).thinned).toBe(true);
+  });
+
+  it('is rebuilt as approximate if experiment.json is lost', async () => {
     const runId = await record(long);
     await rm(join(folder, runId, 'experiment.json'));
-    expect((await runInfo(folder, runId)).experiment).toEqual(long);
+    const info = await runInfo(folder, runId);
+    expect(info).toMatchObject({ thinned: true, damage: { settings: 'rebuilt' } });
+    expect(runLine(info)).toContain('approximate');
+  });
+});
+
+describe('a file without its first row', () => {
+  it('is imported with any settings, and each is either right or unknown', async () => {
+    await fc.assert(
+      fc.asyncProperty(experiments, async (experiment) => {
+        const info = await imported(withoutFirstRow(await csvOf(experiment)));
+        expect(differingSettings([info, { experiment }])).toEqual([]);
+      }),
+      { numRuns: 50 },
+    );
+  });
+
+  it('keeps its sites if only the latency within them was measured', async () => {
+    const { experiment, unknownSettings } = await imported(withoutFirstRow(await csvOf(LARGE)));
+    expect(experiment.cluster.places).toEqual(LARGE.cluster.places);
+    expect(unknownSettings).toEqual(['cluster.latency', 'conditions', 'environment']);
+  });
+
+  it('is not compared with a prediction for its placeholders', async () => {
+    const { runId } = await imported(withoutFirstRow(await csvOf(LARGE)));
+    const predict = () => expect.unreachable();
+    expect(await agreementOnDisk(folder, runId, predict)).toBeNull();
+    expect(await readRunReport(folder, runId, predict, predict)).toMatchObject({
+      theory: null,
+      agreement: null,
+    });
   });
 });

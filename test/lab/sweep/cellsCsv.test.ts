@@ -1,10 +1,11 @@
 import { expect, it } from 'vitest';
-import { formatCells, type CellRow } from '../../../src/lab/sweep/cellsCsv';
+import type { CellRow } from '../../../src/lab/sweep/cellsCsv';
 import { summarise } from '../../../src/lab/trial/summary';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import type { ExperimentKind } from '../../../src/shared/experiment/experimentKinds';
 import { trialWith } from '../trial/trials';
 import { usualSettings } from '../../../src/shared/systems/measured';
+import { cellsCsvOf } from './cellsCsvOf';
 
 const cell = (kind: ExperimentKind): CellRow => ({
   cell: 0,
@@ -16,7 +17,7 @@ const cell = (kind: ExperimentKind): CellRow => ({
 });
 
 it('the split-vote rates of trials that need no election are empty fields, not 0', () => {
-  const csv = formatCells(
+  const csv = cellsCsvOf(
     [{ parameter: 'kind', values: ['leader-crash', 'steady'] }],
     [cell('leader-crash'), cell('steady')],
   );
@@ -37,7 +38,7 @@ it('the split-vote rates of trials that need no election are empty fields, not 0
 });
 
 it('cells.csv keeps a stable column order, with axis columns after the settings', () => {
-  const header = formatCells(
+  const header = cellsCsvOf(
     [
       { parameter: 'kind', values: ['leader-crash'] },
       { parameter: 'persist', values: ['5'] },
@@ -54,9 +55,9 @@ it('cells.csv ends with the system and other settings, and keeps axis values as 
     system: 'etcd',
     cluster: { ...usualSettings('etcd'), reads: 0.5 },
   });
-  const csv = formatCells(
+  const csv = cellsCsvOf(
     [{ parameter: 'reads', values: ['50%'] }],
     [{ ...cell('leader-crash'), values: ['50%'], experiment }],
   );
-  expect(csv).toMatch(/,50%,.*,etcd,fsync,even,0,0,false,0,30000,default,,kill,,,\r\n$/);
+  expect(csv).toMatch(/,50%,.*,etcd,fsync,even,0,0,false,0,30000,default,,kill,,,,1\.2\.3,widths\r\n$/);
 });

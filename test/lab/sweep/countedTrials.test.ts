@@ -71,7 +71,7 @@ it('a stopped sweep keeps the same trials as a stopped run, and can be resumed',
   expect(downtimes(ofSweep)).toEqual([1500, 1501, 1503, 1504, 1505, 1506, 1507]);
   expect(downtimes(ofSweep)).toEqual(downtimes(await loadTrials(folder, runLog.runId)));
   expect(counted.unfinished).toBe(1);
-  const resumed = await SweepLog.resume(folder, sweepLog.sweepId);
+  const resumed = await SweepLog.resume(folder, sweepLog.sweepId, '1.2.3');
   await resumed.close();
   expect([resumed.progress.trialsDone, resumed.repairs]).toEqual([7, []]);
 });

@@ -142,7 +142,7 @@ describe('a sweep of real processes', () => {
     }, 500);
     const stalled = await run(sweep);
     clearInterval(stalling);
-    const resumed = await SweepLog.resume(folder, stalled.sweepId);
+    const resumed = await SweepLog.resume(folder, stalled.sweepId, '1.2.3');
     await resumed.close();
     const ratesOf = ({ cells }: SweepData) => cells.map(({ summary }) => summary.calculatedSpuriousPerDay!);
     expect(Math.max(...ratesOf(calm.data))).toBeLessThan(1);
@@ -172,7 +172,7 @@ describe('a sweep of real processes', () => {
     const log = await run(sweepOf(), stop.signal);
     expect(log.progress).toMatchObject({ state: 'stopped', trialsDone: 4 });
     expect(nodes.forked.every(({ gone }) => gone)).toBe(true);
-    const resumed = await SweepLog.resume(folder, log.sweepId);
+    const resumed = await SweepLog.resume(folder, log.sweepId, '1.2.3');
     expect(resumed.progress).toMatchObject({ trialsDone: 4, trialsTotal: 14 });
   });
 

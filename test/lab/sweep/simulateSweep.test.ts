@@ -20,6 +20,7 @@ import { deleteSweep, restoreSweep } from '../../../src/lab/sweep/library';
 import { sweepSchema, type Sweep } from '../../../src/shared/sweep/sweep';
 import type { SweepExportKind } from '../../../src/shared/sweep/sweepData';
 import { requireWellFormed } from '../../markup';
+import { bytesOf } from './bytesOf';
 
 let folder: string;
 beforeEach(async () => {
@@ -46,17 +47,6 @@ function sweepOf(given: object = {}): Sweep {
     stop: { trials: 120 },
     ...given,
   });
-}
-
-/** All bytes of the trials, terms and cells of a sweep. */
-async function bytesOf(sweep: string): Promise<Record<string, string>> {
-  const texts: Record<string, string> = { cells: await readFile(join(sweep, 'cells.csv'), 'utf8') };
-  for (const cell of await readdir(join(sweep, 'cells'))) {
-    for (const file of ['trials.csv', 'terms.csv']) {
-      texts[`${cell}/${file}`] = await readFile(join(sweep, 'cells', cell, file), 'utf8');
-    }
-  }
-  return texts;
 }
 
 describe('a simulated sweep', () => {
@@ -94,7 +84,7 @@ describe('a simulated sweep', () => {
     });
     await runSweep(first, { spawner: NO_NODES, signal: stop.signal });
     expect(first.progress).toMatchObject({ state: 'stopped', cellsDone: 2 });
-    const resumed = await SweepLog.resume(folder, first.sweepId);
+    const resumed = await SweepLog.resume(folder, first.sweepId, '1.2.3');
     await runSweep(resumed, { spawner: NO_NODES, signal: NEVER });
     expect(await bytesOf(first.folder)).toEqual(expected);
   });
@@ -114,7 +104,7 @@ describe('a simulated sweep', () => {
     await rm(join(whole.folder, 'progress.json'));
     expect(await loadSweep(folder, whole.sweepId)).toMatchObject({ complete: false, cellsDone: 3 });
 
-    const resumed = await SweepLog.resume(folder, whole.sweepId);
+    const resumed = await SweepLog.resume(folder, whole.sweepId, '1.2.3');
     await runSweep(resumed, { spawner: NO_NODES, signal: NEVER });
     expect(await bytesOf(whole.folder)).toEqual(expected);
   });
@@ -152,8 +142,7 @@ describe('a simulated sweep', () => {
     await runSweep(alone, { spawner: NO_NODES, signal: NEVER });
     const grid = await SweepLog.create(folder, sweepOf(), '1.2.3');
     await runSweep(grid, { spawner: NO_NODES, signal: NEVER });
-    const text = (log: SweepLog, cell: string) =>
-      readFile(join(log.folder, 'cells', cell, 'trials.csv'), 'utf8');
+    const text = async (log: SweepLog, cell: string) => (await bytesOf(log.folder))[`${cell}/trials.csv`];
     expect((await text(alone, 'cell-0000')).replaceAll('cell-0000', 'cell-0004')).toBe(
       await text(grid, 'cell-0004'),
     );

@@ -27,7 +27,7 @@ beforeEach(async () => {
 });
 afterEach(() => rm(folder, { recursive: true }));
 
-const resume = () => SweepLog.resume(folder, log.sweepId);
+const resume = () => SweepLog.resume(folder, log.sweepId, '1.2.3');
 const locks = async () => (await readdir(log.folder)).filter((name) => name.endsWith('.lock'));
 
 describe('a running sweep', () => {
@@ -54,8 +54,8 @@ describe('a running sweep', () => {
   it('stays locked when it is moved, but a copy is not locked', async () => {
     await cp(log.folder, join(folder, 'copy'), { recursive: true });
     await rename(log.folder, join(folder, 'moved'));
-    await expect(SweepLog.resume(folder, 'copy')).resolves.toBeInstanceOf(SweepLog);
-    await expect(SweepLog.resume(folder, 'moved')).rejects.toMatchObject({ code: 'busy' });
+    await expect(SweepLog.resume(folder, 'copy', '1.2.3')).resolves.toBeInstanceOf(SweepLog);
+    await expect(SweepLog.resume(folder, 'moved', '1.2.3')).rejects.toMatchObject({ code: 'busy' });
   });
 });
 

@@ -3,6 +3,7 @@ import type { TrialRecord } from '../../../src/shared/results/trialRecord';
 
 /** A trial that recovered after 200 ms, but for what is given. */
 export function trialWith(given: Partial<TrialRecord> = {}): TrialRecord {
+  const downtimeMs = given.downtimeMs ?? 200;
   return {
     runId: '2026-01-02T03-04-05Z-example',
     trial: 0,
@@ -19,10 +20,10 @@ export function trialWith(given: Partial<TrialRecord> = {}): TrialRecord {
     crashMode: 'kill',
     scheduledCrashMs: 1000,
     crashMs: 1000.05,
-    detectedMs: 1160,
-    electedMs: 1180,
-    recoveredMs: 1200,
-    downtimeMs: 200,
+    detectedMs: 1000 + Math.min(160, downtimeMs),
+    electedMs: 1000 + Math.min(180, downtimeMs),
+    recoveredMs: 1000 + downtimeMs,
+    downtimeMs,
     oldLeader: 1,
     newLeader: 2,
     oldTerm: 1,

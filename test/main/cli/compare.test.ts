@@ -3,10 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { RECORDS_HEADER } from '../../../src/lab/runs/trialsCsv';
-import { importRun } from '../../../src/lab/runs/importRun';
 import { trialWith } from '../../lab/trial/trials';
 import { raftLab } from './raftLab';
 import { formatTrials } from '../../lab/runs/recordsCsv';
+import { importOne } from '../../lab/runs/importOne';
 
 it('compare names the run that each sentence is about, even if runs share a name', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'raft-lab-compare-'));
@@ -17,7 +17,7 @@ it('compare names the run that each sentence is about, even if runs share a name
         trialWith({ trial, downtimeMs: downtimeMs + trial }),
       );
       const text = RECORDS_HEADER + formatTrials(trials);
-      runIds.push(await importRun(folder, { fileName: 'trials.csv', text }, { version: '0.1.0' }));
+      runIds.push(await importOne(folder, { fileName: 'trials.csv', text }, { version: '0.1.0' }));
     }
     const names = [runIds[0]!, runIds[1]!, join(folder, runIds[2]!)];
     const { out } = await raftLab('compare', ...names, '--runs', folder, '--baseline', runIds[1]!);
@@ -61,7 +61,7 @@ it.each([
           trialWith({ trial, downtimeMs: 200 + trial + (trial >= 582 ? addedMs : 0) }),
         );
         const file = { fileName: 'trials.csv', text: RECORDS_HEADER + formatTrials(trials) };
-        runs.push(join(folder, await importRun(folder, file, { version: '0.1.0' })));
+        runs.push(join(folder, await importOne(folder, file, { version: '0.1.0' })));
       }
       const { out } = await raftLab('compare', ...runs);
       expect(out).toContain(verdict);
@@ -89,7 +89,7 @@ it.each([
   try {
     const text =
       RECORDS_HEADER + formatTrials(Array.from({ length: 40 }, (_, trial) => trialWith({ trial })));
-    const imported = () => importRun(folder, { fileName: 'trials.csv', text }, { version: '0.1.0' });
+    const imported = () => importOne(folder, { fileName: 'trials.csv', text }, { version: '0.1.0' });
     const ids = [await imported(), await imported()];
     const runs = ids.map((id) => join(folder, id));
     const [trials, page] = [join(runs[1]!, 'trials.csv'), join(folder, 'page.html')];

@@ -189,11 +189,18 @@ describe('the label of measured round trips', () => {
     expect(experiment.cluster.places.roundTrips).toEqual({ a: { b: samples(NEAR) } });
   });
 
-  it.each([
-    [(csv: string) => csv.replace(/"\{.*\}"/, ''), 'refers to measured values that are not in this file'],
-    [(csv: string) => csv.replaceAll(LABEL, IN_FULL.replace('29', '90')), 'where column latency has'],
-  ])('is refused if the samples are missing or contradict the experiment: %#', async (written, message) => {
-    expect(await imported(written(await csvOf('full', await measured('near.txt'))))).toMatchObject({
+  it('is imported as unknown if the samples are missing', async () => {
+    const csv = await csvOf('full', await measured('near.txt'));
+    expect(await imported(csv.replace(/"\{.*\}"/, ''))).toMatchObject({
+      code: 0,
+      out: expect.stringMatching(/unknown/),
+    });
+  });
+
+  it('is refused if the samples contradict the experiment', async () => {
+    const csv = await csvOf('full', await measured('near.txt'));
+    const message = 'where column latency has';
+    expect(await imported(csv.replaceAll(LABEL, IN_FULL.replace('29', '90')))).toMatchObject({
       code: 2,
       err: expect.stringContaining(message),
     });

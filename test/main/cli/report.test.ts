@@ -4,7 +4,6 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { parse } from 'csv-parse/sync';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { importRun } from '../../../src/lab/runs/importRun';
 import { RECORDS_HEADER } from '../../../src/lab/runs/trialsCsv';
 import { RunRecorder } from '../../../src/lab/runs/recorder';
 import { SummaryBuilder } from '../../../src/lab/trial/summary';
@@ -15,6 +14,7 @@ import { trialWith } from '../../lab/trial/trials';
 import { trialRecord } from '../../service/trialRecord';
 import { raftLab } from './raftLab';
 import { needs } from '../../needs';
+import { importOne } from '../../lab/runs/importOne';
 
 let folder: string;
 beforeEach(async () => {
@@ -247,7 +247,7 @@ describe('raft-lab report --csv ranges', () => {
     const copy = join(folder, 'copies', basename(crash));
     await cp(crash, copy, { recursive: true });
     const text = RECORDS_HEADER + formatTrials([trialWith({})]);
-    const imported = join(folder, await importRun(folder, { fileName: 'a.csv', text }, { version: '1.2.3' }));
+    const imported = join(folder, await importOne(folder, { fileName: 'a.csv', text }, { version: '1.2.3' }));
     const refused: [string[], RegExp][] = [
       [[await run('empty', 0, {}, 0)], /empty cannot be in a table of ranges: it has no trials/],
       [[await run('calm', 0, { kind: 'steady' }, 1)], /calm cannot be .* do not force an election/],

@@ -1,6 +1,7 @@
 // @module-tag slow
 import { describe, expect, it, vi } from 'vitest';
 import type { RunInfo } from '../../../src/shared/results/runs/run';
+import { useRunsStore } from '../../../src/renderer/state/runs/runsStore';
 import { sortedRuns } from '../../../src/renderer/state/runs/sorting';
 import { click, oneWindow, settle, type OpenWindow } from '../support';
 import { eventually } from '../../eventually';
@@ -80,6 +81,16 @@ describe('stored runs', () => {
         .lab.calls.slice(asked)
         .some(({ name }) => name === 'importRun'),
     ).toBe(false);
+  });
+
+  it('say after an import which of their settings are unknown or thinned', async () => {
+    const { lab } = await twoRuns();
+    Object.assign(lab.runs[0], { unknownSettings: ['cluster.latency'] });
+    Object.assign(lab.runs[1], { thinned: true });
+    vi.spyOn(lab, 'importRun').mockResolvedValue(lab.runs);
+    await useRunsStore().importFiles([new File(['run_id'], 'trials.csv')]);
+    await settle();
+    expect(opened().text()).toMatch(/2 runs imported\. Unknown \(not in the CSV\): latency\..*thinned copy/);
   });
 
   it('are deleted one at a time, even if a double click lands on the next row', async () => {

@@ -1,4 +1,6 @@
 import { access } from 'node:fs/promises';
+import { plural } from '../../../shared/basics/format';
+import { fewAtOnce } from '../../../lab/runs/fewAtOnce';
 import { importFile } from '../../../lab/runs/importRun';
 import { runInfo } from '../../../lab/runs/library';
 import { unreadable } from '../../../lab/basics/inputFile';
@@ -24,9 +26,10 @@ export const importTrials = command({
       stop.abort();
     });
     try {
-      const runId = await importFile(folder, path, { version: VERSION }, stop.signal);
-      const info = await runInfo(folder, runId);
-      print(flags.json ? JSON.stringify(info, null, 2) : runLine(info));
+      const runIds = await importFile(folder, path, { version: VERSION }, stop.signal);
+      const infos = await fewAtOnce(runIds, (runId) => runInfo(folder, runId));
+      if (runIds.length > 1) note(`Imported ${plural(runIds.length, 'run')}.`);
+      print(flags.json ? JSON.stringify({ ...infos[0], runIds }, null, 2) : infos.map(runLine).join('\n'));
       return 0;
     } catch (error) {
       if (!stop.signal.aborted) throw error;

@@ -39,7 +39,7 @@ const FLAGS = {
   ),
   csv: choice(
     ['compact', 'full', 'ranges'],
-    'Write one CSV file instead: the trials with 12 columns (compact) or all (full), or a row per timeout range (ranges)',
+    'Write one CSV file instead: the trials with their main columns (compact) or all (full), or a row per timeout range (ranges)',
   ),
   ...COMPARISON_FLAGS,
   open: onOff('Also open the report in a browser'),

@@ -223,7 +223,7 @@ async function openSweep(
         'bad-argument',
         '--out: a resumed sweep stays in its folder. Resume it without --out.',
       );
-    const log = await SweepLog.resume(dirname(folder), basename(folder));
+    const log = await SweepLog.resume(dirname(folder), basename(folder), VERSION);
     try {
       requireUnchanged(log.sweep, given);
     } catch (error) {

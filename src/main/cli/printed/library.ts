@@ -1,7 +1,6 @@
 import { interval, percent, UNKNOWN } from '../../../shared/basics/format';
 import { plainLine } from '../../../shared/basics/plainLine';
 import type { RunInfo } from '../../../shared/results/runs/run';
-import { plannedTrials } from '../../../shared/results/stopRule';
 import { KIND_TRAITS } from '../../../shared/experiment/experimentKinds';
 import type { SweepInfo } from '../../../shared/sweep/sweepData';
 import { sweepAssumptions } from '../../../shared/sweep/baseFacts';
@@ -10,7 +9,7 @@ import { progressInWords } from '../../../shared/sweep/sweepList';
 import { settingsLine } from './measure';
 import { decimal } from '../../../shared/blocks/cells';
 import type { Labelled } from '../../../shared/results/labels';
-import { unknownSettingsInWords } from '../../../shared/settings/describe';
+import { inexactSettingsInWords, knownPlannedTrials } from '../../../shared/results/runs/inexactSettings';
 import { colors } from '../../../terminal/io/colours';
 
 /** Formats the name of a run or sweep, followed by its status marks and tags. */
@@ -23,7 +22,7 @@ export function headLine({ name, pinned, tags }: Labelled, marks: readonly strin
 export function runLine(info: RunInfo): string {
   const { runId, imported, summary, damage } = info;
   const experiment = withoutPlaceholders(info);
-  const unknown = damage?.settings === 'lost' ? null : unknownSettingsInWords(info.unknownSettings);
+  const unknown = damage?.settings === 'lost' ? null : inexactSettingsInWords([info]);
   const settings =
     damage?.settings === 'lost' ? 'settings n/a' : settingsLine(experiment, summary, info.unknownSettings);
   const marks = [...(damage === null ? [] : ['damaged']), ...(imported === null ? [] : ['imported'])];
@@ -54,10 +53,11 @@ function withoutPlaceholders({ experiment, unknownSettings = [] }: RunInfo): Run
 }
 
 /** Formats a run's trial count: `300 trials`, or `22 of 300 trials` if a fixed-length run stopped early. */
-function trialsInRun({ summary, experiment, damage }: RunInfo): string {
+function trialsInRun(info: RunInfo): string {
+  const { summary } = info;
   if (summary === null) return `${UNKNOWN} trials`;
-  const requested = plannedTrials(experiment);
-  const isWhole = summary.trials === requested || requested === null || damage?.settings === 'lost';
+  const requested = knownPlannedTrials(info);
+  const isWhole = summary.trials === requested || requested === null;
   return `${summary.trials}${isWhole ? '' : ` of ${requested}`} trials`;
 }
 

@@ -27,6 +27,7 @@ import { assumptionsInWords, switchesInWords } from '../../../shared/settings/as
 import { SYSTEMS } from '../../../shared/systems';
 import { blocksAsText } from '../../../terminal/io/blockLines';
 import { distributionLabel } from '../../../shared/delays/distribution';
+import { hasUnknownLinks } from '../../../shared/results/runs/inexactSettings';
 
 /**
  * Returns a run summary as the object that `--json` prints, with its keys in a fixed order. Optional results, such as
@@ -130,7 +131,9 @@ export function settingsLine(
   return [
     ...(system === undefined ? [] : [SYSTEMS[system].name]),
     ...(engine === 'simulation' ? ['simulated'] : []),
-    ...clusterInWords(cluster, assumptionsInWords(experiment, unknownSettings, summary)),
+    ...clusterInWords(cluster, assumptionsInWords(experiment, unknownSettings, summary), {
+      areLinksUnknown: hasUnknownLinks({ unknownSettings }),
+    }),
     ...(kind === 'leader-crash'
       ? [experiment.fast === true ? `fast (${crashOf(experiment)})` : experiment.crash]
       : []),
@@ -144,13 +147,14 @@ export function settingsLine(
 export function clusterInWords(
   cluster: CommonSettings,
   assumptions = switchesInWords(cluster),
-  assumesHeartbeat = false,
+  { assumesHeartbeat = false, areLinksUnknown = false } = {},
 ): string[] {
   return [
     plural(cluster.nodes, 'node'),
     rangeInWords(cluster),
     `heartbeat ${cluster.heartbeatMs} ms${assumesHeartbeat ? ' (assumed)' : ''}`,
-    ...(hasLatencyLink(cluster)
+    ...(areLinksUnknown ? ['latency unknown'] : []),
+    ...(hasLatencyLink(cluster) && !areLinksUnknown
       ? [`latency ${delayInWords(cluster.latency)}${cluster.places ? ' within a site' : ''}`]
       : []),
     ...(cluster.places ? [placesInWords(cluster.places)] : []),

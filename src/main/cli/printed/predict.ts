@@ -70,7 +70,7 @@ export function predictionAsText(
     electionTimeoutMinMs: waitQuantile(rules.follower, 0),
     electionTimeoutMaxMs: waitQuantile(rules.follower, 1),
   };
-  const setting = clusterInWords({ ...settings, ...waits }, assumedInWords(asked), assumesHeartbeat).join(
+  const setting = clusterInWords({ ...settings, ...waits }, assumedInWords(asked), { assumesHeartbeat }).join(
     ' · ',
   );
   const failure = timedFailureOf(system === undefined ? {} : SYSTEMS[system]);

@@ -12,6 +12,7 @@ import { useDeletions } from '../view/deletions';
 import { useToastStore } from '../view/toastStore';
 import { usePinStore } from './pinStore';
 import { sortedRuns, type SortOrder } from './sorting';
+import { importInWords } from './importWords';
 
 /** Interval for polling the progress of loading a run, ms. */
 const ASK_MS = 250;
@@ -148,10 +149,10 @@ export const useRunsStore = defineStore('runs', () => {
   async function importFiles(files: readonly File[]): Promise<void> {
     for (const file of files) {
       try {
-        const info = await lab
+        const infos = await lab
           .lab()
           .importRun({ fileName: file.name, text: await textOfFile(file, 'windowImport') });
-        toasts.done(`${info.name} imported`);
+        toasts.done(importInWords(infos));
       } catch (error) {
         toasts.problem(`${file.name}: ${messageOf(error)}`);
       }

@@ -33,11 +33,17 @@ export interface RunInfo extends Labelled {
    * imported or rebuilt from a CSV that lacks them. Undefined if all settings are known.
    */
   readonly unknownSettings?: readonly string[] | undefined;
+  /** Set if the measured delays in `experiment` are approximate, because they come from a CSV's thinned copy. */
+  readonly thinned?: true | undefined;
   readonly summary: RunSummary | null;
   /** The machine that recorded the run. Undefined if unknown, as for an imported run. */
   readonly origin?: Origin | undefined;
   /** The source file and original run id of an imported run. Null for a run recorded by this lab. */
-  readonly imported: { readonly fileName: string; readonly runId: string } | null;
+  readonly imported: {
+    readonly fileName: string;
+    readonly runId: string;
+    readonly sweepId?: string | undefined;
+  } | null;
   readonly damage: Damage | null;
 }
 

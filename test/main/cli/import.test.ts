@@ -1,0 +1,86 @@
+// @module-tag slow
+import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { parse } from 'csv-parse/sync';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { VERSION } from '../../../src/service/version';
+import { raftLab } from './raftLab';
+
+const RELEASED = 'test/fixtures/released/format-9';
+const FAST = `${RELEASED}/runs/2027-01-01T22-37-04Z-fast`;
+const LONG_PINGS = `${RELEASED}/runs/2027-01-01T22-37-19Z-long-pings`;
+
+let folder: string;
+beforeEach(async () => {
+  folder = await mkdtemp(join(tmpdir(), 'raft-lab-import-'));
+  vi.stubEnv('RAFT_LAB_RUNS', join(folder, 'runs'));
+});
+afterEach(async () => {
+  vi.unstubAllEnvs();
+  await rm(folder, { recursive: true });
+});
+
+/** Runs a command line that ends in the flag for its output file, and returns that file's path. */
+async function written(line: string): Promise<string> {
+  const path = join(folder, 'written.csv');
+  expect(await raftLab(line, path)).toMatchObject({ code: 0 });
+  return path;
+}
+
+const firstRow = async (path: string) => parse(await readFile(path), { columns: true })[0];
+
+it('import refuses times that a spreadsheet multiplied by 1000, and names the cause', async () => {
+  const { code, err } = await raftLab('import test/fixtures/exports/thousands.csv');
+  expect(code).toBe(2);
+  expect(err).toMatch(/Line 2: downtime_ms is 177037, but trial_cap_ms .* 30000.*thousands separator/);
+  expect(await readdir(join(folder, 'runs'))).toEqual([]);
+});
+
+it('import shows the measured delays of filtered trials as unknown', async () => {
+  const { out } = await raftLab('import test/fixtures/exports/filtered.csv');
+  expect(out).toMatch(/latency unknown.*Unknown \(not in the CSV\): sites\..*18 trials/s);
+  expect(out).not.toContain('latency 0');
+});
+
+it('import makes a run of each run in a file, and says which one was thinned', async () => {
+  const path = await written(`report ${FAST} ${LONG_PINGS} --csv full --out`);
+  const { out, err } = await raftLab('import', path);
+  expect(err).toContain('Imported 2 runs.');
+  expect(out).toMatch(/^fast .*\n.*\n.*trials.*\nlong-pings .*\n.*\n.*thinned copy/);
+  const { runId, runIds, imported } = JSON.parse((await raftLab('import --json', path)).out);
+  expect(runIds).toEqual([runId, expect.stringContaining('long-pings')]);
+  expect(imported).toEqual({ fileName: 'written', runId: '2027-01-01T22-37-04Z-fast' });
+});
+
+it('import takes an export of two runs with the same id', async () => {
+  const path = await written(`report ${LONG_PINGS} ${LONG_PINGS} --csv full --out`);
+  expect((await raftLab('import', path)).err).toContain('Imported 2 runs.');
+});
+
+it.each([
+  [
+    `report ${FAST} --csv ranges --out`,
+    /table of ranges.*"All trials"/,
+    { persist: '1', raft_lab_version: VERSION },
+  ],
+  [
+    `report ${LONG_PINGS} --csv compact --out`,
+    /compact CSV.*--csv full/,
+    { engine: 'simulation', outcome: 'recovered', pre_vote: 'false', check_quorum: 'false', loss: '0' },
+  ],
+  [
+    'diagnose test/fixtures/incidents/etcd-17 --csv',
+    /elections in a diagnosis/,
+    { raft_lab_version: VERSION },
+  ],
+])('the file of %s describes its rows, and import says what it is', async (line, words, row) => {
+  const path = await written(line);
+  expect(await firstRow(path)).toMatchObject(row);
+  expect(await raftLab('import', path)).toMatchObject({ code: 2, err: expect.stringMatching(words) });
+});
+
+it('import points from a sweep’s cells to its trials', async () => {
+  const { err } = await raftLab(`import ${RELEASED}/sweeps/2027-01-01T22-37-35Z-fast-sweep/cells.csv`);
+  expect(err).toMatch(/cells CSV.*export the sweep’s trials/);
+});
