@@ -12,6 +12,13 @@ function hasProgram(name: string): boolean {
   return folders.filter(Boolean).some((folder) => existsSync(join(folder, file)));
 }
 
+/** Finds a Python that has pandas. The first on the PATH may not see the packages of the distribution. */
+export function pythonWithPandas(): string | undefined {
+  return ['python3', '/usr/bin/python3'].find(
+    (python) => spawnSync(python, ['-c', 'import pandas']).status === 0,
+  );
+}
+
 /** What a machine may lack. Each name completes the line "not run: 3 tests that need …". */
 const REQUIREMENTS: Record<string, () => boolean> = {
   // Windows lacks file modes, shell scripts and signals: `kill` ends a process there, whatever the signal.
@@ -33,6 +40,8 @@ const REQUIREMENTS: Record<string, () => boolean> = {
   NATS: () => hasProgram('nats-server'),
   OVSDB: () => hasProgram('ovsdb-server'),
   'redis-server': hasRedis,
+  pandas: () => pythonWithPandas() !== undefined,
+  R: () => hasProgram('Rscript'),
   bash: () => hasProgram('bash'),
   zsh: () => hasProgram('zsh'),
   fish: () => hasProgram('fish'),
