@@ -1,7 +1,7 @@
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { say } from '../lib/project.mjs';
-import { checkOutput, checkValues } from './compare.mjs';
+import { checkOutput, checkValues, withFourthDecimals } from './compare.mjs';
 import { Findings, readCorrections } from './findings.mjs';
 import { withLab } from './lab.mjs';
 import { observe } from './observe.mjs';
@@ -51,8 +51,9 @@ async function checkResults({ lab, set, expected, findings }) {
   for (const [name, before] of Object.entries(expected.calls)) {
     const [call, output] = [set.calls[name], now.calls[name]];
     if (call === undefined) throw new Error(`calls.json lacks the recorded call ${name}`);
+    const wanted = call.table === undefined ? before : withFourthDecimals(before);
     // `observe` has reported the calls that gave no output.
-    if (output !== undefined) checkOutput(findings, `calls.${name}`, before, output, call.byChance ?? false);
+    if (output !== undefined) checkOutput(findings, `calls.${name}`, wanted, output, call.byChance ?? false);
   }
 }
 

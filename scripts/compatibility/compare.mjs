@@ -81,3 +81,18 @@ export function checkOutput(findings, name, before, now, byChance) {
     }
   }
 }
+
+/**
+ * Returns the recorded fields of a CSV file as they must be written now. Up to 0.6.0, a number could have exactly three
+ * decimals, which some spreadsheets misread.
+ *
+ * @param {Output} table
+ * @returns {Output}
+ */
+export function withFourthDecimals(table) {
+  const fields = Object.entries(table.values).map(([path, field]) => [
+    path,
+    typeof field === 'string' ? field.replace(/^-?\d+\.\d{3}$/, '$&0') : field,
+  ]);
+  return { ...table, values: Object.fromEntries(fields) };
+}
