@@ -88,9 +88,14 @@ describe('stored runs', () => {
     Object.assign(lab.runs[0], { unknownSettings: ['cluster.latency'] });
     Object.assign(lab.runs[1], { thinned: true });
     vi.spyOn(lab, 'importRun').mockResolvedValue(lab.runs);
+    vi.spyOn(lab, 'listRuns').mockResolvedValue(lab.runs);
     await useRunsStore().importFiles([new File(['run_id'], 'trials.csv')]);
     await settle();
     expect(opened().text()).toMatch(/2 runs imported\. Unknown \(not in the CSV\): latency\..*thinned copy/);
+    const latencies = [...document.querySelectorAll('tbody .latency')].map((cell) => cell.textContent);
+    expect(latencies.toSorted()).toEqual(['15 ms', 'unknown']);
+    await click(opened().button('Wide'));
+    expect(document.querySelector('.detail')?.textContent).toContain('thinned copy');
   });
 
   it('are deleted one at a time, even if a double click lands on the next row', async () => {

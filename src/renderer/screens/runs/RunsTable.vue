@@ -4,7 +4,7 @@ import type { RunInfo } from '../../../shared/results/runs/run';
 import { delayInShort } from '../../../shared/delays/delayWords';
 import { linksInWords } from '../../../shared/delays/placesText';
 import { KIND_TRAITS, whyNoSplitRate } from '../../../shared/experiment/experimentKinds';
-import { plannedTrials } from '../../../shared/results/stopRule';
+import { hasUnknownLinks, knownPlannedTrials } from '../../../shared/results/runs/inexactSettings';
 import type { RunSummary } from '../../../shared/results/runStatistics';
 import { count, dayAndTime, duration, interval, percent, UNKNOWN } from '../../basics/format';
 import KeepTools from '../../widgets/labels/KeepTools.vue';
@@ -40,7 +40,7 @@ function summaryOf(run: RunInfo): RunSummary | null {
 }
 
 function trialsOf(run: RunInfo): string {
-  const planned = plannedTrials(run.experiment);
+  const planned = knownPlannedTrials(run);
   const now = underWay.value;
   if (now?.runId === run.runId)
     return `${count(now.done)} ${planned === null ? 'so far' : `of ${count(planned)}`}`;
@@ -53,6 +53,12 @@ function trialsOf(run: RunInfo): string {
 const LATENCY = 2;
 const SPLITS = 4;
 
+function latencyOf(run: RunInfo): string {
+  if (hasUnknownLinks(run)) return 'unknown';
+  const { places, latency } = run.experiment.cluster;
+  return places ? `${new Set(places.sites).size} sites` : delayInShort(latency);
+}
+
 function cellsOf(run: RunInfo): readonly string[] {
   const { startedAt, experiment } = run;
   const { cluster: c } = experiment;
@@ -60,7 +66,7 @@ function cellsOf(run: RunInfo): readonly string[] {
   return [
     dayAndTime(startedAt),
     `${c.electionTimeoutMinMs}–${c.electionTimeoutMaxMs}`,
-    c.places ? `${new Set(c.places.sites).size} sites` : delayInShort(c.latency),
+    latencyOf(run),
     trialsOf(run),
     summary === null || !KIND_TRAITS[experiment.kind].elects
       ? UNKNOWN
@@ -133,9 +139,12 @@ function directionOf(by: SortKey | undefined): 'ascending' | 'descending' | unde
           >
             <span class="cell" tabindex="0">{{ cell }}</span>
           </UiTip>
-          <span v-else class="cell" :title="i === LATENCY ? linksInWords(run.experiment.cluster) : cell">{{
-            cell
-          }}</span>
+          <span
+            v-else
+            class="cell"
+            :title="i === LATENCY && !hasUnknownLinks(run) ? linksInWords(run.experiment.cluster) : cell"
+            >{{ cell }}</span
+          >
         </td>
         <td class="tools" @click.stop>
           <KeepTools

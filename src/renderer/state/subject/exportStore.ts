@@ -37,7 +37,7 @@ const REPORT: Described = { title: 'Report', format: 'HTML', about: 'one page to
 
 const OF_RUN: readonly (Described & { readonly kind: ExportKind })[] = [
   { kind: 'trials', title: 'Trials', format: 'CSV', about: 'one row per trial, all columns' },
-  { kind: 'compact', title: 'Compact trials', format: 'CSV', about: '12 columns, ready to plot' },
+  { kind: 'compact', title: 'Compact trials', format: 'CSV', about: '19 columns, ready to plot' },
   { kind: 'terms', title: 'Terms', format: 'CSV', about: 'one row per term that had a candidate' },
   { kind: 'summary', title: 'Summary', format: 'JSON', about: 'rates with 95% CIs, quantiles' },
   { kind: 'json', title: 'Everything', format: 'JSON', about: 'experiment, summary and every trial' },

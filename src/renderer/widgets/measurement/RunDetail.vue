@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ChartGantt } from '@lucide/vue';
 import { computed, watch } from 'vue';
+import { inexactSettingsInWords } from '../../../shared/results/runs/inexactSettings';
 import { hasUnknownSettings, type RunInfo } from '../../../shared/results/runs/run';
 import DowntimeChart from '../charts/DowntimeChart.vue';
 import SplitVoteChart from '../charts/SplitVoteChart.vue';
@@ -60,6 +61,7 @@ const blocks = computed(() => {
     name !== titleOfRun(experiment) && text(titleOfRun(experiment)),
     text(assumptionsInWords(experiment, unknownSettings, summary).join(' · '), 'soft'),
     text(damage?.words ?? null, 'warn'),
+    text(inexactSettingsInWords([props.info]), 'warn'),
     runBlocks({ experiment, summary, agreement: agreement.value }),
     section(
       'Settings',
