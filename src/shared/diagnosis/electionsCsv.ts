@@ -1,4 +1,4 @@
-import { csvRows, type CsvTable, type CsvValue } from '../basics/csv';
+import { versionedCsv, type CsvTable, type CsvValue } from '../basics/csv';
 import { plainLine } from '../basics/plainLine';
 import type { Diagnosis } from './diagnosis';
 import type { Election } from './findings';
@@ -34,7 +34,7 @@ export function electionsTable({ elections, remedy: { change } }: Diagnosis): Cs
   return { columns: Object.keys(COLUMNS), rows };
 }
 
-export function electionsCsv(diagnosis: Diagnosis): string {
+export function electionsCsv(diagnosis: Diagnosis, version: string): string {
   const { columns, rows } = electionsTable(diagnosis);
-  return csvRows([columns, ...rows]);
+  return versionedCsv([columns, ...rows], version);
 }

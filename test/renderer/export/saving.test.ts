@@ -46,7 +46,9 @@ describe('an exported chart file', () => {
   it('contains the chart’s points, with units in the header and no spreadsheet formulas', async () => {
     useSaving().saveChart(chart, 'runs', 'csv');
     expect(await messages()).toEqual(['done: runs.csv saved to your downloads — 2 rows']);
-    expect(lab.exports.files[0]!.text).toBe('run,downtime_ms\r\n\'=1+1,-1.5\r\n"a, ""b""",\r\n');
+    expect(lab.exports.files[0]!.text).toBe(
+      'run,downtime_ms,raft_lab_version\r\n\'=1+1,-1.5,0.1.0\r\n"a, ""b""",,0.1.0\r\n',
+    );
   });
 
   it('is not created for a chart without data', async () => {

@@ -35,7 +35,7 @@ describe('text from logs', () => {
 
   it.each([
     ['the terminal', asText(diagnosis)],
-    ['CSV', electionsCsv(diagnosis)],
+    ['CSV', electionsCsv(diagnosis, '1')],
     ['HTML', diagnosisReportPage(diagnosis, '1.0.0')],
   ])('has no control characters in %s', (_, text) => {
     expect(text).toContain('forged: line');
@@ -43,7 +43,7 @@ describe('text from logs', () => {
   });
 
   it('becomes neither a CSV formula nor HTML markup', () => {
-    expect(electionsCsv(diagnosis)).not.toMatch(/,"?=/);
+    expect(electionsCsv(diagnosis, '1')).not.toMatch(/,"?=/);
     const page = diagnosisReportPage(diagnosis, '1.0.0');
     expect(page).not.toContain('<script');
     requireWellFormed(page);
@@ -55,10 +55,10 @@ describe('text from logs', () => {
 });
 
 it('the CSV has a row for each election, and marks those that the advice prevents', () => {
-  const rows = electionsCsv(diagnosisOf(findingsOf([stalled(3000), election('crash')]))).split('\r\n');
+  const rows = electionsCsv(diagnosisOf(findingsOf([stalled(3000), election('crash')])), '1').split('\r\n');
   expect(rows.slice(2)).toEqual([
-    '3,2026-01-05T08:00:20.000Z,m2,m1,leader-stall,m1,1400,false,0,0,3000,disk,true,Explained.,,,',
-    '4,2026-01-05T08:00:20.000Z,m2,m1,crash,m1,1400,false,0,0,,,false,Explained.,,,',
+    '3,2026-01-05T08:00:20.000Z,m2,m1,leader-stall,m1,1400,false,0,0,3000,disk,true,Explained.,,,,1',
+    '4,2026-01-05T08:00:20.000Z,m2,m1,crash,m1,1400,false,0,0,,,false,Explained.,,,,1',
     '',
   ]);
 });

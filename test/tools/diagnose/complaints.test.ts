@@ -110,7 +110,7 @@ describe('a cause stated in the logs', () => {
     expect((await diagnosed({ log: gap })).remedy.change).not.toBeNull();
     const diagnosis = await diagnosed({ log: nomad(-1, 'ERROR', NO_HOST) + gap });
     expect(headlineOf(diagnosis)).toMatch(/^1 election .* name that does not resolve/);
-    expect(electionsCsv(diagnosis)).toContain('Stated cause: a peer’s name');
+    expect(electionsCsv(diagnosis, '1')).toContain('Stated cause: a peer’s name');
     expect(diagnosis.remedy).toMatchObject({ change: null, headline: expect.stringContaining('DNS') });
   });
 

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { ArrowLeft, Download, FlaskConical, Square } from '@lucide/vue';
 import { computed, onMounted } from 'vue';
-import { csvRows } from '../../../shared/basics/csv';
 import {
   fittedDelaysInWords,
   publishedThesisWanTable,
@@ -28,7 +27,7 @@ import { overall, progressInWords } from './words';
 const reference = useReferenceStore();
 const view = useViewStore();
 const measured = useMeasuredStore();
-const { saveText } = useSaving();
+const { saveTable } = useSaving();
 onMounted(() => measured.follow());
 
 const WHICH: readonly { readonly value: ReferenceName; readonly name: string }[] = [
@@ -89,11 +88,11 @@ const tip = computed(
 );
 
 function saveCsv(): void {
-  const rows =
+  const [header = [], ...rows] =
     reference.open === 'figure-16'
       ? figure16Rows(reference.figure16.flatMap((line) => line?.comparison ?? []))
       : thesisWanRows(reference.thesisWan.flatMap((setting) => setting ?? []));
-  saveText(`${reference.open}.csv`, csvRows(rows), rows.length - 1);
+  saveTable(reference.open, { columns: header.map(String), rows });
 }
 </script>
 

@@ -1,4 +1,4 @@
-import { csvRows, type CsvTable } from '../../../shared/basics/csv';
+import { versionedCsv, type CsvTable } from '../../../shared/basics/csv';
 import { slug } from '../../../shared/basics/slug';
 import { figureSvg } from '../../../shared/figures/figureSvg';
 import type { Chart, Figure } from '../../../shared/figures/plot';
@@ -16,12 +16,12 @@ export function fileNameFor(description: string, format: ChartFormat): string {
   return `${slug(description, LONGEST_NAME, 'chart')}.${format}`;
 }
 
-export function textContent(text: string, rows: number | null = null): WindowContent {
-  return { text, encoding: 'utf8', rows };
+export function textContent(text: string): WindowContent {
+  return { text, encoding: 'utf8', rows: null };
 }
 
-export function tableContent({ columns, rows }: CsvTable): WindowContent {
-  return textContent(csvRows([columns, ...rows]), rows.length);
+export function tableContent({ columns, rows }: CsvTable, version: string): WindowContent {
+  return { ...textContent(versionedCsv([columns, ...rows], version)), rows: rows.length };
 }
 
 /** @throws Error with a message for the user if the chart has no data */

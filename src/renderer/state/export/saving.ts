@@ -107,16 +107,13 @@ export const useSaving = defineStore('saving', () => {
     tell(fileName, { state: 'completed', savedAs: null, rows: content.rows });
   }
 
-  /** @param rows number of data rows, if the text is a table */
-  function saveText(fileName: string, text: string | Promise<string>, rows: number | null = null): void {
-    void saveContent(
-      fileName,
-      Promise.resolve(text).then((whole) => textContent(whole, rows)),
-    );
+  function saveText(fileName: string, text: string | Promise<string>): void {
+    void saveContent(fileName, Promise.resolve(text).then(textContent));
   }
 
   function saveTable(description: string, table: CsvTable | Promise<CsvTable>): void {
-    void saveContent(fileNameFor(description, 'csv'), Promise.resolve(table).then(tableContent));
+    const content = Promise.resolve(table).then((whole) => tableContent(whole, lab.hello?.version ?? ''));
+    void saveContent(fileNameFor(description, 'csv'), content);
   }
 
   function saveChart(chart: Chart<Figure>, name: string, format: ChartFormat): void {

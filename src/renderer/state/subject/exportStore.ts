@@ -1,7 +1,7 @@
 import { defineStore } from 'pinia';
 import { computed, ref } from 'vue';
 import type { TrialsOf } from '../../../shared/contract/calls';
-import { electionsCsv } from '../../../shared/diagnosis/electionsCsv';
+import { electionsTable } from '../../../shared/diagnosis/electionsCsv';
 import {
   poolExportKindSchema,
   trialsCsvSchema,
@@ -59,7 +59,7 @@ export const useExportStore = defineStore('export', () => {
   const table = useTableStore();
   const comparison = useComparisonStore();
   const watched = useWatchStore();
-  const { saveOffer, saveTable, saveText } = useSaving();
+  const { saveOffer, saveTable } = useSaving();
 
   const saveRun = (of: TrialsOf, kind: ExportKind) =>
     saveOffer((api) =>
@@ -125,7 +125,7 @@ export const useExportStore = defineStore('export', () => {
             format: 'CSV',
             about: 'one row per election',
             save: () => {
-              saveText('elections.csv', electionsCsv(shown.diagnosis), shown.diagnosis.elections.length);
+              saveTable('elections', electionsTable(shown.diagnosis));
             },
           },
           { ...REPORT, save: () => saveOffer((api) => api.exportDiagnosis()) },

@@ -7,8 +7,7 @@ import { megabytes } from '../../../shared/basics/format';
 import { MAX_NODES } from '../../../shared/basics/ids';
 import { plainLine } from '../../../shared/basics/plainLine';
 import { REPLAY_ENGINES, type Diagnosis } from '../../../shared/diagnosis/diagnosis';
-import { versionedCsv } from '../../../shared/basics/csv';
-import { electionsTable } from '../../../shared/diagnosis/electionsCsv';
+import { electionsCsv } from '../../../shared/diagnosis/electionsCsv';
 import { replayFile, whyNoReplay } from '../../../shared/diagnosis/replayFile';
 import { checkOutput } from '../../../service/protectedFiles';
 import { VERSION } from '../../../service/version';
@@ -140,10 +139,7 @@ async function writeFiles(
     await writeOutput(path, content);
     note(`Wrote ${plainLine(path)}.${next}`);
   };
-  if (csv !== undefined) {
-    const { columns, rows } = electionsTable(diagnosis);
-    await write(csv, versionedCsv([columns, ...rows], VERSION));
-  }
+  if (csv !== undefined) await write(csv, electionsCsv(diagnosis, VERSION));
   if (report !== undefined) await write(report, diagnosisReportPage(diagnosis, VERSION));
   if (replay === undefined) return 0;
   const problem = whyNoReplay(diagnosis, replayOn);
