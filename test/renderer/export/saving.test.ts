@@ -100,6 +100,15 @@ describe('an export in the desktop app', () => {
     expect(await messages()).toEqual(expected);
   });
 
+  it('reports a failure although the messages of three saved files are still shown', async () => {
+    lab.followExport = (savedAs) => Promise.resolve({ state: 'completed', savedAs, rows: null });
+    for (const name of ['a.csv', 'b.csv', 'c.csv']) useSaving().saveText(name, '');
+    expect(await messages()).toHaveLength(3);
+    lab.followExport = () => Promise.resolve({ state: 'failed', problem: 'The disk is full.' });
+    useSaving().saveText('d.csv', '');
+    expect(await messages()).toContain('problem: d.csv was not saved. The disk is full.');
+  });
+
   it('shows its progress from a second after the dialog until it ends', async () => {
     const now = vi.spyOn(performance, 'now').mockReturnValue(0);
     let answer;

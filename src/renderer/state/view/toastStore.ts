@@ -55,9 +55,9 @@ export const useToastStore = defineStore('toasts', () => {
   };
 });
 
-/** Drops one toast if there are too many: the oldest without an action, or else the oldest. */
+/** Drops an earlier toast if there are too many: the oldest without an action, or else the oldest. */
 function withoutSurplus(all: readonly Toast[]): readonly Toast[] {
   if (all.length <= MOST_AT_ONCE) return all;
-  const surplus = all.find(({ action }) => action === null) ?? all[0];
+  const surplus = all.slice(0, -1).find(({ action }) => action === null) ?? all[0];
   return all.filter((toast) => toast !== surplus);
 }
