@@ -147,6 +147,8 @@ async function* textOf(path: string): AsyncGenerator<string> {
 
 /** Names a run after the ids in its rows: `narrow`, or `widths cell-0003`. */
 function originalName({ first, fields }: RowsOfRun): string {
+  // An unnamed run's id has its kind, and a number if it began in the same second as another, as in a comparison.
+  if (nameIn(first.trial.runId).replace(/-\d+$/, '') === first.trial.kind) return first.trial.kind;
   const ids = [fields.get(SWEEP_COLUMN)?.text ?? '', first.trial.runId];
   return asName(ids.map(nameIn).join(' ').trim());
 }

@@ -7,7 +7,7 @@ import { Readable } from 'node:stream';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { exportRun } from '../../../src/lab/runs/exportRun';
 import { COMPACT_HEADER } from '../../../src/lab/runs/compactCsv';
-import { importFile } from '../../../src/lab/runs/importRun';
+import { importFile, importRun } from '../../../src/lab/runs/importRun';
 import { loadRun, loadTrials, runInfo } from '../../../src/lab/runs/library';
 import { TERMS_HEADER } from '../../../src/lab/runs/termsCsv';
 import { RECORDS_HEADER, TRIALS_HEADER } from '../../../src/lab/runs/trialsCsv';
@@ -263,4 +263,15 @@ describe('nothing is left of an import', () => {
     await expect(importing).rejects.toThrow('aborted');
     expect(await readdir(runsFolder)).toEqual(['long.csv']);
   });
+});
+
+it('unnamed runs that began in the same second are imported under their titles', async () => {
+  const { runId, csv } = await exported({});
+  const [first, second] = ['', '-2'].map((end) =>
+    csv.replaceAll(runId, `2027-01-01T00-00-00Z-leader-crash${end}`),
+  );
+  const both = first! + second!.slice(second!.indexOf('\n') + 1);
+  const ids = await importRun(runsFolder, { fileName: 'both.csv', text: both }, BY);
+  const titled = { name: expect.stringMatching(/^Leader crash, 5 nodes/) };
+  expect(await Promise.all(ids.map((id) => runInfo(runsFolder, id)))).toMatchObject([titled, titled]);
 });
