@@ -98,7 +98,9 @@ describe('reproduce fig16', () => {
     expect(out).not.toMatch(/not reproduced/i);
     expect(out).toContain('With 2 trials, chance alone shifts a fraction by up to 0.96');
     const csv = await keptCsv('figure-16.csv');
-    expect(csv[0]).toMatch(/^engine,election_timeout_min_ms,.*,published_ms,.*,our_ms,relative_difference$/);
+    expect(csv[0]).toMatch(
+      /^engine,election_timeout_min_ms,.*,published_ms,.*,our_ms,relative_difference,raft_lab_version$/,
+    );
     expect(csv).toHaveLength(1 + 10 * 11);
   });
 });
