@@ -30,7 +30,16 @@ export async function writeOutput(path: string, content: FileContent): Promise<v
     !DESCRIPTOR.test(target) &&
     (await isWritable(target)) &&
     (await isWritable(dirname(target)));
-  await (isReplaceable ? writeWhole(target, content) : writeFile(path, content).catch(refused));
+  if (isReplaceable) return writeWhole(target, content);
+  await writeFile(path, found.isFile() ? await inMemory(content) : content).catch(refused);
+}
+
+/** Reads a stream to its end, so that a cancelled or failed stream cannot truncate a file that is written in place. */
+async function inMemory(content: FileContent): Promise<FileContent> {
+  if (typeof content === 'string') return content;
+  const pieces: Uint8Array[] = [];
+  for await (const piece of content) pieces.push(Buffer.from(piece));
+  return pieces;
 }
 
 /** Whether this user may give a new file the same owner and group. On Windows, a new file would get its folder's ACL. */

@@ -1,8 +1,5 @@
-import { once } from 'node:events';
 import { dirname } from 'node:path';
-import { Readable } from 'node:stream';
 import { ipcMain, session, shell } from 'electron';
-import type { Pieces } from '../../lab/runs/outgoingFile';
 import { writeOutput } from '../../lab/runs/outputFile';
 import { ipcChannel } from '../../shared/contract/bridge';
 import { checkOutput } from '../../service/protectedFiles';
@@ -27,7 +24,7 @@ export function setupDownloads(
   function fileAt(path: string): Destination {
     return async (content) => {
       await checkOutput(path, savedPaths.has(path) ? [] : await inputsAt(path));
-      await writeOutput(path, await onceReady(content));
+      await writeOutput(path, content);
       savedPaths.add(path);
       return path;
     };
@@ -46,14 +43,6 @@ export function setupDownloads(
   session.defaultSession.on('will-download', (event) => {
     event.preventDefault();
   });
-}
-
-/** Waits for the first piece, so that a file that is written in place survives content that cannot be prepared. */
-async function onceReady(content: Pieces): Promise<Pieces> {
-  const stream = Readable.from(content, { highWaterMark: 1 });
-  await once(stream, 'readable');
-  // The write receives a later error from the stream's iterator.
-  return stream.on('error', () => undefined);
 }
 
 /** On a Linux desktop without a file manager on D-Bus, `showItemInFolder` opens the folder above the right one. */

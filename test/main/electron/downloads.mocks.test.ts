@@ -121,6 +121,22 @@ describe('a file that the window saves', () => {
     expect(await readFile(path, 'utf8')).toBe('precious');
   });
 
+  it('leaves a file that is written in place whole if it is cancelled midway', async () => {
+    const path = join(folder, 'a.csv');
+    await writeFile(path, 'precious');
+    await link(path, join(folder, 'hard link'));
+    function* open() {
+      for (let row = 0; row < 100; row++) yield `${row}\r\n`;
+      files.writing[0]!.cancel();
+      yield '100\r\n';
+    }
+    const file = outgoingFile('a.csv', 'text/csv', Promise.resolve({ rows: 100, open }));
+    expect(await saveAs(path, file)).toEqual({ state: 'cancelled' });
+    expect(await readFile(path, 'utf8')).toBe('precious');
+    await saveAs(path);
+    expect(await readFile(join(folder, 'hard link'), 'utf8')).toBe('exported');
+  });
+
   it.each(['cancelled', 'failed'])('leaves nothing behind if it has %s midway', async (state) => {
     async function* open() {
       yield 'a\r\n';
