@@ -154,3 +154,22 @@ it('the sweep and the cell that were clicked last stay open', async () => {
   await release();
   expect(sweeps.shown).toEqual([ids[1], '1']);
 });
+
+it('a list that was loading does not bring back the old name of a run or sweep', async () => {
+  const { sweepId } = await lab.startSweep(
+    sweepSchema.parse({
+      base: { engine: 'simulation' },
+      axes: [{ parameter: 'nodes', values: [3, 5] }],
+      stop: { trials: 10 },
+    }),
+  );
+  await open(FIRST_SETTINGS);
+  const [runs, sweeps] = [useRunsStore(), useSweepStore()];
+  late = ['listRuns', 'listSweeps'];
+  void runs.list();
+  void sweeps.readList();
+  await runs.relabel({ runId: lab.runs[0]!.runId, name: 'new' });
+  await sweeps.relabel({ sweepId, name: 'new' });
+  await release();
+  expect([runs.all![0]!.name, sweeps.list![0]!.name]).toEqual(['new', 'new']);
+});

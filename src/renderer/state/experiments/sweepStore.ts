@@ -38,6 +38,8 @@ export const useSweepStore = defineStore('sweep', () => {
 
   const nextListing = turns();
   const nextOpening = turns();
+  /** Number of stored changes of labels. A list that was read during such a change may have the old labels. */
+  let relabels = 0;
 
   const running = computed(() => latest.value?.state === 'running');
   /** Whether a running sweep is timing real nodes on this machine. */
@@ -92,8 +94,13 @@ export const useSweepStore = defineStore('sweep', () => {
 
   async function readList(): Promise<void> {
     const turn = nextListing();
+    const relabelsBefore = relabels;
     try {
       const infos = await lab.lab().listSweeps();
+      if (relabels !== relabelsBefore) {
+        await readList();
+        return;
+      }
       if (!turn.accept()) return;
       list.value = infos;
       listProblem.value = null;
@@ -115,6 +122,7 @@ export const useSweepStore = defineStore('sweep', () => {
   async function relabel(change: RelabelSweep): Promise<void> {
     await lab.attempt(async (api) => {
       const changed = await api.relabelSweep(change);
+      relabels += 1;
       list.value = (list.value ?? []).map((info) => (info.sweepId === changed.sweepId ? changed : info));
     });
   }

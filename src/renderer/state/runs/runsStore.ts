@@ -46,11 +46,18 @@ export const useRunsStore = defineStore('runs', () => {
   const tags = computed(() => tagsOf(all.value ?? []));
 
   const nextListing = turns();
+  /** Number of stored changes of labels. A list that was read during such a change may have the old labels. */
+  let relabels = 0;
 
   async function list(): Promise<void> {
     const turn = nextListing();
+    const relabelsBefore = relabels;
     try {
       const runs = await lab.lab().listRuns();
+      if (relabels !== relabelsBefore) {
+        await list();
+        return;
+      }
       if (!turn.accept()) return;
       problem.value = null;
       all.value = runs;
@@ -126,6 +133,7 @@ export const useRunsStore = defineStore('runs', () => {
   async function relabel(change: Relabel): Promise<void> {
     await lab.attempt(async (api) => {
       const info = await api.relabelRun(change);
+      relabels += 1;
       all.value = (all.value ?? []).map((run) => (run.runId === info.runId ? info : run));
       void pins.follow(all.value);
     });
