@@ -31,7 +31,7 @@ interface Source {
   readonly pieces: TextPieces;
 }
 
-/** What the runs of one imported file share. */
+/** The source, time and destination that all runs of one import share. */
 interface Import {
   readonly runsFolder: string;
   /** The file's name without its folder and extension. */

@@ -104,7 +104,7 @@ interface Gap {
   readonly to: number;
   /** The point that is farthest from the straight line. */
   readonly worst: number;
-  /** That point's distance, weighted by the gap's samples so that a long tail does not take all points. */
+  /** The distance of `worst`, weighted by the gap's samples so that a long tail does not take all points. */
   readonly error: number;
 }
 

@@ -279,7 +279,7 @@ export const CALLS = {
   /** Moves a run to the trash, from which it can be restored for a week. */
   deleteRun: call(runIdSchema).answers<Undo>(),
   restoreRun: call(undoTokenSchema),
-  /** Imports each run of a previously exported trials CSV. */
+  /** Imports each run of a full trials CSV. */
   importRun: call(importSchema).answers<RunInfo[]>(),
   /** Checks a trace that any Raft implementation has written (docs/traces.md). */
   checkTrace: call(traceFilesSchema).answers<TraceView>(),

@@ -137,7 +137,7 @@ export const useTableStore = defineStore('table', () => {
     ask: ({ settings, system, own }) => lab.lab().rateCaveats({ settings, system, faults: own }),
     mayAsk: () => maySimulate.value && isComplete.value,
   });
-  /** What jitter would do to the current range's split-vote rate. */
+  /** The current range's predicted split-vote rate with jitter, if that rate is notably higher. */
   const caveats = computed(() => (currentSetup.value && allCaveats.answerTo(currentSetup.value)) ?? {});
 
   return { rows, caveats, isComplete, rival, colourOf, obtainRows };
