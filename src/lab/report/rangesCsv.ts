@@ -2,18 +2,29 @@ import { basename, dirname } from 'node:path';
 import { versionedCsv } from '../../shared/basics/csv';
 import { LabError } from '../../shared/basics/errors';
 import { same } from '../../shared/basics/same';
+import { hasNodeTimeouts } from '../../shared/cluster/nodeTimeouts';
+import type { Experiment } from '../../shared/experiment/experiment';
 import { KIND_TRAITS, KIND_WORDS } from '../../shared/experiment/experimentKinds';
 import { taskOf } from '../../shared/pools/method';
 import { competes, contentKey, poolsOf, type Pool } from '../../shared/pools/pool';
 import { comparablePools, judgedRange, rangeRows, standingIn } from '../../shared/pools/rangeRows';
 import { cellResults, whereMeasured, type Result } from '../../shared/pools/result';
+import { beyondSetup, hasFaults, setupOf } from '../../shared/pools/setup';
 import { rangesTable } from '../../shared/pools/tables';
-import { bestMeasured, chosenRange, type JudgedRange } from '../../shared/predict/measuredRanges';
+import { MAX_LOSS, type Timeouts } from '../../shared/predict/advice';
+import { clusterQuestion } from '../../shared/predict/adviceInputs';
+import {
+  bestMeasured,
+  chosenRange,
+  type JudgedRange,
+  type RangesVerdict,
+} from '../../shared/predict/measuredRanges';
 import { damageInWords } from '../../shared/results/runs/comparison';
 import { hasUnknownSettings, type PooledTrials } from '../../shared/results/runs/run';
 import { whyUnused } from '../../shared/settings/unused';
 import { competingCells, preferredCells } from '../../shared/sweep/preferredCells';
 import { forecastOf, sampleForEachOf } from '../predict/forecast';
+import { chooseRange } from '../predict/recommendRange';
 import { stabilityIn } from '../predict/stability';
 import { loadRun } from '../runs/library';
 import { openRun, type OpenRun } from '../runs/openRun';
@@ -61,12 +72,7 @@ export async function rangesCsv(
       const rivals = pools.filter((pool) => competes(first, pool));
       const judged = comparablePools(rivals).flatMap((pool) => judgedOf(pool, results) ?? []);
       const verdict = bestMeasured(judged);
-      const chosen =
-        verdict &&
-        chosenRange(
-          verdict,
-          results.flatMap(({ id, isPreferred }) => (isPreferred ? id : [])),
-        );
+      const chosen = verdict && recommendedRange(verdict, results);
       return rangeRows(rivals).map(({ measured, ...row }) => ({
         ...row,
         measured,
@@ -121,6 +127,29 @@ async function readSource(
   if (hasUnknownSettings(run)) throw refusal('some of its settings are unknown. Use compare instead');
   const result = { id, of: { runId: id }, name, startedAt, experiment, summary, parent };
   return { results: [{ ...result, ...whereMeasured(here, origin) }], damage: damageInWords([run]) };
+}
+
+/** Settles a tie as a sweep has, or else as Live does: in favour of the tied range that the prediction recommends. */
+function recommendedRange(verdict: RangesVerdict, results: readonly Stored[]): JudgedRange | undefined {
+  const chosen = chosenRange(
+    verdict,
+    results.flatMap(({ id, isPreferred }) => (isPreferred ? id : [])),
+  );
+  const result = results.find(({ id }) => id === chosen?.id);
+  if (verdict.best.length === 1 || result === undefined || result.isPreferred === true) return chosen;
+  const advised = advisedOnLive(result.experiment);
+  return verdict.best.find(({ timeouts }) => same(timeouts, advised)) ?? chosen;
+}
+
+/** Returns Live's recommendation for an experiment's built-in nodes, or null if Live has none for such trials. */
+function advisedOnLive(experiment: Experiment): Timeouts | null {
+  const setup = setupOf(experiment);
+  const { settings, system } = setup;
+  const isOnLive =
+    experiment.engine === 'processes' && !hasFaults(setup) && beyondSetup(experiment).length === 0;
+  if (!isOnLive || system !== undefined || hasNodeTimeouts(settings) || settings.loss > MAX_LOSS) return null;
+  const { minMs, maxMs, heartbeatMs } = chooseRange(clusterQuestion(settings, null)).recommended;
+  return { minMs, maxMs, heartbeatMs };
 }
 
 /** Returns a pool as a contestant. A sweep's cell takes part as in that sweep, so that both name the same range. */
