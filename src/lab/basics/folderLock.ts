@@ -27,6 +27,10 @@ export interface FolderLock {
   readonly owner: Liveness;
 }
 
+export function isLockName(name: string): boolean {
+  return LOCK_NAME.test(name);
+}
+
 export function isHeld({ owner }: FolderLock): boolean {
   return owner !== 'ended';
 }

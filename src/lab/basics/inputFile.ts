@@ -1,5 +1,15 @@
-import { closeSync, createReadStream, fstatSync, openSync, readSync, type BigIntStats } from 'node:fs';
-import { readFile, stat } from 'node:fs/promises';
+import {
+  closeSync,
+  createReadStream,
+  fstatSync,
+  openSync,
+  readFileSync,
+  readSync,
+  statSync,
+  type BigIntStats,
+  type Stats,
+} from 'node:fs';
+import { stat } from 'node:fs/promises';
 import { basename } from 'node:path';
 import { decodeText } from '../../shared/basics/decodeText';
 import { LabError, messageOf } from '../../shared/basics/errors';
@@ -39,10 +49,33 @@ export function readTextFile(path: string, kind: FileKind): string {
  *
  * @throws LabError `bad-file`
  */
-export async function readStoredText(path: string, kind: FileKind = 'stored'): Promise<string | null> {
+export function readStoredText(path: string, kind: FileKind = 'stored'): Promise<string | null> {
+  return Promise.resolve().then(() =>
+    readStored(path, (size) => {
+      checkSize(path, size, kind);
+      return decodeText(readFileSync(path));
+    }),
+  );
+}
+
+/** Reads the first bytes of a file as text. Returns null if the file does not exist. @throws LabError `bad-file` */
+export function readStoredStart(path: string, bytes: number): { text: string; isWhole: boolean } | null {
+  return readStored(path, (size) => {
+    const buffer = Buffer.allocUnsafe(Math.min(bytes, size));
+    const fd = openSync(path, 'r');
+    try {
+      return { text: decodeText(buffer.subarray(0, readSync(fd, buffer))), isWhole: size <= bytes };
+    } finally {
+      closeSync(fd);
+    }
+  });
+}
+
+/** Reads synchronously, because the thread pool costs several times as much as reading a small file. */
+function readStored<T>(path: string, read: (size: number) => T): T | null {
   try {
-    checkSize(path, await storedSize(path), kind);
-    return decodeText(await readFile(path));
+    const found = statSync(path, { throwIfNoEntry: false });
+    return found === undefined ? null : read(regularSize(path, found));
   } catch (error) {
     if (['ENOENT', 'ENOTDIR'].includes(systemCodeOf(error))) return null;
     throw unreadable(path, error);
@@ -56,7 +89,10 @@ export async function readStoredText(path: string, kind: FileKind = 'stored'): P
  * @throws LabError `bad-file` if the path is not a regular file; the system's error if it does not exist
  */
 export async function storedSize(path: string): Promise<number> {
-  const found = await stat(path);
+  return regularSize(path, await stat(path));
+}
+
+function regularSize(path: string, found: Stats): number {
   if (found.isFile()) return found.size;
   throw new LabError('bad-file', `${basename(path)} cannot be read: it is not a regular file.`);
 }

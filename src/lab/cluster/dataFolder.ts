@@ -17,6 +17,10 @@ const guards = new Map<string, () => void>();
 /** Linux's magic numbers of tmpfs and ramfs. */
 const IN_MEMORY = new Set([0x01021994, 0x858458f6]);
 
+export function isDataFolderName(name: string): boolean {
+  return DATA_FOLDER.test(name);
+}
+
 export async function isInMemory(folder: string): Promise<boolean> {
   const info = process.platform === 'linux' ? await statfs(folder).catch(() => null) : null;
   return info !== null && IN_MEMORY.has(info.type);

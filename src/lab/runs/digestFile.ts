@@ -1,7 +1,7 @@
 import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { storedSize } from '../basics/inputFile';
+import { storedSize, unreadable } from '../basics/inputFile';
 import { trialRecordSchema } from '../../shared/results/trialColumns';
 import { SummaryBuilder, type RunDigest } from '../trial/summary';
 import { isSystemError, RUN_FILES, withoutTrials } from './folder';
@@ -111,7 +111,7 @@ async function keptDigest(folder: string, csv: Stamp): Promise<RunDigest | null>
 
 async function stampOf(folder: string): Promise<Stamp> {
   const { size, mtimeMs } = await stat(join(folder, RUN_FILES.trials)).catch((error: unknown) => {
-    throw isSystemError(error, 'ENOENT') ? withoutTrials(folder) : error;
+    throw isSystemError(error, 'ENOENT') ? withoutTrials(folder) : unreadable(RUN_FILES.trials, error);
   });
   return { bytes: size, modifiedMs: mtimeMs };
 }

@@ -1,4 +1,4 @@
-import { access, appendFile, mkdir } from 'node:fs/promises';
+import { access, appendFile, mkdir, readdir } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { removePath } from '../../node/storage/busyFiles';
 import { LabError, messageOf } from '../../shared/basics/errors';
@@ -13,6 +13,18 @@ export const RUN_FILES = {
   about: 'about.json',
 } as const;
 
+export const SWEEP_FILES = {
+  sweep: 'sweep.json',
+  progress: 'progress.json',
+  cells: 'cells.csv',
+  machines: 'machines.json',
+} as const;
+
+/** The report that the command line writes into the folder of a run or sweep. */
+export const REPORT_FILE = 'report.html';
+
+/** Subfolder of a sweep that holds copies of cells from before a repair. */
+export const BACKUP_FOLDER = 'backup';
 /** Subfolder of a sweep that holds the run folders of its cells. */
 export const CELLS_FOLDER = 'cells';
 
@@ -25,6 +37,11 @@ export function slugOf(name: string): string {
 /** Builds a run id that sorts by time and is a portable file name: `2026-11-21T07-56-12Z-leader-crash`. */
 export function runIdOf(startedAt: Date, name: string): string {
   return `${startedAt.toISOString().slice(0, 19).replaceAll(':', '-')}Z-${slugOf(name)}`;
+}
+
+/** Whether a name has the form that `runIdOf` gives to runs and sweeps. */
+export function isResultId(name: string): boolean {
+  return /^\d{4}-\d\d-\d\dT\d\d-\d\d-\d\dZ-/.test(name);
 }
 
 /** Returns the part of a run's or sweep's id that comes from its name. */
@@ -134,6 +151,14 @@ export function isThere(path: string): Promise<boolean> {
 export async function appendTo(path: string, content: string | Uint8Array): Promise<void> {
   await appendFile(path, content).catch((error: unknown) => {
     throw cannotWrite(path, error);
+  });
+}
+
+/** Lists a folder of runs or sweeps, which is empty if it is missing. @throws LabError `io` */
+export function namesIn(resultsFolder: string): Promise<string[]> {
+  return readdir(resultsFolder).catch((cause: unknown) => {
+    if (isSystemError(cause, 'ENOENT')) return [];
+    throw new LabError('io', `Cannot read ${resultsFolder}. Choose a readable folder.`, { cause });
   });
 }
 

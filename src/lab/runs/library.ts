@@ -1,51 +1,43 @@
-import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { LabError } from '../../shared/basics/errors';
-import type { Relabel, RunData, RunInfo } from '../../shared/results/runs/run';
+import type { Relabel, RunData, RunHead, RunInfo } from '../../shared/results/runs/run';
 import { titleOfRun } from '../../shared/results/runs/title';
 import { spreadOf } from '../../shared/results/spread';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import { readAbout, writeAbout } from './about';
 import { stateOfRun, type RunState } from './damage';
 import { digestOfRun } from './digestFile';
-import { fewAtOnce } from './fewAtOnce';
-import { isSystemError, RUN_FILES } from './folder';
+import { inSlices } from '../basics/inSlices';
+import { isResult } from './recognise';
+import { namesIn, noSuchRun, RUN_FILES, runFolderOf } from './folder';
 import { openRun, type OpenRun } from './openRun';
 import { originOf } from './runFiles';
 import { readTrials } from './readTrials';
 import { withStoredFacts } from './summaryFile';
 
-/** Lists the runs in `runsFolder`, newest first. Skips other folders, and returns [] if `runsFolder` is missing. */
+/** Lists the runs in `runsFolder`, newest first. Skips other and unreadable folders. @throws LabError `io` */
 export async function listRuns(runsFolder: string): Promise<RunInfo[]> {
-  const names = await readdir(runsFolder).catch((error: unknown) => {
-    if (isSystemError(error, 'ENOENT')) return [];
-    throw cannotRead(runsFolder, error);
-  });
-  const runs = await fewAtOnce(names, (name) => infoOrNull(runsFolder, name));
-  return runs
-    .filter((run) => run !== null)
-    .sort((a, b) => b.startedAt.localeCompare(a.startedAt) || b.runId.localeCompare(a.runId));
+  const runs = await inSlices(await namesIn(runsFolder), (name) =>
+    isResult(join(runsFolder, name), 'run') ? runInfo(runsFolder, name).catch(() => null) : null,
+  );
+  return runs.filter((run) => run !== null).sort(newestFirst);
 }
 
-export async function isRun(runsFolder: string, name: string): Promise<boolean> {
-  return (await openRun(runsFolder, name).catch(() => null)) !== null;
+export function newestFirst(a: RunHead, b: RunHead): number {
+  return b.startedAt.localeCompare(a.startedAt) || b.runId.localeCompare(a.runId);
+}
+
+/** Returns the folder of a run. @throws LabError `no-such-run` if that folder holds anything else */
+export function requireRun(runsFolder: string, runId: string): string {
+  const folder = runFolderOf(runsFolder, runId);
+  if (isResult(folder, 'run')) return folder;
+  throw noSuchRun(runsFolder, runId);
 }
 
 /** Whether a folder holds a run. Reads no trials, and is false for a folder that cannot be read. */
 export async function hasRuns(runsFolder: string): Promise<boolean> {
-  for (const name of await readdir(runsFolder).catch(() => [])) {
-    if (await isRun(runsFolder, name)) return true;
-  }
-  return false;
-}
-
-async function infoOrNull(runsFolder: string, name: string): Promise<RunInfo | null> {
-  try {
-    return await runInfo(runsFolder, name);
-  } catch (error) {
-    if (error instanceof LabError) return null;
-    throw error;
-  }
+  const names = await namesIn(runsFolder).catch(() => []);
+  return names.some((name) => isResult(join(runsFolder, name), 'run'));
 }
 
 /**
@@ -96,8 +88,7 @@ export async function runInfo(runsFolder: string, runId: string): Promise<RunInf
 
 /** Updates a run's name, tags, note and pinned flag. @throws LabError `no-such-run`, `io` */
 export async function relabelRun(runsFolder: string, { runId, ...labels }: Relabel): Promise<RunInfo> {
-  const { folder } = await openRun(runsFolder, runId);
-  await writeAbout(folder, labels);
+  await writeAbout(requireRun(runsFolder, runId), labels);
   return runInfo(runsFolder, runId);
 }
 
@@ -121,8 +112,4 @@ async function infoOf(run: OpenRun, { summary, damage }: RunState): Promise<RunI
     imported,
     damage,
   };
-}
-
-function cannotRead(path: string, cause: unknown): LabError {
-  return new LabError('io', `Cannot read ${path}. Choose a readable folder.`, { cause });
 }

@@ -1,14 +1,15 @@
+import { existsSync } from 'node:fs';
 import { lstat, readdir, rmdir } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
+import { inSlices } from '../basics/inSlices';
 import { makeDataFolderIn, NODES_FOLDER, removeAbandonedIn, removeDataFolder } from '../cluster/dataFolder';
-import { fewAtOnce } from './fewAtOnce';
-import { cannotWrite } from './folder';
+import { cannotWrite, isResultId } from './folder';
+import { isResult } from './recognise';
 
-const RESULT_ID = /^\d{4}-\d\d-\d\dT\d\d-\d\d-\d\dZ-/;
 /** Matches folders made by the `reproduce` command, which hold their runs in subfolders. */
 const REPRODUCTION = /Z-reproduce-/;
 /** Matches cluster data folders of version 0.1.0, which record no owner and so count as abandoned once idle. */
-const UNOWNED_CLUSTER = /^cluster-[\d-]+$/;
+export const UNOWNED_CLUSTER = /^cluster-[\d-]+$/;
 const UNOWNED_KEPT_MS = 24 * 3_600_000;
 
 /** Creates a folder for node data inside the folder of a run or sweep. @throws LabError `io` */
@@ -21,16 +22,15 @@ export async function makeNodeData(resultFolder: string): Promise<string> {
 /** Deletes node data that killed Raft Lab processes left in the runs or sweeps of a folder. Ignores failures. */
 export async function removeAbandonedData(resultsFolder: string): Promise<void> {
   const names = await readdir(resultsFolder).catch(() => []);
-  await fewAtOnce(names, (name) =>
-    removeFrom(join(resultsFolder, name, NODES_FOLDER), RESULT_ID.test(name)).catch(() => undefined),
-  );
+  await inSlices(names, (name) => removeFrom(join(resultsFolder, name)).catch(() => undefined));
   for (const name of names) if (REPRODUCTION.test(name)) await removeAbandonedData(join(resultsFolder, name));
 }
 
-async function removeFrom(nodes: string, hasResultId: boolean): Promise<void> {
-  if (!(await lstat(nodes)).isDirectory()) return;
+async function removeFrom(folder: string): Promise<void> {
+  const nodes = join(folder, NODES_FOLDER);
+  if (!existsSync(nodes) || !(await lstat(nodes)).isDirectory()) return;
   await removeAbandonedIn(nodes);
-  if (!hasResultId) return;
+  if (!isResultId(basename(folder)) || !(isResult(folder, 'run') || isResult(folder, 'sweep'))) return;
   const names = await readdir(nodes);
   if (names.length === 0) await rmdir(nodes);
   else if (names.every((name) => UNOWNED_CLUSTER.test(name)) && (await isIdle(nodes))) {

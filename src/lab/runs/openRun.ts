@@ -2,13 +2,15 @@ import { stat } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
 import { LabError } from '../../shared/basics/errors';
 import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
+import { systemCodeOf } from '../basics/inputFile';
 import { digestOfRun } from './digestFile';
 import { joinedParts } from './experimentParts';
 import { experimentOfTrials, type RecoveredExperiment } from './experimentOfTrials';
-import { CELLS_FOLDER, isCellId, nameIn, noSuchRun, RUN_FILES, runFolderOf } from './folder';
+import { CELLS_FOLDER, isCellId, isResultId, nameIn, noSuchRun, RUN_FILES, runFolderOf } from './folder';
 import { readJson } from './jsonFile';
 import { readTrialRows } from './readTrials';
 import { experimentFileSchema, type ExperimentFile } from './runFiles';
+import { isResult } from './recognise';
 import { readAbout } from './about';
 import { SETTINGS_NOT_IN_RECORDS } from './settingColumns';
 import { RowsOfRun } from './rowsOfRun';
@@ -24,7 +26,11 @@ export interface OpenRun {
   readonly settings: 'whole' | 'rebuilt' | 'lost';
 }
 
-/** @throws LabError `no-such-run` if the run's folder contains no run files */
+/**
+ * Opens a run for reading. A folder with an exported trials.csv can also be read, although it is not listed as a run.
+ *
+ * @throws LabError `no-such-run` for any other folder
+ */
 export async function openRun(runsFolder: string, runId: string): Promise<OpenRun> {
   const folder = runFolderOf(runsFolder, runId);
   const file = await readJson(join(folder, RUN_FILES.experiment), experimentFileSchema);
@@ -39,6 +45,7 @@ export async function openRun(runsFolder: string, runId: string): Promise<OpenRu
   const startedAt = await startOf(folder, runId);
   if (startedAt === null) throw noSuchRun(runsFolder, runId);
   const left = await experimentLeft(folder, runId);
+  if (left === null && !isResult(folder, 'run')) throw noSuchRun(runsFolder, runId);
   const recovered = left ?? lostExperiment(runId);
   return {
     runId,
@@ -72,22 +79,14 @@ function fieldsOf(experiment: Experiment): Pick<ExperimentFile, 'name' | 'seed' 
   return { name: experiment.name, seed: experiment.seed, experiment };
 }
 
-/** Returns a run's start time from its id, or else from a file's modification time. Null if the run has no files. */
+/** Returns a run's start time from its id, or else from a file's modification time. Null if it has neither. */
 async function startOf(folder: string, runId: string): Promise<string | null> {
-  const files = [RUN_FILES.experiment, RUN_FILES.trials, RUN_FILES.summary];
-  const dates = await Promise.all(
-    files.map((file) =>
-      stat(join(folder, file)).then(
-        ({ mtime }) => mtime.toISOString(),
-        () => null,
-      ),
-    ),
-  );
-  const dated = dates.find((date) => date !== null) ?? null;
-  const [, day, hours, minutes, seconds] = /^(\d{4}-\d\d-\d\d)T(\d\d)-(\d\d)-(\d\d)Z-/.exec(runId) ?? [];
-  return dated === null || day === undefined
-    ? dated
-    : `${day}T${hours ?? ''}:${minutes ?? ''}:${seconds ?? ''}Z`;
+  if (isResultId(runId)) return `${runId.slice(0, 11)}${runId.slice(11, 20).replaceAll('-', ':')}`;
+  for (const file of [RUN_FILES.experiment, RUN_FILES.trials, RUN_FILES.summary]) {
+    const found = await stat(join(folder, file)).catch(() => null);
+    if (found !== null) return found.mtime.toISOString();
+  }
+  return null;
 }
 
 /** Recovers a run's experiment from trials.csv, or returns null if that is impossible. */
@@ -99,7 +98,7 @@ async function experimentLeft(folder: string, runId: string): Promise<RecoveredE
     const { summary } = await digestOfRun(folder);
     return experimentOfTrials({ first, fields, name: nameIn(runId), trials: summary.trials, summary });
   } catch (error) {
-    if (error instanceof LabError) return null;
+    if (error instanceof LabError || systemCodeOf(error) !== '') return null;
     throw error;
   }
 }

@@ -2,7 +2,7 @@ import { basename } from 'node:path';
 import { LabError } from '../../shared/basics/errors';
 import { capitalised } from '../../shared/basics/format';
 import { plainLine } from '../../shared/basics/plainLine';
-import { lockFolder, locksIn } from '../basics/folderLock';
+import { isHeld, lockFolder, locksIn, type FolderLock } from '../basics/folderLock';
 import { cannotWrite, isSystemError } from './folder';
 
 export type ResultKind = 'run' | 'sweep';
@@ -19,9 +19,19 @@ export async function lockResult(folder: string, kind: ResultKind): Promise<stri
     throw new LabError('no-such-run', `That ${kind} no longer exists: it has been deleted.`);
   });
   if (typeof lock === 'string') return lock;
+  throw lockedBy(lock, folder, kind);
+}
+
+/** Checks for a lock without taking one, which a full disk may not allow. @throws LabError `busy` */
+export async function requireUnlocked(folder: string, kind: ResultKind): Promise<void> {
+  const lock = (await locksIn(folder)).find(isHeld);
+  if (lock !== undefined) throw lockedBy(lock, folder, kind);
+}
+
+function lockedBy(lock: FolderLock, folder: string, kind: ResultKind): LabError {
   const result = `${capitalised(kind)} ${basename(folder)}`;
   const activity = kind === 'run' ? 'being measured' : 'already running';
-  throw new LabError(
+  return new LabError(
     'busy',
     lock.owner === 'running'
       ? `${result} is ${activity} in process ${lock.pid}: stop it, or wait until it ends.`

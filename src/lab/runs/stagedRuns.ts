@@ -21,7 +21,8 @@ import { TrialWriter } from './trialWriter';
 export const MAX_IMPORTED_RUNS = MAX_CELLS;
 /** Rows kept in memory between writes, so that interleaved runs do not cost one write per row. */
 const ROWS_PER_RUN = 20;
-const STAGED_HEADER = `${RECORDS_HEADER.trimEnd()},${VERSION_COLUMN}\r\n`;
+export const STAGED_NAME = /^\d+\.csv$/;
+export const STAGED_HEADER = `${RECORDS_HEADER.trimEnd()},${VERSION_COLUMN}\r\n`;
 
 export class StagedRun {
   /** A CSV file with the run's trials and their versions. */

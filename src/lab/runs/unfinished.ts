@@ -1,5 +1,5 @@
 import { mkdir, rmdir } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { renameFile } from '../../node/storage/busyFiles';
 import { LabError } from '../../shared/basics/errors';
 import { unlock } from '../basics/folderLock';
@@ -43,11 +43,11 @@ export async function beginUnfinished(
         runId,
         folder,
         async finish() {
-          await unlock(lock);
           await renameFile(folder, finished).catch((error: unknown) => {
             throw cannotWrite(runsFolder, error);
           });
           isFinished = true;
+          await unlock(join(finished, basename(lock)));
           await removeIfEmpty(trash);
         },
         async discard() {

@@ -6,6 +6,9 @@ import { removePath, renameFile } from '../../node/storage/busyFiles';
 import { copyAccess, copyPermissions } from './fileAccess';
 import { cannotWrite } from './folder';
 
+/** Matches the temporary file of a write, which remains if the process is killed. */
+export const PART_NAME = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}\.part$/;
+
 export type FileContent = string | readonly (string | Uint8Array)[] | AsyncIterable<string | Uint8Array>;
 
 /**

@@ -1,5 +1,4 @@
 import { existsSync } from 'node:fs';
-import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { RunData } from '../../shared/results/runs/run';
 import { LabError } from '../../shared/basics/errors';
@@ -18,8 +17,8 @@ import { readAbout, writeAbout } from '../runs/about';
 import { TRIALS_HEADER } from '../runs/trialsCsv';
 import { MIME_TYPES, outgoingFile, textFile, type OutgoingFile, type Prepared } from '../runs/outgoingFile';
 import { storedRows } from '../runs/storedRows';
-import { fewAtOnce } from '../runs/fewAtOnce';
-import { isSystemError, RUN_FILES } from '../runs/folder';
+import { inSlices } from '../basics/inSlices';
+import { namesIn, RUN_FILES } from '../runs/folder';
 import { stateOfRun } from '../runs/damage';
 import { loadRun } from '../runs/library';
 import { openRun } from '../runs/openRun';
@@ -37,42 +36,31 @@ import {
   CELLS_FOLDER,
   readStand,
   readSweepFile,
+  requireSweep,
   sweepFolderOf,
   type SweepFile,
   type SweepStand,
 } from './sweepFiles';
 import { upgradedRows } from '../runs/upgradeTrials';
 
-/** Lists the folder's sweeps, newest first. Skips other subfolders, and returns [] if the folder is missing. */
+/** Lists the folder's sweeps, newest first. Skips other and unreadable subfolders, and returns [] if the folder is missing. */
 export async function listSweeps(sweepsFolder: string): Promise<SweepInfo[]> {
-  const names = await readdir(sweepsFolder).catch((error: unknown) => {
-    if (isSystemError(error, 'ENOENT')) return [];
-    throw new LabError('io', `Cannot read ${sweepsFolder}. Choose a readable folder.`, {
-      cause: error,
-    });
-  });
-  const sweeps = await fewAtOnce(names, (name) => infoOrNull(sweepsFolder, name));
+  const sweeps = await inSlices(await namesIn(sweepsFolder), (name) =>
+    sweepInfo(sweepsFolder, name).catch(() => null),
+  );
   return sweeps
     .filter((sweep) => sweep !== null)
     .sort((a, b) => b.startedAt.localeCompare(a.startedAt) || b.sweepId.localeCompare(a.sweepId));
 }
 
-async function infoOrNull(sweepsFolder: string, name: string): Promise<SweepInfo | null> {
-  try {
-    return await sweepInfo(sweepsFolder, name);
-  } catch (error) {
-    if (error instanceof LabError) return null;
-    throw error;
-  }
-}
-
 /** Reads one sweep's entry for the library's list. @throws LabError `no-such-run` */
 export async function sweepInfo(sweepsFolder: string, sweepId: string): Promise<SweepInfo> {
+  const folder = requireSweep(sweepsFolder, sweepId);
   const state = await stateOfSweep(sweepsFolder, sweepId).catch((error: unknown) => {
     if (error instanceof LabError) return sweepWithoutFile(sweepsFolder, sweepId);
     throw error;
   });
-  const { name = state.name, tags, note, pinned } = await readAbout(sweepFolderOf(sweepsFolder, sweepId));
+  const { name = state.name, tags, note, pinned } = await readAbout(folder);
   return { ...state, name, tags, note, pinned };
 }
 
@@ -109,8 +97,7 @@ export async function relabelSweep(
   sweepsFolder: string,
   { sweepId, ...labels }: RelabelSweep,
 ): Promise<SweepInfo> {
-  await sweepInfo(sweepsFolder, sweepId);
-  await writeAbout(sweepFolderOf(sweepsFolder, sweepId), labels);
+  await writeAbout(requireSweep(sweepsFolder, sweepId), labels);
   return sweepInfo(sweepsFolder, sweepId);
 }
 
@@ -120,7 +107,7 @@ export async function loadSweep(sweepsFolder: string, sweepId: string): Promise<
   const folder = sweepFolderOf(sweepsFolder, sweepId);
   const stand = await readStand(folder);
   const numbers = Array.from({ length: gridSize(file.sweep.axes) }, (_, cell) => cell);
-  const cells = await fewAtOnce(numbers, (cell) => loadCell(file, folder, cell, stand));
+  const cells = await inSlices(numbers, (cell) => loadCell(file, folder, cell, stand));
   const machines = await readMachines(folder);
   return {
     sweepId,
@@ -226,7 +213,7 @@ function allTrials(cellsFolder: string, { sweep, sweepId, versions }: SweepFile)
  * @throws LabError `no-such-run`, `busy` if the sweep is running, `io`
  */
 export async function deleteSweep(sweepsFolder: string, sweepId: string): Promise<string> {
-  await sweepInfo(sweepsFolder, sweepId);
+  requireSweep(sweepsFolder, sweepId);
   return moveToTrash(sweepsFolder, sweepId, 'sweep');
 }
 

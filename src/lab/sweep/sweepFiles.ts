@@ -4,19 +4,12 @@ import { LabError } from '../../shared/basics/errors';
 import { plainLine } from '../../shared/basics/plainLine';
 import { measuredStallsSchema } from '../../shared/delays/measuredStalls';
 import { sweepSchema } from '../../shared/sweep/sweep';
+import { SWEEP_FILES } from '../runs/folder';
+import { isResult } from '../runs/recognise';
 import { readJson } from '../runs/jsonFile';
 import { recordedOnShape } from '../runs/runFiles';
 
-/** Names of the files in a sweep's folder. Its `cells` subfolder holds a run folder for each cell that has trials. */
-export const SWEEP_FILES = {
-  sweep: 'sweep.json',
-  progress: 'progress.json',
-  cells: 'cells.csv',
-  machines: 'machines.json',
-} as const;
-export { CELLS_FOLDER } from '../runs/folder';
-/** Subfolder of a sweep that holds copies of cells from before a repair. */
-export const BACKUP_FOLDER = 'backup';
+export { BACKUP_FOLDER, CELLS_FOLDER, SWEEP_FILES } from '../runs/folder';
 
 /** The name of a cell's folder, which is its run id: `cell-0007`. */
 export function cellRunId(cell: number): string {
@@ -59,6 +52,13 @@ export type SweepStand = z.infer<typeof sweepStandSchema>;
 /** @throws LabError `no-such-run` if the id is not a plain folder name, which prevents path traversal */
 export function sweepFolderOf(sweepsFolder: string, sweepId: string): string {
   if (/^[A-Za-z0-9][A-Za-z0-9._-]*$/.test(sweepId)) return join(sweepsFolder, sweepId);
+  throw noSuchSweep(sweepsFolder, sweepId);
+}
+
+/** Returns the folder of a sweep. @throws LabError `no-such-run` if that folder holds anything else */
+export function requireSweep(sweepsFolder: string, sweepId: string): string {
+  const folder = sweepFolderOf(sweepsFolder, sweepId);
+  if (isResult(folder, 'sweep')) return folder;
   throw noSuchSweep(sweepsFolder, sweepId);
 }
 

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
-import { basename, dirname } from 'node:path';
 import { dialog, type BrowserWindow } from 'electron';
-import { hasRuns, isRun } from '../../lab/runs/library';
+import { hasRuns } from '../../lab/runs/library';
+import { isResult } from '../../lab/runs/recognise';
 import { writableFolder } from '../../service/folders';
 import type { DesktopFile } from '../../service/preferences/desktopFile';
 import { messageOf } from '../../shared/basics/errors';
@@ -86,8 +86,7 @@ export class RunsFolders {
     this.#isSwitching = true;
     const { lab, remembered, own } = this.options;
     try {
-      // New runs inside a run's folder would be deleted with that run.
-      if (await isRun(dirname(path), basename(path)))
+      if (isResult(path, 'run'))
         throw new Error(`${path} is a single run: choose the folder that contains it.`);
       const folder = await writableFolder(path);
       if (folder !== this.current) {

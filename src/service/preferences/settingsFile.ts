@@ -1,6 +1,7 @@
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { readStoredText } from '../../lab/basics/inputFile';
+import { readStoredStart, readStoredText } from '../../lab/basics/inputFile';
 import { editFile } from '../../lab/runs/editFile';
 import { formatJson, parseJson } from '../../lab/runs/jsonFile';
 import { renameFile, writeWhole } from '../../lab/runs/wholeFile';
@@ -21,10 +22,11 @@ const FORMAT = 1;
 const fileSchema = z.looseObject({ format: z.literal(FORMAT) });
 /** File mode of the settings file, because a configuration pasted into the advisor may contain secrets. */
 const OWNER_ONLY = 0o600;
+const RECOGNISED_BYTES = 1 << 16;
 
 /** Stores preferences in `settings.json` in a folder. A damaged file is moved aside and its valid sections are kept. */
 export function settingsFile(folder: string): PreferenceStorage {
-  const path = join(folder, 'settings.json');
+  const path = pathIn(folder);
   const write = ({ target, ...preferences }: Preferences) =>
     writeWhole(path, formatJson({ format: FORMAT, ...preferences, target: target ?? undefined }), OWNER_ONLY);
 
@@ -55,6 +57,26 @@ export function settingsFile(folder: string): PreferenceStorage {
         return sections;
       }),
   };
+}
+
+/** Returns the path of the settings, which get another name if another program has a settings.json in the folder. */
+function pathIn(folder: string): string {
+  const [usual, other] = [join(folder, 'settings.json'), join(folder, 'raft-lab-settings.json')];
+  return existsSync(other) || isForeign(usual) ? other : usual;
+}
+
+/** Whether a file has JSON keys, but lacks the lab's numbered `format` and begins with none of its sections. */
+function isForeign(path: string): boolean {
+  try {
+    const text = readStoredStart(path, RECOGNISED_BYTES)?.text ?? '';
+    const firstKey = /"([^"]+)"\s*:\s*\S/.exec(text)?.[1];
+    return (
+      firstKey !== undefined && !(firstKey in preferencesSchema.shape) && !/"format"\s*:\s*\d/.test(text)
+    );
+  } catch {
+    // Reading the settings reports the error.
+    return false;
+  }
 }
 
 /** Renames a damaged JSON file, so that the next write does not destroy what it holds. Returns the new path. */

@@ -1,6 +1,7 @@
-import { access } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
 import { RUN_FILES } from '../../lab/runs/folder';
+import { openRun } from '../../lab/runs/openRun';
+import { isResult } from '../../lab/runs/recognise';
 import { SWEEP_FILES, sweepsFolderFor } from '../../lab/sweep/sweepFiles';
 import { LabError } from '../../shared/basics/errors';
 import { cleanUpAfterKilledLabs, defaultRunsFolder } from '../../service/folders';
@@ -38,15 +39,9 @@ export async function findKept(name: string, runs = defaultRunsFolder()): Promis
     { kind: 'run', folder },
     { kind: 'sweep', folder },
   ]);
-  for (const place of places) {
-    // Either file identifies a run: a run without experiment.json is damaged, but still exists.
-    const files = place.kind === 'run' ? [RUN_FILES.experiment, RUN_FILES.trials] : [SWEEP_FILES.sweep];
-    const found = files.map((file) => access(join(place.folder, file)));
-    const isThere = await Promise.any(found).then(
-      () => true,
-      () => false,
-    );
-    if (!isThere) continue;
+  const place =
+    places.find(({ kind, folder }) => isResult(folder, kind)) ?? (await withExportedTrials(places));
+  if (place !== undefined) {
     await cleanUpAfterKilledLabs(dirname(place.folder));
     return place;
   }
@@ -54,4 +49,12 @@ export async function findKept(name: string, runs = defaultRunsFolder()): Promis
     'bad-argument',
     `No run or sweep "${name}" was found, either as a folder or in ${runs} or ${sweeps}. Specify an id, or a folder that contains ${RUN_FILES.experiment} or ${SWEEP_FILES.sweep}.`,
   );
+}
+
+async function withExportedTrials(places: readonly Kept[]): Promise<Kept | undefined> {
+  for (const place of places.filter(({ kind }) => kind === 'run')) {
+    if ((await openRun(dirname(place.folder), basename(place.folder)).catch(() => null)) !== null)
+      return place;
+  }
+  return undefined;
 }

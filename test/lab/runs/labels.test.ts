@@ -5,7 +5,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { compareRuns } from '../../../src/lab/compare/compareRuns';
 import { RECORDS_HEADER } from '../../../src/lab/runs/trialsCsv';
 import { listRuns, loadTrials, relabelRun, runInfo } from '../../../src/lab/runs/library';
-import { deleteRun, emptyTrash, restoreRun } from '../../../src/lab/runs/trash';
+import { deleteRun, restoreRun } from '../../../src/lab/runs/trash';
 import { differenceBlocks } from '../../../src/shared/blocks/comparisonBlocks';
 import { parsePlaces } from '../../../src/shared/delays/placesText';
 import type { LabError } from '../../../src/shared/basics/errors';
@@ -113,10 +113,10 @@ describe('a deleted run', () => {
 
   it('is permanently removed after a week, and not before', async () => {
     const undoToken = await deleteRun(runsFolder, await bring(csvOf(rows(3))), 1000);
-    await emptyTrash(runsFolder, 1000 + WEEK_MS);
-    expect(await readdir(join(runsFolder, '.trash'))).toEqual([undoToken]);
-    await emptyTrash(runsFolder, 1001 + WEEK_MS);
-    expect(await readdir(join(runsFolder, '.trash'))).toEqual([]);
+    const second = await deleteRun(runsFolder, await bring(csvOf(rows(3))), 1000 + WEEK_MS);
+    expect(await readdir(join(runsFolder, '.trash'))).toEqual([undoToken, second]);
+    const third = await deleteRun(runsFolder, await bring(csvOf(rows(3))), 100_000 + WEEK_MS);
+    expect(await readdir(join(runsFolder, '.trash'))).toEqual([second, third]);
   });
 
   it.each(['..', '../../etc', '', 'x', '.trash', 'a~b'])(

@@ -41,7 +41,11 @@ it('removeAbandonedData keeps the data of a running process and of another machi
 });
 
 it('removeAbandonedData deletes ownerless data after an idle day, only in result folders', async () => {
-  const [cluster, other] = [await made(RUN, 'nodes', 'cluster-1'), await made('mine', 'nodes', 'cluster-1')];
+  const [cluster, other] = [
+    await made(RUN, 'nodes', 'cluster-1'),
+    await made(`${RUN}-mine`, 'nodes', 'cluster-1'),
+  ];
+  await writeFile(join(runs, RUN, 'trials.csv'), '');
   await removeAbandonedData(runs);
   expect(existsSync(cluster)).toBe(true);
   for (const path of [cluster, other].flatMap((each) => [each, join(each, '..')])) await utimes(path, 0, 0);

@@ -71,11 +71,11 @@ it('the error for a run that another machine has locked names the file to delete
 });
 
 it('emptying the trash keeps an import in progress, and removes that of a killed lab', async () => {
-  const killed = join(runsFolder, TRASH, 'killed~0');
+  const killed = join(runsFolder, TRASH, '2026-01-01T00-00-00Z-killed~0');
   await mkdir(killed, { recursive: true });
   await leaveLock(killed, { pid: endedPid() });
   const imported = await beginUnfinished(runsFolder, new Date(0), 'suspended');
-  await emptyTrash(runsFolder);
+  await emptyTrash(runsFolder, 'run');
   await imported.finish();
   expect(await readdir(join(runsFolder, imported.runId))).toEqual([]);
   expect(await readdir(runsFolder)).not.toContain(TRASH);

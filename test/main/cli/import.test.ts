@@ -84,3 +84,9 @@ it('import points from a sweep’s cells to its trials', async () => {
   const { err } = await raftLab(`import ${RELEASED}/sweeps/2027-01-01T22-37-35Z-fast-sweep/cells.csv`);
   expect(err).toMatch(/cells CSV.*export the sweep’s trials/);
 });
+
+it('runs lists the one run among the folders of other programs', async () => {
+  const { code, out, err } = await raftLab('runs --json --runs test/fixtures/exports/runs');
+  expect([code, err]).toEqual([0, '']);
+  expect(JSON.parse(out)).toMatchObject([{ runId: '2027-01-02T00-42-11Z-long-range', damage: null }]);
+});

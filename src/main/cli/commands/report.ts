@@ -8,6 +8,7 @@ import { readRunReport } from '../../../lab/report/runReport';
 import { readSweepReport, sweepReportPage } from '../../../lab/report/sweepReport';
 import { stateOfRun } from '../../../lab/runs/damage';
 import { exportTogether } from '../../../lab/runs/exportRun';
+import { REPORT_FILE } from '../../../lab/runs/folder';
 import { openRun } from '../../../lab/runs/openRun';
 import { writeOutput } from '../../../lab/runs/outputFile';
 import { LabError, messageOf } from '../../../shared/basics/errors';
@@ -120,13 +121,13 @@ async function reportOfOne({ kind, folder }: Kept, flags: Values<typeof FLAGS>):
 async function runReport(folder: string): Promise<Report> {
   const read = await readRunReport(dirname(folder), basename(folder), computePrediction);
   const warnings = damageInWords([{ runId: basename(folder), damage: read.damage }]);
-  return { content: runReportPage(read), path: join(folder, 'report.html'), warnings };
+  return { content: runReportPage(read), path: join(folder, REPORT_FILE), warnings };
 }
 
 async function sweepReport(folder: string): Promise<Report> {
   const read = await readSweepReport(dirname(folder), basename(folder));
   const warnings = read.damage === null ? [] : [`Sweep ${basename(folder)} is damaged: ${read.damage}`];
-  return { content: sweepReportPage(read), path: join(folder, 'report.html'), warnings };
+  return { content: sweepReportPage(read), path: join(folder, REPORT_FILE), warnings };
 }
 
 async function comparisonReport(found: readonly Kept[], flags: Values<typeof FLAGS>): Promise<Report> {

@@ -47,6 +47,9 @@ export interface RunInfo extends Labelled {
   readonly damage: Damage | null;
 }
 
+/** The facts about a run that are known without reading its results. */
+export type RunHead = Omit<RunInfo, 'summary' | 'damage'>;
+
 export function hasUnknownSettings({ unknownSettings = [] }: Pick<RunInfo, 'unknownSettings'>): boolean {
   return unknownSettings.length > 0;
 }

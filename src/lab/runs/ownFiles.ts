@@ -1,0 +1,100 @@
+import { lstatSync, readdirSync, type Dirent } from 'node:fs';
+import { basename, join } from 'node:path';
+import { isLockName } from '../basics/folderLock';
+import { readStoredStart } from '../basics/inputFile';
+import { isDataFolderName, NODES_FOLDER } from '../cluster/dataFolder';
+import { BACKUP_FOLDER, CELLS_FOLDER, isCellId, isResultId, REPORT_FILE } from './folder';
+import { UNOWNED_CLUSTER } from './nodeData';
+import { isResult, storedFileTest } from './recognise';
+import type { ResultKind } from './resultLock';
+import { STAGED_HEADER, STAGED_NAME } from './stagedRuns';
+import { PART_NAME } from './wholeFile';
+
+const READ_BYTES = 4096;
+
+/** A folder's content by author. Paths are relative to the folder, and `''` is the folder itself. */
+export interface Contents {
+  /** The files that the lab stored. */
+  readonly own: string[];
+  /** The folders that the lab created, each after its subfolders. */
+  readonly folders: string[];
+  /** All other files and folders, including exports that the user saved here. */
+  readonly others: string[];
+}
+
+/**
+ * Sorts the content of what may be a run or sweep. Never follows a link: a link to a result counts as one file.
+ *
+ * @param name the folder's name before it was moved to the trash
+ * @throws the file system's error
+ */
+export function contentsOf(root: string, kind: ResultKind, name = basename(root)): Contents {
+  const contents: Contents = { own: [], folders: [], others: [] };
+
+  /** @param take records an entry as the lab's, or returns false */
+  function visit(folder: string, take: (entry: Dirent, path: string) => boolean): true {
+    for (const entry of readdirSync(join(root, folder), { withFileTypes: true })) {
+      const path = join(folder, entry.name);
+      if (!take(entry, path)) contents.others.push(path);
+    }
+    contents.folders.push(folder);
+    return true;
+  }
+
+  function takeWhole(entry: Dirent, path: string): true {
+    if (entry.isDirectory()) return visit(path, takeWhole);
+    contents.own.push(path);
+    return true;
+  }
+
+  function takeNodeData(entry: Dirent, path: string): boolean {
+    const isData = isDataFolderName(entry.name) || (isResultId(name) && UNOWNED_CLUSTER.test(entry.name));
+    return isData && takeWhole(entry, path);
+  }
+
+  function takeCell(entry: Dirent, path: string): boolean {
+    const isCell = entry.isDirectory() && (isCellId(entry.name) || isResultId(entry.name));
+    return isCell && takeResult(path, 'run', entry.name);
+  }
+
+  function takeResult(folder: string, asKind: ResultKind, folderName: string): boolean {
+    const isRecognised = isResult(join(root, folder), asKind, folderName);
+    // A killed import leaves only temporary files.
+    if (!isRecognised && !isResultId(folderName)) return false;
+    const isStored = storedFileTest(join(root, folder), asKind, folderName);
+    return visit(folder, (entry, path) => {
+      if (entry.isDirectory()) {
+        if (!isRecognised) return false;
+        if (entry.name === NODES_FOLDER) return visit(path, takeNodeData);
+        return (
+          asKind === 'sweep' && [CELLS_FOLDER, BACKUP_FOLDER].includes(entry.name) && visit(path, takeCell)
+        );
+      }
+      const file = join(root, path);
+      const isOwn = isTemporary(file) || (isRecognised && (isStored(entry.name) || isReport(file)));
+      return isOwn && takeWhole(entry, path);
+    });
+  }
+
+  if (!lstatSync(root).isDirectory()) contents[isResult(root, kind, name) ? 'own' : 'others'].push('');
+  else if (!takeResult('', kind, name)) contents.others.push('');
+  return contents;
+}
+
+function isTemporary(path: string): boolean {
+  const name = basename(path);
+  if (STAGED_NAME.test(name)) return startOf(path).startsWith(STAGED_HEADER);
+  return isLockName(name) || PART_NAME.test(name);
+}
+
+function isReport(path: string): boolean {
+  return basename(path) === REPORT_FILE && startOf(path).includes('· Raft Lab</title>');
+}
+
+function startOf(path: string): string {
+  try {
+    return readStoredStart(path, READ_BYTES)?.text ?? '';
+  } catch {
+    return '';
+  }
+}
