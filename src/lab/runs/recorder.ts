@@ -12,6 +12,7 @@ import { formatJson } from './jsonFile';
 import { lockResult } from './resultLock';
 import { experimentFileOf, type ExperimentFile } from './runFiles';
 import { writeSummary } from './summaryFile';
+import { requireInPlace } from './vanished';
 import { writeWhole } from './wholeFile';
 import { rowSettings } from './settingColumns';
 import { TrialWriter } from './trialWriter';
@@ -96,6 +97,7 @@ export class RunRecorder {
   async finish(digest: RunDigest): Promise<void> {
     try {
       await this.#closeFiles();
+      requireInPlace(this.folder, 'run');
       await keepDigest(this.folder, digest);
       await writeSummary(this.folder, digest.summary);
     } finally {
@@ -137,6 +139,7 @@ export class RunRecorder {
     } catch (error) {
       throw cannotWrite(this.folder, error);
     }
+    requireInPlace(this.folder, 'run');
   }
 }
 

@@ -8,6 +8,7 @@ import { endsTest, TRIALS_TO_DECIDE, trialsToSettle } from '../../shared/results
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import { monotonicMs } from '../../shared/basics/time';
 import { Grace } from './grace';
+import { vanishedError } from './vanished';
 import { Pace } from './pace';
 import type { RunRecorder } from './recorder';
 import { leastTimeMs, StartOrder } from './startOrder';
@@ -195,18 +196,22 @@ export class RunLog {
   /**
    * Ends a run that failed. A run without a single trial is removed. Errors while writing are ignored: the error that
    * ended the run matters more, and the disk may be full.
+   *
+   * @throws LabError `io` if the run's folder has vanished, of which `error` is then only a symptom
    */
   async fail(error: unknown): Promise<void> {
-    const problem = messageOf(error);
+    const vanished = vanishedError(this.#recorder.folder, 'run');
+    const problem = messageOf(vanished ?? error);
     await this.#close().catch(() => undefined);
     if (this.#done === 0) {
       await this.#recorder.discard();
       this.#report('failed', [], problem);
-      return;
+    } else {
+      await this.end('failed', problem).catch(() => {
+        this.#report('failed', [], problem);
+      });
     }
-    await this.end('failed', problem).catch(() => {
-      this.#report('failed', [], problem);
-    });
+    if (vanished !== null) throw vanished;
   }
 
   #report(

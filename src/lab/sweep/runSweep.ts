@@ -1,4 +1,5 @@
 import { messageOf } from '../../shared/basics/errors';
+import { vanishedError } from '../runs/vanished';
 import { compareMachines, readMachines } from './machines';
 import { measureSweep, type MeasureSweepOptions } from './measureSweep';
 import { simulateSweep, type SimulateSweepOptions } from './simulateSweep';
@@ -34,8 +35,10 @@ export async function toItsEnd(log: SweepLog, work: () => Promise<void>): Promis
     }
     await log.end(log.isComplete ? 'done' : 'stopped', null);
   } catch (error) {
+    const vanished = vanishedError(log.folder, 'sweep');
     // Rethrow the original error even if saving the failure fails too, for example on a full disk.
-    await log.end('failed', messageOf(error)).catch(() => undefined);
+    await log.end('failed', messageOf(vanished ?? error)).catch(() => undefined);
+    if (vanished !== null) throw vanished;
     throw error;
   }
 }

@@ -3,11 +3,12 @@ import { z } from 'zod';
 import { LabError } from '../../shared/basics/errors';
 import { plainLine } from '../../shared/basics/plainLine';
 import { measuredStallsSchema } from '../../shared/delays/measuredStalls';
-import { sweepSchema } from '../../shared/sweep/sweep';
+import { sweepSchema, type Sweep } from '../../shared/sweep/sweep';
 import { SWEEP_FILES } from '../runs/folder';
 import { isResult } from '../runs/recognise';
 import { readJson } from '../runs/jsonFile';
-import { recordedOnShape } from '../runs/runFiles';
+import type { RecordedBy } from '../runs/recorder';
+import { recordedHere, recordedOnShape } from '../runs/runFiles';
 
 export { BACKUP_FOLDER, CELLS_FOLDER, SWEEP_FILES } from '../runs/folder';
 
@@ -32,6 +33,17 @@ const sweepFileSchema = z.object({
   ...recordedOnShape,
 });
 export type SweepFile = z.infer<typeof sweepFileSchema>;
+
+export function sweepFileOf(sweepId: string, startedAt: Date, sweep: Sweep, by: RecordedBy): SweepFile {
+  return {
+    format: 1,
+    sweepId,
+    name: sweep.name,
+    startedAt: startedAt.toISOString(),
+    sweep,
+    ...recordedHere(by.version, by.system),
+  };
+}
 
 /** Schema of progress.json: a sweep's progress at the last checkpoint. More trials may have been stored since. */
 const sweepStandSchema = z.object({

@@ -11,7 +11,7 @@ import { beginRunFolder } from '../runs/folder';
 import { lockResult } from '../runs/resultLock';
 import { formatJson } from '../runs/jsonFile';
 import { Pace } from '../runs/pace';
-import { recordedHere } from '../runs/runFiles';
+import { requireInPlace } from '../runs/vanished';
 import { writeWhole } from '../runs/wholeFile';
 import type { FinishedTrial } from '../trial/finishedTrial';
 import { bytesOfTrials } from './damage';
@@ -25,6 +25,7 @@ import {
   readStand,
   readSweepFile,
   SWEEP_FILES,
+  sweepFileOf,
   sweepFolderOf,
   type SweepFile,
   type SweepStand,
@@ -116,14 +117,7 @@ export class SweepLog {
     const startedAt = new Date();
     return await beginRunFolder(sweepsFolder, startedAt, sweep.name, async ({ runId: sweepId, folder }) => {
       const lock = await lockResult(folder, 'sweep');
-      const file: SweepFile = {
-        format: 1,
-        sweepId,
-        name: sweep.name,
-        startedAt: startedAt.toISOString(),
-        sweep,
-        ...recordedHere(version, system),
-      };
+      const file = sweepFileOf(sweepId, startedAt, sweep, { version, system });
       await writeWhole(join(folder, SWEEP_FILES.sweep), formatJson(file));
       const log = new SweepLog(folder, file, plan, lock, version);
       await log.checkpoint();
@@ -216,6 +210,7 @@ export class SweepLog {
     problem: string | null = null,
   ): Promise<void> {
     const { log, folder } = this.#require(cell);
+    requireInPlace(this.folder, 'sweep');
     const { expected, done, isOver } = log;
     const counted = log.take(from, finished, problem);
     if (counted.length === 0 && log.isOver === isOver) return;

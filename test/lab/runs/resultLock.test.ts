@@ -8,6 +8,7 @@ import { deleteRun, emptyTrash, restoreRun, TRASH } from '../../../src/lab/runs/
 import { beginUnfinished } from '../../../src/lab/runs/unfinished';
 import { SummaryBuilder } from '../../../src/lab/trial/summary';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
+import { needs } from '../../needs';
 import { endedPid, leaveLock } from '../locks';
 import { trialWith } from '../trial/trials';
 
@@ -80,3 +81,13 @@ it('emptying the trash keeps an import in progress, and removes that of a killed
   expect(await readdir(join(runsFolder, imported.runId))).toEqual([]);
   expect(await readdir(runsFolder)).not.toContain(TRASH);
 });
+
+it(
+  'a run whose folder vanishes fails at its next trial, although its files are open',
+  needs('Linux'),
+  async () => {
+    await rm(recorder.folder, { recursive: true });
+    await expect(recorder.append(trialWith({}), [])).rejects.toThrow('was moved, deleted or disconnected');
+    await expect(finish()).rejects.toThrow(recorder.folder);
+  },
+);

@@ -113,3 +113,10 @@ describe('a cell with trials out of order', () => {
     expect(await locks()).toEqual([]);
   });
 });
+
+it('a sweep whose folder vanishes says so, and does not create a part of it again', async () => {
+  await rm(log.folder, { recursive: true });
+  await expect(runSweep(log, HERE)).rejects.toThrow('was moved, deleted or disconnected');
+  expect(log.progress).toMatchObject({ state: 'failed', problem: expect.stringContaining(log.folder) });
+  expect(await readdir(folder)).toEqual([]);
+});

@@ -173,3 +173,16 @@ it('a list that was loading does not bring back the old name of a run or sweep',
   await release();
   expect([runs.all![0]!.name, sweeps.list![0]!.name]).toEqual(['new', 'new']);
 });
+
+it('the failure of a measurement outlasts time and later messages', async () => {
+  await open();
+  await useTuningStore().measure();
+  await pass();
+  vi.useFakeTimers({ toFake: ['setTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
+  lab.end('failed');
+  await lab.tell();
+  for (const text of 'abcd') useToastStore().problem(text);
+  vi.advanceTimersByTime(3_600_000);
+  expect(useToastStore().toasts).toMatchObject([{ text: expect.stringContaining('measurement stopped') }]);
+});

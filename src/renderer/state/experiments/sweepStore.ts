@@ -85,6 +85,8 @@ export const useSweepStore = defineStore('sweep', () => {
     latest.value = reduceSweep(known, sweep);
     const followed = before !== null && before.sweepId !== sweep.sweepId;
     if (before?.state === 'running' && (followed || sweep.state !== 'running')) void readList();
+    if (before?.state === 'running' && sweep.state === 'failed')
+      toasts.failure(`The sweep “${nameOf(sweep)}” stopped: ${sweep.problem ?? 'reason unknown'}`);
     // When another sweep starts, keep the previous one open and reload its final cells from disk.
     if (followed && openId.value === before.sweepId) {
       loaded.value = before;

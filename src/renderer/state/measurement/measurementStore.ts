@@ -64,7 +64,7 @@ export const useMeasurementStore = defineStore('measurement', () => {
     if (current?.state === 'running') Object.assign(options, taskOf(current.experiment));
     const isNews = isRunning(last) || (hasRequested && current?.runId !== last?.runId);
     if (isNews && current?.state === 'failed')
-      toasts.problem(`The measurement stopped: ${current.problem ?? 'reason unknown'}`);
+      toasts.failure(`The measurement stopped: ${current.problem ?? 'reason unknown'}`);
     if (isNews && current?.state === 'done' && runs.value.every(({ summary }) => summary.trials === 0))
       toasts.problem(NOTHING_COUNTED);
   });

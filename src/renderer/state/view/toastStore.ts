@@ -12,6 +12,8 @@ export interface Toast {
   readonly text: string;
   /** Button shown in the toast, such as Undo, or null for none. */
   readonly action: ToastAction | null;
+  /** Whether the toast stays until the user dismisses it. */
+  readonly isLasting: boolean;
 }
 
 const DONE_STAYS_MS = 4000;
@@ -22,11 +24,12 @@ export const useToastStore = defineStore('toasts', () => {
   const toasts = shallowRef<readonly Toast[]>([]);
   let next = 1;
 
-  function show(kind: Toast['kind'], text: string, action: ToastAction | null = null): number {
+  function show(kind: Toast['kind'], text: string, action: ToastAction | null, isLasting = false): number {
     const same = toasts.value.find((toast) => toast.text === text);
     if (action === null && same !== undefined) return same.id;
     const id = next++;
-    toasts.value = withoutSurplus([...toasts.value, { id, kind, text, action }]);
+    toasts.value = withoutSurplus([...toasts.value, { id, kind, text, action, isLasting }]);
+    if (isLasting) return id;
     setTimeout(
       () => {
         dismiss(id);
@@ -52,12 +55,17 @@ export const useToastStore = defineStore('toasts', () => {
     problem: (text: string, remedy: ToastAction | null = null) => {
       show('problem', text, remedy);
     },
+    /** Shows a problem until it is dismissed, for a job that may fail while the user is away. */
+    failure: (text: string, remedy: ToastAction | null = null) => {
+      show('problem', text, remedy, true);
+    },
   };
 });
 
-/** Drops an earlier toast if there are too many: the oldest without an action, or else the oldest. */
+/** Drops an earlier toast if there are too many: the oldest without an action, or else the oldest. Lasting ones go last. */
 function withoutSurplus(all: readonly Toast[]): readonly Toast[] {
   if (all.length <= MOST_AT_ONCE) return all;
-  const surplus = all.slice(0, -1).find(({ action }) => action === null) ?? all[0];
+  const passing = all.slice(0, -1).filter(({ isLasting }) => !isLasting);
+  const surplus = passing.find(({ action }) => action === null) ?? passing[0] ?? all[0];
   return all.filter((toast) => toast !== surplus);
 }
