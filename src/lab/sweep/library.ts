@@ -12,6 +12,7 @@ import type {
   SweepInfo,
 } from '../../shared/sweep/sweepData';
 import { cellOf, gridSize, valuesOf } from '../../shared/sweep/grid';
+import { definitionOf } from '../../shared/sweep/sweep';
 import { originOf } from '../runs/runFiles';
 import { readAbout, writeAbout } from '../runs/about';
 import { TRIALS_HEADER } from '../runs/trialsCsv';
@@ -179,7 +180,7 @@ export async function exportSweep(
       return outgoingFile(`${sweepId}-trials.csv`, MIME_TYPES.csv, allTrials(folder, file));
     }
     case 'sweep':
-      return textFile(`${sweepId}.json`, MIME_TYPES.json, formatJson(sweep));
+      return textFile(`${sweepId}.json`, MIME_TYPES.json, formatJson(definitionOf(sweep)));
     case 'report':
       return textFile(`${sweepId}.html`, MIME_TYPES.html, makeReport(sweepsFolder, sweepId));
   }

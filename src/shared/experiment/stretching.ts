@@ -69,10 +69,10 @@ export function usualStretch(experiment: Experiment): number {
 }
 
 /**
- * Returns the factor of a sweep's cell, which follows the first timeout even if elections await a later one. A sweep's
- * file says only `auto`, so any other rule would misstate the factor of stored cells.
+ * Returns the factor of a cell in a sweep of 0.5.0 or 0.6.0, whose file says only `auto`. That factor follows the first
+ * timeout even if elections await a later one.
  */
-export function cellStretch(experiment: Experiment): number {
+export function unrecordedStretch(experiment: Experiment): number {
   return factorFor(experiment, electionMs(experiment));
 }
 

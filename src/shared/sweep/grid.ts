@@ -3,7 +3,7 @@ import { issueInWords } from '../basics/issues';
 import { experimentSchema, type Experiment } from '../experiment/experiment';
 import { EXPERIMENT_KINDS, type ExperimentKind } from '../experiment/experimentKinds';
 import type { StopRule } from '../experiment/precision';
-import { cellStretch } from '../experiment/stretching';
+import { unrecordedStretch } from '../experiment/stretching';
 import type { SweepAxis } from './axis';
 import { SETTING_IDS, SETTINGS } from '../settings/settings';
 import { withUnit } from '../settings/valueForms';
@@ -16,6 +16,7 @@ interface Grid {
   readonly axes: readonly SweepAxis[];
   readonly stop: StopRule;
   readonly heartbeat: 'proportional' | 'fixed';
+  readonly cellStretches?: readonly number[] | undefined;
 }
 
 type Axes = readonly { readonly values: readonly string[] }[];
@@ -97,7 +98,8 @@ export function cellOf(
   const parsed = experimentSchema.safeParse(experiment);
   if (parsed.success) {
     const { data } = parsed;
-    return { experiment: base.stretch === 'auto' ? { ...data, stretch: cellStretch(data) } : data };
+    if (base.stretch !== 'auto') return { experiment: data };
+    return { experiment: { ...data, stretch: sweep.cellStretches?.[cell] ?? unrecordedStretch(data) } };
   }
   const why = parsed.error.issues.map(whyNot).join('; ');
   return { illegal: `The cell with ${where} is invalid: ${why}` };

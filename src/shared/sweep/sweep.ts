@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { experimentSchema } from '../experiment/experiment';
-import { MAX_TRIALS } from '../experiment/fields';
+import { MAX_STRETCH, MAX_TRIALS } from '../experiment/fields';
 import {
   downtimePrecisionShape,
   precisionShape,
@@ -8,10 +8,11 @@ import {
   type StopRule,
 } from '../experiment/precision';
 import { KIND_TRAITS } from '../experiment/experimentKinds';
+import { usualStretch } from '../experiment/stretching';
 import { defaultCapMs } from '../experiment/trialCap';
 import { sweepAxisSchema, type SweepAxis } from './axis';
 import { SETTINGS } from '../settings/settings';
-import { cellOf, experimentOfCell, gridSize, kindsOf } from './grid';
+import { cellExperiments, cellOf, experimentOfCell, gridSize, kindsOf } from './grid';
 import { MAX_CELLS } from './values';
 
 /** This file defines a sweep: a grid of experiments, with one cell for each combination of the axes' values. */
@@ -51,6 +52,8 @@ export const sweepSchema = z
      * election timeout in every cell, and `fixed` keeps the base's value in ms.
      */
     heartbeat: z.enum(['proportional', 'fixed']).default('proportional'),
+    /** The factor that `stretch: auto` chose for each cell when the sweep was created. */
+    cellStretches: z.array(z.int().min(1).max(MAX_STRETCH)).max(MAX_CELLS).optional(),
   })
   .superRefine((sweep, context) => {
     const problem = conflictOf(sweep.axes) ?? tooManyCells(sweep.axes);
@@ -107,8 +110,16 @@ function tooManyCells(axes: readonly SweepAxis[]): string | null {
     : `${axes.map(({ values }) => values.length).join(' × ')} makes ${cells} cells: a sweep can have at most ${MAX_CELLS}`;
 }
 
-/** Returns a new fast sweep whose cells each choose their stretch, unless it states one. */
-export function withStretchPerCell(sweep: Sweep): Sweep {
+/** Returns a sweep as the user defines it, without the factors that were chosen for its cells. */
+export function definitionOf({ name, base, axes, stop, heartbeat }: Sweep): Sweep {
+  return { name, base, axes, stop, heartbeat };
+}
+
+/** Gives each cell of a new fast sweep the factor that a run of its settings would get, unless the sweep states one. */
+export function withStretchPerCell(wanted: Sweep): Sweep {
+  const sweep = definitionOf(wanted);
   const { fast, stretch = 'auto' } = sweep.base;
-  return fast === true ? { ...sweep, base: { ...sweep.base, stretch } } : sweep;
+  if (fast !== true || stretch !== 'auto') return sweep;
+  const cellStretches = cellExperiments(sweep).map((cell) => (cell === null ? 1 : usualStretch(cell)));
+  return { ...sweep, base: { ...sweep.base, stretch }, cellStretches };
 }

@@ -77,6 +77,22 @@ it('a stored sweep’s cell keeps the factor with which version 0.5.0 measured i
   expect(withStretch({ ...experiment, stretch: 'auto' }).stretch).toBe(3);
 });
 
+it('a new sweep stores the factor of a run for a cell that awaits a slow node, also if it repeats a sweep', () => {
+  const base = {
+    fast: true,
+    stretch: 'auto',
+    cluster: { nodes: 3, preVote: true, checkQuorum: true },
+    conditions: { nodeTimeouts: [{ node: 3, range: { minMs: 4000, maxMs: 5000 } }] },
+  };
+  const reread = (sweep) => parseSweep(JSON.stringify(sweep), 'test');
+  const factors = (sweep) => planCells(reread(sweep)).map(({ experiment }) => experiment.stretch);
+  const old = reread({ base, axes: [{ parameter: 'latency', values: '0.3,0.5' }] });
+  const recorded = { ...old, cellStretches: [2, 3] };
+  expect(factors(old)).toEqual([5, 5]);
+  expect(factors(recorded)).toEqual([2, 3]);
+  for (const sweep of [old, recorded]) expect(factors(withStretchPerCell(sweep))).toEqual([1, 1]);
+});
+
 describe('a slowed run', () => {
   const [slowed, plain] = [fresh('latency: 0.3'), stored('latency: 0.3')];
 
