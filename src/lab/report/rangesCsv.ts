@@ -83,14 +83,11 @@ export async function rangesCsv(
       }));
     });
   const { columns, rows } = rangesTable(groups.flat());
-  const uncounted = pools.flatMap(({ ids, parts }) =>
-    ids.filter((id) => !parts.some((part) => part.id === id)),
-  );
   return {
     content: versionedCsv([columns, ...rows], version),
     warnings: [
       ...read.flatMap(({ damage }) => damage),
-      ...uncounted.map((id) => `${id} is not counted: it repeats the settings and seed of another result.`),
+      ...pools.flatMap(uncountedInWords),
       ...(groups.length > 1
         ? [
             `The rows form ${groups.length} groups that differ in more than their timeouts. best_measured applies within a group.`,
@@ -182,6 +179,16 @@ function requireOneTable(results: readonly Result[]): void {
       );
     }
   }
+}
+
+function uncountedInWords({ ids, parts, supersededIds }: Pool): string[] {
+  return ids
+    .filter((id) => !parts.some((part) => part.id === id))
+    .map((id) =>
+      supersededIds.includes(id)
+        ? `${id} is not counted: an older version may have measured it wrongly, and it has been repeated.`
+        : `${id} is not counted: it repeats the settings and seed of another result.`,
+    );
 }
 
 async function pooled(results: readonly Stored[]): Promise<Pool[]> {

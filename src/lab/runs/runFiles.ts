@@ -82,5 +82,6 @@ export function originOf({ versions, host: { cpu, cores, platform, arch } }: Rec
   return {
     machine: plainLine(`${cpu}, ${plural(cores, 'core')}, ${platform} ${arch}`),
     system: versions.system,
+    labVersion: plainLine(versions.raftLab),
   };
 }

@@ -1,4 +1,5 @@
 import type { PooledTrials } from '../results/runs/run';
+import { plural } from '../basics/format';
 import { canonical, same } from '../basics/same';
 import { KIND_TRAITS } from '../experiment/experimentKinds';
 import { unusualStretchInWords } from '../experiment/stretching';
@@ -6,6 +7,7 @@ import { defaultCapMs } from '../experiment/trialCap';
 import { beyondSetup, sameButTimeouts, setupKey, setupOf } from './setup';
 import { methodOf, taskOf } from './method';
 import type { Result } from './result';
+import { needsRepeat } from './superseded';
 
 /**
  * Results with the same settings, method and machine, as one sample. `summary` covers exactly the trials of `parts`;
@@ -17,10 +19,12 @@ export interface Pool extends Result {
    * the trials of the `independent` results.
    */
   readonly parts: readonly Result[];
-  /** The pool's results without those that repeat the seed of a larger result. */
+  /** The pool's results without the superseded ones, and without those that repeat the seed of a larger result. */
   readonly independent: readonly Result[];
-  /** IDs of all results in the pool, including those left out of `summary` because they repeat a seed. */
+  /** IDs of all results in the pool, including those left out of `summary`. */
   readonly ids: readonly string[];
+  /** IDs of the results of older versions that a repeat has replaced. */
+  readonly supersededIds: readonly string[];
   /** Downtime distribution of the pooled trials, or null if the pool has a single part. */
   readonly spread: PooledTrials['spread'] | null;
 }
@@ -47,16 +51,39 @@ export function poolsOf(
     groups.set(key, [...(groups.get(key) ?? []), result]);
   }
   return [...groups.values()].flatMap((group) => {
+    const superseded = group.every(needsRepeat) ? [] : group.filter(needsRepeat);
     // Count each seed once: runs with the same seed draw the same timeouts, so they are not independent samples.
     const independent = group
-      .toSorted((a, b) => b.summary.trials - a.summary.trials)
+      .filter((one) => !superseded.includes(one))
+      .sort((a, b) => b.summary.trials - a.summary.trials)
       .filter((one, at, all) => all.findIndex((other) => seedOf(other) === seedOf(one)) === at);
     const [first] = independent;
     if (first === undefined) return [];
-    const pool = { ...first, parts: [first], independent, ids: group.map(({ id }) => id), spread: null };
+    const pool = {
+      ...first,
+      parts: [first],
+      independent,
+      ids: group.map(({ id }) => id),
+      supersededIds: superseded.map(({ id }) => id),
+      spread: null,
+    };
     const together = read.get(contentKey(independent));
     return [together ? { ...pool, ...together, parts: independent } : pool];
   });
+}
+
+/** Whether new trials would join those of a pool, instead of superseding them. */
+export function canContinue({ independent }: Pool): boolean {
+  return !independent.some(needsRepeat);
+}
+
+/** Says how many of a pool's runs are left out, with one phrase per reason. */
+export function leftOutInWords({ ids, independent, supersededIds }: Pool): string[] {
+  const repeats = ids.length - independent.length - supersededIds.length;
+  return [
+    repeats > 0 && `${plural(repeats, 'run')} with a repeated seed not counted`,
+    supersededIds.length > 0 && `${plural(supersededIds.length, 'run')} of an older version not counted`,
+  ].filter((words) => words !== false);
 }
 
 export function wayOf(result: Result): string {

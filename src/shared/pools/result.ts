@@ -18,16 +18,18 @@ export interface Result {
   /** Name of the machine that measured the trials, or null if it was this machine. */
   readonly elsewhere: string | null;
   readonly systemVersion: string | undefined;
+  /** The version of Raft Lab that measured a stored result. */
+  readonly labVersion?: string | undefined;
 }
 
 function idOf(of: TrialsOf): string {
   return 'runId' in of ? of.runId : `${of.sweepId}/${of.cell}`;
 }
 
-type Where = Pick<Result, 'elsewhere' | 'systemVersion'>;
+type Where = Pick<Result, 'elsewhere' | 'systemVersion' | 'labVersion'>;
 
 /**
- * Returns a result's machine and system version.
+ * Returns a result's machine and versions.
  *
  * @param here this machine, in the form of `Origin.machine`
  * @param machines the workers of a distributed sweep
@@ -39,7 +41,11 @@ export function whereMeasured(
 ): Where {
   const own = origin?.machine === here ? null : (origin?.machine ?? 'an unknown machine');
   const workers = machines.flatMap(({ name, trials }) => (trials > 0 ? name : [])).sort();
-  return { elsewhere: workers.join(' and ') || own, systemVersion: origin?.system };
+  return {
+    elsewhere: workers.join(' and ') || own,
+    systemVersion: origin?.system,
+    labVersion: origin?.labVersion,
+  };
 }
 
 /** Returns a result for each of a sweep's cells that has trials. */

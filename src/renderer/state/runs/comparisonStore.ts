@@ -5,7 +5,7 @@ import { same } from '../../../shared/basics/same';
 import type { Comparison, ComparisonRequest } from '../../../shared/results/runs/comparison';
 import { titleParts } from '../../../shared/results/runs/title';
 import { winsOf } from '../../../shared/results/wins';
-import { plural } from '../../basics/format';
+import { leftOutInWords } from '../../../shared/pools/pool';
 import { share } from '../../basics/share';
 import { useLabStore } from '../cluster/labStore';
 import { standingAmong, type RangeRow, type Standing } from '../../../shared/pools/rangeRows';
@@ -71,13 +71,12 @@ export const useComparisonStore = defineStore('comparison', () => {
     (comparison.value?.runs ?? []).flatMap(({ runId, label, runIds, downtimeMs, ...counts }): RangeRow[] => {
       const info = runs.all?.find((run) => run.runId === runId);
       if (info === undefined) return [];
-      const repeats = (pools.value.find(({ id }) => id === runId)?.ids.length ?? 1) - runIds.length;
       const isNamed = info.name !== titleParts(info.experiment).join(', ') && !label.endsWith(info.name);
       const detail = [
         isNamed && info.name,
         runIds.length > 1 && `${runIds.length} equal runs pooled`,
         answered.value?.trials === 'clean' && 'clean trials only',
-        repeats > 0 && `${plural(repeats, 'run')} with a repeated seed not counted`,
+        ...pools.value.filter(({ id }) => id === runId).flatMap(leftOutInWords),
       ];
       const { p50, p99 } = downtimeMs;
       const summary = {

@@ -1,5 +1,6 @@
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import type { RangeComparison } from '../../../shared/contract/calls';
+import { canContinue } from '../../../shared/pools/pool';
 import { sameTimeouts, withTimeouts } from '../../../shared/pools/setup';
 import { timeoutsOf } from '../../../shared/predict/advice';
 import { comparedTrials } from '../../../shared/results/timeLimits';
@@ -40,7 +41,7 @@ export function comparisonOf(
   options: MeasurementOptions,
 ): RangeComparison {
   const sides = [current, rival].map((settings) => {
-    const pool = poolAt(settings, pools.filter(isOwn));
+    const pool = poolAt(settings, pools.filter(isOwn).filter(canContinue));
     return {
       timeouts: timeoutsOf(settings),
       earlier: pool?.independent.map(({ of }) => of) ?? [],

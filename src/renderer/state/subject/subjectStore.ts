@@ -21,7 +21,7 @@ import { useComparisonStore } from '../runs/comparisonStore';
 import { useRunsStore } from '../runs/runsStore';
 import { useTuningStore } from '../tuning/tuningStore';
 import { useViewStore } from '../view/viewStore';
-import type { Pool } from '../../../shared/pools/pool';
+import { canContinue, type Pool } from '../../../shared/pools/pool';
 import { useResultsStore } from './resultsStore';
 import { usePoolRun } from './usePoolRun';
 
@@ -95,7 +95,7 @@ export const useSubjectStore = defineStore('subject', () => {
     null;
   const healthy = computed(() => answerAmong(healthyPools.value));
   /** The pool that a new measurement without faults would add to. */
-  const continued = computed(() => healthyPools.value.find(isOwn));
+  const continued = computed(() => healthyPools.value.filter(canContinue).find(isOwn));
   /** The trials of the running cluster with its faults, which the large figure, the histogram and Export use. */
   const result = computed(() => answerAmong(poolsFor(tuning.setup)));
   const { run, problem } = usePoolRun(result);

@@ -5,7 +5,7 @@ import { renumberingInWords } from '../../../shared/experiment/ownConditions';
 import { useLabStore } from '../../state/cluster/labStore';
 import { count, dayAndTime, plural } from '../../basics/format';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
-import { isAlike, type Pool } from '../../../shared/pools/pool';
+import { canContinue, isAlike, leftOutInWords, type Pool } from '../../../shared/pools/pool';
 import { useSubjectStore } from '../../state/subject/subjectStore';
 
 /** This component names the run or settings that the result summary, the charts and Export refer to. */
@@ -22,16 +22,15 @@ const state = computed(() => {
 const name = computed(() => subject.result?.name ?? subject.settingsName);
 const renumbering = computed(() => lab.running && renumberingInWords(votersOf(lab.running)));
 function details(pool: Pool): string {
-  const { summary, startedAt, parts, independent, ids, elsewhere } = pool;
-  const repeats = ids.length - independent.length;
+  const { summary, startedAt, parts, elsewhere } = pool;
   const earlier = measurement.running
-    ? subject.candidates.find((other) => other !== pool && isAlike(other, pool))
+    ? subject.candidates.find((other) => other !== pool && isAlike(other, pool) && canContinue(other))
     : undefined;
   return [
     `${plural(summary.trials, 'trial')}${parts.length === 1 && !measurement.running ? `, ${dayAndTime(startedAt)}` : ''}`,
     elsewhere && `on ${elsewhere}`,
     earlier && `${count(earlier.summary.trials)} earlier ones join at the end`,
-    repeats > 0 && `${plural(repeats, 'run')} with a repeated seed not counted`,
+    ...leftOutInWords(pool),
   ]
     .filter(Boolean)
     .join('; ');

@@ -21,6 +21,7 @@ export interface Origin {
   readonly machine: string;
   /** The measured system and version, such as "etcd 3.4.23". Undefined for the built-in nodes. */
   readonly system?: string | undefined;
+  readonly labVersion?: string | undefined;
 }
 
 export interface RunInfo extends Labelled {
