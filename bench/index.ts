@@ -4,6 +4,7 @@ import { desktop } from './desktop';
 import { diagnosis } from './diagnosis';
 import { coarseTimers } from './coarseTimers';
 import { exportTable } from './exportTable';
+import { manyRuns } from './manyRuns';
 import { fast, fastWindow } from './fast';
 import { fastBias } from './fastBias';
 import { fastAgainstKill } from './fastAgainstKill';
@@ -38,6 +39,7 @@ const BENCHES: Readonly<Record<string, () => Promise<Figure[]>>> = {
   'fast-window': fastWindow,
   desktop,
   export: exportTable,
+  'many-runs': manyRuns,
   'fast-bias': fastBias,
   'fast-against-kill': fastAgainstKill,
   replication,
@@ -49,7 +51,7 @@ const BENCHES: Readonly<Record<string, () => Promise<Figure[]>>> = {
   stability,
 };
 /** Benchmarks that take up to half an hour, or need a display, run only when named. */
-const ON_REQUEST = ['desktop', 'export', 'stability', 'fast-bias', 'fast-against-kill'];
+const ON_REQUEST = ['desktop', 'export', 'many-runs', 'stability', 'fast-bias', 'fast-against-kill'];
 
 const wanted = process.argv.slice(2);
 const unknown = wanted.filter((name) => !Object.hasOwn(BENCHES, name));

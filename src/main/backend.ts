@@ -16,24 +16,21 @@ import { readSweepReport, sweepReportPage } from '../lab/report/sweepReport';
 import { exportRun, exportTogether, type MakeReport } from '../lab/runs/exportRun';
 import { fewAtOnce } from '../lab/runs/fewAtOnce';
 import { importRun } from '../lab/runs/importRun';
-import { listRuns, loadRun, relabelRun, runInfo } from '../lab/runs/library';
+import { loadRun, relabelRun, runInfo } from '../lab/runs/library';
 import { openRun } from '../lab/runs/openRun';
 import { poolTrials } from '../lab/runs/pool';
 import { RunRecorder } from '../lab/runs/recorder';
 import { originOf, recordedHere } from '../lab/runs/runFiles';
 import { TraceRecorder } from '../lab/runs/traces';
-import { deleteRun, restoreRun } from '../lab/runs/trash';
 import { SIMULATOR_POOL } from '../lab/simulation/simulatorPool';
 import type { Spawner } from '../lab/spawn/spawner';
 import { exportSweepCell, openCell } from '../lab/sweep/exportCell';
 import {
-  deleteSweep,
   exportSweep,
   listSweeps,
   loadSweep,
   loadSweepCell,
   relabelSweep,
-  restoreSweep,
   type MakeSweepReport,
 } from '../lab/sweep/library';
 import { membersFor, systemSpawner } from '../lab/systems/systemSpawner';
@@ -57,6 +54,7 @@ import { programsFile, type ProgramStorage } from '../service/preferences/progra
 import { settingsFile } from '../service/preferences/settingsFile';
 import { VERSION } from '../service/version';
 import { alertOn, openComparison } from './openComparison';
+import { storedResults } from './storedResults';
 import { openQueue } from './toolList';
 import { withWarmHosts } from '../lab/spawn/warmHosts';
 
@@ -102,6 +100,7 @@ export function labBackend({
   /** Fraction loaded so far (0 to 1) of each run that is being read, by run ID. */
   const reading = new Map<string, number>();
   const sweepsFolder = sweepsFolderFor(runsFolder);
+  const { deleteSweep, ...stored } = storedResults(runsFolder, sweepsFolder, files);
   const machines = new SweepMachines(openQueue);
   /** Resolves when the predictions passed to `tracked` so far have ended. Measurements of real nodes wait for it. */
   let predicting: Promise<unknown> = Promise.resolve();
@@ -180,16 +179,13 @@ export function labBackend({
       },
       open: async (sweepId) => openSweep(await SweepLog.resume(sweepsFolder, sweepId, VERSION)),
       load: (sweepId) => loadSweep(sweepsFolder, sweepId),
-      delete: async (sweepId) => {
-        files.requireUnused(sweepId);
-        return deleteSweep(sweepsFolder, sweepId);
-      },
+      delete: deleteSweep,
     },
     close: async () => {
       await Promise.all([spawner.close(), SIMULATOR_POOL.close()]);
     },
     features: {
-      listRuns: () => listRuns(runsFolder),
+      ...stored,
       loadRun: async (runId) => {
         try {
           return await loadRun(runsFolder, runId, (share) => reading.set(runId, share));
@@ -200,11 +196,6 @@ export function labBackend({
       loadPool: async (parts) => poolTrials(await openParts(parts)),
       readSoFar: (runId) => Promise.resolve(reading.get(runId) ?? null),
       relabelRun: (change) => relabelRun(runsFolder, change),
-      deleteRun: async (runId) => {
-        files.requireUnused(runId);
-        return { undoToken: await deleteRun(runsFolder, runId) };
-      },
-      restoreRun: (undoToken) => restoreRun(runsFolder, undoToken),
       importRun: async (request) =>
         fewAtOnce(await importRun(runsFolder, request, { version: VERSION }), (runId) =>
           runInfo(runsFolder, runId),
@@ -232,7 +223,6 @@ export function labBackend({
         const sources = [...request.runIds, ...(request.pooled?.flat() ?? [])];
         return Promise.resolve(files.offer(exportComparison(runsFolder, request, VERSION), sources));
       },
-      restoreSweep: (undoToken) => restoreSweep(sweepsFolder, undoToken),
       relabelSweep: (change) => relabelSweep(sweepsFolder, change),
       shareSweeps: (choice) => machines.choose(choice),
       sweepQueueAddress: () => Promise.resolve(machines.queue),

@@ -3,6 +3,7 @@ import type { Action } from '../shared/cluster/action';
 import type { ClientCommand, CommandOutcome } from '../shared/cluster/clientCommand';
 import type { EntryHolders } from '../shared/cluster/logView';
 import type { Hello, LabApi, WindowApi } from '../shared/contract/contract';
+import type { StorageCall } from '../shared/contract/storageCalls';
 import type { Prediction, PredictRequest } from '../shared/predict/prediction';
 import { FIRST_SETTINGS, type Retune } from '../shared/cluster/settings';
 import type { WantedCluster } from '../shared/cluster/wantedCluster';
@@ -62,13 +63,11 @@ type LiveCalls = Pick<
 /** Calls that need no live cluster: stored runs and sweeps, where sweeps run, and recommendations. */
 export type LabFeatures = Pick<
   LabApi,
-  | 'listRuns'
+  | Exclude<StorageCall, 'deleteSweep'>
   | 'loadRun'
   | 'loadPool'
   | 'readSoFar'
   | 'relabelRun'
-  | 'deleteRun'
-  | 'restoreRun'
   | 'importRun'
   | 'compareRuns'
   | 'traceTrial'
@@ -87,7 +86,6 @@ export type LabFeatures = Pick<
   | 'listSweeps'
   | 'loadSweepCell'
   | 'relabelSweep'
-  | 'restoreSweep'
   | 'exportSweep'
   | 'exportSweepCell'
   | 'shareSweeps'

@@ -38,6 +38,7 @@ import type {
   ThesisWanRequest,
 } from '../../src/shared/reference/reference';
 import { expectedSpurious } from '../../src/lab/predict/expectedSpurious';
+import { RunCatalog } from '../../src/lab/runs/catalog';
 import { REFERENCES } from '../../src/tools/reproduce/referenceCalls';
 import { agreementOfRun } from '../../src/lab/predict/runAgreement';
 import type { Connect, ConnectionListener } from '../../src/renderer/state/cluster/connection';
@@ -515,7 +516,25 @@ export class FakeLab implements LabApi {
     return Promise.resolve();
   }
 
-  listRuns(): Promise<readonly RunInfo[]> {
+  readonly #catalog = new RunCatalog({
+    heads: async () =>
+      (await this.storedRuns()).map((run) => ({
+        ...run,
+        experiment: { ...run.experiment, cluster: { ...run.experiment.cluster } },
+      })),
+    infoOf: async (runId) => (await this.storedRuns()).find((run) => run.runId === runId) ?? null,
+    async map(all, work) {
+      const done = [];
+      for (const one of all) done.push(await work(one));
+      return done;
+    },
+  });
+  listRuns: LabApi['listRuns'] = () => this.#catalog.list();
+  findRuns: LabApi['findRuns'] = (search) => this.#catalog.find(search);
+  describeRuns: LabApi['describeRuns'] = (runIds) => this.#catalog.describe(runIds);
+  runsOfCluster: LabApi['runsOfCluster'] = (request) => this.#catalog.ofCluster(request);
+
+  storedRuns(): Promise<readonly RunInfo[]> {
     const m = this.#measuring;
     const underWay: RunInfo[] =
       m?.state !== 'running'
@@ -559,7 +578,7 @@ export class FakeLab implements LabApi {
     this.calls.push({ name: 'relabelRun', argument: { runId, ...labels } });
     const at = this.runs.findIndex((run) => run.runId === runId);
     this.runs[at] = { ...this.runs[at]!, ...(labels as Pick<RunInfo, 'tags'>) };
-    const infos = await this.listRuns();
+    const infos = await this.storedRuns();
     return infos.find((run) => run.runId === runId)!;
   }
 
@@ -574,6 +593,23 @@ export class FakeLab implements LabApi {
 
   restoreRun(undoToken: string): Promise<void> {
     this.runs.push(this.#trash.get(undoToken)!);
+    this.#trash.delete(undoToken);
+    return Promise.resolve();
+  }
+
+  readTrash: LabApi['readTrash'] = () =>
+    Promise.resolve({ runs: this.#trash.size, sweeps: 0, bytes: 2_900_000 * this.#trash.size, others: [] });
+
+  emptyTrash(): Promise<void> {
+    this.#trash.clear();
+    return Promise.resolve();
+  }
+
+  eraseResult({ id }): Promise<void> {
+    this.runs.splice(
+      this.runs.findIndex(({ runId }) => runId === id),
+      1,
+    );
     return Promise.resolve();
   }
 

@@ -37,6 +37,10 @@ export function stubBrowser(): void {
     if (this.download === '')
       this.dispatchEvent(new MouseEvent('click', { bubbles: true, cancelable: true }));
   });
+  // The list of runs draws only as many rows as fit its height.
+  vi.spyOn(HTMLElement.prototype, 'clientHeight', 'get').mockImplementation(function (this: HTMLElement) {
+    return this.matches('.runs .scroller') ? 420 : 0;
+  });
   // No style sheet is loaded here, but happy-dom searches the document for one at every call.
   vi.stubGlobal('getComputedStyle', (element: HTMLElement) => element.style);
   vi.spyOn(HTMLCanvasElement.prototype, 'getContext').mockImplementation(function (this: HTMLCanvasElement) {

@@ -90,9 +90,9 @@ export class FakeSweepStorage implements SweepStorage {
     return { log, isElsewhere: this.isElsewhere, run };
   }
 
-  delete(sweepId: string): Promise<string> {
+  delete(sweepId: string) {
     this.sweeps.delete(sweepId);
-    return Promise.resolve(`${sweepId}~1`);
+    return Promise.resolve({ undoToken: `${sweepId}~1` });
   }
 
   load(sweepId: string): Promise<SweepData> {

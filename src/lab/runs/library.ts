@@ -5,7 +5,7 @@ import { titleOfRun } from '../../shared/results/runs/title';
 import { spreadOf } from '../../shared/results/spread';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import { readAbout, writeAbout } from './about';
-import { stateOfRun, type RunState } from './damage';
+import { stateOfRun } from './damage';
 import { digestOfRun } from './digestFile';
 import { inSlices } from '../basics/inSlices';
 import { isResult } from './recognise';
@@ -57,7 +57,8 @@ export async function loadRun(
   if (run.settings === 'lost') throw new LabError('bad-file', `${runId}: ${state.damage?.words ?? ''}`);
   const summary = withStoredFacts(counted, state.summary);
   return {
-    ...(await infoOf(run, state)),
+    ...(await headOf(run)),
+    damage: state.damage,
     summary,
     spread: spreadOf(downtimesMs, summary.trials),
     rates,
@@ -83,7 +84,7 @@ export async function loadWholeRun(runsFolder: string, runId: string): Promise<W
 /** Returns a run's list entry, which reports damaged files in `damage`. @throws LabError `no-such-run` */
 export async function runInfo(runsFolder: string, runId: string): Promise<RunInfo> {
   const run = await openRun(runsFolder, runId);
-  return infoOf(run, await stateOfRun(run));
+  return { ...(await headOf(run)), ...(await stateOfRun(run)) };
 }
 
 /** Updates a run's name, tags, note and pinned flag. @throws LabError `no-such-run`, `io` */
@@ -92,7 +93,7 @@ export async function relabelRun(runsFolder: string, { runId, ...labels }: Relab
   return runInfo(runsFolder, runId);
 }
 
-async function infoOf(run: OpenRun, { summary, damage }: RunState): Promise<RunInfo> {
+export async function headOf(run: OpenRun): Promise<RunHead> {
   const { runId, folder, file, settings } = run;
   const { startedAt, experiment, unknownSettings = [], thinned } = file;
   const begunAs = titleOfRun({ ...experiment, name: file.name === '' ? experiment.kind : file.name });
@@ -104,12 +105,10 @@ async function infoOf(run: OpenRun, { summary, damage }: RunState): Promise<RunI
     experiment,
     unknownSettings,
     ...(thinned && { thinned }),
-    summary,
     origin: imported === null && settings === 'whole' ? originOf(file) : undefined,
     tags,
     note,
     pinned,
     imported,
-    damage,
   };
 }

@@ -1,5 +1,6 @@
 import { stat } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
+import type { z } from 'zod';
 import { LabError } from '../../shared/basics/errors';
 import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
 import { systemCodeOf } from '../basics/inputFile';
@@ -31,9 +32,13 @@ export interface OpenRun {
  *
  * @throws LabError `no-such-run` for any other folder
  */
-export async function openRun(runsFolder: string, runId: string): Promise<OpenRun> {
+export async function openRun(
+  runsFolder: string,
+  runId: string,
+  schema: z.ZodType<ExperimentFile> = experimentFileSchema,
+): Promise<OpenRun> {
   const folder = runFolderOf(runsFolder, runId);
-  const file = await readJson(join(folder, RUN_FILES.experiment), experimentFileSchema);
+  const file = await readJson(join(folder, RUN_FILES.experiment), schema);
   const sweep = sweepOfCell(runsFolder, runId);
   if (typeof file !== 'string')
     return {

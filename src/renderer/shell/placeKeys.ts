@@ -20,6 +20,13 @@ export const PLACE_KEYS: readonly {
     ],
   },
   {
+    place: 'In the list of runs',
+    keys: [
+      { caps: ['↑', '↓'], does: 'Previous run, next run' },
+      { caps: ['Home', 'End'], does: 'First run, last run' },
+    ],
+  },
+  {
     place: 'In the client command',
     keys: [
       { caps: ['Enter'], does: 'Send it' },

@@ -27,8 +27,7 @@ export interface SweepStorage {
   create(sweep: Sweep): Promise<OpenedSweep>;
   open(sweepId: string): Promise<OpenedSweep>;
   load(sweepId: string): Promise<SweepData>;
-  /** Deletes a sweep and returns a token that undoes the deletion. */
-  delete(sweepId: string): Promise<string>;
+  readonly delete: LabApi['deleteSweep'];
 }
 
 export interface SweepListener {
@@ -100,7 +99,7 @@ export class SweepJobs {
       deleteSweep: async (sweepId) => {
         if (this.runs(sweepId)) throw new LabError('busy', 'This sweep is running: stop it first.');
         jobs.remove(sweepId);
-        return { undoToken: await storage.delete(sweepId) };
+        return storage.delete(sweepId);
       },
     };
   }

@@ -142,6 +142,13 @@ export function megabytes(bytes: number | null): string {
   return bytes === null ? UNKNOWN : `${Math.round(bytes / 1e6)} MB`;
 }
 
+/** Formats a byte count with up to three significant digits, in kB, MB or GB. */
+export function diskSpace(bytes: number): string {
+  const rounded = Number(bytes.toPrecision(3));
+  if (rounded < 1e6) return `${Math.ceil(rounded / 1e3)} kB`;
+  return rounded < 1e9 ? `${rounded / 1e6} MB` : `${rounded / 1e9} GB`;
+}
+
 const DAYS_OF_A_YEAR = 365.25;
 
 /**

@@ -4,14 +4,21 @@ export function withAllWords<T>(
   query: string,
   textsOf: (item: T) => readonly string[],
 ): T[] {
+  const matches = searchFor(query);
+  return items.filter((item) => matches(searchedText(textsOf(item))));
+}
+
+export function searchedText(texts: readonly string[]): string {
+  return texts.map(plain).join('\n');
+}
+
+/** Returns a test of whether a `searchedText` contains every word of the query. */
+export function searchFor(query: string): (text: string) => boolean {
   const words = query
     .split(/\s+/)
     .map(plain)
     .filter((word) => word !== '');
-  return items.filter((item) => {
-    const text = textsOf(item).map(plain).join('\n');
-    return words.every((word) => text.includes(word));
-  });
+  return (text) => words.every((word) => text.includes(word));
 }
 
 function plain(text: string): string {

@@ -71,6 +71,8 @@ import {
   type SavedPreset,
 } from './preferences';
 import { programChoiceSchema, typedPathSchema, type ProgramStatus } from './programs';
+import { call, type Call } from './call';
+import { STORAGE_CALLS } from './storageCalls';
 import { watchRequestSchema, type WatchProgress } from './watching';
 
 export interface Hello {
@@ -82,25 +84,6 @@ export interface Hello {
   /** Why third-party servers cannot be paused on this platform, shown on the disabled control. Null if they can. */
   readonly pauseUnavailable: string | null;
   readonly runsFolder: string;
-}
-
-interface Call<Given, Answer> {
-  readonly given: z.ZodType<Given>;
-  /** Phantom field that only carries the result type. Never set at run time. */
-  readonly answer?: Answer;
-}
-
-interface Asking<Given> extends Call<Given, void> {
-  answers<Answer>(): Call<Given, Answer>;
-}
-
-const asking = <Given>(given: z.ZodType<Given>): Asking<Given> => ({ given, answers: () => ({ given }) });
-
-/** Declares an RPC. `call(schema)` returns nothing; `call(schema).answers<T>()` returns a T. */
-function call(): Asking<[]>;
-function call<Argument>(schema: z.core.$ZodType<Argument>): Asking<[Argument]>;
-function call(schema?: z.core.$ZodType): Asking<[]> | Asking<[unknown]> {
-  return schema === undefined ? asking(z.tuple([])) : asking(z.tuple([schema]));
 }
 
 /** A zero-based trial number. */
@@ -147,11 +130,6 @@ const queueChoiceSchema = z.strictObject({
   caFile: typedPathSchema.optional(),
 });
 export type QueueChoice = z.infer<typeof queueChoiceSchema>;
-
-interface Undo {
-  readonly undoToken: string;
-}
-const undoTokenSchema = z.string().min(1).max(200);
 
 /**
  * Every RPC that a window can make to the lab. The lab validates arguments with these schemas on receipt. Failures
@@ -261,7 +239,8 @@ export const CALLS = {
   /** Stops the etcd watch. Resolves when its summary is ready. */
   stopWatch: call(),
 
-  listRuns: call().answers<readonly RunInfo[]>(),
+  ...STORAGE_CALLS,
+
   loadRun: call(runIdSchema).answers<RunData>(),
   /** Loads the trials of several runs or sweep cells as one pooled sample. */
   loadPool: call(poolSchema).answers<PooledTrials>(),
@@ -276,9 +255,6 @@ export const CALLS = {
   /** Returns the numbers of the first trials that have both a split vote and a timeline. */
   splitVoteTrials: call(trialsOfSchema).answers<readonly number[]>(),
   relabelRun: call(relabelSchema).answers<RunInfo>(),
-  /** Moves a run to the trash, from which it can be restored for a week. */
-  deleteRun: call(runIdSchema).answers<Undo>(),
-  restoreRun: call(undoTokenSchema),
   /** Imports each run of a full trials CSV. */
   importRun: call(importSchema).answers<RunInfo[]>(),
   /** Checks a trace that any Raft implementation has written (docs/traces.md). */
@@ -323,9 +299,6 @@ export const CALLS = {
   exportSweep: call(sweepExportRequestSchema).answers<FileOffer>(),
   /** Names, tags, annotates or pins a sweep, even while it is running. */
   relabelSweep: call(relabelSweepSchema).answers<SweepInfo>(),
-  /** Moves a sweep that is not running to the trash, from which it can be restored for a week. */
-  deleteSweep: call(sweepIdSchema).answers<Undo>(),
-  restoreSweep: call(undoTokenSchema),
 
   /** Simulates one line of the Raft paper's Figure 16, in about a second per 1,000 trials. Nothing is saved. */
   reproduceFigure16: call(figure16RequestSchema).answers<ReproducedLine>(),

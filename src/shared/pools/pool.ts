@@ -65,6 +65,7 @@ export function poolsOf(
       independent,
       ids: group.map(({ id }) => id),
       supersededIds: superseded.map(({ id }) => id),
+      olderRuns: group.reduce((sum, { olderRuns = 0 }) => sum + olderRuns, 0),
       spread: null,
     };
     const together = read.get(contentKey(independent));
@@ -78,11 +79,12 @@ export function canContinue({ independent }: Pool): boolean {
 }
 
 /** Says how many of a pool's runs are left out, with one phrase per reason. */
-export function leftOutInWords({ ids, independent, supersededIds }: Pool): string[] {
+export function leftOutInWords({ ids, independent, supersededIds, olderRuns = 0 }: Pool): string[] {
   const repeats = ids.length - independent.length - supersededIds.length;
   return [
     repeats > 0 && `${plural(repeats, 'run')} with a repeated seed not counted`,
     supersededIds.length > 0 && `${plural(supersededIds.length, 'run')} of an older version not counted`,
+    olderRuns > 0 && `${plural(olderRuns, 'older run')} not counted`,
   ].filter((words) => words !== false);
 }
 

@@ -1,7 +1,8 @@
 import type { TrialsOf } from '../contract/calls';
 import type { Experiment } from '../experiment/experiment';
 import type { RunSummary } from '../results/runStatistics';
-import type { Origin } from '../results/runs/run';
+import type { ClusterRun } from '../results/runs/listing';
+import { hasUnknownSettings, type Origin, type RunHead, type RunInfo } from '../results/runs/run';
 import { titleOfRun } from '../results/runs/title';
 import { cellOf } from '../sweep/grid';
 import type { SweepCell, SweepData, SweepInfo } from '../sweep/sweepData';
@@ -20,6 +21,11 @@ export interface Result {
   readonly systemVersion: string | undefined;
   /** The version of Raft Lab that measured a stored result. */
   readonly labVersion?: string | undefined;
+  readonly olderRuns?: ClusterRun['olderRuns'];
+}
+
+export function newestFirst(results: readonly Result[]): Result[] {
+  return results.toSorted((a, b) => b.startedAt.localeCompare(a.startedAt));
 }
 
 function idOf(of: TrialsOf): string {
@@ -46,6 +52,32 @@ export function whereMeasured(
     systemVersion: origin?.system,
     labVersion: origin?.labVersion,
   };
+}
+
+/** Whether the lab measured a run on real nodes, and knows all its settings. */
+export function isMeasuredRun(run: RunHead): boolean {
+  return run.experiment.engine === 'processes' && run.imported === null && !hasUnknownSettings(run);
+}
+
+export function hasTrials<Run extends RunInfo>(run: Run): run is Run & { readonly summary: RunSummary } {
+  return run.summary !== null && run.summary.trials > 0 && run.damage?.trialsLeft !== 0;
+}
+
+/** Returns a result for each measured run that has trials. @param here as for `whereMeasured` */
+export function runResults(runs: readonly ClusterRun[], here: string | undefined): Result[] {
+  return runs
+    .filter(isMeasuredRun)
+    .filter(hasTrials)
+    .map(({ runId, name, startedAt, experiment, summary, origin, olderRuns }) => ({
+      id: runId,
+      of: { runId },
+      name,
+      startedAt,
+      experiment,
+      summary,
+      olderRuns,
+      ...whereMeasured(here, origin),
+    }));
 }
 
 /** Returns a result for each of a sweep's cells that has trials. */

@@ -79,6 +79,15 @@ export function sameButTimeouts(a: Setup, b: Setup): boolean {
   return sameSetup({ ...a, settings: withTimeouts(a.settings, timeoutsOf(b.settings)) }, b);
 }
 
+/** Returns a key that is equal for setups that differ only in their timeouts, heartbeat and faults. */
+export function clusterKey({ settings, system }: Setup): string {
+  return setupKey({
+    settings: withTimeouts(settings, timeoutsOf(DEFAULT_EXPERIMENT.cluster)),
+    system,
+    own: NO_FAULTS,
+  });
+}
+
 /**
  * Describes a setup's faults, such as "E down, A isolated", or returns null if it has none.
  *

@@ -5,6 +5,7 @@ import { useRunsStore } from '../../../src/renderer/state/runs/runsStore';
 import { useAnswerStore } from '../../../src/renderer/state/subject/answerStore';
 import { useCurveStore } from '../../../src/renderer/state/subject/curveStore';
 import { useExportStore } from '../../../src/renderer/state/subject/exportStore';
+import { useSubjectStore } from '../../../src/renderer/state/subject/subjectStore';
 import { useTableStore } from '../../../src/renderer/state/subject/tableStore';
 import { useVerdictStore } from '../../../src/renderer/state/subject/verdictStore';
 import { useTuningStore } from '../../../src/renderer/state/tuning/tuningStore';
@@ -171,7 +172,7 @@ it('a list that was loading does not bring back the old name of a run or sweep',
   await runs.relabel({ runId: lab.runs[0]!.runId, name: 'new' });
   await sweeps.relabel({ sweepId, name: 'new' });
   await release();
-  expect([runs.all![0]!.name, sweeps.list![0]!.name]).toEqual(['new', 'new']);
+  expect([useSubjectStore().result!.name, sweeps.list![0]!.name]).toEqual(['new', 'new']);
 });
 
 it('the failure of a measurement outlasts time and later messages', async () => {
@@ -185,4 +186,15 @@ it('the failure of a measurement outlasts time and later messages', async () => 
   for (const text of 'abcd') useToastStore().problem(text);
   vi.advanceTimersByTime(3_600_000);
   expect(useToastStore().toasts).toMatchObject([{ text: expect.stringContaining('measurement stopped') }]);
+});
+
+it('a cluster whose stored runs are still loading is not called unmeasured, and nothing else is exported', async () => {
+  const latency = { kind: 'fixed', ms: 40 } as const;
+  await open(FIRST_SETTINGS, { ...FIRST_SETTINGS, latency });
+  late = ['runsOfCluster'];
+  await useTuningStore().change({ latency });
+  await pass();
+  expect(useExportStore().blocked).toBe('Loading the stored runs…');
+  await release();
+  expect(useSubjectStore().result!.id).toBe(lab.runs[1]!.runId);
 });

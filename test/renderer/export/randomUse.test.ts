@@ -3,6 +3,8 @@ import { parse } from 'csv-parse/sync';
 import fc from 'fast-check';
 import { afterEach, expect, it, vi } from 'vitest';
 import { useMeasurementStore } from '../../../src/renderer/state/measurement/measurementStore';
+import { useResultsStore } from '../../../src/renderer/state/subject/resultsStore';
+import { useRunTableStore } from '../../../src/renderer/state/runs/runTableStore';
 import { useRunsStore } from '../../../src/renderer/state/runs/runsStore';
 import { useAnswerStore } from '../../../src/renderer/state/subject/answerStore';
 import { useCurveStore } from '../../../src/renderer/state/subject/curveStore';
@@ -48,9 +50,7 @@ function expectOwnFigures({ deleted }: Model): void {
     expect(measured?.ids.filter((id) => deleted.has(id)) ?? [], 'deleted runs in the table').toEqual([]);
   }
   expect(
-    useRunsStore()
-      .found.map(({ runId }) => runId)
-      .filter((id) => deleted.has(id)),
+    (useRunTableStore().found ?? []).filter((id) => deleted.has(id)),
     'deleted runs in the list',
   ).toEqual([]);
 }
@@ -129,11 +129,11 @@ const exportTrials = step(
 
 const deleteRun = (at: number) =>
   step(`delete run ${at}`, ({ deleted }, { lab }) => {
-    const info = useRunsStore().found[at];
-    if (lab.runs.some(({ runId }) => runId === info?.runId))
+    const id = useRunsStore().listing!.runIds[at];
+    if (lab.runs.some(({ runId }) => runId === id))
       void useRunsStore()
-        .remove(info!)
-        .then(() => deleted.add(info!.runId));
+        .remove([{ id, name: id }])
+        .then(() => deleted.add(id));
   });
 
 const show = (screen) =>
@@ -201,13 +201,13 @@ async function walk(replies: fc.Scheduler, steps, sabotage = () => undefined): P
   try {
     useCurveStore();
     sabotage();
-    while (useRunsStore().all === null) await deliver(real, 1);
+    while (useResultsStore().isLoading) await deliver(real, 1);
     await fc.asyncModelRun(() => ({ model, real }), steps);
     lab.end('done');
     await deliver(real, Infinity);
     expectOwnFigures(model);
     expectOwnFiles(model, real);
-    expect(useRunsStore().all).toHaveLength(lab.runs.length);
+    expect(useRunsStore().listing!.runIds).toHaveLength(lab.runs.length);
     return model;
   } finally {
     close();

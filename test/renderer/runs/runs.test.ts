@@ -1,8 +1,7 @@
 // @module-tag slow
 import { describe, expect, it, vi } from 'vitest';
-import type { RunInfo } from '../../../src/shared/results/runs/run';
 import { useRunsStore } from '../../../src/renderer/state/runs/runsStore';
-import { sortedRuns } from '../../../src/renderer/state/runs/sorting';
+import { sortedRuns } from '../../../src/shared/results/runs/sorting';
 import { click, oneWindow, settle, type OpenWindow } from '../support';
 import { eventually } from '../../eventually';
 
@@ -54,7 +53,8 @@ describe('stored runs', () => {
     splitsOf('Wide').dispatchEvent(new FocusEvent('focus'));
     await settle();
     expect(opened().text()).toContain('There is no split-vote rate');
-    expect(sortedRuns(runs, { by: 'split', descending: true }).at(-1)?.name).toBe('Wide');
+    await click(opened().button('split votes'));
+    expect(names().at(-1)).toBe('Wide');
   });
 
   it('are imported from files dropped on the Runs screen, but not on other screens', async () => {
@@ -88,7 +88,7 @@ describe('stored runs', () => {
     Object.assign(lab.runs[0], { unknownSettings: ['cluster.latency'] });
     Object.assign(lab.runs[1], { thinned: true });
     vi.spyOn(lab, 'importRun').mockResolvedValue(lab.runs);
-    vi.spyOn(lab, 'listRuns').mockResolvedValue(lab.runs);
+    vi.spyOn(lab, 'storedRuns').mockResolvedValue(lab.runs);
     await useRunsStore().importFiles([new File(['run_id'], 'trials.csv')]);
     await settle();
     expect(opened().text()).toMatch(/2 runs imported\. Unknown \(not in the CSV\): latency\..*thinned copy/);
@@ -133,12 +133,12 @@ describe('stored runs', () => {
   it('stay listed while the lab is disconnected, and reload when it reconnects', async () => {
     await twoRuns();
     const { lab } = opened();
-    lab.listRuns = () => Promise.reject(new Error('The lab is not connected.'));
+    lab.storedRuns = () => Promise.reject(new Error('The lab is not connected.'));
     lab.lose(1);
     await settle();
     expect(names()).toHaveLength(2);
     expect(opened().text()).not.toContain('The lab is not connected.');
-    lab.listRuns = () => Promise.resolve(lab.runs.slice(0, 1));
+    lab.storedRuns = () => Promise.resolve(lab.runs.slice(0, 1));
     lab.regain();
     await settle();
     expect(names()).toHaveLength(1);
@@ -314,9 +314,47 @@ describe('stored runs', () => {
   });
 });
 
+describe('selected runs', () => {
+  const selectAll = () => click(document.querySelector<HTMLElement>('thead input')!);
+
+  it('are deleted together, and the trash is emptied only after a question', async () => {
+    const { lab } = await twoRuns();
+    await selectAll();
+    await click(opened().button('Delete 2'));
+    expect([names(), opened().text()]).toEqual([[], expect.stringContaining('2 runs deleted')]);
+    await click(opened().button('Empty trash (5.8 MB)…'));
+    expect(opened().text()).toContain('This permanently erases 2 runs, and frees 5.8 MB.');
+    expect((await lab.readTrash()).runs).toBe(2);
+    await click(opened().button(/^Empty trash$/));
+    expect((await lab.readTrash()).runs).toBe(0);
+    expect(opened().text()).not.toContain('Empty trash');
+  });
+
+  it('are deleted although one of them is refused, which stays selected', async () => {
+    const { lab } = await twoRuns();
+    vi.spyOn(lab, 'deleteRun').mockRejectedValueOnce(new Error('That run is being measured.'));
+    await selectAll();
+    await click(opened().button('Delete 2'));
+    expect(names()).toHaveLength(1);
+    expect(opened().text()).toContain('1 run could not be deleted. That run is being measured.');
+    expect(opened().text()).toContain('Delete 1');
+  });
+
+  it('are erased on a full disk only if the user agrees', async () => {
+    const { lab } = await twoRuns();
+    vi.spyOn(lab, 'deleteRun').mockResolvedValue({ undoToken: null });
+    await selectAll();
+    await click(opened().button('Delete 2'));
+    expect(opened().text()).toContain('The disk is too full to move 2 runs to the trash.');
+    expect(lab.runs).toHaveLength(2);
+    await click(opened().button('Erase permanently'));
+    expect([names(), lab.runs]).toEqual([[], []]);
+  });
+});
+
 describe('sorting', () => {
-  const run = (name: string, p50: number | null, pinned = false): RunInfo =>
-    ({ name, startedAt: '', pinned, summary: { downtimeMs: { p50 } } }) as never;
+  const run = (name: string, p50: number | null, pinned = false) =>
+    ({ head: { name, pinned }, figures: { p50 } }) as never;
 
   it('puts pinned runs first and unknown values last, in either direction', () => {
     const runs = [run('a', null), run('b', 200), run('c', 100), run('d', 300, true)];

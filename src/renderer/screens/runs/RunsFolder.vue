@@ -4,6 +4,7 @@ import type { OfferedFolder } from '../../../shared/contract/bridge';
 import { useLabStore } from '../../state/cluster/labStore';
 import { useRunsStore } from '../../state/runs/runsStore';
 import UiButton from '../../widgets/ui/UiButton.vue';
+import RunsTrash from './RunsTrash.vue';
 
 /** Names the folder of the listed runs. The desktop app also offers its other folders. */
 const lab = useLabStore();
@@ -12,7 +13,7 @@ const bridge = window.raftLab;
 const others = shallowRef<readonly OfferedFolder[]>([]);
 
 watch(
-  () => runs.all,
+  () => runs.listing,
   async () => (others.value = (await bridge?.otherRunsFolders()) ?? []),
   { immediate: true },
 );
@@ -24,6 +25,7 @@ watch(
       Runs folder: {{ lab.hello?.runsFolder }}
     </p>
     <span class="space"></span>
+    <RunsTrash />
     <template v-if="bridge">
       <UiButton
         v-for="{ path, owner } in others"
@@ -41,6 +43,7 @@ watch(
 
 <style scoped>
 footer {
+  min-height: 26px;
   padding: 0 4px;
 }
 </style>

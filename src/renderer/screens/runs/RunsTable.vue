@@ -1,88 +1,89 @@
 <script setup lang="ts">
-import { computed } from 'vue';
-import type { RunInfo } from '../../../shared/results/runs/run';
-import { delayInShort } from '../../../shared/delays/delayWords';
-import { linksInWords } from '../../../shared/delays/placesText';
-import { KIND_TRAITS, whyNoSplitRate } from '../../../shared/experiment/experimentKinds';
-import { hasUnknownLinks, knownPlannedTrials } from '../../../shared/results/runs/inexactSettings';
-import type { RunSummary } from '../../../shared/results/runStatistics';
-import { count, dayAndTime, duration, interval, percent, UNKNOWN } from '../../basics/format';
-import KeepTools from '../../widgets/labels/KeepTools.vue';
-import LabelMarks from '../../widgets/labels/LabelMarks.vue';
-import { useMeasurementStore } from '../../state/measurement/measurementStore';
+import { defaultRangeExtractor, useVirtualizer, type Range } from '@tanstack/vue-virtual';
+import { computed, onMounted, useTemplateRef, watch, watchEffect } from 'vue';
+import type { SortKey } from '../../../shared/results/runs/sorting';
+import { share } from '../../basics/share';
+import { useRunTableStore } from '../../state/runs/runTableStore';
 import UiTip from '../../widgets/ui/UiTip.vue';
-import { useRunsStore } from '../../state/runs/runsStore';
-import type { SortKey } from '../../state/runs/sorting';
+import RunRow from './RunRow.vue';
+import { useRowFocus } from './useRowFocus';
 
-/** This component lists the runs that match the search, pinned ones first. Clicking a row opens its run. */
-const emit = defineEmits<{ open: [run: RunInfo] }>();
-const store = useRunsStore();
-const measurement = useMeasurementStore();
+/** This component lists runs, and draws only the rows in view. */
+const props = defineProps<{ runIds: readonly string[] }>();
+const store = useRunTableStore();
 
-const HEAD: readonly { readonly title: string; readonly sort?: SortKey; readonly tip: string }[] = [
-  { title: 'run', sort: 'name', tip: '' },
-  { title: 'started', sort: 'started', tip: '' },
-  { title: 'timeouts, ms', tip: 'The range from which election timeouts are drawn.' },
-  { title: 'latency', tip: 'One way, on every link.' },
-  { title: 'trials', sort: 'trials', tip: '' },
-  { title: 'split votes', sort: 'split', tip: 'With the 95% Wilson interval.' },
-  { title: 'downtime p50', sort: 'p50', tip: '' },
-  { title: 'p99', sort: 'p99', tip: 'n/a with fewer than 100 trials, where it would equal the maximum.' },
+const ROW_PX = 32;
+/** Rows drawn beyond each edge of the view, which Tab can reach before the list scrolls. */
+const OVERSCAN = 4;
+
+/** `chars` reserves the width of usual values, so that columns keep their places while other rows scroll in. */
+const HEAD: readonly { title: string; sort?: SortKey; chars: number; tip: string }[] = [
+  { title: 'run', sort: 'name', chars: 0, tip: '' },
+  { title: 'started', sort: 'started', chars: 21, tip: '' },
+  { title: 'timeouts, ms', chars: 10, tip: 'The range from which election timeouts are drawn.' },
+  { title: 'latency', chars: 8, tip: 'One way, on every link.' },
+  { title: 'trials', sort: 'trials', chars: 7, tip: '' },
+  { title: 'split votes', sort: 'split', chars: 19, tip: 'With the 95% Wilson interval.' },
+  { title: 'downtime p50', sort: 'p50', chars: 13, tip: '' },
+  {
+    title: 'p99',
+    sort: 'p99',
+    chars: 8,
+    tip: 'n/a with fewer than 100 trials, where it would equal the maximum.',
+  },
 ];
 
-/** The running measurement, or null. Its summary comes from live updates because none is on disk yet. */
-const underWay = computed(() => (measurement.running ? measurement.current : null));
+const scroller = useTemplateRef<HTMLElement>('scroller');
+const { focusedRow, onFocus, onKey } = useRowFocus(scroller, () => props.runIds.length, ROW_PX);
+const list = useVirtualizer(
+  computed(() => {
+    const count = props.runIds.length;
+    const focused = focusedRow.value !== null && focusedRow.value < count ? [focusedRow.value] : [];
+    return {
+      count,
+      getScrollElement: () => scroller.value,
+      estimateSize: () => ROW_PX,
+      overscan: OVERSCAN,
+      initialOffset: () => store.scrolledPx,
+      rangeExtractor: (range: Range) =>
+        [...new Set([...defaultRangeExtractor(range), ...focused])].sort((a, b) => a - b),
+    };
+  }),
+);
+const drawn = computed<number[]>((last) =>
+  share(
+    last,
+    list.value.getVirtualItems().map(({ index }) => index),
+  ),
+);
+watchEffect(() => {
+  if (drawn.value.length > 0) store.drawnRows = drawn.value;
+});
 
-function summaryOf(run: RunInfo): RunSummary | null {
-  const now = underWay.value;
-  if (now?.runId !== run.runId) return run.summary;
-  return now.done === 0 ? null : now.summary;
+/** The drawn rows that have been loaded, each with the number of rows left out above. */
+const rows = computed(() =>
+  drawn.value
+    .flatMap((index) => {
+      const run = store.infoOf(props.runIds[index] ?? '');
+      return run === undefined ? [] : { index, run };
+    })
+    .map((row, at, all) => ({ ...row, skipped: row.index - 1 - (all[at - 1]?.index ?? -1) })),
+);
+const skippedAtEnd = computed(() => props.runIds.length - 1 - (rows.value.at(-1)?.index ?? -1));
+const heightOf = (count: number) => ({ height: `${count * ROW_PX}px` });
+
+function restoreScroll(): void {
+  if (scroller.value !== null) scroller.value.scrollTop = store.scrolledPx;
 }
+onMounted(restoreScroll);
+watch(() => store.answered, restoreScroll);
 
-function trialsOf(run: RunInfo): string {
-  const planned = knownPlannedTrials(run);
-  const now = underWay.value;
-  if (now?.runId === run.runId)
-    return `${count(now.done)} ${planned === null ? 'so far' : `of ${count(planned)}`}`;
-  if (run.summary === null) return UNKNOWN;
-  const { trials } = run.summary;
-  return planned === null || planned === trials ? count(trials) : `${count(trials)} of ${count(planned)}`;
-}
+const isAllChosen = computed(() => props.runIds.every((runId) => store.chosen.has(runId)));
 
-/** Indexes of the latency and split-vote cells in a table row, which get special rendering. */
-const LATENCY = 2;
-const SPLITS = 4;
-
-function latencyOf(run: RunInfo): string {
-  if (hasUnknownLinks(run)) return 'unknown';
-  const { places, latency } = run.experiment.cluster;
-  return places ? `${new Set(places.sites).size} sites` : delayInShort(latency);
-}
-
-function cellsOf(run: RunInfo): readonly string[] {
-  const { startedAt, experiment } = run;
-  const { cluster: c } = experiment;
-  const summary = summaryOf(run);
-  return [
-    dayAndTime(startedAt),
-    `${c.electionTimeoutMinMs}–${c.electionTimeoutMaxMs}`,
-    latencyOf(run),
-    trialsOf(run),
-    summary === null || !KIND_TRAITS[experiment.kind].elects
-      ? UNKNOWN
-      : `${percent(summary.splitVoteRate.value)} · ${interval(summary.splitVoteRate)}`,
-    duration(summary?.downtimeMs.p50 ?? null),
-    duration(summary?.downtimeMs.p99 ?? null),
-  ];
-}
-
-function marksOf({ runId, experiment, imported, damage }: RunInfo): readonly string[] {
-  return [
-    ...(underWay.value?.runId === runId ? ['running'] : []),
-    ...(damage === null ? [] : ['damaged']),
-    ...(experiment.engine === 'simulation' ? ['simulated'] : []),
-    ...(imported === null ? [] : ['imported']),
-  ];
+function toggleAll({ target }: Event): void {
+  store.toggleAll();
+  // A click on a partly ticked box ticks it, although the selection is cleared.
+  if (target instanceof HTMLInputElement) target.checked = isAllChosen.value;
 }
 
 function sortBy(by: SortKey): void {
@@ -96,114 +97,118 @@ function directionOf(by: SortKey | undefined): 'ascending' | 'descending' | unde
 </script>
 
 <template>
-  <table class="item-table">
-    <thead>
-      <tr>
-        <th scope="col"><span class="unseen">compare</span></th>
-        <th v-for="head in HEAD" :key="head.title" scope="col" :aria-sort="directionOf(head.sort)">
-          <UiTip :text="head.tip">
-            <button v-if="head.sort" type="button" @click="sortBy(head.sort)">
-              {{ head.title }}
-              <span aria-hidden="true">{{
-                directionOf(head.sort) === undefined ? '' : store.order.descending ? '↓' : '↑'
-              }}</span>
-            </button>
-            <span v-else>{{ head.title }}</span>
-          </UiTip>
-        </th>
-        <th scope="col"><span class="unseen">pin, delete</span></th>
-      </tr>
-    </thead>
-    <tbody>
-      <tr v-for="run in store.found" :key="run.runId" @click="emit('open', run)">
-        <td @click.stop>
-          <input
-            type="checkbox"
-            :checked="store.chosen.includes(run.runId)"
-            :aria-label="`Compare ${run.name}`"
-            @change="store.choose(run.runId, !store.chosen.includes(run.runId))"
-          />
-        </td>
-        <th scope="row">
-          <div class="called">
-            <button type="button" class="name" :title="run.name" @click.stop="emit('open', run)">
-              {{ run.name }}
-            </button>
-            <LabelMarks :marks="marksOf(run)" :tags="run.tags" />
-          </div>
-        </th>
-        <td v-for="(cell, i) in cellsOf(run)" :key="i" :class="{ latency: i === LATENCY }">
-          <UiTip
-            v-if="i === SPLITS && !KIND_TRAITS[run.experiment.kind].elects"
-            :text="whyNoSplitRate(run.experiment.kind) ?? ''"
+  <div ref="scroller" class="scroller" @scroll.passive="store.scrolledPx = scroller?.scrollTop ?? 0">
+    <table class="item-table" :aria-rowcount="runIds.length + 1" :aria-busy="store.isSearching">
+      <thead>
+        <tr aria-rowindex="1">
+          <th scope="col">
+            <span class="unseen">select</span>
+            <input
+              type="checkbox"
+              :checked="isAllChosen"
+              :indeterminate="store.chosen.size > 0 && !isAllChosen"
+              :aria-label="store.chosen.size === 0 ? 'Select all listed runs' : 'Clear the selection'"
+              @change="toggleAll"
+            />
+          </th>
+          <th
+            v-for="head in HEAD"
+            :key="head.title"
+            scope="col"
+            :style="{ '--reserved': `${head.chars}ch` }"
+            :aria-sort="directionOf(head.sort)"
           >
-            <span class="cell" tabindex="0">{{ cell }}</span>
-          </UiTip>
-          <span
-            v-else
-            class="cell"
-            :title="i === LATENCY && !hasUnknownLinks(run) ? linksInWords(run.experiment.cluster) : cell"
-            >{{ cell }}</span
-          >
-        </td>
-        <td class="tools" @click.stop>
-          <KeepTools
-            :name="run.name"
-            :pinned="run.pinned"
-            @pin="store.relabel({ runId: run.runId, pinned: $event })"
-            @delete="store.remove(run)"
+            <UiTip :text="head.tip">
+              <button v-if="head.sort" type="button" @click="sortBy(head.sort)">
+                {{ head.title }}
+                <span aria-hidden="true">{{
+                  directionOf(head.sort) === undefined ? '' : store.order.descending ? '↓' : '↑'
+                }}</span>
+              </button>
+              <span v-else>{{ head.title }}</span>
+            </UiTip>
+          </th>
+          <th scope="col"><span class="unseen">pin, delete</span></th>
+        </tr>
+      </thead>
+      <tbody tabindex="-1" @focusin="onFocus" @keydown="onKey">
+        <template v-for="{ index, run, skipped } in rows" :key="run.runId">
+          <tr v-if="skipped > 0" class="skipped" aria-hidden="true" :style="heightOf(skipped)"></tr>
+          <RunRow
+            :run="run"
+            :is-chosen="store.chosen.has(run.runId)"
+            :data-row="index"
+            :aria-rowindex="index + 2"
+            :style="`height: ${ROW_PX}px`"
+            @toggle="store.toggle(run.runId, $event)"
           />
-        </td>
-      </tr>
-    </tbody>
-  </table>
+        </template>
+        <tr v-if="skippedAtEnd > 0" class="skipped" aria-hidden="true" :style="heightOf(skippedAtEnd)"></tr>
+      </tbody>
+    </table>
+  </div>
 </template>
 
 <style scoped>
-th,
-td {
-  padding: 6px 10px;
+.scroller {
+  --side: 10px;
+
+  height: 100%;
+  overflow: auto;
+  overflow-anchor: none;
+  /* Keep a focused row clear of the sticky header. */
+  scroll-padding-top: 32px;
+}
+
+table :deep(tr > *) {
+  box-sizing: content-box;
+  padding: 0 var(--side);
   text-align: right;
 }
 
-th:nth-child(-n + 3),
-td:nth-child(-n + 3) {
+table :deep(tr > :nth-child(-n + 3)) {
   text-align: left;
 }
 
-th:first-child,
-td:first-child {
+table :deep(tr > :first-child) {
   width: 1px;
   padding-right: 0;
 }
 
-/* The name column takes the width that the numeric columns leave. */
-tbody th {
-  width: 100%;
-  max-width: 0;
+table :deep(input) {
+  display: block;
 }
 
-/* After the name, only the latency may be truncated: numbers stay whole. */
-.latency .cell {
-  display: inline-block;
-  max-width: 130px;
-  overflow: hidden;
-  text-overflow: ellipsis;
-  vertical-align: bottom;
+thead th {
+  min-width: var(--reserved, 0);
 }
 
-.tools {
-  padding: 0 8px;
+thead tr {
+  height: 30px;
+}
+
+tbody {
+  outline: none;
+}
+
+/* The delay keeps a quick search from flickering. */
+[aria-busy='true'] tbody {
+  opacity: 0.5;
+  transition: opacity var(--quick) 300ms;
+}
+
+.skipped {
+  pointer-events: none;
 }
 
 @media (max-width: 1120px) {
-  th,
-  td {
-    padding: 6px;
+  .scroller {
+    --side: 6px;
   }
 
-  .latency .cell {
-    max-width: 84px;
+  /* A narrow window needs the reserved width for the names. */
+  thead th {
+    min-width: 0;
   }
 }
 </style>

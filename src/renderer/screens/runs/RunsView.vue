@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ArrowLeft, GitCompareArrows, RefreshCw, Search, Upload } from '@lucide/vue';
+import { ArrowLeft, GitCompareArrows, RefreshCw, Search, Trash2, Upload } from '@lucide/vue';
 import { computed, onBeforeUnmount, onMounted, ref, watch } from 'vue';
 import { openActions } from '../../actions/openActions';
 import { useLabStore } from '../../state/cluster/labStore';
@@ -15,9 +15,13 @@ import RunsFolder from './RunsFolder.vue';
 import RunsTable from './RunsTable.vue';
 import TagsMenu from './TagsMenu.vue';
 import { useRunsStore } from '../../state/runs/runsStore';
+import { useRunTableStore } from '../../state/runs/runTableStore';
+import { MOST_COMPARED } from '../../../shared/results/runs/comparison';
+import { count, plural } from '../../basics/format';
 
 const lab = useLabStore();
 const store = useRunsStore();
+const table = useRunTableStore();
 const measurement = useMeasurementStore();
 const subject = useSubjectStore();
 const dropping = ref(false);
@@ -35,13 +39,34 @@ function dropped(event: DragEvent): void {
   void store.importFiles([...(event.dataTransfer?.files ?? [])]);
 }
 
-const compareBlocked = computed(() =>
-  store.chosen.length < 2 ? 'Select two or more runs to compare them.' : '',
-);
+const compareBlocked = computed(() => {
+  if (table.chosen.size > MOST_COMPARED) return `You can compare up to ${MOST_COMPARED} runs at once.`;
+  return table.chosen.size < 2 ? 'Select two or more runs to compare them.' : '';
+});
 
 function compare(): void {
-  if (compareBlocked.value === '') store.compared = store.chosen;
+  if (compareBlocked.value === '') store.compared = [...table.chosen];
 }
+
+const selected = computed(() => (table.chosen.size === 0 ? '' : ` ${count(table.chosen.size)}`));
+const isRemoving = ref(false);
+const canRemove = computed(() => table.chosen.size > 0 && !isRemoving.value && store.deleting === null);
+
+async function remove(): Promise<void> {
+  if (!canRemove.value) return;
+  isRemoving.value = true;
+  await table.removeChosen();
+  isRemoving.value = false;
+}
+
+const total = computed(() => store.listing?.runIds.length ?? 0);
+const counted = computed(() => {
+  const { found, chosen } = table;
+  if (found === null || total.value === 0) return '';
+  if (found.length === total.value) return plural(total.value, 'run');
+  const hidden = chosen.size - found.filter((runId) => chosen.has(runId)).length;
+  return `${count(found.length)} of ${count(total.value)}${hidden > 0 ? `; ${count(hidden)} selected not shown` : ''}`;
+});
 
 // Reload the run list when a measurement starts or ends, and when the connection state changes.
 watch([() => measurement.running, () => lab.connection.kind], store.list);
@@ -84,15 +109,26 @@ onBeforeUnmount(store.close);
         <span class="field search">
           <Search :size="14" aria-hidden="true" />
           <input
-            v-model="store.query"
+            v-model="table.query"
             type="search"
             aria-label="Search runs"
             placeholder="name, tag, 150-300, pre-vote, simulation…"
-            @keydown.esc="store.query = ''"
+            @keydown.esc="table.query = ''"
           />
         </span>
         <TagsMenu />
-        <span class="space"></span>
+        <span class="space truncate soft small" role="status">{{ store.deleting ?? counted }}</span>
+        <UiButton
+          :icon="Trash2"
+          small
+          :tip="
+            table.chosen.size === 0 ? 'Select the runs to delete.' : 'Moves the selected runs to the trash.'
+          "
+          :aria-disabled="!canRemove"
+          @click="remove"
+        >
+          Delete{{ selected }}
+        </UiButton>
         <UiButton
           :icon="GitCompareArrows"
           small
@@ -101,7 +137,7 @@ onBeforeUnmount(store.close);
           :aria-disabled="compareBlocked !== ''"
           @click="compare"
         >
-          Compare{{ store.chosen.length === 0 ? '' : ` ${store.chosen.length}` }}
+          Compare{{ selected }}
         </UiButton>
         <UiButton :icon="Upload" small :tip="openTrials.about" @click="openTrials.run()"> Import </UiButton>
         <UiButton
@@ -114,14 +150,14 @@ onBeforeUnmount(store.close);
       </header>
       <section class="card list">
         <p v-if="store.problem" class="empty-list" role="alert">{{ store.problem }}</p>
-        <p v-else-if="store.all === null" class="empty-list soft" role="status">Loading runs…</p>
-        <p v-else-if="store.all.length === 0" class="empty-list soft">
+        <p v-else-if="table.found === null" class="empty-list soft" role="status">Loading runs…</p>
+        <p v-else-if="total === 0" class="empty-list soft">
           No runs yet. Go to Live and press M to measure, or drop a trials CSV here. Every run is saved.
         </p>
-        <p v-else-if="store.found.length === 0" class="empty-list soft">
+        <p v-else-if="table.found.length === 0 && table.answered?.query" class="empty-list soft">
           No runs match your search. Press Escape to clear it.
         </p>
-        <RunsTable v-else @open="store.open" />
+        <RunsTable v-else :run-ids="table.found" />
       </section>
       <RunsFolder />
     </template>
@@ -135,7 +171,7 @@ header {
 }
 
 .search {
-  width: 330px;
+  width: min(330px, 26vw);
 }
 
 .search svg {
@@ -145,6 +181,6 @@ header {
 
 .list {
   flex: 1;
-  overflow: auto;
+  overflow: hidden;
 }
 </style>

@@ -4,13 +4,16 @@ import { DropdownMenuCheckboxItem } from 'reka-ui';
 import { computed } from 'vue';
 import { count, plural } from '../../basics/format';
 import { useRunsStore } from '../../state/runs/runsStore';
+import { useRunTableStore } from '../../state/runs/runTableStore';
 import UiMenu from '../../widgets/ui/UiMenu.vue';
 
 /** This component is a menu of all run tags. Ticking a tag adds it to the search query. */
-const store = useRunsStore();
+const runs = useRunsStore();
+const store = useRunTableStore();
+const tags = computed(() => runs.listing?.tags ?? []);
 
 const words = computed(() => store.query.split(/\s+/).filter((word) => word !== ''));
-const chosen = computed(() => store.tags.filter(({ tag }) => words.value.includes(tag)));
+const chosen = computed(() => tags.value.filter(({ tag }) => words.value.includes(tag)));
 
 function choose(tag: string, on: boolean): void {
   const others = words.value.filter((word) => word !== tag);
@@ -19,7 +22,7 @@ function choose(tag: string, on: boolean): void {
 </script>
 
 <template>
-  <UiMenu v-if="store.tags.length > 0" align="start">
+  <UiMenu v-if="tags.length > 0" align="start">
     <template #trigger>
       <button type="button" class="button small-button tags" :class="{ on: chosen.length > 0 }">
         <Tag :size="13" aria-hidden="true" />
@@ -28,7 +31,7 @@ function choose(tag: string, on: boolean): void {
       </button>
     </template>
     <DropdownMenuCheckboxItem
-      v-for="{ tag, runs } in store.tags"
+      v-for="{ tag, runs: having } in tags"
       :key="tag"
       class="menu-item"
       :model-value="words.includes(tag)"
@@ -37,7 +40,7 @@ function choose(tag: string, on: boolean): void {
     >
       <Check class="menu-tick" :size="15" aria-hidden="true" />
       <span class="grow">{{ tag }}</span>
-      <span class="faint small" :title="plural(runs, 'run')">{{ count(runs) }}</span>
+      <span class="faint small" :title="plural(having, 'run')">{{ count(having) }}</span>
     </DropdownMenuCheckboxItem>
   </UiMenu>
 </template>

@@ -186,21 +186,16 @@ export const useSweepStore = defineStore('sweep', () => {
       ) ?? null,
   );
 
-  const tellDeleted = useDeletions('sweep', (undoTokens) => void restore(undoTokens));
-
-  async function restore(undoTokens: readonly string[]): Promise<void> {
-    for (const undoToken of undoTokens) await lab.attempt((api) => api.restoreSweep(undoToken));
-    await readList();
-  }
-
-  async function remove({ sweepId, name }: Pick<SweepInfo, 'sweepId' | 'name'>): Promise<void> {
-    await lab.attempt(async (api) => {
-      const { undoToken } = await api.deleteSweep(sweepId);
-      if (latest.value?.sweepId === sweepId) latest.value = null;
-      await readList();
-      tellDeleted(name, undoToken);
-    });
-  }
+  const deletions = useDeletions('sweep', {
+    remove: (sweepId) => lab.lab().deleteSweep(sweepId),
+    restore: (undoToken) => lab.lab().restoreSweep(undoToken),
+    refresh: (goneIds) => {
+      if (latest.value !== null && goneIds.includes(latest.value.sweepId)) latest.value = null;
+      return readList();
+    },
+  });
+  const remove = ({ sweepId, name }: Pick<SweepInfo, 'sweepId' | 'name'>): Promise<void> =>
+    deletions.remove([{ id: sweepId, name }]);
 
   async function readOpen(sweepId: string): Promise<void> {
     await lab.attempt(async (api) => {

@@ -6,6 +6,9 @@ import type { Comparison, ComparisonRequest } from '../../../shared/results/runs
 import { titleParts } from '../../../shared/results/runs/title';
 import { winsOf } from '../../../shared/results/wins';
 import { leftOutInWords } from '../../../shared/pools/pool';
+import { newestFirst, runResults } from '../../../shared/pools/result';
+import type { RunInfo } from '../../../shared/results/runs/run';
+import { keepLoaded } from '../../basics/keepLoaded';
 import { share } from '../../basics/share';
 import { useLabStore } from '../cluster/labStore';
 import { standingAmong, type RangeRow, type Standing } from '../../../shared/pools/rangeRows';
@@ -23,14 +26,31 @@ export const useComparisonStore = defineStore('comparison', () => {
   const answered = shallowRef<ComparisonRequest | null>(null);
   const problem = shallowRef<string | null>(null);
 
+  const described = shallowRef<{
+    readonly runIds: readonly string[];
+    readonly infos: readonly RunInfo[];
+  } | null>(null);
+  keepLoaded(
+    () => runs.compared,
+    async (runIds) => {
+      try {
+        described.value = { runIds, infos: await lab.lab().describeRuns([...runIds]) };
+      } catch (error) {
+        problem.value = messageOf(error);
+      }
+    },
+  );
+  /** The compared runs, or null while they are loading. */
+  const infos = computed(() => (described.value?.runIds === runs.compared ? described.value.infos : null));
+
   /** Groups of compared runs with equal settings, to be pooled. If all runs are equal, they are compared separately. */
   const pools = computed(() => {
     const chosen = runs.compared ?? [];
-    const found = results.pooled(results.all.filter(({ id }) => chosen.includes(id)));
+    const found = results.pooled(newestFirst(runResults(infos.value ?? [], lab.hello?.machine)));
     return found.filter(({ ids }) => ids.length > 1 && ids.length < chosen.length);
   });
   const request = computed<ComparisonRequest | null>((last) => {
-    if (runs.compared === null || runs.all === null) return null;
+    if (runs.compared === null || infos.value === null) return null;
     const firstOf = (runId: string) => pools.value.find(({ ids }) => ids.includes(runId))?.id ?? runId;
     const runIds = [...new Set(runs.compared.map(firstOf))];
     const pooled = pools.value.map(({ independent }) => independent.map(({ id }) => id));
@@ -69,7 +89,7 @@ export const useComparisonStore = defineStore('comparison', () => {
 
   const rows = computed(() =>
     (comparison.value?.runs ?? []).flatMap(({ runId, label, runIds, downtimeMs, ...counts }): RangeRow[] => {
-      const info = runs.all?.find((run) => run.runId === runId);
+      const info = infos.value?.find((run) => run.runId === runId);
       if (info === undefined) return [];
       const isNamed = info.name !== titleParts(info.experiment).join(', ') && !label.endsWith(info.name);
       const detail = [
@@ -100,7 +120,7 @@ export const useComparisonStore = defineStore('comparison', () => {
   );
 
   /** Whether the figures for the chosen runs, baseline and trials are still missing. */
-  const isPending = computed(() => !same(answered.value, request.value));
+  const isPending = computed(() => infos.value === null || !same(answered.value, request.value));
 
   return { isPending, baseline, trials, request, comparison, problem, rows };
 });

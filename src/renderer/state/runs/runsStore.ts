@@ -2,16 +2,13 @@ import { defineStore } from 'pinia';
 import { computed, ref, shallowRef } from 'vue';
 import type { Relabel, RunInfo } from '../../../shared/results/runs/run';
 import { messageOf } from '../../../shared/basics/errors';
-import { MOST_COMPARED } from '../../../shared/results/runs/comparison';
-import { searchRuns } from '../../../shared/results/runs/search';
+import type { RunListing } from '../../../shared/results/runs/listing';
 import { textOfFile } from '../../../shared/basics/decodeText';
 import { turns } from '../../basics/turns';
 import { useLabStore } from '../cluster/labStore';
 import { measurementOf, type Measurement } from '../measurement/measurement';
 import { useDeletions } from '../view/deletions';
 import { useToastStore } from '../view/toastStore';
-import { usePinStore } from './pinStore';
-import { sortedRuns, type SortOrder } from './sorting';
 import { importInWords } from './importWords';
 
 /** Interval for polling the progress of loading a run, ms. */
@@ -22,14 +19,11 @@ const COMPARED = 'compare';
 
 export const useRunsStore = defineStore('runs', () => {
   const lab = useLabStore();
-  const pins = usePinStore();
   const toasts = useToastStore();
-  const all = shallowRef<readonly RunInfo[] | null>(null);
+  const listing = shallowRef<RunListing | null>(null);
   const problem = shallowRef<string | null>(null);
-  const query = ref('');
-  const order = ref<SortOrder>({ by: 'started', descending: true });
-  /** IDs of the runs chosen for comparison, in the order of choice; the first is the baseline. */
-  const chosen = ref<readonly string[]>([]);
+  const listed = computed(() => new Set(listing.value?.runIds));
+  const isListed = (runId: string): boolean => listed.value.has(runId);
 
   /** The run that is loading slowly and the fraction loaded so far (0 to 1), or null. */
   const opening = shallowRef<{ readonly info: RunInfo; readonly share: number } | null>(null);
@@ -42,40 +36,24 @@ export const useRunsStore = defineStore('runs', () => {
     return compared.value === null ? [] : [COMPARED, ...compared.value];
   });
 
-  const found = computed(() => sortedRuns(searchRuns(all.value ?? [], query.value), order.value));
-  const tags = computed(() => tagsOf(all.value ?? []));
-
   const nextListing = turns();
-  /** Number of stored changes of labels. A list that was read during such a change may have the old labels. */
-  let relabels = 0;
 
   async function list(): Promise<void> {
     const turn = nextListing();
-    const relabelsBefore = relabels;
     try {
-      const runs = await lab.lab().listRuns();
-      if (relabels !== relabelsBefore) {
-        await list();
-        return;
-      }
+      const read = await lab.lab().listRuns();
       if (!turn.accept()) return;
       problem.value = null;
-      all.value = runs;
-      void pins.follow(runs);
-      chosen.value = chosen.value.filter((runId) => runs.some((run) => run.runId === runId));
+      listing.value = read;
     } catch (error) {
-      // Keep an already loaded list. While disconnected, a banner explains the failure, so no toast is needed.
-      if (all.value === null) problem.value = messageOf(error);
-      else if (lab.connection.kind === 'connected') toasts.problem(messageOf(error));
+      reportFailure(error);
     }
   }
 
-  function choose(runId: string, on: boolean): void {
-    if (on && chosen.value.length >= MOST_COMPARED) {
-      toasts.problem(`You can compare up to ${MOST_COMPARED} runs at once.`);
-      return;
-    }
-    chosen.value = on ? [...chosen.value, runId] : chosen.value.filter((one) => one !== runId);
+  /** Keeps an already loaded list. While disconnected, a banner explains the failure, so no toast is needed. */
+  function reportFailure(error: unknown): void {
+    if (listing.value === null) problem.value = messageOf(error);
+    else if (lab.connection.kind === 'connected') toasts.problem(messageOf(error));
   }
 
   const nextOpening = turns();
@@ -95,10 +73,11 @@ export const useRunsStore = defineStore('runs', () => {
         .catch(() => undefined);
     }, ASK_MS);
     const found = await lab.attempt(async (api) => {
-      const run = measurementOf(await api.loadRun(info.runId));
+      const data = await api.loadRun(info.runId);
+      const run = measurementOf(data);
       if (run === null)
         throw new Error(`${info.name} has no trials: it was stopped before the first one ended.`);
-      if (turn.isLatest()) opened.value = { info, run };
+      if (turn.isLatest()) opened.value = { info: { ...info, ...data }, run };
     });
     clearInterval(asking);
     isLoading = false;
@@ -123,36 +102,30 @@ export const useRunsStore = defineStore('runs', () => {
       return;
     }
     const turn = nextOpening();
-    if (all.value === null) await list();
-    if (!turn.isLatest()) return;
-    const info = all.value?.find(({ runId }) => runId === first);
-    if (info !== undefined) await open(info);
-    else if (all.value !== null) toasts.problem(`The run ${first} no longer exists.`);
+    await lab.attempt(async (api) => {
+      const [info] = await api.describeRuns([first]);
+      if (!turn.isLatest()) return;
+      if (info !== undefined) await open(info);
+      else toasts.problem(`The run ${first} no longer exists.`);
+    });
   }
+
+  const nextRelabel = turns();
 
   async function relabel(change: Relabel): Promise<void> {
+    const turn = nextRelabel();
     await lab.attempt(async (api) => {
       const info = await api.relabelRun(change);
-      relabels += 1;
-      all.value = (all.value ?? []).map((run) => (run.runId === info.runId ? info : run));
-      void pins.follow(all.value);
+      if (opened.value?.info.runId === info.runId && turn.accept()) opened.value = { ...opened.value, info };
+      void list();
     });
   }
 
-  const tellDeleted = useDeletions('run', (undoTokens) => void restore(undoTokens));
-
-  async function restore(undoTokens: readonly string[]): Promise<void> {
-    for (const undoToken of undoTokens) await lab.attempt((api) => api.restoreRun(undoToken));
-    await list();
-  }
-
-  async function remove({ runId, name }: RunInfo): Promise<void> {
-    await lab.attempt(async (api) => {
-      const { undoToken } = await api.deleteRun(runId);
-      await list();
-      tellDeleted(name, undoToken);
-    });
-  }
+  const deletions = useDeletions('run', {
+    remove: (runId) => lab.lab().deleteRun(runId),
+    restore: (undoToken) => lab.lab().restoreRun(undoToken),
+    refresh: list,
+  });
 
   async function importFiles(files: readonly File[]): Promise<void> {
     for (const file of files) {
@@ -169,31 +142,21 @@ export const useRunsStore = defineStore('runs', () => {
   }
 
   return {
-    all,
+    listing,
     problem,
-    query,
-    order,
-    chosen,
+    isListed,
     opening,
     opened,
     compared,
     shown,
-    found,
-    tags,
     list,
-    choose,
+    reportFailure,
     open,
     close,
     show,
     relabel,
-    remove,
+    remove: deletions.remove,
+    deleting: deletions.progress,
     importFiles,
   };
 });
-
-/** Returns all tags of the runs in alphabetical order, each with its number of runs. */
-function tagsOf(runs: readonly RunInfo[]): readonly { readonly tag: string; readonly runs: number }[] {
-  const having = new Map<string, number>();
-  for (const tag of runs.flatMap((run) => run.tags)) having.set(tag, (having.get(tag) ?? 0) + 1);
-  return [...having.keys()].sort().map((tag) => ({ tag, runs: having.get(tag) ?? 0 }));
-}

@@ -1,7 +1,7 @@
 import { defineStore } from 'pinia';
 import { computed, shallowReactive, shallowRef, watch, watchEffect } from 'vue';
 import type { Experiment } from '../../../shared/experiment/experiment';
-import { hasUnknownSettings, type Origin, type PooledTrials } from '../../../shared/results/runs/run';
+import type { Origin, PooledTrials } from '../../../shared/results/runs/run';
 import { titleOfRun } from '../../../shared/results/runs/title';
 import type { SweepData } from '../../../shared/sweep/sweepData';
 import { share } from '../../basics/share';
@@ -10,9 +10,16 @@ import { useSweepStore } from '../experiments/sweepStore';
 import { useMeasurementStore } from '../measurement/measurementStore';
 import { useRunsStore } from '../runs/runsStore';
 import { contentKey, poolsOf, type Pool } from '../../../shared/pools/pool';
-import { cellResults, whereMeasured, type Result } from '../../../shared/pools/result';
+import {
+  cellResults,
+  newestFirst,
+  runResults,
+  whereMeasured,
+  type Result,
+} from '../../../shared/pools/result';
+import { useClusterRuns } from './useClusterRuns';
 
-/** Store for results measured on real nodes. Runs that are imported, empty or have unknown settings are excluded. */
+/** Store for results on real nodes: the runs of the tuning panel's cluster, the latest runs, and the cells of sweeps. */
 export const useResultsStore = defineStore('results', () => {
   const lab = useLabStore();
   const measurement = useMeasurementStore();
@@ -20,6 +27,10 @@ export const useResultsStore = defineStore('results', () => {
   const sweeps = useSweepStore();
 
   lab.onConnected(() => Promise.all([runs.list(), sweeps.readList()]));
+
+  /** The result that the user chose last, which decides between rows of the same settings. */
+  const selectedId = shallowRef<string | null>(null);
+  const { infos, isLoading } = useClusterRuns(selectedId);
 
   const whereOf = (origin: Origin | undefined, machines?: SweepData['machines']) =>
     whereMeasured(lab.hello?.machine, origin, machines);
@@ -39,32 +50,27 @@ export const useResultsStore = defineStore('results', () => {
   const latest = computed<Result[]>((last) => {
     const isListed = listedAfter.value === measurement.current?.runId;
     const fresh = measurement.runs.flatMap(({ runId, experiment, summary, done }) => {
-      const info = runs.all?.find((run) => run.runId === runId);
-      if (!measurement.running && (done === 0 || (info === undefined && isListed))) return [];
+      const info = infos.value.find((run) => run.runId === runId);
+      if (!measurement.running && (done === 0 || (isListed && !runs.isListed(runId)))) return [];
       const startedAt =
         info?.startedAt ?? last?.find(({ id }) => id === runId)?.startedAt ?? new Date().toISOString();
       const name = info?.name ?? titleOfRun(experiment);
       const where = { elsewhere: null, systemVersion: info?.origin?.system };
-      return { id: runId, of: { runId }, name, startedAt, experiment, summary, ...where };
+      return {
+        id: runId,
+        of: { runId },
+        name,
+        startedAt,
+        experiment,
+        summary,
+        olderRuns: info?.olderRuns,
+        ...where,
+      };
     });
     return share(last, fresh);
   });
 
-  const stored = computed(() =>
-    (runs.all ?? []).flatMap((info): Result[] => {
-      const { runId, name, startedAt, experiment, summary } = info;
-      if (
-        !isReal(experiment) ||
-        info.imported !== null ||
-        hasUnknownSettings(info) ||
-        info.damage?.trialsLeft === 0 ||
-        summary === null ||
-        summary.trials === 0
-      )
-        return [];
-      return [{ id: runId, of: { runId }, name, startedAt, experiment, summary, ...whereOf(info.origin) }];
-    }),
-  );
+  const stored = computed(() => runResults(infos.value, lab.hello?.machine));
 
   const realSweeps = computed(() => (sweeps.list ?? []).filter(({ sweep }) => isReal(sweep.base)));
   const storedCells = shallowReactive(new Map<string, SweepData | null>());
@@ -99,12 +105,12 @@ export const useResultsStore = defineStore('results', () => {
 
   /** The usable results on real nodes (runs and sweep cells), newest first. */
   const all = computed(() =>
-    [
+    newestFirst([
       ...latest.value,
       ...stored.value.filter(({ id }) => !latest.value.some((run) => run.id === id)),
       ...freshCells.value,
       ...earlierCells.value,
-    ].sort((a, b) => b.startedAt.localeCompare(a.startedAt)),
+    ]),
   );
 
   /** IDs of the results that are still gaining trials. */
@@ -132,7 +138,7 @@ export const useResultsStore = defineStore('results', () => {
     });
   }
 
-  return { all, runningIds, pooled, keepRead };
+  return { all, selectedId, isLoading, runningIds, pooled, keepRead };
 });
 
 const isReal = ({ engine }: Experiment): boolean => engine === 'processes';

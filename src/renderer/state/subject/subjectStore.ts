@@ -1,5 +1,5 @@
 import { defineStore } from 'pinia';
-import { computed, ref, shallowRef, watch } from 'vue';
+import { computed, shallowRef, toRef, watch } from 'vue';
 import type { ManualElection } from '../../../shared/cluster/manualElection';
 import type { TrialsOf } from '../../../shared/contract/calls';
 import type { Diagnosis } from '../../../shared/diagnosis/diagnosis';
@@ -57,7 +57,7 @@ export const useSubjectStore = defineStore('subject', () => {
   const logs = useDiagnosisStore();
   const watched = useWatchStore();
 
-  const selectedId = ref<string | null>(null);
+  const selectedId = toRef(results, 'selectedId');
   usePreferencesStore().bind('selectedRun', selectedId);
   watch(
     () => (measurement.running ? measurement.current?.runId : undefined),
@@ -102,6 +102,7 @@ export const useSubjectStore = defineStore('subject', () => {
   /** Reason why the Live screen shows no trials, or null if it shows some. */
   const absence = computed(() => {
     if (lab.scenario !== null) return 'A scenario is open: leave it to measure.';
+    if (result.value === null && results.isLoading) return 'Loading the stored runs…';
     if (result.value === null)
       return (
         whyNoSurvival(tuning.settings.nodes, tuning.setup.own, measurement.repairable) ??
@@ -140,13 +141,13 @@ export const useSubjectStore = defineStore('subject', () => {
 
   function onRuns(): Subject {
     if (runs.opened !== null) {
-      const { runId } = runs.opened.info;
-      const { name } = runs.all?.find((info) => info.runId === runId) ?? runs.opened.info;
+      const { runId, name } = runs.opened.info;
       return { type: 'run', name, of: { runId }, run: runs.opened.run };
     }
     const { request } = comparison;
-    if (request === null) return none('Open a run first.');
-    if (comparison.isPending) return none(comparison.problem ?? 'The runs are still being compared.');
+    if (runs.compared === null) return none('Open a run first.');
+    if (request === null || comparison.isPending)
+      return none(comparison.problem ?? 'The runs are still being compared.');
     return {
       type: 'comparison',
       name: `Comparison of ${plural(runs.compared?.length ?? 0, 'run')}`,

@@ -1,28 +1,104 @@
-import { plural } from '../../basics/format';
+import { shallowRef } from 'vue';
+import { messageOf } from '../../../shared/basics/errors';
+import type { Deletion } from '../../../shared/results/trash';
+import { count, plural } from '../../basics/format';
+import { useLabStore } from '../cluster/labStore';
 import { useToastStore } from './toastStore';
 
+interface Named {
+  readonly id: string;
+  readonly name: string;
+}
+
+interface Stored {
+  readonly remove: (id: string) => Promise<Deletion>;
+  readonly restore: (undoToken: string) => Promise<void>;
+  /** Reads the list again after a change. */
+  readonly refresh: (goneIds: readonly string[]) => Promise<void>;
+}
+
+/** Number of results between updates of the progress. A smaller deletion shows none. */
+const PROGRESS_STEP = 50;
+
 /**
- * Shows a toast with Undo for each deletion. Deletions made while the toast is visible are merged into it, so that one
- * Undo restores them all.
- *
- * @param what singular noun for the deleted items, such as "run"
- * @param restore restores the items with these undo tokens
- * @returns a function to call with the name and undo token of each deleted item
+ * Deletes runs or sweeps, and shows a toast with Undo. Deletions made while the toast is visible are merged into it, so
+ * that one Undo restores them all.
  */
-export function useDeletions(
-  what: string,
-  restore: (undoTokens: readonly string[]) => void,
-): (name: string, undoToken: string) => void {
+export function useDeletions(kind: 'run' | 'sweep', stored: Stored) {
+  const lab = useLabStore();
   const toasts = useToastStore();
+  /** A text such as "150 of 900 runs deleted" during a large change, or else null. */
+  const progress = shallowRef<string | null>(null);
   let shown: { readonly toast: number; readonly undoTokens: readonly string[] } | null = null;
-  return (name, undoToken) => {
+
+  /** Continues after a failure, and reports all failures in one message. Returns the items that succeeded. */
+  async function forEach<T>(
+    all: readonly T[],
+    verb: string,
+    work: (one: T) => Promise<unknown>,
+  ): Promise<T[]> {
+    const done: T[] = [];
+    let problem: string | undefined;
+    for (const [at, one] of all.entries()) {
+      if (all.length > PROGRESS_STEP && at % PROGRESS_STEP === 0)
+        progress.value = `${count(done.length)} of ${plural(all.length, kind)} ${verb}…`;
+      try {
+        await work(one);
+        done.push(one);
+      } catch (error) {
+        problem ??= messageOf(error);
+      }
+    }
+    progress.value = null;
+    const failed = all.length === 1 ? '' : `${plural(all.length - done.length, kind)} could not be ${verb}. `;
+    if (problem !== undefined) toasts.problem(`${failed}${problem}`);
+    return done;
+  }
+
+  const inWords = ([first, ...others]: readonly Named[]): string =>
+    first !== undefined && others.length === 0 ? first.name : plural(others.length + 1, kind);
+
+  async function restore(undoTokens: readonly string[]): Promise<void> {
+    await forEach(undoTokens, 'restored', stored.restore);
+    await stored.refresh([]);
+  }
+
+  async function erase(results: readonly Named[]): Promise<void> {
+    const erased = await forEach(results, 'erased', ({ id }) => lab.lab().eraseResult({ kind, id }));
+    await stored.refresh(erased.map(({ id }) => id));
+    if (erased.length > 0) toasts.done(`${inWords(erased)} erased`);
+  }
+
+  function offerUndo(deleted: readonly (Named & Deletion)[]): void {
     const before = shown !== null && toasts.isShown(shown.toast) ? shown : null;
     if (before !== null) toasts.dismiss(before.toast);
-    const undoTokens = [...(before?.undoTokens ?? []), undoToken];
-    const words = before === null ? name : plural(undoTokens.length, what);
-    const toast = toasts.undoable(`${words} deleted`, () => {
-      restore(undoTokens);
+    const undoTokens = [
+      ...(before?.undoTokens ?? []),
+      ...deleted.flatMap(({ undoToken }) => undoToken ?? []),
+    ];
+    const what = before === null ? inWords(deleted) : plural(undoTokens.length, kind);
+    const [kept, ...alsoKept] = deleted.flatMap(({ keptFolder }) => keptFolder ?? []);
+    const more = alsoKept.length === 0 ? '' : ` and ${plural(alsoKept.length, 'other folder')}`;
+    const text = `${what} deleted${kept === undefined ? '' : `. Your own files stay in ${kept}${more}.`}`;
+    const isLarge = undoTokens.length > PROGRESS_STEP;
+    shown = { toast: toasts.undoable(text, () => void restore(undoTokens), isLarge), undoTokens };
+  }
+
+  async function remove(results: readonly Named[]): Promise<void> {
+    const deleted: (Named & Deletion)[] = [];
+    const withoutRoom: Named[] = [];
+    await forEach(results, 'deleted', async (result) => {
+      const deletion = await stored.remove(result.id);
+      (deletion.undoToken === null ? withoutRoom : deleted).push({ ...result, ...deletion });
     });
-    shown = { toast, undoTokens };
-  };
+    await stored.refresh(deleted.map(({ id }) => id));
+    if (deleted.length > 0) offerUndo(deleted);
+    if (withoutRoom.length === 0) return;
+    toasts.failure(`The disk is too full to move ${inWords(withoutRoom)} to the trash.`, {
+      label: 'Erase permanently',
+      run: () => void erase(withoutRoom),
+    });
+  }
+
+  return { remove, progress };
 }

@@ -51,7 +51,8 @@ export const useToastStore = defineStore('toasts', () => {
       show('done', text, next);
     },
     /** Shows a toast with an Undo button, and returns the toast's ID. */
-    undoable: (text: string, undo: () => void): number => show('done', text, { label: 'Undo', run: undo }),
+    undoable: (text: string, undo: () => void, isLasting = false): number =>
+      show('done', text, { label: 'Undo', run: undo }, isLasting),
     problem: (text: string, remedy: ToastAction | null = null) => {
       show('problem', text, remedy);
     },

@@ -31,8 +31,6 @@ const props = defineProps<{
 
 const sweeps = useSweepStore();
 const runs = useRunsStore();
-/** The run's current labels, taken from the run list because `info` does not reflect later edits. */
-const labels = computed(() => runs.all?.find(({ runId }) => runId === props.info.runId) ?? props.info);
 const measurement = useMeasurementStore();
 const agreement = computed(() => measurement.agreementOf(props.run.runId));
 watch(
@@ -82,7 +80,7 @@ const blocks = computed(() => {
         v-else
         :key="info.runId"
         what="run"
-        :labels="labels"
+        :labels="info"
         @change="runs.relabel({ runId: info.runId, ...$event })"
       >
         {{ info.runId

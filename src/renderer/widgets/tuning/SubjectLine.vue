@@ -6,15 +6,17 @@ import { useLabStore } from '../../state/cluster/labStore';
 import { count, dayAndTime, plural } from '../../basics/format';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { canContinue, isAlike, leftOutInWords, type Pool } from '../../../shared/pools/pool';
+import { useResultsStore } from '../../state/subject/resultsStore';
 import { useSubjectStore } from '../../state/subject/subjectStore';
 
 /** This component names the run or settings that the result summary, the charts and Export refer to. */
 const lab = useLabStore();
 const subject = useSubjectStore();
+const results = useResultsStore();
 const measurement = useMeasurementStore();
 
 const state = computed(() => {
-  if (subject.result === null) return 'Not measured';
+  if (subject.result === null) return results.isLoading ? 'Loading' : 'Not measured';
   if (measurement.running) return 'Measuring';
   if (subject.result.parts.length > 1) return plural(subject.result.parts.length, 'run');
   return 'runId' in subject.result.of ? 'Run' : 'Sweep cell';

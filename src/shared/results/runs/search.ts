@@ -1,4 +1,4 @@
-import type { RunInfo } from './run';
+import type { RunHead, RunInfo } from './run';
 import { labelWords } from '../labels';
 import { withAllWords } from '../../basics/search';
 import { describeSettings } from '../../settings/describe';
@@ -8,10 +8,10 @@ import { describeSettings } from '../../settings/describe';
  * queries: `150-300`, `pre-vote`, `simulation`, `pinned`.
  */
 export function searchRuns(runs: readonly RunInfo[], query: string): RunInfo[] {
-  return withAllWords(runs, query, textsOf);
+  return withAllWords(runs, query, textsOfRun);
 }
 
-function textsOf(run: RunInfo): string[] {
+export function textsOfRun(run: RunHead): string[] {
   const { runId, imported, experiment } = run;
   // Index a switch by its label only if it is on, and any other setting as "label value".
   const settings = describeSettings(experiment, 'full', run.unknownSettings)

@@ -1,0 +1,134 @@
+import { canonical } from '../../shared/basics/same';
+import { searchedText, searchFor } from '../../shared/basics/search';
+import type { Experiment } from '../../shared/experiment/experiment';
+import { stretchOf } from '../../shared/experiment/stretching';
+import { methodOf, taskOf } from '../../shared/pools/method';
+import { hasTrials, isMeasuredRun } from '../../shared/pools/result';
+import { beyondSetup, clusterKey, setupKey, setupOf } from '../../shared/pools/setup';
+import {
+  MOST_PINS_DRAWN,
+  MOST_RUNS_PER_ROW,
+  type ClusterRun,
+  type ClusterRunsRequest,
+  type RunListing,
+  type RunSearch,
+} from '../../shared/results/runs/listing';
+import type { RunHead, RunInfo } from '../../shared/results/runs/run';
+import { textsOfRun } from '../../shared/results/runs/search';
+import { figuresOf, needsFigures, sortedRuns } from '../../shared/results/runs/sorting';
+
+export interface RunSource {
+  /**
+   * Reads all runs, newest first. An unchanged run may be the same object as before. Two experiments share their
+   * `cluster` object only if they differ at most in seed and name.
+   */
+  heads(): Promise<readonly RunHead[]>;
+  /** Resolves to null if the run is gone or cannot be read. */
+  infoOf(runId: string): Promise<RunInfo | null>;
+  /** Maps over what may be thousands of runs. */
+  map<T, R>(all: readonly T[], work: (one: T) => R | Promise<R>): Promise<R[]>;
+}
+
+/** Answers a window's questions about stored runs, as of the last `list`. Reads a run's results only on demand. */
+export class RunCatalog {
+  #heads: Promise<readonly RunHead[]> = Promise.resolve([]);
+  /** Whether `#heads` is a read that has not begun yet, which further callers can share. */
+  #isQueued = false;
+
+  readonly #textOf = perRun((head) => searchedText(textsOfRun(head)));
+  readonly #infoOf = perRun(({ runId }) => this.source.infoOf(runId));
+  readonly #figuresOf = perRun(async ({ runId }) => figuresOf(await this.source.infoOf(runId)));
+  readonly #clusterOf = perSettings((experiment) => clusterKey(setupOf(experiment)));
+  readonly #rowOf = perSettings(rowKey);
+
+  constructor(private readonly source: RunSource) {}
+
+  /** Reads the folder again. @throws LabError `io` */
+  async list(): Promise<RunListing> {
+    const read = () => {
+      this.#isQueued = false;
+      return this.source.heads();
+    };
+    if (!this.#isQueued) this.#heads = this.#heads.then(read, read);
+    this.#isQueued = true;
+    const heads = await this.#heads;
+    return {
+      runIds: heads.map(({ runId }) => runId),
+      tags: tagsOf(heads),
+      pinned: heads
+        .flatMap(({ pinned, runId, name }) => (pinned ? { runId, name } : []))
+        .slice(0, MOST_PINS_DRAWN),
+      clusters: [...new Set(await this.source.map(heads.filter(isMeasuredRun), this.#clusterOf))],
+    };
+  }
+
+  async find({ query, order }: RunSearch): Promise<string[]> {
+    const matches = searchFor(query);
+    const found = await this.source.map(await this.#heads, async (head) => {
+      if (query !== '' && !matches(this.#textOf(head))) return [];
+      return { head, figures: needsFigures(order.by) ? await this.#figuresOf(head) : null };
+    });
+    return sortedRuns(found.flat(), order).map(({ runId }) => runId);
+  }
+
+  async describe(runIds: readonly string[]): Promise<RunInfo[]> {
+    const infos = await this.source.map(runIds, (runId) => this.source.infoOf(runId));
+    return infos.filter((info) => info !== null);
+  }
+
+  async ofCluster({ cluster, selectedId }: ClusterRunsRequest): Promise<ClusterRun[]> {
+    const rows = new Map<string, { readonly runs: RunInfo[]; olderRuns: number }>();
+    await this.source.map(await this.#heads, async (head) => {
+      if (!isMeasuredRun(head) || this.#clusterOf(head) !== cluster) return;
+      const key = [this.#rowOf(head), head.origin?.machine, head.origin?.system].join();
+      const row = rows.get(key) ?? { runs: [], olderRuns: 0 };
+      rows.set(key, row);
+      if (row.runs.length >= MOST_RUNS_PER_ROW && head.runId !== selectedId) {
+        row.olderRuns += 1;
+        return;
+      }
+      const info = await this.#infoOf(head);
+      if (info !== null && hasTrials(info)) row.runs.push(info);
+    });
+    return [...rows.values()].flatMap(({ runs, olderRuns }) =>
+      runs.map((run, at) => (at === 0 ? { ...run, olderRuns } : run)),
+    );
+  }
+}
+
+/** Equal for experiments whose runs `poolsOf` would put into one row, as far as the settings alone tell. */
+function rowKey(experiment: Experiment): string {
+  return canonical([
+    setupKey(setupOf(experiment)),
+    beyondSetup(experiment),
+    taskOf(experiment),
+    methodOf(experiment),
+    stretchOf(experiment).factor,
+  ]);
+}
+
+/** Caches a value for as long as the run is unchanged. */
+function perRun<T>(
+  compute: (head: RunHead) => T,
+  keyOf = (head: RunHead): object => head,
+): (head: RunHead) => T {
+  const known = new WeakMap<object, T>();
+  return (head) => {
+    const value = known.get(keyOf(head)) ?? compute(head);
+    known.set(keyOf(head), value);
+    return value;
+  };
+}
+
+function perSettings<T>(compute: (experiment: Experiment) => T): (head: RunHead) => T {
+  return perRun(
+    ({ experiment }) => compute(experiment),
+    ({ experiment }) => experiment.cluster,
+  );
+}
+
+function tagsOf(heads: readonly RunHead[]): RunListing['tags'] {
+  const having = new Map<string, number>();
+  for (const tag of heads.flatMap(({ tags }) => tags)) having.set(tag, (having.get(tag) ?? 0) + 1);
+  return [...having.keys()].sort().map((tag) => ({ tag, runs: having.get(tag) ?? 0 }));
+}

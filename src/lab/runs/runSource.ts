@@ -1,0 +1,75 @@
+import { statSync } from 'node:fs';
+import { sep } from 'node:path';
+import { z } from 'zod';
+import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
+import { experimentFields, seedSchema } from '../../shared/experiment/fields';
+import type { RunHead } from '../../shared/results/runs/run';
+import { inSlices } from '../basics/inSlices';
+import type { RunSource } from './catalog';
+import { namesIn, RUN_FILES, runFolderOf } from './folder';
+import { headOf, newestFirst, runInfo } from './library';
+import { openRun } from './openRun';
+import { isResult } from './recognise';
+import { experimentFileSchema, type ExperimentFile } from './runFiles';
+
+const STAMPED_FILES = [RUN_FILES.experiment, RUN_FILES.about, RUN_FILES.summary, RUN_FILES.trials];
+
+/** Reads the runs of a folder. A repeated read opens only the runs whose files have changed. */
+export function runsIn(runsFolder: string): RunSource {
+  let known = new Map<string, { readonly stamp: string; readonly head: RunHead | null }>();
+
+  async function entryOf(runId: string, schema: z.ZodType<ExperimentFile>) {
+    const folder = runFolderOf(runsFolder, runId);
+    const stamp = stampOf(folder);
+    const before = known.get(runId);
+    if (before?.stamp === stamp) return before;
+    return {
+      stamp,
+      head: isResult(folder, 'run') ? await headOf(await openRun(runsFolder, runId, schema)) : null,
+    };
+  }
+
+  return {
+    async heads() {
+      const schema = sharingSettings();
+      const found: typeof known = new Map();
+      await inSlices(await namesIn(runsFolder), async (name) => {
+        const entry = await entryOf(name, schema).catch(() => null);
+        if (entry !== null) found.set(name, entry);
+      });
+      known = found;
+      return [...found.values()].flatMap(({ head }) => head ?? []).sort(newestFirst);
+    },
+    infoOf: (runId) => runInfo(runsFolder, runId).catch(() => null),
+    map: inSlices,
+  };
+}
+
+function stampOf(folder: string): string {
+  try {
+    return STAMPED_FILES.map((file) => {
+      const found = statSync(`${folder}${sep}${file}`, { throwIfNoEntry: false });
+      return found && `${found.ino} ${found.size} ${found.ctimeMs}`;
+    }).join();
+  } catch {
+    return 'unreadable';
+  }
+}
+
+/**
+ * Returns a schema of experiment.json that validates equal settings once, and lets their runs share one copy. Most runs
+ * differ from some other run only in seed or name, and validation takes longer than reading.
+ */
+function sharingSettings(): z.ZodType<ExperimentFile> {
+  const parsed = new Map<string, Experiment | undefined>();
+  const own = z.looseObject({ seed: seedSchema, name: experimentFields.shape.name.unwrap() });
+  const shared = own.transform(({ seed, name, ...settings }, context) => {
+    const key = JSON.stringify(settings);
+    if (!parsed.has(key)) parsed.set(key, experimentSchema.safeParse(settings).data);
+    const experiment = parsed.get(key);
+    if (experiment !== undefined) return { ...experiment, seed, name };
+    context.addIssue({ code: 'custom', message: 'invalid settings' });
+    return z.NEVER;
+  });
+  return experimentFileSchema.extend({ experiment: z.union([shared, experimentSchema]) });
+}

@@ -1,0 +1,154 @@
+<script setup lang="ts">
+import { computed } from 'vue';
+import type { RunInfo } from '../../../shared/results/runs/run';
+import { delayInShort } from '../../../shared/delays/delayWords';
+import { linksInWords } from '../../../shared/delays/placesText';
+import { KIND_TRAITS, whyNoSplitRate } from '../../../shared/experiment/experimentKinds';
+import { hasUnknownLinks, knownPlannedTrials } from '../../../shared/results/runs/inexactSettings';
+import type { RunSummary } from '../../../shared/results/runStatistics';
+import { count, dayAndTime, duration, interval, percent, UNKNOWN } from '../../basics/format';
+import KeepTools from '../../widgets/labels/KeepTools.vue';
+import LabelMarks from '../../widgets/labels/LabelMarks.vue';
+import { useMeasurementStore } from '../../state/measurement/measurementStore';
+import UiTip from '../../widgets/ui/UiTip.vue';
+import { useRunsStore } from '../../state/runs/runsStore';
+
+defineProps<{ run: RunInfo; isChosen: boolean }>();
+const emit = defineEmits<{ toggle: [asRange: boolean] }>();
+const store = useRunsStore();
+const measurement = useMeasurementStore();
+
+/** The running measurement, or null. Its summary comes from live updates because none is on disk yet. */
+const underWay = computed(() => (measurement.running ? measurement.current : null));
+
+function summaryOf(run: RunInfo): RunSummary | null {
+  const now = underWay.value;
+  if (now?.runId !== run.runId) return run.summary;
+  return now.done === 0 ? null : now.summary;
+}
+
+function trialsOf(run: RunInfo): string {
+  const planned = knownPlannedTrials(run);
+  const now = underWay.value;
+  if (now?.runId === run.runId)
+    return `${count(now.done)} ${planned === null ? 'so far' : `of ${count(planned)}`}`;
+  if (run.summary === null) return UNKNOWN;
+  const { trials } = run.summary;
+  return planned === null || planned === trials ? count(trials) : `${count(trials)} of ${count(planned)}`;
+}
+
+/** Indexes of the cells that get special rendering. */
+const STARTED = 0;
+const LATENCY = 2;
+const SPLITS = 4;
+
+function latencyOf(run: RunInfo): string {
+  if (hasUnknownLinks(run)) return 'unknown';
+  const { places, latency } = run.experiment.cluster;
+  return places ? `${new Set(places.sites).size} sites` : delayInShort(latency);
+}
+
+function cellsOf(run: RunInfo): readonly string[] {
+  const { startedAt, experiment } = run;
+  const { cluster: c } = experiment;
+  const summary = summaryOf(run);
+  return [
+    dayAndTime(startedAt),
+    `${c.electionTimeoutMinMs}–${c.electionTimeoutMaxMs}`,
+    latencyOf(run),
+    trialsOf(run),
+    summary === null || !KIND_TRAITS[experiment.kind].elects
+      ? UNKNOWN
+      : `${percent(summary.splitVoteRate.value)} · ${interval(summary.splitVoteRate)}`,
+    duration(summary?.downtimeMs.p50 ?? null),
+    duration(summary?.downtimeMs.p99 ?? null),
+  ];
+}
+
+function marksOf({ runId, experiment, imported, damage }: RunInfo): readonly string[] {
+  return [
+    ...(underWay.value?.runId === runId ? ['running'] : []),
+    ...(damage === null ? [] : ['damaged']),
+    ...(experiment.engine === 'simulation' ? ['simulated'] : []),
+    ...(imported === null ? [] : ['imported']),
+  ];
+}
+</script>
+
+<template>
+  <tr @click="store.open(run)">
+    <td @click.stop>
+      <input
+        type="checkbox"
+        :checked="isChosen"
+        :aria-label="`Select ${run.name}`"
+        @click="emit('toggle', $event.shiftKey)"
+      />
+    </td>
+    <th scope="row">
+      <div class="called">
+        <button type="button" class="name" :title="run.name" @click.stop="store.open(run)">
+          {{ run.name }}
+        </button>
+        <LabelMarks :marks="marksOf(run)" :tags="run.tags" />
+      </div>
+    </th>
+    <td
+      v-for="(cell, i) in cellsOf(run)"
+      :key="i"
+      :class="{ started: i === STARTED, latency: i === LATENCY }"
+    >
+      <UiTip
+        v-if="i === SPLITS && !KIND_TRAITS[run.experiment.kind].elects"
+        :text="whyNoSplitRate(run.experiment.kind) ?? ''"
+      >
+        <span class="cell" tabindex="0">{{ cell }}</span>
+      </UiTip>
+      <span
+        v-else
+        class="cell"
+        :title="i === LATENCY && !hasUnknownLinks(run) ? linksInWords(run.experiment.cluster) : cell"
+        >{{ cell }}</span
+      >
+    </td>
+    <td @click.stop>
+      <KeepTools
+        :name="run.name"
+        :pinned="run.pinned"
+        @pin="store.relabel({ runId: run.runId, pinned: $event })"
+        @delete="store.remove([{ id: run.runId, name: run.name }])"
+      />
+    </td>
+  </tr>
+</template>
+
+<style scoped>
+/* The name column takes the width that the numeric columns leave. */
+th {
+  width: 100%;
+  max-width: 0;
+}
+
+/* After the name, only the start and the latency may be truncated: numbers stay whole. */
+.started .cell,
+.latency .cell {
+  display: inline-block;
+  overflow: hidden;
+  text-overflow: ellipsis;
+  vertical-align: bottom;
+}
+
+.latency .cell {
+  max-width: 130px;
+}
+
+@media (max-width: 1120px) {
+  .started .cell {
+    max-width: 118px;
+  }
+
+  .latency .cell {
+    max-width: 84px;
+  }
+}
+</style>

@@ -1,0 +1,93 @@
+<script setup lang="ts">
+import { computed, ref, shallowRef } from 'vue';
+import type { TrashContents } from '../../../shared/results/trash';
+import { count, diskSpace, plural } from '../../basics/format';
+import { keepLoaded } from '../../basics/keepLoaded';
+import { useLabStore } from '../../state/cluster/labStore';
+import { useSweepStore } from '../../state/experiments/sweepStore';
+import { useRunsStore } from '../../state/runs/runsStore';
+import { useToastStore } from '../../state/view/toastStore';
+import FormDialog from '../../widgets/ui/FormDialog.vue';
+import UiButton from '../../widgets/ui/UiButton.vue';
+
+/** Shows the size of the trash, and empties the trash after a question. */
+const MOST_NAMED = 5;
+
+const lab = useLabStore();
+const runs = useRunsStore();
+const sweeps = useSweepStore();
+const toasts = useToastStore();
+const trash = shallowRef<TrashContents | null>(null);
+const state = ref<'idle' | 'asking' | 'emptying'>('idle');
+/** Whether `trash` may be out of date, in which case the question would understate what is erased. */
+const isReading = ref(false);
+
+keepLoaded(
+  () =>
+    runs.listing === null || state.value === 'emptying' ? null : [runs.listing, sweeps.list, state.value],
+  async () => {
+    isReading.value = true;
+    trash.value = await lab
+      .lab()
+      .readTrash()
+      .catch(() => null);
+    isReading.value = false;
+  },
+);
+
+const erasable = computed(() => {
+  const { runs = 0, sweeps = 0 } = trash.value ?? {};
+  return [runs > 0 && plural(runs, 'run'), sweeps > 0 && plural(sweeps, 'sweep')]
+    .filter(Boolean)
+    .join(' and ');
+});
+const size = computed(() => diskSpace(trash.value?.bytes ?? 0));
+const others = computed(() => trash.value?.others ?? []);
+
+async function empty(): Promise<void> {
+  const freed = size.value;
+  state.value = 'emptying';
+  if (await lab.attempt((api) => api.emptyTrash())) toasts.done(`Trash emptied: ${freed} freed`);
+  trash.value = null;
+  state.value = 'idle';
+}
+</script>
+
+<template>
+  <UiButton v-if="state === 'emptying'" small disabled>Emptying the trash…</UiButton>
+  <UiButton v-else-if="erasable !== ''" small :disabled="runs.deleting !== null" @click="state = 'asking'">
+    Empty trash ({{ size }})…
+  </UiButton>
+  <UiButton v-else-if="others.length > 0" small @click="state = 'asking'">Your files in the trash…</UiButton>
+  <FormDialog
+    :open="state === 'asking'"
+    title="Empty the trash"
+    :about="
+      erasable === ''
+        ? 'The trash holds no runs or sweeps.'
+        : `This permanently erases ${erasable}, and frees ${size}.`
+    "
+    action="Empty trash"
+    :wide="others.length > 0"
+    :disabled="erasable === '' || isReading"
+    @update:open="state = 'idle'"
+    @submit="empty"
+  >
+    <template v-if="others.length > 0">
+      <p class="full-row">
+        Raft Lab did not store the following, and never erases them. You can move them back or delete them
+        yourself.
+      </p>
+      <ul class="full-row selectable soft small">
+        <li v-for="path in others.slice(0, MOST_NAMED)" :key="path">{{ path }}</li>
+        <li v-if="others.length > MOST_NAMED">and {{ count(others.length - MOST_NAMED) }} more</li>
+      </ul>
+    </template>
+  </FormDialog>
+</template>
+
+<style scoped>
+li {
+  overflow-wrap: anywhere;
+}
+</style>

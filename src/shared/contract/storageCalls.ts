@@ -1,0 +1,38 @@
+import { z } from 'zod';
+import {
+  clusterRunsSchema,
+  runSearchSchema,
+  type ClusterRun,
+  type RunListing,
+} from '../results/runs/listing';
+import { runIdSchema, type RunInfo } from '../results/runs/run';
+import type { Deletion, TrashContents } from '../results/trash';
+import { sweepIdSchema } from '../sweep/sweepData';
+import { call } from './call';
+
+const undoTokenSchema = z.string().min(1).max(200);
+
+/** The part of `CALLS` that lists, deletes and restores stored results. */
+export const STORAGE_CALLS = {
+  /** Reads the runs folder. `findRuns` and `runsOfCluster` answer as of the last such call. */
+  listRuns: call().answers<RunListing>(),
+  /** Returns the ids of the matching runs, in order. */
+  findRuns: call(runSearchSchema).answers<readonly string[]>(),
+  /** Skips runs that no longer exist. */
+  describeRuns: call(z.array(runIdSchema).readonly()).answers<readonly RunInfo[]>(),
+  /** Returns the runs that Live can show for a cluster, with any timeouts and faults. */
+  runsOfCluster: call(clusterRunsSchema).answers<readonly ClusterRun[]>(),
+
+  /** Moves a run to the trash, from which it can be restored for a week. */
+  deleteRun: call(runIdSchema).answers<Deletion>(),
+  restoreRun: call(undoTokenSchema),
+  /** Moves a sweep that is not running to the trash. */
+  deleteSweep: call(sweepIdSchema).answers<Deletion>(),
+  restoreSweep: call(undoTokenSchema),
+  /** Erases a run or sweep for which the trash has no room. */
+  eraseResult: call(z.strictObject({ kind: z.enum(['run', 'sweep']), id: runIdSchema })),
+  readTrash: call().answers<TrashContents>(),
+  emptyTrash: call(),
+} as const;
+
+export type StorageCall = keyof typeof STORAGE_CALLS;

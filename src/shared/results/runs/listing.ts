@@ -1,0 +1,36 @@
+import { z } from 'zod';
+import { runIdSchema, type RunInfo } from './run';
+import { sortOrderSchema } from './sorting';
+
+/** This file defines what a window asks about stored runs. A window holds only the runs that it shows. */
+
+/** Maximum number of pinned runs drawn, since a small chart cannot distinguish more. */
+export const MOST_PINS_DRAWN = 3;
+/** Maximum number of runs of equal settings that Live reads. Every start would otherwise read all of their trials. */
+export const MOST_RUNS_PER_ROW = 20;
+
+export interface RunListing {
+  readonly runIds: readonly string[];
+  /** All tags in alphabetical order, each with its number of runs. */
+  readonly tags: readonly { readonly tag: string; readonly runs: number }[];
+  /** The newest pinned runs. */
+  readonly pinned: readonly Pick<RunInfo, 'runId' | 'name'>[];
+  /** The `clusterKey` of every cluster that has a run for Live. */
+  readonly clusters: readonly string[];
+}
+
+export const runSearchSchema = z.strictObject({ query: z.string(), order: sortOrderSchema });
+export type RunSearch = z.infer<typeof runSearchSchema>;
+
+export const clusterRunsSchema = z.strictObject({
+  /** A `clusterKey`. */
+  cluster: z.string(),
+  /** A run to include however old it is. */
+  selectedId: runIdSchema.nullable(),
+});
+export type ClusterRunsRequest = z.infer<typeof clusterRunsSchema>;
+
+export interface ClusterRun extends RunInfo {
+  /** The number of older runs of the same settings that were left out. Set only on the newest run. */
+  readonly olderRuns?: number;
+}

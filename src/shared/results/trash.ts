@@ -1,0 +1,16 @@
+/** The outcome of deleting a run or sweep. */
+export interface Deletion {
+  /** Restores the result. Null if nothing was deleted, because the disk is too full to use the trash. */
+  readonly undoToken: string | null;
+  /** The result's folder, if it remains because it holds files that the lab did not store. */
+  readonly keptFolder?: string;
+}
+
+export interface TrashContents {
+  readonly runs: number;
+  readonly sweeps: number;
+  /** The space that emptying the trash would free. */
+  readonly bytes: number;
+  /** Paths of the files and folders in the trash that the lab did not store, and therefore never erases. */
+  readonly others: readonly string[];
+}
