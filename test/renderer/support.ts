@@ -180,10 +180,11 @@ export function oneWindow(): {
 
 /** Lets promises and the window's own updates run out. */
 export async function settle(): Promise<void> {
-  for (let i = 0; i < 8; i++) {
-    await Promise.resolve();
-    await nextTick();
-  }
+  await nextTick();
+  // Queued from a microtask, this callback runs after all microtasks, however long their chain.
+  await new Promise((resolve) => {
+    process.nextTick(resolve);
+  });
 }
 
 export async function type(field: HTMLInputElement, value: string): Promise<void> {
