@@ -106,7 +106,11 @@ export class DesktopWindow extends LabWindow {
 
   /** Quits the app unless it has exited, and checks the page and the log for errors. */
   async end(): Promise<void> {
-    if (this.#process.exitCode === null && this.#process.signalCode === null) await this.app.close();
+    if (this.#process.exitCode === null && this.#process.signalCode === null) {
+      // On macOS, the app takes Playwright's quit for Quit in the Dock, and asks about a running job.
+      await this.willAnswer({ buttons: ['Stop and quit'] });
+      await this.app.close();
+    }
     await this.#helpersExited;
     this.expectNoErrors();
   }

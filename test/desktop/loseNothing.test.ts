@@ -156,6 +156,21 @@ describe('closing the window', () => {
   });
 });
 
+it('a logout, as Windows announces it, saves typed text and finished trials without a question', async () => {
+  const window = await DesktopWindow.forTest(folder);
+  await startLongMeasurement(window);
+  const finished = await storedTrials();
+  await window.field('to').fill('640');
+  await window.app.evaluate(({ BrowserWindow }) => {
+    setImmediate(() => BrowserWindow.getAllWindows()[0]!.emit('query-session-end', new Event('logout')));
+  });
+  expect(await window.exitCode()).toBe(0);
+  expect(folder.calls('dialog')).toEqual([]);
+  expect(await storedTrials()).toBeGreaterThanOrEqual(finished);
+  const { cluster } = JSON.parse(await readFile(join(folder.runs, 'settings.json'), 'utf8'));
+  expect(cluster.electionTimeoutMaxMs).toBe(640);
+});
+
 it('a crashed page is reloaded during a measurement, and only the third crash offers the browser', async () => {
   const window = await DesktopWindow.forTest(folder, { expectedErrors: /The window's process exited/ });
   await startLongMeasurement(window);

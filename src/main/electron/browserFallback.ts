@@ -1,6 +1,7 @@
-import { app, BrowserWindow, shell } from 'electron';
+import { BrowserWindow, shell } from 'electron';
 import type { HostedLab } from '../../service/windows/rpc';
 import type { BrowserHost } from '../server/browserHost';
+import { quit } from './quit';
 
 /** How long the app runs without a connected tab, ms. A tab is disconnected while it loads or reloads. */
 const WITHOUT_TAB_MS = 60_000;
@@ -56,8 +57,6 @@ export class BrowserFallback {
     this.#tabs += change;
     clearTimeout(this.#quitTimer);
     if (this.#tabs > 0) return;
-    this.#quitTimer = setTimeout(() => {
-      app.quit();
-    }, WITHOUT_TAB_MS);
+    this.#quitTimer = setTimeout(quit, WITHOUT_TAB_MS);
   }
 }

@@ -1,4 +1,5 @@
-import { app, BrowserWindow, dialog, type MessageBoxOptions } from 'electron';
+import { BrowserWindow, dialog, type MessageBoxOptions } from 'electron';
+import { onCertainQuit } from './quit';
 
 export interface Question<Button extends string> extends Pick<
   MessageBoxOptions,
@@ -29,12 +30,12 @@ export async function ask<const Button extends string>({
     signal: quitting.signal,
   };
   const [window] = BrowserWindow.getAllWindows();
-  app.once('before-quit', dismiss);
+  const unsubscribe = onCertainQuit(dismiss);
   try {
     const shown =
       window === undefined ? dialog.showMessageBox(options) : dialog.showMessageBox(window, options);
     return buttons[(await shown).response] ?? safe;
   } finally {
-    app.off('before-quit', dismiss);
+    unsubscribe();
   }
 }

@@ -6,6 +6,7 @@ import type { AppLog } from './appLog';
 import type { BrowserFallback } from './browserFallback';
 import { ask } from './dialogs';
 import type { Launcher } from './launcher';
+import { onCertainQuit, quit } from './quit';
 
 type Browser = Pick<BrowserFallback, 'isInUse' | 'open'>;
 
@@ -58,7 +59,7 @@ export class FailureReporter {
     private readonly log: Pick<AppLog, 'path' | 'write'>,
     private readonly launcher: Pick<Launcher, 'isWaiting' | 'tell'>,
   ) {
-    app.on('before-quit', () => {
+    onCertainQuit(() => {
       this.#isQuitting = true;
       launcher.tell('closed');
     });
@@ -129,7 +130,7 @@ export class FailureReporter {
       buttons: ['Quit', BROWSER_BUTTON, 'Reload'],
       safe: 'Reload',
     });
-    if (chosen === 'Quit') app.quit();
+    if (chosen === 'Quit') quit();
     const hasMoved = chosen === BROWSER_BUTTON && (await this.#openBrowser());
     return !hasMoved && !this.#isQuitting;
   }

@@ -121,7 +121,7 @@ function commandsOf(
   return {
     showRunsFolder: () => open(folders.current),
     chooseRunsFolder: () => folders.choose(),
-    // Unlike `app.quit`, closing the window asks about a running job.
+    // Closing the window asks about a running job.
     quit: () => {
       window.close();
     },

@@ -1,13 +1,23 @@
 import { EventEmitter } from 'node:events';
 import { PassThrough } from 'node:stream';
 import { vi } from 'vitest';
-import { emitExit, NativeContents, NativeWindow, outputModes, WORK_AREA } from './platformRules.mjs';
+import {
+  emitExit,
+  NativeContents,
+  NativeWindow,
+  outputModes,
+  tryToQuit,
+  WORK_AREA,
+} from './platformRules.mjs';
 
 /** As much of the `electron` module as the app's small layer touches, each part keeping what was done to it. */
 export function mockElectron() {
+  const processEnded = vi.fn();
   const app = Object.assign(new EventEmitter(), {
     name: 'Raft Lab',
-    quit: vi.fn(),
+    quit: vi.fn((): void => {
+      if (tryToQuit(app, MockWindow.getAllWindows)) processEnded();
+    }),
     exit: vi.fn(),
     getPath: vi.fn<(name: string) => string>(),
     whenReady: () => Promise.resolve(),
@@ -23,7 +33,10 @@ export function mockElectron() {
     setDevicePermissionHandler: vi.fn(),
   });
   return {
+    /** Not part of Electron: records the moment after which no code of the app would run. */
+    processEnded,
     app,
+    powerMonitor: new EventEmitter(),
     ipcMain,
     protocol,
     session: { defaultSession },
@@ -83,7 +96,7 @@ class MockChannel {
 class MockWindow extends NativeWindow {
   static readonly all: MockWindow[] = [];
   static readonly loading = vi.fn(() => Promise.resolve());
-  static getAllWindows = () => MockWindow.all;
+  static getAllWindows = () => MockWindow.all.filter((window) => !window.isDestroyed());
   static fromWebContents = (contents: unknown) =>
     MockWindow.all.find(({ webContents }) => webContents === contents) ?? null;
   readonly webContents = Object.assign(new NativeContents(), {

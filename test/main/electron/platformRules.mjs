@@ -124,3 +124,37 @@ export function emitExit(child, code) {
   child.stderr?.removeAllListeners();
   child.stderr = null;
 }
+
+/** Emits an event, and returns whether a listener prevented its default. @param {EventEmitter} emitter @param {string} name */
+export function isPrevented(emitter, name) {
+  const event = new Event(name, { cancelable: true });
+  emitter.emit(name, event);
+  return event.defaultPrevented;
+}
+
+/**
+ * Returns whether a quit ends the process (shell/browser/browser.cc). On macOS, Quit in the Dock and a logout take the
+ * same path as `app.quit` (shell/browser/mac/electron_application.mm).
+ *
+ * @param {EventEmitter} app
+ * @param {() => NativeWindow[]} windows
+ */
+export function tryToQuit(app, windows) {
+  return !isPrevented(app, 'before-quit') && !windows().some((window) => isPrevented(window, 'close'));
+}
+
+/**
+ * Logs out of Windows, which ends the process as soon as `session-end` returns (shell/browser/native_window_views_win.cc).
+ * A refusal holds the logout only while the window exists.
+ *
+ * @param {NativeWindow} window
+ * @param {() => void} endProcess
+ */
+export function logOutOfWindows(window, endProcess) {
+  if (isPrevented(window, 'query-session-end')) {
+    window.once('closed', endProcess);
+    return;
+  }
+  window.emit('session-end');
+  endProcess();
+}
