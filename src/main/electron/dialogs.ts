@@ -1,12 +1,15 @@
 import { BrowserWindow, dialog, type MessageBoxOptions } from 'electron';
 import { onCertainQuit } from './quit';
 
+/** Without a `cancelId`, Electron would pick a cancel button itself, which may be a destructive one. */
+const NO_BUTTON = -1;
+
 export interface Question<Button extends string> extends Pick<
   MessageBoxOptions,
   'type' | 'message' | 'detail' | 'icon'
 > {
   readonly buttons: readonly Button[];
-  /** The button that changes nothing. Enter and Escape choose it, and so does a quit while the dialog is open. */
+  /** The button that changes nothing. Enter, a quit and, except on macOS, Escape choose this button. */
   readonly safe: NoInfer<Button>;
 }
 
@@ -25,7 +28,8 @@ export async function ask<const Button extends string>({
     title: 'Raft Lab',
     buttons: [...buttons],
     defaultId: buttons.indexOf(safe),
-    cancelId: buttons.indexOf(safe),
+    // A button has one key on macOS, where Escape would replace Return on the button that looks like the default.
+    cancelId: process.platform === 'darwin' ? NO_BUTTON : buttons.indexOf(safe),
     noLink: true,
     signal: quitting.signal,
   };

@@ -158,3 +158,19 @@ export function logOutOfWindows(window, endProcess) {
   window.emit('session-end');
   endProcess();
 }
+
+/**
+ * The buttons that keys press in a message box. On macOS a button has one key, and Escape is assigned last
+ * (shell/browser/ui/message_box_mac.mm). lib/browser/api/dialog.ts fills in a missing `cancelId`.
+ *
+ * @param {{ buttons: string[], defaultId: number, cancelId?: number }} options
+ */
+export function messageBoxKeys({
+  buttons,
+  defaultId,
+  cancelId = defaultId === 0 && buttons.length > 1 ? 1 : 0,
+}) {
+  if (process.platform !== 'darwin') return { enter: buttons[defaultId], escape: buttons[cancelId] };
+  if (buttons.length === 1) return { enter: buttons[defaultId] };
+  return { enter: defaultId === cancelId ? undefined : buttons[defaultId], escape: buttons[cancelId] };
+}
