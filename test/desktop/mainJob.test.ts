@@ -125,7 +125,7 @@ it('Export and its shortcuts save the measured ranges, and its menu the trials o
   ]);
   expect(folder.calls('save').at(-1)).toMatch(/ranges-5-nodes-150-190-ms-vs-150-500-ms\.csv$/);
   expect(await window.export('Export')).toEqual(ranges);
-  for (const key of ['e', 'Control+e']) expect(await window.exportByKey(key)).toEqual(ranges);
+  for (const key of ['e', 'ControlOrMeta+e']) expect(await window.exportByKey(key)).toEqual(ranges);
   const trials = await window.exportTrials();
   expect(trials).toHaveLength(Number(ranges[1]!['trials']));
   expect(new Set(trials.map((row) => row['election_timeout_max_ms']))).toEqual(new Set(['500']));

@@ -34,8 +34,8 @@ const visibleMatch = () =>
       : null;
   });
 
-async function find(shortcut: string, query: string): Promise<void> {
-  await page.keyboard.press(shortcut);
+async function find(query: string): Promise<void> {
+  await page.keyboard.press('ControlOrMeta+f');
   await page.keyboard.type(query);
   await page.keyboard.press('Enter');
 }
@@ -45,7 +45,7 @@ it('Ctrl+F finds a word on the open page first, and Enter brings each match into
   const title = await page.locator('article h3').innerText();
   const count = (await page.locator('article').innerText()).match(/leader/gi)!.length;
   expect(count).toBeGreaterThan(5);
-  await find('Control+f', 'LEADER');
+  await find('LEADER');
   expect(await page.locator('article h3').innerText()).toBe(title);
   for (let n = 1; n <= count; n++) {
     expect(await position()).toBe(`${n} of ${count}`);
@@ -59,8 +59,8 @@ it('Ctrl+F finds a word on the open page first, and Enter brings each match into
 it.each([
   ['a phrase across markup, with brackets', 'crash leader (k)', /^Crash leader \(K\)$/],
   ['separate words on another page', 'starttimers heartbeat', /^(startTimers|heartbeat)$/i],
-])('Cmd+F replaces the query and shows %s', async (_what, query, match) => {
-  await find('Meta+f', query);
+])('a second search replaces the query and shows %s', async (_what, query, match) => {
+  await find(query);
   await expect.poll(visibleMatch).toMatch(match);
   await window.button('Back').click();
   await page.getByRole('region', { name: 'Search results' }).waitFor();

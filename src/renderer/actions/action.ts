@@ -51,8 +51,11 @@ export const isFirstClick = ({ detail }: MouseEvent): boolean => detail < 2;
 
 const CAPS: Readonly<Record<string, string>> = { space: 'Space', enter: 'Enter' };
 
+/** Whether shortcuts use ⌘ in place of Ctrl. */
+export const hasAppleKeys = (): boolean => /mac/i.test(navigator.userAgent);
+
 /** Formats a keyboard shortcut for display: "K", "⌘K" or "Ctrl K", "Space". */
-export function keyCap(key: string, apple = /mac/i.test(navigator.userAgent)): string {
+export function keyCap(key: string, apple = hasAppleKeys()): string {
   const [mod, letter] = key.startsWith('mod+') ? [apple ? '⌘' : 'Ctrl ', key.slice(4)] : ['', key];
   return mod + (CAPS[letter] ?? letter.toUpperCase());
 }

@@ -1,4 +1,4 @@
-import type { LabAction } from './action';
+import { hasAppleKeys, type LabAction } from './action';
 
 export type KeyMeaning =
   | { readonly kind: 'action'; readonly action: LabAction }
@@ -7,8 +7,10 @@ export type KeyMeaning =
 
 export interface KeyPress {
   readonly key: string;
+  /** ⌘ on macOS, and Ctrl elsewhere. */
   readonly mod: boolean;
-  readonly alt: boolean;
+  /** A modifier that no shortcut uses: Alt, the Windows key, or Ctrl on macOS, where Ctrl+E, K and O edit text. */
+  readonly otherMod: boolean;
   /** Kind of the focused element. Text fields and selects consume typed keys; buttons consume Space and Enter. */
   readonly focus: 'text' | 'button' | 'elsewhere';
   /** Whether a menu or dialog is open, which disables all shortcuts. */
@@ -17,7 +19,7 @@ export interface KeyPress {
 
 /** Resolves a key press to an action, a node selection or a deselection, or null if it is not a shortcut. */
 export function meaningOf(press: KeyPress, actions: readonly LabAction[]): KeyMeaning | null {
-  if (press.covered || press.alt) return null;
+  if (press.covered || press.otherMod) return null;
   const key = press.key === ' ' ? 'space' : press.key.toLowerCase();
   if (press.focus === 'text' && key !== 'f1' && (!press.mod || key === 'z')) return null;
   if (press.focus === 'button' && (key === 'space' || key === 'enter')) return null;
@@ -39,10 +41,11 @@ export function pressOf(event: KeyboardEvent): KeyPress {
   const isButton = target?.closest(
     'button:not(.segment[data-state="on"]), a, summary, input:not([type="range"]), [role="button"], [role="slider"]',
   );
+  const isApple = hasAppleKeys();
   return {
     key: event.key,
-    mod: event.metaKey || event.ctrlKey,
-    alt: event.altKey,
+    mod: isApple ? event.metaKey : event.ctrlKey,
+    otherMod: event.altKey || (isApple ? event.ctrlKey : event.metaKey),
     // An already handled key counts as a button's, e.g. on a heatmap cell or a menu item that just closed.
     focus: isText ? 'text' : isButton || event.defaultPrevented ? 'button' : 'elsewhere',
     covered: isCovered(),

@@ -1,5 +1,5 @@
 import { createPinia, setActivePinia } from 'pinia';
-import { beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { menuTemplate } from '../../../src/main/electron/menuTemplate';
 import { menuActions } from '../../../src/shared/contract/bridge';
 import { keyCap } from '../../../src/renderer/actions/action';
@@ -78,7 +78,7 @@ describe('key handling', () => {
   });
   const meaning = (press: Partial<KeyPress>) => {
     const found = meaningOf(
-      { key: '', mod: false, alt: false, focus: 'elsewhere', covered: false, ...press },
+      { key: '', mod: false, otherMod: false, focus: 'elsewhere', covered: false, ...press },
       Object.values(useActions()),
     );
     return found?.kind === 'action' ? { kind: 'action', id: found.action.id } : found;
@@ -126,7 +126,7 @@ describe('key handling', () => {
     expect(meaning({ key: ' ', focus: 'button' })).toBeNull();
     expect(meaning({ key: 'k', focus: 'button' })).toEqual(action('crashLeader'));
     expect(meaning({ key: 'k', covered: true })).toBeNull();
-    expect(meaning({ key: 'k', alt: true })).toBeNull();
+    expect(meaning({ key: 'k', otherMod: true })).toBeNull();
   });
 
   it.each([
@@ -160,6 +160,19 @@ describe('key handling', () => {
     });
     item.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }));
     expect(meanings).toEqual([null]);
+  });
+
+  it.each([
+    ['Macintosh', 'metaKey', 'ctrlKey'],
+    ['Windows NT', 'ctrlKey', 'metaKey'],
+  ])('on %s, takes %s for shortcuts and leaves %s to the system', (system, own, other) => {
+    const userAgent = vi.spyOn(navigator, 'userAgent', 'get').mockReturnValue(`Mozilla/5.0 (${system})`);
+    onTestFinished(() => userAgent.mockRestore());
+    const meanings = (held: KeyboardEventInit) =>
+      ['e', 'k', 'o'].map((key) => meaning(pressOf(new KeyboardEvent('keydown', { key, ...held }))));
+    expect(meanings({ [own]: true })).toEqual(['export', 'commandPalette', 'openTrials'].map(action));
+    expect(meanings({ [other]: true })).toEqual([null, null, null]);
+    expect(meanings({ [own]: true, [other]: true })).toEqual([null, null, null]);
   });
 
   it('binds no key to two actions', () => {

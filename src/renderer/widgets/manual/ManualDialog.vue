@@ -86,8 +86,8 @@ function advance({ shiftKey, isComposing }: KeyboardEvent): void {
 }
 
 function focusSearch(event: KeyboardEvent): void {
-  const { key, mod, alt } = pressOf(event);
-  if (!mod || alt || key.toLowerCase() !== 'f') return;
+  const { key, mod, otherMod } = pressOf(event);
+  if (!mod || otherMod || key.toLowerCase() !== 'f') return;
   event.preventDefault();
   field.value?.focus();
   field.value?.select();
