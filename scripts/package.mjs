@@ -1,11 +1,11 @@
 import { existsSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { findElectron } from './lib/electron.mjs';
 import { findOrFetchElectron } from './lib/electronDownload.mjs';
 import { ensureInstalled } from './lib/install.mjs';
 import { makeLinuxArchive } from './lib/linuxArchive.mjs';
 import { readPackageArguments, USAGE } from './lib/packageArguments.mjs';
-import { PACKAGING, withoutEmptySigningVariables } from './lib/packaging.mjs';
+import { electronDistOf, PACKAGING, withoutEmptySigningVariables } from './lib/packaging.mjs';
 import { main, ROOT, say, SetupError } from './lib/project.mjs';
 import { run, TO_STDERR } from './lib/run.mjs';
 import { setUp } from './lib/setup.mjs';
@@ -42,7 +42,7 @@ await main(async () => {
   say(`Made: ${output}`);
 });
 
-/** The folder that has Electron's binary for this system. */
+/** The folder of Electron's distribution for this system. */
 async function electronHere() {
   const fetched = await findOrFetchElectron(ROOT);
   if (fetched.path === null) {
@@ -51,5 +51,5 @@ async function electronHere() {
     );
   }
   const dist = join(ROOT, 'node_modules/electron/dist');
-  return existsSync(dist) ? dist : dirname(fetched.path);
+  return existsSync(dist) ? dist : electronDistOf(fetched.path, process.platform);
 }

@@ -1,5 +1,5 @@
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, realpathSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { ROOT } from './project.mjs';
 
 /** What only makes installers is installed here. */
@@ -8,6 +8,18 @@ export const PACKAGING = join(ROOT, 'packaging');
 /** Whether the installed app can be tested: its packages are here, or this is a machine that tests everything. */
 export function hasPackaging() {
   return process.env['CI'] === 'true' || existsSync(join(PACKAGING, 'node_modules/electron-builder'));
+}
+
+/**
+ * The folder that electron-builder takes as `electronDist`. On macOS, that folder contains Electron.app, whose binary
+ * is in Contents/MacOS.
+ *
+ * @param {string} binary the path of Electron's binary, or of a link to the binary
+ * @param {NodeJS.Platform} platform
+ */
+export function electronDistOf(binary, platform) {
+  const folder = dirname(realpathSync(binary));
+  return platform === 'darwin' ? join(folder, '../../..') : folder;
 }
 
 /**

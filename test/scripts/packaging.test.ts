@@ -1,8 +1,29 @@
-import { readFile } from 'node:fs/promises';
-import { expect, it } from 'vitest';
+import { mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
 import { parse } from 'yaml';
 import { readPackageArguments } from '../../scripts/lib/packageArguments.mjs';
-import { withoutEmptySigningVariables } from '../../scripts/lib/packaging.mjs';
+import { electronDistOf, withoutEmptySigningVariables } from '../../scripts/lib/packaging.mjs';
+import { needs } from '../needs';
+
+it.for([
+  ['darwin', 'Electron.app/Contents/MacOS/Electron'],
+  ['linux', 'electron'],
+] as const)(
+  'on %s, the folder that contains %s is packaged, also through a link',
+  needs('POSIX'),
+  async ([platform, name]) => {
+    const folder = await mkdtemp(join(tmpdir(), 'raft-lab-dist-'));
+    onTestFinished(() => rm(folder, { recursive: true }));
+    const [dist, link] = [join(folder, 'dist'), join(folder, 'link')];
+    const binary = join(dist, name);
+    await mkdir(dirname(binary), { recursive: true });
+    await writeFile(binary, '');
+    await symlink(binary, link);
+    expect([electronDistOf(binary, platform), electronDistOf(link, platform)]).toEqual([dist, dist]);
+  },
+);
 
 it('electron-builder gets no empty signing variable', () => {
   const kept = { APPLE_TEAM_ID: 'TEAM', CSC_IDENTITY_AUTO_DISCOVERY: 'false', OTHER: '' };
