@@ -2,7 +2,10 @@ import { fork, type ForkOptions, type SpawnOptions } from 'node:child_process';
 import { HOST_ARGUMENT } from '../../shared/cluster/control/hosted';
 import type { ForkedProcess, Spawner } from './spawner';
 
-/** V8 startup flags for host processes. The default four helper threads per host would take CPU time from timers. */
+/**
+ * V8 startup flags for host processes, whose helper threads would take CPU time from timers. Only Node obeys the pool
+ * size: Electron starts three to eight threads regardless (shell/browser/javascript_environment.cc).
+ */
 const HOST_FLAGS = ['--v8-pool-size=1', '--single-threaded-gc'];
 
 interface ErrorLog {
