@@ -34,6 +34,10 @@ export function createWindow(
     },
   });
   keepPlace(window, remembered);
+  // Under X11, Electron can leave a restored window without the keyboard, although the window manager has activated it.
+  window.on('restore', () => {
+    if (process.platform === 'linux') window.webContents.focus();
+  });
   window.webContents.on('console-message', ({ level, message, sourceId, lineNumber }) => {
     if (level === 'error') log.write(`window: ${message} (${sourceId}:${lineNumber})`);
   });

@@ -81,8 +81,10 @@ export class NativeWindow extends EventEmitter {
     this.#isFocused = false;
   }
 
+  /** Leaves the window without the keyboard, as Electron 41 does under X11. */
   restore() {
     this.#isMinimized = false;
+    this.emit('restore');
   }
 
   /** Ignored unless the window is visible (shell/browser/native_window_views.cc). */
