@@ -1,4 +1,5 @@
-import { availableParallelism } from 'node:os';
+import { realpathSync } from 'node:fs';
+import { availableParallelism, tmpdir } from 'node:os';
 import vue from '@vitejs/plugin-vue';
 import { defineConfig } from 'vitest/config';
 import { missingForElectron } from './scripts/lib/electron.mjs';
@@ -15,6 +16,12 @@ const electronOnly = (await missingForElectron(ROOT)) === null ? [] : ['test/des
 const packagingOnly = hasPackaging() ? [] : ['test/desktop/packaged.test.ts'];
 
 /**
+ * The temporary folder is behind a link on macOS, and may have a short name on Windows. Tests get the real path, which
+ * is the one that Electron and `process.cwd` report.
+ */
+const TEMPORARY_FOLDER = realpathSync.native(tmpdir());
+
+/**
  * Time limits only end what hangs, because a busy machine may take long over any test. The limit of a wait is shorter
  * than that of its test, so that the failure says what was awaited.
  */
@@ -22,7 +29,7 @@ const EVERY_PROJECT = {
   testTimeout: 480_000,
   hookTimeout: 240_000,
   expect: { poll: { timeout: 60_000 }, requireAssertions: true },
-  env: FAST_NODE_START,
+  env: { ...FAST_NODE_START, TMPDIR: TEMPORARY_FOLDER, TEMP: TEMPORARY_FOLDER },
   execArgv: BUSY_MACHINE_FLAGS,
 };
 

@@ -1,6 +1,6 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { cp, mkdir, mkdtemp, readFile, realpath, rm, symlink, writeFile } from 'node:fs/promises';
+import { cp, mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
@@ -30,7 +30,7 @@ const COPIED = [
 let project: string;
 
 beforeAll(async () => {
-  project = await realpath(await mkdtemp(join(tmpdir(), 'raft-lab-dev-')));
+  project = await mkdtemp(join(tmpdir(), 'raft-lab-dev-'));
   for (const name of COPIED) await cp(join(ROOT, name), join(project, name), { recursive: true });
   await symlink(join(ROOT, 'node_modules'), join(project, 'node_modules'), 'junction');
   await mkdir(join(project, 'runs'));

@@ -1,6 +1,6 @@
 // @module-tag slow
 import { spawnSync } from 'node:child_process';
-import { cp, mkdir, mkdtemp, realpath, rm, writeFile } from 'node:fs/promises';
+import { cp, mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join, resolve } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
@@ -48,7 +48,7 @@ describe('.ci/run', needs('POSIX'), () => {
   }
 
   beforeEach(async () => {
-    folder = await realpath(await mkdtemp(join(tmpdir(), 'raft-lab-ci-')));
+    folder = await mkdtemp(join(tmpdir(), 'raft-lab-ci-'));
     for (const path of ['.ci/run', 'package.json', 'scripts/lib/nodeVersion.cjs'])
       await cp(join(ROOT, path), join(folder, 'clone', path));
     for (const [name, script] of Object.entries(PROGRAMS))
