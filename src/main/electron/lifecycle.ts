@@ -64,7 +64,7 @@ export function setupLifecycle(
     else askToQuit(window);
   });
 
-  function askToQuit(window: BrowserWindow): void {
+  function askToQuit(window: Electron.BrowserWindow): void {
     if (state !== 'running') return;
     // The taskbar and the Dock can close a minimised or hidden window, whose dialog would not be seen.
     if (lab.job !== null || lab.files.writing.length > 0) bringForward(window);
@@ -103,7 +103,7 @@ export function setupLifecycle(
   }
 }
 
-function bringForward(window: BrowserWindow): void {
+function bringForward(window: Electron.BrowserWindow): void {
   if (window.isMinimized()) window.restore();
   // `show` also focuses the window, whereas `focus` ignores a hidden one.
   window.show();

@@ -17,7 +17,7 @@ export function quit(): void {
  * During `before-quit`, returns the window in which the user may still refuse the quit, or null if the quit is certain.
  * Only macOS has a Quit outside the app, and a dialog without a window would block the lab there.
  */
-export function windowToConfirmQuit(): BrowserWindow | null {
+export function windowToConfirmQuit(): Electron.BrowserWindow | null {
   if (isOwnQuit || process.platform !== 'darwin') return null;
   return BrowserWindow.getAllWindows()[0] ?? null;
 }

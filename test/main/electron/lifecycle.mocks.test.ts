@@ -49,8 +49,18 @@ it.each([
 });
 
 const LOGOUTS = [
-  ['win32', (window) => logOutOfWindows(window, electron.processEnded)],
-  ['darwin', () => isPrevented(electron.powerMonitor, 'shutdown') || electron.app.quit()],
+  [
+    'win32',
+    (window) => {
+      logOutOfWindows(window, electron.processEnded);
+    },
+  ],
+  [
+    'darwin',
+    () => {
+      if (!isPrevented(electron.powerMonitor, 'shutdown')) electron.app.quit();
+    },
+  ],
 ];
 
 describe.each(LOGOUTS)('a logout on %s', (platform, logOut) => {

@@ -101,7 +101,7 @@ class MockWindow extends NativeWindow {
     MockWindow.all.find(({ webContents }) => webContents === contents) ?? null;
   readonly webContents = Object.assign(new NativeContents(), {
     send: vi.fn(),
-    focus: () => this.focus(),
+    focus: this.focus.bind(this),
     ipc: new EventEmitter(),
     isCrashed: () => false,
     isLoading: () => false,

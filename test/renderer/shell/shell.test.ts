@@ -167,7 +167,9 @@ describe('key handling', () => {
     ['Windows NT', 'ctrlKey', 'metaKey'],
   ])('on %s, takes %s for shortcuts and leaves %s to the system', (system, own, other) => {
     const userAgent = vi.spyOn(navigator, 'userAgent', 'get').mockReturnValue(`Mozilla/5.0 (${system})`);
-    onTestFinished(() => userAgent.mockRestore());
+    onTestFinished(() => {
+      userAgent.mockRestore();
+    });
     const meanings = (held: KeyboardEventInit) =>
       ['e', 'k', 'o'].map((key) => meaning(pressOf(new KeyboardEvent('keydown', { key, ...held }))));
     expect(meanings({ [own]: true })).toEqual(['export', 'commandPalette', 'openTrials'].map(action));
