@@ -184,9 +184,22 @@ const annotationRules = [
   'no-unsafe-return',
 ].map((name) => `@typescript-eslint/${name}`);
 
+/** Rules of the strict preset that Oxlint does not implement, and that could therefore check only Vue components. */
+const NOT_IN_OXLINT = [
+  '@typescript-eslint/no-unnecessary-type-annotations',
+  '@typescript-eslint/no-unsafe-never',
+  '@typescript-eslint/no-unused-destructure-type-properties',
+  '@typescript-eslint/restrict-comparison-operands',
+];
+
 export default tseslint.config(
   { ignores: ['out/', 'dist/', 'runs/', 'test-artifacts/', 'node_modules/'] },
-  ...tseslint.configs.strictTypeChecked,
+  ...tseslint.configs.strictTypeChecked.map((block) => ({
+    ...block,
+    rules: Object.fromEntries(
+      Object.entries(block.rules ?? {}).filter(([name]) => !NOT_IN_OXLINT.includes(name)),
+    ),
+  })),
   ...vue.configs['flat/recommended'],
   {
     languageOptions: {
