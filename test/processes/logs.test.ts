@@ -62,7 +62,10 @@ it('an isolated leader’s entry is marked once another is committed at its inde
   await perform(cluster, { type: 'isolate', node: old });
   // The client waits for its answer in vain, and sends the command to the next leader.
   const outcome = await ask(set('2'), old);
-  expect(outcome).toMatchObject({ status: 'committed', detours: [{ node: old, why: 'gone' }] });
+  expect(outcome).toMatchObject({
+    status: 'committed',
+    detours: [{ node: old, why: 'gone', isCutOff: true }],
+  });
   const doomed = await shown('the mark', old, ({ replacedFrom }) => replacedFrom === 2);
   expect(doomed.entries[1]).toEqual({ term: 1, command: set('2') });
   expect(doomed.commitIndex).toBe(1);
@@ -85,5 +88,6 @@ it('a command’s outcome is unknown if its leader crashes along with a majority
   await shown('the entry on the leader', leads, (log) => has(log, 2, { command: set('3') }));
   await perform(cluster, { type: 'crash', node: leads });
   expect(await asked).toMatchObject({ status: 'unknown', detours: [{ node: leads, why: 'gone' }] });
+  expect((await asked).detours[0]).not.toHaveProperty('isCutOff');
   expect(await ask(set('4'))).toMatchObject({ status: 'refused', detours: [] });
 });

@@ -135,8 +135,11 @@ export class Clients {
         this.#end(client, { type: 'refused', because: 'tooLarge' });
       } else if (client.node === node) {
         if (outcome.reason === 'lost') lose(client, node);
-        else client.node = null;
-        if (outcome.reason === 'notLeader') client.job.follower?.detour({ node, why: 'redirected' });
+        else {
+          client.node = null;
+          const namesLeader = outcome.reason === 'notLeader' && outcome.leader !== null;
+          client.job.follower?.detour({ node, why: namesLeader ? 'redirected' : 'declined' });
+        }
         redirected.push(client);
         newLeader = outcome.leader;
       }

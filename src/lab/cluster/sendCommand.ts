@@ -32,7 +32,9 @@ export async function sendCommand(
   const content = contentOf(operation);
   const client = cluster.workload.newClient();
   cluster.events.client({ type: 'called', client, operation: content, atMs: issuedMs });
-  const end = await cluster.workload.send(content, first, (detour) => detours.push(detour));
+  const end = await cluster.workload.send(content, first, (detour) =>
+    detours.push(isCutOff(cluster, detour.node) ? { ...detour, isCutOff: true } : detour),
+  );
   const result = end.type === 'applied' ? decodeResult(end.result) : null;
   const value = result?.status === 'value' ? result.value : null;
   cluster.events.client({ client, atMs: cluster.clock.nowMs(), ...heardOf(end, content) });
@@ -54,6 +56,10 @@ export const NOBODY_LEADS = 'There is no leader right now: wait for an election,
 
 function contentOf(operation: Operation): Exclude<Job['content'], { type: 'noop' }> {
   return operation.type === 'set' ? { ...operation, type: 'put' } : operation;
+}
+
+function isCutOff(cluster: Cluster, node: NodeId): boolean {
+  return cluster.members.runs(node) && !cluster.reachesMajority(node);
 }
 
 /** Returns why a command cannot be sent through the node, or null if the node is running and knows a leader. */

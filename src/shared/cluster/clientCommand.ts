@@ -20,8 +20,13 @@ export type ClientCommand = z.infer<typeof clientCommandSchema>;
 /** A node that received a client command but did not execute it. */
 export interface Detour {
   readonly node: NodeId;
-  /** `redirected`: the node named its leader. `gone`: it crashed or lost leadership before replying. */
-  readonly why: 'redirected' | 'gone';
+  /**
+   * `redirected`: the node named its leader. `declined`: it knew no leader, or was transferring its leadership. `gone`:
+   * it crashed or lost leadership before replying, so it may have appended the command.
+   */
+  readonly why: 'redirected' | 'declined' | 'gone';
+  /** Set if the node was running but could not reach a majority. */
+  readonly isCutOff?: true;
 }
 
 export type CommandOutcome = { readonly detours: readonly Detour[]; readonly tookMs: number } & (

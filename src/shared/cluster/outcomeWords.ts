@@ -1,7 +1,7 @@
 import { duration } from '../basics/format';
 import { nodeLetter } from '../basics/ids';
 import { plainLine } from '../basics/plainLine';
-import type { ClientCommand, CommandOutcome, Detour } from './clientCommand';
+import type { ClientCommand, CommandOutcome, Detour, Operation } from './clientCommand';
 
 export interface OutcomeWords {
   readonly word: 'committed' | 'read' | 'refused' | 'unknown';
@@ -14,7 +14,7 @@ export function outcomeInWords(
   outcome: CommandOutcome,
   nodes: number,
 ): OutcomeWords {
-  const way = outcome.detours.map(detourInWords);
+  const way = detoursInWords(operation, outcome);
   if (outcome.status !== 'committed')
     return { word: outcome.status, rest: [plainLine(outcome.why), ...way].join(' · ') };
   const { index, answeredBy, tookMs, onDisk, value, missing } = outcome;
@@ -36,7 +36,13 @@ export function outcomeInWords(
   };
 }
 
-function detourInWords({ node, why }: Detour): string {
-  const letter = nodeLetter(node);
-  return why === 'redirected' ? `${letter} redirected to the leader` : `${letter} did not confirm it`;
+/** Says why each node that was asked in vain did not answer, in the order in which the nodes were asked. */
+export function detoursInWords(operation: Operation, { detours }: CommandOutcome): string[] {
+  return [...new Set(detours.map((detour) => `${nodeLetter(detour.node)} ${reasonOf(operation, detour)}`))];
+}
+
+function reasonOf({ type }: Operation, { why, isCutOff }: Detour): string {
+  if (why === 'redirected') return 'redirected it';
+  if (isCutOff) return `could not ${type === 'get' ? 'read' : 'commit'} it without a majority`;
+  return why === 'declined' ? 'declined it' : 'did not confirm it';
 }

@@ -270,6 +270,15 @@ describe('a user’s command', () => {
     expect(detours).toEqual([{ node: 1, why: 'redirected' }]);
   });
 
+  it.each([
+    { reason: 'notLeader', leader: null },
+    { reason: 'transferring', leader: 1 },
+  ] as const)('is declined, not redirected, by a node that names no other leader: $reason', (refusal) => {
+    put();
+    answer(1, [port.taken()[0]!.requestId], { ok: false, ...refusal });
+    expect(detours).toEqual([{ node: 1, why: 'declined' }]);
+  });
+
   it('is sent again, under the same number, when its leader is gone', async () => {
     put();
     const [first] = port.taken();

@@ -1,22 +1,31 @@
 <script setup lang="ts">
-import { Check, CircleHelp, LoaderCircle, LocateFixed, X } from '@lucide/vue';
+import { Check, CircleHelp, LoaderCircle, LocateFixed, TriangleAlert, X } from '@lucide/vue';
 import { computed } from 'vue';
 import { nodeLetter } from '../../../shared/basics/ids';
 import type { SentCommand } from '../../state/logs/clientStore';
 import { useLogsStore } from '../../state/logs/logsStore';
-import { outcomeInWords } from '../../../shared/cluster/outcomeWords';
+import { detoursInWords, outcomeInWords } from '../../../shared/cluster/outcomeWords';
 import UiButton from '../ui/UiButton.vue';
 
 const props = defineProps<{ sent: SentCommand }>();
 const logs = useLogsStore();
 
-const ICONS = { committed: Check, read: Check, refused: X, unknown: CircleHelp } as const;
+const ICONS = {
+  committed: Check,
+  read: Check,
+  retried: TriangleAlert,
+  refused: X,
+  unknown: CircleHelp,
+} as const;
 const words = computed(() => {
   const { command, outcome, nodes } = props.sent;
   if (outcome === null) return null;
-  return typeof outcome === 'string'
-    ? { word: 'unknown' as const, rest: outcome }
-    : outcomeInWords(command, outcome, nodes);
+  if (typeof outcome === 'string') return { look: 'unknown' as const, headline: 'unknown', rest: outcome };
+  const { word, rest } = outcomeInWords(command, { ...outcome, detours: [] }, nodes);
+  const detours = detoursInWords(command.operation, outcome);
+  return outcome.status === 'committed' && outcome.detours.some(({ why }) => why !== 'redirected')
+    ? { look: 'retried' as const, headline: detours.join(' · '), rest: `· on retry, ${word} ${rest}` }
+    : { look: word, headline: [...detours, word].join(' · '), rest };
 });
 const asked = computed(() => {
   const { through } = props.sent.command;
@@ -31,21 +40,21 @@ const index = computed(() => {
 </script>
 
 <template>
-  <p class="answer flex-row" :title="words?.rest">
+  <p class="answer flex-row" :title="words ? `${words.headline} ${words.rest}` : undefined">
     <template v-if="words === null">
       <LoaderCircle class="faint" :size="13" aria-hidden="true" />
       <span class="rest soft selectable">sent to {{ asked }}, no response yet</span>
     </template>
     <template v-else>
       <component
-        :is="ICONS[words.word]"
-        :class="words.word"
+        :is="ICONS[words.look]"
+        :class="words.look"
         :size="14"
         :stroke-width="2.3"
         aria-hidden="true"
       />
       <span class="rest soft selectable">
-        <strong :class="words.word">{{ words.word }}</strong> {{ words.rest }}
+        <strong :class="words.look">{{ words.headline }}</strong> {{ words.rest }}
       </span>
       <UiButton
         v-if="index !== null"
@@ -84,6 +93,7 @@ const index = computed(() => {
   color: var(--bad);
 }
 
+.retried,
 .unknown {
   color: var(--warn);
 }
