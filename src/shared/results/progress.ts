@@ -8,6 +8,7 @@ interface Progress {
   readonly done: number;
   readonly total: number;
   readonly remainingMs: number | null;
+  /** Undefined until the run has begun. */
   readonly endsBy?: EndsBy;
   readonly share?: number;
 }
@@ -17,6 +18,8 @@ interface Progress {
  * trials · 22 s left" for its time, "88 of 100 · 5 s left" for its trials.
  */
 export function progressOf(progress: Progress): { readonly share: number; readonly words: string } {
+  // Before a run begins, its total may be only a cap that the time limit or a stopping rule will undercut.
+  if (progress.endsBy === undefined && progress.done === 0) return { share: 0, words: 'starting' };
   const { done, total, remainingMs, endsBy = 'trials' } = progress;
   const share = progress.share ?? (total === 0 ? 0 : done / total);
   const soFar = endsBy === 'trials' ? `${count(done)} of ${count(total)}` : plural(done, 'trial');
