@@ -89,6 +89,27 @@ describe('a paused view', () => {
     expect(lab.cluster?.leader).toBe(next);
   });
 
+  it.each([
+    { preVote: true, frameMs: FRAME_MS },
+    { preVote: false, frameMs: 1500 },
+  ])('narrates no term that the nodes on screen have not reached: %j', async ({ preVote, frameMs }) => {
+    await fake.retune({ preVote, checkQuorum: preVote });
+    await pass(1000);
+    await fake.act({ type: 'partitionLeader' });
+    for (let t = 0; t < 1500; t += frameMs) {
+      fake.advance(frameMs);
+      await fake.tell();
+    }
+    const told: { words: string; shown: number }[] = [];
+    moment.skip(-1);
+    for (let last = -1; moment.position !== last; moment.skip(-1)) {
+      last = moment.position!;
+      told.push({ words: moment.words!, shown: lab.cluster!.term });
+    }
+    expect(told.map(({ words }) => words).join()).toContain(preVote ? 'pre-vote' : 'election in term 2');
+    expect(told.filter(({ words, shown }) => Number(/term (\d+)/.exec(words)?.[1]) > shown)).toEqual([]);
+  });
+
   it('skips heartbeats and entries when stepping to election events', async () => {
     await crash();
     const told: (string | null)[] = [];

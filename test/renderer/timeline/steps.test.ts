@@ -45,9 +45,10 @@ describe('a message’s description', () => {
   it('distinguishes a pre-vote from a vote, although their responses have the same kind', () => {
     const given = message({ kind: 'voteGranted', from: C, to: B, sentMs: 110, arrivedMs: 120 });
     expect(messageInWords(given, [answered('granted')])).toBe('C votes for B in term 4');
-    expect(messageInWords(given, [answered('granted', true)])).toBe('C would vote for B in term 4');
+    expect(messageInWords(given, [answered('granted', true)])).toBe('C grants B a pre-vote');
+    expect(messageInWords(refusal, [answered('leaderAlive', true)])).toMatch(/^C refuses B a pre-vote: /);
     expect(messageInWords(message({ kind: 'preVote' }), [answered('granted', true)])).toBe(
-      'B asks C for a pre-vote for term 4; C grants it',
+      'B asks C for a pre-vote; C grants it',
     );
   });
 

@@ -4,7 +4,7 @@ import type { NodeId } from '../../../shared/basics/ids';
 import type { LabView } from './frame';
 import type { KeptFrame, Past } from './history';
 
-/** Assumed upper bound on the delay between a node's state change and the frame that reports it, ms. */
+/** Assumed upper bound on the delay between a node's state change and its arrival at the lab, ms. */
 const TOLD_WITHIN_MS = 250;
 
 /**
@@ -17,7 +17,9 @@ export function viewAt({ frames }: Past, atMs: number): LabView | null {
   const frame = frames[at];
   if (frame === undefined) return null;
   const { view } = frame;
-  const told = frames.slice(at, frames.findLastIndex((one) => one.atMs <= atMs + TOLD_WITHIN_MS) + 1);
+  // Frames can be far apart, so a change may be reported only by the first frame after the bound.
+  const last = frames.findIndex((one) => one.atMs >= atMs + TOLD_WITHIN_MS);
+  const told = frames.slice(at, last < 0 ? undefined : last + 1);
   const before = frames[at - 1];
   const exact = (cluster: ClusterSnapshot | null): ClusterSnapshot | null =>
     cluster && clusterOf(cluster, before, told, atMs);

@@ -58,18 +58,20 @@ function said(message: TracedMessage, facts: readonly StampedFact[]): string {
   const { kind, from, to, term } = message;
   const [a, b] = [nodeLetter(from), nodeLetter(to)];
   switch (kind) {
+    // A pre-vote carries a term that no node has entered, so naming that term would contradict the nodes on screen.
     case 'preVote':
-      return `${a} asks ${b} for a pre-vote for term ${term}`;
+      return `${a} asks ${b} for a pre-vote`;
     case 'requestVote':
       return `${a} asks ${b} for its vote in term ${term}`;
     case 'voteGranted':
       return causeOf(message, 'voteAnswered', facts)?.fact.preVote === true
-        ? `${a} would vote for ${b} in term ${term}`
+        ? `${a} grants ${b} a pre-vote`
         : `${a} votes for ${b} in term ${term}`;
     case 'voteRefused': {
       const refused = causeOf(message, 'voteAnswered', facts);
       const why = refused && refusalInWords(refused, facts);
-      return `${a} refuses to vote for ${b}${why === null ? '' : `: ${why}`}`;
+      const what = refused?.fact.preVote === true ? `${b} a pre-vote` : `to vote for ${b}`;
+      return `${a} refuses ${what}${why === null ? '' : `: ${why}`}`;
     }
     case 'heartbeat':
       return `${a} sends ${b} a heartbeat in term ${term}`;
@@ -141,7 +143,7 @@ function changeInWords(who: string, change: NodeChange): string {
   const why = WHY_STAND[reason] ?? '';
   switch (role) {
     case 'preCandidate':
-      return `${who} ${why}starts a pre-vote for term ${term + 1}`;
+      return `${who} ${why}starts a pre-vote, staying in term ${term}`;
     case 'candidate':
       return `${who} ${why}starts an election in term ${term}`;
     case 'leader':
