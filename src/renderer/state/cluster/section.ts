@@ -4,6 +4,7 @@ import type { ClusterSnapshot, NodeSnapshot } from '../../../shared/cluster/clus
 import type { MessageTrace } from '../../../shared/cluster/control/toLab';
 import type { StampedFact } from '../../../shared/cluster/facts';
 import type { LabEvent } from '../../../shared/cluster/labEvent';
+import { followersOf } from '../../../shared/cluster/recovery';
 import { LaneLog } from './laneLog';
 import { updateLane, type ClusterNews } from './laneUpdates';
 import { Series } from './series';
@@ -43,6 +44,11 @@ function clusterSeries(make: (name: keyof ClusterSeries) => Series): ClusterSeri
   };
 }
 
+export interface Failover extends LabEvent {
+  /** When every reachable follower had heard from the new leader, which ends the downtime. Undefined until then. */
+  readonly recoveredMs?: number;
+}
+
 /** Identifies one of a fast measurement's clusters. */
 export interface Measured {
   readonly serial: number;
@@ -60,7 +66,7 @@ export class Section {
   /** Events that have a marker, such as faults and changes of settings. */
   marks: LabEvent[] = [];
   /** Events of the elections that the lab has timed from a fault. */
-  failovers: LabEvent[] = [];
+  failovers: Failover[] = [];
   facts: StampedFact[] = [];
   messages: MessageTrace[] = [];
   #lastSequence = -Infinity;
@@ -93,6 +99,7 @@ export class Section {
       this.marks.push(event);
     }
     this.facts.push(...told.facts);
+    this.#noteRecovery();
     this.messages.push(...messages);
     this.series.traceEvery.change(nowMs, traceEvery);
 
@@ -127,6 +134,20 @@ export class Section {
     copy.facts = [...this.facts];
     copy.messages = [...this.messages];
     return copy;
+  }
+
+  #noteRecovery(): void {
+    const last = this.failovers.at(-1);
+    if (last?.failover === undefined || last.recoveredMs !== undefined) return;
+    const { leader, term, faultMs } = last.failover;
+    const heard = this.facts.filter(
+      ({ atMs, fact }) => atMs >= faultMs && fact.type === 'leaderRecognised' && fact.term >= term,
+    );
+    const heardMs = followersOf(this.cluster, leader).map(
+      (id) => heard.find(({ node }) => node === id)?.atMs ?? Infinity,
+    );
+    const recoveredMs = Math.max(last.atMs, ...heardMs);
+    if (recoveredMs < Infinity) this.failovers = this.failovers.with(-1, { ...last, recoveredMs });
   }
 
   #takeNode(node: NodeSnapshot, news: ClusterNews): void {

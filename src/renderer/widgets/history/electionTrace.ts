@@ -16,7 +16,8 @@ const HEARTBEATS = { before: 1.5, after: 1 };
 export function electionTrace({ section, outage }: Election): WatchedTrace {
   const heartbeatMs = section.cluster.settings.heartbeatMs * (section.series.slowdown.at(outage.fromMs) ?? 1);
   const fromMs = Math.max(section.fromMs, outage.openedMs - HEARTBEATS.before * heartbeatMs);
-  const toMs = Math.min(section.toMs, outage.toMs + HEARTBEATS.after * heartbeatMs);
+  const recoveredMs = outage.downtime?.toMs ?? null;
+  const toMs = Math.min(section.toMs, (recoveredMs ?? outage.toMs) + HEARTBEATS.after * heartbeatMs);
   const within = <T extends { readonly atMs: number }>(all: readonly T[]): T[] =>
     all.filter(({ atMs }) => atMs >= fromMs && atMs <= toMs).sort((a, b) => a.atMs - b.atMs);
   const spans = [...section.nodes.values()].flatMap(({ lane }) => lane.spans(fromMs, toMs));
@@ -32,6 +33,7 @@ export function electionTrace({ section, outage }: Election): WatchedTrace {
     fromMs,
     toMs,
     leaderless: { fromMs: outage.fromMs, toMs: outage.toMs, isLowerBound: outage.isLowerBound },
+    recoveredMs,
     spans,
     facts: within(section.facts),
     messages: within(section.messages).map(({ kind, from, to, term, atMs, delayMs }) => {

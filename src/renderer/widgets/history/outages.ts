@@ -18,6 +18,8 @@ export interface Outage {
   readonly splitVotes: number;
   /** The leader that ended the outage, or null if it lasted until the end of its section. */
   readonly winner: Pick<Band, 'node' | 'term'> | null;
+  /** The downtime, as the Downtime chart counts it. Null if the lab did not time the outage, or until recovery. */
+  readonly downtime: { readonly fromMs: number; readonly toMs: number } | null;
   /** Whether the outage began before the known history. */
   readonly isLowerBound: boolean;
   readonly isSlowed: boolean;
@@ -56,6 +58,7 @@ export function outagesOf(section: Section, bands: readonly Band[]): readonly Ou
         cause: fromMs === firstMs && isNew ? 'start' : (fault ?? null),
         splitVotes: splitVotesIn(facts, voters, winner?.term),
         winner,
+        downtime: winner && downtimeOf(winner, fromMs, section),
         isLowerBound: fromMs === firstMs && !isNew,
         isSlowed: slowdown > 1,
       });
@@ -72,6 +75,18 @@ function untilFault(reign: Band, { failovers }: Section): Band[] {
   );
   const toMs = Math.min(reign.toMs, next?.failover?.faultMs ?? Infinity);
   return toMs < reign.fromMs ? [] : [{ ...reign, toMs }];
+}
+
+function downtimeOf({ node, term }: Band, fromMs: number, { failovers }: Section): Outage['downtime'] {
+  const { failover, recoveredMs } =
+    failovers.find(
+      (one) => one.atMs >= fromMs && one.failover?.leader === node && one.failover.term === term,
+    ) ?? {};
+  if (failover === undefined || recoveredMs === undefined) return null;
+  // A downtime that is timed from a later fault covers only part of the outage.
+  return Math.abs(failover.faultMs - fromMs) > EARLY_MS
+    ? null
+    : { fromMs: failover.faultMs, toMs: recoveredMs };
 }
 
 /** Returns the time and term of a candidacy or of an answer to one, and nothing for any other fact. */
@@ -113,16 +128,27 @@ function splitVotesIn(facts: readonly StampedFact[], voters: number, wonTerm: nu
 }
 
 /**
- * Returns the possible labels of an outage, most informative first, e.g. "crash A · split vote · 470 ms".
+ * Returns the possible labels of an outage, most informative first, e.g. "crash A · split vote · downtime 485 ms".
  *
  * @param isTimed false in a scenario, where the length would include the time that the user spends reading
  */
 export function outageLabels(outage: Outage, isTimed: boolean): readonly string[] {
   const [cause, brief] = causeWords(outage);
   const splits = splitWords(outage);
-  const length = isTimed ? lengthWords(outage) : '';
-  const pace = isTimed && outage.isSlowed ? `${length} in slow motion` : length;
-  const labels = [[cause, splits, pace], [brief, splits, length], [brief, length], [brief]];
+  const downtime = isTimed ? downtimeWords(outage) : null;
+  const figure = downtime ?? (isTimed ? lengthWords(outage) : '');
+  const named = downtime === null ? figure : `downtime ${downtime}`;
+  // The event log gives the time until the election, so the longest label relates the two figures.
+  const both = downtime === null ? figure : `${named} (elected after ${lengthWords(outage)})`;
+  const pace = isTimed && outage.isSlowed ? ' in slow motion' : '';
+  const labels = [
+    [cause, splits, both + pace],
+    [cause, splits, named + pace],
+    [brief, splits, named],
+    [brief, splits, figure],
+    [brief, figure],
+    [brief],
+  ];
   return [...new Set(labels.map((parts) => parts.filter(Boolean).join(' · ')))];
 }
 
@@ -130,9 +156,12 @@ export function outageLabels(outage: Outage, isTimed: boolean): readonly string[
 export function outcomeWords(outage: Outage): string {
   const { winner } = outage;
   const length = lengthWords(outage);
-  return winner === null
-    ? `No leader for ${length}`
-    : `${nodeLetter(winner.node)} leads term ${count(winner.term)} after ${length} without a leader`;
+  if (winner === null) return `No leader for ${length}`;
+  const leads = `${nodeLetter(winner.node)} leads term ${count(winner.term)}`;
+  const downtime = downtimeWords(outage);
+  return downtime === null
+    ? `${leads} after ${length} without a leader`
+    : `${leads} after ${downtime} of downtime: ${length} without a leader, and the rest until its followers heard from it`;
 }
 
 export function splitWords({ splitVotes }: Outage): string {
@@ -142,6 +171,10 @@ export function splitWords({ splitVotes }: Outage): string {
 function causeWords({ cause }: Outage): readonly [full: string, brief: string] {
   if (cause === null) return ['no leader', 'no leader'];
   return cause === 'start' ? [cause, cause] : markWords(cause);
+}
+
+function downtimeWords({ downtime }: Outage): string | null {
+  return downtime && duration(downtime.toMs - downtime.fromMs);
 }
 
 function lengthWords({ fromMs, toMs, isLowerBound }: Outage): string {

@@ -99,9 +99,15 @@ export interface Phase {
   readonly isLowerBound?: boolean;
 }
 
-/** Returns the phases that a trial completed after the crash, or the leaderless period of any other election. */
+/** Returns the phases that a trial completed after the crash, or the known phases of any other election. */
 export function phasesOf(trace: Timeline): readonly Phase[] {
-  if ('leaderless' in trace) return [{ name: 'no leader', ...trace.leaderless }];
+  if ('leaderless' in trace) {
+    const { leaderless, recoveredMs } = trace;
+    const first: Phase = { name: 'no leader', ...leaderless };
+    return recoveredMs === null
+      ? [first]
+      : [first, { name: 'recovery', fromMs: leaderless.toMs, toMs: recoveredMs }];
+  }
   if ('election' in trace) {
     const { leaderless } = trace.election;
     if (leaderless === null) return [];

@@ -15,6 +15,8 @@ export interface WatchedTrace extends Omit<TrialTrace, 'runId' | 'record' | 'sta
   readonly spans: readonly Span[];
   readonly voters: readonly NodeId[];
   readonly leaderless: { readonly fromMs: number; readonly toMs: number; readonly isLowerBound: boolean };
+  /** The end of the downtime, or null if it is unknown. */
+  readonly recoveredMs: number | null;
 }
 
 export type Timeline = TrialTrace | LoggedTrace | WatchedTrace;
