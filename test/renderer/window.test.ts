@@ -214,11 +214,13 @@ describe('the settings panel', () => {
     expect(lab.cluster!.settings).toMatchObject({ preVote: false, checkQuorum: false });
   });
 
-  it('shows every remark, the most harmful first', async () => {
+  it('shows the most harmful remark, and all of them on request', async () => {
     const { pass } = await start({
       settings: { loss: 0.4, heartbeatMs: 200, latency: { kind: 'fixed', ms: 100 } },
     });
     await pass(1500);
+    expect(document.querySelector('.panel .foot')!.textContent).toMatch(/^Heartbeats.*heartbeat\. ?\+2$/);
+    await click(document.querySelector<HTMLElement>('.panel .others')!);
     const remarks = [...document.querySelectorAll('.panel .remark')].map((one) => one.textContent);
     expect(remarks).toHaveLength(3);
     expect(remarks[0]).toContain('depose a live leader');

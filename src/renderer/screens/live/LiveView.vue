@@ -129,22 +129,23 @@ const style = computed(() =>
   --lower: max(var(--usual), min(var(--nodes) * 25px + 106px, 46%));
 }
 
-/* The left column takes both rows if the upper one is too short for its two cards. */
+/* The left column takes both rows if the upper one is too short for its two cards with winners and warnings. */
 .unfolded {
   --least-side: 288px;
   --side-rows: 3;
   --lower-start: 2;
 }
 
-@media (height < 780px), (width < 1240px) and (height < 880px) {
+@media (height < 1200px) {
   .live {
-    --usual: clamp(150px, 50vh - 136px, 280px);
     --side-rows: 3;
     --lower-start: 2;
   }
+}
 
-  .live:not(.unfolded) {
-    --remark-lines: 3;
+@media (height < 780px), (width < 1240px) and (height < 880px) {
+  .live {
+    --usual: clamp(150px, 50vh - 136px, 280px);
   }
 }
 

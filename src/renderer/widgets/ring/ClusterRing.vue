@@ -218,6 +218,15 @@ header {
     display: none;
   }
 
+  header > :deep(.button:first-child) {
+    gap: 0;
+    padding-inline: 4px;
+  }
+
+  .pushed :deep(.button) {
+    padding-inline: 5px;
+  }
+
   /* The Pause button keeps its icon, and its label for screen readers. */
   .pushed :deep(.label) {
     position: absolute;

@@ -183,7 +183,7 @@ function onToggle({ target }: Event): void {
         tip="The Raft implementation to run: the built-in one, or another system. Its binary must be installed, or set with “Choose programs” in the command palette. Changing this requires a new cluster."
       />
     </div>
-    <SettingsRemark />
+    <SettingsRemark v-model:enlarged="enlarged" />
   </section>
 </template>
 
@@ -202,8 +202,6 @@ function onToggle({ target }: Event): void {
 }
 
 .enlarged > * {
-  --remark-lines: 8;
-
   width: min(100%, 420px);
   margin-inline: auto;
 }

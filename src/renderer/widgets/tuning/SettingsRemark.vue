@@ -6,7 +6,8 @@ import { SYSTEMS } from '../../../shared/systems';
 import { plural } from '../../basics/format';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 
-/** This component offers a required restart, or else lists warnings (most severe first). */
+/** This component offers a required restart, or else shows the most severe remark, or all if enlarged. */
+const enlarged = defineModel<boolean>('enlarged', { required: true });
 const tuning = useTuningStore();
 
 const DURABILITIES = { fsync: 'fsync', os: 'OS writes', memory: 'no disk' };
@@ -17,6 +18,7 @@ const remarks = computed((): readonly Remark[] =>
     ? tuning.remarks
     : [{ level: 'note', text: `Your change applies when ${tuning.waitingFor}.` }],
 );
+const othersLabel = computed(() => `+${plural(remarks.value.length - 1, 'remark')}: show all`);
 
 const restartLabel = computed(() => {
   const { system, settings } = tuning;
@@ -34,22 +36,65 @@ const restartLabel = computed(() => {
     </button>
     <button type="button" class="button small-button quiet" @click="tuning.keep()">Cancel</button>
   </div>
-  <div v-else class="foot" role="status" :tabindex="remarks.length > 0 ? 0 : undefined">
-    <p v-for="remark in remarks" :key="remark.text" class="remark" :class="remark.level">
+  <div
+    v-else
+    class="foot"
+    :class="{ all: enlarged }"
+    role="status"
+    :tabindex="remarks.length > 0 ? 0 : undefined"
+  >
+    <p
+      v-for="remark in enlarged ? remarks : remarks.slice(0, 1)"
+      :key="remark.text"
+      class="remark"
+      :class="remark.level"
+    >
       <component :is="ICONS[remark.level]" :size="14" aria-hidden="true" /><span>{{ remark.text }}</span>
     </p>
+    <button
+      v-if="!enlarged && remarks.length > 1"
+      type="button"
+      class="others"
+      :aria-label="othersLabel"
+      :title="othersLabel"
+      @click="enlarged = true"
+    >
+      +{{ remarks.length - 1 }}
+    </button>
   </div>
 </template>
 
 <style scoped>
-/* The room is reserved, because a remark can come and go with the machine's load. */
+/* Room for the longest remark is reserved, because a remark can come and go with the machine's load. */
 .foot {
+  position: relative;
   flex: none;
-  height: calc(var(--remark-lines, 2) * 1lh);
+  height: 3lh;
   margin: calc(-1 * var(--row-gap)) 0 3px;
   overflow: hidden auto;
   font-size: var(--size-small);
   line-height: 16px;
+}
+
+@media (width < 1420px) {
+  .foot {
+    height: 4lh;
+  }
+}
+
+.all {
+  height: auto;
+}
+
+.others {
+  position: absolute;
+  top: 1lh;
+  width: 21px;
+  height: 24px;
+  outline-offset: -2px;
+  color: var(--accent);
+  font-weight: 560;
+  text-align: left;
 }
 
 .restart {
