@@ -189,6 +189,7 @@ export const useSweepStore = defineStore('sweep', () => {
   const deletions = useDeletions('sweep', {
     remove: (sweepId) => lab.lab().deleteSweep(sweepId),
     restore: (undoToken) => lab.lab().restoreSweep(undoToken),
+    erase: (id) => lab.lab().eraseResult({ kind: 'sweep', id }),
     refresh: (goneIds) => {
       if (latest.value !== null && goneIds.includes(latest.value.sweepId)) latest.value = null;
       return readList();

@@ -124,6 +124,7 @@ export const useRunsStore = defineStore('runs', () => {
   const deletions = useDeletions('run', {
     remove: (runId) => lab.lab().deleteRun(runId),
     restore: (undoToken) => lab.lab().restoreRun(undoToken),
+    erase: (id) => lab.lab().eraseResult({ kind: 'run', id }),
     refresh: list,
   });
 

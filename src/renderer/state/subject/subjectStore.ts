@@ -150,7 +150,7 @@ export const useSubjectStore = defineStore('subject', () => {
       return none(comparison.problem ?? 'The runs are still being compared.');
     return {
       type: 'comparison',
-      name: `Comparison of ${plural(runs.compared?.length ?? 0, 'run')}`,
+      name: `Comparison of ${plural(runs.compared.length, 'run')}`,
       request,
     };
   }

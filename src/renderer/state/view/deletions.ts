@@ -2,7 +2,6 @@ import { shallowRef } from 'vue';
 import { messageOf } from '../../../shared/basics/errors';
 import type { Deletion } from '../../../shared/results/trash';
 import { count, plural } from '../../basics/format';
-import { useLabStore } from '../cluster/labStore';
 import { useToastStore } from './toastStore';
 
 interface Named {
@@ -13,6 +12,7 @@ interface Named {
 interface Stored {
   readonly remove: (id: string) => Promise<Deletion>;
   readonly restore: (undoToken: string) => Promise<void>;
+  readonly erase: (id: string) => Promise<void>;
   /** Reads the list again after a change. */
   readonly refresh: (goneIds: readonly string[]) => Promise<void>;
 }
@@ -25,7 +25,6 @@ const PROGRESS_STEP = 50;
  * that one Undo restores them all.
  */
 export function useDeletions(kind: 'run' | 'sweep', stored: Stored) {
-  const lab = useLabStore();
   const toasts = useToastStore();
   /** A text such as "150 of 900 runs deleted" during a large change, or else null. */
   const progress = shallowRef<string | null>(null);
@@ -64,7 +63,7 @@ export function useDeletions(kind: 'run' | 'sweep', stored: Stored) {
   }
 
   async function erase(results: readonly Named[]): Promise<void> {
-    const erased = await forEach(results, 'erased', ({ id }) => lab.lab().eraseResult({ kind, id }));
+    const erased = await forEach(results, 'erased', ({ id }) => stored.erase(id));
     await stored.refresh(erased.map(({ id }) => id));
     if (erased.length > 0) toasts.done(`${inWords(erased)} erased`);
   }

@@ -27,7 +27,7 @@ const model = defineModel<number>({ required: true });
 const emit = defineEmits<{ enter: [value: number | null] }>();
 
 const shown = (value: number): string => `${props.sign ?? ''}${Number(value.toFixed(3))}`;
-const numberIn = (text: string) => numberInField(text.replace(props.sign ?? '', ''), props.unit) ?? null;
+const numberIn = (text: string) => numberInField(text.replace(props.sign ?? '', ''), props.unit);
 
 function problemOf(text: string): string {
   if (props.optional !== undefined && text.trim() === '') return '';
