@@ -4,6 +4,7 @@ import type { ClusterSnapshot } from '../../shared/cluster/clusterSnapshot';
 import type { StampedFact } from '../../shared/cluster/facts';
 import type { LabEvent } from '../../shared/cluster/labEvent';
 import type { ManualElection } from '../../shared/cluster/manualElection';
+import { followersOf } from '../../shared/cluster/recovery';
 
 const KEPT = 1000;
 
@@ -69,14 +70,4 @@ export class ManualElections {
     };
     this.list = [...this.list, election].slice(-KEPT);
   }
-}
-
-function followersOf({ nodes, links }: ClusterSnapshot, leader: NodeId): NodeId[] {
-  const isCutOff = (id: NodeId) =>
-    links.some(
-      ({ from, to, cut, conditions }) => from === leader && to === id && (cut || conditions?.loss === 1),
-    );
-  return nodes
-    .filter(({ id, process }) => id !== leader && process === 'running' && !isCutOff(id))
-    .map(({ id }) => id);
 }

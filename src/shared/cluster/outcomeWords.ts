@@ -36,6 +36,11 @@ export function outcomeInWords(
   };
 }
 
+/** Whether a command succeeded only after a node had failed to execute it, which its answer must say first. */
+export function neededRetry({ status, detours }: CommandOutcome): boolean {
+  return status === 'committed' && detours.some(({ why }) => why !== 'redirected');
+}
+
 /** Says why each node that was asked in vain did not answer, in the order in which the nodes were asked. */
 export function detoursInWords(operation: Operation, { detours }: CommandOutcome): string[] {
   return [...new Set(detours.map((detour) => `${nodeLetter(detour.node)} ${reasonOf(operation, detour)}`))];

@@ -6,7 +6,7 @@ import { nodeLetter } from '../../../shared/basics/ids';
 import type { ClientCommand } from '../../../shared/cluster/clientCommand';
 import { commandInWords } from '../../../shared/cluster/commandWords';
 import { MAX_SHOWN_ENTRIES } from '../../../shared/cluster/control/toNode';
-import { outcomeInWords } from '../../../shared/cluster/outcomeWords';
+import { detoursInWords, neededRetry, outcomeInWords } from '../../../shared/cluster/outcomeWords';
 import { entriesAbreast, printedLogs } from '../printed/logs';
 import { openInputLine, type InputLine } from './inputLine';
 import { readTyped, TYPED_FORMS, TYPED_NAMES, type TypedCommand } from './typedCommand';
@@ -126,14 +126,18 @@ export class ClusterCommands {
     this.#keys.add(operation.key);
     if (!this.isInteractive) await this.#leader();
     const outcome = await sendCommand(this.#cluster, command);
-    const { word, rest } = outcomeInWords(command, outcome, this.#cluster.servers.length);
+    const failures = neededRetry(outcome)
+      ? `${detoursInWords(operation, outcome).join(' · ')} · on retry, `
+      : '';
+    const detours = failures === '' ? outcome.detours : [];
+    const { word, rest } = outcomeInWords(command, { ...outcome, detours }, this.#cluster.servers.length);
     const answer = {
       committed: `${colors.green(word)} ${rest}`,
       read: rest,
       refused: `${colors.red(word)}: ${rest}`,
       unknown: `${colors.yellow(word)}: ${rest}`,
     };
-    this.print(`${commandInWords(operation)}: ${answer[word]}`);
+    this.print(`${commandInWords(operation)}: ${failures && colors.yellow(failures)}${answer[word]}`);
   }
 
   /** Resolves as soon as the cluster has a leader, or after `LEADER_TIMEOUT_MS` without one. */

@@ -4,7 +4,7 @@ import { computed } from 'vue';
 import { nodeLetter } from '../../../shared/basics/ids';
 import type { SentCommand } from '../../state/logs/clientStore';
 import { useLogsStore } from '../../state/logs/logsStore';
-import { detoursInWords, outcomeInWords } from '../../../shared/cluster/outcomeWords';
+import { detoursInWords, neededRetry, outcomeInWords } from '../../../shared/cluster/outcomeWords';
 import UiButton from '../ui/UiButton.vue';
 
 const props = defineProps<{ sent: SentCommand }>();
@@ -23,7 +23,7 @@ const words = computed(() => {
   if (typeof outcome === 'string') return { look: 'unknown' as const, headline: 'unknown', rest: outcome };
   const { word, rest } = outcomeInWords(command, { ...outcome, detours: [] }, nodes);
   const detours = detoursInWords(command.operation, outcome);
-  return outcome.status === 'committed' && outcome.detours.some(({ why }) => why !== 'redirected')
+  return neededRetry(outcome)
     ? { look: 'retried' as const, headline: detours.join(' · '), rest: `· on retry, ${word} ${rest}` }
     : { look: word, headline: [...detours, word].join(' · '), rest };
 });
