@@ -12,7 +12,7 @@ import { delay, ROOT } from './lab';
 import { measureCommand } from './measureCommand';
 import { launchDesktop } from './measureOnDesktop';
 
-const ROUNDS = 5;
+const ROUNDS = 9;
 const FEW = 100;
 const MANY = 5000;
 const MAXIMA_MS = [300, 350, 400, 500, 600];
@@ -24,7 +24,7 @@ const KEY_MS = 120;
 
 type Use = Record<'resultMs' | 'startFreezeMs' | 'freezeMs' | 'windowMb' | 'mainMb' | 'sortMs', number>;
 
-/** Compares the desktop app on a year's runs with the app on a few. The two folders take turns. */
+/** Compares the desktop app on a year's runs with the app on a few. Each ratio is the median over pairs of starts. */
 export async function manyRuns(): Promise<Figure[]> {
   const folder = await mkdtemp(join(tmpdir(), 'raft-lab-bench-'));
   try {
@@ -42,7 +42,12 @@ export async function manyRuns(): Promise<Figure[]> {
     const both = (name: string, key: keyof Use) =>
       told(name, `${middle(key, 'many')} ÷ ${middle(key, 'few')}`);
     const ratio = (name: string, key: keyof Use, limit: number, unit: string): Figure[] => [
-      atMost(`${name}, ${MANY} ÷ ${FEW} runs`, middle(key, 'many') / middle(key, 'few'), limit, '×'),
+      atMost(
+        `${name}, ${MANY} ÷ ${FEW} runs`,
+        median(rounds.map(({ few, many }) => many[key] / few[key])),
+        limit,
+        '×',
+      ),
       both(`  in ${unit}`, key),
     ];
     return [

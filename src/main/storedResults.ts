@@ -18,6 +18,8 @@ export function storedResults(
   files: FileOffers,
 ): Pick<LabApi, StorageCall> {
   const catalog = new RunCatalog(runsIn(runsFolder));
+  // Open the runs while the window is still loading. The window's own request reports any failure.
+  catalog.list().catch(() => undefined);
   return {
     listRuns: () => catalog.list(),
     findRuns: (search) => catalog.find(search),

@@ -1,5 +1,4 @@
-import { createReadStream } from 'node:fs';
-import { stat } from 'node:fs/promises';
+import { createReadStream, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { LabError } from '../../shared/basics/errors';
 import { asClause, count, plural } from '../../shared/basics/format';
@@ -93,12 +92,18 @@ function damageOf(settings: OpenRun['settings'], trialsLeft: number, trials: str
 
 async function hasAllTrials(folder: string, { summary, trialsBytes }: StoredSummary): Promise<boolean> {
   const path = join(folder, RUN_FILES.trials);
-  const bytes = await stat(path).then(
-    (found) => (found.isFile() ? found.size : null),
-    () => null,
-  );
+  const bytes = sizeOf(path);
   if (bytes === null) return false;
   return bytes === trialsBytes || summary.trials === (await rowsIn(path, bytes).catch(() => null));
+}
+
+function sizeOf(path: string): number | null {
+  try {
+    const found = statSync(path);
+    return found.isFile() ? found.size : null;
+  } catch {
+    return null;
+  }
 }
 
 /** Row counts by path, for runs whose summary.json lacks the size of trials.csv or records another size. */

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { LabError } from '../../shared/basics/errors';
+import type { Experiment } from '../../shared/experiment/experiment';
 import type { Relabel, RunData, RunHead, RunInfo } from '../../shared/results/runs/run';
 import { titleOfRun } from '../../shared/results/runs/title';
 import { spreadOf } from '../../shared/results/spread';
@@ -93,10 +94,13 @@ export async function relabelRun(runsFolder: string, { runId, ...labels }: Relab
   return runInfo(runsFolder, runId);
 }
 
-export async function headOf(run: OpenRun): Promise<RunHead> {
+export async function headOf(
+  run: OpenRun,
+  titleOf: (experiment: Experiment) => string = titleOfRun,
+): Promise<RunHead> {
   const { runId, folder, file, settings } = run;
   const { startedAt, experiment, unknownSettings = [], thinned } = file;
-  const begunAs = titleOfRun({ ...experiment, name: file.name === '' ? experiment.kind : file.name });
+  const begunAs = titleOf({ ...experiment, name: file.name === '' ? experiment.kind : file.name });
   const { name = begunAs, tags, note, pinned, imported } = await readAbout(folder);
   return {
     runId,

@@ -3,36 +3,49 @@ import { sep } from 'node:path';
 import { z } from 'zod';
 import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
 import { experimentFields, seedSchema } from '../../shared/experiment/fields';
-import type { RunHead } from '../../shared/results/runs/run';
+import type { RunHead, RunInfo } from '../../shared/results/runs/run';
+import { titleOfRun } from '../../shared/results/runs/title';
 import { inSlices } from '../basics/inSlices';
 import type { RunSource } from './catalog';
+import { stateOfRun } from './damage';
 import { namesIn, RUN_FILES, runFolderOf } from './folder';
-import { headOf, newestFirst, runInfo } from './library';
-import { openRun } from './openRun';
+import { headOf, newestFirst } from './library';
+import { openRun, type OpenRun } from './openRun';
 import { isResult } from './recognise';
 import { experimentFileSchema, type ExperimentFile } from './runFiles';
 
 const STAMPED_FILES = [RUN_FILES.experiment, RUN_FILES.about, RUN_FILES.summary, RUN_FILES.trials];
 
+interface Entry {
+  readonly stamp: string;
+  /** Undefined for a folder that is no run. */
+  readonly run?: OpenRun;
+  readonly head?: RunHead;
+}
+
 /** Reads the runs of a folder. A repeated read opens only the runs whose files have changed. */
 export function runsIn(runsFolder: string): RunSource {
-  let known = new Map<string, { readonly stamp: string; readonly head: RunHead | null }>();
+  let known = new Map<string, Entry>();
 
-  async function entryOf(runId: string, schema: z.ZodType<ExperimentFile>) {
+  async function entryOf(runId: string, schema: z.ZodType<ExperimentFile>): Promise<Entry> {
     const folder = runFolderOf(runsFolder, runId);
     const stamp = stampOf(folder);
     const before = known.get(runId);
     if (before?.stamp === stamp) return before;
-    return {
-      stamp,
-      head: isResult(folder, 'run') ? await headOf(await openRun(runsFolder, runId, schema)) : null,
-    };
+    if (!isResult(folder, 'run')) return { stamp };
+    const run = await openRun(runsFolder, runId, schema);
+    return { stamp, run, head: await headOf(run, sharedTitleOf) };
+  }
+
+  async function infoOf(runId: string): Promise<RunInfo | null> {
+    const { run, head } = await entryOf(runId, experimentFileSchema);
+    return run && head ? { ...head, ...(await stateOfRun(run)) } : null;
   }
 
   return {
     async heads() {
       const schema = sharingSettings();
-      const found: typeof known = new Map();
+      const found = new Map<string, Entry>();
       await inSlices(await namesIn(runsFolder), async (name) => {
         const entry = await entryOf(name, schema).catch(() => null);
         if (entry !== null) found.set(name, entry);
@@ -40,9 +53,19 @@ export function runsIn(runsFolder: string): RunSource {
       known = found;
       return [...found.values()].flatMap(({ head }) => head ?? []).sort(newestFirst);
     },
-    infoOf: (runId) => runInfo(runsFolder, runId).catch(() => null),
+    infoOf: (runId) => infoOf(runId).catch(() => null),
     map: inSlices,
   };
+}
+
+/** The titles of unnamed runs, by the `cluster` object that runs of equal settings share. */
+const titles = new WeakMap<object, string>();
+
+function sharedTitleOf(experiment: Experiment): string {
+  if (experiment.name !== experiment.kind) return titleOfRun(experiment);
+  const title = titles.get(experiment.cluster) ?? titleOfRun(experiment);
+  titles.set(experiment.cluster, title);
+  return title;
 }
 
 function stampOf(folder: string): string {

@@ -37,6 +37,7 @@ function utf16Of(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | null {
   const [first, second] = bytes;
   if (first === 0xff && second === 0xfe) return 'utf-16le';
   if (first === 0xfe && second === 0xff) return 'utf-16be';
+  if (!bytes.subarray(0, SAMPLE).includes(0)) return null;
   const zeros = [0, 0];
   for (const [at, byte] of bytes.subarray(0, SAMPLE).entries())
     if (byte === 0) zeros[at % 2] = (zeros[at % 2] ?? 0) + 1;
