@@ -54,5 +54,6 @@ it('a measurement whose folder is moved away ends, and says why', async () => {
   const [{ runId }] = await listRuns(folder.runs);
   renameSync(join(folder.runs, runId), join(folder.path, runId));
   await window.field('Messages').getByText('was moved, deleted or disconnected').waitFor();
+  expect(readdirSync(folder.runs)).not.toContain(runId);
   expect((await listRuns(folder.path))[0].summary?.trials).toBeGreaterThan(0);
 });

@@ -1,4 +1,3 @@
-import { mkdir } from 'node:fs/promises';
 import { isDeepStrictEqual } from 'node:util';
 import type { MachineDelays } from '../../shared/delays/machineDelays';
 import type { ClusterSnapshot } from '../../shared/cluster/clusterSnapshot';
@@ -17,6 +16,7 @@ import { ClusterClock } from '../basics/clusterClock';
 import { ClusterSafety } from '../safety/clusterSafety';
 import type { Spawner } from '../spawn/spawner';
 import { suspensionInWords, SuspensionWatch } from '../basics/suspension';
+import { makeSubfolder } from '../basics/subfolder';
 import { NodeConfigs } from './nodeConfigs';
 import { Disks } from './disks';
 import { DiskLogs } from './diskLogs';
@@ -185,7 +185,7 @@ export class Cluster {
    * @throws LabError `node-failed` with the node's own message, after all processes have ended
    */
   static async start(options: ClusterOptions): Promise<Cluster> {
-    if (options.settings.durability !== 'memory') await mkdir(options.dataFolder, { recursive: true });
+    if (options.settings.durability !== 'memory') await makeSubfolder(options.dataFolder, 2);
     const cluster = new Cluster(options);
     try {
       await Promise.all(cluster.servers.map((id) => cluster.recoverNode(id)));

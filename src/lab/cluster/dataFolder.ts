@@ -5,6 +5,7 @@ import { removePath } from '../../node/storage/busyFiles';
 import type { Durability } from '../../shared/cluster/settings';
 import { isHeld, lockFolder, locksIn } from '../basics/folderLock';
 import { isPidInUse } from '../basics/processIdentity';
+import { makeSubfolder } from '../basics/subfolder';
 import { guardFolder } from './pauseGuard';
 
 /** Name of the subfolder of a run or sweep that holds the nodes' data folders. */
@@ -41,6 +42,7 @@ export async function memoryFolderWarning(folder: string, durability: Durability
 export async function makeDataFolderIn(parent: string): Promise<string> {
   const folder = resolve(parent, `raft-lab-${process.pid}-${randomBytes(3).toString('hex')}`);
   const nodes = nodesFolderOf(folder);
+  if (nodes !== undefined) await makeSubfolder(nodes, 0);
   await mkdir(folder, { recursive: nodes !== undefined, mode: 0o700 });
   try {
     await lockFolder(folder);

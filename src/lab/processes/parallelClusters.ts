@@ -1,10 +1,10 @@
 import { setMaxListeners } from 'node:events';
-import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { removePath } from '../../node/storage/busyFiles';
 import type { Experiment } from '../../shared/experiment/experiment';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import type { Cluster } from '../cluster/cluster';
+import { makeSubfolder } from '../basics/subfolder';
 import type { SetAlarm } from './alarmClock';
 import { warningBeforeTrials } from './narrowRanges';
 import { placementOf, type PlacementOptions } from './placement';
@@ -38,7 +38,7 @@ export async function onParallelClusters(
   options: ParallelClustersOptions,
   work: (worker: ClusterWorker) => Promise<void>,
 ): Promise<void> {
-  await mkdir(options.dataFolder, { recursive: true });
+  await makeSubfolder(options.dataFolder, 1);
   const narrow = await warningBeforeTrials(options.experiments, options.dataFolder);
   if (narrow !== null) options.onEvent?.({ kind: 'warning', text: narrow });
   const placement = placementOf(options);

@@ -1,7 +1,8 @@
 import { createReadStream } from 'node:fs';
-import { appendFile, mkdir, readFile, stat } from 'node:fs/promises';
-import { join } from 'node:path';
+import { appendFile, readFile, stat } from 'node:fs/promises';
+import { basename, join } from 'node:path';
 import { z } from 'zod';
+import { makeSubfolder } from '../basics/subfolder';
 import { wholeLines } from './csvLines';
 import { parseLimitedJson } from '../../shared/basics/json';
 import { storedSize } from '../basics/inputFile';
@@ -11,7 +12,7 @@ import { trialRecordSchema } from '../../shared/results/trialColumns';
 import { factSchema } from '../../shared/cluster/facts';
 import { nodeIdSchema } from '../../shared/basics/ids';
 import type { TrialTrace } from '../../shared/results/trace';
-import { cannotWrite, isSystemError, runFolderOf } from './folder';
+import { cannotWrite, isCellId, isSystemError, runFolderOf } from './folder';
 import { writeWhole } from './wholeFile';
 
 /** File that holds the traces of a run on real nodes, one JSON line per trial. */
@@ -66,7 +67,7 @@ export class TraceRecorder {
   /**
    * Creates a recorder that appends to any existing traces.
    *
-   * @param folder the run's folder, which is created on the first write if missing
+   * @param folder the run's folder. A cell's folder is created on the first write.
    * @throws LabError `io` if the folder cannot be read
    */
   static async open(folder: string, mostBytes = MOST_BYTES): Promise<TraceRecorder> {
@@ -88,7 +89,7 @@ export class TraceRecorder {
     this.#bytes += line.length;
     this.#lastWrite = this.#lastWrite.then(async () => {
       try {
-        await mkdir(this.#folder, { recursive: true });
+        if (isCellId(basename(this.#folder))) await makeSubfolder(this.#folder, 1);
         await appendFile(join(this.#folder, TRACES_FILE), line);
       } catch (error) {
         throw cannotWrite(this.#folder, error);

@@ -6,7 +6,7 @@ import type { ResultKind } from './resultLock';
 
 /**
  * Returns the error with which a job ends if its folder has vanished, or else null. Writing does not reveal the loss:
- * an open file still accepts data, and a cell or trace creates its folder again.
+ * an open file still accepts data.
  */
 export function vanishedError(folder: string, kind: ResultKind): LabError | null {
   if (existsSync(join(folder, kind === 'run' ? RUN_FILES.experiment : SWEEP_FILES.sweep))) return null;

@@ -1,4 +1,4 @@
-import { appendFile, cp, mkdir, readFile, truncate, writeFile } from 'node:fs/promises';
+import { appendFile, cp, readFile, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { storedSize } from '../basics/inputFile';
 import { removePath } from '../../node/storage/busyFiles';
@@ -18,6 +18,7 @@ import type { FinishedTrial } from '../trial/finishedTrial';
 import { rowSettings } from '../runs/settingColumns';
 import { TrialWriter } from '../runs/trialWriter';
 import { upgradeTrialsFile } from '../runs/upgradeTrials';
+import { makeSubfolder } from '../basics/subfolder';
 import { BACKUP_FOLDER } from './sweepFiles';
 
 /**
@@ -140,7 +141,7 @@ export class CellFolder {
   }
 
   async #prepare(): Promise<void> {
-    await mkdir(this.path, { recursive: true });
+    await makeSubfolder(this.path, 1);
     await removePath(this.#of('summary'));
     await this.#createFresh('terms', TERMS_HEADER);
     await this.#createFresh('trials', TRIALS_HEADER);

@@ -1,5 +1,4 @@
 import { setMaxListeners } from 'node:events';
-import { mkdir } from 'node:fs/promises';
 import { messageOf } from '../../shared/basics/errors';
 import type { NodeId } from '../../shared/basics/ids';
 import { plainLine } from '../../shared/basics/plainLine';
@@ -11,6 +10,7 @@ import { decodeCommand } from '../../node/kv/command';
 import { encodeResult } from '../../node/kv/result';
 import { seededRandom } from '../../node/random';
 import type { ForkedProcess } from '../spawn/spawner';
+import { makeSubfolder } from '../basics/subfolder';
 import type { SystemAdapter } from './adapter';
 import { freePort } from './freePort';
 import type { LatenessWatch } from './latenessWatch';
@@ -176,7 +176,7 @@ export class Member implements ForkedProcess, RelayedMember {
     if (this.#config === null || reports === null) return;
     const { id, servers, timing } = this.#config;
     const folder = folderOf(this.#config);
-    await mkdir(folder, { recursive: true });
+    await makeSubfolder(folder, 2);
     const [clientPort, peerPort] = [await freePort(), await freePort()];
     const setup = { id, servers, timing, folder, clientPort, peerPort, addresses: this.#addresses };
     const words = await adapter.launch(setup);

@@ -85,3 +85,12 @@ describe('the traces of a run', () => {
     await expect(loadTrace(runs, 'run-1', 5)).rejects.toThrow('damaged');
   });
 });
+
+it.each(['gone', 'gone/cells/cell-0001'])(
+  'a trace does not create the vanished folder %s again',
+  async (path) => {
+    const recorder = await TraceRecorder.open(join(runs, path));
+    await expect(recorder.append(trace(0))).rejects.toMatchObject({ code: 'io' });
+    expect(await readdir(runs)).toEqual(['run-1']);
+  },
+);
