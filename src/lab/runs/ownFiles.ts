@@ -3,11 +3,12 @@ import { basename, join } from 'node:path';
 import { isLockName } from '../basics/folderLock';
 import { readStoredStart } from '../basics/inputFile';
 import { isDataFolderName, NODES_FOLDER } from '../cluster/dataFolder';
-import { BACKUP_FOLDER, CELLS_FOLDER, isCellId, isResultId, REPORT_FILE } from './folder';
+import { BACKUP_FOLDER, CELLS_FOLDER, isResultId, REPORT_FILE } from './folder';
 import { UNOWNED_CLUSTER } from './nodeData';
-import { isResult, storedFileTest } from './recognise';
+import { isLabName, isResult, storedFileTest } from './recognise';
 import type { ResultKind } from './resultLock';
 import { STAGED_HEADER, STAGED_NAME } from './stagedRuns';
+import { TRACES_FILE } from './traces';
 import { PART_NAME } from './wholeFile';
 
 const READ_BYTES = 4096;
@@ -53,14 +54,14 @@ export function contentsOf(root: string, kind: ResultKind, name = basename(root)
   }
 
   function takeCell(entry: Dirent, path: string): boolean {
-    const isCell = entry.isDirectory() && (isCellId(entry.name) || isResultId(entry.name));
+    const isCell = entry.isDirectory() && isLabName(entry.name);
     return isCell && takeResult(path, 'run', entry.name);
   }
 
   function takeResult(folder: string, asKind: ResultKind, folderName: string): boolean {
     const isRecognised = isResult(join(root, folder), asKind, folderName);
-    // A killed import leaves only temporary files.
-    if (!isRecognised && !isResultId(folderName)) return false;
+    // A killed import leaves only temporary files, and a cell that was stopped early only traces.
+    if (!isRecognised && !isLabName(folderName)) return false;
     const isStored = storedFileTest(join(root, folder), asKind, folderName);
     return visit(folder, (entry, path) => {
       if (entry.isDirectory()) {
@@ -71,7 +72,11 @@ export function contentsOf(root: string, kind: ResultKind, name = basename(root)
         );
       }
       const file = join(root, path);
-      const isOwn = isTemporary(file) || (isRecognised && (isStored(entry.name) || isReport(file)));
+      const isOwn =
+        isTemporary(file) ||
+        (isRecognised
+          ? isStored(entry.name) || isReport(file)
+          : entry.name === TRACES_FILE && isStored(entry.name));
       return isOwn && takeWhole(entry, path);
     });
   }

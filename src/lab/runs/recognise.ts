@@ -97,7 +97,7 @@ export function storedFileTest(folder: string, kind: ResultKind, name: string): 
   return (file) => isStoredName(file, kind) && (isCertain || !contentIs(file, 'other'));
 }
 
-function isLabName(name: string): boolean {
+export function isLabName(name: string): boolean {
   return isResultId(name) || isCellId(name);
 }
 

@@ -178,7 +178,7 @@ it('a copy of experiment.json does not make the user’s trials.csv the lab’s'
 it('a file in a sweep’s cell stays in place when the sweep is deleted', async () => {
   cpSync(join(RELEASED, 'format-1/sweeps', SWEEP), join(root, SWEEP), { recursive: true });
   const mine = { 'cells/cell-0001/plot.R': 'plot()' };
-  write(SWEEP, mine);
+  write(SWEEP, { ...mine, 'cells/cell-0099/traces.jsonl': '{"trial":0,"runId":"cell-0099","record":{}}\n' });
   const before = filesIn('');
   const undoToken = await deleteSweep(root, SWEEP);
   expect([filesIn(SWEEP), await listSweeps(root)]).toEqual([mine, []]);
