@@ -327,7 +327,7 @@ describe('selected runs', () => {
     expect((await lab.readTrash()).runs).toBe(2);
     await click(opened().button(/^Empty trash$/));
     expect((await lab.readTrash()).runs).toBe(0);
-    expect(opened().text()).not.toContain('Empty trash');
+    expect(opened().text()).not.toMatch(/Empty trash|Undo/);
   });
 
   it('are deleted although one of them is refused, which stays selected', async () => {

@@ -21,11 +21,11 @@ watch(
 
 <template>
   <footer class="on-ground flex-row">
+    <RunsTrash />
+    <span class="space"></span>
     <p class="truncate soft selectable" :title="lab.hello?.runsFolder">
       Runs folder: {{ lab.hello?.runsFolder }}
     </p>
-    <span class="space"></span>
-    <RunsTrash />
     <template v-if="bridge">
       <UiButton
         v-for="{ path, owner } in others"
@@ -43,7 +43,6 @@ watch(
 
 <style scoped>
 footer {
-  min-height: 26px;
   padding: 0 4px;
 }
 </style>

@@ -47,6 +47,7 @@ const others = computed(() => trash.value?.others ?? []);
 async function empty(): Promise<void> {
   const freed = size.value;
   state.value = 'emptying';
+  toasts.withdrawUndo();
   if (await lab.attempt((api) => api.emptyTrash())) toasts.done(`Trash emptied: ${freed} freed`);
   trash.value = null;
   state.value = 'idle';
@@ -59,6 +60,7 @@ async function empty(): Promise<void> {
     Empty trash ({{ size }})…
   </UiButton>
   <UiButton v-else-if="others.length > 0" small @click="state = 'asking'">Your files in the trash…</UiButton>
+  <UiButton v-else small disabled>{{ trash === null ? 'Trash' : 'The trash is empty' }}</UiButton>
   <FormDialog
     :open="state === 'asking'"
     title="Empty the trash"

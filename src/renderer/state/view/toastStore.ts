@@ -19,6 +19,7 @@ export interface Toast {
 const DONE_STAYS_MS = 4000;
 const PROBLEM_STAYS_MS = 9000;
 const MOST_AT_ONCE = 3;
+const UNDO = 'Undo';
 
 export const useToastStore = defineStore('toasts', () => {
   const toasts = shallowRef<readonly Toast[]>([]);
@@ -46,13 +47,17 @@ export const useToastStore = defineStore('toasts', () => {
   return {
     toasts,
     dismiss,
+    /** Dismisses the toasts that offer Undo, once the trash has been emptied. */
+    withdrawUndo: () => {
+      toasts.value = toasts.value.filter(({ action }) => action?.label !== UNDO);
+    },
     isShown: (id: number): boolean => toasts.value.some((toast) => toast.id === id),
     done: (text: string, next: ToastAction | null = null) => {
       show('done', text, next);
     },
     /** Shows a toast with an Undo button, and returns the toast's ID. */
     undoable: (text: string, undo: () => void, isLasting = false): number =>
-      show('done', text, { label: 'Undo', run: undo }, isLasting),
+      show('done', text, { label: UNDO, run: undo }, isLasting),
     problem: (text: string, remedy: ToastAction | null = null) => {
       show('problem', text, remedy);
     },
