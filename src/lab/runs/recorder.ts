@@ -12,7 +12,7 @@ import { formatJson } from './jsonFile';
 import { lockResult } from './resultLock';
 import { experimentFileOf, type ExperimentFile } from './runFiles';
 import { writeSummary } from './summaryFile';
-import { requireInPlace } from './vanished';
+import { requireInPlace, vanishedError } from './vanished';
 import { writeWhole } from './wholeFile';
 import { rowSettings } from './settingColumns';
 import { TrialWriter } from './trialWriter';
@@ -118,6 +118,10 @@ export class RunRecorder {
     } finally {
       await Promise.all([this.#trials.close(), this.#terms.close()]);
     }
+  }
+
+  vanishedError(): Error | null {
+    return vanishedError(this.folder, 'run');
   }
 
   async discard(): Promise<void> {

@@ -8,7 +8,6 @@ import { endsTest, TRIALS_TO_DECIDE, trialsToSettle } from '../../shared/results
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import { monotonicMs } from '../../shared/basics/time';
 import { Grace } from './grace';
-import { vanishedError } from './vanished';
 import { Pace } from './pace';
 import type { RunRecorder } from './recorder';
 import { leastTimeMs, StartOrder } from './startOrder';
@@ -16,7 +15,10 @@ import type { FinishedTrial, TrialEnding } from '../trial/finishedTrial';
 import { expectedTrials, isEnough, stopRuleOf } from '../../shared/results/stopRule';
 import { SummaryBuilder } from '../trial/summary';
 
-export type Recorder = Pick<RunRecorder, 'runId' | 'folder' | 'append' | 'finish' | 'discard'>;
+export type Recorder = Pick<
+  RunRecorder,
+  'runId' | 'folder' | 'append' | 'finish' | 'discard' | 'vanishedError'
+>;
 
 /** Interval between progress reports of a run with a time limit, whose time passes even if no trial ends, ms. */
 const TICK_MS = 500;
@@ -200,7 +202,7 @@ export class RunLog {
    * @throws LabError `io` if the run's folder has vanished, of which `error` is then only a symptom
    */
   async fail(error: unknown): Promise<void> {
-    const vanished = vanishedError(this.#recorder.folder, 'run');
+    const vanished = this.#recorder.vanishedError();
     const problem = messageOf(vanished ?? error);
     await this.#close().catch(() => undefined);
     if (this.#done === 0) {

@@ -67,6 +67,7 @@ export class LiveRun {
         this.finished.push(summary);
         return Promise.resolve();
       },
+      vanishedError: () => null,
       discard: () => {
         this.discarded = true;
         return Promise.resolve();

@@ -53,7 +53,14 @@ async function run(electionOf: (trial: number) => Election, plan: Plan) {
   const progress: MeasurementProgress[] = [];
   const done = () => Promise.resolve();
   const append = (trial: TrialRecord) => Promise.resolve(void stored.push(trial));
-  const recorder = { runId: 'run', folder: '/runs/run', append, finish: done, discard: done };
+  const recorder = {
+    runId: 'run',
+    folder: '/runs/run',
+    append,
+    finish: done,
+    discard: done,
+    vanishedError: () => null,
+  };
   const log = new RunLog(experiment, recorder, (one) => progress.push(one), { timeLimitMs });
   const numbers = new TrialNumbers(experiment.trials, () => !log.wantsTrials);
   const stop = new AbortController();

@@ -46,15 +46,15 @@ describe('the traces of a run', () => {
   });
 
   it('are written up to the size limit, even across reopening', async () => {
-    const folder = join(runs, 'run-2');
+    const folder = join(runs, 'cell-0002');
     const first = await TraceRecorder.open(folder, 1);
     await first.append(trace(0));
     expect(first.hasRoom).toBe(false);
     const second = await TraceRecorder.open(folder, 1);
     expect(second.hasRoom).toBe(false);
     await second.append(trace(1));
-    expect(await loadTrace(runs, 'run-2', 0)).toEqual(trace(0));
-    await expect(loadTrace(runs, 'run-2', 1)).rejects.toThrow('No timeline was saved');
+    expect(await loadTrace(runs, 'cell-0002', 0)).toEqual(trace(0));
+    await expect(loadTrace(runs, 'cell-0002', 1)).rejects.toThrow('No timeline was saved');
   });
 
   it('lose later trials and a partial line when the run is resumed', async () => {

@@ -5,6 +5,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { outgoingFile, textFile } from '../../../src/lab/runs/outgoingFile';
 import { FileOffers } from '../../../src/service/windows/fileOffers';
 import { APP_ORIGIN, ipcChannel } from '../../../src/shared/contract/bridge';
+import { copyRun } from '../../lab/runs/copiedRuns';
 import type { mockElectron } from './mockElectron';
 
 vi.mock('electron', async () => (await import('./mockElectron')).mockElectron());
@@ -91,8 +92,7 @@ describe('a file that the window saves', () => {
   );
 
   it('does not replace a file of a stored run', async () => {
-    await writeFile(join(folder, 'experiment.json'), '{ "startedAt": "2026-11-21T07:56:12Z" }');
-    await expectRefused(join(folder, 'trials.csv'), 'of the stored run');
+    await expectRefused(join(folder, copyRun(folder, 0), 'trials.csv'), 'of the stored run');
   });
 
   it('does not replace a file that the window has opened, alone or in a folder', async () => {
