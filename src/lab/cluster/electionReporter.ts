@@ -58,6 +58,11 @@ export class ElectionReporter {
     this.#leaderLoss = { atMs, what, leader, untilMs: Infinity, deposed: false };
   }
 
+  /** Whether the next election will be timed from a fault of this leader that has not ended. */
+  isLost(leader: NodeId): boolean {
+    return this.#leaderLoss?.leader === leader && this.#leaderLoss.untilMs === Infinity;
+  }
+
   /** Forgets the last fault, so that the next election is not attributed to it or timed from it. */
   forgetLoss(): void {
     this.#leaderLoss = null;

@@ -2,6 +2,7 @@ import type { Action } from '../../shared/cluster/action';
 import { nodeLetter, type NodeId } from '../../shared/basics/ids';
 import { conditionsInWords } from '../../shared/cluster/linkConditions';
 import type { Cluster } from '../cluster/cluster';
+import { leaderAtStake } from './leaderAtStake';
 import {
   conditionLink,
   conditionsOf,
@@ -121,9 +122,10 @@ interface LinkChange {
 }
 
 async function changeLinks(cluster: Cluster, faults: LinkFaults, change: LinkChange): Promise<void> {
+  const isAtStake = leaderAtStake(cluster) !== null;
   const applyAtMs = cluster.network.change(faults, change.atMs);
   const { leader } = cluster.members;
-  if (leader !== null && change.cause !== null && !cluster.reachesMajority(leader)) {
+  if (leader !== null && isAtStake && change.cause !== null && !cluster.reachesMajority(leader)) {
     cluster.elections.leaderLost(applyAtMs, change.cause, leader);
   } else if (leader !== null) cluster.leaderBack(leader, applyAtMs);
   const { node, text, marker, action } = change;

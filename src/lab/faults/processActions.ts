@@ -2,6 +2,7 @@ import { LabError, messageOf } from '../../shared/basics/errors';
 import { nodeLetter, type NodeId } from '../../shared/basics/ids';
 import { allEnded } from '../basics/wait';
 import type { Cluster } from '../cluster/cluster';
+import { leaderAtStake } from './leaderAtStake';
 import type { Recovered } from '../cluster/nodeHandle';
 import { requirePausable } from '../cluster/pauseGuard';
 import { asClause, inSeries } from '../../shared/basics/format';
@@ -16,7 +17,7 @@ import type { Dropped, DropPlan } from '../../shared/cluster/control/hosted';
 export async function crash(cluster: Cluster, id: NodeId): Promise<void> {
   const node = cluster.members.require(id);
   const title = titleOf(cluster, id);
-  const wasLeader = cluster.members.leader === id;
+  const wasLeader = leaderAtStake(cluster) === id;
   const atMs = cluster.clock.nowMs();
   const gone = node.kill();
   reportCrash(cluster, id, { title, wasLeader, atMs });
@@ -167,7 +168,7 @@ export function pause(cluster: Cluster, id: NodeId): void {
   requirePausable(cluster.system);
   const node = cluster.members.require(id);
   const title = titleOf(cluster, id);
-  const wasLeader = cluster.members.leader === id;
+  const wasLeader = leaderAtStake(cluster) === id;
   const atMs = cluster.clock.nowMs();
   node.pause();
   if (wasLeader) cluster.elections.leaderLost(atMs, 'the pause', id);

@@ -388,6 +388,14 @@ describe('links', () => {
     expect(elected[0]).toBe('B elected in term 2 with 5 of 5 votes');
     expect(elected[1]).toMatch(/^C elected in term 3 with 4 of 5 votes, [\d.]+ ms after the partition$/);
   });
+
+  it.each(['crash', 'pause'])('a %s of a cut-off leader does not restart the downtime', async (type) => {
+    await startWithLeader();
+    await act({ type: 'partition', groups: [[1], [2, 3, 4, 5]] });
+    await act({ type, node: 1 });
+    nodes.elect(2);
+    expect(texts().find((text) => text.includes('elected'))).toMatch(/after the partition$/);
+  });
 });
 
 describe('retuning', () => {
