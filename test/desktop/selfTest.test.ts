@@ -6,6 +6,7 @@ import { dirname, join } from 'node:path';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { listStaticFiles } from '../../src/service/windows/staticFiles';
 import { OUT } from '../e2e/support';
+import { copyRun } from '../lab/runs/copiedRuns';
 import { AppFolder, type Change } from './appFolder';
 import { startApp } from './appProcess';
 import { atPageEvent } from './pageEvent';
@@ -95,8 +96,7 @@ describe('--self-test', () => {
   });
 
   it('does not write its result over a file of a stored run', async () => {
-    const file = join(folder.path, 'experiment.json');
-    await writeFile(file, '{ "startedAt": "2026-11-21T07:56:12Z" }');
+    const file = join(folder.path, copyRun(folder.path, 0), 'experiment.json');
     expect(await startApp(folder, { args: [`--self-test=${file}`] }).exitCode).toBe(1);
     expect(await readFile(file, 'utf8')).toContain('startedAt');
   });

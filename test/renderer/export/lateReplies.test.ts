@@ -194,7 +194,7 @@ it('a cluster whose stored runs are still loading is not called unmeasured, and 
   late = ['runsOfCluster'];
   await useTuningStore().change({ latency });
   await pass();
-  expect(useExportStore().blocked).toBe('Loading the stored runs…');
+  expect(useExportStore().blocked).toBe('The stored runs are still loading.');
   await release();
   expect(useSubjectStore().result!.id).toBe(lab.runs[1]!.runId);
 });

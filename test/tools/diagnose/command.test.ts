@@ -18,6 +18,7 @@ import type { Diagnosis } from '../../../src/shared/diagnosis/diagnosis';
 import { parseSweep } from '../../../src/shared/sweep/experimentFile';
 import { requireWellFormed } from '../../markup';
 import { raftLab } from '../../main/cli/raftLab';
+import { copyRun } from '../../lab/runs/copiedRuns';
 import { needs } from '../../needs';
 
 const incident = (name: string): string =>
@@ -142,8 +143,8 @@ describe('the input of diagnose', () => {
   });
 
   it('is refused before an output could replace a stored run’s file', async () => {
-    const run = emptyFolder();
-    writeFileSync(join(run, 'experiment.json'), '{ "startedAt": "2026-11-21T07:56:12Z" }');
+    const runs = emptyFolder();
+    const run = join(runs, copyRun(runs, 0));
     expect(await refusal(SLOW_DISK, '--csv', join(run, 'trials.csv'))).toMatch(/of the stored run/);
   });
 

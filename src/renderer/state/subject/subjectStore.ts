@@ -102,7 +102,7 @@ export const useSubjectStore = defineStore('subject', () => {
   /** Reason why the Live screen shows no trials, or null if it shows some. */
   const absence = computed(() => {
     if (lab.scenario !== null) return 'A scenario is open: leave it to measure.';
-    if (result.value === null && results.isLoading) return 'Loading the stored runs…';
+    if (result.value === null && results.isLoading) return 'The stored runs are still loading.';
     if (result.value === null)
       return (
         whyNoSurvival(tuning.settings.nodes, tuning.setup.own, measurement.repairable) ??
