@@ -21,27 +21,50 @@ describe('toasts', () => {
 });
 
 describe('deletions', () => {
-  it('in a row share one toast, restart its timer, and are undone together', () => {
-    const restored: (readonly string[])[] = [];
-    const tell = useDeletions('run', (undoTokens) => restored.push(undoTokens));
+  function deletions() {
+    const restored: string[] = [];
+    const { remove } = useDeletions('run', {
+      remove: (id) => Promise.resolve({ undoToken: `${id}~1` }),
+      restore: (undoToken) => Promise.resolve(void restored.push(undoToken)),
+      erase: () => expect.unreachable(),
+      refresh: () => Promise.resolve(),
+    });
+    return {
+      remove: (...ids) => remove(ids.map((id) => ({ id, name: id }))),
+      async undo() {
+        useToastStore().toasts.at(-1)?.action?.run();
+        await vi.advanceTimersByTimeAsync(0);
+        return restored;
+      },
+    };
+  }
+
+  it('in a row share one toast, restart its timer, and are undone together', async () => {
+    const { remove, undo } = deletions();
     for (const name of ['a', 'b', 'c', 'd']) {
-      tell(name, `${name}~1`);
+      await remove(name);
       vi.advanceTimersByTime(6000);
     }
     expect(shown()).toEqual(['4 runs deleted']);
-    useToastStore().toasts[0]?.action?.run();
-    expect(restored).toEqual([['a~1', 'b~1', 'c~1', 'd~1']]);
+    expect(await undo()).toEqual(['a~1', 'b~1', 'c~1', 'd~1']);
   });
 
-  it('after the toast has closed get a new toast', () => {
-    const restored: (readonly string[])[] = [];
-    const tell = useDeletions('run', (undoTokens) => restored.push(undoTokens));
-    tell('a', 'a~1');
+  it('after the toast has closed get a new toast', async () => {
+    const { remove, undo } = deletions();
+    await remove('a');
     vi.advanceTimersByTime(60_000);
     expect(shown()).toEqual([]);
-    tell('b', 'b~1');
+    await remove('b');
     expect(shown()).toEqual(['b deleted']);
-    useToastStore().toasts[0]?.action?.run();
-    expect(restored).toEqual([['b~1']]);
+    expect(await undo()).toEqual(['b~1']);
+  });
+
+  it('of many runs keep their toast, which a later deletion does not join', async () => {
+    const { remove, undo } = deletions();
+    await remove(...Array.from({ length: 60 }, (_, number) => `run-${number}`));
+    vi.advanceTimersByTime(60_000);
+    await remove('b');
+    expect(shown()).toEqual(['60 runs deleted', 'b deleted']);
+    expect(await undo()).toEqual(['b~1']);
   });
 });

@@ -26,7 +26,7 @@ const PROGRESS_STEP = 50;
  */
 export function useDeletions(kind: 'run' | 'sweep', stored: Stored) {
   const toasts = useToastStore();
-  /** A text such as "150 of 900 runs deleted" during a large change, or else null. */
+  /** A text such as "150 of 900 deleted" during a large change, or else null. */
   const progress = shallowRef<string | null>(null);
   let shown: { readonly toast: number; readonly undoTokens: readonly string[] } | null = null;
 
@@ -40,7 +40,7 @@ export function useDeletions(kind: 'run' | 'sweep', stored: Stored) {
     let problem: string | undefined;
     for (const [at, one] of all.entries()) {
       if (all.length > PROGRESS_STEP && at % PROGRESS_STEP === 0)
-        progress.value = `${count(done.length)} of ${plural(all.length, kind)} ${verb}…`;
+        progress.value = `${count(done.length)} of ${count(all.length)} ${verb}`;
       try {
         await work(one);
         done.push(one);
@@ -80,7 +80,9 @@ export function useDeletions(kind: 'run' | 'sweep', stored: Stored) {
     const more = alsoKept.length === 0 ? '' : ` and ${plural(alsoKept.length, 'other folder')}`;
     const text = `${what} deleted${kept === undefined ? '' : `. Your own files stay in ${kept}${more}.`}`;
     const isLarge = undoTokens.length > PROGRESS_STEP;
-    shown = { toast: toasts.undoable(text, () => void restore(undoTokens), isLarge), undoTokens };
+    const toast = toasts.undoable(text, () => void restore(undoTokens), isLarge);
+    // The toast of a large deletion stays, so undoing a much later deletion must not include it.
+    shown = isLarge ? null : { toast, undoTokens };
   }
 
   async function remove(results: readonly Named[]): Promise<void> {
