@@ -38,7 +38,8 @@ export async function stateOfRun(run: OpenRun): Promise<RunState> {
     return { summary, damage: null };
   const left = summary?.trials ?? 0;
   // Without summary.json the run is in progress or its process was killed, so the expected trial count is unknown.
-  const were = known?.summary.trials ?? (stored === 'damaged' && precision === null ? requested : left);
+  const hasPlan = precision === null && settings !== 'lost';
+  const were = known?.summary.trials ?? (stored === 'damaged' && hasPlan ? requested : left);
   const lost = left < were ? `${problem ?? 'trials.csv is truncated'}: ${leftOf(left, were)}` : problem;
   const surplus =
     known !== null && left > were

@@ -13,6 +13,8 @@ import { TRACES_FILE } from './traces';
 
 /** Enough for a whole summary.json, whose size of trials.csv comes last. */
 const READ_BYTES = 1 << 16;
+/** Lines in which a CSV's header is sought, because a spreadsheet may have put a title above it. */
+const HEADER_LINES = 10;
 /** The number of main files by which a renamed folder is recognised if none of them is a proof. */
 const ENOUGH_FILES = 3;
 
@@ -27,7 +29,7 @@ const withKeys =
   (...keys: string[]) =>
   (start: string): boolean =>
     keys.every((key) => start.includes(`"${key}"`));
-const csvKindOf = (start: string) => ownCsvOf(start.split('\n', 1)[0] ?? '');
+const csvKindOf = (start: string) => start.split('\n', HEADER_LINES).map(ownCsvOf).find(Boolean) ?? null;
 const OTHER_CSV: StoredFile = { hasForm: (start) => csvKindOf(start) !== null };
 
 /** The files that every finished result has. */

@@ -129,6 +129,7 @@ it('a completely unreadable run is listed and can be deleted', async () => {
   const { summary, damage } = await listed();
   expect(summary).toBeNull();
   expect(damage).toMatchObject({ trialsLeft: 0, settings: 'lost' });
+  expect(damage?.words).not.toMatch(/of \d+ trials/);
   await deleteRun(runsFolder, runId);
   expect(await listRuns(runsFolder)).toEqual([]);
 });

@@ -101,6 +101,16 @@ it.each<[string, string, Record<string, string | null>]>([
     RUN,
     { 'experiment.json': '{"fo', 'summary.json': '\0\0', 'trials.csv': '', 'terms.csv': '' },
   ],
+  [
+    'only its trials, below a title',
+    RUN,
+    {
+      'experiment.json': null,
+      'summary.json': null,
+      'terms.csv': null,
+      'trials.csv': `Trials\n\n${own('trials.csv')}`,
+    },
+  ],
   ['a new name and no settings', 'baseline', { 'experiment.json': null }],
   ['a new name and only its CSV files intact', 'baseline', { 'experiment.json': '', 'summary.json': null }],
 ])('a run with %s is listed as damaged, is protected, and can be erased', async (_what, name, changes) => {

@@ -43,6 +43,7 @@ const LATENCY = 2;
 const SPLITS = 4;
 
 function latencyOf(run: RunInfo): string {
+  if (run.damage?.settings === 'lost') return UNKNOWN;
   if (hasUnknownLinks(run)) return 'unknown';
   const { places, latency } = run.experiment.cluster;
   return places ? `${new Set(places.sites).size} sites` : delayInShort(latency);
@@ -54,7 +55,7 @@ function cellsOf(run: RunInfo): readonly string[] {
   const summary = summaryOf(run);
   return [
     dayAndTime(startedAt),
-    `${c.electionTimeoutMinMs}–${c.electionTimeoutMaxMs}`,
+    run.damage?.settings === 'lost' ? UNKNOWN : `${c.electionTimeoutMinMs}–${c.electionTimeoutMaxMs}`,
     latencyOf(run),
     trialsOf(run),
     summary === null || !KIND_TRAITS[experiment.kind].elects
