@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { useSweepStore } from '../../../src/renderer/state/experiments/sweepStore';
 import { useComparisonStore } from '../../../src/renderer/state/runs/comparisonStore';
+import { useRunTableStore } from '../../../src/renderer/state/runs/runTableStore';
 import { useRunsStore } from '../../../src/renderer/state/runs/runsStore';
 import { useAnswerStore } from '../../../src/renderer/state/subject/answerStore';
 import { useCurveStore } from '../../../src/renderer/state/subject/curveStore';
@@ -197,4 +198,20 @@ it('a cluster whose stored runs are still loading is not called unmeasured, and 
   expect(useExportStore().blocked).toBe('The stored runs are still loading.');
   await release();
   expect(useSubjectStore().result!.id).toBe(lab.runs[1]!.runId);
+});
+
+it('the list of runs shows no outdated rows when the user returns after a measurement', async () => {
+  await open(FIRST_SETTINGS);
+  const [view, table] = [useViewStore(), useRunTableStore()];
+  view.screen = 'runs';
+  await pass();
+  expect(table.found).toHaveLength(1);
+  view.screen = 'live';
+  lab.runs.push(lab.newRun(WIDER));
+  await useRunsStore().list();
+  await pass();
+  view.screen = 'runs';
+  expect(table.found).toBeNull();
+  await pass();
+  expect(table.found).toHaveLength(2);
 });

@@ -1,5 +1,5 @@
 import { defineStore } from 'pinia';
-import { computed, ref, shallowRef, watch } from 'vue';
+import { computed, ref, shallowRef, watch, watchEffect } from 'vue';
 import type { RunListing, RunSearch } from '../../../shared/results/runs/listing';
 import type { RunInfo } from '../../../shared/results/runs/run';
 import type { SortOrder } from '../../../shared/results/runs/sorting';
@@ -71,6 +71,10 @@ export const useRunTableStore = defineStore('runTable', () => {
         : null,
     (wanted) => load(wanted).catch(runs.reportFailure),
   );
+  // Outdated rows would move under the pointer just after the user returns to the list.
+  watchEffect(() => {
+    if (view.screen !== 'runs' && loaded.value?.listing !== runs.listing) loaded.value = null;
+  });
   watch(answered, () => (scrolledPx.value = 0), { flush: 'sync' });
 
   /** IDs of the selected runs, in the order of choice. The first is the baseline of a comparison. */
