@@ -49,10 +49,15 @@ it('two fast runs share the clusters, so their trials arrive mixed', async () =>
 
 it('both runs continue if a trial that was still running undoes the decision', async () => {
   let decidedAt = 0;
-  const arrived = await runUntil(20, { fast: true }, ({ length }) => {
-    decidedAt ||= length;
-    return length > decidedAt && length < decidedAt + 200;
-  });
+  let arrived: number[] = [];
+  // On a busy machine, no trial may be running at the decision, which then rightly stands.
+  for (let attempt = 0; attempt < 3 && arrived.length === decidedAt; attempt++) {
+    decidedAt = 0;
+    arrived = await runUntil(20, { fast: true }, ({ length }) => {
+      decidedAt ||= length;
+      return length > decidedAt && length < decidedAt + 200;
+    });
+  }
   expect(arrived.length).toBeGreaterThanOrEqual(decidedAt + 200);
   expect(new Set(arrived.slice(decidedAt + 100))).toEqual(new Set(MAXIMA));
 });
