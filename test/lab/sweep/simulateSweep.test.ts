@@ -162,7 +162,10 @@ describe('a simulated sweep', () => {
         pinned: false,
         startedAt: log.data.startedAt,
         sweep: log.sweep,
-        origin: { machine: expect.stringContaining(`${process.platform} ${process.arch}`) },
+        origin: {
+          machine: expect.stringContaining(`${process.platform} ${process.arch}`),
+          labVersion: '1.2.3',
+        },
         complete: true,
         cells: 6,
         cellsDone: 6,
@@ -260,8 +263,7 @@ describe('a simulated sweep', () => {
 
   it('fails with a reason if its files can no longer be written', async () => {
     const log = await SweepLog.create(folder, sweepOf(), '1.2.3');
-    await rm(log.folder, { recursive: true });
-    await writeFile(log.folder, 'in the way');
+    await writeFile(join(log.folder, 'cells'), 'in the way');
     const reason = /^Cannot write to .*cell-\d{4} /;
     await expect(runSweep(log, { spawner: NO_NODES, signal: NEVER })).rejects.toThrow(reason);
     expect(log.progress).toMatchObject({ state: 'failed', problem: expect.stringMatching(reason) as string });

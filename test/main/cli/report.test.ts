@@ -111,7 +111,7 @@ describe('the output of raft-lab report', () => {
   it('spares the trials of a reported run that has lost its other files', async () => {
     const run = await recorded('damaged');
     for (const name of await readdir(run)) if (name !== 'trials.csv') await rm(join(run, name));
-    expect(await refusal(run, join(run, 'trials.csv'))).toContain('both an input and an output');
+    expect(await refusal(run, join(run, 'trials.csv'))).toContain('of the stored run');
   });
 
   it('spares the files of a sweep and of its cells', async () => {

@@ -102,9 +102,10 @@ describe('a paused view', () => {
     }
     const told: { words: string; shown: number }[] = [];
     moment.skip(-1);
-    for (let last = -1; moment.position !== last; moment.skip(-1)) {
+    for (let last = -1; moment.position !== last;) {
       last = moment.position!;
       told.push({ words: moment.words!, shown: lab.cluster!.term });
+      moment.skip(-1);
     }
     expect(told.map(({ words }) => words).join()).toContain(preVote ? 'pre-vote' : 'election in term 2');
     expect(told.filter(({ words, shown }) => Number(/term (\d+)/.exec(words)?.[1]) > shown)).toEqual([]);

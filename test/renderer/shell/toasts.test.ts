@@ -31,7 +31,7 @@ describe('deletions', () => {
     });
     return {
       remove: (...ids) => remove(ids.map((id) => ({ id, name: id }))),
-      async undo() {
+      undo: async () => {
         useToastStore().toasts.at(-1)?.action?.run();
         await vi.advanceTimersByTimeAsync(0);
         return restored;
