@@ -34,6 +34,8 @@ export interface RaftSystem {
   /** Set if followers notice a crashed process at once, so that the timeout applies only to a leader that goes silent. */
   readonly noticesCrash?: true;
   readonly syntax: KeySyntax;
+  /** The options that bear on election timing, in any distribution. */
+  readonly timingKeys: readonly string[];
   readonly installed: SystemSetting;
   /** Returns the valid setting closest to the wanted timing. */
   nearest(wanted: WantedTiming): SystemSetting;
@@ -97,7 +99,10 @@ export type Mark = (key: string) => string;
 export interface SystemDefinition<Keys>
   extends
     KeySyntax,
-    Omit<RaftSystem, 'syntax' | 'installed' | 'nearest' | 'configuration' | 'read' | 'guidelines'> {
+    Omit<
+      RaftSystem,
+      'syntax' | 'timingKeys' | 'installed' | 'nearest' | 'configuration' | 'read' | 'guidelines'
+    > {
   readonly guidelines?: readonly Guideline[];
   readonly defaultKeys: Keys;
   elections(keys: Keys): ElectionRules;
@@ -183,6 +188,7 @@ export function defineSystem<Keys>(definition: SystemDefinition<Keys>): RaftSyst
     ...(noticesCrash && { noticesCrash }),
     ...(preVoteOff !== undefined && { preVoteOff }),
     syntax: definition,
+    timingKeys: timingKeysOf(definition),
     installed: settingOf(definition, definition.defaultKeys),
     nearest: (wanted) => settingOf(definition, definition.nearest(withoutRoundingErrors(wanted))),
     configuration,
@@ -191,6 +197,15 @@ export function defineSystem<Keys>(definition: SystemDefinition<Keys>): RaftSyst
       return 'problem' in read ? read : read.setting;
     },
   };
+}
+
+function timingKeysOf<Keys>(definition: SystemDefinition<Keys>): string[] {
+  const keys: string[] = [];
+  definition.parse((key, otherwise) => {
+    keys.push(key);
+    return otherwise;
+  });
+  return [...new Set([...keys, ...Object.keys(definition.names ?? {})])];
 }
 
 /** Removes floating-point error, so that a value such as 1.1 × 900 is not rounded up by a whole tick. */

@@ -20,7 +20,8 @@ const AFTER_PRODUCT = [
 
 /**
  * Returns the product version named in a text, or null: the oldest of several, or the last one in a log. A comment
- * counts only if it holds nothing else (`# Consul 1.19`) and no other line names a version.
+ * counts only if it holds nothing else (`# Consul 1.19`) and no other line names a version. One of several servers has
+ * its own version, if it names one.
  *
  * @param product regex pattern for the product's name
  * @param label regex pattern for any other text that precedes the version
@@ -28,7 +29,9 @@ const AFTER_PRODUCT = [
 export function versionIn(given: KeysInText, product: string, label = '(?!)'): Version | null {
   const all = (text: string, pattern: string): Version[] =>
     [...text.matchAll(new RegExp(pattern, 'gim'))].map(([, major, minor]) => [Number(major), Number(minor)]);
-  const named = all(given.active, `(?:(?<![a-z])(?:${product})(?:${AFTER_PRODUCT})|${label})${NUMBER}`);
+  const pattern = `(?:(?<![a-z])(?:${product})(?:${AFTER_PRODUCT})|${label})${NUMBER}`;
+  const own = all(given.applying, pattern);
+  const named = own.length > 0 ? own : all(given.active, pattern);
   return (
     (given.isLog ? named.at(-1) : named.sort(compare)[0]) ??
     all(given.text, String.raw`^[ \t]*(?:#|//) ?(?:${product}) ${NUMBER}[ \t]*$`)[0] ??

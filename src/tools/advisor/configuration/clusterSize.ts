@@ -2,8 +2,8 @@ import { LabError } from '../../../shared/basics/errors';
 import { checkSize } from '../../../shared/basics/limits';
 import type { SystemId } from '../../../shared/systems';
 import { withoutComments } from '../../../shared/systems/withoutComments';
-import { stemOf } from './host';
-import { hostsIn } from './hosts';
+import { stemOf, type Host } from './host';
+import { hostsInPaste } from './joinedFiles';
 import { joinedServers } from './joinLists';
 import { repaired } from './pastedText';
 import { treesIn } from './sections';
@@ -28,10 +28,11 @@ export function clusterSizeIn(id: SystemId, configuration: string): number | nul
   try {
     checkSize('This text', configuration.length, 'configuration');
     const text = repaired(configuration);
+    const trees = treesIn(text);
     const active = withoutComments(text);
     return (
       statedVoters(active) ??
-      ifPlausible(id, listedServers(id, text)) ??
+      ifPlausible(id, listedServers(id, hostsInPaste(id, configuration, trees))) ??
       ifPlausible(id, joinedServers(id, active))
     );
   } catch (error) {
@@ -66,10 +67,12 @@ function membersIn(list: string): number {
   return list.includes('${template') ? names.length : new Set(names).size;
 }
 
-function listedServers(id: SystemId, text: string): number | null {
-  const servers = serversAmong(id, hostsIn(text, treesIn(text)), () => false);
+function listedServers(id: SystemId, hosts: readonly Host[]): number | null {
+  const servers = serversAmong(id, hosts, () => false);
   if (servers.some(({ form }) => form === 'template')) return null;
   // A service with another kind of name, such as vault-init beside vault1, may use the image without being a server.
-  const stems = servers.filter(({ command }) => command !== undefined).map(({ name }) => stemOf(name));
+  const stems = servers
+    .filter(({ command, form }) => command !== undefined && form !== 'file')
+    .map(({ name }) => stemOf(name));
   return new Set(stems).size > 1 ? null : new Set(servers.map(({ name }) => name)).size;
 }

@@ -8,7 +8,7 @@ import { tableRows } from './tableRows';
 import { composeServices, kubernetesWorkloads } from './workloads';
 
 /**
- * Lists the hosts in a configuration. Empty for a text that describes one server, or all servers alike.
+ * Lists the hosts in one file. Empty for a text that describes one server, or all servers alike.
  *
  * @param trees the text as parsed by `treesIn`
  */
@@ -18,7 +18,6 @@ export function hostsIn(text: string, trees: readonly unknown[] | null): readonl
     () => tiupHosts(documents),
     () => composeServices(documents),
     () => kubernetesWorkloads(documents),
-    () => namedDocuments(documents),
     () => inventoryHosts(trees === null ? iniInventory(text) : yamlInventory(documents)),
     () => (trees === null ? tableInstances(text) : []),
     () => (trees === null ? scriptCommands(text) : []),
@@ -49,21 +48,6 @@ function tiupHosts(documents: Documents): Host[] {
       return { name, kinds: [role], layers: [sectionsOf(config)], shared };
     });
   });
-}
-
-/** The configuration files of several servers, as YAML documents that each name their server. */
-function namedDocuments(documents: Documents): Host[] {
-  const hosts = documents.flatMap((document) => {
-    const name = document['name'] ?? document['node_name'] ?? document['node-name'];
-    return typeof name === 'string' && !('kind' in document) ? [{ name, document }] : [];
-  });
-  if (hosts.length < Math.max(2, documents.length)) return [];
-  return hosts.map(({ name, document }) => ({
-    name,
-    kinds: ['file'],
-    layers: [sectionsOf(document)],
-    shared: [],
-  }));
 }
 
 /** The instances in the output of TiDB's SHOW CONFIG. */

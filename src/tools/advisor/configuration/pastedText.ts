@@ -18,7 +18,7 @@ function asYaml(text: string): string {
 const TEMPLATE = /\{\{(?=[^{}]*\}\})(?:[^{}]*?\bdefault[ (]*["']?(\d\w*))?[^{}]*\}\}/g;
 
 /** Normalizes typographic quotes, dashes and spaces, and rewrites template placeholders as shell variables. */
-function asTyped(text: string): string {
+export function asTyped(text: string): string {
   return (
     text
       .replaceAll(/\r\n?|[\u2028\u2029]/g, '\n')

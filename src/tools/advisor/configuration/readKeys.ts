@@ -2,8 +2,8 @@ import { LabError } from '../../../shared/basics/errors';
 import { checkSize } from '../../../shared/basics/limits';
 import { same } from '../../../shared/basics/same';
 import { SYSTEMS, type SystemId } from '../../../shared/systems';
-import { checkReading, type Host } from './host';
-import { hostsIn } from './hosts';
+import { checkReading, HOST_COST, type Host } from './host';
+import { hostsInPaste } from './joinedFiles';
 import { mixedSettings, namesOf, shortestFirst, type MixedSettings } from './mixedSettings';
 import { LISTS_HOSTS, repaired } from './pastedText';
 import { sectionsIn, treesIn } from './sections';
@@ -22,8 +22,6 @@ export interface Configuration extends OneConfiguration, UnusedTimeouts {
 
 type Named<T> = T & { readonly name: string };
 
-/** The fixed cost of reading one host, in the characters of `MAX_CONFIGURATION_READING`. */
-const HOST_COST = 5000;
 const UNPARSED_HOSTS =
   'This text is not valid YAML, so its hosts were not told apart: the last value of each option is applied to every server. If they differ, correct the YAML.';
 
@@ -37,7 +35,7 @@ export function readConfiguration(id: SystemId, pasted: string): Configuration |
     const text = repaired(pasted);
     const trees = treesIn(text);
     const sections = sectionsIn(text, 0, trees);
-    const hosts = hostsIn(text, trees);
+    const hosts = hostsInPaste(id, pasted, trees);
     const servers = readServers(id, text, hosts);
     if ('problem' in servers) return servers;
     const hasOwnGroup = hosts.some(

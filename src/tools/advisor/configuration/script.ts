@@ -12,9 +12,9 @@ const PROGRAM = /^(?:[\w./-]*\/)?([a-z][\w-]*)(?::[\w.-]+)?$/;
 const NO_PROGRAM =
   /(?<!\S)(?:sudo|docker|podman|run|--(?:name|hostname|link|net|network|restart)[ \t]+\S+)(?!\S)/g;
 
-/** Matches a command that starts a server whose timeouts can come from its environment. */
+/** Matches a command that starts a server. */
 const SERVER_START =
-  /^(?:(?:\w+=\S*|sudo|nohup|exec|env) +)*(?:[\w./-]*\/)?(?:etcd(?= +[-$>"]|$)(?! +--(?:version|help))|cockroach start\b)/;
+  /^(?:(?:\w+=\S*|sudo|nohup|exec|env) +)*(?:[\w./-]*\/)?(?:etcd(?= +[-$>"]|$)(?! +--(?:version|help))|(?:cockroach start|(?:k3s|rke2) server|(?:consul|nomad) agent)\b)/;
 /** Matches the text up to an unquoted `;`, `&` or line end. */
 const STATEMENT = /(?:"[^"\n]*"|'[^'\n]*'|>&|&>|[^;&\n])+/g;
 const CHANGES_ENVIRONMENT = /^(?:export|unset)\s/;
@@ -46,14 +46,19 @@ export function scriptCommands(text: string): Host[] {
   return commands.map(({ command, environment }, at) => ({
     name: NAME_FLAG.exec(command)?.[1] ?? `command ${at + 1}`,
     ...(pattern !== NAME_FLAG && { form: 'template' }),
-    kinds: command
-      .replaceAll(NO_PROGRAM, '')
-      .split(/\s+/)
-      .flatMap((word) => PROGRAM.exec(word)?.[1] ?? []),
+    kinds: programsIn(command),
     command,
     layers: [[command]],
     shared: [[...others, environment ?? variables.text].join('\n')],
   }));
+}
+
+/** Returns the words of a command that may name its program or image. */
+export function programsIn(command: string): string[] {
+  return command
+    .replaceAll(NO_PROGRAM, '')
+    .split(/\s+/)
+    .flatMap((word) => PROGRAM.exec(word)?.[1] ?? []);
 }
 
 /** Returns the pattern of the commands to read separately, or null if neither names nor order tell any apart. */
@@ -61,7 +66,9 @@ function commandPattern(statements: readonly string[]): RegExp | null {
   const names = new Set(statements.flatMap((statement) => NAME_FLAG.exec(statement)?.[1] ?? []));
   if (names.size > 1) return NAME_FLAG;
   const start = statements.findIndex((statement) => SERVER_START.test(statement));
-  const change = statements.findLastIndex((statement) => CHANGES_ENVIRONMENT.test(statement));
+  const change = statements.findLastIndex(
+    (statement) => CHANGES_ENVIRONMENT.test(statement) || SERVER_START.test(statement),
+  );
   return start >= 0 && change > start ? SERVER_START : null;
 }
 

@@ -54,11 +54,11 @@ export function serversAmong(
   );
   if (machines.length > 0) return machines;
   const runs = ({ kinds }: Host, signs?: Signs): boolean => kinds.some((kind) => signs?.kind.test(kind));
-  const named = new Set(hosts.filter((host) => runs(host, SIGNS[id])));
-  const unnamed = hosts.filter(
-    (host) =>
-      !named.has(host) && (named.size === 0 || !Object.values(SIGNS).some((signs) => runs(host, signs))),
+  const runsAny = (host: Host): boolean => Object.values(SIGNS).some((signs) => runs(host, signs));
+  const named = new Set(
+    hosts.filter((host) => runs(host, SIGNS[id]) || (host.form === 'file' && !runsAny(host))),
   );
+  const unnamed = hosts.filter((host) => !named.has(host) && (named.size === 0 || !runsAny(host)));
   const setters = unnamed.filter(setsTiming);
   // Without a kind, hosts are alike if their names differ only in a number or a letter at the end.
   const likenesses = ({ kinds, name }: Host): readonly string[] =>

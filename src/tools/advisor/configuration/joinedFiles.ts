@@ -1,0 +1,195 @@
+import type { SystemId } from '../../../shared/systems';
+import { isLogLine } from '../../../shared/systems/logLines';
+import { withoutComments } from '../../../shared/systems/withoutComments';
+import { boundariesFor, cut, SCRIPT_BOUNDARIES, withCaptions, type Part } from './captions';
+import { checkReading, HOST_COST, type Host } from './host';
+import { hostsIn } from './hosts';
+import { asTyped, repaired } from './pastedText';
+import { programsIn } from './script';
+import { sectionsIn, treesIn } from './sections';
+import { serverMarks, type ServerMarks } from './serverMarks';
+import { checkAllAlike, checkFilesAgree, checkHostVariables, timingIn } from './valueOwners';
+
+/** This file splits a paste of several servers' files into hosts. */
+
+interface File extends Part, ServerMarks {
+  readonly setsTiming: boolean;
+}
+
+type ServerFiles = [File, ...File[]];
+
+const FOR_ALL_HOSTS = /(?<![a-z])(?:common|shared)(?![a-z])/i;
+/** Matches the options of a file that tell a server from a client. */
+const ROLE = /(?<![\w.-])server"?\s*[=:{][\s{]*(?:"?enabled"?\s*[=:]\s*)?(?:true|false)|process[._]roles.*/gi;
+
+/**
+ * Lists the hosts in a paste of one or more files. Empty for a paste that describes one server, or all servers alike.
+ *
+ * @param trees the repaired paste as parsed by `treesIn`
+ * @throws LabError `bad-argument` if the paste does not show which server has a timing value
+ */
+export function hostsInPaste(
+  id: SystemId,
+  pasted: string,
+  trees: readonly unknown[] | null,
+): readonly Host[] {
+  const listed = hostsIn(repaired(pasted), trees);
+  const text = withCaptions(asTyped(pasted));
+  checkHostVariables(id, text);
+  const isScript = trees === null && listed.some(({ command }) => command !== undefined);
+  const isParsed = trees !== null && !repeatsDocuments(text, trees);
+  if (listed.length > 0 && (isParsed || (trees === null && !isScript))) return listed;
+
+  const whole = serverMarks(text);
+  // A script that starts servers in the background runs them all in one shell, whatever its comments say.
+  const boundaries = isScript && /(?<!&)& ?$/m.test(text) ? SCRIPT_BOUNDARIES : boundariesFor(whole.names);
+  let count = whole.count;
+  for (const boundary of boundaries) {
+    const files = filesOf(id, cut(text, boundary));
+    const servers = byServer(serverFiles(files, whole));
+    count = Math.max(count, servers.length);
+    const hosts = hostsOf(servers, files);
+    if (hosts !== null && hosts.length >= whole.count) return hosts;
+    // A finer boundary would only hide the file whose owner is unknown.
+    if (servers.length >= Math.max(2, whole.count)) break;
+  }
+  if (isScript && !sharesUnitValues(id, listed)) return listed;
+  if (count < 2) checkFilesAgree(id, text);
+  else if (
+    !isParsed ||
+    trees.length > 1 ||
+    count > whole.count ||
+    hasOwnValues(id, sectionsIn(text, 0, trees))
+  )
+    checkAllAlike(id, text, count, whole.names);
+  return listed;
+}
+
+/** Whether YAML holds several files in a way in which parsing keeps only the last. */
+function repeatsDocuments(text: string, trees: readonly unknown[]): boolean {
+  const repeats = (part: string, pattern: RegExp): boolean => {
+    const keys = part.match(pattern) ?? [];
+    return new Set(keys).size < keys.length;
+  };
+  const documents = trees.length > 1 ? text.split(/^---/m) : [text];
+  return repeats(text, /^services:/gm) || documents.some((document) => repeats(document, /^[\w-]+:/gm));
+}
+
+/** Describes the parts of a cut. Returns none if the cut leaves the text whole, or goes through a block. */
+function filesOf(id: SystemId, parts: readonly Part[]): File[] {
+  if (parts.length < 2) return [];
+  checkReading(parts.length * HOST_COST);
+  const isClosed = (text: string): boolean => text.split('{').length === text.split('}').length;
+  if (!parts.every(({ text }) => isClosed(withoutComments(text)))) return [];
+  return parts.map((part) => ({
+    ...part,
+    ...serverMarks(part.text),
+    setsTiming: timingIn(id, part.text).size > 0,
+  }));
+}
+
+/**
+ * Picks the files that each stand for a server: those that name one, and their like. Without different names, these are
+ * the files that set a timing option, and their like.
+ */
+function serverFiles(files: readonly File[], whole: ServerMarks): readonly File[] {
+  const traitsOf = ({ shapes, kinds }: File): readonly string[] => [...shapes, ...kinds];
+  // A log without the options does not show that its server has the defaults.
+  const telling = files.filter(({ setsTiming, text }) => setsTiming || !text.split('\n').some(isLogLine));
+  const like = (seeds: readonly File[]): File[] => {
+    const wanted = new Set(seeds.flatMap(traitsOf));
+    return telling.filter((file) => traitsOf(file).some((trait) => wanted.has(trait)));
+  };
+  if (whole.names.length > 1) return like(telling.filter(({ name }) => name !== undefined));
+  const seed = telling.find((file) => file.setsTiming && like([file]).length > 1);
+  const servers = seed === undefined ? [] : like(like([seed]));
+  // Headings that follow a server's own options are sections of that server's file.
+  const [first] = files;
+  return first !== undefined && first.count > 0 && !servers.includes(first) ? [] : servers;
+}
+
+/** Returns null unless the servers' files are several, and each timing value in the other files has a known owner. */
+function hostsOf(groups: readonly ServerFiles[], files: readonly File[]): Host[] | null {
+  if (groups.length < 2) return null;
+  const servers = groups.flat();
+  const isServer = new Set(servers);
+  const others = files.filter((file) => !isServer.has(file));
+  checkReading(servers.length * others.reduce((sum, { text }) => sum + text.length, 0));
+  const loads = (server: File, { label }: File): boolean =>
+    FOR_ALL_HOSTS.test(label) ||
+    (label.includes('/') &&
+      server.text.split(/=-?|[\s"']/).includes(label) &&
+      others.filter((other) => other.label === label).length === 1);
+  if (others.some((other) => other.setsTiming && !servers.some((server) => loads(server, other))))
+    return null;
+
+  const hasOwnLabels = new Set(groups.map(([{ label }]) => label)).size === groups.length;
+  const hasOwnNames = new Set(groups.map(([{ name }]) => name)).size === groups.length;
+  const hosts = groups.map((group, at) => {
+    const [{ name, label }] = group;
+    const shared = others
+      .filter((other) => !other.setsTiming || group.some((server) => loads(server, other)))
+      .map(({ text }) => text);
+    const shown = (hasOwnNames && name) || (hasOwnLabels && label) || `server ${at + 1}`;
+    return hostsOfServer(group, shown, shared);
+  });
+  return hosts.some(({ length }) => length === 0) ? null : hosts.flat();
+}
+
+/** Groups the files that give one name, such as a unit and its environment file, unless their captions differ by host. */
+function byServer(files: readonly File[]): ServerFiles[] {
+  const groups: ServerFiles[] = [];
+  for (const file of files) {
+    const isSameServer = ({ name, label, shapes }: File): boolean =>
+      name !== undefined && name === file.name && (label === file.label || shapes[0] !== file.shapes[0]);
+    if (groups.find(([first]) => isSameServer(first))?.push(file) === undefined) groups.push([file]);
+  }
+  return groups;
+}
+
+/** Reads one server's files as if they were given alone. Returns no host if they still hold several servers. */
+function hostsOfServer(files: readonly File[], name: string, shared: readonly string[]): Host[] {
+  const text = repaired(files.map((file) => file.text).join('\n'));
+  const active = withoutComments(text).replaceAll('\\\n', ' ');
+  const unitCommand = active.match(/(?<=^[ \t]{0,20}ExecStart=).+/gm)?.join(' ');
+  const trees = treesIn(text);
+  const listed = unitCommand === undefined ? hostsIn(text, trees) : [];
+  const isOneList = listed.length > 0 && trees !== null && !repeatsDocuments(text, trees);
+  if (!isOneList && files.some(({ count }) => count > 1)) return [];
+  if (listed.length > 0) {
+    return listed.map((host) => ({
+      ...host,
+      name: listed.length > 1 ? `${host.name} (${name})` : name,
+      shared: [...host.shared, ...shared],
+    }));
+  }
+  const kinds =
+    unitCommand === undefined
+      ? files.flatMap(({ label }) => label.match(/[a-z][a-z\d]*/g) ?? [])
+      : programsIn(unitCommand.replaceAll(/\.sh\b/g, ''));
+  return [
+    {
+      name,
+      ...(unitCommand === undefined && { form: 'file' }),
+      kinds,
+      command: [unitCommand, ...(active.match(ROLE) ?? [])].join(' '),
+      layers: [sectionsIn(text, 0, trees)],
+      shared,
+    },
+  ];
+}
+
+/** Whether commands that are lines of units or environment files, not of a script, would share a timing value. */
+function sharesUnitValues(id: SystemId, commands: readonly Host[]): boolean {
+  return commands.some(
+    ({ command = '', shared }) =>
+      /^(?:ExecStart=|\w+=["'][^"']*--name)/.test(command) && timingIn(id, shared.join('\n')).size > 0,
+  );
+}
+
+/** Whether a parsed file sets a timing option beside a server's name, as in a list of members. */
+function hasOwnValues(id: SystemId, sections: readonly string[]): boolean {
+  return sections.some(
+    (section) => serverMarks(section).name !== undefined && timingIn(id, section).size > 0,
+  );
+}

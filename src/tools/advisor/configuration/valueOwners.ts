@@ -1,0 +1,62 @@
+import { LabError } from '../../../shared/basics/errors';
+import { SYSTEMS, type SystemId } from '../../../shared/systems';
+import { KeysInText, type Assignment } from '../../../shared/systems/keysInText';
+import { withoutComments } from '../../../shared/systems/withoutComments';
+import { cut, fileHeading } from './captions';
+import { namesOf } from './mixedSettings';
+
+/** This file refuses a paste that does not show which server has a timing value. */
+
+const REMEDY =
+  'Put a line such as "# host 1" above all the settings of each server, or provide the settings of one server.';
+
+/** Returns the values that a text assigns, for each timing option that the text sets. */
+export function timingIn(id: SystemId, text: string): Map<string, Assignment[]> {
+  const { syntax, timingKeys } = SYSTEMS[id];
+  const given = new KeysInText(text, [text], syntax);
+  const all = timingKeys.map((key) => [key, given.assignmentsOf(key, false)] as const);
+  return new Map(all.filter(([, assignments]) => assignments.length > 0));
+}
+
+/** Refuses servers that could not be told apart, unless each timing value is there for all of them. */
+export function checkAllAlike(id: SystemId, text: string, count: number, names: readonly string[]): void {
+  for (const assignments of timingIn(id, text).values()) {
+    if (assignments.length % count === 0 && new Set(assignments.map(({ value }) => value)).size === 1)
+      continue;
+    const named = names.length > 1 ? ` (${namesOf(names.map((name) => ({ name })))})` : '';
+    throw new LabError(
+      'bad-argument',
+      `This text configures several servers${named}, and does not show which of them have ${assignments[0]?.words ?? ''}. ${REMEDY}`,
+    );
+  }
+}
+
+/** Refuses unlike files that give one option different values. The files of a `.d` directory override each other. */
+export function checkFilesAgree(id: SystemId, text: string): void {
+  const seen = new Map<string, Assignment>();
+  for (const file of cut(text, fileHeading).filter(({ label }) => label !== '' && !label.includes('.d/'))) {
+    for (const last of [...timingIn(id, file.text).values()].flatMap((all) => all.slice(-1))) {
+      const option = last.words.replace(/=.*/, '');
+      const earlier = seen.get(option) ?? last;
+      seen.set(option, last);
+      if (earlier.value === last.value) continue;
+      throw new LabError(
+        'bad-argument',
+        `One file in this text sets ${earlier.words} and another ${last.words}, and they may belong to different servers. ${REMEDY}`,
+      );
+    }
+  }
+}
+
+/** Refuses a timing value in Ansible's `host_vars` beside an inventory or `group_vars`, which stand for further hosts. */
+export function checkHostVariables(id: SystemId, text: string): void {
+  if (!text.includes('host_vars/')) return;
+  const files = cut(text, fileHeading).filter((file) => withoutComments(file.text).trim() !== '');
+  const ofHosts = files.filter(({ label }) => label.includes('host_vars/'));
+  const [own] = [...timingIn(id, ofHosts.map((file) => file.text).join('\n')).values()].flat();
+  if (own === undefined || ofHosts.length === files.length) return;
+  throw new LabError(
+    'bad-argument',
+    `${own.words} in host_vars applies to one server only, and host_vars is not matched with other files. Move the value to that host’s entry in the inventory.`,
+  );
+}
