@@ -44,6 +44,14 @@ export interface Assignment {
   readonly words: string;
 }
 
+interface Value {
+  readonly value: number;
+  /** The undefined variable whose fallback the value rests on, if any. */
+  readonly unset?: string | undefined;
+}
+
+const NO_VALUE: Value = { value: Number.NaN };
+
 export interface KeySyntax {
   /** Regex patterns for each key's alternative names, by precedence. A key without an entry matches its own name. */
   readonly names?: Readonly<Record<string, readonly string[]>>;
@@ -65,6 +73,8 @@ export class KeysInText {
   readonly isLog: boolean;
   readonly read = new Set<string>();
   readonly defaulted = new Set<string>();
+  /** For each key whose value is a fallback, such as `${TIMEOUT:-5000}`, the variable that is assumed to be unset. */
+  readonly fallbacks = new Map<string, string>();
   /** The value that the text gave to each numeric key that was asked for, or null if the key took its default. */
   readonly values = new Map<string, number | null>();
   /** The first error found in the text, such as an unreadable value of a requested key, or null if there is none. */
@@ -73,7 +83,7 @@ export class KeysInText {
   readonly #syntax: KeySyntax;
   readonly #inferred = new Map<string, number>();
   /** Cache of resolved variables. An entry is NaN during its own lookup, which breaks circular references. */
-  readonly #variables = new Map<string, number>();
+  readonly #variables = new Map<string, Value>();
 
   /**
    * @param sections independent parts of the text, such as one per server. Within a section the last value of a key
@@ -115,7 +125,7 @@ export class KeysInText {
 
   /** Lists every number that any section assigns to a key, and on request to names that only resemble it. */
   assignmentsOf(key: string, withSimilar: boolean): Assignment[] {
-    const { lookalikes, bareMs = 1 } = this.#syntax;
+    const { lookalikes } = this.#syntax;
     const similar = withSimilar ? [key, lookalikes?.[key]].filter((name) => name !== undefined) : [];
     const names = [...this.#namesOf(key), ...similar.map(namesLike)];
     const pattern = new RegExp(`${BEFORE}(${names.join('|')})(?:${BETWEEN})`, withSimilar ? 'gim' : 'gm');
@@ -123,7 +133,7 @@ export class KeysInText {
       [...section.matchAll(pattern)].flatMap(({ 0: found, 1: name = '', index }) => {
         const start = index + found.length;
         const rest = section.slice(start, start + MAX_VALUE_LENGTH);
-        const value = valueAtStart(rest, bareMs, this.#resolve);
+        const { value } = this.#valueAtStart(rest);
         const words = `${shownName(name, key)}=${WRITTEN.exec(rest)?.[1] ?? value}`;
         return Number.isNaN(value) ? [] : [{ value, words }];
       }),
@@ -140,6 +150,7 @@ export class KeysInText {
       const [first] = found;
       if (first === undefined) continue;
       this.read.add(key);
+      for (const { unset } of found) if (unset !== undefined) this.fallbacks.set(key, unset);
       const name = shownName(first.name, key);
       const other = found.find(({ value }) => value !== first.value);
       if (found.some(({ value }) => Number.isNaN(value)))
@@ -167,7 +178,7 @@ export class KeysInText {
   }
 
   /** Returns the last match from each section that contains one of the names, in the first layer that has any. */
-  #valuesOf(names: string): { readonly name: string; readonly value: number }[] {
+  #valuesOf(names: string): (Value & { readonly name: string })[] {
     const pattern = new RegExp(`${BEFORE}(${names})(?:${BETWEEN})`, 'gm');
     const unreadable = new RegExp(`${BEFORE}(${names})(?:${UNREADABLE})`, 'm');
     const inSection = (text: string) => {
@@ -177,7 +188,7 @@ export class KeysInText {
         return name === undefined ? [] : [{ name, value: Number.NaN }];
       }
       const rest = text.slice(last.index + last[0].length);
-      return [{ name: last[1] ?? '', value: valueAtStart(rest, this.#syntax.bareMs ?? 1, this.#resolve) }];
+      return [{ name: last[1] ?? '', ...this.#valueAtStart(rest) }];
     };
     for (const layer of this.#layers) {
       const found = layer.flatMap(inSection);
@@ -186,16 +197,28 @@ export class KeysInText {
     return [];
   }
 
-  readonly #resolve = (name: string): number => {
-    const known = name.length > MAX_NAME_LENGTH ? Number.NaN : this.#variables.get(name);
+  #valueAtStart(text: string): Value {
+    let unset: string | undefined;
+    const value = valueAtStart(text, this.#syntax.bareMs ?? 1, (name, fallback) => {
+      const defined = this.#variable(name);
+      const used =
+        Number.isNaN(defined.value) && fallback !== undefined ? { value: fallback, unset: name } : defined;
+      unset ??= used.unset;
+      return used.value;
+    });
+    return { value, unset };
+  }
+
+  #variable(name: string): Value {
+    const known = name.length > MAX_NAME_LENGTH ? NO_VALUE : this.#variables.get(name);
     if (known !== undefined) return known;
     if (this.#variables.size === MAX_VARIABLES)
       throw tooMany('This text', MAX_VARIABLES, 'variables in its timeouts');
-    this.#variables.set(name, Number.NaN);
-    const value = this.#valuesOf(name.replaceAll('.', String.raw`\.`)).at(-1)?.value ?? Number.NaN;
+    this.#variables.set(name, NO_VALUE);
+    const value = this.#valuesOf(name.replaceAll('.', String.raw`\.`)).at(-1) ?? NO_VALUE;
     this.#variables.set(name, value);
     return value;
-  };
+  }
 }
 
 const shownName = (found: string, key: string): string => (/^[\w.-]+$/.test(found) ? found : key);

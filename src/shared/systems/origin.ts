@@ -1,4 +1,5 @@
 import { wordsOf, type KeysInText } from './keysInText';
+import { EXPRESSION } from './valueInText';
 
 /** Matches directives that load settings from another file or source. */
 const INCLUDE = /\b(?:config-(?:file|dir)|ETCD_CONFIG_FILE|EnvironmentFile|env_file|envFrom|valueFrom)\b/;
@@ -9,9 +10,15 @@ const REPORT = /^(?:Sealed {2,}\w|raft:\n\t|Server ID: |Git SHA: |[| \t"]*(?:tik
 export function originOf(given: KeysInText, system: string): string[] {
   if (given.text.trim() === '')
     return [`No configuration was given, so the defaults of ${system} are assumed.`];
-  const [read, defaulted] = [[...given.read], [...given.defaulted]];
+  const read = [...given.read].filter((key) => !given.fallbacks.has(key));
+  const defaulted = [...given.defaulted];
   const source = given.isLog ? 'the log (last values)' : 'the configuration';
   const sentences = read.length > 0 ? [`Read from ${source}: ${read.join(', ')}.`] : [];
+  for (const [key, variable] of given.fallbacks) {
+    sentences.push(
+      `${key} is assumed to have its fallback, because the text does not set ${variableInWords(variable)}. If your servers do, enter their value.`,
+    );
+  }
   if (defaulted.length === 0) return sentences;
   const absent = REPORT.test(given.text) ? 'Not shown in this output, and may be set elsewhere' : 'Not set';
   sentences.push(`${absent}, so the defaults of ${system} are assumed: ${defaulted.join(', ')}.`);
@@ -23,6 +30,10 @@ export function originOf(given: KeysInText, system: string): string[] {
   const include = INCLUDE.exec(given.applying)?.[0];
   if (include !== undefined) sentences.push(`Settings loaded through ${include} were not read.`);
   return sentences;
+}
+
+export function variableInWords(name: string): string {
+  return name === EXPRESSION ? 'the template’s variable' : name;
 }
 
 /** Finds a mention of the key in another spelling or an unsupported syntax, or returns undefined. */

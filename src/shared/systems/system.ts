@@ -67,6 +67,8 @@ export interface Configuration {
   readonly isAssumed: boolean;
   /** The value that the text gave to each option, or null if the option took its default. */
   readonly values: ReadonlyMap<string, number | null>;
+  /** The variables that are assumed to be unset, so that options have their fallbacks. */
+  readonly unsetVariables: readonly string[];
   /** Sentences that explain which values the text set, and which are defaults or inferred. */
   readonly origin: readonly string[];
 }
@@ -93,7 +95,7 @@ export interface WantedTiming {
   readonly readLeaseMs?: number | undefined;
 }
 
-/** Returns " (default)" for a key that the user's text omits, otherwise an empty string. */
+/** Returns " (default)" for a key that the user's text omits, " (assumed)" for a fallback, otherwise an empty string. */
 export type Mark = (key: string) => string;
 
 export interface SystemDefinition<Keys>
@@ -233,7 +235,7 @@ function configurationOf<Keys>(
   given: KeysInText,
   isOneOfSeveral: boolean,
 ): Configuration | Problem {
-  const { text, defaulted, values } = given;
+  const { text, defaulted, fallbacks, values } = given;
   const variant = base.variant?.(given) ?? { origin: [] };
   const definition = { ...base, ...variant, id: base.id };
   const system = defineSystem(definition);
@@ -252,7 +254,8 @@ function configurationOf<Keys>(
     ...originOf(given, name),
     ...variant.origin,
   ];
-  if (text.trim() === '') return { system, setting: installed, isAssumed, values, origin };
+  const read = { system, isAssumed, values, unsetVariables: [...new Set(fallbacks.values())], origin };
+  if (text.trim() === '') return { ...read, setting: installed };
   if (given.isLog && defaulted.size > 0) {
     return {
       problem: `This text has log or metrics lines, and does not show ${[...defaulted].join(', ')}. Provide only the configuration of ${name}, or a startup log that has these values.`,
@@ -273,10 +276,12 @@ function configurationOf<Keys>(
     const note = hasBare ? ' Numbers without a unit are read as nanoseconds.' : '';
     return { problem: `${name} needs ${needs ?? 'nothing'}.${note}` };
   }
-  const setting = settingOf(definition, keys, (key) => (defaulted.has(key) ? ' (default)' : ''));
+  const setting = settingOf(definition, keys, (key) =>
+    defaulted.has(key) ? ' (default)' : fallbacks.has(key) ? ' (assumed)' : '',
+  );
   const reliance = definition.reliesOn?.(keys) ?? null;
   if (reliance !== null) origin.push(reliance);
-  if (timingSchema.safeParse(setting.timing).success) return { system, setting, isAssumed, values, origin };
+  if (timingSchema.safeParse(setting.timing).success) return { ...read, setting };
   return {
     problem: `${setting.inShort} is out of range: the lab supports timeouts from 1 to ${MAX_TIMEOUT_MS} ms.`,
   };

@@ -1,8 +1,11 @@
 import { ownValue } from '../basics/ownValue';
 import { durationMs } from '../basics/quantity';
 
-/** Resolves a variable name to its value in ms, or NaN if the text does not define it. */
-export type Resolve = (name: string) => number;
+/** Resolves a variable name to its value in ms. If the text does not define the variable, returns `fallback` or NaN. */
+export type Resolve = (name: string, fallback?: number) => number;
+
+/** The variable name that stands for a template's expression, if that is more than a name. */
+export const EXPRESSION = 'template';
 
 const GO_UNITS_MS: Readonly<Record<string, number>> = {
   Nanosecond: 1e-6,
@@ -48,10 +51,8 @@ export function valueAtStart(text: string, bareMs: number, resolve: Resolve): nu
   if (word !== null) return word[1] === undefined ? 0 : 1;
   // Match a variable reference: `${NAME}`, `$(NAME)`, or `${NAME:-5}` with a default.
   const [, name, otherwise] = /^\$[{(](\w+)(?::?-([^})]*))?[})]/.exec(bare) ?? [];
-  if (name !== undefined) {
-    const known = resolve(name);
-    return Number.isNaN(known) && otherwise !== undefined ? valueAtStart(otherwise, bareMs, resolve) : known;
-  }
+  if (name !== undefined)
+    return resolve(name, otherwise === undefined ? undefined : valueAtStart(otherwise, bareMs, resolve));
   const isNegative = bare.startsWith('-');
   const quantity = sum(bare, isNegative ? 1 : 0, { bareMs, resolve, brackets: 0 });
   END.lastIndex = quantity?.end ?? 0;

@@ -82,7 +82,8 @@ export function findingFor(request: SystemRequest): FindingWithOrigin {
 function findingWith(concession: Concession, request: SystemRequest): FindingWithOrigin {
   const configuration = readConfiguration(request.system, request.present ?? '');
   if ('problem' in configuration) throw new LabError('bad-argument', configuration.problem);
-  const { system, setting, isAssumed, origin, mixed, unused, isDefaultInDoubt } = configuration;
+  const { system, setting, isAssumed, origin, mixed, unused, isDefaultInDoubt, unsetVariables } =
+    configuration;
   const judge = new SystemJudge(request, mixed?.weakest ?? setting, concession);
   const present = mixed ? judge.judgeMixed(mixed) : judge.judge(setting);
   const best = bestSetting(system, setting, judge);
@@ -97,6 +98,7 @@ function findingWith(concession: Concession, request: SystemRequest): FindingWit
     mixed,
     unused,
     isDefaultInDoubt,
+    unsetVariables,
     advised: isKept ? present : judge.judge(best),
   };
 }

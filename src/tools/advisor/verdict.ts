@@ -24,9 +24,11 @@ import {
   type Weakness,
 } from '../../shared/predict/hardship';
 import type { SystemAdvice } from '../../shared/predict/systemAdvice';
+import { variableInWords } from '../../shared/systems/origin';
 import { crashCaveat, timedFailureOf } from '../../shared/systems/system';
 import { candidatesFor, DEFAULT_SHAPE, timeoutOf } from './candidates';
 import { mainCause, modeledCause, SAME_SETTINGS } from './causes';
+import { namesOf } from './configuration/mixedSettings';
 import { slowDiskWarning } from './slowDisk';
 import { hasUnmodeledSlowDisk, type Finding } from './warnings';
 
@@ -37,12 +39,19 @@ export const STOPGAP_FACTOR = 10;
 
 export function verdictOf(finding: Finding): Explained {
   const explained = withDifferences(explain(finding), finding);
-  const doubt = finding.isDefaultInDoubt ? 'Check the unused value first. If the default applies: ' : '';
   return {
     ...explained,
-    headline: doubt + explained.headline,
+    headline: conditionOf(finding) + explained.headline,
     why: [...explained.why, ...crashCaveat(finding.system)],
   };
+}
+
+/** Returns the words that make a verdict depend on a current value that the configuration leaves open. */
+function conditionOf({ isDefaultInDoubt, unsetVariables }: Finding): string {
+  if (isDefaultInDoubt) return 'Check the unused value first. If the default applies: ';
+  if (unsetVariables.length === 0) return '';
+  const applies = unsetVariables.length > 1 ? 'their fallbacks apply' : 'its fallback applies';
+  return `Check ${namesOf(unsetVariables.map((name) => ({ name: variableInWords(name) })))} first. If ${applies}: `;
 }
 
 /** Puts the differences between servers first, whatever the verdict on their timeouts is. */

@@ -10,7 +10,7 @@ import { hardshipsInWords } from '../../shared/predict/hardship';
 import { areAssumed } from '../../shared/predict/inputSources';
 import type { JudgedSetting } from '../../shared/predict/systemAdvice';
 import type { ElectionRules } from '../../shared/systems/elections';
-import type { RaftSystem } from '../../shared/systems/system';
+import type { Configuration, RaftSystem } from '../../shared/systems/system';
 import { poissonInterval } from '../../lab/statistics/poisson';
 import type { UnusedTimeouts } from './configuration/unusedTimeouts';
 import { timeoutOf } from './candidates';
@@ -21,7 +21,7 @@ import { slowDiskWarning } from './slowDisk';
 import type { SystemJudge } from './systemJudge';
 
 /** The advisor's result for one system, from which the verdict and warnings are written. */
-export interface Finding extends UnusedTimeouts {
+export interface Finding extends UnusedTimeouts, Pick<Configuration, 'unsetVariables'> {
   readonly system: RaftSystem;
   readonly judge: SystemJudge;
   readonly present: JudgedSetting;

@@ -1,6 +1,7 @@
 import { LabError } from '../../../shared/basics/errors';
 import { checkSize } from '../../../shared/basics/limits';
 import type { SystemId } from '../../../shared/systems';
+import { EXPRESSION } from '../../../shared/systems/valueInText';
 import { withoutComments } from '../../../shared/systems/withoutComments';
 import { stemOf, type Host } from './host';
 import { hostsInPaste } from './joinedFiles';
@@ -64,7 +65,7 @@ function membersIn(list: string): number {
     .filter((entry) => entry !== '')
     .map((entry) => entry.replace(/=.*/, ''));
   // All placeholders of a template are rewritten alike, though they stand for different names.
-  return list.includes('${template') ? names.length : new Set(names).size;
+  return list.includes(`\${${EXPRESSION}`) ? names.length : new Set(names).size;
 }
 
 function listedServers(id: SystemId, hosts: readonly Host[]): number | null {

@@ -1,3 +1,5 @@
+import { EXPRESSION } from '../../../shared/systems/valueInText';
+
 export const LISTS_HOSTS = /^[ \t]*(?:services|tikv_servers|pd_servers):[ \t]*$/m;
 
 /** Undoes the changes that editors, web pages and templates make to a configuration. */
@@ -15,7 +17,9 @@ function asYaml(text: string): string {
 }
 
 /** Matches a Helm or Ansible placeholder, such as `{{ .Values.timeout | default 5000 }}`; captures the default. */
-const TEMPLATE = /\{\{(?=[^{}]*\}\})(?:[^{}]*?\bdefault[ (]*["']?(\d\w*))?[^{}]*\}\}/g;
+const TEMPLATE = /\{\{(?=[^{}]*\}\})(?:[^{}]*?\b(?:default[ (]*|d\()["']?(\d\w*))?[^{}]*\}\}/g;
+
+const PLAIN_VARIABLE = /^\{\{-? *(\w+) *\|/;
 
 /** Normalizes typographic quotes, dashes and spaces, and rewrites template placeholders as shell variables. */
 export function asTyped(text: string): string {
@@ -26,10 +30,12 @@ export function asTyped(text: string): string {
       .replaceAll(/[“”„]/g, '"')
       .replaceAll(/[‘’]/g, "'")
       .replaceAll(/(?<=^|\s)[–—](?=\w)/gm, '--')
-      // Drop lines that hold only a template directive; rewrite other placeholders as `${template:-default}`.
+      // Drop lines that hold only a template directive; rewrite other placeholders as `${name:-default}`.
       .replaceAll(/^[ \t]*\{\{[^{}]*\}\}[ \t]*$/gm, '')
-      .replaceAll(TEMPLATE, (_all, otherwise: string | undefined) =>
-        otherwise === undefined ? '${template}' : `\${template:-${otherwise}}`,
+      .replaceAll(TEMPLATE, (all, otherwise: string | undefined) =>
+        otherwise === undefined
+          ? `\${${EXPRESSION}}`
+          : `\${${PLAIN_VARIABLE.exec(all)?.[1] ?? EXPRESSION}:-${otherwise}}`,
       )
       .replaceAll(/[\u00A0\uFEFF]/g, ' ')
   );

@@ -103,12 +103,14 @@ function combined(
   const [shortest] = servers.toSorted(shortestFirst);
   if (shortest === undefined) return whole;
   const { system, setting, isAssumed, values, origin } = shortest;
+  const unsetVariables = [...new Set(servers.flatMap((server) => server.unsetVariables))];
+  const read = { system, setting, isAssumed, values, unsetVariables, origin };
   const mixed = mixedSettings(servers);
-  if (mixed !== undefined) return { system, setting, isAssumed: false, values, origin, mixed };
+  if (mixed !== undefined) return { ...read, isAssumed: false, mixed };
   if ('problem' in whole ? isAssumed && !isRecognised : same(whole.setting.elections, setting.elections))
-    return whole;
+    return { ...whole, ...('setting' in whole && { unsetVariables }) };
   const scope = `Only the values that apply to ${namesOf(servers)} were used.`;
-  return { system, setting, isAssumed, values, origin: [...origin, scope] };
+  return { ...read, origin: [...origin, scope] };
 }
 
 export function readKeys(id: SystemId, pasted: string): SystemSetting | Problem {
