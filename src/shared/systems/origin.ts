@@ -1,3 +1,4 @@
+import { inSeries } from '../basics/format';
 import { wordsOf, type KeysInText } from './keysInText';
 import { EXPRESSION } from './valueInText';
 
@@ -30,6 +31,19 @@ export function originOf(given: KeysInText, system: string): string[] {
   const include = INCLUDE.exec(given.applying)?.[0];
   if (include !== undefined) sentences.push(`Settings loaded through ${include} were not read.`);
   return sentences;
+}
+
+/** Names the values whose keys only resemble the options, such as variables with a role's prefix. Null if none does. */
+export function unknownNames(given: KeysInText, system: string): string | null {
+  const found = [...given.defaulted].flatMap((key) =>
+    given
+      .assignmentsOf(key, true)
+      .slice(-1)
+      .map(({ words }) => ({ words, instead: key + words.slice(words.indexOf('=')) })),
+  );
+  if (found.length === 0) return null;
+  const [names, them] = found.length > 1 ? ['names', 'these values'] : ['name', 'this value'];
+  return `${system} has no option with the ${names} in ${inSeries(found.map(({ words }) => words))}. If a template passes ${them} to the servers, enter: ${found.map(({ instead }) => instead).join(' ')}`;
 }
 
 export function variableInWords(name: string): string {

@@ -2,7 +2,7 @@ import { MAX_TIMEOUT_MS, timingSchema, type Timing } from '../cluster/settings';
 import { nearestTiming, type ElectionRules } from './elections';
 import type { Guideline } from './guideline';
 import { KeysInText, type KeySyntax, type NumberAt } from './keysInText';
-import { originOf } from './origin';
+import { originOf, unknownNames } from './origin';
 import { hasOtherKeyOf, isOtherObject } from './otherKeys';
 
 /** Model of a third-party Raft system: its election timing options, and the election behaviour that they produce. */
@@ -267,7 +267,9 @@ function configurationOf<Keys>(
     (isOtherObject(text) || (!variant.isRecognised && !hasOtherKeyOf(id, text)))
   ) {
     return {
-      problem: `This text sets none of ${name}’s election timing options. Defaults: ${installed.inShort}.`,
+      problem:
+        unknownNames(given, name) ??
+        `This text sets none of ${name}’s election timing options. Defaults: ${installed.inShort}.`,
     };
   }
   if (given.problem !== null) return { problem: given.problem };

@@ -36,3 +36,17 @@ describe('a fallback', () => {
     );
   });
 });
+
+it.each<[SystemId, string, string]>([
+  [
+    'etcd',
+    'cp_etcd_heartbeat_interval: 400\ncp_etcd_election_timeout: 4000',
+    '4000 ms, heartbeat-interval 400 ms',
+  ],
+  ['consul', 'infra_consul_raft_multiplier: 2', 'raft_multiplier 2'],
+  ['kafka', 'bus_controller_quorum_fetch_timeout_ms: 6000', 'fetch.timeout.ms 6000'],
+])('a variable with a prefix is named, with a text that %s reads', (id, text, inShort) => {
+  const { problem } = readConfiguration(id, text) as { problem: string };
+  for (const line of text.split('\n')) expect(problem).toContain(line.replace(': ', '='));
+  expect(read(problem.split('enter: ')[1]!, id).setting.inShort).toContain(inShort);
+});
