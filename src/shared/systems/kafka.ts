@@ -13,6 +13,12 @@ const RESIGNS_AFTER = 1.5;
 const ZOOKEEPER = /^[^#\n]*(?<![a-z])zookeeper[._]connect\s*[:=]/im;
 const KRAFT = /^[^#\n]*(?<![a-z])(?:process[._]roles|controller[._]quorum)\b/im;
 
+/** Pattern for the start of a tag that ends in Kafka's version: `0.47.0-kafka-` (Strimzi) or `2.13-` (Scala). */
+const OTHER_VERSION = String.raw`(?:[:_]|["']?\s+tag: ["']?)(?:[\w.-]{1,20}-kafka-|2\.1[1-3]-)`;
+/** Pattern for Kafka's name, except in products that have version numbers of their own. */
+const PRODUCT = `(?<!(?:cp|confluent|strimzi|debezium|spring)[-_/])kafka(?!${OTHER_VERSION})`;
+const BEFORE_VERSION = String.raw`kafka(?:${OTHER_VERSION}|:\s+version: )`;
+
 interface KafkaKeys {
   readonly fetchTimeoutMs: number;
   readonly electionTimeoutMs: number;
@@ -82,8 +88,9 @@ export const kafka = defineSystem<KafkaKeys>({
     ZOOKEEPER.test(text) && !KRAFT.test(text)
       ? 'These brokers use ZooKeeper to elect their controller, not Raft.'
       : null,
-  // Confluent's images (cp-kafka) have version numbers of their own.
-  variant: (given) => ({ origin: [modelledSince('Kafka', [4, 0], versionIn(given, '(?<!cp-)kafka'))] }),
+  variant: (given) => ({
+    origin: [modelledSince('Kafka', [4, 0], versionIn(given, PRODUCT, BEFORE_VERSION))],
+  }),
   inShort: ({ fetchTimeoutMs, electionTimeoutMs }, mark) =>
     `fetch.timeout.ms ${fetchTimeoutMs}${mark('controller.quorum.fetch.timeout.ms')}, election.timeout.ms ${electionTimeoutMs}${mark('controller.quorum.election.timeout.ms')}`,
   notes: [

@@ -50,3 +50,16 @@ it.each<[SystemId, string, string]>([
   for (const line of text.split('\n')) expect(problem).toContain(line.replace(': ', '='));
   expect(read(problem.split('enter: ')[1]!, id).setting.inShort).toContain(inShort);
 });
+
+it.each([
+  ['image: quay.io/strimzi/kafka:0.47.0-kafka-4.0.0', 'this is 4.0.'],
+  ['image: mirror/kafka:0.45.0-kafka-3.9.0', 'this is 3.9,'],
+  ['image: strimzi/kafka:latest-kafka-4.1.0', 'this is 4.1.'],
+  ['repository: strimzi/kafka\ntag: 1.0.0-kafka-4.2.0', 'this is 4.2.'],
+  ['image: kafka:2.13-4.0.0', 'this is 4.0.'],
+  ['spec:\n  kafka:\n    version: 3.9.0', 'this is 3.9,'],
+  ['image: apache/kafka:3.8.0', 'this is 3.8,'],
+  ['image: strimzi/kafka:0.47.0', 'such a version is assumed'],
+])('Kafka’s version in %j: %s', (text, words) => {
+  expect(read(`${text}\ncontroller.quorum.fetch.timeout.ms: 6000`, 'kafka').origin.at(-1)).toContain(words);
+});
