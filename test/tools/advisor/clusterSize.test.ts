@@ -6,6 +6,10 @@ const vault = (own: string, ...peers: number[]) =>
   `${peers.map((n) => `retry_join { leader_api_addr = "https://v${n}.lan:8200" }`).join('\n')}\ncluster_addr = "https://${own}:8201"`;
 const compose = (...names: string[]) =>
   `services:\n${names.map((name) => `  ${name}: {image: vault}\n`).join('')}`;
+const pool = (roles: string, replicas: number) =>
+  `kind: KafkaNodePool\nspec: {replicas: ${replicas}, roles: [${roles}]}\n---\n`;
+const workload = (kind: string, image: string, replicas: number) =>
+  `kind: ${kind}\nspec: {replicas: ${replicas}, template: {image: ${image}}}\n---\n`;
 
 it.each<[string, number | null, SystemId, string]>([
   ['an inventory with other hosts', 3, 'etcd', '[etcd]\ne[1:3]\n[etcd_clients]\nw[1:4]\ne1'],
@@ -53,6 +57,27 @@ it.each<[string, number | null, SystemId, string]>([
   ],
   ['members with several URLs', 3, 'etcd', '--initial-cluster a=http://a,a=http://a2,b=http://b,c=http://c'],
   ['voters with spaces', 3, 'kafka', 'controller.quorum.voters=1@a:9093, 2@b:9093, 3@c:9093'],
+  [
+    'a StatefulSet among other workloads',
+    3,
+    'etcd',
+    workload('StatefulSet', 'etcd', 3) +
+      workload('StatefulSet', 'postgres', 4) +
+      workload('Deployment', 'etcd', 6),
+  ],
+  [
+    'StatefulSets that disagree',
+    null,
+    'etcd',
+    workload('StatefulSet', 'etcd', 3) + workload('StatefulSet', 'etcd', 5),
+  ],
+  ['Helm values', 3, 'etcd', 'replicaCount: 3'],
+  ['Helm values with other components', 3, 'vault', 'injector: {replicas: 4}\nserver: {ha: {replicas: 3}}'],
+  ['controllers beside brokers', 3, 'kafka', 'controller: {replicaCount: 3}\nbroker: {replicaCount: 6}'],
+  ['node pools', 3, 'kafka', pool('broker', 6) + pool('controller', 1) + pool('broker, controller', 2)],
+  ['a pool of brokers', null, 'kafka', pool('broker', 5)],
+  ['the replicas of a topic', null, 'kafka', 'kind: KafkaTopic\nspec: {replicas: 3}'],
+  ['PD beside TiKV', 3, 'etcd', 'kind: TidbCluster\nspec: {pd: {replicas: 3}, tikv: {replicas: 7}}'],
 ])('the cluster size for %s is %s', (_text, size, id, text) => {
   expect(clusterSizeIn(id, text)).toBe(size);
 });

@@ -7,6 +7,7 @@ import { stemOf, type Host } from './host';
 import { hostsInPaste } from './joinedFiles';
 import { joinedServers } from './joinLists';
 import { repaired } from './pastedText';
+import { statedReplicas } from './replicas';
 import { treesIn } from './sections';
 import { serversAmong } from './servers';
 
@@ -34,6 +35,7 @@ export function clusterSizeIn(id: SystemId, configuration: string): number | nul
     return (
       statedVoters(active) ??
       ifPlausible(id, listedServers(id, hostsInPaste(id, configuration, trees))) ??
+      ifPlausible(id, statedReplicas(id, trees ?? [])) ??
       ifPlausible(id, joinedServers(id, active))
     );
   } catch (error) {

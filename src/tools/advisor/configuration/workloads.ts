@@ -46,12 +46,17 @@ function baseOf({ extends: base }: Tree, services: ReadonlyMap<string, Tree>): T
   return typeof name === 'string' ? services.get(name) : undefined;
 }
 
-export function kubernetesWorkloads(documents: readonly Tree[]): Host[] {
-  const objects = documents
+/** Returns the documents, with the items of each list in its place. */
+export function kubernetesObjects(documents: readonly Tree[]): Tree[] {
+  return documents
     .flatMap((document): readonly unknown[] =>
       Array.isArray(document['items']) ? document['items'] : [document],
     )
     .filter(isRecord);
+}
+
+export function kubernetesWorkloads(documents: readonly Tree[]): Host[] {
+  const objects = kubernetesObjects(documents);
   const nameOf = ({ metadata }: Tree): string =>
     isRecord(metadata) && typeof metadata['name'] === 'string' ? metadata['name'] : '';
   const isWorkload = ({ kind }: Tree): boolean => typeof kind === 'string' && WORKLOAD.test(kind);
