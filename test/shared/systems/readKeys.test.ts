@@ -73,7 +73,7 @@ describe('etcd’s keys are found in', () => {
     ],
     [
       'compose, variables by an anchor',
-      'x-env: &env\n  ETCD_HEARTBEAT_INTERVAL: 500\n  ETCD_ELECTION_TIMEOUT: ${TIMEOUT:-5000}\nservices:\n  a:\n    environment:\n      <<: *env\n      ETCD_NAME: a',
+      'x-env: &env\n  ETCD_HEARTBEAT_INTERVAL: 500\n  ETCD_ELECTION_TIMEOUT: 5000\nservices:\n  a:\n    environment:\n      <<: *env\n      ETCD_NAME: a',
     ],
     [
       'a file in a ConfigMap',
@@ -93,14 +93,16 @@ describe('etcd’s keys are found in', () => {
     ],
     ['a shell script', 'TIMEOUT=5000\netcd --heartbeat-interval=500 --election-timeout=${TIMEOUT}'],
     ['a chat, which changes dashes and quotes', '–heartbeat-interval=“500” —election-timeout=“5000”'],
-    [
-      'a chart’s template, with the system’s defaults',
-      'env:\n{{- if .Values.slow }}\n- name: ETCD_HEARTBEAT_INTERVAL\n  value: {{ .Values.beat | default 500 | quote }}\n{{- end }}\n- name: ETCD_ELECTION_TIMEOUT\n  value: "{{ timeout | default(5000) }}"',
-    ],
     ['a sentence', 'our election-timeout is 5000 ms and the heartbeat-interval 500 ms'],
     ['Windows line ends', 'heartbeat-interval: 500\r\nelection-timeout: 5000\r\n'],
   ])('%s', (_where, text) => {
     expect(keysIn('etcd', text)).toBe(ETCD);
+  });
+
+  it('a chart’s template, as assumptions', () => {
+    const text =
+      'env:\n{{- if .Values.slow }}\n- name: ETCD_HEARTBEAT_INTERVAL\n  value: {{ .Values.beat | default 500 | quote }}\n{{- end }}\n- name: ETCD_ELECTION_TIMEOUT\n  value: "{{ timeout | default(5000) }}"';
+    expect(keysIn('etcd', text)).toBe(ETCD.replaceAll(' ms', ' ms (assumed)'));
   });
 });
 

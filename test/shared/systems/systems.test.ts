@@ -244,7 +244,7 @@ describe('a user’s configuration', () => {
   });
 
   it('is not taken as the defaults if it has none of the keys, or a key without a number', () => {
-    expect(SYSTEMS.etcd.read('election_timeout=500')).toEqual({
+    expect(SYSTEMS.etcd.read('request_timeout=500')).toEqual({
       problem:
         'This text sets none of etcd’s election timing options. Defaults: election-timeout 1000 ms, heartbeat-interval 100 ms.',
     });

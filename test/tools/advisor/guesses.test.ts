@@ -10,6 +10,7 @@ describe('a fallback', () => {
   it.each([
     ['ETCD_ELECTION_TIMEOUT=${WAIT:-1500}', 'WAIT'],
     ['ETCD_ELECTION_TIMEOUT=${ETCD_ELECTION_TIMEOUT:-1500}', 'ETCD_ELECTION_TIMEOUT'],
+    ['x-e: &e\n  ETCD_ELECTION_TIMEOUT: ${WAIT:-1500}\nservices: {a: {environment: *e}}', 'WAIT'],
     ['T=${WAIT-1500}\netcd --election-timeout $T', 'WAIT'],
     ['election-timeout: {{ store_wait | default(1500) }}', 'store_wait'],
     ['election-timeout: {{ etcd_election_timeout | d(1500) }}', 'etcd_election_timeout'],
@@ -43,6 +44,7 @@ it.each<[SystemId, string, string]>([
     'cp_etcd_heartbeat_interval: 400\ncp_etcd_election_timeout: 4000',
     '4000 ms, heartbeat-interval 400 ms',
   ],
+  ['etcd', 'election_timeout: 500', 'election-timeout 500 ms'],
   ['consul', 'infra_consul_raft_multiplier: 2', 'raft_multiplier 2'],
   ['kafka', 'bus_controller_quorum_fetch_timeout_ms: 6000', 'fetch.timeout.ms 6000'],
 ])('a variable with a prefix is named, with a text that %s reads', (id, text, inShort) => {
