@@ -139,7 +139,11 @@ export type WindowPreferences = z.infer<typeof windowPreferencesSchema>;
  * Preference sections to store. Each replaces the stored section, except that `lessons` stores only its changes from
  * `lessonsBefore`.
  */
-export const rememberedSchema = windowPreferencesSchema.extend({ lessonsBefore: lessonsSchema.optional() });
+export const rememberedSchema = windowPreferencesSchema.extend({
+  lessonsBefore: lessonsSchema.optional(),
+  /** Settings that the live cluster cannot take yet, for the next start of the lab. */
+  cluster: z.optional(wantedClusterSchema),
+});
 export type Remembered = z.infer<typeof rememberedSchema>;
 
 /** Merges one window's changes into the stored lesson progress, preserving progress made in other windows. */
@@ -164,7 +168,7 @@ export const savedPresetSchema = z.object({ name: presetNameSchema, cluster: wan
 export type SavedPreset = z.infer<typeof savedPresetSchema>;
 
 export const preferencesSchema = windowPreferencesSchema.extend({
-  /** The live cluster's settings, written by the lab. */
+  /** The live cluster's settings. */
   cluster: z.optional(wantedClusterSchema),
   presets: z.array(savedPresetSchema).optional(),
 });

@@ -408,6 +408,16 @@ it('faults have the letters of the live cluster after a node was removed', () =>
   expect(faultsInWords(setup, [1, 3, 4, 5])).toBe('E down');
 });
 
+it('a setting that is typed during a measurement is stored before the measurement ends', async () => {
+  const { lab, pass, field } = await live();
+  await lab.measure({ trials: 100, crash: 'kill', seed: 1 });
+  await pass(200);
+  await type(field('to'), '410');
+  await pass(200);
+  expect(card()).toContain('Measuring');
+  expect((await lab.preferences()).cluster).toMatchObject({ electionTimeoutMaxMs: 410 });
+});
+
 it('a prediction by formula alone is withdrawn during a measurement', async () => {
   const { lab, pass, field } = await live();
   lab.simulate = false;

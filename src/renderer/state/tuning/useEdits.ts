@@ -123,7 +123,8 @@ export function useEdits() {
     return retune(change);
   }
 
-  const restart = (): Promise<boolean> => start({ ...startable(entered.value), system: base.value.system });
+  const asEntered = (): WantedCluster => ({ ...startable(entered.value), system: base.value.system });
+  const restart = (): Promise<boolean> => start(asEntered());
 
   /** Enters settings. Resolves to false if the lab refuses them, and to true if they apply or wait. */
   function edit(part: Edits): Promise<boolean> {
@@ -133,6 +134,9 @@ export function useEdits() {
       ...(nodes && nodes !== requested.value.nodes && { nodes }),
       ...(durability && durability !== requested.value.durability && { durability }),
     };
+    // The app may quit before the measurement ends, and the lab stores only the settings that it has applied.
+    if (measurement.running && !isPlanned.value && lab.connection.kind === 'connected')
+      void lab.attempt((api) => api.remember({ cluster: asEntered() }));
     return send();
   }
 
