@@ -30,6 +30,7 @@ const SETS = [
   'networks',
   'first-steps',
   'evidence',
+  'hosts',
 ];
 const CASES = SETS.flatMap((set) => {
   const cases = z.array(sampleCase).parse(JSON.parse(readFileSync(fixturePath(`${set}/cases.json`), 'utf8')));
