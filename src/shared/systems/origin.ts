@@ -33,17 +33,18 @@ export function originOf(given: KeysInText, system: string): string[] {
   return sentences;
 }
 
-/** Names the values whose keys only resemble the options, such as variables with a role's prefix. Null if none does. */
+/** Names the variables that only resemble the options, such as those with a role's prefix. Null if none does. */
 export function unknownNames(given: KeysInText, system: string): string | null {
   const found = [...given.defaulted].flatMap((key) =>
     given
       .assignmentsOf(key, true)
+      .filter(({ words }) => new RegExp(`^(?=\\w*_)\\w*${wordsOf(key)}`, 'i').test(words))
       .slice(-1)
       .map(({ words }) => ({ words, instead: key + words.slice(words.indexOf('=')) })),
   );
   if (found.length === 0) return null;
-  const [names, them] = found.length > 1 ? ['names', 'these values'] : ['name', 'this value'];
-  return `${system} has no option with the ${names} in ${inSeries(found.map(({ words }) => words))}. If a template passes ${them} to the servers, enter: ${found.map(({ instead }) => instead).join(' ')}`;
+  const [were, them] = found.length > 1 ? ['were', 'these values'] : ['was', 'this value'];
+  return `${inSeries(found.map(({ words }) => words))} ${were} not read, because ${system} has no such option. If a template passes ${them} to ${system}, enter: ${found.map(({ instead }) => instead).join(' ')}`;
 }
 
 export function variableInWords(name: string): string {
