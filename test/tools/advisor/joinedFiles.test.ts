@@ -65,6 +65,7 @@ const CAPTIONS: Caption[] = [
   (text, name) => `${name} | CHANGED | rc=0 >>\n${text}`,
   (text, _, number) => text.replaceAll(/^/gm, `n${number}: `),
   (text, _, number) => `node${number}\n${text}`,
+  (text, _, number) => `# host ${number}\n${text}`.replaceAll(/^/gm, '    '),
   (text) => `---\n${text}`,
 ];
 const UNCLEAR: Caption[] = [(text) => text, (text) => `${text}\n`, (text, name) => `# ${name}\n${text}`];
@@ -144,6 +145,22 @@ describe('in a paste of several servers,', () => {
       [5000, 1000],
     ],
     ['grep’s prefixes name the files', `n1/etcd.conf:7:${T}=2000\nn2/etcd.conf:7:${T}=5000`, [2000, 5000]],
+    [
+      'a heading may stand for all',
+      `# node 1\nETCD_NAME=a\n# node 2\nETCD_NAME=b\n# all nodes\n${T}=5000`,
+      5000,
+    ],
+    [
+      'a file after units without captions is not the last one’s',
+      `${['a', 'b'].map((name) => unit(`etcd --name ${name}`, 'EnvironmentFile=/e/x')).join('\n')}\n# /e/x\n${T}=5000`,
+      5000,
+    ],
+    [
+      'a file without a role is a server’s',
+      '# node 1\nserver = true\nraft_multiplier = 9\n# node 2\nnode_name = "b"',
+      [9000, 5000],
+      'consul',
+    ],
     ['the first caption may be missing', `ETCD_NAME=a\n${T}=5000\n# node2\nETCD_NAME=b`, [5000, 1000]],
     [
       'drop-ins alone are servers',
@@ -182,6 +199,12 @@ describe('in a paste of several servers,', () => {
     ['a file that no unit loads', `${loading('a', '/e/a')}${loading('b', '/e/b')}# /e/x\n${T}=5000`],
     ['unlike files that disagree', `# east.env\n${T}=2000\n# west.env\n${T}=5000`],
     ['one host’s variables', '[etcd]\ne[1:3]\n# host_vars/e1.yml\netcd_election_timeout: 5000'],
+    [
+      'a drop-in below another unit',
+      `${loading('a', '/e/a')}${loading('b', '/e/b')}# /e/a.service.d/t.conf\nEnvironment=${T}=5000`,
+    ],
+    ['headings in prose', `On the first server:\n${T}=2000\nOn the other one:\n${T}=5000`],
+    ['embedded files', 'data:\n  a: |\n    name: a\n    election-timeout: 5000\n  b: |\n    name: b'],
     ['a list of members', `members:\n- {ETCD_NAME: a, ${T}: 5000}\n- {ETCD_NAME: b}`],
   ])('a value without a clear owner is refused: %s', (_kind, text) => {
     expect(timeouts(text)).toMatch(/timeout=5000.*one server/i);
@@ -211,6 +234,8 @@ it.each<[string, string, SystemId?]>([
   ],
   ['the unit of another program', `${unit('etcd', `Environment=${T}=3000`)}\n${unit('kube-apiserver')}`],
   ['a container with its own name', `docker run --name store \\\n -e ETCD_NAME=a -e ${T}=3000 etcd`],
+  ['Patroni’s file', `# etcd.env\nETCD_NAME=a\n${T}=3000\n# patroni.yml\nscope: x\nname: pg1\n`],
+  ['a value that overrides an earlier one', `# Defaults\nETCD_NAME=a\n${T}=2000\n# Tuning\n${T}=3000`],
   ['comments that name the peers', `ETCD_NAME=a\n# node 2\nB=x\n# node 3\nC=y\n${T}=3000`],
   [
     'a list of members beside common values',

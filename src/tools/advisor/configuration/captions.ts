@@ -34,6 +34,7 @@ const HEADING =
   /^(?:(?:#|\/\/|[-=*]{2})[-=*#> ]*(?<!^--)(?![-=*#> ])(.*[^-=*#<: ])[-=*#<: ]*|(\w[\w. /-]*):)$/;
 const NUMBERED_HOST =
   /(?<![\w./-])(?:(?:node|host|server|member|master|machine|controller|broker)[ -](?:\d+|[a-z])(?![\w.])|\d+(?:\.\d+){3})|^(?:on )?(?!ipv\d|v\d)[a-z][\w-]*\d(?:\.[a-z][\w-]*){2,}$|^(?:on )?(?!ipv\d|v\d)[a-z][\w-]*\d(?=$|:| [(/])/i;
+const ALL_HOSTS = /^(?:(?:on|for) )?(?:all|every|each) (?:node|host|server|member|machine)s?$/i;
 const PATH =
   /^(?:(?:file|source):? |(?:sudo )?(?:systemctl )?cat )?([\w.~@-]*\/[\w./@-]+|[\w.@-]+\.(?:ya?ml|conf|hcl|json|toml|env|service|properties|sh|txt))$/i;
 const DROP_IN = /\.service\.d\//;
@@ -63,6 +64,7 @@ const remoteHost: Boundary = (line) => {
 function hostHeading(names: ReadonlySet<string>): Boundary {
   return (line) => {
     const heading = headingIn(line) || (/^\[?([\w.-]{1,100}(?: \d)?)\]?$/.exec(line)?.[1] ?? '');
+    if (ALL_HOSTS.test(heading)) return { label: 'common' };
     // A comment of one word may head a section. A line such as `=== alpha ===` is part of no file format.
     const isName = names.has(heading) || (/^[-=*]{2,} /.test(line) && /^[\w-]+$/.test(heading));
     const label = isName ? heading : NUMBERED_HOST.exec(heading)?.[0].replace(/^on /i, '');
@@ -79,10 +81,12 @@ const pathHeading: Boundary = (line) => {
 /** Recognises the name of a file. A systemd drop-in continues the unit before it. */
 export const fileHeading: Boundary = (line) => (DROP_IN.test(line) ? null : pathHeading(line));
 
+export const anyHeading: Boundary = (line) => (headingIn(line) === '' ? null : { label: headingIn(line) });
+
 const opening =
   (pattern: RegExp): Boundary =>
   (line) =>
-    pattern.test(line) ? { kept: line } : null;
+    pattern.test(line) ? { kept: line } : fileHeading(line);
 
 const rule: Boundary = (line) => (/^(?:[-=]{3,}|```\w*)$/.test(line) ? {} : null);
 

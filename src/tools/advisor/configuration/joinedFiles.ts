@@ -4,11 +4,17 @@ import { withoutComments } from '../../../shared/systems/withoutComments';
 import { boundariesFor, cut, SCRIPT_BOUNDARIES, withCaptions, type Part } from './captions';
 import { checkReading, HOST_COST, type Host } from './host';
 import { hostsIn } from './hosts';
-import { asTyped, repaired } from './pastedText';
+import { asTyped, repaired, unindented } from './pastedText';
 import { programsIn } from './script';
 import { sectionsIn, treesIn } from './sections';
 import { serverMarks, type ServerMarks } from './serverMarks';
-import { checkAllAlike, checkFilesAgree, checkHostVariables, timingIn } from './valueOwners';
+import {
+  checkAllAlike,
+  checkFilesAgree,
+  checkHostVariables,
+  checkListedMembers,
+  timingIn,
+} from './valueOwners';
 
 /** This file splits a paste of several servers' files into hosts. */
 
@@ -20,7 +26,8 @@ type ServerFiles = [File, ...File[]];
 
 const FOR_ALL_HOSTS = /(?<![a-z])(?:common|shared)(?![a-z])/i;
 /** Matches the options of a file that tell a server from a client. */
-const ROLE = /(?<![\w.-])server"?\s*[=:{][\s{]*(?:"?enabled"?\s*[=:]\s*)?(?:true|false)|process[._]roles.*/gi;
+const ROLE =
+  /(?<![\w.-])(?:server|client)"?\s*[=:{][\s{]*(?:"?enabled"?\s*[=:]\s*)?(?:true|false)|process[._]roles.*/gi;
 
 /**
  * Lists the hosts in a paste of one or more files. Empty for a paste that describes one server, or all servers alike.
@@ -34,7 +41,7 @@ export function hostsInPaste(
   trees: readonly unknown[] | null,
 ): readonly Host[] {
   const listed = hostsIn(repaired(pasted), trees);
-  const text = withCaptions(asTyped(pasted));
+  const text = withCaptions(unindented(asTyped(pasted)));
   checkHostVariables(id, text);
   const isScript = trees === null && listed.some(({ command }) => command !== undefined);
   const isParsed = trees !== null && !repeatsDocuments(text, trees);
@@ -54,14 +61,11 @@ export function hostsInPaste(
     if (servers.length >= Math.max(2, whole.count)) break;
   }
   if (isScript && !sharesUnitValues(id, listed)) return listed;
-  if (count < 2) checkFilesAgree(id, text);
-  else if (
-    !isParsed ||
-    trees.length > 1 ||
-    count > whole.count ||
-    hasOwnValues(id, sectionsIn(text, 0, trees))
-  )
-    checkAllAlike(id, text, count, whole.names);
+  // A single parsed file may list its servers' names apart from the values that they share.
+  const isOneFile = isParsed && trees.length === 1 && count === whole.count;
+  if (count > 1 && !isOneFile) checkAllAlike(id, text, count, whole.names);
+  if (isParsed) checkListedMembers(id, text, trees);
+  else checkFilesAgree(id, text);
   return listed;
 }
 
@@ -95,7 +99,9 @@ function filesOf(id: SystemId, parts: readonly Part[]): File[] {
 function serverFiles(files: readonly File[], whole: ServerMarks): readonly File[] {
   const traitsOf = ({ shapes, kinds }: File): readonly string[] => [...shapes, ...kinds];
   // A log without the options does not show that its server has the defaults.
-  const telling = files.filter(({ setsTiming, text }) => setsTiming || !text.split('\n').some(isLogLine));
+  const telling = files
+    .filter(({ name, label }) => name !== undefined || !FOR_ALL_HOSTS.test(label))
+    .filter(({ setsTiming, text }) => setsTiming || !text.split('\n').some(isLogLine));
   const like = (seeds: readonly File[]): File[] => {
     const wanted = new Set(seeds.flatMap(traitsOf));
     return telling.filter((file) => traitsOf(file).some((trait) => wanted.has(trait)));
@@ -155,6 +161,7 @@ function hostsOfServer(files: readonly File[], name: string, shared: readonly st
   const trees = treesIn(text);
   const listed = unitCommand === undefined ? hostsIn(text, trees) : [];
   const isOneList = listed.length > 0 && trees !== null && !repeatsDocuments(text, trees);
+  if (files.some(hasForeignDropIn)) return [];
   if (!isOneList && files.some(({ count }) => count > 1)) return [];
   if (listed.length > 0) {
     return listed.map((host) => ({
@@ -179,17 +186,15 @@ function hostsOfServer(files: readonly File[], name: string, shared: readonly st
   ];
 }
 
+function hasForeignDropIn({ label, text }: File): boolean {
+  const units = text.match(/(?<=\/)[\w@.-]{1,100}\.service(?=\.d\/)/g) ?? [];
+  return label.endsWith('.service') && units.some((unit) => !label.endsWith(unit));
+}
+
 /** Whether commands that are lines of units or environment files, not of a script, would share a timing value. */
 function sharesUnitValues(id: SystemId, commands: readonly Host[]): boolean {
   return commands.some(
     ({ command = '', shared }) =>
       /^(?:ExecStart=|\w+=["'][^"']*--name)/.test(command) && timingIn(id, shared.join('\n')).size > 0,
-  );
-}
-
-/** Whether a parsed file sets a timing option beside a server's name, as in a list of members. */
-function hasOwnValues(id: SystemId, sections: readonly string[]): boolean {
-  return sections.some(
-    (section) => serverMarks(section).name !== undefined && timingIn(id, section).size > 0,
   );
 }

@@ -16,6 +16,15 @@ function asYaml(text: string): string {
   return /^ +hosts: *$/m.test(text) ? content : text;
 }
 
+/** Removes the indentation that all lines have, as in a code block of a message. */
+export function unindented(text: string): string {
+  const width = (text.match(/^ *(?=\S)/gm) ?? []).reduce(
+    (least, { length }) => Math.min(least, length),
+    text.length,
+  );
+  return text.replaceAll(/^ +/gm, (spaces) => spaces.slice(width));
+}
+
 /** Matches a Helm or Ansible placeholder, such as `{{ .Values.timeout | default 5000 }}`; captures the default. */
 const TEMPLATE = /\{\{(?=[^{}]*\}\})(?:[^{}]*?\b(?:default[ (]*|d\()["']?(\d\w*))?[^{}]*\}\}/g;
 

@@ -15,12 +15,17 @@ const IDENTITIES = [
   String.raw`\bnode[-_]name|^server_name`,
   String.raw`\bnode[._]id|_NODE_ID`,
   'initial-advertise-peer-urls|INITIAL_ADVERTISE_PEER_URLS',
-  String.raw`^(?:advertise[-_]addr|cluster_addr|node-ip)`,
+  String.raw`^(?:advertise[-_]addr|cluster_addr|node-ip)|network:\s+hostname`,
 ].map(assigned);
 
 /** Matches the options that a server sets once, but whose values servers may share. */
 const SET_ONCE =
-  /^(?:(?:\{| {2,4})"|)(data[-_]dir|ETCD_DATA_DIR|ETCD_INITIAL_CLUSTER|bootstrap_expect|log\.dirs|process\.roles|token|etcd-arg|redpanda|cluster_formation\.peer_discovery_backend)"? *[=:]|^(\[(?:raftstore|storage)\]|storage "raft")|^[ \t]*(ExecStart=\S+)/gm;
+  /^(?:(?:\{| {2,4})"|)(data[-_]dir|ETCD_DATA_DIR|ETCD_INITIAL_CLUSTER|bootstrap_expect|log\.dirs|process\.roles|token|tls-san|etcd-arg|redpanda|cluster_formation\.peer_discovery_backend)"? *[=:]|^(\[(?:raftstore|storage)\]|storage "raft")|^[ \t]*(ExecStart=\S+)/gm;
+
+/** Matches the start of a Patroni file, which is often pasted with etcd's and names a database server. */
+const PATRONI = /^(?:name(?:space)?:.*\n){0,2}scope:.*\n(?:name(?:space)?:.*\n){0,2}/gm;
+/** Matches a here-document. A script that installs one server may write several versions of a file. */
+const WRITES_FILES = /<<-? ?["']?[A-Z]/;
 
 export interface ServerMarks {
   /** The server's name or address. Undefined if the text gives neither. */
@@ -34,7 +39,7 @@ export interface ServerMarks {
 }
 
 export function serverMarks(text: string): ServerMarks {
-  const active = withoutComments(text).replaceAll('\\\n', ' ');
+  const active = withoutComments(text).replaceAll('\\\n', ' ').replaceAll(PATRONI, '');
   const identities = IDENTITIES.map((pattern) =>
     [...new Set(Array.from(active.matchAll(pattern), ([, value = '']) => value))].filter(
       (value) => value !== 'default',
@@ -55,6 +60,9 @@ export function serverMarks(text: string): ServerMarks {
       ...repeats.keys(),
     ],
     names,
-    count: names.length === 1 ? 1 : [...repeats.values()].reduce((a, b) => Math.max(a, b), names.length),
+    count:
+      names.length === 1 || WRITES_FILES.test(active)
+        ? names.length
+        : [...repeats.values()].reduce((a, b) => Math.max(a, b), names.length),
   };
 }

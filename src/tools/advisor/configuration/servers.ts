@@ -75,7 +75,12 @@ function withoutClients(hosts: readonly Host[], signs: Signs | undefined): reado
   const shows = ({ command = '' }: Host, sign?: RegExp): boolean =>
     sign?.test(command.replaceAll(/[\s"',:={}]+/g, ' ')) === true;
   const servers = new Set(hosts.filter((host) => shows(host, signs?.server)));
+  // A file that states no role may be an excerpt, or get its role from the command line.
+  const hasNoRole = ({ form, command = '' }: Host): boolean => form === 'file' && command.trim() === '';
   return hosts.filter(
-    (host) => servers.has(host) || (signs?.client ? !shows(host, signs.client) : servers.size === 0),
+    (host) =>
+      servers.has(host) ||
+      hasNoRole(host) ||
+      (signs?.client ? !shows(host, signs.client) : servers.size === 0),
   );
 }

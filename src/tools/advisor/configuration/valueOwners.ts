@@ -2,8 +2,11 @@ import { LabError } from '../../../shared/basics/errors';
 import { SYSTEMS, type SystemId } from '../../../shared/systems';
 import { KeysInText, type Assignment } from '../../../shared/systems/keysInText';
 import { withoutComments } from '../../../shared/systems/withoutComments';
-import { cut, fileHeading } from './captions';
+import { anyHeading, cut, fileHeading } from './captions';
+import { checkReading, HOST_COST } from './host';
 import { namesOf } from './mixedSettings';
+import { sectionsIn, sectionsOf } from './sections';
+import { serverMarks } from './serverMarks';
 
 /** This file refuses a paste that does not show which server has a timing value. */
 
@@ -31,10 +34,27 @@ export function checkAllAlike(id: SystemId, text: string, count: number, names: 
   }
 }
 
-/** Refuses unlike files that give one option different values. The files of a `.d` directory override each other. */
+/** Refuses a parsed file in which only some servers have a timing value beside their name, as in a list of members. */
+export function checkListedMembers(id: SystemId, text: string, trees: readonly unknown[]): void {
+  const entries = trees.every(Array.isArray)
+    ? trees.flat().map((item) => sectionsOf(item).join('\n'))
+    : sectionsIn(text, 0, trees);
+  const members = entries.filter((entry) => serverMarks(entry).name !== undefined).join('\n');
+  const { names } = serverMarks(members);
+  if (names.length > 1) checkAllAlike(id, members, names.length, names);
+}
+
+/**
+ * Refuses different values of one option in several files, or under headings whose sections differ only in numbers. The
+ * files of a `.d` directory override each other.
+ */
 export function checkFilesAgree(id: SystemId, text: string): void {
+  const sections = cut(text, anyHeading).filter((section) => section.text.trim() !== '');
+  const areParallel = new Set(sections.map((section) => section.text.replaceAll(/[\d\s]/g, ''))).size === 1;
+  const files = areParallel ? sections : cut(text, fileHeading);
+  checkReading(files.length * HOST_COST);
   const seen = new Map<string, Assignment>();
-  for (const file of cut(text, fileHeading).filter(({ label }) => label !== '' && !label.includes('.d/'))) {
+  for (const file of files.filter(({ label }) => label !== '' && !label.includes('.d/'))) {
     for (const last of [...timingIn(id, file.text).values()].flatMap((all) => all.slice(-1))) {
       const option = last.words.replace(/=.*/, '');
       const earlier = seen.get(option) ?? last;
@@ -42,7 +62,7 @@ export function checkFilesAgree(id: SystemId, text: string): void {
       if (earlier.value === last.value) continue;
       throw new LabError(
         'bad-argument',
-        `One file in this text sets ${earlier.words} and another ${last.words}, and they may belong to different servers. ${REMEDY}`,
+        `One part of this text sets ${earlier.words} and another ${last.words}, and they may belong to different servers. ${REMEDY}`,
       );
     }
   }
