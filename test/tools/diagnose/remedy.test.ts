@@ -257,6 +257,14 @@ describe('the current settings', () => {
     ]);
   });
 
+  it.each([
+    ['b', 800],
+    ['a', 4800],
+  ])('count the defaults in a second file only if it is another server’s: %s', (name, pauseMs) => {
+    const files = [file('ETCD_NAME=a\nETCD_ELECTION_TIMEOUT=5000', 'one'), file(`ETCD_NAME=${name}`, 'two')];
+    expect(remedyFor(findingsOf([], NO_SETTINGS), files).current?.survivesPauseMs).toBe(pauseMs);
+  });
+
   it('come from the user if given, combined with those in the logs', () => {
     const findings = findingsOf([], {
       settings: { electionTimeoutMs: 2000, heartbeatMs: 200, evidence: [] },

@@ -5,6 +5,7 @@ import { SYSTEMS } from '../../../shared/systems';
 import { configuredTimeoutMs } from '../../../shared/systems/elections';
 import { readConfiguration, type Configuration } from '../../advisor/configuration/readKeys';
 import { clusterSizeIn } from '../../advisor/configuration/clusterSize';
+import { serverMarks } from '../../advisor/configuration/serverMarks';
 import { TRAITS } from '../systemTraits';
 import type { Problem } from '../../../shared/systems/system';
 import {
@@ -80,11 +81,17 @@ export function currentConfiguration(
       uses: uses(null),
     };
   }
+  // A file without timeouts may be the rest of a server's configuration, unless it names another server.
+  const setters = usable.filter(({ read }) => !read.isAssumed).map(({ read }) => serverMarks(read.text).name);
+  const isSilent = ({ isAssumed, text }: Read): boolean => {
+    const { name } = serverMarks(text);
+    return isAssumed && (name === undefined || setters.some((other) => (other ?? name) === name));
+  };
   // Prefer the file with the shortest timeout: where servers differ, the shortest timeout starts the elections.
   const [file] = usable
     .filter(({ read }) => agrees(read) && !(read.isAssumed && assumption !== null))
     .sort(
-      (a, b) => Number(a.read.isAssumed) - Number(b.read.isAssumed) || timeoutOf(a.read) - timeoutOf(b.read),
+      (a, b) => Number(isSilent(a.read)) - Number(isSilent(b.read)) || timeoutOf(a.read) - timeoutOf(b.read),
     );
   const conflicts = usable.flatMap(({ name, read }) => {
     if (read.isAssumed) return [];
@@ -146,9 +153,10 @@ function withLoggedPreVote(findings: Findings, file: Read): Read {
 function readGiven(findings: Findings, given: string, logged: Read | null): Read {
   const alone = readConfiguration(findings.system, given);
   if ('problem' in alone) throw new LabError('bad-argument', alone.problem);
-  const read = withVersion(findings, alone.isAssumed && logged !== null ? `${logged.text}\n${given}` : given);
+  const base = alone.isAssumed ? logged : null;
+  const read = withVersion(findings, base === null ? given : `${base.text}\n${given}`);
   return 'problem' in read
-    ? { ...alone, text: given }
+    ? (base ?? { ...alone, text: given })
     : { ...read, unused: alone.unused, isDefaultInDoubt: alone.isDefaultInDoubt };
 }
 
