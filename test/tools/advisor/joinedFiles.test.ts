@@ -236,6 +236,7 @@ it.each<[string, string, SystemId?]>([
   ['a container with its own name', `docker run --name store \\\n -e ETCD_NAME=a -e ${T}=3000 etcd`],
   ['Patroni’s file', `# etcd.env\nETCD_NAME=a\n${T}=3000\n# patroni.yml\nscope: x\nname: pg1\n`],
   ['a value that overrides an earlier one', `# Defaults\nETCD_NAME=a\n${T}=2000\n# Tuning\n${T}=3000`],
+  ['headings that end in a digit', `# OAuth2\nA=1\n${T}=3000\n# x509\nB=2`],
   ['comments that name the peers', `ETCD_NAME=a\n# node 2\nB=x\n# node 3\nC=y\n${T}=3000`],
   [
     'a list of members beside common values',

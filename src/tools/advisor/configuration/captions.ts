@@ -69,7 +69,8 @@ function hostHeading(names: ReadonlySet<string>): Boundary {
     const isName = names.has(heading) || (/^[-=*]{2,} /.test(line) && /^[\w-]+$/.test(heading));
     const label = isName ? heading : NUMBERED_HOST.exec(heading)?.[0].replace(/^on /i, '');
     const isRemark = heading.includes('=') || heading.split(' ').length > LONGEST_HEADING_WORDS;
-    return label === undefined || isRemark ? null : { label, shape: 'host', isHost: true };
+    if (label === undefined || isRemark) return null;
+    return { label, shape: isName ? 'host' : stemOf(label.toLowerCase()), isHost: true };
   };
 }
 
