@@ -7,6 +7,7 @@ import {
   tooMany,
 } from '../basics/limits';
 import type { Distribution } from './distribution';
+import { LabError } from '../basics/errors';
 import { plural } from '../basics/format';
 import { COLOR_CODE, plainLine } from '../basics/plainLine';
 import { delayColumnIn } from './delayTable';
@@ -53,8 +54,7 @@ export function readDelayFile(
   const { delay, facts, isRoundTrip, what, notes, choices, episode, hasSeveralHosts } =
     readMetricsPage(text, role, wanted) ??
     readFioOutput(text, role, wanted) ??
-    readStallLog(text, role) ??
-    readIopingOutput(text, role) ??
+    undivided(readStallLog(text, role) ?? readIopingOutput(text, role), wanted) ??
     readPingOutput(text, role, wanted) ??
     readTable(text, role, wanted);
   const isHalved = role === 'latency' && isRoundTrip && !keepsRoundTrips;
@@ -66,6 +66,11 @@ export function readDelayFile(
     ...(episode && { episode }),
     ...(hasSeveralHosts && { hasSeveralHosts }),
   };
+}
+
+function undivided(read: Measured | null, wanted?: string): Measured | null {
+  if (read === null || wanted === undefined) return read;
+  throw new LabError('bad-file', `This file has no parts to choose from: remove #${wanted}.`);
 }
 
 function checkLines(text: string): void {

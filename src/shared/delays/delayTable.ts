@@ -54,7 +54,7 @@ export function delayColumnIn(text: string, wanted?: string): DelayColumn {
     const name = header?.cells[at] ?? null;
     return { at, name, says: timeHeaderOf(name ?? '') };
   });
-  const [only] = columns.length === 1 ? columns : [];
+  const [only] = columns.length === 1 && wanted === undefined ? columns : [];
   const column = only?.says.isOtherNumber === false ? only : chosen(columns, rows, wanted);
   if (column === undefined) throw noDelays();
   const { at, name, says } = column;

@@ -1,3 +1,4 @@
+import { LabError } from '../basics/errors';
 import { plural } from '../basics/format';
 import { delayOfSamples, LONGEST_DELAY_MS, type Distribution } from './distribution';
 import type { Episode } from './pingEpisode';
@@ -23,6 +24,16 @@ export interface FileChoice {
   /** The selector in `FILE#value`. */
   readonly value: string;
   readonly name: string;
+}
+
+/** The refusal of a file in which no part can stand for the others. */
+export class ChoiceNeeded extends LabError {
+  constructor(
+    message: string,
+    readonly choices: readonly FileChoice[],
+  ) {
+    super('bad-file', message);
+  }
 }
 
 export interface Measured {

@@ -1,11 +1,10 @@
 import { LabError } from '../basics/errors';
 import { duration, percent } from '../basics/format';
 import { plainLine } from '../basics/plainLine';
-import { medianOf, p99Of } from './delayTail';
-import { delayOfSamples } from './distribution';
-import type { Measured } from './measured';
+import { ChoiceNeeded, type Measured } from './measured';
 import type { PingSeries } from './pingEpisode';
-import type { PingLoss } from './pingLoss';
+import { totalOf, type PingLoss } from './pingLoss';
+import { figuresOf, shareOf, worstHost } from './pingRanking';
 
 /** This file decides which pings count if one file has pings to several hosts. */
 
@@ -25,73 +24,86 @@ export interface UsedAnswers extends Answers, Pick<Measured, 'choices'> {
   readonly remarks?: readonly string[];
 }
 
-/** Hosts differ if one median is both `times` as long as another and `apartMs` longer. Pooled, that would be jitter. */
-const CLEAR_DIFFERENCE = { times: 1.25, apartMs: 1 };
-const MOST_LISTED = 4;
+const MOST_LISTED = 9;
 
 /**
- * Pools hosts that are alike. If they differ or one never answered, returns the round trips of the slowest, with the
- * highest loss and the episodes of any that answered.
+ * Pools hosts that are alike. Otherwise returns the round trips and loss of the host that is worst in every respect,
+ * with the episodes of all. A host without replies is left out: it is down or blocks pings, so it measures no link.
  *
- * @param wanted the only host to use
- * @throws LabError `bad-file` if the file lacks that host
+ * @throws ChoiceNeeded if no host is worst in every respect
  */
-export function answersToUse(pooled: Answers, found: readonly HostAnswers[], wanted?: string): UsedAnswers {
-  const silent = found.filter((one) => one.valuesMs.length === 0 && lostShare(one) === 1);
+export function answersToUse(whole: Answers, found: readonly HostAnswers[]): UsedAnswers {
+  const leftOut = found.flatMap(({ host, valuesMs, loss }) =>
+    valuesMs.length > 0 || loss === null
+      ? []
+      : `${host}: ${loss.lost === loss.sent ? 'no response' : `only averages, ${percent(loss.lost / loss.sent)} lost`}, so it is left out`,
+  );
   const ranked = slowestFirst(found.filter(({ valuesMs }) => valuesMs.length > 0));
-  const hosts = [...ranked, ...silent];
   const [slowest] = ranked;
-  if (slowest === undefined || hosts.length < 2) return pooled;
-  if (wanted !== undefined) return { ...hostNamed(wanted, hosts), from: wanted };
-  const each = shortList([
-    ...silent.map(({ host }) => `${host}: no response, so it is left out`),
-    ...ranked.map(({ words }) => words),
-  ]);
-  const mediansMs = ranked.map(({ medianMs }) => medianMs);
-  const [leastMs, mostMs] = [Math.min(...mediansMs), Math.max(...mediansMs)];
-  const { times, apartMs } = CLEAR_DIFFERENCE;
-  if (silent.length === 0 && mostMs < Math.max(times * leastMs, leastMs + apartMs))
+  if (slowest === undefined || ranked.length + leftOut.length < 2) return whole;
+  const each = [...shortList(leftOut), ...shortList(ranked.map(({ words }) => words))];
+  // A host with only averages cannot be used, so its lost pings are dropped only if the user chooses another.
+  const hidesLoss = found.some(
+    ({ valuesMs, loss }) => valuesMs.length === 0 && loss !== null && loss.lost > 0 && loss.lost < loss.sent,
+  );
+  if (ranked.length === 1 && !hidesLoss) return { ...slowest, from: slowest.host, remarks: each };
+  const choicesOf = (hosts: typeof ranked) =>
+    hosts.map(({ host, words }) => ({ value: host, name: plainLine(words) }));
+  const worst = hidesLoss ? null : worstHost(ranked);
+  if (worst === null)
+    throw new ChoiceNeeded(
+      `The hosts differ, and none is worst in every respect. Choose one with empirical:FILE#${slowest.host}, or give each pair of sites its own in --places. ${each.join('; ')}.`,
+      choicesOf(ranked),
+    );
+  if (worst === 'alike')
     return {
-      ...pooled,
-      from: `${hosts.length} hosts`,
-      remarks: ['their medians are alike, so they are pooled', ...each],
+      ...whole,
+      loss: leftOut.length === 0 ? whole.loss : totalOf(ranked.flatMap(({ loss }) => loss ?? [])),
+      from: `${ranked.length} hosts`,
+      remarks: ['they are alike, so they are pooled', ...each],
     };
   return {
-    valuesMs: slowest.valuesMs,
-    loss: ranked.reduce((a, b) => (lostShare(b) > lostShare(a) ? b : a)).loss,
-    series: pooled.series,
-    from: slowest.host,
-    remarks: [
-      `the file’s ${hosts.length} hosts differ, so it counts as the slowest, with the highest loss`,
-      ...each,
-    ],
-    ...(ranked.length > 1 && {
-      choices: ranked.map(({ host, words }) => ({ value: host, name: plainLine(words) })),
-    }),
+    ...worst,
+    series: whole.series,
+    from: worst.host,
+    remarks: [`the file’s ${ranked.length} hosts differ, and this one is the worst`, ...each],
+    choices: choicesOf([worst, ...ranked.filter((one) => one !== worst)]),
   };
 }
 
 function slowestFirst(hosts: readonly HostAnswers[]) {
   return hosts
     .map((one) => {
-      const delay = delayOfSamples(one.valuesMs);
-      const medianMs = medianOf(delay);
-      const lost = lostShare(one) > 0 ? `, ${percent(lostShare(one))} lost` : '';
-      const words = `${one.host}: median ${duration(medianMs)}${lost}`;
-      return { ...one, medianMs, slowness: medianMs + p99Of(delay), words };
+      const { host, valuesMs, loss } = one;
+      const figures = figuresOf(valuesMs, { count: loss?.lost ?? 0, of: loss?.sent ?? valuesMs.length });
+      const words = `${host}: median ${duration(figures.medianMs)}, p99 ${duration(figures.p99Ms)}, ${percent(shareOf(figures.lost))} lost`;
+      return { ...one, ...figures, words };
     })
-    .sort((a, b) => b.slowness - a.slowness);
+    .sort((a, b) => b.medianMs - a.medianMs);
 }
 
-function lostShare({ loss }: Answers): number {
-  return loss === null ? 0 : loss.lost / loss.sent;
-}
-
-function hostNamed(wanted: string, hosts: readonly HostAnswers[]): HostAnswers {
-  const named = hosts.find(({ host }) => host === wanted);
-  if (named !== undefined) return named;
-  const names = shortList(hosts.map(({ host }) => host)).join(', ');
-  throw new LabError('bad-file', `There is no host ${wanted}. Available hosts: ${names}.`);
+/**
+ * Returns the lines of the host with this address, or with this name before its address.
+ *
+ * @throws LabError `bad-file` unless the file has exactly one such host
+ */
+export function linesOfHost(
+  wanted: string,
+  hosts: ReadonlyMap<string, readonly string[]>,
+): readonly string[] {
+  const exact = hosts.get(wanted);
+  if (exact !== undefined) return exact;
+  const [named, ...others] = [...hosts].filter(([host, lines]) => {
+    const forms = [` ${wanted} (${host})`, ` ${wanted} [${host}]`].map((form) => form.toLowerCase());
+    return lines.some((line) => forms.some((form) => line.toLowerCase().includes(form)));
+  });
+  if (named !== undefined && others.length === 0) return named[1];
+  const problem = named === undefined ? `There is no host ${wanted}` : `${wanted} has several addresses`;
+  const remedy =
+    hosts.size === 0
+      ? `The file names no hosts: remove #${wanted}`
+      : `Available hosts: ${shortList([...hosts.keys()]).join(', ')}`;
+  throw new LabError('bad-file', `${problem}. ${remedy}.`);
 }
 
 function shortList(items: readonly string[]): readonly string[] {

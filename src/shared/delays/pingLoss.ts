@@ -38,7 +38,7 @@ export function lossInPing(runs: readonly PingRun[]): PingLoss | null {
   return totalOf(runs.flatMap(({ lines, summary }) => summary ?? countedIn(lines) ?? []));
 }
 
-function totalOf(parts: readonly PingLoss[]): PingLoss | null {
+export function totalOf(parts: readonly PingLoss[]): PingLoss | null {
   const sent = parts.reduce((sum, part) => sum + part.sent, 0);
   const lost = parts.reduce((sum, part) => sum + part.lost, 0);
   return sent === 0 ? null : { sent, lost, isFromSummary: parts.every((part) => part.isFromSummary) };

@@ -4,7 +4,7 @@ import { percent, plural } from '../basics/format';
 import { withDecimalPoint } from '../basics/numberFormat';
 import { durationMs } from '../basics/quantity';
 import { listed, type DelayRole, type Measured } from './measured';
-import { answersToUse, type Answers, type HostAnswers } from './pingComparison';
+import { answersToUse, linesOfHost, type Answers, type UsedAnswers } from './pingComparison';
 import { longestEpisode } from './pingEpisode';
 import { linesByHost } from './pingHosts';
 import { inEnglish } from './pingLanguages';
@@ -47,7 +47,7 @@ const INSTEAD_OF_PING = {
 /**
  * Parses round-trip times from ping, hping, fping or tcping. Returns null for any other text.
  *
- * @param wanted the host to read, if the file has several
+ * @param wanted the host to read, which the file must name
  * @throws LabError `bad-file`
  */
 export function readPingOutput(text: string, role: DelayRole, wanted?: string): Measured | null {
@@ -61,14 +61,7 @@ export function readPingOutput(text: string, role: DelayRole, wanted?: string): 
   if (pooled.valuesMs.length === 0 && !hasSummary()) return null;
   if (role !== 'latency')
     throw new LabError('bad-file', `This is ping output, which measures a network. ${INSTEAD_OF_PING[role]}`);
-  const {
-    valuesMs,
-    loss,
-    series,
-    from,
-    remarks = [],
-    choices,
-  } = answersToUse(pooled, answersByHost(runs), wanted);
+  const { valuesMs, loss, series, from, remarks = [], choices } = answersOfHosts(pooled, runs, wanted);
   if (valuesMs.length === 0) throw noAnswers(loss);
   const { delay, facts, notes } = listed(valuesMs);
   const duplicates = all.length - lines.length;
@@ -90,14 +83,16 @@ export function readPingOutput(text: string, role: DelayRole, wanted?: string): 
   };
 }
 
-/** Returns the answers of each host, or none if the file has only one. */
-function answersByHost(runs: readonly PingRun[]): HostAnswers[] {
+function answersOfHosts(pooled: Answers, runs: readonly PingRun[], wanted?: string): UsedAnswers {
   const hosts = linesByHost(runs);
-  if (hosts.size < 2) return [];
-  return Array.from(hosts, ([host, lines]) => ({
-    host,
-    ...(answersInRows(lines) ?? answersInRuns(timedRuns(lines))),
-  }));
+  const answersIn = (lines: readonly string[]) => answersInRows(lines) ?? answersInRuns(timedRuns(lines));
+  const own = wanted === undefined ? null : { from: wanted, lines: linesOfHost(wanted, hosts) };
+  if (hosts.size < 2) return pooled;
+  if (own !== null) return { ...answersIn(own.lines), from: own.from };
+  return answersToUse(
+    pooled,
+    Array.from(hosts, ([host, lines]) => ({ host, ...answersIn(lines) })),
+  );
 }
 
 /** Parses the per-host rows of `fping -C`, or returns null. Without -q, the same replies also appear one per line. */

@@ -25,13 +25,48 @@ describe('pings to several hosts', () => {
     });
   });
 
-  it('keep the loss and the episode of a nearer host', () => {
-    const file = read(
-      pings(NEAR, [...lossy(2).slice(0, 10), ...Array(9).fill(null), ...steady(2), ...steady(2), 2]) +
-        pings(FAR, steady(90)),
+  const spiky = (ms: number, spikeMs: number) => lossy(ms).map((time) => time ?? spikeMs);
+  const several = (...hosts: (number | null)[][]) =>
+    hosts.map((times, at) => pings(`192.0.2.${at + 1}`, times)).join('');
+
+  it.each([
+    ['spikes', spiky(2, 300), 'p99 300 ms, 0% lost'],
+    ['loss', lossy(2), '10.0% lost'],
+  ])('need a choice between a far host and a near one with %s', (_, near, words) => {
+    expect(() => read(several(near, steady(80)))).toThrow(
+      new RegExp(`FILE#${FAR}.*${FAR}: median 80.*${NEAR}: median 2.*${words}`),
     );
-    expect(file).toMatchObject({ delay: { samplesMs: steady(90) }, episode: { lost: 9 } });
-    expect(file.facts.loss).toBeCloseTo(ONE_WAY_LOSS, 9);
+  });
+
+  it.each([
+    ['loses pings', lossy(2), steady(2.2), ONE_WAY_LOSS],
+    ['loses pings, and is nearer by too little to matter', lossy(1), steady(3), ONE_WAY_LOSS],
+    ['has spikes', spiky(2, 300), steady(2.2), 0],
+    ['is farther than the spikes of the others', steady(80), spiky(2, 70), 0],
+    ['is far, while the others lose a ping by chance', steady(80), [2, null, ...steady(2)], 0],
+  ])('count as the one of four that %s', (_, worst, other, loss) => {
+    const file = read(several(other, worst, other, other));
+    expect(file).toMatchObject({ delay: read(several(worst)).delay, facts: { loss } });
+    expect(file.choices?.[0]?.value).toBe(FAR);
+  });
+
+  it('are pooled in a LAN with a stray spike, a stray loss and a host that is down', () => {
+    const file = read(several([...steady(0.2), 90], [...steady(0.4), null], spiky(0.9, 8), [null, null]));
+    expect(file.facts).toEqual({ count: 121, loss: 1 - Math.sqrt(1 - 1 / 122) });
+  });
+
+  it('keep the episode of a nearer host', () => {
+    expect(read(several(steady(2).fill(2002, 20, 22), steady(90))).episode?.pauseMs).toBe(2000);
+  });
+
+  it('need a choice if a host with only averages lost pings', () => {
+    const quiet = pings(FAR, lossy(2)).replaceAll(/^64 .*\n/gm, '');
+    expect(() => read(pings(NEAR, steady(2)) + quiet)).toThrow(`${FAR}: only averages, 10.0% lost`);
+  });
+
+  it('are chosen by name too', () => {
+    const text = several([2], [90]).replace(`PING ${NEAR}`, 'PING near.example');
+    expect(read(text, 'near.example').delay).toMatchObject({ samplesMs: [2] });
   });
 
   it('give one host as its own file would', () => {
@@ -39,7 +74,7 @@ describe('pings to several hosts', () => {
     const { delay, facts } = read(pings(NEAR, lossy(2)));
     expect(read(text, NEAR)).toMatchObject({ delay, facts });
     expect(read(text, FAR).facts).toEqual({ count: 40, loss: 0 });
-    expect(() => read(text, 'other')).toThrow(`Available hosts: ${FAR}, ${NEAR}.`);
+    expect(() => read(text, 'other')).toThrow(`Available hosts: ${NEAR}, ${FAR}.`);
   });
 
   it('are pooled, and say so, if the hosts are alike', () => {
@@ -71,4 +106,14 @@ it.each([
   ['ioping', 'latency', '4 KiB <<< . (ext4 /dev/sda1): request=2 time=417.5 us'],
 ] as const)('the output of %s is refused as a %s', (tool, role, text) => {
   expect(() => readDelayFile(text, role)).toThrow(`This is ${tool} output, which measures a`);
+});
+
+it.each([
+  ['one host', 'latency', pings(NEAR, [2])],
+  ['no host', 'latency', 'icmp_seq=1 ttl=57 time=2 ms'],
+  ['numbers', 'latency', '2\n3\n'],
+  ['one column', 'latency', 'rtt_ms\n2\n3\n'],
+  ['ioping', 'write', '4 KiB <<< . (ext4 /dev/sda1): request=2 time=417.5 us'],
+] as const)('a file of %s is refused with a host that it lacks', (_, role, text) => {
+  expect(() => readDelayFile(text, role, FAR)).toThrow(FAR);
 });

@@ -58,7 +58,7 @@ it.each<[string, string, number, number, number]>([
     `${FPING}\na : xmt/rcv/%loss = 3/1/66%, min/avg/max = 1.5/1.5/1.5\nb : xmt/rcv/%loss = 3/3/0%`,
     1,
     2,
-    6,
+    3,
   ],
   ['fping -C, which prints each answer twice', `${FPING}\na : 1.5 -`, 1, 1, 2],
   [
