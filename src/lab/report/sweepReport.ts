@@ -2,6 +2,7 @@ import { sweepFigure } from '../../shared/figures/sweepFigure';
 import { capitalised, count, plural } from '../../shared/basics/format';
 import type { SweepData, SweepInfo } from '../../shared/sweep/sweepData';
 import { arrange } from '../../shared/sweep/arrangement';
+import { cappedInSweep } from '../../shared/sweep/cappedCells';
 import { baseFacts, sweepAssumptions } from '../../shared/sweep/baseFacts';
 import { kneeLook, type KneeLook } from '../../shared/sweep/kneeLook';
 import type { Metric } from '../../shared/results/metrics';
@@ -65,6 +66,7 @@ export function sweepReportPage({ name, tags, note, damage, file, data }: SweepR
       found.slice(0, 1).map(({ metric, knee }) => lead(metricSpread(data, metric, knee))),
       text([
         ...remarksOnSettings(sweep),
+        cappedInSweep(sweep, cells),
         unknownOutcomesInSweep(cells),
         ...skippedInSweep(cells),
         ...remarksOnSweep(data),

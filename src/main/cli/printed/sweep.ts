@@ -18,6 +18,7 @@ import { summaryWords } from '../../../shared/results/metricWords';
 import { sharesInWords } from '../../../shared/results/whoWins';
 import { flagOf } from '../../../shared/settings/settings';
 import { sweepAssumptions } from '../../../shared/sweep/baseFacts';
+import { cappedInCell, cappedInSweep } from '../../../shared/sweep/cappedCells';
 import { experimentOfCell } from '../../../shared/sweep/grid';
 import { machinesInWords, type SweepMachine } from '../../../shared/sweep/machines';
 import {
@@ -124,6 +125,7 @@ function lineOf(sweep: Sweep, cell: SweepCell): string {
     .join(' ');
   if (problem !== null) return `${where}  ${problem}`;
   const wins = winnersOfCell(sweep, cell);
+  const capped = cappedInCell(cell);
   const counted = countsElections(sweep) ? [`Elections ${electionCount(summary)}`] : [];
   const readings = headlinesOf(sweep).map(
     (metric) => `${capitalised(metric.name)} ${summaryWords(metric, summary)}`,
@@ -132,6 +134,7 @@ function lineOf(sweep: Sweep, cell: SweepCell): string {
     `${where}  trials ${summary.trials}`,
     ...counted,
     ...readings,
+    ...(capped === null ? [] : [capped]),
     ...(wins ? [`Wins ${sharesInWords(wins)}`] : []),
     ...(wins?.preference ? [wins.preference] : []),
   ].join('  ');
@@ -152,6 +155,7 @@ export function sweepAsMap(
       detail: `${trialsDone} trials · ${baseLine(sweep)}`,
     }),
     rows === undefined || across === undefined ? cellsTable(data) : gridTables(data, rows, across),
+    text(cappedInSweep(sweep, cells), 'warn'),
     recommendedSection(data, badDaysOf(data)),
     kneeSections(data),
     winnersSection(data),

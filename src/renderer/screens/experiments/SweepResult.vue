@@ -2,6 +2,7 @@
 import { computed, ref, shallowRef } from 'vue';
 import { sweepAnswer } from '../../../shared/sweep/answer';
 import { arrange, type Arrangement } from '../../../shared/sweep/arrangement';
+import { cappedInSweep } from '../../../shared/sweep/cappedCells';
 import { gridSize } from '../../../shared/sweep/grid';
 import { sweepFigure } from '../../../shared/figures/sweepFigure';
 import CellReadout from './CellReadout.vue';
@@ -57,6 +58,7 @@ const answer = computed(() => {
     ? { ...found, why: `The sweep is unfinished, so this may change. ${found.why}` }
     : found;
 });
+const capped = computed(() => cappedInSweep(props.view.sweep, props.view.cells));
 const isShared = computed(() => props.view.machines !== null);
 const shown = computed(() => hovered.value ?? selected.value);
 </script>
@@ -101,6 +103,7 @@ const shown = computed(() => hovered.value ?? selected.value);
           @look="hovered = $event"
           @open="sweeps.showCell($event)"
         />
+        <p v-if="capped !== null" class="warning-text small selectable">{{ capped }}</p>
         <p v-if="knee.sentence !== ''" class="soft small">{{ knee.sentence }}</p>
       </section>
       <CellReadout
