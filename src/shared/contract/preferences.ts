@@ -130,6 +130,8 @@ export const windowPreferencesSchema = z
     selectedRun: z.string().nullable(),
     advisor: advisorSchema,
     sweepForm: sweepFormSchema,
+    /** The latest ping files with loss, by which the window tells a file's loss from a typed one. */
+    lossyFiles: z.array(delayFileSchema.pick({ delay: true, facts: true }).extend({ name: z.string() })),
     lessons: lessonsSchema,
   })
   .partial();

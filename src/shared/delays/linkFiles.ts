@@ -2,15 +2,19 @@ import { duration, percent } from '../basics/format';
 import { formatDistribution, type Distribution } from './distribution';
 import type { DelayFacts } from './measured';
 import { longestOf, type Episode } from './pingEpisode';
-import { roundTripsInUse, type Places } from './places';
+import { roundTripsInUse, type LinkedServers, type Places } from './places';
 
-/** This file handles the loss and episodes of ping files: a caller uses them with `worstOf`, or names them as unused. */
+/** This file decides which loss and episode a set of ping files gives. A loss that the user states takes precedence. */
 
 export interface LinkFile {
   readonly delay: Distribution;
   /** Statistics of the file that the delay was read from, if any. */
   readonly facts?: DelayFacts | null | undefined;
   readonly episode?: Episode | undefined;
+}
+
+export interface NamedFile extends LinkFile {
+  readonly name: string;
 }
 
 export interface LinkFaults {
@@ -28,31 +32,61 @@ export function worstOf(files: readonly (LinkFile | undefined)[]): LinkFaults {
   };
 }
 
-/** Returns the files whose samples are the round trip of some pair of sites. */
-export function filesInUse<File extends LinkFile>(files: readonly File[], places: Places | null): File[] {
-  if (places === null || files.length === 0) return [];
-  const used = new Set(roundTripsInUse(places).map(([, , delay]) => formatDistribution(delay)));
+export function lossOf(files: readonly LinkFile[]): number {
+  return worstOf(files).loss ?? 0;
+}
+
+/** Returns the files whose samples are one of these delays. Settings keep a file's samples, but not its name. */
+export function filesWith<File extends LinkFile>(
+  files: readonly File[],
+  delays: readonly Distribution[],
+): File[] {
+  if (files.length === 0) return [];
+  const used = new Set(delays.map(formatDistribution));
   return files.filter(({ delay }) => used.has(formatDistribution(delay)));
 }
 
+/** Returns the files whose samples are the round trip of some pair of sites. */
+export function filesInUse<File extends LinkFile>(files: readonly File[], places: Places | null): File[] {
+  return places === null
+    ? []
+    : filesWith(
+        files,
+        roundTripsInUse(places).map(([, , delay]) => delay),
+      );
+}
+
+/** Returns the files whose samples are the latency, or the round trip of some pair of sites. */
+export function filesOfLinks<File extends LinkFile>(
+  files: readonly File[],
+  { latency, places = null }: Pick<LinkedServers, 'latency' | 'places'>,
+): File[] {
+  return [...filesWith(files, [latency]), ...filesInUse(files, places)];
+}
+
 /**
- * Names the faults of a file whose reader takes only its delays. Returns null if there are none.
+ * Returns a sentence on the loss that applies and its source, or null if the files show no loss.
  *
- * @param setLoss the instruction that a percentage completes, such as "use --loss"
+ * @param applied null if a sweep varies the loss
  */
-export function unusedFaults(
-  { loss = 0, episode }: LinkFaults,
-  reader: string,
-  setLoss: string,
+export function lossInWords(
+  files: readonly NamedFile[],
+  applied: number | null,
+  links = 'every link',
 ): string | null {
-  if (loss === 0 && episode === undefined) return null;
-  return [
-    `${reader} takes only the delays from ping output.`,
-    ...(loss > 0 ? [`To apply its loss, ${setLoss} ${percent(loss)}.`] : []),
-    ...(episode
-      ? [
-          `An episode of ${episode.pings} slow or lost pings in a row, a pause of about ${duration(episode.pauseMs)}, is not reproduced; the advisor checks it.`,
-        ]
-      : []),
-  ].join(' ');
+  const loss = lossOf(files);
+  const source = files.find(({ facts }) => facts?.loss === loss);
+  if (loss === 0 || source === undefined) return null;
+  if (applied !== loss)
+    return `The ${applied === null ? 'varied loss' : `stated loss of ${percent(applied)}`} applies, in place of the ${percent(loss)} in ${source.name}.`;
+  const highest = files.some((file) => lossOf([file]) < loss) ? ', which has the highest' : '';
+  return `Loss ${percent(loss)} applies to ${links}, from ${source.name}${highest}.`;
+}
+
+/** Returns a sentence on the files' longest episode for a caller that does not check it, or null if they have none. */
+export function unusedEpisode(files: readonly LinkFile[]): string | null {
+  const { episode } = worstOf(files);
+  return episode === undefined
+    ? null
+    : `An episode of ${episode.pings} slow or lost pings in a row, a pause of about ${duration(episode.pauseMs)}, is not reproduced; the advisor checks it.`;
 }

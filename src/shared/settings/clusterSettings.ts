@@ -204,6 +204,8 @@ export const CLUSTER_SETTINGS = {
     given: true,
     example: '0%..20%/5',
     ...SHARES,
+    // The loss of a ping file is a square root, with more digits than mean anything.
+    inWords: (loss) => inPercent(Number(loss.toPrecision(4))),
     of: ({ cluster }) => cluster.loss,
     apply: (loss, experiment) => inCluster(experiment, { loss }),
   }),

@@ -1,4 +1,4 @@
-import { count } from '../basics/format';
+import { count, percent } from '../basics/format';
 import { precisionInWords } from '../experiment/precision';
 import { assumptionsInWords } from '../settings/assumptions';
 import { describeSettings, inSentence } from '../settings/describe';
@@ -26,12 +26,12 @@ export function baseFacts({ base, axes, stop, heartbeat }: Sweep): readonly Fact
   return [...shared, ['each cell stops', end]];
 }
 
-/** Returns the phrases of `assumptionsInWords` that hold in every cell of a sweep. */
+/** Returns the loss and the phrases of `assumptionsInWords` that hold in every cell of a sweep. */
 export function sweepAssumptions({ base, axes }: Pick<Sweep, 'base' | 'axes'>): string[] {
-  return assumptionsInWords(
-    base,
-    axes.map(({ parameter }) => SETTINGS[parameter].path),
-  );
+  const varied = axes.map(({ parameter }) => SETTINGS[parameter].path);
+  const { loss } = base.cluster;
+  const hasLoss = loss > 0 && !varied.includes(SETTINGS.loss.path);
+  return [...(hasLoss ? [`loss ${percent(loss)}`] : []), ...assumptionsInWords(base, varied)];
 }
 
 function shareInWords({ cluster: { heartbeatMs, electionTimeoutMinMs } }: Sweep['base']): string {

@@ -125,6 +125,11 @@ export function statesWriteTime(text: string, name: string): boolean {
   return states(experimentIn(text, name), 'environment', 'persist');
 }
 
+/** Whether a valid experiment or sweep file sets the cluster's loss, even to 0. */
+export function statesLoss(text: string, name: string): boolean {
+  return states(experimentIn(text, name), 'cluster', 'loss');
+}
+
 /** Whether a valid experiment or sweep file sets the time cap. */
 export function statesCap(text: string, name: string): boolean {
   return hasCap(experimentIn(text, name));

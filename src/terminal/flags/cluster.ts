@@ -1,10 +1,14 @@
+import { oneWayDelay } from './delay';
 import { JITTER_FLAG } from './jitter';
 import { NODE_TIMEOUT_FLAG } from './nodeTimeout';
 import { PLACES_FLAG } from './places';
 import { settingFlags } from './settings';
 
+const TYPED = settingFlags(({ path }) => path.startsWith('cluster.'));
+
 export const CLUSTER_FLAGS = {
-  ...settingFlags(({ path }) => path.startsWith('cluster.')),
+  ...TYPED,
+  latency: { ...TYPED.latency, ...oneWayDelay(TYPED.latency.about) },
   places: PLACES_FLAG,
   jitter: JITTER_FLAG,
   nodeTimeout: NODE_TIMEOUT_FLAG,

@@ -8,8 +8,8 @@ import {
   type DelayFile,
   type DelayRole,
 } from '../../shared/delays/delayFile';
-import { parseDistribution, type Distribution } from '../../shared/delays/distribution';
-import { unusedFaults, worstOf } from '../../shared/delays/linkFiles';
+import { formatDistribution, parseDistribution, type Distribution } from '../../shared/delays/distribution';
+import type { NamedFile } from '../../shared/delays/linkFiles';
 import type { DelayUse, ReadDelays } from '../../shared/sweep/namedFiles';
 import { flag, type Flag } from '../commandLine/flag';
 import { note } from '../io/output';
@@ -27,27 +27,39 @@ export function delay(about: string): Flag<Distribution | undefined> {
   return flag('<delay>', about, (text, name) => delayIn(text, name, 'write').delay);
 }
 
+/** The latency or the sites as text, with the samples of their files, and those files. */
+export interface GivenLinks {
+  readonly text: string;
+  readonly files: readonly NamedFile[];
+}
+
 /** Defines a flag for a one-way network delay. Round-trip times read from a file are halved. */
-export function oneWayDelay(about: string): Flag<Distribution | undefined> {
-  return flag('<delay>', about, (text, name) => onlyDelay(delayIn(text, name, 'latency'), name));
+export function oneWayDelay(about: string): Flag<GivenLinks | undefined> {
+  return flag('<delay>', about, (text, name) => {
+    const given = delayIn(text, name, 'latency');
+    return { text: formatDistribution(given.delay), files: 'name' in given ? [given] : [] };
+  });
 }
 
-/** Returns a file's delays, and prints a note on its loss and episode, which the caller does not use. */
-function onlyDelay(given: GivenDelay, name: string, lossSetting = '--loss'): Distribution {
-  const unused = unusedFaults(worstOf([given]), name, `use ${lossSetting}`);
-  if (unused !== null) note(unused);
-  return given.delay;
-}
-
-/** Returns the reader of the files that a flag's value names, such as one for each pair of sites. */
-export function filesOfFlag(name: string): ReadDelays {
-  return (file, use) => onlyDelay(delayFromFile(file, use), name);
-}
-
-/** Returns the reader of the files that an experiment or sweep file names, by paths relative to its own folder. */
-export function filesBeside(path: string): ReadDelays {
-  return (file, use) =>
-    onlyDelay(delayFromFile(isAbsolute(file) ? file : join(dirname(path), file), use), path, 'loss:');
+/**
+ * Returns a reader of the files that a setting names, and the list to which it adds each.
+ *
+ * @param beside the experiment or sweep file to whose folder the paths are relative
+ */
+export function fileReader(beside?: string): {
+  readonly read: ReadDelays;
+  readonly files: readonly NamedFile[];
+} {
+  const files: NamedFile[] = [];
+  const read: ReadDelays = (path, use) => {
+    const file = delayFromFile(
+      beside === undefined || isAbsolute(path) ? path : join(dirname(beside), path),
+      use,
+    );
+    files.push(file);
+    return file.delay;
+  };
+  return { read, files };
 }
 
 export interface GivenDelay extends Pick<DelayFile, 'episode'> {
@@ -61,7 +73,7 @@ export function delayWithFacts(role: DelayRole, about: string): Flag<GivenDelay 
   return flag('<delay>', about, (text, name) => delayIn(text, name, role));
 }
 
-function delayIn(text: string, name: string, role: DelayRole): GivenDelay {
+function delayIn(text: string, name: string, role: DelayRole): GivenDelay | (GivenDelay & NamedFile) {
   try {
     return { delay: parseDistribution(text), facts: null };
   } catch (error) {
@@ -72,7 +84,7 @@ function delayIn(text: string, name: string, role: DelayRole): GivenDelay {
 }
 
 /** Reads `FILE` or `FILE#PART`. @throws LabError `bad-file` */
-export function delayFromFile(given: string, use: DelayRole | DelayUse): GivenDelay {
+function delayFromFile(given: string, use: DelayRole | DelayUse): GivenDelay & NamedFile {
   const { path = given, column } = (existsSync(given) ? undefined : WITH_COLUMN.exec(given)?.groups) ?? {};
   const {
     delay: read,
@@ -90,5 +102,5 @@ export function delayFromFile(given: string, use: DelayRole | DelayUse): GivenDe
     ? 'To give each pair of sites its own host in --places, or to use another, add its name'
     : 'To use another job, add its number';
   if (fastest) note(plainLine(`${how}: empirical:${path}#${fastest.value}`));
-  return { delay: read, facts, episode };
+  return { name: plainLine(given), delay: read, facts, episode };
 }

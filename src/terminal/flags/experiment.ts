@@ -116,6 +116,7 @@ const measuredSystem: typeof SYSTEM_CHOICE = {
 /** The flags that define an experiment, except for its stopping rule (`--trials`, `--precision`). */
 export const CELL_FLAGS = {
   ...settingFlags(() => true),
+  latency: CLUSTER_FLAGS.latency,
   places: CLUSTER_FLAGS.places,
   jitter: CLUSTER_FLAGS.jitter,
   nodeTimeout: CLUSTER_FLAGS.nodeTimeout,

@@ -7,9 +7,9 @@ import { SETTINGS } from '../../shared/settings/settings';
 import { textWithFilesRead, type ReadDelays } from '../../shared/sweep/namedFiles';
 import { QUOTE_LISTS, type Flag } from '../commandLine/flag';
 import { note } from '../io/output';
-import { delayFromFile, filesOfFlag, type GivenDelay } from './delay';
+import { fileReader, type GivenLinks } from './delay';
 import { readFlagFile } from './flagFile';
-import { settingFlags, type SettingFlag } from './settings';
+import { settingFlags } from './settings';
 
 const TYPED = settingFlags(({ id }) => id === 'places').places;
 /** Matches `a+a+b@FILE`: the site of each node, then a file with a matrix of round-trip times. */
@@ -17,29 +17,13 @@ const WITH_SITES = /^(?<sites>[^@]+[+,][^@]+)@(?<path>.+)$/;
 const TABLE_FILE = /\.(?:csv|tsv|txt|md)$/i;
 
 /** `--places`: the nodes' sites, with round-trip times inline, in a file per pair, or in a file with a matrix. */
-export const PLACES_FLAG: SettingFlag = {
+export const PLACES_FLAG: Flag<GivenLinks | undefined> = {
   ...TYPED,
   about: `${TYPED.about}; a ping file per pair: a:b=empirical:FILE; or a CSV matrix of round trips: FILE, or a+a+b@FILE`,
-  read: (texts, name) => placesIn(texts, name, filesOfFlag(name)),
-};
-
-export interface GivenPlaces {
-  /** The setting as text, with the samples of its files. */
-  readonly text: string;
-  readonly files: readonly GivenDelay[];
-}
-
-/** `--places` for a command that also handles the loss and episodes in the files of its pairs. */
-export const PLACES_WITH_FILES: Flag<GivenPlaces | undefined> = {
-  ...PLACES_FLAG,
   absent: undefined,
   read: (texts, name) => {
-    const files: GivenDelay[] = [];
-    const text = placesIn(texts, name, (path, use) => {
-      const file = delayFromFile(path, use);
-      files.push(file);
-      return file.delay;
-    });
+    const { read, files } = fileReader();
+    const text = placesIn(texts, name, read);
     return text === undefined ? undefined : { text, files: filesInUse(files, parsePlaces(text)) };
   },
 };

@@ -7,17 +7,22 @@ import { settingsOf } from '../../shared/experiment/liveSettings';
 import { parsePlaces } from '../../shared/delays/placesText';
 import { formatDistribution } from '../../shared/delays/distribution';
 import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
+import { lossOf, type NamedFile } from '../../shared/delays/linkFiles';
 import type { Setting } from '../../shared/settings/setting';
 import { SETTING_IDS, SETTINGS, type SettingId } from '../../shared/settings/settings';
 import type { MeasuredSystem } from '../../shared/cluster/wantedCluster';
 import { usualSettings } from '../../shared/systems/measured';
 import { flag, describeDefault, type Flag } from '../commandLine/flag';
-import { delay, oneWayDelay } from './delay';
+import { delay, type GivenLinks } from './delay';
 import { requireJitterFits } from './jitter';
 
 /** A flag derived from an entry in `SETTINGS`. Its value is the setting as text, or undefined if not given. */
 export type SettingFlag = Flag<string | undefined>;
-export type SettingTexts = Partial<Readonly<Record<SettingId | 'nodeTimeout', string | undefined>>> & {
+export type SettingTexts = Partial<
+  Readonly<Record<Exclude<SettingId, 'latency' | 'places'> | 'nodeTimeout', string | undefined>>
+> & {
+  readonly latency?: GivenLinks | undefined;
+  readonly places?: GivenLinks | undefined;
   readonly jitter?: number | undefined;
 };
 
@@ -60,8 +65,7 @@ function settingSwitch(id: SettingId): SettingFlag {
 
 /** Builds the flag for a delay setting, which also accepts `empirical:FILE`. */
 function settingDelay(id: SettingId): SettingFlag {
-  const kind = id === 'latency' ? oneWayDelay : delay;
-  const { read, ...rest } = kind(`${meaningOf(id)}, or empirical:FILE`);
+  const { read, ...rest } = delay(`${meaningOf(id)}, or empirical:FILE`);
   const asText = (texts: readonly string[], name: string): string | undefined => {
     const value = read(texts, name);
     return value && formatDistribution(value);
@@ -73,7 +77,7 @@ function settingDelay(id: SettingId): SettingFlag {
  * Applies the flags to the default experiment. The result is not yet validated as a whole.
  *
  * @param system the system whose defaults apply; undefined for the built-in nodes
- * @param base an experiment from a file, used instead of the default experiment
+ * @param base an experiment from a file, used instead of the default experiment. Ping files leave its loss alone
  * @throws LabError `bad-argument` if both `--load` and `--clients` are positive, or no link can take `--jitter`
  */
 export function withSettings(flags: SettingTexts, system?: MeasuredSystem, base?: Experiment): Experiment {
@@ -82,7 +86,10 @@ export function withSettings(flags: SettingTexts, system?: MeasuredSystem, base?
   const own = system === undefined;
   const texts = {
     ...flags,
-    nodes: flags.nodes ?? sitesIn(flags.places),
+    latency: flags.latency?.text,
+    places: flags.places?.text,
+    loss: flags.loss ?? (base === undefined ? String(lossOf(filesOfFlags(flags))) : undefined),
+    nodes: flags.nodes ?? sitesIn(flags.places?.text),
     nodeTimeouts: flags.nodeTimeout,
   };
   const applied = SETTING_IDS.reduce<Experiment>(
@@ -100,6 +107,10 @@ export function withSettings(flags: SettingTexts, system?: MeasuredSystem, base?
   return { ...applied, cluster: { ...cluster, heartbeatMs } };
 }
 
+export function filesOfFlags({ latency, places }: Pick<SettingTexts, 'latency' | 'places'>): NamedFile[] {
+  return [...(latency?.files ?? []), ...(places?.files ?? [])];
+}
+
 /** Returns the node count implied by `--places`, which is the default for `--nodes`. */
 function sitesIn(places: string | undefined): string | undefined {
   const count = parsePlaces(places ?? '')?.sites.length;
@@ -108,6 +119,7 @@ function sitesIn(places: string | undefined): string | undefined {
 
 function usualOf(id: SettingId): string {
   if (id === 'heartbeat') return HALF;
+  if (id === 'loss') return 'from the ping output, else 0';
   const usual = SETTINGS[id].read(DEFAULTS);
   return id === 'trialCap' ? `${usual}, or ten elections if two do not fit` : usual;
 }

@@ -13,7 +13,9 @@ import { DEFAULT_MAX_TRIALS } from '../../shared/experiment/precision';
 import { flagOf, SETTING_IDS, SETTINGS, type SettingId } from '../../shared/settings/settings';
 import { systemParameter } from '../../shared/files/clusterFields';
 import { sweepAxisSchema } from '../../shared/sweep/axis';
-import { valuesWithFilesRead } from '../../shared/sweep/namedFiles';
+import type { NamedFile } from '../../shared/delays/linkFiles';
+import { sweepWithFileLoss } from '../../shared/sweep/fileLoss';
+import { valuesWithFilesRead, type ReadDelays } from '../../shared/sweep/namedFiles';
 import { sweepSchema, withDefaultCapOfCells, type Sweep, type SweepInput } from '../../shared/sweep/sweep';
 import {
   grouped,
@@ -26,7 +28,9 @@ import {
   type Flags,
   type Values,
 } from '../commandLine/flag';
-import { filesOfFlag } from './delay';
+import { fileReader } from './delay';
+import { notePingFiles } from './pingFiles';
+import { filesOfFlags } from './settings';
 import { CELL_FLAGS, experimentOf, overridden, withFlagNames } from './experiment';
 import { requireJitterFits } from './jitter';
 import { reportUnusedFlags } from './unusedFlags';
@@ -60,7 +64,8 @@ type SweepValues = Values<typeof SWEEP_FLAGS>;
 /** Builds a sweep from the flags, with one axis per `--vary`. @throws LabError `bad-argument` */
 export function sweepOf(flags: SweepValues): Sweep {
   const { vary, name, heartbeat } = flags;
-  const axes = axesOf(vary).map(({ parameter, values: typed }) =>
+  const { read, files } = fileReader();
+  const axes = axesOf(vary, read).map(({ parameter, values: typed }) =>
     listedAxis(typed, (values) => ({
       parameter: flags.system === undefined ? parameter : systemParameter(parameter, values),
       values,
@@ -82,7 +87,11 @@ export function sweepOf(flags: SweepValues): Sweep {
     heartbeat: heartbeat === undefined ? 'proportional' : 'fixed',
   };
   const isPaced = flags.nodeTimeout !== undefined && heartbeat === undefined;
-  const sweep = withJitterInCells(isPaced ? withHeartbeatForAllNodes(checked(given)) : checked(given), flags);
+  const varied = withJitterInCells(
+    isPaced ? withHeartbeatForAllNodes(checked(given)) : checked(given),
+    flags,
+  );
+  const sweep = withPingFiles(varied, [...filesOfFlags(flags), ...files], flags.loss !== undefined);
   reportUnusedFlags(flags, experimentsOf(sweep));
   return flags.trialCap === undefined ? withDefaultCapOfCells(sweep) : sweep;
 }
@@ -118,6 +127,14 @@ export function withFlags(sweep: Sweep, flags: Partial<SweepValues>): Sweep {
     checked({ ...sweep, name, base, axes, stop, heartbeat: keepsShare ? 'proportional' : 'fixed' }),
     flags,
   );
+}
+
+/** Gives a new sweep the loss of its ping files, unless it states or varies one, and says which applies. */
+export function withPingFiles(given: Sweep, files: readonly NamedFile[], isLossStated: boolean): Sweep {
+  const hasLoss = isLossStated || given.axes.some(({ parameter }) => parameter === 'loss');
+  const sweep = hasLoss ? given : sweepWithFileLoss(given, files);
+  notePingFiles(files, experimentsOf(sweep));
+  return sweep;
 }
 
 export function experimentsOf(sweep: Sweep): Experiment[] {
@@ -220,7 +237,7 @@ interface GivenAxis {
   readonly values: string;
 }
 
-function axesOf(vary: readonly string[]): GivenAxis[] {
+function axesOf(vary: readonly string[], read: ReadDelays): GivenAxis[] {
   if (vary.length === 0) {
     throw new LabError(
       'bad-argument',
@@ -231,7 +248,7 @@ function axesOf(vary: readonly string[]): GivenAxis[] {
     const [, name = '', values = ''] = /^\s*([^=]+?)\s*=(.*)$/s.exec(given) ?? [];
     const parameter = SETTING_IDS.find((id) => id === name || flagOf(id) === name);
     if (parameter !== undefined && values.trim() !== '')
-      return { parameter, values: valuesWithFilesRead(values, filesOfFlag('--vary'), parameter) };
+      return { parameter, values: valuesWithFilesRead(values, read, parameter) };
     throw new LabError(
       'bad-argument',
       `--vary must be NAME=VALUES, such as latency=1..21/5, where NAME is one of ${PARAMETER_NAMES}; got "${given}".`,

@@ -1,4 +1,5 @@
 import { LabError } from '../../shared/basics/errors';
+import { lossOf } from '../../shared/delays/linkFiles';
 import { IDEAL } from '../../shared/experiment/environment';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { SETTING_IDS, type SettingId } from '../../shared/settings/settings';
@@ -21,8 +22,11 @@ export function reportUnusedFlags(flags: SettingTexts, experiments: readonly Exp
       'bad-argument',
       '--timer-phase applies only to timers that tick: add --timer-quantum MS.',
     );
+  // The loss of a ping file applies even if no link has its delays.
+  const nameOf = (id: string): string =>
+    id === 'latency' && lossOf(flags.latency?.files ?? []) > 0 ? 'The delay of --latency' : typedName(id);
   for (const id of SETTING_IDS) {
-    const sentence = flags[id] === undefined ? null : unusedInWords(id, experiments, typedName);
+    const sentence = flags[id] === undefined ? null : unusedInWords(id, experiments, nameOf);
     if (sentence !== null) note(sentence);
   }
 }

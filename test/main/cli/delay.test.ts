@@ -39,13 +39,13 @@ describe('a delay on the command line', () => {
     expect(latencyIn(`empirical:${path}`)).toEqual({ kind: 'empirical', samplesMs: [0.2, 0.4] });
   });
 
-  it('from a ping file with loss suggests --loss if the command does not use that loss', async () => {
+  it('from a ping file with loss brings that loss', async () => {
     const { code, err } = await raftLab(
       'predict --trials 0 --latency',
       `empirical:${FILES}/ping-with-loss.txt`,
     );
     expect(code).toBe(0);
-    expect(err).toMatch(/6 of 20 lost \(30\.0%\).*\n.*use --loss 16\.3%/);
+    expect(err).toMatch(/6 of 20 lost \(30\.0%\).*\n.*Loss 16\.3% applies/);
   });
 
   it('from a ping file with an episode points to --stall until the leader survives it', async () => {

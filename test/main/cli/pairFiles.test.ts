@@ -7,7 +7,7 @@ import { measureWords } from '../../../src/lab/report/measureCommand';
 import { formatDistribution, type Distribution } from '../../../src/shared/delays/distribution';
 import { parseExperiment, parseSweep } from '../../../src/shared/sweep/experimentFile';
 import { textWithFilesRead } from '../../../src/shared/sweep/namedFiles';
-import { filesBeside } from '../../../src/terminal/flags/delay';
+import { fileReader } from '../../../src/terminal/flags/delay';
 import { clusterIn, experimentIn, raftLab, sweepIn } from './raftLab';
 
 const NEAR = [20, 21, 22, 23, 24, 25, 26, 27, 28, 29];
@@ -103,13 +103,15 @@ conditions: { links: [{ from: 1, to: 2, delay: ${file} }], slowDisks: [{ node: 1
       cluster: { latency: samples([1]) },
       conditions: { links: [{ delay: samples([1]) }], slowDisks: [{ delay: samples([2]) }] },
     });
-    expect(filesBeside(at('a.yaml'))('pings/near.txt', 'latency')).toEqual(samples(NEAR.map((ms) => ms / 2)));
+    expect(fileReader(at('a.yaml')).read('pings/near.txt', 'latency')).toEqual(
+      samples(NEAR.map((ms) => ms / 2)),
+    );
   });
 
   it('reads the files of an axis, as --vary does', () => {
     const values = `none,a+a+b@a:b=empirical:../pings/near.txt,${pair('tail.txt')}`;
     const text = JSON.stringify({ base: { cluster: { nodes: 3 } }, axes: [{ parameter: 'places', values }] });
-    const { axes } = parseSweep(text, 'a.yaml', undefined, {}, {}, filesBeside(at('pings', 'a.yaml')));
+    const { axes } = parseSweep(text, 'a.yaml', undefined, {}, {}, fileReader(at('pings', 'a.yaml')).read);
     expect(axes[0].values).toEqual(['none', IN_FULL, IN_FULL.replace('29', '90')]);
     expect(sweepIn('--vary', `places=none,${pair('near.txt')},${pair('tail.txt')}`).axes).toEqual(axes);
   });

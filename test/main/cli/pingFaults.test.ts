@@ -3,12 +3,13 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { lossy, pings, steady, withEpisode } from '../../shared/delays/pings';
-import { raftLab } from './raftLab';
+import { lossy, ONE_WAY_LOSS, pings, steady, withEpisode } from '../../shared/delays/pings';
+import { clusterIn, experimentIn, raftLab, sweepIn } from './raftLab';
 
 const FILES = {
   clean: steady(22),
   lossy: lossy(22),
+  far: lossy(40),
   slow: withEpisode(22),
   dead: [22, ...Array(9).fill(null)],
 };
@@ -53,7 +54,7 @@ it.each(['predict --trials 0', 'measure --engine simulation --trials 2'])(
   '%s names the loss and the episode of pairs',
   async (line) => {
     const { err } = await raftLab(`${line} --places`, pairs('clean', 'lossy', 'slow'));
-    expect(err).toContain('use --loss 5.1%');
+    expect(err).toContain(`Loss 5.1% applies to every link, from ${join(folder, 'lossy')}`);
     expect(err).toMatch(/3 (slow or lost )?pings in a row.*about 2000 ms/);
   },
 );
@@ -65,6 +66,54 @@ it('an experiment file names the loss and the episode of its ping files', async 
     'engine: simulation\ntrials: 2\ncluster:\n  latency: empirical:slow\n  places: a+b@empirical:lossy\n',
   );
   const { err } = await raftLab('run', path);
-  expect(err).toContain('use loss: 5.1%');
+  expect(err).toContain('Loss 5.1% applies');
   expect(err).toContain('3 slow or lost pings in a row');
+});
+
+it.each([
+  ['', ONE_WAY_LOSS],
+  ['--loss 0', 0],
+  ['--loss 1%', 0.01],
+])('a lossy file with "%s" gives a loss of %d', (stated, loss) => {
+  expect(clusterIn(`${stated} --latency`, file('lossy')).loss).toBe(loss);
+  expect(experimentIn(`${stated} --system etcd --places`, pairs('clean', 'lossy')).cluster.loss).toBe(loss);
+  expect(sweepIn(`${stated} --vary nodes=3,5 --latency`, file('lossy')).base.cluster.loss).toBe(loss);
+  expect(sweepIn(`${stated} --vary`, `latency=${file('lossy')},${file('far')}`).base.cluster.loss).toBe(loss);
+});
+
+it('a sweep over files of unequal loss needs a stated or varied loss', () => {
+  const axis = `latency=${file('lossy')},${file('clean')}`;
+  expect(() => sweepIn('--vary', axis)).toThrow(/lossy: 5.1%.*clean: 0%.*--loss/);
+  expect(sweepIn('--vary loss=0,5% --vary', axis).axes[0]?.values).toEqual(['0', '0.05']);
+});
+
+it.each([
+  ['cluster: {latency: "empirical:lossy"}', /· loss 5.1%/],
+  ['cluster: {latency: "empirical:lossy", loss: 0}', /^(?!.*loss \d)/s],
+  ['conditions: {links: [{from: 1, to: 2, delay: "empirical:lossy"}]}', /A→B loss 5.13%/],
+  ['conditions: {links: [{from: 1, to: 2, delay: "empirical:lossy", loss: 0}]}', /A→B loss 0%/],
+])('an experiment and a sweep with %s show %s', async (fields, shown) => {
+  const path = join(folder, 'stated.yaml');
+  await writeFile(path, `{engine: simulation, trials: 2, ${fields}}`);
+  expect(await raftLab('run', path)).toMatchObject({ code: 0, out: expect.stringMatching(shown) });
+  await writeFile(path, `{base: {engine: simulation, ${fields}}, axes: [{parameter: nodes, values: 3}]}`);
+  expect(await raftLab('sweep --trials 2', path)).toMatchObject({
+    code: 0,
+    out: expect.stringMatching(shown),
+  });
+});
+
+it('a resumed sweep keeps its loss when its ping file is named again', async () => {
+  const line = 'sweep --engine simulation --trials 2 --vary nodes=3 --json --loss 1% --latency';
+  const stored = JSON.parse((await raftLab(line, file('lossy'))).out).folder;
+  expect((await raftLab('sweep --resume', stored, '--latency', file('lossy'))).out).toContain('loss 1.0%');
+});
+
+it('a sweep counts the trials in which heavy loss left no leader', async () => {
+  const { out } = await raftLab(
+    'sweep --engine simulation --kind cold-start --trials 3 --trial-cap 1s --vary loss=0,1',
+  );
+  expect(out.split('\n').filter((line) => line.includes('time cap'))).toEqual([
+    expect.stringMatching(/^loss=1 .*3 of 3 trials reached/),
+  ]);
 });

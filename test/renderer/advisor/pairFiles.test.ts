@@ -2,20 +2,26 @@
 import { expect, it } from 'vitest';
 import { useAdvisorStore } from '../../../src/renderer/state/advisor/advisorStore';
 import { inputsOf } from '../../../src/renderer/state/advisor/environment';
+import { useTuningStore } from '../../../src/renderer/state/tuning/tuningStore';
 import { windowPreferencesSchema } from '../../../src/shared/contract/preferences';
 import { eventually } from '../../eventually';
-import { lossy, ONE_WAY_LOSS, pings, withEpisode } from '../../shared/delays/pings';
+import { lossy, ONE_WAY_LOSS, pings, steady, withEpisode } from '../../shared/delays/pings';
 import { click, oneWindow, settle, type } from '../support';
 
 const { start } = oneWindow();
 
-async function load(field: HTMLElement, timesMs: readonly (number | null)[]): Promise<void> {
+function give(field: HTMLElement, text: string): void {
   const input = field.parentElement!.querySelector('input[type="file"]')!;
   Object.defineProperty(input, 'files', {
-    value: [new File([pings('192.0.2.7', timesMs)], 'ping.txt')],
+    value: [new File([text], 'ping.txt')],
     configurable: true,
   });
   input.dispatchEvent(new Event('change'));
+}
+
+async function load(field: HTMLElement, timesMs: readonly (number | null)[]): Promise<void> {
+  give(field, pings('192.0.2.7', timesMs));
+  await settle();
   await eventually(() => {
     expect(field.getAttribute('aria-description')).toContain('ping.txt');
   });
@@ -44,10 +50,32 @@ it('the Advisor uses and stores the loss and the episode of a pair until its rou
   expect(advisor.request.environment.loss).toBe(0);
 });
 
-it('a latency field names the loss and the episode that it does not use', async () => {
+it('a latency field names the loss that it applies and the episode that it does not', async () => {
   const open = await start();
   await settle();
   await load(open.field('Latency, one way'), [...lossy(20), ...withEpisode(20).fill(2020, 20, 28)]);
-  expect(open.text()).toContain('set Loss to 2.5%');
+  expect(open.text()).toContain('Loss 2.5% applies to every link, from ping.txt');
   expect(open.text()).toContain('8 slow or lost pings in a row');
+});
+
+it('the loss on Live follows the chosen host and the file until the user types one', async () => {
+  const open = await start();
+  const tuning = useTuningStore();
+  await settle();
+  const latency = open.field('Latency, one way');
+  const loss = () => tuning.entered.loss;
+  give(latency, pings('near', lossy(2)) + pings('far', steady(80)));
+  await expect.poll(() => open.text()).toContain('none is worst in every respect');
+  await click(open.button('near: median 2.0 ms, p99 2.0 ms, 10.0% lost'));
+  expect(loss()).toBe(ONE_WAY_LOSS);
+  await load(latency, steady(20));
+  expect(loss()).toBe(0);
+  await load(latency, lossy(20));
+  await type(open.field('Loss'), '0');
+  await load(latency, lossy(30));
+  expect(loss()).toBe(0);
+  await click(open.button('Use 5.1%'));
+  expect(loss()).toBe(ONE_WAY_LOSS);
+  await type(latency, '15');
+  expect(loss()).toBe(0);
 });

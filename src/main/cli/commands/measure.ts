@@ -25,6 +25,8 @@ import { grouped, type Values } from '../../../terminal/commandLine/flag';
 import { EXPERIMENT_FLAGS, experimentOf, noteDefaults } from '../../../terminal/flags/experiment';
 import { binary, failIf, json, out, requireSystemFor, strict } from '../../../terminal/flags/output';
 import { requireMeetable, target } from '../../../terminal/flags/target';
+import { notePingFiles } from '../../../terminal/flags/pingFiles';
+import { filesOfFlags } from '../../../terminal/flags/settings';
 import { reportUnusedFlags } from '../../../terminal/flags/unusedFlags';
 import { agreementAsJson } from '../printed/agreement';
 import { decisionOn, summaryAsJson, summaryAsText } from '../printed/measure';
@@ -57,6 +59,7 @@ export const measure = command({
   run(flags, _, context) {
     const experiment = experimentOf({ ...flags, trials: flags.trials ?? defaultTrialsFor(flags.target) });
     reportUnusedFlags(flags, [experiment]);
+    notePingFiles(filesOfFlags(flags), [experiment]);
     noteDefaults(flags);
     return measureAndPrint(experiment, flags, context, flags.persist !== undefined);
   },

@@ -26,10 +26,9 @@ import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { hasNodeTimeouts } from '../../../shared/cluster/nodeTimeouts';
 import { hasClients } from '../../../shared/cluster/load';
 import { formatDistribution } from '../../../shared/delays/distribution';
-import { unusedFaults, worstOf } from '../../../shared/delays/linkFiles';
+import { lossInWords, worstOf } from '../../../shared/delays/linkFiles';
 import { delayWithFacts } from '../../../terminal/flags/delay';
-import { PLACES_WITH_FILES } from '../../../terminal/flags/places';
-import type { SettingFlag } from '../../../terminal/flags/settings';
+import { filesOfFlags, type SettingFlag } from '../../../terminal/flags/settings';
 import { leastStable } from '../../../shared/systems/elections';
 import { measuredSystemSchema } from '../../../shared/cluster/wantedCluster';
 import { systemIdSchema } from '../../../shared/systems';
@@ -84,8 +83,6 @@ export const predict = command({
   takes: nothing,
   flags: withSystemDefaults({
     ...CLUSTER_FLAGS,
-    latency: { ...CLUSTER_FLAGS.latency, ...delayWithFacts('latency', CLUSTER_FLAGS.latency.about) },
-    places: PLACES_WITH_FILES,
     electionTimeout: CELL_FLAGS.electionTimeout,
     ...SIMULATED_FLAGS,
     ...grouped('Cluster', {
@@ -117,13 +114,11 @@ export const predict = command({
     'predict --system etcd --election-timeout 500 --latency 10',
     'predict --system etcd --pre-vote --node-timeout C=10000',
   ],
-  run({ trials, system: id, latency, places, ...read }, _, __, ___, texts) {
+  run({ trials, system: id, ...read }, _, __, ___, texts) {
     const system = measuredSystemSchema.safeParse(id).data;
     const ownRanges = id === undefined ? texts.get('nodeTimeout') : undefined;
     const flags = {
       ...read,
-      latency: latency && formatDistribution(latency.delay),
-      places: places?.text,
       nodeTimeout: ownRanges && CELL_FLAGS.nodeTimeout.read(ownRanges, '--node-timeout'),
     };
     const modelled = id === undefined ? null : systemCluster(id, flags, texts);
@@ -150,9 +145,10 @@ export const predict = command({
     const prediction = predictionOf(request, Infinity);
     const isRecommended = id === undefined && trials > 0 && !hasNodeTimeouts(settings);
     const recommendation = isRecommended ? recommendationFor(request) : null;
-    const { loss, episode } = worstOf([latency, ...(places?.files ?? [])]);
-    const unusedLoss = unusedFaults({ loss }, 'predict', 'use --loss');
-    if (unusedLoss !== null && flags.loss === undefined) note(unusedLoss);
+    const files = filesOfFlags(flags);
+    const onLoss = lossInWords(files, settings.loss);
+    if (onLoss !== null) note(onLoss);
+    const { episode } = worstOf(files);
     if (episode) noteEpisode(episode, request, recommendation, rules);
     const caveats =
       prediction.simulated === null

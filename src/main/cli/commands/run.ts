@@ -1,7 +1,9 @@
 import { readTextFile } from '../../../lab/basics/inputFile';
-import { parseExperiment, statesWriteTime } from '../../../shared/sweep/experimentFile';
+import { parseExperiment, statesLoss, statesWriteTime } from '../../../shared/sweep/experimentFile';
+import { withFileLoss } from '../../../shared/sweep/fileLoss';
 import { command, one } from '../../../terminal/commandLine/command';
-import { filesBeside } from '../../../terminal/flags/delay';
+import { fileReader } from '../../../terminal/flags/delay';
+import { notePingFiles } from '../../../terminal/flags/pingFiles';
 import { note } from '../../../terminal/io/output';
 import { defaultTrialsFor, measureAndPrint, RESULT_FLAGS } from './measure';
 
@@ -11,7 +13,10 @@ export const run = command({
   examples: ['run experiment.yaml --out results'],
   run: async (flags, path, context) => {
     const text = readTextFile(path, 'experiment');
-    const experiment = parseExperiment(text, path, note, defaultTrialsFor(flags.target), filesBeside(path));
+    const { read, files } = fileReader(path);
+    const written = parseExperiment(text, path, note, defaultTrialsFor(flags.target), read);
+    const experiment = statesLoss(text, path) ? written : withFileLoss(written, files);
+    notePingFiles(files, [experiment]);
     return measureAndPrint(experiment, flags, context, statesWriteTime(text, path));
   },
 });

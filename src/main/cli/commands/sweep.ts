@@ -16,7 +16,7 @@ import { withDelayLabels } from '../../../shared/delays/distribution';
 import { missedPrecisionInWords } from '../../../shared/results/missedPrecision';
 import { countsOf, halfWidthOf, wantedHalfWidth } from '../../../shared/results/stopRule';
 import { unknownOutcomesInSweep } from '../../../shared/results/unknownOutcomes';
-import { parseSweep, statesCap, statesWriteTime } from '../../../shared/sweep/experimentFile';
+import { parseSweep, statesCap, statesLoss, statesWriteTime } from '../../../shared/sweep/experimentFile';
 import { mostClientLoad } from '../../../shared/sweep/grid';
 import { withDefaultCapOfCells, type Sweep } from '../../../shared/sweep/sweep';
 import type { SweepData } from '../../../shared/sweep/sweepData';
@@ -25,7 +25,7 @@ import type { RunSweep } from '../../../service/jobs/sweepMachines';
 import { VERSION } from '../../../service/version';
 import { atMostOne, command } from '../../../terminal/commandLine/command';
 import { grouped, type Values } from '../../../terminal/commandLine/flag';
-import { filesBeside } from '../../../terminal/flags/delay';
+import { fileReader } from '../../../terminal/flags/delay';
 import { binary, json, out, requireSystemFor } from '../../../terminal/flags/output';
 import { cacert, on } from '../../../terminal/flags/queue';
 import {
@@ -34,7 +34,9 @@ import {
   SWEEP_FLAGS,
   sweepOf,
   withFlags,
+  withPingFiles,
 } from '../../../terminal/flags/sweep';
+import { filesOfFlags } from '../../../terminal/flags/settings';
 import { reportUnusedFlags } from '../../../terminal/flags/unusedFlags';
 import { withSystemDefaults } from '../../../terminal/flags/systemDefaults';
 import { skippedInSweep } from '../../../shared/experiment/skippedFaults';
@@ -242,7 +244,12 @@ async function openSweep(
 function sweepOfFile({ path, text }: SweepSource, given: Partial<Values<typeof SWEEP_FLAGS>>): Sweep {
   const { engine, system, trialCap } = given;
   const instead = { ...(engine && { engine }), ...(system && { system }) };
-  const wanted = withFlags(parseSweep(text, path, note, instead, given, filesBeside(path)), given);
+  const { read, files } = fileReader(path);
+  const wanted = withPingFiles(
+    withFlags(parseSweep(text, path, note, instead, given, read), given),
+    [...filesOfFlags(given), ...files],
+    given.loss !== undefined || statesLoss(text, path),
+  );
   reportUnusedFlags(given, experimentsOf(wanted));
   return trialCap !== undefined || statesCap(text, path) ? wanted : withDefaultCapOfCells(wanted);
 }

@@ -19,6 +19,8 @@ import { describeDefault, grouped, milliseconds } from '../../../terminal/comman
 import { CLUSTER_FLAGS } from '../../../terminal/flags/cluster';
 import { delay } from '../../../terminal/flags/delay';
 import { clusterOf, seed } from '../../../terminal/flags/experiment';
+import { notePingFiles } from '../../../terminal/flags/pingFiles';
+import { filesOfFlags } from '../../../terminal/flags/settings';
 import { reportUnusedFlags } from '../../../terminal/flags/unusedFlags';
 import { note, print } from '../../../terminal/io/output';
 import { untilInterrupted } from '../../../terminal/io/interrupt';
@@ -55,9 +57,9 @@ export const up = command({
   examples: ['up --nodes 3 --election-timeout 150-300 --restart-after 2000'],
   run(flags, _, { nodeEntry }) {
     const settings = clusterOf({ ...flags, persist: undefined });
-    reportUnusedFlags({ ...flags, persist: undefined }, [
-      experimentOf({ settings, system: undefined, own: NO_FAULTS }),
-    ]);
+    const experiment = experimentOf({ settings, system: undefined, own: NO_FAULTS });
+    notePingFiles(filesOfFlags(flags), [experiment]);
+    reportUnusedFlags({ ...flags, persist: undefined }, [experiment]);
     return upUntilInterrupted(settings, flags, nodeEntry);
   },
 });

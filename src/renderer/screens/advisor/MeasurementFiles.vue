@@ -1,17 +1,15 @@
 <script setup lang="ts">
 import { FileUp, X } from '@lucide/vue';
-import { computed, ref, shallowRef } from 'vue';
-import { textOfFile } from '../../../shared/basics/decodeText';
-import { messageOf } from '../../../shared/basics/errors';
-import { readDelayFile, type DelayRole } from '../../../shared/delays/delayFile';
-import type { FileChoice } from '../../../shared/delays/measured';
+import { computed, shallowRef } from 'vue';
+import type { DelayRole } from '../../../shared/delays/delayFile';
 import { checkMeasuredLoss } from '../../../shared/predict/adviceInputs';
 import { pairFilesOf, withFile, type EnvironmentForm } from '../../state/advisor/environment';
+import HostDialog from '../../widgets/ui/HostDialog.vue';
+import { useDelayFile, type FileParts } from '../../widgets/ui/useDelayFile';
 import SelectField from '../../widgets/ui/SelectField.vue';
 
 /** This component loads measured delays. A file replaces the matching fields and keeps the distribution's tail. */
 const form = defineModel<EnvironmentForm>({ required: true });
-const problem = ref('');
 
 const ROLES = [
   { role: 'write', name: 'Disk', about: 'A metrics page, fio output or a CSV file' },
@@ -19,51 +17,20 @@ const ROLES = [
   { role: 'stall', name: 'Stalls', about: 'An etcd or OVSDB log, a histogram or a CSV file' },
 ] as const;
 
-interface Source {
-  readonly name: string;
-  readonly text: string;
-}
-
 /** The last file whose jobs or hosts differ. Its text is not stored, so the choice ends with this component. */
-const differing = shallowRef<{
-  readonly role: DelayRole;
-  readonly source: Source;
-  readonly choices: readonly FileChoice[];
-  readonly chosen: string;
-  readonly readAs: string;
-} | null>(null);
+const differing = shallowRef<(FileParts & { readonly role: DelayRole; readonly readAs: string }) | null>(
+  null,
+);
 const choice = computed(() => {
   const file = differing.value;
   return file !== null && form.value.files?.[file.role]?.readAs === file.readAs ? file : null;
 });
 
-/** @throws LabError `bad-file` */
-function use(role: DelayRole, source: Source, wanted?: string): void {
-  const { choices = wanted === undefined ? [] : (choice.value?.choices ?? []), ...read } = readDelayFile(
-    source.text,
-    role,
-    wanted,
-  );
-  checkMeasuredLoss(read.facts);
-  const readAs = `${source.name}: ${read.readAs}.`;
-  form.value = withFile(form.value, role, { ...read, readAs });
-  const [slowest] = choices;
-  if (slowest) differing.value = { role, source, choices, chosen: wanted ?? slowest.value, readAs };
-}
-
-async function load(role: DelayRole, { target }: Event): Promise<void> {
-  if (!(target instanceof HTMLInputElement)) return;
-  const file = target.files?.[0];
-  if (file === undefined) return;
-  try {
-    use(role, { name: file.name, text: await textOfFile(file, 'delays') });
-    problem.value = '';
-  } catch (error) {
-    problem.value = `${file.name}: ${messageOf(error)}`;
-  }
-  // Reset the input so that the same file can be chosen again after it is corrected.
-  target.value = '';
-}
+const { problem, asking, load } = useDelayFile((file, role, parts) => {
+  checkMeasuredLoss(file.facts);
+  form.value = withFile(form.value, role, file);
+  if (parts) differing.value = { ...parts, role, readAs: file.readAs };
+});
 </script>
 
 <template>
@@ -75,10 +42,11 @@ async function load(role: DelayRole, { target }: Event): Promise<void> {
         type="file"
         :aria-label="`${name} measurements`"
         :aria-description="about"
-        @change="load(role, $event)"
+        @change="load($event, role)"
       />
     </label>
   </div>
+  <HostDialog v-model="asking" />
   <p v-if="problem" class="small error-text" role="alert">{{ problem }}</p>
   <template v-for="{ role, name } in ROLES" :key="role">
     <p v-if="form.files?.[role]" class="spread-row small soft">
@@ -94,11 +62,11 @@ async function load(role: DelayRole, { target }: Event): Promise<void> {
     </p>
     <div v-if="choice?.role === role" class="field-grid job">
       <SelectField
-        :model-value="choice.chosen"
+        :model-value="choice.chosen ?? ''"
         :label="role === 'latency' ? 'Host' : 'fio job'"
         :options="choice.choices"
-        tip="The measurements in this file differ. They are listed with the slowest first."
-        @update:model-value="use(role, choice.source, $event)"
+        tip="The measurements in this file differ. Only the chosen one is used."
+        @update:model-value="choice.choose($event)"
       />
     </div>
   </template>

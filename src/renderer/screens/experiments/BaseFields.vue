@@ -5,6 +5,7 @@ import type { Environment } from '../../../shared/experiment/environment';
 import type { Experiment } from '../../../shared/experiment/experiment';
 import { MAX_SEED } from '../../../shared/experiment/fields';
 import type { CommonSettings } from '../../../shared/cluster/settings';
+import type { LinkedServers } from '../../../shared/delays/places';
 import { openLoad } from '../../../shared/cluster/load';
 import { settingsOf } from '../../../shared/experiment/liveSettings';
 import { SETTING_IDS, SETTINGS } from '../../../shared/settings/settings';
@@ -16,6 +17,7 @@ import { settingField, settingNumberField } from '../../widgets/ui/settingField'
 import SitesField from '../../widgets/ui/SitesField.vue';
 import SwitchRow from '../../widgets/ui/SwitchRow.vue';
 import { withRange } from '../../state/cluster/draft';
+import { usePingLossStore } from '../../state/preferences/pingLossStore';
 import { supports } from '../../state/experiments/systemSupport';
 
 /** Fields for the settings shared by all cells of a sweep. Omits varied settings and those the system lacks. */
@@ -49,6 +51,15 @@ const bound = (which: 'min' | 'max', valueMs: number) => {
 const environment = (part: Partial<Environment>) => {
   emit('base', { environment: { ...props.base.environment, ...part } });
 };
+const pingLoss = usePingLossStore();
+
+function editLinks(change: Partial<LinkedServers>): void {
+  const apply = (part: Partial<CommonSettings>): void => {
+    emit('cluster', part);
+  };
+  if (hidden.value.has('loss')) apply(change);
+  else pingLoss.edit('sweep', cluster.value, change, apply);
+}
 </script>
 
 <template>
@@ -58,7 +69,7 @@ const environment = (part: Partial<Environment>) => {
       :model-value="cluster.nodes"
       v-bind="settingNumberField('nodes')"
       :step="2"
-      @update:model-value="emit('cluster', { nodes: $event })"
+      @update:model-value="editLinks({ nodes: $event })"
     />
     <NumberField
       v-if="!hidden.has('electionTimeoutMin')"
@@ -83,26 +94,27 @@ const environment = (part: Partial<Environment>) => {
     <LinkFields
       v-if="!hidden.has('latency') && !hidden.has('places')"
       :servers="cluster"
-      @change="emit('cluster', $event)"
+      @change="editLinks"
     />
     <DistributionField
       v-else-if="!hidden.has('latency')"
       :model-value="cluster.latency"
       v-bind="settingField('latency')"
       one-way
-      @update:model-value="emit('cluster', { latency: $event })"
+      @update:model-value="editLinks({ latency: $event })"
     />
     <SitesField
       v-else-if="!hidden.has('places')"
       :places="cluster.places ?? null"
       :ids="serverIds(cluster.nodes)"
-      @change="emit('cluster', $event)"
+      @change="editLinks"
     />
     <NumberField
       v-if="!hidden.has('loss')"
       :model-value="cluster.loss * 100"
       v-bind="settingNumberField('loss')"
       @update:model-value="emit('cluster', { loss: $event / 100 })"
+      @enter="pingLoss.state('sweep', $event)"
     />
     <DistributionField
       v-if="!hidden.has('persist')"

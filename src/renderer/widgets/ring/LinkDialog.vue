@@ -3,6 +3,7 @@ import { computed, reactive, ref, watch } from 'vue';
 import { NO_DELAY, type Distribution } from '../../../shared/delays/distribution';
 import { nodeLetter, type NodeId } from '../../../shared/basics/ids';
 import { useLabStore } from '../../state/cluster/labStore';
+import { usePingLossStore } from '../../state/preferences/pingLossStore';
 import DistributionField from '../ui/DistributionField.vue';
 import NumberField from '../ui/NumberField.vue';
 import SegmentedField from '../ui/SegmentedField.vue';
@@ -10,6 +11,7 @@ import {
   directionOf,
   linkValues,
   ownCondition,
+  percentOf,
   sameValues,
   type Direction,
   type LinkValues,
@@ -20,6 +22,7 @@ const props = defineProps<{ link: { readonly from: NodeId; readonly to: NodeId }
 const emit = defineEmits<{ close: [] }>();
 
 const lab = useLabStore();
+const pingLoss = usePingLossStore();
 const direction = ref<Direction>('both');
 const values = reactive<{ lossPercent: number; delay: Distribution; duplicatePercent: number }>({
   lossPercent: 0,
@@ -55,6 +58,21 @@ function show(wanted: Direction): void {
   const [from, to] = wanted === 'back' ? [link.to, link.from] : [link.from, link.to];
   shown = linkValues(cluster, from, to);
   Object.assign(values, shown);
+  pingLoss.state('link', null);
+}
+
+function editDelay(latency: Distribution): void {
+  const before = { nodes: 2, latency: values.delay, loss: values.lossPercent / 100 };
+  values.delay = latency;
+  pingLoss.edit(
+    'link',
+    before,
+    { latency },
+    (change) => {
+      if ('loss' in change) values.lossPercent = percentOf(change.loss);
+    },
+    lab.running?.settings.loss,
+  );
 }
 
 /** Switches the link direction being edited. Keeps any edited values; otherwise loads that direction's values. */
@@ -103,12 +121,14 @@ async function apply(own: boolean): Promise<void> {
       :max="100"
       :step="1"
       tip="The percentage of datagrams dropped on this link."
+      @enter="pingLoss.state('link', $event)"
     />
     <DistributionField
-      v-model="values.delay"
+      :model-value="values.delay"
       label="Latency"
       one-way
       tip="Added to every datagram on this link."
+      @update:model-value="editDelay"
     />
     <NumberField
       v-model="values.duplicatePercent"

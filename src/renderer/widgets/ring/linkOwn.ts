@@ -64,6 +64,6 @@ function isSameDelay(a: Distribution, b: Distribution): boolean {
 }
 
 /** Converts a fraction to a percentage, rounding away floating-point error. */
-function percentOf(share: number): number {
+export function percentOf(share: number): number {
   return Number((share * 100).toPrecision(12));
 }

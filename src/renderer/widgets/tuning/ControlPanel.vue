@@ -9,10 +9,11 @@ import { whyNotSet } from '../../../shared/systems/support';
 import { useActions } from '../../actions/useActions';
 import { useLabStore } from '../../state/cluster/labStore';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
+import { usePingLossStore } from '../../state/preferences/pingLossStore';
 import { useToastStore } from '../../state/view/toastStore';
 import { useViewStore } from '../../state/view/viewStore';
 import EnlargeButton from '../ui/EnlargeButton.vue';
-import { resizedPlaces } from '../ui/linkEdits';
+import { resizedPlaces, type Links } from '../ui/linkEdits';
 import LinkFields from '../ui/LinkFields.vue';
 import NumberField from '../ui/NumberField.vue';
 import SegmentedField from '../ui/SegmentedField.vue';
@@ -33,6 +34,7 @@ const measurement = useMeasurementStore();
 const lab = useLabStore();
 const view = useViewStore();
 const toasts = useToastStore();
+const pingLoss = usePingLossStore();
 const actions = useActions();
 
 const enlarged = ref(false);
@@ -83,7 +85,12 @@ function resize(to: number): void {
   const { places, nodes: from } = tuning.entered;
   const resized = places ? resizedPlaces(places, from, to) : null;
   if (resized?.note) toasts.done(resized.note);
-  void tuning.edit({ nodes: to, ...(resized?.note && { places: resized.settings }) });
+  const change = { nodes: to, ...(resized?.note && { places: resized.settings }) };
+  pingLoss.edit('live', tuning.entered, change, (part) => void tuning.edit(part));
+}
+
+function editLinks(links: Links): void {
+  pingLoss.edit('live', tuning.entered, links, (part) => void tuning.change(part));
 }
 
 function onToggle({ target }: Event): void {
@@ -114,7 +121,7 @@ function onToggle({ target }: Event): void {
       <EnlargeButton v-model="enlarged" panel="the settings" />
     </header>
     <div class="network">
-      <LinkFields :servers="servers" :ids="ids" inline @change="tuning.change($event)" />
+      <LinkFields :servers="servers" :ids="ids" inline @change="editLinks" />
     </div>
     <TimeoutRange />
     <details class="fold" :open="view.moreSettingsOpen" @toggle="onToggle">
@@ -131,7 +138,11 @@ function onToggle({ target }: Event): void {
               'How often the leader sends a heartbeat. The default is half the minimum election timeout, as in the Raft paper’s Figure 16.'
             "
           />
-          <NumberField v-model="lossPercent" v-bind="settingNumberField('loss')" />
+          <NumberField
+            v-model="lossPercent"
+            v-bind="settingNumberField('loss')"
+            @enter="pingLoss.state('live', $event)"
+          />
         </div>
         <div class="halves">
           <div>

@@ -1,8 +1,7 @@
 <script setup lang="ts">
-import { computed, nextTick, ref, useTemplateRef, watch } from 'vue';
+import { computed, nextTick, ref, watch } from 'vue';
 import { FileUp } from '@lucide/vue';
-import { textOfFile } from '../../../shared/basics/decodeText';
-import { readDelayFile, type DelayFile } from '../../../shared/delays/delayFile';
+import type { DelayFile } from '../../../shared/delays/delayFile';
 import { delayInShort } from '../../../shared/delays/delayWords';
 import {
   distributionLabel,
@@ -11,9 +10,11 @@ import {
   type Distribution,
 } from '../../../shared/delays/distribution';
 import { messageOf } from '../../../shared/basics/errors';
-import { unusedFaults, worstOf } from '../../../shared/delays/linkFiles';
+import { unusedEpisode } from '../../../shared/delays/linkFiles';
 import { useToastStore } from '../../state/view/toastStore';
+import HostDialog from './HostDialog.vue';
 import TextField from './TextField.vue';
+import { useDelayFile, type FileParts } from './useDelayFile';
 
 /** Field for a delay distribution, typed in the command line's syntax or loaded from a file of measurements. */
 const props = defineProps<{
@@ -25,7 +26,7 @@ const props = defineProps<{
   oneWay?: boolean;
   /** Whether the delay is a network's round trip. Without this or `oneWay`, a file is read as disk writes. */
   roundTrip?: boolean;
-  /** Takes a loaded file for its loss and episodes, or throws to refuse it. Without this, they are named as unused. */
+  /** Takes a loaded file for its loss and episodes, or throws to refuse it. Without this, an episode is named as unused. */
   keepFile?: ((file: DelayFile) => void) | undefined;
 }>();
 const model = defineModel<Distribution>({ required: true });
@@ -34,10 +35,16 @@ const FORMS =
   '15, uniform:30:40, normal:5:1, lognormal:5:0.5 or exponential:5; with spikes 15+1%:exponential:200';
 /** Maximum number of characters that fit in the narrowest field. */
 const FITTING_LENGTH = 13;
-const fileProblem = ref('');
+const {
+  problem: fileProblem,
+  asking,
+  load,
+} = useDelayFile((file, _, parts) => {
+  takeFile(file, parts);
+});
 /** Description of how the loaded delay file was interpreted, or '' if the delay did not come from a file. */
 const readAs = ref('');
-const chooser = useTemplateRef<HTMLInputElement>('chooser');
+const toasts = useToastStore();
 const text = computed(() => distributionLabel(model.value));
 watch(text, () => {
   readAs.value = '';
@@ -67,26 +74,15 @@ function take(typed: string): void {
   if (formatDistribution(read) !== formatDistribution(model.value)) model.value = read;
 }
 
-async function takeFile(): Promise<void> {
-  const input = chooser.value;
-  const file = input?.files?.[0];
-  if (input === null || file === undefined) return;
-  try {
-    const role = props.oneWay || props.roundTrip ? 'latency' : 'write';
-    const read = readDelayFile(await textOfFile(file, 'delays'), role, undefined, props.roundTrip);
-    const how = `${file.name}: ${read.readAs}.`;
-    props.keepFile?.({ ...read, readAs: how });
-    const unused = props.keepFile ? null : unusedFaults(worstOf([read]), 'This field', 'set Loss to');
-    model.value = read.delay;
-    await nextTick();
-    readAs.value = unused === null ? how : `${how} ${unused}`;
-    if (read.hasSeveralHosts) useToastStore().problem(readAs.value);
-    else if (unused !== null) useToastStore().problem(`${file.name}: ${unused}`);
-  } catch (error) {
-    fileProblem.value = `${file.name}: ${messageOf(error)}`;
-  }
-  // Reset the input so that the same file can be chosen again after it is corrected.
-  input.value = '';
+function takeFile(file: DelayFile, parts: FileParts | null): void {
+  props.keepFile?.(file);
+  const unused = props.keepFile ? null : unusedEpisode([file]);
+  const how = unused === null ? file.readAs : `${file.readAs} ${unused}`;
+  model.value = file.delay;
+  void nextTick(() => (readAs.value = how));
+  if (file.hasSeveralHosts)
+    toasts.problem(how, parts && { label: 'Choose host', run: () => (asking.value = parts) });
+  else if (unused !== null) toasts.problem(unused);
 }
 </script>
 
@@ -111,14 +107,14 @@ async function takeFile(): Promise<void> {
       <FileUp :size="13" aria-hidden="true" />
       <span class="unseen">{{ label }}: from a file</span>
       <input
-        ref="chooser"
         class="unseen"
         type="file"
         accept=".csv,.tsv,.txt,.log,.prom,text/*"
         :disabled="disabled"
-        @change="takeFile"
+        @change="load($event, oneWay || roundTrip ? 'latency' : 'write', roundTrip)"
       />
     </label>
+    <HostDialog v-model="asking" />
   </TextField>
 </template>
 

@@ -7,14 +7,14 @@ import { ASSUMED_ROUND_TRIP_MS, oneWay, type DelayInput } from '../../../shared/
 import { describeDefault, grouped, milliseconds, type Values } from '../../../terminal/commandLine/flag';
 import { delayWithFacts } from '../../../terminal/flags/delay';
 import { JITTER_FLAG, requireJitterFits } from '../../../terminal/flags/jitter';
-import { PLACES_WITH_FILES } from '../../../terminal/flags/places';
+import { PLACES_FLAG } from '../../../terminal/flags/places';
 import { note } from '../../../terminal/io/output';
 
 const DELAYS = { min: 0, max: LONGEST_DELAY_MS };
 
 /** The flags of `advise` that set the delay of the links. */
 export const LINK_FLAGS = grouped('Network', {
-  places: PLACES_WITH_FILES,
+  places: PLACES_FLAG,
   roundTrip: describeDefault(
     String(ASSUMED_ROUND_TRIP_MS),
     milliseconds(DELAYS, 'Median round trip between servers (with --places, within a site), ms'),
