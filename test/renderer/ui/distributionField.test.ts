@@ -1,5 +1,6 @@
+import { createPinia, setActivePinia } from 'pinia';
 import { flushPromises, mount } from '@vue/test-utils';
-import { describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import DistributionField from '../../../src/renderer/widgets/ui/DistributionField.vue';
 import type { Distribution } from '../../../src/shared/delays/distribution';
 
@@ -18,6 +19,8 @@ function field(modelValue: Distribution) {
   };
   return { wrapper, input, told, choose };
 }
+
+beforeEach(() => void setActivePinia(createPinia()));
 
 describe('a delay field', () => {
   it('accepts the short form on Enter', async () => {
