@@ -59,8 +59,16 @@ export function worstHost<Host extends HostFigures>(hosts: readonly Host[]): Hos
   return candidates.find(unsurpassed(UNLIKE)) ?? candidates[0] ?? null;
 }
 
+/** Whether one median round trip is so much longer than another that its host cannot be left out. */
+export function isFarther(medianMs: number, otherMs: number): boolean {
+  return medianMs >= beyond(otherMs, INDISPENSABLE.medianMs);
+}
+
+function beyond(ms: number, marginMs: number): number {
+  return Math.max(LEAST_RATIO * ms, ms + marginMs);
+}
+
 function isWorseInAny(a: HostFigures, b: HostFigures, { medianMs, slowMs, errors }: Margins): boolean {
-  const beyond = (ms: number, marginMs: number): number => Math.max(LEAST_RATIO * ms, ms + marginMs);
   return (
     a.medianMs >= beyond(b.medianMs, medianMs) ||
     isMoreFrequent(a.lost, b.lost, errors) ||

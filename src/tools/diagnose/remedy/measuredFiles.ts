@@ -1,11 +1,14 @@
 import { LabError } from '../../../shared/basics/errors';
 import { asSentence } from '../../../shared/basics/format';
 import { readDelayFile, type DelayFile } from '../../../shared/delays/delayFile';
-import { longerThan } from '../../../shared/delays/delayTail';
+import { delayQuantile, longerThan, medianOf } from '../../../shared/delays/delayTail';
+import { delayOfSamples, MOST_SAMPLES, type Distribution } from '../../../shared/delays/distribution';
 import { WAL_FSYNC } from '../../../shared/delays/etcdMetrics';
 import { fioJobsIn } from '../../../shared/delays/fioReport';
 import { worstOf } from '../../../shared/delays/linkFiles';
+import { ChoiceNeeded } from '../../../shared/delays/measured';
 import { readPingOutput } from '../../../shared/delays/pingOutput';
+import { isFarther } from '../../../shared/delays/pingRanking';
 import { isMetricsPage } from '../../../shared/delays/prometheus';
 import type { OtherFileUse } from '../../../shared/diagnosis/diagnosis';
 import type { LoggedSystem, OtherFile } from '../../../shared/diagnosis/findings';
@@ -29,12 +32,14 @@ export interface MeasuredFiles {
 }
 
 const NOT_TEXT = 'It is not a known log, and is binary or too large for anything else.';
+const UNLIKE_HOSTS =
+  'Its hosts differ, and none is worst in every respect. Give the pings to each host in a file of their own.';
 /** Thresholds for ranking measurement files by their fraction of longer delays. The first difference decides. */
 const THRESHOLDS_MS = [1000, 100, 10, 1];
 
 /**
  * Finds metrics pages and the output of fio and ping. Of several files of one kind, the slowest is used,
- * with the highest loss and the longest episode of any.
+ * with the highest loss and the longest episode of any. Spikes in one ping file do not hide a distant host in another.
  */
 export function measuredFiles(system: LoggedSystem, files: readonly OtherFile[]): MeasuredFiles {
   const measurements: Measurement[] = [];
@@ -51,16 +56,24 @@ export function measuredFiles(system: LoggedSystem, files: readonly OtherFile[])
       else measurements.push(measurement);
     } catch (error) {
       if (!(error instanceof LabError)) throw error;
-      refused.push(unusedFile(name, error.message));
+      refused.push(unusedFile(name, error instanceof ChoiceNeeded ? UNLIKE_HOSTS : error.message));
     }
   }
   const slowest = (kind: Measurement['of']) =>
     measurements.filter(({ of }) => of === kind).sort(slowestFirst)[0];
   const used = { disk: slowest('disk'), network: slowest('network') };
   const { loss, episode } = worstOf(measurements);
+  const roundTripMs = ({ delay }: Measurement): number => 2 * medianOf(delay);
+  const farther = measurements.filter(
+    (one) => one.of === 'network' && used.network && isFarther(roundTripMs(one), roundTripMs(used.network)),
+  );
   const uses = measurements.map((measurement): OtherFileUse => {
     const { name, of, readAs } = measurement;
     if (measurement === used[of]) return { name, usedAs: of, detail: asSentence(readAs) };
+    if (farther.includes(measurement)) {
+      const detail = `${asSentence(readAs)} These delays count together with the spikes in ${used[of]?.name ?? ''}.`;
+      return { name, usedAs: of, detail };
+    }
     const slower = `The ${of} in ${used[of]?.name ?? ''} is at least as slow.`;
     const hasFaults = (measurement.facts.loss ?? 0) > 0 || measurement.episode !== undefined;
     return hasFaults
@@ -73,6 +86,7 @@ export function measuredFiles(system: LoggedSystem, files: readonly OtherFile[])
   });
   const network = used.network && {
     ...used.network,
+    ...(farther.length > 0 && { delay: slowestAtEachQuantile([used.network, ...farther]) }),
     facts: { ...used.network.facts, ...(loss !== undefined && { loss }) },
     episode,
   };
@@ -96,6 +110,14 @@ function measurementIn(system: LoggedSystem, { name, text }: TextFile): Measurem
   const pings = readDelayFile(text, 'latency');
   checkMeasuredLoss(pings.facts);
   return { name, of: 'network', isMetrics: false, ...pings };
+}
+
+function slowestAtEachQuantile(measurements: readonly Measurement[]): Distribution {
+  return delayOfSamples(
+    Array.from({ length: MOST_SAMPLES }, (_, at) =>
+      Math.max(...measurements.map(({ delay }) => delayQuantile((at + 0.5) / MOST_SAMPLES, delay))),
+    ),
+  );
 }
 
 function slowestFirst(a: Measurement, b: Measurement): number {
