@@ -47,8 +47,12 @@ const STORED = {
   unslowed: words(`measure ${LAN} --no-stretch --trials 10`),
   'slowed-sweep': words(`sweep ${LAN} --vary election-timeout=150-300,150-500 --trials 3`),
   pings: measuredSites((pair) => `${pair.replace(':', '-')}.txt`),
-  // The `experiment` field of this run's CSV continues in a second row.
+  // The `experiment` field of this run's CSV has thinned delays.
   'long-pings': measuredSites(() => 'many-round-trips.csv'),
+  'lost-pings': [
+    ...words('measure --engine simulation --concurrency 1 --seed 1 --trials 20 --latency'),
+    `empirical:${join(ROOT, 'test/fixtures/hosts/ping.txt')}`,
+  ],
   crash: words(`measure ${SIMULATED} --down 1 --timer-quantum 1 --trials 50`),
   pause: words(`measure ${SIMULATED} --kind leader-pause --trials 20`),
   steady: words(`measure ${SIMULATED} --kind steady --observe 1000 --load 50 --trials 3`),
@@ -92,8 +96,10 @@ export const NEW_SETTINGS = {
     durability: 'fsync',
     clientLoadPerSecond: 2,
   },
+  lossyFiles: [{ name: 'ping.txt', delay: PAIR_DELAY, facts: { count: 4, loss: 0.2 } }],
   advisor: {
     system: 'etcd',
+    followsLive: false,
     goal: { p99DowntimeMs: 9000, spuriousPerDay: 1, splitVotes: 0.01, heartbeatsPerSecond: null },
     form: {
       nodes: 3,
@@ -107,6 +113,8 @@ export const NEW_SETTINGS = {
       stallMs: 20,
       preVote: true,
       checkQuorum: true,
+      copiedLatency: { kind: 'uniform', minMs: 0.2, maxMs: 0.8 },
+      clientLoadPerSecond: 2,
       entered: ['nodes'],
       pairFiles: [{ delay: PAIR_DELAY, facts: { count: 4, loss: 0.2 }, readAs: '4 round trips' }],
     },
@@ -117,6 +125,7 @@ export const NEW_SETTINGS = {
 const BORROWED = {
   'inputs/excerpt.log': 'causes/consul-twice.log',
   'inputs/fio.json': 'inputs/fio.json',
+  'inputs/units.txt': 'hosts/units.txt',
   'logs/m1.log': 'incidents/etcd-17/m1.log',
   'logs/m2.log': 'incidents/etcd-17/m2.log',
   'logs/m3.log': 'incidents/etcd-17/m3.log',
@@ -182,6 +191,10 @@ function callsOn(folder) {
     },
     advise: { args: words('advise --nodes 3 --latency 15 --json') },
     adviseSystem: { args: words('advise --for etcd --nodes 3 --persist empirical:inputs/fio.json --json') },
+    adviseUnits: {
+      args: words('advise --for etcd --stall 2000 --present inputs/units.txt --json'),
+      values: String.raw`(^|\.)verdict$`,
+    },
     adviseSites: { args: words('advise --for etcd --places us-east+london+india --jitter 2 --json') },
     compareRanges: {
       args: words(`compare ${folder('jitter')} ${folder('jitter-wide')} --json`),
