@@ -123,11 +123,17 @@ export interface Election {
     readonly isLowerBound: boolean;
   } | null;
   /** The lasting lack of a quorum or a leader that the election ended. `summary` is a clause with its length. */
-  readonly outage?: { readonly ms: number; readonly summary: string };
-  /** Number of failed terms since the previous election. `failedTerms` lists at most the last 100. */
-  readonly failedTermCount: number;
+  readonly outage?: {
+    readonly ms: number;
+    readonly summary: string;
+    /** The members that were down, if the logs show them. */
+    readonly down?: readonly string[];
+  };
+  /** Number of failed terms since the previous election. Null if the logs may leave some out. */
+  readonly failedTermCount: number | null;
+  /** The failed terms that the logs show, at most the last 100. */
   readonly failedTerms: readonly FailedTerm[];
-  /** Number of failed terms with a split vote. Null if the logs do not record terms. */
+  /** Number of logged terms with a split vote. Null if there is none and `failedTermCount` is null. */
   readonly splitVotes: number | null;
   readonly cause: Cause;
   /** The member that caused the election by crashing, stopping, handing over, stalling or being partitioned. */

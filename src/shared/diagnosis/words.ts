@@ -97,10 +97,20 @@ export function lacksLogs({ members, clusterSize }: Findings): boolean {
 /** The longest time between two reports on a peer that stays unreachable. etcd probes every 5 s. */
 const REPORT_INTERVAL_MS = 15_000;
 
+/** Rounds a number of known servers up to an odd one, which clusters usually have. */
+export const oddSize = (servers: number): number => servers + 1 - (servers % 2);
+
 /** Returns the stated number of voters, or else the number that the logs name or imply, but at least three. */
 export function votersIn({ unreachable, members, clusterSize, impliedSize = 0 }: Findings): number {
   const present = members.filter(({ isRemoved }) => isRemoved !== true).length;
-  return clusterSize ?? Math.max(3, present, impliedSize, unreachable.length + 1);
+  const reached = members.filter(
+    ({ name, isRemoved }) =>
+      isRemoved !== true && !unreachable.some(({ member }) => `${member} `.startsWith(`${name} `)),
+  );
+  return (
+    clusterSize ??
+    Math.max(3, present, impliedSize, oddSize(unreachable.length + Math.max(1, reached.length)))
+  );
 }
 
 /** Whether so many members are unreachable at once that no majority remains. */
@@ -163,10 +173,13 @@ export function leaderlessInWords({ leaderless }: Election): string | null {
   return `${leaderless.isLowerBound ? 'at least ' : ''}${duration(leaderless.ms, 'rough')}`;
 }
 
-/** Formats failed terms, such as "2 failed terms, 1 split vote". Null if none failed or terms are unknown. */
-export function failedTermsInWords({ failedTermCount, splitVotes }: Election): string | null {
-  if (failedTermCount === 0 || splitVotes === null) return null;
-  return `${plural(failedTermCount, 'failed term')}, ${splitVotes === 0 ? 'no split votes' : plural(splitVotes, 'split vote')}`;
+/** Formats failed terms, such as "2 failed terms, 1 split vote". Null if the logs show none. */
+export function failedTermsInWords({ failedTermCount, failedTerms, splitVotes }: Election): string | null {
+  const shown = failedTermCount ?? failedTerms.length;
+  if (shown === 0) return null;
+  const terms = `${failedTermCount === null ? 'at least ' : ''}${plural(shown, 'failed term')}`;
+  if (splitVotes === null) return terms;
+  return `${terms}, ${splitVotes === 0 ? 'no split votes' : plural(splitVotes, 'split vote')}`;
 }
 
 export const SOURCE_LABELS: Readonly<Record<CurrentSetting['source'], string>> = {

@@ -4,6 +4,7 @@ import { computed } from 'vue';
 import { text } from '../../../shared/blocks/blocks';
 import { explanationBlocks, quotedLines } from '../../../shared/blocks/diagnosisBlocks';
 import type { Election } from '../../../shared/diagnosis/findings';
+import { capitalised } from '../../../shared/basics/format';
 import { failedTermsInWords } from '../../../shared/diagnosis/words';
 import { failedTermInWords } from '../../widgets/timeline/failedTerms';
 import type { LoggedTrace } from '../../widgets/timeline/timeline';
@@ -28,8 +29,8 @@ const failedTerms = computed(() => {
   const total = failedTermsInWords(props.election);
   if (total === null) return null;
   const listed = failedTerms.slice(-LISTED_TERMS).map((one) => `Term ${one.term}: ${failedTermInWords(one)}`);
-  const omission = listed.length > 0 && listed.length < failedTermCount ? ['…'] : [];
-  return [`${total}.`, ...omission, ...listed].join(' ');
+  const omission = listed.length > 0 && listed.length < (failedTermCount ?? failedTerms.length) ? ['…'] : [];
+  return [`${capitalised(total)}.`, ...omission, ...listed].join(' ');
 });
 const blocks = computed(() => [
   explanationBlocks(props.election),

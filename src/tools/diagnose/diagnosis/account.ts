@@ -4,9 +4,11 @@ import { crashRemedy } from './checks';
 import type { Complaints, Period, Stated } from './complaints';
 import type { Episode } from './episode';
 import { exitOf } from './leaderExit';
-import { lossIn } from './lostLeader';
-import { isTimeout } from './events';
+import { lossIn, lostQuorum } from './lostLeader';
+import { isTimeout, namesLostLeader } from './events';
+import type { LogEvent, Member } from './member';
 import { isWithoutLeaderSince } from './outage';
+import { RESTART_INTO_CAMPAIGN } from './termJump';
 import type { Loss, Trouble, Verdict } from './verdict';
 
 export const AFTER_START = 'the start of a member';
@@ -55,14 +57,15 @@ export function accountBefore(episode: Episode, verdict: Verdict, complaints: Co
     return accountOf(null, complaints.statedFor(period, period.fromMs, member.name));
   if (stall?.kind === 'inferred') return accountOf(null, complaints.statedFor(period, period.fromMs));
   if ((cause !== 'unknown' && cause !== 'partition') || isHandover({ candidates })) return null;
-  const troubles = troublesIn(episode);
-  const loss = troubles.length === 0 ? null : lossIn(episode.cluster, troubles, episode.atMs);
+  const troubles = troublesIn(episode, (one) => episode.campaign(one));
+  const loss = lossBefore(episode, troubles);
   const fits = loss?.candidates.some((one) => one === cause || candidates.includes(one)) === true;
   const witness = fits ? loss.reportedBy?.name : undefined;
   const stated = complaints.statedFor({ ...period, isLasting: isLasting(troubles) }, period.toMs, witness);
   const start =
     episode.oldLeader === null ? verdict.evidence.find((event) => event?.sign.type === 'started') : undefined;
-  if (start !== undefined && (stated === null || ABSENT_PEER.includes(stated.cause.id))) {
+  const showsOutage = loss?.what === RESTART_INTO_CAMPAIGN;
+  if (start !== undefined && !showsOutage && (stated === null || ABSENT_PEER.includes(stated.cause.id))) {
     const { name } = start.member;
     const nextStep = `No change is needed if you were starting the cluster. Otherwise add the logs of the other members, and that of ${name} from before its restart.`;
     return { summary: `the member ${name} had just started`, what: AFTER_START, nextStep, ...INFERRED };
@@ -75,7 +78,23 @@ export function accountBefore(episode: Episode, verdict: Verdict, complaints: Co
   return { summary, what: refusals.cause.what, nextStep: crashRemedy(refusals.peers), ...INFERRED };
 }
 
-function troublesIn(episode: Episode): Trouble[] {
+/** Explains the loss from the last campaigns, unless an earlier excerpt shows that a majority was missing. */
+function lossBefore(episode: Episode, troubles: readonly Trouble[]): Loss | null {
+  const { cluster, atMs } = episode;
+  const loss = troubles.length === 0 ? null : lossIn(cluster, troubles, atMs);
+  if (loss?.outageMs !== undefined) return loss;
+  const earlier = troublesIn(episode, (member) => episode.sinceLeader(member)).filter(
+    ({ member, timeouts }) => timeouts.length > episode.campaign(member).filter(isTimeout).length,
+  );
+  // A member that lost a leader later shows that the earlier outage had ended.
+  const sinceMs = openPeriodOf(earlier).fromMs + episode.patienceMs;
+  const wasLed = troubles.some(({ events }) =>
+    events.some((event) => namesLostLeader(event) && event.atMs > sinceMs),
+  );
+  return (wasLed ? null : lostQuorum(cluster, earlier, atMs)) ?? loss;
+}
+
+function troublesIn(episode: Episode, eventsOf: (member: Member) => readonly LogEvent[]): Trouble[] {
   const exit = exitOf(episode);
   const lostMs = Math.min(episode.atMs, exit?.event?.atMs ?? Infinity);
   // Ignore an earlier exit of the leader: it ended a different term, whose successor is missing from the logs.
@@ -84,8 +103,8 @@ function troublesIn(episode: Episode): Trouble[] {
     .map((member) => ({
       member,
       exit: ended?.member === member ? ended : undefined,
-      timeouts: episode.campaign(member).filter(isTimeout),
-      events: episode.campaign(member),
+      timeouts: eventsOf(member).filter(isTimeout),
+      events: eventsOf(member),
     }))
     .filter(({ events, exit: own }) => own !== undefined || events.length > 0);
 }

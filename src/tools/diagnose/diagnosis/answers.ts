@@ -2,7 +2,7 @@ import { inSeries } from '../../../shared/basics/format';
 import { downRemedy, preVoteCheck } from './checks';
 import { NEARBY_MS, type Cluster } from './episode';
 import { groupBy } from './groupBy';
-import { factIn, is, sinceLastLeader, sinceLastStart, type EventOf } from './events';
+import { factIn, is, isAnswer, sinceLastLeader, sinceLastStart, type EventOf } from './events';
 import type { LogEvent, Member } from './member';
 import { byPeer, failuresInWords, isRefused, isRejected } from './unreachable';
 import { ANY_FAULT, type Loss, type Trouble } from './verdict';
@@ -11,10 +11,6 @@ import { ANY_FAULT, type Loss, type Trouble } from './verdict';
 const LASTING_REFUSALS = 3;
 const LASTING_MS = 3000;
 export const REJECTED = 'rejected vote requests';
-
-/** Whether the event is a vote, a vote request or a newer term from its peer, which was therefore running. */
-const isAnswer = ({ sign, member, peer }: LogEvent): boolean =>
-  peer !== null && peer !== member && ['fact', 'refusedVote', 'higherTerm'].includes(sign.type);
 
 const reasonIn = (event: LogEvent): string | undefined =>
   is('refusedVote')(event) ? event.sign.reason : factIn(event, 'voteAnswered')?.reason;

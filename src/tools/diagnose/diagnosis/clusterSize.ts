@@ -1,4 +1,5 @@
 import { majorityOf } from '../../../shared/basics/ids';
+import { oddSize } from '../../../shared/diagnosis/words';
 import { is, isTimeout, leaderIn, type EventOf } from './events';
 import { eventsBetween, placeAfter, stretchAt, type LogEvent, type Member } from './member';
 import { DISORDER_MS } from './streamLines';
@@ -53,6 +54,11 @@ export class ClusterSize {
   /** Returns the stated number of voters at `ms`, or else an estimate from the members and votes in the logs. */
   at(ms: number): number {
     return this.statedAt(ms) ?? Math.max(USUAL_SIZE, this.#seenBy(ms + DISORDER_MS), this.impliedAt(ms) ?? 0);
+  }
+
+  /** Returns the number of voters at `ms`, raising an estimate to hold `servers`, which failed calls may reveal. */
+  including(servers: number, ms: number): number {
+    return this.statedAt(ms) ?? Math.max(this.at(ms), oddSize(servers));
   }
 
   /** Returns a note if the logs show more voters than the user gave. */

@@ -10,6 +10,7 @@ import type { ClockOffset } from './clocks';
 import { is } from './events';
 import { eventsBetween, spanOf, type Member, type Span } from './member';
 import { hasRaftLines } from './notes';
+import { returnsIn } from './presence';
 import { inYearNear } from './streamLines';
 import { namesOfStream } from './streamNames';
 
@@ -246,12 +247,12 @@ export class Complaints {
     const group = this.#groupOf(cause, pattern);
     const { line, text, time } = example;
     group.parts.push({ member, counted, example: { file, line, member, atMs: time && msOf(time.ms), text } });
-    const returns = writers.flatMap(({ log }) => log?.events.filter(is('peerBack')) ?? []);
+    const returns = cause?.id === 'refused' ? writers.flatMap((one) => returnsIn(one, this.#members)) : [];
     const isBack = ([alias, ms]: readonly [string, number]): boolean =>
-      returns.some(({ peer, atMs }) => atMs > ms && peer?.name === (this.#names.get(alias) ?? alias));
+      returns.some(({ peer, atMs }) => atMs >= ms && peer?.name === (this.#names.get(alias) ?? alias));
     for (const logged of bursts) {
       const peers = [...(logged.peers ?? [])].map(([name, ms]) => [name, msOf(ms)] as const);
-      const isOver = cause?.id === 'refused' && peers.length > 0 && peers.every(isBack);
+      const isOver = peers.length > 0 && peers.every(isBack);
       const burst = { member, peers, isOver, fromMs: msOf(logged.fromMs), toMs: msOf(logged.toMs) };
       const voters = peers.filter(([name, ms]) => !writers[0]?.isLearnerAt(ms, name));
       const isConsequence = writers.some((one) => followsLostPeer(cause, one, burst));

@@ -1,19 +1,17 @@
 import { capitalised } from '../../../shared/basics/format';
 import type { StampedFact } from '../../../shared/cluster/facts';
-import type { Election, ElectionTimeline, FailedTerm } from '../../../shared/diagnosis/findings';
+import type { Election, ElectionTimeline } from '../../../shared/diagnosis/findings';
 import type { TracedDisturbance } from '../../../shared/results/trace';
-import { classifyFailedTerm } from '../../../lab/trial/classifyTerm';
-import { TermLedger, type Candidacy, type TermEntry } from '../../../lab/trial/termLedger';
 import { accountBefore } from './account';
 import { verdictOn } from './cause';
 import type { Complaints } from './complaints';
 import type { Episode } from './episode';
 import { is, leaderIn } from './events';
+import { factsIn, failuresIn } from './failedTerms';
 import { quoted, timeOf, type LogEvent } from './member';
 import { isWithoutLeaderSince, outageBefore } from './outage';
 import type { Verdict } from './verdict';
 
-const MAX_FAILED_TERMS = 100;
 const MAX_TIMELINE_FACTS = 200;
 const MAX_TIMELINE_MS = 120_000;
 
@@ -21,7 +19,6 @@ export function electionIn(episode: Episode, complaints: Complaints, hasTimeline
   const { won, oldLeader } = episode;
   const verdict = verdictOn(episode);
   const atMs = timeOf(won.first.event);
-  const failed = failedTermsIn(episode, verdict);
   const isTimed = atMs !== null && verdict.isWithheld !== true;
   const isStartup = verdict.cause === 'startup';
   // JetStream's reports of a missing leader count at startup too, unlike the timeouts of a member that waits for peers.
@@ -37,13 +34,10 @@ export function electionIn(episode: Episode, complaints: Complaints, hasTimeline
     atMs,
     previousLeader: verdict.isWithheld === true ? null : (oldLeader?.name ?? null),
     leaderless: outageMs > (leaderless?.ms ?? 0) ? { ms: outageMs, isLowerBound: true } : leaderless,
-    ...(outage !== null && { outage: { ms: outage.ms, summary: outage.summary } }),
-    failedTermCount: failed.length,
-    failedTerms: failed.slice(-MAX_FAILED_TERMS),
-    splitVotes:
-      won.term === null && failed.length === 0
-        ? null
-        : failed.filter(({ isSplitVote }) => isSplitVote).length,
+    ...(outage !== null && {
+      outage: { ms: outage.ms, summary: outage.summary, ...(outage.down && { down: outage.down }) },
+    }),
+    ...failuresIn(episode, verdict),
     cause: verdict.cause,
     member: verdict.member?.name ?? null,
     stall: verdict.stall ?? null,
@@ -83,44 +77,6 @@ function leaderlessIn(episode: Episode, { lostAtMs, evidence }: Verdict): Electi
   const loggedMs = Math.max(0, (sinceLossMs ?? atMs - (firstTimeout?.atMs ?? atMs)) - roundingMs);
   const ms = sinceLossMs === null ? loggedMs + waitedMs : loggedMs;
   return ms === 0 ? null : { ms, isLowerBound: true };
-}
-
-function factsIn(events: readonly LogEvent[]): StampedFact[] {
-  return events
-    .filter(is('fact'))
-    .map(({ atMs, member, sign }) => ({ atMs, node: member.node, fact: sign.fact }));
-}
-
-function failedTermsIn(episode: Episode, { member: affected }: Verdict): FailedTerm[] {
-  const { cluster, won, previous, oldLeader } = episode;
-  const events = cluster.members.flatMap((member) => episode.before(member));
-  const ledger = new TermLedger();
-  for (const fact of factsIn(events)) ledger.observe(fact);
-  const rivals = new Set(events.filter(is('rival')).map(({ sign }) => sign.term));
-  const away = affected ?? (oldLeader === won.leader ? null : oldLeader);
-  const electorate = {
-    servers: episode.voters,
-    live: cluster.members.filter((member) => member !== away).map(({ node }) => node),
-    untilMs: Infinity,
-  };
-  return ledger.terms
-    .filter(({ term }) => term > (previous?.term ?? 0) && term < (won.term ?? Infinity))
-    .filter((_, place, all) => won.term !== null || place < all.length - 1)
-    .map((entry) => ({
-      term: entry.term,
-      candidates: entry.candidacies.map(({ candidate }) => cluster.members[candidate - 1]?.name ?? ''),
-      isSplitVote:
-        rivals.has(entry.term) ||
-        (areSimultaneous(entry) && classifyFailedTerm(entry, ledger, electorate) === 'split'),
-    }));
-}
-
-/** Whether a term's candidacies may have overlapped. An isolated member uses the same terms, but at other times. */
-function areSimultaneous({ candidacies }: TermEntry): boolean {
-  const logged = candidacies.filter(({ startedMs }) => startedMs < Infinity);
-  const overlap = (a: Candidacy, b: Candidacy): boolean =>
-    a !== b && a.startedMs <= b.startedMs && b.startedMs <= a.endedMs;
-  return logged.length < candidacies.length || logged.some((a) => logged.some((b) => overlap(a, b)));
 }
 
 function timelineOf(episode: Episode, verdict: Verdict): ElectionTimeline {

@@ -46,6 +46,7 @@ export class Episode {
   /** Number of voters at the time of the election, as logged or estimated. */
   readonly voters: number;
   readonly #before = new Map<Member, readonly LogEvent[]>();
+  readonly #acrossGaps = new Map<Member, readonly LogEvent[]>();
   readonly #campaigns = new Map<Member, readonly LogEvent[]>();
   /** Time when the previous election was won, or -Infinity if there is none. */
   readonly sinceMs: number;
@@ -62,14 +63,13 @@ export class Episode {
     this.sinceMs = previous?.first.event.atMs ?? -Infinity;
     this.untilMs = next?.first.event.atMs ?? Infinity;
     for (const member of cluster.members) {
-      const before = this.#eventsBefore(member);
+      const all = this.#eventsBefore(member);
+      // Skip lines before a gap in the log: they may belong to an election that the gap hides.
+      const seenMs = won.sightings.get(member)?.event.atMs ?? this.atMs;
+      const before = all.slice(placeAfter(all, (stretchAt(member, seenMs)?.fromMs ?? -Infinity) - 1));
+      this.#acrossGaps.set(member, all);
       this.#before.set(member, before);
-      this.#campaigns.set(
-        member,
-        this.#mayBeOfEarlierElection(member)
-          ? []
-          : campaignIn(before, won.sightings.get(member)?.event.atMs ?? this.atMs),
-      );
+      this.#campaigns.set(member, this.#mayBeOfEarlierElection(member) ? [] : campaignIn(before, seenMs));
     }
     this.oldLeader = this.#lostLeader();
     // OVSDB does not log its election timer, so use the winner's logged wait as an upper bound.
@@ -97,6 +97,13 @@ export class Episode {
   /** Returns a member's events from when it last knew a leader until it learned of the new one. */
   campaign(member: Member): readonly LogEvent[] {
     return this.#campaigns.get(member) ?? [];
+  }
+
+  /** Returns a member's events since it last showed that it had a leader. Unlike `campaign`, they can span excerpts. */
+  sinceLeader(member: Member): readonly LogEvent[] {
+    const events = sinceLastLeader(this.#acrossGaps.get(member) ?? []);
+    const lost = events.findLast((event) => namesLostLeader(event) || showsLeading(event));
+    return events.slice(placeAfter(events, (lost?.atMs ?? -Infinity) - SLACK_MS));
   }
 
   /** Returns a member's election timeouts up to the win. Later ones may have other causes. */
@@ -172,6 +179,24 @@ export class Episode {
     return this.won.term !== null && this.previous?.term === this.won.term - 1;
   }
 
+  /**
+   * The latest earlier term that can have had a working leader, or null if the logs have no terms. A leader commits an
+   * entry in its term, which every later winner has (Raft §5.4), so the winner's last entry rules out the terms after it.
+   */
+  get lastLedTerm(): number | null {
+    const { term, leader } = this.won;
+    if (term === null) return null;
+    const request = [...this.#before.values()]
+      .flatMap((events) => events.filter(is('candidateLog')))
+      .find(({ sign, peer, member }) => sign.term === term && (peer ?? member) === leader);
+    return request?.sign.logTerm ?? term - 1;
+  }
+
+  /** Whether the terms show that no other leader came between the previous one and this one. */
+  get isNextLeader(): boolean {
+    return this.isNextTerm || (this.lastLedTerm ?? Infinity) <= (this.previous?.term ?? -Infinity);
+  }
+
   /** Whether the member's log ends so long before the win that its last campaign may have ended in another. */
   #mayBeOfEarlierElection(member: Member): boolean {
     const endMs = stretchAt(member, this.atMs)?.toMs ?? Infinity;
@@ -210,7 +235,7 @@ export class Episode {
   /** Whether another leader may have come between `previous` and this one without a line in the logs. */
   #mayHideElection({ term, first, leader }: WonTerm): boolean {
     const { cluster, won, atMs } = this;
-    if (this.isNextTerm) return false;
+    if (this.isNextLeader) return false;
     const isCovered = (member: Member): boolean => {
       const stretch = stretchAt(member, first.event.atMs + SLACK_MS);
       return (
@@ -231,10 +256,7 @@ export class Episode {
     const seen = previous?.sightings.get(member);
     const from = seen === undefined ? placeAfter(events, this.sinceMs) : seen.place + 1;
     const sighting = won.sightings.get(member);
-    // Skip lines before a gap in the log: they may belong to an election that the gap hides.
-    const resumedMs = stretchAt(member, sighting?.event.atMs ?? this.atMs)?.fromMs ?? -Infinity;
-    const start = Math.max(from, placeAfter(events, resumedMs - 1));
-    return events.slice(start, sighting?.place ?? placeAfter(events, this.atMs));
+    return events.slice(from, sighting?.place ?? placeAfter(events, this.atMs));
   }
 }
 

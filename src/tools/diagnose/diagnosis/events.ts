@@ -24,6 +24,10 @@ export const isTransferCandidacy = (event: LogEvent): boolean =>
 
 export const namesLostLeader = (event: LogEvent): boolean => is('leaderLost')(event) && event.peer !== null;
 
+/** Whether the event is a vote, a vote request or a newer term from its peer, which was therefore running. */
+export const isAnswer = ({ sign, member, peer }: LogEvent): boolean =>
+  peer !== null && peer !== member && ['fact', 'refusedVote', 'higherTerm'].includes(sign.type);
+
 /** Returns the reports among the events that `member` could not be reached. */
 export function reportsIn(events: readonly LogEvent[], member: Member | null): EventOf<'peerLost'>[] {
   return events.filter(is('peerLost')).filter(({ peer }) => peer === member);

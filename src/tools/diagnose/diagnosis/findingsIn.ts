@@ -16,6 +16,7 @@ import { Complaints, type Period } from './complaints';
 import { electionIn } from './election';
 import { Episode, type Cluster } from './episode';
 import { is } from './events';
+import { termsExplainedBy } from './failedTerms';
 import { placeAfter, spanOf, timeOf, type Member } from './member';
 import { membersIn } from './memberLogs';
 import { hasRaftLines, notesOn, refuseSeveralClusters } from './notes';
@@ -85,6 +86,7 @@ function findingsOf(
   };
   const complaints = new Complaints(system, streams, members, { offsets, nearMs });
   const troubles: Period[] = [];
+  let toldTerms = 0;
   const elections = terms.flatMap((won, place) => {
     const wasInOffice = place === 0 && ![...won.sightings.values()].some(({ isWitnessed }) => isWitnessed);
     if (wasInOffice) return [];
@@ -93,6 +95,7 @@ function findingsOf(
     const isPlanned = isHandover(election) || election.account?.what === AFTER_START;
     if (['unknown', 'partition', 'crash'].includes(election.cause) && !isPlanned)
       troubles.push(periodBefore(episode));
+    toldTerms += termsExplainedBy(election, episode);
     return [election];
   });
   const { unresolved = null, period } = unresolvedIn(cluster, complaints, terms.at(-1)) ?? {};
@@ -108,7 +111,6 @@ function findingsOf(
   const times = members
     .flatMap(({ log }) => (log?.span ? [log.span.fromMs, log.span.toMs] : []))
     .concat(ends.flatMap((time) => (time?.hasYear === true ? time.ms : [])));
-  const toldTerms = elections.reduce((sum, { failedTermCount }) => sum + failedTermCount + 1, 0);
   const isTold =
     unresolved !== null && (unresolved.isCutOff === true || unresolved.summary.includes('terms rose'));
   const unexplainedTerms = isTold ? null : churnIn(events, toldTerms);

@@ -7,6 +7,7 @@ import { mayHideHandover } from './handover';
 import type { Exit } from './leaderExit';
 import { is, isTimeout, reportsIn, termOf } from './events';
 import { eventsBetween, isCompleteSince, stretchAt, type LogEvent, type Member } from './member';
+import { outageBefore } from './outage';
 import { blameStall, stallAt } from './stallVerdicts';
 import { isSilent } from './unreachable';
 import { ANY_FAULT, ENDED, FOLLOWERS_ONLY, hostMetricsOf, logOf, unknown, type Verdict } from './verdict';
@@ -43,6 +44,17 @@ export function quorumVerdict(episode: Episode, { leader, event, before, after }
     const explanation = `The leader ${leader.name} kept running, but could not reach a majority and stepped down.${again}`;
     return { cause: 'partition', member: leader, explanation, evidence };
   }
+  const stepDown = `The leader ${leader.name} stepped down because no majority responded.`;
+  const down = outageBefore(episode)?.down;
+  if (down !== undefined) {
+    // A firewall can refuse connections too.
+    return unknown(
+      [...new Set<Cause>([...ENDED, 'partition', ...faults.map(({ cause }) => cause)])],
+      stepDown + FOLLOWERS_ONLY,
+      `The service manager's logs on ${inSeries(down)} would show a crash or a stop signal.`,
+      evidence,
+    );
+  }
   const isMissing =
     episode.followers.length === 0 || episode.followers.some((member) => !episode.hasLogOf(member));
   // A follower that ends closes its connections, which the leader's log shows only if it begins in time.
@@ -52,7 +64,7 @@ export function quorumVerdict(episode: Episode, { leader, event, before, after }
   const stalls: Cause[] = wasCutOff ? ['follower-stall'] : ['leader-stall', 'follower-stall'];
   return unknown(
     [...new Set<Cause>(['partition', ...stalls, ...faults.map(({ cause }) => cause), ...ends])],
-    `The leader ${leader.name} stepped down because no majority responded.${!mayHideEnd ? '' : isBrief ? NO_RESTART : FOLLOWERS_ONLY}`,
+    `${stepDown}${!mayHideEnd ? '' : isBrief ? NO_RESTART : FOLLOWERS_ONLY}`,
     !wasCutOff
       ? hostMetricsOf(leader)
       : isMissing

@@ -44,7 +44,7 @@ export function exitOf(episode: Episode): Exit | null {
   if (!hasBegunInTime && (!mayReportStall || span.fromMs > episode.atMs + 10 * NEARBY_MS)) return null;
   if (event?.sign.type === 'started' && event.atMs - span.fromMs < 1000 && win === undefined) return null;
   // After a log has ended, its member may have won and lost again.
-  if (!episode.isNextTerm && span.toMs < episode.troubleMs - episode.patienceMs - NEARBY_MS) return null;
+  if (!episode.isNextLeader && span.toMs < episode.troubleMs - episode.patienceMs - NEARBY_MS) return null;
   const endMs = event?.atMs ?? span.toMs;
   const before = events.slice(Math.max(from, placeAfter(events, endMs - NEARBY_MS)), place);
   let end = place;
@@ -71,7 +71,9 @@ export function exitOf(episode: Episode): Exit | null {
       ...before,
       ...eventsBetween(leader, episode.atMs - NEARBY_MS, Math.min(endMs, episode.atMs)),
     ].find((one) => is('handingOver')(one) && one.atMs >= episode.sinceMs),
-    isOfThisTerm: (hasBegunInTime || wasLeading) && !followsUnseenExit(event, win?.term ?? null),
+    isOfThisTerm:
+      (hasBegunInTime || wasLeading) &&
+      !followsUnseenExit(event, episode.isNextLeader ? term : (win?.term ?? null)),
     wasLeading,
     coversLoss: win !== undefined || span.fromMs < episode.earliestLossMs,
   };
@@ -94,7 +96,8 @@ export function followsUnseenExit(event: LogEvent | undefined, term: number | nu
   if (is('leaderLost')(event)) return peer !== null && peer !== member;
   if (is('higherTerm')(event)) return (termOf(event) ?? 0) - jumpIn(event) > (term ?? Infinity);
   const [next = 0] = eventsBetween(member, atMs - 1, atMs + SLACK_MS).flatMap((one) => termOf(one) ?? []);
-  return isTimeout(event) && next > (term ?? Infinity) + 1;
+  const isCandidacy = isTimeout(event) || factIn(event, 'roleChanged')?.role === 'candidate';
+  return (isCandidacy || leaderIn(event) !== null) && next > (term ?? Infinity) + 1;
 }
 
 function endsSearch(event: LogEvent | undefined): boolean {

@@ -6,11 +6,13 @@ import { byRejections, hasAnswered, isAloneSinceRestart, isRefusalForLeader, REJ
 import { awayRemedy, crashRemedy, downRemedy, NO_MAJORITY, preVoteCheck, stallAdvice } from './checks';
 import { NEARBY_MS, SLACK_MS, type Cluster } from './episode';
 import { HANDOVER_LEAD_MS, hasTimedOut } from './handover';
-import { is, isTimeout, namesLostLeader, reportsIn } from './events';
+import { is, isTimeout, namesLostLeader, reportsIn, type EventOf } from './events';
 import { eventsBetween, isCompleteSince, mayHaveLog, type LogEvent, type Member } from './member';
 import { lacksMetaLeader, neverLed } from './noMetaLeader';
 import { outageOf, unbrokenMs } from './outage';
-import { churnIn, isJump, jumpIn } from './termChurn';
+import { isUnloggedUntil, startsAfter } from './presence';
+import { churnIn, isJump } from './termChurn';
+import { byJump } from './termJump';
 import { byPeer, failuresInWords, isRefused, isSilent, type PeerReports } from './unreachable';
 import { ANY_FAULT, ENDED, PLANNED, type Loss, type Trouble } from './verdict';
 
@@ -92,14 +94,17 @@ function absentPeers({ members }: Cluster, troubles: readonly Trouble[], untilMs
   const first = witness?.exit ?? witness?.timeouts[0];
   const lastMs = witness?.timeouts.at(-1)?.atMs;
   if (witness === undefined || first === undefined || lastMs === undefined) return null;
-  const wasAway = (peer: Member | null | undefined): boolean =>
-    !peer ||
-    members.every((other) => !other.mayBe(peer) || (other.log?.span?.toMs ?? -Infinity) < lastMs) ||
-    eventsBetween(peer, first.atMs + SLACK_MS, untilMs)[0]?.sign.type === 'started';
+  const wasAway = (report: EventOf<'peerLost'> | undefined): boolean => {
+    const peer = report?.peer;
+    return (
+      !peer ||
+      members.every((other) => !other.mayBe(peer) || (other.log?.span?.toMs ?? -Infinity) < lastMs) ||
+      isUnloggedUntil(report, first.atMs, members) ||
+      startsAfter(peer, first.atMs, untilMs)
+    );
+  };
   const events = eventsBetween(witness.member, first.atMs - NEARBY_MS, untilMs);
-  const reports = [...byPeer(events)].filter(
-    ([, own]) => wasAway(own[0]?.peer) && !hasAnswered(witness, own),
-  );
+  const reports = [...byPeer(events)].filter(([, own]) => wasAway(own.at(-1)) && !hasAnswered(witness, own));
   return { witness, first, lastMs, reports };
 }
 
@@ -111,11 +116,11 @@ function absentStep(reports: readonly PeerReports[], isOver: boolean): string {
 }
 
 /** Returns a loss of quorum if so many peers stayed unreachable that no majority remained, otherwise null. */
-function lostQuorum(cluster: Cluster, troubles: readonly Trouble[], untilMs: number): Loss | null {
+export function lostQuorum(cluster: Cluster, troubles: readonly Trouble[], untilMs: number): Loss | null {
   const absent = absentPeers(cluster, troubles, untilMs);
   if (absent === null) return null;
   const [{ witness, first, lastMs, reports }, { size }] = [absent, cluster];
-  const voters = size.statedAt(first.atMs) ?? Math.max(size.at(lastMs), reports.length + 1);
+  const voters = size.statedAt(first.atMs) ?? size.including(reports.length + 1, lastMs);
   const areDown = reports.every(([, own]) => isRefused(own));
   // One timeout does not show a lasting loss of quorum: the first election after a brief outage may succeed.
   const isLasting =
@@ -265,18 +270,8 @@ function byTimeouts(cluster: Cluster, troubles: readonly Trouble[], untilMs: num
     ({ timeouts }) => (timeouts[0] && afterStall(cluster, timeouts[0], false)) ?? [],
   );
   if (stalled !== undefined) return stalled;
-  const jump = events.find(
-    (event) => is('higherTerm')(event) && event.sign.isLeader !== true && isJump(event),
-  );
-  if (jump?.peer) {
-    return {
-      summary: `the member ${jump.peer.name} returned with a term that was ${jumpIn(jump)} ahead, after it had campaigned on its own`,
-      what: `the return of ${jump.peer.name} with a far newer term`,
-      candidates: ANY_FAULT,
-      wouldDecide: awayRemedy(cluster, jump.peer.name, jump.atMs),
-      evidence: [jump],
-    };
-  }
+  const jumped = byJump(cluster, troubles);
+  if (jumped !== null) return jumped;
   const isUnplanned = troubles.some(({ timeouts }) => hasTimedOut(cluster, timeouts));
   const followers = troubles.filter(({ member }) => member !== leader);
   const names = inSeries(followers.map(({ member }) => member.name));

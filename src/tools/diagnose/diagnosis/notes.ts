@@ -47,8 +47,8 @@ export function notesOn(
     system === 'nats' &&
       "Causes are given for the elections of JetStream's metadata group. Those of streams and consumers are only counted.",
     system === 'nats' && lacksTerms && 'NATS logs terms and votes only with -D.',
-    elections.some(({ failedTermCount }) => failedTermCount >= 2 * KEPT_OF_CAMPAIGNS) &&
-      `In a long series of failed terms, only a member's first and last ${KEPT_OF_CAMPAIGNS} are counted.`,
+    elections.some(({ failedTerms }) => failedTerms.length >= 2 * KEPT_OF_CAMPAIGNS) &&
+      `In a long series of failed terms, only a member's first and last ${KEPT_OF_CAMPAIGNS} are checked for split votes.`,
   ];
   return [
     ...missingLogs(cluster),

@@ -1,10 +1,12 @@
 import { duration, inSeries } from '../../../shared/basics/format';
+import { majorityOf } from '../../../shared/basics/ids';
 import type { LoggedSystem } from '../../../shared/diagnosis/findings';
 import { KEPT_OF_CAMPAIGNS } from '../logs/dialect';
 import { CAMPAIGN_GAP_MS, NEARBY_MS, SLACK_MS, type Episode } from './episode';
-import { factIn, is, isTimeout, reportsIn, sinceLastLeader, sinceLastStart } from './events';
+import { factIn, is, isTimeout, namesLostLeader, reportsIn, sinceLastStart } from './events';
 import { eventsBetween, stretchAt, type LogEvent, type Member } from './member';
-import { isRefused } from './unreachable';
+import { isUnloggedUntil, startsAfter } from './presence';
+import { byPeer, isRefused } from './unreachable';
 
 /** A period in which no election could succeed. */
 export interface Outage {
@@ -15,6 +17,7 @@ export interface Outage {
   readonly isOfCluster: boolean;
   /** A clause with the length. It does not begin with a member's name, so it can be capitalized. */
   readonly summary: string;
+  readonly down?: readonly string[];
 }
 
 const FEWEST_SIGNS = 3;
@@ -27,29 +30,39 @@ export const LASTING_MS = 10_000;
 export function outageBefore(episode: Episode): Outage | null {
   const { members, system, size } = episode.cluster;
   for (const witness of members) {
-    const alone = sinceLastStart(sinceLastLeader(episode.before(witness)));
-    const timeouts = lastRunOf(alone.filter(isTimeout), episode.atMs);
+    const alone = sinceLastStart(episode.sinceLeader(witness));
+    const all = alone.filter(isTimeout);
+    const timeouts = isOneOutage(episode, alone) ? all : lastRunOf(all, episode.atMs);
     const [since] = timeouts;
     if (since === undefined || timeouts.length < FEWEST_SIGNS) continue;
-    const wasDown = (member: Member): boolean =>
-      member.log === null
-        ? isRefused(reportsIn(alone, member))
-        : eventsBetween(member, since.atMs + SLACK_MS, episode.atMs)[0]?.sign.type === 'started';
-    const down = members.filter(
-      (one) => one !== witness && one.isCounted && !one.isLearnerAt(since.atMs) && wasDown(one),
-    );
-    if (episode.voters - down.length >= episode.majority) continue;
-    const names = inSeries(down.map(({ name }) => name));
+    const events = eventsBetween(witness, Math.max(episode.sinceMs, since.atMs - NEARBY_MS), episode.atMs);
+    const wasDown = (member: Member): boolean => {
+      const refusal = reportsIn(events, member).findLast(({ sign }) => sign.how === 'refused');
+      return (
+        startsAfter(member, since.atMs, episode.atMs) ||
+        (refusal !== undefined && (member.log === null || isUnloggedUntil(refusal, since.atMs, members)))
+      );
+    };
+    const counted = members.filter(({ isCounted }) => isCounted);
+    const reported = [...byPeer(events).values()].flatMap(([report]) => report?.peer ?? []);
+    const known = [...counted, ...reported.filter((peer) => !counted.some(peer.mayBe))];
+    const voting = known.filter((one) => !one.isLearnerAt(since.atMs));
+    const down = voting.filter((one) => one !== witness && wasDown(one)).map(({ name }) => name);
+    const voters = size.including(voting.length, episode.atMs);
+    if (voters - down.length >= majorityOf(voters)) continue;
+    const names = inSeries(down);
     const ms = Math.round(episode.atMs - since.atMs);
-    const summary = `there was no quorum for at least ${duration(ms, 'rough')}, while ${names} ${down.length > 1 ? 'were' : 'was'} down${size.conditionAt(episode.atMs, episode.voters)}`;
-    return { since, ms, isOfCluster: true, summary };
+    const summary = `there was no quorum for at least ${duration(ms, 'rough')}, while ${names} ${down.length > 1 ? 'were' : 'was'} down${size.conditionAt(episode.atMs, voters)}`;
+    return { since, ms, isOfCluster: true, summary, down };
   }
   // The witness is the only member with a log, or else the winner, which is unlikely to have been cut off.
   const logged = members.filter(({ log }) => log !== null);
   const witness = logged.length === 1 ? logged[0] : episode.won.leader;
   if (witness === undefined) return null;
   const end = episode.won.sightings.get(witness)?.event;
-  return end === undefined ? null : outageOf(system, sinceLastLeader(episode.before(witness)), end);
+  if (end === undefined) return null;
+  const events = episode.sinceLeader(witness);
+  return outageOf(system, events, end, isOneOutage(episode, sinceLastStart(events)));
 }
 
 /**
@@ -57,15 +70,21 @@ export function outageBefore(episode: Episode): Outage | null {
  *
  * @param events the member's events since it last had a leader
  * @param end the event in which the member learned of the next leader
+ * @param spansGaps whether the member is known to have had no leader during the gaps in its log
  */
-export function outageOf(system: LoggedSystem, events: readonly LogEvent[], end?: LogEvent): Outage | null {
+export function outageOf(
+  system: LoggedSystem,
+  events: readonly LogEvent[],
+  end?: LogEvent,
+  spansGaps = false,
+): Outage | null {
   // The time in which the member was down is no time without a leader.
   const all = sinceLastStart(events).filter(
     (event) =>
       isTimeout(event) || is('quorumLost')(event) || (is('leaderLost')(event) && event.peer === null),
   );
   const last = end ?? all.at(-1);
-  const signs = lastRunOf(all, last?.atMs ?? 0);
+  const signs = spansGaps ? all : lastRunOf(all, last?.atMs ?? 0);
   const [since] = signs;
   const fewest = system === 'nats' && !signs.some(isTimeout) ? FEWEST_NATS_REPORTS : FEWEST_SIGNS;
   if (since === undefined || last === undefined || signs.length < fewest) return null;
@@ -80,22 +99,59 @@ export function outageOf(system: LoggedSystem, events: readonly LogEvent[], end?
   return { since, ms, isOfCluster: false, summary };
 }
 
-/** Whether no leader existed from `ms` until this election: no term was skipped, or members kept timing out. */
+/**
+ * Whether a member stayed without a leader from the first of its events until this election, even where its log has
+ * gaps: its old leader was gone for good, and the terms rule out another.
+ */
+function isOneOutage(episode: Episode, events: readonly LogEvent[]): boolean {
+  const { lastLedTerm, won } = episode;
+  const cutMs = (firstRunOf(events.filter(isTimeout)).at(-1)?.atMs ?? -Infinity) + SLACK_MS;
+  const start = events.filter(({ atMs }) => atMs <= cutMs);
+  const first = start
+    .flatMap((event) => factIn(event, 'roleChanged') ?? [])
+    .find(({ role }) => role !== 'follower');
+  if (first === undefined || lastLedTerm === null || !won.first.isPrompt || won.first.mayBeLate) return false;
+  if (first.role === 'candidate') return lastLedTerm < first.term;
+  // A pre-candidate keeps its term, and so can return to a leader that is still running.
+  const lost = start.find(namesLostLeader);
+  // etcd logs a pre-candidate's own term, and hashicorp/raft the one that it asks for.
+  const ownTerm = ['etcd', 'k3s'].includes(episode.cluster.system) ? first.term : first.term - 1;
+  return (
+    lastLedTerm <= ownTerm &&
+    (start.some(is('quorumLost')) || (lost !== undefined && hasEnded(lost, episode.atMs)))
+  );
+}
+
+/** Whether the lost leader closed its connections, and then restarted or refused new ones. */
+function hasEnded({ member, peer, atMs }: LogEvent, wonMs: number): boolean {
+  const reports = reportsIn(eventsBetween(member, atMs - NEARBY_MS, wonMs + NEARBY_MS), peer);
+  const hasClosed = reports.some((one) => one.sign.how !== 'silent' && one.atMs <= atMs + NEARBY_MS);
+  return hasClosed && (isRefused(reports) || (peer !== null && startsAfter(peer, atMs, wonMs)));
+}
+
+/** Returns the events before the first gap in the log or long silence. */
+function firstRunOf(events: readonly LogEvent[]): readonly LogEvent[] {
+  const last = events.findIndex((event, place) => endsRun(event, place, events[place + 1], event.atMs));
+  return last < 0 ? events : events.slice(0, last + 1);
+}
+
+/** Whether no leader existed from `ms` until this election: the terms rule one out, or members kept timing out. */
 export function isWithoutLeaderSince(episode: Episode, ms: number | undefined): ms is number {
   const { cluster, atMs, waits } = episode;
   if (ms === undefined || ms > atMs) return false;
-  if (episode.isNextTerm) return true;
+  if (episode.isNextLeader) return true;
   const startsMs = cluster.members.flatMap(
     (member) => lastRunOf(episode.before(member).filter(isTimeout), atMs)[0]?.atMs ?? [],
   );
   return Math.min(atMs, ...startsMs) - ms <= (waits === null ? CAMPAIGN_GAP_MS : waits.longestMs + NEARBY_MS);
 }
 
-/** Returns the duration of the last run of events that has no long silence in it. */
+/** Returns the duration of the first or the last run of events without a long silence, whichever is longer. */
 export function unbrokenMs(events: readonly LogEvent[]): number {
   const sorted = events.toSorted((a, b) => a.atMs - b.atMs);
   const endMs = sorted.at(-1)?.atMs ?? 0;
-  return endMs - (lastRunOf(sorted, endMs)[0]?.atMs ?? endMs);
+  const runs = [firstRunOf(sorted), lastRunOf(sorted, endMs)];
+  return Math.max(...runs.map((run) => (run.at(-1)?.atMs ?? 0) - (run[0]?.atMs ?? 0)));
 }
 
 /**
@@ -104,15 +160,22 @@ export function unbrokenMs(events: readonly LogEvent[]): number {
  *
  * @param events in time order
  */
-function lastRunOf(events: readonly LogEvent[], endMs: number): readonly LogEvent[] {
-  const before = events.findLastIndex(({ atMs, line, member }, place) => {
-    const next = events[place + 1];
-    if ((stretchAt(member, next?.atMs ?? endMs)?.fromMs ?? -Infinity) > atMs) return true;
-    const silences = ((next?.atMs ?? endMs) - atMs) / CAMPAIGN_GAP_MS;
-    // The log reader drops the middle of a long series of timeouts, which leaves a jump in the line numbers.
-    const isThinned =
-      place >= KEPT_OF_CAMPAIGNS / 2 && Math.abs((next?.line ?? line).line - line.line) > silences;
-    return silences > 1 && !isThinned;
-  });
-  return events.slice(before + 1);
+export function lastRunOf(events: readonly LogEvent[], endMs: number): readonly LogEvent[] {
+  return events.slice(
+    events.findLastIndex((event, place) => endsRun(event, place, events[place + 1], endMs)) + 1,
+  );
+}
+
+function endsRun(
+  { atMs, line, member }: LogEvent,
+  place: number,
+  next: LogEvent | undefined,
+  endMs: number,
+): boolean {
+  if ((stretchAt(member, next?.atMs ?? endMs)?.fromMs ?? -Infinity) > atMs) return true;
+  const silences = ((next?.atMs ?? endMs) - atMs) / CAMPAIGN_GAP_MS;
+  // The log reader drops the middle of a long series of timeouts, which leaves a jump in the line numbers.
+  const isThinned =
+    place >= KEPT_OF_CAMPAIGNS / 2 && Math.abs((next?.line ?? line).line - line.line) > silences;
+  return silences > 1 && !isThinned;
 }

@@ -33,6 +33,9 @@ export function churnIn(events: readonly LogEvent[], told = 0): string | null {
   );
   if (last.term - first.term - jumped - told < CHURN_TERMS) return null;
   const ms = last.event.atMs - first.event.atMs;
-  const period = ms > 0 && jumped === 0 ? ` in ${duration(ms, 'coarse')}` : '';
+  // A member that was away logs its old term long after the others have left it.
+  const own = termed.filter(({ event }) => event.member === first.event.member);
+  const isTimed = own.at(-1)?.term !== first.term && !own.some(({ event }) => isJump(event));
+  const period = ms > 0 && jumped === 0 && isTimed ? ` in ${duration(ms, 'coarse')}` : '';
   return `terms rose by ${last.term - first.term}${period}, from ${first.term} to ${last.term}, so there were repeated elections`;
 }

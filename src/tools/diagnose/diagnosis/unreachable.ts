@@ -5,6 +5,7 @@ import { RETRY_MS } from './complaints';
 import { groupBy } from './groupBy';
 import { is, isTimeout, leaderIn, termOf, type EventOf } from './events';
 import { quoted, type LogEvent, type Member } from './member';
+import { isOutdated } from './presence';
 
 type Report = EventOf<'peerLost'>;
 export type PeerReports = readonly [name: string, reports: readonly Report[]];
@@ -61,6 +62,7 @@ export function unreachableIn(members: readonly Member[]): UnreachableMember[] {
     const answers = ({ sign: later }: LogEvent): boolean =>
       later.type === 'peerBack' && later.isPortOnly ? sign.how === 'refused' : later.type !== 'peerLost';
     const isBack =
+      isOutdated(last, members) ||
       (peer?.log?.span?.toMs ?? -Infinity) >= last.atMs ||
       // The peer is back if the reporting leader won again later without reporting it again.
       (sign.forMs !== undefined &&

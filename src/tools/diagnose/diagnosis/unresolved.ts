@@ -9,7 +9,7 @@ import { selfReferenceIn, WHOLE_LOGS, withheld } from './invariants';
 import { endsTerm, followsUnseenExit } from './leaderExit';
 import { lossIn } from './lostLeader';
 import { lastingLackIn } from './noMetaLeader';
-import { factIn, is, isTimeout, leaderIn, showsLeading, sinceLastLeader, termOf } from './events';
+import { factIn, is, isTimeout, leaderIn, reportsIn, showsLeading, sinceLastLeader, termOf } from './events';
 import { eventsBetween, stretchAt, quoted, type LogEvent, type Member } from './member';
 import { ANY_FAULT, FOLLOWERS_ONLY, type Loss, type Trouble } from './verdict';
 import type { WonTerm } from './wonTerms';
@@ -62,10 +62,15 @@ export function unresolvedIn(
     .findLast(({ atMs }) => isWhileStanding(atMs));
   // Find members that still had a leader: their complete logs continue without a timeout.
   const witnesses = calm.filter((member) =>
-    standing.some(({ atMs }) => {
+    standing.some(({ atMs, member: candidate }) => {
       const stretch = member.log?.isPartial === false ? stretchAt(member, atMs) : null;
       const hasRestarted = eventsBetween(member, atMs, Infinity)[0]?.sign.type === 'started';
-      return stretch !== null && stretch.fromMs <= atMs && stretch.toMs >= atMs && !hasRestarted;
+      // A running member logs its own side of a closed connection.
+      const near = (one: Member) => eventsBetween(one, atMs - NEARBY_MS, atMs + NEARBY_MS);
+      const isGone =
+        near(member).length === 0 &&
+        reportsIn(near(candidate), member).some(({ sign }) => sign.how === 'closed');
+      return stretch !== null && stretch.fromMs <= atMs && stretch.toMs >= atMs && !hasRestarted && !isGone;
     }),
   );
   // A member that logs a leader while another keeps timing out, or that stays with its leader, has a majority.

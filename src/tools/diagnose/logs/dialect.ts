@@ -60,6 +60,8 @@ export type Sign =
       readonly peer?: string;
       readonly how: 'closed' | 'refused' | 'silent';
       readonly forMs?: number;
+      /** Longest time by which the failed attempt can precede its line. */
+      readonly lagMs?: number;
       /** True if the peer is a member of the gossip pool, which includes clients. */
       readonly isGossip?: true;
     }
@@ -69,6 +71,8 @@ export type Sign =
   | { readonly type: 'missed' }
   /** The member refused a vote because it had already voted for another candidate. */
   | { readonly type: 'rival'; readonly term: number }
+  /** A candidate for `term` had its last log entry from `logTerm`. It is `peer`, or else the log's writer. */
+  | { readonly type: 'candidateLog'; readonly peer?: string; readonly term: number; readonly logTerm: number }
   /** The member waited `ms` for the leader before starting an election. */
   | { readonly type: 'waited'; readonly ms: number }
   | { readonly type: 'stall' }

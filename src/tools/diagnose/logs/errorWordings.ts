@@ -42,5 +42,6 @@ export const ETCD_REJECTION = 'rejected connection from ';
 /** Classifies a connection failure by its error text from Go or the C library. */
 export function failureIn(error: string): 'closed' | 'refused' | 'silent' {
   if (/connection refused/i.test(error)) return 'refused';
-  return /\bEOF\b|reset by peer|broken pipe|closed/i.test(error) ? 'closed' : 'silent';
+  // A stopping etcd forgets its peers, and so fails to “find local node”.
+  return /\bEOF\b|reset by peer|broken pipe|closed|find local node/i.test(error) ? 'closed' : 'silent';
 }

@@ -7,6 +7,8 @@ const ID = '[0-9a-f]{6,16}';
 const LOG = String.raw`\[logterm: [^\]]*\]`;
 const DATE_TIME = String.raw`\d{4}[-/]\d\d[-/]\d\d?[T ]\d\d:\d\d:\d\d`;
 const LATE = '(?:leader )?failed to send out heartbeat on time';
+/** A health check logs the result of the latest probe, which can be this old. */
+const PROBE_LAG_MS = 5000;
 
 const ERRORS: Rules = {
   // Heartbeats less than 400 ms late are common.
@@ -38,6 +40,15 @@ const CAMPAIGNS: Rules = {
   [`${ID} has received ([3-9]) Msg(?:Pre)?VoteResp votes`]: ([votes]) => [
     { type: 'majority', votes: Number(votes), isLowerBound: true },
   ],
+  [String.raw`${ID} \[logterm: (\d+)[^\]]*\] sent MsgVote request to ${ID} at term (\d+)`]: ([
+    logTerm,
+    term,
+  ]) => [{ type: 'candidateLog', term: Number(term), logTerm: Number(logTerm) }],
+  [String.raw`${ID} ${LOG} cast MsgVote for (${ID}) \[logterm: (\d+)[^\]]*\] at term (\d+)`]: ([
+    peer,
+    logTerm,
+    term,
+  ]) => [{ type: 'candidateLog', peer, term: Number(term), logTerm: Number(logTerm) }],
   [`${ID} ${LOG} (?:cast|rejected|ignored) Msg(?:Pre)?Vote`]: null,
   [String.raw`${ID} switched to configuration voters=\(([\d ]+)\)`]: ([ids = ''], line) => [
     { type: 'voters', count: ids.trim().split(/ +/).length },
@@ -170,5 +181,6 @@ function peerLost([id, text]: readonly (string | undefined)[], line: string): Si
   const peer = id ?? fieldOf(line, '(?:remote-member|remote-peer|peer)-id');
   const error = text ?? fieldOf(line, 'error') ?? '';
   if (peer === undefined || /(?:context|request) canceled(?! while| \(Client)/.test(error)) return [];
-  return [{ type: 'peerLost', peer, how: failureIn(error) }];
+  const isProbe = /health check for peer|prober detected/.test(line);
+  return [{ type: 'peerLost', peer, how: failureIn(error), ...(isProbe && { lagMs: PROBE_LAG_MS }) }];
 }

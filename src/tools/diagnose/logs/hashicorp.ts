@@ -20,6 +20,8 @@ const TALLY = /tally"?[=:] ?(\d+)/i;
 function majorityIn(line: string, count: RegExp): Sign[] {
   return ifKnown(count.exec(line)?.[1], (votes) => ({ type: 'majority', votes: Number(votes) }));
 }
+/** Time after which the transport gives up a call. A vote request can thus fail after the election is won. */
+const CALL_TIMEOUT_MS = 10_000;
 
 const ERRORS: Rules = {
   [String.raw`rejecting (?:pre-)?vote (?:request )?(?:from (\S+) )?since (we have a leader|our last)`]: (
@@ -38,7 +40,10 @@ const ERRORS: Rules = {
   },
   'failed to heartbeat ': failedCall,
   'failed to appendEntries ': failedCall,
-  'failed to make requestVote ': failedCall,
+  'failed to make requestVote ': (found, line) =>
+    failedCall(found, line).map((sign) =>
+      sign.type === 'peerLost' && sign.how === 'silent' ? { ...sign, lagMs: CALL_TIMEOUT_MS } : sign,
+    ),
   'pipelining replication': (_, line) => ifKnown(peerIn(line), (peer) => ({ type: 'peerBack', peer })),
   // Replication messages are kept only because they link a peer's ID to its address.
   [String.raw`aborting pipeline replication|appendEntries |failed to (?:\w+ )?(?:snapshot|pipeline)`]: null,

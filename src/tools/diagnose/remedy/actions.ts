@@ -36,16 +36,20 @@ function sentencesFor(
   preVote: string | null,
 ): (string | null)[] {
   const members = membersOf(group);
+  const ended = membersOf(
+    group,
+    group.flatMap(({ outage }) => outage?.down ?? []),
+  );
   switch (cause) {
     case 'leader-stall':
       return [stallRemedy(group, members ?? 'the leader')];
     case 'follower-stall':
       return [stallRemedy(group, members ?? 'the follower'), preVote];
     case 'crash':
-      return [crashRemedy(members ?? 'the leader')];
+      return [crashRemedy(ended ?? 'the leader')];
     case 'shutdown':
       return [
-        `If you did not plan to stop ${members ?? 'the leader'}, find out what did: a package upgrade, a node drain or a failed liveness probe.`,
+        `If you did not plan to stop ${ended ?? 'the leader'}, find out what did: a package upgrade, a node drain or a failed liveness probe.`,
         group.some(({ leaderless }) => (leaderless?.ms ?? 0) > HANDOVER_MS)
           ? 'In planned maintenance, transfer leadership first and restart the leader last.'
           : null,
@@ -88,8 +92,8 @@ function preVoteRemedy({ system, settings }: Findings, setting: SystemSetting | 
   return `${state}: ${howToGetPreVote(system)}.`;
 }
 
-function membersOf(group: readonly Election[]): string | null {
-  const names = distinctSorted(group.flatMap(({ member }) => member ?? []));
+function membersOf(group: readonly Election[], others: readonly string[] = []): string | null {
+  const names = distinctSorted(group.flatMap(({ member }) => member ?? []).concat(others));
   if (names.length === 0) return null;
   return inSeries(names.length > MOST_NAMED ? [...names.slice(0, MOST_NAMED), 'others'] : names);
 }

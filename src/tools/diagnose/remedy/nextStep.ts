@@ -136,9 +136,15 @@ function electionStep(findings: Findings, actions: readonly RemedyAction[]): str
   const known = actions.find(
     ({ cause, what }) => cause !== 'transfer' && (cause !== 'unknown' || what !== null),
   );
+  const down = inSeries(findings.unreachable.flatMap(({ member, isRefused }) => (isRefused ? member : [])));
+  const restart =
+    down !== '' && unplanned.at(-1)?.outage
+      ? ` Start ${down}, which still refused connections when the logs ended.`
+      : '';
   if (known !== undefined && unplanned.every(({ cause }) => UNAVOIDABLE.includes(cause)))
-    return `No timeout would have prevented ${shareOf(incidents.length, incidents.length, 'any')}. ${known.text}`;
-  return known?.text ?? fault ?? `Find the cause first. ${unplanned.at(-1)?.wouldDecide ?? ''}`.trim();
+    return `No timeout would have prevented ${shareOf(incidents.length, incidents.length, 'any')}. ${known.text}${restart}`;
+  if (known !== undefined) return known.text + restart;
+  return fault ?? `Find the cause first. ${unplanned.at(-1)?.wouldDecide ?? ''}`.trim();
 }
 
 /** Returns the next step for a logged fault, whether or not it caused an election, or null if there is none. */
