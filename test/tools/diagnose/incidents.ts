@@ -27,6 +27,10 @@ export interface Incident {
     readonly target?: { readonly member: string } | null;
     readonly leaderBefore?: string;
     readonly leaderAfter?: string;
+    readonly killed?: readonly string[];
+    readonly killedAt?: string;
+    readonly restarted?: string;
+    readonly restartedAt?: string;
   };
 }
 
@@ -47,6 +51,8 @@ export const INCIDENTS = incidentsIn('incidents');
 export const MORE_INCIDENTS = incidentsIn('moreIncidents');
 /** Nomad, Vault and etcd 3.5, with several faults each and the cause of every election. */
 export const HARD_INCIDENTS = incidentsIn('hardIncidents');
+/** etcd 3.4 without a majority for over a minute, until one member restarts. */
+export const OUTAGES = incidentsIn('outages');
 export const ALL_INCIDENTS = [...INCIDENTS, ...MORE_INCIDENTS];
 
 export function incident(name: string): Incident {
