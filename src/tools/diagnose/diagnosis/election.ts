@@ -1,5 +1,4 @@
 import { capitalised } from '../../../shared/basics/format';
-import type { StampedFact } from '../../../shared/cluster/facts';
 import type { Election, ElectionTimeline } from '../../../shared/diagnosis/findings';
 import type { TracedDisturbance } from '../../../shared/results/trace';
 import { accountBefore } from './account';

@@ -7,7 +7,7 @@ import { awayRemedy, crashRemedy, downRemedy, NO_MAJORITY, preVoteCheck, stallAd
 import { NEARBY_MS, SLACK_MS, type Cluster } from './episode';
 import { HANDOVER_LEAD_MS, hasTimedOut } from './handover';
 import { is, isTimeout, namesLostLeader, reportsIn, type EventOf } from './events';
-import { eventsBetween, isCompleteSince, mayHaveLog, type LogEvent, type Member } from './member';
+import { eventsBetween, isCompleteSince, mayHaveLog, type LogEvent } from './member';
 import { lacksMetaLeader, neverLed } from './noMetaLeader';
 import { outageOf, unbrokenMs } from './outage';
 import { isUnloggedUntil, startsAfter } from './presence';

@@ -45,7 +45,11 @@ export function outageBefore(episode: Episode): Outage | null {
     };
     const counted = members.filter(({ isCounted }) => isCounted);
     const reported = [...byPeer(events).values()].flatMap(([report]) => report?.peer ?? []);
-    const known = [...counted, ...reported.filter((peer) => !counted.some(peer.mayBe))];
+    // A starting member also calls peers that have never run.
+    const isStarting = episode.oldLeader === null && episode.before(witness).some(is('started'));
+    const known = isStarting
+      ? counted
+      : [...counted, ...reported.filter((peer) => !counted.some(peer.mayBe))];
     const voting = known.filter((one) => !one.isLearnerAt(since.atMs));
     const down = voting.filter((one) => one !== witness && wasDown(one)).map(({ name }) => name);
     const voters = size.including(voting.length, episode.atMs);
