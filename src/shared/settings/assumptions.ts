@@ -1,3 +1,4 @@
+import { percent } from '../basics/format';
 import type { ClusterSettings } from '../cluster/settings';
 import { delayInWords } from '../delays/delayWords';
 import { isNone } from '../delays/distribution';
@@ -22,6 +23,14 @@ export function switchesInWords(
   return (['preVote', 'checkQuorum'] as const)
     .filter((id) => !isAtAny(SETTINGS[id].path, omitted))
     .map((id) => `${SETTINGS[id].label} ${cluster[id] ? 'on' : 'off'}`);
+}
+
+/** Returns `loss 5.1%`, or nothing without loss. A ping file can set a loss that the user never typed. */
+export function anyLossInWords(
+  { loss }: Pick<ClusterSettings, 'loss'>,
+  omitted: readonly string[] = [],
+): string[] {
+  return loss > 0 && !isAtAny(SETTINGS.loss.path, omitted) ? [`loss ${percent(loss)}`] : [];
 }
 
 /**

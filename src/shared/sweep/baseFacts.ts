@@ -1,6 +1,6 @@
-import { count, percent } from '../basics/format';
+import { count } from '../basics/format';
 import { precisionInWords } from '../experiment/precision';
-import { assumptionsInWords } from '../settings/assumptions';
+import { anyLossInWords, assumptionsInWords } from '../settings/assumptions';
 import { describeSettings, inSentence } from '../settings/describe';
 import { SETTINGS } from '../settings/settings';
 import type { Sweep } from './sweep';
@@ -29,9 +29,7 @@ export function baseFacts({ base, axes, stop, heartbeat }: Sweep): readonly Fact
 /** Returns the loss and the phrases of `assumptionsInWords` that hold in every cell of a sweep. */
 export function sweepAssumptions({ base, axes }: Pick<Sweep, 'base' | 'axes'>): string[] {
   const varied = axes.map(({ parameter }) => SETTINGS[parameter].path);
-  const { loss } = base.cluster;
-  const hasLoss = loss > 0 && !varied.includes(SETTINGS.loss.path);
-  return [...(hasLoss ? [`loss ${percent(loss)}`] : []), ...assumptionsInWords(base, varied)];
+  return [...anyLossInWords(base.cluster, varied), ...assumptionsInWords(base, varied)];
 }
 
 function shareInWords({ cluster: { heartbeatMs, electionTimeoutMinMs } }: Sweep['base']): string {

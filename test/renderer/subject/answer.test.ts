@@ -408,6 +408,14 @@ it('faults have the letters of the live cluster after a node was removed', () =>
   expect(faultsInWords(setup, [1, 3, 4, 5])).toBe('E down');
 });
 
+it('the card names a loss, whose field may be folded away', async () => {
+  const { lab, pass } = await live();
+  expect(card()).not.toContain('loss');
+  await lab.retune({ loss: 0.0513 });
+  await pass(3000);
+  expect(card()).toContain('loss 5.1% · write');
+});
+
 it('a setting that is typed during a measurement is stored before the measurement ends', async () => {
   const { lab, pass, field } = await live();
   await lab.measure({ trials: 100, crash: 'kill', seed: 1 });

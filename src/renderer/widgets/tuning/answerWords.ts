@@ -1,6 +1,6 @@
 import { withPredictedWrite } from '../../../shared/experiment/chargedWrites';
 import { experimentOf, NO_FAULTS, type Setup } from '../../../shared/pools/setup';
-import { assumptionsInWords, switchesInWords } from '../../../shared/settings/assumptions';
+import { anyLossInWords, assumptionsInWords, switchesInWords } from '../../../shared/settings/assumptions';
 import { SETTINGS } from '../../../shared/settings/settings';
 import { narrowRangesWarning, type AddedDelay } from '../../../shared/predict/addedDelay';
 import type { ExpectedSpurious } from '../../../shared/predict/prediction';
@@ -55,7 +55,11 @@ export function assumedInWords(measured: Pool | null, setup: Setup): string {
     preVote === checkQuorum
       ? [`PreVote and CheckQuorum ${preVote ? 'on' : 'off'}`]
       : switchesInWords(experiment.cluster);
-  return [...assumptionsInWords(plain, omitted, measured?.summary), ...switches].join(' · ');
+  return [
+    ...anyLossInWords(experiment.cluster),
+    ...assumptionsInWords(plain, omitted, measured?.summary),
+    ...switches,
+  ].join(' · ');
 }
 
 /** Says how many trials a stop or a time limit cut off, and whether too few are left for a rate; '' if neither. */
