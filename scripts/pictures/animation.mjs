@@ -60,7 +60,11 @@ async function captureUntil(window, signal) {
 
 /** Returns RGBA, where Electron has BGRA. @param {ImageHandle} image */
 async function pixelsOf(image) {
-  const bitmap = await image.evaluate((own, size) => own.resize(size).toBitmap().toString('base64'), SIZE);
+  const bitmap = await image.evaluate(async (own, size) => {
+    // The inspector holds a result weakly, and can lose one that is ready at once to the garbage collector.
+    await new Promise((resolve) => setImmediate(resolve));
+    return own.resize(size).toBitmap().toString('base64');
+  }, SIZE);
   const pixels = Buffer.from(bitmap, 'base64');
   for (let at = 0; at < pixels.length; at += 4) pixels.writeUIntLE(pixels.readUIntBE(at, 3), at, 3);
   return pixels;
