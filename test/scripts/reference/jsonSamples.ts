@@ -14,7 +14,7 @@ function shortened(value, folder: string, key = '') {
       .replace(/\d{4}-\d\d-\d\dT\d\d-\d\d-\d\dZ/, '2026-11-21T07-56-12Z');
     if (key === 'startedAt') return '2026-11-21T07:56:12.000Z';
     if (key === 'machine') return 'Apple M2, 8 cores, darwin arm64';
-    if (key === 'labVersion') return '0.6.0';
+    if (key === 'labVersion') return '0.7.0';
     return text.length > 70 ? `${text.slice(0, 69)}…` : text;
   }
   if (value === null || typeof value !== 'object') return value;
