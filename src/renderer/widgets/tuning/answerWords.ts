@@ -74,13 +74,17 @@ export function interruptionInWords(summary: RunSummary | undefined): string {
     .join(' ');
 }
 
+function deposedInWords(spurious: ExpectedSpurious | null): string | null {
+  const rate = spurious?.rate;
+  if (!rate || rate.perDay <= DEFAULT_THRESHOLDS.perDay) return null;
+  return rate.network > rate.stalls + rate.disk
+    ? `Late or lost heartbeats are predicted to depose healthy leaders (${predictedPerDay(rate.perDay)}).`
+    : `Healthy leaders are predicted to be deposed on this machine (${predictedPerDay(rate.perDay)}). The verdict leaves out the machine’s own delays.`;
+}
+
 /** Returns warnings about conditions that make the displayed results misleading, each with a remedy. */
 export function answerWarnings(result: Pool | null, spurious: ExpectedSpurious | null): string[] {
-  const perDay = spurious?.rate?.perDay ?? 0;
-  const deposed =
-    perDay > DEFAULT_THRESHOLDS.perDay
-      ? `Healthy leaders are predicted to be deposed on this machine (${predictedPerDay(perDay)}). The verdict leaves out the machine’s own delays.`
-      : null;
+  const deposed = deposedInWords(spurious);
   const unknown = result && unknownOutcomesInWords(result.summary.splitVoteRate);
   return [unknown, result && (narrowRangesWarning([result]) ?? contamination(result)), deposed].filter(
     (text) => text !== null,
