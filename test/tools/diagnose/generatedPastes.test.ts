@@ -1,5 +1,7 @@
 // @module-tag slow
 import { expect, it } from 'vitest';
+import { findingsOf } from './incidents';
+import { pasteFor } from './pasteGenerator';
 import { judge } from './pasteJudge';
 
 /**
@@ -21,3 +23,9 @@ it(
     expect(results.filter(({ saysWrapped }) => saysWrapped).length).toBeLessThan(0.01 * PASTES);
   },
 );
+
+it('two reversed logs that read as one member’s are refused, instead of showing one win twice', async () => {
+  await expect(findingsOf({ 'paste.txt': pasteFor(1765).shaped })).rejects.toThrow(
+    'mix the logs of several members',
+  );
+});

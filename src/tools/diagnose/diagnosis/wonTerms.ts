@@ -1,12 +1,15 @@
 import { LabError } from '../../../shared/basics/errors';
 import { plainLine } from '../../../shared/basics/plainLine';
-import { timeOf, type Member } from './member';
+import { is } from './events';
+import { eventsBetween, timeOf, type Member } from './member';
 import type { Sighting } from './sightings';
 
 /** In logs without terms, followers that name a leader within this time of each other saw the same election. */
 const SAME_ELECTION_MS = 3000;
 /** Maximum clock skew that is assumed to go undetected in logs without terms. */
 const MAX_SKEW_MS = 120_000;
+/** A cluster is assumed to need longer than this to be restored and reach the same term again. */
+const QUICKEST_RESTORE_MS = 10_000;
 
 export interface WonTerm {
   term: number | null;
@@ -111,6 +114,7 @@ function electionSeenIn(
 function resetsIn(byMember: ReadonlyMap<Member, readonly Sighting[]>): number[] {
   const perMember = [...byMember.values()].map((sightings) => {
     const numbered = sightings.filter(({ term, event }) => term !== null && timeOf(event) !== null);
+    checkOneWriter(numbered);
     return numbered
       .filter(({ term }, at) => at > 0 && (term ?? 0) <= (numbered[at - 1]?.term ?? 0))
       .map(({ event }) => event.atMs);
@@ -119,6 +123,20 @@ function resetsIn(byMember: ReadonlyMap<Member, readonly Sighting[]>): number[] 
   return Array.from({ length: count }, (_, at) =>
     Math.min(...perMember.map((times) => times[at] ?? Infinity)),
   );
+}
+
+/** Refuses a log that wins a term and at once follows another leader in that term, as two members' joined logs can. */
+function checkOneWriter(sightings: readonly Sighting[]): void {
+  for (const [at, { term, leader, event }] of sightings.entries()) {
+    const win = sightings[at - 1];
+    if (win === undefined || !isOwnWin(win) || win.term !== term || win.leader === leader) continue;
+    const hasRestarted = eventsBetween(event.member, win.event.atMs, event.atMs).some(is('started'));
+    if (hasRestarted || event.atMs - win.event.atMs > QUICKEST_RESTORE_MS) continue;
+    throw new LabError(
+      'bad-file',
+      `${plainLine(event.line.file)} seems to mix the logs of several members: line ${win.event.line.line} wins term ${term ?? ''}, and line ${event.line.line} follows a leader in that term. Give each member's log in a file of its own.`,
+    );
+  }
 }
 
 function twoLeaders(a: Sighting, b: Sighting): LabError {
