@@ -139,7 +139,12 @@ export function labBackend({
       runsFolder,
     },
     async prepareCluster({ system, ...settings }) {
-      if (system === undefined) return () => startScratchCluster(spawner, settings);
+      if (system === undefined)
+        return async () => {
+          const started = await startScratchCluster(spawner, settings);
+          started.cluster.guard.start();
+          return started;
+        };
       const binary = await binaryOf(system);
       const members = await systemSpawner(system, binary, { slowDisks: true });
       const taken = requireSystemHas(system, settings);
@@ -148,8 +153,14 @@ export function labBackend({
         return startScratchCluster(members, taken);
       };
     },
-    act: perform,
-    command: sendCommand,
+    act(cluster, action) {
+      cluster.guard.resume();
+      return perform(cluster, action);
+    },
+    command(cluster, command) {
+      cluster.guard.resume();
+      return sendCommand(cluster, command);
+    },
     async openRun(experiment) {
       const { recorder, traces } = await createRun(experiment);
       return {

@@ -24,6 +24,8 @@ export interface Clock {
 export interface HoldableClock extends Clock {
   hold(): void;
   release(): void;
+  /** Absent for a node that shares its process, whose host chooses for all. */
+  approach?: Approach;
   /** Runs an action that no timer started, such as the end of a file operation, as soon as the clock can time it. */
   enter(action: () => void): void;
   /** Lateness of the running timer action that `nowMs` hides, ms. Only set for nodes that share a process. */
@@ -97,7 +99,7 @@ export interface Approach {
   readonly slackMs: number;
 }
 
-const EXACT: Approach = { pollMs: POLL_WINDOW_MS, napMs: NAP_MS, watchMs: WATCH_MS, slackMs: 0 };
+export const EXACT: Approach = { pollMs: POLL_WINDOW_MS, napMs: NAP_MS, watchMs: WATCH_MS, slackMs: 0 };
 
 /**
  * Returns a low-CPU waiting strategy for a process with thousands of deadlines per second, where waking costs more than

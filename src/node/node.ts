@@ -4,7 +4,7 @@ import { LabError, messageOf, unreachable } from '../shared/basics/errors';
 import type { NodeId } from '../shared/basics/ids';
 import { Stretch } from '../shared/basics/stretch';
 import { packAnswers, unpackRequests } from './clientMessages';
-import type { HoldableClock } from './clock';
+import { EXACT, thrifty, type HoldableClock } from './clock';
 import { Compaction } from './compaction';
 import { DiskCompletions } from './diskCompletions';
 import { Driver } from './driver';
@@ -33,6 +33,8 @@ import { V8Housekeeping } from './v8Housekeeping';
 const TIMEOUT_STREAM = 0;
 const LINK_STREAM = 1;
 const DISK_STREAM = 2;
+/** See `Approach.slackMs`. */
+const HECTIC_SLACK_MS = 0.1;
 
 /** The services that a node needs from the process that runs it. */
 export interface NodeHost {
@@ -193,6 +195,11 @@ export class RaftNode {
         this.isIdle = message.isIdle;
         this.running?.telemetry.setIdle(message.isIdle);
         this.running?.driver.allowLateHeartbeats(message.mayDelayHeartbeats);
+        return;
+      case 'hectic':
+        this.clock.approach = message.isHectic ? thrifty(HECTIC_SLACK_MS) : EXACT;
+        this.running?.telemetry.setHectic(message.isHectic);
+        this.running?.housekeeping?.setHectic(message.isHectic);
         return;
       case 'freeze':
         this.clock.hold();

@@ -1,6 +1,7 @@
 import type { Counters, MessageTrace, NodeStatus, Telemetry, Wait } from '../shared/cluster/control/toLab';
 import type { Reporting } from '../shared/cluster/control/toNode';
 import type { Fact } from '../shared/cluster/facts';
+import { HECTIC_INTERVAL_MS } from '../shared/cluster/strain';
 import type { LogIndex } from '../shared/basics/ids';
 import type { HoldableClock, Timer } from './clock';
 import type { Observer } from './driver';
@@ -57,6 +58,8 @@ export class TelemetryBatcher implements Observer {
   private lastDrops = 0;
   private rss = 0;
   private isIdle = false;
+  /** The process's processor time at the last report, ms; null unless the node is hectic. */
+  private hecticUsageMs: number | null = null;
   private intervalMs: number;
   private rssAtMs = -Infinity;
   private pending: NodeJS.Timeout | null = null;
@@ -80,8 +83,18 @@ export class TelemetryBatcher implements Observer {
     this.flush();
   }
 
+  /** Sets hectic mode, in which no event is urgent and the delays of votes are not sampled. Every fact is still reported. */
+  setHectic(isHectic: boolean): void {
+    this.flush();
+    this.hecticUsageMs = isHectic ? processorTimeMs() : null;
+  }
+
+  private get isHectic(): boolean {
+    return this.hecticUsageMs !== null;
+  }
+
   fact(fact: Fact, atMs: number): void {
-    if (this.isIdle && fact.type === 'timerFired' && fact.timer !== 'election') return;
+    if (this.isIdle && !this.isHectic && fact.type === 'timerFired' && fact.timer !== 'election') return;
     const { hosted } = this.parts;
     // Report the timer's real lateness, including the part that the node's clock hides in a shared process.
     const isAbsorbed = hosted !== undefined && fact.type === 'timerFired';
@@ -90,6 +103,7 @@ export class TelemetryBatcher implements Observer {
       fact: isAbsorbed ? { ...fact, lateMs: fact.lateMs + (hosted.absorbedMs ?? 0) } : fact,
     });
     this.touch();
+    if (this.isHectic) return;
     if (hosted !== undefined) this.reportIfAwaited(fact);
     else if (isLateHeartbeat(fact)) this.flush();
     else if (cannotWait(fact)) this.reportSoon();
@@ -139,15 +153,16 @@ export class TelemetryBatcher implements Observer {
 
   /** Records how long sending a RequestVote took. Schedules no report, as the candidate is still sending requests. */
   requested(ms: number): void {
-    if (this.requestMs.length < MAX_SAMPLES) this.requestMs.push(ms);
+    if (!this.isHectic && this.requestMs.length < MAX_SAMPLES) this.requestMs.push(ms);
   }
 
   vote(dueMs: number, handledMs: number): void {
-    if (this.votes.length < MAX_SAMPLES) this.votes.push({ dueMs, handledMs });
+    if (!this.isHectic && this.votes.length < MAX_SAMPLES) this.votes.push({ dueMs, handledMs });
     this.touch();
   }
 
   waited(wait: Wait): void {
+    if (this.isHectic) return;
     const absorbedMs = wait.kind === 'cancelledTimer' ? (this.parts.hosted?.absorbedMs ?? 0) : 0;
     if (this.waits.length < MAX_SAMPLES) this.waits.push({ ...wait, forMs: wait.forMs + absorbedMs });
     this.touch();
@@ -163,8 +178,9 @@ export class TelemetryBatcher implements Observer {
   /** Schedules a report within the reporting interval, unless one is already scheduled. */
   touch(): void {
     const { intervalMs } = this;
+    const usualMs = this.isIdle ? IDLE_INTERVAL_MS : intervalMs;
     if (this.hostedReport === undefined)
-      this.pending ??= setTimeout(this.flush, this.isIdle ? IDLE_INTERVAL_MS : intervalMs);
+      this.pending ??= setTimeout(this.flush, this.isHectic ? HECTIC_INTERVAL_MS : usualMs);
     else if (this.hostedReportMs === Infinity) this.reportWithin(intervalMs);
   }
 
@@ -189,6 +205,10 @@ export class TelemetryBatcher implements Observer {
     if (this.hostedReport !== undefined) report.status = status;
     else if (!this.addChanges(report, status) && !isRequested && log === undefined) {
       if ([facts, traces, waits, ...Object.values(samples)].every(({ length }) => length === 0)) return;
+    }
+    if (this.hecticUsageMs !== null) {
+      report.processorMs = processorTimeMs() - this.hecticUsageMs;
+      this.hecticUsageMs += report.processorMs;
     }
     this.parts.report(report);
     this.facts = [];
@@ -246,6 +266,11 @@ export class TelemetryBatcher implements Observer {
  */
 function isLateHeartbeat(fact: Fact): boolean {
   return fact.type === 'timerFired' && fact.timer === 'heartbeat' && fact.lateMs > LATE_MS;
+}
+
+function processorTimeMs(): number {
+  const { user, system } = process.cpuUsage();
+  return (user + system) / 1000;
 }
 
 function cannotWait(fact: Fact): boolean {

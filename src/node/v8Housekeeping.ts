@@ -30,12 +30,16 @@ export function shortenCollections(): void {
   setFlagsFromString('--no-parallel-scavenge');
 }
 
-/** Switches V8 to throughput for client load: enables the JIT compilers and collects garbage less often. */
+const MAGLEV_FROM_V8 = 13;
+
+/** Switches V8 to throughput: enables the JIT compilers and collects garbage less often. */
 function allowCompiling(): void {
   setFlagsFromString('--semi-space-growth-factor=2');
   // Limit heap growth: compacted entries are old-generation garbage, which would grow it to four times its live size.
   setFlagsFromString('--heap-growing-percent=100');
   setFlagsFromString('--sparkplug');
+  // Older versions of Node disable the middle tier by default.
+  if (Number.parseInt(process.versions.v8) >= MAGLEV_FROM_V8) setFlagsFromString('--maglev');
   setFlagsFromString('--opt');
 }
 
@@ -74,12 +78,14 @@ const COUNTED_MS = 1000;
 export interface Chores {
   collectGarbage(): void;
   allowCompiling(): void;
+  quietenV8(): void;
 }
 
 /** Runs garbage collection when no deadline is near, and enables V8's JIT compilers once there is client load. */
 export class V8Housekeeping {
   private collectedMs = -Infinity;
   private hasClients = false;
+  private isHectic = false;
   private countedFromMs = -Infinity;
   private commands = 0;
   private readonly pace = new Pace();
@@ -88,8 +94,15 @@ export class V8Housekeeping {
   constructor(
     private readonly nowMs: () => number,
     private readonly deadlineMs: () => number,
-    private readonly chores: Chores = { collectGarbage, allowCompiling },
+    private readonly chores: Chores = { collectGarbage, allowCompiling, quietenV8 },
   ) {}
+
+  /** Enables the JIT compilers while the node handles hundreds of votes or heartbeats per second. */
+  setHectic(isHectic: boolean): void {
+    this.isHectic = isHectic;
+    if (isHectic) this.chores.allowCompiling();
+    else if (!this.hasClients) this.chores.quietenV8();
+  }
 
   /** Call after each message that the node has handled. */
   handled(message: Message): void {
@@ -130,7 +143,7 @@ export class V8Housekeeping {
     const nowMs = this.nowMs();
     if (this.deadlineMs() - nowMs < CALM_MS || nowMs - this.collectedMs < COLLECT_EVERY_MS) return;
     // Skip the collection under load: it would delay clients, and the young generation would refill immediately.
-    if (this.pace.isBusy(nowMs)) return;
+    if (this.isHectic || this.pace.isBusy(nowMs)) return;
     this.collectedMs = nowMs;
     this.chores.collectGarbage();
   }

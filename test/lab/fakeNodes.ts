@@ -367,6 +367,7 @@ export class FakeNode implements ForkedProcess {
       case 'changeServers':
       case 'setElectionDeadline':
       case 'trace':
+      case 'hectic':
       case 'idle':
       case 'reportEvery':
       case 'freeze':

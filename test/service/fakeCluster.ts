@@ -35,6 +35,7 @@ export class FakeCluster implements LiveCluster {
       this.isWatched = isWatched;
     },
   };
+  readonly guard: { strain: ClusterSnapshot['strain'] } = { strain: undefined };
   readonly events = new ClusterEvents(REAL_TIME);
   readonly safety = new ClusterSafety(this.events);
   readonly acts: Action[] = [];
@@ -73,6 +74,7 @@ export class FakeCluster implements LiveCluster {
       nodes: this.nodes,
       links: this.links,
       leader: 1,
+      ...(this.guard.strain && { strain: this.guard.strain }),
       term: 1,
       commitsPerSecond: 0,
       commitLatencyMs: null,

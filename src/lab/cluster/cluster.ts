@@ -33,6 +33,7 @@ import { NodeReports } from './nodeReports';
 import { ElectionReporter } from './electionReporter';
 import { TraceRequests } from './traceRequests';
 import type { Change } from './settingsChange';
+import { StrainGuard } from './strainGuard';
 import { Tuning } from './tuning';
 import { capitalised } from '../../shared/basics/format';
 import { Workload } from './workload';
@@ -93,12 +94,25 @@ export class Cluster {
   readonly suspension = new SuspensionWatch((forMs) => {
     this.#labResumed(forMs);
   });
+  readonly guard = new StrainGuard({
+    isMeasured: () => this.idleness.isPrevented,
+    setHectic: (isHectic) => {
+      for (const id of this.servers) this.members.send(id, { type: 'hectic', isHectic });
+      this.#monitor.forgetLateness();
+    },
+    halt: () => {
+      const text = 'The cluster is halted, because this computer cannot keep up with its nodes';
+      this.events.report({ kind: 'warning', node: null, text, marker: 'halted' });
+      return this.#freeze();
+    },
+  });
   readonly #slowTrace = this.traces.request(0);
   readonly #reporting: Reporting;
   readonly #spawner: Spawner;
   readonly #nodeConfigs: NodeConfigs;
   readonly #monitor: Monitor;
   readonly #reports: NodeReports;
+  #freezes = 0;
   #thawedMs = -Infinity;
   #isLoadPaused = false;
   #stopped = false;
@@ -238,6 +252,7 @@ export class Cluster {
       system: this.system,
       slowdown: this.tuning.slowdown,
       ...(this.tuning.timersHeld && { timersHeld: true }),
+      ...(this.guard.strain && { strain: this.guard.strain }),
       nodes: this.members.present.map((node) =>
         node.snapshot({
           ownRange: this.tuning.ownRange(node.id),
@@ -289,18 +304,29 @@ export class Cluster {
    * then continues with the same leader, term and faults. It must not be changed meanwhile.
    */
   async frozenDuring<T>(work: () => Promise<T>): Promise<T> {
-    const running = this.servers.filter((id) => this.members.runs(id));
-    this.workload.freeze();
-    for (const id of running) this.members.send(id, { type: 'freeze' });
+    const thaw = this.#freeze();
     try {
       return await work();
     } finally {
+      thaw();
+    }
+  }
+
+  /** Returns a function that ends the freeze. The nodes run again once every overlapping freeze has ended. */
+  #freeze(): () => void {
+    const running = () => this.servers.filter((id) => this.members.runs(id));
+    this.#freezes += 1;
+    this.workload.freeze();
+    for (const id of running()) this.members.send(id, { type: 'freeze' });
+    return () => {
+      this.#freezes -= 1;
+      if (this.#freezes > 0) return;
       this.#thawedMs = this.clock.nowMs();
       const graceMs = this.#forgetInterrupted();
-      for (const id of running)
+      for (const id of running())
         this.members.send(id, { type: 'thaw', timing: this.tuning.timing(id), graceMs });
       this.workload.thaw();
-    }
+    };
   }
 
   reportEvery(intervalMs: number): void {
@@ -316,6 +342,7 @@ export class Cluster {
   async #retuned(change: () => Change | null): Promise<void> {
     const delays = this.network.delays;
     const described = change();
+    this.guard.resume();
     if (described === null) return;
     const applyAtMs = this.network.refresh();
     if (!isDeepStrictEqual(delays, this.network.delays)) this.#forgetRoundTrips(applyAtMs, delays);
@@ -455,6 +482,7 @@ export class Cluster {
     this.#stopped = true;
     this.suspension.stop();
     this.idleness.stop();
+    this.guard.stop();
     this.workload.stop();
     this.logs.stop();
     await Promise.all(this.members.all.map((node) => node.stop()));

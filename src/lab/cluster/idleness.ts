@@ -22,6 +22,10 @@ export class Idleness {
     return this.#isIdle;
   }
 
+  get isPrevented(): boolean {
+    return this.#claims.size > 0;
+  }
+
   setWatched(isWatched: boolean): void {
     if (isWatched) {
       this.stop();

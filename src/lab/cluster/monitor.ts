@@ -106,6 +106,12 @@ export class Monitor {
     this.#startingPersistMs.clear();
   }
 
+  /** Discards the lateness of timers. A hectic cluster causes its own, which says nothing about other settings. */
+  forgetLateness(): void {
+    this.#timerLateMs.clear();
+    this.stalls.forgetRecent();
+  }
+
   acknowledged(atMs: number, latencyMs: number): void {
     this.#commitLatencyMs.add(atMs, latencyMs);
   }

@@ -11,6 +11,7 @@ import type { Disks } from './disks';
 import { mayDelayHeartbeats, type Idleness } from './idleness';
 import type { Network } from './network';
 import type { NodeHandle } from './nodeHandle';
+import type { StrainGuard } from './strainGuard';
 import type { Tuning } from './tuning';
 
 interface ConfiguredCluster {
@@ -23,6 +24,7 @@ interface ConfiguredCluster {
   readonly network: Network;
   readonly traceEvery: number;
   readonly servers: readonly NodeId[];
+  readonly guard: StrainGuard;
   readonly idleness: Pick<Idleness, 'isIdle'>;
 }
 
@@ -96,6 +98,7 @@ export class NodeConfigs {
         ? []
         : [{ type: 'reportEvery', intervalMs: this.reportEveryMs } as const]),
       ...(this.#cluster.idleness.isIdle ? [this.idleMessage()] : []),
+      ...(this.#cluster.guard.strain ? [{ type: 'hectic', isHectic: true } as const] : []),
     ];
   }
 

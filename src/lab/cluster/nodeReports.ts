@@ -16,6 +16,7 @@ import { delaySamplesOf } from './machineDelayLog';
 import type { Members } from './members';
 import type { Monitor } from './monitor';
 import type { NodeHandle, NodeListener } from './nodeHandle';
+import type { StrainGuard } from './strainGuard';
 import type { Tuning } from './tuning';
 import type { Workload } from './workload';
 
@@ -29,6 +30,7 @@ interface ReportingCluster {
   readonly members: Members;
   readonly membership: ClusterMembership;
   readonly tuning: Tuning;
+  readonly guard: StrainGuard;
   readonly idleness: Idleness;
   readonly disks: Disks;
   readonly diskLogs: DiskLogs;
@@ -50,7 +52,9 @@ export class NodeReports implements NodeListener {
     if (cluster.isStopped) return;
     const { events, elections, tuning } = cluster;
     const resumedMs = Math.max(node.resumedMs, cluster.resumedMs);
-    const isTimed = !cluster.idleness.isIdle && tuning.slowdown === 1 && !tuning.timersHeld;
+    cluster.guard.observe(message, tuning.settings.nodes - 1);
+    const isExact = tuning.slowdown === 1 && cluster.guard.strain === undefined;
+    const isTimed = !cluster.idleness.isIdle && isExact && !tuning.timersHeld;
     const heartbeatMs = isTimed ? tuning.settings.heartbeatMs : null;
     // Skip live metrics and the event log for a cluster in shared processes, which the UI never shows.
     const isShown = cluster.hosting === undefined;
@@ -65,7 +69,7 @@ export class NodeReports implements NodeListener {
       ) === true;
     if (message.atMs >= this.delaysFromMs && !hasStalled) {
       const samples = delaySamplesOf(message, resumedMs);
-      if (isShown && tuning.slowdown === 1) monitor.samples(samples);
+      if (isShown && isExact) monitor.samples(samples);
       events.samples(samples);
     }
     for (const { kind, fromMs, forMs } of message.waits ?? []) {

@@ -55,6 +55,10 @@ export class StallLog {
     return sum.total;
   }
 
+  forgetRecent(): void {
+    this.#byMinute.clear();
+  }
+
   /** Returns the stalls measured since the last call, or undefined if no heartbeat was measured. */
   take(): MeasuredStalls | undefined {
     const { total } = this.#untaken;

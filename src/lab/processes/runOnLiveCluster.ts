@@ -44,6 +44,7 @@ export async function runOnLiveCluster(
   const measured = () => ({ machine: delays.result, safety: safety.result });
   const clusterDelays = delays.of(cluster);
   const allowIdle = cluster.idleness.prevent();
+  cluster.guard.relax();
   const runTrial = (runner: TrialRunner, trial: number): Promise<void> =>
     log.runTrial(async (cutOff) => {
       const ending = await runner.run(trial, cutOff);

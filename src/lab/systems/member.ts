@@ -128,6 +128,7 @@ export class Member implements ForkedProcess, RelayedMember {
       case 'compact':
       case 'freeze':
       case 'heartbeat':
+      case 'hectic':
       case 'idle':
       case 'readLog':
       case 'report':

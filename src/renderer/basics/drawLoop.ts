@@ -2,7 +2,7 @@
 export interface Drawing {
   /** Minimum time between draws, ms; 0 for every frame. Read before each frame, so it may change. */
   readonly intervalMs: number;
-  /** True for charts, which are expensive and are drawn less often while the loop is throttled (`restMs` > 0). */
+  /** True for charts, which are expensive and are drawn less often with `sparesCharts`. */
   readonly isChart?: boolean;
   draw(localMs: number): void;
 }
@@ -20,7 +20,7 @@ export interface LoopReadings {
 const FRAME_GAP_MS = { focused: 26, unfocused: 92 };
 /** Drawing time per frame after which throttled drawings are deferred, so that they spread over frames, ms. */
 const BUDGET_MS = 4;
-/** Interval between redraws of a chart while the loop is throttled, ms. */
+/** Interval between redraws of a chart with `sparesCharts`, ms. */
 const RESTING_CHART_MS = 1900;
 /** Factor by which a rest outlasts `restMs` if no data arrives to end it. */
 const REST_SLACK = 1.5;
@@ -31,8 +31,10 @@ const READINGS_KEPT = 240;
  * first, until the time budget is spent (but at least one).
  */
 export class DrawLoop {
-  /** Expected interval between calls of `wake`, until which the loop rests, ms. Above 0 while a fast measurement or sweep needs the CPU. */
+  /** Expected interval between calls of `wake`, until which the loop rests, ms. Above 0 while a fast measurement, a sweep or a hectic cluster needs the CPU. */
   restMs = 0;
+  /** Whether charts are drawn less often, because a fast measurement changes them all the time. */
+  sparesCharts = false;
   /** Registered drawings, each with the time of its last draw. */
   readonly #drawings = new Map<Drawing, number>();
   readonly #frameTimes: number[] = [];
@@ -97,7 +99,7 @@ export class DrawLoop {
     this.#rest = setTimeout(this.#endRest, this.restMs > 0 ? REST_SLACK * this.restMs : this.#dueMs - begun);
     const due = [...this.#drawings].filter(
       ([{ intervalMs, isChart }, last]) =>
-        localMs - last >= (isChart === true && this.restMs > 0 ? RESTING_CHART_MS : intervalMs),
+        localMs - last >= (isChart === true && this.sparesCharts ? RESTING_CHART_MS : intervalMs),
     );
     const slow = due.filter(([{ intervalMs }]) => intervalMs > 0).sort((a, b) => a[1] - b[1]);
     for (const [drawing] of due) if (drawing.intervalMs === 0) this.#draw(drawing, localMs);

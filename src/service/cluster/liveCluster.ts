@@ -7,12 +7,14 @@ import type { ClusterSnapshot } from '../../shared/cluster/clusterSnapshot';
 import type { LabEvent } from '../../shared/cluster/labEvent';
 import type { Fact, StampedFact } from '../../shared/cluster/facts';
 import type { MessageTrace } from '../../shared/cluster/control/toLab';
+import { ElectionDigest } from './electionDigest';
 
 export interface LiveCluster extends Pick<
   Cluster,
   'settings' | 'system' | 'machine' | 'snapshot' | 'retune' | 'traces' | 'traceEvery'
 > {
   readonly idleness: Pick<Cluster['idleness'], 'setWatched'>;
+  readonly guard: Pick<Cluster['guard'], 'strain'>;
   readonly safety: Pick<ClusterSafety, 'counts' | 'report'>;
   readonly events: Pick<ClusterEvents, 'onEvent' | 'onTrace' | 'onFact'>;
   readonly logs: Pick<LogReader, 'watch' | 'holders'>;
@@ -27,7 +29,7 @@ export interface StartedCluster<C> {
 }
 
 export interface ClusterWatcher {
-  readonly event: (event: LabEvent) => void;
+  readonly event: (event: Omit<LabEvent, 'sequence'>) => void;
   readonly message: (message: MessageTrace) => void;
   readonly fact: (fact: StampedFact) => void;
 }
@@ -51,6 +53,7 @@ export function onShownFact(events: LiveCluster['events'], listener: ClusterWatc
 }
 
 const SAMPLE_INTERVAL_MS = 1000;
+const DIGEST_INTERVAL_MS = 400;
 /**
  * Traced messages per second above which the sampling rate is halved. More cannot be followed on screen, and tracing
  * takes CPU time from the nodes.
@@ -64,7 +67,7 @@ const FEWEST_PER_SECOND = 200;
  */
 export class WatchedCluster<C extends LiveCluster> {
   private readonly unsubscribe: (() => void)[];
-  private readonly timer: NodeJS.Timeout;
+  private readonly timers: NodeJS.Timeout[];
   private readonly claim: TraceRequest;
   private messages = 0;
   /** Sampling interval requested for windows: one in this many messages is traced; 0 while no window is visible. */
@@ -77,18 +80,30 @@ export class WatchedCluster<C extends LiveCluster> {
     this.cluster = cluster;
     this.end = end;
     this.claim = cluster.traces.request(this.every);
+    const digest = new ElectionDigest();
     this.unsubscribe = [
-      cluster.events.onEvent(watcher.event),
+      cluster.events.onEvent((event) => {
+        const isRoutine = event.kind === 'election' && event.failover === undefined;
+        if (!isRoutine || cluster.guard.strain === undefined) watcher.event(event);
+      }),
       cluster.events.onTrace((message) => {
         this.messages += 1;
         watcher.message(message);
       }),
-      onShownFact(cluster.events, watcher.fact),
+      onShownFact(cluster.events, (stamped) => {
+        if (cluster.guard.strain !== undefined) digest.add(stamped);
+        watcher.fact(stamped);
+      }),
     ];
-    this.timer = setInterval(() => {
-      this.adjustTracing();
-    }, SAMPLE_INTERVAL_MS);
-    this.timer.unref();
+    this.timers = [
+      setInterval(() => {
+        this.adjustTracing();
+      }, SAMPLE_INTERVAL_MS).unref(),
+      setInterval(() => {
+        const event = digest.take();
+        if (event !== null) watcher.event(event);
+      }, DIGEST_INTERVAL_MS).unref(),
+    ];
   }
 
   snapshot(): ClusterSnapshot {
@@ -102,7 +117,7 @@ export class WatchedCluster<C extends LiveCluster> {
   }
 
   async stop(): Promise<void> {
-    clearInterval(this.timer);
+    for (const timer of this.timers) clearInterval(timer);
     for (const end of this.unsubscribe) end();
     await this.end();
   }

@@ -24,7 +24,9 @@ export class ManualElections {
   /** @param userCluster returns the live cluster's snapshot, or null while a measurement or scenario controls it */
   constructor(private readonly userCluster: () => ClusterSnapshot | null) {}
 
-  event({ failover, atMs, kind, suspendedMs }: LabEvent): void {
+  event({ failover, atMs, kind, suspendedMs }: Omit<LabEvent, 'sequence'>): void {
+    // A snapshot is costly, and a storm has hundreds of such events per second.
+    if (kind === 'election' && failover === undefined && this.pending === null) return;
     if (this.userCluster()?.slowdown !== 1 || suspendedMs !== undefined) {
       this.excludedUntilMs = Math.max(this.excludedUntilMs, atMs);
       this.pending = null;

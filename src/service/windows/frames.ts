@@ -56,6 +56,7 @@ export class FrameFeed {
   private events: LabEvent[];
   private messages: MessageTrace[] = [];
   private facts: StampedFact[] = [];
+  private missed: LabFrame['missed'];
   private trials: TrialRecord[];
   private readonly cells: Set<number>;
   private readonly logs = new WatchedLogs();
@@ -76,7 +77,10 @@ export class FrameFeed {
 
   addEvent(event: LabEvent): void {
     this.events.push(event);
-    if (this.events.length > MAX_EVENTS) this.events.shift();
+    if (this.events.length <= MAX_EVENTS) return;
+    // Faults, changes of settings and warnings outlast the elections that they cause.
+    const routine = this.events.findIndex(({ kind, failover }) => kind === 'election' && !failover);
+    this.events.splice(Math.max(0, routine), 1);
   }
 
   addMessage(message: MessageTrace): void {
@@ -86,7 +90,10 @@ export class FrameFeed {
 
   addFact(fact: StampedFact): void {
     this.facts.push(fact);
-    if (this.facts.length > MAX_FACTS) this.facts.shift();
+    const dropped = this.facts.length > MAX_FACTS ? this.facts.shift() : undefined;
+    if (dropped === undefined) return;
+    const { fromMs = Infinity, toMs = -Infinity } = this.missed ?? {};
+    this.missed = { fromMs: Math.min(fromMs, dropped.atMs), toMs: Math.max(toMs, dropped.atMs) };
   }
 
   addTrials(trials: readonly TrialRecord[]): void {
@@ -137,6 +144,7 @@ export class FrameFeed {
       events: this.events,
       messages: this.messages,
       facts: this.facts,
+      ...(this.missed && { missed: this.missed }),
       logs: this.logs.take(logReader),
       ...(scenario === this.scenario ? {} : { scenario }),
       measure: measure && { ...measure, newTrials: this.trials.splice(0, MAX_TRIALS) },
@@ -149,6 +157,7 @@ export class FrameFeed {
     this.events = [];
     this.messages = [];
     this.facts = [];
+    this.missed = undefined;
     this.coalesced = 0;
     this.scenario = scenario;
     return frame;

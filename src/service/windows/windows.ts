@@ -4,6 +4,7 @@ import type { MessageTrace } from '../../shared/cluster/control/toLab';
 import type { StampedFact } from '../../shared/cluster/facts';
 import type { LabEvent } from '../../shared/cluster/labEvent';
 import type { LogRange } from '../../shared/cluster/logView';
+import { HECTIC_INTERVAL_MS } from '../../shared/cluster/strain';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import { monotonicMs } from '../../shared/basics/time';
 import { FRAME_INTERVAL_MS, FrameFeed, type FrameSource } from './frames';
@@ -36,6 +37,7 @@ export class Windows {
   /** Current interval of the frame timer, ms, or null if the timer is stopped. */
   private intervalMs: number | null = null;
   private visibleIntervalMs = FRAME_INTERVAL_MS;
+  private isHectic = false;
   private isStopped = false;
 
   /** @param source returns the current frame content that all windows share */
@@ -78,7 +80,7 @@ export class Windows {
     const intervalMs = !hasFrames
       ? null
       : this.anyVisible
-        ? this.visibleIntervalMs
+        ? Math.max(this.visibleIntervalMs, this.isHectic ? HECTIC_INTERVAL_MS : 0)
         : HIDDEN_FRAME_INTERVAL_MS;
     if (intervalMs === this.intervalMs) return;
     this.intervalMs = intervalMs;
@@ -91,6 +93,8 @@ export class Windows {
     this.each((feed) => {
       feed.offer(source);
     });
+    this.isHectic = source.cluster?.strain === 'hectic';
+    this.schedule();
   };
 
   each(visit: (feed: FrameFeed) => void): void {

@@ -4,6 +4,7 @@ import type { Distribution } from '../delays/distribution';
 import type { NodeId } from '../basics/ids';
 import type { LinkConditions } from './linkConditions';
 import type { ClusterSettings } from './settings';
+import type { Strain } from './strain';
 import type { MeasuredSystem } from './wantedCluster';
 
 export type ProcessState = 'starting' | 'running' | 'paused' | 'crashed';
@@ -42,6 +43,7 @@ export interface ClusterSnapshot {
   readonly slowdown: number;
   /** Set if election timers are suspended, so that only a scenario's steps start elections. */
   readonly timersHeld?: true;
+  readonly strain?: Strain;
   readonly nodes: readonly NodeSnapshot[];
   readonly links: readonly LinkSnapshot[];
   readonly leader: NodeId | null;

@@ -41,6 +41,8 @@ export interface LabFrame {
   readonly messages: readonly MessageTrace[];
   /** Role, term and vote events since the last frame, ordered per node. The oldest are dropped if too many pile up. */
   readonly facts: readonly StampedFact[];
+  /** The period from which facts were dropped, if any were. The safety checks have seen those facts too. */
+  readonly missed?: { readonly fromMs: number; readonly toMs: number } | undefined;
   /** The log range that this window subscribed to with `watchLogs`. Null unless it has changed. */
   readonly logs: LogsView | null;
   /** Sampling interval: `messages` holds one in this many messages. */

@@ -55,6 +55,8 @@ export const useLabStore = defineStore('lab', () => {
     isStarting.value ? 'The cluster is starting.' : 'No cluster is running.',
   );
   const following = computed(() => view.value.followed !== undefined);
+  /** Whether the view follows a hectic cluster, which sends few frames and is not animated between them. */
+  const isHectic = computed(() => held.value === null && cluster.value?.strain === 'hectic');
   /** The newest logs of the cluster that is shown. */
   const presentLogs = computed(() => (pausedClusterEnded.value ? null : newest.value.logs));
   const viewPaused = computed(() => held.value !== null);
@@ -177,6 +179,7 @@ export const useLabStore = defineStore('lab', () => {
     isStarting,
     whyNoCluster,
     following,
+    isHectic,
     scenario,
     cluster,
     events,

@@ -2,6 +2,7 @@ import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watchEffect } from 'vue';
 import type { LabApi } from '../../../shared/contract/calls';
 import type { RunData } from '../../../shared/results/runs/run';
+import { HECTIC_INTERVAL_MS } from '../../../shared/cluster/strain';
 import { FAST_FRAME_MS } from '../../../shared/contract/measurement';
 import { messageOf } from '../../../shared/basics/errors';
 import type { RelabelSweep, SweepInfo } from '../../../shared/sweep/sweepData';
@@ -49,7 +50,8 @@ export const useSweepStore = defineStore('sweep', () => {
   watchEffect(() => {
     const experiment = measurement.running ? measurement.current?.experiment : null;
     const isFast = (measuring.value ? latest.value?.sweep.base : experiment)?.fast === true;
-    drawLoop.restMs = isFast ? FAST_FRAME_MS : 0;
+    drawLoop.sparesCharts = isFast;
+    drawLoop.restMs = isFast ? FAST_FRAME_MS : lab.isHectic ? HECTIC_INTERVAL_MS : 0;
   });
   lab.onFrame(drawLoop.wake);
   const open = computed(() =>

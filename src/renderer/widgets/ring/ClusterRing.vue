@@ -90,7 +90,7 @@ function click(node: NodeId, event: MouseEvent): void {
     <div
       ref="stage"
       class="stage"
-      :class="{ dragging: drag !== null, followed: lab.following }"
+      :class="{ dragging: drag !== null, followed: lab.following || lab.isHectic }"
       @pointermove="move"
       @pointerup="release"
       @pointerleave="cancel"
@@ -280,8 +280,8 @@ header {
 }
 
 /*
- * Disable transitions while showing one of a fast measurement's clusters: repainting at the display rate would take CPU
- * from the trials.
+ * Disable transitions while showing a hectic cluster or one of a fast measurement's: repainting at the display rate would
+ * take CPU from the nodes.
  */
 .followed {
   --calm: 0s;

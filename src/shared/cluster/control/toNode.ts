@@ -121,6 +121,8 @@ export const toNodeSchema = z.discriminatedUnion('type', [
   z.object({ type: z.literal('compact') }),
   /** Idle mode saves power by reporting rarely and optionally delaying heartbeats. Election timers stay exact. */
   z.object({ type: z.literal('idle'), isIdle: z.boolean(), mayDelayHeartbeats: z.boolean() }),
+  /** A hectic node saves processor time: it reports in large batches, and does not busy-wait for its deadlines. */
+  z.object({ type: z.literal('hectic'), isHectic: z.boolean() }),
   /**
    * Stops all timers until `thaw`. Unlike a pause, this is not a fault: all nodes freeze together and still answer the
    * lab.

@@ -1,0 +1,62 @@
+import { availableParallelism } from 'node:os';
+import { monotonicMs } from '../../shared/basics/time';
+import type { Telemetry } from '../../shared/cluster/control/toLab';
+import type { Strain } from '../../shared/cluster/strain';
+import { READ_EVERY_MS, StrainGauge } from './strainGauge';
+
+interface GuardedCluster {
+  /** Whether a measurement uses the nodes, which must then stay exact whatever that costs. */
+  isMeasured(): boolean;
+  setHectic(isHectic: boolean): void;
+  /** Stops the nodes' timers, and returns a function that restarts them. */
+  halt(): () => void;
+}
+
+/** Keeps a cluster from taking the processors that its window needs. The guard does nothing until `start`. */
+export class StrainGuard {
+  #strain: Strain | undefined;
+  #gauge: StrainGauge | null = null;
+  #timer: NodeJS.Timeout | undefined;
+  #endHalt: (() => void) | null = null;
+
+  constructor(private readonly cluster: GuardedCluster) {}
+
+  get strain(): Strain | undefined {
+    return this.#strain;
+  }
+
+  start(): void {
+    const gauge = (this.#gauge = new StrainGauge(availableParallelism(), monotonicMs()));
+    this.#timer = setInterval(() => {
+      const next = gauge.read(this.#strain, monotonicMs());
+      if (!this.cluster.isMeasured()) this.#become(next);
+    }, READ_EVERY_MS).unref();
+  }
+
+  stop(): void {
+    clearInterval(this.#timer);
+  }
+
+  observe(report: Telemetry, peers: number): void {
+    this.#gauge?.observe(report, peers, monotonicMs());
+  }
+
+  /** Lets a halted cluster run. The cluster is halted again if it is still too much. */
+  resume(): void {
+    if (this.#strain === 'halted') this.#become('hectic');
+  }
+
+  /** Makes the nodes run with exact timers and prompt reports. */
+  relax(): void {
+    this.#become(undefined);
+  }
+
+  #become(next: Strain | undefined): void {
+    const before = this.#strain;
+    if (next === before) return;
+    this.#strain = next;
+    if (before === undefined || next === undefined) this.cluster.setHectic(next !== undefined);
+    this.#endHalt?.();
+    this.#endHalt = next === 'halted' ? this.cluster.halt() : null;
+  }
+}
