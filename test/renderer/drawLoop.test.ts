@@ -70,6 +70,7 @@ it('the loop skips a frame that began during its rest', () => {
 it('a throttled loop draws when data arrives, and charts less often', () => {
   const { loop, drawing, next } = setUp();
   loop.restMs = 500;
+  loop.sparesCharts = true;
   loop.add(drawing('ring', 0));
   loop.add({ ...drawing('chart', 80), isChart: true });
   const drawn = [0, 500, 1000, 1500, 2000].map((ms) => {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { electionTrace } from '../../../src/renderer/widgets/history/electionTrace';
-import { outageLabels, outcomeWords } from '../../../src/renderer/widgets/history/outages';
+import { outageLabels, outcomeWords } from '../../../src/renderer/widgets/history/outageWords';
 import { phasesOf } from '../../../src/renderer/widgets/timeline/lanes';
 import { ManualElections } from '../../../src/service/cluster/manualElections';
 import { Script } from './script';

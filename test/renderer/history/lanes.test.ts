@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { electionTrace } from '../../../src/renderer/widgets/history/electionTrace';
 import { standstillsOf } from '../../../src/renderer/widgets/history/lagSvg';
 import { markWords } from '../../../src/renderer/widgets/history/markWords';
-import { outcomeWords } from '../../../src/renderer/widgets/history/outages';
+import { outcomeWords } from '../../../src/renderer/widgets/history/outageWords';
 import { failedTermsOf } from '../../../src/renderer/widgets/timeline/failedTerms';
 import { Script, splitVote } from './script';
 

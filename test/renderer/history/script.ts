@@ -1,6 +1,6 @@
 import { LiveBuffers } from '../../../src/renderer/state/cluster/liveBuffers';
-import { bandWords } from '../../../src/renderer/widgets/history/bands';
-import { outageLabels } from '../../../src/renderer/widgets/history/outages';
+import { bandWords } from '../../../src/renderer/widgets/history/bandWords';
+import { outageLabels } from '../../../src/renderer/widgets/history/outageWords';
 import { sceneOf, type SceneOptions } from '../../../src/renderer/widgets/history/scene';
 import { nodeLetter } from '../../../src/shared/basics/ids';
 import type { ClusterSnapshot, NodeSnapshot } from '../../../src/shared/cluster/clusterSnapshot';

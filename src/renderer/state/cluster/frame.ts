@@ -4,6 +4,7 @@ import type { LogsView } from '../../../shared/cluster/logView';
 import type { LabEvent } from '../../../shared/cluster/labEvent';
 import { share } from '../../basics/share';
 import { shownNowMs } from './clock';
+import { isWon } from './lastElection';
 
 export const EVENTS_KEPT = 500;
 
@@ -47,6 +48,8 @@ export const NOTHING_YET: LabView = {
 /** Returns the view after applying a frame. Events that are sent again after a reconnect are not duplicated. */
 export function reduceFrame(view: LabView, frame: LabFrame): LabView {
   const due = Math.abs(frame.nowMs - view.figuresAtMs) >= READABLE_MS;
+  // A leader can come and go between two frames.
+  const sinceMs = frame.facts.some(isWon) ? null : view.leaderlessSinceMs;
   return {
     cluster: share(view.cluster, due ? frame.cluster : withOldFigures(view.cluster, frame.cluster)),
     latest: frame.cluster,
@@ -59,9 +62,7 @@ export function reduceFrame(view: LabView, frame: LabFrame): LabView {
     coalesced: view.coalesced + frame.coalesced,
     frames: view.frames + 1,
     leaderlessSinceMs:
-      frame.cluster === null || frame.cluster.leader !== null
-        ? null
-        : (view.leaderlessSinceMs ?? shownNowMs(frame)),
+      frame.cluster === null || frame.cluster.leader !== null ? null : (sinceMs ?? shownNowMs(frame)),
   };
 }
 

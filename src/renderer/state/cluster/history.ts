@@ -10,6 +10,8 @@ import { isCandidacy } from './lastElection';
 export const KEPT_MS = 60_000;
 /** Limit on the messages kept in the replay history; beyond it the oldest are dropped. */
 const MOST_MESSAGES = 40_000;
+/** Limit on the facts kept. In a storm, the history is shorter than a minute. */
+const MOST_FACTS = 10_000;
 /** Minimum number of old items to drop at a time, because each drop shifts the whole array. */
 const SPARE = 500;
 
@@ -31,8 +33,9 @@ export interface Past {
 export class History {
   #frames: KeptFrame[] = [];
   #messages: TracedMessage[] = [];
+  #facts = 0;
   #candidacyMs = -Infinity;
-  /** Lab time before which messages were dropped because of the size limit, ms. */
+  /** Lab time before which messages or facts were dropped because of the size limits, ms. */
   #knownFromMs = -Infinity;
 
   /** Records a frame and the view that results from it, or clears the history if no cluster is running. */
@@ -49,10 +52,15 @@ export class History {
     }
     if (frame.facts.some(isCandidacy)) this.#candidacyMs = nowMs;
     const fromMs = nowMs - KEPT_MS;
-    drop(
-      this.#frames,
-      this.#frames.findIndex(({ atMs }) => atMs >= fromMs),
-    );
+    this.#facts += frame.facts.length;
+    while (
+      this.#frames.length > 1 &&
+      (this.#facts > MOST_FACTS || (this.#frames[0]?.atMs ?? nowMs) < fromMs)
+    ) {
+      const { atMs = fromMs, facts = [] } = this.#frames.shift() ?? {};
+      this.#facts -= facts.length;
+      this.#knownFromMs = Math.max(this.#knownFromMs, atMs);
+    }
     const isOld = this.#messages.findIndex(({ sentMs }) => sentMs >= fromMs);
     const tooMany = this.#messages.length - MOST_MESSAGES;
     if (drop(this.#messages, Math.max(isOld, tooMany)) && tooMany > isOld)
@@ -61,6 +69,8 @@ export class History {
 
   forget(): void {
     this.#frames = [];
+    this.#facts = 0;
+    this.#knownFromMs = -Infinity;
     this.#messages = [];
     this.#candidacyMs = -Infinity;
   }

@@ -1,4 +1,5 @@
 import type { NodeId } from '../../../shared/basics/ids';
+import { firstIndex } from '../../../shared/delays/histogram';
 import type { LaneState, Span } from './laneState';
 
 interface Change {
@@ -26,17 +27,30 @@ export class LaneLog {
 
   /** Returns the node's spans in time order, clipped to [fromMs, toMs]. */
   spans(fromMs: number, toMs: number): Span[] {
-    return this.#changes.flatMap(({ atMs, state }, i) => {
+    const changes = this.#changes.slice(Math.max(0, this.#countUntil(fromMs) - 1), this.#countUntil(toMs));
+    return changes.flatMap(({ atMs, state }, i) => {
       const from = Math.max(atMs, fromMs);
-      const to = Math.min(this.#changes[i + 1]?.atMs ?? toMs, toMs);
+      const to = Math.min(changes[i + 1]?.atMs ?? toMs, toMs);
       if (state === null || to <= from) return [];
       const { process, role, ...rest } = state;
       return [{ ...rest, node: this.node, fromMs: from, toMs: to, state: process === 'up' ? role : process }];
     });
   }
 
+  changesIn(fromMs: number, toMs: number): number {
+    return this.#countUntil(toMs) - this.#countUntil(fromMs);
+  }
+
+  termAt(ms: number): number | null {
+    return this.#changes[this.#countUntil(ms) - 1]?.state?.term ?? null;
+  }
+
+  #countUntil(ms: number): number {
+    return firstIndex(this.#changes.length, (i) => (this.#changes[i]?.atMs ?? Infinity) > ms);
+  }
+
   forgetBefore(ms: number): void {
-    const inEffect = this.#changes.findLastIndex(({ atMs }) => atMs <= ms);
+    const inEffect = this.#countUntil(ms) - 1;
     if (inEffect > 0) this.#changes.splice(0, inEffect);
   }
 

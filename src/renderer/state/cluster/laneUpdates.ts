@@ -4,6 +4,7 @@ import { votersOf, type ClusterSnapshot, type NodeSnapshot } from '../../../shar
 import type { StampedFact } from '../../../shared/cluster/facts';
 import type { LabEvent } from '../../../shared/cluster/labEvent';
 import { connectivityOf } from '../../../shared/cluster/reachability';
+import type { LabFrame } from '../../../shared/contract/contract';
 import type { TracedDisturbance } from '../../../shared/results/trace';
 import type { LaneLog } from './laneLog';
 import { after, type LaneEvent, type LaneState } from './laneState';
@@ -14,6 +15,7 @@ export interface ClusterNews {
   readonly cluster: ClusterSnapshot;
   readonly events: readonly LabEvent[];
   readonly facts: readonly StampedFact[];
+  readonly missed?: LabFrame['missed'];
 }
 
 const EFFECTS: Partial<Record<Action['type'], TracedDisturbance['effect']>> = {

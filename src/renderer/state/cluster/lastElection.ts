@@ -26,7 +26,7 @@ const VOTE_KINDS: ReadonlySet<TracedMessage['kind']> = new Set([
   'voteRefused',
 ]);
 
-function isWon({ fact }: StampedFact): boolean {
+export function isWon({ fact }: StampedFact): boolean {
   return fact.type === 'roleChanged' && fact.role === 'leader';
 }
 

@@ -24,7 +24,7 @@ export class LiveBuffers {
 
   /** Appends the samples of a frame. @param localMs `performance.now()` when the frame arrived */
   take(frame: LabFrame, localMs: number): void {
-    const { nowMs, followed, facts } = frame;
+    const { nowMs, followed, facts, missed } = frame;
     // A clock that runs backwards belongs to another lab.
     if (nowMs < this.nowMs) this.sections = [];
     this.nowMs = nowMs;
@@ -34,7 +34,7 @@ export class LiveBuffers {
     if (cluster === null) return;
     const section = this.#sectionFor(cluster, followed);
     section.take(
-      { nowMs: shownNowMs(frame), cluster, facts, events: followed?.faults ?? frame.events },
+      { nowMs: shownNowMs(frame), cluster, facts, missed, events: followed?.faults ?? frame.events },
       frame.messages,
       frame.traceEvery,
     );

@@ -1,13 +1,16 @@
 import type { NodeId } from '../../../shared/basics/ids';
 import type { Stretch as ClockStretch } from '../../../shared/basics/stretch';
-import type { ClusterSnapshot, NodeSnapshot } from '../../../shared/cluster/clusterSnapshot';
+import { votersOf, type ClusterSnapshot, type NodeSnapshot } from '../../../shared/cluster/clusterSnapshot';
 import type { MessageTrace } from '../../../shared/cluster/control/toLab';
 import type { StampedFact } from '../../../shared/cluster/facts';
 import type { LabEvent } from '../../../shared/cluster/labEvent';
 import { followersOf } from '../../../shared/cluster/recovery';
 import { LaneLog } from './laneLog';
 import { updateLane, type ClusterNews } from './laneUpdates';
+import type { Failover } from './outages';
+import { settledPartOf, type Settled } from './outline';
 import { Series } from './series';
+import { SplitVotes } from './splitVotes';
 
 export const SHOWN_MS = 60_000;
 /** Length of a fast measurement's end that is shown. More trials than fit into this time could not be told apart. */
@@ -18,6 +21,7 @@ const SAMPLES = { live: 3600, measured: 360 };
 const SPARE_MS = 5000;
 const FORGET_EVERY_MS = 1000;
 const MOST_MESSAGES = 40_000;
+const MOST_FACTS = 20_000;
 
 export interface NodeSeries {
   readonly term: Series;
@@ -44,11 +48,6 @@ function clusterSeries(make: (name: keyof ClusterSeries) => Series): ClusterSeri
   };
 }
 
-export interface Failover extends LabEvent {
-  /** When every reachable follower had heard from the new leader, which ends the downtime. Undefined until then. */
-  readonly recoveredMs?: number;
-}
-
 /** Identifies one of a fast measurement's clusters. */
 export interface Measured {
   readonly serial: number;
@@ -67,7 +66,12 @@ export class Section {
   marks: LabEvent[] = [];
   /** Events of the elections that the lab has timed from a fault. */
   failovers: Failover[] = [];
+  splitVotes = new SplitVotes();
+  settled: Settled | null = null;
+  /** The newest facts, for the timelines of elections. The plot does not read them. */
   facts: StampedFact[] = [];
+  /** Time until which facts were dropped because they were too many, ms. */
+  factsDroppedMs = -Infinity;
   messages: MessageTrace[] = [];
   #lastSequence = -Infinity;
 
@@ -92,13 +96,14 @@ export class Section {
     const events = fresh.filter(({ marker }) => marker !== null);
     this.#lastSequence = fresh.at(-1)?.sequence ?? this.#lastSequence;
     this.failovers.push(...fresh.filter(({ failover }) => failover !== undefined));
+    if (cluster.term < this.cluster.term) this.splitVotes.restartTerms();
     this.cluster = cluster;
     this.toMs = nowMs;
     for (const event of events) {
       if (continues(this.marks.at(-1), event)) this.marks.pop();
       this.marks.push(event);
     }
-    this.facts.push(...told.facts);
+    this.#takeFacts(told);
     this.#noteRecovery();
     this.messages.push(...messages);
     this.series.traceEvery.change(nowMs, traceEvery);
@@ -120,6 +125,7 @@ export class Section {
 
     const keptFromMs = nowMs - (this.measured === null ? SHOWN_MS : MEASURED_SHOWN_MS) - SPARE_MS;
     if (keptFromMs >= this.fromMs + FORGET_EVERY_MS) this.#forgetBefore(keptFromMs);
+    this.settled = settledPartOf(this);
   }
 
   /** Returns a copy that later frames do not change. */
@@ -131,9 +137,21 @@ export class Section {
       copy.nodes.set(id, { lane: lane.copy(), term: term.copy(), commit: commit.copy() });
     copy.marks = [...this.marks];
     copy.failovers = [...this.failovers];
+    copy.splitVotes = this.splitVotes.copy();
+    copy.settled = this.settled;
+    copy.factsDroppedMs = this.factsDroppedMs;
     copy.facts = [...this.facts];
     copy.messages = [...this.messages];
     return copy;
+  }
+
+  #takeFacts({ facts, missed, cluster }: ClusterNews): void {
+    const voters = votersOf(cluster).length;
+    if (missed !== undefined) this.splitVotes.miss(missed);
+    for (const fact of facts) this.splitVotes.add(fact, voters);
+    this.facts.push(...facts);
+    for (const { atMs } of this.facts.splice(0, this.facts.length - MOST_FACTS))
+      this.factsDroppedMs = Math.max(this.factsDroppedMs, atMs);
   }
 
   #noteRecovery(): void {
@@ -175,6 +193,7 @@ export class Section {
     this.marks = this.marks.filter(isKept);
     this.failovers = this.failovers.filter(isKept);
     this.facts = this.facts.filter(isKept);
+    this.splitVotes.forgetBefore(ms);
     this.messages = this.messages.slice(-MOST_MESSAGES).filter(isKept);
     for (const { lane } of this.nodes.values()) lane.forgetBefore(ms);
   }

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue';
 import type { Shade } from './historySvg';
-import { outageLabels } from './outages';
+import { outageLabels } from './outageWords';
 
 /** Invisible buttons over the plot's outages and their labels. They share one tab stop; the arrow keys move within. */
 const props = defineProps<{ shades: readonly Shade[]; top: number; bottom: number; isTimed: boolean }>();

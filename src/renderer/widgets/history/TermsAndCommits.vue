@@ -17,8 +17,8 @@ import { historyChart, TITLE } from './historyChart';
 import HistoryPlot from './HistoryPlot.vue';
 import { sceneOf } from './scene';
 
-/** Interval between redraws, ms: while there is something to follow, and while the plot only scrolls or must be cheap. */
-const REDRAW_MS = { eventful: 125, calm: 900 };
+/** Interval between redraws, ms: while there is something to follow, while there is too much, and while the plot only scrolls or must be cheap. */
+const REDRAW_MS = { eventful: 125, hectic: 400, calm: 900 };
 const TERMS_MODES = [
   { value: 'lanes', name: 'a lane per node' },
   { value: 'lines', name: 'lines of term over time' },
@@ -71,7 +71,7 @@ function isEventful(): boolean {
 watch(
   () => lab.view,
   () => {
-    const intervalMs = isEventful() ? REDRAW_MS.eventful : REDRAW_MS.calm;
+    const intervalMs = isEventful() ? REDRAW_MS.eventful : lab.isHectic ? REDRAW_MS.hectic : REDRAW_MS.calm;
     const { sections, nowMs } = lab.buffers;
     if (sections !== drawn.value.sections || Math.abs(nowMs - drawn.value.nowMs) >= intervalMs)
       drawn.value = sample();

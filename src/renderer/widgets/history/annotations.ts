@@ -3,7 +3,8 @@ import type { ColourName } from '../../../shared/figures/look';
 import { rangeInWords } from '../../basics/format';
 import { fitting, placeLabels, textWidth, type Interval, type LabelWish, type PlacedLabel } from './labels';
 import { markWords } from './markWords';
-import { outageLabels, splitWords, type Outage } from './outages';
+import type { Outage } from '../../state/cluster/outages';
+import { outageLabels, splitWords } from './outageWords';
 import type { Scene } from './scene';
 import { isMeasured, secondsAgo, timeTicks, type Piece } from './timeAxis';
 

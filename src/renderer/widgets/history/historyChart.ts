@@ -3,10 +3,11 @@ import { nodeLetter } from '../../../shared/basics/ids';
 import type { Chart, ChartData, ChartTable, DrawnFigure } from '../../../shared/figures/plot';
 import { shifted } from '../../../shared/figures/svg';
 import { rangeInWords, UNKNOWN } from '../../basics/format';
-import { bandWords, ROLE_NAMES } from './bands';
+import { roleIn } from '../../state/cluster/bands';
+import { bandWords, ROLE_NAMES } from './bandWords';
 import { COMMIT_MODES, commitLines } from './commitLines';
 import { historySvg } from './historySvg';
-import { outageLabels } from './outages';
+import { outageLabels } from './outageWords';
 import { bandAt, commitsAt } from './readings';
 import type { Episode, Scene } from './scene';
 import { secondsAgo } from './timeAxis';
@@ -46,8 +47,11 @@ function dataOf({ episodes, commitMode }: Scene): ChartData {
     const seconds = (atMs: number) => Math.round(atMs - nowMs) / 1000;
     const spans = [...section.nodes.values()].flatMap(({ lane }) => lane.spans(fromMs, toMs));
     const timed = [
-      ...spans.map(({ node, term, fromMs: atMs }) => {
-        const role = bandAt(episode, node, atMs)?.role;
+      ...spans.map((span) => {
+        const { node, term, fromMs: atMs } = span;
+        const band = bandAt(episode, node, atMs);
+        const isSummedUp = band?.role === 'changing' || band?.term !== band?.lastTerm;
+        const role = isSummedUp ? roleIn(span) : band?.role;
         return { atMs, cells: [nodeLetter(node), role ? ROLE_NAMES[role] : null, term, null, null] };
       }),
       ...eventsOf(episode, true).map(({ atMs, words }) => ({ atMs, cells: [null, null, null, null, words] })),

@@ -12,7 +12,7 @@ import { lagSvg } from './lagSvg';
 import { lanesSvg } from './lanesSvg';
 import { layoutOf, type Layout } from './layout';
 import { gridSvg, lineSetOf, linesSvg, type LineSet } from './linesSvg';
-import type { Outage } from './outages';
+import type { Outage } from '../../state/cluster/outages';
 import type { Scene } from './scene';
 import { spread, termLines } from './termLines';
 import { isMeasured, piecesOf, type Piece } from './timeAxis';
@@ -101,7 +101,7 @@ export function historySvg(scene: Scene, width: number, height: number): History
       return element('rect', {
         ...box,
         fill: ink('bad'),
-        'fill-opacity': isMeasured(shade.piece) ? 0.11 : 0.17,
+        'fill-opacity': isMeasured(shade.piece) || shade.outage.periods > 1 ? 0.11 : 0.17,
       });
     }),
     notes.marks.map(({ x, colour }) =>

@@ -4,7 +4,8 @@ import { element, type SvgElement } from '../../../shared/figures/svg';
 import { text } from '../../../shared/figures/text';
 import { count } from '../../basics/format';
 import { TYPE_PX } from '../ui/typeScale';
-import { bandLabels, type Band, type BandRole } from './bands';
+import type { Band, BandRole } from '../../state/cluster/bands';
+import { bandLabels } from './bandWords';
 import { fitting, textWidth } from './labels';
 import type { Panel } from './layout';
 import { isMeasured, type Piece } from './timeAxis';
@@ -100,6 +101,8 @@ function lookOf(role: BandRole, colour: string): SvgElement['attributes'] {
       return { fill: ink('paper'), stroke: colour, 'stroke-dasharray': '4 2' };
     case 'follower':
       return { fill: colour, 'fill-opacity': 0.17 };
+    case 'changing':
+      return { fill: colour, 'fill-opacity': 0.3, stroke: colour };
     case 'learner':
       return { fill: colour, 'fill-opacity': 0.07, stroke: colour, 'stroke-opacity': 0.35 };
     case 'down':

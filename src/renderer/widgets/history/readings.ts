@@ -2,7 +2,7 @@ import { nodeLetter, type NodeId } from '../../../shared/basics/ids';
 import { count, duration, UNKNOWN } from '../../basics/format';
 import type { NodeSeries, Section } from '../../state/cluster/section';
 import type { CommitMode } from '../../state/view/viewStore';
-import type { Band } from './bands';
+import type { Band } from '../../state/cluster/bands';
 import type { Episode } from './scene';
 
 /** Returns a node's band at a time, or undefined if the node was no member then. */

@@ -2,8 +2,9 @@ import type { NodeId } from '../../../shared/basics/ids';
 import type { LiveSamples } from '../../state/cluster/liveBuffers';
 import { shownStretches, type Stretch } from '../../state/cluster/section';
 import type { CommitMode, TermsMode } from '../../state/view/viewStore';
-import { bandsOf, type Band } from './bands';
-import { outagesOf, type Outage } from './outages';
+import type { Band } from '../../state/cluster/bands';
+import type { Outage } from '../../state/cluster/outages';
+import { outlineOf } from '../../state/cluster/outline';
 
 /** A stretch of one cluster's history, with the bands and outages that overlap it. */
 export interface Episode extends Stretch {
@@ -42,15 +43,13 @@ export function sceneOf(
 
 function episodeOf(stretch: Stretch, labMs: number): Episode {
   const { section } = stretch;
-  const bands = bandsOf(
-    [...section.nodes.values()].map(({ lane }) => lane.spans(section.fromMs, section.toMs)),
-  );
+  const { bands, outages } = outlineOf(section);
   const isShown = ({ toMs }: Band | Outage): boolean => toMs > stretch.fromMs;
   const nowMs = labMs + (section.toMs - section.stretch.realMs(section.toMs));
   return {
     ...stretch,
     nowMs,
     bands: bands.filter(isShown),
-    outages: outagesOf(section, bands).filter(isShown),
+    outages: outages.filter(isShown),
   };
 }
