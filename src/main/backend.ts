@@ -6,6 +6,7 @@ import { fillRun } from '../lab/processes/runOnNewClusters';
 import { compareRuns } from '../lab/compare/compareRuns';
 import { perform } from '../lab/faults/actions';
 import { caveats, curve, forecast, predict, prefer, recommend } from '../lab/predict/predict';
+import { PendingPredictions } from '../lab/predict/pendingPredictions';
 import { agreementOnDisk } from '../lab/predict/runAgreement';
 import { experimentOf, NO_FAULTS } from '../shared/pools/setup';
 import { stabilityOf } from '../lab/predict/stability';
@@ -102,12 +103,7 @@ export function labBackend({
   const sweepsFolder = sweepsFolderFor(runsFolder);
   const { deleteSweep, ...stored } = storedResults(runsFolder, sweepsFolder, files);
   const machines = new SweepMachines(openQueue);
-  /** Resolves when the predictions passed to `tracked` so far have ended. Measurements of real nodes wait for it. */
-  let predicting: Promise<unknown> = Promise.resolve();
-  const tracked = <T>(prediction: Promise<T>): Promise<T> => {
-    predicting = Promise.allSettled([predicting, prediction]).then(() => undefined);
-    return prediction;
-  };
+  const predictions = new PendingPredictions();
   const binaryOf = async (system: MeasuredSystem): Promise<string> =>
     (await requireProgram(system, (await programs.read())[system])).path;
   const membersOf = async (sweep: Sweep) =>
@@ -166,7 +162,7 @@ export function labBackend({
       return {
         runId: recorder.runId,
         measure: async ({ cluster, signal, onProgress, onCluster, until }) => {
-          await predicting;
+          await predictions.untilQuiet(signal);
           const run = { signal, onProgress, traces, until };
           if (experiment.fast !== true) return runOnLiveCluster(cluster, experiment, { ...run, recorder });
           return cluster.frozenDuring(() =>
@@ -179,12 +175,13 @@ export function labBackend({
       openComparison(ranges, rule, {
         createRun,
         foldersOf: async (parts) => (await openParts(parts)).map(({ folder }) => folder),
-        untilQuiet: () => predicting,
+        untilQuiet: predictions.untilQuiet,
       }),
-    predict: (request, running) => tracked(predict(request, running)),
+    predict: (request, running) => predictions.run((flag) => predict(request, running, undefined, flag)),
+    cancelPredictions: predictions.cancel,
     sweeps: {
       create: async (sweep) => {
-        if (sweep.base.engine === 'processes') await predicting;
+        if (sweep.base.engine === 'processes') await predictions.untilQuiet();
         const { systemVersion } = await membersOf(sweep);
         return openSweep(await SweepLog.create(sweepsFolder, sweep, VERSION, systemVersion));
       },
@@ -215,15 +212,16 @@ export function labBackend({
       traceTrial: (request) => traceTrial({ runs: runsFolder, sweeps: sweepsFolder }, request),
       tracedTrials: (of) => tracedTrials({ runs: runsFolder, sweeps: sweepsFolder }, of),
       splitVoteTrials: (of) => splitVoteTrials({ runs: runsFolder, sweeps: sweepsFolder }, of),
-      recommend: ({ settings, target }) => tracked(recommend(clusterQuestion(settings, target))),
-      prefer: (request) => tracked(prefer(request)),
+      recommend: ({ settings, target }) =>
+        predictions.run((flag) => recommend(clusterQuestion(settings, target), flag)),
+      prefer: (request) => predictions.run(() => prefer(request)),
       stability: (cluster) => Promise.resolve(stabilityOf(cluster)),
       forecast: ({ settings, system, faults: own = NO_FAULTS }) =>
-        tracked(forecast(experimentOf({ settings, system, own }))),
+        predictions.run((flag) => forecast(experimentOf({ settings, system, own }), flag)),
       rateCaveats: ({ settings, system, faults: own = NO_FAULTS }) =>
-        tracked(caveats(experimentOf({ settings, system, own }))),
-      predictCurve: (request) => tracked(curve(request)),
-      agreement: (runId) => tracked(agreementOnDisk(runsFolder, runId, predict)),
+        predictions.run((flag) => caveats(experimentOf({ settings, system, own }), flag)),
+      predictCurve: (request) => predictions.run((flag) => curve(request, flag)),
+      agreement: (runId) => predictions.run(() => agreementOnDisk(runsFolder, runId, predict)),
       exportRun: async (request) =>
         files.offer(await exportRun(runsFolder, request, makeReport), [request.runId]),
       exportPool: async ({ parts, kind }) => {

@@ -25,7 +25,7 @@ export interface ComparisonParts {
   readonly createRun: (experiment: Experiment) => Promise<NewRun>;
   readonly foldersOf: (parts: readonly TrialsOf[]) => Promise<readonly string[]>;
   /** Resolves when the machine is free for the trials. */
-  readonly untilQuiet: () => Promise<unknown>;
+  readonly untilQuiet: (signal: AbortSignal) => Promise<unknown>;
 }
 
 /** Shows a run's event in the live cluster's event log, and as a pop-up message. */
@@ -58,7 +58,7 @@ export async function openComparison(
   return {
     runs: runs.map(({ recorder: { runId }, range: { experiment } }) => ({ runId, experiment })),
     compare: async ({ cluster, signal, onProgress, onCluster }) => {
-      await untilQuiet();
+      await untilQuiet(signal);
       const [first] = runs;
       const experiments = ranges.map(({ experiment }) => experiment);
       const usualMs = timeLimitMs(first?.range.experiment.fast, experiments);

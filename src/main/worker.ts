@@ -1,5 +1,6 @@
 import { parentPort } from 'node:worker_threads';
 import { createBirpc } from 'birpc';
+import { cancellable } from '../lab/predict/cancellation';
 import type { PredictCalls } from '../lab/predict/predict';
 import { simulatePacked, type SimulateCalls } from '../lab/simulation/simulatorPool';
 import type { ThreadAnswers } from '../lab/threads/workerThread';
@@ -11,12 +12,19 @@ if (port === null) throw new Error('worker.js is started by the lab, as a worker
 
 // Prediction code is imported on demand, because a simulation starts one worker thread per processor.
 const answers: ThreadAnswers<PredictCalls & SimulateCalls> = {
-  predict: async (...args) => (await import('../lab/predict/computePrediction')).computePrediction(...args),
-  recommend: async (question) => (await import('../lab/predict/recommendRange')).recommendRange(question),
+  predict: (request, running, budgetEvents, flag) =>
+    cancellable(flag, async () =>
+      (await import('../lab/predict/computePrediction')).computePrediction(request, running, budgetEvents),
+    ),
+  recommend: (question, flag) =>
+    cancellable(flag, async () => (await import('../lab/predict/recommendRange')).recommendRange(question)),
   prefer: async (...args) => (await import('../lab/predict/preferLeaders')).preferLeaders(...args),
-  forecast: async (experiment) => (await import('../lab/predict/forecast')).forecastOf(experiment),
-  caveats: async (experiment) => (await import('../lab/predict/forecast')).rateCaveatsIn(experiment),
-  curve: async (request) => (await import('../lab/predict/predictCurve')).predictCurve(request),
+  forecast: (experiment, flag) =>
+    cancellable(flag, async () => (await import('../lab/predict/forecast')).forecastOf(experiment)),
+  caveats: (experiment, flag) =>
+    cancellable(flag, async () => (await import('../lab/predict/forecast')).rateCaveatsIn(experiment)),
+  curve: (request, flag) =>
+    cancellable(flag, async () => (await import('../lab/predict/predictCurve')).predictCurve(request)),
   simulate: simulatePacked,
 };
 for (const { threadCalls } of TOOLS) Object.assign(answers, threadCalls);

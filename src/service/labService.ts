@@ -37,6 +37,8 @@ export interface LabBackend<C extends LiveCluster> extends ClusterBackend<C>, Me
   /** Sends a user's client command to the cluster and resolves with its final outcome. */
   command(cluster: C, command: ClientCommand): Promise<CommandOutcome>;
   predict(request: PredictRequest, running: RunningCluster | null): Promise<Prediction>;
+  /** Ends the pending predictions of Live. Windows ask again for those that they still need. */
+  cancelPredictions(): void;
   readonly sweeps: SweepStorage;
   readonly blockSleep: BlockSleep;
   /** Stops the backend's worker threads and spare processes. Call after all jobs have ended. */
@@ -227,6 +229,7 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
   async startCluster(wanted: WantedCluster): Promise<void> {
     this.jobs.requireCluster('start a cluster');
     this.started = true;
+    this.backend.cancelPredictions();
     await this.live.launch(wanted);
     this.rememberCluster();
   }
@@ -265,6 +268,7 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
   async retune(change: Retune): Promise<void> {
     this.jobs.requireCluster('retune');
     this.scenario?.requireNone('retune');
+    this.backend.cancelPredictions();
     await this.retuneNow(change);
   }
 
@@ -320,6 +324,7 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
     this.started = true;
     this.live.startNoMore();
     this.windows.stop();
+    this.backend.cancelPredictions();
     await this.jobs.close();
     await this.live.end();
     await this.preferences.flush();

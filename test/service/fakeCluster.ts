@@ -221,6 +221,11 @@ export class FakeBackend implements LabBackend<FakeCluster> {
     });
   }
 
+  cancellations = 0;
+  cancelPredictions(): void {
+    this.cancellations += 1;
+  }
+
   simulatedElections = 0;
   async predict(request: PredictRequest, measured: unknown): Promise<Prediction> {
     this.simulatedElections += request.elections;

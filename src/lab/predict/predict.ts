@@ -11,6 +11,7 @@ import type { ClusterSettings } from '../../shared/cluster/settings';
 import type { Experiment } from '../../shared/experiment/experiment';
 import type { Forecast } from '../../shared/predict/forecast';
 import type { RateCaveats } from '../../shared/predict/rateCaveats';
+import type { CancelFlag } from './cancellation';
 import { forecastOf, rateCaveatsIn } from './forecast';
 import { predictCurve } from './predictCurve';
 import type { RunningCluster } from './machineModel';
@@ -20,12 +21,17 @@ import { recommendRange } from './recommendRange';
 import { builtWorkerEntry, WorkerThread } from '../threads/workerThread';
 
 export interface PredictCalls {
-  predict: typeof computePrediction;
-  recommend: typeof recommendRange;
+  predict(
+    request: PredictRequest & SimulatedSettings,
+    running: RunningCluster | null,
+    budgetEvents?: number,
+    flag?: CancelFlag,
+  ): Prediction;
+  recommend(question: RangeQuestion, flag?: CancelFlag): Recommendation;
   prefer: typeof preferLeaders;
-  forecast: typeof forecastOf;
-  caveats: typeof rateCaveatsIn;
-  curve: typeof predictCurve;
+  forecast(experiment: Experiment, flag?: CancelFlag): Forecast;
+  caveats(experiment: Experiment, flag?: CancelFlag): RateCaveats;
+  curve(request: CurveRequest, flag?: CancelFlag): Promise<CurveLine>;
 }
 
 const entry = builtWorkerEntry();
@@ -42,15 +48,16 @@ export async function predict(
   request: PredictRequest & SimulatedSettings,
   running: RunningCluster | null,
   budgetEvents?: number,
+  flag?: CancelFlag,
 ): Promise<Prediction> {
   return thread === null
     ? computePrediction(request, running, budgetEvents)
-    : thread.ask((calls) => calls.predict(request, running, budgetEvents));
+    : thread.ask((calls) => calls.predict(request, running, budgetEvents, flag));
 }
 
 /** Runs `recommendRange` in the same thread as `predict`, so that together they use at most one processor. */
-export async function recommend(question: RangeQuestion): Promise<Recommendation> {
-  return thread === null ? recommendRange(question) : thread.ask((calls) => calls.recommend(question));
+export async function recommend(question: RangeQuestion, flag?: CancelFlag): Promise<Recommendation> {
+  return thread === null ? recommendRange(question) : thread.ask((calls) => calls.recommend(question, flag));
 }
 
 /** Runs `preferLeaders` in the same thread as `predict`. */
@@ -61,16 +68,16 @@ export async function prefer({ settings, nodes }: PreferRequest): Promise<Cluste
 }
 
 /** Runs `forecastOf` in the same thread as `recommend`, so that it reuses that thread's cached samples. */
-export async function forecast(experiment: Experiment): Promise<Forecast> {
-  return thread === null ? forecastOf(experiment) : thread.ask((calls) => calls.forecast(experiment));
+export async function forecast(experiment: Experiment, flag?: CancelFlag): Promise<Forecast> {
+  return thread === null ? forecastOf(experiment) : thread.ask((calls) => calls.forecast(experiment, flag));
 }
 
 /** Runs `rateCaveatsIn` in the same thread as `forecast`, so that it reuses that thread's cached samples. */
-export async function caveats(experiment: Experiment): Promise<RateCaveats> {
-  return thread === null ? rateCaveatsIn(experiment) : thread.ask((calls) => calls.caveats(experiment));
+export async function caveats(experiment: Experiment, flag?: CancelFlag): Promise<RateCaveats> {
+  return thread === null ? rateCaveatsIn(experiment) : thread.ask((calls) => calls.caveats(experiment, flag));
 }
 
 /** Runs `predictCurve` in the same thread as `recommend`, so that it reuses that thread's cached samples. */
-export async function curve(request: CurveRequest): Promise<CurveLine> {
-  return thread === null ? predictCurve(request) : thread.ask((calls) => calls.curve(request));
+export async function curve(request: CurveRequest, flag?: CancelFlag): Promise<CurveLine> {
+  return thread === null ? predictCurve(request) : thread.ask((calls) => calls.curve(request, flag));
 }

@@ -5,6 +5,7 @@ import { TAIL_SHARE } from '../../shared/results/rangeRule';
 import type { ElectionRules } from '../../shared/systems/elections';
 import { Failovers } from '../simulation/failover';
 import type { FailoverEnvironment } from '../simulation/failoverDelays';
+import { throwIfCancelled } from './cancellation';
 import { FEWEST_CRASHES } from './sampleSize';
 
 /** Sample sizes of the search. Each larger size is used only for widths that the previous one has not ruled out. */
@@ -68,6 +69,7 @@ export class RangeSample {
       !isEnough(this.#sizes.at(-1), downtimesMs.length - 1) &&
       this.#givenUp < Math.max(HOPELESS, downtimesMs.length / 20)
     ) {
+      throwIfCancelled();
       const { downtimeMs, hasSplit, events } = this.#failovers.next(downtimesMs.length);
       downtimesMs.push(downtimeMs);
       this.#sizes.push((this.#sizes.at(-1) ?? 0) + Math.min(this.#mostWork, events / USUAL_EVENTS));

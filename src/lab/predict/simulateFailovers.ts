@@ -7,6 +7,7 @@ import { Failovers, type Failover } from '../simulation/failover';
 import type { FailoverEnvironment } from '../simulation/failoverDelays';
 import { SortedSamples } from '../statistics/sortedSamples';
 import { downtimeIntervals, downtimeQuantiles } from '../trial/downtimeQuantiles';
+import { throwIfCancelled } from './cancellation';
 import { LONGEST_IN_TIMEOUTS, stopRule, type SampleSize } from './sampleSize';
 
 /** In larger clusters an event counts as more work, because many events visit every server. */
@@ -56,6 +57,7 @@ export function simulateFailovers(
     wins: new WinTally(),
   };
   for (;;) {
+    throwIfCancelled();
     const failover = failovers.next(counts.crashes);
     add(counts, failover);
     counts.wins.add(environment.nodes, failover.oldLeader, failover.newLeader);

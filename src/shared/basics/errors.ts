@@ -5,6 +5,7 @@ export type LabErrorCode =
   | 'not-running'
   | 'not-leader'
   | 'busy'
+  | 'cancelled'
   | 'unsupported'
   | 'node-failed'
   | 'log-corrupt'

@@ -136,3 +136,8 @@ export function programOf(error: unknown): string | undefined {
 export function isTooEarly(error: unknown): boolean {
   return error instanceof Error && 'code' in error && (error.code === 'busy' || error.code === 'not-running');
 }
+
+/** Whether the lab dropped a prediction for something more urgent. The same call may be made again. */
+export function wasCancelled(error: unknown): boolean {
+  return error instanceof Error && 'code' in error && error.code === 'cancelled';
+}

@@ -75,6 +75,11 @@ export function connectOver(
         deserialize: decodeMessage,
         // Long timeout, because predictions and exports of long runs can be slow.
         timeout: 120_000,
+        onTimeoutError: () => {
+          throw new Error(
+            'The lab gave no answer within two minutes. Close other programs, or use fewer nodes or less load.',
+          );
+        },
       });
       channel.onClose(() => {
         rpc.$close(new Error('The connection to the lab was lost before it responded.'));

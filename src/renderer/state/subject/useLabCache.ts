@@ -1,5 +1,6 @@
 import { computed, shallowReactive, shallowRef, watch, watchEffect } from 'vue';
 import { messageOf } from '../../../shared/basics/errors';
+import { wasCancelled } from '../../../shared/contract/bridge';
 
 /** Number of answers cached, so that returning to earlier settings shows them immediately. */
 const KEPT = 100;
@@ -15,7 +16,8 @@ export interface LabQuestions<Question, Answer> {
 
 /**
  * Requests and caches the answers to the wanted questions. It asks one at a time, which skips settings that the user
- * only passes through. A refused question is asked again after a pause, or when the wanted ones change.
+ * only passes through. A refused question is asked again after a pause, or when the wanted ones change, and a
+ * cancelled one at once if it is still wanted.
  */
 export function useLabCache<Question, Answer>({
   wanted,
@@ -38,7 +40,7 @@ export function useLabCache<Question, Answer>({
       const unwanted = [...answers.keys()].filter((old) => keyed.value.every((one) => one.key !== old));
       for (const old of unwanted.slice(0, -KEPT)) answers.delete(old);
     } catch (error) {
-      refusals.set(key, messageOf(error));
+      if (!wasCancelled(error)) refusals.set(key, messageOf(error));
     }
     pending.delete(key);
   }
@@ -62,7 +64,8 @@ export function useLabCache<Question, Answer>({
     const key = keyOf(question);
     // An earlier request may be refused for a measurement that has ended since.
     if (pending.has(key)) await pending.get(key);
-    if (!answers.has(key)) await request({ question, key });
+    refusals.delete(key);
+    while (!answers.has(key) && !refusals.has(key)) await request({ question, key });
     return answers.get(key);
   }
 

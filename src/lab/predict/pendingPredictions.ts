@@ -1,0 +1,37 @@
+import { LabError } from '../../shared/basics/errors';
+import { cancel, isCancelled, newCancelFlag, type CancelFlag } from './cancellation';
+
+/** Time that predictions get to finish before a measurement, since an export may be waiting for them, ms. */
+const GRACE_MS = 2000;
+
+/** The predictions that a lab has been asked for and has not answered yet. */
+export class PendingPredictions {
+  readonly #flags = new Map<Promise<unknown>, CancelFlag>();
+
+  /** @throws LabError `cancelled` if `cancel` ended the prediction */
+  async run<T>(predict: (flag: CancelFlag) => Promise<T>): Promise<T> {
+    const flag = newCancelFlag();
+    const answer = predict(flag);
+    this.#flags.set(answer, flag);
+    try {
+      return await answer;
+    } catch (cause) {
+      throw isCancelled(flag) ? new LabError('cancelled', 'The prediction was cancelled.', { cause }) : cause;
+    } finally {
+      this.#flags.delete(answer);
+    }
+  }
+
+  readonly cancel = (): void => {
+    for (const flag of this.#flags.values()) cancel(flag);
+  };
+
+  /** Resolves when the predictions no longer use a processor. They are cancelled if they take long, or `signal` aborts. */
+  readonly untilQuiet = async (signal?: AbortSignal): Promise<void> => {
+    const timer = setTimeout(this.cancel, signal?.aborted === true ? 0 : GRACE_MS);
+    signal?.addEventListener('abort', this.cancel);
+    await Promise.allSettled(this.#flags.keys());
+    signal?.removeEventListener('abort', this.cancel);
+    clearTimeout(timer);
+  };
+}
