@@ -92,6 +92,7 @@ export function computePrediction(
       ...calculated,
       theory: NO_THEORY,
       assumptions: [...assumptions, error.message],
+      whyNoLeader: error.message,
       simulated: null,
     };
   }

@@ -9,7 +9,8 @@ import type { ClusterTiming } from '../../shared/systems/elections';
 import type { FailoverEnvironment } from '../simulation/failoverDelays';
 import { TrialChains } from '../simulation/simulateTrials';
 import { SummaryBuilder } from '../trial/summary';
-import { stopRule, type SampleSize } from './sampleSize';
+import { throwIfCancelled } from './cancellation';
+import { isFutile, stopRule, type SampleSize } from './sampleSize';
 
 /**
  * Limits of the failover model under client load, in commands per follower: lost and not yet resent, and overtaken by a
@@ -35,14 +36,19 @@ export function needsCore(timing: Omit<ClusterTiming, 'nodes'>, environment: Fai
 /**
  * Simulates leader crashes on the Raft core.
  *
+ * @param givesUp whether to stop early if hardly any leader lasts until its crash
  * @throws LabError `bad-argument` if no leader lasts until its crash
  */
-export function coreCrashes(experiment: Experiment, size: SampleSize): SimulatedCrashes {
+export function coreCrashes(experiment: Experiment, size: SampleSize, givesUp = false): SimulatedCrashes {
   const chains = new TrialChains({ experiment });
   const isDone = stopRule(size);
   const builder = new SummaryBuilder();
   const downtimesMs: number[] = [];
   let crashes = 0;
+  chains.limitWaste((wastedSteps) => {
+    throwIfCancelled();
+    return givesUp && isFutile(wastedSteps, crashes);
+  });
   for (const { trial } of chains.trials(0, experiment.trials)) {
     builder.add(trial);
     crashes += 1;

@@ -16,7 +16,7 @@ export const USUAL_SAMPLE: SampleSize = { elections: PREDICTED_ELECTIONS, seed: 
 
 /** Number of results cached. A screen asks for the same few settings from several places. */
 const KEPT = 8;
-const kept = new Map<string, SimulatedCrashes>();
+const kept = new Map<string, SimulatedCrashes | LabError>();
 
 export function timingIn(timeouts: Timeouts, environment: RangeEnvironment): ClusterTiming {
   const { nodes, candidateTimeout, nodeTimeouts } = environment;
@@ -71,15 +71,28 @@ export function predictedCrashes(
   const [timing, environment] = [timingIn(timeouts, given), failoverEnvironment(given)];
   const { elections, seed, budgetEvents = 'work' } = size;
   const key = JSON.stringify([timing, environment, elections, seed, String(budgetEvents)]);
-  const crashes =
-    kept.get(key) ??
-    (needsCore(timing, environment)
-      ? coreCrashes(crashExperiment(timing, environment, { trials: elections, seed }), size)
-      : modelledCrashes(clusterElections(timing), environment, size));
+  const crashes = kept.get(key) ?? simulate(timing, environment, size);
   kept.delete(key);
   kept.set(key, crashes);
   for (const old of [...kept.keys()].slice(0, -KEPT)) kept.delete(old);
+  if (crashes instanceof LabError) throw crashes;
   return crashes;
+}
+
+/** Returns a failure instead of throwing it, because it costs as much as a result and is cached like one. */
+function simulate(
+  timing: ClusterTiming,
+  environment: FailoverEnvironment,
+  size: SampleSize,
+): SimulatedCrashes | LabError {
+  if (!needsCore(timing, environment)) return modelledCrashes(clusterElections(timing), environment, size);
+  const experiment = crashExperiment(timing, environment, { trials: size.elections, seed: size.seed });
+  try {
+    return coreCrashes(experiment, size, size.budgetEvents !== Infinity);
+  } catch (error) {
+    if (error instanceof LabError) return error;
+    throw error;
+  }
 }
 
 /** Like `predictedCrashes`, but returns null if no leader lasts until its crash. */

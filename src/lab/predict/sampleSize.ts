@@ -34,11 +34,21 @@ const FEWEST_ELECTIONS = 100;
 /** Multiple of the budget that a simulation may use to reach `FEWEST_ELECTIONS`. */
 const MOST_BUDGETS = 5;
 
+/** Events that a simulation may spend on leaders that do not last until their crash: at first, and for each that does. */
+const MOST_WASTED = { atFirst: 150_000, perCrash: 10_000 };
+
+/** Whether so few leaders last until their crash that a simulation should give up. */
+export function isFutile(wastedEvents: number, crashes: number): boolean {
+  return wastedEvents > MOST_WASTED.atFirst + MOST_WASTED.perCrash * crashes;
+}
+
 /** Returns the test that ends a simulation of this size. */
 export function stopRule({ elections, budgetEvents }: SampleSize): (progress: Progress) => boolean {
   return ({ crashes, capped, events }) => {
     if (crashes >= elections || capped >= Math.max(MOST_CAPPED, crashes / 2)) return true;
-    if (budgetEvents === undefined) return events >= MOST_EVENTS && crashes >= FEWEST_CRASHES;
+    // If most crashes elect nobody, there is no p99 whose interval would need more of them.
+    const fewest = capped > crashes / 2 ? FEWEST_ELECTIONS : FEWEST_CRASHES;
+    if (budgetEvents === undefined) return events >= MOST_EVENTS && crashes >= fewest;
     const budgets = crashes < FEWEST_ELECTIONS ? MOST_BUDGETS : 1;
     return events > budgets * budgetEvents;
   };

@@ -80,6 +80,14 @@ export class TrialChains {
     return this.#simulator.cluster.steps;
   }
 
+  /** Makes `trials` give up as if no leader lasted, once `isTooMuch` says so. It is asked every few thousand steps. */
+  limitWaste(isTooMuch: (wastedSteps: number) => boolean): void {
+    const simulator = this.#simulator;
+    simulator.cluster.onProgress = () => {
+      if (isTooMuch(simulator.wastedSteps)) throw simulator.noLeaderLasts();
+    };
+  }
+
   *trials(from: number, to: number): Generator<FinishedTrial, void> {
     for (let trial = from; trial < to; trial++) yield this.#simulate(trial);
   }

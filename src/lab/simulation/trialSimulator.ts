@@ -32,6 +32,8 @@ export interface FirstLeader {
 }
 
 const ATTEMPTS_FOR_WINNER = 20;
+/** Number of terms after which an attempt has shown that its leaders do not last. */
+const FUTILE_TERMS = 200;
 const MAX_APPEND_BYTES = 1200;
 /** Maximum attempts per trial. An attempt is abandoned if its leader does not last until the disturbance. */
 export const MAX_ATTEMPTS = 1000;
@@ -70,6 +72,8 @@ export class TrialSimulator {
   #clocks: readonly ServerClock[] = [];
   /** Number of attempts at the current trial, including the current attempt. */
   #attempts = 0;
+  #attemptFromStep = 0;
+  #abandonedSteps = 0;
   #replacement: FirstLeader['replacement'];
 
   constructor({ experiment, runId = '' }: Simulation, tracer: Tracer | null = null) {
@@ -124,6 +128,12 @@ export class TrialSimulator {
     return this.experiment.conditions.leader ?? (this.#replacement && this.leader);
   }
 
+  /** The steps of all attempts whose leader did not last. With a long heartbeat, one attempt can take millions. */
+  get wastedSteps(): number {
+    const isFutile = this.present.some((id) => (this.cluster.core(id)?.currentTerm ?? 0) > FUTILE_TERMS);
+    return this.#abandonedSteps + (isFutile ? this.cluster.steps - this.#attemptFromStep : 0);
+  }
+
   context(trial: number): TrialContext {
     const startedOver = this.#attempts - 1;
     return { runId: this.#runId, trial, startedOver, setup: this.#setup, originMs: 0 };
@@ -135,6 +145,8 @@ export class TrialSimulator {
       this.leader = this.#replacement();
       this.#replacement = undefined;
     }
+    if (this.#attempts > 0) this.#abandonedSteps += this.cluster.steps - this.#attemptFromStep;
+    this.#attemptFromStep = this.cluster.steps;
     this.#attempts += 1;
     this.#tracer?.cleared();
     this.cluster.reset();

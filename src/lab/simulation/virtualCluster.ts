@@ -12,6 +12,8 @@ import { EventQueue } from './eventQueue';
 import { seenMs, TRUE_CLOCK, type ServerClock } from './serverClock';
 import { Timers } from './timers';
 
+const PROGRESS_STEPS = 4096;
+
 /** Callbacks for the events of a virtual cluster, called synchronously as they happen. */
 export interface ClusterObserver {
   fact(stamped: StampedFact): void;
@@ -76,6 +78,8 @@ export class VirtualCluster {
   readonly #observer: ClusterObserver;
   /** Number of events and timers handled, over all trials. */
   steps = 0;
+  /** Called after every `PROGRESS_STEPS` steps. It may throw to end the simulation. */
+  onProgress: (() => void) | null = null;
   readonly #queue = new EventQueue<Message | Persisted | Reading | Planned>();
   /** Running or paused nodes, indexed by node id like the disks and timers. */
   #nodes: (Node | undefined)[] = [];
@@ -205,8 +209,9 @@ export class VirtualCluster {
 
   /** Advances virtual time to the next event and handles it. */
   advance(): void {
-    // On a tie, a message precedes a timer, because it was sent earlier.
     this.steps += 1;
+    if (this.steps % PROGRESS_STEPS === 0) this.onProgress?.();
+    // On a tie, a message precedes a timer, because it was sent earlier.
     if (this.#queue.nextMs <= this.nextTimerMs) this.#deliver();
     else this.#tick();
   }

@@ -81,7 +81,7 @@ export function measurementActions() {
       group: 'Measure',
       keys: ['m'],
       icon: FlaskConical,
-      blocked: () => tuning.unmeasurable,
+      blocked: () => answers.unmeasurable,
       run: () => {
         view.screen = 'live';
         void tuning.measure();

@@ -2,6 +2,7 @@ import { medianOf } from '../delays/delayTail';
 import { decidingLink, hasEqualLinks } from '../delays/places';
 import { majorityOf } from '../basics/ids';
 import { hasNodeTimeouts, shortestRange } from './nodeTimeouts';
+import { inMs as ms, whyNoElection } from './noElection';
 import type { ClusterSettings } from './settings';
 
 export interface Remark {
@@ -18,13 +19,15 @@ const RANGE_TOO_NARROW_IN_DELAYS = 8;
 /** Range width, in one-way delays, above which split votes are too rare to appear in a hundred crashes. */
 const RANGE_SHOWS_NO_SPLITS_IN_DELAYS = 200;
 
-const ms = (value: number): string => `${Number(value.toPrecision(3))} ms`;
-
 /**
  * Returns warnings and notes about cluster settings, most harmful first.
  * @param roundTripMs round trip measured on the running cluster, including added delays, or null if unknown
+ * @param writeMs time of a durable write
  */
-export function remarksOn(s: ClusterSettings, roundTripMs: number | null = null): Remark[] {
+export function remarksOn(s: ClusterSettings, roundTripMs: number | null = null, writeMs = 0): Remark[] {
+  const hopeless = whyNoElection(s, writeMs);
+  // No other change helps until a candidate can win.
+  if (hopeless !== null) return [{ level: 'warning', text: hopeless }];
   const remarks: Remark[] = [];
   const warn = (text: string) => remarks.push({ level: 'warning', text });
   const width = s.electionTimeoutMaxMs - s.electionTimeoutMinMs;
@@ -33,19 +36,19 @@ export function remarksOn(s: ClusterSettings, roundTripMs: number | null = null)
   const hasOneRange = !hasNodeTimeouts(s);
   const addedMs = Math.max(0, medianOf(decidingLink(s)));
   const oneWayMs = addedMs > 0 ? addedMs : Math.max((roundTripMs ?? 0) / 2, LOOPBACK_ONE_WAY_MS);
+  const voteMs = 2 * (oneWayMs + writeMs);
   const widthInDelays = width / oneWayMs;
 
   if (s.nodes > 1) {
-    if (s.loss === 1) warn('At 100% loss no message arrives, so no leader can be elected. Lower the loss.');
+    if (voteMs >= minMs)
+      warn(
+        hasEqualLinks(s)
+          ? `A vote takes ${ms(voteMs)}, longer than the ${ms(minMs)} timeout: candidates time out before they can win. Raise the timeouts.`
+          : `A distant vote takes ${ms(voteMs)}, longer than the ${ms(minMs)} timeout: candidates can time out before they win. Raise the timeouts.`,
+      );
     if (s.heartbeatMs >= minMs)
       warn(
         `Heartbeats every ${ms(s.heartbeatMs)} are too slow for a ${ms(minMs)} timeout: followers depose a live leader. Shorten the heartbeat.`,
-      );
-    if (2 * oneWayMs >= minMs)
-      warn(
-        hasEqualLinks(s)
-          ? `A vote takes ${ms(2 * oneWayMs)}, longer than the ${ms(minMs)} timeout: candidates time out before they can win. Raise the timeouts.`
-          : `A distant vote takes ${ms(2 * oneWayMs)}, longer than the ${ms(minMs)} timeout: candidates can time out before they win. Raise the timeouts.`,
       );
     if (hasOneRange && width === 0)
       warn('All timeouts are equal: elections end in split votes repeatedly. Widen the range.');
@@ -53,7 +56,7 @@ export function remarksOn(s: ClusterSettings, roundTripMs: number | null = null)
       warn(
         `The range is no wider than the latency: nearly every election has a split vote. Widen the range.`,
       );
-    if (s.loss >= 0.3 && s.loss < 1)
+    if (s.loss >= 0.3)
       warn(
         `At ${Number((s.loss * 100).toPrecision(3))}% loss, elections are won and lost by luck. Lower the loss.`,
       );

@@ -18,6 +18,10 @@ export function assumedWrite({ durability }: CommonSettings): Distribution | und
   return durability === 'fsync' ? ASSUMED_WRITE : undefined;
 }
 
+export function assumedWriteMs(settings: CommonSettings): number {
+  return assumedWrite(settings) === undefined ? 0 : ASSUMED_WRITE.ms;
+}
+
 /**
  * Returns an experiment on real nodes as a prediction simulates it: with its own write time, or else the assumed one.
  * Other systems' writes take no time.

@@ -78,6 +78,8 @@ export interface Prediction {
   readonly addedDelayMs?: number;
   /** Results of simulating elections in virtual time. Null if no simulation was requested or available. */
   readonly simulated: SimulatedCrashes | null;
+  /** Set if nothing was simulated because the cluster has no leader to crash: the reason, and what to change. */
+  readonly whyNoLeader?: string;
 }
 
 export interface SimulatedCrashes {

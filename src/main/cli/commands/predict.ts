@@ -32,6 +32,7 @@ import { filesOfFlags, type SettingFlag } from '../../../terminal/flags/settings
 import { leastStable } from '../../../shared/systems/elections';
 import { measuredSystemSchema } from '../../../shared/cluster/wantedCluster';
 import { systemIdSchema } from '../../../shared/systems';
+import { bestCaseMs, whyNoElection } from '../../../shared/cluster/noElection';
 import { remarksOn } from '../../../shared/cluster/remarks';
 import { command, nothing } from '../../../terminal/commandLine/command';
 import {
@@ -162,10 +163,7 @@ export const predict = command({
             );
     const withheld = withheldIn(request, id, modelled?.setting.elections);
     if (flags.json) for (const sentence of withheld) note(sentence);
-    // A recommendation answers the warnings about these settings.
-    if (id === undefined && !recommendation?.badDay) {
-      for (const { level, text } of remarksOn(settings)) if (level === 'warning') note(text);
-    }
+    if (id === undefined) noteWarnings(request, recommendation);
     print(
       (flags.json ? predictionAsJson : predictionAsText)(
         flags.json && id === undefined ? withClients(prediction, request) : prediction,
@@ -214,6 +212,20 @@ function simulatedSettings(
     ...(conditions.down.length > 0 && { down: conditions.down }),
     ...(stall && { stalls: resolveInputs({ stall }, ASSUMED_CONDITIONS).conditions.stalls }),
   };
+}
+
+function noteWarnings(
+  request: PredictRequest & SimulatedSettings,
+  recommendation: Recommendation | null,
+): void {
+  const { settings, persist, candidateTimeout, timerNoise, timerQuantumMs } = request;
+  const writeMs = persist === undefined ? 0 : bestCaseMs(persist);
+  // Each of these settings can give a candidate more time than the range says.
+  const waitsLonger = (candidateTimeout ?? timerNoise ?? timerQuantumMs) !== undefined;
+  const isHopeless = whyNoElection(settings, writeMs) !== null;
+  // A recommendation answers the other warnings about these settings.
+  if (isHopeless ? waitsLonger : recommendation?.badDay) return;
+  for (const { level, text } of remarksOn(settings, null, writeMs)) if (level === 'warning') note(text);
 }
 
 function recommendationFor(request: PredictRequest & SimulatedSettings): Recommendation | null {

@@ -69,6 +69,7 @@ const invitation = computed(() => {
   const hasChart = predictedMs.value.length > 0 || overlay.value.rival !== null;
   if (hasChart || measurement.running) return '';
   if (tuning.unsurvivable !== null) return 'A crash would leave no leader.';
+  if (prediction.whyNoLeader !== null) return 'Without a lasting leader, there is no failover to time.';
   return (
     (lab.running && tuning.unmeasurable) ??
     `Press M to measure ${taskInWords(asMeasured(options, tuning.system), tuning.setup)}.`

@@ -2,6 +2,7 @@ import { defineStore } from 'pinia';
 import { computed } from 'vue';
 import type { Proportion } from '../../../shared/basics/estimates';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
+import { KIND_TRAITS } from '../../../shared/experiment/experimentKinds';
 import { addedDelayOf } from '../../../shared/predict/addedDelay';
 import { isP99Uncertain } from '../../../shared/predict/measuredRanges';
 import { hasHeadlineRate } from '../../../shared/results/headlineRate';
@@ -104,10 +105,19 @@ export const useAnswerStore = defineStore('answer', () => {
     return pool !== null && isEnough(pool.summary.splitVoteRate);
   });
 
+  /** Why no trial could begin, or null. A cold start needs no leader, and an observation none that lasts. */
+  const leaderless = computed(() => {
+    const { kind } = measurement.options;
+    if (kind === 'cold-start') return null;
+    return KIND_TRAITS[kind].struck ? prediction.whyNoLeader : tuning.unelectable;
+  });
+  /** Why Measure cannot start now, or null. */
+  const unmeasurable = computed(() => tuning.unmeasurable ?? leaderless.value);
   /** Why ranges cannot be compared now, or null. */
   const incomparable = computed(
     () =>
       tuning.unmeasurableWithoutFaults ??
+      leaderless.value ??
       (measurement.options.kind === 'leader-crash'
         ? null
         : 'A range is measured on leader crashes: choose them in the measurement options.'),
@@ -157,6 +167,7 @@ export const useAnswerStore = defineStore('answer', () => {
     added,
     other,
     isSettled,
+    unmeasurable,
     incomparable,
     blocked,
     measureHealthy,

@@ -13,7 +13,8 @@ export type Offer =
   | { readonly kind: 'compare'; readonly rival: ClusterSettings | null }
   /** Compares two ranges again after a tie. */
   | { readonly kind: 'more'; readonly rival: ClusterSettings }
-  | { readonly kind: 'use'; readonly settings: ClusterSettings; readonly id: string }
+  /** `id` names the range's trials, and is null for a range that is only predicted. */
+  | { readonly kind: 'use'; readonly settings: ClusterSettings; readonly id: string | null }
   | { readonly kind: 'measure' }
   /** Measures one range until its result is conclusive. Null `settings` keep the tuning panel's. */
   | { readonly kind: 'settle'; readonly settings: ClusterSettings | null };
@@ -26,6 +27,7 @@ export function offerOf({ current, recommendation }: Evidence, { step, verdict, 
   if (step === 'compare') return { kind: 'compare', rival: other(recommendation?.settings) };
   if (step === 'decideTarget') return { kind: 'settle', settings: other(recommendation?.settings) };
   if (step === 'measure') return { kind: 'measure' };
+  if (step === 'use' && rival !== null && verdict === null) return { kind: 'use', settings: rival, id: null };
   if (rival === null || verdict === null) return { kind: 'settle', settings: null };
   return step === 'use' ? { kind: 'use', settings: rival, id: verdict.chosen.id } : { kind: 'more', rival };
 }

@@ -17,6 +17,8 @@ export interface Predicted {
   readonly downtimesMs: readonly number[];
   /** Explanation for the user of the prediction's basis and assumptions. */
   readonly source: string;
+  /** Share of the simulated crashes that elected no leader within the time cap. */
+  readonly cappedShare?: number;
   /** Reason why there is no prediction; null if one exists or is pending. */
   readonly whyNone: string | null;
 }
@@ -38,6 +40,7 @@ export function predictedBy({ simulated, theory, assumptions }: Prediction): Pre
     splitVotes: splitVoteRate,
     p50Ms: downtimeMs?.p50 ?? null,
     p99Ms: downtimeMs?.p99 ?? null,
+    cappedShare: simulated === null ? 0 : simulated.summary.capped / simulated.summary.trials,
     wins: simulated?.summary.wins,
     downtimesMs: simulated?.downtimesMs ?? [],
     source:

@@ -54,6 +54,7 @@ export const usePredictionStore = defineStore('prediction', () => {
   });
   const { answerTo, refusalOf, forget, latest } = useLabCache({
     wanted: () => {
+      if (tuning.unelectable !== null) return [];
       const isCovered = hasFaults(tuning.setup) && whyNone(tuning.setup, null) === null;
       const setups = isCovered ? [tuning.setup, tuning.healthy] : [tuning.healthy];
       return [...(isPaused.value ? [] : setups.map(simulationOf)), ...setups.map(calculationOf)];
@@ -92,7 +93,10 @@ export const usePredictionStore = defineStore('prediction', () => {
   function predictionOf(setup: Setup, measured: Pool | null, known: Prediction | undefined): Predicted {
     const why =
       lab.scenario === null
-        ? (whyNone(setup, measured) ?? refusalOf(simulationOf(setup)))
+        ? (tuning.unelectable ??
+          whyNone(setup, measured) ??
+          known?.whyNoLeader ??
+          refusalOf(simulationOf(setup)))
         : 'A scenario is open.';
     if (why !== null || known === undefined) return { ...NOTHING_PREDICTED, whyNone: why };
     // Hide the formulas' figure during a measurement: the simulation that replaces it waits until the end.
@@ -104,8 +108,16 @@ export const usePredictionStore = defineStore('prediction', () => {
   const shown = computed(() => predictionOf(tuning.setup, subject.result, estimate.value));
   const healthy = computed(() => predictionOf(tuning.healthy, subject.healthy, exactFor(tuning.healthy)));
 
+  /** Why the cluster has no leader to crash even without faults, and what to change; null if it has or may have one. */
+  const whyNoLeader = computed(
+    () =>
+      tuning.unelectable ??
+      (tuning.settings.nodes < 3 ? null : (exactFor(tuning.healthy)?.whyNoLeader ?? null)),
+  );
+
   return {
     healthy,
+    whyNoLeader,
     shown,
     addedDelayMs: computed(() => estimate.value?.addedDelayMs),
     spurious: computed(() => estimate.value?.spurious ?? null),

@@ -132,7 +132,8 @@ export const useTableStore = defineStore('table', () => {
     return row === undefined ? null : setupOfRow(row);
   });
   const allCaveats = useLabCache({
-    wanted: () => (currentSetup.value === null ? [] : [currentSetup.value]),
+    wanted: () =>
+      currentSetup.value === null || prediction.whyNoLeader !== null ? [] : [currentSetup.value],
     keyOf: setupKey,
     ask: ({ settings, system, own }) => lab.lab().rateCaveats({ settings, system, faults: own }),
     mayAsk: () => maySimulate.value && isComplete.value,

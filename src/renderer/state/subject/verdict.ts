@@ -26,6 +26,8 @@ export interface Evidence {
   /** The recommendation for the current range, or null if there is none or it is pending. */
   readonly recommendation: LiveRecommendation | null;
   readonly isPending: boolean;
+  /** Whether the current range has no leader to crash, so that it cannot be measured. */
+  readonly isLeaderless?: boolean;
   /** The recommended settings or, while they are pending after a change of the range, the previous ones. */
   readonly recommended: ClusterSettings | null;
   /** The predicted median downtime of `recommended`, or null. */
@@ -130,6 +132,8 @@ function stepOf(evidence: Evidence, known: Known, isOverruled: boolean): Step {
   const { current, kind, recommendation, isPending } = evidence;
   const { compared, measured, chosen, isConfirmed } = known;
   if (!KIND_TRAITS[kind].elects) return 'measure';
+  if (evidence.isLeaderless === true && !sameTimeouts(recommendation?.settings ?? current, current))
+    return 'use';
   // Measure could not add the current range to a verdict on trials of another method, so any method counts then.
   const isCurrentMeasured = isMeasured(current, known, measured === null ? compared : evidence.pools);
   if (kind === 'leader-crash') {

@@ -7,6 +7,7 @@ import { asMeasured, requestOf } from '../measurement/options';
 import { useTuningStore } from '../tuning/tuningStore';
 import { useAnswerStore } from './answerStore';
 import { comparisonOf, offerOf } from './offer';
+import { usePredictionStore } from './predictionStore';
 import { useRangesStore } from './rangesStore';
 import { useRecommendationStore } from './recommendationStore';
 import { useSubjectStore } from './subjectStore';
@@ -17,6 +18,7 @@ export const useVerdictStore = defineStore('verdict', () => {
   const tuning = useTuningStore();
   const measurement = useMeasurementStore();
   const recommendation = useRecommendationStore();
+  const prediction = usePredictionStore();
   const ranges = useRangesStore();
   const subject = useSubjectStore();
   const answers = useAnswerStore();
@@ -27,6 +29,7 @@ export const useVerdictStore = defineStore('verdict', () => {
     target: measurement.target,
     recommendation: recommendation.current,
     isPending: recommendation.current === null && recommendation.whyNone === null,
+    isLeaderless: prediction.whyNoLeader !== null,
     recommended: recommendation.recent?.settings ?? null,
     recommendedP50Ms: recommendation.recent?.outlook.p50DowntimeMs ?? null,
     pools: ranges.pools.filter((pool) => !ranges.isRunning(pool)),
@@ -69,7 +72,8 @@ export const useVerdictStore = defineStore('verdict', () => {
 
   async function takeOffer(): Promise<void> {
     const taken = offer.value;
-    if (taken.kind === 'use') await ranges.select(taken.id);
+    if (taken.kind === 'use')
+      await (taken.id === null ? tuning.commit(taken.settings) : ranges.select(taken.id));
     else if (taken.kind === 'measure') await answers.measureHealthy();
     else if (taken.kind === 'settle') await answers.applyAndSettle(taken.settings);
     else if (taken.rival !== null)

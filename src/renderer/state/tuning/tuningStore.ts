@@ -6,8 +6,10 @@ import { DEFAULT_SETTINGS, type ClusterSettings, type Retune } from '../../../sh
 import type { NodeId } from '../../../shared/basics/ids';
 import { votersOf } from '../../../shared/cluster/clusterSnapshot';
 import { nodeTimeoutsInShort } from '../../../shared/cluster/nodeTimeouts';
+import { whyNoElection } from '../../../shared/cluster/noElection';
 import { latenessRemark, remarksOn, type Remark } from '../../../shared/cluster/remarks';
 import type { MeasuredSystem, WantedCluster } from '../../../shared/cluster/wantedCluster';
+import { assumedWriteMs } from '../../../shared/experiment/chargedWrites';
 import { KIND_TRAITS } from '../../../shared/experiment/experimentKinds';
 import { SYSTEMS } from '../../../shared/systems';
 import { asSystemHasThem, systemSetting, usualSettings } from '../../../shared/systems/measured';
@@ -52,7 +54,9 @@ export const useTuningStore = defineStore('tuning', () => {
   /** Warnings and notes about the current settings, most serious first. */
   const remarks = computed(() => {
     if (system.value !== undefined) return [remarkOn(system.value, settings.value)];
-    const own = remarksOn(settings.value, roundTripMs.value).filter(({ isRuleOfThumb }) => !isRuleOfThumb);
+    const own = remarksOn(settings.value, roundTripMs.value, assumedWriteMs(settings.value)).filter(
+      ({ isRuleOfThumb }) => !isRuleOfThumb,
+    );
     if (tooLate.value === null) return own;
     const warnings = own.filter(({ level }) => level === 'warning');
     return [...warnings, tooLate.value, ...own.filter(({ level }) => level === 'note')];
@@ -156,6 +160,11 @@ export const useTuningStore = defineStore('tuning', () => {
     return true;
   }
 
+  /** Why no node can win an election with these settings, and what to change; null if one may. */
+  const unelectable = computed(() =>
+    system.value === undefined ? whyNoElection(setup.value.settings, assumedWriteMs(settings.value)) : null,
+  );
+
   const whyUnsurvivable = ({ own }: Setup): string | null =>
     KIND_TRAITS[measurement.options.kind].struck
       ? whyNoSurvival(settings.value.nodes, own, measurement.repairable)
@@ -203,6 +212,7 @@ export const useTuningStore = defineStore('tuning', () => {
     ownRanges,
     isKnown,
     unsurvivable,
+    unelectable,
     unmeasurable,
     unmeasurableWithoutFaults,
     dragging: computed(() => dragged.value !== null),

@@ -7,7 +7,7 @@ import { jitterInShort } from '../../../shared/predict/caveatWords';
 import { unfinishedInWords } from '../../../shared/results/runStatistics';
 import { TARGET_LIMITS } from '../../../shared/results/target';
 import { violationInWords } from '../../../shared/safety/safetyReport';
-import { capitalised, count, duration, interval, plural, rangeInWords } from '../../basics/format';
+import { capitalised, count, duration, interval, percent, plural, rangeInWords } from '../../basics/format';
 import { useActions } from '../../actions/useActions';
 import { NO_FAULTS, sameSetup, setupOf } from '../../../shared/pools/setup';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
@@ -83,7 +83,10 @@ const violation = computed(() =>
 );
 const interruption = computed(() => (measurement.running ? '' : interruptionInWords(stopped.value?.summary)));
 const warnings = computed(() =>
-  answerWarnings(measurement.running ? null : subject.result, prediction.spurious),
+  answerWarnings(
+    measurement.running ? null : subject.result,
+    prediction.whyNoLeader === null ? prediction.spurious : null,
+  ),
 );
 </script>
 
@@ -105,6 +108,11 @@ const warnings = computed(() =>
       <EnlargeButton v-model="enlarged" panel="the split-vote rate" />
     </header>
     <p v-if="tuning.unsurvivable" class="none warning-text" role="status">{{ tuning.unsurvivable }}</p>
+    <template v-else-if="prediction.whyNoLeader && !isMeasured">
+      <p class="figure long"><strong>{{ tuning.unelectable ? 'No leader' : 'Unstable' }}</strong></p>
+      <p class="warning-text selectable" role="status">{{ prediction.whyNoLeader }}</p>
+      <p class="faint small">Predicted with {{ assumed }}</p>
+    </template>
     <template v-else>
       <template v-if="answer">
         <p
@@ -130,6 +138,9 @@ const warnings = computed(() =>
             >, <span v-if="answer.isP99Uncertain">≈{{ duration(answer.p99Ms) }}</span
             ><strong v-else>{{ duration(answer.p99Ms) }}</strong>&nbsp;p99</template
           >
+        </p>
+        <p v-else-if="!isMeasured && prediction.shown.cappedShare" class="warning-text selectable">
+          {{ percent(prediction.shown.cappedShare) }} of simulated crashes elect no leader in time.
         </p>
       </template>
       <p v-else class="none soft">
