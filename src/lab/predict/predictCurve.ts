@@ -13,7 +13,7 @@ import { crashesIfAny, failoverEnvironment, rulesIn, USUAL_SAMPLE } from './pred
 import { predictSystem } from './predictSystem';
 import { withWidth } from './rangeModel';
 import { chooseRange, rangeModel } from './recommendRange';
-import type { SampleSize } from './sampleSize';
+import { FEWEST_CRASHES, type SampleSize } from './sampleSize';
 import { shownFigures } from './shownFigures';
 import { modelledCrashes } from './simulateFailovers';
 
@@ -30,12 +30,17 @@ const LEAST_CRASHES = 1000;
 /** Larger clusters get fewer crashes per point, because a crash's cost grows with about the square of the nodes. */
 const FULL_SAMPLE_NODES = 5;
 
+/** A sketch has this share of the crashes per point, and this limit on its work; see `SampleSize`. */
+const SKETCH = { share: 0.1, budgetEvents: 40_000 };
+
+type Samples = Map<number, CurveSample[]>;
+
 /** The last curve's samples by maximum timeout. Most requests only move the current range along the same curve. */
-let remembered = { key: '', samples: new Map<number, CurveSample[]>() };
+let remembered: { readonly key: string; readonly full: Samples; readonly sketched: Samples } | null = null;
 
 /**
  * Predicts the tuning curve. All samples use the same random numbers, so the curve is smooth. The current and the
- * recommended range are among them, with the figures that are shown for them elsewhere. A curve takes seconds, so
+ * recommended range are among them, with the figures that are shown for them elsewhere. A full curve takes seconds, so
  * the thread answers its other calls between two samples.
  */
 export function predictCurve(request: CurveRequest): Promise<CurveLine> {
@@ -43,12 +48,15 @@ export function predictCurve(request: CurveRequest): Promise<CurveLine> {
 }
 
 /** Returns the sample behind a curve's points other than the current and the recommended setting. */
-function sampleBetween(nodes: number): SampleSize {
+function sampleBetween(nodes: number, isSketch = false): SampleSize {
   const share = Math.min(1, (FULL_SAMPLE_NODES / nodes) ** 2);
-  return { ...USUAL_SAMPLE, elections: Math.max(LEAST_CRASHES, Math.round(share * USUAL_SAMPLE.elections)) };
+  const elections = Math.max(LEAST_CRASHES, Math.round(share * USUAL_SAMPLE.elections));
+  if (!isSketch) return { ...USUAL_SAMPLE, elections };
+  const few = Math.max(FEWEST_CRASHES, Math.round(SKETCH.share * elections));
+  return { ...USUAL_SAMPLE, elections: few, budgetEvents: SKETCH.budgetEvents };
 }
 
-async function rangeLine({ settings, target, untilMs }: CurveRequest): Promise<CurveLine> {
+async function rangeLine({ settings, target, untilMs, isSketch = false }: CurveRequest): Promise<CurveLine> {
   const question = clusterQuestion(settings, target);
   const current = timeoutsOf(settings);
   const isPerNode = hasNodeTimeouts(settings);
@@ -66,16 +74,18 @@ async function rangeLine({ settings, target, untilMs }: CurveRequest): Promise<C
   };
   const pace = { minMs: recommended.minMs, heartbeatMs: recommended.heartbeatMs };
   const key = JSON.stringify([environment, pace]);
-  if (remembered.key !== key) remembered = { key, samples: new Map() };
-  const { samples } = remembered;
+  if (remembered?.key !== key) remembered = { key, full: new Map(), sketched: new Map() };
+  const { full, sketched } = remembered;
+  const samples = isSketch ? sketched : full;
   const otherSample = (timeouts: Timeouts): CurveSample[] => {
     const simulate = (): SimulatedCrashes =>
       modelledCrashes(
         rulesIn(timeouts, environment),
         failoverEnvironment(environment),
-        sampleBetween(settings.nodes),
+        sampleBetween(settings.nodes, isSketch),
       );
     const sample =
+      full.get(timeouts.maxMs) ??
       samples.get(timeouts.maxMs) ??
       sampleOf(timeouts, simulate(), isPerNode ? 0 : model.splitFormula(timeouts));
     samples.set(timeouts.maxMs, sample);
@@ -96,7 +106,7 @@ async function rangeLine({ settings, target, untilMs }: CurveRequest): Promise<C
   const line = marked.flatMap(shownSample);
   // Going from wide to narrow spares the costliest ranges, in which most votes split.
   for (const timeouts of thinned(shown, settings.nodes).reverse()) {
-    await nextTurn();
+    if (!isSketch) await nextTurn();
     const sample = line.find(({ maxMs }) => maxMs === timeouts.maxMs) ?? otherSample(timeouts)[0];
     if (sample !== undefined && !line.includes(sample)) line.push(sample);
     if (sample === undefined || sample.splitVotes.low > MOST_SPLITS) break;
@@ -110,7 +120,10 @@ function thinned(all: readonly Timeouts[], nodes: number): Timeouts[] {
   return all.filter((_, i) => (all.length - 1 - i) % every === 0);
 }
 
-async function systemLine(system: MeasuredSystem, { settings, untilMs }: CurveRequest): Promise<CurveLine> {
+async function systemLine(
+  system: MeasuredSystem,
+  { settings, untilMs, isSketch }: CurveRequest,
+): Promise<CurveLine> {
   const { electionTimeoutMinMs: timeoutMs } = settings;
   const endMs = Math.max(untilMs, BEYOND * timeoutMs);
   const timeoutsMs = new Set([...roundBetween(timeoutMs / 5, endMs), timeoutMs].sort((a, b) => a - b));
@@ -119,7 +132,7 @@ async function systemLine(system: MeasuredSystem, { settings, untilMs }: CurveRe
     await nextTurn();
     const varied = asSystemHasThem(system, { ...settings, electionTimeoutMinMs });
     if (varied.electionTimeoutMaxMs > MAX_TIMEOUT_MS) continue;
-    const size = electionTimeoutMinMs === timeoutMs ? USUAL_SAMPLE : sampleBetween(settings.nodes);
+    const size = electionTimeoutMinMs === timeoutMs ? USUAL_SAMPLE : sampleBetween(settings.nodes, isSketch);
     const { simulated } = predictSystem(system, { settings: varied, ...size }, null);
     line.push(...sampleOf(timeoutsOf(varied), simulated, 0));
   }

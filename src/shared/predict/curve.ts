@@ -10,6 +10,8 @@ export const curveRequestSchema = z.strictObject({
   system: z.optional(measuredSystemSchema),
   /** The curve extends to about this timeout or beyond: a range's maximum, or with `system` its timeout option. */
   untilMs: z.number().positive().max(MAX_TIMEOUT_MS),
+  /** Asks for a quick first curve, from a fraction of the crashes at each point that is not known yet. */
+  isSketch: z.optional(z.boolean()),
 });
 export type CurveRequest = z.infer<typeof curveRequestSchema>;
 

@@ -5,6 +5,7 @@ import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { withChargedWrites } from '../../../shared/experiment/chargedWrites';
 import { defaultSeed } from '../../../shared/experiment/seed';
 import { timeoutsOf, type Timeouts } from '../../../shared/predict/advice';
+import type { CurveLine } from '../../../shared/predict/curve';
 import { sweepSchema, withDefaultCapOfCells } from '../../../shared/sweep/sweep';
 import { whyNotSet } from '../../../shared/systems/support';
 import { asSentence } from '../../basics/format';
@@ -78,14 +79,20 @@ export const useCurveStore = defineStore('curve', () => {
     return axis.value === null ? 'This system has no election timeout to vary.' : null;
   });
   const untilMs = computed(() => (axis.value === MAXIMUM ? endMs.value : current.value.minMs));
-  const predicted = useLabAnswer(
-    () => ({ target: measurement.target, untilMs: untilMs.value }),
-    ({ settings, system }, details) => lab.lab().predictCurve({ settings, system, ...details }),
-    () => whyNoCurve.value,
-    () => table.isComplete,
+  const useLine = (isSketch: boolean, isTurn?: () => boolean) =>
+    useLabAnswer(
+      () => ({ target: measurement.target, untilMs: untilMs.value, isSketch }),
+      ({ settings, system }, details) => lab.lab().predictCurve({ settings, system, ...details }),
+      () => whyNoCurve.value,
+      isTurn,
+    );
+  const sketch = useLine(true);
+  const predicted = useLine(false, () => table.isComplete);
+  /** The predicted samples, which have the recommended minimum and heartbeat. They stay while only timeouts change. */
+  const line = computed<CurveLine>(
+    (last = []) =>
+      predicted.current.value ?? sketch.current.value ?? (sketch.recent.value === null ? [] : last),
   );
-  /** The predicted samples, which have the recommended minimum and heartbeat. */
-  const line = computed(() => predicted.recent.value ?? []);
   /** The minimum and heartbeat of the curve. */
   const pace = computed(() => line.value[0] ?? recommended.value ?? current.value);
   const fragileUntilMs = (minMs: number): number =>

@@ -60,7 +60,8 @@ export const useTableStore = defineStore('table', () => {
     wanted: () => bare.value.flatMap((row) => setupOfRow(row) ?? []),
     keyOf: setupKey,
     ask: ({ settings, system, own }) => lab.lab().forecast({ settings, system, faults: own }),
-    mayAsk: () => maySimulate.value,
+    // The verdict and the first curves come before the bad day, which can take seconds.
+    mayAsk: () => maySimulate.value && recommendation.isComplete,
   });
 
   /** Returns the figures of the large figure or the verdict for their range, which arrive before its forecast. */
