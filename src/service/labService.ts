@@ -10,6 +10,7 @@ import type { WantedCluster } from '../shared/cluster/wantedCluster';
 import type { SafetyReport } from '../shared/safety/safetyReport';
 import { monotonicMs } from '../shared/basics/time';
 import { ClusterHost, type ClusterBackend } from './cluster/clusterHost';
+import { LastLed } from './cluster/lastLed';
 import { livePredictions, type LivePredictions } from './cluster/livePredictions';
 import { ManualElections } from './cluster/manualElections';
 import { ChosenPrograms } from './preferences/chosenPrograms';
@@ -118,6 +119,7 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
   private readonly elections = new ManualElections(() =>
     this.jobs.isMeasuring || this.scenarioState !== null ? null : (this.live.cluster?.snapshot() ?? null),
   );
+  private readonly lastLed = new LastLed();
   private firstStart: Promise<void> | null = null;
   private started = false;
 
@@ -240,7 +242,8 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
   }
 
   private async startFirstCluster(): Promise<void> {
-    const { cluster } = await this.preferences.read();
+    const { cluster, lastLed } = await this.preferences.read();
+    this.lastLed.cluster ??= lastLed;
     if (this.started) return;
     this.started = true;
     try {
@@ -257,7 +260,10 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
     const { settings, system, nodes } = this.live.cluster.snapshot();
     // `settings.nodes` counts only voters, so add the learners, which are newly added nodes.
     const learners = nodes.filter(({ isLearner }) => isLearner).length;
-    void this.preferences.remember({ cluster: { ...settings, nodes: settings.nodes + learners, system } });
+    void this.preferences.remember({
+      cluster: { ...settings, nodes: settings.nodes + learners, system },
+      ...(this.lastLed.cluster && { lastLed: this.lastLed.cluster }),
+    });
   }
 
   async stopCluster(): Promise<void> {
@@ -340,10 +346,13 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
     const { cluster, measured } = this.live;
     const nowMs = monotonicMs();
     const followed = measured.followed(nowMs);
+    const snapshot = cluster?.snapshot() ?? null;
+    this.lastLed.observe(this.jobs.isMeasuring || this.scenarioState !== null ? null : snapshot, nowMs);
     return {
       nowMs,
       wallMs: Date.now(),
-      cluster: cluster?.snapshot() ?? null,
+      cluster: snapshot,
+      lastLed: this.lastLed.cluster,
       // The first window always starts a cluster, but reads the saved settings first.
       isStarting: !this.started || this.live.isStarting,
       ...(followed && { followed }),

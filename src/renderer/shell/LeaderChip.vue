@@ -3,6 +3,7 @@ import { Crown, TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
 import { nodeLetter } from '../../shared/basics/ids';
 import type { ClusterSnapshot } from '../../shared/cluster/clusterSnapshot';
+import { STRAIN_REMARKS } from '../../shared/cluster/remarks';
 import { repairAdvice } from '../state/cluster/repairAdvice';
 import { useMeasurementStore } from '../state/measurement/measurementStore';
 import { colourToken } from '../widgets/ui/colours';
@@ -31,7 +32,12 @@ const tip = computed(() => {
 </script>
 
 <template>
-  <UiTip :text="tip">
+  <UiTip v-if="cluster.strain === 'halted'" :text="STRAIN_REMARKS.halted.text">
+    <span class="leadership pill noMajority"
+      ><TriangleAlert :size="13" aria-hidden="true" />Halted: too much for this computer</span
+    >
+  </UiTip>
+  <UiTip v-else :text="tip">
     <span class="leadership pill" :class="status.kind">
       <template v-if="status.kind === 'leading'">
         <Crown

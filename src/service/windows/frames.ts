@@ -27,6 +27,8 @@ export interface FrameSource {
   readonly wallMs: number;
   readonly cluster: ClusterSnapshot | null;
   readonly isStarting?: boolean;
+  /** Compared by identity, like `scenario`. */
+  readonly lastLed?: LabFrame['lastLed'];
   readonly followed?: FollowedCluster;
   readonly safety: SafetyCounts | null;
   /** Reader of the live cluster's logs, or null if no cluster is running. */
@@ -56,6 +58,7 @@ export class FrameFeed {
   private events: LabEvent[];
   private messages: MessageTrace[] = [];
   private facts: StampedFact[] = [];
+  private lastLed: LabFrame['lastLed'];
   private missed: LabFrame['missed'];
   private trials: TrialRecord[];
   private readonly cells: Set<number>;
@@ -136,7 +139,7 @@ export class FrameFeed {
     this.window.frame(frame).then(acknowledged, acknowledged);
   }
 
-  private take({ measure, sweep, logReader, scenario, ...source }: FrameSource): LabFrame {
+  private take({ measure, sweep, logReader, scenario, lastLed, ...source }: FrameSource): LabFrame {
     this.sequence += 1;
     const frame: LabFrame = {
       ...source,
@@ -147,6 +150,7 @@ export class FrameFeed {
       ...(this.missed && { missed: this.missed }),
       logs: this.logs.take(logReader),
       ...(scenario === this.scenario ? {} : { scenario }),
+      ...(lastLed === this.lastLed ? {} : { lastLed }),
       measure: measure && { ...measure, newTrials: this.trials.splice(0, MAX_TRIALS) },
       sweep: sweep && {
         ...sweep.progress,
@@ -160,6 +164,7 @@ export class FrameFeed {
     this.missed = undefined;
     this.coalesced = 0;
     this.scenario = scenario;
+    this.lastLed = lastLed;
     return frame;
   }
 

@@ -4,6 +4,7 @@ import { majorityOf } from '../basics/ids';
 import { hasNodeTimeouts, shortestRange } from './nodeTimeouts';
 import { inMs as ms, whyNoElection } from './noElection';
 import type { ClusterSettings } from './settings';
+import type { Strain } from './strain';
 
 export interface Remark {
   readonly level: 'warning' | 'note';
@@ -101,3 +102,14 @@ export function latenessRemark(s: ClusterSettings, timerLateP99Ms: number | null
     text: `Timers are ${ms(Math.round(timerLateP99Ms))} late: ${s.nodes} nodes are too many for this machine right now. Use fewer nodes${load}.`,
   };
 }
+
+export const STRAIN_REMARKS: Readonly<Record<Strain, Remark>> = {
+  hectic: {
+    level: 'note',
+    text: 'Timers fire too often to follow, so events are summed up. The nodes save processor time, and their timers are less exact.',
+  },
+  halted: {
+    level: 'warning',
+    text: 'This computer cannot keep up with the nodes, so they are halted. Use fewer nodes, longer timers or slow motion.',
+  },
+};

@@ -4,6 +4,7 @@ import type { MessageTrace } from '../cluster/control/toLab';
 import type { LabEvent } from '../cluster/labEvent';
 import type { SafetyCounts } from '../safety/safetyReport';
 import type { LogsView } from '../cluster/logView';
+import type { WantedCluster } from '../cluster/wantedCluster';
 import type { OpenScenarioState } from '../scenario/progress';
 import type { SweepProgress } from '../sweep/sweepData';
 import type { MeasurementFrame } from './measurement';
@@ -33,6 +34,8 @@ export interface LabFrame {
   readonly cluster: ClusterSnapshot | null;
   /** Whether a new live cluster is on its way. */
   readonly isStarting?: boolean;
+  /** The last settings under which the live cluster kept a leader. Omitted if unchanged since the last frame. */
+  readonly lastLed?: WantedCluster | undefined;
   /** The cluster to draw instead of the live one. `messages`, `facts` and `traceEvery` then describe this cluster. */
   readonly followed?: FollowedCluster;
   /** Counts of the safety checks since the cluster started, or null if no cluster is running. */

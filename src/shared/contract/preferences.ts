@@ -172,6 +172,8 @@ export type SavedPreset = z.infer<typeof savedPresetSchema>;
 export const preferencesSchema = windowPreferencesSchema.extend({
   /** The live cluster's settings. */
   cluster: z.optional(wantedClusterSchema),
+  /** The last settings before `cluster` under which the live cluster kept a leader. */
+  lastLed: z.optional(wantedClusterSchema),
   presets: z.array(savedPresetSchema).optional(),
 });
 export type Preferences = z.infer<typeof preferencesSchema>;

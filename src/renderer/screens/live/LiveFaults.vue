@@ -9,13 +9,16 @@ import { useTuningStore } from '../../state/tuning/tuningStore';
 import { participationOf } from '../../widgets/measurement/participation';
 import { sitesOf } from '../../widgets/ring/sites';
 import ActionButton from '../../widgets/ui/ActionButton.vue';
+import UiButton from '../../widgets/ui/UiButton.vue';
 import { faultsAsSentence } from './faultWords';
+import { useTrouble } from './useTrouble';
 
-/** The live cluster's faults, and the buttons that undo them. The box keeps its room without faults. */
+/** The live cluster's faults or other trouble, and the buttons that undo them. The box keeps its room without faults. */
 const lab = useLabStore();
 const tuning = useTuningStore();
 const measurement = useMeasurementStore();
 const actions = useActions();
+const { trouble, wayBack } = useTrouble();
 
 const sites = computed(() => (lab.running === null ? [] : sitesOf(lab.running)));
 const participation = computed(() => {
@@ -35,11 +38,20 @@ const mayHeal = computed(() => actions.heal.blocked() === null);
 <template>
   <div
     class="faults small"
-    :class="{ faulty: tuning.faults !== null, paused: lab.viewPaused }"
+    :class="{ faulty: tuning.faults !== null || trouble !== null, paused: lab.viewPaused }"
     role="group"
     aria-label="Faults of the live cluster"
   >
-    <template v-if="tuning.faults !== null">
+    <template v-if="trouble !== null">
+      <p class="space" role="status" tabindex="0"><strong>{{ trouble }}</strong></p>
+      <UiButton v-if="tuning.strain === 'halted'" small @click="lab.attempt((api) => api.retune({}))"
+        >Retry</UiButton
+      >
+      <UiButton v-if="wayBack" :tip="wayBack.about" small @click="wayBack.take()">{{
+        wayBack.label
+      }}</UiButton>
+    </template>
+    <template v-else-if="tuning.faults !== null">
       <p class="space selectable" role="status" tabindex="0" :title="participation">
         <strong>{{ faultsAsSentence(tuning.faults, sites) }}</strong>
         {{ restartLabel || mayHeal || measurement.running ? '' : 'Undo this in the node’s menu.' }}

@@ -32,6 +32,7 @@ export const useLabStore = defineStore('lab', () => {
   /** The view at the moment of pausing, or null if the view is not paused. */
   let paused: Shown | null = null;
   const scenario = shallowRef<OpenScenarioState | null>(null);
+  const lastLed = shallowRef<LabFrame['lastLed']>();
   const newestBuffers = markRaw(new LiveBuffers());
   const history = markRaw(new History());
   const frameListeners: ((frame: LabFrame) => void)[] = [];
@@ -104,6 +105,7 @@ export const useLabStore = defineStore('lab', () => {
     if (frame.cluster === null) pausedClusterEnded.value = viewPaused.value;
     history.add(shown, newest.value);
     if (frame.scenario !== undefined) scenario.value = frame.scenario;
+    if (frame.lastLed !== undefined) lastLed.value = frame.lastLed;
     for (const { alert, atMs, text } of frame.events) {
       if (alert && frame.nowMs - atMs < ALERT_AGE_MS) toasts.problem(text);
     }
@@ -180,6 +182,7 @@ export const useLabStore = defineStore('lab', () => {
     whyNoCluster,
     following,
     isHectic,
+    lastLed,
     scenario,
     cluster,
     events,

@@ -7,7 +7,7 @@ import type { NodeId } from '../../../shared/basics/ids';
 import { votersOf } from '../../../shared/cluster/clusterSnapshot';
 import { nodeTimeoutsInShort } from '../../../shared/cluster/nodeTimeouts';
 import { whyNoElection } from '../../../shared/cluster/noElection';
-import { latenessRemark, remarksOn, type Remark } from '../../../shared/cluster/remarks';
+import { latenessRemark, remarksOn, STRAIN_REMARKS, type Remark } from '../../../shared/cluster/remarks';
 import type { MeasuredSystem, WantedCluster } from '../../../shared/cluster/wantedCluster';
 import { assumedWriteMs } from '../../../shared/experiment/chargedWrites';
 import { KIND_TRAITS } from '../../../shared/experiment/experimentKinds';
@@ -51,12 +51,15 @@ export const useTuningStore = defineStore('tuning', () => {
   const tooLate = computed(() =>
     lab.running === null ? null : latenessRemark(lab.running.settings, lab.running.timerLateP99Ms),
   );
+  const strain = computed(() => lab.running?.strain);
   /** Warnings and notes about the current settings, most serious first. */
   const remarks = computed(() => {
     if (system.value !== undefined) return [remarkOn(system.value, settings.value)];
     const own = remarksOn(settings.value, roundTripMs.value, assumedWriteMs(settings.value)).filter(
       ({ isRuleOfThumb }) => !isRuleOfThumb,
     );
+    if (strain.value === 'halted') return [STRAIN_REMARKS.halted, ...own];
+    if (strain.value === 'hectic') own.push(STRAIN_REMARKS.hectic);
     if (tooLate.value === null) return own;
     const warnings = own.filter(({ level }) => level === 'warning');
     return [...warnings, tooLate.value, ...own.filter(({ level }) => level === 'note')];
@@ -174,6 +177,8 @@ export const useTuningStore = defineStore('tuning', () => {
   function whyUnmeasurable(measured: Setup): string | null {
     if (measurement.running) return 'A measurement is running.';
     if (edits.isStarting.value) return 'The cluster is starting.';
+    if (strain.value === 'halted' && !asMeasured(measurement.options, system.value).fast)
+      return STRAIN_REMARKS.halted.text;
     const startsCluster = needsRestart.value && lab.connection.kind === 'connected';
     return (
       (startsCluster ? unfit(measurement.options, settings.value) : measurement.blocked) ??
@@ -213,6 +218,7 @@ export const useTuningStore = defineStore('tuning', () => {
     isKnown,
     unsurvivable,
     unelectable,
+    strain,
     unmeasurable,
     unmeasurableWithoutFaults,
     dragging: computed(() => dragged.value !== null),

@@ -8,6 +8,7 @@ import { DEFAULT_MIN_TRIALS } from '../../../shared/experiment/precision';
 import { MAX_TRIAL_MS } from '../../../shared/experiment/faultSchedule';
 import { nonDefaultConditions } from '../../../shared/settings/describe';
 import { isFirstClick, perform } from '../../actions/action';
+import { useAnswerStore } from '../../state/subject/answerStore';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 import { useActions } from '../../actions/useActions';
 import { useLabStore } from '../../state/cluster/labStore';
@@ -29,6 +30,7 @@ import FlushSwitch from './FlushSwitch.vue';
 
 /** This component is the Measure button with its options, replaced by Stop during a measurement. */
 const measurement = useMeasurementStore();
+const answers = useAnswerStore();
 const tuning = useTuningStore();
 const lab = useLabStore();
 const actions = useActions();
@@ -183,8 +185,8 @@ function start(): void {
             <p v-if="inForce.length > 0" class="soft in-force small">
               Kept in effect and recorded: {{ inForce.join(', ') }}.
             </p>
-            <p v-if="tuning.unmeasurable" class="why warning-text small">{{ tuning.unmeasurable }}</p>
-            <button type="submit" class="button primary" :disabled="tuning.unmeasurable !== null">
+            <p v-if="answers.unmeasurable" class="why warning-text small">{{ answers.unmeasurable }}</p>
+            <button type="submit" class="button primary" :disabled="answers.unmeasurable !== null">
               {{ tuning.needsRestart ? 'Restart and measure' : 'Measure' }}
               {{ taskInWords(applied, tuning.setup) }}
             </button>

@@ -162,7 +162,12 @@ function click(node: NodeId, event: MouseEvent): void {
         />
       </svg>
       <LeaderlessTime
-        v-if="cluster.leader === null && cluster.nodes.length > 1 && !inspectorInMiddle"
+        v-if="
+          cluster.leader === null &&
+          cluster.nodes.length > 1 &&
+          !inspectorInMiddle &&
+          cluster.strain !== 'halted'
+        "
         :style="{ left: `${layout.middleX}px` }"
       />
       <RingHint :cluster="running" :drag="drag" :blocked="faultsBlocked" />

@@ -31,8 +31,9 @@ const actions = useActions();
 const { verdict, warning, note } = useVerdictWords();
 const enlarged = ref(false);
 
-/** Splits a sentence so that every second part is a range, which must not break at its dash. */
-const partsOf = (sentence: string): string[] => sentence.split(/([\d.]+–[\d.]+(?: ms|%))/);
+/** Splits a sentence so that every second part is a range or a heartbeat, which must stay on one line. */
+const partsOf = (sentence: string): string[] =>
+  sentence.split(/([\d.]+–[\d.]+(?: ms|%)|heartbeat [\d.]+ ms)/);
 
 const main = computed((): LabAction => {
   const { step } = verdicts.judgement;
