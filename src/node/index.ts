@@ -6,6 +6,7 @@ import { failureOf, openControl, understoodByNode } from './controlChannel';
 import { Instances } from './hosting/instances';
 import { SharedSocket } from './hosting/sharedSocket';
 import { RaftNode } from './node';
+import { SessionPriority } from './sessionPriority';
 import { measureTimerResolution, setTimerResolution } from './timerResolution';
 import { collectGarbage, quietenV8, shortenCollections } from './v8Housekeeping';
 import { warmUpElection, warmUpClock } from './warmUp';
@@ -18,6 +19,7 @@ const PARENT_CHECK_MS = 500;
 
 const isHost = process.argv.includes(HOST_ARGUMENT);
 
+const priority = new SessionPriority();
 let node: RaftNode | null = null;
 let instances: Instances | null = null;
 let failing = false;
@@ -76,6 +78,7 @@ function handle(message: ToNode): void {
     node.listen().catch(fail);
     return;
   }
+  if (message.type === 'hectic') priority.setYielding(message.isHectic);
   if (node !== null) node.handle(message);
   else if (message.type === 'stop') exit(null);
   else throw new LabError('bad-argument', `The node was sent "${message.type}" before it was started.`);

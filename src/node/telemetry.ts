@@ -58,8 +58,7 @@ export class TelemetryBatcher implements Observer {
   private lastDrops = 0;
   private rss = 0;
   private isIdle = false;
-  /** The process's processor time at the last report, ms; null unless the node is hectic. */
-  private hecticUsageMs: number | null = null;
+  private isHectic = false;
   private intervalMs: number;
   private rssAtMs = -Infinity;
   private pending: NodeJS.Timeout | null = null;
@@ -83,14 +82,10 @@ export class TelemetryBatcher implements Observer {
     this.flush();
   }
 
-  /** Sets hectic mode, in which no event is urgent and the delays of votes are not sampled. Every fact is still reported. */
+  /** Sets hectic mode, in which only a win is urgent and the delays of votes are not sampled. Every fact is still reported. */
   setHectic(isHectic: boolean): void {
+    this.isHectic = isHectic;
     this.flush();
-    this.hecticUsageMs = isHectic ? processorTimeMs() : null;
-  }
-
-  private get isHectic(): boolean {
-    return this.hecticUsageMs !== null;
   }
 
   fact(fact: Fact, atMs: number): void {
@@ -103,9 +98,11 @@ export class TelemetryBatcher implements Observer {
       fact: isAbsorbed ? { ...fact, lateMs: fact.lateMs + (hosted.absorbedMs ?? 0) } : fact,
     });
     this.touch();
-    if (this.isHectic) return;
     if (hosted !== undefined) this.reportIfAwaited(fact);
-    else if (isLateHeartbeat(fact)) this.flush();
+    else if (this.isHectic) {
+      // The lab's clients wait for a leader.
+      if (isWin(fact)) this.reportSoon();
+    } else if (isLateHeartbeat(fact)) this.flush();
     else if (cannotWait(fact)) this.reportSoon();
   }
 
@@ -114,7 +111,7 @@ export class TelemetryBatcher implements Observer {
    * sent immediately, as trials and clients wait for them. Other events can wait: such a node reports even on a crash.
    */
   private reportIfAwaited(fact: Fact): void {
-    const hasWon = fact.type === 'roleChanged' && fact.role === 'leader';
+    const hasWon = isWin(fact);
     if (fact.type === 'commitAdvanced') {
       this.reportWithin(this.isCommitAwaited ? 0 : HOSTED_CHANGE_MS);
       this.isCommitAwaited = false;
@@ -177,11 +174,14 @@ export class TelemetryBatcher implements Observer {
 
   /** Schedules a report within the reporting interval, unless one is already scheduled. */
   touch(): void {
-    const { intervalMs } = this;
-    const usualMs = this.isIdle ? IDLE_INTERVAL_MS : intervalMs;
-    if (this.hostedReport === undefined)
-      this.pending ??= setTimeout(this.flush, this.isHectic ? HECTIC_INTERVAL_MS : usualMs);
-    else if (this.hostedReportMs === Infinity) this.reportWithin(intervalMs);
+    if (this.hostedReport === undefined) this.pending ??= setTimeout(this.flush, this.waitMs());
+    else if (this.hostedReportMs === Infinity) this.reportWithin(this.intervalMs);
+  }
+
+  private waitMs(): number {
+    // Hectic nodes report at the same moments, or their terms would seem to differ.
+    if (this.isHectic) return HECTIC_INTERVAL_MS + 1 - (this.parts.nowMs() % HECTIC_INTERVAL_MS);
+    return this.isIdle ? IDLE_INTERVAL_MS : this.intervalMs;
   }
 
   private reportSoon(): void {
@@ -205,10 +205,6 @@ export class TelemetryBatcher implements Observer {
     if (this.hostedReport !== undefined) report.status = status;
     else if (!this.addChanges(report, status) && !isRequested && log === undefined) {
       if ([facts, traces, waits, ...Object.values(samples)].every(({ length }) => length === 0)) return;
-    }
-    if (this.hecticUsageMs !== null) {
-      report.processorMs = processorTimeMs() - this.hecticUsageMs;
-      this.hecticUsageMs += report.processorMs;
     }
     this.parts.report(report);
     this.facts = [];
@@ -268,9 +264,8 @@ function isLateHeartbeat(fact: Fact): boolean {
   return fact.type === 'timerFired' && fact.timer === 'heartbeat' && fact.lateMs > LATE_MS;
 }
 
-function processorTimeMs(): number {
-  const { user, system } = process.cpuUsage();
-  return (user + system) / 1000;
+function isWin(fact: Fact): boolean {
+  return fact.type === 'roleChanged' && fact.role === 'leader';
 }
 
 function cannotWait(fact: Fact): boolean {

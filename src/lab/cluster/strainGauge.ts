@@ -5,34 +5,43 @@ export const READ_EVERY_MS = 500;
 /** Rates per second from which a cluster is hectic: of election timeouts, and of messages that any timer sends. */
 const HECTIC = { timeouts: 40, messages: 1000 };
 /** Share of those rates below which a hectic cluster is calm again. */
-const CALM_BELOW = 0.6;
-/** A hectic cluster is halted if its nodes take this share of all processors, or its reports wait this long on average. */
-const TOO_MUCH = { processorShare: 0.7, lagMs: 500 };
+const CALM_BELOW = 0.75;
+/** A hectic cluster is halted if, on average, its timers are this late or its reports wait this long for the lab. */
+const TOO_MUCH = { lateMs: 25, lagMs: 500 };
+/** Seconds' worth of the hectic rates that count at once if they come within one reading. */
+const SURGE = 2;
 /** Consecutive readings that a change needs. One election of many nodes, or one stall, must change nothing. */
 const READINGS = { calm: 2, hectic: 2, halted: 4 };
 
-const nothingYet = () => ({ timeouts: 0, messages: 0, processorMs: 0, reports: 0, lagMs: 0 });
+const nothingYet = () => ({ timeouts: 0, messages: 0, timers: 0, lateMs: 0, reports: 0, lagMs: 0 });
 
 /** Decides a cluster's strain from its nodes' reports. */
 export class StrainGauge {
   #sums = nothingYet();
   #pending: { readonly strain: Strain | undefined; readonly readings: number } | null = null;
 
-  constructor(
-    private readonly processors: number,
-    private readMs: number,
-  ) {}
+  constructor(private readMs: number) {}
 
-  observe({ atMs, facts, processorMs = 0 }: Telemetry, peers: number, nowMs: number): void {
+  observe({ atMs, facts }: Telemetry, peers: number, nowMs: number): void {
     const sums = this.#sums;
     for (const { fact } of facts) {
       if (fact.type !== 'timerFired') continue;
       if (fact.timer === 'election') sums.timeouts += 1;
+      sums.timers += 1;
+      sums.lateMs += fact.lateMs;
       sums.messages += Math.max(1, peers);
     }
-    sums.processorMs += processorMs;
     sums.reports += 1;
     sums.lagMs += nowMs - atMs;
+  }
+
+  /** Whether the cluster must count as hectic before the next reading, for which a starved lab could take seconds. */
+  get isSurging(): boolean {
+    return this.#hecticSeconds >= SURGE;
+  }
+
+  get #hecticSeconds(): number {
+    return Math.max(this.#sums.timeouts / HECTIC.timeouts, this.#sums.messages / HECTIC.messages);
   }
 
   /** Returns the strain that follows `strain`, given the reports since the last reading. A halt never ends by itself. */
@@ -48,11 +57,11 @@ export class StrainGauge {
   }
 
   #shown(isHectic: boolean, forMs: number): Strain | undefined {
-    const { timeouts, messages, processorMs, reports, lagMs } = this.#sums;
-    const pace = (1000 * Math.max(timeouts / HECTIC.timeouts, messages / HECTIC.messages)) / forMs;
+    const { timers, lateMs, reports, lagMs } = this.#sums;
+    const pace = (1000 * this.#hecticSeconds) / forMs;
     const isBehind = lagMs > TOO_MUCH.lagMs * reports;
     if (!isHectic) return pace >= 1 || isBehind ? 'hectic' : undefined;
-    if (isBehind || processorMs > TOO_MUCH.processorShare * this.processors * forMs) return 'halted';
+    if (isBehind || lateMs > TOO_MUCH.lateMs * timers) return 'halted';
     return pace < CALM_BELOW ? undefined : 'hectic';
   }
 }

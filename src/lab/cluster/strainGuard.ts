@@ -1,4 +1,3 @@
-import { availableParallelism } from 'node:os';
 import { monotonicMs } from '../../shared/basics/time';
 import type { Telemetry } from '../../shared/cluster/control/toLab';
 import type { Strain } from '../../shared/cluster/strain';
@@ -26,7 +25,7 @@ export class StrainGuard {
   }
 
   start(): void {
-    const gauge = (this.#gauge = new StrainGauge(availableParallelism(), monotonicMs()));
+    const gauge = (this.#gauge = new StrainGauge(monotonicMs()));
     this.#timer = setInterval(() => {
       const next = gauge.read(this.#strain, monotonicMs());
       if (!this.cluster.isMeasured()) this.#become(next);
@@ -39,6 +38,8 @@ export class StrainGuard {
 
   observe(report: Telemetry, peers: number): void {
     this.#gauge?.observe(report, peers, monotonicMs());
+    if (this.#strain === undefined && this.#gauge?.isSurging === true && !this.cluster.isMeasured())
+      this.#become('hectic');
   }
 
   /** Lets a halted cluster run. The cluster is halted again if it is still too much. */

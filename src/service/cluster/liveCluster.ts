@@ -101,7 +101,8 @@ export class WatchedCluster<C extends LiveCluster> {
       }, SAMPLE_INTERVAL_MS).unref(),
       setInterval(() => {
         const event = digest.take();
-        if (event !== null) watcher.event(event);
+        // The nodes' last reports follow the event of a halt, which must stay on the status line.
+        if (event !== null && cluster.guard.strain !== 'halted') watcher.event(event);
       }, DIGEST_INTERVAL_MS).unref(),
     ];
   }

@@ -107,8 +107,6 @@ export const telemetrySchema = z.object({
     /** Samples of received vote requests and replies: when the link delivered each, and when the node handled it. */
     votes: z.array(z.object({ dueMs: z.number(), handledMs: z.number() })),
   }),
-  /** Processor time that the node has used since its last report, ms. Only a hectic node reports it. */
-  processorMs: z.number().optional(),
   /** Datagram totals since the node started, and its memory use. Omitted by hosted nodes. */
   counters: z
     .object({
