@@ -87,9 +87,11 @@ export class LastMessages {
       this.#send(leader, follower, sentMs);
       sentMs -= before === 0 ? this.#lastGapMs : heartbeatMs;
     }
+    const areAllUnderWay = received.heardMs === -Infinity;
     if (this.#commandsEveryMs < Infinity) this.#sendCommands(leader, follower);
     // Messages in flight beyond `MOST_UNDER_WAY` are left out, so the follower starts with the first of the others.
-    if (received.heardMs === -Infinity) received.heardMs = received.laterMs.sort((a, b) => b - a).pop() ?? 0;
+    // An older command is not the last that it heard.
+    if (areAllUnderWay) received.heardMs = received.laterMs.sort((a, b) => b - a).pop() ?? 0;
     return received;
   }
 
