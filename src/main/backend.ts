@@ -139,6 +139,7 @@ export function labBackend({
         return async () => {
           const started = await startScratchCluster(spawner, settings);
           started.cluster.guard.start();
+          started.cluster.guard.expect(settings);
           return started;
         };
       const binary = await binaryOf(system);

@@ -342,7 +342,7 @@ export class Cluster {
   async #retuned(change: () => Change | null): Promise<void> {
     const delays = this.network.delays;
     const described = change();
-    this.guard.resume();
+    this.guard.expect(this.tuning.slowed);
     if (described === null) return;
     const applyAtMs = this.network.refresh();
     if (!isDeepStrictEqual(delays, this.network.delays)) this.#forgetRoundTrips(applyAtMs, delays);

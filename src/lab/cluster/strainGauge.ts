@@ -1,9 +1,12 @@
 import type { Telemetry } from '../../shared/cluster/control/toLab';
+import { longestTimeoutMs } from '../../shared/cluster/nodeTimeouts';
+import type { ClusterSettings } from '../../shared/cluster/settings';
 import type { Strain } from '../../shared/cluster/strain';
 
 export const READ_EVERY_MS = 500;
-/** Rates per second from which a cluster is hectic: of election timeouts, and of messages that any timer sends. */
-const HECTIC = { timeouts: 40, messages: 1000 };
+/** Rates per second from which a cluster is hectic, over all its nodes. `entries` are those written to logs. */
+const HECTIC = { timeouts: 40, voteRequests: 400, heartbeats: 1000, entries: 20_000 };
+const ACTIVITIES = ['timeouts', 'voteRequests', 'heartbeats', 'entries'] as const;
 /** Share of those rates below which a hectic cluster is calm again. */
 const CALM_BELOW = 0.75;
 /** A hectic cluster is halted if, on average, its timers are this late or its reports wait this long for the lab. */
@@ -13,7 +16,23 @@ const SURGE = 2;
 /** Consecutive readings that a change needs. One election of many nodes, or one stall, must change nothing. */
 const READINGS = { calm: 2, hectic: 2, halted: 4 };
 
-const nothingYet = () => ({ timeouts: 0, messages: 0, timers: 0, lateMs: 0, reports: 0, lagMs: 0 });
+const nothingYet = () => ({
+  timeouts: 0,
+  voteRequests: 0,
+  heartbeats: 0,
+  entries: 0,
+  timers: 0,
+  lateMs: 0,
+  reports: 0,
+  lagMs: 0,
+});
+
+/** Whether followers time out between two heartbeats, and so often that the cluster is bound to become hectic. */
+export function promisesStorm(settings: ClusterSettings): boolean {
+  const { nodes, heartbeatMs } = settings;
+  const timeoutMs = longestTimeoutMs(settings);
+  return timeoutMs < heartbeatMs && (1000 * (nodes - 1)) / timeoutMs >= SURGE * HECTIC.timeouts;
+}
 
 /** Decides a cluster's strain from its nodes' reports. */
 export class StrainGauge {
@@ -22,15 +41,18 @@ export class StrainGauge {
 
   constructor(private readMs: number) {}
 
-  observe({ atMs, facts }: Telemetry, peers: number, nowMs: number): void {
+  observe({ atMs, facts, log }: Telemetry, peers: number, nowMs: number): void {
     const sums = this.#sums;
     for (const { fact } of facts) {
       if (fact.type !== 'timerFired') continue;
-      if (fact.timer === 'election') sums.timeouts += 1;
       sums.timers += 1;
       sums.lateMs += fact.lateMs;
-      sums.messages += Math.max(1, peers);
+      if (fact.timer === 'heartbeat') sums.heartbeats += peers;
+      if (fact.timer !== 'election') continue;
+      sums.timeouts += 1;
+      sums.voteRequests += peers;
     }
+    for (const { terms } of log?.writes ?? []) sums.entries += terms.length;
     sums.reports += 1;
     sums.lagMs += nowMs - atMs;
   }
@@ -41,7 +63,7 @@ export class StrainGauge {
   }
 
   get #hecticSeconds(): number {
-    return Math.max(this.#sums.timeouts / HECTIC.timeouts, this.#sums.messages / HECTIC.messages);
+    return Math.max(...ACTIVITIES.map((activity) => this.#sums[activity] / HECTIC[activity]));
   }
 
   /** Returns the strain that follows `strain`, given the reports since the last reading. A halt never ends by itself. */

@@ -1,7 +1,8 @@
 import { monotonicMs } from '../../shared/basics/time';
 import type { Telemetry } from '../../shared/cluster/control/toLab';
+import type { ClusterSettings } from '../../shared/cluster/settings';
 import type { Strain } from '../../shared/cluster/strain';
-import { READ_EVERY_MS, StrainGauge } from './strainGauge';
+import { promisesStorm, READ_EVERY_MS, StrainGauge } from './strainGauge';
 
 interface GuardedCluster {
   /** Whether a measurement uses the nodes, which must then stay exact whatever that costs. */
@@ -38,8 +39,17 @@ export class StrainGuard {
 
   observe(report: Telemetry, peers: number): void {
     this.#gauge?.observe(report, peers, monotonicMs());
-    if (this.#strain === undefined && this.#gauge?.isSurging === true && !this.cluster.isMeasured())
-      this.#become('hectic');
+    if (this.#gauge?.isSurging === true) this.#brace();
+  }
+
+  /** Call before the nodes get new settings. Once a storm has begun, the lab may get too little time to react. */
+  expect(settings: ClusterSettings): void {
+    this.resume();
+    if (this.#gauge !== null && promisesStorm(settings)) this.#brace();
+  }
+
+  #brace(): void {
+    if (this.#strain === undefined && !this.cluster.isMeasured()) this.#become('hectic');
   }
 
   /** Lets a halted cluster run. The cluster is halted again if it is still too much. */

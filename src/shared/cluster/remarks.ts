@@ -106,10 +106,10 @@ export function latenessRemark(s: ClusterSettings, timerLateP99Ms: number | null
 export const STRAIN_REMARKS: Readonly<Record<Strain, Remark>> = {
   hectic: {
     level: 'note',
-    text: 'Timers fire too often to follow, so events are summed up. The nodes save processor time, and their timers are less exact.',
+    text: 'Too much happens to follow, so events are summed up. The nodes save processor time, and their timers are less exact.',
   },
   halted: {
     level: 'warning',
-    text: 'This computer cannot keep up with the nodes, so they are halted. Use fewer nodes, longer timers or slow motion.',
+    text: 'This computer cannot keep up with the nodes, so they are halted. Use fewer nodes, longer timers or less load.',
   },
 };

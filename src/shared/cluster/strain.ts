@@ -1,5 +1,5 @@
 /**
- * How hard the live cluster works this computer; undefined while it is calm. `hectic`: its timers fire too often to
+ * How hard the live cluster works this computer; undefined while it is calm. `hectic`: too much happens to
  * follow, so the nodes and the window save processor time. `halted`: the computer could not keep up even so, and the
  * nodes' timers stand still until the next change.
  */

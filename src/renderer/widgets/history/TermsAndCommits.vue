@@ -18,7 +18,8 @@ import HistoryPlot from './HistoryPlot.vue';
 import { sceneOf } from './scene';
 
 /** Interval between redraws, ms: while there is something to follow, while there is too much, and while the plot only scrolls or must be cheap. */
-const REDRAW_MS = { eventful: 125, hectic: 400, calm: 900 };
+const REDRAW_MS = { eventful: 125, restless: 400, calm: 900 };
+const RESTLESS = { events: 20, withinMs: 3000 };
 const TERMS_MODES = [
   { value: 'lanes', name: 'a lane per node' },
   { value: 'lines', name: 'lines of term over time' },
@@ -63,15 +64,28 @@ const sample = () => ({
 });
 const drawn = shallowRef(sample());
 
+/** Whether elections follow each other without a break, so that no single one is news. */
+function isRestless(): boolean {
+  return (
+    lab.isHectic ||
+    (lab.events.at(-RESTLESS.events)?.atMs ?? -Infinity) > lab.buffers.nowMs - RESTLESS.withinMs
+  );
+}
+
 function isEventful(): boolean {
   if (lab.following || drawLoop.restMs > 0) return false;
-  return lab.isStudied || lab.events !== drawn.value.events || roles.value !== drawn.value.roles;
+  if (lab.isStudied) return true;
+  return !isRestless() && (lab.events !== drawn.value.events || roles.value !== drawn.value.roles);
 }
 
 watch(
   () => lab.view,
   () => {
-    const intervalMs = isEventful() ? REDRAW_MS.eventful : lab.isHectic ? REDRAW_MS.hectic : REDRAW_MS.calm;
+    const intervalMs = isEventful()
+      ? REDRAW_MS.eventful
+      : isRestless() && !lab.following
+        ? REDRAW_MS.restless
+        : REDRAW_MS.calm;
     const { sections, nowMs } = lab.buffers;
     if (sections !== drawn.value.sections || Math.abs(nowMs - drawn.value.nowMs) >= intervalMs)
       drawn.value = sample();
