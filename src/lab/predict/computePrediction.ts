@@ -76,17 +76,22 @@ export function computePrediction(
     ...(running?.separatesMachine === true && { addedDelayMs: addedDelayMs(settings, running) }),
   };
   if (elections === 0) return { ...calculated, assumptions, simulated: null };
+  const unsimulated = (why: string): Prediction => ({
+    ...calculated,
+    // The formulas ignore message loss. They help explain a simulation, but would mislead on their own.
+    theory: settings.loss > 0 ? NO_THEORY : theory,
+    assumptions: [...assumptions, why],
+    simulated: null,
+  });
   try {
     if (down.length > 0) requireEnoughNodes('leader-crash', settings.nodes, settings.nodes - down.length);
     const leader = request.leader ?? conditions?.leader;
     const simulated = simulate({ ...request, down, leader }, timedCluster(running), budgetEvents);
     const tooFew = whyTooFew(simulated.summary.trials, elections);
-    if (tooFew === null) return { ...calculated, assumptions, simulated };
-    // The formulas ignore message loss. They help explain a simulation, but would mislead on their own.
-    const alone = settings.loss > 0 ? NO_THEORY : theory;
-    return { ...calculated, theory: alone, assumptions: [...assumptions, tooFew], simulated: null };
+    return tooFew === null ? { ...calculated, assumptions, simulated } : unsimulated(tooFew);
   } catch (error) {
     if (!(error instanceof LabError)) throw error;
+    if (error.code === 'unsupported') return unsimulated('no simulation (each crash is too costly)');
     // Settings that cannot be simulated are outside the formulas' range too.
     return {
       ...calculated,

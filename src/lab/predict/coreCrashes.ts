@@ -1,16 +1,17 @@
+import { LabError } from '../../shared/basics/errors';
 import { majorityOf } from '../../shared/basics/ids';
 import { shortestRange } from '../../shared/cluster/nodeTimeouts';
 import { medianOf, p99Of } from '../../shared/delays/delayTail';
 import { linkDelays, slowestLink } from '../../shared/delays/places';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { MAX_LOSS } from '../../shared/predict/advice';
-import type { SimulatedCrashes } from '../../shared/predict/prediction';
+import { TOO_COSTLY, type SimulatedCrashes } from '../../shared/predict/prediction';
 import type { ClusterTiming } from '../../shared/systems/elections';
 import type { FailoverEnvironment } from '../simulation/failoverDelays';
 import { TrialChains } from '../simulation/simulateTrials';
 import { SummaryBuilder } from '../trial/summary';
 import { throwIfCancelled } from './cancellation';
-import { isFutile, stopRule, type SampleSize } from './sampleSize';
+import { isFutile, isTooCostly, stopRule, type SampleSize } from './sampleSize';
 
 /**
  * Limits of the failover model under client load, in commands per follower: lost and not yet resent, and overtaken by a
@@ -36,8 +37,8 @@ export function needsCore(timing: Omit<ClusterTiming, 'nodes'>, environment: Fai
 /**
  * Simulates leader crashes on the Raft core.
  *
- * @param givesUp whether to stop early if hardly any leader lasts until its crash
- * @throws LabError `bad-argument` if no leader lasts until its crash
+ * @param givesUp whether to stop early if hardly any leader lasts until its crash, or each crash is very costly
+ * @throws LabError `bad-argument` if no leader lasts until its crash, or `unsupported` for the cost
  */
 export function coreCrashes(experiment: Experiment, size: SampleSize, givesUp = false): SimulatedCrashes {
   const chains = new TrialChains({ experiment });
@@ -47,6 +48,7 @@ export function coreCrashes(experiment: Experiment, size: SampleSize, givesUp = 
   let crashes = 0;
   chains.limitWaste((wastedSteps) => {
     throwIfCancelled();
+    if (givesUp && isTooCostly(chains.steps, crashes)) throw new LabError('unsupported', TOO_COSTLY);
     return givesUp && isFutile(wastedSteps, crashes);
   });
   for (const { trial } of chains.trials(0, experiment.trials)) {

@@ -1,23 +1,32 @@
 import { LabError } from '../../shared/basics/errors';
+import { TOO_COSTLY } from '../../shared/predict/prediction';
 import { cancel, isCancelled, newCancelFlag, type CancelFlag } from './cancellation';
 
 /** Time that predictions get to finish before a measurement, since an export may be waiting for them, ms. */
 const GRACE_MS = 2000;
+/** Time after which a prediction is given up, ms. It is shorter than a window's patience with any call. */
+const LIMIT_MS = 90_000;
 
 /** The predictions that a lab has been asked for and has not answered yet. */
 export class PendingPredictions {
   readonly #flags = new Map<Promise<unknown>, CancelFlag>();
 
-  /** @throws LabError `cancelled` if `cancel` ended the prediction */
+  /** @throws LabError `cancelled` if `cancel` ended the prediction, or `unsupported` if it took too long */
   async run<T>(predict: (flag: CancelFlag) => Promise<T>): Promise<T> {
     const flag = newCancelFlag();
     const answer = predict(flag);
     this.#flags.set(answer, flag);
+    let ending = new LabError('cancelled', 'The prediction was cancelled.');
+    const limit = setTimeout(() => {
+      ending = new LabError('unsupported', TOO_COSTLY);
+      cancel(flag);
+    }, LIMIT_MS);
     try {
       return await answer;
-    } catch (cause) {
-      throw isCancelled(flag) ? new LabError('cancelled', 'The prediction was cancelled.', { cause }) : cause;
+    } catch (error) {
+      throw isCancelled(flag) ? ending : error;
     } finally {
+      clearTimeout(limit);
       this.#flags.delete(answer);
     }
   }

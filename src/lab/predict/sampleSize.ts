@@ -42,6 +42,13 @@ export function isFutile(wastedEvents: number, crashes: number): boolean {
   return wastedEvents > MOST_WASTED.atFirst + MOST_WASTED.perCrash * crashes;
 }
 
+/** Events that a simulation may spend in all. Beyond this cost, `FEWEST_CRASHES` would take minutes. */
+const MOST_SPENT = { atFirst: MOST_EVENTS, perCrash: 50_000 };
+
+export function isTooCostly(events: number, crashes: number): boolean {
+  return events > MOST_SPENT.atFirst + MOST_SPENT.perCrash * crashes;
+}
+
 /** Returns the test that ends a simulation of this size. */
 export function stopRule({ elections, budgetEvents }: SampleSize): (progress: Progress) => boolean {
   return ({ crashes, capped, events }) => {

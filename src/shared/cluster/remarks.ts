@@ -24,9 +24,15 @@ const RANGE_SHOWS_NO_SPLITS_IN_DELAYS = 200;
  * Returns warnings and notes about cluster settings, most harmful first.
  * @param roundTripMs round trip measured on the running cluster, including added delays, or null if unknown
  * @param writeMs time of a durable write
+ * @param waitsLonger whether candidates may wait longer than their range, as with a range of their own or late timers
  */
-export function remarksOn(s: ClusterSettings, roundTripMs: number | null = null, writeMs = 0): Remark[] {
-  const hopeless = whyNoElection(s, writeMs);
+export function remarksOn(
+  s: ClusterSettings,
+  roundTripMs: number | null = null,
+  writeMs = 0,
+  waitsLonger = false,
+): Remark[] {
+  const hopeless = waitsLonger && s.loss < 1 ? null : whyNoElection(s, writeMs);
   // No other change helps until a candidate can win.
   if (hopeless !== null) return [{ level: 'warning', text: hopeless }];
   const remarks: Remark[] = [];

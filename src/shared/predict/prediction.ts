@@ -14,6 +14,9 @@ import { measuredSystemSchema } from '../cluster/wantedCluster';
 /** Number of leader crashes behind a predicted figure, unless they are too costly or the user asks for another. */
 export const PREDICTED_ELECTIONS = 20_000;
 
+export const TOO_COSTLY =
+  'These settings send too many messages to simulate. Use fewer nodes, less load, or a heartbeat of about half the minimum timeout.';
+
 /** A request to predict failover for cluster settings, which need not be applied to the live cluster. */
 export const predictRequestSchema = z.strictObject({
   settings: liveSettingsSchema,

@@ -17,6 +17,8 @@ import { missedPrecisionInWords } from '../../../shared/results/missedPrecision'
 import { TRIALS_TO_DECIDE } from '../../../shared/results/target';
 import { unknownOutcomesInWords } from '../../../shared/results/unknownOutcomes';
 import { requireLeader } from '../../../lab/trial/requireQuorum';
+import { isNone } from '../../../shared/delays/distribution';
+import { bestCaseMs } from '../../../shared/cluster/noElection';
 import { remarksOn } from '../../../shared/cluster/remarks';
 import { defaultRunsFolder, writableFolder } from '../../../service/folders';
 import { VERSION } from '../../../service/version';
@@ -86,7 +88,18 @@ export async function measureAndPrint(
   for (const { remark } of limits) if (remark !== null) note(remark);
   const runsFolder = await writableFolder(folder ?? defaultRunsFolder());
   if (experiment.system === undefined) {
-    for (const { level, text } of remarksOn(settingsOf(experiment))) if (level === 'warning') note(text);
+    const { conditions, environment } = experiment;
+    const waitsLonger =
+      conditions.candidateTimeout !== null ||
+      !isNone(environment.timerNoise) ||
+      environment.timerQuantumMs > 0;
+    for (const { level, text } of remarksOn(
+      settingsOf(experiment),
+      null,
+      bestCaseMs(environment.persist),
+      waitsLonger,
+    ))
+      if (level === 'warning') note(text);
   }
   const crowded = crowdedRemark(experiment, mostPerSecond(experiment.cluster));
   if (crowded !== null) note(crowded);

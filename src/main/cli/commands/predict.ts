@@ -220,12 +220,12 @@ function noteWarnings(
 ): void {
   const { settings, persist, candidateTimeout, timerNoise, timerQuantumMs } = request;
   const writeMs = persist === undefined ? 0 : bestCaseMs(persist);
-  // Each of these settings can give a candidate more time than the range says.
   const waitsLonger = (candidateTimeout ?? timerNoise ?? timerQuantumMs) !== undefined;
-  const isHopeless = whyNoElection(settings, writeMs) !== null;
+  const isHopeless = !waitsLonger && whyNoElection(settings, writeMs) !== null;
   // A recommendation answers the other warnings about these settings.
-  if (isHopeless ? waitsLonger : recommendation?.badDay) return;
-  for (const { level, text } of remarksOn(settings, null, writeMs)) if (level === 'warning') note(text);
+  if (recommendation?.badDay && !isHopeless) return;
+  for (const { level, text } of remarksOn(settings, null, writeMs, waitsLonger))
+    if (level === 'warning') note(text);
 }
 
 function recommendationFor(request: PredictRequest & SimulatedSettings): Recommendation | null {

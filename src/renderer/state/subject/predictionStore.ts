@@ -1,6 +1,6 @@
 import { defineStore } from 'pinia';
 import { computed, watch } from 'vue';
-import { PREDICTED_ELECTIONS, type Prediction } from '../../../shared/predict/prediction';
+import { PREDICTED_ELECTIONS, TOO_COSTLY, type Prediction } from '../../../shared/predict/prediction';
 import { unpredicted } from '../../../shared/predict/unpredicted';
 import { useLabStore } from '../cluster/labStore';
 import {
@@ -102,7 +102,9 @@ export const usePredictionStore = defineStore('prediction', () => {
     // Hide the formulas' figure during a measurement: the simulation that replaces it waits until the end.
     if (measuring.value && known.simulated === null)
       return { ...NOTHING_PREDICTED, whyNone: 'The prediction follows when the measurement ends.' };
-    return predictedBy(known);
+    const predicted = predictedBy(known);
+    const isGivenUp = setup.system === undefined && answerTo(simulationOf(setup))?.simulated === null;
+    return isGivenUp && predicted.splitShare === null ? { ...predicted, whyNone: TOO_COSTLY } : predicted;
   }
   /** The prediction for the running cluster, with its faults. */
   const shown = computed(() => predictionOf(tuning.setup, subject.result, estimate.value));

@@ -60,7 +60,8 @@ const held = computed(() => {
 
 const empty = computed(() => {
   if (curve.axis === null) return curve.seriesBlocked ?? '';
-  if (curve.line.length > 0 || !curve.isPending) return '';
+  if (curve.line.length > 0) return '';
+  if (!curve.isPending) return curve.points.length > 0 ? '' : 'No curves without a recommended range.';
   return measurement.running || sweeps.measuring
     ? 'The curves follow when the measurement ends.'
     : 'Predicting…';
