@@ -95,6 +95,7 @@ export class Cluster {
     this.#labResumed(forMs);
   });
   readonly guard = new StrainGuard({
+    nowMs: () => this.clock.nowMs(),
     isMeasured: () => this.idleness.isPrevented,
     setHectic: (isHectic) => {
       for (const id of this.servers) this.members.send(id, { type: 'hectic', isHectic });

@@ -9,6 +9,8 @@ const HECTIC = { timeouts: 40, voteRequests: 400, heartbeats: 1000, entries: 20_
 const ACTIVITIES = ['timeouts', 'voteRequests', 'heartbeats', 'entries'] as const;
 /** Share of those rates below which a hectic cluster is calm again. */
 const CALM_BELOW = 0.75;
+/** Share of those rates from which lateness is the cluster's own fault. Late nodes do less than they should. */
+const BLAMED_FROM = 0.4;
 /** A hectic cluster is halted if, on average, its timers are this late or its reports wait this long for the lab. */
 const TOO_MUCH = { lateMs: 25, lagMs: 500 };
 /** Seconds' worth of the hectic rates that count at once if they come within one reading. */
@@ -81,9 +83,9 @@ export class StrainGauge {
   #shown(isHectic: boolean, forMs: number): Strain | undefined {
     const { timers, lateMs, reports, lagMs } = this.#sums;
     const pace = (1000 * this.#hecticSeconds) / forMs;
-    const isBehind = lagMs > TOO_MUCH.lagMs * reports;
-    if (!isHectic) return pace >= 1 || isBehind ? 'hectic' : undefined;
-    if (isBehind || lateMs > TOO_MUCH.lateMs * timers) return 'halted';
+    if (!isHectic) return pace >= 1 ? 'hectic' : undefined;
+    const isLate = lagMs > TOO_MUCH.lagMs * reports || lateMs > TOO_MUCH.lateMs * timers;
+    if (isLate && pace >= BLAMED_FROM) return 'halted';
     return pace < CALM_BELOW ? undefined : 'hectic';
   }
 }

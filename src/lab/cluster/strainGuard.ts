@@ -1,10 +1,10 @@
-import { monotonicMs } from '../../shared/basics/time';
 import type { Telemetry } from '../../shared/cluster/control/toLab';
 import type { ClusterSettings } from '../../shared/cluster/settings';
 import type { Strain } from '../../shared/cluster/strain';
 import { promisesStorm, READ_EVERY_MS, StrainGauge } from './strainGauge';
 
 interface GuardedCluster {
+  nowMs(): number;
   /** Whether a measurement uses the nodes, which must then stay exact whatever that costs. */
   isMeasured(): boolean;
   setHectic(isHectic: boolean): void;
@@ -26,9 +26,9 @@ export class StrainGuard {
   }
 
   start(): void {
-    const gauge = (this.#gauge = new StrainGauge(monotonicMs()));
+    const gauge = (this.#gauge = new StrainGauge(this.cluster.nowMs()));
     this.#timer = setInterval(() => {
-      const next = gauge.read(this.#strain, monotonicMs());
+      const next = gauge.read(this.#strain, this.cluster.nowMs());
       if (!this.cluster.isMeasured()) this.#become(next);
     }, READ_EVERY_MS).unref();
   }
@@ -38,7 +38,7 @@ export class StrainGuard {
   }
 
   observe(report: Telemetry, peers: number): void {
-    this.#gauge?.observe(report, peers, monotonicMs());
+    this.#gauge?.observe(report, peers, this.cluster.nowMs());
     if (this.#gauge?.isSurging === true) this.#brace();
   }
 
