@@ -301,3 +301,17 @@ it('a node reports at the interval that the lab has set last', () => {
   vi.advanceTimersByTime(50);
   expect(reports).toHaveLength(1);
 });
+
+it('a hectic node reports every fact in four batches per second, and a win promptly', () => {
+  telemetry.setHectic(true);
+  reports = [];
+  for (let term = 1; term <= 100; term++) {
+    telemetry.fact({ type: 'roleChanged', role: 'candidate', term, reason: 'electionTimeout' }, 0);
+    vi.advanceTimersByTime(10);
+  }
+  expect(reports.length).toBeLessThanOrEqual(4);
+  vi.advanceTimersByTime(300);
+  telemetry.fact({ type: 'roleChanged', role: 'leader', term: 100, reason: 'electionWon' }, 0);
+  vi.advanceTimersByTime(2);
+  expect(reports.flatMap(({ facts }) => facts)).toHaveLength(101);
+});

@@ -3,6 +3,7 @@ import { Worker } from 'node:worker_threads';
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { PredictCalls } from '../../src/lab/predict/predict';
 import { computePrediction } from '../../src/lab/predict/computePrediction';
+import { PendingPredictions } from '../../src/lab/predict/pendingPredictions';
 import { simulateInParallel } from '../../src/lab/simulation/parallelThreads';
 import { simulateTrials, type Simulation } from '../../src/lab/simulation/simulateTrials';
 import { SimulatorPool, simulatorThread } from '../../src/lab/simulation/simulatorPool';
@@ -21,6 +22,21 @@ afterEach(async () => {
 });
 
 describe('predictions in a thread', () => {
+  it.each([
+    { nodes: 25, electionTimeoutMaxMs: 200, latency: { kind: 'fixed', ms: 15 } },
+    { heartbeatMs: 60_000, clientLoadPerSecond: 20_000 },
+  ])('with %j can be cancelled, and the thread then answers the next', async (change) => {
+    const used = (thread = new WorkerThread<PredictCalls>(WORKER_ENTRY));
+    const pending = new PendingPredictions();
+    const ask = (asked) =>
+      pending.run((flag) => used.ask((calls) => calls.predict(asked, null, Infinity, flag)));
+    const endless = ask({ settings: { ...DEFAULT_SETTINGS, ...change }, elections: 100_000, seed: 1 });
+    pending.cancel();
+    const next = ask(request);
+    await expect(endless).rejects.toMatchObject({ code: 'cancelled' });
+    expect((await next).simulated?.downtimesMs).toHaveLength(200);
+  });
+
   it('equal those computed without a thread', async () => {
     thread = new WorkerThread<PredictCalls>(WORKER_ENTRY);
     const there = await thread.ask((calls) => calls.predict(request, null, UNHURRIED_MS));

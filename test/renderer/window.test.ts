@@ -219,11 +219,11 @@ describe('the settings panel', () => {
       settings: { loss: 0.4, heartbeatMs: 200, latency: { kind: 'fixed', ms: 100 } },
     });
     await pass(1500);
-    expect(document.querySelector('.panel .foot')!.textContent).toMatch(/^Heartbeats.*heartbeat\. ?\+2$/);
+    expect(document.querySelector('.panel .foot')!.textContent).toMatch(/^A vote takes.*timeouts\. ?\+2$/);
     await click(document.querySelector<HTMLElement>('.panel .others')!);
     const remarks = [...document.querySelectorAll('.panel .remark')].map((one) => one.textContent);
     expect(remarks).toHaveLength(3);
-    expect(remarks[0]).toContain('depose a live leader');
+    expect(remarks[1]).toContain('depose a live leader');
     expect(remarks[2]).toContain('won and lost by luck');
   });
 

@@ -591,3 +591,58 @@ describe('hidden windows', () => {
     expect(cluster.isWatched).toBe(false);
   });
 });
+
+describe('in a storm', () => {
+  const STORM = { electionTimeoutMinMs: 12, electionTimeoutMaxMs: 24 };
+
+  it('a window gets four frames per second, and one event for many elections', async () => {
+    const { frames } = open();
+    await pass(100);
+    const { guard, events } = backend.clusters[0]!;
+    guard.strain = 'hectic';
+    await pass(100);
+    frames.length = 0;
+    for (let term = 1; term <= 300; term++) {
+      events.fact({
+        atMs: term,
+        node: 2,
+        fact: { type: 'roleChanged', role: 'candidate', term, reason: 'electionTimeout' },
+      });
+      events.report({ kind: 'election', node: 2, text: 'B starts an election', marker: null });
+    }
+    await pass(1000);
+    expect(frames).toHaveLength(4);
+    expect(frames.flatMap((frame) => frame.events)).toMatchObject([
+      { text: 'Terms 1–300: 300 elections started, none won' },
+    ]);
+  });
+
+  it('a change of settings, a new cluster and closing each cancel the pending predictions', async () => {
+    await lab.startCluster(FIRST_SETTINGS);
+    await lab.retune(STORM);
+    await lab.close();
+    expect(backend.cancellations).toBe(3);
+  });
+
+  it('the last settings that kept a leader survive a restart, unlike those only passed through', async () => {
+    open();
+    await pass(100);
+    backend.clusters[0]!.nodes = serverIds(5).map((id) => ({ id, leader: 1 }) as NodeSnapshot);
+    for (const [change, forMs] of [
+      [{ electionTimeoutMaxMs: 400 }, 6000],
+      [{ electionTimeoutMinMs: 12 }, 1000],
+      [STORM, 6000],
+      [{ heartbeatMs: 5 }, 100],
+    ] as const) {
+      await lab.retune(change);
+      await pass(forMs);
+    }
+    await lab.close();
+    lab = new LabService(backend);
+    const { frames } = open();
+    await pass(200);
+    expect(frames.flatMap(({ lastLed }) => lastLed ?? [])).toEqual([
+      { ...FIRST_SETTINGS, electionTimeoutMaxMs: 400 },
+    ]);
+  });
+});

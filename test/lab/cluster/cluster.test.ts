@@ -631,3 +631,78 @@ describe('subscriptions', () => {
     await expect(perform(cluster, { type: 'crashLeader' })).rejects.toMatchObject({ code: 'not-running' });
   });
 });
+
+describe('a guarded cluster', () => {
+  const sentToA = () =>
+    nodes.sent.flatMap(({ to, message }) =>
+      to === 1 && /hectic|freeze|thaw|retune/.test(message.type)
+        ? 'isHectic' in message
+          ? `hectic ${message.isHectic}`
+          : message.type
+        : [],
+    );
+  /** Reports this many election timeouts every 100 ms, and returns the strain afterwards. */
+  async function timeOut(times: number, forMs: number, lateMs = 0) {
+    const fact = { type: 'timerFired', timer: 'election', deadlineMs: 0, lateMs };
+    for (let ms = 0; ms < forMs; ms += 100) {
+      nodes.node(2).report({}, Array(times).fill(fact));
+      await vi.advanceTimersByTimeAsync(100);
+    }
+    return cluster.snapshot().strain;
+  }
+  beforeEach(async () => {
+    await startWithLeader();
+    cluster.guard.start();
+  });
+
+  it('is hectic for as long as a storm lasts, but not for one large election', async () => {
+    await timeOut(25, 100);
+    expect([await timeOut(0, 900), await timeOut(5, 5000), await timeOut(0, 1000)]).toEqual([
+      undefined,
+      'hectic',
+      undefined,
+    ]);
+    expect(sentToA()).toEqual(['hectic true', 'hectic false']);
+  });
+
+  it('reacts to a surge without waiting for a timer', async () => {
+    expect(await timeOut(100, 100)).toBe('hectic');
+  });
+
+  it('prepares its nodes before they get settings that promise a storm', async () => {
+    await passing(cluster.retune({ electionTimeoutMinMs: 12, electionTimeoutMaxMs: 24 }));
+    expect(sentToA()).toEqual(['hectic true', 'retune']);
+  });
+
+  it('is halted if its timers stay late, says so, and runs again only at the next change', async () => {
+    await timeOut(5, 4000, 40);
+    await cluster.frozenDuring(() => Promise.resolve());
+    expect(await timeOut(0, 5000)).toBe('halted');
+    expect(texts()).toEqual([expect.stringContaining('this computer cannot keep up')]);
+    expect(sentToA()).not.toContain('thaw');
+    await passing(cluster.retune({ heartbeatMs: 50 }));
+    expect(sentToA().slice(-2)).toEqual(['thaw', 'retune']);
+    expect(await timeOut(0, 2000)).toBeUndefined();
+  });
+
+  it('is halted if the lab stays behind its reports', async () => {
+    const facts = Array(10).fill({ fact: { type: 'timerFired', timer: 'election', lateMs: 0 } });
+    for (let ms = 0; ms < 4000; ms += 100) {
+      cluster.guard.observe({ atMs: cluster.clock.nowMs() - 600, facts } as never, 4);
+      await vi.advanceTimersByTimeAsync(100);
+    }
+    expect(cluster.snapshot().strain).toBe('halted');
+  });
+
+  it('is not halted for the lateness of a busy machine', async () => {
+    await timeOut(100, 100);
+    expect(await timeOut(1, 5000, 40)).toBeUndefined();
+  });
+
+  it('stays exact while it is measured', async () => {
+    await timeOut(100, 100);
+    cluster.idleness.prevent();
+    cluster.guard.relax();
+    expect(await timeOut(100, 4000, 40)).toBeUndefined();
+  });
+});

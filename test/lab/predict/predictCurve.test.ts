@@ -86,3 +86,14 @@ it('the thread answers other calls between the samples of a curve', async () => 
   clearInterval(timer);
   expect(turns).toBeGreaterThan(2);
 });
+
+it('a sketch takes a tenth of the crashes, has the table’s figures, and never replaces a full curve', async () => {
+  const settings = { ...FIRST_SETTINGS, ...fixed(14) };
+  const sketch = await curveOf(settings, { isSketch: true });
+  const full = await curveOf(settings);
+  const exact = sketch.filter(({ crashes }) => crashes > 2000);
+  expect(exact).toHaveLength(2);
+  expect(sketch.length).toBeGreaterThan(8);
+  expect(full).toEqual(expect.arrayContaining(exact));
+  expect(await curveOf(settings, { isSketch: true })).toEqual(full);
+});

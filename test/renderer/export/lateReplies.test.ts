@@ -86,12 +86,13 @@ it('an export during a measurement says that it lacks predictions', async () => 
   ]);
 });
 
-it('the table’s cells come before the curves, and stay when Compare applies its winner', async () => {
+it('the table’s cells come between the sketched and the full curves, and stay when Compare applies its winner', async () => {
   late = ['forecast'];
   await open();
-  expect([asked('forecast'), asked('predictCurve')]).toEqual([1, 0]);
+  expect(useCurveStore().line).not.toEqual([]);
+  expect([asked('forecast'), asked('predictCurve')]).toEqual([1, 1]);
   await release();
-  expect([asked('forecast'), asked('predictCurve')]).toEqual([2, 1]);
+  expect([asked('forecast'), asked('predictCurve')]).toEqual([2, 2]);
   await useVerdictStore().takeOffer();
   await pass();
   late = ['predict', 'recommend', 'forecast'];

@@ -17,6 +17,7 @@ export class Script {
   nowMs: number;
   cluster: ClusterSnapshot;
   messages: LabFrame['messages'][number][] = [];
+  missed: LabFrame['missed'];
   #facts: StampedFact[] = [];
   #events: LabEvent[] = [];
   #sequence = 0;
@@ -145,8 +146,8 @@ export class Script {
   }
 
   #tell(): void {
-    const { nowMs, cluster, serial, messages } = this;
-    const frame = { nowMs, wallMs: nowMs, cluster, facts: this.#facts, messages, traceEvery: 1 };
+    const { nowMs, cluster, serial, messages, missed } = this;
+    const frame = { nowMs, wallMs: nowMs, cluster, facts: this.#facts, messages, missed, traceEvery: 1 };
     const own =
       serial === undefined
         ? { events: this.#events }
@@ -154,6 +155,7 @@ export class Script {
     this.buffers.take({ ...frame, ...own } as unknown as LabFrame, nowMs);
     this.#facts = [];
     this.messages = [];
+    this.missed = undefined;
     if (serial === undefined) this.#events = [];
   }
 }

@@ -85,3 +85,22 @@ describe('FrameFeed', () => {
     expect(frames).toHaveLength(4);
   });
 });
+
+it('a window that is far behind gets the newest facts, the period that it missed, and every fault', () => {
+  const window = new SlowWindow();
+  const feed = new FrameFeed(window, [{ ...event(0), kind: 'fault' }], [], []);
+  for (let atMs = 1; atMs <= 5000; atMs++) {
+    feed.addFact({ atMs, node: 1, fact: { type: 'termAdvanced', term: atMs } });
+    feed.addEvent({ ...event(atMs), kind: 'election' });
+  }
+  feed.offer(NOTHING);
+  feed.offer(NOTHING);
+  const { facts, events } = window.frames[0]!;
+  expect([facts.length, events.length, events[0]!.kind, events.at(-1)!.atMs]).toEqual([
+    2000,
+    500,
+    'fault',
+    5000,
+  ]);
+  expect(window.frames.map(({ missed }) => missed)).toEqual([{ fromMs: 1, toMs: 3000 }, undefined]);
+});

@@ -37,10 +37,10 @@ describe('advice on legal settings', () => {
     expect(texts({ loss: 0.3 })[0]).toContain('At 30% loss');
   });
 
-  it('lists the most harmful first: settings that leave no leader, then split votes', () => {
-    const harms = texts({ loss: 1, heartbeatMs: 200, electionTimeoutMaxMs: 180 });
-    expect(harms.map((text) => /no leader|depose|expect split/.exec(text)?.[0])).toEqual([
-      'no leader',
+  it('lists the most harmful first: late votes, slow heartbeats, then split votes', () => {
+    const harms = texts({ electionTimeoutMinMs: 20, electionTimeoutMaxMs: 50 });
+    expect(harms.map((text) => /A vote takes|depose|expect split/.exec(text)?.[0])).toEqual([
+      'A vote takes',
       'depose',
       'expect split',
     ]);

@@ -1,0 +1,56 @@
+// @module-tag slow
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { effectScope } from 'vue';
+import { useLabStore } from '../../../src/renderer/state/cluster/labStore';
+import { useLabCache } from '../../../src/renderer/state/subject/useLabCache';
+import { LabError } from '../../../src/shared/basics/errors';
+import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
+import { useToastStore } from '../../../src/renderer/state/view/toastStore';
+import { click, oneWindow, settle } from '../support';
+
+const { start } = oneWindow();
+const WHY = 'No leader can be elected: a vote takes at least 32 ms';
+
+it('a hopeless range is explained without a simulation, Measure says the same, and the main action leaves it', async () => {
+  const { pass, press, lab, button } = await start({
+    settings: { ...FIRST_SETTINGS, electionTimeoutMinMs: 12, electionTimeoutMaxMs: 24 },
+  });
+  await pass(300);
+  await press('m');
+  expect(document.querySelector('.answer')!.textContent).toContain(WHY);
+  expect(useToastStore().toasts).toMatchObject([{ text: expect.stringContaining(WHY) }]);
+  expect(lab.calls.filter(({ name }) => name === 'predict' || name === 'measure')).toEqual([]);
+  await click(button(/^Use \d/));
+  expect(lab.calls.filter(({ name }) => name === 'retune')).toHaveLength(1);
+});
+
+it('a halted cluster says so, and one click restores the last settings that kept a leader', async () => {
+  const { pass, lab, text, button } = await start({ settings: FIRST_SETTINGS });
+  await pass(1500);
+  const frame = lab.frame();
+  const lastLed = { ...FIRST_SETTINGS, electionTimeoutMaxMs: 700 };
+  useLabStore().receive(
+    { ...frame, lastLed, cluster: { ...frame.cluster!, strain: 'halted' } },
+    performance.now(),
+  );
+  await settle();
+  expect(text()).toContain('This computer cannot keep up');
+  expect(document.querySelector('.leadership')!.textContent).toContain('Halted');
+  await click(button('Back to 150–700 ms'));
+  expect(lab.calls).toContainEqual({ name: 'retune', argument: { electionTimeoutMaxMs: 700 } });
+});
+
+it('a cancelled prediction is asked for again, by the screen and by an export', async () => {
+  const cancelled = new LabError('cancelled', 'cancelled');
+  const ask = vi.fn().mockResolvedValue(7).mockRejectedValueOnce(cancelled);
+  const scope = effectScope();
+  onTestFinished(() => {
+    scope.stop();
+  });
+  const cache = scope.run(() =>
+    useLabCache({ wanted: () => ['shown'], keyOf: String, ask, mayAsk: () => true }),
+  )!;
+  await settle();
+  ask.mockRejectedValueOnce(cancelled);
+  expect([cache.answerTo('shown'), await cache.obtain('exported')]).toEqual([7, 7]);
+});
