@@ -1,5 +1,6 @@
 import { cpus, totalmem } from 'node:os';
 import { checker } from './checker';
+import { curves } from './curves';
 import { desktop } from './desktop';
 import { diagnosis } from './diagnosis';
 import { coarseTimers } from './coarseTimers';
@@ -19,6 +20,7 @@ import { runs } from './runs';
 import { simulation } from './simulation';
 import { stability } from './stability';
 import { startup } from './startup';
+import { longStorm, storm } from './storm';
 import { sustainedLoad } from './sustainedLoad';
 import { sweep } from './sweep';
 import { trials } from './trials';
@@ -38,6 +40,9 @@ const BENCHES: Readonly<Record<string, () => Promise<Figure[]>>> = {
   fast,
   'fast-window': fastWindow,
   desktop,
+  storm,
+  'long-storm': longStorm,
+  curves,
   export: exportTable,
   'many-runs': manyRuns,
   'fast-bias': fastBias,
@@ -51,7 +56,17 @@ const BENCHES: Readonly<Record<string, () => Promise<Figure[]>>> = {
   stability,
 };
 /** Benchmarks that take up to half an hour, or need a display, run only when named. */
-const ON_REQUEST = ['desktop', 'export', 'many-runs', 'stability', 'fast-bias', 'fast-against-kill'];
+const ON_REQUEST = [
+  'desktop',
+  'storm',
+  'long-storm',
+  'curves',
+  'export',
+  'many-runs',
+  'stability',
+  'fast-bias',
+  'fast-against-kill',
+];
 
 const wanted = process.argv.slice(2);
 const unknown = wanted.filter((name) => !Object.hasOwn(BENCHES, name));

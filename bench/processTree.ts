@@ -20,7 +20,7 @@ export async function processTree(pid: number): Promise<number[]> {
 }
 
 /** Returns the memory of a process and its descendants, or null except on Linux. */
-async function memoryMb(root: number, kind: keyof typeof MEMORY): Promise<number | null> {
+export async function memoryMb(root: number, kind: keyof typeof MEMORY): Promise<number | null> {
   const { file, kb } = MEMORY[kind];
   let sumKb = 0;
   for (const pid of await processTree(root))
