@@ -94,9 +94,9 @@ async function rangeLine({ settings, target, untilMs, isSketch = false }: CurveR
 
   const isOnCurve = current.minMs === pace.minMs && current.heartbeatMs === pace.heartbeatMs;
   const marked = isOnCurve && current.maxMs !== recommended.maxMs ? [current, recommended] : [recommended];
-  // The failover model needs a leader that lasts until its crash.
+  // The failover model needs a leader that lasts until its crash, and that each follower has heard from.
   const all =
-    pace.heartbeatMs > (isPerNode ? shortestRange(settings) : pace).minMs
+    settings.loss > MAX_LOSS || pace.heartbeatMs > (isPerNode ? shortestRange(settings) : pace).minMs
       ? []
       : model.widths(pace).map((widthMs) => withWidth(pace, widthMs));
   const endMs = Math.max(untilMs, recommended.maxMs);

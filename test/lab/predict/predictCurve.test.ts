@@ -97,3 +97,7 @@ it('a sketch takes a tenth of the crashes, has the table’s figures, and never 
   expect(full).toEqual(expect.arrayContaining(exact));
   expect(await curveOf(settings, { isSketch: true })).toEqual(full);
 });
+
+it('there is no curve if every message is lost', async () => {
+  expect(await curveOf({ ...FIRST_SETTINGS, loss: 1 })).toEqual([]);
+});
