@@ -6,6 +6,7 @@ import {
   rangeInWords,
   threeDigits,
 } from '../../shared/basics/format';
+import { MAX_TIMEOUT_MS } from '../../shared/cluster/settings';
 import {
   HEADROOM,
   meets,
@@ -229,6 +230,10 @@ function whyPace(finding: Finding): string[] {
   const { deciding } = finding.weaknesses;
   const { minMs, heartbeatMs } = recommended;
   if (minMs === current.minMs && heartbeatMs === current.heartbeatMs) return [];
+  if (minMs < current.minMs && goal.p99DowntimeMs === Infinity)
+    return [
+      `The minimum is lowered to leave room for a range, as no timeout may exceed ${duration(MAX_TIMEOUT_MS)}.`,
+    ];
   if (minMs < current.minMs) {
     return [
       `The minimum is lowered for the downtime goal. The leader then survives a pause of only ${duration(recommended.outlook.survivesPauseMs)}, ${NO_LOST_HEARTBEAT}.`,

@@ -24,10 +24,12 @@ export function shownFigures(
     latencyMs: medianOf(typicalLink(environment)),
     widthMs: timeouts.maxMs - timeouts.minMs,
   });
+  // Votes that are still in flight when the simulation gives up do not count as split there.
+  const simulated = formula === 1 && summary?.capped === summary?.trials ? undefined : summary?.splitVoteRate;
   return {
     p50DowntimeMs: summary?.downtimeMs.p50 ?? null,
     p99DowntimeMs: summary?.downtimeMs.p99 ?? null,
-    splitVotes: likelySplitShare(summary?.splitVoteRate, hasNodeTimeouts(environment) ? null : formula) ?? 1,
+    splitVotes: likelySplitShare(simulated, hasNodeTimeouts(environment) ? null : formula) ?? 1,
     ...(summary && { crashes: summary.trials }),
   };
 }

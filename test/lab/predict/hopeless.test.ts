@@ -1,8 +1,11 @@
 // @module-tag slow
 import { expect, it, onTestFinished } from 'vitest';
 import { computePrediction } from '../../../src/lab/predict/computePrediction';
+import { shownFigures } from '../../../src/lab/predict/shownFigures';
 import { VirtualCluster } from '../../../src/lab/simulation/virtualCluster';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
+import { timeoutsOf } from '../../../src/shared/predict/advice';
+import { clusterEnvironment } from '../../../src/shared/predict/adviceInputs';
 
 const predict = (change, elections = 20_000) =>
   computePrediction({ settings: { ...FIRST_SETTINGS, ...change }, elections, seed: 1 }, null);
@@ -42,4 +45,9 @@ it('a light load changes little when 60 heartbeats are in flight', () => {
     predict({ heartbeatMs: 0.5, latency: { kind: 'fixed', ms: 30 }, clientLoadPerSecond }, 1000).simulated!
       .summary.downtimeMs.p50!;
   expect(medianMs(2) / medianMs(0)).toBeCloseTo(1, 1);
+});
+
+it('a range whose votes never arrive in time is not shown with few split votes', () => {
+  const settings = { ...FIRST_SETTINGS, latency: { kind: 'fixed', ms: 60_000 } };
+  expect(shownFigures(timeoutsOf(settings), clusterEnvironment(settings)).splitVotes).toBe(1);
 });

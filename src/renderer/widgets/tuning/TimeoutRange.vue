@@ -8,6 +8,7 @@ import { numberLimits } from '../ui/settingField';
 import UiTip from '../ui/UiTip.vue';
 import { withRange } from '../../state/cluster/draft';
 import { useCurveStore } from '../../state/subject/curveStore';
+import { useRecommendationStore } from '../../state/subject/recommendationStore';
 import { useTableStore } from '../../state/subject/tableStore';
 import { sliderStep, snapped } from '../../state/subject/timeoutScale';
 import { colourStyle } from '../ui/colours';
@@ -18,6 +19,7 @@ import { useTuningStore } from '../../state/tuning/tuningStore';
 const tuning = useTuningStore();
 const curve = useCurveStore();
 const table = useTableStore();
+const recommendation = useRecommendationStore();
 const moving = ref(false);
 let isPointing = false;
 const minMs = computed(() => tuning.entered.electionTimeoutMinMs);
@@ -30,7 +32,8 @@ const end = computed(() => curve.endMs);
 const placeOf = (ms: number): string => `${100 * Math.min(1, ms / end.value)}%`;
 const advised = computed(() => {
   const range = curve.advised;
-  if (range === null) return null;
+  // If no range elects a leader, the recommendation holds the current one.
+  if (range === null || recommendation.recent?.outlook.p99DowntimeMs === null) return null;
   const words = range.minMs === minMs.value ? range.maxMs : `${range.minMs}–${range.maxMs}`;
   return {
     place: placeOf(range.maxMs),
