@@ -96,6 +96,18 @@ export const NEW_SETTINGS = {
     durability: 'fsync',
     clientLoadPerSecond: 2,
   },
+  lastLed: {
+    nodes: 3,
+    electionTimeoutMinMs: 300,
+    electionTimeoutMaxMs: 600,
+    heartbeatMs: 75,
+    preVote: false,
+    checkQuorum: false,
+    latency: { kind: 'fixed', ms: 1 },
+    loss: 0,
+    durability: 'fsync',
+    clientLoadPerSecond: 2,
+  },
   lossyFiles: [{ name: 'ping.txt', delay: PAIR_DELAY, facts: { count: 4, loss: 0.2 } }],
   advisor: {
     system: 'etcd',

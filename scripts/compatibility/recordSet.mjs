@@ -107,7 +107,9 @@ export function settingsToRecord() {
 
 /** Has the build write `runs/settings.json`, through a window's calls. @param {Lab} lab @param {string} folder */
 async function storeSettings(lab, folder) {
-  const { cluster, presets, ...sections } = settingsToRecord();
+  const { cluster, lastLed, presets, ...sections } = settingsToRecord();
+  // No call sets this section. The build reads the section, and writes it back with the others.
+  await writeFile(join(folder, 'runs/settings.json'), JSON.stringify({ format: 1, lastLed }));
   await asWindow(lab, folder, async (ask) => {
     // The lab stores a cluster's settings when it starts the cluster.
     await ask('startCluster', cluster);

@@ -12,7 +12,8 @@ it('a storm of real nodes is explained and summed up, and one click ends it', as
   await window.set('to', 24);
   await window
     .field('Split-vote rate')
-    .getByText(/^No leader can be elected/)
+    .getByRole('status')
+    .filter({ hasText: /^No leader can be elected/ })
     .waitFor();
   await expectEvent(window.page, /Terms \d+–\d+: \d+ elections started, none won/);
   await window.button('Back to 150–300 ms').click();

@@ -46,7 +46,7 @@ it('the ring’s buttons fit the smallest window beside the Partition menu of si
 it('the longest of several warnings is whole at every width', async () => {
   await window.page.setViewportSize(LAPTOP);
   await window.set('from', 78);
-  await window.set('to', 80);
+  await window.set('to', 90);
   await window.page.getByText(/^A distant vote takes/).waitFor();
   for (const width of [SMALLEST.width, 1200, 1280, 1420, LAPTOP.width]) {
     await window.page.setViewportSize({ ...LAPTOP, width });
