@@ -18,11 +18,15 @@ export function leaderStatus(
   const connected = connectivityOf(cluster);
   const reachOf = (node: NodeId): number => voters.filter((voter) => connected(node, voter)).length;
   const leader = cluster.nodes.find(({ id }) => id === cluster.leader);
-  if (leader !== undefined && reachOf(leader.id) >= needed) {
+  const votersUpTo = (term: number): number =>
+    cluster.nodes.filter(({ id, currentTerm }) => voters.includes(id) && currentTerm <= term).length;
+  const isConnected = leader !== undefined && reachOf(leader.id) >= needed;
+  // Over slow links, a leader learns late that a majority has left its term.
+  if (isConnected && votersUpTo(leader.currentTerm) >= needed) {
     return { kind: 'leading', leader: leader.id, term: leader.currentTerm };
   }
   const reachable = Math.max(0, ...voters.map(reachOf));
   if (reachable < needed) return { kind: 'noMajority', reachable, needed };
   const terms = cluster.nodes.filter(({ id }) => reachOf(id) >= needed).map(({ currentTerm }) => currentTerm);
-  return { kind: 'electing', term: Math.max(...terms), cutOff: cluster.leader };
+  return { kind: 'electing', term: Math.max(...terms), cutOff: isConnected ? null : cluster.leader };
 }

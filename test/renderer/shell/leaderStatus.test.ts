@@ -50,6 +50,11 @@ it.each<[string, Given, object]>([
     { nodes: { 2: crashed, 3: crashed, 5: learner, 6: learner } },
     noMajority(2, 3),
   ],
+  [
+    'a leader that has not heard of the others’ later terms',
+    { nodes: { 2: { currentTerm: 9 }, 3: { currentTerm: 8 }, 4: { currentTerm: 8 } } },
+    { kind: 'electing', term: 9, cutOff: null },
+  ],
   ['all messages lost', { loss: 1 }, noMajority(1, 4)],
 ])('the leader status is correct for six nodes with %s', (_what, given, status) => {
   expect(leaderStatus(clusterWith(given))).toEqual(status);
