@@ -37,7 +37,7 @@ function line(api: LabApi) {
   return { channel, window };
 }
 
-function setUp(open: () => Promise<Channel>) {
+function setUp(open: () => Promise<Channel>, timeoutMs?: number) {
   const states: ConnectionState[] = [];
   const frames: LabFrame[] = [];
   const waiting: { run: () => void; ms: number }[] = [];
@@ -51,6 +51,7 @@ function setUp(open: () => Promise<Channel>) {
       state: (state) => states.push(state),
     },
     (run, ms) => waiting.push({ run, ms }),
+    timeoutMs,
   );
   return { api, states, frames, waiting };
 }
@@ -69,6 +70,13 @@ describe('the connection to the lab', () => {
     );
     await window.frame(lab.frame());
     expect(frames[0]?.cluster?.nodes).toHaveLength(5);
+  });
+
+  it('explains a call that gets no answer, without the library’s words', async () => {
+    const { channel } = line(new FakeLab());
+    const { api } = setUp(() => Promise.resolve({ ...channel, post: () => undefined }), 1);
+    await settled();
+    await expect(api.hello()).rejects.toThrow(/^The lab did not answer in time/);
   });
 
   it('rejects calls while disconnected', async () => {

@@ -51,6 +51,8 @@ export function connectOver(
   open: () => Promise<Channel>,
   listener: ConnectionListener,
   later: (run: () => void, ms: number) => void = (run, ms) => setTimeout(run, ms),
+  // Long, because predictions and exports of long runs can be slow.
+  timeoutMs = 120_000,
 ): LabApi {
   let lab: LabApi | null = null;
   let attempt = 0;
@@ -73,11 +75,10 @@ export function connectOver(
         },
         serialize: encodeMessage,
         deserialize: decodeMessage,
-        // Long timeout, because predictions and exports of long runs can be slow.
-        timeout: 120_000,
+        timeout: timeoutMs,
         onTimeoutError: () => {
           throw new Error(
-            'The lab gave no answer within two minutes. Close other programs, or use fewer nodes or less load.',
+            'The lab did not answer in time. Close other programs, or use fewer nodes or less load.',
           );
         },
       });
