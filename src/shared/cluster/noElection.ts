@@ -15,11 +15,16 @@ export const bestCaseMs = (delay: Distribution): number => delayQuantile(LUCKY, 
 export const inMs = (value: number): string => `${Number(value.toPrecision(3))} ms`;
 
 /**
- * Says why built-in nodes with these settings can never win an election, and what to change; null if they may.
+ * Says why nodes with these settings can never win an election, and what to change; null if they may.
  *
  * @param writeMs time of a durable write. A candidate writes before it asks, and a voter before it answers.
+ * @param areTimeoutsFixed whether the nodes belong to a system that has no timeout option
  */
-export function whyNoElection(settings: ClusterSettings, writeMs: number): string | null {
+export function whyNoElection(
+  settings: ClusterSettings,
+  writeMs: number,
+  areTimeoutsFixed = false,
+): string | null {
   const { nodes, loss } = settings;
   if (nodes === 1) return null;
   if (loss === 1) return TOTAL_LOSS;
@@ -36,6 +41,6 @@ export function whyNoElection(settings: ClusterSettings, writeMs: number): strin
     .map(chanceOf)
     .reduce((a, b) => (b.waitMs - b.voteMs > a.waitMs - a.voteMs ? b : a));
   if (waitMs >= voteMs) return null;
-  const remedy = voteMs < MAX_TIMEOUT_MS ? 'Raise the timeouts.' : 'Lower the latency.';
+  const remedy = voteMs < MAX_TIMEOUT_MS && !areTimeoutsFixed ? 'Raise the timeouts.' : 'Lower the latency.';
   return `No leader can be elected: a vote takes at least ${inMs(voteMs)}, but candidates give up within ${inMs(waitMs)}. ${remedy}`;
 }

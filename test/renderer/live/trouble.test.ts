@@ -3,6 +3,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { effectScope } from 'vue';
 import { useLabStore } from '../../../src/renderer/state/cluster/labStore';
 import { useLabCache } from '../../../src/renderer/state/subject/useLabCache';
+import { useTuningStore } from '../../../src/renderer/state/tuning/tuningStore';
 import { LabError } from '../../../src/shared/basics/errors';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { useToastStore } from '../../../src/renderer/state/view/toastStore';
@@ -22,6 +23,21 @@ it('a hopeless range is explained without a simulation, Measure says the same, a
   expect(lab.calls.filter(({ name }) => name === 'predict' || name === 'measure')).toEqual([]);
   await click(button(/^Use \d/));
   expect(lab.calls.filter(({ name }) => name === 'retune')).toHaveLength(1);
+});
+
+it.each([
+  ['etcd', 'Raise the timeouts.'],
+  ['nats', 'Lower the latency.'],
+])('%s is told too that no leader can be elected: %s', async (system, remedy) => {
+  const { pass } = await start({ settings: FIRST_SETTINGS });
+  await pass(300);
+  const tuning = useTuningStore();
+  tuning.planSystem(system);
+  await tuning.commit({ ...tuning.settings, latency: { kind: 'fixed', ms: 5000 } });
+  await pass(300);
+  expect(document.querySelector('.answer')!.textContent).toMatch(
+    new RegExp(`No leader can be elected.*${remedy}`),
+  );
 });
 
 it('a halted cluster says so, and one click restores the last settings that kept a leader', async () => {

@@ -13,6 +13,7 @@ import { assumedWriteMs } from '../../../shared/experiment/chargedWrites';
 import { KIND_TRAITS } from '../../../shared/experiment/experimentKinds';
 import { SYSTEMS } from '../../../shared/systems';
 import { asSystemHasThem, systemSetting, usualSettings } from '../../../shared/systems/measured';
+import { whyNotSet } from '../../../shared/systems/support';
 import { useLabStore } from '../cluster/labStore';
 import { useMeasurementStore } from '../measurement/measurementStore';
 import { retuneBetween, startable } from '../cluster/draft';
@@ -165,7 +166,9 @@ export const useTuningStore = defineStore('tuning', () => {
 
   /** Why no node can win an election with these settings, and what to change; null if one may. */
   const unelectable = computed(() =>
-    system.value === undefined ? whyNoElection(setup.value.settings, assumedWriteMs(settings.value)) : null,
+    system.value === undefined
+      ? whyNoElection(setup.value.settings, assumedWriteMs(settings.value))
+      : whyNoElection(setup.value.settings, 0, whyNotSet('electionTimeoutMinMs', system.value) !== null),
   );
 
   const whyUnsurvivable = ({ own }: Setup): string | null =>
