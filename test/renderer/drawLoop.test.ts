@@ -67,6 +67,16 @@ it('the loop skips a frame that began during its rest', () => {
   expect([next(0), next(27, 17), next(33)]).toEqual(['ring', '', 'ring']);
 });
 
+it('a loop that was emptied does not wait for the due time of its earlier drawings', () => {
+  const { loop, drawing, next } = setUp();
+  const remove = loop.add(drawing('ring', 0));
+  vi.spyOn(performance, 'now').mockReturnValueOnce(0).mockReturnValueOnce(120_000);
+  expect(next(0, 120_000)).toBe('ring');
+  remove();
+  loop.add(drawing('logs', 200));
+  expect(next(33)).toBe('logs');
+});
+
 it('a throttled loop draws when data arrives, and charts less often', () => {
   const { loop, drawing, next } = setUp();
   loop.restMs = 500;

@@ -61,6 +61,7 @@ export class DrawLoop {
     }
     return () => {
       this.#drawings.delete(drawing);
+      if (this.#drawings.size === 0) this.#dueMs = -Infinity;
     };
   }
 
