@@ -143,3 +143,10 @@ it('a range keeps its colour while others come and go', () => {
   expect(later.get(colourKey(b!))).toBe(first.get(colourKey(b!)));
   expect(new Set(rangeColours(later, [a!, b!, c!]).values()).size).toBe(3);
 });
+
+it('Use applies a predicted range as its row shows it, without the advisor’s other changes', () => {
+  const current = { electionTimeoutMinMs: 10, electionTimeoutMaxMs: 18, heartbeatMs: 2, preVote: false };
+  const advised = { electionTimeoutMinMs: 1000, electionTimeoutMaxMs: 1900, heartbeatMs: 100, preVote: true };
+  const offer = offerOf({ current }, { step: 'use', verdict: null, advised });
+  expect(offer.settings).toEqual({ ...advised, preVote: false });
+});

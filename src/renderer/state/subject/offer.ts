@@ -27,7 +27,8 @@ export function offerOf({ current, recommendation }: Evidence, { step, verdict, 
   if (step === 'compare') return { kind: 'compare', rival: other(recommendation?.settings) };
   if (step === 'decideTarget') return { kind: 'settle', settings: other(recommendation?.settings) };
   if (step === 'measure') return { kind: 'measure' };
-  if (step === 'use' && rival !== null && verdict === null) return { kind: 'use', settings: rival, id: null };
+  if (step === 'use' && rival !== null && verdict === null)
+    return { kind: 'use', settings: withTimeouts(current, timeoutsOf(rival)), id: null };
   if (rival === null || verdict === null) return { kind: 'settle', settings: null };
   return step === 'use' ? { kind: 'use', settings: rival, id: verdict.chosen.id } : { kind: 'more', rival };
 }
