@@ -22,12 +22,16 @@ export function minimumsFrom(minMs: number): number[] {
  * @param limitMs the shortest interval that a limit on heartbeats allows
  */
 export function pacesAt(minMs: number, current: Pace, limitMs = 0): Pace[] {
-  const baseMs = Math.min(minMs, current.minMs);
+  // A current minimum that is too short for two of its own heartbeats is no measure for new ones.
+  const baseMs = Math.min(minMs, Math.max(current.minMs, 2 * current.heartbeatMs));
   const floorMs = Math.max(SHORTEST_HEARTBEAT_MS, limitMs);
   const roundDown = (ms: number): number => roundBetween(ms / 2, ms, ROUND_HEARTBEATS).at(-1) ?? ms;
   const firstMs =
     minMs < current.minMs ? roundDown((current.heartbeatMs * minMs) / current.minMs) : current.heartbeatMs;
-  const shorter = HEARTBEATS_IN_MINIMUM.map((n) => roundDown(baseMs / n)).filter((ms) => ms < firstMs);
+  const leastMs = minMs > current.minMs ? baseMs / Math.max(...HEARTBEATS_IN_MINIMUM) : 0;
+  const shorter = HEARTBEATS_IN_MINIMUM.map((n) => roundDown(baseMs / n)).filter(
+    (ms) => ms >= leastMs && ms < firstMs,
+  );
   const slowestMs = roundBetween(floorMs, 2 * floorMs)[0] ?? floorMs;
   const allowed = [firstMs, ...shorter].map((ms) => (ms < floorMs ? slowestMs : ms));
   return [...new Set(allowed)]
