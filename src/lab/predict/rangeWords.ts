@@ -143,12 +143,19 @@ function keptWithoutJitter(current: AdvicePoint, { rate, better }: JitteredChoic
   };
 }
 
+/** Says that the current setting fails. A heartbeat that outlasts a minimum which is long enough takes the blame. */
+function failureInWords(current: AdvicePoint, recommended: AdvicePoint): string {
+  const isForHeartbeat = recommended.minMs === current.minMs && current.heartbeatMs >= current.minMs;
+  const culprit = isForHeartbeat ? `a heartbeat of ${current.heartbeatMs} ms` : rangeInWords(current);
+  return `${culprit} does not reliably keep or elect a leader`;
+}
+
 /** Names the hardship that a change is for, and the downtime that it costs on a usual day. */
-function effectOfHolding(hardship: Hardship, current: AdvicePoint, { outlook: to }: AdvicePoint): string {
-  const from = current.outlook;
+function effectOfHolding(hardship: Hardship, current: AdvicePoint, recommended: AdvicePoint): string {
+  const [from, to] = [current.outlook, recommended.outlook];
   const gain = `keeps a stable leader even ${hardshipsInWords([hardship])}`;
   if (from.p50DowntimeMs === null || to.p50DowntimeMs === null)
-    return `${gain}; ${rangeInWords(current)} does not reliably keep or elect a leader`;
+    return `${gain}; ${failureInWords(current, recommended)}`;
   const longerMs = Math.round(to.p50DowntimeMs) - Math.round(from.p50DowntimeMs);
   const [fromMs, toMs] = [from.p99DowntimeMs ?? Infinity, to.p99DowntimeMs ?? 0];
   const costs = [
@@ -160,11 +167,11 @@ function effectOfHolding(hardship: Hardship, current: AdvicePoint, { outlook: to
     : `${gain}, and fails over at least as fast as ${rangeInWords(current)}`;
 }
 
-function effectOfChange(current: AdvicePoint, { outlook: to }: AdvicePoint): string {
-  const from = current.outlook;
+function effectOfChange(current: AdvicePoint, recommended: AdvicePoint): string {
+  const [from, to] = [current.outlook, recommended.outlook];
   if (to.p99DowntimeMs === null) return splitsInWords(from, to);
   if (from.p99DowntimeMs === null || from.p50DowntimeMs === null) {
-    return `${splitVotesInWords(to)} split votes and a p99 downtime of ${duration(to.p99DowntimeMs)}; ${rangeInWords(current)} does not reliably keep or elect a leader`;
+    return `${splitVotesInWords(to)} split votes and a p99 downtime of ${duration(to.p99DowntimeMs)}; ${failureInWords(current, recommended)}`;
   }
   const ratio = to.p99DowntimeMs / from.p99DowntimeMs;
   // Report even a small p99 gain if it, rather than fewer split votes, is the reason for the change.

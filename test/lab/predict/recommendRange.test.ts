@@ -87,7 +87,12 @@ describe('five nodes at 15 ms', () => {
   it('get heartbeats that keep a leader, if theirs are slower than the timeout', () => {
     const { recommended, trade } = ask({ heartbeatMs: 1000 });
     expect(recommended).toMatchObject({ minMs: 150, maxMs: 500, heartbeatMs: 75, feasible: true });
-    expect(trade).toContain('does not reliably keep or elect a leader');
+    expect(trade).toContain('a heartbeat of 1000 ms does not reliably keep or elect a leader');
+  });
+
+  it('are told that their range is at fault, if its minimum must rise', () => {
+    const { trade } = ask({ electionTimeoutMinMs: 12, electionTimeoutMaxMs: 24 });
+    expect(trade).toContain('12–24 ms does not reliably keep or elect a leader');
   });
 });
 
