@@ -1,6 +1,7 @@
 // @module-tag slow
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { effectScope } from 'vue';
+import { predictCurve } from '../../../src/lab/predict/predictCurve';
 import { useLabStore } from '../../../src/renderer/state/cluster/labStore';
 import { useLabCache } from '../../../src/renderer/state/subject/useLabCache';
 import { useTuningStore } from '../../../src/renderer/state/tuning/tuningStore';
@@ -23,6 +24,19 @@ it('a hopeless range is explained without a simulation, Measure says the same, a
   expect(lab.calls.filter(({ name }) => name === 'predict' || name === 'measure')).toEqual([]);
   await click(button(/^Use \d/));
   expect(lab.calls.filter(({ name }) => name === 'retune')).toHaveLength(1);
+});
+
+it('where no range elects a leader, the curves say so, and Measure promises no duration', async () => {
+  const { pass, lab, text } = await start({ settings: FIRST_SETTINGS });
+  await pass(300);
+  expect(text()).toContain('takes up to');
+  const curves = vi.spyOn(lab, 'predictCurve').mockImplementation(predictCurve);
+  await useTuningStore().change({ latency: { kind: 'fixed', ms: 60_000 } });
+  await pass(1000);
+  await Promise.all(curves.mock.results.map(({ value }) => value));
+  await pass(1000);
+  expect(document.querySelector('.curve')!.textContent).toContain('No curves without a recommended range.');
+  expect(text()).not.toContain('takes up to');
 });
 
 it.each([

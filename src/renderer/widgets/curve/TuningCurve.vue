@@ -60,7 +60,7 @@ const held = computed(() => {
 
 const empty = computed(() => {
   if (curve.axis === null) return curve.seriesBlocked ?? '';
-  if (curve.line.length > 0) return '';
+  if (curve.line.some(({ p99Ms }) => p99Ms !== null)) return '';
   if (!curve.isPending) return curve.points.length > 0 ? '' : 'No curves without a recommended range.';
   return measurement.running || sweeps.measuring
     ? 'The curves follow when the measurement ends.'

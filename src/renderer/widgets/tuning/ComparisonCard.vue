@@ -48,7 +48,7 @@ const heading = computed(
     `${hasOwnRanges.value ? 'other nodes' : 'range'}${tuning.faults === null ? '' : ' without faults'}, ms`,
 );
 const limit = computed(() =>
-  verdicts.limitMs === undefined || verdicts.offer.kind === 'more'
+  verdicts.limitMs === undefined || verdicts.offer.kind === 'more' || main.value.blocked() !== null
     ? ''
     : `takes up to ${duration(verdicts.limitMs, 'coarse')}`,
 );
