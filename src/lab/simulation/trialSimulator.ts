@@ -1,8 +1,11 @@
 import { LabError } from '../../shared/basics/errors';
 import { nodeLetter, serverIds, type NodeId } from '../../shared/basics/ids';
+import { remedyForBriefLeaders } from '../../shared/cluster/remarks';
 import { nodeTiming, timingOf, type Timing } from '../../shared/cluster/settings';
+import { medianOf } from '../../shared/delays/delayTail';
 import type { Distribution } from '../../shared/delays/distribution';
 import type { Experiment } from '../../shared/experiment/experiment';
+import { settingsOf } from '../../shared/experiment/liveSettings';
 import type { TracedDisturbance } from '../../shared/results/trace';
 import { RaftCore } from '../../node/raft/core';
 import type { Message, RestoredState } from '../../node/raft/types';
@@ -220,8 +223,8 @@ export class TrialSimulator {
   }
 
   noLeaderLasts(): LabError {
-    const { heartbeatMs, loss } = this.experiment.cluster;
-    const remedy = `Set a heartbeat shorter than ${heartbeatMs} ms, ${loss > 0 ? 'a lower loss, ' : ''}or longer election timeouts.`;
+    const { experiment } = this;
+    const remedy = remedyForBriefLeaders(settingsOf(experiment), medianOf(experiment.environment.persist));
     return new LabError(
       'bad-argument',
       `No leader lasts until the scheduled crash: followers time out before its next heartbeat reaches them. ${remedy}`,

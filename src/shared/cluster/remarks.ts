@@ -3,7 +3,7 @@ import { decidingLink, hasEqualLinks } from '../delays/places';
 import { majorityOf } from '../basics/ids';
 import { hasNodeTimeouts, shortestRange } from './nodeTimeouts';
 import { inMs as ms, whyNoElection } from './noElection';
-import type { ClusterSettings } from './settings';
+import { usualHeartbeatMs, type ClusterSettings } from './settings';
 import type { Strain } from './strain';
 
 export interface Remark {
@@ -19,6 +19,20 @@ export const LOOPBACK_ONE_WAY_MS = 0.05;
 const RANGE_TOO_NARROW_IN_DELAYS = 8;
 /** Range width, in one-way delays, above which split votes are too rare to appear in a hundred crashes. */
 const RANGE_SHOWS_NO_SPLITS_IN_DELAYS = 200;
+
+const voteMsOf = (oneWayMs: number, writeMs: number): number => 2 * (oneWayMs + writeMs);
+
+/** Says what to change if leaders are deposed as soon as they are elected. @param writeMs time of a durable write */
+export function remedyForBriefLeaders(s: ClusterSettings, writeMs: number): string {
+  const { minMs } = shortestRange(s);
+  const voteMs = voteMsOf(medianOf(decidingLink(s)), writeMs);
+  if (voteMs >= minMs)
+    return `A vote takes ${ms(voteMs)}: raise the timeouts, and keep the heartbeat below the minimum.`;
+  const usualMs = usualHeartbeatMs(minMs);
+  const heartbeat =
+    s.heartbeatMs > usualMs ? `of at most ${ms(usualMs)}` : `shorter than ${s.heartbeatMs} ms`;
+  return `Set a heartbeat ${heartbeat}, ${s.loss > 0 ? 'a lower loss, ' : ''}or longer election timeouts.`;
+}
 
 /**
  * Returns warnings and notes about cluster settings, most harmful first.
@@ -43,7 +57,7 @@ export function remarksOn(
   const hasOneRange = !hasNodeTimeouts(s);
   const addedMs = Math.max(0, medianOf(decidingLink(s)));
   const oneWayMs = addedMs > 0 ? addedMs : Math.max((roundTripMs ?? 0) / 2, LOOPBACK_ONE_WAY_MS);
-  const voteMs = 2 * (oneWayMs + writeMs);
+  const voteMs = voteMsOf(oneWayMs, writeMs);
   const widthInDelays = width / oneWayMs;
 
   if (s.nodes > 1) {

@@ -34,6 +34,11 @@ it.each([
   expect(counted.steps).toBeLessThan(160_000);
 });
 
+it('where a vote outlasts the minimum timeout, the advice is to raise the timeouts', () => {
+  const { whyNoLeader } = predict({ electionTimeoutMinMs: 20, electionTimeoutMaxMs: 40 });
+  expect(whyNoLeader).toContain('A vote takes 32 ms: raise the timeouts');
+});
+
 it('a leader that clients keep in office is too costly to simulate, but is not called unstable', () => {
   const { simulated, whyNoLeader, theory } = predict({ heartbeatMs: 60_000, clientLoadPerSecond: 20_000 });
   expect([simulated, whyNoLeader]).toEqual([null, undefined]);

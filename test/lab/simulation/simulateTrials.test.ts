@@ -273,7 +273,7 @@ describe('in edge cases', () => {
   it('the simulation reports that no leader can last', () => {
     const attempt = (): unknown => run({ cluster: { heartbeatMs: 5000 }, trials: 1 });
     expect(attempt).toThrow(LabError);
-    expect(attempt).toThrow(/heartbeat shorter than 5000 ms/);
+    expect(attempt).toThrow(/heartbeat of at most 75 ms/);
   });
 
   it('a latency above the timeout is stable as long as heartbeats are frequent enough', () => {
