@@ -38,7 +38,7 @@ export function useTrouble() {
     if (measurement.running) return null;
     if (tuning.strain === 'halted') return 'Halted';
     if (tuning.faults !== null || wayBack.value === null) return null;
-    if (tuning.strain === 'hectic') return 'Too fast to follow; timers run late';
+    if (tuning.strain === 'hectic') return 'Too fast; timers late';
     return prediction.whyNoLeader === null ? null : 'No lasting leader';
   });
 
