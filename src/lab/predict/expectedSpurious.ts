@@ -1,7 +1,15 @@
-import { ASSUMED_STALLS, syncsPerDay, type SpuriousRate } from '../../shared/predict/advice';
+import {
+  ASSUMED_STALLS,
+  dependsOnWrites,
+  givenWriteRate,
+  syncsPerDay,
+  timeoutsOf,
+  type SpuriousRate,
+} from '../../shared/predict/advice';
+import { clusterEnvironment } from '../../shared/predict/adviceInputs';
 import { majorityOf } from '../../shared/basics/ids';
 import { delayInWords } from '../../shared/delays/delayWords';
-import { NO_LOST_HEARTBEAT } from '../../shared/predict/adviceFigures';
+import { NO_LOST_HEARTBEAT, writeRateInWords } from '../../shared/predict/adviceFigures';
 import { NO_DELAY, type Distribution } from '../../shared/delays/distribution';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { settingsOf } from '../../shared/experiment/liveSettings';
@@ -13,6 +21,7 @@ import type { ClusterSettings } from '../../shared/cluster/settings';
 import { labElections, onTicks, type ElectionRules } from '../../shared/systems/elections';
 import type { MeasuredSystem } from '../../shared/cluster/wantedCluster';
 import { systemSetting } from '../../shared/systems/measured';
+import { stabilityRulesIn } from './predictedCrashes';
 import { SpuriousRates, type SpuriousEnvironment } from './spuriousModel';
 import { measuredElectionsPerDay, survivesPauseMs } from './stallModel';
 import { plainLoad } from '../../shared/cluster/load';
@@ -30,13 +39,12 @@ const STALLS = `${ASSUMED_STALLS.perDay} per day per node, ${ASSUMED_STALLS.dura
 export function expectedSpurious(
   settings: ClusterSettings,
   running: RunningCluster | null,
-  rules: ElectionRules = labElections(atShortestRange(settings)),
+  rules: ElectionRules = builtInRules(settings),
   given: SimulatedSettings = {},
 ): ExpectedSpurious {
   const {
     timerNoise = NO_DELAY,
     timerQuantumMs,
-    persist,
     stalls: stated,
     down = downIn(running, settings.nodes),
   } = given;
@@ -47,7 +55,13 @@ export function expectedSpurious(
   if (own === null) {
     return { rate: null, basis: ['Too few heartbeats have been answered to estimate their delays yet.'] };
   }
-  const rate = spuriousRate(settings, elections, own, { stalls: stated ?? ASSUMED_STALLS, persist, down });
+  const environment = clusterEnvironment(settings, given);
+  const rate = spuriousRate(settings, elections, own, {
+    stalls: stated ?? ASSUMED_STALLS,
+    persist: environment.persist,
+    writesPerSecond: givenWriteRate(environment),
+    down,
+  });
   if (rate === null) return { rate, basis: ['No leader can last when every message is lost.'] };
   const machine = running === null ? '' : ' and this cluster’s round trips';
   const stalls = running?.measured.stalls;
@@ -60,6 +74,11 @@ export function expectedSpurious(
       ...(elections.retransmits && settings.loss > 0
         ? ['This is an upper estimate: it assumes that TCP takes at least 200 ms to retransmit.']
         : []),
+      ...(!elections.retransmits && dependsOnWrites(environment)
+        ? [
+            `Replies that wait for a follower’s write, at ${writeRateInWords(environment)}: ${predictedPerDay(rate.disk)}.`,
+          ]
+        : []),
       ...(stalls === undefined
         ? [
             `Stalls (${stated ? `${threeDigits(stated.perDay)} per day per node, of ${delayInWords(stated.duration)}` : `assumed: ${STALLS}`}): ${predictedPerDay(rate.stalls)}.`,
@@ -71,7 +90,9 @@ export function expectedSpurious(
             survives,
           ]),
       ...(hasNodeTimeouts(settings)
-        ? ['This is an upper estimate: it gives every follower the shortest of the ranges per node.']
+        ? [
+            'For the nodes that run, this is an upper estimate: it gives all the shortest of the ranges per node.',
+          ]
         : []),
       ...(settings.nodes - down.length < majorityOf(settings.nodes)
         ? ['This assumes that all servers are running.']
@@ -79,6 +100,10 @@ export function expectedSpurious(
     ],
     ...(stalls !== undefined && { stallsObservedMs: stalls.observedMs }),
   };
+}
+
+function builtInRules(settings: ClusterSettings): ElectionRules {
+  return stabilityRulesIn(timeoutsOf(settings), clusterEnvironment(settings));
 }
 
 /** Returns the spurious elections per day that the measured stalls cause for built-in nodes with these settings. */
@@ -131,7 +156,7 @@ export function expectedSpuriousPerDay(experiment: Experiment): number | null {
   const cluster = atShortestRange(settings);
   if (conditions.links.length + conditions.down.length > 0 || environment.lossBursts !== null) return null;
   const setting =
-    system === undefined ? { elections: labElections(cluster) } : systemSetting(system, cluster);
+    system === undefined ? { elections: builtInRules(settings) } : systemSetting(system, cluster);
   if ('problem' in setting) return null;
   const perDay = syncsPerDay({ writesPerSecond: plainLoad(cluster).clientLoadPerSecond });
   return (
@@ -139,6 +164,7 @@ export function expectedSpuriousPerDay(experiment: Experiment): number | null {
       stalls: ASSUMED_STALLS,
       syncs: { perDay, duration: environment.persist },
       persist: environment.persist,
+      writesPerSecond: givenWriteRate(clusterEnvironment(settings, { persist: environment.persist })) ?? 0,
     })?.perDay ?? null
   );
 }
@@ -151,7 +177,7 @@ function spuriousRate(
   settings: ClusterSettings,
   elections: ElectionRules,
   added: Distribution,
-  pauses: Pick<SpuriousEnvironment, 'stalls' | 'syncs' | 'persist' | 'down'>,
+  pauses: Pick<SpuriousEnvironment, 'stalls' | 'syncs' | 'persist' | 'writesPerSecond' | 'down'>,
 ): SpuriousRate | null {
   const { nodes, latency, places, loss } = settings;
   if (loss === 1) return null;

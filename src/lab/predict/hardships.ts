@@ -1,4 +1,4 @@
-import { majorityOf } from '../../shared/basics/ids';
+import { majorityOf, type NodeId } from '../../shared/basics/ids';
 import { medianOf } from '../../shared/delays/delayTail';
 import type { Distribution } from '../../shared/delays/distribution';
 import { USUAL_JITTER, withUsualJitter } from '../../shared/delays/jitter';
@@ -12,8 +12,9 @@ import { once, sharedSilences } from './linkSilences';
 import { beatsRival, SpuriousRates, type SpuriousEnvironment } from './spuriousModel';
 
 /**
- * This file decides whether a setting keeps a leader after the loss of a site and on a bad day (docs/advisor.md). Every
- * recommendation, and every verdict on measured ranges, asks here. The two hardships are never combined.
+ * This file decides whether a setting keeps a leader after the loss of a site or a node, and on a bad day
+ * (docs/advisor.md). Every recommendation, and every verdict on measured ranges, asks here. Hardships are never
+ * combined with each other, but nodes that are already down stay down in all.
  */
 
 export type HardshipEnvironment = SpuriousEnvironment & {
@@ -27,6 +28,7 @@ interface Survivor {
   readonly roundTripMs: number;
   /** The time in which it hears from that majority: their votes, or on a bad day their first replies. */
   readonly replyMs: number;
+  readonly isPreferred: boolean;
 }
 
 interface Case {
@@ -37,7 +39,7 @@ interface Case {
 }
 
 export class Hardships {
-  /** The lost sites, the one with the slowest votes first, and then the bad day. */
+  /** The lost sites, the one with the slowest votes first, then the lost nodes, and then the bad day. */
   readonly #cases: readonly Case[];
 
   constructor(usual: HardshipEnvironment) {
@@ -47,19 +49,23 @@ export class Hardships {
       Math.max(medianOf(persist) + jitteredReplyMs(link, persist), voteRoundTripMs(link, persist));
     const jittered = withUsualJitter(usual);
     const silencesOf = sharedSilences(usual.loss);
+    const without = (hardship: Hardship, lost: readonly NodeId[]): Case =>
+      caseOf(hardship, { ...jittered, down: [...(usual.down ?? []), ...lost] }, voteMs, silencesOf);
+    const slowestFirst = (a: Case, b: Case): number => nearestMs(b) - nearestMs(a);
     const lostSites = siteLosses(usual)
       .filter(({ spareNodes }) => spareNodes >= 0)
-      .map(({ site, nodes: down }) =>
-        caseOf({ kind: 'lost-site', site }, { ...jittered, down }, voteMs, silencesOf),
-      )
-      .sort((a, b) => nearestMs(b) - nearestMs(a));
+      .map(({ site, nodes }) => without({ kind: 'lost-site', site }, nodes))
+      .sort(slowestFirst);
+    const lostNodes = nodesToLose(usual)
+      .map((node) => without({ kind: 'node-down' }, [node]))
+      .sort(slowestFirst);
     const slow = { ...usual, ...onBadDay(usual) };
     const badDay = caseOf({ kind: 'bad-day' }, slow, (link) => jitteredReplyMs(link, slow.persist));
-    this.#cases = usual.nodes > 1 ? [...lostSites, badDay] : [];
+    this.#cases = usual.nodes > 1 ? [...lostSites, ...lostNodes, badDay] : [];
   }
 
   /**
-   * Returns each hardship under which these rules keep no stable leader. Lost sites come before the bad day.
+   * Returns each hardship under which these rules keep no stable leader. Lost sites come first, and the bad day last.
    *
    * @param limitPerDay the most spurious elections per day. A bad day is rare, so its limit is at least the default.
    */
@@ -79,18 +85,35 @@ export class Hardships {
 }
 
 /**
- * After the loss of a site, the best-placed node must get its votes before it times out. If leaders step down for lack
+ * Returns one node for each different cluster that the loss of a node leaves, if a majority remains. A node that is
+ * alone in its site counts as a lost site instead.
+ */
+function nodesToLose(environment: HardshipEnvironment): NodeId[] {
+  const running = runningNodes(environment, 0);
+  if (running.length <= majorityOf(environment.nodes)) return [];
+  const sites = environment.places ? siteLosses(environment).map(({ nodes }) => nodes) : [running];
+  // A preferred node that runs takes the lead wherever it is, so another one is lost if possible.
+  const isOrdinary = (node: NodeId): boolean => environment.preferred?.includes(node) !== true;
+  return sites
+    .filter(({ length }) => length > 1)
+    .flatMap((nodes) => nodes.find(isOrdinary) ?? nodes.slice(0, 1));
+}
+
+/**
+ * After the loss of a site or a node, the best-placed node must get its votes before it times out. If leaders step down for lack
  * of replies, every node that can win must get them in time. A bad day asks only that the best-placed leader lasts.
  */
 function lateReplies({ hardship, survivors }: Case, rules: ElectionRules): Weakness | null {
   const { follower, stepsDown } = rules;
   const [nearest] = survivors;
   if (nearest === undefined) return null;
-  const isSiteLost = hardship.kind === 'lost-site';
-  const winners = survivors.filter((one) => beatsRival(rules, one.roundTripMs - nearest.roundTripMs) > 0);
-  const replyMs = Math.max(...(isSiteLost ? winners : [nearest]).map((one) => one.replyMs));
+  const isLoss = hardship.kind !== 'bad-day';
+  const winners = survivors.filter(
+    (one) => one.isPreferred || beatsRival(rules, one.roundTripMs - nearest.roundTripMs) > 0,
+  );
+  const replyMs = Math.max(...(isLoss ? winners : [nearest]).map((one) => one.replyMs));
   if (stepsDown !== null && waitQuantile(stepsDown, 0) < replyMs) return { ...hardship, replyMs };
-  return isSiteLost && waitQuantile(follower, 0) < nearest.replyMs
+  return isLoss && waitQuantile(follower, 0) < nearest.replyMs
     ? { ...hardship, replyMs: nearest.replyMs }
     : null;
 }
@@ -130,8 +153,11 @@ function caseOf(
 ): Case {
   const running = runningNodes(environment, majorityOf(environment.nodes));
   const survivors = running
-    .map((node) => majorityLink(environment, node, running))
-    .map((link) => ({ roundTripMs: 2 * medianOf(link), replyMs: replyMsOf(link) }))
+    .map((node) => {
+      const link = majorityLink(environment, node, running);
+      const isPreferred = environment.preferred?.includes(node) === true;
+      return { roundTripMs: 2 * medianOf(link), replyMs: replyMsOf(link), isPreferred };
+    })
     .sort((a, b) => a.roundTripMs - b.roundTripMs);
   return {
     hardship,

@@ -2,6 +2,7 @@ import { sumSimple as sum } from 'simple-statistics';
 import { formatDistribution, NO_DELAY, type Distribution } from '../../shared/delays/distribution';
 import { waitQuantile, type ElectionRules, type Wait } from '../../shared/systems/elections';
 import { oneWay, roundTrip, silenceAfter, silenceIn, silentAt, type Path } from './heartbeatPath';
+import { heldReplies, type HeldReplies } from './heldReplies';
 import { meanOfFalling, NEGLIGIBLE } from './quadrature';
 
 /** Integration error allowed per heartbeat arrival time, as a fraction of the running total. */
@@ -79,6 +80,17 @@ export class LinkSilences {
           }));
         }),
       ),
+  );
+
+  /** Returns the effect of the follower's writes, on a leader that waits `patience` for replies. */
+  readonly held = untilChanged(
+    (
+      { heartbeatMs }: ElectionRules,
+      patience: Wait,
+      perSecond: number,
+      duration: Distribution,
+    ): HeldReplies =>
+      heldReplies(this.answers.datagram(), { perSecond, duration }, heartbeatMs, waitQuantile(patience, 0)),
   );
 
   /** Returns the probability that a new leader has no reply within `patienceMs`. None precedes the follower's write. */

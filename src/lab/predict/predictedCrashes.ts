@@ -34,7 +34,8 @@ export function rulesIn(timeouts: Timeouts, environment: RangeEnvironment): Elec
 
 /** Returns the rules by which to judge whether leaders last: with ranges per node, those of the shortest range. */
 export function stabilityRulesIn(timeouts: Timeouts, environment: RangeEnvironment): ElectionRules {
-  return clusterElections(atShortestRange(timingIn(timeouts, environment)));
+  const rules = clusterElections(atShortestRange(timingIn(timeouts, environment)));
+  return environment.leasesOnly ? { ...rules, stepsDown: null } : rules;
 }
 
 /** Returns the parts of an environment that affect a failover, with the crash timed as in a measurement. */

@@ -136,7 +136,7 @@ export class RangeSearch {
     return model.spurious(timeouts).perDay <= margin * goal.spuriousPerDay && this.hasHeadroom(timeouts);
   }
 
-  /** Like `#firstStable`, and gives up the bad day, and then a lost site, only if no pace holds there. */
+  /** Like `#firstStable`, and gives up each hardship in turn only if no pace holds there. */
   #steadiest(paces: readonly Pace[], size: number): Choice | null {
     for (const concession of CONCESSIONS) {
       const choice = this.#firstStable(paces, size, concession);
@@ -169,7 +169,7 @@ export class RangeSearch {
 
   /**
    * Lowers the minimum timeout to the largest round value that meets all goals, or else returns the closest choice. The
-   * leader after the loss of a site is given up only for goals that are then met.
+   * leader after the loss of a site or a node is given up only for goals that are then met.
    */
   #lowered(usual: Choice): Choice {
     const { model, goal } = this;

@@ -9,6 +9,7 @@ import {
 import { MAX_TIMEOUT_MS } from '../../shared/cluster/settings';
 import {
   HEADROOM,
+  mainCauseOf,
   meets,
   type AdviceGoal,
   type AdvicePoint,
@@ -256,14 +257,18 @@ function whyPace(finding: Finding): string[] {
     'and the',
   );
   const { spurious } = current.outlook;
-  const stalls = areStallsAssumed ? 'the assumed stalls' : 'stalls';
+  const causes = {
+    network: 'late or lost heartbeats',
+    stalls: areStallsAssumed ? 'the assumed stalls' : 'stalls',
+    disk: 'replies that wait for slow writes',
+  };
   const reasons = [
     ...(current.minMs < shortestMinMs ? [`a vote can take ${duration(shortestMinMs)} to return`] : []),
     ...(meets(goal, 'heartbeatsPerSecond', current.outlook) ? [] : ['heartbeats exceed their limit']),
     ...(meets(goal, 'spuriousPerDay', current.outlook)
       ? []
       : [
-          `the current timeouts are predicted to depose healthy leaders (${predictedPerDay(spurious.perDay)}, mostly by ${spurious.network > spurious.stalls ? 'late or lost heartbeats' : stalls})`,
+          `the current timeouts are predicted to depose healthy leaders (${predictedPerDay(spurious.perDay)}, mostly by ${causes[mainCauseOf(spurious)]})`,
         ]),
     ...(deciding === null ? [] : [weaknessInWords(deciding, 'a smaller change')]),
   ];

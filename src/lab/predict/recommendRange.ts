@@ -6,10 +6,12 @@ import { withUsualJitter } from '../../shared/delays/jitter';
 import {
   ASSUMED_STALLS,
   DEFAULT_TIMEOUTS,
+  dependsOnWrites,
   GOAL_NAMES,
   goalsInForce,
   MAX_LOSS,
   meets,
+  writeRateOf,
   type AdvicePoint,
   type Recommendation,
 } from '../../shared/predict/advice';
@@ -30,12 +32,15 @@ const MOST_SAMPLES = 600;
 
 let remembered: { readonly key: string; readonly model: RangeModel } | null = null;
 
-/**
- * Caches the last environment's model, as most requests only try another range in the same environment. Client load is
- * left out: it delays the failover of all ranges alike.
- */
+/** Leaves client load out of the failovers, as it delays those of all ranges alike. Its writes still hold up replies. */
+function unloaded(environment: RangeEnvironment): RangeEnvironment {
+  const writesPerSecond = dependsOnWrites(environment) ? writeRateOf(environment) : 0;
+  return { ...environment, clientLoadPerSecond: 0, writesPerSecond };
+}
+
+/** Caches the last environment's model, as most requests only try another range in the same environment. */
 export function rangeModel(loaded: RangeEnvironment): RangeModel {
-  const environment = { ...loaded, clientLoadPerSecond: 0 };
+  const environment = unloaded(loaded);
   const key = JSON.stringify(environment);
   if (remembered?.key !== key || remembered.model.samples > MOST_SAMPLES)
     remembered = { key, model: new RangeModel(environment) };
@@ -151,7 +156,7 @@ function choiceWithJitter(question: RangeQuestion, current: AdvicePoint): Jitter
   // A model of its own leaves the cached one to the tuning curves.
   const chosen = chooseRange(
     { ...question, environment: withUsualJitter(environment) },
-    (jittered) => new RangeModel({ ...jittered, clientLoadPerSecond: 0 }),
+    (jittered) => new RangeModel(unloaded(jittered)),
   );
   return chosen.choice && { rate, better: chosen.recommended === chosen.current ? null : chosen.recommended };
 }

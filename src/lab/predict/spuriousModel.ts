@@ -1,5 +1,5 @@
 import { sumSimple as sum } from 'simple-statistics';
-import type { AdviceEnvironment, SpuriousRate } from '../../shared/predict/advice';
+import { writeRateOf, type AdviceEnvironment, type SpuriousRate } from '../../shared/predict/advice';
 import { isNone, NO_DELAY, type Distribution } from '../../shared/delays/distribution';
 import { medianOf, normalTail } from '../../shared/delays/delayTail';
 import { linkDelay, linkDelays, majorityLink, runningNodes, siteOf } from '../../shared/delays/places';
@@ -7,20 +7,21 @@ import { majorityOf, type NodeId } from '../../shared/basics/ids';
 import { waitQuantile, type ElectionRules } from '../../shared/systems/elections';
 import { MS_PER_DAY } from '../../shared/basics/quantity';
 import { oneWay } from './heartbeatPath';
+import { holdNothing } from './heldReplies';
 import { once, sharedSilences, type LinkSilences } from './linkSilences';
 import { quantileOf } from './quadrature';
 import { electionsPerDay, isGuarded, NEW_TERMS_PER_DAY, type Stalls } from './stallModel';
 
 export interface SpuriousEnvironment extends Pick<
   AdviceEnvironment,
-  'nodes' | 'latency' | 'places' | 'loss' | 'stalls'
+  'nodes' | 'latency' | 'places' | 'loss' | 'stalls' | 'writesPerSecond' | 'clientLoadPerSecond'
 > {
   readonly down?: readonly NodeId[] | undefined;
   /** The nodes that win elections wherever they are, because of their shorter timeouts. */
   readonly preferred?: readonly NodeId[];
-  /** Rate and duration of each server's log syncs. If undefined, syncs take no time. */
+  /** Rate and duration of the log syncs that can stall another system's leader. If undefined, none does. */
   readonly syncs?: Stalls | undefined;
-  /** Duration of the write that precedes a follower's first reply to a new leader. If undefined, it takes no time. */
+  /** Duration of a built-in follower's write, for which its replies wait. If undefined, writes take no time. */
   readonly persist?: Distribution | undefined;
   /** Delay added to `latency` for every message. It makes no heartbeat late, but lengthens a pre-vote round. */
   readonly constantMs?: number;
@@ -96,9 +97,11 @@ export class SpuriousModel {
    */
   rate(rules: ElectionRules, newTermsPerDay = NEW_TERMS_PER_DAY): SpuriousRate {
     if (this.#followers === 0) return { perDay: 0, network: 0, stalls: 0, disk: 0 };
-    const network = this.#amongLeaders(rules, newTermsPerDay);
+    const { network, held } = this.#amongLeaders(rules, newTermsPerDay);
     const sources = [this.#environment.stalls, rules.diskStallsLeader ? this.#environment.syncs : undefined];
-    const [stalls = 0, disk = 0] = electionsPerDay(rules, this.#followers, sources, newTermsPerDay + network);
+    const otherTermsPerDay = newTermsPerDay + network + held;
+    const [stalls = 0, synced = 0] = electionsPerDay(rules, this.#followers, sources, otherTermsPerDay);
+    const disk = held + synced;
     return { perDay: network + stalls + disk, network, stalls, disk };
   }
 
@@ -106,22 +109,26 @@ export class SpuriousModel {
    * Averages the sites' rates over the time for which each has the leader: how often it wins, times how long its terms
    * last. A site that cannot keep a leader soon loses it to one that can.
    */
-  #amongLeaders(rules: ElectionRules, newTermsPerDay: number): number {
+  #amongLeaders(rules: ElectionRules, newTermsPerDay: number): Record<'network' | 'held', number> {
     const { preferred = [] } = this.#environment;
     const nearestMs = Math.min(...this.#seats.map((seat) => seat.majorityRoundTripMs));
     const terms = this.#seats.map(({ nodes, majorityRoundTripMs, followers }) => {
       const wins = nodes.length * beatsRival(rules, majorityRoundTripMs - nearestMs) ** this.#followers;
-      const perDay = this.#withFailedStarts(rules, followers, this.#networkPerDay(rules, followers));
+      const held = this.#heldPerDay(rules, followers);
+      const network = this.#withFailedStarts(rules, followers, this.#networkPerDay(rules, followers));
       const isPreferred = nodes.some((node) => preferred.includes(node));
-      return { perDay, isPreferred, time: wins / (1 + perDay / newTermsPerDay) };
+      return { network, held, isPreferred, time: wins / (1 + (network + held) / newTermsPerDay) };
     });
-    const mean = sum(terms.map(({ perDay, time }) => perDay * time)) / sum(terms.map(({ time }) => time));
-    return Math.max(mean, ...terms.filter(({ isPreferred }) => isPreferred).map(({ perDay }) => perDay));
+    const rateOf = (cause: 'network' | 'held'): number => {
+      const mean = sum(terms.map((term) => term[cause] * term.time)) / sum(terms.map(({ time }) => time));
+      return Math.max(mean, ...terms.filter(({ isPreferred }) => isPreferred).map((term) => term[cause]));
+    };
+    return { network: rateOf('network'), held: rateOf('held') };
   }
 
   #networkPerDay(rules: ElectionRules, followers: readonly Follower[]): number {
     // With PreVote but no lease, a built-in node starts a term only if it wins the pre-vote before the next heartbeat.
-    const asksFirst = rules.preVote && !isGuarded(rules) && !rules.retransmits;
+    const asksFirst = rules.preVote && !isGuarded(rules) && isBuiltIn(rules);
     const timeouts = eachOf(followers, ({ link, preVoteRound }) => {
       const { chance, lengthsMs } = asksFirst ? preVoteRound() : NO_ROUND;
       return (chance * link.timeouts(rules, lengthsMs) * MS_PER_DAY) / rules.heartbeatMs;
@@ -130,8 +137,10 @@ export class SpuriousModel {
     if (!isGuarded(rules)) return sum(timeouts) + quorumLosses;
     if (sum(timeouts) <= quorumLosses) return quorumLosses;
     const grants = eachOf(followers, ({ link }) => link.grants(rules));
+    // Leases bind only followers, so a built-in leader without CheckQuorum grants the pre-vote itself.
+    const needed = this.#majority - (isBuiltIn(rules) && rules.stepsDown === null ? 2 : 1);
     const won = eachOf(followers, (_, at) => {
-      return (timeouts[at] ?? 0) * atLeast(this.#majority - 1, grants.toSpliced(at, 1));
+      return (timeouts[at] ?? 0) * atLeast(needed, grants.toSpliced(at, 1));
     });
     // A majority that grants pre-votes is not answering the leader either, so both rates count the same silences.
     return Math.max(quorumLosses, sum(won));
@@ -187,13 +196,36 @@ export class SpuriousModel {
   }
 
   /**
+   * Returns how often per day a leader steps down because its followers' replies wait for their writes: the rate of
+   * writes, times the chance that one of them makes just enough followers overdue.
+   */
+  #heldPerDay(rules: ElectionRules, followers: readonly Follower[]): number {
+    const { heartbeatMs, stepsDown } = rules;
+    const { persist: duration = NO_DELAY } = this.#environment;
+    const perSecond = writeRateOf(this.#environment);
+    if (stepsDown === null || !isBuiltIn(rules) || holdNothing({ perSecond, duration }, heartbeatMs))
+      return 0;
+    const held = eachOf(followers, ({ link }) => link.held(rules, stepsDown, perSecond, duration));
+    const areOverdue = (phase?: number): number =>
+      atLeast(
+        this.#tooMany,
+        held.map(({ byPhase, overdue }) => overdue + (1 - overdue) * (byPhase[phase ?? -1] ?? 0)),
+      );
+    const phases = held[0]?.byPhase.map((_, phase) => areOverdue(phase)) ?? [];
+    const perWrite =
+      (sum(phases) / phases.length - areOverdue()) / Math.max(1 - areOverdue(), Number.EPSILON);
+    // No leader steps down before it has waited in vain.
+    return MS_PER_DAY / (1000 / (perSecond * Math.max(0, perWrite)) + waitQuantile(stepsDown, 0));
+  }
+
+  /**
    * Adds to `perDay` the elections caused by new leaders failing their first quorum check. No replies are in flight
    * when a term starts, and none is sent before the leader's first entry is written. So a built-in leader often fails
    * that check if a round trip and a write take nearly the minimum timeout. Leaders that follow a restart count too.
    */
   #withFailedStarts(rules: ElectionRules, followers: readonly Follower[], perDay: number): number {
-    const { heartbeatMs, stepsDown, retransmits } = rules;
-    if (stepsDown === null || retransmits) return perDay;
+    const { heartbeatMs, stepsDown } = rules;
+    if (stepsDown === null || !isBuiltIn(rules)) return perDay;
     const patienceMs = waitQuantile(stepsDown, 0);
     const unanswered = eachOf(followers, ({ link }) =>
       link.unanswered(heartbeatMs, patienceMs, this.#writes()),
@@ -206,6 +238,9 @@ export class SpuriousModel {
     return Math.max(perDay, spuriousShare / meanTermDays);
   }
 }
+
+/** Only the built-in nodes talk over UDP. */
+const isBuiltIn = ({ retransmits }: ElectionRules): boolean => retransmits !== true;
 
 /**
  * Returns the chance that a rival leaves a node the time to win. A node that is farther from a majority wins only if no

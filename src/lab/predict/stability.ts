@@ -7,13 +7,14 @@ import { settingsOf } from '../../shared/experiment/liveSettings';
 import { nonParticipants } from '../../shared/experiment/participants';
 import { DEFAULT_GOAL, MAX_LOSS, timeoutsOf, type Pace, type Timeouts } from '../../shared/predict/advice';
 import { clusterEnvironment, type RangeEnvironment } from '../../shared/predict/adviceInputs';
+import type { Weakness } from '../../shared/predict/hardship';
 import type { SimulatedSettings } from '../../shared/predict/prediction';
 import type { Stability } from '../../shared/predict/stability';
 import { onTicks, SHORTEST_USUAL_TIMEOUT_MS, type ElectionRules } from '../../shared/systems/elections';
 import { systemSetting } from '../../shared/systems/measured';
 import { expectedSpurious, expectedSpuriousPerDay } from './expectedSpurious';
 import { isFragile } from './fragility';
-import { Hardships, systemHardships, type HardshipEnvironment } from './hardships';
+import { Hardships, systemHardships } from './hardships';
 import { minimumsFrom, pacesAt } from './paces';
 import { stabilityRulesIn } from './predictedCrashes';
 import { usualVoteMs, withWidth } from './rangeModel';
@@ -29,10 +30,7 @@ export function stabilityOf(cluster: WantedCluster, given: SimulatedSettings = {
     setting === null || 'problem' in setting
       ? stabilityRulesIn(timeoutsOf(settings), environment)
       : setting.elections;
-  const hardships = hardshipsOf(
-    { ...environment, preferred: preferredNodes(settings) },
-    system !== undefined,
-  );
+  const hardships = hardshipsOf(settings, given, system !== undefined);
   const isUsuallyStable = lastsOnUsualDay(settings, rules, environment);
   const [hardship] = isUsuallyStable ? hardships.weaknessesOf(onTicks(rules, given.timerQuantumMs)) : [];
   const isUnproven = system !== undefined && shortestRange(settings).minMs < SHORTEST_USUAL_TIMEOUT_MS;
@@ -44,6 +42,23 @@ export function stabilityOf(cluster: WantedCluster, given: SimulatedSettings = {
   const hasRemedy = system === undefined && !hasNodeTimeouts(settings) && settings.loss <= MAX_LOSS;
   const remedy = hasRemedy ? remedyFor(timeoutsOf(settings), environment, hardships) : undefined;
   return { ...known, risk: 'unstable', ...(hardship && { hardship }), ...(remedy && { remedy }) };
+}
+
+/**
+ * Returns the first hardship under which settings that last on a usual day keep no stable leader.
+ *
+ * @param ofSystem the rules of another system; defaults to those of the built-in nodes
+ */
+export function firstWeakness(
+  settings: ClusterSettings,
+  given: SimulatedSettings,
+  ofSystem?: ElectionRules,
+): Weakness | undefined {
+  const environment = clusterEnvironment(settings, given);
+  const rules = ofSystem ?? stabilityRulesIn(timeoutsOf(settings), environment);
+  if (!lastsOnUsualDay(settings, rules, environment)) return undefined;
+  const hardships = hardshipsOf(settings, given, ofSystem !== undefined);
+  return hardships.weaknessesOf(onTicks(rules, given.timerQuantumMs))[0];
 }
 
 /** Like `stabilityOf`, with the experiment's own writes, timers and absent nodes. */
@@ -69,7 +84,8 @@ export function stabilityIn(experiment: Experiment): Stability {
 const KEPT = 16;
 const kept = new Map<string, Hardships>();
 
-function hardshipsOf(environment: HardshipEnvironment, isSystem: boolean): Hardships {
+function hardshipsOf(settings: ClusterSettings, given: SimulatedSettings, isSystem: boolean): Hardships {
+  const environment = { ...clusterEnvironment(settings, given), preferred: preferredNodes(settings) };
   const key = JSON.stringify([environment, isSystem]);
   const hardships = kept.get(key) ?? (isSystem ? systemHardships(environment) : new Hardships(environment));
   kept.set(key, hardships);

@@ -1,25 +1,27 @@
 import { inSeries, plural } from '../basics/format';
-import { majorityOf, serverIds, type NodeId } from '../basics/ids';
-import { siteOf, type LinkedServers } from './places';
+import { majorityOf, nodeLetter, type NodeId } from '../basics/ids';
+import { runningNodes, siteOf, type RunningServers } from './places';
 
 /** This file decides whether a cluster keeps its majority when a whole site is lost. */
 
-type Sited = Pick<LinkedServers, 'nodes' | 'places'>;
+type Sited = Pick<RunningServers, 'nodes' | 'places' | 'down'>;
 
 export interface SiteLoss {
   readonly site: string;
+  /** The nodes there that are not down already. */
   readonly nodes: readonly NodeId[];
   /** The number of further nodes that may fail once the site is lost. Negative if the majority is gone already. */
   readonly spareNodes: number;
 }
 
-/** Returns every site that holds a node, in the order of the nodes. Empty without sites. */
-export function siteLosses({ nodes, places }: Sited): readonly SiteLoss[] {
+/** Returns every site that holds a running node, in the order of the nodes. Empty without sites. */
+export function siteLosses(cluster: Sited): readonly SiteLoss[] {
+  const { nodes, places } = cluster;
   if (!places) return [];
-  const servers = serverIds(nodes);
+  const servers = runningNodes(cluster, 0);
   return [...new Set(servers.map((node) => siteOf(places, node)))].map((site) => {
     const there = servers.filter((node) => siteOf(places, node) === site);
-    return { site, nodes: there, spareNodes: nodes - there.length - majorityOf(nodes) };
+    return { site, nodes: there, spareNodes: servers.length - there.length - majorityOf(nodes) };
   });
 }
 
@@ -28,12 +30,16 @@ export function siteLossWarning(cluster: Sited): string | null {
   const fatal = siteLosses(cluster).filter(({ spareNodes }) => spareNodes < 0);
   const [first] = fatal;
   if (first === undefined) return null;
-  const { nodes } = cluster;
+  const { nodes, down = [] } = cluster;
   const majority = majorityOf(nodes);
   const sites = inSeries(
     fatal.map(({ site }) => site),
     'or',
   );
+  if (down.length > 0) {
+    const left = Math.max(...fatal.map(({ spareNodes }) => majority + spareNodes));
+    return `With ${inSeries(down.map(nodeLetter))} down, losing the site ${sites} loses the majority: ${fatal.length > 1 ? 'at most ' : ''}${left} of ${nodes} nodes would remain, and ${majority} are needed. No timeout helps with that.`;
+  }
   // An even cluster tolerates no more failures than the next smaller one, so one more node is the cheaper remedy.
   const enough = nodes % 2 === 0 ? nodes + 1 : nodes;
   const remedy =

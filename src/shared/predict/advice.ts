@@ -56,7 +56,7 @@ export const adviceEnvironmentSchema = z
     /** The site of each node. If undefined or null, all links have the same latency. */
     places: z.optional(z.nullable(placesSchema)),
     persist: distributionSchema,
-    /** Log syncs per second on each server. Defaults to `ASSUMED_WRITES_PER_SECOND`. */
+    /** Log syncs per second on each server. For the default, see `writeRateOf`. */
     writesPerSecond: z.number().min(0).max(MAX_WRITES_PER_SECOND).optional(),
     /** Probability that a message is lost, independently for each message. */
     loss: z.number().min(0).max(MAX_LOSS),
@@ -68,6 +68,8 @@ export const adviceEnvironmentSchema = z
     }),
     preVote: z.boolean(),
     checkQuorum: z.boolean(),
+    /** Set if lease reads stand in for CheckQuorum. Followers then ignore candidates, but no leader steps down. */
+    leasesOnly: z.literal(true).optional(),
     /** Client commands per second, which reset the followers' timers. Not used with `system`. Defaults to none. */
     clientLoadPerSecond: z.number().min(0).max(MOST_LOAD).optional(),
   })
@@ -85,10 +87,27 @@ export const HEADROOM = 1.2;
 
 export const ASSUMED_WRITES_PER_SECOND = 10;
 
-export function syncsPerDay({
-  writesPerSecond = ASSUMED_WRITES_PER_SECOND,
-}: Pick<AdviceEnvironment, 'writesPerSecond'>): number {
-  return (writesPerSecond * MS_PER_DAY) / 1000;
+export type WriteLoad = Pick<AdviceEnvironment, 'writesPerSecond' | 'clientLoadPerSecond'>;
+
+/** Returns the writes per second on each server that follow from the inputs, or undefined if they give none. */
+export function givenWriteRate({ writesPerSecond, clientLoadPerSecond = 0 }: WriteLoad): number | undefined {
+  return writesPerSecond ?? (clientLoadPerSecond > 0 ? clientLoadPerSecond : undefined);
+}
+
+export function writeRateOf(load: WriteLoad): number {
+  return givenWriteRate(load) ?? ASSUMED_WRITES_PER_SECOND;
+}
+
+export function syncsPerDay(load: WriteLoad): number {
+  return (writeRateOf(load) * MS_PER_DAY) / 1000;
+}
+
+/** Whether a slow write on the followers can depose a built-in leader, which then steps down for lack of replies. */
+export function dependsOnWrites({
+  checkQuorum,
+  leasesOnly,
+}: Pick<AdviceEnvironment, 'checkQuorum' | 'leasesOnly'>): boolean {
+  return checkQuorum && leasesOnly !== true;
 }
 
 const timeoutMs = z.number().min(1).max(MAX_TIMEOUT_MS);
@@ -144,10 +163,17 @@ export interface SpuriousRate {
   readonly network: number;
   /** Spurious elections per day caused by node stalls. */
   readonly stalls: number;
-  /** Spurious elections per day caused by slow log syncs, in systems where a sync stalls the leader. */
+  /** Spurious elections per day caused by slow log syncs, which stall the leader or hold up replies to it. */
   readonly disk: number;
   /** Observed elections per day that the modelled causes do not explain. */
   readonly unexplained?: number;
+}
+
+/** Returns the modelled cause of most spurious elections. */
+export function mainCauseOf(rate: SpuriousRate): 'disk' | 'network' | 'stalls' {
+  return (['disk', 'network', 'stalls'] as const).reduce((most, name) =>
+    rate[name] > rate[most] ? name : most,
+  );
 }
 
 export interface FailoverFigures {

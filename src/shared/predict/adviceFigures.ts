@@ -11,16 +11,20 @@ import { SYSTEMS } from '../systems';
 import { timedFailureOf } from '../systems/system';
 import {
   DEFAULT_TIMEOUTS,
+  dependsOnWrites,
+  givenWriteRate,
   GOAL_NAMES,
   goalsInForce,
   meets,
   valueOf,
+  writeRateOf,
   type AdviceGoal,
   type AdvicePoint,
   type AdviceRequest,
   type GoalName,
   type GoalVerdict,
   type Timeouts,
+  type WriteLoad,
 } from './advice';
 import {
   ENVIRONMENT_INPUTS,
@@ -54,6 +58,13 @@ export const NO_LOST_HEARTBEAT = 'if no heartbeat is lost';
 
 export function settingInWords(point: Timeouts): string {
   return `${rangeInWords(point)}, heartbeat ${point.heartbeatMs} ms`;
+}
+
+/** Formats the rate of writes, such as "10 writes per second (assumed)". */
+export function writeRateInWords(load: WriteLoad): string {
+  const rate = writeRateOf(load);
+  const source = givenWriteRate(load) === undefined ? ' (assumed)' : '';
+  return `${threeDigits(rate)} ${rate === 1 ? 'write' : 'writes'} per second${source}`;
 }
 
 /** Whether a heartbeat interval is the current one of a generic implementation, and nobody entered it. */
@@ -107,7 +118,10 @@ export function adviceFigures(
   const failover = basisOf(request, FAILOVER_INPUTS);
   const bases: Record<GoalName, string> = {
     p99DowntimeMs: failover,
-    spuriousPerDay: basisOf(request, STABILITY_INPUTS),
+    spuriousPerDay: basisOf(
+      request,
+      dependsOnWrites(request.environment) ? ENVIRONMENT_INPUTS : STABILITY_INPUTS,
+    ),
     splitVotes: failover,
     heartbeatsPerSecond: settings,
   };

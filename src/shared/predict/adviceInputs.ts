@@ -1,12 +1,13 @@
 import { LabError } from '../basics/errors';
 import { percent, percentTick } from '../basics/format';
 import { MS_PER_DAY } from '../basics/quantity';
-import { plainLoad } from '../cluster/load';
+import { MAX_CLIENT_LOAD, plainLoad } from '../cluster/load';
 import { hasNodeTimeouts } from '../cluster/nodeTimeouts';
 import type { ClusterSettings } from '../cluster/settings';
-import { delayWithTail } from '../delays/delayTail';
+import { delayWithTail, medianOf } from '../delays/delayTail';
 import { NO_DELAY, sampleCount, type Distribution } from '../delays/distribution';
 import { worstOf, type LinkFaults, type LinkFile } from '../delays/linkFiles';
+import { decidingLink } from '../delays/places';
 import {
   ASSUMED_STALLS,
   DEFAULT_GOAL,
@@ -43,6 +44,8 @@ export interface AdviceInputs {
   readonly stall?: DelayInput | undefined;
   readonly loss?: number | undefined;
   readonly writesPerSecond?: number | undefined;
+  /** Whether a client load is given, which is the write rate unless that is given too. */
+  readonly hasLoad?: boolean;
   readonly stallsPerDay?: number | undefined;
   readonly observed?: Observation | undefined;
   /** The parts of the current timeouts that the user entered. */
@@ -87,6 +90,7 @@ export function clusterEnvironment(
   const { persist = assumedWrite(settings) ?? NO_DELAY, stalls = ASSUMED_STALLS } = given;
   const { timerNoise, timerQuantumMs, timerPhase, candidateTimeout, leader, down } = given;
   const clientLoadPerSecond = Math.min(MOST_LOAD, plainLoad(settings).clientLoadPerSecond);
+  const writesPerSecond = writeRateIn(settings, persist);
   return {
     nodes,
     latency,
@@ -97,7 +101,9 @@ export function clusterEnvironment(
     preVote,
     // With leases, followers ignore candidates for as long as with CheckQuorum.
     checkQuorum: checkQuorum || leaseReads === true,
+    ...(!checkQuorum && leaseReads === true && { leasesOnly: true }),
     ...(clientLoadPerSecond > 0 && { clientLoadPerSecond }),
+    ...(writesPerSecond !== clientLoadPerSecond && { writesPerSecond }),
     ...(timerNoise && { timerNoise }),
     ...(timerQuantumMs !== undefined && { timerQuantumMs }),
     ...(timerPhase !== undefined && { timerPhase }),
@@ -106,6 +112,13 @@ export function clusterEnvironment(
     ...(leader !== undefined && { leader }),
     ...(down && { down }),
   };
+}
+
+/** Returns the commands per second of a load, which all count as writes. A closed-loop client sends one per commit. */
+function writeRateIn(settings: ClusterSettings, persist: Distribution): number {
+  const { clientLoadPerSecond, clients } = settings;
+  const commitMs = (): number => 2 * medianOf(decidingLink(settings)) + medianOf(persist);
+  return clients ? Math.min(MAX_CLIENT_LOAD, (1000 * clients) / commitMs()) : clientLoadPerSecond;
 }
 
 /** @param target the highest acceptable split-vote rate; null for no limit */
@@ -155,7 +168,7 @@ export function resolveInputs(
         latency: delaySource(latency),
         loss: loss.source,
         persist: delaySource(persist),
-        writeRate: writeRate.source,
+        writeRate: writeRate.value === undefined && given.hasLoad === true ? 'entered' : writeRate.source,
         stalls: delaySource(stall),
         stallRate: stallRate.source,
         nodes: given.hasNodeCount === true ? 'entered' : 'assumed',

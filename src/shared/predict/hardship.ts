@@ -2,7 +2,10 @@ import { duration, inSeries, percentTick, predictedPerDay } from '../basics/form
 import { USUAL_JITTER } from '../delays/jitter';
 
 /** A condition worse than the usual day, under which a recommended range must still keep a leader. */
-export type Hardship = { readonly kind: 'lost-site'; readonly site: string } | { readonly kind: 'bad-day' };
+export type Hardship =
+  | { readonly kind: 'lost-site'; readonly site: string }
+  | { readonly kind: 'node-down' }
+  | { readonly kind: 'bad-day' };
 
 /** The hardship under which a setting does not keep a stable leader, with the figure that shows it. */
 export type Weakness = Hardship &
@@ -15,7 +18,7 @@ export type Weakness = Hardship &
   );
 
 /** The hardships that a setting may fail, from least to most serious. A search accepts one only as a last resort. */
-export const CONCESSIONS = ['nothing', 'bad-day', 'lost-site'] as const;
+export const CONCESSIONS = ['nothing', 'bad-day', 'lost-site', 'node-down'] as const;
 export type Concession = (typeof CONCESSIONS)[number];
 
 export function isWithin(concession: Concession, weaknesses: readonly Hardship[]): boolean {
@@ -38,6 +41,7 @@ export function hardshipsInWords(hardships: readonly Hardship[]): string {
   const named = sites.length > MOST_SITES_NAMED ? `any one of ${sites.length} sites` : inSeries(sites, 'or');
   return [
     ...(sites.length > 0 ? [`without ${named}`] : []),
+    ...(hardships.some(({ kind }) => kind === 'node-down') ? ['with one node down'] : []),
     ...(hardships.some(({ kind }) => kind === 'bad-day') ? ['on a bad day'] : []),
   ].join(', or ');
 }
@@ -45,9 +49,9 @@ export function hardshipsInWords(hardships: readonly Hardship[]): string {
 /** Formats a weakness as a clause that names its assumptions. */
 export function weaknessInWords(weakness: Weakness, subject: string): string {
   const when =
-    weakness.kind === 'lost-site'
-      ? `${hardshipsInWords([weakness])}, and with ±${percentTick(USUAL_JITTER)} of jitter,`
-      : `${hardshipsInWords([weakness])}, with twice the latency,`;
+    weakness.kind === 'bad-day'
+      ? `${hardshipsInWords([weakness])}, with twice the latency and slower writes,`
+      : `${hardshipsInWords([weakness])}, and with ±${percentTick(USUAL_JITTER)} of jitter,`;
   return 'replyMs' in weakness
     ? `${when} a majority can take ${duration(weakness.replyMs)} to reply`
     : `${when} ${subject} would depose healthy leaders (${predictedPerDay(weakness.spuriousPerDay)})`;

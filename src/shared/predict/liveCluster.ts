@@ -43,7 +43,7 @@ export function loadRemarks(
       : [`Live’s load is simulated as ${clientLoadPerSecond} commands per second.`]),
     ...(checkQuorum === settings.checkQuorum
       ? []
-      : ['Live’s lease reads count as CheckQuorum, which has the same effect on elections.']),
+      : ['Live’s lease reads count as CheckQuorum, which has the same effect after a crash.']),
   ];
 }
 

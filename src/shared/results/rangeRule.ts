@@ -99,16 +99,13 @@ export function voteRoundTripMs(link: Distribution, persist: Distribution): numb
 const BAD_WRITE_MS = 10;
 
 /**
- * Returns the delays of a bad day: twice the latency, at least the usual jitter, and writes of 10 ms or twice their
- * usual time, if longer.
+ * Returns the delays of a bad day: twice the latency, at least the usual jitter, and writes that take twice as long. A
+ * fast disk's writes also wait for a constant time that brings their median to 10 ms. Scaling them that far would turn
+ * its rare writes of a few ms into seconds.
  */
 export function onBadDay(
   usual: LinkedServers & { readonly persist: Distribution },
 ): LinkedServers & { readonly persist: Distribution } {
-  const writeMs = medianOf(usual.persist);
-  const persist: Distribution =
-    writeMs === 0
-      ? { kind: 'fixed', ms: BAD_WRITE_MS }
-      : scaledDelay(usual.persist, Math.max(2, BAD_WRITE_MS / writeMs));
-  return { ...withUsualJitter(scaledLinks(usual, 2)), persist };
+  const waitMs = Math.max(0, BAD_WRITE_MS - 2 * medianOf(usual.persist));
+  return { ...withUsualJitter(scaledLinks(usual, 2)), persist: scaledDelay(usual.persist, 2, waitMs) };
 }

@@ -1,4 +1,5 @@
 import { inSeries } from '../../shared/basics/format';
+import { mainCauseOf } from '../../shared/predict/advice';
 import type { EnvironmentInput } from '../../shared/predict/evidence';
 import { areAssumed, inputsFrom, type Inputs } from '../../shared/predict/inputSources';
 import type { Verdict } from '../../shared/predict/systemAdvice';
@@ -92,9 +93,7 @@ export function mainCause({ present, judge, mixed }: Finding): Cause {
     return judge.survivesPause(present.setting) ? foundCause('network', judge.request) : stallToSurvive;
   if (mixed && judge.isStable(mixed.shortest)) return MIX;
   if ((rate.unexplained ?? 0) > MOSTLY_UNEXPLAINED * rate.perDay) return UNEXPLAINED;
-  const names = ['disk', 'network', 'stalls'] as const;
-  const main = names.reduce((most, name) => (rate[name] > rate[most] ? name : most));
-  const cause = modeledCause(main, judge.request);
+  const cause = modeledCause(mainCauseOf(rate), judge.request);
   return cause.assumption === undefined || judge.survivesPause(present.setting)
     ? cause
     : { ...stallToSurvive, remedy: cause.remedy };

@@ -4,6 +4,7 @@ import { siteLossWarning } from '../../shared/delays/siteLoss';
 import {
   FAILOVER_GOALS,
   goalsInForce,
+  mainCauseOf,
   timingAt,
   type Advice,
   type AdvicePoint,
@@ -77,10 +78,7 @@ export function computeAdvice(request: AdviceRequest): Advice {
 /** Returns a remark if the current timeouts are unstable because of an input that nobody gave. */
 function assumedCause(request: AdviceRequest, { outlook: { spurious } }: AdvicePoint): string[] {
   if (spurious.perDay <= request.goal.spuriousPerDay) return [];
-  const { assumption, remedy } = modeledCause(
-    spurious.network > spurious.stalls ? 'network' : 'stalls',
-    request,
-  );
+  const { assumption, remedy } = modeledCause(mainCauseOf(spurious), request);
   return assumption === undefined ? [] : [remedy];
 }
 

@@ -1,4 +1,9 @@
-import { ASSUMED_WRITES_PER_SECOND, DEFAULT_TIMEOUTS, type AdviceRequest } from '../../shared/predict/advice';
+import {
+  DEFAULT_TIMEOUTS,
+  dependsOnWrites,
+  writeRateOf,
+  type AdviceRequest,
+} from '../../shared/predict/advice';
 import { plural, rangeInWords, threeDigits } from '../../shared/basics/format';
 import { delayInWords } from '../../shared/delays/delayWords';
 import { sourceOf, type InputName } from '../../shared/predict/evidence';
@@ -32,15 +37,18 @@ function failureInWords(noticesCrash = false, clientLoadPerSecond = 0): string {
   return `The leader ${noticesCrash ? 'goes silent' : 'crashes'} at a random moment. Logs are equal. ${commands} reset the followers’ timers.`;
 }
 
+function writeRateAssumption({ environment, evidence }: AdviceRequest, hasEffect: boolean): string {
+  return `Write rate: ${threeDigits(writeRateOf(environment))} syncs per second (${sourceOf(evidence, 'writeRate')})${hasEffect ? '' : ', which has no effect on the figures'}.`;
+}
+
 export function systemAssumptions(
   request: AdviceRequest,
   system: RaftSystem,
   { retransmits, keepsTimeout, diskStallsLeader }: ElectionRules,
 ): readonly string[] {
-  const { writesPerSecond = ASSUMED_WRITES_PER_SECOND } = request.environment;
   return [
     ...inputsOf(request),
-    `Write rate: ${threeDigits(writesPerSecond)} syncs per second (${sourceOf(request.evidence, 'writeRate')})${diskStallsLeader ? '' : ', which has no effect on the figures'}. ${system.slowDisk}`,
+    `${writeRateAssumption(request, diskStallsLeader === true)} ${system.slowDisk}`,
     ...(keepsTimeout
       ? [
           `Followers pick their timeouts once per term. Restarts and transfers are assumed to start ${plural(NEW_TERMS_PER_DAY, 'new term')} per day.`,
@@ -58,7 +66,8 @@ export function assumptionsOf(request: AdviceRequest): readonly string[] {
     `Current range: ${rangeInWords(current)} (${sourceOf(evidence, 'range')}). Current heartbeat interval: ${current.heartbeatMs} ms (${sourceOf(evidence, 'heartbeat')}).`,
     ...inputsOf(request),
     INDEPENDENT,
-    'Heartbeats do not wait for the disk. If they do in your implementation, enter slow syncs as stalls.',
+    writeRateAssumption(request, dependsOnWrites(request.environment)),
+    'A follower’s replies wait for its earlier writes, but heartbeats do not wait for the leader’s. If they do in your implementation, enter slow syncs as stalls.',
     preVote && checkQuorum
       ? 'PreVote and CheckQuorum protect the leader: a single follower that stops hearing from it cannot depose it.'
       : 'The leader is unprotected: a single follower that misses heartbeats for one timeout deposes it. Enabling both PreVote and CheckQuorum would prevent that.',

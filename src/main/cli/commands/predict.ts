@@ -50,7 +50,7 @@ import { reportUnpredictedFlags } from '../../../terminal/flags/unusedFlags';
 import { withSystemDefaults } from '../../../terminal/flags/systemDefaults';
 import { noteEpisode } from '../pingEpisode';
 import { predictionAsJson, predictionAsText } from '../printed/predict';
-import { withheldIn } from '../printed/withheldVotes';
+import { weaknessIn, withheldIn } from '../printed/timeoutWarnings';
 import { systemCluster } from './predictedSystem';
 import { note, print } from '../../../terminal/io/output';
 
@@ -162,7 +162,9 @@ export const predict = command({
                 predictionOf({ ...request, settings: links, elections, seed }).simulated,
             );
     const withheld = withheldIn(request, id, modelled?.setting.elections);
-    if (flags.json) for (const sentence of withheld) note(sentence);
+    const isAnswered = withheld.length > 0 || recommendation !== null;
+    const warnings = isAnswered ? withheld : weaknessIn(request, rules);
+    if (flags.json) for (const sentence of warnings) note(sentence);
     if (id === undefined) noteWarnings(request, recommendation);
     print(
       (flags.json ? predictionAsJson : predictionAsText)(
@@ -171,7 +173,7 @@ export const predict = command({
           ...request,
           system: id,
           rules: system === undefined ? modelled?.setting.elections : undefined,
-          withheld,
+          warnings,
           assumesHeartbeat: id === undefined && flags.heartbeat === undefined,
           caveats,
         },

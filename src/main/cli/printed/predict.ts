@@ -5,8 +5,9 @@ import { QUANTILE_HEAD, quantileRow } from '../../../shared/blocks/runBlocks';
 import { winRows } from '../../../shared/blocks/winBlocks';
 import { nodeLetter } from '../../../shared/basics/ids';
 import { delayInWords } from '../../../shared/delays/delayWords';
-import { ASSUMED_STALLS, type Recommendation } from '../../../shared/predict/advice';
-import { NO_LOST_HEARTBEAT } from '../../../shared/predict/adviceFigures';
+import { ASSUMED_STALLS, dependsOnWrites, type Recommendation } from '../../../shared/predict/advice';
+import { clusterEnvironment } from '../../../shared/predict/adviceInputs';
+import { NO_LOST_HEARTBEAT, writeRateInWords } from '../../../shared/predict/adviceFigures';
 import {
   hasNodeTimeouts,
   NO_RECOMMENDATION,
@@ -55,8 +56,8 @@ interface Asked extends Omit<PredictRequest, 'system'>, SimulatedSettings {
   /** Whether the heartbeat interval is a default of the built-in nodes that nobody entered. */
   readonly assumesHeartbeat: boolean;
   readonly caveats: RateCaveats;
-  /** The warning on votes that a member's minimum timeout withholds, if any. */
-  readonly withheld: readonly string[];
+  /** The warning on these timeouts, and its remedy, if any. */
+  readonly warnings: readonly string[];
 }
 
 /** Formats a prediction: the recommendation with its table if there is one, or else the figures of these settings. */
@@ -75,8 +76,8 @@ export function predictionAsText(
   );
   const failure = timedFailureOf(system === undefined ? {} : SYSTEMS[system]);
   return blocksAsText([
-    text(asked.withheld, 'warn'),
-    text(siteLossWarning(settings), 'warn'),
+    text(asked.warnings, 'warn'),
+    text(siteLossWarning({ ...settings, down: asked.down }), 'warn'),
     recommendation === null
       ? [lead({ text: `Leader ${failure}`, detail: setting }), figureBlocks(prediction, asked)]
       : [
@@ -104,8 +105,15 @@ function basisOf(
 ): string[] {
   const { perDay, duration: length } = asked.stalls ?? ASSUMED_STALLS;
   const stalls = `${threeDigits(perDay)} stalls per day per node, ${asked.stalls ? `of ${delayInWords(length)}` : `averaging ${ASSUMED_STALLS.duration.meanMs} ms (--stall)`}`;
+  const environment = clusterEnvironment(asked.settings, asked);
+  const writes = dependsOnWrites(environment)
+    ? [
+        `Replies to heartbeats wait for the follower’s writes: ${writeRateInWords(environment)}, set by --load.`,
+      ]
+    : [];
   return [
     `The leader survives a pause of ${duration(recommended.outlook.survivesPauseMs)} ${NO_LOST_HEARTBEAT}. Spurious elections assume ${stalls}.`,
+    ...writes,
     ...(simulated === null
       ? assumptions.slice(-1)
       : [sampleInWords(simulated, asked), ...ideals(asked.settings)]),

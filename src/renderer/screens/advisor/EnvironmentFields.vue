@@ -5,7 +5,7 @@ import { MAX_NODES } from '../../../shared/basics/ids';
 import type { DelayFile } from '../../../shared/delays/delayFile';
 import { medianOf, p99Of, whyNoTail } from '../../../shared/delays/delayTail';
 import { hasLatencyLink } from '../../../shared/delays/places';
-import { ASSUMED_WRITES_PER_SECOND, MAX_WRITES_PER_SECOND, MOST_LOAD } from '../../../shared/predict/advice';
+import { MAX_WRITES_PER_SECOND, MOST_LOAD, writeRateOf } from '../../../shared/predict/advice';
 import { checkMeasuredLoss } from '../../../shared/predict/adviceInputs';
 import type { InputName } from '../../../shared/predict/evidence';
 import { useAdvisorStore } from '../../state/advisor/advisorStore';
@@ -27,7 +27,7 @@ import MeasurementFiles from './MeasurementFiles.vue';
 
 /** This component edits the deployment environment, filled from a preset, from the live cluster or by hand. */
 const form = defineModel<EnvironmentForm>({ required: true });
-defineProps<{ hasSystem: boolean }>();
+const props = defineProps<{ hasSystem: boolean }>();
 const advisor = useAdvisorStore();
 
 function field<K extends keyof EnvironmentForm>(key: K) {
@@ -84,10 +84,8 @@ const persist = input('persistMs', 'persist', () => medianOf(used.value.persist)
 const persistP99 = input('persistP99Ms', 'persist', () =>
   files.value.write ? p99Of(used.value.persist) : form.value.persistP99Ms,
 );
-const writeRate = input(
-  'writesPerSecond',
-  'writeRate',
-  () => used.value.writesPerSecond ?? ASSUMED_WRITES_PER_SECOND,
+const writeRate = input('writesPerSecond', 'writeRate', () =>
+  writeRateOf(props.hasSystem ? { writesPerSecond: used.value.writesPerSecond } : used.value),
 );
 const loss = input('lossPercent', 'loss', () => 100 * used.value.loss);
 const stallsPerDay = input('stallsPerDay', 'stallRate', () => used.value.stalls.perDay);
@@ -184,17 +182,16 @@ const unusedTails = computed(() =>
   </p>
   <div class="field-grid">
     <NumberField
-      v-if="hasSystem"
       v-model="writeRate"
       label="Write rate"
       unit="/s"
       :min="0"
       :max="MAX_WRITES_PER_SECOND"
       :step="10"
-      tip="Log syncs per second on each server. At higher rates, slow syncs stall the leader more often."
+      tip="Log syncs per second on each server. At higher rates, slow syncs depose the leader more often."
     />
     <NumberField
-      v-else
+      v-if="!hasSystem"
       :model-value="load ?? 0"
       label="Client load"
       unit="/s"

@@ -127,6 +127,7 @@ export function inputsOf(
       stall: files.stall ?? ifEntered('stalls', { delay: typed.stalls.duration }),
       loss: ifEntered('loss', typed.loss),
       writesPerSecond: ifEntered('writeRate', form.writesPerSecond),
+      hasLoad: clientLoadPerSecond > 0,
       stallsPerDay: ifEntered('stallRate', form.stallsPerDay),
       observed,
       timing: TIMING_INPUTS.filter((input) => entered.includes(input) || differsFromDefault[input]),

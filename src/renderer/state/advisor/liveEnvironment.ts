@@ -51,7 +51,7 @@ export function withLiveSettings(form: EnvironmentForm, live: WantedCluster): En
   const { persist, preVote, checkQuorum, clientLoadPerSecond } = environment;
   const networked = withLiveNetwork(form, live);
   return {
-    ...withoutEntered(withEntered(networked, ...TIMING_INPUTS), 'persist'),
+    ...withoutEntered(withEntered(networked, ...TIMING_INPUTS), 'persist', 'writeRate'),
     persistMs: medianOf(persist),
     persistP99Ms: p99Of(persist),
     files: { ...networked.files, write: null },

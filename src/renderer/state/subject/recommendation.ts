@@ -34,6 +34,7 @@ export interface LiveRecommendation {
 
 const ASSUMED: Readonly<Record<Hardship['kind'], string>> = {
   'lost-site': `That allows for ${JITTER}.`,
+  'node-down': `That allows for ${JITTER}.`,
   'bad-day': 'A bad day has twice the latency.',
 };
 

@@ -5,10 +5,12 @@ import type { RangeRow } from '../../../shared/pools/rangeRows';
 import { verdictInWords, type VerdictWords } from '../../../shared/pools/rangeVerdictWords';
 import { sameTimeouts } from '../../../shared/pools/setup';
 import { timeoutsOf } from '../../../shared/predict/advice';
+import { instabilityInWords } from '../../../shared/predict/stability';
 import { inSeries, rangeInWords } from '../../basics/format';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { useAnswerStore } from '../../state/subject/answerStore';
 import { usePredictionStore } from '../../state/subject/predictionStore';
+import { useRangesStore } from '../../state/subject/rangesStore';
 import { useRecommendationStore } from '../../state/subject/recommendationStore';
 import { useSubjectStore } from '../../state/subject/subjectStore';
 import { useTableStore } from '../../state/subject/tableStore';
@@ -25,6 +27,7 @@ export function useVerdictWords() {
   const measurement = useMeasurementStore();
   const recommendation = useRecommendationStore();
   const prediction = usePredictionStore();
+  const ranges = useRangesStore();
   const subject = useSubjectStore();
   const answers = useAnswerStore();
   const verdicts = useVerdictStore();
@@ -56,14 +59,23 @@ export function useVerdictWords() {
       : `${withheldVotesInWords(votes, tuning.settings, { idOf: tuning.idOf })} For ranges that work, choose Prefer as leader in the ranges per node.`;
   });
 
+  function onOwnRanges(): VerdictWords {
+    const stability = ranges.stabilityOf(tuning.settings);
+    if (stability?.risk === 'unstable')
+      return {
+        headline: 'Unstable ranges per node',
+        why: `With ${tuning.ownRanges}, the cluster ${instabilityInWords([stability])}. Raise the minimum or shorten the heartbeat.`,
+      };
+    return {
+      headline: 'Ranges per node',
+      why: `With ${tuning.ownRanges}, no range is recommended. ${confirmation() || 'Measure them to see who wins on real nodes.'}`,
+    };
+  }
+
   function byPrediction(): VerdictWords {
     const { current, whyNone } = recommendation;
     const { overruling } = verdicts.judgement;
-    if (whyNone === NO_RECOMMENDATION)
-      return {
-        headline: 'Ranges per node',
-        why: `With ${tuning.ownRanges}, no range is recommended. ${confirmation() || 'Measure them to see who wins on real nodes.'}`,
-      };
+    if (whyNone === NO_RECOMMENDATION) return onOwnRanges();
     if (current === null)
       return {
         headline: whyNone === null ? 'Looking for the best range…' : 'No verdict',

@@ -152,7 +152,6 @@ const ONLY_FOR_SYSTEMS = [
   ['present', 'enter the timing in use with --election-timeout and --heartbeat'],
   ['electionsPerDay', ENTER_STALLS],
   ['observedFor', ENTER_STALLS],
-  ['writeRate', 'enter syncs that block heartbeats as --stall MS and --stalls-per-day N'],
 ] as const;
 
 /** The `advise` command. Exits with code 1 if the recommended setting misses a goal. */

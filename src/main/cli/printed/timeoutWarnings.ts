@@ -1,11 +1,13 @@
 import { preferLeaders } from '../../../lab/predict/preferLeaders';
 import { crashesIfAny } from '../../../lab/predict/predictedCrashes';
+import { firstWeakness } from '../../../lab/predict/stability';
 import { nodeTimeoutWords, preferredNodes } from '../../../shared/cluster/nodeTimeouts';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { SAME_MINIMUM, withheldVotes, withheldVotesInWords } from '../../../shared/cluster/withheldVotes';
 import { asExperimentFields } from '../../../shared/experiment/liveSettings';
 import { timeoutsOf } from '../../../shared/predict/advice';
 import { clusterEnvironment } from '../../../shared/predict/adviceInputs';
+import { weaknessInWords } from '../../../shared/predict/hardship';
 import type { PredictRequest, SimulatedSettings } from '../../../shared/predict/prediction';
 import { whoWins } from '../../../shared/results/whoWins';
 import { SYSTEMS, type SystemId } from '../../../shared/systems';
@@ -34,6 +36,22 @@ export function withheldIn(
   const problem = withheldVotesInWords(withheld, settings, { system: id && SYSTEMS[id].name });
   if (id === undefined) return [problem, `${SAME_MINIMUM} ${workingRanges(request)}`.trim()];
   return [problem, id === 'etcd' || id === 'k3s' ? `${SAME_TIMEOUT} ${ETCD_TOOLS}` : SAME_TIMEOUT];
+}
+
+/**
+ * Returns the warning of `predict` on timeouts that fail a hardship, for answers without a recommendation, and then
+ * ranges per node that hold; empty if there is no such hardship.
+ *
+ * @param rules the least stable rules of another system
+ */
+export function weaknessIn(
+  request: PredictRequest & SimulatedSettings,
+  rules: ElectionRules | undefined,
+): string[] {
+  const weakness = firstWeakness(request.settings, request, rules);
+  if (weakness === undefined) return [];
+  const problem = `These timeouts are predicted not to keep a stable leader: ${weaknessInWords(weakness, 'they')}.`;
+  return [problem, rules === undefined ? workingRanges(request) : ''].filter((sentence) => sentence !== '');
 }
 
 /** Names flags that keep the preference of these ranges, with the share that they reach; '' without a simulation. */

@@ -1,0 +1,133 @@
+import { sumSimple as sum } from 'simple-statistics';
+import { longerThan, medianOf } from '../../shared/delays/delayTail';
+import type { Distribution } from '../../shared/delays/distribution';
+import type { Path } from './heartbeatPath';
+
+/**
+ * This file calculates how often a follower's writes keep the leader waiting. A built-in follower holds every reply
+ * until its earlier writes are durable. The leader's silence is then the sum of three times: from the last reply to the
+ * start of the write, the write itself, and from its end to the first reply that arrives.
+ */
+
+/** Times are counted in steps of this fraction of the heartbeat interval. */
+const STEPS = 16;
+/** The probability below which a longer wait for a reply is ignored. */
+const UNLIKELY = 1e-13;
+/** The factor by which each interval grows in the integral over the slowest writes. */
+const GROWTH = 1.2;
+
+export interface Writes {
+  readonly perSecond: number;
+  readonly duration: Distribution;
+}
+
+export interface HeldReplies {
+  /**
+   * The probability that one write leaves the leader without a reply for too long, for equally likely times since the
+   * last heartbeat. All followers get the write at the same one of those times.
+   */
+  readonly byPhase: readonly number[];
+  /** The probability that an earlier write has had that effect, and still has. */
+  readonly overdue: number;
+}
+
+/** Whether writes are too short to lengthen a silence, beyond what the precision of the calculation allows for. */
+export function holdNothing({ perSecond, duration }: Writes, heartbeatMs: number): boolean {
+  return perSecond === 0 || longerThan(heartbeatMs / STEPS / 2, duration) < UNLIKELY;
+}
+
+/** @param path the round trip between the leader and the follower */
+export function heldReplies(
+  path: Path,
+  writes: Writes,
+  heartbeatMs: number,
+  patienceMs: number,
+): HeldReplies {
+  const stepMs = heartbeatMs / STEPS;
+  const { before, after } = gapsAround(path, writes, heartbeatMs, Math.ceil(patienceMs / stepMs));
+  const longestGap = Math.max(...before.map(({ length }) => length));
+  // The gaps are rounded to whole steps. Half a step less covers the jitter that the rounding hides.
+  const leftMs = (steps: number): number => patienceMs - (steps + 0.5) * stepMs;
+  const outlasts = Array.from({ length: longestGap + after.length }, (_, steps) =>
+    longerThan(leftMs(steps), writes.duration),
+  );
+  let excessMs = meanExcessMs(leftMs(0), writes.duration);
+  const excessesMs = outlasts.map((chance, steps) => (excessMs += steps === 0 ? 0 : chance * stepMs));
+  const byPhase = (values: readonly number[]): number[] => {
+    const afterGap = Array.from({ length: longestGap }, (_, steps) => meanOf(values, after, steps));
+    return before.map((gap) => meanOf(afterGap, gap, 0));
+  };
+  const overdueWrites = ((writes.perSecond / 1000) * sum(byPhase(excessesMs))) / STEPS;
+  return { byPhase: byPhase(outlasts), overdue: -Math.expm1(-overdueWrites) };
+}
+
+/**
+ * Returns the probabilities of 0, 1, 2, … steps without a reply: before a write for each phase of the heartbeat, and
+ * after the write. Both gaps are measured against a reply with the median round trip.
+ */
+function gapsAround(
+  path: Path,
+  { perSecond, duration }: Writes,
+  heartbeatMs: number,
+  mostSteps: number,
+): { readonly before: readonly (readonly number[])[]; readonly after: readonly number[] } {
+  const { loss, arrivals } = path;
+  const stepMs = heartbeatMs / STEPS;
+  const usualMs = arrivals[0]?.ms ?? 0;
+  const writeMs = medianOf(duration);
+  const lateness = new Map<number, number>();
+  const isLaterThan = (steps: number): number => {
+    const chance = lateness.get(steps) ?? path.longerThan(usualMs + (steps + 0.5) * stepMs);
+    lateness.set(steps, chance);
+    return chance;
+  };
+  // Other writes are answered too. This bound holds for evenly spaced writes and for random ones.
+  const hasNoWrite = (ms: number): number => Math.min(1, Math.exp(1 - ((1 - loss) * perSecond * ms) / 1000));
+  const allMiss = (steps: number, misses: (left: number) => number): number => {
+    let chance = 1;
+    for (let left = steps; left >= 0 && chance > UNLIKELY; left -= STEPS)
+      chance *= loss + (1 - loss) * misses(left);
+    return chance;
+  };
+  const before = Array.from({ length: STEPS }, (_, phase) =>
+    chancesOf(
+      (steps) =>
+        allMiss(steps - phase - 1, (left) => 1 - isLaterThan(-left - 1)) *
+        hasNoWrite(steps * stepMs + writeMs),
+      mostSteps,
+    ),
+  );
+  const after = chancesOf(
+    (steps) => allMiss(steps, isLaterThan) * hasNoWrite(steps * stepMs - writeMs),
+    mostSteps,
+  );
+  return { before, after };
+}
+
+/** Returns the probabilities of 0, 1, 2, … from those of exceeding each. The last stands for all that are higher. */
+function chancesOf(exceeds: (count: number) => number, most: number): number[] {
+  const chances: number[] = [];
+  let left = 1;
+  while (left > UNLIKELY) {
+    const beyond = chances.length < most ? Math.min(left, exceeds(chances.length)) : 0;
+    chances.push(left - beyond);
+    left = beyond;
+  }
+  return chances;
+}
+
+function meanOf(values: readonly number[], chances: readonly number[], from: number): number {
+  let mean = 0;
+  for (let at = 0; at < chances.length; at++) mean += (chances[at] ?? 0) * (values[from + at] ?? 0);
+  return mean;
+}
+
+/** Returns an upper estimate of the mean time by which a delay exceeds `ms`, counting shorter delays as 0. */
+function meanExcessMs(ms: number, delay: Distribution): number {
+  let excessMs = 0;
+  for (let [fromMs, forMs] = [ms, Math.max(1, ms / 100)]; ; fromMs += forMs, forMs *= GROWTH) {
+    const chance = longerThan(fromMs, delay);
+    if (chance < UNLIKELY) return excessMs;
+    excessMs += chance * forMs;
+  }
+}
