@@ -1,6 +1,6 @@
 import type { Cluster } from '../lab/cluster/cluster';
 import { RangeContest } from '../lab/compare/rangeContest';
-import { stabilityIn } from '../lab/predict/stability';
+import { risks } from '../lab/predict/predict';
 import type { RunEvent } from '../lab/processes/placement';
 import { runSideBySide } from '../lab/processes/runSideBySide';
 import { summaryBuilderOf } from '../lab/runs/pool';
@@ -44,7 +44,7 @@ export async function openComparison(
   const contestants = await Promise.all(
     ranges.map(async (range) => {
       const trials = await summaryBuilderOf(await foldersOf(range.earlier));
-      return { ...range, stability: stabilityIn(range.experiment), trials };
+      return { ...range, risks: await risks(range.experiment), trials };
     }),
   );
   const runs: (NewRun & { readonly range: (typeof contestants)[number] })[] = [];

@@ -21,6 +21,7 @@ const answers: ThreadAnswers<PredictCalls & SimulateCalls> = {
   prefer: async (...args) => (await import('../lab/predict/preferLeaders')).preferLeaders(...args),
   forecast: (experiment, flag) =>
     cancellable(flag, async () => (await import('../lab/predict/forecast')).forecastOf(experiment)),
+  risks: async (experiment) => (await import('../lab/predict/forecast')).risksIn(experiment),
   caveats: (experiment, flag) =>
     cancellable(flag, async () => (await import('../lab/predict/forecast')).rateCaveatsIn(experiment)),
   curve: (request, flag) =>

@@ -10,13 +10,13 @@ import { timeoutsOf } from '../../shared/predict/advice';
 import { bestMeasured, chosenRange } from '../../shared/predict/measuredRanges';
 import { whyAllUnstable } from '../../shared/predict/stability';
 import type { BestRange } from '../../shared/results/runs/comparison';
-import { stabilityIn } from '../predict/stability';
+import { risks } from '../predict/predict';
 
 /**
  * Names the best of several runs by the rule and in the words of the Live screen. Returns null unless each run has
  * other timeouts and they differ in nothing else, or if the rule leaves only fragile ranges.
  */
-export function bestRun(results: readonly Result[], baseline: Result): BestRange | null {
+export async function bestRun(results: readonly Result[], baseline: Result): Promise<BestRange | null> {
   const kinds = (keyOf: (result: Result) => unknown): number =>
     new Set(results.map((result) => canonical(keyOf(result)))).size;
   const areRivals =
@@ -25,7 +25,9 @@ export function bestRun(results: readonly Result[], baseline: Result): BestRange
     kinds((result) => [taskOf(result.experiment), wayOf(result)]) === 1 &&
     kinds(({ experiment }) => timeoutsOf(experiment.cluster)) === results.length;
   if (!areRivals) return null;
-  const judged = results.map((result) => judgedRange(result, stabilityIn(result.experiment), null));
+  const judged = await Promise.all(
+    results.map(async (result) => judgedRange(result, await risks(result.experiment), null)),
+  );
   const unstable = whyAllUnstable(judged);
   if (unstable !== null) {
     const losers = judged.map(({ id }) => id);

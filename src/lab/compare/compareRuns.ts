@@ -57,7 +57,7 @@ export async function compareRuns(runsFolder: string, request: ComparisonRequest
     baseline,
     ranges:
       base && !infos.some(hasUnknownSettings)
-        ? bestRun(
+        ? await bestRun(
             loaded.map(({ result }) => result),
             base.result,
           )

@@ -10,14 +10,14 @@ import {
   type Loser,
   type RangesVerdict,
 } from '../../shared/predict/measuredRanges';
-import type { Stability } from '../../shared/predict/stability';
+import type { Risks } from '../../shared/predict/stability';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import { hasHigherRate, hasLongerP99, type Downtimes } from '../statistics/sequentialDifference';
 import type { SummaryBuilder } from '../trial/summary';
 
 export interface Contestant {
   readonly experiment: Experiment;
-  readonly stability: Stability;
+  readonly risks: Risks;
   /** The range's trials so far, including those of earlier runs. */
   readonly trials: SummaryBuilder;
 }
@@ -35,9 +35,6 @@ export class RangeContest {
   #sinceLook = 0;
   /** The range that a sequential test has shown to be better. Later trials can undo its win. */
   #proven: Contestant | undefined;
-  #hasWinner = false;
-  /** Whether the comparison was about to end with a winner at some time. */
-  #wasWon = false;
   #isDecided = false;
   #lacksTrials = true;
 
@@ -57,8 +54,8 @@ export class RangeContest {
   }
 
   /**
-   * Whether no further trial should start. After the usual time limit, an undecided comparison continues only while a
-   * range lacks its minimum of trials, a win was undone, or more trials may still name a best range.
+   * Whether no further trial should start. After the usual time limit, an undecided comparison ends only with a tie that
+   * more trials are unlikely to change. Ending at a win without proof would pick the luckiest of many looks.
    */
   get isOver(): boolean {
     return this.#isDecided || (this.isLate() && !this.#lacksTrials);
@@ -85,10 +82,10 @@ export class RangeContest {
 
   #verdict(): RangesVerdict | null {
     return bestMeasured(
-      this.ranges.map(({ experiment, stability, trials }, at) => ({
+      this.ranges.map(({ experiment, risks, trials }, at) => ({
         id: String(at),
         timeouts: timeoutsOf(experiment.cluster),
-        ...stability,
+        ...risks,
         ...measuredFigures(trials.summary(null), this.target),
       })),
     );
@@ -98,17 +95,15 @@ export class RangeContest {
     const isShort = ({ trials, experiment }: Contestant): boolean =>
       trials.counted.trials < comparedTrials(experiment.fast);
     if (this.ranges.some(isShort)) return;
-    this.#wasWon ||= this.#hasWinner && this.isOver;
     const verdict = this.#verdict();
     const winner = this.#winnerOf(verdict);
     const [lost] = verdict?.losers ?? [];
     if (winner !== undefined && lost !== undefined && winner !== this.#proven && this.#isProven(lost, winner))
       this.#proven = winner;
-    this.#hasWinner = winner !== undefined;
     // If both ranges lose, it is for being unstable or fragile, which no trial changes.
     this.#isDecided = winner === undefined ? verdict?.best.length === 0 : winner === this.#proven;
     const mayFindBest = verdict !== null && exchangeIn(verdict)?.isTradeOff === false;
-    this.#lacksTrials = winner === undefined && (this.#wasWon || mayFindBest);
+    this.#lacksTrials = winner !== undefined || this.#proven !== undefined || mayFindBest;
   }
 
   #isProven(lost: Loser, winner: Contestant): boolean {

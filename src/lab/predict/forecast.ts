@@ -10,6 +10,7 @@ import { clusterEnvironment, type RangeEnvironment } from '../../shared/predict/
 import type { Forecast } from '../../shared/predict/forecast';
 import type { Prediction } from '../../shared/predict/prediction';
 import type { RateCaveats } from '../../shared/predict/rateCaveats';
+import type { Risks, Stability } from '../../shared/predict/stability';
 import { unpredicted } from '../../shared/predict/unpredicted';
 import { majorityOf } from '../../shared/basics/ids';
 import { USUAL_SAMPLE } from './predictedCrashes';
@@ -17,29 +18,41 @@ import { predictSystem } from './predictSystem';
 import { jitterCaveat, rateCaveatsOf, ticksTogether } from './rateCaveats';
 import type { SampleSize } from './sampleSize';
 import { badDayOf, shownFigures } from './shownFigures';
+import { stabilityIn } from './stability';
 
 /** Simulated crashes that the rows of a table share, so that many of them still take only a few seconds. */
 const CRASHES = { inAll: 400_000, leastEach: 1000 };
 
-export function sampleForEachOf(rows: number): SampleSize {
-  const share = Math.max(CRASHES.leastEach, Math.floor(CRASHES.inAll / rows));
+export function sampleForEachOf(rows: number, inAll: number = CRASHES.inAll): SampleSize {
+  const share = Math.max(CRASHES.leastEach, Math.floor(inAll / rows));
   return { ...USUAL_SAMPLE, elections: Math.min(USUAL_SAMPLE.elections, share) };
 }
 
 /** Predicts an experiment's leader crashes, on a usual day and on a bad one. */
 export function forecastOf(experiment: Experiment, size = USUAL_SAMPLE): Forecast {
+  const modelled = experiment.system === undefined ? modelOf(experiment) : null;
+  return {
+    usual: usualFigures(experiment, size),
+    badDay: modelled && badDayOf(timeoutsOf(experiment.cluster), modelled, size),
+  };
+}
+
+function usualFigures(experiment: Experiment, size: SampleSize): FailoverFigures | null {
   const { system, cluster } = experiment;
   const modelled = modelOf(experiment);
-  if (modelled === null) return { usual: null, badDay: null };
-  if (system !== undefined)
-    return {
-      usual: figuresOf(
+  if (modelled === null) return null;
+  return system === undefined
+    ? shownFigures(timeoutsOf(cluster), modelled, size)
+    : figuresOf(
         predictSystem(system, { settings: settingsOf(experiment), down: modelled.down, ...size }, null),
-      ),
-      badDay: null,
-    };
-  const timeouts = timeoutsOf(cluster);
-  return { usual: shownFigures(timeouts, modelled, size), badDay: badDayOf(timeouts, modelled, size) };
+      );
+}
+
+/** Returns an experiment's stability with its predicted p99, which an unstable range does not need in order to lose. */
+export function risksIn(experiment: Experiment, size = USUAL_SAMPLE): Stability & Risks {
+  const stability = stabilityIn(experiment);
+  if (stability.risk === 'unstable') return stability;
+  return { ...stability, predictedP99Ms: usualFigures(experiment, size)?.p99DowntimeMs };
 }
 
 /** Predicts an experiment's split-vote rate with jitter and on separate ticks, where either matters. */

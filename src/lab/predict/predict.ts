@@ -11,8 +11,9 @@ import type { ClusterSettings } from '../../shared/cluster/settings';
 import type { Experiment } from '../../shared/experiment/experiment';
 import type { Forecast } from '../../shared/predict/forecast';
 import type { RateCaveats } from '../../shared/predict/rateCaveats';
+import type { Risks } from '../../shared/predict/stability';
 import type { CancelFlag } from './cancellation';
-import { forecastOf, rateCaveatsIn } from './forecast';
+import { forecastOf, rateCaveatsIn, risksIn } from './forecast';
 import { predictCurve } from './predictCurve';
 import type { RunningCluster } from './machineModel';
 import { computePrediction } from './computePrediction';
@@ -30,6 +31,7 @@ export interface PredictCalls {
   recommend(question: RangeQuestion, flag?: CancelFlag): Recommendation;
   prefer: typeof preferLeaders;
   forecast(experiment: Experiment, flag?: CancelFlag): Forecast;
+  risks(experiment: Experiment): Risks;
   caveats(experiment: Experiment, flag?: CancelFlag): RateCaveats;
   curve(request: CurveRequest, flag?: CancelFlag): Promise<CurveLine>;
 }
@@ -70,6 +72,11 @@ export async function prefer({ settings, nodes }: PreferRequest): Promise<Cluste
 /** Runs `forecastOf` in the same thread as `recommend`, so that it reuses that thread's cached samples. */
 export async function forecast(experiment: Experiment, flag?: CancelFlag): Promise<Forecast> {
   return thread === null ? forecastOf(experiment) : thread.ask((calls) => calls.forecast(experiment, flag));
+}
+
+/** Runs `risksIn` in the same thread as `forecast`, so that it reuses that thread's cached samples. */
+export async function risks(experiment: Experiment): Promise<Risks> {
+  return thread === null ? risksIn(experiment) : thread.ask((calls) => calls.risks(experiment));
 }
 
 /** Runs `rateCaveatsIn` in the same thread as `forecast`, so that it reuses that thread's cached samples. */

@@ -23,8 +23,9 @@ import { damageInWords } from '../../shared/results/runs/comparison';
 import { hasUnknownSettings, type PooledTrials } from '../../shared/results/runs/run';
 import { whyUnused } from '../../shared/settings/unused';
 import { competingCells, preferredCells } from '../../shared/sweep/preferredCells';
-import { forecastOf, sampleForEachOf } from '../predict/forecast';
+import { forecastOf, risksIn, sampleForEachOf } from '../predict/forecast';
 import { chooseRange } from '../predict/recommendRange';
+import type { SampleSize } from '../predict/sampleSize';
 import { stabilityIn } from '../predict/stability';
 import { loadRun } from '../runs/library';
 import { openRun, type OpenRun } from '../runs/openRun';
@@ -70,7 +71,7 @@ export async function rangesCsv(
     .filter((pool) => pools.find((other) => competes(pool, other)) === pool)
     .map((first) => {
       const rivals = pools.filter((pool) => competes(first, pool));
-      const judged = comparablePools(rivals).flatMap((pool) => judgedOf(pool, results) ?? []);
+      const judged = comparablePools(rivals).flatMap((pool) => judgedOf(pool, results, size) ?? []);
       const verdict = bestMeasured(judged);
       const chosen = verdict && recommendedRange(verdict, results);
       return rangeRows(rivals).map(({ measured, ...row }) => ({
@@ -150,11 +151,11 @@ function advisedOnLive(experiment: Experiment): Timeouts | null {
 }
 
 /** Returns a pool as a contestant. A sweep's cell takes part as in that sweep, so that both name the same range. */
-function judgedOf(pool: Pool, results: readonly Stored[]): JudgedRange | null {
+function judgedOf(pool: Pool, results: readonly Stored[], size: SampleSize): JudgedRange | null {
   const { inSweep } = results.find(({ id }) => id === pool.id) ?? {};
   return inSweep === null || whyUnused('electionTimeout', [pool.experiment]) !== null
     ? null
-    : judgedRange(pool, inSweep ?? stabilityIn(pool.experiment), null);
+    : judgedRange(pool, inSweep ?? risksIn(pool.experiment, size), null);
 }
 
 /** Requires results to have distinct ids and the same task, whose trials involve an election. */

@@ -1,12 +1,14 @@
 import type { MeasuredStalls } from '../../shared/delays/measuredStalls';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { settingsOf } from '../../shared/experiment/liveSettings';
-import type { Stability } from '../../shared/predict/stability';
 import type { SweepCell, SweepCellState } from '../../shared/sweep/sweepData';
-import type { SweepStop } from '../../shared/sweep/sweep';
+import { gridSize } from '../../shared/sweep/grid';
+import { rangeAxis } from '../../shared/sweep/preferredCells';
+import type { Sweep, SweepStop } from '../../shared/sweep/sweep';
 import type { RunSummary } from '../../shared/results/runStatistics';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import { expectedSpuriousPerDay, measuredStallsPerDay } from '../predict/expectedSpurious';
+import { risksIn, sampleForEachOf } from '../predict/forecast';
 import { stabilityIn } from '../predict/stability';
 import { asWritten } from '../runs/trialsCsv';
 import type { FinishedTrial } from '../trial/finishedTrial';
@@ -135,7 +137,12 @@ export function cellState(stop: SweepStop, counted: TrialCounts, problem: string
 }
 
 /** Cache of what depends only on a cell's settings. Each takes some ms, and cells are sent to the UI often. */
-const known = new WeakMap<Experiment, { readonly assumed: number | null; readonly stability: Stability }>();
+const known = new WeakMap<
+  Experiment,
+  { readonly assumed: number | null } & Required<Pick<SweepCell, 'stability'>>
+>();
+/** Predicted crashes that the cells of a sweep over ranges share. Opening the sweep waits for them. */
+const CRASHES_IN_ALL = 60_000;
 
 /**
  * Returns a cell's summary with the calculated rate of spurious elections, and its range's stability, if it has trials.
@@ -145,12 +152,16 @@ const known = new WeakMap<Experiment, { readonly assumed: number | null; readonl
 export function withCalculated(
   summary: RunSummary,
   experiment: Experiment,
+  sweep: Sweep,
   stalls: MeasuredStalls | undefined,
 ): Pick<SweepCell, 'summary' | 'stability'> {
   if (summary.trials === 0) return { summary };
   const { assumed, stability } = known.get(experiment) ?? {
     assumed: expectedSpuriousPerDay(experiment),
-    stability: stabilityIn(experiment),
+    stability:
+      rangeAxis(sweep) === null
+        ? stabilityIn(experiment)
+        : risksIn(experiment, sampleForEachOf(gridSize(sweep.axes), CRASHES_IN_ALL)),
   };
   known.set(experiment, { assumed, stability });
   if (assumed === null || stalls === undefined)

@@ -136,7 +136,7 @@ async function loadCell(
   const results =
     'illegal' in resolved
       ? { summary: counted }
-      : withCalculated(counted, resolved.experiment, stand?.stalls);
+      : withCalculated(counted, resolved.experiment, sweep, stand?.stalls);
   return { cell, values: valuesOf(sweep.axes, cell), state, problem, ...results };
 }
 

@@ -288,6 +288,7 @@ export class SweepLog {
     const results = withCalculated(
       log.summary(log.trials === 0 ? null : folder.path),
       experiment,
+      this.sweep,
       this.#savedStalls,
     );
     return { cell, values, state, problem, ...results };

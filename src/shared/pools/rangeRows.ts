@@ -98,7 +98,7 @@ export function comparablePools(
 /** @param target the highest acceptable split-vote rate, or null */
 export function judgedRange(
   { id, experiment, summary }: Result,
-  { risk, hardship, remedy, isFragile }: Risks,
+  { risk, hardship, remedy, isFragile, predictedP99Ms }: Risks,
   target: number | null,
 ): JudgedRange {
   return {
@@ -108,6 +108,7 @@ export function judgedRange(
     hardship,
     remedy,
     isFragile,
+    predictedP99Ms,
     ...measuredFigures(summary, target),
   };
 }

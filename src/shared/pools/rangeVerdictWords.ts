@@ -6,6 +6,7 @@ import { settingInWords } from '../predict/adviceFigures';
 import {
   exceedsBeyondChance,
   exchangeIn,
+  isPredictedSlower,
   type Exchange,
   type JudgedRange,
   type Loser,
@@ -114,7 +115,9 @@ function whyConfirmed(rival: JudgedRange, context: Context): string {
   const gain =
     chosen.splits.value < rival.splits.value
       ? `${splitsAgainst(chosen, rival)} at ${nameOf(rival)}`
-      : `a median ${duration(shorterMs)} shorter than at ${nameOf(rival)}`;
+      : isPredictedSlower(rival, chosen)
+        ? `${shorterP99(chosen, rival)} than ${nameOf(rival)}`
+        : `a median ${duration(shorterMs)} shorter than at ${nameOf(rival)}`;
   return sentences(
     `The recommended range has ${gain}, for ${costOf(chosen, rival)}.`,
     tailInWords(rival, context),
@@ -193,7 +196,17 @@ function exchangeInWords(
     return `${nameOf(fewestSplits)} splits fewer votes than ${nameOf(fastest)}, for ${costOf(fewestSplits, fastest)}. More trials may show which is better.`;
   const ownMs = badDayMsOf?.(fewestSplits) ?? Infinity;
   const suitsBadDays = tied.every((range) => range === fewestSplits || ownMs < (badDayMsOf?.(range) ?? 0));
-  return `Take ${nameOf(fastest)} for a shorter median, or ${nameOf(fewestSplits)} for fewer split votes${suitsBadDays ? ' and for bad days' : ''}.`;
+  const gain = isPredictedSlower(fewestSplits, fastest)
+    ? shorterP99(fastest, fewestSplits)
+    : 'a shorter median';
+  return `Take ${nameOf(fastest)} for ${gain}, or ${nameOf(fewestSplits)} for fewer split votes${suitsBadDays ? ' and for bad days' : ''}.`;
+}
+
+function shorterP99(
+  { predictedP99Ms: ownMs = null }: JudgedRange,
+  { predictedP99Ms = null }: JudgedRange,
+): string {
+  return `a shorter p99 (predicted: ${duration(ownMs)} against ${duration(predictedP99Ms)})`;
 }
 
 const differIn = (figure: 'splits' | 'p99', ranges: readonly JudgedRange[]): boolean =>

@@ -88,9 +88,21 @@ export function measuredFigures(
 
 const hasP99 = ({ p99 }: JudgedRange): boolean => p99.value < Infinity;
 
-function isSlower({ p99, isFragile }: JudgedRange, rival: JudgedRange): boolean {
-  const allowed = rival.isFragile && !isFragile ? BEYOND_FRAGILE : SAME_P99;
-  return p99.low > rival.p99.high && p99.low > allowed * rival.p99.value;
+/** Returns the multiple of a rival's p99 up to which a range counts as no slower. */
+function allowedP99(range: JudgedRange, rival: JudgedRange): number {
+  return rival.isFragile && !range.isFragile ? BEYOND_FRAGILE : SAME_P99;
+}
+
+function isSlower(range: JudgedRange, rival: JudgedRange): boolean {
+  const { low } = range.p99;
+  return low > rival.p99.high && low > allowedP99(range, rival) * rival.p99.value;
+}
+
+/** Whether a range's p99 is predicted to lose to a rival's, and the trials do not show that it is no slower. */
+export function isPredictedSlower(range: JudgedRange, rival: JudgedRange): boolean {
+  const allowed = allowedP99(range, rival);
+  const isPredicted = (range.predictedP99Ms ?? 0) > allowed * (rival.predictedP99Ms ?? Infinity);
+  return isPredicted && range.p99.high > allowed * rival.p99.low;
 }
 
 /** Whether the 95% confidence interval (Newcombe) of the difference between two estimates lies above 0. */
@@ -136,7 +148,8 @@ const STEPS: readonly ((range: JudgedRange, rival: JudgedRange) => Loss | null)[
   (range, rival) => (isSlower(range, rival) ? 'p99' : null),
   (range, rival) => {
     const mayLose = hasP99(range) && (range.isFragile || !rival.isFragile);
-    return mayLose && splitsMore(range, rival) && isWorthMedian(range, rival) ? 'splits' : null;
+    const isWorthIt = isWorthMedian(range, rival) && !isPredictedSlower(rival, range);
+    return mayLose && splitsMore(range, rival) && isWorthIt ? 'splits' : null;
   },
   (range) => (hasP99(range) && range.isFragile ? 'fragile' : null),
 ];
@@ -170,25 +183,27 @@ export function bestMeasured<Range extends JudgedRange>(
 
 /**
  * Returns the one range to recommend: of ranges that tie, the first that is `preferred`, or else the widest with nearly
- * the lowest p99, as a prediction would choose.
+ * the lowest p99, as a prediction would choose. A range that is predicted to be slower than another is passed over.
  */
 export function chosenRange<Range extends JudgedRange>(
   { best }: RangesVerdict<Range>,
   preferred: readonly (string | undefined)[] = [],
 ): Range | undefined {
   const [favourite] = preferred.flatMap((id) => best.filter((range) => range.id === id));
-  const results = best.map((range) => {
+  const quick = best.filter((range) => !best.some((rival) => isPredictedSlower(range, rival)));
+  const results = quick.map((range) => {
     const { timeouts, p99, splits } = range;
     return { range, widthMs: timeouts.maxMs - timeouts.minMs, p99Ms: p99.value, splitVotes: splits.value };
   });
   return favourite ?? preferredRange(results)?.range;
 }
 
-/** Two tied ranges, of which one has the shorter median and the other fewer split votes, both beyond chance. */
+/** Two tied ranges, of which one fails over faster and the other has fewer split votes beyond chance. */
 export interface Exchange {
+  /** The range with the shorter median, or with the p99 that is predicted to win. */
   readonly fastest: JudgedRange;
   readonly fewestSplits: JudgedRange;
-  /** Whether the tie holds at any rates within their confidence intervals, so that more trials are no remedy. */
+  /** Whether more trials are no remedy: no rates within the confidence intervals would name a best range. */
   readonly isTradeOff: boolean;
 }
 
@@ -198,6 +213,10 @@ export function exchangeIn({ best }: RangesVerdict): Exchange | null {
   const [fewestSplits] = best.toSorted((a, b) => a.splits.value - b.splits.value);
   if (fastest === undefined || fewestSplits === undefined) return null;
   const { splits, p50Ms } = fewestSplits;
+  const quicker = [fastest, ...best].find(
+    (rival) => isPredictedSlower(fewestSplits, rival) && exceedsBeyondChance(rival.splits, splits),
+  );
+  if (quicker !== undefined) return { fastest: quicker, fewestSplits, isTradeOff: true };
   if (p50Ms <= SAME_MEDIAN * fastest.p50Ms || !exceedsBeyondChance(fastest.splits, splits)) return null;
   const mayWin =
     splitsClearlyLess(fastest.splits.high, splits.low) &&

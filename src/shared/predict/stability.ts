@@ -18,8 +18,11 @@ export interface Stability {
   readonly isFragile: boolean;
 }
 
-/** The parts of a range's stability that decide a verdict on measured ranges, and explain it. */
-export type Risks = Omit<Stability, 'survivesPauseMs'>;
+/** What is calculated of a range to decide a verdict on measured ranges, and to explain it. */
+export interface Risks extends Omit<Stability, 'survivesPauseMs'> {
+  /** The predicted p99 downtime, which a few hundred trials give only roughly. Null or undefined if there is none. */
+  readonly predictedP99Ms?: number | null | undefined;
+}
 
 /** Formats the fault of unstable ranges as a predicate: "is predicted not to keep a stable leader without london". */
 export function instabilityInWords(ranges: readonly Pick<Stability, 'hardship'>[]): string {

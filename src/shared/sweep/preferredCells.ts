@@ -1,6 +1,12 @@
 import { same } from '../basics/same';
 import type { Experiment } from '../experiment/experiment';
-import { chosenRange, judgeRanges, measuredFigures, type JudgedRange } from '../predict/measuredRanges';
+import {
+  chosenRange,
+  isPredictedSlower,
+  judgeRanges,
+  measuredFigures,
+  type JudgedRange,
+} from '../predict/measuredRanges';
 import { timeoutsOf, type Timeouts } from '../predict/advice';
 import { whyAllUnstable } from '../predict/stability';
 import { isNarrow, isWorthChanging, SAME_P99, WORSE_P99 } from '../results/rangeRule';
@@ -67,11 +73,12 @@ export function competingCells(sweep: Sweep, cells: readonly (SweepCell | null)[
 
 /**
  * Whether a range that ties with the current one is worth changing to, as a prediction would judge. A tie's longer p99
- * is put down to chance.
+ * is put down to chance, unless it is predicted too.
  *
  * @param bound `low` gives the rival the benefit of its confidence intervals
  */
 function isWorthIt(current: JudgedRange, rival: JudgedRange, bound: 'value' | 'low'): boolean {
+  if (isPredictedSlower(rival, current)) return false;
   return isWorthChanging(
     { p99Ms: current.p99.value, splitVotes: current.splits.value },
     { p99Ms: Math.min(current.p99.value, rival.p99[bound]), splitVotes: rival.splits[bound] },

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { Stability } from '../predict/stability';
+import type { Risks, Stability } from '../predict/stability';
 import type { RunSummary } from '../results/runStatistics';
 import { labelChangeSchema, type Labelled } from '../results/labels';
 import type { Origin } from '../results/runs/run';
@@ -17,7 +17,7 @@ export interface SweepCell {
   readonly state: SweepCellState;
   readonly summary: RunSummary;
   /** The calculated stability of the cell's range. Undefined if the cell has no trials. */
-  readonly stability?: Stability;
+  readonly stability?: Stability & Risks;
   readonly problem: string | null;
 }
 

@@ -10,7 +10,7 @@ import { trialWith } from '../trial/trials';
 function contestant(settings, fast = true) {
   const cluster = { ...FIRST_SETTINGS, ...settings };
   const experiment = experimentSchema.parse({ cluster, ...(fast && { fast }) });
-  return { experiment, stability: stabilityOf(cluster), trials: new SummaryBuilder() };
+  return { experiment, risks: stabilityOf(cluster), trials: new SummaryBuilder() };
 }
 
 /** Feeds both ranges a trial at a time, and returns the number of trials per range at the decision, or null. */

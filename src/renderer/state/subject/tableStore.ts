@@ -2,13 +2,14 @@ import { defineStore } from 'pinia';
 import { computed } from 'vue';
 import type { ColourName } from '../../../shared/figures/look';
 import type { Pool } from '../../../shared/pools/pool';
-import { beyondSetup, sameTimeouts, setupKey, setupOf, type Setup } from '../../../shared/pools/setup';
+import { setupKey } from '../../../shared/pools/setup';
 import { timeoutsOf, type Timeouts } from '../../../shared/predict/advice';
 import type { Forecast } from '../../../shared/predict/forecast';
 import { useLabStore } from '../cluster/labStore';
 import { useMeasurementStore } from '../measurement/measurementStore';
 import { useTuningStore } from '../tuning/tuningStore';
 import { useToastStore } from '../view/toastStore';
+import { useForecastStore } from './forecastStore';
 import { usePredictionStore } from './predictionStore';
 import { colourKey, rangeColours, type RangeColours } from './rangeColours';
 import { useRangesStore } from './rangesStore';
@@ -29,6 +30,7 @@ export const useTableStore = defineStore('table', () => {
   const ranges = useRangesStore();
   const subject = useSubjectStore();
   const verdicts = useVerdictStore();
+  const forecasts = useForecastStore();
   const prediction = usePredictionStore();
   const recommendation = useRecommendationStore();
 
@@ -48,55 +50,22 @@ export const useTableStore = defineStore('table', () => {
   });
   const colourOf = (timeouts: Timeouts): ColourName => colours.value.get(colourKey(timeouts)) ?? 'grey';
 
-  /** Returns the cluster that a row describes, or null if its trials are not leader crashes that a setup describes. */
-  function setupOfRow({ settings, measured }: TableRow): Setup | null {
-    if (measurement.options.kind !== 'leader-crash') return null;
-    if (measured === null) return ranges.setupAt(settings);
-    return beyondSetup(measured.experiment).length === 0 ? setupOf(measured.experiment) : null;
-  }
-
-  const maySimulate = useMaySimulate();
-  const forecasts = useLabCache({
-    wanted: () => bare.value.flatMap((row) => setupOfRow(row) ?? []),
-    keyOf: setupKey,
-    ask: ({ settings, system, own }) => lab.lab().forecast({ settings, system, faults: own }),
-    // The verdict and the first curves come before the bad day, which can take seconds.
-    mayAsk: () => maySimulate.value && recommendation.isComplete,
-  });
-
-  /** Returns the figures of the large figure or the verdict for their range, which arrive before its forecast. */
-  function earlyForecast({ isCurrent, settings }: TableRow): Forecast | undefined {
-    const { splitShare: splitVotes, p50Ms: p50DowntimeMs, p99Ms: p99DowntimeMs } = prediction.healthy;
-    if (isCurrent === true && splitVotes !== null && p50DowntimeMs !== null)
-      return {
-        usual: { splitVotes, crashes: prediction.healthy.splitVotes.n, p50DowntimeMs, p99DowntimeMs },
-        badDay: null,
-      };
-    const { recent } = recommendation;
-    return recent !== null && tuning.system === undefined && sameTimeouts(recent.settings, settings)
-      ? { usual: recent.outlook, badDay: null }
-      : undefined;
-  }
+  const rangeOf = ({ settings, measured }: TableRow) => measured ?? settings;
 
   const rows = computed(() =>
-    bare.value.map((row): TableRow => {
-      const setup = setupOfRow(row);
-      return {
-        ...row,
-        stability: ranges.stabilityOf(row.settings),
-        forecast: setup === null ? undefined : (forecasts.answerTo(setup) ?? earlyForecast(row)),
-        colour: colourOf(timeoutsOf(row.settings)),
-      };
-    }),
+    bare.value.map((row): TableRow => ({
+      ...row,
+      stability: ranges.stabilityOf(row.settings),
+      forecast: forecasts.forecastOf(rangeOf(row)),
+      colour: colourOf(timeoutsOf(row.settings)),
+    })),
   );
 
   async function obtainForecast(row: TableRow): Promise<Forecast | undefined> {
-    const setup = setupOfRow(row);
-    if (setup === null) return undefined;
-    const forecast = await forecasts.obtain(setup);
-    if (forecast === undefined)
-      toasts.problem(`The exported table lacks some predictions. ${forecasts.refusalOf(setup) ?? ''}`);
-    return forecast ?? row.forecast;
+    const forecast = await forecasts.obtain(rangeOf(row));
+    const refusal = forecasts.refusalOf(rangeOf(row));
+    if (refusal !== null) toasts.problem(`The exported table lacks some predictions. ${refusal}`);
+    return forecast;
   }
 
   /**
@@ -126,12 +95,13 @@ export const useTableStore = defineStore('table', () => {
   );
 
   /** Whether no row and no predicted cell is still to come. */
-  const isComplete = computed(() => recommendation.isComplete && forecasts.isComplete.value);
+  const isComplete = computed(() => recommendation.isComplete && forecasts.isComplete);
 
   const currentSetup = computed(() => {
     const row = bare.value.find(({ isCurrent }) => isCurrent);
-    return row === undefined ? null : setupOfRow(row);
+    return row === undefined ? null : forecasts.setupOfRange(rangeOf(row));
   });
+  const maySimulate = useMaySimulate();
   const allCaveats = useLabCache({
     wanted: () =>
       currentSetup.value === null || prediction.whyNoLeader !== null ? [] : [currentSetup.value],

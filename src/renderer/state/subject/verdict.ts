@@ -13,6 +13,7 @@ import {
 import type { Pool } from '../../../shared/pools/pool';
 import { comparablePools, judgedRange, standingIn } from '../../../shared/pools/rangeRows';
 import { sameTimeouts, withTimeouts } from '../../../shared/pools/setup';
+import type { Forecast } from '../../../shared/predict/forecast';
 import type { Stability } from '../../../shared/predict/stability';
 import { verdictOn } from '../../../shared/results/target';
 import { predictedRange, type LiveRecommendation } from './recommendation';
@@ -38,6 +39,8 @@ export interface Evidence {
   readonly isOwn: (pool: Pool) => boolean;
   /** Returns undefined while the stability is being calculated. */
   readonly stabilityOf: (settings: ClusterSettings) => Stability | undefined;
+  /** Returns undefined while there is no prediction for a pool. */
+  readonly forecastOf: (pool: Pool) => Forecast | undefined;
 }
 
 /** The main action. */
@@ -95,10 +98,11 @@ interface Known {
 }
 
 /** Returns the pools with their figures, or none until the stability of all is known. */
-function judgedRanges(pools: readonly Pool[], { stabilityOf, target }: Evidence): JudgedRange[] {
+function judgedRanges(pools: readonly Pool[], { stabilityOf, forecastOf, target }: Evidence): JudgedRange[] {
   const known = pools.flatMap((pool) => {
     const stability = stabilityOf(settingsOf(pool.experiment));
-    return stability === undefined ? [] : judgedRange(pool, stability, target);
+    const predictedP99Ms = forecastOf(pool)?.usual?.p99DowntimeMs;
+    return stability === undefined ? [] : judgedRange(pool, { ...stability, predictedP99Ms }, target);
   });
   return known.length === pools.length ? known : [];
 }

@@ -6,6 +6,7 @@ import { useMeasurementStore } from '../measurement/measurementStore';
 import { asMeasured, requestOf } from '../measurement/options';
 import { useTuningStore } from '../tuning/tuningStore';
 import { useAnswerStore } from './answerStore';
+import { useForecastStore } from './forecastStore';
 import { comparisonOf, offerOf } from './offer';
 import { usePredictionStore } from './predictionStore';
 import { useRangesStore } from './rangesStore';
@@ -20,6 +21,7 @@ export const useVerdictStore = defineStore('verdict', () => {
   const recommendation = useRecommendationStore();
   const prediction = usePredictionStore();
   const ranges = useRangesStore();
+  const forecasts = useForecastStore();
   const subject = useSubjectStore();
   const answers = useAnswerStore();
 
@@ -35,6 +37,7 @@ export const useVerdictStore = defineStore('verdict', () => {
     pools: ranges.pools.filter((pool) => !ranges.isRunning(pool)),
     isOwn: subject.isOwn,
     stabilityOf: ranges.stabilityOf,
+    forecastOf: forecasts.forecastOf,
   }));
   const judgement = computed(() => judge(evidence.value));
   const offer = computed(() => offerOf(evidence.value, judgement.value));
@@ -44,7 +47,11 @@ export const useVerdictStore = defineStore('verdict', () => {
   async function obtainEvidence(): Promise<Evidence> {
     const shown = evidence.value;
     const own = shown.pools.filter(shown.isOwn);
-    const [answer, stabilityOf] = await Promise.all([recommendation.obtain(), ranges.obtainStabilities()]);
+    const [answer, stabilityOf, predicted] = await Promise.all([
+      recommendation.obtain(),
+      ranges.obtainStabilities(),
+      Promise.all(shown.pools.map(forecasts.obtain)),
+    ]);
     return {
       ...shown,
       ...(answer && {
@@ -55,6 +62,7 @@ export const useVerdictStore = defineStore('verdict', () => {
       }),
       isOwn: (pool) => own.includes(pool),
       stabilityOf,
+      forecastOf: (pool) => predicted[shown.pools.indexOf(pool)],
     };
   }
 

@@ -1,0 +1,76 @@
+import { defineStore } from 'pinia';
+import type { ClusterSettings } from '../../../shared/cluster/settings';
+import type { Pool } from '../../../shared/pools/pool';
+import { beyondSetup, sameTimeouts, setupKey, setupOf, type Setup } from '../../../shared/pools/setup';
+import type { Forecast } from '../../../shared/predict/forecast';
+import { useLabStore } from '../cluster/labStore';
+import { useMeasurementStore } from '../measurement/measurementStore';
+import { useTuningStore } from '../tuning/tuningStore';
+import { usePredictionStore } from './predictionStore';
+import { useRangesStore } from './rangesStore';
+import { useRecommendationStore } from './recommendationStore';
+import { useMaySimulate } from './useLabAnswer';
+import { useLabCache } from './useLabCache';
+
+/** Store for the predicted figures of the current, the recommended and each measured range. */
+export const useForecastStore = defineStore('forecasts', () => {
+  const lab = useLabStore();
+  const tuning = useTuningStore();
+  const measurement = useMeasurementStore();
+  const ranges = useRangesStore();
+  const prediction = usePredictionStore();
+  const recommendation = useRecommendationStore();
+
+  /** Returns the cluster of a range or of its trials, or null if those are not leader crashes that a setup describes. */
+  function setupOfRange(range: ClusterSettings | Pool): Setup | null {
+    if (measurement.options.kind !== 'leader-crash') return null;
+    if (!('experiment' in range)) return ranges.setupAt(range);
+    return beyondSetup(range.experiment).length === 0 ? setupOf(range.experiment) : null;
+  }
+
+  const maySimulate = useMaySimulate();
+  const forecasts = useLabCache({
+    wanted: () => {
+      if (lab.scenario !== null || !tuning.isKnown) return [];
+      const named = [tuning.healthy.settings, recommendation.recent?.settings ?? []].flat();
+      return [...named, ...ranges.pools].flatMap((range) => setupOfRange(range) ?? []);
+    },
+    keyOf: setupKey,
+    ask: ({ settings, system, own }) => lab.lab().forecast({ settings, system, faults: own }),
+    // The verdict and the first curves come before the bad day, which can take seconds.
+    mayAsk: () => maySimulate.value && recommendation.isComplete,
+  });
+
+  /** Returns the figures of the large figure or the verdict for their range, which arrive before its forecast. */
+  function earlyForecast(settings: ClusterSettings): Forecast | undefined {
+    const { splitShare: splitVotes, p50Ms: p50DowntimeMs, p99Ms: p99DowntimeMs } = prediction.healthy;
+    if (sameTimeouts(settings, tuning.healthy.settings) && splitVotes !== null && p50DowntimeMs !== null)
+      return {
+        usual: { splitVotes, crashes: prediction.healthy.splitVotes.n, p50DowntimeMs, p99DowntimeMs },
+        badDay: null,
+      };
+    const { recent } = recommendation;
+    return recent !== null && tuning.system === undefined && sameTimeouts(recent.settings, settings)
+      ? { usual: recent.outlook, badDay: null }
+      : undefined;
+  }
+
+  function forecastOf(range: ClusterSettings | Pool): Forecast | undefined {
+    const setup = setupOfRange(range);
+    return setup === null ? undefined : (forecasts.answerTo(setup) ?? earlyForecast(setup.settings));
+  }
+
+  /** Returns why the lab did not predict a range, or null if it has not refused. */
+  function refusalOf(range: ClusterSettings | Pool): string | null {
+    const setup = setupOfRange(range);
+    return setup && forecasts.refusalOf(setup);
+  }
+
+  /** Resolves to a range's whole forecast. During a measurement the lab predicts nothing, and the early one remains. */
+  async function obtain(range: ClusterSettings | Pool): Promise<Forecast | undefined> {
+    const [setup, early] = [setupOfRange(range), forecastOf(range)];
+    return setup === null ? undefined : ((await forecasts.obtain(setup)) ?? early);
+  }
+
+  return { forecastOf, refusalOf, obtain, setupOfRange, isComplete: forecasts.isComplete };
+});
