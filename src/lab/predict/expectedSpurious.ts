@@ -60,6 +60,7 @@ export function expectedSpurious(
     stalls: stated ?? ASSUMED_STALLS,
     persist: environment.persist,
     writesPerSecond: givenWriteRate(environment),
+    timerNoise,
     down,
   });
   if (rate === null) return { rate, basis: ['No leader can last when every message is lost.'] };
@@ -162,6 +163,7 @@ export function expectedSpuriousPerDay(experiment: Experiment): number | null {
   return (
     spuriousRate(settings, onTicks(setting.elections, environment.timerQuantumMs), environment.ownLatency, {
       stalls: ASSUMED_STALLS,
+      timerNoise: environment.timerNoise,
       syncs: { perDay, duration: environment.persist },
       persist: environment.persist,
       writesPerSecond: givenWriteRate(clusterEnvironment(settings, { persist: environment.persist })) ?? 0,
@@ -177,7 +179,10 @@ function spuriousRate(
   settings: ClusterSettings,
   elections: ElectionRules,
   added: Distribution,
-  pauses: Pick<SpuriousEnvironment, 'stalls' | 'syncs' | 'persist' | 'writesPerSecond' | 'down'>,
+  pauses: Pick<
+    SpuriousEnvironment,
+    'stalls' | 'syncs' | 'persist' | 'writesPerSecond' | 'timerNoise' | 'down'
+  >,
 ): SpuriousRate | null {
   const { nodes, latency, places, loss } = settings;
   if (loss === 1) return null;

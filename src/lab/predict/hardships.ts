@@ -17,10 +17,7 @@ import { beatsRival, SpuriousRates, type SpuriousEnvironment } from './spuriousM
  * combined with each other, but nodes that are already down stay down in all.
  */
 
-export type HardshipEnvironment = SpuriousEnvironment & {
-  readonly persist: Distribution;
-  readonly timerNoise?: Distribution | undefined;
-};
+export type HardshipEnvironment = SpuriousEnvironment & { readonly persist: Distribution };
 
 /** A node that is left under a hardship. */
 interface Survivor {
@@ -129,14 +126,15 @@ function deposedLeaders(
 }
 
 /**
- * Returns the hardships of another system, at the median delays and without loss or stalls. Its advice has headroom for
- * those already, and the model of TCP under loss is an upper estimate that would multiply its timeouts.
+ * Returns the hardships of another system, at the median delays and without stalls, for which its advice has headroom.
+ *
+ * @param loss defaults to none, because the model of TCP under loss is an upper estimate that would multiply timeouts
  */
-export function systemHardships(environment: HardshipEnvironment): Hardships {
+export function systemHardships(environment: HardshipEnvironment, loss = 0): Hardships {
   const { stalls, persist } = environment;
   return new Hardships({
     ...withLinkDelays(environment, atMedian),
-    loss: 0,
+    loss,
     stalls: { ...stalls, perDay: 0 },
     persist: atMedian(persist),
   });

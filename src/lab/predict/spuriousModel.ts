@@ -10,7 +10,7 @@ import { oneWay } from './heartbeatPath';
 import { holdNothing } from './heldReplies';
 import { once, sharedSilences, type LinkSilences } from './linkSilences';
 import { quantileOf } from './quadrature';
-import { electionsPerDay, isGuarded, NEW_TERMS_PER_DAY, type Stalls } from './stallModel';
+import { electionsPerDay, isGuarded, lateTimersPerDay, NEW_TERMS_PER_DAY, type Stalls } from './stallModel';
 
 export interface SpuriousEnvironment extends Pick<
   AdviceEnvironment,
@@ -23,6 +23,8 @@ export interface SpuriousEnvironment extends Pick<
   readonly syncs?: Stalls | undefined;
   /** Duration of a built-in follower's write, for which its replies wait. If undefined, writes take no time. */
   readonly persist?: Distribution | undefined;
+  /** How late a timer fires. If undefined, timers are punctual. */
+  readonly timerNoise?: Distribution | undefined;
   /** Delay added to `latency` for every message. It makes no heartbeat late, but lengthens a pre-vote round. */
   readonly constantMs?: number;
 }
@@ -97,7 +99,11 @@ export class SpuriousModel {
    */
   rate(rules: ElectionRules, newTermsPerDay = NEW_TERMS_PER_DAY): SpuriousRate {
     if (this.#followers === 0) return { perDay: 0, network: 0, stalls: 0, disk: 0 };
-    const { network, held } = this.#amongLeaders(rules, newTermsPerDay);
+    const { timerNoise = NO_DELAY } = this.#environment;
+    const { network: ofLinks, held } = this.#amongLeaders(rules, newTermsPerDay);
+    const network = isNone(timerNoise)
+      ? ofLinks
+      : Math.max(ofLinks, lateTimersPerDay(rules, this.#followers, timerNoise));
     const sources = [this.#environment.stalls, rules.diskStallsLeader ? this.#environment.syncs : undefined];
     const otherTermsPerDay = newTermsPerDay + network + held;
     const [stalls = 0, synced = 0] = electionsPerDay(rules, this.#followers, sources, otherTermsPerDay);

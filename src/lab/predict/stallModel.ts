@@ -1,5 +1,5 @@
 import { sumSimple as sum } from 'simple-statistics';
-import { longerThan } from '../../shared/delays/delayTail';
+import { delayQuantile, longerThan } from '../../shared/delays/delayTail';
 import type { Distribution } from '../../shared/delays/distribution';
 import type { MeasuredStalls } from '../../shared/delays/measuredStalls';
 import { MS_PER_DAY } from '../../shared/basics/quantity';
@@ -56,6 +56,19 @@ export function electionsPerDay(
 }
 
 /**
+ * Returns the elections per day that a leader's late timers cause. Unlike the delay of a link, a late timer keeps the
+ * heartbeat from all followers at once, and no later heartbeat overtakes it.
+ */
+export function lateTimersPerDay(rules: ElectionRules, followers: number, lateness: Distribution): number {
+  const { heartbeatMs } = rules;
+  // Lateness that every heartbeat has does not lengthen the gap between two of them.
+  const alwaysMs = delayQuantile(0.01, lateness);
+  const deposes = (u: number): number =>
+    longerThan(firstTimeoutMs(rules, followers, u) - heartbeatMs + alwaysMs, lateness);
+  return (meanOfFalling(deposes) * MS_PER_DAY) / heartbeatMs;
+}
+
+/**
  * Returns the elections per day that measured stalls cause among built-in nodes. Only the leader's stalls count: after
  * a stall, a follower reads the heartbeats in its socket before it checks its timer.
  *
@@ -69,9 +82,9 @@ export function measuredElectionsPerDay(
   { observedMs, lateHeartbeats }: MeasuredStalls,
 ): number {
   const { heartbeatMs, follower } = rules;
-  const [minMs, maxMs] = [waitQuantile(follower, 0), waitQuantile(follower, 1)];
+  const [minMs, lastMs] = [waitQuantile(follower, 0), Math.min(ownLimitMs(rules), waitQuantile(follower, 1))];
   const noTimeoutWithin = (ms: number): number =>
-    ms <= minMs ? 1 : Math.max(0, (maxMs - ms) / (maxMs - minMs)) ** followers;
+    ms <= minMs ? 1 : Math.max(0, (lastMs - ms) / (lastMs - minMs)) ** followers;
   let stalledMs = 0;
   for (const { lateMs, intervalMs, count } of lateHeartbeats) {
     for (let toGoMs = lateMs; toGoMs + heartbeatMs > minMs; toGoMs -= intervalMs)

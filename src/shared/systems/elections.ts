@@ -116,7 +116,7 @@ export function labElections(timing: Timing): ElectionRules {
   const wait = { kind: 'timer', minMs, maxMs } as const;
   const heard = checkQuorum ? exactly(minMs) : null;
   const waits = { follower: wait, candidate: wait, refuses: heard, stepsDown: heard };
-  const rules = { ...waits, heartbeatMs, preVote, announcesCommits: true };
+  const rules = { ...waits, heartbeatMs, preVote, announcesCommits: true, stepsDownAfterStall: checkQuorum };
   return candidateTimeout
     ? { ...rules, candidate: { kind: 'timer', ...candidateTimeout }, voter: wait }
     : rules;
@@ -149,6 +149,31 @@ export function leastStable(rules: ElectionRules): ElectionRules {
 export function onTicks(rules: ElectionRules, tickMs = 0): ElectionRules {
   if (tickMs === 0) return rules;
   return { ...rules, heartbeatMs: Math.ceil(rules.heartbeatMs / tickMs - ROUNDING) * tickMs };
+}
+
+/** Returns the rules by which to judge a leader's stability if the heartbeat and the waits for it are scaled. */
+export function scaledWaits(rules: ElectionRules, times: number): ElectionRules {
+  const { heartbeatMs, follower, refuses, stepsDown } = rules;
+  return {
+    ...rules,
+    heartbeatMs: times * heartbeatMs,
+    follower: scaledWait(follower, times),
+    refuses: refuses === null || refuses === 'until-it-stands' ? refuses : scaledWait(refuses, times),
+    stepsDown: stepsDown && scaledWait(stepsDown, times),
+  };
+}
+
+function scaledWait(wait: Wait, times: number): Wait {
+  switch (wait.kind) {
+    case 'timer':
+      return { ...wait, minMs: times * wait.minMs, maxMs: times * wait.maxMs };
+    case 'ticks':
+      return { ...wait, tickMs: times * wait.tickMs };
+    case 'looks': {
+      const [everyMinMs, everyMaxMs] = [times * wait.everyMinMs, times * wait.everyMaxMs];
+      return { ...wait, silentMs: times * wait.silentMs, everyMinMs, everyMaxMs };
+    }
+  }
 }
 
 /**

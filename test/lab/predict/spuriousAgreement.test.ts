@@ -1,14 +1,19 @@
 // @module-tag slow
 import fc from 'fast-check';
+import { sum } from 'simple-statistics';
 import { expect, it } from 'vitest';
+import { expectedSpurious } from '../../../src/lab/predict/expectedSpurious';
 import { SpuriousModel } from '../../../src/lab/predict/spuriousModel';
 import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
+import { poissonInterval } from '../../../src/lab/statistics/poisson';
 import { MS_PER_DAY } from '../../../src/shared/basics/quantity';
 import { DEFAULT_SETTINGS, type ClusterSettings } from '../../../src/shared/cluster/settings';
 import { NO_DELAY, parseDistribution } from '../../../src/shared/delays/distribution';
 import { pairsOf, tableOf } from '../../../src/shared/delays/places';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
+import { settingsOf } from '../../../src/shared/experiment/liveSettings';
 import { labElections } from '../../../src/shared/systems/elections';
+import { experimentIn } from '../../main/cli/raftLab';
 
 const FACTOR = 2;
 /** A count of this many elections has a standard error of 16%. */
@@ -146,4 +151,28 @@ it('calculated and simulated spurious elections agree within a factor of three o
     expect(some.length).toBeGreaterThanOrEqual(25);
     expect(new Set(some.map(({ preVote, checkQuorum }) => `${preVote} ${checkQuorum}`)).size).toBe(4);
   }
+});
+
+it.each([
+  '--nodes 3 --down A --persist lognormal:12:0.8 --load 10',
+  '--nodes 3 --down A --persist 2+0.3%:200 --load 20 --arrivals poisson --election-timeout 250-500 --heartbeat 75',
+  '--nodes 3 --down A --persist 2+2%:200 --load 5 --loss 2% --election-timeout 300-600 --heartbeat 75',
+  '--nodes 3 --persist lognormal:25:1 --load 5',
+  '--nodes 5 --down A --persist 1+2%:exponential:300 --load 20 --arrivals poisson',
+  '--nodes 5 --timer-noise 0+0.5%:100',
+  '--nodes 5 --timer-noise exponential:15',
+])('the formulas give up to three times the elections that CheckQuorum causes with %s', (flags) => {
+  const experiment = experimentIn(
+    `--engine simulation --kind steady --trials 2 --observe 300s --seed 1 --latency 1 --pre-vote --check-quorum ${flags}`,
+  );
+  const trials = Array.from(simulateTrials({ experiment }), ({ trial }) => trial);
+  const elections = sum(trials.map(({ spuriousElections }) => spuriousElections!));
+  const ledMs = sum(trials.map(({ observedMs, downtimeMs }) => observedMs! - downtimeMs!));
+  const given = { ...experiment.environment, down: experiment.conditions.down };
+  const { rate } = expectedSpurious(settingsOf(experiment), null, undefined, given);
+  const calculated = (rate!.perDay * ledMs) / MS_PER_DAY;
+  const { low, high } = poissonInterval(elections);
+  expect(elections).toBeGreaterThanOrEqual(5);
+  expect(calculated).toBeGreaterThan(low);
+  expect(calculated).toBeLessThan(3 * high);
 });
