@@ -1,5 +1,5 @@
 import { FAILOVER_GOALS, HEADROOM } from '../../shared/predict/advice';
-import { SHORTEST_USUAL_TIMEOUT_MS, waitQuantile } from '../../shared/systems/elections';
+import { scaledWaits, SHORTEST_USUAL_TIMEOUT_MS, waitQuantile } from '../../shared/systems/elections';
 import type { RaftSystem, SystemSetting } from '../../shared/systems/system';
 import { candidatesFor, DEFAULT_SHAPE, OTHER_SHAPES, timeoutOf } from './candidates';
 import type { SystemJudge } from './systemJudge';
@@ -9,14 +9,15 @@ const MODEL_ERROR = 2;
 
 /**
  * Chooses the setting to recommend. Keeps the current setting unless it fails a goal, or its timeout is under a second
- * and unproven. Otherwise returns the shortest timeout that is stable with headroom and not below the default or
- * current one, going lower only as far as a stated downtime goal requires. A new setting with an unclear goal is taken
+ * and unproven. Otherwise returns the shortest timeout that is stable with headroom and not below the current
+ * one, nor below the default if the current one is under a second, going lower only as far as a stated downtime goal requires. A new setting with an unclear goal is taken
  * only if none is confirmed. If all fail, returns the longest timeout that the downtime goal allows, or the current
  * setting.
  */
 export function bestSetting(system: RaftSystem, present: SystemSetting, judge: SystemJudge): SystemSetting {
   const candidates = candidatesFor(system, present, DEFAULT_SHAPE);
-  const floorMs = Math.max(timeoutOf(present), timeoutOf(system.installed));
+  const isShort = timeoutOf(present) < SHORTEST_USUAL_TIMEOUT_MS;
+  const floorMs = Math.max(timeoutOf(present), isShort ? timeoutOf(system.installed) : 0);
   if (judge.judge(present).point.feasible) {
     if (!isUnproven(present, judge)) return present;
     const usual = candidates.find((setting) => timeoutOf(setting) >= floorMs);
@@ -28,9 +29,10 @@ export function bestSetting(system: RaftSystem, present: SystemSetting, judge: S
   let unconfirmed: SystemSetting | undefined;
   for (const shape of [DEFAULT_SHAPE, ...(hasOtherGoals ? OTHER_SHAPES : [])]) {
     const shaped = candidatesFor(system, present, shape);
-    const targetMs = needsHeadroom
-      ? Math.max(floorMs, stableWithHeadroomMs(shaped, floorMs, judge))
-      : floorMs;
+    const stableMs = needsHeadroom
+      ? Math.min(stableWithHeadroomMs(shaped, floorMs, judge), sufficientStepMs(shaped, floorMs, judge))
+      : 0;
+    const targetMs = Math.max(floorMs, stableMs);
     for (const setting of feasibleNear(shaped, targetMs, floorMs, judge)) {
       if (isConfirmed(setting, judge)) return setting;
       if (unconfirmed === undefined && isClearlyBetter(setting, present, judge)) unconfirmed = setting;
@@ -86,6 +88,25 @@ function stableWithHeadroomMs(
   return stable === undefined ? Infinity : HEADROOM * timeoutOf(stable);
 }
 
+/**
+ * Returns the shortest stable timeout from `floorMs` of a system with steps beyond `HEADROOM`, such as whole seconds, or
+ * else Infinity. It needs headroom only for pauses: the model of the network is an upper estimate already.
+ */
+function sufficientStepMs(candidates: readonly SystemSetting[], floorMs: number, judge: SystemJudge): number {
+  const usualMs = candidates.map(timeoutOf).filter((ms) => ms >= SHORTEST_USUAL_TIMEOUT_MS);
+  const isCoarse = usualMs.some((ms, at) => (usualMs[at + 1] ?? ms) > HEADROOM * ms);
+  const sufficient = (isCoarse ? candidates : []).find((setting) => {
+    if (timeoutOf(setting) < floorMs || !judge.isStable(setting)) return false;
+    const elections = scaledWaits(setting.elections, 1 / HEADROOM);
+    const { perDay, network } = judge.spurious(elections, Infinity);
+    return (
+      judge.survivesPause({ ...setting, elections }) &&
+      MODEL_ERROR * (perDay - network) <= judge.goal.spuriousPerDay
+    );
+  });
+  return sufficient === undefined ? Infinity : timeoutOf(sufficient);
+}
+
 /** Yields the candidates that fail no goal, searching up from `targetMs` and then down. */
 function* feasibleNear(
   candidates: readonly SystemSetting[],
@@ -96,7 +117,7 @@ function* feasibleNear(
   const isFeasible = (setting: SystemSetting): boolean =>
     !startsTooLate(setting, judge) &&
     judge.heartbeatsPerSecond(setting.elections) <= (judge.goal.heartbeatsPerSecond ?? Infinity) &&
-    judge.isStable(setting) &&
+    judge.mayAdvise(setting) &&
     judge.screen(setting).point.feasible;
   for (const setting of candidates) if (timeoutOf(setting) >= targetMs && isFeasible(setting)) yield setting;
   const atFloor = candidates.find((setting) => timeoutOf(setting) >= floorMs);

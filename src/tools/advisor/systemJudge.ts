@@ -21,6 +21,7 @@ import { systemHardships, type Hardships } from '../../lab/predict/hardships';
 import { simulateFailovers, type FailoverCounts } from '../../lab/predict/simulateFailovers';
 import { SpuriousRates } from '../../lab/predict/spuriousModel';
 import { survivesPauseMs } from '../../lab/predict/stallModel';
+import { timeoutOf } from './candidates';
 import { failoverRules, type MixedSettings } from './configuration/mixedSettings';
 import { observedRange, withObservation, type ObservedRange } from './observation';
 import { verificationOf } from './verify';
@@ -55,8 +56,11 @@ export class SystemJudge {
   /** Duration of a leader pause that a setting must survive, however rare the pause is; 0 for none. */
   readonly pauseMs: number;
   readonly #presentPauseMs: number;
+  readonly #presentTimeoutMs: number;
   readonly #spurious: SpuriousRates;
   readonly #hardships: Hardships;
+  /** The same with the environment's packet loss. Null if it has none. */
+  readonly #lossyHardships: Hardships | null;
   readonly #concession: Concession;
   readonly #crashes: number;
   /** Cache of evaluated settings, by their text. Simulations that stopped early are not cached. */
@@ -74,8 +78,10 @@ export class SystemJudge {
     this.goal = goalsInForce(request);
     this.observed = evidence?.observed ? observedRange(evidence.observed, environment.nodes) : null;
     this.#presentPauseMs = Math.max(1, survivesPauseMs(present.elections));
+    this.#presentTimeoutMs = timeoutOf(present);
     this.#spurious = new SpuriousRates({ ...environment, syncs });
     this.#hardships = systemHardships(environment);
+    this.#lossyHardships = environment.loss > 0 ? systemHardships(environment, environment.loss) : null;
     this.#concession = concession;
     this.#crashes = FAILOVER_GOALS.some((name) => this.goal[name] < Infinity) ? CRASHES_FOR_A_GOAL : CRASHES;
   }
@@ -110,6 +116,19 @@ export class SystemJudge {
 
   weaknessesOf({ elections }: SystemSetting): Weakness[] {
     return this.#hardships.weaknessesOf(elections, this.goal.spuriousPerDay);
+  }
+
+  /** Returns the lost site or node after which packet loss causes the most elections, if they exceed the goal. */
+  lossyWeakness({ elections }: SystemSetting): Extract<Weakness, { spuriousPerDay: number }> | undefined {
+    return (this.#lossyHardships?.weaknessesOf(elections, this.goal.spuriousPerDay) ?? [])
+      .flatMap((one) => (one.kind !== 'bad-day' && 'spuriousPerDay' in one ? one : []))
+      .sort((a, b) => b.spuriousPerDay - a.spuriousPerDay)[0];
+  }
+
+  /** Whether the advice may change the present setting to this one, as far as stability goes. */
+  mayAdvise(setting: SystemSetting): boolean {
+    const isLowered = timeoutOf(setting) < this.#presentTimeoutMs;
+    return this.isStable(setting) && !(isLowered && this.lossyWeakness(setting) !== undefined);
   }
 
   survivesHardships(setting: SystemSetting): boolean {

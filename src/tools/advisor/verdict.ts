@@ -261,13 +261,17 @@ function infeasible(finding: Finding): Explained {
 /** Describes the downtime at the shortest stable timeout, or reports that no timeout is stable. */
 function limitOf({ system, present, judge }: Finding): string {
   const candidates = candidatesFor(system, present.setting, DEFAULT_SHAPE);
-  const stable = candidates.slice(candidates.findLastIndex((setting) => !judge.isStable(setting)) + 1);
+  const stable = candidates.slice(candidates.findLastIndex((setting) => !judge.mayAdvise(setting)) + 1);
   const shortest = stable.find((setting) => judge.screen(setting).point.outlook.p99DowntimeMs !== null);
   if (shortest === undefined) return 'Even the longest timeouts would not keep a leader stable.';
   const { p99DowntimeMs, splitVotes } = judge.judge(shortest).point.outlook;
   const splits = splitVotes > judge.goal.splitVotes ? ` and ${percent(splitVotes)} split votes` : '';
+  const shorter = candidates[candidates.indexOf(shortest) - 1];
+  const lossy = shorter && judge.isStable(shorter) && judge.lossyWeakness(shorter);
   const which =
-    shortest === candidates[0] ? `within the limits of ${system.name}` : 'that is stable with these inputs';
+    shortest === candidates[0]
+      ? `within the limits of ${system.name}`
+      : `that is stable with these inputs${lossy ? `, also ${hardshipsInWords([lossy])},` : ''}`;
   return `The shortest timeout ${which} gives a p99 downtime of ${duration(p99DowntimeMs)}${splits}.`;
 }
 

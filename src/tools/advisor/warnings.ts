@@ -1,4 +1,4 @@
-import { count, duration, percent, perDay } from '../../shared/basics/format';
+import { capitalised, count, duration, percent, percentTick, perDay } from '../../shared/basics/format';
 import { MS_PER_DAY } from '../../shared/basics/quantity';
 import { longerThan } from '../../shared/delays/delayTail';
 import { siteLossWarning } from '../../shared/delays/siteLoss';
@@ -13,7 +13,7 @@ import type { ElectionRules } from '../../shared/systems/elections';
 import type { Configuration, RaftSystem } from '../../shared/systems/system';
 import { poissonInterval } from '../../lab/statistics/poisson';
 import type { UnusedTimeouts } from './configuration/unusedTimeouts';
-import { timeoutOf } from './candidates';
+import { candidatesFor, DEFAULT_SHAPE, timeoutOf } from './candidates';
 import type { MixedSettings } from './configuration/mixedSettings';
 import { linkWarnings } from './linkWords';
 import { RARER_PER_TIMEOUT } from './observation';
@@ -55,12 +55,26 @@ export function warningsOf(found: Finding): readonly string[] {
   ].flatMap((warning) => warning(finding) ?? []);
 }
 
-export function givenUp({ judge, advised: { setting, point } }: Finding): string | null {
-  const left = point.feasible ? judge.weaknessesOf(setting) : [];
-  if (left.length === 0) return null;
+export function givenUp(finding: Finding): string | null {
+  const { judge, advised } = finding;
+  if (!advised.point.feasible) return null;
+  const left = judge.weaknessesOf(advised.setting);
+  if (left.length === 0) return underPacketLoss(finding);
   return judge.goal.p99DowntimeMs < Infinity
     ? `For your downtime goal, this advice gives up a stable leader ${hardshipsInWords(left)}.`
     : `No setting keeps a stable leader ${hardshipsInWords(left)}.`;
+}
+
+/** Gives the elections that packet loss may cause once a site or a node is lost, and the setting that rules them out. */
+function underPacketLoss({ system, judge, advised: { setting } }: Finding): string | null {
+  const weakness = judge.lossyWeakness(setting);
+  if (weakness === undefined) return null;
+  const safe = candidatesFor(system, setting, DEFAULT_SHAPE).find(
+    (other) => timeoutOf(other) > timeoutOf(setting) && judge.lossyWeakness(other) === undefined,
+  );
+  const when = capitalised(hardshipsInWords([weakness]));
+  const remedy = safe === undefined ? '' : ` To rule them out, use ${safe.inShort}.`;
+  return `${when}, the packet loss of ${percentTick(judge.request.environment.loss)} may cause spurious elections: ${perDay(weakness.spuriousPerDay)} with ${setting.inShort}. That is an upper estimate, as TCP often recovers sooner than modelled.${remedy}`;
 }
 
 function unreadTimeouts({ isAssumed, unused, present, advised }: Finding): string | null {
