@@ -37,7 +37,7 @@ export function reportUnpredictedFlags(flags: SettingTexts, experiment: Experime
     { latency: flags.latency, electionTimeout: flags.electionTimeout, timerPhase: flags.timerPhase },
     [experiment],
   );
-  noteUnused(flags, LOAD_DETAILS, 'a prediction takes only the rate of commands, as evenly spaced writes');
+  noteUnused(flags, LOAD_DETAILS, 'a prediction takes only the rate of commands, and counts each as a write');
   if (flags.persist !== undefined) noteUnused(flags, ['durability'], 'a write takes the time of --persist');
 }
 

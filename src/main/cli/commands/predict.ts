@@ -254,9 +254,17 @@ function withClients(prediction: Prediction, request: PredictRequest & Simulated
   const environment = clusterEnvironment(settings, request);
   const timing = timingIn(timeoutsOf(settings), environment);
   const experiment = crashExperiment(timing, failoverEnvironment(environment), { trials: elections, seed });
-  const { clients } = coreCrashes(experiment, { elections, seed }).summary;
-  return {
-    ...prediction,
-    simulated: { ...simulated, summary: { ...simulated.summary, ...(clients && { clients }) } },
-  };
+  try {
+    const isHopeless = 2 * simulated.summary.capped > simulated.summary.trials;
+    const { clients } = coreCrashes(experiment, { elections, seed }, isHopeless).summary;
+    return {
+      ...prediction,
+      simulated: { ...simulated, summary: { ...simulated.summary, ...(clients && { clients }) } },
+    };
+  } catch (error) {
+    if (!(error instanceof LabError)) throw error;
+    // Without a leader to serve the clients, the recommendation is needed all the more.
+    note(error.message);
+    return prediction;
+  }
 }
