@@ -97,18 +97,21 @@ function nodesToLose(environment: HardshipEnvironment): NodeId[] {
 }
 
 /**
- * After the loss of a site or a node, the best-placed node must get its votes before it times out. If leaders step down for lack
- * of replies, every node that can win must get them in time. A bad day asks only that the best-placed leader lasts.
+ * After the loss of a site or a node, the best-placed node must get its votes before it times out. If leaders step down
+ * for lack of replies, so must a preferred node, and after the loss of a site every node that can win. A bad day asks
+ * only that the best-placed leader lasts.
  */
 function lateReplies({ hardship, survivors }: Case, rules: ElectionRules): Weakness | null {
   const { follower, stepsDown } = rules;
   const [nearest] = survivors;
   if (nearest === undefined) return null;
   const isLoss = hardship.kind !== 'bad-day';
-  const winners = survivors.filter(
-    (one) => one.isPreferred || beatsRival(rules, one.roundTripMs - nearest.roundTripMs) > 0,
+  const canWin = ({ roundTripMs }: Survivor): boolean =>
+    beatsRival(rules, roundTripMs - nearest.roundTripMs) > 0;
+  const leaders = survivors.filter(
+    (one) => one === nearest || (isLoss && one.isPreferred) || (hardship.kind === 'lost-site' && canWin(one)),
   );
-  const replyMs = Math.max(...(isLoss ? winners : [nearest]).map((one) => one.replyMs));
+  const replyMs = Math.max(...leaders.map((one) => one.replyMs));
   if (stepsDown !== null && waitQuantile(stepsDown, 0) < replyMs) return { ...hardship, replyMs };
   return isLoss && waitQuantile(follower, 0) < nearest.replyMs
     ? { ...hardship, replyMs: nearest.replyMs }

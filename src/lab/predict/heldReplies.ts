@@ -81,8 +81,11 @@ function gapsAround(
     lateness.set(steps, chance);
     return chance;
   };
-  // Other writes are answered too. This bound holds for evenly spaced writes and for random ones.
-  const hasNoWrite = (ms: number): number => Math.min(1, Math.exp(1 - ((1 - loss) * perSecond * ms) / 1000));
+  // Other writes are answered too. Evenly spaced ones always leave a gap of their spacing, and random ones can leave more.
+  const hasNoWrite = (ms: number): number => {
+    const expected = (perSecond * ms) / 1000;
+    return expected < 1 ? 1 : Math.exp(-(1 - loss) * expected);
+  };
   const allMiss = (steps: number, misses: (left: number) => number): number => {
     let chance = 1;
     for (let left = steps; left >= 0 && chance > UNLIKELY; left -= STEPS)

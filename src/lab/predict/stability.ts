@@ -31,7 +31,9 @@ export function stabilityOf(cluster: WantedCluster, given: SimulatedSettings = {
       ? stabilityRulesIn(timeoutsOf(settings), environment)
       : setting.elections;
   const hardships = hardshipsOf(settings, given, system !== undefined);
-  const isUsuallyStable = lastsOnUsualDay(settings, rules, environment);
+  const isUsuallyStable =
+    isCalmOnUsualDay(settings, rules, environment) &&
+    shortestRange(settings).minMs >= usualVoteMs(environment);
   const [hardship] = isUsuallyStable ? hardships.weaknessesOf(onTicks(rules, given.timerQuantumMs)) : [];
   const isUnproven = system !== undefined && shortestRange(settings).minMs < SHORTEST_USUAL_TIMEOUT_MS;
   const known = {
@@ -45,7 +47,8 @@ export function stabilityOf(cluster: WantedCluster, given: SimulatedSettings = {
 }
 
 /**
- * Returns the first hardship under which settings that last on a usual day keep no stable leader.
+ * Returns the first hardship under which settings keep no stable leader, unless their usual rate of spurious elections
+ * tells that already.
  *
  * @param ofSystem the rules of another system; defaults to those of the built-in nodes
  */
@@ -56,7 +59,7 @@ export function firstWeakness(
 ): Weakness | undefined {
   const environment = clusterEnvironment(settings, given);
   const rules = ofSystem ?? stabilityRulesIn(timeoutsOf(settings), environment);
-  if (!lastsOnUsualDay(settings, rules, environment)) return undefined;
+  if (!isCalmOnUsualDay(settings, rules, environment)) return undefined;
   const hardships = hardshipsOf(settings, given, ofSystem !== undefined);
   return hardships.weaknessesOf(onTicks(rules, given.timerQuantumMs))[0];
 }
@@ -93,13 +96,13 @@ function hardshipsOf(settings: ClusterSettings, given: SimulatedSettings, isSyst
   return hardships;
 }
 
-function lastsOnUsualDay(
+function isCalmOnUsualDay(
   settings: ClusterSettings,
   rules: ElectionRules,
   environment: RangeEnvironment,
 ): boolean {
   const perDay = expectedSpurious(settings, null, rules, environment).rate?.perDay ?? Infinity;
-  return perDay <= DEFAULT_GOAL.spuriousPerDay && shortestRange(settings).minMs >= usualVoteMs(environment);
+  return perDay <= DEFAULT_GOAL.spuriousPerDay;
 }
 
 /** Returns the nearest other pace that is stable with this range's width, or from twice its minimum if that is wider. */

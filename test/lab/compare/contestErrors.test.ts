@@ -1,52 +1,83 @@
 // @module-tag slow
 import { expect, it } from 'vitest';
+import { RangeContest } from '../../../src/lab/compare/rangeContest';
+import { risksIn } from '../../../src/lab/predict/forecast';
 import { failoverEnvironment, rulesIn } from '../../../src/lab/predict/predictedCrashes';
-import { modelledCrashes } from '../../../src/lab/predict/simulateFailovers';
+import { Failovers } from '../../../src/lab/simulation/failover';
+import { SummaryBuilder } from '../../../src/lab/trial/summary';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
-import { judgeRanges, measuredFigures } from '../../../src/shared/predict/measuredRanges';
+import { experimentSchema } from '../../../src/shared/experiment/experiment';
+import { timeoutsOf } from '../../../src/shared/predict/advice';
 import { clusterEnvironment } from '../../../src/shared/predict/adviceInputs';
+import { trialWith } from '../trial/trials';
 
-const CONTESTS = 1000;
+/** `RAFT_LAB_SEEDS=1000` gives the figures of docs/measurements.md. */
+const CONTESTS = Number(process.env['RAFT_LAB_SEEDS'] ?? 100);
+/** Trials per range at the usual time limit and at the end of the continuation, on a machine that just gets 500. */
+const TRIALS = { usual: 500, continued: 2000 };
+const BATCH = 5;
 
-/** Returns the share of contests that each range wins alone, on 500 simulated crashes of each. */
-function winShares(nodes, latencyMs, minMs, maximumsMs: number[]) {
-  const latency = { kind: 'fixed', ms: latencyMs } as const;
-  const environment = clusterEnvironment({ ...FIRST_SETTINGS, nodes, latency });
-  const wins = maximumsMs.map(() => 0);
-  for (let contest = 0; contest < CONTESTS; contest++) {
-    const ranges = maximumsMs.map((maxMs, at) => {
-      const timeouts = { minMs, maxMs, heartbeatMs: FIRST_SETTINGS.heartbeatMs };
-      const size = { elections: 500, seed: 1 + 2 * contest + at };
-      const { summary } = modelledCrashes(
-        rulesIn(timeouts, environment),
-        failoverEnvironment(environment),
-        size,
-      );
-      return { id: String(at), timeouts, risk: null, isFragile: false, ...measuredFigures(summary, null) };
-    });
-    const { best } = judgeRanges(ranges);
-    if (best.length === 1) wins[Number(best[0]!.id)]! += 1;
-  }
-  return wins.map((count) => count / CONTESTS);
+function rangeOf(settings) {
+  const cluster = { ...FIRST_SETTINGS, ...settings };
+  const experiment = experimentSchema.parse({ cluster, fast: true });
+  const environment = clusterEnvironment(cluster);
+  const crashes = (seed) =>
+    new Failovers(rulesIn(timeoutsOf(cluster), environment), failoverEnvironment(environment), seed);
+  return { experiment, risks: risksIn(experiment), crashes };
 }
 
+/** Feeds modelled crashes to a contest until it is over, and returns the index of the winner, or -1. */
+function winnerOf(ranges, seed) {
+  const sides = ranges.map((range, at) => ({
+    ...range,
+    trials: new SummaryBuilder(),
+    failovers: range.crashes(1000 + 2 * seed + at),
+  }));
+  let trials = 0;
+  const contest = new RangeContest(sides, null, () => trials >= TRIALS.usual);
+  for (; !contest.isOver && trials < TRIALS.continued; trials += BATCH) {
+    for (const side of sides) {
+      const batch = Array.from({ length: BATCH }, (_, n) => {
+        const { downtimeMs, hasSplit } = side.failovers.next(trials + n);
+        return trialWith({ trial: trials + n, downtimeMs, splitTerms: Number(hasSplit) });
+      });
+      contest.add(side, batch);
+    }
+  }
+  return sides.indexOf(contest.winner);
+}
+
+/** Returns the share of contests that each of two ranges wins. */
+function winShares(nodes, latencyMs, minMs, maximumsMs: number[]) {
+  const common = { nodes, latency: { kind: 'fixed', ms: latencyMs }, electionTimeoutMinMs: minMs };
+  const ranges = maximumsMs.map((electionTimeoutMaxMs) => rangeOf({ ...common, electionTimeoutMaxMs }));
+  const winners = Array.from({ length: CONTESTS }, (_, seed) => winnerOf(ranges, seed));
+  const shares = ranges.map((_, at) => winners.filter((winner) => winner === at).length / CONTESTS);
+  const wins = maximumsMs.map((maxMs, at) => `${minMs}–${maxMs} ms wins ${(100 * shares[at]!).toFixed(1)}%`);
+  process.stdout.write(`${nodes} nodes at ${latencyMs} ms: ${wins.join(', ')} of ${CONTESTS} comparisons\n`);
+  return shares;
+}
+
+// Each pair names the worse range first. Its p99 is at least 5% longer, and in some pairs barely so.
 it.each([
-  [500, 1500, 1000, 15],
-  [1000, 3000, 2200, 35],
-  [150, 450, 320, 3],
+  [5, 15, 150, 600, 300],
+  [5, 15, 150, 700, 300],
+  [5, 15, 150, 600, 500],
+  [5, 15, 150, 570, 300],
+  [3, 15, 150, 470, 300],
+  [3, 3, 150, 450, 320],
+  [3, 15, 150, 500, 300],
+  [3, 15, 500, 1500, 1000],
+  [3, 35, 1000, 3000, 2200],
 ])(
-  'of three nodes, the slower %i–%i ms beats a maximum of %i ms in at most 3 of 100 contests',
-  (minMs, worse, better, ms) => {
-    expect(winShares(3, ms, minMs, [worse, better])[0]).toBeLessThanOrEqual(0.03);
+  'of %i nodes at %i ms, the slower %i–%i ms beats a maximum of %i ms in at most 3 of 100 comparisons',
+  (nodes, ms, minMs, worse, better) => {
+    expect(winShares(nodes, ms, minMs, [worse, better])[0]).toBeLessThanOrEqual(0.03);
   },
 );
 
-it('150–500 ms beats 150–300 ms in four of five contests of the first cluster, and almost never loses', () => {
+it('one comparison of the first cluster nearly always names 150–500 ms, and never 150–300 ms', () => {
   const [usual, wider] = winShares(5, 15, 150, [300, 500]);
-  expect(wider).toBeGreaterThanOrEqual(0.78);
-  expect(usual).toBeLessThanOrEqual(0.005);
-});
-
-it('150–700 ms, whose p99 is a fifth longer, seldom beats 150–300 ms with its far fewer split votes', () => {
-  expect(winShares(5, 15, 150, [700, 300])[0]).toBeLessThanOrEqual(0.03);
+  expect(wider).toBeGreaterThanOrEqual(0.9);
+  expect(usual).toBe(0);
 });

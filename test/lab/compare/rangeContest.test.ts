@@ -67,6 +67,15 @@ it('a clearly longer p99 decides against the range with fewer split votes', () =
   expect([decidedAt, contest.winner]).toEqual([500, ranges[0]]);
 });
 
+it('fewer split votes do not win with a p99 that is predicted to lose, until the trials show otherwise', () => {
+  const ranges = () =>
+    pair().map((range, at) => ({ ...range, risks: { ...range.risks, predictedP99Ms: [460, 510][at] } }));
+  const { contest } = play(ranges(), [law(10), law(100, 480)], 600, true);
+  expect([contest.isOver, contest.winner]).toEqual([true, undefined]);
+  const refuted = ranges();
+  expect(play(refuted, [law(10), law(100, 440)]).contest.winner).toBe(refuted[1]);
+});
+
 it('equal ranges are never decided, and the tie has no winner to apply', () => {
   const ranges = pair();
   const { contest, decidedAt } = play(ranges, [law(50), law(50)]);
@@ -87,6 +96,7 @@ describe('past its usual time limit, a comparison', () => {
   it.each([
     ['continues while a range has fewer than 500 trials', [law(2), law(100)], 300, false],
     ['continues while more trials may show a best range', laws(226), 600, false],
+    ['continues while a win lacks proof', [law(16), law(34)], 600, false],
     ['ends with a trade-off', laws(280), 600, true],
     ['ends with ranges that measure alike', [law(50), law(50)], 600, true],
   ])('%s', (_, given, trials, isOver) => {

@@ -6,6 +6,7 @@ import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
 import { MS_PER_DAY } from '../../../src/shared/basics/quantity';
 import { badDayBlocks, badDayInWords } from '../../../src/shared/blocks/adviceBlocks';
 import { DEFAULT_SETTINGS } from '../../../src/shared/cluster/settings';
+import { delayQuantile } from '../../../src/shared/delays/delayTail';
 import { parseDistribution } from '../../../src/shared/delays/distribution';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { deposesLeaders, timeoutsOf } from '../../../src/shared/predict/advice';
@@ -25,7 +26,11 @@ function clusterOf(latency, minMs, maxMs, { writeMs = 1, ...more } = {}) {
     checkQuorum: true,
     ...more,
   };
-  const environment = clusterEnvironment(settings, { persist: { kind: 'fixed', ms: writeMs } });
+  const idle = { writesPerSecond: 0 };
+  const environment = {
+    ...clusterEnvironment(settings, { persist: { kind: 'fixed', ms: writeMs } }),
+    ...idle,
+  };
   return { settings, environment, badDay: badDayOf(timeoutsOf(settings), environment, SMALL) };
 }
 
@@ -89,17 +94,33 @@ describe('on a bad day', () => {
 });
 
 it.each([
-  ['lognormal:75:0.3', 250, 1000],
-  ['40', 150, 900],
+  ['lognormal:75:0.3', 250, 1000, 'with one node down'],
+  ['40', 150, 900, 'on a bad day'],
 ])(
   'at a latency of %s, the recommended range keeps its leader on a bad day, unlike %i–%i ms',
-  (latency, ...range) => {
-    const before = clusterOf(latency, ...range);
+  (latency, fromMs, toMs, gravest) => {
+    const before = clusterOf(latency, fromMs, toMs);
     const { recommended, badDay, trade } = recommendRange(clusterQuestion(before.settings, null), SMALL);
     const { minMs, maxMs, heartbeatMs } = recommended;
-    expect(trade).toMatch(/: keeps a stable leader even on a bad day, for a median [\d.]+ ms/);
+    expect(trade).toContain(`: keeps a stable leader even ${gravest}, for a median`);
     expect(badDayInWords(before.settings, before.badDay)).toContain('deposes healthy leaders');
     expect(deposesLeaders(badDay)).toBe(false);
     expect(simulated(clusterOf(latency, minMs, maxMs, { heartbeatMs }), 10, 60_000)).toBe(0);
+  },
+);
+
+it.each([
+  ['1', 10, 10],
+  ['30', 60, 60],
+  ['2+0.1%:200', 10, 406],
+  ['empirical:0.1/0.1/0.1/5', 10, 19.8],
+  ['lognormal:1:0.7', 10, 63.7],
+])(
+  'a bad day turns writes of %s into a median of %d ms, and one in a million into %d ms',
+  (persist, ...expected) => {
+    const slow = onBadDay({ ...DEFAULT_SETTINGS, persist: parseDistribution(persist) }).persist;
+    expect([0.5, 1 - 1e-6].map((share) => delayQuantile(share, slow))).toEqual(
+      expected.map((ms) => expect.closeTo(ms, 1)),
+    );
   },
 );

@@ -1,83 +1,140 @@
 // @module-tag slow
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { chooseRange } from '../../../src/lab/predict/recommendRange';
-import { stabilityOf } from '../../../src/lab/predict/stability';
 import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
-import { DEFAULT_SETTINGS } from '../../../src/shared/cluster/settings';
-import { mostJitterMs, withJitter } from '../../../src/shared/delays/jitter';
-import { parsePlaces } from '../../../src/shared/delays/placesText';
-import { REGIONS } from '../../../src/shared/delays/regions';
-import { siteLosses } from '../../../src/shared/delays/siteLoss';
-import { experimentSchema } from '../../../src/shared/experiment/experiment';
-import { withTimeouts } from '../../../src/shared/pools/setup';
-import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
+import { predict } from '../../../src/main/cli/commands/predict';
+import { majorityOf, serverIds } from '../../../src/shared/basics/ids';
+import { MS_PER_DAY } from '../../../src/shared/basics/quantity';
+import { siteOf } from '../../../src/shared/delays/places';
+import { withPredictedWrite } from '../../../src/shared/experiment/chargedWrites';
+import { DEFAULT_GOAL } from '../../../src/shared/predict/advice';
+import { onBadDay } from '../../../src/shared/results/rangeRule';
+import { experimentIn, raftLab } from '../../main/cli/raftLab';
+import { DRAWS, EXCLUDED, randomCluster } from './randomClusters';
 
-const RUNS = Number(process.env['RAFT_LAB_SEEDS'] ?? 12);
-const LAYOUTS = readFileSync('test/fixtures/sites/clusters.txt', 'utf8').trim().split('\n');
+/** `RAFT_LAB_SEEDS=200` tries more clusters, and watches each for longer. `RAFT_LAB_FIRST_SEED` selects other ones. */
+const { RAFT_LAB_SEEDS, RAFT_LAB_FIRST_SEED = 1 } = process.env;
+const SEEDS = serverIds(Number(RAFT_LAB_SEEDS ?? 3)).map((n) => n - 1 + Number(RAFT_LAB_FIRST_SEED));
+/** The work of one simulation, in heartbeats and commands sent to a follower. */
+const MESSAGES = RAFT_LAB_SEEDS === undefined ? 8000 : 80_000;
+const TRIALS = 2;
+/** The chance below which a count of elections refutes the promised rate. */
+const SIGNIFICANT = 1e-4;
 
-function clusterAt(sites, { jitterMs = 0, preVote = true, checkQuorum = true } = {}) {
-  const places = parsePlaces(sites);
-  const latency = { kind: 'fixed', ms: 0.3 };
-  const constant = { ...DEFAULT_SETTINGS, nodes: places.sites.length, places, latency, preVote, checkQuorum };
-  return withJitter(constant, Math.min(jitterMs, mostJitterMs(constant)));
+const linesOf = (folder) => readFileSync(`test/fixtures/${folder}/clusters.txt`, 'utf8').trim().split('\n');
+/** Clusters whose advice once failed on the core. */
+const KNOWN = [
+  ...linesOf('deploy'),
+  ...linesOf('sites').map((sites) => `--places ${sites} --latency 0.3 --pre-vote --check-quorum`),
+];
+
+/** Returns the timing flags that `predict` stands behind, with their rate on a usual day; null if it warns instead. */
+async function promiseFor(flags) {
+  const { code, out, err } = await raftLab(`predict ${flags} --trials 1 --json`);
+  expect(code, err).toBe(0);
+  const { recommendation, spurious } = JSON.parse(out);
+  if (recommendation === null) {
+    const isWarned = spurious.perDay > DEFAULT_GOAL.spuriousPerDay || /not to keep a stable leader/.test(err);
+    return isWarned ? null : { flags, perDay: spurious.perDay };
+  }
+  expect(recommendation.warnings).toEqual([]);
+  const { minMs, maxMs, heartbeatMs, outlook } = recommendation.recommended;
+  expect(heartbeatMs).toBeGreaterThanOrEqual(Math.min(50, minMs / 10));
+  const cluster = flags.replaceAll(/--(election-timeout|heartbeat) \S+/g, '');
+  return {
+    flags: `${cluster} --election-timeout ${minMs}-${maxMs} --heartbeat ${heartbeatMs}`,
+    perDay: outlook.spurious.perDay,
+  };
 }
 
-const recommendedFor = (cluster) =>
-  withTimeouts(cluster, chooseRange(clusterQuestion(cluster, null)).recommended);
+/** Returns the experiment as it is, on a bad day, and after each loss that leaves a majority. */
+function situationsOf(flags) {
+  const load = flags.includes('--load') ? '' : '--load 10 --arrivals poisson';
+  // The flags refuse leases in a simulation, which has no reads. Its core still keeps the leases' promises.
+  const given = experimentIn(
+    `--engine simulation --kind steady ${flags.replace('--lease-reads', '')} ${load}`,
+  );
+  const leaseReads = flags.includes('--lease-reads');
+  const usual = withPredictedWrite({ ...given, cluster: { ...given.cluster, leaseReads } });
+  const { cluster, conditions, environment } = usual;
+  const running = serverIds(cluster.nodes).filter((node) => !conditions.down.includes(node));
+  const siteAt = (node) => (cluster.places ? siteOf(cluster.places, node) : 'the only site');
+  const without = (name, lost) => {
+    const down = [...conditions.down, ...lost];
+    const leader = lost.includes(conditions.leader) ? undefined : conditions.leader;
+    const hasMajority = cluster.nodes - down.length >= majorityOf(cluster.nodes);
+    return hasMajority ? [[name, { ...usual, conditions: { ...conditions, down, leader } }]] : [];
+  };
+  const losses = [...new Set(running.map(siteAt))].flatMap((site) => {
+    const there = running.filter((node) => siteAt(node) === site);
+    return [
+      ...without(`without ${site}`, there),
+      ...(there.length > 1 ? without(`without a node of ${site}`, there.slice(-1)) : []),
+    ];
+  });
+  const { persist, ...links } = onBadDay({ ...cluster, persist: environment.persist });
+  const badDay = { ...usual, cluster: { ...cluster, ...links }, environment: { ...environment, persist } };
+  // An idle cluster has no replies to writes that make up for lost heartbeats.
+  const idle = losses.slice(0, 1).map(([name, lost]) => [`${name}, idle`, idleLike(lost)]);
+  return [
+    ['healthy', usual],
+    ['healthy, idle', idleLike(usual)],
+    ['on a bad day', badDay],
+    ...losses,
+    ...idle,
+  ];
+}
 
-/** Runs the Raft core without each site that leaves a majority, and returns the sites without which no leader lasts. */
-function fatalSites(cluster, seed = 1) {
-  const losses = siteLosses(cluster).filter(({ spareNodes }) => spareNodes >= 0);
-  expect(losses).not.toEqual([]);
-  return losses.flatMap(({ site, nodes: down }) => {
-    const experiment = experimentSchema.parse({
-      kind: 'steady',
-      engine: 'simulation',
-      trials: 10,
-      seed,
-      cluster,
-      conditions: { down },
-      environment: { persist: { kind: 'fixed', ms: 1 } },
-    });
+const idleLike = (experiment) => ({
+  ...experiment,
+  cluster: { ...experiment.cluster, clientLoadPerSecond: 0 },
+});
+
+function chanceOfAtLeast(count, mean) {
+  let [fewer, term] = [0, Math.exp(-mean)];
+  for (let k = 0; k < count; k++) [fewer, term] = [fewer + term, (term * mean) / (k + 1)];
+  return 1 - fewer;
+}
+
+/** Runs the Raft core, and names each situation in which elections are significantly more frequent than promised. */
+function brokenPromises({ flags, perDay }) {
+  return situationsOf(flags).flatMap(([name, experiment]) => {
+    const { nodes, heartbeatMs, clientLoadPerSecond } = experiment.cluster;
+    const perMs = (nodes - 1) * (1 / heartbeatMs + (2 * clientLoadPerSecond) / 1000);
+    const observeMs = Math.min(3_600_000, Math.round(MESSAGES / perMs / TRIALS));
+    const promised = name.startsWith('healthy') ? perDay : DEFAULT_GOAL.spuriousPerDay;
     try {
-      const trials = Array.from(simulateTrials({ experiment }), ({ trial }) => trial);
-      return trials.some(({ spuriousElections }) => spuriousElections !== 0) ? site : [];
+      const trials = [
+        ...simulateTrials({ experiment: { ...experiment, trials: TRIALS, observeMs, seed: 1 } }),
+      ];
+      const elections = trials.reduce((sum, { trial }) => sum + trial.spuriousElections!, 0);
+      const isRefuted =
+        chanceOfAtLeast(elections, (promised * TRIALS * observeMs) / MS_PER_DAY) < SIGNIFICANT;
+      return isRefuted ? `${name}: ${elections} elections in ${(TRIALS * observeMs) / 1000} s` : [];
     } catch (error) {
-      return `${site}: ${error.message}`;
+      return `${name}: ${error.message}`;
     }
   });
 }
 
-it('the usual minimum loses its leader without London, which the simulation and the rule both find', () => {
-  const cluster = withTimeouts(clusterAt(LAYOUTS[0]), { minMs: 150, maxMs: 600, heartbeatMs: 75 });
-  expect(fatalSites(cluster)).toContainEqual(expect.stringMatching(/^london/));
-  expect(stabilityOf(cluster)).toMatchObject({ risk: 'unstable', hardship: { site: 'london' } });
+it('every flag of predict is drawn, or excluded with a reason', () => {
+  expect(Object.keys({ ...DRAWS, ...EXCLUDED }).sort()).toEqual(Object.keys(predict.flags).sort());
 });
 
-it.each(LAYOUTS)('the recommended range for %s keeps a leader after the loss of any site', (sites) => {
-  expect(fatalSites(recommendedFor(clusterAt(sites)))).toEqual([]);
-});
-
-const layouts = fc
-  .uniqueArray(fc.constantFrom(...REGIONS.map(({ site }) => site)), { minLength: 3, maxLength: 5 })
-  .chain((sites) =>
-    fc.array(fc.constantFrom(...sites), { maxLength: 7 - sites.length }).map((more) => [...sites, ...more]),
-  );
-const options = fc.record({
-  jitterMs: fc.constantFrom(0, 1, 5, 20),
-  preVote: fc.boolean(),
-  checkQuorum: fc.constantFrom(true, true, false),
-});
-
-it('for random sites, jitter and options, the recommended range is stable and keeps a leader without any site', () => {
-  fc.assert(
-    fc.property(layouts, options, fc.integer({ min: 1, max: 1000 }), (sites, given, seed) => {
-      const cluster = recommendedFor(clusterAt(sites.join('+'), given));
-      expect(stabilityOf(cluster).risk).toBeNull();
-      expect(fatalSites(cluster, seed)).toEqual([]);
-    }),
-    { seed: 1, numRuns: RUNS, endOnFailure: true },
+it.each([
+  ['--places us-east+london+singapore --nodes 5 --election-timeout 150-600', 'without london'],
+  ['--nodes 3 --latency 1 --jitter 0.2 --loss 0.3%', 'without a node of the only site, idle'],
+  ['--nodes 3 --persist lognormal:12:0.8 --load 10', 'without a node of the only site'],
+])('the core refutes the usual minimum for %s', (flags, situation) => {
+  expect(brokenPromises({ flags: `${flags} --pre-vote --check-quorum`, perDay: 1 })).toContainEqual(
+    expect.stringContaining(`${situation}:`),
   );
 });
+
+it.each([...(RAFT_LAB_SEEDS === undefined ? KNOWN : []), ...SEEDS.map(randomCluster)])(
+  'the advice holds on the Raft core: %s',
+  async (flags) => {
+    const promise = await promiseFor(flags);
+    expect(promise === null ? [] : brokenPromises(promise), promise?.flags).toEqual([]);
+  },
+);

@@ -1,7 +1,7 @@
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { preferLeaders } from '../../../src/lab/predict/preferLeaders';
-import { recommendRange } from '../../../src/lab/predict/recommendRange';
+import { chooseRange, recommendRange } from '../../../src/lab/predict/recommendRange';
 import { stabilityIn, stabilityOf } from '../../../src/lab/predict/stability';
 import { settingsOf } from '../../../src/shared/experiment/liveSettings';
 import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
@@ -60,6 +60,61 @@ describe('three regions', () => {
 
   it('get ranges for a preferred leader that hold too', () => {
     expect(stabilityOf(preferLeaders(clusterOf(REGIONS), [1])).risk).toBeNull();
+  });
+});
+
+describe('one node down', () => {
+  const LOSSY = `--loss 0.1% --persist 1 ${GUARDED}`;
+  const paceFor = (flags) => {
+    const { persist } = experimentIn(flags).environment;
+    const { minMs, heartbeatMs } = chooseRange(
+      clusterQuestion(clusterOf(flags), null, { persist }),
+    ).recommended;
+    return [minMs, heartbeatMs];
+  };
+
+  it('is named as the reason, and gives a network the same advice with and without sites', () => {
+    const { trade, recommended } = recommendation(`--nodes 3 --latency 1 ${LOSSY}`);
+    expect(trade).toMatch(/heartbeat 30 ms: keeps a stable leader even with one node down/);
+    expect(paceFor(`--places a+b+c@2 ${LOSSY}`)).toEqual([recommended.minMs, 30]);
+  });
+
+  it.each([
+    ['--persist lognormal:1:0.7'],
+    ['--persist lognormal:0.1:1 --load 2000'],
+    ['--persist lognormal:2:0.8 --load 100'],
+  ])('leaves a clean LAN with a good SSD alone: %s', (disk) => {
+    expect(paceFor(`--nodes 3 --latency 0.3 ${disk} ${GUARDED}`)).toEqual([150, 75]);
+  });
+
+  it('does not count writes against leases, with which no leader steps down', () => {
+    expect(paceFor('--nodes 3 --persist lognormal:12:0.8 --pre-vote --lease-reads')).toEqual([150, 75]);
+  });
+
+  it.each([
+    ['', '10 writes per second (assumed)'],
+    ['--load 500', '500 writes per second,'],
+  ])('comes with the rate of writes, given "%s"', async (load, words) => {
+    expect((await raftLab(`predict --nodes 3 --trials 100 ${GUARDED} ${load}`)).out).toContain(words);
+  });
+});
+
+describe('predict', () => {
+  it('promises no leader without a site that the nodes still running cannot spare', async () => {
+    const { out } = await raftLab(`predict ${REGIONS} --election-timeout 150-600 --down A --trials 100`);
+    expect(out).toContain(
+      'With A down, losing the site london loses the majority: 2 of 5 nodes would remain',
+    );
+    expect(out).not.toContain('even without london');
+  });
+
+  it.each([
+    ['ranges per node', `${REGIONS} --election-timeout 150-600 --node-timeout A=150-300`],
+    ['another system', `--system etcd ${SITES} --election-timeout 200 --heartbeat 20`],
+  ])('warns of a lost site for %s, which get no recommendation', async (_, flags) => {
+    expect((await raftLab(`predict ${flags} --trials 0`)).out).toMatch(
+      /^\s*These timeouts are predicted not to keep a stable leader: without london/,
+    );
   });
 });
 
@@ -126,6 +181,34 @@ describe('another system', () => {
   it('is told first what a downtime goal gives up', async () => {
     expect(await advice('--goal-p99 1620')).toMatch(
       /^\s*For your downtime goal, this advice gives up a stable leader without london/,
+    );
+  });
+});
+
+describe('Consul with packet loss', () => {
+  const advice = async (flags) => (await raftLab(`advise --for consul --places a+b+c@22 ${flags}`)).out;
+
+  it.each([
+    ['2%', 2],
+    ['5%', 3],
+  ])('of %s is sent to the smallest multiplier that it would be told to keep, %i', async (loss, smallest) => {
+    const from = (multiplier) => advice(`--loss ${loss} --present raft_multiplier=${multiplier}`);
+    expect(await from(1)).toContain(`Recommended  raft_multiplier ${smallest}`);
+    expect(await from(smallest - 1)).toContain('Consul: Raise');
+    expect(await from(smallest)).toContain('Consul: Keep');
+  });
+
+  it('is told beside the verdict what the loss may cause without a site', async () => {
+    expect(await advice('--loss 1% --present raft_multiplier=1')).toMatch(
+      /^\s*Without a, the packet loss of 1% may cause spurious elections: .+ per day with raft_multiplier 1\. That is an upper estimate.+ use raft_multiplier \d\.\nConsul: Keep/,
+    );
+  });
+
+  it('is not told to lower its timeouts into that state', async () => {
+    const goal = '--present raft_multiplier=5 --goal-p99 4000';
+    expect(await advice(goal)).toContain('Consul: You can lower');
+    expect(await advice(`${goal} --loss 1%`)).toMatch(
+      /relax a goal[^]+ stable with these inputs, also without a, gives/,
     );
   });
 });

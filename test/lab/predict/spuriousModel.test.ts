@@ -208,35 +208,47 @@ describe('spurious elections', () => {
 describe('stalls', () => {
   const stalls = { perDay: 100, duration: { kind: 'exponential', meanMs: 40 } as const };
 
-  it('of the leader end in an election when they outlast the first timeout', () => {
+  /** Lease reads guard a leader as CheckQuorum does, but it never steps down by itself. */
+  const leased = (timing) => ({
+    ...rulesOf(timing, { ...QUIET, preVote: true, checkQuorum: true }),
+    stepsDown: null,
+  });
+
+  it.each([
+    ['the first timeout of a follower', leased(TIMING), TIMING.widthMs],
+    ['the minimum, with CheckQuorum', rulesOf(TIMING, { ...QUIET, preVote: true, checkQuorum: true }), 0],
+  ])('of the leader end in an election when they outlast %s', (_, rules, widthMs) => {
     const random = seededRandom(7, 1);
     const draws = 400_000;
     let outlasted = 0;
     for (let i = 0; i < draws; i++) {
       const stallMs = drawDelayMs(stalls.duration, random);
-      const first = Math.min(...Array.from({ length: 4 }, () => TIMING.minMs + random() * TIMING.widthMs));
+      const first = Math.min(...Array.from({ length: 4 }, () => TIMING.minMs + random() * widthMs));
       if (random() * TIMING.heartbeatMs + stallMs > first) outlasted += 1;
     }
-    const guarded = perDay({ stalls, preVote: true, checkQuorum: true });
+    const guarded = new SpuriousModel({ ...QUIET, stalls }).rate(rules).perDay;
     expect(guarded / ((stalls.perDay * outlasted) / draws)).toBeCloseTo(1, 1);
   });
 
   it('of followers also count if nothing guards against a single disruptive follower', () => {
-    expect(perDay({ stalls })).toBeGreaterThan(1.5 * perDay({ stalls, preVote: true, checkQuorum: true }));
+    expect(perDay({ stalls })).toBeGreaterThan(
+      1.5 * new SpuriousModel({ ...QUIET, stalls }).rate(leased(TIMING)).perDay,
+    );
   });
 
   it('that barely outlast the minimum of a wide range count, whether assumed or measured', () => {
     // A stall of 105 ms exceeds 150 ms in a tenth of all phases, by 2.5 ms on average, and four followers wait.
     const timing = { ...TIMING, widthMs: 50_000 };
     const share = (0.1 * 4 * 2.5) / timing.widthMs;
-    const assumed = {
+    const assumed = new SpuriousModel({
+      ...QUIET,
       stalls: { perDay: 1, duration: parseDistribution('105') },
-      preVote: true,
-      checkQuorum: true,
-    };
-    expect(perDay(assumed, timing) / share).toBeCloseTo(1, 1);
+    });
+    expect(assumed.rate(leased(timing)).perDay / share).toBeCloseTo(1, 1);
     const measured = { observedMs: 86_400_000, lateHeartbeats: [{ lateMs: 102.5, intervalMs: 5, count: 1 }] };
     expect(measuredElectionsPerDay(rulesOf(timing), 4, measured) / share).toBeCloseTo(1, 1);
+    const checked = rulesOf(timing, { ...QUIET, checkQuorum: true });
+    expect(measuredElectionsPerDay(checked, 4, measured)).toBeCloseTo(0.1, 2);
   });
 
   it('are a cause of their own', () => {
