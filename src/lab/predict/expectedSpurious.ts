@@ -42,16 +42,11 @@ export function expectedSpurious(
   rules: ElectionRules = builtInRules(settings),
   given: SimulatedSettings = {},
 ): ExpectedSpurious {
-  const {
-    timerNoise = NO_DELAY,
-    timerQuantumMs,
-    stalls: stated,
-    down = downIn(running, settings.nodes),
-  } = given;
+  const { timerNoise, timerQuantumMs, stalls: stated, down = downIn(running, settings.nodes) } = given;
   const { leftOut = [] } = conditionsIn(running, settings.nodes);
   const elections = onTicks(rules, timerQuantumMs);
   if (leftOut.length > 0) return unknownWith(leftOut);
-  const own = running === null ? timerNoise : heartbeatDelay(running);
+  const own = running === null ? NO_DELAY : heartbeatDelay(running);
   if (own === null) {
     return { rate: null, basis: ['Too few heartbeats have been answered to estimate their delays yet.'] };
   }

@@ -9,7 +9,7 @@ import type { Hardship, Weakness } from '../../shared/predict/hardship';
 import { onBadDay, voteRoundTripMs } from '../../shared/results/rangeRule';
 import { waitQuantile, type ElectionRules } from '../../shared/systems/elections';
 import { once, sharedSilences } from './linkSilences';
-import { beatsRival, SpuriousRates, type SpuriousEnvironment } from './spuriousModel';
+import { beatsRival, SpuriousModel, type SpuriousEnvironment } from './spuriousModel';
 
 /**
  * This file decides whether a setting keeps a leader after the loss of a site or a node, and on a bad day
@@ -32,7 +32,7 @@ interface Case {
   readonly hardship: Hardship;
   /** The best-placed node first. */
   readonly survivors: readonly Survivor[];
-  readonly spurious: () => SpuriousRates;
+  readonly spurious: () => SpuriousModel;
 }
 
 export class Hardships {
@@ -163,7 +163,7 @@ function caseOf(
   return {
     hardship,
     survivors,
-    spurious: once(() => new SpuriousRates(environment, environment.timerNoise, silencesOf)),
+    spurious: once(() => new SpuriousModel(environment, silencesOf)),
   };
 }
 

@@ -26,7 +26,7 @@ import { fragileWidthMs } from './fragility';
 import { Hardships } from './hardships';
 import { failoverEnvironment, rulesIn, stabilityRulesIn } from './predictedCrashes';
 import { RangeSample, ROUGH, STAGES, type RangeEstimate } from './rangeSample';
-import { SpuriousRates } from './spuriousModel';
+import { SpuriousModel } from './spuriousModel';
 import { survivesPauseMs } from './stallModel';
 
 /** Minimum number of range widths that get the largest sample in the search for the lowest p99 downtime. */
@@ -59,9 +59,9 @@ export class RangeModel {
   readonly shortestMinMs: number;
   /** Typical window within which two candidates compete for the same votes: one link delay plus one write. */
   readonly #contentionMs: number;
-  readonly #spurious: SpuriousRates;
+  readonly #spurious: SpuriousModel;
   /** The same with stalls that are longer by `HEADROOM`. */
-  readonly #withHeadroom: SpuriousRates;
+  readonly #withHeadroom: SpuriousModel;
   readonly #hardships: Hardships;
   readonly #samples = new Map<string, RangeSample>();
   readonly #fragileWidthsMs = new Map<string, number>();
@@ -70,10 +70,10 @@ export class RangeModel {
     this.environment = environment;
     this.shortestMinMs = usualVoteMs(environment);
     this.#contentionMs = medianOf(typicalLink(environment)) + medianOf(environment.persist);
-    const { stalls, timerNoise } = environment;
+    const { stalls } = environment;
     const longer = { ...stalls, duration: scaledDelay(stalls.duration, HEADROOM) };
-    this.#spurious = new SpuriousRates(environment, timerNoise);
-    this.#withHeadroom = new SpuriousRates({ ...environment, stalls: longer }, timerNoise);
+    this.#spurious = new SpuriousModel(environment);
+    this.#withHeadroom = new SpuriousModel({ ...environment, stalls: longer });
     this.#hardships = new Hardships(environment);
   }
 

@@ -8,9 +8,10 @@ import { waitQuantile, type ElectionRules } from '../../shared/systems/elections
 import { MS_PER_DAY } from '../../shared/basics/quantity';
 import { oneWay } from './heartbeatPath';
 import { holdNothing } from './heldReplies';
+import { lateHeartbeats } from './lateTimers';
 import { once, sharedSilences, type LinkSilences } from './linkSilences';
 import { quantileOf } from './quadrature';
-import { electionsPerDay, isGuarded, lateTimersPerDay, NEW_TERMS_PER_DAY, type Stalls } from './stallModel';
+import { electionsPerDay, isGuarded, NEW_TERMS_PER_DAY, type Stalls } from './stallModel';
 
 export interface SpuriousEnvironment extends Pick<
   AdviceEnvironment,
@@ -99,11 +100,7 @@ export class SpuriousModel {
    */
   rate(rules: ElectionRules, newTermsPerDay = NEW_TERMS_PER_DAY): SpuriousRate {
     if (this.#followers === 0) return { perDay: 0, network: 0, stalls: 0, disk: 0 };
-    const { timerNoise = NO_DELAY } = this.#environment;
-    const { network: ofLinks, held } = this.#amongLeaders(rules, newTermsPerDay);
-    const network = isNone(timerNoise)
-      ? ofLinks
-      : Math.max(ofLinks, lateTimersPerDay(rules, this.#followers, timerNoise));
+    const { network, held } = this.#amongLeaders(rules, newTermsPerDay);
     const sources = [this.#environment.stalls, rules.diskStallsLeader ? this.#environment.syncs : undefined];
     const otherTermsPerDay = newTermsPerDay + network + held;
     const [stalls = 0, synced = 0] = electionsPerDay(rules, this.#followers, sources, otherTermsPerDay);
@@ -116,12 +113,14 @@ export class SpuriousModel {
    * last. A site that cannot keep a leader soon loses it to one that can.
    */
   #amongLeaders(rules: ElectionRules, newTermsPerDay: number): Record<'network' | 'held', number> {
-    const { preferred = [] } = this.#environment;
+    const { preferred = [], timerNoise = NO_DELAY } = this.#environment;
+    const timings = [{ chance: 1, rules }, ...lateHeartbeats(rules, timerNoise)];
     const nearestMs = Math.min(...this.#seats.map((seat) => seat.majorityRoundTripMs));
     const terms = this.#seats.map(({ nodes, majorityRoundTripMs, followers }) => {
       const wins = nodes.length * beatsRival(rules, majorityRoundTripMs - nearestMs) ** this.#followers;
       const held = this.#heldPerDay(rules, followers);
-      const network = this.#withFailedStarts(rules, followers, this.#networkPerDay(rules, followers));
+      const silences = sum(timings.map((late) => late.chance * this.#networkPerDay(late.rules, followers)));
+      const network = this.#withFailedStarts(rules, followers, silences);
       const isPreferred = nodes.some((node) => preferred.includes(node));
       return { network, held, isPreferred, time: wins / (1 + (network + held) / newTermsPerDay) };
     });
@@ -263,15 +262,9 @@ export function beatsRival({ follower, preVote }: ElectionRules, fartherMs: numb
 export class SpuriousRates {
   readonly #models: readonly SpuriousModel[];
 
-  /**
-   * @param added the delay that the machines add to every link
-   * @param silencesOf links to share with other models of the same loss
-   */
-  constructor(
-    environment: SpuriousEnvironment,
-    added: Distribution = NO_DELAY,
-    silencesOf = sharedSilences(environment.loss),
-  ) {
+  /** @param added the delay that the machines add to every link */
+  constructor(environment: SpuriousEnvironment, added: Distribution) {
+    const silencesOf = sharedSilences(environment.loss);
     const machines = { latency: added, places: null, constantMs: medianOf(linkDelays(environment)[0]) };
     this.#models = [
       new SpuriousModel(environment, silencesOf),

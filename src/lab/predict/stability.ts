@@ -18,7 +18,7 @@ import { Hardships, systemHardships } from './hardships';
 import { minimumsFrom, pacesAt } from './paces';
 import { stabilityRulesIn } from './predictedCrashes';
 import { usualVoteMs, withWidth } from './rangeModel';
-import { SpuriousRates } from './spuriousModel';
+import { SpuriousModel } from './spuriousModel';
 import { survivesPauseMs } from './stallModel';
 
 /** Calculates a cluster's stability as the recommendation does: with assumed stalls, and on an ideal machine. */
@@ -112,7 +112,7 @@ function remedyFor(
   hardships: Hardships,
 ): Pace | undefined {
   const { minMs, maxMs, heartbeatMs } = timeouts;
-  const usual = new SpuriousRates(environment, environment.timerNoise);
+  const usual = new SpuriousModel(environment);
   const holds = (pace: Pace | undefined): boolean => {
     if (pace === undefined) return false;
     const range = withWidth(pace, Math.max(pace.minMs, maxMs - minMs));

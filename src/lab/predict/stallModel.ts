@@ -1,5 +1,5 @@
 import { sumSimple as sum } from 'simple-statistics';
-import { delayQuantile, longerThan } from '../../shared/delays/delayTail';
+import { longerThan } from '../../shared/delays/delayTail';
 import type { Distribution } from '../../shared/delays/distribution';
 import type { MeasuredStalls } from '../../shared/delays/measuredStalls';
 import { MS_PER_DAY } from '../../shared/basics/quantity';
@@ -53,19 +53,6 @@ export function electionsPerDay(
     1 / (1 + sum(sources.map((stalls) => rateAt(stalls, u))) / otherTermsPerDay);
   const meanLength = meanOfFalling((u) => termLength(1 - u));
   return sources.map((stalls) => meanOfFalling((u) => rateAt(stalls, u) * termLength(u)) / meanLength);
-}
-
-/**
- * Returns the elections per day that a leader's late timers cause. Unlike the delay of a link, a late timer keeps the
- * heartbeat from all followers at once, and no later heartbeat overtakes it.
- */
-export function lateTimersPerDay(rules: ElectionRules, followers: number, lateness: Distribution): number {
-  const { heartbeatMs } = rules;
-  // Lateness that every heartbeat has does not lengthen the gap between two of them.
-  const alwaysMs = delayQuantile(0.01, lateness);
-  const deposes = (u: number): number =>
-    longerThan(firstTimeoutMs(rules, followers, u) - heartbeatMs + alwaysMs, lateness);
-  return (meanOfFalling(deposes) * MS_PER_DAY) / heartbeatMs;
 }
 
 /**

@@ -19,7 +19,7 @@ import type { ElectionRules } from '../../shared/systems/elections';
 import type { SystemSetting } from '../../shared/systems/system';
 import { systemHardships, type Hardships } from '../../lab/predict/hardships';
 import { simulateFailovers, type FailoverCounts } from '../../lab/predict/simulateFailovers';
-import { SpuriousRates } from '../../lab/predict/spuriousModel';
+import { SpuriousModel } from '../../lab/predict/spuriousModel';
 import { survivesPauseMs } from '../../lab/predict/stallModel';
 import { timeoutOf } from './candidates';
 import { failoverRules, type MixedSettings } from './configuration/mixedSettings';
@@ -57,7 +57,7 @@ export class SystemJudge {
   readonly pauseMs: number;
   readonly #presentPauseMs: number;
   readonly #presentTimeoutMs: number;
-  readonly #spurious: SpuriousRates;
+  readonly #spurious: SpuriousModel;
   readonly #hardships: Hardships;
   /** The same with the environment's packet loss. Null if it has none. */
   readonly #lossyHardships: Hardships | null;
@@ -79,7 +79,7 @@ export class SystemJudge {
     this.observed = evidence?.observed ? observedRange(evidence.observed, environment.nodes) : null;
     this.#presentPauseMs = Math.max(1, survivesPauseMs(present.elections));
     this.#presentTimeoutMs = timeoutOf(present);
-    this.#spurious = new SpuriousRates({ ...environment, syncs });
+    this.#spurious = new SpuriousModel({ ...environment, syncs });
     this.#hardships = systemHardships(environment);
     this.#lossyHardships = environment.loss > 0 ? systemHardships(environment, environment.loss) : null;
     this.#concession = concession;

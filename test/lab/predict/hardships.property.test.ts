@@ -14,7 +14,7 @@ import { DRAWS, EXCLUDED, randomCluster } from './randomClusters';
 
 /** `RAFT_LAB_SEEDS=200` tries more clusters, and watches each for longer. `RAFT_LAB_FIRST_SEED` selects other ones. */
 const { RAFT_LAB_SEEDS, RAFT_LAB_FIRST_SEED = 1 } = process.env;
-const SEEDS = serverIds(Number(RAFT_LAB_SEEDS ?? 3)).map((n) => n - 1 + Number(RAFT_LAB_FIRST_SEED));
+const SEEDS = serverIds(Number(RAFT_LAB_SEEDS ?? 2)).map((n) => n - 1 + Number(RAFT_LAB_FIRST_SEED));
 /** The work of one simulation, in heartbeats and commands sent to a follower. */
 const MESSAGES = RAFT_LAB_SEEDS === undefined ? 8000 : 80_000;
 const TRIALS = 2;

@@ -161,6 +161,7 @@ it.each([
   '--nodes 5 --down A --persist 1+2%:exponential:300 --load 20 --arrivals poisson',
   '--nodes 5 --timer-noise 0+0.5%:100',
   '--nodes 5 --timer-noise exponential:15',
+  '--nodes 3 --down A --timer-noise 0+5%:100 --loss 5% --election-timeout 200-400 --heartbeat 40',
 ])('the formulas give up to three times the elections that CheckQuorum causes with %s', (flags) => {
   const experiment = experimentIn(
     `--engine simulation --kind steady --trials 2 --observe 300s --seed 1 --latency 1 --pre-vote --check-quorum ${flags}`,
