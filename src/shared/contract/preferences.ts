@@ -83,6 +83,7 @@ const advisorSchema = z.object({
     stallMs: amount,
     preVote: z.boolean(),
     checkQuorum: z.boolean(),
+    leasesOnly: adviceEnvironmentSchema.shape.leasesOnly,
     clientLoadPerSecond: adviceEnvironmentSchema.shape.clientLoadPerSecond,
     current: timeoutsSchema.optional(),
     writesPerSecond: amount.optional(),

@@ -71,6 +71,9 @@ export function assumptionsOf(request: AdviceRequest): readonly string[] {
     preVote && checkQuorum
       ? 'PreVote and CheckQuorum protect the leader: a single follower that stops hearing from it cannot depose it.'
       : 'The leader is unprotected: a single follower that misses heartbeats for one timeout deposes it. Enabling both PreVote and CheckQuorum would prevent that.',
+    ...(request.environment.leasesOnly
+      ? ['Lease reads stand in for CheckQuorum, so no leader steps down for lack of replies.']
+      : []),
     failureInWords(false, request.environment.clientLoadPerSecond),
     'Downtime and split votes come from simulated crashes; spurious elections are calculated.',
   ];

@@ -38,9 +38,17 @@ describe('advise', () => {
   });
 
   it('recommends a minimum with which healthy leaders last on a bad day', async () => {
-    const { out } = await raftLab('advise --nodes 3 --round-trip 150');
+    const { out } = await raftLab('advise --nodes 3 --latency 40');
     expect(out).toMatch(/keeps a stable leader even on a bad day/);
     expect(out).not.toContain('deposes healthy leaders');
+  });
+
+  it('takes the write rate of an implementation whose replies wait for slow writes', async () => {
+    const slow = 'advise --nodes 3 --persist lognormal:12:0.8';
+    expect((await raftLab(slow)).out).toMatch(/even with one node down[^]+10 syncs per second \(assumed\)/);
+    expect((await raftLab(`${slow} --write-rate 0`)).out).toMatch(
+      /Recommended {2}150–[^]+0 syncs per second \(entered\)/,
+    );
   });
 
   it.each(['--goal-p99 3000', '--stall 8000'])(
@@ -165,7 +173,6 @@ describe('advise', () => {
     ['--for consul --no-pre-vote', /advise --for consul --present 'raft_prevote_disabled = true'/],
     ['--for kafka --no-pre-vote', /PreVote is always on.*predict --no-pre-vote/],
     ['--for etcd --no-check-quorum', /CheckQuorum is always on.*predict --no-check-quorum/],
-    ['--write-rate 5', /--write-rate needs --for.*--stall MS and --stalls-per-day/],
     ['--observed-for 1h', /--observed-for needs --for.*--stall MS/],
     ['--election-timeout 300-200', /--election-timeout must be/],
     ['--present election-timeout=100', /--present needs --for.*--election-timeout and --heartbeat/],

@@ -92,7 +92,10 @@ const stallsPerDay = input('stallsPerDay', 'stallRate', () => used.value.stalls.
 const stall = input('stallMs', 'stalls', () => form.value.stallMs);
 const load = field('clientLoadPerSecond');
 const preVote = field('preVote');
-const checkQuorum = field('checkQuorum');
+const checkQuorum = computed({
+  get: () => form.value.checkQuorum,
+  set: (isOn) => (form.value = { ...form.value, checkQuorum: isOn, leasesOnly: undefined }),
+});
 
 const unusedTails = computed(() =>
   [

@@ -41,6 +41,8 @@ export interface EnvironmentForm {
   readonly stallMs: number;
   readonly preVote: boolean;
   readonly checkQuorum: boolean;
+  /** Set if `checkQuorum` stands for Live's lease reads. It applies until that switch is used. */
+  readonly leasesOnly?: true | undefined;
   /** Client commands per second of the user's own implementation. Defaults to none. */
   readonly clientLoadPerSecond?: number | undefined;
   /** Current timeouts of the user's own implementation. If undefined, the default timeouts are assumed. */
@@ -144,6 +146,7 @@ export function inputsOf(
         ...conditions,
         preVote,
         checkQuorum,
+        ...(form.leasesOnly && { leasesOnly: form.leasesOnly }),
         ...(clientLoadPerSecond > 0 && { clientLoadPerSecond }),
       },
       evidence,

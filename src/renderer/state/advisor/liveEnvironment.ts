@@ -48,16 +48,19 @@ export function withLiveNetwork(
 /** Copies every setting that Live's prediction depends on to the form. Live has no setting for stalls. */
 export function withLiveSettings(form: EnvironmentForm, live: WantedCluster): EnvironmentForm {
   const { environment, current } = advisedCluster(live);
-  const { persist, preVote, checkQuorum, clientLoadPerSecond } = environment;
+  const { persist, preVote, checkQuorum, leasesOnly, clientLoadPerSecond, writesPerSecond } = environment;
   const networked = withLiveNetwork(form, live);
+  const rated = (writesPerSecond === undefined ? withoutEntered : withEntered)(networked, 'writeRate');
   return {
-    ...withoutEntered(withEntered(networked, ...TIMING_INPUTS), 'persist', 'writeRate'),
+    ...withoutEntered(withEntered(rated, ...TIMING_INPUTS), 'persist'),
     persistMs: medianOf(persist),
     persistP99Ms: p99Of(persist),
     files: { ...networked.files, write: null },
     preVote,
     checkQuorum,
+    leasesOnly,
     clientLoadPerSecond,
+    writesPerSecond,
     current,
   };
 }

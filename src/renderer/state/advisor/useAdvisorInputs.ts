@@ -7,7 +7,7 @@ import {
   type AdviceRequest,
   type FailoverGoal,
 } from '../../../shared/predict/advice';
-import { advisedCluster, networkRemarks, timingRemarks } from '../../../shared/predict/liveCluster';
+import { networkRemarks, timingRemarks } from '../../../shared/predict/liveCluster';
 import type { SystemId } from '../../../shared/systems';
 import { useMeasurementStore } from '../measurement/measurementStore';
 import { usePreferencesStore } from '../preferences/preferencesStore';
@@ -144,13 +144,8 @@ export function useAdvisorInputs() {
     const common = { ...goalsWith(liveTarget.value), seed: SEED };
     const id = system.value;
     const { current } = form.value;
-    if (id === null || id === 'own') {
-      const { environment, evidence } = inputsOf(form.value);
-      // The form has no field for lease reads, so they apply only while it follows Live.
-      const leasesOnly = followsLive.value && advisedCluster(tuning.wanted).environment.leasesOnly;
-      const leased = { ...environment, ...(leasesOnly && { leasesOnly }) };
-      return { ...common, environment: leased, evidence, ...(current && { current }) };
-    }
+    if (id === null || id === 'own')
+      return { ...common, ...inputsOf(form.value), ...(current && { current }) };
     const present = presentKeys.value[id] ?? '';
     const pauseMs = pausesMs.value[id] ?? null;
     const perDay = observed.value[id] ?? null;
