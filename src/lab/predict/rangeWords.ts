@@ -262,8 +262,11 @@ function whyPace(finding: Finding): string[] {
     stalls: areStallsAssumed ? 'the assumed stalls' : 'stalls',
     disk: 'replies that wait for slow writes',
   };
+  const namesReply = deciding !== null && 'replyMs' in deciding;
   const reasons = [
-    ...(current.minMs < shortestMinMs ? [`a vote can take ${duration(shortestMinMs)} to return`] : []),
+    ...(current.minMs < shortestMinMs && !namesReply
+      ? [`a vote can take ${duration(shortestMinMs)} to return`]
+      : []),
     ...(meets(goal, 'heartbeatsPerSecond', current.outlook) ? [] : ['heartbeats exceed their limit']),
     ...(meets(goal, 'spuriousPerDay', current.outlook)
       ? []

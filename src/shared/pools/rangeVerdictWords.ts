@@ -118,8 +118,9 @@ function whyConfirmed(rival: JudgedRange, context: Context): string {
       : isPredictedSlower(rival, chosen)
         ? `${shorterP99(chosen, rival)} than ${nameOf(rival)}`
         : `a median ${duration(shorterMs)} shorter than at ${nameOf(rival)}`;
+  const cost = costOf(chosen, rival);
   return sentences(
-    `The recommended range has ${gain}, for ${costOf(chosen, rival)}.`,
+    `The recommended range has ${gain}${cost && `, for ${cost}`}.`,
     tailInWords(rival, context),
   );
 }

@@ -98,11 +98,13 @@ function isSlower(range: JudgedRange, rival: JudgedRange): boolean {
   return low > rival.p99.high && low > allowedP99(range, rival) * rival.p99.value;
 }
 
-/** Whether a range's p99 is predicted to lose to a rival's, and the trials do not show that it is no slower. */
+/** Whether a range's p99 is predicted to lose to a rival's, and the trials neither refute that nor its figure. */
 export function isPredictedSlower(range: JudgedRange, rival: JudgedRange): boolean {
   const allowed = allowedP99(range, rival);
-  const isPredicted = (range.predictedP99Ms ?? 0) > allowed * (rival.predictedP99Ms ?? Infinity);
-  return isPredicted && range.p99.high > allowed * rival.p99.low;
+  const predictedMs = range.predictedP99Ms ?? 0;
+  const { high } = range.p99;
+  const isRefuted = high <= allowed * rival.p99.low || SAME_P99 * high < predictedMs;
+  return predictedMs > allowed * (rival.predictedP99Ms ?? Infinity) && !isRefuted;
 }
 
 /** Whether the 95% confidence interval (Newcombe) of the difference between two estimates lies above 0. */

@@ -27,7 +27,7 @@ function rangeOf(settings) {
 }
 
 /** Feeds modelled crashes to a contest until it is over, and returns the index of the winner, or -1. */
-function winnerOf(ranges, seed) {
+function winnerOf(ranges: ReturnType<typeof rangeOf>[], seed: number) {
   const sides = ranges.map((range, at) => ({
     ...range,
     trials: new SummaryBuilder(),
@@ -63,7 +63,7 @@ it.each([
   [5, 15, 150, 600, 300],
   [5, 15, 150, 700, 300],
   [5, 15, 150, 600, 500],
-  [5, 15, 150, 570, 300],
+  [5, 15, 150, 580, 300],
   [3, 15, 150, 470, 300],
   [3, 3, 150, 450, 320],
   [3, 15, 150, 500, 300],

@@ -69,7 +69,7 @@ it('a clearly longer p99 decides against the range with fewer split votes', () =
 
 it('fewer split votes do not win with a p99 that is predicted to lose, until the trials show otherwise', () => {
   const ranges = () =>
-    pair().map((range, at) => ({ ...range, risks: { ...range.risks, predictedP99Ms: [460, 510][at] } }));
+    pair().map((range, at) => ({ ...range, risks: { ...range.risks, predictedP99Ms: [440, 490][at] } }));
   const { contest } = play(ranges(), [law(10), law(100, 480)], 600, true);
   expect([contest.isOver, contest.winner]).toEqual([true, undefined]);
   const refuted = ranges();

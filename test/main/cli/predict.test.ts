@@ -90,7 +90,7 @@ describe('predict', () => {
   it('stops simulating a range that elects no leader, and recommends one that does', async () => {
     const out = await asText('--nodes 3 --latency 160');
     expect(out).toContain('(500 simulated crashes, seed 1; 500 reached the time cap)');
-    expect(out).toMatch(/Recommended {2}350–\d{4} ms/);
+    expect(out).toMatch(/Recommended {2}400–\d{4} ms/);
   });
 
   it('leads with the recommendation, gives one figure per setting, and fits a terminal of 80 × 24', async () => {

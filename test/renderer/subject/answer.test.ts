@@ -76,7 +76,7 @@ it('Live names the write time, PreVote and CheckQuorum, and what a bad day is', 
 });
 
 it('Live marks a range that deposes healthy leaders only on a bad day as unstable', async () => {
-  await live({ nodes: 3, latency: { kind: 'fixed', ms: 70 }, preVote: true, checkQuorum: true });
+  await live({ nodes: 3, latency: { kind: 'fixed', ms: 40 }, preVote: true, checkQuorum: true });
   expect(document.querySelector('small.risk').title).toMatch(/depose healthy leaders.*, on a bad day\.$/);
   expect(card()).toMatch(
     /Keeps a stable leader even on a bad day, for a median .* \(predicted\)\. A bad day has twice/,

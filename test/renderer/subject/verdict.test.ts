@@ -5,6 +5,7 @@ import { comparisonOf, offerOf } from '../../../src/renderer/state/subject/offer
 import { colourKey, rangeColours } from '../../../src/renderer/state/subject/rangeColours';
 import { rivalPool, tableRows } from '../../../src/renderer/state/subject/tableRows';
 import { judge, type Evidence } from '../../../src/renderer/state/subject/verdict';
+import { verdictInWords } from '../../../src/shared/pools/rangeVerdictWords';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { poolsOf } from '../../../src/shared/pools/pool';
 import { fakeRecommendation } from '../fakeAdvice';
@@ -32,6 +33,7 @@ function evidenceOf(runs, currentMs = 300, recommendedMs = 500): Evidence {
     pools: poolsFrom(runs),
     isOwn: () => true,
     stabilityOf,
+    forecastOf: () => undefined,
   };
 }
 const [usual, wider] = [storedRun(300, 58, 1000), storedRun(500, 12, 1000, 455)];
@@ -149,4 +151,20 @@ it('Use applies a predicted range as its row shows it, without the advisor’s o
   const advised = { electionTimeoutMinMs: 1000, electionTimeoutMaxMs: 1900, heartbeatMs: 100, preVote: true };
   const offer = offerOf({ current }, { step: 'use', verdict: null, advised });
   expect(offer.settings).toEqual({ ...advised, preVote: false });
+});
+
+it('a range with fewer split votes and a p99 that is predicted to lose is one end of a trade-off', () => {
+  const evidence = evidenceOf([usual, storedRun(600, 7, 1000, 470)]);
+  const forecastOf = ({ experiment }) => ({
+    usual: { p99DowntimeMs: experiment.cluster.electionTimeoutMaxMs === 600 ? 509 : 472 },
+  });
+  const known = { ...evidence, recommendation: null, recommended: null };
+  expect(judge(known).verdict?.best).toHaveLength(1);
+  const verdict = judge({ ...known, forecastOf }).verdict!;
+  expect(
+    verdictInWords(verdict, { ...verdict, current: verdict.chosen.timeouts, recommended: null }),
+  ).toEqual({
+    headline: 'A trade-off between 2 ranges',
+    why: 'Take 150–300 ms for a shorter p99 (predicted: 472 ms against 509 ms), or 150–600 ms for fewer split votes.',
+  });
 });
