@@ -5,7 +5,7 @@ import { USUAL_JITTER, withUsualJitter } from '../../shared/delays/jitter';
 import { majorityLink, runningNodes, withLinkDelays } from '../../shared/delays/places';
 import { siteLosses } from '../../shared/delays/siteLoss';
 import { DEFAULT_GOAL } from '../../shared/predict/advice';
-import type { Hardship, Weakness } from '../../shared/predict/hardship';
+import { isWithin, type Concession, type Hardship, type Weakness } from '../../shared/predict/hardship';
 import { onBadDay, voteRoundTripMs } from '../../shared/results/rangeRule';
 import { waitQuantile, type ElectionRules } from '../../shared/systems/elections';
 import { once, sharedSilences } from './linkSilences';
@@ -72,11 +72,19 @@ export class Hardships {
     );
   }
 
-  /** Whether `weaknessesOf` is empty. Quicker, as it stops at the first weakness and tries the cheap tests first. */
-  areSurvived(rules: ElectionRules, limitPerDay: number = DEFAULT_GOAL.spuriousPerDay): boolean {
+  /**
+   * Whether every weakness is within the concession. Quicker than `weaknessesOf`, as it stops at the first other one and
+   * tries the cheap tests first.
+   */
+  areSurvived(
+    rules: ElectionRules,
+    limitPerDay: number = DEFAULT_GOAL.spuriousPerDay,
+    concession: Concession = 'nothing',
+  ): boolean {
+    const cases = this.#cases.filter(({ hardship }) => !isWithin(concession, [hardship]));
     return (
-      this.#cases.every((one) => lateReplies(one, rules) === null) &&
-      this.#cases.every((one) => deposedLeaders(one, rules, limitPerDay) === null)
+      cases.every((one) => lateReplies(one, rules) === null) &&
+      cases.every((one) => deposedLeaders(one, rules, limitPerDay) === null)
     );
   }
 }

@@ -1,6 +1,7 @@
 import { delayQuantile, longerThan } from '../../shared/delays/delayTail';
 import type { Distribution } from '../../shared/delays/distribution';
 import { waitQuantile, type ElectionRules, type Wait } from '../../shared/systems/elections';
+import { perRules } from './linkSilences';
 
 /**
  * This file describes a leader's late timers. Unlike the delay of a link, a late timer keeps a heartbeat from all
@@ -21,7 +22,7 @@ export interface LateHeartbeat {
 }
 
 /** Returns levels of lateness, ascending. Weighing a rate at each by its chance gives about the mean rate. */
-export function lateHeartbeats(rules: ElectionRules, lateness: Distribution): LateHeartbeat[] {
+export const lateHeartbeats = perRules((rules, lateness: Distribution): readonly LateHeartbeat[] => {
   const { heartbeatMs } = rules;
   // Lateness that every heartbeat has does not lengthen the gap between two of them.
   const alwaysMs = delayQuantile(0.01, lateness);
@@ -37,7 +38,7 @@ export function lateHeartbeats(rules: ElectionRules, lateness: Distribution): La
     lastMs = ms;
   }
   return levels;
-}
+});
 
 function hurried(rules: ElectionRules, byMs: number): ElectionRules {
   const { follower, refuses, stepsDown } = rules;

@@ -17,8 +17,8 @@ export interface ReplyMoment {
 }
 
 /**
- * Calculates how often one link between a leader and a follower is silent for too long. Each result is kept until the
- * rules change, because every leader's site and every lost site asks about the same links.
+ * Calculates how often one link between a leader and a follower is silent for too long. Each result is kept as long as
+ * its rules, because every leader's site and every lost site asks about the same links.
  */
 export class LinkSilences {
   readonly heartbeats: Paths;
@@ -34,7 +34,7 @@ export class LinkSilences {
    *
    * @param longerMs time for which the silence must outlast the timeout, for each of `Path.arrivals`
    */
-  readonly timeouts = untilChanged((rules: ElectionRules, longerMs: readonly number[]): number => {
+  readonly timeouts = perRules((rules: ElectionRules, longerMs: readonly number[]): number => {
     const perCause = this.heartbeats.causes(rules).map((path) => {
       let total = 0;
       for (const [i, { ms, weight }] of path.arrivals.entries()) {
@@ -51,7 +51,7 @@ export class LinkSilences {
    * Returns the probability that the follower grants a pre-vote, because it has not heard the leader for the whole
    * lease. An upper estimate: it assumes the request comes at the worst point of the heartbeat interval.
    */
-  readonly grants = untilChanged((rules: ElectionRules): number => {
+  readonly grants = perRules((rules: ElectionRules): number => {
     const { refuses, follower } = rules;
     const wait = refuses === 'until-it-stands' || refuses === null ? follower : refuses;
     const perCause = this.heartbeats.causes(rules).map((path) => {
@@ -68,22 +68,21 @@ export class LinkSilences {
   });
 
   /** Returns the moments of each cause of silence, for a leader that waits `patience` for replies. */
-  readonly replies = untilChanged(
-    (rules: ElectionRules, patience: Wait): readonly (readonly ReplyMoment[])[] =>
-      this.answers.causes(rules).map((path) =>
-        path.arrivals.flatMap(({ ms, ranks }) => {
-          const silence = silenceIn(path, rules, ms, waitQuantile(patience, 0));
-          // Replies with equal delays expire in rank order, so that each loss of quorum is counted once.
-          return ranks.map(({ share, weight }) => ({
-            expires: weight * silence.after,
-            silent: silentAt(silence, share),
-          }));
-        }),
-      ),
+  readonly replies = perRules((rules: ElectionRules, patience: Wait): readonly (readonly ReplyMoment[])[] =>
+    this.answers.causes(rules).map((path) =>
+      path.arrivals.flatMap(({ ms, ranks }) => {
+        const silence = silenceIn(path, rules, ms, waitQuantile(patience, 0));
+        // Replies with equal delays expire in rank order, so that each loss of quorum is counted once.
+        return ranks.map(({ share, weight }) => ({
+          expires: weight * silence.after,
+          silent: silentAt(silence, share),
+        }));
+      }),
+    ),
   );
 
   /** Returns the effect of the follower's writes, on a leader that waits `patience` for replies. */
-  readonly held = untilChanged(
+  readonly held = perRules(
     (
       { heartbeatMs }: ElectionRules,
       patience: Wait,
@@ -117,14 +116,17 @@ export function sharedSilences(loss: number): (delay: Distribution) => LinkSilen
   };
 }
 
-/** Repeats a function's last result for as long as it gets the same objects. */
-function untilChanged<Args extends readonly unknown[], T>(
-  calculate: (...args: Args) => T,
-): (...args: Args) => T {
-  let last: { readonly args: Args; readonly result: T } | undefined;
-  return (...args) => {
-    if (last?.args.every((arg, at) => arg === args[at]) !== true) last = { args, result: calculate(...args) };
-    return last.result;
+/** Repeats a function's last result for these rules, for as long as its other arguments are the same objects. */
+export function perRules<Args extends readonly unknown[], T>(
+  calculate: (rules: ElectionRules, ...args: Args) => T,
+): (rules: ElectionRules, ...args: Args) => T {
+  const known = new WeakMap<ElectionRules, { readonly args: Args; readonly result: T }>();
+  return (rules, ...args) => {
+    const last = known.get(rules);
+    if (last?.args.every((arg, at) => arg === args[at]) === true) return last.result;
+    const result = calculate(rules, ...args);
+    known.set(rules, { args, result });
+    return result;
   };
 }
 

@@ -12,7 +12,7 @@ import {
   type Timeouts,
 } from '../../shared/predict/advice';
 import type { RangeEnvironment } from '../../shared/predict/adviceInputs';
-import type { Weakness } from '../../shared/predict/hardship';
+import type { Concession, Weakness } from '../../shared/predict/hardship';
 import {
   FLAT_FROM_SPLITS,
   preferredRange,
@@ -187,6 +187,11 @@ export class RangeModel {
   /** See `Hardships.weaknessesOf`. */
   weaknessesOf(timeouts: Timeouts, limitPerDay: number): Weakness[] {
     return this.#hardships.weaknessesOf(this.#rules(timeouts), limitPerDay);
+  }
+
+  /** See `Hardships.areSurvived`. */
+  survivesHardships(timeouts: Timeouts, limitPerDay: number, concession: Concession): boolean {
+    return this.#hardships.areSurvived(this.#rules(timeouts), limitPerDay, concession);
   }
 
   survivesPauseMs(timeouts: Timeouts): number {

@@ -152,7 +152,8 @@ export class RangeSearch {
    */
   #firstStable(paces: readonly Pace[], size: number, concession: Concession): Choice | null {
     const isStable = (timeouts: Timeouts): boolean =>
-      this.#isUsuallyStable(timeouts) && isWithin(concession, this.weaknessesOf(timeouts));
+      this.model.survivesHardships(timeouts, this.goal.spuriousPerDay, concession) &&
+      this.#isUsuallyStable(timeouts);
     let stage = ROUGH;
     for (let at = 0; at >= 0;) {
       const pace = paces[at];

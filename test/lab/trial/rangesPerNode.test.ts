@@ -5,7 +5,7 @@ import { withCalculated } from '../../../src/lab/sweep/cellLog';
 import { summarise } from '../../../src/lab/trial/summary';
 import { experimentSetup } from '../../../src/lab/trial/trialContext';
 import { narrowRangesWarning } from '../../../src/shared/predict/addedDelay';
-import { experimentIn } from '../../main/cli/raftLab';
+import { experimentIn, sweepIn } from '../../main/cli/raftLab';
 
 const trialsOf = (flags: string) =>
   Array.from(
@@ -17,12 +17,13 @@ describe('an experiment with ranges per node', () => {
   it('counts the measured stalls that outlast a node’s own range', () => {
     const experiment = experimentIn('--election-timeout 1000-2000 --node-timeout A=150-300');
     const summary = summarise(trialsOf('--trials 1'), null);
+    const sweep = sweepIn('--vary latency=1,2');
     const oneStallAnHour = {
       observedMs: 3_600_000,
       lateHeartbeats: [{ lateMs: 600, intervalMs: 75, count: 1 }],
     };
     const [assumed = NaN, measured = NaN] = [undefined, oneStallAnHour].map(
-      (stalls) => withCalculated(summary, experiment, stalls).summary.calculatedSpuriousPerDay,
+      (stalls) => withCalculated(summary, experiment, sweep, stalls).summary.calculatedSpuriousPerDay,
     );
     expect(measured - assumed).toBeCloseTo(24, 6);
   });
