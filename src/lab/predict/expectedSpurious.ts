@@ -87,7 +87,7 @@ export function expectedSpurious(
           ]),
       ...(hasNodeTimeouts(settings)
         ? [
-            'For the nodes that run, this is an upper estimate: it gives all the shortest of the ranges per node.',
+            'While no further node is down, this is an upper estimate: it gives every follower the shortest of the ranges per node.',
           ]
         : []),
       ...(settings.nodes - down.length < majorityOf(settings.nodes)

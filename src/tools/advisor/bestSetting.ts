@@ -9,10 +9,10 @@ const MODEL_ERROR = 2;
 
 /**
  * Chooses the setting to recommend. Keeps the current setting unless it fails a goal, or its timeout is under a second
- * and unproven. Otherwise returns the shortest timeout that is stable with headroom and not below the current
- * one, nor below the default if the current one is under a second, going lower only as far as a stated downtime goal requires. A new setting with an unclear goal is taken
- * only if none is confirmed. If all fail, returns the longest timeout that the downtime goal allows, or the current
- * setting.
+ * and unproven. Otherwise returns the shortest timeout that is stable with headroom and not below the current one, nor
+ * below the default if the current one is under a second. It goes lower only as far as a stated downtime goal requires.
+ * A new setting with an unclear goal is taken only if none is confirmed. If all fail, returns the longest timeout that
+ * the downtime goal allows, or the current setting.
  */
 export function bestSetting(system: RaftSystem, present: SystemSetting, judge: SystemJudge): SystemSetting {
   const candidates = candidatesFor(system, present, DEFAULT_SHAPE);

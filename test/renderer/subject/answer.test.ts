@@ -5,6 +5,7 @@ import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { computePrediction } from '../../../src/lab/predict/computePrediction';
 import { recommendRange } from '../../../src/lab/predict/recommendRange';
 import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
+import { parsePlaces } from '../../../src/shared/delays/placesText';
 import { usualSettings } from '../../../src/shared/systems/measured';
 import { faultsInWords, NO_FAULTS } from '../../../src/shared/pools/setup';
 import { faultsAsSentence } from '../../../src/renderer/screens/live/faultWords';
@@ -501,4 +502,16 @@ it('Live leaves advice on the width of the range to the recommendation', async (
   const { text } = await live({ electionTimeoutMaxMs: 190 });
   expect(text()).toContain('Recommended: 150–500 ms');
   expect(text()).not.toMatch(/thesis|× the latency/);
+});
+
+it('Live says that ranges per node keep no leader without a site', async () => {
+  await live({
+    places: parsePlaces('us-east+london+singapore'),
+    nodeTimeouts: [{ node: 1, range: { minMs: 150, maxMs: 250 } }],
+    preVote: true,
+    checkQuorum: true,
+  });
+  expect(card()).toMatch(
+    /Unstable ranges per node.*is predicted not to keep a stable leader without london\./,
+  );
 });
