@@ -18,7 +18,7 @@ export interface Stability {
   readonly isFragile: boolean;
 }
 
-/** What is calculated of a range to decide a verdict on measured ranges, and to explain it. */
+/** The calculated properties of a range that decide and explain a verdict on measured ranges. */
 export interface Risks extends Omit<Stability, 'survivesPauseMs'> {
   /** The predicted p99 downtime, which a few hundred trials give only roughly. Null or undefined if there is none. */
   readonly predictedP99Ms?: number | null | undefined;
