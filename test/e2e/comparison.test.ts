@@ -154,5 +154,8 @@ it('three regions with jitter move nothing and survive a reload, and a site can 
   await window.field('The cluster').getByText('236 ms', { exact: true }).waitFor();
   await window.button('Partition').click();
   await window.choose(/^Cut off london/);
-  await window.field('Faults of the live cluster').getByText('Site london (B) is cut off.').waitFor();
+  await window
+    .field('Faults of the live cluster')
+    .getByText('B is isolated: site london is cut off.')
+    .waitFor();
 });

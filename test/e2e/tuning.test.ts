@@ -119,7 +119,10 @@ it('the curve is measured without the live cluster’s partition, which stays in
     .first();
   await cell.waitFor();
   await window.button('Stop').click();
-  await window.page.getByText(/2 partitions/).waitFor();
+  await window.page
+    .locator('.ring .cuts')
+    .getByText(/^[A-E] isolated$/)
+    .waitFor();
   await window.button('Heal').click();
   await cell.click();
   await expect.poll(() => window.subject.textContent()).toMatch(/^Sweep cell\s(?!.*isolated)/);

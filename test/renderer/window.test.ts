@@ -310,11 +310,11 @@ describe('on the Live screen', () => {
     await pass(1500);
     await press('p');
     await pass(2000);
-    expect(text()).toMatch(/2 partitions: [A-E]/);
+    expect(document.querySelector('.ring .cuts')!.textContent).toMatch(/^[A-E] isolated$/);
     expect(text()).toContain('old leader');
     await press('h');
     await pass(500);
-    expect(text()).not.toContain('2 partitions');
+    expect(document.querySelector('.ring .cuts')).toBeNull();
   });
 
   it('dragging or arrow keys partition the cluster, and the group that can elect is named', async () => {
@@ -334,7 +334,7 @@ describe('on the Live screen', () => {
     await settle();
     expect(dialog.textContent).toContain('can elect a leader: 3 of 5');
     expect(dialog.textContent).toContain('no majority: 2 of 5');
-    expect(dialog.textContent).toContain('A C E | B D');
+    expect(dialog.textContent).toContain('Partition ACE / BD');
     submit();
     await pass(66);
     expect(lastCall('act')).toEqual({
@@ -344,7 +344,7 @@ describe('on the Live screen', () => {
         [2, 4],
       ],
     });
-    expect(text()).toMatch(/2 partitions: A C E/);
+    expect(document.querySelector('.ring .cuts')!.textContent).toBe('partition ACE / BD');
     await press('g');
     expect(document.querySelector('[aria-label="Side 2"]')!.querySelectorAll('[data-chip]')).toHaveLength(2);
   });

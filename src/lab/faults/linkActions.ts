@@ -1,6 +1,8 @@
 import type { Action } from '../../shared/cluster/action';
+import { capitalised } from '../../shared/basics/format';
 import { nodeLetter, type NodeId } from '../../shared/basics/ids';
 import { conditionsInWords } from '../../shared/cluster/linkConditions';
+import { partitionInWords, withRest, type Partition } from '../../shared/cluster/partition';
 import type { Cluster } from '../cluster/cluster';
 import { leaderAtStake } from './leaderAtStake';
 import {
@@ -60,16 +62,17 @@ export async function rejoin(cluster: Cluster, node: NodeId, atMs?: number): Pro
 }
 
 export async function partitionInto(cluster: Cluster, groups: NodeId[][]): Promise<void> {
-  const named = new Set(groups.flat());
-  const rest = cluster.servers.filter((node) => !named.has(node));
-  const sides = [...groups, rest].filter((side) => side.length > 0);
-  const text = sides.map((side) => side.map(nodeLetter).join(' ')).join(' | ');
-  await changeLinks(cluster, after(cluster, { type: 'partition', groups }), {
-    node: null,
-    text: sides.length > 1 ? `Partition: ${text}` : 'The partition is healed: all servers are in one group',
-    marker: sides.length > 1 ? `partition ${text}` : 'no partition',
-    cause: sides.length > 1 ? 'the partition' : null,
-  });
+  const partition = withRest(groups, cluster.servers);
+  const words = partitionInWords(partition);
+  const change =
+    partition.length > 1
+      ? { text: capitalised(words), marker: words, partition, cause: 'the partition' }
+      : {
+          text: 'The partition is healed: all servers are in one group',
+          marker: 'no partition',
+          cause: null,
+        };
+  await changeLinks(cluster, after(cluster, { type: 'partition', groups }), { node: null, ...change });
 }
 
 export async function cutOrMend(
@@ -116,6 +119,7 @@ interface LinkChange {
   readonly text: string;
   readonly marker: string;
   readonly action?: 'isolate' | 'rejoin';
+  readonly partition?: Partition;
   /** Label for the change if it cuts the leader off from a majority, such as "the partition". Null if it cannot. */
   readonly cause: string | null;
   readonly atMs?: number | undefined;
@@ -128,8 +132,16 @@ async function changeLinks(cluster: Cluster, faults: LinkFaults, change: LinkCha
   if (leader !== null && isAtStake && change.cause !== null && !cluster.reachesMajority(leader)) {
     cluster.elections.leaderLost(applyAtMs, change.cause, leader);
   } else if (leader !== null) cluster.leaderBack(leader, applyAtMs);
-  const { node, text, marker, action } = change;
-  cluster.events.report({ kind: 'fault', node, text, marker, ...(action && { action }), atMs: applyAtMs });
+  const { node, text, marker, action, partition } = change;
+  cluster.events.report({
+    kind: 'fault',
+    node,
+    text,
+    marker,
+    ...(action && { action }),
+    ...(partition && { partition }),
+    atMs: applyAtMs,
+  });
   await cluster.clock.sleepUntil(applyAtMs);
 }
 

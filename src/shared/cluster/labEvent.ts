@@ -1,5 +1,6 @@
 import type { NodeId } from '../basics/ids';
 import type { Action } from './action';
+import type { Partition } from './partition';
 
 export type LabEventKind = 'fault' | 'election' | 'retune' | 'measure' | 'warning' | 'info';
 
@@ -15,6 +16,8 @@ export interface LabEvent {
   readonly marker: string | null;
   /** The action type, if nodes were stopped, started, isolated, reconnected, added or removed. Used in timelines. */
   readonly action?: Action['type'];
+  /** The sides, if the event is a partition. */
+  readonly partition?: Partition;
   /** Set if the window must also show the event as a notification. */
   readonly alert?: true;
   /** How long the lab itself was suspended, ms. Set only on the event that reports the end of a suspension. */

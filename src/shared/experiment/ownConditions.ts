@@ -34,7 +34,7 @@ export function renumberingInWords(voters: readonly NodeId[]): string | null {
 }
 
 /** Renumbers the nodes in conditions, dropping entries for which `numberOf` returns undefined. */
-function renumbered(own: OwnConditions, numberOf: (id: NodeId) => NodeId | undefined): OwnConditions {
+export function renumbered(own: OwnConditions, numberOf: (id: NodeId) => NodeId | undefined): OwnConditions {
   return {
     slowDisks: renumberedEntries(own.slowDisks, numberOf),
     links: own.links.flatMap((link) => {

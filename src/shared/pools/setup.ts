@@ -1,4 +1,3 @@
-import { nodeLetter, type NodeId } from '../basics/ids';
 import type { ClusterSettings, CommonSettings } from '../cluster/settings';
 import type { MeasuredSystem, WantedCluster } from '../cluster/wantedCluster';
 import { DEFAULT_CONDITIONS } from '../experiment/conditions';
@@ -6,7 +5,7 @@ import { experimentSchema, type Experiment } from '../experiment/experiment';
 import { asExperimentFields, settingsOf } from '../experiment/liveSettings';
 import { ownAmong, type OwnConditions } from '../experiment/ownConditions';
 import { timeoutsOf, timingAt, type Timeouts } from '../predict/advice';
-import { nonDefaultConditions, nonDefaults } from '../settings/describe';
+import { nonDefaults } from '../settings/describe';
 import { canonical, same } from '../basics/same';
 import { withFlushes } from '../experiment/chargedWrites';
 
@@ -86,15 +85,4 @@ export function clusterKey({ settings, system }: Setup): string {
     system,
     own: NO_FAULTS,
   });
-}
-
-/**
- * Describes a setup's faults, such as "E down, A isolated", or returns null if it has none.
- *
- * @param voters IDs of the live cluster's voters, to which the consecutive node numbers in `own` are mapped
- */
-export function faultsInWords({ own, settings }: Setup, voters: readonly NodeId[]): string | null {
-  const liveLetter = (letter: string) =>
-    nodeLetter(voters[letter.charCodeAt(0) - 65] ?? letter.charCodeAt(0) - 64);
-  return nonDefaultConditions(own, settings.nodes).join(', ').replaceAll(/[A-Z]/g, liveLetter) || null;
 }

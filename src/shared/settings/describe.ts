@@ -1,9 +1,8 @@
-import { nodeLetter, serverIds, type NodeId } from '../basics/ids';
-import { conditionsInWords } from '../cluster/linkConditions';
+import { serverIds } from '../basics/ids';
 import { plural } from '../basics/format';
-import { delayInWords } from '../delays/delayWords';
 import { DEFAULT_CONDITIONS, type Conditions } from '../experiment/conditions';
 import { experimentSchema, type Experiment } from '../experiment/experiment';
+import { linksInWords, slowDisksInWords } from '../experiment/faultWords';
 import type { Description } from './setting';
 import { SYSTEMS } from '../systems';
 import { SETTING_IDS, SETTINGS } from './settings';
@@ -34,10 +33,7 @@ const OTHERS: readonly Description[] = [
     speaksForItself: true,
     isDefault: ({ conditions }) => conditions.slowDisks.length === 0,
     read: ({ conditions }) => inAnyOrder(conditions.slowDisks),
-    valueInWords: ({ conditions }) =>
-      conditions.slowDisks
-        .map(({ node, delay }) => `${nodeLetter(node)} writes in ${delayInWords(delay)}`)
-        .join(', '),
+    valueInWords: ({ conditions }) => slowDisksInWords(conditions.slowDisks),
   },
   {
     ...inFile,
@@ -47,7 +43,7 @@ const OTHERS: readonly Description[] = [
     speaksForItself: true,
     isDefault: ({ conditions }) => conditions.links.length === 0,
     read: ({ conditions }) => inAnyOrder(conditions.links),
-    valueInWords: ({ conditions, cluster }) => linksInWords(conditions.links, cluster.nodes).join(', '),
+    valueInWords: ({ conditions, cluster }) => linksInWords(conditions.links, serverIds(cluster.nodes)),
   },
   SETTINGS.down,
   {
@@ -189,51 +185,4 @@ export function nonDefaultConditions(conditions: Partial<Conditions>, nodes: num
     cluster: { ...DEFAULTS.cluster, nodes },
     conditions: { ...DEFAULT_CONDITIONS, ...conditions },
   });
-}
-
-/** Maximum number of links with equal conditions to list by name. More are shown as a count. */
-const MOST_NAMED_LINKS = 3;
-
-/** Summarises link conditions as phrases: `A isolated`, `partition AB / CDE`, `B→C cut`, `8 links loss 10%`. */
-function linksInWords(links: Conditions['links'], nodes: number): string[] {
-  const isolated = serverIds(nodes).filter(
-    (node) =>
-      nodes > 1 && links.filter((l) => l.cut && [l.from, l.to].includes(node)).length === 2 * (nodes - 1),
-  );
-  const sides = sidesOf(
-    links,
-    serverIds(nodes).filter((node) => !isolated.includes(node)),
-  );
-  const alike = new Map<string, string[]>();
-  for (const { from, to, cut, ...own } of links) {
-    if (!sides.some((side) => side.includes(from) && side.includes(to))) continue;
-    const words = [cut ? 'cut' : '', conditionsInWords(own, 'delay')]
-      .filter((part) => part !== '')
-      .join(', ');
-    alike.set(words, [...(alike.get(words) ?? []), `${nodeLetter(from)}→${nodeLetter(to)}`]);
-  }
-  return [
-    ...isolated.map((node) => `${nodeLetter(node)} isolated`),
-    ...(sides.length > 1
-      ? [`partition ${sides.map((side) => side.map(nodeLetter).join('')).join(' / ')}`]
-      : []),
-    ...[...alike].map(([words, which]) =>
-      `${which.length > MOST_NAMED_LINKS ? plural(which.length, 'link') : which.join(', ')} ${words}`.trim(),
-    ),
-  ];
-}
-
-/** Splits nodes into the sides of a partition: groups between which every link is cut in both directions. */
-function sidesOf(links: Conditions['links'], nodes: readonly NodeId[]): NodeId[][] {
-  const cuts = new Set(links.filter(({ cut }) => cut).map(({ from, to }) => `${from}>${to}`));
-  const sides: NodeId[][] = [];
-  for (const first of nodes) {
-    if (sides.some((side) => side.includes(first))) continue;
-    const side = new Set([first]);
-    for (const a of side) {
-      for (const b of nodes) if (!cuts.has(`${a}>${b}`) || !cuts.has(`${b}>${a}`)) side.add(b);
-    }
-    sides.push(nodes.filter((node) => side.has(node)));
-  }
-  return sides;
 }

@@ -5,6 +5,7 @@ import type { Conditions } from '../experiment/conditions';
 import { crashOf, type Experiment } from '../experiment/experiment';
 import { crashModeSchema, DEFAULT_OBSERVE_MS, DEFAULT_OUTAGE_MS } from '../experiment/fields';
 import { EXPERIMENT_KINDS, KIND_TRAITS, KIND_WORDS } from '../experiment/experimentKinds';
+import { downInWords } from '../experiment/faultWords';
 import { MAX_TRIAL_MS } from '../experiment/faultSchedule';
 import { setting } from './setting';
 import {
@@ -150,8 +151,7 @@ export const TRIAL_SETTINGS = {
           down: typeof down === 'number' ? firstFollowers(down, experiment.conditions) : [...down],
         }),
     }),
-    valueInWords: ({ conditions: { down } }: Experiment) =>
-      `${down.map(nodeLetter).join(', ') || 'none'} down`,
+    valueInWords: ({ conditions: { down } }: Experiment) => downInWords(down),
   },
   crash: {
     ...setting('crash', {

@@ -209,12 +209,13 @@ export class ScenarioRun {
   }
 }
 
-export function stepsAhead({ steps }: Scenario): StepProgress[] {
-  return steps.map((step) => ({
+export function stepsAhead(scenario: Scenario): StepProgress[] {
+  const { nodes } = startingSettings(scenario);
+  return scenario.steps.map((step) => ({
     say: step.say,
     ...(step.cue !== undefined && { cue: step.cue }),
     ...(step.predict && { predict: step.predict }),
-    done: step.do.map(actionInWords).filter((words) => words !== null),
+    done: step.do.map((action) => actionInWords(action, nodes)).filter((words) => words !== null),
     state: 'ahead',
     checks: [],
     problem: null,

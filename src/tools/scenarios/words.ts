@@ -1,18 +1,19 @@
 import { inSeries } from '../../shared/basics/format';
-import { nodeLetter } from '../../shared/basics/ids';
+import { nodeLetter, serverIds } from '../../shared/basics/ids';
+import { partitionInWords, withRest } from '../../shared/cluster/partition';
 import type { FaultTarget } from '../../shared/experiment/faultSchedule';
 import type { WrittenEntry } from '../../shared/scenario/expectation';
 import type { ScenarioAction } from '../../shared/scenario/scenario';
 
 /** Returns a short description of a scenario action, or null for `await`. */
-export function actionInWords(action: ScenarioAction): string | null {
+export function actionInWords(action: ScenarioAction, nodes: number): string | null {
   switch (action.type) {
     case 'await':
       return null;
     case 'heal':
       return 'heal all links';
     case 'partition':
-      return `partition ${action.groups.map((group) => group.map(nodeLetter).join(' ')).join(' | ')}`;
+      return partitionInWords(withRest(action.groups, serverIds(nodes))) || 'no partition';
     case 'cut':
     case 'mend':
       return `${action.type === 'cut' ? 'cut' : 'restore'} ${who(action.from)} ${action.both ? '–' : '→'} ${who(action.to)}`;

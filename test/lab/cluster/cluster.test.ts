@@ -336,7 +336,7 @@ describe('links', () => {
     expect(performance.now() - beforeMs).toBeGreaterThanOrEqual(8);
     expect(cutsTold()).toEqual({ 1: [2, 3, 4, 5], 2: [1], 3: [1], 4: [1], 5: [1] });
     expect(events).toMatchObject([
-      { kind: 'fault', text: 'Partition: A | B C D E', marker: 'partition A | B C D E' },
+      { kind: 'fault', text: 'A isolated', marker: 'A isolated', partition: [[1], [2, 3, 4, 5]] },
     ]);
   });
 

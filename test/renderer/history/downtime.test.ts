@@ -40,7 +40,7 @@ it('an election has the same downtime in the histogram, in its labels and in its
 
 it('the old leader’s return does not lengthen the downtime', () => {
   expect(recovered().heal().fact(1, HEARD).until(3000).outages()).toEqual([
-    'partition A | B C D E · downtime 341 ms (elected after 264 ms)',
+    'A isolated · downtime 341 ms (elected after 264 ms)',
   ]);
 });
 

@@ -113,7 +113,7 @@ describe('the plot', () => {
         'old leader, still in term 3',
         'term 4',
         'restart A',
-        'partition B | A C D E · 260 ms',
+        'B isolated · 260 ms',
         'heal',
       ]),
     );
@@ -151,6 +151,15 @@ describe('the plot', () => {
         'live,-0.9,B,,,9,',
       ]),
     );
+  });
+
+  it.each([
+    [5, [4, 5], 'partition ABC / DE', 'partition D E | A B C'],
+    [25, [1], 'A isolated · 180 ms', 'partition A | 24 nodes · 180 ms'],
+  ])('keeps the released form of a partition of %d nodes in its CSV alone', (nodes, side, shown, saved) => {
+    const chart = historyChart(new Script(nodes).until(1020).partition(side).until(1200).scene());
+    expect(tableOf(chart).rows.flat()).toContain(shown);
+    expect(chart.data().rows.flat()).toContain(saved);
   });
 
   it('has a table with a row for each event, newest first', () => {

@@ -79,13 +79,7 @@ describe('time without a leader', () => {
 
   it('begins with a partition that leaves the leader in a minority', () => {
     const script = new Script().until(1020).partition([1]).until(1280).elect(2, 2, [3, 4, 5]).until(2000);
-    expect(script.outages()).toEqual(['partition A | B C D E · 260 ms']);
-  });
-
-  it('counts the nodes of a partition’s large side', () => {
-    expect(new Script(25).until(1020).partition([1]).until(1200).outages()).toEqual([
-      'partition A | 24 nodes · 180 ms',
-    ]);
+    expect(script.outages()).toEqual(['A isolated · 260 ms']);
   });
 
   it('begins when the leader’s majority has crashed, and ends when it is back', () => {

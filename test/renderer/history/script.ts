@@ -3,6 +3,7 @@ import { bandWords } from '../../../src/renderer/widgets/history/bandWords';
 import { outageLabels } from '../../../src/renderer/widgets/history/outageWords';
 import { sceneOf, type SceneOptions } from '../../../src/renderer/widgets/history/scene';
 import { nodeLetter } from '../../../src/shared/basics/ids';
+import { partitionInWords } from '../../../src/shared/cluster/partition';
 import type { ClusterSnapshot, NodeSnapshot } from '../../../src/shared/cluster/clusterSnapshot';
 import type { Fact, Role, StampedFact } from '../../../src/shared/cluster/facts';
 import type { LabEvent } from '../../../src/shared/cluster/labEvent';
@@ -91,9 +92,7 @@ export class Script {
       ...this.cluster,
       links: side.flatMap((a) => rest.flatMap((b) => [cut(a, b), cut(b, a)])),
     };
-    return this.fault(
-      `partition ${[side, rest].map((ids) => ids.map((id) => nodeLetter(id)).join(' ')).join(' | ')}`,
-    );
+    return this.fault(partitionInWords([side, rest]), { partition: [side, rest] });
   }
 
   heal(): this {

@@ -6,6 +6,7 @@ import {
   votersOf,
 } from '../../../src/shared/cluster/clusterSnapshot';
 import { serverIds } from '../../../src/shared/basics/ids';
+import { partitionOf } from '../../../src/shared/cluster/partition';
 import { shapeOf, timeoutLeft } from '../../../src/renderer/widgets/ring/drawRing';
 import { drawnLinks, groupsOf, isolatedNodes } from '../../../src/renderer/widgets/ring/linkFaults';
 import { inspectorCorner, inspectorPlace, ownRows } from '../../../src/renderer/widgets/ring/inspectorPlace';
@@ -173,11 +174,12 @@ describe('the display of cut links', () => {
 
   it('has a one-line summary', () => {
     const summary = (links: LinkSnapshot[]) =>
-      cutSummary(groupsOf(nodes(4), links), drawnLinks(nodes(4), links));
+      cutSummary(partitionOf(links, serverIds(4)), drawnLinks(nodes(4), links));
     expect(summary([])).toBeNull();
     expect(summary([cut(1, 2)])).toBe('1 cut one way');
     expect(summary([cut(1, 2), ...cutAll([3], [4])])).toBe('1 link cut, 1 cut one way');
-    expect(summary(cutAll([1, 2], [3, 4]))).toBe('2 partitions:  A B  |  C D');
+    expect(summary(cutAll([1, 2], [3, 4]))).toBe('partition AB / CD');
+    expect(summary([cut(1, 2), cut(1, 3), cut(1, 4)])).toBe('3 cut one way');
   });
 });
 

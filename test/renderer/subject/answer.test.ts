@@ -7,8 +7,6 @@ import { recommendRange } from '../../../src/lab/predict/recommendRange';
 import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
 import { parsePlaces } from '../../../src/shared/delays/placesText';
 import { usualSettings } from '../../../src/shared/systems/measured';
-import { faultsInWords, NO_FAULTS } from '../../../src/shared/pools/setup';
-import { faultsAsSentence } from '../../../src/renderer/screens/live/faultWords';
 import { memoryStorage } from '../../service/memoryStorage';
 import { storedRun } from './storedRun';
 import { click, oneWindow, type } from '../support';
@@ -372,41 +370,6 @@ it('Live says so if no trial of a measurement counted', async () => {
 it('the export is the main action once the recommended range is confirmed', async () => {
   await live({ electionTimeoutMaxMs: 500 }, [storedRun(500, 10, 1000)]);
   expect(primaries()).toEqual(['Export trialsE']);
-});
-
-it.each([
-  ['E down', 'E is down.'],
-  ['A isolated, B, C down', 'A is isolated and B and C are down.'],
-  ['partition AB / CDE', 'Faults: partition AB / CDE.'],
-  ['C 50–60 ms, E down', 'Faults: C 50–60 ms, E down.'],
-])('the faults "%s" are described as "%s"', (listed, words) => {
-  expect(faultsAsSentence(listed)).toBe(words);
-});
-
-it.each([
-  ['partition ACD / BE', 'Site london (B, E) is cut off.'],
-  ['C isolated', 'Site singapore (C) is cut off.'],
-  ['A down, partition AD / BCE', 'A is down and site us-east (A, D) is cut off.'],
-  ['C down', 'C is down.'],
-  ['B isolated', 'B is isolated.'],
-  ['partition AB / CDE', 'Faults: partition AB / CDE.'],
-  ['partition AD / BE / CF', 'Faults: partition AD / BE / CF.'],
-])('with sites, the faults "%s" are described as "%s"', (listed, words) => {
-  const sites = [
-    { name: 'us-east', nodes: [1, 4] },
-    { name: 'london', nodes: [2, 5] },
-    { name: 'singapore', nodes: [3] },
-  ];
-  expect(faultsAsSentence(listed, sites)).toBe(words);
-});
-
-it('faults have the letters of the live cluster after a node was removed', () => {
-  const setup = {
-    settings: { ...FIRST_SETTINGS, nodes: 4 },
-    system: undefined,
-    own: { ...NO_FAULTS, down: [4] },
-  };
-  expect(faultsInWords(setup, [1, 3, 4, 5])).toBe('E down');
 });
 
 it('the card names a loss, whose field may be folded away', async () => {

@@ -192,7 +192,7 @@ describe('a site is cut off', () => {
         [2, 5],
       ],
     });
-    expect(text()).toContain('Site london (B, E) is cut off.');
+    expect(text()).toContain('Partition ACD / BE: site london is cut off.');
   });
 
   it('from a node’s menu, which says when no majority is left', async () => {
@@ -214,7 +214,7 @@ describe('a site is cut off', () => {
     await press('g');
     expect(text()).not.toContain('No side has a majority.');
     await click(button('Cut off london'));
-    expect(text()).toContain('A C | B D');
+    expect(text()).toContain('Partition AC / BD');
     expect(text()).toContain('No side has a majority.');
   });
 });

@@ -10,7 +10,7 @@ import { participationOf } from '../../widgets/measurement/participation';
 import { sitesOf } from '../../widgets/ring/sites';
 import ActionButton from '../../widgets/ui/ActionButton.vue';
 import UiButton from '../../widgets/ui/UiButton.vue';
-import { faultsAsSentence } from './faultWords';
+import { faultsAsSentence } from './faultSentence';
 import { useTrouble } from './useTrouble';
 
 /** The live cluster's faults or other trouble, and the buttons that undo them. The box keeps its room without faults. */
@@ -53,7 +53,7 @@ const mayHeal = computed(() => actions.heal.blocked() === null);
     </template>
     <template v-else-if="tuning.faults !== null">
       <p class="space selectable" role="status" tabindex="0" :title="participation">
-        <strong>{{ faultsAsSentence(tuning.faults, sites) }}</strong>
+        <strong>{{ faultsAsSentence(tuning.liveFaults.own, tuning.liveFaults.nodes, sites) }}</strong>
         {{ restartLabel || mayHeal || measurement.running ? '' : 'Undo this in the node’s menu.' }}
       </p>
       <template v-if="!measurement.running">

@@ -3,7 +3,7 @@ import { computed, shallowRef, watch } from 'vue';
 import type { RangeComparison } from '../../../shared/contract/calls';
 import type { MeasurementRequest } from '../../../shared/contract/measurement';
 import { DEFAULT_SETTINGS, type ClusterSettings, type Retune } from '../../../shared/cluster/settings';
-import type { NodeId } from '../../../shared/basics/ids';
+import { serverIds, type NodeId } from '../../../shared/basics/ids';
 import { votersOf } from '../../../shared/cluster/clusterSnapshot';
 import { nodeTimeoutsInShort } from '../../../shared/cluster/nodeTimeouts';
 import { whyNoElection } from '../../../shared/cluster/noElection';
@@ -17,7 +17,9 @@ import { whyNotSet } from '../../../shared/systems/support';
 import { useLabStore } from '../cluster/labStore';
 import { useMeasurementStore } from '../measurement/measurementStore';
 import { retuneBetween, startable } from '../cluster/draft';
-import { faultsInWords, NO_FAULTS, type Setup } from '../../../shared/pools/setup';
+import { faultsInWords } from '../../../shared/experiment/faultWords';
+import { renumbered } from '../../../shared/experiment/ownConditions';
+import { NO_FAULTS, type Setup } from '../../../shared/pools/setup';
 import { asMeasured, requestOf, unfit, whyNoSurvival } from '../measurement/options';
 import { usePreferencesStore } from '../preferences/preferencesStore';
 import { share } from '../../basics/share';
@@ -82,10 +84,13 @@ export const useTuningStore = defineStore('tuning', () => {
   const healthy = computed<Setup>((last) => share(last, { ...setup.value, own: NO_FAULTS }));
   /** The cluster without faults, from which the other screens start. */
   const wanted = computed<WantedCluster>(() => ({ ...healthy.value.settings, system: healthy.value.system }));
+  /** The current setup's faults and nodes, with the IDs that the live cluster has. */
+  const liveFaults = computed(() => ({
+    own: renumbered(setup.value.own, idOf),
+    nodes: serverIds(setup.value.settings.nodes).map(idOf),
+  }));
   /** Description of the current setup's faults, or null if it has none. */
-  const faults = computed(() =>
-    faultsInWords(setup.value, lab.running === null ? [] : votersOf(lab.running)),
-  );
+  const faults = computed(() => faultsInWords(liveFaults.value.own, liveFaults.value.nodes));
   const voters = computed<readonly NodeId[]>((last) =>
     share(last, lab.running === null || isNew.value ? [] : votersOf(lab.running)),
   );
@@ -216,6 +221,7 @@ export const useTuningStore = defineStore('tuning', () => {
     healthy,
     wanted,
     faults,
+    liveFaults,
     idOf,
     ownRanges,
     isKnown,

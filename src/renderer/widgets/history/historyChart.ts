@@ -7,6 +7,8 @@ import { roleIn } from '../../state/cluster/bands';
 import { bandWords, ROLE_NAMES } from './bandWords';
 import { COMMIT_MODES, commitLines } from './commitLines';
 import { historySvg } from './historySvg';
+import type { Outage } from '../../state/cluster/outages';
+import { withCsvMarker } from './markWords';
 import { outageLabels } from './outageWords';
 import { bandAt, commitsAt } from './readings';
 import type { Episode, Scene } from './scene';
@@ -17,6 +19,8 @@ export const TITLE = 'Terms and commits';
 const EXPORT = { height: 320, margin: 16 };
 /** Interval between the table's rows while nothing happens, ms. */
 const ROW_EVERY_MS = 5000;
+/** Most nodes of a partition's side that the CSV lists in the label of an outage. */
+const MOST_LISTED_IN_OUTAGE = 6;
 
 /** Returns the scene as a chart that can be exported and shown as a table. */
 export function historyChart(scene: Scene): Chart<DrawnFigure> {
@@ -54,7 +58,10 @@ function dataOf({ episodes, commitMode }: Scene): ChartData {
         const role = isSummedUp ? roleIn(span) : band?.role;
         return { atMs, cells: [nodeLetter(node), role ? ROLE_NAMES[role] : null, term, null, null] };
       }),
-      ...eventsOf(episode, true).map(({ atMs, words }) => ({ atMs, cells: [null, null, null, null, words] })),
+      ...eventsOf(episode, true, withCsvMarker).map(({ atMs, words }) => ({
+        atMs,
+        cells: [null, null, null, null, words],
+      })),
       ...commitLines(commitMode, episode).flatMap(({ name = '', points }) =>
         points.map(({ x, y }) => ({
           atMs: toMs + x * 1000,
@@ -113,15 +120,18 @@ function tableOf({ episodes, nodes, commitMode, isTimed }: Scene): ChartTable {
 function eventsOf(
   { section, outages, fromMs }: Episode,
   isTimed: boolean,
+  relabel: typeof withCsvMarker = (event) => event,
 ): { atMs: number; words: string }[] {
   const causes = new Set(outages.map(({ cause }) => cause));
+  const causeOf = ({ cause }: Outage) =>
+    cause === null || cause === 'start' ? cause : relabel(cause, MOST_LISTED_IN_OUTAGE);
   return [
     ...outages.map((outage) => ({
       atMs: Math.max(fromMs, outage.fromMs),
-      words: outageLabels(outage, isTimed)[0] ?? '',
+      words: outageLabels({ ...outage, cause: causeOf(outage) }, isTimed)[0] ?? '',
     })),
     ...section.marks
       .filter((event) => event.atMs >= fromMs && !causes.has(event))
-      .map(({ atMs, marker }) => ({ atMs, words: marker ?? '' })),
+      .map((event) => ({ atMs: event.atMs, words: relabel(event).marker ?? '' })),
   ];
 }

@@ -1,16 +1,20 @@
+import { nodeLetter } from '../../../shared/basics/ids';
 import type { LabEvent } from '../../../shared/cluster/labEvent';
 
-/** Most nodes of a partition's side that a label lists. */
-const MOST_LISTED = 6;
-
-/** Returns an event's label, e.g. "partition A | 24 nodes", and a brief form of it, e.g. "partition". */
-export function markWords({ marker, text }: LabEvent): readonly [full: string, brief: string] {
+/** Returns an event's label, e.g. "partition AB / CDE", and a brief form of it, e.g. "partition". */
+export function markWords({ marker, text, partition }: LabEvent): readonly [full: string, brief: string] {
   const words = (marker ?? text).replace(/^election (?=timeout )/, '');
-  const sides = /^partition (.*)/.exec(words)?.[1]?.split(' | ');
-  if (sides === undefined) return [words, words.replace(/^timeout /, '')];
-  const named = sides.map((side) => {
-    const { length } = side.split(' ');
-    return length > MOST_LISTED ? `${length} nodes` : side;
-  });
-  return [`partition ${named.join(' | ')}`, 'partition'];
+  return [words, partition === undefined ? words.replace(/^timeout /, '') : 'partition'];
+}
+
+/**
+ * Gives a partition the label that scripts expect in the chart's CSV, e.g. "partition A B | C D E".
+ *
+ * @param mostListed a side with more nodes is written as their number
+ */
+export function withCsvMarker(event: LabEvent, mostListed = Infinity): LabEvent {
+  const sides = event.partition?.map((side) =>
+    side.length > mostListed ? `${side.length} nodes` : side.map(nodeLetter).join(' '),
+  );
+  return sides === undefined ? event : { ...event, marker: `partition ${sides.join(' | ')}` };
 }

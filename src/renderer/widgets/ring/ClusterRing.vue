@@ -2,13 +2,14 @@
 import { computed, useTemplateRef } from 'vue';
 import { type ClusterSnapshot, votersOf } from '../../../shared/cluster/clusterSnapshot';
 import { majorityOf, type NodeId } from '../../../shared/basics/ids';
+import { partitionOf } from '../../../shared/cluster/partition';
 import { share } from '../../basics/share';
 import { useLabStore } from '../../state/cluster/labStore';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { useViewStore } from '../../state/view/viewStore';
 import EnlargeButton from '../ui/EnlargeButton.vue';
 import { pointIn, useSize } from '../ui/useSize';
-import { groupsOf, isolatedNodes } from './linkFaults';
+import { isolatedNodes } from './linkFaults';
 import { isCrowded } from './inspectorPlace';
 import { ARC_GAP_PX } from './layout';
 import LeaderlessTime from './LeaderlessTime.vue';
@@ -50,11 +51,16 @@ const crowded = computed(() => isCrowded(props.cluster.nodes.length));
 const { layout, bySite, sited, place, inspectorRows } = useRingLayout(() => props.cluster, size);
 const voters = computed(() => votersOf(props.cluster).length);
 const isolated = computed(() => isolatedNodes(props.cluster.nodes, props.cluster.links));
-const groups = computed(() => groupsOf(props.cluster.nodes, props.cluster.links));
+const partition = computed(() =>
+  partitionOf(
+    props.cluster.links,
+    props.cluster.nodes.map(({ id }) => id),
+  ),
+);
 const lines = computed<readonly LinkLine[]>((last) =>
   share(last, linkLines(layout.value, props.cluster.links, isolated.value)),
 );
-const cuts = computed(() => cutSummary(groups.value, lines.value));
+const cuts = computed(() => cutSummary(partition.value, lines.value));
 const faultsBlocked = computed(() =>
   measurement.running || lab.following ? 'A measurement is running: faults would spoil it.' : null,
 );

@@ -1,6 +1,8 @@
 <script setup lang="ts">
 import { computed, nextTick, shallowRef, useTemplateRef, watch } from 'vue';
 import { majorityOf, nodeLetter, type NodeId } from '../../../shared/basics/ids';
+import { partitionInWords } from '../../../shared/cluster/partition';
+import { capitalised } from '../../basics/format';
 import { colourToken } from '../ui/colours';
 import { useLabStore } from '../../state/cluster/labStore';
 import { useViewStore } from '../../state/view/viewStore';
@@ -8,7 +10,6 @@ import UiDialog from '../ui/UiDialog.vue';
 import { groupsOf } from './linkFaults';
 import {
   groupsFrom,
-  inWords,
   membersOf,
   moved,
   neighbour,
@@ -125,7 +126,9 @@ function apply(): void {
         </section>
       </div>
       <footer>
-        <span class="soft words">{{ whole ? 'All nodes can reach each other.' : inWords(sides) }}</span>
+        <span class="soft words">{{
+          whole ? 'All nodes can reach each other.' : capitalised(partitionInWords(groupsFrom(sides)))
+        }}</span>
         <span v-if="leaderless" class="warning" role="status">No side has a majority.</span>
         <button type="button" class="button" @click="view.partitionOpen = false">Cancel</button>
         <button type="submit" class="button primary" :disabled="whole && !parted">

@@ -1,5 +1,6 @@
 import type { LinkSnapshot } from '../../../shared/cluster/clusterSnapshot';
 import { nodeLetter, type NodeId } from '../../../shared/basics/ids';
+import { partitionInWords, type Partition } from '../../../shared/cluster/partition';
 import { boxAround, type Box } from './geometry';
 import { drawnLinks, type DrawnLink } from './linkFaults';
 import { ARC_GAP_PX, type Place, type RingLayout } from './layout';
@@ -71,15 +72,9 @@ function labelOf({ a, b, state, conditions }: DrawnLink): string | null {
   }
 }
 
-/** Summarises link cuts in one line: the partitions if any, otherwise the number of cut links. Null if none is cut. */
-export function cutSummary(
-  groups: readonly (readonly NodeId[])[],
-  links: readonly Pick<DrawnLink, 'state'>[],
-): string | null {
-  if (groups.length > 1) {
-    const parts = groups.map((group) => group.map(nodeLetter).join(' ')).join('  |  ');
-    return `${groups.length} partitions:  ${parts}`;
-  }
+/** Summarises link cuts in one line: the partition if any, otherwise the number of cut links. Null if none is cut. */
+export function cutSummary(partition: Partition, links: readonly Pick<DrawnLink, 'state'>[]): string | null {
+  if (partition.length > 1) return partitionInWords(partition);
   const both = links.filter((link) => link.state === 'cut').length;
   const oneWay = links.filter((link) => link.state === 'cutAtoB' || link.state === 'cutBtoA').length;
   const words = [

@@ -1,4 +1,4 @@
-import { majorityOf, nodeLetter, type NodeId } from '../../../shared/basics/ids';
+import { majorityOf, type NodeId } from '../../../shared/basics/ids';
 import type { Action } from '../../../shared/cluster/action';
 import { votersOf, type ClusterSnapshot } from '../../../shared/cluster/clusterSnapshot';
 import { sitesOf, type Site } from './sites';
@@ -43,13 +43,6 @@ export function prospects(members: readonly NodeId[], servers: number): string {
 /** Converts sides to the node groups of a `partition` action. A single group heals any partition. */
 export function groupsFrom(sides: Sides): NodeId[][] {
   return SIDES.map((side) => [...membersOf(sides, side)]).filter((group) => group.length > 0);
-}
-
-/** Formats a partition, e.g. "A C | B D E". */
-export function inWords(sides: Sides): string {
-  return groupsFrom(sides)
-    .map((group) => group.map(nodeLetter).join(' '))
-    .join(' | ');
 }
 
 export interface SiteCut {
