@@ -98,6 +98,7 @@ it('settings, ranges, theme, panel height and presets survive a restart', async 
 
 it('a partition counts as a manual election, gets its own large figure, and stays in place', async () => {
   await window.button('Partition').click();
+  await window.choose(/^Partition leader/);
   await window.page.getByText('1 manual').waitFor();
   await window.button('More export options').click();
   expect(await window.exportItem(/^Manual elections/)).toMatchObject([

@@ -349,6 +349,14 @@ describe('on the Live screen', () => {
     expect(document.querySelector('[aria-label="Side 2"]')!.querySelectorAll('[data-chip]')).toHaveLength(2);
   });
 
+  it('the Partition button leads to the choice of sides', async () => {
+    const { pass, button } = await start();
+    await pass(1500);
+    await click(button('Partition'));
+    await click(button('Partition into sides…'));
+    expect(document.querySelectorAll('[role="dialog"] [data-chip]')).toHaveLength(5);
+  });
+
   it('a key opens a node’s menu, and the chosen action runs', async () => {
     const { pass, button } = await start();
     await pass(1500);
@@ -636,7 +644,8 @@ describe('measuring in the window', () => {
     await pass(500);
     await press('p');
     expect(lab.calls.some((call) => call.name === 'act')).toBe(false);
-    expect(opened().button('Partition').getAttribute('aria-disabled')).toBe('true');
+    await click(opened().button('Partition'));
+    expect(opened().button('Partition leader').getAttribute('aria-disabled')).toBe('true');
   });
 
   it('exports the trials with E and says how many rows it wrote', async () => {

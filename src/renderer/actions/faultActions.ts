@@ -81,7 +81,7 @@ export function faultActions() {
     },
     partition: {
       id: 'partition',
-      title: 'Partition…',
+      title: 'Partition into sides…',
       about: 'Splits the cluster into groups of your choice that cannot reach each other.',
       group: 'Faults',
       keys: ['g'],

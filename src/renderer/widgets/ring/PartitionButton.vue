@@ -4,13 +4,12 @@ import { DropdownMenuSeparator } from 'reka-ui';
 import { computed } from 'vue';
 import { useActions } from '../../actions/useActions';
 import { useLabStore } from '../../state/cluster/labStore';
-import ActionButton from '../ui/ActionButton.vue';
 import ActionItem from '../ui/ActionItem.vue';
 import MenuItem from '../ui/MenuItem.vue';
 import UiMenu from '../ui/UiMenu.vue';
 import { siteCuts } from './partition';
 
-/** Partitions the leader. With several sites the button opens a menu, which can also cut off a site. */
+/** Menu that cuts off a site or the leader, or opens the dialog for choosing the sides. */
 const lab = useLabStore();
 const actions = useActions();
 
@@ -18,8 +17,7 @@ const cuts = computed(() => (lab.running === null ? [] : siteCuts(lab.running)))
 </script>
 
 <template>
-  <ActionButton v-if="cuts.length === 0" :action="actions.partitionLeader" label="Partition" small />
-  <UiMenu v-else align="start" width="300px">
+  <UiMenu align="start" width="300px">
     <template #trigger>
       <button type="button" class="button small-button">
         <component :is="actions.partitionLeader.icon" :size="13" :stroke-width="1.9" aria-hidden="true" />
@@ -40,7 +38,7 @@ const cuts = computed(() => (lab.running === null ? [] : siteCuts(lab.running)))
         }}</span>
       </span>
     </MenuItem>
-    <DropdownMenuSeparator class="menu-line" />
+    <DropdownMenuSeparator v-if="cuts.length > 0" class="menu-line" />
     <ActionItem :action="actions.partitionLeader" />
     <ActionItem :action="actions.partition" />
   </UiMenu>
