@@ -9,14 +9,7 @@ import { serverIds } from '../../../src/shared/basics/ids';
 import { partitionOf } from '../../../src/shared/cluster/partition';
 import { shapeOf, timeoutLeft } from '../../../src/renderer/widgets/ring/drawRing';
 import { drawnLinks, groupsOf, isolatedNodes } from '../../../src/renderer/widgets/ring/linkFaults';
-import { inspectorCorner, inspectorPlace, ownRows } from '../../../src/renderer/widgets/ring/inspectorPlace';
-import {
-  ARC_GAP_PX,
-  ringBeside,
-  ringLayout,
-  wordsBox,
-  type Corner,
-} from '../../../src/renderer/widgets/ring/layout';
+import { ARC_GAP_PX, ringLayout, wordsBox } from '../../../src/renderer/widgets/ring/layout';
 import { cutSummary, linkLines } from '../../../src/renderer/widgets/ring/linkLines';
 import { describeNode, learnt, nodeState, votesOf } from '../../../src/renderer/widgets/ring/nodeLook';
 import { dragAction, linkMenu, nodeLinksMenu, nodeMenu } from '../../../src/renderer/widgets/ring/ringMenu';
@@ -69,57 +62,8 @@ describe.each(BOXES)('the ring in %d × %d', (width, height) => {
       }
   });
 
-  it.each(serverIds(11))('keeps %d nodes clear of an inspector in either corner', (n) => {
-    for (const side of ['left', 'right'] as const) {
-      const corner: Corner = { side, width: 180, height: 240 };
-      const { places, radius } = ringBeside(ringLayout(serverIds(n), width, height), corner);
-      const [from, to] = side === 'left' ? [0, 180] : [width - 180, width];
-      const top = height - 240;
-      for (const place of places) {
-        expect(place.x - radius).toBeGreaterThanOrEqual(0);
-        expect(place.x + radius).toBeLessThanOrEqual(width);
-        const besidePx = Math.max(from - place.x, place.x - to, 0);
-        expect(Math.hypot(besidePx, Math.max(top - place.y, 0))).toBeGreaterThanOrEqual(radius + ARC_GAP_PX);
-      }
-    }
-  });
-
-  it('moves aside for an inspector only if there is no room beside five nodes', () => {
-    const corner: Corner = { side: 'left', width: 180, height: 240 };
-    const whole = ringLayout(serverIds(5), width, height);
-    expect(ringBeside(whole, null)).toEqual(whole);
-    const moved = ringBeside(whole, corner).middleX !== width / 2;
-    expect(moved).toBe(width < 700);
-  });
-
   it('shows text labels for up to five nodes', () => {
     for (const n of [1, 2, 3, 4, 5]) expect(ringLayout(serverIds(n), width, height).words).toBe(true);
-  });
-});
-
-describe('the inspector of a node', () => {
-  const places = (n: number) => ringLayout(serverIds(n), 864, 420).places;
-
-  it('is placed in the lower corner opposite its node', () => {
-    const sides = Object.fromEntries(places(5).map(({ id, side }) => [id, side]));
-    for (const [id, side] of Object.entries(sides))
-      expect(inspectorPlace(places(5), Number(id))).toBe(side === 'left' ? 'right' : 'left');
-    expect(new Set(Object.values(sides)).size).toBe(2);
-  });
-
-  it('is placed in the middle of the ring if the corners are occupied', () => {
-    expect(inspectorPlace(places(11), 3)).not.toBe('middle');
-    expect(inspectorPlace(places(12), 3)).toBe('middle');
-    expect(inspectorCorner('middle', 0)).toBeNull();
-  });
-
-  it('grows by one row for each setting that the node overrides', () => {
-    const height = (own: Parameters<typeof ownRows>[0]) => inspectorCorner('left', ownRows(own))!.height;
-    const usual = height({ ownRange: null, ownPersist: null });
-    const ownRange = { minMs: 150, maxMs: 300 };
-    const row = height({ ownRange, ownPersist: null }) - usual;
-    expect(row).toBeGreaterThan(0);
-    expect(height({ ownRange, ownPersist: { kind: 'fixed', ms: 5 } })).toBe(usual + 2 * row);
   });
 });
 

@@ -7,7 +7,7 @@ import {
   overlap,
   type Point,
 } from '../../../src/renderer/widgets/ring/geometry';
-import { siteLayout, sitesBeside, type Sited } from '../../../src/renderer/widgets/ring/siteLayout';
+import { siteLayout, type Sited } from '../../../src/renderer/widgets/ring/siteLayout';
 import { pairsBetween, shortName } from '../../../src/renderer/widgets/ring/sites';
 import { serverIds } from '../../../src/shared/basics/ids';
 import { NO_DELAY } from '../../../src/shared/delays/distribution';
@@ -78,14 +78,6 @@ describe.each(STAGES)('in %i × %i px', (width, height) => {
       expect(roundTrips).toMatchObject(sited.pairs);
     },
   );
-});
-
-it.each(['left', 'right'] as const)('the sites make room for the node inspector on the %s', (side) => {
-  const sited = dealt(5, 3);
-  const { areas } = sitesBeside(sited, siteLayout(sited, 338, 284), { side, width: 180, height: 240 });
-  const xs = areas.flatMap(({ outline }) => outline.map(({ x }) => x));
-  expect(areas).toHaveLength(3);
-  expect(xs.filter((x) => (side === 'left' ? x < 180 : x > 338 - 180))).toEqual([]);
 });
 
 it('a ring that has no size yet still places every node', () => {

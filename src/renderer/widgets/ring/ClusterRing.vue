@@ -10,8 +10,7 @@ import { useViewStore } from '../../state/view/viewStore';
 import EnlargeButton from '../ui/EnlargeButton.vue';
 import { pointIn, useSize } from '../ui/useSize';
 import { isolatedNodes } from './linkFaults';
-import { isCrowded } from './inspectorPlace';
-import { ARC_GAP_PX } from './layout';
+import { ARC_GAP_PX, isCrowded } from './layout';
 import LeaderlessTime from './LeaderlessTime.vue';
 import { cutSummary, linkLines, type LinkLine } from './linkLines';
 import NodeInspector from './NodeInspector.vue';
@@ -48,7 +47,7 @@ const stage = useTemplateRef<HTMLDivElement>('stage');
 const size = useSize(stage);
 
 const crowded = computed(() => isCrowded(props.cluster.nodes.length));
-const { layout, bySite, sited, place, inspectorRows } = useRingLayout(() => props.cluster, size);
+const { layout, bySite, sited } = useRingLayout(() => props.cluster, size);
 const voters = computed(() => votersOf(props.cluster).length);
 const isolated = computed(() => isolatedNodes(props.cluster.nodes, props.cluster.links));
 const partition = computed(() =>
@@ -66,7 +65,7 @@ const faultsBlocked = computed(() =>
 );
 const nodes = computed(() => ringNodes(props.cluster, layout.value.places, isolated.value));
 
-const menu = useRingMenu(stage, () => layout.value);
+const menu = useRingMenu(stage);
 const { drag, press, move, release, cancel, swallowClick } = useLinkDrag({
   places: () => layout.value.places,
   reachPx: () => layout.value.radius + ARC_GAP_PX + 6,
@@ -76,11 +75,13 @@ const { drag, press, move, release, cancel, swallowClick } = useLinkDrag({
   },
 });
 const hasLegend = computed(() => enlarged.value || view.legendShown || lab.isStudied);
-const inspectorInMiddle = computed(() => crowded.value && view.selectedNode !== null);
+const marked = computed(() =>
+  menu.subject.value?.kind === 'node' ? menu.subject.value.node : view.selectedNode,
+);
 const dragStart = computed(() => layout.value.places.find((place) => place.id === drag.value?.from));
 
-function click(node: NodeId, event: MouseEvent): void {
-  if (!swallowClick()) menu.openNode(node, event);
+function click(node: NodeId): void {
+  if (!swallowClick()) menu.openNode(node);
 }
 </script>
 
@@ -156,35 +157,30 @@ function click(node: NodeId, event: MouseEvent): void {
           :key="node.id"
           :radius="layout.radius"
           :words="layout.words"
-          :selected="view.selectedNode === node.id"
+          :selected="marked === node.id"
           :target="drag?.over === node.id"
           :votes-needed="majorityOf(voters)"
           :cluster-size="voters"
           @pointerdown="press(node.id, $event)"
-          @click="click(node.id, $event)"
-          @contextmenu.prevent="menu.openNode(node.id, $event)"
-          @keydown.enter.prevent="menu.openNodeByKey(node.id)"
-          @keydown.space.prevent.stop="menu.openNodeByKey(node.id)"
+          @click="click(node.id)"
+          @contextmenu.prevent="menu.openNode(node.id)"
+          @keydown.enter.prevent="menu.openNode(node.id)"
+          @keydown.space.prevent.stop="menu.openNode(node.id)"
         />
       </svg>
       <LeaderlessTime
-        v-if="
-          cluster.leader === null &&
-          cluster.nodes.length > 1 &&
-          !inspectorInMiddle &&
-          cluster.strain !== 'halted'
-        "
-        :style="{ left: `${layout.middleX}px` }"
+        v-if="cluster.leader === null && cluster.nodes.length > 1 && cluster.strain !== 'halted'"
       />
       <RingHint :cluster="running" :drag="drag" :blocked="faultsBlocked" />
       <NodeInspector
-        v-if="view.selectedNode !== null && inspectorRows !== null"
+        v-if="view.selectedNode !== null && menu.subject.value === null"
         :cluster="cluster"
         :node="view.selectedNode"
         :isolated="isolated.has(view.selectedNode)"
-        :place="place"
+        :ring="stage"
+        :magnified="enlarged"
         @close="view.selectedNode = null"
-        @menu="menu.openNode(view.selectedNode, $event)"
+        @menu="menu.openNode(view.selectedNode)"
       />
     </div>
 
@@ -194,6 +190,7 @@ function click(node: NodeId, event: MouseEvent): void {
     <TimeBar v-if="lab.viewPaused" />
     <RingMenus
       :cluster="running"
+      :ring="stage"
       :subject="menu.subject.value"
       :blocked="faultsBlocked"
       @close="menu.close"

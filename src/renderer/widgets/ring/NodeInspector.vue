@@ -1,23 +1,32 @@
 <script setup lang="ts">
+import { autoUpdate, flip, offset, shift, useFloating } from '@floating-ui/vue';
 import { X } from '@lucide/vue';
-import { computed } from 'vue';
+import { computed, toRef, useTemplateRef } from 'vue';
 import { settingsById, type ClusterSnapshot } from '../../../shared/cluster/clusterSnapshot';
 import { delayInWords } from '../../../shared/delays/delayWords';
 import { siteOf } from '../../../shared/delays/places';
 import { nodeLetter, type NodeId } from '../../../shared/basics/ids';
 import { colourToken } from '../ui/colours';
 import { count, megabytes, rangeInWords, UNKNOWN } from '../../basics/format';
-import type { InspectorPlace } from './inspectorPlace';
 import { hasLostElection, learnt, nodeState, percent, stateName, votesOf } from './nodeLook';
 import UiButton from '../ui/UiButton.vue';
 
+/** A node's state, beside `ring`. Unlike a popover, the inspector leaves the focus and the shortcuts alone. */
 const props = defineProps<{
   cluster: ClusterSnapshot;
   node: NodeId;
   isolated: boolean;
-  place: InspectorPlace;
+  ring: HTMLElement | null;
+  magnified: boolean;
 }>();
-const emit = defineEmits<{ close: []; menu: [event: MouseEvent] }>();
+const emit = defineEmits<{ close: []; menu: [] }>();
+
+const { floatingStyles } = useFloating(toRef(props, 'ring'), useTemplateRef<HTMLElement>('place'), {
+  placement: 'left-end',
+  strategy: 'fixed',
+  middleware: [offset(4), flip({ crossAxis: false }), shift({ crossAxis: true, padding: 8 })],
+  whileElementsMounted: autoUpdate,
+});
 
 const letterOr = (id: NodeId | null): string => (id === null ? 'none' : nodeLetter(id));
 const snapshot = computed(() => props.cluster.nodes.find((candidate) => candidate.id === props.node));
@@ -62,60 +71,49 @@ const rows = computed<readonly (readonly [string, string])[]>(() => {
 </script>
 
 <template>
-  <aside
-    v-if="snapshot"
-    class="inspector"
-    :class="place"
-    :aria-label="`Node ${nodeLetter(node)}`"
-    :style="{ '--node': colourToken(node) }"
-  >
-    <header>
-      <span class="letter">{{ nodeLetter(node) }}</span>
-      <span class="state"
-        >{{ stateName(nodeState(snapshot, cluster.leader)) }}{{ isolated ? ', isolated' : '' }}</span
+  <Teleport to="body">
+    <div v-if="snapshot" ref="place" class="place" :class="{ magnified }" :style="floatingStyles">
+      <aside
+        class="inspector floating"
+        :aria-label="`Node ${nodeLetter(node)}`"
+        :style="{ '--node': colourToken(node) }"
       >
-      <UiButton :icon="X" look="quiet" aria-label="Deselect node" @click="emit('close')" />
-    </header>
-    <dl>
-      <template v-for="[name, value] in rows" :key="name">
-        <dt>{{ name }}</dt>
-        <dd class="selectable">{{ value }}</dd>
-      </template>
-    </dl>
-    <button type="button" class="button small-button actions" @click="emit('menu', $event)">Actions</button>
-  </aside>
+        <header>
+          <span class="letter">{{ nodeLetter(node) }}</span>
+          <span class="state"
+            >{{ stateName(nodeState(snapshot, cluster.leader)) }}{{ isolated ? ', isolated' : '' }}</span
+          >
+          <UiButton :icon="X" look="quiet" aria-label="Deselect node" @click="emit('close')" />
+        </header>
+        <dl>
+          <template v-for="[name, value] in rows" :key="name">
+            <dt>{{ name }}</dt>
+            <dd class="selectable">{{ value }}</dd>
+          </template>
+        </dl>
+        <button type="button" class="button small-button actions" @click="emit('menu')">Actions</button>
+      </aside>
+    </div>
+  </Teleport>
 </template>
 
 <style scoped>
+/* Another panel covers the inspector when it is enlarged, but the enlarged ring does not. */
+.place {
+  z-index: 19;
+}
+
+.magnified {
+  z-index: 21;
+}
+
 .inspector {
-  position: absolute;
-  bottom: 4px;
-  width: 160px;
-  max-height: calc(100% - 8px);
-  overflow: hidden auto;
-  scrollbar-width: thin;
+  width: 190px;
   padding: 6px 10px 9px;
-  border: 1px solid var(--line);
-  border-radius: 10px;
-  background: var(--surface-raised);
-  box-shadow: var(--shadow-card);
-  animation: appear var(--quick) ease-out;
 }
 
-.inspector.left {
-  left: 12px;
-}
-
-.inspector.right {
-  right: 12px;
-}
-
-.inspector.middle {
-  top: 50%;
-  bottom: auto;
-  left: 50%;
-  transform: translate(-50%, -50%);
-  animation: fade var(--quick) ease-out;
+.magnified .inspector {
+  zoom: var(--zoom);
 }
 
 header {
@@ -159,9 +157,7 @@ dt {
 dd {
   text-align: right;
   font-weight: 520;
-  white-space: nowrap;
-  overflow: hidden;
-  text-overflow: ellipsis;
+  overflow-wrap: anywhere;
 }
 
 .actions {

@@ -4,7 +4,7 @@ import type { LinkLine } from './linkLines';
 
 /** Draws the links between nodes: solid if healthy, dotted if cut, dashed if their conditions are overridden. */
 defineProps<{ lines: readonly LinkLine[]; leader: NodeId | null; crowded: boolean }>();
-const emit = defineEmits<{ open: [a: NodeId, b: NodeId, event: MouseEvent] }>();
+const emit = defineEmits<{ open: [a: NodeId, b: NodeId] }>();
 
 const middle = (from: number, to: number): number => (from + to) / 2;
 </script>
@@ -24,8 +24,8 @@ const middle = (from: number, to: number): number => (from + to) / 2;
         :x2="line.x2"
         :y2="line.y2"
         :data-link="`${line.a}-${line.b}`"
-        @click="emit('open', line.a, line.b, $event)"
-        @contextmenu.prevent="emit('open', line.a, line.b, $event)"
+        @click="emit('open', line.a, line.b)"
+        @contextmenu.prevent="emit('open', line.a, line.b)"
       />
       <template v-if="line.state === 'cutAtoB' || line.state === 'cutBtoA'">
         <!-- For a one-way cut, the half at the blocked sender is dotted and the other half is solid. -->

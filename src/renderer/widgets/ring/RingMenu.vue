@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ChevronRight, Link2Off } from '@lucide/vue';
+import { ChevronRight, Info, Link2Off } from '@lucide/vue';
 import {
   DropdownMenuContent,
   DropdownMenuLabel,
@@ -16,19 +16,16 @@ import { nodeLetter } from '../../../shared/basics/ids';
 import MenuItem from '../ui/MenuItem.vue';
 import { linkMenu, nodeLinksMenu, nodeMenu, type MenuChoice, type MenuSubject } from './ringMenu';
 
-/** Context menu of a node or link, positioned at the subject's `x` and `y` (viewport pixels). */
+/** Menu of a node or link. It opens beside `ring`, so that the cluster stays visible. */
 const props = defineProps<{
   subject: MenuSubject | null;
+  ring: HTMLElement | null;
   cluster: ClusterSnapshot;
   pauseUnavailable: string | null;
   blocked: string | null;
 }>();
 const emit = defineEmits<{ choose: [choice: MenuChoice]; close: [] }>();
 
-const reference = computed(() => {
-  const { x, y } = props.subject ?? { x: 0, y: 0 };
-  return { getBoundingClientRect: () => new DOMRect(x, y, 0, 0) };
-});
 const title = computed(() => {
   const subject = props.subject;
   if (subject === null) return '';
@@ -52,9 +49,10 @@ const links = computed(() =>
   <DropdownMenuRoot :open="subject !== null" @update:open="(open) => !open && emit('close')">
     <DropdownMenuPortal>
       <DropdownMenuContent
+        v-if="ring"
         class="floating menu"
-        :reference="reference"
-        align="start"
+        :reference="ring"
+        side="left"
         :side-offset="4"
         :collision-padding="8"
         :aria-label="title"
@@ -93,6 +91,13 @@ const links = computed(() =>
             </DropdownMenuSubContent>
           </DropdownMenuPortal>
         </DropdownMenuSub>
+        <MenuItem
+          v-if="subject?.kind === 'node'"
+          :icon="Info"
+          @select="emit('choose', { kind: 'details', node: subject.node })"
+        >
+          <span class="grow">Show details</span>
+        </MenuItem>
       </DropdownMenuContent>
     </DropdownMenuPortal>
   </DropdownMenuRoot>

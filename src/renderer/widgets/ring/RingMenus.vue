@@ -4,6 +4,7 @@ import type { ClusterSnapshot } from '../../../shared/cluster/clusterSnapshot';
 import { nodeLetter, type NodeId } from '../../../shared/basics/ids';
 import { useLabStore } from '../../state/cluster/labStore';
 import { useToastStore } from '../../state/view/toastStore';
+import { useViewStore } from '../../state/view/viewStore';
 import LinkDialog from './LinkDialog.vue';
 import NodeTimeoutDialog from './NodeTimeoutDialog.vue';
 import RingMenu from './RingMenu.vue';
@@ -11,11 +12,17 @@ import type { MenuChoice, MenuSubject } from './ringMenu';
 import SlowDiskDialog from './SlowDiskDialog.vue';
 import WipeDiskDialog from './WipeDiskDialog.vue';
 
-defineProps<{ cluster: ClusterSnapshot; subject: MenuSubject | null; blocked: string | null }>();
+defineProps<{
+  cluster: ClusterSnapshot;
+  subject: MenuSubject | null;
+  ring: HTMLElement | null;
+  blocked: string | null;
+}>();
 const emit = defineEmits<{ close: [] }>();
 
 const lab = useLabStore();
 const toasts = useToastStore();
+const view = useViewStore();
 const timeoutOf = shallowRef<NodeId | null>(null);
 const diskOf = shallowRef<NodeId | null>(null);
 const wiped = shallowRef<NodeId | null>(null);
@@ -36,6 +43,9 @@ function choose(choice: MenuChoice): void {
   switch (choice.kind) {
     case 'act':
       void lab.act(choice.action);
+      break;
+    case 'details':
+      view.selectedNode = choice.node;
       break;
     case 'nodeTimeout':
       timeoutOf.value = choice.node;
@@ -59,6 +69,7 @@ function choose(choice: MenuChoice): void {
 <template>
   <RingMenu
     :subject="subject"
+    :ring="ring"
     :cluster="cluster"
     :pause-unavailable="lab.hello?.pauseUnavailable ?? null"
     :blocked="blocked"

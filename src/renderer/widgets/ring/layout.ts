@@ -14,8 +14,6 @@ export interface Place {
 export interface RingLayout {
   readonly width: number;
   readonly height: number;
-  /** X coordinate of the ring's centre, which shifts when the ring makes room for the node inspector. */
-  readonly middleX: number;
   readonly places: readonly Place[];
   /** Radius of a node's disc, px. The election timer arc is drawn `ARC_GAP_PX` outside the disc. */
   readonly radius: number;
@@ -49,6 +47,11 @@ const MARGIN_PX = 12;
 /** Height below which a ring without labels uses every pixel, with its vertical margin and largest radius then. */
 const LOW_BOX = { heightPx: 280, marginPx: 2, radius: 36 };
 
+/** Whether the ring has so many nodes that it fills the corners of its box. */
+export function isCrowded(nodes: number): boolean {
+  return nodes >= 12;
+}
+
 /** Whether a node's disc has room for the role name below the node's letter. */
 export function isLarge(radius: number): boolean {
   return radius >= 30;
@@ -62,7 +65,7 @@ export function ringLayout(ids: readonly NodeId[], width: number, height: number
   for (let radius = largest; radius >= SMALLEST_RADIUS_WITH_WORDS; radius -= 2) {
     const places = placed(ids, width, height, radius, WORDS_GAP_PX + WORDS_WIDTH_PX);
     if (fits(places, radius) && wordsFit(places, radius))
-      return { width, height, middleX: width / 2, places, radius, words: true };
+      return { width, height, places, radius, words: true };
   }
   let radius = height < LOW_BOX.heightPx ? LOW_BOX.radius : largest;
   let places = placed(ids, width, height, radius, 0);
@@ -70,43 +73,7 @@ export function ringLayout(ids: readonly NodeId[], width: number, height: number
     radius -= 1;
     places = placed(ids, width, height, radius, 0);
   }
-  return { width, height, middleX: width / 2, places, radius, words: false };
-}
-
-/** An occupied area in a lower corner of the ring's container, including its margin, px. */
-export interface Corner {
-  readonly side: 'left' | 'right';
-  readonly width: number;
-  readonly height: number;
-}
-
-/** Returns the layout unchanged, or recomputed to fit beside `corner` if that area would cover a node. */
-export function ringBeside(whole: RingLayout, corner: Corner | null): RingLayout {
-  if (corner === null || isClear(whole, corner)) return whole;
-  const { places, width, height } = whole;
-  const beside = ringLayout(
-    places.map(({ id }) => id),
-    width - corner.width,
-    height,
-  );
-  const aside = corner.side === 'left' ? corner.width : 0;
-  return {
-    ...beside,
-    width,
-    middleX: beside.middleX + aside,
-    places: beside.places.map((place) => ({ ...place, x: place.x + aside })),
-  };
-}
-
-/** Whether the area in `corner` covers no node. */
-export function isClear({ width, height, places, radius }: RingLayout, corner: Corner): boolean {
-  const box: Box = {
-    left: corner.side === 'left' ? 0 : width - corner.width,
-    right: corner.side === 'left' ? corner.width : width,
-    top: height - corner.height,
-    bottom: height,
-  };
-  return places.every((place) => distanceTo(box, place) >= reachOf(radius));
+  return { width, height, places, radius, words: false };
 }
 
 /** Returns the distance from a node's centre to the outer edge of its timer arc, px. */

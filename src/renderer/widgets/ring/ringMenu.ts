@@ -30,13 +30,13 @@ import { shortName } from './sites';
 
 export type MenuChoice =
   | { readonly kind: 'act'; readonly action: Action }
-  | { readonly kind: 'nodeTimeout' | 'slowDisk' | 'wipeDisk' | 'remove'; readonly node: NodeId }
+  | { readonly kind: 'details' | 'nodeTimeout' | 'slowDisk' | 'wipeDisk' | 'remove'; readonly node: NodeId }
   | { readonly kind: 'linkConditions'; readonly from: NodeId; readonly to: NodeId };
 
-/** The node or link that a context menu belongs to, and the menu's position in viewport pixels. */
+/** The node or link that a context menu belongs to. */
 export type MenuSubject =
-  | { readonly kind: 'node'; readonly node: NodeId; readonly x: number; readonly y: number }
-  | { readonly kind: 'link'; readonly a: NodeId; readonly b: NodeId; readonly x: number; readonly y: number };
+  | { readonly kind: 'node'; readonly node: NodeId }
+  | { readonly kind: 'link'; readonly a: NodeId; readonly b: NodeId };
 
 export interface MenuItem {
   readonly title: string;

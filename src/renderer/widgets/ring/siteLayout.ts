@@ -1,5 +1,5 @@
 import { boundsOf, distance, distanceToSegment, grown, type Box } from './geometry';
-import { ARC_GAP_PX, isClear, reachOf, type Corner, type Place, type RingLayout } from './layout';
+import { ARC_GAP_PX, reachOf, type Place, type RingLayout } from './layout';
 import { ALL_PAIRS_UP_TO, roundTripLabels, type RoundTripLabel } from './roundTripLabels';
 import {
   bareAreas,
@@ -62,28 +62,12 @@ const NEIGHBOURS_UP_TO = 6;
 /** Fewest characters that a name keeps, unless the nodes are cramped. */
 const LEGIBLE_NAME = 12;
 
-export function siteLayout(sited: Sited, width: number, height: number): SiteLayout {
-  return { width, height, words: false, ...within(sited, 0, width, height) };
-}
-
-/** Returns the layout unchanged, or recomputed to fit beside `corner` if that area would cover a node. */
-export function sitesBeside(sited: Sited, whole: SiteLayout, corner: Corner | null): SiteLayout {
-  if (corner === null || isClear(whole, corner)) return whole;
-  const left = corner.side === 'left' ? corner.width : 0;
-  return { ...whole, ...within(sited, left, whole.width - corner.width, whole.height) };
-}
-
 /** Returns the first drawing that has all its labels, or else the one with most, or else a ring without backgrounds. */
-function within(
-  sited: Sited,
-  left: number,
-  width: number,
-  height: number,
-): Drawing & Pick<SiteLayout, 'middleX'> {
+export function siteLayout(sited: Sited, width: number, height: number): SiteLayout {
   const { sites, pairs } = sited;
   const frame = {
-    left: left + MARGIN.x,
-    right: left + width - MARGIN.x,
+    left: MARGIN.x,
+    right: width - MARGIN.x,
     top: MARGIN.y,
     bottom: height - MARGIN.y,
   };
@@ -102,7 +86,7 @@ function within(
     if (best !== null && missing(best) === 0) break;
   }
   const drawing = best ?? bareRing(sites, frame);
-  return { ...drawing, places: drawing.places.toSorted((a, b) => a.id - b.id), middleX: left + width / 2 };
+  return { ...drawing, places: drawing.places.toSorted((a, b) => a.id - b.id), width, height, words: false };
 }
 
 /** Lists the ways to draw the sites, best first. */

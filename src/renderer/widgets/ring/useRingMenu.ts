@@ -1,37 +1,17 @@
 import { shallowRef, type ShallowRef } from 'vue';
 import type { NodeId } from '../../../shared/basics/ids';
-import { useViewStore } from '../../state/view/viewStore';
-import { zoomOf } from '../ui/useSize';
-import type { RingLayout } from './layout';
 import type { MenuSubject } from './ringMenu';
 
-/** Manages the ring's context menu: its node or link, and its position at the pointer or beside the focused node. */
-export function useRingMenu(stage: Readonly<ShallowRef<HTMLElement | null>>, layout: () => RingLayout) {
-  const view = useViewStore();
+/** Manages the node or link whose menu is open. */
+export function useRingMenu(stage: Readonly<ShallowRef<HTMLElement | null>>) {
   const subject = shallowRef<MenuSubject | null>(null);
 
-  function openNode(node: NodeId, { clientX: x, clientY: y }: MouseEvent): void {
-    view.selectedNode = node;
-    subject.value = { kind: 'node', node, x, y };
+  function openNode(node: NodeId): void {
+    subject.value = { kind: 'node', node };
   }
 
-  function openNodeByKey(node: NodeId): void {
-    const box = stage.value?.getBoundingClientRect();
-    const { places, radius } = layout();
-    const place = places.find(({ id }) => id === node);
-    if (box === undefined || place === undefined) return;
-    view.selectedNode = node;
-    const zoom = zoomOf(stage.value);
-    subject.value = {
-      kind: 'node',
-      node,
-      x: box.left + zoom * (place.x + radius),
-      y: box.top + zoom * place.y,
-    };
-  }
-
-  function openLink(a: NodeId, b: NodeId, { clientX: x, clientY: y }: MouseEvent): void {
-    subject.value = { kind: 'link', a, b, x, y };
+  function openLink(a: NodeId, b: NodeId): void {
+    subject.value = { kind: 'link', a, b };
   }
 
   /** Closes the menu and, if it belonged to a node, returns focus to that node. */
@@ -42,5 +22,5 @@ export function useRingMenu(stage: Readonly<ShallowRef<HTMLElement | null>>, lay
       stage.value?.querySelector<SVGGElement>(`[data-node="${closed.node}"]`)?.focus();
   }
 
-  return { subject, openNode, openNodeByKey, openLink, close };
+  return { subject, openNode, openLink, close };
 }
