@@ -2,7 +2,7 @@ import { count, duration, percent, percentTick, plural, rate } from '../basics/f
 import type { ComparedRun } from '../results/runs/comparison';
 import { roundTop } from './axis';
 import { bandAround, bulkOf, curve, FRACTION_AXIS, timeAxis } from './distribution';
-import { seriesColour, seriesLook } from './look';
+import { runLook } from './look';
 import type { Chart } from './plot';
 import { rowsFigure } from './rowsFigure';
 
@@ -14,7 +14,7 @@ export function comparedFigure(
     'downtime',
     runs.flatMap(({ steps }) => bulkOf(steps)),
   );
-  const lines = runs.map(({ label, steps }, i) => curve(steps, x, { name: label, ...seriesLook(i) }));
+  const lines = runs.map(({ label, steps }, i) => curve(steps, x, { name: label, ...runLook(i) }));
   return {
     title: 'Downtime',
     about: 'cumulative distribution, with 95% bands',
@@ -57,7 +57,7 @@ export function splitRatesFigure(
     ...rowsFigure(
       rates.map((run, i) => ({
         ...run,
-        look: { colour: seriesColour(i) },
+        look: { colour: runLook(i).colour },
       })),
     ),
     data: () => ({

@@ -4,7 +4,7 @@ import { hasEveryTrial, type DowntimeSpread } from '../results/spread';
 import { TAIL, timeAxis } from './distribution';
 import { distributionData, type Bins, type Distribution } from './distributionData';
 import { PREDICTED_STEPS } from './downtimeFigure';
-import { seriesLook, type ColourName } from './look';
+import { runLook, type ColourName } from './look';
 import type { Chart, Layer } from './plot';
 import type { Point } from './svg';
 
@@ -114,7 +114,7 @@ export function downtimeShares(figure: DowntimeShares): { readonly chart: Chart;
       outline(rivalSteps, { name: `${rival?.name ?? ''}, measured`, colour: rival?.colour ?? colour }),
       outline(predicted, { name: predictedName, colour, dash: [4, 3] }),
       ...pinned.map((run, i) =>
-        outline(run.spread.steps, { name: run.name, ...seriesLook(FIRST_PINNED_LOOK + i) }),
+        outline(run.spread.steps, { name: run.name, ...runLook(FIRST_PINNED_LOOK + i) }),
       ),
       marks(
         `${figure.manualRange}, ${plural(manualMs.length, 'manual election')}`,

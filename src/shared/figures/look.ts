@@ -62,6 +62,18 @@ export function seriesLook(i: number): { readonly colour: ColourName; readonly d
   return { colour: seriesColour(i), dash: DASHES[(i + turn * 3) % DASHES.length] ?? [] };
 }
 
+/** Green marks the recommended range, and no other range or run. */
+export const RECOMMENDED_COLOUR = 'node3';
+
+/** The colours of all other ranges and runs. */
+export const RANGE_COLOURS: readonly ColourName[] = ['accent', 'warm', 'node4', 'node6', 'node8', 'node2'];
+
+/** Returns the colour and dash pattern of the i-th compared run (0-based). The first 48 combinations are distinct. */
+export function runLook(i: number): ReturnType<typeof seriesLook> {
+  const [turn, at] = [Math.floor(i / RANGE_COLOURS.length), i % RANGE_COLOURS.length];
+  return { colour: RANGE_COLOURS[at] ?? 'ink', dash: DASHES[(at + turn * 3) % DASHES.length] ?? [] };
+}
+
 export const FONT = "Inter, 'Helvetica Neue', Helvetica, Arial, sans-serif";
 
 const DARK: ReadonlyMap<string, string> = new Map(PAIRS.values());

@@ -84,7 +84,8 @@ function markedOf({ current, isCurrentAssumed, advised }: TradeOff) {
   ];
   if (advised === null) return marked;
   const name = advised.feasible ? 'Recommended' : 'Closest match';
-  return [...marked, { name, point: advised, shape: 'diamond', colour: 'good' } as const];
+  const colour = advised.feasible ? 'good' : 'warm';
+  return [...marked, { name, point: advised, shape: 'diamond', colour } as const];
 }
 
 function spuriousPanel(tradeOff: TradeOff, request: AdviceRequest): Plot {

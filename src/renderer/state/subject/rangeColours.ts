@@ -1,16 +1,5 @@
-import type { ColourName } from '../../../shared/figures/look';
+import { RANGE_COLOURS, type ColourName } from '../../../shared/figures/look';
 import type { Timeouts } from '../../../shared/predict/advice';
-
-const PALETTE: readonly ColourName[] = [
-  'accent',
-  'node3',
-  'warm',
-  'node4',
-  'node7',
-  'node6',
-  'node8',
-  'node2',
-];
 
 export type RangeColours = ReadonlyMap<string, ColourName>;
 
@@ -29,7 +18,7 @@ export function rangeColours(before: RangeColours, ranges: readonly Timeouts[]):
     if (!colours.has(key))
       colours.set(
         key,
-        PALETTE.reduce((least, colour) => (uses(colour) < uses(least) ? colour : least)),
+        RANGE_COLOURS.reduce((least, colour) => (uses(colour) < uses(least) ? colour : least)),
       );
   return colours;
 }

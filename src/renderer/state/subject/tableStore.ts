@@ -1,6 +1,6 @@
 import { defineStore } from 'pinia';
 import { computed } from 'vue';
-import type { ColourName } from '../../../shared/figures/look';
+import { RECOMMENDED_COLOUR, type ColourName } from '../../../shared/figures/look';
 import type { Pool } from '../../../shared/pools/pool';
 import { setupKey } from '../../../shared/pools/setup';
 import { timeoutsOf, type Timeouts } from '../../../shared/predict/advice';
@@ -48,7 +48,19 @@ export const useTableStore = defineStore('table', () => {
     const all = [...measured, tuning.settings, ...bare.value.map(({ settings }) => settings)];
     return rangeColours(last, all.map(timeoutsOf));
   });
-  const colourOf = (timeouts: Timeouts): ColourName => colours.value.get(colourKey(timeouts)) ?? 'grey';
+  /** The `colourKey` of the advised range. Null if that range is unstable, and only the nearest to the goals. */
+  const recommendedKey = computed(() => {
+    const { advised } = verdicts.judgement;
+    if (advised === null) return null;
+    const stability = ranges.stabilityOf(advised);
+    const isSound =
+      stability === undefined ? recommendation.recent?.warnings.length === 0 : stability.risk !== 'unstable';
+    return isSound ? colourKey(timeoutsOf(advised)) : null;
+  });
+  function colourOf(timeouts: Timeouts): ColourName {
+    const key = colourKey(timeouts);
+    return key === recommendedKey.value ? RECOMMENDED_COLOUR : (colours.value.get(key) ?? 'grey');
+  }
 
   const rangeOf = ({ settings, measured }: TableRow) => measured ?? settings;
 
