@@ -25,6 +25,8 @@ export interface RangeRow {
   readonly label: string;
   /** Differences that the label omits, such as the heartbeat; may be empty. */
   readonly detail: string;
+  /** The part of `detail` that says how a range was measured; may be empty. */
+  readonly way?: string;
   /** Undefined for a row that stands for a run rather than a range. */
   readonly settings?: ClusterSettings;
   readonly isCurrent?: boolean;
@@ -63,15 +65,17 @@ export function rangeRows(
   const isWayObvious =
     new Set(pools.map(wayOf)).size === 1 &&
     pools.every(({ elsewhere, experiment }) => elsewhere === null && experiment.engine === 'processes');
-  return all.map(({ settings, pool }, at) => ({
-    id: pool?.id ?? String(at),
-    label: rangeInWords(timeoutsOf(settings)),
-    detail: [!hasOneHeartbeat && `heartbeat ${settings.heartbeatMs} ms`, pool && !isWayObvious && wayOf(pool)]
-      .filter(Boolean)
-      .join(', '),
-    settings,
-    measured: pool,
-  }));
+  return all.map(({ settings, pool }, at) => {
+    const way = pool === null || isWayObvious ? '' : wayOf(pool);
+    return {
+      id: pool?.id ?? String(at),
+      label: rangeInWords(timeoutsOf(settings)),
+      detail: [!hasOneHeartbeat && `heartbeat ${settings.heartbeatMs} ms`, way].filter(Boolean).join(', '),
+      way,
+      settings,
+      measured: pool,
+    };
+  });
 }
 
 function byTimeouts(a: ClusterSettings, b: ClusterSettings): number {

@@ -223,7 +223,7 @@ it('Live compares short etcd timeouts with those of the advisor', async () => {
     heartbeatMs: 30,
   });
   expect(card()).toMatch(
-    /Raise the timeouts The advisor’s verdict for etcd \(election-timeout 1000 ms.*300–570 ms ?current ?unproven/,
+    /Raise the timeouts The advisor’s verdict for etcd \(election-timeout 1000 ms.*300–570 ms ?unproven ?current/,
   );
   await press('u');
   expect(rival().minMs).toBe(1000);
@@ -286,7 +286,7 @@ it('the large figure follows each further crash, and the table stays without fau
     expect(figure()).toMatch(expected);
     expect(rows()).toBe(table);
     expect(textOf('Comparison')).toContain('Recommended: 150–500 ms Without faults');
-    expect(textOf('Ranges')).toMatch(/^range without faults, ms/);
+    expect(textOf('Ranges')).toMatch(/^range, ms, without faults/);
   }
   await click(button('Restart all'));
   await pass(1000);

@@ -73,7 +73,7 @@ describe('the table on Live', () => {
   it('gives each range its own bad day', async () => {
     await live([], { electionTimeoutMaxMs: 169 });
     const [narrow, recommended] = table().map((row) => row.split(' | '));
-    expect([narrow![0], recommended![0]]).toEqual(['150–169 ms current fragile', '150–500 ms recommended']);
+    expect([narrow![0], recommended![0]]).toEqual(['150–169 ms fragile current', '150–500 ms recommended']);
     expect(Number(recommended![4])).toBeLessThan(1000);
     expect(narrow![4]).toMatch(/^(\d{4}|fails)$/);
   });

@@ -43,10 +43,6 @@ const main = computed((): LabAction => {
   return exports.hasComparison || tuning.faults !== null ? actions.exportRanges : actions.export;
 });
 const hasOwnRanges = computed(() => hasNodeTimeouts(tuning.settings));
-const heading = computed(
-  () =>
-    `${hasOwnRanges.value ? 'other nodes' : 'range'}${tuning.faults === null ? '' : ' without faults'}, ms`,
-);
 const limit = computed(() =>
   verdicts.limitMs === undefined || verdicts.offer.kind === 'more' || main.value.blocked() !== null
     ? ''
@@ -83,7 +79,8 @@ function ignoreSecondClick(event: MouseEvent): void {
       <RangeTable
         class="selectable"
         :rows="table.rows"
-        :heading="heading"
+        :heading="hasOwnRanges ? 'other nodes' : 'range'"
+        :proviso="tuning.faults === null ? '' : 'without faults'"
         :selected-id="subject.result?.id"
         @select="ranges.select"
       />

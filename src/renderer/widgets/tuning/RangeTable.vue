@@ -6,15 +6,17 @@ import { isP99Uncertain } from '../../../shared/predict/measuredRanges';
 import { splitVotesInWords } from '../../../shared/predict/predictedRate';
 import { hasHeadlineRate } from '../../../shared/results/headlineRate';
 import { count, duration, interval, percent } from '../../basics/format';
-import { colourStyle } from '../ui/colours';
 import UiTip from '../ui/UiTip.vue';
 import { PAUSE_ABOUT } from './predictionRows';
-import { badDayOf, bounds, inMs, riskInWords, riskOf } from './rangeCells';
+import { badDayOf, bounds, inMs } from './rangeCells';
+import RangeName from './RangeName.vue';
 
 /** Table with a row per timeout range or compared run. With `onSelect`, each measured row is a button. */
 const props = defineProps<{
   rows: readonly RangeRow[];
   heading: string;
+  /** Words that follow the heading of ranges and its unit. */
+  proviso?: string;
   selectedId?: string | undefined;
   onSelect?: (id: string) => unknown;
 }>();
@@ -27,26 +29,28 @@ const hasPauses = computed(
     areRanges.value &&
     new Set(props.rows.flatMap(({ stability }) => stability?.survivesPauseMs ?? [])).size > 1,
 );
+const hasHeartbeats = computed(
+  () => new Set(props.rows.map(({ settings }) => settings?.heartbeatMs)).size > 1,
+);
 
 const columns = computed(() => {
   const writeMs = props.rows.find(({ forecast }) => forecast?.badDay)?.forecast?.badDay?.writeMs;
   const writes = writeMs === undefined ? 'slow writes' : `writes of ${duration(writeMs)}`;
-  const ofWhat = areRanges.value ? '' : ' downtime';
   return [
     [
       'rate',
       'split votes',
       'The share of leader crashes with a split vote, and its 95% confidence interval.',
     ],
-    ['median', `median${ofWhat}, ms`, 'The median downtime after a leader crash.'],
+    ['median', 'median', 'The median downtime after a leader crash.'],
     [
       'p99',
-      `p99${ofWhat}, ms`,
+      'p99',
       'The downtime that 99 of 100 leader crashes stay under. ≈ marks a figure that rests on so few slow trials that it may be off by more than 5%.',
     ],
     areRanges.value && [
       'bad',
-      'p99, bad\u00a0day',
+      'bad\u00a0day',
       `The predicted p99 downtime with twice the latency, jitter and ${writes}.`,
     ],
     hasPauses.value && ['pause', 'pause survived', PAUSE_ABOUT],
@@ -54,8 +58,12 @@ const columns = computed(() => {
   ].filter((column) => column !== false);
 });
 
-/** The heading names the unit of a range, which leaves room for the row's tags. */
-const labelOf = ({ label }: RangeRow): string => (areRanges.value ? label.replace(/ ms$/, '') : label);
+const isDowntime = ([id]: readonly string[]): boolean => id === 'median' || id === 'p99' || id === 'bad';
+/** The two rows of headings. In the upper one, the median stands for all columns of downtime. */
+const headings = computed(() => [
+  columns.value.filter((column) => !isDowntime(column) || column[0] === 'median'),
+  columns.value.filter(isDowntime),
+]);
 
 function merit({ standing, isRecommended, isCurrent, isConfirmed }: RangeRow): string {
   if (props.rows.some((row) => row.isConfirmed)) return isConfirmed === true ? 'confirmed' : '';
@@ -66,44 +74,40 @@ function merit({ standing, isRecommended, isCurrent, isConfirmed }: RangeRow): s
 </script>
 
 <template>
-  <table class="ranges" :class="{ steady: areRanges }" aria-label="Split votes and downtime">
+  <table class="ranges" :class="{ steady: areRanges, full: hasPauses }" aria-label="Split votes and downtime">
     <thead>
-      <tr>
-        <th scope="col">{{ heading }}</th>
-        <th v-for="[id, name, about] in columns" :key="id" scope="col" :class="id">
-          <UiTip :text="about ?? ''" side="top"
-            ><span tabindex="0" :aria-description="about">{{ name }}</span></UiTip
-          >
+      <tr v-for="(line, at) in headings" :key="at">
+        <th v-if="at === 0" scope="col" rowspan="2" class="first">
+          {{ heading }}{{ hasHeartbeats ? ' / heartbeat' : '' }}{{ areRanges ? ', ms' : ''
+          }}{{ proviso && `, ${proviso}` }}
         </th>
+        <template v-for="[id, name, about] in line" :key="id">
+          <th v-if="at === 0 && id === 'median'" scope="col" :colspan="headings[1]?.length" class="group">
+            downtime, ms
+          </th>
+          <th v-else scope="col" :rowspan="2 - at" :class="id">
+            <UiTip :text="about ?? ''" side="top"
+              ><span tabindex="0" :aria-description="about">{{ name }}</span></UiTip
+            >
+          </th>
+        </template>
       </tr>
     </thead>
     <tbody>
       <tr v-for="row in rows" :key="row.id" :class="{ current: row.isCurrent, predicted: !row.measured }">
-        <th scope="row">
-          <span v-if="row.colour" class="swatch" :style="{ background: colourStyle(row.colour) }"></span>
-          <button
-            v-if="onSelect && row.measured"
-            type="button"
-            :aria-pressed="row.id === selectedId"
-            @click="onSelect(row.id)"
-          >
-            {{ labelOf(row) }}<span v-if="areRanges" class="unseen"> ms</span>
-          </button>
-          <template v-else>{{ labelOf(row) }}<span v-if="areRanges" class="unseen"> ms</span></template>
-          <small v-if="row.isRunning">measuring</small>
-          <small v-else-if="merit(row)" class="merit">{{ merit(row) }}</small>
-          <!-- Beside the column of pauses, a second tag would wrap. The row's colour marks it as current too. -->
-          <small v-if="row.isCurrent && !row.isRunning" :class="{ unseen: hasPauses && riskOf(row) }"
-            >current</small
-          >
-          <small v-if="riskOf(row)" class="risk" :title="riskInWords(row)">{{ riskOf(row) }}</small>
-          <small v-if="row.detail" class="detail">{{ row.detail }}</small>
-        </th>
+        <RangeName
+          class="first"
+          :row="row"
+          :merit="merit(row)"
+          :with-heartbeat="hasHeartbeats"
+          :selected="row.id === selectedId"
+          :on-select="onSelect"
+        />
         <td v-if="row.measured && !hasHeadlineRate(row.measured.summary)" colspan="3" class="soft">
           stopped too early
         </td>
         <template v-else-if="row.measured">
-          <td>
+          <td :title="`95% CI ${interval(row.measured.summary.splitVoteRate)}`">
             <strong>{{ percent(row.measured.summary.splitVoteRate.value) }}</strong>
             <small v-if="row.measured.summary.splitVoteRate.n > 0" class="bounds">{{
               interval(row.measured.summary.splitVoteRate)
@@ -160,7 +164,6 @@ function merit({ standing, isRecommended, isCurrent, isConfirmed }: RangeRow): s
 
 .steady thead th {
   line-height: 1.15;
-  vertical-align: bottom;
   white-space: normal;
 }
 
@@ -181,7 +184,10 @@ function merit({ standing, isRecommended, isCurrent, isConfirmed }: RangeRow): s
 }
 
 tbody tr {
+  --row: var(--surface);
+
   position: relative;
+  background: var(--row);
 }
 
 th,
@@ -193,19 +199,28 @@ td {
   white-space: nowrap;
 }
 
-th:first-child {
+th.first {
   text-align: left;
   white-space: normal;
 }
 
-thead th {
+thead {
   position: sticky;
   top: 0;
   z-index: 1;
+}
+
+thead th {
+  vertical-align: bottom;
   background: var(--surface);
   box-shadow: inset 0 -1px var(--line);
   color: var(--text-faint);
   font-size: var(--size-small);
+}
+
+thead .group {
+  padding-top: 0;
+  text-align: center;
 }
 
 small {
@@ -213,50 +228,17 @@ small {
   color: var(--text-soft);
 }
 
-th small {
-  display: inline-block;
-  line-height: 1.2;
-}
-
 .bounds:empty {
   display: none;
-}
-
-table:not(.steady) .detail {
-  display: block;
-  margin: 0;
-}
-
-.detail {
-  overflow-wrap: anywhere;
 }
 
 .earlier {
   margin-left: 1px;
 }
 
-.merit {
-  color: var(--good);
-  font-weight: 560;
-}
-
-.risk {
-  color: var(--warn);
-}
-
-.swatch {
-  display: inline-block;
-  width: 8px;
-  height: 8px;
-  margin-right: 5px;
-  border-radius: 2px;
-  forced-color-adjust: none;
-}
-
 /* Tooltips lie above the button that covers the row. */
 td[title] > *,
-td.bad span,
-small.risk {
+td.bad span {
   position: relative;
 }
 
@@ -279,30 +261,15 @@ td.pause,
   font-size: var(--size-small);
 }
 
-.current {
-  background: var(--accent-soft);
+tr.current {
+  --row: var(--accent-soft);
 }
 
 tr:has(button):not(.current):hover {
-  background: var(--inset);
+  --row: var(--inset);
 }
 
-button {
-  text-align: left;
-}
-
-button[aria-pressed='true'] {
-  font-weight: 620;
-}
-
-/* Stretch the button's click target over the whole row. */
-button::after {
-  content: '';
-  position: absolute;
-  inset: 0;
-}
-
-@container ranges (width > 720px) {
+@container ranges (width > 780px) {
   .steady thead :is(.rate, .p99) {
     width: 16%;
   }
@@ -312,13 +279,23 @@ button::after {
   }
 }
 
-@container ranges (width < 600px) {
+@container ranges (width < 690px) {
   .steady .of-p99 {
     display: none;
   }
 
   .steady thead .p99 {
     width: 3.9em;
+  }
+}
+
+@container ranges (width < 590px) {
+  .full .bounds {
+    display: none;
+  }
+
+  .full thead .rate {
+    width: 4.5em;
   }
 }
 
