@@ -22,6 +22,8 @@ const props = defineProps<{
   /** Tooltip text. The field appends examples of the distribution syntax. */
   tip: string;
   disabled?: boolean;
+  /** Whether the field shares its row, and so has room for little more than a number. */
+  narrow?: boolean;
   /** Whether the delay is a one-way message latency. If so, round-trip times loaded from a file are halved. */
   oneWay?: boolean;
   /** Whether the delay is a network's round trip. Without this or `oneWay`, a file is read as disk writes. */
@@ -33,8 +35,8 @@ const model = defineModel<Distribution>({ required: true });
 
 const FORMS =
   '15, uniform:30:40, normal:5:1, lognormal:5:0.5 or exponential:5; with spikes 15+1%:exponential:200';
-/** Maximum number of characters that fit in the narrowest field. */
-const FITTING_LENGTH = 13;
+/** Maximum number of characters that fit in a field. */
+const FITTING_LENGTH = { usual: 13, narrow: 5 };
 const {
   problem: fileProblem,
   asking,
@@ -52,7 +54,9 @@ watch(text, () => {
 });
 
 /** Short form of a long delay text, shown until the field is focused. Empty if the text fits. */
-const summary = computed(() => (text.value.length > FITTING_LENGTH ? delayInShort(model.value) : ''));
+const summary = computed(() =>
+  text.value.length > FITTING_LENGTH[props.narrow ? 'narrow' : 'usual'] ? delayInShort(model.value) : '',
+);
 const wholeTip = computed(
   () => readAs.value || `${summary.value && `${text.value} ms. `}${props.tip} Examples: ${FORMS}.`,
 );
@@ -130,13 +134,13 @@ function takeFile(file: DelayFile, parts: FileParts | null): void {
 
 .summary {
   position: absolute;
-  right: 21px;
-  left: 7px;
-  overflow: hidden;
+  right: 19px;
+  left: 2px;
+  font-size: var(--size-small);
+  line-height: 1;
   font-weight: 520;
   text-align: right;
-  text-overflow: ellipsis;
-  white-space: nowrap;
+  text-wrap: balance;
   pointer-events: none;
 }
 

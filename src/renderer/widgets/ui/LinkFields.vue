@@ -67,6 +67,7 @@ function refusal(jitterMs: number): string | null {
     :model-value="shown.latency"
     :label="shown.places === null ? 'Latency, one way' : 'Latency within a site'"
     one-way
+    :narrow="inline"
     :disabled="!isLatencyUsed"
     :tip="latencyTip"
     @update:model-value="edit({ latency: $event })"
