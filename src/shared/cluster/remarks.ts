@@ -8,6 +8,8 @@ import type { Strain } from './strain';
 
 export interface Remark {
   readonly level: 'warning' | 'note';
+  /** The gist of `text` in about 30 characters, which fit one line of a narrow card. */
+  readonly brief: string;
   readonly text: string;
   /** Whether the remark is general advice, which is left out beside a recommended range. */
   readonly isRuleOfThumb?: boolean;
@@ -48,9 +50,9 @@ export function remarksOn(
 ): Remark[] {
   const hopeless = waitsLonger && s.loss < 1 ? null : whyNoElection(s, writeMs);
   // No other change helps until a candidate can win.
-  if (hopeless !== null) return [{ level: 'warning', text: hopeless }];
+  if (hopeless !== null) return [{ level: 'warning', brief: 'No leader can be elected.', text: hopeless }];
   const remarks: Remark[] = [];
-  const warn = (text: string) => remarks.push({ level: 'warning', text });
+  const warn = (brief: string, text: string) => remarks.push({ level: 'warning', brief, text });
   const width = s.electionTimeoutMaxMs - s.electionTimeoutMinMs;
   const { minMs } = shortestRange(s);
   // The width of one range says little about a cluster in which nodes have others.
@@ -63,40 +65,53 @@ export function remarksOn(
   if (s.nodes > 1) {
     if (voteMs >= minMs)
       warn(
+        'A vote outlasts the timeout.',
         hasEqualLinks(s)
           ? `A vote takes ${ms(voteMs)}, longer than the ${ms(minMs)} timeout: candidates time out before they can win. Raise the timeouts.`
           : `A distant vote takes ${ms(voteMs)}, longer than the ${ms(minMs)} timeout: candidates can time out before they win. Raise the timeouts.`,
       );
     if (s.heartbeatMs >= minMs)
       warn(
+        'The heartbeat is too slow.',
         `Heartbeats every ${ms(s.heartbeatMs)} are too slow for a ${ms(minMs)} timeout: followers depose a live leader. Shorten the heartbeat.`,
       );
     if (hasOneRange && width === 0)
-      warn('All timeouts are equal: elections end in split votes repeatedly. Widen the range.');
+      warn(
+        'Equal timeouts split the votes.',
+        'All timeouts are equal: elections end in split votes repeatedly. Widen the range.',
+      );
     else if (hasOneRange && widthInDelays <= 1)
       warn(
+        'The range is too narrow.',
         `The range is no wider than the latency: nearly every election has a split vote. Widen the range.`,
       );
     if (s.loss >= 0.3)
       warn(
+        'The loss is too high.',
         `At ${Number((s.loss * 100).toPrecision(3))}% loss, elections are won and lost by luck. Lower the loss.`,
       );
     if (s.loss > 0 && 2 * s.heartbeatMs > minMs && s.heartbeatMs < minMs)
-      warn('One lost heartbeat starts an election: fit at least two into the minimum timeout.');
+      warn(
+        'No heartbeat may be lost.',
+        'One lost heartbeat starts an election: fit at least two into the minimum timeout.',
+      );
     if (hasOneRange && widthInDelays > 1 && widthInDelays < RANGE_TOO_NARROW_IN_DELAYS && s.nodes > 2)
       remarks.push({
         level: 'warning',
+        brief: 'The range is narrow.',
         text: `The range is ${Number(widthInDelays.toPrecision(2))} × the latency: expect split votes. The thesis advises 10–20 ×.`,
         isRuleOfThumb: true,
       });
     if (s.nodes % 2 === 0)
       remarks.push({
         level: 'note',
+        brief: `${s.nodes} nodes are no safer than ${s.nodes - 1}.`,
         text: `${s.nodes} nodes tolerate ${s.nodes - majorityOf(s.nodes)} crash${s.nodes - majorityOf(s.nodes) === 1 ? '' : 'es'}, the same as ${s.nodes - 1}.`,
       });
     if (hasOneRange && widthInDelays >= RANGE_SHOWS_NO_SPLITS_IN_DELAYS)
       remarks.push({
         level: 'note',
+        brief: 'This latency splits few votes.',
         text:
           addedMs === 0
             ? `Loopback takes about ${ms(oneWayMs)}: the network alone causes almost no split votes. Add latency or narrow the range.`
@@ -105,6 +120,7 @@ export function remarksOn(
   } else
     remarks.push({
       level: 'note',
+      brief: 'A single node elects itself.',
       text: 'A single node is its own majority, so it becomes leader immediately.',
     });
   return remarks;
@@ -119,6 +135,7 @@ export function latenessRemark(s: ClusterSettings, timerLateP99Ms: number | null
   const load = s.clientLoadPerSecond > 0 ? ' or less load' : '';
   return {
     level: 'warning',
+    brief: `Timers are ${ms(Math.round(timerLateP99Ms))} late.`,
     text: `Timers are ${ms(Math.round(timerLateP99Ms))} late: ${s.nodes} nodes are too many for this machine right now. Use fewer nodes${load}.`,
   };
 }
@@ -126,10 +143,12 @@ export function latenessRemark(s: ClusterSettings, timerLateP99Ms: number | null
 export const STRAIN_REMARKS: Readonly<Record<Strain, Remark>> = {
   hectic: {
     level: 'note',
+    brief: 'Too much happens to follow.',
     text: 'Too much happens to follow, so events are summed up. The nodes save processor time, and their timers are less exact.',
   },
   halted: {
     level: 'warning',
+    brief: 'The nodes are halted.',
     text: 'This computer cannot keep up with the nodes, so they are halted. Use fewer nodes, longer timers or less load.',
   },
 };

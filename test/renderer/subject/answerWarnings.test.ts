@@ -8,6 +8,6 @@ it.each([
   '%i elections by the network and %i by stalls are blamed on their main cause',
   (network, stalls, words) => {
     const rate = { perDay: network + stalls, network, stalls, disk: 0 };
-    expect(answerWarnings(null, { rate, basis: [] })).toEqual([expect.stringMatching(words)]);
+    expect(answerWarnings(null, { rate, basis: [] })).toMatchObject([{ text: expect.stringMatching(words) }]);
   },
 );

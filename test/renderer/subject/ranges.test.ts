@@ -70,6 +70,21 @@ describe('the table on Live', () => {
     expect(text()).toContain('150–500 ms is best 1.2% split votes against 5.8% at 150–300 ms.');
   });
 
+  it('colours only the recommended range green, even if an unstable one was measured second', async () => {
+    const unstable = storedRun(200, 30, 1000, 300, { electionTimeoutMinMs: 60 });
+    await live([storedRun(300, 58, 1000), unstable, storedRun(500, 12, 1000, 455)]);
+    const { rows } = useTableStore();
+    expect(rows[0].stability.risk).toBe('unstable');
+    expect(rows.filter(({ colour }) => colour === 'node3').map(({ label }) => label)).toEqual(['150–500 ms']);
+  });
+
+  it('heads the median and both p99 columns as downtime', async () => {
+    await live([]);
+    const [upper, lower] = document.querySelectorAll('table.ranges thead tr');
+    expect(textOf(upper.querySelector('[colspan="3"]'))).toBe('downtime, ms');
+    expect([...lower.children].map(textOf)).toEqual(['median', 'p99', 'bad day']);
+  });
+
   it('gives each range its own bad day', async () => {
     await live([], { electionTimeoutMaxMs: 169 });
     const [narrow, recommended] = table().map((row) => row.split(' | '));

@@ -224,7 +224,7 @@ describe('comparison figures', () => {
 
   it('give each run a curve, a band and a name in its own style', () => {
     const svg = svgOf(comparedFigure([run('Narrow'), run('Wide')]));
-    for (const text of ['>Narrow<', '>Wide<', ink('node1'), ink('node2')]) expect(svg).toContain(text);
+    for (const text of ['>Narrow<', '>Wide<', ink('accent'), ink('warm')]) expect(svg).toContain(text);
     // Two of the bands are in the legend.
     expect(count(svg, 'fill-opacity="0.16"')).toBe(4);
     svgOf(comparedFigure([]));

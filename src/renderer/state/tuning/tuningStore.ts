@@ -253,6 +253,10 @@ export const useTuningStore = defineStore('tuning', () => {
 function remarkOn(system: MeasuredSystem, settings: ClusterSettings): Remark {
   const setting = systemSetting(system, settings);
   return 'problem' in setting
-    ? { level: 'warning', text: setting.problem }
-    : { level: 'note', text: `${SYSTEMS[system].name}: ${setting.inShort}.` };
+    ? { level: 'warning', brief: 'The system refuses this timing.', text: setting.problem }
+    : {
+        level: 'note',
+        brief: 'The system’s own options',
+        text: `${SYSTEMS[system].name}: ${setting.inShort}.`,
+      };
 }

@@ -1,10 +1,9 @@
 <script setup lang="ts">
-import { TriangleAlert } from '@lucide/vue';
 import { computed, ref } from 'vue';
 import { hasNodeTimeouts } from '../../../shared/cluster/nodeTimeouts';
+import type { Remark } from '../../../shared/cluster/remarks';
 import { KIND_WORDS } from '../../../shared/experiment/experimentKinds';
 import { jitterInShort } from '../../../shared/predict/caveatWords';
-import { unfinishedInWords } from '../../../shared/results/runStatistics';
 import { TARGET_LIMITS } from '../../../shared/results/target';
 import { violationInWords } from '../../../shared/safety/safetyReport';
 import { capitalised, count, duration, interval, percent, plural, rangeInWords } from '../../basics/format';
@@ -23,14 +22,18 @@ import UiTip from '../ui/UiTip.vue';
 import {
   answerWarnings,
   assumedInWords,
-  interruptionInWords,
+  interruptionRemark,
   isMachineNotable,
   machineInWords,
 } from './answerWords';
 import PredictionTable from './PredictionTable.vue';
+import RemarkLine from './RemarkLine.vue';
 import SubjectLine from './SubjectLine.vue';
 import TargetVerdict from './TargetVerdict.vue';
 import WhoWins from './WhoWins.vue';
+
+/** Whether the user has opened the details. */
+const unfolded = defineModel<boolean>('unfolded', { default: false });
 
 const tuning = useTuningStore();
 const measurement = useMeasurementStore();
@@ -55,6 +58,7 @@ const range = computed(() =>
 const answer = computed(() => answers.answer);
 const jitter = computed(() => (tuning.faults === null ? jitterInShort(table.caveats) : null));
 const isMeasured = computed(() => answer.value !== null && answer.value.source !== 'predicted');
+const isLeaderless = computed(() => prediction.whyNoLeader !== null && !isMeasured.value);
 const showsSplitVote = computed(() => !measurement.running && actions.splitVoteTimeline.blocked() === null);
 const trial = computed(() => KIND_WORDS[measurement.options.kind].trial);
 const sample = computed(() => {
@@ -81,13 +85,23 @@ const violation = computed(() =>
     .map(({ summary }) => violationInWords(summary.safety))
     .find((words) => words !== null),
 );
-const interruption = computed(() => (measurement.running ? '' : interruptionInWords(stopped.value?.summary)));
-const warnings = computed(() =>
-  answerWarnings(
+const remarks = computed((): Remark[] => {
+  const all = answerWarnings(
     measurement.running ? null : subject.result,
     prediction.whyNoLeader === null ? prediction.spurious : null,
-  ),
-);
+  );
+  if (tuning.unsurvivable !== null || isLeaderless.value) return all;
+  const interruption =
+    measurement.running || !stopped.value ? null : interruptionRemark(stopped.value.summary);
+  if (interruption !== null) all.push(interruption);
+  if (answer.value !== null && arePartsNotable.value)
+    all.push({ level: 'note', brief: 'This machine adds split votes.', text: parts.value });
+  return all;
+});
+
+function onToggle({ target }: Event): void {
+  if (target instanceof HTMLDetailsElement && !enlarged.value) unfolded.value = target.open;
+}
 </script>
 
 <template>
@@ -108,7 +122,7 @@ const warnings = computed(() =>
       <EnlargeButton v-model="enlarged" panel="the split-vote rate" />
     </header>
     <p v-if="tuning.unsurvivable" class="none warning-text" role="status">{{ tuning.unsurvivable }}</p>
-    <template v-else-if="prediction.whyNoLeader && !isMeasured">
+    <template v-else-if="isLeaderless">
       <p class="figure long"><strong>{{ tuning.unelectable ? 'No leader' : 'Unstable' }}</strong></p>
       <p class="warning-text selectable" role="status">{{ prediction.whyNoLeader }}</p>
       <p class="faint small">Predicted with {{ assumed }}</p>
@@ -149,25 +163,15 @@ const warnings = computed(() =>
           (prediction.isPending ? 'Predicting…' : 'No prediction for these settings.')
         }}
       </p>
-      <UiTip
-        v-if="interruption"
-        :text="unfinishedInWords(stopped?.summary ?? {}) ?? interruption"
-        side="right"
-      >
-        <p class="soft small" role="status">{{ interruption }}</p>
-      </UiTip>
       <p v-if="answer" class="faint small">{{ assumed }}</p>
-      <p v-if="answer && arePartsNotable" class="soft small">{{ parts }}</p>
       <TargetVerdict />
     </template>
-    <p v-for="warning in warnings" :key="warning" class="warning-line small" role="status">
-      <TriangleAlert :size="13" aria-hidden="true" />{{ warning }}
-    </p>
-    <WhoWins v-if="answer && !tuning.unsurvivable && !hasOwnRanges" />
+    <RemarkLine v-model:enlarged="enlarged" :remarks="remarks" />
+    <WhoWins v-if="answer && !tuning.unsurvivable && !hasOwnRanges" :compact="!enlarged" />
     <div class="last">
       <ActionButton v-if="showsSplitVote" :action="actions.splitVoteTimeline" look="quiet" small />
     </div>
-    <details class="fold" :open="enlarged">
+    <details class="fold" :open="enlarged || unfolded" @toggle="onToggle">
       <summary>Details and target</summary>
       <div class="target">
         <NumberField
@@ -193,14 +197,15 @@ const warnings = computed(() =>
 
 <style scoped>
 .answer {
-  --line-gap: clamp(0px, 1.25vh - 8px, 7px);
+  --line-gap: clamp(0px, 1.25vh - 10px, 4px);
 
   display: grid;
   grid-template-columns: minmax(0, 1fr);
   align-content: start;
   gap: var(--line-gap);
-  padding: clamp(7px, 1.2vh, 14px) 12px 2px;
+  padding: clamp(7px, 1vh, 14px) 12px 0;
   overflow: hidden auto;
+  line-height: 1.35;
 }
 
 header {
@@ -292,12 +297,6 @@ header :deep(.button) {
 .none {
   min-height: 64px;
   padding: 6px 0;
-  font-size: var(--size-title);
-}
-
-.warning-line {
-  margin-block: 2px;
-  line-height: 1.3;
 }
 
 .violation {

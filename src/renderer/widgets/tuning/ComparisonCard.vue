@@ -16,6 +16,7 @@ import MeasurementProgress from '../measurement/MeasurementProgress.vue';
 import ActionButton from '../ui/ActionButton.vue';
 import EnlargeButton from '../ui/EnlargeButton.vue';
 import RangeTable from './RangeTable.vue';
+import RemarkLine from './RemarkLine.vue';
 import { useVerdictWords } from './useVerdictWords';
 import WhoWins from './WhoWins.vue';
 
@@ -85,9 +86,13 @@ function ignoreSecondClick(event: MouseEvent): void {
         @select="ranges.select"
       />
     </div>
-    <p v-if="warning || note" class="note small faint selectable">
-      <span class="warning-text">{{ warning }}</span> {{ note }}
-    </p>
+    <p v-if="warning" class="note small warning-text selectable">{{ warning }}</p>
+    <RemarkLine
+      v-if="note"
+      v-model:enlarged="enlarged"
+      class="reason"
+      :remarks="[{ level: 'note', brief: 'The reason for this advice', text: note }]"
+    />
     <WhoWins v-if="hasOwnRanges" class="winners" />
     <TuningCurve v-else class="curve" />
   </section>
@@ -107,7 +112,7 @@ header {
 
 /* The usual verdicts fit the least height, so that the table keeps its place. */
 .verdict {
-  min-height: calc(4lh + 25px);
+  min-height: calc(3lh + 32px);
   line-height: 1.34;
 }
 
@@ -158,6 +163,10 @@ header > :deep(.enlarge) {
   line-height: 1.3;
 }
 
+.reason {
+  padding: 2px 2px 0;
+}
+
 .winners {
   margin: 10px 4px;
 }
@@ -166,7 +175,14 @@ header > :deep(.enlarge) {
 .comparison > .curve {
   --zoom: 1;
 
-  flex: 1 0 94px;
+  flex: 1 0 130px;
+}
+
+/* This height leaves the curves 120 px between their axes. */
+@media (height >= 760px) {
+  .comparison > .curve {
+    flex-basis: 202px;
+  }
 }
 
 @media (width < 1160px) {

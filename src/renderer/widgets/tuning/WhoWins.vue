@@ -12,6 +12,11 @@ import { colourToken } from '../ui/colours';
 import UiTip from '../ui/UiTip.vue';
 
 /** Shares of the running cluster's elections, measured or else predicted. Empty if all nodes are alike. */
+defineProps<{
+  /** Whether the groups stand side by side, with the shares of their nodes in tooltips. */
+  compact?: boolean;
+}>();
+
 const tuning = useTuningStore();
 const subject = useSubjectStore();
 const prediction = usePredictionStore();
@@ -35,28 +40,31 @@ function detailsOf({ name, won }: WinGroup, elections: number): string {
 </script>
 
 <template>
-  <section v-if="wins" class="wins selectable" aria-label="Who wins">
+  <section v-if="wins" class="wins selectable" :class="{ compact }" aria-label="Who wins">
     <UiTip :text="WINS_ABOUT" side="right">
       <h3>Who wins · {{ measured ? 'measured' : 'predicted' }}</h3>
     </UiTip>
     <p v-if="wins.preference">{{ wins.preference }}.</p>
-    <ul :class="{ many: !wins.hasSites && wins.groups.length > 7 }">
+    <ul :class="{ many: !compact && !wins.hasSites && wins.groups.length > 7 }">
       <li v-for="group in wins.groups" :key="group.name" :title="detailsOf(group, wins.elections)">
         <b
           >{{ group.name
-          }}{{ wins.hasSites && group.nodes.length === 1 ? ` (${nodesInWords(group)})` : '' }}</b
+          }}{{ !compact && wins.hasSites && group.nodes.length === 1 ? ` (${nodesInWords(group)})` : '' }}</b
         >
         <span class="share">{{ group.percent }}</span>
-        <span class="bar">
+        <span class="bar" :title="wins.hasSites ? nodesInWords(group) : undefined">
           <span
             v-for="{ node, won } in group.nodes"
             :key="node"
             :style="{ width: `${(100 * won) / most}%`, background: colourToken(node) }"
           ></span>
         </span>
-        <span v-if="group.nodes.length > 1 && group.won > 0" class="nodes soft">{{
-          nodesInWords(group).replaceAll(/(?<!,) /g, '\u00a0')
-        }}</span>
+        <span
+          v-if="group.nodes.length > 1 && group.won > 0"
+          class="nodes soft"
+          :class="{ unseen: compact }"
+          >{{ nodesInWords(group).replaceAll(/(?<!,) /g, '\u00a0') }}</span
+        >
       </li>
     </ul>
   </section>
@@ -113,6 +121,40 @@ b {
 .many li {
   grid-column: auto;
   grid-template-columns: 13px 40px 1fr;
+}
+
+.compact h3 {
+  margin: 0;
+  font-size: var(--size-small);
+}
+
+.compact ul {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 12px;
+  margin: 0;
+  font-feature-settings: normal;
+  font-variant-numeric: normal;
+}
+
+.compact li {
+  position: relative;
+  grid-template-columns: auto auto;
+  justify-content: start;
+  max-width: 100%;
+  line-height: 1.3;
+}
+
+.compact .share {
+  padding: 0 0 0 3px;
+  text-align: left;
+}
+
+.compact .bar {
+  grid-column: 1 / -1;
+  width: 40px;
+  height: 5px;
+  margin: 0;
 }
 
 @container (width < 400px) {

@@ -1,3 +1,4 @@
+import type { Remark } from '../../../shared/cluster/remarks';
 import { withPredictedWrite } from '../../../shared/experiment/chargedWrites';
 import { experimentOf, NO_FAULTS, type Setup } from '../../../shared/pools/setup';
 import { anyLossInWords, assumptionsInWords, switchesInWords } from '../../../shared/settings/assumptions';
@@ -7,7 +8,7 @@ import type { ExpectedSpurious } from '../../../shared/predict/prediction';
 import { FEWER_SPLITS, NEGLIGIBLE_SPLITS, WORSE_P99 } from '../../../shared/results/rangeRule';
 import { DEFAULT_THRESHOLDS } from '../../../shared/sweep/thresholds';
 import { hasHeadlineRate, tooFewInWords } from '../../../shared/results/headlineRate';
-import type { RunSummary } from '../../../shared/results/runStatistics';
+import { unfinishedInWords, type RunSummary } from '../../../shared/results/runStatistics';
 import { unknownOutcomesInWords } from '../../../shared/results/unknownOutcomes';
 import { asSentence, count, duration, plural, predictedPerDay } from '../../basics/format';
 import type { Pool } from '../../../shared/pools/pool';
@@ -62,16 +63,15 @@ export function assumedInWords(measured: Pool | null, setup: Setup): string {
   ].join(' · ');
 }
 
-/** Says how many trials a stop or a time limit cut off, and whether too few are left for a rate; '' if neither. */
-export function interruptionInWords(summary: RunSummary | undefined): string {
-  if (summary === undefined) return '';
-  const { unfinished = 0 } = summary;
-  return [
-    !hasHeadlineRate(summary) && asSentence(tooFewInWords(summary)),
-    unfinished > 0 && `${plural(unfinished, 'trial was', 'trials were')} unfinished.`,
-  ]
-    .filter(Boolean)
-    .join(' ');
+/** Says how many trials a stop or a time limit cut off, and whether too few are left for a rate; null if neither. */
+export function interruptionRemark(summary: RunSummary): Remark | null {
+  const unfinished = unfinishedInWords(summary);
+  if (!hasHeadlineRate(summary)) {
+    const text = `${asSentence(tooFewInWords(summary))} ${unfinished ?? ''}`.trim();
+    return { level: 'note', brief: 'Stopped too early for a rate.', text };
+  }
+  const brief = `${plural(summary.unfinished ?? 0, 'trial was', 'trials were')} unfinished.`;
+  return unfinished === null ? null : { level: 'note', brief, text: unfinished };
 }
 
 function deposedInWords(spurious: ExpectedSpurious | null): string | null {
@@ -83,12 +83,20 @@ function deposedInWords(spurious: ExpectedSpurious | null): string | null {
 }
 
 /** Returns warnings about conditions that make the displayed results misleading, each with a remedy. */
-export function answerWarnings(result: Pool | null, spurious: ExpectedSpurious | null): string[] {
-  const deposed = deposedInWords(spurious);
-  const unknown = result && unknownOutcomesInWords(result.summary.splitVoteRate);
-  return [unknown, result && (narrowRangesWarning([result]) ?? contamination(result)), deposed].filter(
-    (text) => text !== null,
-  );
+export function answerWarnings(result: Pool | null, spurious: ExpectedSpurious | null): Remark[] {
+  const narrow = result && narrowRangesWarning([result]);
+  return [
+    {
+      brief: 'Capped trials may hide splits.',
+      text: result && unknownOutcomesInWords(result.summary.splitVoteRate),
+    },
+    { brief: 'Too narrow to measure here.', text: narrow },
+    {
+      brief: 'Delays may have raised the rate.',
+      text: result !== null && narrow === null ? contamination(result) : null,
+    },
+    { brief: 'Healthy leaders may be deposed.', text: deposedInWords(spurious) },
+  ].flatMap(({ brief, text }): Remark[] => (text === null ? [] : [{ level: 'warning', brief, text }]));
 }
 
 function contamination({ summary: { trials, clean, splitVoteRate, cleanOnly } }: Pool): string | null {
