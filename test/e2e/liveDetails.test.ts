@@ -75,9 +75,10 @@ it('the ring’s buttons and nodes keep their places when the view is paused or 
   expect(await places()).toEqual(before);
   await buttons.filter({ hasText: 'Resume' }).click();
   await buttons.filter({ hasText: 'Partition' }).click();
+  await page.getByRole('menuitem', { name: /^Partition leader/ }).click();
   await page.locator('.ring .cuts').waitFor();
   expect([await places(), await boxOf(stage)]).toEqual([before, stageBefore]);
-  await page.getByRole('button', { name: /^Election: partition/ }).waitFor();
+  await page.getByRole('button', { name: /^Election: [A-E] isolated/ }).waitFor();
   await page.locator('.leadership', { hasText: 'leads' }).waitFor();
   await page.keyboard.press('h');
   await page.locator('.ring .cuts').waitFor({ state: 'detached' });
@@ -125,7 +126,7 @@ it('a hint in the settings cuts nothing off', async () => {
       .locator('.live .card')
       .evaluateAll((cards) => cards.map((card) => card.scrollHeight - card.clientHeight));
   await expect.poll(hiddenPx).toEqual(Array(6).fill(0));
-  const hint = await boxOf(page.locator('.remark', { hasText: 'All timeouts are equal' }));
+  const hint = await boxOf(page.locator('.remark', { hasText: 'Equal timeouts split the votes.' }));
   expect(hint.height).toBeLessThanOrEqual((await boxOf(page.locator('.settings .foot'))).height);
   await field('to').fill('800');
   await page.keyboard.press('Enter');

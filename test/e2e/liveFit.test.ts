@@ -38,18 +38,83 @@ it('the large figure’s card shows the winners of three sites without scrolling
   await expect.poll(() => hiddenPx('.card.answer')).toBe(0);
 });
 
+const boxOf = async (selector: string) => (await window.page.locator(selector).first().boundingBox())!;
+const heightOf = async (selector: string) => (await boxOf(selector)).height;
+
+it('the plots have their room at 1280 × 800, and the heartbeat is in view', async () => {
+  await window.page.setViewportSize({ width: 1280, height: 800 });
+  await expect.poll(() => heightOf('.histogram .plot')).toBeGreaterThanOrEqual(205);
+  const { width, height } = await boxOf('.lower .card');
+  expect(width * height).toBeGreaterThan(195_000);
+  await window.field('Heartbeat').click({ trial: true });
+  expect(await hiddenPx('.settings')).toBe(0);
+});
+
+it('a click on a node opens only its menu, and neither menu nor details move or cover the ring', async () => {
+  const node = '[data-node="2"] .disc';
+  const [before, stage] = [await boxOf(node), await boxOf('.stage')];
+  async function expectBesideRing(selector: string) {
+    await expect
+      .poll(() => boxOf(selector))
+      .toSatisfy(({ x, y, width }) => x > 0 && y > 0 && x + width <= stage.x);
+    expect(await window.page.locator('.menu, .inspector').count()).toBe(1);
+    // A change of role changes the width of the disc's outline.
+    const { x, width } = await boxOf(node);
+    expect(x + width / 2).toBeCloseTo(before.x + before.width / 2, 0);
+  }
+  await window.page.locator('[data-node="2"]').click();
+  await expectBesideRing('.menu');
+  await window.choose('Show details');
+  await expectBesideRing('.inspector');
+  await window.button('Deselect node').click();
+});
+
 it('the ring’s buttons fit the smallest window beside the Partition menu of sites', async () => {
   await window.page.setViewportSize(SMALLEST);
   await expect.poll(() => hiddenPx('.ring > header')).toBe(0);
 });
 
-it('the longest of several warnings is whole at every width', async () => {
+it('the gist of several warnings takes one line at every width, and a click shows them whole', async () => {
   await window.page.setViewportSize(LAPTOP);
   await window.set('from', 78);
   await window.set('to', 90);
-  await window.page.getByText(/^A distant vote takes/).waitFor();
+  await window.page.getByText('A vote outlasts the timeout.').waitFor();
   for (const width of [SMALLEST.width, 1200, 1280, 1420, LAPTOP.width]) {
     await window.page.setViewportSize({ ...LAPTOP, width });
     await expect.poll(() => hiddenPx('.settings .foot'), { message: `${width} px` }).toBe(0);
+  }
+  await window.button(/^A vote outlasts/).click();
+  expect(await heightOf('.settings .foot')).toBeGreaterThan(60);
+  await window.button('Restore size').click();
+});
+
+it('a range takes one line with its heartbeat and tag, and leaves the curves room for a third row', async () => {
+  await window.set('Heartbeat', 500);
+  await window.page.locator('.ranges .heartbeat').getByText('500').waitFor();
+  await window.field('Ranges').getByText('recommended').waitFor();
+  for (const size of [SMALLEST, { width: 1280, height: 800 }, { width: 1366, height: 768 }]) {
+    await window.page.setViewportSize(size);
+    await expect.poll(() => heightOf('.ranges tbody')).toBeLessThan(2 * 25);
+    await expect.poll(() => hiddenPx('.comparison .rows')).toBe(0);
+  }
+  await expect.poll(() => hiddenPx('.tags:has(.merit)')).toBe(0);
+  await expect.poll(() => heightOf('.curve .area')).toBeGreaterThanOrEqual(120);
+  await window.page
+    .locator('.ranges tbody')
+    .evaluate((body) => body.append(body.querySelector('tr')!.cloneNode(true)));
+  expect(await hiddenPx('.comparison')).toBe(0);
+  await expect.poll(() => hiddenPx('.curve .one:first-child .plot-canvas')).toBe(0);
+  await expect.poll(() => heightOf('.curve .area')).toBeGreaterThanOrEqual(120);
+});
+
+it('the summary of a measured latency is whole at every width', async () => {
+  await window.set('Latency within a site', 'empirical:11.2/11.4/11.9');
+  await window.page.locator('.settings .summary', { hasText: 'median 11.4 ms' }).waitFor();
+  for (const width of [SMALLEST.width, 1280, LAPTOP.width]) {
+    await window.page.setViewportSize({ ...LAPTOP, width });
+    const cutPx = () =>
+      window.page.locator('.settings .summary').evaluate((box) => box.scrollWidth - box.clientWidth);
+    await expect.poll(cutPx).toBe(0);
+    expect(await heightOf('.settings .summary')).toBeLessThanOrEqual(await heightOf('.latency .field'));
   }
 });

@@ -84,7 +84,7 @@ export function viewActions() {
       ...always,
       id: 'showMoreSettings',
       title: 'More settings',
-      about: 'System, sites, latency from a file, heartbeat, loss, load and durability.',
+      about: 'Loss, load, PreVote, CheckQuorum, durability and system.',
       icon: SlidersHorizontal,
       run: () => {
         view.screen = 'live';

@@ -14,7 +14,7 @@ import LogsCard from '../../widgets/logs/LogsCard.vue';
 import ClusterRing from '../../widgets/ring/ClusterRing.vue';
 import ComparisonCard from '../../widgets/tuning/ComparisonCard.vue';
 import ControlPanel from '../../widgets/tuning/ControlPanel.vue';
-import { useSize } from '../../widgets/ui/useSize';
+import { useSize, useWindowHeight } from '../../widgets/ui/useSize';
 import { useViewStore } from '../../state/view/viewStore';
 import { useLabStore } from '../../state/cluster/labStore';
 import LiveDowntime from './LiveDowntime.vue';
@@ -32,10 +32,25 @@ const tuning = useTuningStore();
 
 const MIN_LOWER_PX = 150;
 const MIN_UPPER_PX = 280;
+/** The least height of a window whose left column has the histogram, and what each of the user's choices adds, px. */
+const COLUMN_PX = { least: 680, moreSettings: 115, details: 300, sites: 22, target: 44 };
 // Both sizes only bound the resizer. A measured size that chose the layout would change itself, and flicker.
 const size = useSize(useTemplateRef<HTMLElement>('root'));
 const lowerSize = useSize(useTemplateRef<HTMLElement>('lower'));
 const maxLowerPx = computed(() => Math.max(MIN_LOWER_PX, size.value.height - MIN_UPPER_PX));
+const windowPx = useWindowHeight();
+const areDetailsOpen = ref(false);
+const addedToResultPx = computed(
+  () =>
+    (tuning.settings.places ? COLUMN_PX.sites : 0) +
+    (measurement.target === null ? 0 : COLUMN_PX.target) +
+    (areDetailsOpen.value ? COLUMN_PX.details : 0),
+);
+const isShort = computed(() => {
+  const neededPx =
+    COLUMN_PX.least + addedToResultPx.value + (view.moreSettingsOpen ? COLUMN_PX.moreSettings : 0);
+  return windowPx.value < neededPx;
+});
 const isRingEnlarged = ref(false);
 
 /** The choice of panels. It waits while the user types, because another window can end the cluster or open a lesson. */
@@ -65,16 +80,18 @@ const style = computed(() =>
     class="live"
     :class="{
       'with-logs': view.lowerRow === 'logs',
-      unfolded: view.moreSettingsOpen,
+      short: isShort,
+      lesson: panels.scenario !== null,
       projected: isRingEnlarged,
     }"
-    :style="style"
+    :style="[style, { '--added': `${addedToResultPx}px` }]"
   >
     <ScenarioNotice v-if="panels.scenario !== null" :name="panels.scenario" />
-    <div v-else class="side pane-column">
+    <div v-else class="side">
       <ControlPanel class="settings" />
-      <AnswerCard v-if="panels.elects" class="result" />
+      <AnswerCard v-if="panels.elects" v-model:unfolded="areDetailsOpen" class="result" />
       <KindCard v-else-if="subject.run !== null" class="result" :run="subject.run" />
+      <LiveDowntime class="histogram" />
     </div>
     <ComparisonCard v-if="panels.scenario === null" />
     <ClusterRing
@@ -97,12 +114,9 @@ const style = computed(() =>
         <LowerRowSwitch class="upright" />
         <LogsCard />
       </div>
-      <template v-else>
-        <TermsAndCommits :projected="isRingEnlarged" :class="{ card: isRingEnlarged }"
-          ><template #tools><LowerRowSwitch /></template
-        ></TermsAndCommits>
-        <LiveDowntime v-if="lab.scenario === null && !isRingEnlarged" />
-      </template>
+      <TermsAndCommits v-else :projected="isRingEnlarged" :class="{ card: isRingEnlarged }"
+        ><template #tools><LowerRowSwitch /></template
+      ></TermsAndCommits>
     </div>
   </div>
 </template>
@@ -110,12 +124,14 @@ const style = computed(() =>
 <style scoped>
 /* Only the window's size and the user's choices set the tracks. Content that does not fit scrolls inside its card. */
 .live {
-  --usual: clamp(200px, min(40vh - 60px, 100vh - 600px), 420px);
+  --usual: clamp(150px, min(40vh - 60px, max(100vh - 540px, min(50vh - 136px, 200px))), 420px);
   --lower: var(--usual);
-  --side: clamp(var(--least-side, 252px), 22.5vw, 380px);
-  --ring: clamp(250px, 40vw - 172px, 580px);
+  --side: clamp(264px, 24vw, 400px);
+  --ring: clamp(244px, 40vw - 206px, 580px);
+  --result: calc(clamp(172px, 28vh - 52px, 240px) + var(--added));
 
   contain: size;
+  position: relative;
   display: grid;
   flex: 1;
   grid-template: minmax(0, 1fr) var(--gap) var(--lower) / var(--side) minmax(0, 1fr) var(--ring);
@@ -129,37 +145,37 @@ const style = computed(() =>
   --lower: max(var(--usual), min(var(--nodes) * 25px + 106px, 46%));
 }
 
-/* The left column takes both rows if the upper one is too short for its two cards with winners and warnings. */
-.unfolded {
-  --least-side: 288px;
-  --side-rows: 3;
-  --lower-start: 2;
-}
-
-@media (height < 1200px) {
-  .live {
-    --side-rows: 3;
-    --lower-start: 2;
-  }
-}
-
-@media (height < 780px), (width < 1240px) and (height < 880px) {
-  .live {
-    --usual: clamp(150px, 50vh - 136px, 280px);
-  }
-}
-
 .side {
-  grid-area: 1 / 1 / span var(--side-rows, 1);
+  display: flex;
+  flex-direction: column;
+  grid-area: 1 / 1 / -1;
+  min-height: 0;
 }
 
-.settings {
-  flex: 0 1 auto;
+.settings:not(.enlarged) {
+  flex: none;
+  margin-bottom: var(--gap);
 }
 
-/* If both cards cannot fit, they scroll, and the large figure stays in view. */
 .result {
-  flex: 1 0 90px;
+  flex: 0 1 var(--result);
+}
+
+.side > .histogram {
+  flex: 1 0 150px;
+  padding-block: 2px;
+}
+
+/* The large figure and its histogram read as one card. */
+.result:not(.enlarged) {
+  border-end-start-radius: var(--seam, 0);
+  border-end-end-radius: var(--seam, 0);
+}
+
+.result + .histogram:not(.enlarged) {
+  margin-top: -1px;
+  border-start-start-radius: var(--seam, 0);
+  border-start-end-radius: var(--seam, 0);
 }
 
 .wide {
@@ -167,24 +183,51 @@ const style = computed(() =>
 }
 
 .edge {
-  grid-area: 2 / 1 / auto / -1;
+  grid-area: 2 / var(--lower-start, 2) / auto / -1;
 }
 
 .lower {
   display: grid;
-  grid-area: 3 / 1 / auto / -1;
-  grid-template: minmax(0, 1fr) / minmax(0, 1fr) var(--ring);
-  gap: var(--gap);
+  grid-area: 3 / var(--lower-start, 2) / auto / -1;
+  grid-template: minmax(0, 1fr) / minmax(0, 1fr);
 }
 
-.side ~ :is(.edge, .lower) {
-  grid-column-start: var(--lower-start, 1);
+.lesson,
+.projected {
+  --lower-start: 1;
+}
+
+/* A left column that is too short for three cards leaves the histogram a place beneath the ring. */
+.short {
+  --seam: var(--radius-card);
+}
+
+/* If the two cards cannot fit, they scroll, and the large figure stays in view. */
+.short .settings {
+  flex-shrink: 1;
+}
+
+.short .result {
+  flex: 1 0 90px;
+}
+
+.short .histogram:not(.enlarged) {
+  position: absolute;
+  inset: 0;
+  grid-area: 3 / 3 / 4 / 4;
+}
+
+.short.with-logs .histogram:not(.enlarged) {
+  display: none;
+}
+
+.short:not(.with-logs, .lesson, .projected) .lower {
+  grid-column-end: 3;
 }
 
 /* The lower row stays beneath the enlarged ring, and is magnified with it. */
 .projected {
   --lower: 32vh !important;
-  --lower-start: 1 !important;
   --beneath: calc(var(--lower) + var(--gap));
 }
 
@@ -194,10 +237,6 @@ const style = computed(() =>
 
 .projected .lower :deep(.chart > *) {
   zoom: var(--zoom);
-}
-
-.lower > :only-child {
-  grid-column: 1 / -1;
 }
 
 .log-row {

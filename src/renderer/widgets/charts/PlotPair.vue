@@ -8,7 +8,7 @@ import PlotCanvas from './PlotCanvas.vue';
 const props = defineProps<{
   plot: Plot & { readonly beneath: Plot };
   /** The remark after the name of each plot. */
-  remarks?: readonly [string, string];
+  remarks?: readonly [string, string] | undefined;
   /** Returns the x value with figures that is nearest to the pointer's, or undefined if there is none. */
   snap: (x: number) => number | undefined;
   titled: boolean;

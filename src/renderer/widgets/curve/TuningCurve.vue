@@ -26,9 +26,12 @@ const measurement = useMeasurementStore();
 const sweeps = useSweepStore();
 const actions = useActions();
 
-/** Lower plots give the room of their axis titles to the curves. */
-const TITLED_FROM_PX = 130;
+/** Lower plots name the x axis in their headings, and give the room of its title to the curves. */
+const TITLED_FROM_PX = 200;
+/** Narrower plots have no room for the x axis in their headings. */
+const NAMED_FROM_PX = 520;
 const size = useSize(useTemplateRef<HTMLElement>('plots'));
+const isTitled = computed(() => size.value.height >= TITLED_FROM_PX);
 
 const axis = computed(() => curve.axis ?? MAXIMUM);
 const chart = computed(() => {
@@ -109,7 +112,10 @@ const progress = computed(() => {
         v-slot="{ x }"
         :plot="chart"
         :snap="snap"
-        :titled="size.height >= TITLED_FROM_PX"
+        :titled="isTitled"
+        :remarks="
+          isTitled || size.width < NAMED_FROM_PX ? undefined : [`by ${axis.label}`, `by ${axis.label}`]
+        "
         @choose="choose"
       >
         <template v-for="sample in [sampleNear(x) ?? []].flat()" :key="sample.maxMs">

@@ -234,7 +234,9 @@ header {
   .pushed :deep(.button) {
     padding-inline: 5px;
   }
+}
 
+@container buttons (width < 280px) {
   /* The Pause button keeps its icon, and its label for screen readers. */
   .pushed :deep(.label) {
     position: absolute;

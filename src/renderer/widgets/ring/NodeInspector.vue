@@ -22,7 +22,7 @@ const props = defineProps<{
 const emit = defineEmits<{ close: []; menu: [] }>();
 
 const { floatingStyles } = useFloating(toRef(props, 'ring'), useTemplateRef<HTMLElement>('place'), {
-  placement: 'left-end',
+  placement: () => (props.magnified ? 'left' : 'left-end'),
   strategy: 'fixed',
   middleware: [offset(4), flip({ crossAxis: false }), shift({ crossAxis: true, padding: 8 })],
   whileElementsMounted: autoUpdate,

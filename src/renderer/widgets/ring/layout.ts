@@ -120,7 +120,7 @@ function wideness(n: number): number {
 /** Whether all nodes are far enough apart. The required gap shrinks as the node count grows. */
 function fits(places: readonly Place[], radius: number): boolean {
   const n = places.length;
-  const gap = n <= 5 ? 34 : n <= 9 ? 20 : 6;
+  const gap = n <= 5 ? 24 : n <= 9 ? 20 : 6;
   return places.every((a, i) =>
     places.slice(i + 1).every((b) => Math.hypot(a.x - b.x, a.y - b.y) >= 2 * reachOf(radius) + gap),
   );

@@ -124,25 +124,35 @@ function onToggle({ target }: Event): void {
       <LinkFields :servers="servers" :ids="ids" inline @change="editLinks" />
     </div>
     <TimeoutRange />
+    <div class="heartbeat">
+      <NumberField
+        v-model="heartbeat"
+        v-bind="numberLimits('heartbeat')"
+        label="Heartbeat"
+        :disabled="fixed('heartbeatMs') !== null"
+        :tip="
+          fixed('heartbeatMs') ??
+          'How often the leader sends a heartbeat. The default is half the minimum election timeout, as in the Raft paper’s Figure 16.'
+        "
+      />
+    </div>
     <details class="fold" :open="view.moreSettingsOpen" @toggle="onToggle">
       <summary>More settings</summary>
       <div class="rows more">
-        <div class="grid">
-          <NumberField
-            v-model="heartbeat"
-            v-bind="numberLimits('heartbeat')"
-            label="Heartbeat"
-            :disabled="fixed('heartbeatMs') !== null"
-            :tip="
-              fixed('heartbeatMs') ??
-              'How often the leader sends a heartbeat. The default is half the minimum election timeout, as in the Raft paper’s Figure 16.'
-            "
-          />
+        <div class="grid links">
           <NumberField
             v-model="lossPercent"
             v-bind="settingNumberField('loss')"
             @enter="pingLoss.state('live', $event)"
           />
+          <NumberField
+            v-model="load"
+            v-bind="numberLimits('load')"
+            label="Load"
+            :disabled="fixed('clientLoadPerSecond') !== null"
+            :tip="fixed('clientLoadPerSecond') ?? SETTINGS.load.about"
+          />
+          <LoadDetails :disabled="fixed('clientLoadPerSecond') !== null" />
         </div>
         <div class="halves">
           <div>
@@ -164,16 +174,6 @@ function onToggle({ target }: Event): void {
               :tip="fixed('checkQuorum') ?? SETTINGS.checkQuorum.about"
             />
           </div>
-        </div>
-        <div class="grid links">
-          <NumberField
-            v-model="load"
-            v-bind="numberLimits('load')"
-            label="Load"
-            :disabled="fixed('clientLoadPerSecond') !== null"
-            :tip="fixed('clientLoadPerSecond') ?? SETTINGS.load.about"
-          />
-          <LoadDetails :disabled="fixed('clientLoadPerSecond') !== null" />
         </div>
         <div class="grid wide durability">
           <UiTip :text="fixed('durability') ?? DURABILITY" side="left"><span>Durability</span></UiTip>
@@ -200,7 +200,8 @@ function onToggle({ target }: Event): void {
 
 <style scoped>
 .rows {
-  --row-gap: clamp(4px, 1.25vh - 4px, 10px);
+  --row-gap: clamp(3px, 1.5vh - 9px, 9px);
+  --field: 28px;
 
   display: flex;
   flex-direction: column;
@@ -208,13 +209,38 @@ function onToggle({ target }: Event): void {
 }
 
 .panel {
-  padding: 9px 12px 4px;
+  padding: 8px 12px 3px;
   overflow: hidden auto;
 }
 
 .enlarged > * {
   width: min(100%, 420px);
   margin-inline: auto;
+}
+
+.rows :deep(.field) {
+  height: var(--field);
+}
+
+/* The heartbeat shares its row with the summary of the fold. */
+.heartbeat {
+  display: grid;
+  grid-template-columns: auto minmax(0, 80px);
+  justify-content: start;
+  align-items: center;
+  gap: 6px;
+  margin-bottom: calc(-1 * (var(--field) + var(--row-gap)));
+  padding-right: 96px;
+}
+
+.heartbeat :deep(:is(label, .field)) {
+  z-index: 1;
+}
+
+.fold > summary {
+  margin-left: auto;
+  padding: 0;
+  line-height: var(--field);
 }
 
 .more {
@@ -239,7 +265,6 @@ header :deep(.button:not(:disabled, .icon-only)) {
 
 .grid {
   display: grid;
-  grid-template-columns: auto minmax(0, 1fr) auto minmax(0, 1fr);
   align-items: center;
   gap: 8px;
 }
@@ -249,14 +274,24 @@ header :deep(.button:not(:disabled, .icon-only)) {
 }
 
 .grid.links {
-  grid-template-columns: auto minmax(0, 1fr) auto;
+  grid-template-columns: auto minmax(0, 1fr) auto minmax(0, 1.2fr) auto;
+  gap: 5px;
 }
 
 .network {
   display: grid;
-  grid-template-columns: 70px minmax(0, 1.25fr) auto minmax(0, 1fr);
+  grid-template-columns: 70px minmax(0, 1.3fr) auto minmax(0, 1fr);
   align-items: center;
   gap: var(--row-gap) 5px;
+}
+
+/* A latency that varies by itself turns the jitter off, and needs its room. */
+.network:has(> :last-child input:disabled) {
+  grid-template-columns: 70px minmax(0, 1fr) auto 28px;
+}
+
+.network :deep(.text:last-child input:disabled ~ .unit) {
+  display: none;
 }
 
 .network :deep(.sites-field) {
@@ -295,9 +330,9 @@ header :deep(.button:not(:disabled, .icon-only)) {
   flex: auto;
 }
 
-@media (height < 720px) {
-  .rows :deep(.field) {
-    height: 26px;
+@media (height < 900px) {
+  .rows {
+    --field: 26px;
   }
 }
 </style>

@@ -74,7 +74,11 @@ function merit({ standing, isRecommended, isCurrent, isConfirmed }: RangeRow): s
 </script>
 
 <template>
-  <table class="ranges" :class="{ steady: areRanges, full: hasPauses }" aria-label="Split votes and downtime">
+  <table
+    class="ranges"
+    :class="{ steady: areRanges, 'with-pauses': hasPauses }"
+    aria-label="Split votes and downtime"
+  >
     <thead>
       <tr v-for="(line, at) in headings" :key="at">
         <th v-if="at === 0" scope="col" rowspan="2" class="first">
@@ -290,11 +294,11 @@ tr:has(button):not(.current):hover {
 }
 
 @container ranges (width < 590px) {
-  .full .bounds {
+  .with-pauses .bounds {
     display: none;
   }
 
-  .full thead .rate {
+  .with-pauses thead .rate {
     width: 4.5em;
   }
 }
@@ -318,7 +322,12 @@ tr:has(button):not(.current):hover {
     padding-inline: 2px;
   }
 
-  .steady thead :is(.median, .bad, .pause) {
+  /* The enlarged card has room for this column. */
+  .pause {
+    display: none;
+  }
+
+  .steady thead :is(.median, .bad) {
     width: 4.2em;
   }
 

@@ -271,30 +271,10 @@ const max = computed({
   margin-top: 3px;
 }
 
-/* In a short window, put the slider beside its title and hide its scale; the fields show the exact values. */
+/* In a short window, hide the slider's scale; the fields show the exact values. */
 @media (height < 720px) {
-  .range {
-    position: relative;
-  }
-
-  .slider {
-    grid-area: 1 / 2;
-  }
-
-  /* The row of the fold below has room to spare. */
-  .range .per-node {
-    position: absolute;
-    top: calc(100% + 6px);
-    right: 0;
-    max-width: 58%;
-  }
-
   .scale {
     display: none;
-  }
-
-  .fields {
-    margin-top: 3px;
   }
 }
 

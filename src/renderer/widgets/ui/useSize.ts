@@ -25,6 +25,17 @@ export function useSize(element: Readonly<ShallowRef<HTMLElement | null>>): Read
   return size;
 }
 
+/** The window's inner height, px. It changes before any `useSize` is measured, so it may choose a layout. */
+export function useWindowHeight(): Readonly<ShallowRef<number>> {
+  const height = shallowRef(window.innerHeight);
+  const update = () => (height.value = window.innerHeight);
+  window.addEventListener('resize', update);
+  onBeforeUnmount(() => {
+    window.removeEventListener('resize', update);
+  });
+  return height;
+}
+
 /** Returns the window's pixels per pixel of an element, which exceed 1 in an enlarged panel. */
 export function zoomOf(element: Element | null): number {
   return element?.currentCSSZoom ?? 1;
