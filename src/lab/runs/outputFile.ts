@@ -2,6 +2,7 @@ import { constants, type Stats } from 'node:fs';
 import { access, readlink, realpath, stat, writeFile } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
 import { cannotWrite, isSystemError } from './folder';
+import { writeInPlace } from './inPlaceFile';
 import { writeWhole, type FileContent } from './wholeFile';
 
 /** Matches the targets of /dev/stdout and similar links. The shell holds them open, so they must not be replaced. */
@@ -23,23 +24,13 @@ export async function writeOutput(path: string, content: FileContent): Promise<v
   );
   const target = await followLinks(path).catch(refused);
   if (found === null) return writeWhole(target, content);
+  if (!found.isFile() || DESCRIPTOR.test(target)) return writeFile(path, content).catch(refused);
   const isReplaceable =
-    found.isFile() &&
     found.nlink === 1 &&
     canKeepAccess(found) &&
-    !DESCRIPTOR.test(target) &&
     (await isWritable(target)) &&
     (await isWritable(dirname(target)));
-  if (isReplaceable) return writeWhole(target, content);
-  await writeFile(path, found.isFile() ? await inMemory(content) : content).catch(refused);
-}
-
-/** Reads a stream to its end, so that a cancelled or failed stream cannot truncate a file that is written in place. */
-async function inMemory(content: FileContent): Promise<FileContent> {
-  if (typeof content === 'string') return content;
-  const pieces: Uint8Array[] = [];
-  for await (const piece of content) pieces.push(Buffer.from(piece));
-  return pieces;
+  return isReplaceable ? writeWhole(target, content) : writeInPlace(target, content);
 }
 
 /** Whether this user may give a new file the same owner and group. On Windows, a new file would get its folder's ACL. */

@@ -40,7 +40,8 @@ export const useSaving = defineStore('saving', () => {
   const unsent = ref(0);
 
   function tell(fileName: string, outcome: ExportOutcome): void {
-    if (outcome.state === 'failed') toasts.problem(`${fileName} was not saved. ${outcome.problem}`);
+    // The message stays, because it may name the only whole copy of the file.
+    if (outcome.state === 'failed') toasts.failure(`${fileName} was not saved. ${outcome.problem}`);
     if (outcome.state !== 'completed') return;
     const { savedAs, rows } = outcome;
     const size = rows === null ? '' : ` — ${plural(rows, 'row')}`;
