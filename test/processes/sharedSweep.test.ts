@@ -1,4 +1,4 @@
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp, rename, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
@@ -116,7 +116,7 @@ describe('a sweep distributed across machines', needs('redis-server'), () => {
     expect(await bytesOf(log.folder)).toEqual(expected);
   });
 
-  it('can be stopped and resumed, locally or on workers', async () => {
+  it('can be stopped, renamed and resumed, locally or on workers', async () => {
     const expected = await bytesOnOneMachine(sweepOf());
     const worker = await startWorker('only');
     const stop = new AbortController();
@@ -126,8 +126,10 @@ describe('a sweep distributed across machines', needs('redis-server'), () => {
     });
     await share(log, stop.signal);
     expect(log.progress.state).toBe('stopped');
-    const resumed = await SweepLog.resume(folder, log.sweepId, '1.2.3');
+    await rename(log.folder, join(folder, 'my sweep'));
+    const resumed = await SweepLog.resume(folder, 'my sweep', '1.2.3');
     await share(resumed);
+    await rename(resumed.folder, log.folder);
     expect(await bytesOf(log.folder)).toEqual(expected);
     expect(worker.said[0]).toBe(`Waiting for sweeps at ${redis.address}, as only.`);
     expect(worker.said[1]).toMatch(/^Working on “sweep”, a sweep from \S+\.$/);

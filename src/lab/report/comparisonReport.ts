@@ -6,7 +6,7 @@ import type { Comparison, ComparisonRequest } from '../../shared/results/runs/co
 import { compareRuns } from '../compare/compareRuns';
 import { MIME_TYPES, textFile, type OutgoingFile } from '../runs/outgoingFile';
 import { GLOSSARY } from './glossary';
-import { shellLine } from './measureCommand';
+import { pathArgument, shellLine } from './measureCommand';
 import { dayInWords, reportPage } from './reportPage';
 
 export interface ComparisonReport {
@@ -44,7 +44,7 @@ export function comparisonReportPage({ comparison, trials, madeAt, version }: Co
   const runIds = runs.flatMap((run) => run.runIds);
   const pooled = runs.filter((run) => run.runIds.length > 1);
   const baselineName = runs.find(({ runId }) => runId === baseline)?.name ?? baseline;
-  const command = ['raft-lab', 'compare', ...runIds, '--baseline', baseline];
+  const command = ['raft-lab', 'compare', ...runIds.map(pathArgument), '--baseline', pathArgument(baseline)];
   return reportPage({
     kicker: ['comparison', dayInWords(madeAt)],
     title:

@@ -4,7 +4,7 @@ import { code, facts, section, text, type Block } from '../../shared/blocks/bloc
 import { hasUnknownSettings } from '../../shared/results/runs/run';
 import { formatJson } from '../runs/jsonFile';
 import type { ExperimentFile } from '../runs/runFiles';
-import { measureWords, shellLine } from './measureCommand';
+import { measureWords, pathArgument, shellLine } from './measureCommand';
 import type { RunReport } from './runReport';
 
 export function repeatSection(report: RunReport): Block | null {
@@ -12,7 +12,7 @@ export function repeatSection(report: RunReport): Block | null {
   const { experiment } = file;
   const fileName = `${file.runId}-experiment.json`;
   const words = measureWords(experiment);
-  const command = [`raft-lab run ${fileName}`];
+  const command = [shellLine(['raft-lab', 'run', pathArgument(fileName)])];
   if (words !== null) command.push('', '# or, without the file:', shellLine(words));
   return section(
     'How to reproduce',

@@ -94,3 +94,8 @@ export function shellLine(words: readonly string[]): string {
     .map((word) => (/^[\w.,:=/@%+-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`))
     .join(' ');
 }
+
+/** Writes a relative path or a run's id so that a command cannot take it for a flag. */
+export function pathArgument(path: string): string {
+  return path.startsWith('-') ? `./${path}` : path;
+}

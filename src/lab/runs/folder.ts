@@ -2,7 +2,9 @@ import { access, appendFile, mkdir, readdir } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { removePath } from '../../node/storage/busyFiles';
 import { LabError, messageOf } from '../../shared/basics/errors';
+import { plainLine } from '../../shared/basics/plainLine';
 import { slug } from '../../shared/basics/slug';
+import { ID_TIME, LONGEST_FOLDER_NAME } from '../../shared/results/resultId';
 
 export const RUN_FILES = {
   experiment: 'experiment.json',
@@ -27,6 +29,8 @@ export const REPORT_FILE = 'report.html';
 export const BACKUP_FOLDER = 'backup';
 /** Subfolder of a sweep that holds the run folders of its cells. */
 export const CELLS_FOLDER = 'cells';
+/** Subfolder of the runs or sweeps folder that holds deleted results. */
+export const TRASH = '.trash';
 
 const LONGEST_SLUG = 48;
 
@@ -41,12 +45,12 @@ export function runIdOf(startedAt: Date, name: string): string {
 
 /** Whether a name has the form that `runIdOf` gives to runs and sweeps. */
 export function isResultId(name: string): boolean {
-  return /^\d{4}-\d\d-\d\dT\d\d-\d\d-\d\dZ-/.test(name);
+  return ID_TIME.test(name);
 }
 
 /** Returns the part of a run's or sweep's id that comes from its name. */
 export function nameIn(runId: string): string {
-  return runId.replace(/^.*?Z-/, '').slice(0, 80);
+  return plainLine(runId.replace(ID_TIME, '')).slice(0, 80) || 'unnamed';
 }
 
 /** Whether a run id is that of a sweep's cell, which is unique only within its sweep. */
@@ -54,14 +58,23 @@ export function isCellId(runId: string): boolean {
   return /^cell-\d+$/.test(runId);
 }
 
-/**
- * Returns the path of a run's folder. The id must be a plain folder name, which prevents path traversal.
- *
- * @throws LabError `no-such-run` for any other id
- */
+/** Whether a run or sweep may have this id: the name of any direct child of its parent folder, except the trash. */
+export function isFolderName(id: string): boolean {
+  // Windows ignores dots and spaces at the end of a name, and a colon there names a drive or a stream.
+  const leadsElsewhere = process.platform === 'win32' ? /^[. ]*$|[/\\:]/ : /^\.{0,2}$|\//;
+  return !leadsElsewhere.test(id) && !id.includes('\0') && id.toLowerCase() !== TRASH;
+}
+
+/** @throws LabError `no-such-run` if the id is not a folder's name, which prevents path traversal */
 export function runFolderOf(runsFolder: string, runId: string): string {
-  if (!/^[A-Za-z0-9][A-Za-z0-9._-]*$/.test(runId)) throw noSuchRun(runsFolder, runId);
+  if (!isFolderName(runId)) throw noSuchRun(runsFolder, runId);
   return join(runsFolder, runId);
+}
+
+/** Appends to a folder's name, which is shortened if the result would be too long for a file system. */
+export function withSuffix(name: string, suffix: string): string {
+  const room = new Uint8Array(LONGEST_FOLDER_NAME - Buffer.byteLength(suffix));
+  return name.slice(0, new TextEncoder().encodeInto(name, room).read) + suffix;
 }
 
 export function noSuchRun(runsFolder: string, runId: string): LabError {

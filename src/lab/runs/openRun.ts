@@ -2,6 +2,7 @@ import { stat } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
 import type { z } from 'zod';
 import { LabError } from '../../shared/basics/errors';
+import { plainLine } from '../../shared/basics/plainLine';
 import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
 import { systemCodeOf } from '../basics/inputFile';
 import { digestOfRun } from './digestFile';
@@ -63,7 +64,9 @@ export async function openRun(
 /** Finds a cell's sweep by its folder, since the cells of 0.6.0 and earlier do not record it. */
 function sweepOfCell(runsFolder: string, runId: string): Pick<ExperimentFile, 'sweepId'> {
   const parent = resolve(runsFolder);
-  return isCellId(runId) && basename(parent) === CELLS_FOLDER ? { sweepId: basename(dirname(parent)) } : {};
+  return isCellId(runId) && basename(parent) === CELLS_FOLDER
+    ? { sweepId: plainLine(basename(dirname(parent))) }
+    : {};
 }
 
 /** Fills in `unknownSettings` for an imported run without that field, whose CSV had no setting columns. */

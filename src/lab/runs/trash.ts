@@ -5,19 +5,18 @@ import { removePath, renameFile } from '../../node/storage/busyFiles';
 import { LabError, messageOf } from '../../shared/basics/errors';
 import { isLockName, locksIn, unlock } from '../basics/folderLock';
 import { inSlices } from '../basics/inSlices';
-import { cannotWrite, isSystemError, isThere } from './folder';
+import { cannotWrite, isFolderName, isSystemError, isThere, TRASH, withSuffix } from './folder';
 import { requireRun } from './library';
 import { contentsOf, type Contents } from './ownFiles';
 import { isBeingWritten, lockResult, requireUnlocked, type ResultKind } from './resultLock';
 
 /** This file deletes runs and sweeps. Only the files that `contentsOf` names as the lab's are moved or erased. */
 
-export const TRASH = '.trash';
 /** How long a deleted run or sweep can be restored from the trash, ms. */
 const KEPT_MS = 7 * 24 * 3_600_000;
 /** Shortest interval between searches for expired trash, so that deleting many runs searches only once, ms. */
 const SEARCH_EVERY_MS = 60_000;
-const TOKEN = /^(?<name>[A-Za-z0-9][A-Za-z0-9._-]*)~(?<deletedMs>\d+)$/;
+const TOKEN = /^(?<name>.+)~(?<deletedMs>\d{1,15})$/s;
 
 /**
  * Moves a run to the trash, where it is kept for a week.
@@ -46,7 +45,7 @@ function inTurn<T>(change: () => Promise<T>): Promise<T> {
 
 /** Returns a deleted folder's name in the trash, which is also its undo token. */
 export function trashTokenOf(name: string, deletedMs: number): string {
-  return `${name}~${deletedMs}`;
+  return withSuffix(name, `~${deletedMs}`);
 }
 
 /** The time of the last search for expired trash, by folder of results. */
@@ -121,7 +120,7 @@ async function removeEmpty(root: string, folders: readonly string[]): Promise<vo
 export async function takeFromTrash(parent: string, undoToken: string, kind: ResultKind): Promise<void> {
   const name = TOKEN.exec(undoToken)?.groups?.['name'];
   const gone = new LabError('no-such-run', `That ${kind} is not in the trash, which has been emptied.`);
-  if (name === undefined) throw gone;
+  if (name === undefined || !isFolderName(name)) throw gone;
   const [from, to] = [join(parent, TRASH, undoToken), join(parent, name)];
   await inTurn(async () =>
     (await isThere(to)) ? moveOwn(contentsOf(from, kind, name), from, to) : renameFile(from, to),

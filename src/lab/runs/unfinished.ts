@@ -3,9 +3,17 @@ import { basename, join } from 'node:path';
 import { renameFile } from '../../node/storage/busyFiles';
 import { LabError } from '../../shared/basics/errors';
 import { unlock } from '../basics/folderLock';
-import { cannotWrite, isThere, madeFresh, removeRunFolder, runIdOf, type NewRunFolder } from './folder';
+import {
+  cannotWrite,
+  isThere,
+  madeFresh,
+  removeRunFolder,
+  runIdOf,
+  TRASH,
+  type NewRunFolder,
+} from './folder';
 import { lockResult } from './resultLock';
-import { trashTokenOf, TRASH } from './trash';
+import { trashTokenOf } from './trash';
 
 /** A run folder that is hidden from the run list until `finish` is called. */
 export interface UnfinishedRun extends NewRunFolder {

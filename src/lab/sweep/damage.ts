@@ -4,7 +4,7 @@ import { count, plural } from '../../shared/basics/format';
 import { experimentSchema } from '../../shared/experiment/experiment';
 import type { SweepInfo } from '../../shared/sweep/sweepData';
 import { fewAtOnce } from '../runs/fewAtOnce';
-import { RUN_FILES } from '../runs/folder';
+import { RUN_FILES, nameIn } from '../runs/folder';
 import { listRuns } from '../runs/library';
 import { CELLS_FOLDER, noSuchSweep, SWEEP_FILES, sweepFolderOf } from './sweepFiles';
 
@@ -52,7 +52,7 @@ export async function sweepWithoutFile(sweepsFolder: string, sweepId: string): P
       : `${plural(cells.length, 'cell')} with ${plural(trialsDone, 'trial')} are left, each a run in ${cellsFolder}`;
   return {
     sweepId,
-    name: sweepId.replace(/^.*?Z-/, ''),
+    name: nameIn(sweepId),
     startedAt,
     sweep: { name: sweepId, base, axes: [], stop: { trials: base.trials }, heartbeat: 'fixed' },
     complete: false,

@@ -4,7 +4,7 @@ import { LabError } from '../../shared/basics/errors';
 import { plainLine } from '../../shared/basics/plainLine';
 import { measuredStallsSchema } from '../../shared/delays/measuredStalls';
 import { sweepSchema, type Sweep } from '../../shared/sweep/sweep';
-import { SWEEP_FILES } from '../runs/folder';
+import { isFolderName, SWEEP_FILES } from '../runs/folder';
 import { isResult } from '../runs/recognise';
 import { readJson } from '../runs/jsonFile';
 import type { RecordedBy } from '../runs/recorder';
@@ -61,9 +61,9 @@ const sweepStandSchema = z.object({
 });
 export type SweepStand = z.infer<typeof sweepStandSchema>;
 
-/** @throws LabError `no-such-run` if the id is not a plain folder name, which prevents path traversal */
+/** @throws LabError `no-such-run` if the id is not a folder's name, which prevents path traversal */
 export function sweepFolderOf(sweepsFolder: string, sweepId: string): string {
-  if (/^[A-Za-z0-9][A-Za-z0-9._-]*$/.test(sweepId)) return join(sweepsFolder, sweepId);
+  if (isFolderName(sweepId)) return join(sweepsFolder, sweepId);
   throw noSuchSweep(sweepsFolder, sweepId);
 }
 

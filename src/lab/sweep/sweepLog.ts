@@ -1,4 +1,4 @@
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { messageOf } from '../../shared/basics/errors';
 import { StallTally, type MeasuredStalls } from '../../shared/delays/measuredStalls';
 import type { Experiment } from '../../shared/experiment/experiment';
@@ -45,6 +45,7 @@ interface LoggedCell extends PlannedCell {
  * folder is locked until `end` or `close`.
  */
 export class SweepLog {
+  /** The name of the sweep's folder. The files of a renamed or copied sweep keep the id with which it began. */
   readonly sweepId: string;
   readonly folder: string;
   readonly sweep: Sweep;
@@ -79,7 +80,7 @@ export class SweepLog {
     version: string,
   ) {
     const { sweepId, sweep, format, startedAt, versions, host } = file;
-    this.sweepId = sweepId;
+    this.sweepId = basename(folder);
     this.folder = folder;
     this.sweep = sweep;
     this.#lock = lock;

@@ -101,7 +101,7 @@ async function sendOffer(response: ServerResponse, transfer: FileTransfer | unde
     ...SECURITY_HEADERS,
     'Content-Type': mimeType,
     // RFC 6266: the browser saves the file under this name, and never renders it as a page.
-    'Content-Disposition': `attachment; filename*=UTF-8''${encodeURIComponent(fileName)}`,
+    'Content-Disposition': `attachment; filename*=UTF-8''${encodeURIComponent(fileName).replaceAll("'", '%27')}`,
   });
   // The headers open the browser's save dialog, which must not wait for the content.
   response.flushHeaders();

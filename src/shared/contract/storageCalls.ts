@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { resultIdSchema } from '../results/resultId';
 import {
   clusterRunsSchema,
   runSearchSchema,
@@ -10,7 +11,8 @@ import type { Deletion, TrashContents } from '../results/trash';
 import { sweepIdSchema } from '../sweep/sweepData';
 import { call } from './call';
 
-const undoTokenSchema = z.string().min(1).max(200);
+/** An undo token is the name of a folder in the trash. */
+const undoTokenSchema = resultIdSchema;
 
 /** The part of `CALLS` that lists, deletes and restores stored results. */
 export const STORAGE_CALLS = {

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { resultIdSchema } from '../results/resultId';
 import type { Risks, Stability } from '../predict/stability';
 import type { RunSummary } from '../results/runStatistics';
 import { labelChangeSchema, type Labelled } from '../results/labels';
@@ -70,7 +71,7 @@ export interface SweepProgress {
   readonly problem: string | null;
 }
 
-export const sweepIdSchema = z.string().min(1).max(200);
+export const sweepIdSchema = resultIdSchema;
 
 /** A request to update a sweep's name, tags or note. Omitted fields stay unchanged. */
 export const relabelSweepSchema = z.strictObject({ sweepId: sweepIdSchema, ...labelChangeSchema.shape });

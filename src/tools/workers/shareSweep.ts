@@ -116,7 +116,7 @@ class SharedOutSweep {
       options.say?.(text),
     );
     this.#edition = editionHere(options.version);
-    this.#run = `${log.sweepId.slice(-60)}-${randomUUID().slice(0, 8)}`;
+    this.#run = `${log.sweepId.slice(-60).replaceAll(/[^\w.-]/g, '-')}-${randomUUID().slice(0, 8)}`;
     this.#queue = new Queue(queueName(log.sweep.base.engine, this.#edition), {
       connection: redis,
       prefix: PREFIX,

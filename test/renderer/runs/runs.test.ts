@@ -38,6 +38,15 @@ describe('stored runs', () => {
     expect(opened().text()).toContain('No runs match your search');
   });
 
+  it('show a renamed folder, and open by its address even if it is named like a comparison', async () => {
+    const { lab, button } = await twoRuns();
+    lab.runs[0] = { ...lab.runs[0]!, runId: 'compare' };
+    await click(button('Refresh'));
+    expect(document.querySelector('[title="Folder: compare"]')?.textContent).toBe('compare');
+    await useRunsStore().show(['compare']);
+    expect(useRunsStore().opened?.info.name).toBe('Narrow');
+  });
+
   it('show n/a for split votes, with the reason, if their trials need no election', async () => {
     await twoRuns();
     const { runs } = opened().lab;

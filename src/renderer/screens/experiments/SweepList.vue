@@ -74,7 +74,11 @@ const rows = computed(() =>
               >
                 {{ row.info.name }}
               </button>
-              <LabelMarks :marks="row.info.damage === null ? [] : ['damaged']" :tags="row.info.tags" />
+              <LabelMarks
+                :marks="row.info.damage === null ? [] : ['damaged']"
+                :tags="row.info.tags"
+                :folder="row.info.sweepId"
+              />
             </div>
           </th>
           <td class="axes soft" :title="row.axes">{{ row.axes }}</td>

@@ -91,7 +91,7 @@ function marksOf({ runId, experiment, imported, damage }: RunInfo): readonly str
         <button type="button" class="name" :title="run.name" @click.stop="store.open(run)">
           {{ run.name }}
         </button>
-        <LabelMarks :marks="marksOf(run)" :tags="run.tags" />
+        <LabelMarks :marks="marksOf(run)" :tags="run.tags" :folder="run.runId" />
       </div>
     </th>
     <td

@@ -2,6 +2,7 @@ import { defineStore } from 'pinia';
 import { computed, ref, shallowRef } from 'vue';
 import type { Relabel, RunInfo } from '../../../shared/results/runs/run';
 import { messageOf } from '../../../shared/basics/errors';
+import { same } from '../../../shared/basics/same';
 import type { RunListing } from '../../../shared/results/runs/listing';
 import { textOfFile } from '../../../shared/basics/decodeText';
 import { turns } from '../../basics/turns';
@@ -14,7 +15,7 @@ import { importInWords } from './importWords';
 /** Interval for polling the progress of loading a run, ms. */
 const ASK_MS = 250;
 
-/** URL path segment that precedes the IDs of compared runs. */
+/** URL path segment that precedes the IDs of compared runs. Alone, it is the ID of a run. */
 const COMPARED = 'compare';
 
 export const useRunsStore = defineStore('runs', () => {
@@ -93,11 +94,11 @@ export const useRunsStore = defineStore('runs', () => {
 
   /** Opens the run or comparison named by URL path segments. For a missing run, shows a message and the list. */
   async function show(what: readonly string[]): Promise<void> {
-    if (what.length > 0 && what.join() === shown.value.join()) return;
+    if (what.length > 0 && same(what, shown.value)) return;
     close();
     const [first, ...others] = what;
     if (first === undefined) return;
-    if (first === COMPARED) {
+    if (first === COMPARED && others.length > 0) {
       compared.value = others;
       return;
     }

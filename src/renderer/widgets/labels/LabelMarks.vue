@@ -1,13 +1,22 @@
 <script setup lang="ts">
+import { renamedPart } from '../../../shared/results/resultId';
 import { plural } from '../../basics/format';
 
 /** Status badges and tags shown after the name of a run or sweep. More than two tags are shown as a count. */
-defineProps<{ marks?: readonly string[]; tags: readonly string[] }>();
+defineProps<{
+  marks?: readonly string[];
+  tags: readonly string[];
+  /** The name of the result's folder. It is shown if the user changed it, which tells a copy from its original. */
+  folder?: string;
+}>();
 
 const MOST_SHOWN = 2;
 </script>
 
 <template>
+  <span v-if="folder && renamedPart(folder)" class="mark folder truncate" :title="`Folder: ${folder}`">{{
+    renamedPart(folder)
+  }}</span>
   <span v-for="mark in marks" :key="mark" class="mark">{{ mark }}</span>
   <template v-if="tags.length <= MOST_SHOWN">
     <span v-for="tag in tags" :key="tag" class="mark tag one" :title="tag">{{ tag }}</span>
@@ -32,6 +41,10 @@ const MOST_SHOWN = 2;
   color: var(--text-faint);
   font-size: var(--size-small);
   font-weight: 450;
+}
+
+.folder {
+  max-width: min(160px, 40%);
 }
 
 .tag {

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { resultIdSchema } from '../resultId';
 import type { Experiment } from '../../experiment/experiment';
 import { labelChangeSchema, type Labelled } from '../labels';
 import type { RunSummary } from '../runStatistics';
@@ -6,7 +7,7 @@ import type { Proportion } from '../../basics/estimates';
 import type { DowntimeSpread } from '../spread';
 import type { TrialPoint } from '../trialRecord';
 
-export const runIdSchema = z.string().min(1).max(200);
+export const runIdSchema = resultIdSchema;
 
 export interface Damage {
   /** Message for the user, such as `trials.csv is cut off: 22 of 300 trials are left.` */

@@ -1,6 +1,6 @@
 import { diagnose as diagnoseLogs } from '../remedy/diagnose';
 import { diagnosisReportPage } from '../diagnosisReport';
-import { shellLine } from '../../../lab/report/measureCommand';
+import { pathArgument, shellLine } from '../../../lab/report/measureCommand';
 import { targetOf, writeOutput } from '../../../lab/runs/outputFile';
 import { LabError } from '../../../shared/basics/errors';
 import { megabytes } from '../../../shared/basics/format';
@@ -147,7 +147,7 @@ async function writeFiles(
     note(problem);
     return EXIT_FAILED;
   }
-  const next = shellLine(['raft-lab', 'sweep', plainLine(replay.startsWith('-') ? `./${replay}` : replay)]);
+  const next = shellLine(['raft-lab', 'sweep', plainLine(pathArgument(replay))]);
   await write(replay, replayFile(diagnosis, replayOn), ` Run it with: ${next}`);
   return 0;
 }
