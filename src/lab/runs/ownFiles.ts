@@ -12,6 +12,13 @@ import { TRACES_FILE } from './traces';
 import { PART_NAME } from './wholeFile';
 
 const READ_BYTES = 4096;
+/** The files in which Finder, Explorer and Dolphin keep a folder's view, thumbnails and attributes. */
+const FILE_MANAGER_NAME = /^(?:\.DS_Store|\._.+|Thumbs\.db|desktop\.ini|\.directory)$/i;
+
+/** Whether a file manager wrote this entry. It is neither the lab's nor the user's, and goes with its folder. */
+export function isFolderMetadata(entry: Dirent): boolean {
+  return entry.isFile() && FILE_MANAGER_NAME.test(entry.name);
+}
 
 /** A folder's content by author. Paths are relative to the folder, and `''` is the folder itself. */
 export interface Contents {
@@ -19,7 +26,7 @@ export interface Contents {
   readonly own: string[];
   /** The folders that the lab created, each after its subfolders. */
   readonly folders: string[];
-  /** All other files and folders, including exports that the user saved here. */
+  /** All other files and folders, including exports that the user saved here, except the folders' metadata. */
   readonly others: string[];
 }
 
@@ -36,7 +43,7 @@ export function contentsOf(root: string, kind: ResultKind, name = basename(root)
   function visit(folder: string, take: (entry: Dirent, path: string) => boolean): true {
     for (const entry of readdirSync(join(root, folder), { withFileTypes: true })) {
       const path = join(folder, entry.name);
-      if (!take(entry, path)) contents.others.push(path);
+      if (!isFolderMetadata(entry) && !take(entry, path)) contents.others.push(path);
     }
     contents.folders.push(folder);
     return true;

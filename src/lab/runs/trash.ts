@@ -7,7 +7,7 @@ import { isLockName, locksIn, unlock } from '../basics/folderLock';
 import { inSlices } from '../basics/inSlices';
 import { cannotWrite, isFolderName, isSystemError, isThere, TRASH, withSuffix } from './folder';
 import { requireRun } from './library';
-import { contentsOf, type Contents } from './ownFiles';
+import { contentsOf, isFolderMetadata, type Contents } from './ownFiles';
 import { isBeingWritten, lockResult, requireUnlocked, type ResultKind } from './resultLock';
 
 /** This file deletes runs and sweeps. Only the files that `contentsOf` names as the lab's are moved or erased. */
@@ -113,7 +113,14 @@ async function moveOwn({ own, folders }: Contents, from: string, to: string): Pr
 }
 
 async function removeEmpty(root: string, folders: readonly string[]): Promise<void> {
-  for (const folder of folders) await rmdir(join(root, folder)).catch(() => undefined);
+  for (const folder of folders) await removeIfEmpty(join(root, folder)).catch(() => undefined);
+}
+
+async function removeIfEmpty(folder: string): Promise<void> {
+  const entries = await readdir(folder, { withFileTypes: true });
+  if (!entries.every(isFolderMetadata)) return;
+  for (const { name } of entries) await removePath(join(folder, name));
+  await rmdir(folder);
 }
 
 /** @throws LabError `no-such-run` when the folder is no longer in the trash, `io` */

@@ -178,6 +178,27 @@ describe('the user’s files in a run’s folder', () => {
   });
 });
 
+describe('a file manager’s files', () => {
+  const METADATA = { '.DS_Store': 'a', 'Thumbs.db': 'b', 'Desktop.ini': 'c', '._trials.csv': 'd' };
+  beforeEach(() => {
+    copyRun();
+    for (const folder of [RUN, `${RUN}/nodes`]) write(folder, METADATA);
+  });
+
+  it('keep no deleted folder alive, in place or in the trash', async () => {
+    await deleteRun(root, RUN);
+    expect([readdirSync(root), (await trashOf(root, 'run')).others]).toEqual([['.trash'], []]);
+    await emptyTrash(root, 'run');
+    expect(readdirSync(join(root, '.trash'))).toEqual([]);
+  });
+
+  it('stay beside the user’s files', async () => {
+    write(RUN, { 'notes.txt': 'Mine.' });
+    await deleteRun(root, RUN);
+    expect(filesIn(RUN)).toEqual({ ...METADATA, 'notes.txt': 'Mine.' });
+  });
+});
+
 it('a copy of experiment.json does not make the user’s trials.csv the lab’s', async () => {
   const mine = { 'trials.csv': 'subject,dose\n1,20\n', 'summary.json': 'unfinished' };
   write('thesis', { ...mine, 'experiment.json': own('experiment.json') });
