@@ -1,14 +1,16 @@
 import { lstatSync } from 'node:fs';
-import { mkdir, readdir, rmdir } from 'node:fs/promises';
+import { mkdir, readdir, realpath, rmdir } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { removePath, renameFile } from '../../node/storage/busyFiles';
 import { LabError, messageOf } from '../../shared/basics/errors';
 import { isLockName, locksIn, unlock } from '../basics/folderLock';
 import { inSlices } from '../basics/inSlices';
-import { cannotWrite, isFolderName, isSystemError, isThere, TRASH, withSuffix } from './folder';
+import { cannotWrite, isSystemError, TRASH, withSuffix } from './folder';
 import { requireRun } from './library';
 import { contentsOf, isFolderMetadata, type Contents } from './ownFiles';
-import { isBeingWritten, lockResult, requireUnlocked, type ResultKind } from './resultLock';
+import { isResult } from './recognise';
+import { lockResult, requireUnlocked, type ResultKind } from './resultLock';
+import { erasableIn, trashedIn, trashEntryOf, trashTokenOf, type TrashEntry } from './trashEntries';
 
 /** This file deletes runs and sweeps. Only the files that `contentsOf` names as the lab's are moved or erased. */
 
@@ -16,7 +18,6 @@ import { isBeingWritten, lockResult, requireUnlocked, type ResultKind } from './
 const KEPT_MS = 7 * 24 * 3_600_000;
 /** Shortest interval between searches for expired trash, so that deleting many runs searches only once, ms. */
 const SEARCH_EVERY_MS = 60_000;
-const TOKEN = /^(?<name>.+)~(?<deletedMs>\d{1,15})$/s;
 
 /**
  * Moves a run to the trash, where it is kept for a week.
@@ -43,11 +44,6 @@ function inTurn<T>(change: () => Promise<T>): Promise<T> {
   return changed;
 }
 
-/** Returns a deleted folder's name in the trash, which is also its undo token. */
-export function trashTokenOf(name: string, deletedMs: number): string {
-  return withSuffix(name, `~${deletedMs}`);
-}
-
 /** The time of the last search for expired trash, by folder of results. */
 const searchedMs = new Map<string, number>();
 
@@ -70,15 +66,18 @@ export async function moveToTrash(
     await emptyTrash(parent, kind, nowMs - KEPT_MS).catch(() => undefined);
   }
   return inTurn(async () => {
-    const lock = await lockResult(folder, kind);
+    let lock = await lockResult(folder, kind);
     try {
+      // If the folder is a link, the lock stays behind in the link's target.
+      lock = await realpath(lock);
       await mkdir(trash, { recursive: true });
-      const undoToken = await freeToken(trash, name, nowMs);
+      const undoToken = freeToken(trash, name, nowMs);
       const target = join(trash, undoToken);
       const contents = contentsOf(folder, kind);
       await (contents.others.length === 0 ? renameFile(folder, target) : moveOwn(contents, folder, target));
       // Remove the lock files that moved with the folder: ours, and those of processes that were trying to lock it.
-      for (const { path } of await locksIn(target).catch(() => [])) await unlock(path);
+      const movedLocks = isRealFolder(target) ? await locksIn(target).catch(() => []) : [];
+      for (const { path } of movedLocks) await unlock(path);
       return undoToken;
     } catch (error) {
       throw cannotWrite(folder, error);
@@ -88,9 +87,14 @@ export async function moveToTrash(
   });
 }
 
-async function freeToken(trash: string, name: string, nowMs: number): Promise<string> {
+/** Whether anything has this path, even a broken link. */
+const isTaken = (path: string): boolean => lstatSync(path, { throwIfNoEntry: false }) !== undefined;
+const isRealFolder = (path: string): boolean =>
+  lstatSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
+
+function freeToken(trash: string, name: string, nowMs: number): string {
   let deletedMs = nowMs;
-  while (await isThere(join(trash, trashTokenOf(name, deletedMs)))) deletedMs += 1;
+  while (isTaken(join(trash, trashTokenOf(name, deletedMs)))) deletedMs += 1;
   return trashTokenOf(name, deletedMs);
 }
 
@@ -100,7 +104,7 @@ async function moveOwn({ own, folders }: Contents, from: string, to: string): Pr
   try {
     for (const folder of folders) await mkdir(join(to, folder), { recursive: true });
     for (const file of own.filter((path) => !isLockName(basename(path)))) {
-      if (await isThere(join(to, file))) throw new Error(`${join(to, file)} already exists`);
+      if (isTaken(join(to, file))) throw new Error(`${join(to, file)} already exists`);
       await renameFile(join(from, file), join(to, file));
       moved.push(file);
     }
@@ -123,17 +127,32 @@ async function removeIfEmpty(folder: string): Promise<void> {
   await rmdir(folder);
 }
 
-/** @throws LabError `no-such-run` when the folder is no longer in the trash, `io` */
+/**
+ * Restores a result under its former name or, if that is taken, as `name (2)`.
+ *
+ * @throws LabError `no-such-run` when the folder is no longer in the trash, `io`
+ */
 export async function takeFromTrash(parent: string, undoToken: string, kind: ResultKind): Promise<void> {
-  const name = TOKEN.exec(undoToken)?.groups?.['name'];
-  const gone = new LabError('no-such-run', `That ${kind} is not in the trash, which has been emptied.`);
-  if (name === undefined || !isFolderName(name)) throw gone;
-  const [from, to] = [join(parent, TRASH, undoToken), join(parent, name)];
-  await inTurn(async () =>
-    (await isThere(to)) ? moveOwn(contentsOf(from, kind, name), from, to) : renameFile(from, to),
-  ).catch((error: unknown) => {
+  const entry = trashEntryOf(parent, undoToken);
+  const gone = new LabError(
+    'no-such-run',
+    `That ${kind} is not in the trash: it has been restored or erased.`,
+  );
+  if (entry === null) throw gone;
+  await inTurn(() => moveBack(parent, entry, kind)).catch((error: unknown) => {
     throw isSystemError(error, 'ENOENT') ? gone : cannotWrite(parent, error);
   });
+}
+
+async function moveBack(parent: string, { folder, name }: TrashEntry, kind: ResultKind): Promise<void> {
+  let place = join(parent, name);
+  // A result rejoins the user's files that stayed behind, but never mixes with another result.
+  if (isRealFolder(folder) && isRealFolder(place) && !isResult(place, kind)) {
+    const contents = contentsOf(folder, kind, name);
+    if (!contents.own.some((file) => isTaken(join(place, file)))) return moveOwn(contents, folder, place);
+  }
+  for (let copy = 2; isTaken(place); copy++) place = join(parent, withSuffix(name, ` (${copy})`));
+  return renameFile(folder, place);
 }
 
 /** Erases a run or sweep without the trash, and so needs no free space. @throws LabError `busy`, `io` */
@@ -181,33 +200,4 @@ export async function trashOf(
     for (const other of others) total.others.push(join(trashed.folder, other));
   });
   return total;
-}
-
-interface Trashed {
-  readonly folder: string;
-  /** The folder's name before its deletion. */
-  readonly name: string;
-  readonly deletedMs: number;
-}
-
-/** Skips entries that are not named by an undo token, because other programs also use a folder named `.trash`. */
-async function trashedIn(parent: string): Promise<Trashed[]> {
-  const tokens = await readdir(join(parent, TRASH)).catch(() => []);
-  return tokens.flatMap((token) => {
-    const { name, deletedMs } = TOKEN.exec(token)?.groups ?? {};
-    return name === undefined
-      ? []
-      : { folder: join(parent, TRASH, token), name, deletedMs: Number(deletedMs) };
-  });
-}
-
-/** Finds nothing to erase in a folder that cannot be read, or that an import is still writing. */
-async function erasableIn({ folder, name }: Trashed, kind: ResultKind): Promise<Contents> {
-  try {
-    const contents = contentsOf(folder, kind, name);
-    const isInUse = contents.own.some(isLockName) && (await isBeingWritten(folder));
-    return isInUse ? { own: [], folders: [], others: [] } : contents;
-  } catch (error) {
-    return { own: [], folders: [], others: isSystemError(error, 'ENOENT') ? [] : [''] };
-  }
 }

@@ -13,7 +13,7 @@ import {
   type NewRunFolder,
 } from './folder';
 import { lockResult } from './resultLock';
-import { trashTokenOf } from './trash';
+import { trashTokenOf } from './trashEntries';
 
 /** A run folder that is hidden from the run list until `finish` is called. */
 export interface UnfinishedRun extends NewRunFolder {

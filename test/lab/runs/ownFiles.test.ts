@@ -159,9 +159,9 @@ describe('the user’s files in a run’s folder', () => {
   it('are not replaced by Undo', async () => {
     const undoToken = await deleteRun(root, RUN);
     write(RUN, { 'trials.csv': 'Mine too.' });
-    const before = filesIn('');
-    await expect(restoreRun(root, undoToken)).rejects.toThrow('already exists');
-    expect(filesIn('')).toEqual(before);
+    const before = filesIn(RUN);
+    await restoreRun(root, undoToken);
+    expect([filesIn(RUN), await listed()]).toEqual([before, [`${RUN} (2)`]]);
   });
 
   it('stay when the run is erased without the trash', async () => {
@@ -225,6 +225,28 @@ it('erasing a link to a run keeps the run, and a loop of links hides nothing', n
   await deleteRun(root, 'latest');
   await emptyTrash(root, 'run');
   expect([filesIn(RUN), await listed()]).toEqual([before, [RUN]]);
+});
+
+it('a relative link to a run can be deleted again after Undo, and erased', needs('POSIX'), async () => {
+  copyRun();
+  const before = filesIn(RUN);
+  symlinkSync(RUN, join(root, 'latest'));
+  await restoreRun(root, await deleteRun(root, 'latest'));
+  await deleteRun(root, 'latest');
+  await emptyTrash(root, 'run');
+  expect([filesIn(RUN), readdirSync(join(root, '.trash'))]).toEqual([before, []]);
+});
+
+it('runs that were deleted under one name are restored side by side', async () => {
+  const undoTokens = [];
+  for (const note of ['first', 'second', 'third']) {
+    copyRun('mine');
+    await relabelRun(root, { runId: 'mine', note });
+    undoTokens.push(await deleteRun(root, 'mine'));
+  }
+  for (const undoToken of undoTokens) await restoreRun(root, undoToken);
+  const notes = Object.fromEntries((await listRuns(root)).map(({ runId, note }) => [runId, note]));
+  expect(notes).toEqual({ mine: 'first', 'mine (2)': 'second', 'mine (3)': 'third' });
 });
 
 it('another program’s files in .trash are neither counted nor erased', async () => {
