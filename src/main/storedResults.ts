@@ -1,10 +1,12 @@
 import { constants } from 'node:os';
 import { RunCatalog } from '../lab/runs/catalog';
 import { isSystemError, isThere, runFolderOf } from '../lab/runs/folder';
-import { requireRun } from '../lab/runs/library';
+import { headOf, requireRun } from '../lab/runs/library';
+import { openRun } from '../lab/runs/openRun';
 import { runsIn } from '../lab/runs/runSource';
 import { deleteRun, emptyTrash, eraseResult, restoreRun, trashOf } from '../lab/runs/trash';
-import { deleteSweep, restoreSweep } from '../lab/sweep/library';
+import { deletedIn } from '../lab/runs/trashList';
+import { deleteSweep, restoreSweep, sweepInfo } from '../lab/sweep/library';
 import { requireSweep, sweepFolderOf } from '../lab/sweep/sweepFiles';
 import type { FileOffers } from '../service/windows/fileOffers';
 import type { LabApi } from '../shared/contract/contract';
@@ -43,6 +45,11 @@ export function storedResults(
       const [runs, sweeps] = [await trashOf(runsFolder, 'run'), await trashOf(sweepsFolder, 'sweep')];
       const others = [...runs.others, ...sweeps.others];
       return { runs: runs.results, sweeps: sweeps.results, bytes: runs.bytes + sweeps.bytes, others };
+    },
+    async listTrash() {
+      const runs = await deletedIn(runsFolder, 'run', (folder, id) => openRun(folder, id).then(headOf));
+      const sweeps = await deletedIn(sweepsFolder, 'sweep', sweepInfo);
+      return [...runs, ...sweeps].sort((a, b) => b.deletedAt.localeCompare(a.deletedAt));
     },
     emptyTrash: () => emptyTrash(runsFolder, 'run').finally(() => emptyTrash(sweepsFolder, 'sweep')),
   };

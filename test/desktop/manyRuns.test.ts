@@ -33,7 +33,7 @@ it('a long list draws few rows, works by keyboard, and can be deleted without th
   await page.getByText('1 of 300; 297 selected not shown').waitFor();
   await window.button('Delete 298').click();
   await page.getByText('298 runs deleted. Your own files stay in').waitFor();
-  await page.getByRole('button', { name: /^Empty trash \(/ }).press('Enter');
+  await page.getByRole('button', { name: /^Trash \(/ }).press('Enter');
   await page.getByRole('dialog').getByText('thesis~1').waitFor();
   await page.getByRole('button', { name: 'Empty trash', exact: true }).click();
   await window.button('Your files in the trash…').waitFor();

@@ -600,6 +600,17 @@ export class FakeLab implements LabApi {
   readTrash: LabApi['readTrash'] = () =>
     Promise.resolve({ runs: this.#trash.size, sweeps: 0, bytes: 2_900_000 * this.#trash.size, others: [] });
 
+  listTrash: LabApi['listTrash'] = () =>
+    Promise.resolve(
+      [...this.#trash].map(([id, run]) => ({
+        ...run,
+        kind: 'run',
+        id,
+        undoToken: id,
+        deletedAt: run.startedAt,
+      })),
+    );
+
   emptyTrash(): Promise<void> {
     this.#trash.clear();
     return Promise.resolve();

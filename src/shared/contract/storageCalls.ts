@@ -7,7 +7,7 @@ import {
   type RunListing,
 } from '../results/runs/listing';
 import { runIdSchema, type RunInfo } from '../results/runs/run';
-import type { Deletion, TrashContents } from '../results/trash';
+import type { DeletedResult, Deletion, TrashContents } from '../results/trash';
 import { sweepIdSchema } from '../sweep/sweepData';
 import { call } from './call';
 
@@ -34,6 +34,8 @@ export const STORAGE_CALLS = {
   /** Erases a run or sweep for which the trash has no room. */
   eraseResult: call(z.strictObject({ kind: z.enum(['run', 'sweep']), id: runIdSchema })),
   readTrash: call().answers<TrashContents>(),
+  /** Lists the deleted runs and sweeps, latest deletion first. Unlike `readTrash`, it opens each of them. */
+  listTrash: call().answers<readonly DeletedResult[]>(),
   emptyTrash: call(),
 } as const;
 

@@ -1,9 +1,22 @@
+import type { Labelled } from './labels';
+
 /** The outcome of deleting a run or sweep. */
 export interface Deletion {
   /** Restores the result. Null if nothing was deleted, because the disk is too full to use the trash. */
   readonly undoToken: string | null;
   /** The result's folder, if it remains because it holds files that the lab did not store. */
   readonly keptFolder?: string;
+}
+
+/** A run or sweep that can be restored from the trash. Times are in UTC, ISO 8601. */
+export interface DeletedResult extends Labelled {
+  readonly kind: 'run' | 'sweep';
+  /** The result's id before its deletion. Several deleted results may share it. */
+  readonly id: string;
+  readonly undoToken: string;
+  /** Null if the result cannot be read. */
+  readonly startedAt: string | null;
+  readonly deletedAt: string;
 }
 
 export interface TrashContents {

@@ -331,12 +331,38 @@ describe('selected runs', () => {
     await selectAll();
     await click(opened().button('Delete 2'));
     expect([names(), opened().text()]).toEqual([[], expect.stringContaining('2 runs deleted')]);
-    await click(opened().button('Empty trash (5.8 MB)…'));
-    expect(opened().text()).toContain('This permanently erases 2 runs, and frees 5.8 MB.');
+    await click(opened().button('Trash (5.8 MB)…'));
+    expect(opened().text()).toContain('Emptying permanently erases 2 runs, and frees 5.8 MB.');
     expect((await lab.readTrash()).runs).toBe(2);
     await click(opened().button(/^Empty trash$/));
     expect((await lab.readTrash()).runs).toBe(0);
-    expect(opened().text()).not.toMatch(/Empty trash|Undo/);
+    expect(opened().text()).not.toMatch(/Trash \(|Undo/);
+  });
+
+  async function twoInOpenTrash(): Promise<OpenWindow> {
+    const open = await twoRuns();
+    await selectAll();
+    await click(open.button('Delete 2'));
+    await click(open.button('Trash (5.8 MB)…'));
+    return open;
+  }
+
+  it('are restored one by one from the trash, and Undo then restores only the rest', async () => {
+    const { lab, button, text } = await twoInOpenTrash();
+    const restoreRun = vi.spyOn(lab, 'restoreRun');
+    await click(button('Restore Wide'));
+    await click(button('Restored Wide'));
+    expect(text()).toContain('erases 1 run,');
+    await click(button('Done'));
+    expect(names()).toEqual(['Wide']);
+    await click(button('Undo'));
+    expect([names().toSorted(), restoreRun.mock.calls.length]).toEqual([['Narrow', 'Wide'], 2]);
+  });
+
+  it('are restored together from the trash, which withdraws Undo', async () => {
+    const { lab, button, text } = await twoInOpenTrash();
+    await click(button('Restore all'));
+    expect([lab.runs.length, text().includes('Undo')]).toEqual([2, false]);
   });
 
   it('are deleted although one of them is refused, which stays selected', async () => {

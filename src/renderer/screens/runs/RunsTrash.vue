@@ -7,10 +7,11 @@ import { useLabStore } from '../../state/cluster/labStore';
 import { useSweepStore } from '../../state/experiments/sweepStore';
 import { useRunsStore } from '../../state/runs/runsStore';
 import { useToastStore } from '../../state/view/toastStore';
-import FormDialog from '../../widgets/ui/FormDialog.vue';
 import UiButton from '../../widgets/ui/UiButton.vue';
+import UiDialog from '../../widgets/ui/UiDialog.vue';
+import TrashList from './TrashList.vue';
 
-/** Shows the size of the trash, and empties the trash after a question. */
+/** Shows the size of the trash, and opens a dialog that restores from the trash or empties it. */
 const MOST_NAMED = 5;
 
 const lab = useLabStore();
@@ -18,9 +19,10 @@ const runs = useRunsStore();
 const sweeps = useSweepStore();
 const toasts = useToastStore();
 const trash = shallowRef<TrashContents | null>(null);
-const state = ref<'idle' | 'asking' | 'emptying'>('idle');
-/** Whether `trash` may be out of date, in which case the question would understate what is erased. */
+const state = ref<'idle' | 'open' | 'emptying'>('idle');
+/** Whether `trash` may be out of date, in which case the dialog would understate what is erased. */
 const isReading = ref(false);
+const isRestoring = ref(false);
 
 keepLoaded(
   () =>
@@ -44,6 +46,11 @@ const erasable = computed(() => {
 const size = computed(() => diskSpace(trash.value?.bytes ?? 0));
 const others = computed(() => trash.value?.others ?? []);
 
+function close(): void {
+  state.value = 'idle';
+  isRestoring.value = false;
+}
+
 async function empty(): Promise<void> {
   const freed = size.value;
   state.value = 'emptying';
@@ -56,39 +63,58 @@ async function empty(): Promise<void> {
 
 <template>
   <UiButton v-if="state === 'emptying'" small disabled>Emptying the trash…</UiButton>
-  <UiButton v-else-if="erasable !== ''" small :disabled="runs.deleting !== null" @click="state = 'asking'">
-    Empty trash ({{ size }})…
+  <UiButton v-else-if="erasable !== ''" small :disabled="runs.deleting !== null" @click="state = 'open'">
+    Trash ({{ size }})…
   </UiButton>
-  <UiButton v-else-if="others.length > 0" small @click="state = 'asking'">Your files in the trash…</UiButton>
+  <UiButton v-else-if="others.length > 0" small @click="state = 'open'">Your files in the trash…</UiButton>
   <UiButton v-else small disabled>{{ trash === null ? 'Trash' : 'The trash is empty' }}</UiButton>
-  <FormDialog
-    :open="state === 'asking'"
-    title="Empty the trash"
-    :about="
-      erasable === ''
-        ? 'The trash holds no runs or sweeps.'
-        : `This permanently erases ${erasable}, and frees ${size}.`
-    "
-    action="Empty trash"
-    :wide="others.length > 0"
-    :disabled="erasable === '' || isReading"
-    @update:open="state = 'idle'"
-    @submit="empty"
+  <UiDialog
+    :open="state === 'open'"
+    title="Trash"
+    about="Deleted runs and sweeps stay here for at least a week."
+    wide
+    @update:open="close"
   >
-    <template v-if="others.length > 0">
-      <p class="full-row">
-        Raft Lab did not store the following, and never erases them. You can move them back or delete them
-        yourself.
-      </p>
-      <ul class="full-row selectable soft small">
-        <li v-for="path in others.slice(0, MOST_NAMED)" :key="path">{{ path }}</li>
-        <li v-if="others.length > MOST_NAMED">and {{ count(others.length - MOST_NAMED) }} more</li>
-      </ul>
-    </template>
-  </FormDialog>
+    <div class="body flex-column">
+      <TrashList @busy="isRestoring = $event" />
+      <template v-if="others.length > 0">
+        <p>
+          Raft Lab did not store the following, and never erases them. You can move them back or delete them
+          yourself.
+        </p>
+        <ul class="selectable soft small">
+          <li v-for="path in others.slice(0, MOST_NAMED)" :key="path">{{ path }}</li>
+          <li v-if="others.length > MOST_NAMED">and {{ count(others.length - MOST_NAMED) }} more</li>
+        </ul>
+      </template>
+      <footer>
+        <p class="space soft small">
+          {{
+            erasable === ''
+              ? 'The trash holds no runs or sweeps.'
+              : `Emptying permanently erases ${erasable}, and frees ${size}.`
+          }}
+        </p>
+        <button
+          type="button"
+          class="button"
+          :disabled="erasable === '' || isReading || isRestoring"
+          @click="empty"
+        >
+          Empty trash
+        </button>
+        <button type="button" class="button primary" @click="close">Done</button>
+      </footer>
+    </div>
+  </UiDialog>
 </template>
 
 <style scoped>
+.body {
+  gap: 8px;
+  margin-top: 12px;
+}
+
 li {
   overflow-wrap: anywhere;
 }

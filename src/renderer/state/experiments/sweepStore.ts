@@ -282,6 +282,7 @@ export const useSweepStore = defineStore('sweep', () => {
     unfinished,
     resume,
     remove,
+    restore: deletions.restore,
     openSweep,
     close,
     show,

@@ -158,6 +158,7 @@ export const useRunsStore = defineStore('runs', () => {
     show,
     relabel,
     remove: deletions.remove,
+    restore: deletions.restore,
     deleting: deletions.progress,
     importFiles,
   };

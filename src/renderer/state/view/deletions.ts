@@ -9,6 +9,10 @@ interface Named {
   readonly name: string;
 }
 
+interface Restorable {
+  readonly undoToken: string;
+}
+
 interface Stored {
   readonly remove: (id: string) => Promise<Deletion>;
   readonly restore: (undoToken: string) => Promise<void>;
@@ -28,7 +32,10 @@ export function useDeletions(kind: 'run' | 'sweep', stored: Stored) {
   const toasts = useToastStore();
   /** A text such as "150 of 900 deleted" during a large change, or else null. */
   const progress = shallowRef<string | null>(null);
-  let shown: { readonly toast: number; readonly undoTokens: readonly string[] } | null = null;
+  /** What the Undo of each toast has left to restore, by the toast's ID. */
+  const undoable = new Map<number, readonly Restorable[]>();
+  /** The ID of the toast into which the next deletion is merged, if that toast is still visible. */
+  let mergingToast: number | null = null;
 
   /** Continues after a failure, and reports all failures in one message. Returns the items that succeeded. */
   async function forEach<T>(
@@ -57,9 +64,25 @@ export function useDeletions(kind: 'run' | 'sweep', stored: Stored) {
   const inWords = ([first, ...others]: readonly Named[]): string =>
     first !== undefined && others.length === 0 ? first.name : plural(others.length + 1, kind);
 
-  async function restore(undoTokens: readonly string[]): Promise<void> {
-    await forEach(undoTokens, 'restored', stored.restore);
+  /** Returns the results that were restored. A toast whose Undo has nothing left to restore is dismissed. */
+  async function restore<T extends Restorable>(results: readonly T[]): Promise<T[]> {
+    const tokens = new Set(results.map(({ undoToken }) => undoToken));
+    for (const [toast, offered] of undoable) {
+      const left = offered.filter(({ undoToken }) => !tokens.has(undoToken));
+      if (left.length > 0 && toasts.isShown(toast)) undoable.set(toast, left);
+      else withdraw(toast);
+    }
+    const restored = await forEach(results, 'restored', ({ undoToken }) => stored.restore(undoToken));
     await stored.refresh([]);
+    return restored;
+  }
+
+  /** Dismisses a toast, and returns what its Undo had left to restore. */
+  function withdraw(toast: number): readonly Restorable[] {
+    const left = undoable.get(toast) ?? [];
+    undoable.delete(toast);
+    toasts.dismiss(toast);
+    return left;
   }
 
   async function erase(results: readonly Named[]): Promise<void> {
@@ -69,20 +92,17 @@ export function useDeletions(kind: 'run' | 'sweep', stored: Stored) {
   }
 
   function offerUndo(deleted: readonly (Named & Deletion)[]): void {
-    const before = shown !== null && toasts.isShown(shown.toast) ? shown : null;
-    if (before !== null) toasts.dismiss(before.toast);
-    const undoTokens = [
-      ...(before?.undoTokens ?? []),
-      ...deleted.flatMap(({ undoToken }) => undoToken ?? []),
-    ];
-    const what = before === null ? inWords(deleted) : plural(undoTokens.length, kind);
+    const before = mergingToast !== null && toasts.isShown(mergingToast) ? withdraw(mergingToast) : [];
+    const all = [...before, ...deleted.flatMap(({ undoToken }) => (undoToken === null ? [] : { undoToken }))];
+    const what = before.length === 0 ? inWords(deleted) : plural(all.length, kind);
     const [kept, ...alsoKept] = deleted.flatMap(({ keptFolder }) => keptFolder ?? []);
     const more = alsoKept.length === 0 ? '' : ` and ${plural(alsoKept.length, 'other folder')}`;
     const text = `${what} deleted${kept === undefined ? '' : `. Your own files stay in ${kept}${more}.`}`;
-    const isLarge = undoTokens.length > PROGRESS_STEP;
-    const toast = toasts.undoable(text, () => void restore(undoTokens), isLarge);
+    const isLarge = all.length > PROGRESS_STEP;
+    const toast = toasts.undoable(text, () => void restore(withdraw(toast)), isLarge);
+    undoable.set(toast, all);
     // The toast of a large deletion stays, so undoing a much later deletion must not include it.
-    shown = isLarge ? null : { toast, undoTokens };
+    mergingToast = isLarge ? null : toast;
   }
 
   async function remove(results: readonly Named[]): Promise<void> {
@@ -101,5 +121,5 @@ export function useDeletions(kind: 'run' | 'sweep', stored: Stored) {
     });
   }
 
-  return { remove, progress };
+  return { remove, restore, progress };
 }
