@@ -6,7 +6,6 @@ import { methodOf, taskOf } from '../../shared/pools/method';
 import { hasTrials, isMeasuredRun } from '../../shared/pools/result';
 import { beyondSetup, clusterKey, setupKey, setupOf } from '../../shared/pools/setup';
 import {
-  MOST_PINS_DRAWN,
   MOST_RUNS_PER_ROW,
   type ClusterRun,
   type ClusterRunsRequest,
@@ -55,9 +54,7 @@ export class RunCatalog {
     return {
       runIds: heads.map(({ runId }) => runId),
       tags: tagsOf(heads),
-      pinned: heads
-        .flatMap(({ pinned, runId, name }) => (pinned ? { runId, name } : []))
-        .slice(0, MOST_PINS_DRAWN),
+      pinned: heads.flatMap(({ pinned, runId, name }) => (pinned ? { runId, name } : [])),
       clusters: [...new Set(await this.source.map(heads.filter(isMeasuredRun), this.#clusterOf))],
     };
   }

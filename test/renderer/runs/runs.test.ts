@@ -365,6 +365,24 @@ describe('selected runs', () => {
     expect([lab.runs.length, text().includes('Undo')]).toEqual([2, false]);
   });
 
+  it('are deleted only after a question if some are pinned, even more than Live draws', async () => {
+    const { lab, button, text } = await twoRuns();
+    lab.runs.push(...['a', 'b', 'c'].map((runId) => ({ ...lab.runs[0]!, runId, pinned: true })));
+    await click(button('Refresh'));
+    await selectAll();
+    await lab.relabelRun({ runId: lab.runs[0]!.runId, pinned: true });
+    for (const [answer, left] of [
+      ['Cancel', 5],
+      ['Delete 1 unpinned', 4],
+      ['Delete all', 0],
+    ] as const) {
+      await click(button(`Delete ${lab.runs.length}`));
+      expect(text()).toContain('Delete 4 pinned runs?');
+      await click(button(answer));
+      expect(lab.runs).toHaveLength(left);
+    }
+  });
+
   it('are deleted although one of them is refused, which stays selected', async () => {
     const { lab } = await twoRuns();
     vi.spyOn(lab, 'deleteRun').mockRejectedValueOnce(new Error('That run is being measured.'));

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ArrowLeft, GitCompareArrows, RefreshCw, Search, Trash2, Upload } from '@lucide/vue';
+import { ArrowLeft, GitCompareArrows, RefreshCw, Search, Upload } from '@lucide/vue';
 import { computed, onBeforeUnmount, onMounted, ref, watch } from 'vue';
 import { openActions } from '../../actions/openActions';
 import { useLabStore } from '../../state/cluster/labStore';
@@ -9,6 +9,7 @@ import { hasUnknownSettings } from '../../../shared/results/runs/run';
 import { useSubjectStore } from '../../state/subject/subjectStore';
 import ApplyButton from '../../widgets/measurement/ApplyButton.vue';
 import CompareView from './CompareView.vue';
+import DeleteSelected from './DeleteSelected.vue';
 import RunDetail from '../../widgets/measurement/RunDetail.vue';
 import OpeningRun from './OpeningRun.vue';
 import RunsFolder from './RunsFolder.vue';
@@ -49,15 +50,6 @@ function compare(): void {
 }
 
 const selected = computed(() => (table.chosen.size === 0 ? '' : ` ${count(table.chosen.size)}`));
-const isRemoving = ref(false);
-const canRemove = computed(() => table.chosen.size > 0 && !isRemoving.value && store.deleting === null);
-
-async function remove(): Promise<void> {
-  if (!canRemove.value) return;
-  isRemoving.value = true;
-  await table.removeChosen();
-  isRemoving.value = false;
-}
 
 const total = computed(() => store.listing?.runIds.length ?? 0);
 const counted = computed(() => {
@@ -118,17 +110,7 @@ onBeforeUnmount(store.close);
         </span>
         <TagsMenu />
         <span class="space truncate soft small" role="status">{{ store.deleting ?? counted }}</span>
-        <UiButton
-          :icon="Trash2"
-          small
-          :tip="
-            table.chosen.size === 0 ? 'Select the runs to delete.' : 'Moves the selected runs to the trash.'
-          "
-          :aria-disabled="!canRemove"
-          @click="remove"
-        >
-          Delete{{ selected }}
-        </UiButton>
+        <DeleteSelected>Delete{{ selected }}</DeleteSelected>
         <UiButton
           :icon="GitCompareArrows"
           small

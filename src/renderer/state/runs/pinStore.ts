@@ -7,6 +7,9 @@ import { turns } from '../../basics/turns';
 import { useLabStore } from '../cluster/labStore';
 import { useRunsStore } from './runsStore';
 
+/** Maximum number of pinned runs drawn, since a small chart cannot distinguish more. */
+const MOST_PINS_DRAWN = 3;
+
 /** A pinned run, whose downtime curve is drawn behind the current measurement's. */
 export interface PinnedRun extends Pick<RunData, 'runId' | 'name' | 'experiment'> {
   readonly spread: DowntimeSpread;
@@ -32,7 +35,7 @@ export const usePinStore = defineStore('pins', () => {
     return spread.steps.length === 0 ? null : { runId, name, experiment, spread };
   }
 
-  watch(() => runs.listing?.pinned ?? [], follow, { immediate: true });
+  watch(() => runs.listing?.pinned.slice(0, MOST_PINS_DRAWN) ?? [], follow, { immediate: true });
 
   return { pinned, unpin: (runId: string) => runs.relabel({ runId, pinned: false }) };
 });

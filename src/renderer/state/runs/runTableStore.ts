@@ -104,9 +104,6 @@ export const useRunTableStore = defineStore('runTable', () => {
     chosen.value = new Set(chosen.value.size === 0 ? found.value : []);
   }
 
-  const removeChosen = (): Promise<void> =>
-    runs.remove([...chosen.value].map((id) => ({ id, name: infoOf(id)?.name ?? id })));
-
   return {
     query,
     order,
@@ -119,6 +116,5 @@ export const useRunTableStore = defineStore('runTable', () => {
     chosen,
     toggle,
     toggleAll,
-    removeChosen,
   };
 });

@@ -4,8 +4,6 @@ import { sortOrderSchema } from './sorting';
 
 /** This file defines what a window asks about stored runs. A window holds only the runs that it shows. */
 
-/** Maximum number of pinned runs drawn, since a small chart cannot distinguish more. */
-export const MOST_PINS_DRAWN = 3;
 /** Maximum number of runs of equal settings that Live reads. Every start would otherwise read all of their trials. */
 export const MOST_RUNS_PER_ROW = 20;
 
@@ -13,7 +11,7 @@ export interface RunListing {
   readonly runIds: readonly string[];
   /** All tags in alphabetical order, each with its number of runs. */
   readonly tags: readonly { readonly tag: string; readonly runs: number }[];
-  /** The newest pinned runs. */
+  /** All pinned runs, newest first. */
   readonly pinned: readonly Pick<RunInfo, 'runId' | 'name'>[];
   /** The `clusterKey` of every cluster that has a run for Live. */
   readonly clusters: readonly string[];
