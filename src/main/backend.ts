@@ -1,3 +1,4 @@
+import { inSlices } from '../lab/basics/inSlices';
 import type { Cluster } from '../lab/cluster/cluster';
 import { sendCommand } from '../lab/cluster/sendCommand';
 import { pauseUnavailable } from '../lab/cluster/pauseGuard';
@@ -112,9 +113,7 @@ export function labBackend({
   let liveBinary: string | undefined;
   const openSweep = (log: SweepLog) => machines.open(log, () => membersOf(log.sweep));
   const openParts = (parts: readonly TrialsOf[]) =>
-    Promise.all(
-      parts.map((of) => ('runId' in of ? openRun(runsFolder, of.runId) : openCell(sweepsFolder, of))),
-    );
+    inSlices(parts, (of) => ('runId' in of ? openRun(runsFolder, of.runId) : openCell(sweepsFolder, of)));
   const createRun = async (experiment: Experiment) => {
     const members = await membersFor(experiment, spawner, liveBinary);
     const by = { version: VERSION, system: members.systemVersion };

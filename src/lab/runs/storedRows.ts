@@ -1,5 +1,5 @@
 import { createReadStream } from 'node:fs';
-import { storedSize } from '../basics/inputFile';
+import { storedSize, unreadable } from '../basics/inputFile';
 import { fewAtOnce } from './fewAtOnce';
 import type { Pieces, Prepared } from './outgoingFile';
 
@@ -16,7 +16,7 @@ export interface RowSource {
 /** Prepares one CSV of the rows that the sources have now. A partly written last row and later rows are left out. */
 export async function storedRows(header: string, sources: readonly RowSource[]): Promise<Prepared> {
   const sized = await Promise.all(
-    sources.map(async (source) => ({ ...source, bytes: await storedSize(source.path) })),
+    sources.map(async (source) => ({ ...source, bytes: await sizeOf(source.path) })),
   );
   const counted = await fewAtOnce(sized, async ({ path, bytes, read }) => ({
     read,
@@ -29,6 +29,13 @@ export async function storedRows(header: string, sources: readonly RowSource[]):
       for (const { read, rows } of counted) if (rows > 0) yield* firstLines(read(), rows);
     },
   };
+}
+
+/** @throws LabError `bad-file` that names the path, so that the user can tell which of several runs is damaged */
+function sizeOf(path: string): Promise<number> {
+  return storedSize(path).catch((error: unknown) => {
+    throw unreadable(path, error);
+  });
 }
 
 async function countRows(path: string, bytes: number): Promise<number> {

@@ -383,6 +383,19 @@ describe('selected runs', () => {
     }
   });
 
+  it('are exported from the list: one as if it were open, and several as one CSV', async () => {
+    const { lab, button } = await twoRuns();
+    const parts = lab.runs.map(({ runId }) => ({ runId }));
+    for (const name of ['Narrow', 'Wide']) {
+      await click(document.querySelector<HTMLElement>(`[aria-label="Select ${name}"]`)!);
+      await click(button(/^Export CSV/));
+    }
+    expect(lab.calls.filter(({ name }) => name.startsWith('export'))).toEqual([
+      { name: 'exportRun', argument: { ...parts[0], kind: 'trials' } },
+      { name: 'exportPool', argument: { parts, kind: 'trials' } },
+    ]);
+  });
+
   it('are deleted although one of them is refused, which stays selected', async () => {
     const { lab } = await twoRuns();
     vi.spyOn(lab, 'deleteRun').mockRejectedValueOnce(new Error('That run is being measured.'));

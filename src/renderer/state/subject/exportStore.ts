@@ -45,6 +45,9 @@ const OF_RUN: readonly (Described & { readonly kind: ExportKind })[] = [
   { kind: 'experiment', title: 'Experiment file', format: 'JSON', about: 'repeats this run' },
 ];
 
+/** Selected runs may differ in any setting, so no file pools their statistics. */
+const OF_SEVERAL_RUNS = OF_RUN.filter(({ kind }) => trialsCsvSchema.safeParse(kind).success);
+
 const OF_SWEEP: readonly (Described & { readonly kind: SweepExportKind })[] = [
   { kind: 'cells', title: 'Cells', format: 'CSV', about: 'one row per cell' },
   { kind: 'trials', title: 'Trials', format: 'CSV', about: 'one row per trial, all cells' },
@@ -70,8 +73,8 @@ export const useExportStore = defineStore('export', () => {
   const trialsCsv = ref<TrialsCsv>('trials');
   usePreferencesStore().bind('trialsCsv', trialsCsv);
 
-  function ofRun(of: TrialsOf, parts: readonly TrialsOf[]): Export[] {
-    return OF_RUN.map(({ kind, ...described }) => {
+  function ofRun(of: TrialsOf, parts: readonly TrialsOf[], files = OF_RUN): Export[] {
+    return files.map(({ kind, ...described }) => {
       const pooled = poolExportKindSchema.safeParse(kind).data;
       const save = () => {
         trialsCsv.value = trialsCsvSchema.safeParse(kind).data ?? trialsCsv.value;
@@ -108,6 +111,12 @@ export const useExportStore = defineStore('export', () => {
     switch (shown.type) {
       case 'run':
         return ofRun(shown.of, shown.parts ?? []);
+      case 'selection': {
+        const [first, second] = shown.parts;
+        return first === undefined
+          ? []
+          : ofRun(first, shown.parts, second === undefined ? OF_RUN : OF_SEVERAL_RUNS);
+      }
       case 'sweep':
         return OF_SWEEP.map(({ kind, ...described }) => ({
           ...described,

@@ -19,6 +19,7 @@ import { asMeasured, isShown, whyNoSurvival } from '../measurement/options';
 import { usePreferencesStore } from '../preferences/preferencesStore';
 import { useComparisonStore } from '../runs/comparisonStore';
 import { useRunsStore } from '../runs/runsStore';
+import { useRunTableStore } from '../runs/runTableStore';
 import { useTuningStore } from '../tuning/tuningStore';
 import { useViewStore } from '../view/viewStore';
 import { canContinue, type Pool } from '../../../shared/pools/pool';
@@ -35,6 +36,7 @@ export type Subject =
       /** All runs whose trials are pooled, starting with `of`. Set only on the Live screen. */
       readonly parts?: readonly TrialsOf[];
     }
+  | { readonly type: 'selection'; readonly name: string; readonly parts: readonly TrialsOf[] }
   | { readonly type: 'sweep'; readonly name: string; readonly sweepId: string }
   | { readonly type: 'comparison'; readonly name: string; readonly request: ComparisonRequest }
   | { readonly type: 'diagnosis'; readonly name: string; readonly diagnosis: Diagnosis }
@@ -52,6 +54,7 @@ export const useSubjectStore = defineStore('subject', () => {
   const measurement = useMeasurementStore();
   const results = useResultsStore();
   const runs = useRunsStore();
+  const runTable = useRunTableStore();
   const comparison = useComparisonStore();
   const sweeps = useSweepStore();
   const logs = useDiagnosisStore();
@@ -139,13 +142,20 @@ export const useSubjectStore = defineStore('subject', () => {
     return { type: 'run', name, of, run: run.value, parts: parts.map((part) => part.of) };
   }
 
+  function inRunList(): Subject {
+    const parts = [...runTable.chosen].map((runId) => ({ runId }));
+    if (parts.length === 0) return none('Open a run first.');
+    return { type: 'selection', name: plural(parts.length, 'selected run'), parts };
+  }
+
   function onRuns(): Subject {
     if (runs.opened !== null) {
       const { runId, name } = runs.opened.info;
       return { type: 'run', name, of: { runId }, run: runs.opened.run };
     }
+    if (runs.opening !== null) return none('Loading the run…');
     const { request } = comparison;
-    if (runs.compared === null) return none('Open a run first.');
+    if (runs.compared === null) return inRunList();
     if (request === null || comparison.isPending)
       return none(comparison.problem ?? 'The runs are still being compared.');
     return {
