@@ -13,15 +13,7 @@ const saving = useSaving();
     <li v-for="toast in store.toasts" :key="toast.id" class="floating" :class="toast.kind">
       <component :is="toast.kind === 'done' ? CircleCheck : CircleAlert" :size="16" aria-hidden="true" />
       <span class="selectable">{{ toast.text }}</span>
-      <button
-        v-if="toast.action"
-        type="button"
-        class="button small-button"
-        @click="
-          toast.action.run();
-          store.dismiss(toast.id);
-        "
-      >
+      <button v-if="toast.action" type="button" class="button small-button" @click="store.act(toast)">
         {{ toast.action.label }}
       </button>
       <UiButton :icon="X" look="quiet" aria-label="Dismiss" @click="store.dismiss(toast.id)" />

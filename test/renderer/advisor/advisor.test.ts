@@ -62,7 +62,8 @@ describe('the advisor screen', () => {
 
   it('sets no goal for downtime or split votes, and compares with the range that is entered', async () => {
     const advisor = useAdvisorStore();
-    advisor.inputs = { ...advisor.defaults, system: 'own' };
+    advisor.reset();
+    advisor.inputs = { ...advisor.inputs, system: 'own' };
     await openAdvisor();
     expect([open.field('Downtime, p99').value, open.field('Split votes').value]).toEqual(['', '']);
     expect(open.text()).not.toMatch(/limit (500 ms|1\.0%)/);
@@ -77,7 +78,8 @@ describe('the advisor screen', () => {
 
   it('marks the heartbeat as assumed until it is entered', async () => {
     const advisor = useAdvisorStore();
-    advisor.inputs = { ...advisor.defaults, system: 'own', followsLive: false };
+    advisor.reset();
+    advisor.inputs = { ...advisor.inputs, system: 'own', followsLive: false };
     await openAdvisor();
     const enter = async (field, text) => {
       await type(open.field(field), text);

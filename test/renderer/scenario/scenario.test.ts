@@ -259,6 +259,8 @@ describe('lesson progress', () => {
     expect(open.text()).toContain('1 of 2 finished');
     await click('Reset progress');
     expect((await open.lab.preferences()).lessons).toEqual({});
+    await click(/^Figure 8/);
+    await click('Leave');
     await click('Undo');
     expect(open.text()).toContain('1 of 2 finished');
   });

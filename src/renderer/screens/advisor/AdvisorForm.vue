@@ -38,12 +38,7 @@ const advisor = useAdvisorStore();
     </FormSection>
     <span class="space"></span>
     <footer>
-      <ResetButton
-        what="Advisor inputs"
-        :value="advisor.inputs"
-        :defaults="advisor.defaults"
-        :set="(inputs) => (advisor.inputs = inputs)"
-      />
+      <ResetButton @click="advisor.reset()" />
     </footer>
   </section>
 </template>

@@ -95,12 +95,7 @@ function rename(event: Event): void {
           @input="rename"
         />
       </span>
-      <ResetButton
-        what="Sweep form"
-        :value="form.draft"
-        :defaults="form.defaults"
-        :set="(draft) => (form.draft = draft)"
-      />
+      <ResetButton @click="form.reset()" />
     </header>
     <div class="fields flex-column">
       <section class="stack" aria-label="Vary">

@@ -136,16 +136,15 @@ export const useAdvisorStore = defineStore('advisor', () => {
 
   /** Opens the Advisor screen with its inputs replaced by those of a diagnosis, and offers an undo. */
   function adopt(diagnosis: Diagnosis): void {
-    const before = inputs.value;
-    const diagnosed = diagnosedInputs(diagnosis, before);
+    const diagnosed = diagnosedInputs(diagnosis, inputs.value);
     if (diagnosed === null) return;
-    inputs.value = diagnosed;
+    useToastStore().changeUndoably(
+      inputs,
+      'Loaded the current configuration and the stalls from the diagnosis',
+      () => (inputs.value = diagnosed),
+    );
     advice.value = null;
     view.screen = 'advisor';
-    useToastStore().undoable(
-      'Loaded the current configuration and the stalls from the diagnosis',
-      () => (inputs.value = before),
-    );
   }
 
   /** Reason why advice cannot be applied to the live cluster now, or null if it can. */

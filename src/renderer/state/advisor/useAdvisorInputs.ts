@@ -104,9 +104,11 @@ export function useAdvisorInputs() {
   ]);
 
   function undoably(message: string, change: () => void): void {
-    const before = inputs.value;
-    change();
-    toasts.undoable(message, () => (inputs.value = before));
+    toasts.changeUndoably(inputs, message, change);
+  }
+
+  function reset(): void {
+    undoably('Advisor inputs reset to defaults', () => (inputs.value = defaults));
   }
 
   function follow(): void {
@@ -160,7 +162,7 @@ export function useAdvisorInputs() {
 
   return {
     inputs,
-    defaults,
+    reset,
     system,
     goal,
     statedGoals,

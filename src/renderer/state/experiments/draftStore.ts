@@ -78,9 +78,11 @@ export const useDraftStore = defineStore('sweepDraft', () => {
   };
 
   function replaceUndoably(message: string, next: SweepDraft): void {
-    const before = stored.value;
-    draft.value = next;
-    toasts.undoable(message, () => (stored.value = before));
+    toasts.changeUndoably(stored, message, () => (draft.value = next));
+  }
+
+  function reset(): void {
+    replaceUndoably('Sweep form reset to defaults', followed(NEW_SWEEP));
   }
 
   /**
@@ -143,7 +145,6 @@ export const useDraftStore = defineStore('sweepDraft', () => {
   }
 
   return {
-    defaults: computed(() => followed(NEW_SWEEP)),
     draft,
     reading,
     unready,
@@ -151,6 +152,7 @@ export const useDraftStore = defineStore('sweepDraft', () => {
     liveRemarks: computed(() => (followsLive.value ? departures.value : [])),
     edit,
     write,
+    reset,
     editBase,
     editCluster,
     setSeed,

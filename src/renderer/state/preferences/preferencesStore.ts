@@ -65,7 +65,8 @@ export const usePreferencesStore = defineStore('preferences', () => {
   async function deletePreset(preset: SavedPreset): Promise<void> {
     await lab.attempt(async (api) => {
       presets.value = await api.deletePreset(preset.name);
-      toasts.undoable(`Preset “${preset.name}” deleted`, () => void savePreset(preset));
+      const isNameFree = (): boolean => presets.value.every(({ name }) => name !== preset.name);
+      toasts.undoableWhile(isNameFree, `Preset “${preset.name}” deleted`, () => void savePreset(preset));
     });
   }
 

@@ -62,12 +62,19 @@ export const useCourseStore = defineStore('course', () => {
     },
   );
 
-  /** Clears all lesson progress, and returns a function that restores it. */
+  /** Clears all lesson progress, and returns a function that restores it without losing any made since. */
   function reset(): () => void {
     const before = saved.value;
     saved.value = {};
     return () => {
-      saved.value = { ...before, ...saved.value };
+      for (const [id, { completed, finished }] of Object.entries(before)) {
+        const since = progressOf(id);
+        const furthest = {
+          completed: Math.max(completed, since.completed),
+          finished: finished || since.finished,
+        };
+        saved.value = { ...saved.value, [id]: furthest };
+      }
     };
   }
 

@@ -1,9 +1,12 @@
 import { defineStore } from 'pinia';
-import { shallowRef } from 'vue';
+import { computed, ref, shallowRef, watch, type Ref } from 'vue';
+import { same } from '../../../shared/basics/same';
 
 export interface ToastAction {
   readonly label: string;
   readonly run: () => void;
+  /** Reactive check that the action still does what the toast says. The toast is dismissed once it fails. */
+  readonly isValid?: () => boolean;
 }
 
 export interface Toast {
@@ -23,12 +26,13 @@ const UNDO = 'Undo';
 
 export const useToastStore = defineStore('toasts', () => {
   const toasts = shallowRef<readonly Toast[]>([]);
-  let next = 1;
+  /** IDs rise from 1 in the order in which toasts appear. */
+  const lastId = ref(0);
 
   function show(kind: Toast['kind'], text: string, action: ToastAction | null, isLasting = false): number {
-    const same = toasts.value.find((toast) => toast.text === text);
-    if (action === null && same !== undefined) return same.id;
-    const id = next++;
+    const twin = toasts.value.find((toast) => toast.text === text);
+    if (action === null && twin !== undefined) return twin.id;
+    const id = ++lastId.value;
     toasts.value = withoutSurplus([...toasts.value, { id, kind, text, action, isLasting }]);
     if (isLasting) return id;
     setTimeout(
@@ -44,8 +48,43 @@ export const useToastStore = defineStore('toasts', () => {
     toasts.value = toasts.value.filter((toast) => toast.id !== id);
   }
 
+  watch(
+    () => toasts.value.filter(({ action }) => action?.isValid?.() === false),
+    (outdated) => {
+      for (const { id } of outdated) dismiss(id);
+    },
+  );
+
+  /** Presses a toast's button. */
+  function act({ id, action }: Toast): void {
+    dismiss(id);
+    action?.run();
+  }
+
+  /** Shows a toast with an Undo button that a later change can outdate; see `ToastAction.isValid`. */
+  function undoableWhile(isValid: () => boolean, text: string, undo: () => void): void {
+    show('done', text, { label: UNDO, run: undo, isValid });
+  }
+
+  /** Changes a form, and offers Undo until the form's next edit, which that Undo would discard. */
+  function changeUndoably<Form>(form: Ref<Form>, text: string, change: () => void): void {
+    const before = form.value;
+    change();
+    const after = form.value;
+    undoableWhile(
+      () => same(form.value, after),
+      text,
+      () => (form.value = before),
+    );
+  }
+
   return {
     toasts,
+    lastId,
+    lastUndoable: computed(() => toasts.value.findLast(({ action }) => action?.label === UNDO)),
+    act,
+    undoableWhile,
+    changeUndoably,
     dismiss,
     /** Dismisses the toasts that offer Undo, once the trash has been emptied. */
     withdrawUndo: () => {
