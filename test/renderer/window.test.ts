@@ -440,7 +440,7 @@ describe('on the Live screen', () => {
   });
 
   it('nodes can be added and removed, and Undo restores a removed one', async () => {
-    const { pass, press, button } = await start();
+    const { lab, text, pass, press, button } = await start();
     await pass(1500);
     const drawn = () =>
       [...document.querySelectorAll('[data-node]')].map((node) => node.getAttribute('data-node'));
@@ -459,6 +459,18 @@ describe('on the Live screen', () => {
     expect(drawn()).toHaveLength(5);
     await click(button('Undo'));
     expect(lastCall('act')).toEqual({ type: 'add', node: id });
+
+    await pass(500);
+    document
+      .querySelector(`[data-node="${id}"]`)!
+      .dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter' }));
+    await settle();
+    await click(button('Remove from the cluster'));
+    await pass(66);
+    expect(text()).toContain('was removed from the cluster.');
+    await lab.act({ type: 'add', node: id });
+    await pass(66);
+    expect(text(), 'Undo for a node that is back').not.toContain('was removed from the cluster.');
   });
 
   it('a disk is wiped only after a warning about the consequences', async () => {

@@ -34,7 +34,7 @@ async function remove(node: NodeId): Promise<void> {
   // Without a majority the removal stays pending, so wait until the node has left before reporting it.
   const isGone = (): boolean => lab.running?.nodes.every(({ id }) => id !== node) ?? false;
   if (!isGone()) await new Promise((resolve) => watch(isGone, resolve, { once: true }));
-  toasts.undoable(`${nodeLetter(node)} was removed from the cluster.`, () => {
+  toasts.undoableWhile(isGone, `${nodeLetter(node)} was removed from the cluster.`, () => {
     void lab.act({ type: 'add', node });
   });
 }
