@@ -63,6 +63,9 @@ describe('ranges per node on Live', () => {
     expect(lastCall('startCluster').nodeTimeouts).toEqual([{ node: 2, range: { minMs: 150, maxMs: 200 } }]);
     await click(button('Undo settings change'));
     await open.pass(500);
+    expect(open.lab.cluster.settings.nodeTimeouts).toHaveLength(2);
+    await click(button('Undo settings change'));
+    await open.pass(500);
     expect(open.lab.cluster.settings.nodeTimeouts ?? null).toBeNull();
   });
 });

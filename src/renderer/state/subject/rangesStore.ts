@@ -92,9 +92,9 @@ export const useRangesStore = defineStore('ranges', () => {
   /** Applies a row's settings to the live cluster and shows its trials. */
   async function select(id: string): Promise<void> {
     const pool = pools.value.find((one) => one.id === id);
-    if (pool === undefined || !(await applying.apply(clusterOf(pool.experiment)))) return;
-    Object.assign(measurement.options, taskOf(pool.experiment));
-    subject.selectedId = id;
+    if (pool === undefined) return;
+    const { experiment } = pool;
+    if (await applying.apply(clusterOf(experiment), undefined, taskOf(experiment))) subject.selectedId = id;
   }
 
   return { pools, points, isRunning, setupAt, stabilityOf, obtainStabilities, select };

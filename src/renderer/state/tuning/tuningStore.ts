@@ -11,6 +11,7 @@ import { latenessRemark, remarksOn, STRAIN_REMARKS, type Remark } from '../../..
 import type { MeasuredSystem, WantedCluster } from '../../../shared/cluster/wantedCluster';
 import { assumedWriteMs } from '../../../shared/experiment/chargedWrites';
 import { KIND_TRAITS } from '../../../shared/experiment/experimentKinds';
+import type { OwnConditions } from '../../../shared/experiment/ownConditions';
 import { SYSTEMS } from '../../../shared/systems';
 import { asSystemHasThem, systemSetting, usualSettings } from '../../../shared/systems/measured';
 import { whyNotSet } from '../../../shared/systems/support';
@@ -24,8 +25,7 @@ import { asMeasured, requestOf, unfit, whyNoSurvival } from '../measurement/opti
 import { usePreferencesStore } from '../preferences/preferencesStore';
 import { share } from '../../basics/share';
 import { useEdits } from './useEdits';
-
-const UNDO_STEPS = 30;
+import { useUndoSteps, type Overwritten } from './useUndoSteps';
 
 /** Store for the settings shown in the tuning panel and applied to the live cluster. Scenarios never change them. */
 export const useTuningStore = defineStore('tuning', () => {
@@ -34,7 +34,7 @@ export const useTuningStore = defineStore('tuning', () => {
   const preferences = usePreferencesStore();
   const edits = useEdits();
   const { reported, planned } = edits;
-  const past = shallowRef<readonly ClusterSettings[]>([]);
+  const steps = useUndoSteps(edits);
   const followedFaults = shallowRef(NO_FAULTS);
   /** The range under a slider's thumb, which the cluster gets only when the drag ends; otherwise null. */
   const dragged = shallowRef<Retune | null>(null);
@@ -114,10 +114,6 @@ export const useTuningStore = defineStore('tuning', () => {
     },
     { immediate: true },
   );
-  watch(
-    () => reported.value?.system,
-    () => (past.value = []),
-  );
   lab.onFrame(({ cluster }) => {
     if (cluster !== null && lab.scenario === null) followedFaults.value = measurement.own ?? NO_FAULTS;
   });
@@ -134,39 +130,52 @@ export const useTuningStore = defineStore('tuning', () => {
     dragged.value = changeTo(next) ?? {};
   }
 
-  /** Applies settings as soon as the cluster can take them, and records an undo step. Resolves to false if refused. */
+  /** Enters settings as one undo step. A node count starts a new cluster, and a durability waits for `restart`. */
+  function edit(part: Partial<ClusterSettings>): Promise<boolean> {
+    steps.begin();
+    return edits.edit(part);
+  }
+
+  /** Applies the tunable settings as soon as the cluster can take them. Resolves to false if refused. */
   function commit(next: ClusterSettings): Promise<boolean> {
     dragged.value = null;
-    const change = changeTo(next);
-    if (planned.value === null && change !== null)
-      past.value = [...past.value, edits.entered.value].slice(-UNDO_STEPS);
-    return edits.edit({ ...change });
+    return edit({ ...changeTo(next) });
   }
 
   const change = (part: Retune): Promise<boolean> => commit({ ...entered.value, ...part });
 
-  async function undo(): Promise<void> {
-    const last = past.value.at(-1);
-    if (last === undefined) return;
-    past.value = past.value.slice(0, -1);
-    await edits.edit({ ...changeTo(startable({ ...last, nodes: entered.value.nodes })) });
+  /** Discards the changes that wait for a new cluster. */
+  function keep(): void {
+    steps.begin();
+    edits.cancel();
   }
 
   /** Selects the system for the next cluster, with its default settings and the current latency, loss and sites. */
   function planSystem(next: MeasuredSystem | undefined): void {
     const { latency, places, loss } = entered.value;
     const usual = next === undefined ? DEFAULT_SETTINGS : usualSettings(next);
-    edits.cancel();
+    keep();
     if (lab.running === null || next !== lab.running.system)
       planned.value = { system: next, settings: { ...usual, latency, loss, ...(places && { places }) } };
   }
 
-  /** Starts a cluster with the given settings in place of the panel's, discarding planned changes and undo steps. */
-  async function replaceCluster(wanted: WantedCluster): Promise<boolean> {
-    if (!(await edits.start(wanted, {}))) return false;
-    planned.value = null;
-    past.value = [];
-    return true;
+  /**
+   * Puts settings in place of the entered and planned ones, as one undo step. Resolves to whether they were applied.
+   *
+   * @param faults the faults of a new cluster to start, or null to retune the running one
+   */
+  async function adopt(
+    next: WantedCluster,
+    faults: OwnConditions | null,
+    overwritten: Overwritten,
+  ): Promise<boolean> {
+    steps.begin(overwritten);
+    if (faults === null && needsRestart.value) edits.cancel();
+    const isApplied = await (faults === null
+      ? edits.edit({ ...changeTo(next) })
+      : edits.replace(next, faults));
+    if (!isApplied) steps.abandon(overwritten);
+    return isApplied;
   }
 
   /** Why no node can win an election with these settings, and what to change; null if one may. */
@@ -231,20 +240,21 @@ export const useTuningStore = defineStore('tuning', () => {
     unmeasurable,
     unmeasurableWithoutFaults,
     dragging: computed(() => dragged.value !== null),
-    canUndo: computed(() => running.value !== null && planned.value === null && past.value.length > 0),
+    canUndo: computed(() => steps.last.value !== undefined),
+    lastStep: steps.last,
+    whyNoUndo: steps.blocked,
     drag,
     commit,
     change,
-    undo,
-    /** Enters settings without an undo step. A node count starts a new cluster, and a durability waits for `restart`. */
-    edit: edits.edit,
+    undo: steps.undo,
+    edit,
     isNew,
     isStarting: edits.isStarting,
     waitingFor: edits.waitingFor,
     planSystem,
-    keep: edits.cancel,
+    keep,
     restart: edits.restart,
-    replaceCluster,
+    adopt,
     measure,
   };
 });

@@ -1,6 +1,6 @@
+import { same } from '../../../shared/basics/same';
 import { FIRST_SETTINGS } from '../../../shared/cluster/settings';
 import type { WantedCluster } from '../../../shared/cluster/wantedCluster';
-import { actionsFor } from '../../../shared/experiment/conditionActions';
 import type { Experiment } from '../../../shared/experiment/experiment';
 import { ownConditionsOf, type OwnConditions } from '../../../shared/experiment/ownConditions';
 import { useLabStore } from '../cluster/labStore';
@@ -11,6 +11,7 @@ import { taskOf } from '../../../shared/pools/method';
 import { DEFAULT_OPTIONS, type MeasurementOptions } from '../measurement/options';
 import { useToastStore } from '../view/toastStore';
 import { useTuningStore } from './tuningStore';
+import type { Overwritten } from './useUndoSteps';
 
 export function useApplying() {
   const lab = useLabStore();
@@ -25,13 +26,26 @@ export function useApplying() {
     return measurement.running ? 'A measurement is running. Wait for it to finish, or stop it.' : null;
   }
 
+  /** Returns the present values of the measurement options that `options` would change. */
+  function optionsBefore(options: Partial<MeasurementOptions>): Partial<MeasurementOptions> {
+    const present = new Map(Object.entries(measurement.options));
+    const changed = Object.entries(options).filter(([key, value]) => !same(present.get(key), value));
+    return Object.fromEntries(changed.map(([key]) => [key, present.get(key)]));
+  }
+
   /**
    * Retunes the live cluster, or starts a new one if retuning is not enough. Resolves to whether everything was
    * applied.
    *
    * @param faults the faults to set; if omitted, a retuned cluster keeps its own and a new cluster has none
+   * @param message the text of a toast to show afterwards
    */
-  async function apply(wanted: WantedCluster, faults?: OwnConditions): Promise<boolean> {
+  async function apply(
+    wanted: WantedCluster,
+    faults?: OwnConditions,
+    options: Partial<MeasurementOptions> = {},
+    message?: string,
+  ): Promise<boolean> {
     const why = blocked();
     if (why !== null) {
       toasts.problem(why);
@@ -46,33 +60,24 @@ export function useApplying() {
       running.settings.nodes === settings.nodes &&
       running.settings.durability === settings.durability &&
       (faults === undefined || faultsKey(faults) === faultsKey(ownConditionsOf(running)));
-    if (canRetune) {
-      if (tuning.needsRestart) tuning.keep();
-      return tuning.commit(settings);
-    }
-    if (!(await replacement.allow('Applying these settings starts a new cluster.'))) return false;
-    if (!(await tuning.replaceCluster(wanted))) return false;
-    for (const fault of actionsFor(faults ?? NO_FAULTS)) if (!(await lab.act(fault))) return false;
+    if (!canRetune && !(await replacement.allow('Applying these settings starts a new cluster.')))
+      return false;
+    const overwritten = { options: optionsBefore(options), ...(!canRetune && { faults: tuning.setup.own }) };
+    if (!(await tuning.adopt(wanted, canRetune ? null : (faults ?? NO_FAULTS), overwritten))) return false;
+    Object.assign(measurement.options, options);
+    if (message !== undefined) announce(message, overwritten);
     return true;
   }
 
-  /** Applies settings, faults and measurement options like `apply`, then shows `message` in a toast with Undo. */
-  async function applyUndoably(
-    message: string,
-    wanted: WantedCluster,
-    faults?: OwnConditions,
-    options: Partial<MeasurementOptions> = {},
-  ): Promise<boolean> {
-    const { settings, system, own } = tuning.setup;
-    const optionsBefore = { ...measurement.options };
-    if (!(await apply(wanted, faults))) return false;
-    Object.assign(measurement.options, options);
-    const undo = async () => {
-      if (await apply({ ...settings, system }, own)) Object.assign(measurement.options, optionsBefore);
-    };
-    toasts.undoable(message, () => void undo());
-    return true;
+  /** Shows a toast, which offers Undo for as long as the change is the last step and can be undone. */
+  function announce(message: string, overwritten: Overwritten): void {
+    const isLast = (): boolean => tuning.lastStep?.overwritten === overwritten && blocked() === null;
+    if (isLast()) toasts.undoableWhile(isLast, message, () => void tuning.undo());
+    else toasts.done(message);
   }
+
+  const applyUndoably = (message: string, wanted: WantedCluster): Promise<boolean> =>
+    apply(wanted, undefined, {}, message);
 
   /** Applies an experiment's settings, faults and kind to the live cluster. @param source its name, e.g. "this run" */
   function applyExperiment(experiment: Experiment, source: string): Promise<boolean> {
@@ -80,16 +85,11 @@ export function useApplying() {
     const left = beyondSetup(experiment);
     const except = left.length === 0 ? '' : `, except: ${left.join(', ')}`;
     const message = `The live cluster now uses the settings of ${source}${except}.`;
-    return applyUndoably(message, { ...settings, system }, own, taskOf(experiment));
+    return apply({ ...settings, system }, own, taskOf(experiment), message);
   }
 
   const reset = (): Promise<boolean> =>
-    applyUndoably(
-      'Cluster settings and measurement options were reset.',
-      FIRST_SETTINGS,
-      NO_FAULTS,
-      DEFAULT_OPTIONS,
-    );
+    apply(FIRST_SETTINGS, NO_FAULTS, DEFAULT_OPTIONS, 'Cluster settings and measurement options were reset.');
 
   return { blocked, apply, applyUndoably, applyExperiment, reset };
 }

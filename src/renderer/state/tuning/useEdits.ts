@@ -2,9 +2,10 @@ import { computed, shallowRef } from 'vue';
 import { FIRST_SETTINGS, type ClusterSettings, type Retune } from '../../../shared/cluster/settings';
 import type { MeasuredSystem, WantedCluster } from '../../../shared/cluster/wantedCluster';
 import { isTooEarly } from '../../../shared/contract/bridge';
-import { setupOf } from '../../../shared/pools/setup';
+import { actionsFor } from '../../../shared/experiment/conditionActions';
+import { NO_FAULTS, setupOf } from '../../../shared/pools/setup';
 import { share } from '../../basics/share';
-import { startable } from '../cluster/draft';
+import { retuneBetween, startable } from '../cluster/draft';
 import { useLabStore } from '../cluster/labStore';
 import { useMeasurementStore } from '../measurement/measurementStore';
 
@@ -22,6 +23,14 @@ interface Base {
   readonly system: MeasuredSystem | undefined;
   readonly settings: ClusterSettings;
 }
+
+/** The system and the settings as entered. */
+export interface PanelState extends Base {
+  /** Whether they wait for the user to start a new cluster. */
+  readonly isPlanned: boolean;
+}
+
+type ChangeListener = (before: PanelState, after: PanelState) => void;
 
 /**
  * Keeps the user's edits on top of the settings that the lab reports, and sends each edit as soon as the lab can take
@@ -46,6 +55,12 @@ export function useEdits() {
   const isStarting = computed(() => requests.value.some(({ startsCluster }) => startsCluster));
   /** Whether a change of system or durability waits for the user to start a new cluster. */
   const isPlanned = computed(() => planned.value !== null || unsent.value.durability !== undefined);
+  const state = computed<PanelState>((last) =>
+    share(last, { system: base.value.system, settings: entered.value, isPlanned: isPlanned.value }),
+  );
+  const outsideListeners: ChangeListener[] = [];
+  /** Whether `reported` came from the cluster itself, rather than from the preferences, a run or a request to start. */
+  let isOfCluster = false;
 
   /** The event that edits must wait for, as a clause; null if they apply at once. */
   const awaited = computed(() => {
@@ -55,6 +70,7 @@ export function useEdits() {
   });
 
   lab.onFrame(({ cluster, measure }) => {
+    if (isStarting.value) isOfCluster = false;
     // A request that was answered before an earlier one stays, or the earlier value would reappear.
     const firstOpen = requests.value.findIndex(({ isAnswered }) => !isAnswered);
     const answered = firstOpen === -1 ? requests.value : requests.value.slice(0, firstOpen);
@@ -66,7 +82,12 @@ export function useEdits() {
     // A trial may briefly change the node count, so a running measurement's settings are shown instead.
     const isOfRun = measure?.state === 'running' && measure.comparison === undefined;
     const { settings } = isOfRun ? setupOf(measure.experiment) : cluster;
+    const before = state.value;
     reported.value = share(reported.value, { system: cluster.system, settings });
+    // The lab may report an answered edit in another form, which is no change of its own.
+    if (isOfCluster && !isOfRun && answered.length === 0 && state.value !== before)
+      for (const listener of outsideListeners) listener(before, state.value);
+    isOfCluster = !isOfRun;
     if (planned.value?.system === cluster.system) planned.value = null;
     if (planned.value !== null && measurement.running) cancel();
     if (Object.keys(unsent.value).length > 0) void send();
@@ -114,6 +135,14 @@ export function useEdits() {
     return isStarted;
   }
 
+  /** Starts a cluster in place of the entered or planned one. Resolves to whether it runs with all the faults. */
+  async function replace(wanted: WantedCluster, faults = NO_FAULTS): Promise<boolean> {
+    if (!(await start(wanted, {}))) return false;
+    planned.value = null;
+    for (const fault of actionsFor(faults)) if (!(await lab.act(fault))) return false;
+    return true;
+  }
+
   async function send(): Promise<boolean> {
     if (awaited.value !== null || planned.value !== null) return true;
     const { nodes, durability, ...change } = unsent.value;
@@ -146,7 +175,22 @@ export function useEdits() {
     unsent.value = {};
   }
 
+  /** Whether an earlier state was running with another system or durability than the cluster has now. */
+  function needsStartFor({ system, settings, isPlanned }: PanelState): boolean {
+    const now = reported.value;
+    return !isPlanned && (system !== now?.system || settings.durability !== now?.settings.durability);
+  }
+
+  /** Enters an earlier state, and resolves like `edit`. */
+  function returnTo({ system, settings }: PanelState): Promise<boolean> {
+    cancel();
+    if (system !== reported.value?.system) planned.value = { system, settings };
+    const { nodes, durability } = settings;
+    return edit({ ...retuneBetween(entered.value, settings), nodes, durability });
+  }
+
   return {
+    state,
     reported,
     planned,
     base,
@@ -159,7 +203,11 @@ export function useEdits() {
     waitingFor: computed(() => (Object.keys(unsent.value).length > 0 ? awaited.value : null)),
     edit,
     cancel,
-    start,
+    replace,
+    needsStartFor,
+    returnTo,
+    /** Calls `listener` when the settings change without an edit in this window, as when a comparison has a winner. */
+    onOutsideChange: (listener: ChangeListener) => void outsideListeners.push(listener),
     restart,
   };
 }
