@@ -35,6 +35,9 @@ export type TermsMode = 'lanes' | 'lines';
 
 export type LowerRow = 'charts' | 'logs';
 
+/** The name of Live's settings panel in `enlargedPanel`. */
+export const SETTINGS_PANEL = 'the settings';
+
 const THEME_KEY = 'raft-lab.theme';
 const LOWER_ROW_KEY = 'raft-lab.lower-row';
 const MORE_SETTINGS_KEY = 'raft-lab.more-settings';
@@ -49,6 +52,8 @@ export const useViewStore = defineStore('view', () => {
   const eventsOpen = ref(false);
   const partitionOpen = ref(false);
   const programsOpen = ref(false);
+  /** The name of the panel that fills the window and hides the others, or null. */
+  const enlargedPanel = ref<string | null>(null);
   /** Whether the legends of the ring and the lanes are shown even at full speed. */
   const legendShown = ref(false);
   const commitMode = ref<CommitMode>('index');
@@ -85,6 +90,7 @@ export const useViewStore = defineStore('view', () => {
     partitionOpen,
     moreSettingsOpen,
     programsOpen,
+    enlargedPanel,
     legendShown,
     commitMode,
     termsMode,
