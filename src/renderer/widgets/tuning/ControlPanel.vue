@@ -6,12 +6,11 @@ import { votersOf } from '../../../shared/cluster/clusterSnapshot';
 import type { ClusterSettings, Durability, Retune } from '../../../shared/cluster/settings';
 import { SETTINGS } from '../../../shared/settings/settings';
 import { whyNotSet } from '../../../shared/systems/support';
-import { useActions } from '../../actions/useActions';
 import { useLabStore } from '../../state/cluster/labStore';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { usePingLossStore } from '../../state/preferences/pingLossStore';
 import { useToastStore } from '../../state/view/toastStore';
-import { useViewStore } from '../../state/view/viewStore';
+import { SETTINGS_PANEL, useViewStore } from '../../state/view/viewStore';
 import EnlargeButton from '../ui/EnlargeButton.vue';
 import { resizedPlaces, type Links } from '../ui/linkEdits';
 import LinkFields from '../ui/LinkFields.vue';
@@ -35,7 +34,6 @@ const lab = useLabStore();
 const view = useViewStore();
 const toasts = useToastStore();
 const pingLoss = usePingLossStore();
-const actions = useActions();
 
 const enlarged = ref(false);
 const tunable = <Key extends keyof Retune>(key: Key) =>
@@ -112,13 +110,13 @@ function onToggle({ target }: Event): void {
           v-if="tuning.canUndo"
           :icon="Undo2"
           look="quiet"
-          :blocked="actions.undoRetune.blocked()"
-          :tip="actions.undoRetune.about"
+          :blocked="tuning.whyNoUndo"
+          tip="Reverts the last change to the cluster settings."
           aria-label="Undo settings change"
-          @click="actions.undoRetune.blocked() === null && tuning.undo()"
+          @click="tuning.whyNoUndo === null && tuning.undo()"
       /></span>
       <PresetsMenu :disabled="measurement.running || lab.connection.kind !== 'connected'" />
-      <EnlargeButton v-model="enlarged" panel="the settings" />
+      <EnlargeButton v-model="enlarged" :panel="SETTINGS_PANEL" />
     </header>
     <div class="network">
       <LinkFields :servers="servers" :ids="ids" inline @change="editLinks" />
