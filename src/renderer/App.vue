@@ -23,7 +23,7 @@ import { useHistory } from './shell/useHistory';
 import { useHost } from './shell/useHost';
 import { useViewStore } from './state/view/viewStore';
 import TrialDialog from './widgets/timeline/TrialDialog.vue';
-import { meaningOf, pressOf } from './actions/shortcuts';
+import { confineTextUndo, meaningOf, pressOf } from './actions/shortcuts';
 
 const ManualDialog = defineAsyncComponent(() => import('./widgets/manual/ManualDialog.vue'));
 
@@ -55,9 +55,11 @@ function onKey(event: KeyboardEvent): void {
 
 onMounted(() => {
   window.addEventListener('keydown', onKey);
+  window.addEventListener('beforeinput', confineTextUndo);
 });
 onBeforeUnmount(() => {
   window.removeEventListener('keydown', onKey);
+  window.removeEventListener('beforeinput', confineTextUndo);
 });
 </script>
 

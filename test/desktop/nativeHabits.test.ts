@@ -11,6 +11,19 @@ it('a menu item works from another screen, or is disabled', async () => {
   const enabled = (...ids) => expect.poll(() => Promise.all(ids.map((id) => window.isEnabledInMenu(id))));
   await enabled('crashLeader', 'heal', 'export', 'back').toEqual([true, false, false, false]);
 
+  await window.set('to', 400);
+  await window.field('to').press('End');
+  await window.page.keyboard.type('0');
+  await enabled('paste').toEqual([true]);
+  await window.chooseInMenu('undo');
+  await expect.poll(() => window.field('to').inputValue()).toBe('400');
+  await window.page.keyboard.press('Escape');
+  await window.page.keyboard.press('ControlOrMeta+Shift+z');
+  expect(await window.field('to').inputValue(), 'a field that was left takes no Redo').toBe('400');
+  await enabled('paste').toEqual([false]);
+  await window.chooseInMenu('undo');
+  await expect.poll(() => window.field('to').inputValue()).not.toBe('400');
+
   await window.button('Runs').click();
   await window.chooseInMenu('partition');
   await window.button('Node E, side 1').press('ArrowRight');

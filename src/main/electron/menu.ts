@@ -12,7 +12,7 @@ import { saveEdits } from './pageEdits';
 import type { RunsFolders } from './runsFolders';
 import { zoom } from './windowPlace';
 
-const FIELD_ITEMS = ['undo', 'redo', 'cut', 'paste', 'delete', 'selectAll'];
+const FIELD_ITEMS = ['redo', 'cut', 'paste', 'delete', 'selectAll'];
 const OWNERS: Readonly<Record<OfferedFolder['owner'], string>> = {
   app: 'The &app’s',
   'command line': 'The &command line’s',
@@ -37,6 +37,10 @@ export function setupMenu(window: BrowserWindow, options: MenuOptions): void {
   let menu: Electron.Menu;
 
   async function perform(action: MenuAction): Promise<void> {
+    if (action === 'undo' && state?.isTyping === true) {
+      page.undo();
+      return;
+    }
     // A click has toggled a check mark, which only the page may change.
     update();
     // A page may open a file dialog only after a user gesture, and Chromium does not count a menu item as one.
@@ -62,6 +66,7 @@ export function setupMenu(window: BrowserWindow, options: MenuOptions): void {
       Object.assign(menu.getMenuItemById(id) ?? {}, { enabled });
     for (const id of menuActions) enable(id, state?.available.includes(id));
     for (const id of FIELD_ITEMS) enable(id, state?.isTyping);
+    if (state?.isTyping === true) enable('undo', true);
     enable('copy', state !== null && (state.isTyping || state.hasSelection));
     enable('back', state?.hasDialog === false && page.navigationHistory.canGoBack());
     enable('forward', state?.hasDialog === false && page.navigationHistory.canGoForward());

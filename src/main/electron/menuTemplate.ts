@@ -80,7 +80,7 @@ export function menuTemplate(
   const edit: Item = {
     label: '&Edit',
     submenu: [
-      role('&Undo', 'undo'),
+      action('&Undo', 'undo', 'CmdOrCtrl+Z'),
       role('&Redo', 'redo'),
       LINE,
       role('Cu&t', 'cut'),

@@ -7,7 +7,6 @@ import {
   Square,
   StepForward,
   Target,
-  Undo2,
 } from '@lucide/vue';
 import type { ClusterSettings } from '../../shared/cluster/settings';
 import { defaultSeed } from '../../shared/experiment/seed';
@@ -237,21 +236,6 @@ export function measurementActions() {
         const shown = subject.onScreen;
         if (shown.type === 'run') void timeline.open(slowestTrials(shown.run, shown.of));
       },
-    },
-    undoRetune: {
-      id: 'undoRetune',
-      title: 'Undo settings change',
-      about: 'Reverts the last change to the cluster settings.',
-      group: 'Measure',
-      keys: ['mod+z'],
-      icon: Undo2,
-      blocked: () =>
-        measurement.running
-          ? 'A measurement is running.'
-          : tuning.canUndo
-            ? null
-            : 'There is no settings change to undo.',
-      run: () => void tuning.undo(),
     },
   } satisfies Record<string, LabAction>;
 }

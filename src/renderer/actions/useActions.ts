@@ -5,11 +5,13 @@ import { measurementActions } from './measurementActions';
 import { openActions } from './openActions';
 import { scenarioActions } from './scenarioActions';
 import { timeActions } from './timeActions';
+import { undoActions } from './undoActions';
 import { viewActions } from './viewActions';
 
 export type ActionId =
   | keyof ReturnType<typeof faultActions>
   | keyof ReturnType<typeof measurementActions>
+  | keyof ReturnType<typeof undoActions>
   | keyof ReturnType<typeof timeActions>
   | keyof ReturnType<typeof scenarioActions>
   | keyof ReturnType<typeof logActions>
@@ -21,6 +23,7 @@ export function useActions(): Readonly<Record<ActionId, LabAction>> {
     ...faultActions(),
     ...scenarioActions(),
     ...measurementActions(),
+    ...undoActions(),
     ...logActions(),
     ...timeActions(),
     ...viewActions(),

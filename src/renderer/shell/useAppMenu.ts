@@ -47,7 +47,7 @@ function useDocumentState(): Pick<PageState, 'hasDialog' | 'isTyping' | 'hasSele
   function look(): void {
     // Every modal dialog adds the veil of DialogFrame.vue to the body. A popover does not, and disables no item.
     state.hasDialog = document.querySelector('body > .veil') !== null;
-    state.isTyping = isTyping();
+    state.isTyping = isTyping() && !(document.activeElement instanceof HTMLSelectElement);
     state.hasSelection = document.getSelection()?.isCollapsed === false;
   }
   const listening = new AbortController();

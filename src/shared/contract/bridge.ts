@@ -54,6 +54,7 @@ export const menuActions = [
   'openLogs',
   'openTrace',
   'export',
+  'undo',
   'showPrograms',
   'showManual',
   'showKeys',

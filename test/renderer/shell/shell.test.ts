@@ -106,7 +106,9 @@ describe('key handling', () => {
   it('maps ⌘/Ctrl with K, E and Z to the palette, export and undo', () => {
     expect(meaning({ key: 'k', mod: true })).toEqual(action('commandPalette'));
     expect(meaning({ key: 'e', mod: true })).toEqual(action('export'));
-    expect(meaning({ key: 'z', mod: true })).toEqual(action('undoRetune'));
+    expect(meaning({ key: 'z', mod: true })).toEqual(action('undo'));
+    expect(meaning({ key: 'z', mod: true, focus: 'select' })).toEqual(action('undo'));
+    expect(meaning({ key: 'Z', mod: true, shift: true })).toBeNull();
     expect(meaning({ key: 'm', mod: true })).toBeNull();
   });
 
@@ -132,7 +134,7 @@ describe('key handling', () => {
   it.each([
     ['<input type="checkbox">', 'button'],
     ['<input type="search">', 'text'],
-    ['<select><option>A</option></select>', 'text'],
+    ['<select><option>A</option></select>', 'select'],
     ['<button type="button" role="switch"></button>', 'button'],
     ['<svg tabindex="-1"></svg>', 'elsewhere'],
     ['<input type="range">', 'elsewhere'],

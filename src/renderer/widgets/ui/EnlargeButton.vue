@@ -1,22 +1,26 @@
 <script setup lang="ts">
 import { Maximize2, Minimize2 } from '@lucide/vue';
 import { onBeforeUnmount, watch } from 'vue';
-import { pressOf } from '../../actions/shortcuts';
+import { pressOf, takesTypedKeys } from '../../actions/shortcuts';
+import { useViewStore } from '../../state/view/viewStore';
 import UiButton from './UiButton.vue';
 
 /** Button that makes a panel fill the window, until Escape. The panel's card must have the class `enlarged` meanwhile. */
-defineProps<{ panel: string }>();
+const props = defineProps<{ panel: string }>();
 const enlarged = defineModel<boolean>({ required: true });
+const view = useViewStore();
 
 watch(enlarged, (isEnlarged, _, onCleanup) => {
   if (!isEnlarged) return;
+  view.enlargedPanel = props.panel;
   const onKey = (event: KeyboardEvent) => {
-    const { covered, focus } = pressOf(event);
-    if (event.key === 'Escape' && !covered && focus !== 'text') enlarged.value = false;
+    const press = pressOf(event);
+    if (event.key === 'Escape' && !press.covered && !takesTypedKeys(press)) enlarged.value = false;
   };
   // Listen in the capture phase, before an open menu or dialog closes on the same Escape press.
   window.addEventListener('keydown', onKey, true);
   onCleanup(() => {
+    view.enlargedPanel = null;
     window.removeEventListener('keydown', onKey, true);
   });
 });
