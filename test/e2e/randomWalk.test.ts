@@ -25,6 +25,8 @@ class Walk {
   setup: Setup = { maxMs: 300, nodes: 5, fault: null };
   /** Oldest first. */
   readonly runs: (Setup & { readonly runId: string })[] = [];
+  /** What each Undo must restore, oldest first. */
+  private undoSteps: Partial<Setup>[] = [];
 
   constructor(
     private readonly window: LabWindow,
@@ -35,7 +37,16 @@ class Walk {
     retune: async () => {
       const maxMs = this.pick([240, 300, 380].filter((ms) => ms !== this.setup.maxMs));
       await this.window.set('to', maxMs);
-      this.setup = { ...this.setup, maxMs };
+      this.retuned(maxMs);
+    },
+    undo: async () => {
+      await this.window.button('Runs').click();
+      await this.undoNothing('There is nothing on screen to undo.');
+      await this.window.button('Live').click();
+      const step = this.undoSteps.pop();
+      if (step === undefined) await this.undoNothing('There is no settings change to undo.');
+      else await this.window.page.keyboard.press('ControlOrMeta+z');
+      this.setup = { ...this.setup, ...step };
     },
     measure: async () => {
       await this.window.measure(this.pick([2, 3, 4]));
@@ -84,6 +95,8 @@ class Walk {
       if (this.random() < 0.7) {
         await this.window.button('Apply to the live cluster').click();
         await this.window.page.getByText('now uses the settings of this run').waitFor();
+        if (run.nodes === this.setup.nodes && run.fault === this.setup.fault) this.retuned(run.maxMs);
+        else this.undoSteps.push(this.setup);
         this.setup = run;
       }
       await this.window.button('Live').click();
@@ -98,9 +111,12 @@ class Walk {
           .toBe('true');
         expect(runIdsOf(await this.window.exportTrials())).toContain(run.runId);
       }
-      this.setup = { ...this.setup, maxMs: run.maxMs };
+      this.retuned(run.maxMs);
     },
-    reload: () => this.window.page.reload(),
+    reload: async () => {
+      await this.window.page.reload();
+      this.undoSteps = [];
+    },
   };
 
   async check(): Promise<void> {
@@ -143,6 +159,16 @@ class Walk {
     await window.button('Dismiss').evaluateAll((buttons: HTMLElement[]) => {
       for (const button of buttons) button.click();
     });
+  }
+
+  private retuned(maxMs: number): void {
+    if (maxMs !== this.setup.maxMs) this.undoSteps.push({ maxMs: this.setup.maxMs });
+    this.setup = { ...this.setup, maxMs };
+  }
+
+  private async undoNothing(why: string): Promise<void> {
+    await this.window.page.keyboard.press('ControlOrMeta+z');
+    await this.window.page.locator('.toasts li', { hasText: why }).getByLabel('Dismiss').click();
   }
 
   /** Compares the current range's row, on screen and exported, with the large figure. */

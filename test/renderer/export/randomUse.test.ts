@@ -2,6 +2,9 @@
 import { parse } from 'csv-parse/sync';
 import fc from 'fast-check';
 import { afterEach, expect, it, vi } from 'vitest';
+import { perform } from '../../../src/renderer/actions/action';
+import { undoActions } from '../../../src/renderer/actions/undoActions';
+import { useToastStore } from '../../../src/renderer/state/view/toastStore';
 import { useMeasurementStore } from '../../../src/renderer/state/measurement/measurementStore';
 import { useResultsStore } from '../../../src/renderer/state/subject/resultsStore';
 import { useRunTableStore } from '../../../src/renderer/state/runs/runTableStore';
@@ -27,6 +30,9 @@ interface Model {
   readonly tables: { cluster; rows: { maxMs: number; runs: string }[]; isPredicted: boolean }[];
   /** The runs whose deletion the window has confirmed. */
   readonly deleted: Set<string>;
+  /** The marks of the settings that the panel has shown and that were not undone, oldest first. */
+  readonly marks: number[];
+  undone: number;
 }
 
 interface Real {
@@ -79,6 +85,11 @@ function expectOwnFiles({ tables }: Model, { lab }: Real): void {
   }
 }
 
+function noteSettings({ marks }: Model): void {
+  const mark = markOf(useTuningStore().entered);
+  if (mark !== marks.at(-1)) marks.push(mark);
+}
+
 /** A step of the user or of the lab. Nobody waits for an action's replies. */
 function step(
   title: string,
@@ -91,6 +102,7 @@ function step(
     async run(model, real) {
       await act(model, real);
       await settle();
+      noteSettings(model);
       expectOwnFigures(model);
     },
   };
@@ -136,6 +148,19 @@ const deleteRun = (at: number) =>
         .then(() => deleted.add(id));
   });
 
+const undo = step('Undo', (model) => {
+  const tuning = useTuningStore();
+  const toasts = useToastStore();
+  // The deletions of this walk are final.
+  for (const { id } of toasts.toasts) toasts.dismiss(id);
+  if (onLive() && !useMeasurementStore().running && !tuning.isStarting && model.marks.length > 1) {
+    model.marks.pop();
+    model.undone += 1;
+  }
+  perform(undoActions().undo);
+  expect(markOf(tuning.entered), 'the settings after Undo').toBe(model.marks.at(-1));
+});
+
 const show = (screen) =>
   step(`show ${screen}`, () => {
     useViewStore().screen = screen;
@@ -176,6 +201,7 @@ const STEPS = [
     }),
   ),
   fc.constantFrom(exportTable, exportTable, exportTrials),
+  fc.constant(undo),
   fc.nat(5).map(deleteRun),
   fc.constantFrom('live', 'live', 'runs', 'advisor').map(show),
   someReplies,
@@ -194,7 +220,7 @@ async function walk(replies: fc.Scheduler, steps, sabotage = () => undefined): P
   ])
     lab.runs.push(lab.newRun({ ...FIRST_SETTINGS, ...fixed(ms), electionTimeoutMaxMs }));
   const [model, real] = [
-    { tables: [], deleted: new Set<string>() },
+    { tables: [], deleted: new Set<string>(), marks: [markOf(FIRST_SETTINGS)], undone: 0 },
     { lab, replies },
   ];
   const close = connectDelayed(lab, (name) => replies.schedule(Promise.resolve(), name));
@@ -222,13 +248,17 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-it('files and figures belong to the settings that they name, in whatever order the lab replies', async () => {
+it('files and figures belong to the settings that they name, and Undo reverts one visible change, in whatever order the lab replies', async () => {
   let files = 0;
+  let undone = 0;
   const property = ofWalks(async (replies, steps) => {
-    files += (await walk(replies, steps)).tables.length;
+    const model = await walk(replies, steps);
+    files += model.tables.length;
+    undone += model.undone;
   });
   await fc.assert(property, { seed: 1, numRuns: WALKS });
   expect(files).toBeGreaterThan(WALKS / 3);
+  expect(undone).toBeGreaterThan(WALKS / 10);
 });
 
 it('the walks catch an export that reads the table after its wait', async () => {
