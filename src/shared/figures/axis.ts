@@ -16,6 +16,8 @@ export interface Axis {
   /** Whether the axis has grid lines on screen. The left axis always has them. */
   readonly hasGrid?: boolean;
   readonly at?: readonly number[];
+  /** Whether the ticks are names. Unlike a number, a name cannot be inferred from its neighbours, so all are drawn. */
+  readonly isNamed?: boolean;
 }
 
 /** Returns an axis's tick positions in ascending order: round values, unless `at` fixes them. */

@@ -7,6 +7,10 @@ export interface MapSpec {
   readonly columns: number;
   /** Length of the longest row label, in characters. */
   readonly rowLetters: number;
+  /** Whether every row needs room for its label. */
+  readonly hasNamedRows?: boolean | undefined;
+  /** Length of the longest column label, in characters, if every column has an upright label. */
+  readonly uprightLetters?: number;
 }
 
 export interface MapLayout {
@@ -16,6 +20,8 @@ export interface MapLayout {
   readonly cellHeight: number;
   /** Width of the margin left of the cells, which holds the row labels and the axis title, px. */
   readonly left: number;
+  /** Height of the margin below the cells, which holds the column labels and the axis title, px. */
+  readonly bottom: number;
   readonly panels: readonly PanelLayout[];
   readonly panelWidth: number;
   readonly panelHeight: number;
@@ -39,6 +45,8 @@ const BETWEEN_PX = 18;
 const AXIS_NAME_PX = 20;
 const LARGEST_CELL = { width: 150, height: 84 };
 const LEAST_CELL_PX = 7;
+/** The smallest cell that, with its gap, is as thick as a line of text. */
+const LABELLED_CELL_PX = 11;
 
 /** Chooses the arrangement of heat map panels that gives the largest cells, in whole pixels. */
 export function mapLayout(spec: MapSpec): MapLayout {
@@ -57,10 +65,12 @@ function layoutIn(spec: MapSpec, across: number): MapLayout {
   const down = Math.ceil(spec.panels / across);
   const title = spec.panels > 1 ? TITLE_PX : 4;
   const left = AXIS_NAME_PX + Math.ceil(spec.rowLetters * LETTER_PX) + 8;
+  const { uprightLetters = 0, hasNamedRows = false } = spec;
+  const bottom = COLUMN_LABELS_PX + Math.ceil(uprightLetters * LETTER_PX);
   const roomX = spec.width - left - (across - 1) * BETWEEN_PX - 2;
-  const roomY = spec.height - COLUMN_LABELS_PX - down * title - (down - 1) * BETWEEN_PX;
-  const cellWidth = cellSize(roomX / across, spec.columns, LARGEST_CELL.width);
-  const cellHeight = cellSize(roomY / down, spec.rows, LARGEST_CELL.height);
+  const roomY = spec.height - bottom - down * title - (down - 1) * BETWEEN_PX;
+  const cellWidth = cellSize(roomX / across, spec.columns, LARGEST_CELL.width, uprightLetters > 0);
+  const cellHeight = cellSize(roomY / down, spec.rows, LARGEST_CELL.height, hasNamedRows);
   const panelWidth = spec.columns * (cellWidth + GAP_PX) - GAP_PX;
   const panelHeight = spec.rows * (cellHeight + GAP_PX) - GAP_PX;
   const panels = Array.from({ length: spec.panels }, (_, i) => ({
@@ -71,18 +81,20 @@ function layoutIn(spec: MapSpec, across: number): MapLayout {
   }));
   return {
     width: left + across * (panelWidth + BETWEEN_PX) - BETWEEN_PX,
-    height: down * (panelHeight + title + BETWEEN_PX) - BETWEEN_PX + COLUMN_LABELS_PX,
+    height: down * (panelHeight + title + BETWEEN_PX) - BETWEEN_PX + bottom,
     cellWidth,
     cellHeight,
     left,
+    bottom,
     panels,
     panelWidth,
     panelHeight,
   };
 }
 
-function cellSize(room: number, cells: number, largest: number): number {
-  return Math.max(LEAST_CELL_PX, Math.min(largest, Math.floor((room + GAP_PX) / cells) - GAP_PX));
+function cellSize(room: number, cells: number, largest: number, isLabelled: boolean): number {
+  const least = isLabelled ? LABELLED_CELL_PX : LEAST_CELL_PX;
+  return Math.max(least, Math.min(largest, Math.floor((room + GAP_PX) / cells) - GAP_PX));
 }
 
 export function fits({ cellWidth, cellHeight }: MapLayout, letters: number): boolean {

@@ -8,7 +8,7 @@ import type { MapPlot } from './plot';
 import { element, shifted, type Drawing, type SvgElement } from './svg';
 import { CHARACTER_PX, text } from './text';
 
-const MOST_ROW_LETTERS = 28;
+const MOST_LETTERS = 28;
 const LEGEND_LEFT_PX = 24;
 const LEGEND_PX = 620;
 const BAR = { most: 280, least: 120, height: 9, top: 25, room: 56 } as const;
@@ -21,24 +21,31 @@ const AXIS_NAME = { anchor: 'middle', weight: 540 } as const;
  */
 export function mapSvg(map: MapPlot, room: Pick<Drawing, 'width' | 'height'>, tabStop?: number): Drawing {
   const { columns, panels } = map;
-  const rowValues = map.rows.values.map((value) => inRoom(value, MOST_ROW_LETTERS));
+  const rowValues = map.rows.values.map((value) => inRoom(value, MOST_LETTERS));
   const legend = legendSvg(map, Math.min(LEGEND_PX, room.width - LEGEND_LEFT_PX));
-  const layout = mapLayout({
+  const spec = {
     width: room.width,
     height: room.height - legend.height,
     panels: panels.length,
     rows: rowValues.length,
     columns: columns.values.length,
     rowLetters: longest(rowValues),
-  });
-  const { cellWidth, cellHeight, panelWidth, panelHeight, left } = layout;
+    hasNamedRows: map.rows.isNamed,
+  };
+  const level = mapLayout(spec);
+  const columnLetters = longest(columns.values);
+  const isUpright = columns.isNamed === true && labelStep(level.cellWidth, columnLetters) > 1;
+  const layout = isUpright
+    ? mapLayout({ ...spec, uprightLetters: Math.min(MOST_LETTERS, columnLetters) })
+    : level;
+  const { cellWidth, cellHeight, panelWidth, panelHeight, left, bottom } = layout;
   const hasText = fits(
     layout,
     longest(panels.flatMap(({ cells }) => cells.flat().map((cell) => cell.text ?? ''))),
   );
   const xOf = (column: number) => column * (cellWidth + GAP_PX);
   const yOf = (row: number) => (rowValues.length - 1 - row) * (cellHeight + GAP_PX);
-  const [rowStep, columnStep] = [labelStep(cellHeight, 1.4), labelStep(cellWidth, longest(columns.values))];
+  const [rowStep, columnStep] = [labelStep(cellHeight, 1.4), labelStep(cellWidth, columnLetters)];
   const rowLabels = [
     ...rowValues.flatMap((value, row) =>
       row % rowStep === 0 ? text(value, -7, yOf(row) + cellHeight / 2 + 4, { anchor: 'end' }) : [],
@@ -46,12 +53,13 @@ export function mapSvg(map: MapPlot, room: Pick<Drawing, 'width' | 'height'>, ta
     text(map.rows.label, 12 - left, panelHeight / 2, { ...AXIS_NAME, upright: true }),
   ];
   const columnLabels = [
-    ...columns.values.flatMap((value, column) =>
-      column % columnStep === 0
-        ? text(value, xOf(column) + cellWidth / 2, panelHeight + 14, { anchor: 'middle' })
-        : [],
-    ),
-    text(columns.label, panelWidth / 2, panelHeight + 32, AXIS_NAME),
+    ...columns.values.flatMap((value, column) => {
+      const x = xOf(column) + cellWidth / 2;
+      if (isUpright)
+        return text(inRoom(value, MOST_LETTERS), x + 4, panelHeight + 6, { anchor: 'end', upright: true });
+      return column % columnStep === 0 ? text(value, x, panelHeight + 14, { anchor: 'middle' }) : [];
+    }),
+    text(columns.label, panelWidth / 2, panelHeight + bottom - 6, AXIS_NAME),
   ];
   const margin = Math.max(0, Math.floor((room.width - layout.width) / 2));
   const isGrid = tabStop !== undefined;

@@ -85,7 +85,7 @@ export interface MapPlot {
   readonly key: readonly (CellLook & { readonly name: string })[];
 }
 
-export interface MapAxis {
+export interface MapAxis extends Pick<Axis, 'isNamed'> {
   readonly label: string;
   readonly values: readonly string[];
 }

@@ -23,6 +23,7 @@ export function rowsFigure(rows: readonly FigureRow[]): Pick<Plot, 'height' | 'y
       min: 0.4 - rows.length,
       max: 0.6,
       at: rows.map((_, i) => -i).reverse(),
+      isNamed: true,
       tick: (y) => inRoom(rows[Math.abs(y)]?.label ?? '', MOST_CHARACTERS),
     },
     layers: rows.flatMap(({ look, value, low, high }, i): Layer[] => [

@@ -76,7 +76,11 @@ function sweepMap(figure: SweepFigure, axes: readonly AxisLook[]): Omit<MapPlot,
     };
   };
   const axisAt = (place: number | null) => axes[place ?? axes.length] ?? NO_AXIS;
-  const labelled = (axis: AxisLook): MapAxis => ({ label: axisTitle(axis), values: axis.values });
+  const labelled = (axis: AxisLook): MapAxis => ({
+    label: axisTitle(axis),
+    values: axis.values,
+    isNamed: numbersOf(axis) === null,
+  });
   const ofPanels = axisAt(arrangement.panels);
   return {
     columns: labelled(axisAt(arrangement.columns)),
@@ -102,13 +106,17 @@ function sweepMap(figure: SweepFigure, axes: readonly AxisLook[]): Omit<MapPlot,
   };
 }
 
+/** Returns an axis's values as numbers, or null unless they are numbers that ascend. */
+function numbersOf({ values }: AxisLook): number[] | null {
+  const numbers = values.map((value) => Number(value.replace(/%$/, '')));
+  const ascend = numbers.every((value, i) => Number.isFinite(value) && value > (numbers[i - 1] ?? -Infinity));
+  return ascend ? numbers : null;
+}
+
 /** Builds a one-axis sweep's line chart. Cells lie at their values, or evenly spaced if those do not ascend. */
 function sweepLine({ cells, metric, knee }: SweepFigure, axis: AxisLook): Omit<Plot, 'description'> {
-  const numbers = axis.values.map((value) => Number(value.replace(/%$/, '')));
-  const isPlain = numbers.every(
-    (value, i) => Number.isFinite(value) && value > (numbers[i - 1] ?? -Infinity),
-  );
-  const at = isPlain ? numbers : numbers.map((_, i) => i);
+  const numbers = numbersOf(axis);
+  const at = numbers ?? axis.values.map((_, i) => i);
   // A cell without a value has NaN, which interrupts the line.
   const all = at.map((x, id) => {
     const cell = cells[id] ?? null;
@@ -134,6 +142,7 @@ function sweepLine({ cells, metric, knee }: SweepFigure, axis: AxisLook): Omit<P
       min: first - margin,
       max: last + margin,
       at,
+      isNamed: numbers === null,
       tick: (x) => axis.values[at.indexOf(x)] ?? '',
     },
     y: {
