@@ -52,7 +52,7 @@ const isCalm = computed(() => comparison.value?.runs.every(({ steps }) => steps.
       <ChartCard
         v-if="comparison.runs.some(({ kind }) => KIND_TRAITS[kind].elects)"
         :chart="splitRatesFigure(comparison.runs)"
-        :style="{ minHeight: `${84 + 22 * comparison.runs.length}px` }"
+        :style="{ minHeight: `${116 + 22 * comparison.runs.length}px` }"
         file-name="compared-split-votes"
       />
     </div>
