@@ -28,10 +28,16 @@ export async function bestRun(results: readonly Result[], baseline: Result): Pro
   const judged = await Promise.all(
     results.map(async (result) => judgedRange(result, await risks(result.experiment), null)),
   );
-  const unstable = whyAllUnstable(judged);
-  if (unstable !== null) {
-    const losers = judged.map(({ id }) => id);
-    return { headline: 'No range is recommended.', why: capitalised(unstable), best: [], losers };
+  const unstable = judged.filter(({ risk }) => risk === 'unstable').map(({ id }) => id);
+  const whyNone = whyAllUnstable(judged);
+  if (whyNone !== null) {
+    return {
+      headline: 'No range is recommended.',
+      why: capitalised(whyNone),
+      best: [],
+      losers: unstable,
+      unstable,
+    };
   }
   const verdict = bestMeasured(judged);
   const chosen = verdict && chosenRange(verdict);
@@ -43,5 +49,6 @@ export async function bestRun(results: readonly Result[], baseline: Result): Pro
     why,
     best: verdict.best.map(({ id }) => id),
     losers: verdict.losers.map(({ range }) => range.id),
+    unstable,
   };
 }

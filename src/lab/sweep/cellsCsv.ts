@@ -4,6 +4,7 @@ import type { RunSummary } from '../../shared/results/runStatistics';
 import { distributionLabel, withDelayLabels } from '../../shared/delays/distribution';
 import type { SweepCell } from '../../shared/sweep/sweepData';
 import type { SweepAxis } from '../../shared/sweep/axis';
+import { preferredCells } from '../../shared/sweep/preferredCells';
 import { METRICS, metricOf, type Metric, type MetricId } from '../../shared/results/metrics';
 import { placesLabel } from '../../shared/delays/placesText';
 import { winnersInCsv, winnersOf } from '../../shared/results/wins';
@@ -11,34 +12,44 @@ import { APPENDED_COLUMNS, REPEATED_COLUMNS, SWEEP_COLUMN, type SettingColumn } 
 import type { SweepFile } from './sweepFiles';
 
 /** The data of one cell that its row in cells.csv is built from. */
-export type CellRow = Pick<SweepCell, 'cell' | 'values' | 'state' | 'summary'> & {
+export type CellRow = SweepCell & {
   readonly runId: string;
   readonly experiment: Experiment;
 };
 
-interface SweepOfCells extends Pick<SweepFile, 'sweepId' | 'versions'> {
-  readonly sweep: { readonly axes: readonly SweepAxis[] };
-}
+type SweepOfCells = Pick<SweepFile, 'sweepId' | 'versions' | 'sweep'>;
 
 type Columns = readonly (readonly [column: string, value: CsvValue])[];
 
 /**
  * Formats cells.csv with one row per cell (long form, for pandas and R): axis values, settings and results. As in
  * trials.csv, unknown values are empty fields. A column that occurs twice keeps its first position and its last value.
+ *
+ * @param cells all cells of the sweep, in order
  */
 export function formatCells(file: SweepOfCells, cells: readonly CellRow[]): string {
-  const rows = cells.map((cell) => rowOf(file, cell));
+  const recommended = new Set(preferredCells(file.sweep, cells).map(({ cell }) => cell));
+  const rows = cells.map((cell) => rowOf(file, cell, recommended));
   const header = [...(rows[0]?.keys() ?? [])];
   return csvRows([header, ...rows.map((row) => header.map((column) => inCsv(row.get(column) ?? null)))]);
 }
 
-function rowOf(file: SweepOfCells, cell: CellRow): ReadonlyMap<string, CsvValue> {
+function rowOf(
+  file: SweepOfCells,
+  cell: CellRow,
+  recommended: ReadonlySet<number>,
+): ReadonlyMap<string, CsvValue> {
   const row = new Map([...cellColumns(file.sweep.axes, cell), ...resultColumns(cell.summary)]);
-  for (const [column, value] of trailingColumns(file, cell)) if (!row.has(column)) row.set(column, value);
+  for (const [column, value] of trailingColumns(file, cell, recommended))
+    if (!row.has(column)) row.set(column, value);
   return row;
 }
 
-function trailingColumns({ sweepId, versions }: SweepOfCells, { experiment, summary }: CellRow): Columns {
+function trailingColumns(
+  { sweepId, versions }: SweepOfCells,
+  { cell, experiment, summary }: CellRow,
+  recommended: ReadonlySet<number>,
+): Columns {
   const { places } = experiment.cluster;
   const valueOf = ({ name, of }: SettingColumn) => [name, of(experiment)] as const;
   return [
@@ -50,6 +61,7 @@ function trailingColumns({ sweepId, versions }: SweepOfCells, { experiment, summ
     ['wins', winnersInCsv(winnersOf(experiment, summary))],
     [VERSION_COLUMN, versions.raftLab],
     [SWEEP_COLUMN, sweepId],
+    ['recommended', recommended.size === 0 ? null : recommended.has(cell)],
     ...APPENDED_COLUMNS.map(valueOf),
   ];
 }

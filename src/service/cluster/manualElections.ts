@@ -1,12 +1,15 @@
 import type { NodeId } from '../../shared/basics/ids';
 import { monotonicMs } from '../../shared/basics/time';
-import type { ClusterSnapshot } from '../../shared/cluster/clusterSnapshot';
+import { votersOf, type ClusterSnapshot } from '../../shared/cluster/clusterSnapshot';
 import type { StampedFact } from '../../shared/cluster/facts';
 import type { LabEvent } from '../../shared/cluster/labEvent';
 import type { ManualElection } from '../../shared/cluster/manualElection';
 import { followersOf } from '../../shared/cluster/recovery';
+import { SplitVotes } from '../../shared/cluster/splitVotes';
 
 const KEPT = 1000;
+/** Least number of recent votes and changes of role that are kept. Five nodes need hundreds of terms to exceed it. */
+const KEPT_VOTES = 20_000;
 
 /** Times the elections that a user's faults cause on the live cluster. */
 export class ManualElections {
@@ -16,6 +19,9 @@ export class ManualElections {
   count = 0;
   private pending: (NonNullable<LabEvent['failover']> & { readonly electedMs: number }) | null = null;
   private readonly recognised = new Map<NodeId, { readonly term: number; readonly atMs: number }>();
+  /** Votes are counted after the recovery, because the majority is known only from a costly snapshot. */
+  private votes: StampedFact[] = [];
+  private votesDroppedMs = -Infinity;
   /**
    * Faults up to this monotonic time are ignored: they were not the user's, ran in slow motion or preceded a suspend.
    */
@@ -36,7 +42,9 @@ export class ManualElections {
     if (kind === 'election' || kind === 'fault') this.finishIfRecovered();
   }
 
-  fact({ node, atMs, fact }: StampedFact): void {
+  fact(stamped: StampedFact): void {
+    const { node, atMs, fact } = stamped;
+    if (fact.type === 'voteAnswered' || fact.type === 'roleChanged') this.keepVote(stamped);
     if (fact.type !== 'leaderRecognised') return;
     this.recognised.set(node, { term: fact.term, atMs });
     this.finishIfRecovered();
@@ -47,6 +55,21 @@ export class ManualElections {
     this.excludedUntilMs = monotonicMs();
     this.pending = null;
     this.recognised.clear();
+    this.votes = [];
+  }
+
+  private keepVote(vote: StampedFact): void {
+    this.votes.push(vote);
+    if (this.votes.length < 2 * KEPT_VOTES) return;
+    for (const { atMs } of this.votes.splice(0, KEPT_VOTES))
+      this.votesDroppedMs = Math.max(this.votesDroppedMs, atMs);
+  }
+
+  private splitTermsSince(faultMs: number, wonTerm: number, voters: number): number | null {
+    if (faultMs <= this.votesDroppedMs) return null;
+    const splitVotes = new SplitVotes();
+    for (const vote of this.votes) if (vote.atMs >= faultMs) splitVotes.add(vote, voters);
+    return splitVotes.count({ fromMs: faultMs, toMs: Infinity }, wonTerm);
   }
 
   private finishIfRecovered(): void {
@@ -69,6 +92,7 @@ export class ManualElections {
       leader,
       term,
       downtimeMs: recoveredMs - faultMs,
+      splitTerms: this.splitTermsSince(faultMs, term, votersOf(snapshot).length),
     };
     this.list = [...this.list, election].slice(-KEPT);
   }

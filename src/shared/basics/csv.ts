@@ -34,9 +34,16 @@ export function csvRows(rows: readonly (readonly CsvValue[])[]): string {
   return rows.map((row) => `${row.map(csvField).join(',')}\r\n`).join('');
 }
 
-/** Formats a header and its rows as CSV, with the version of Raft Lab that writes them as the last column. */
+/**
+ * Formats a header and its rows as CSV, with the version of Raft Lab that writes them. `VERSION_COLUMN` comes last,
+ * unless the header has it: a table that gains columns must keep it in its released place.
+ */
 export function versionedCsv([header = [], ...rows]: CsvTable['rows'], version: string): string {
-  return csvRows([[...header, VERSION_COLUMN], ...rows.map((row) => [...row, version])]);
+  const at = header.includes(VERSION_COLUMN) ? header.indexOf(VERSION_COLUMN) : header.length;
+  return csvRows([
+    header.toSpliced(at, 1, VERSION_COLUMN),
+    ...rows.map((row) => row.toSpliced(at, 1, version)),
+  ]);
 }
 
 function csvField(value: CsvValue): string {

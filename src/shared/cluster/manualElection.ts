@@ -14,4 +14,6 @@ export interface ManualElection {
   readonly term: number;
   /** Time from the fault until every reachable follower has heard from the new leader, as in a trial. */
   readonly downtimeMs: number;
+  /** Number of terms since the fault that ended in a split vote. Null if there were too many votes to keep. */
+  readonly splitTerms: number | null;
 }

@@ -40,6 +40,8 @@ export interface RangeRow {
   readonly earlierTrials?: number | undefined;
   readonly standing?: Standing | undefined;
   readonly stability?: Stability | undefined;
+  /** Whether a verdict found the range unstable, for a row without `stability`. */
+  readonly isUnstable?: boolean | undefined;
   readonly forecast?: Forecast | undefined;
   /** The colour of the row's range in charts. */
   readonly colour?: ColourName | undefined;

@@ -1,4 +1,4 @@
-import type { CsvTable, CsvValue } from '../basics/csv';
+import { VERSION_COLUMN, type CsvTable, type CsvValue } from '../basics/csv';
 import { nodeLetter } from '../basics/ids';
 import { loadInFull } from '../cluster/load';
 import type { ManualElection } from '../cluster/manualElection';
@@ -18,6 +18,9 @@ type Row = Readonly<Record<string, CsvValue>>;
 
 /** The `best_measured` column. It is empty for a range that ties, and for one that is not part of the verdict. */
 const IS_BEST: Readonly<Record<Standing, boolean | null>> = { best: true, tied: null, loses: false };
+
+/** The place of the version, which `versionedCsv` fills in. Newer columns follow it, so that no released one moves. */
+const VERSION: Row = { [VERSION_COLUMN]: null };
 
 export function rangesTable(rows: readonly RangeRow[]): CsvTable {
   const hasRecommended = rows.some(({ isRecommended, measured }) => isRecommended && measured !== null);
@@ -60,6 +63,8 @@ export function rangesTable(rows: readonly RangeRow[]): CsvTable {
         node_timeouts: nodeTimeoutsField(experiment.conditions),
         wins: winnersInCsv(winnersOf(experiment, summary)),
         persist: distributionLabel(experiment.environment.persist),
+        ...VERSION,
+        unstable: row.stability ? row.stability.risk === 'unstable' : (row.isUnstable ?? null),
       };
     }),
   );
@@ -81,7 +86,7 @@ function predictedRow({ forecast, stability }: RangeRow): Row {
 
 export function manualTable(elections: readonly ManualElection[]): CsvTable {
   return tableOf(
-    elections.map(({ at, cause, downtimeMs, leader, term, reachable, cluster }) => ({
+    elections.map(({ at, cause, downtimeMs, leader, term, reachable, cluster, splitTerms }) => ({
       recovered_at: at,
       cause,
       downtime_ms: rounded(downtimeMs),
@@ -90,6 +95,9 @@ export function manualTable(elections: readonly ManualElection[]): CsvTable {
       reachable,
       ...settingsRow(cluster),
       node_timeouts: nodeTimeoutsField(cluster),
+      ...VERSION,
+      split_terms: splitTerms,
+      split_vote: splitTerms === null ? null : Number(splitTerms > 0),
     })),
   );
 }

@@ -63,7 +63,10 @@ it('a quicker range that fails without a site is not best, even if no other rang
   const regions = { places: parsePlaces('us-east+london+singapore'), preVote: true, checkQuorum: true };
   const from = (electionTimeoutMinMs) => ({ cluster: { ...regions, electionTimeoutMinMs } });
   const quick = await stored(600, 400, from(150));
-  expect((await compared([quick, await stored(900, 700, from(300))])).lead).toBe('300–900 ms is best.');
+  expect(await compared([quick, await stored(900, 700, from(300))])).toMatchObject({
+    lead: '300–900 ms is best.',
+    ranges: { unstable: [quick] },
+  });
   const { ranges, lead } = await compared([quick, await stored(700, 500, from(200))]);
   expect([lead, ranges.best]).toEqual(['No range is recommended.', []]);
   expect(ranges.why).toMatch(/without london\. Try a minimum of 300 ms/);

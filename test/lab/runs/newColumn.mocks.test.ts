@@ -38,7 +38,7 @@ it('a new setting’s column comes last in cells.csv', () => {
   const summary = summarise(trials, null);
   const cells = cellsCsvOf([], [{ cell: 0, runId: 'a', state: 'done', values: [], experiment, summary }]);
   expect(cells).toMatch(
-    /^[^\n]*,crash_mode,added_delay_ms,leader_replaced_rate,wins,raft_lab_version,sweep_id,servers\r\n[^\n]*,5\r\n$/,
+    /^[^\n]*,crash_mode,added_delay_ms,leader_replaced_rate,wins,raft_lab_version,sweep_id,recommended,servers\r\n[^\n]*,5\r\n$/,
   );
 });
 

@@ -188,6 +188,16 @@ describe('raft-lab report --csv ranges', () => {
     ]);
   });
 
+  it('says that a range is unstable, after the released columns', async () => {
+    const rare = await run('rare', 2, { cluster: { ...DEFAULT_SETTINGS, heartbeatMs: 200 } });
+    const { rows } = await table(rare, await run('wide', 2, WIDE));
+    expect(Object.keys(rows[0]!).slice(-3)).toEqual(['persist', 'raft_lab_version', 'unstable']);
+    expect(rows).toMatchObject([
+      { best_measured: 'false', unstable: 'true' },
+      { best_measured: 'true', unstable: 'false' },
+    ]);
+  });
+
   it('neither pools nor ranks simulated trials with real ones', async () => {
     const simulated = await run('simulated', 0, { engine: 'simulation', seed: 2 });
     const { rows } = await table(await run('real', 40, { seed: 1 }), simulated);
@@ -228,6 +238,8 @@ describe('raft-lab report --csv ranges', () => {
     const marked = (column) => rows.find((row) => row[column] === 'true')?.['label'];
     const [recommended] = sweep.recommended.map(({ minMs, maxMs }) => `${minMs}-${maxMs} ms`);
     expect([recommended, marked('recommended'), marked('best_measured')]).toEqual([label, label, label]);
+    const cells = parse(await readFile(join(sweep.folder, 'cells.csv')), { columns: true });
+    expect(cells.map((cell) => cell['recommended'])).toEqual(rows.map((row) => row['recommended']));
     for (const row of rows)
       expect(Number(row['predicted_downtime_p50_ms']) / Number(row['downtime_p50_ms'])).toBeCloseTo(1, 1);
   });

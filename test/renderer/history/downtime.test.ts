@@ -3,6 +3,7 @@ import { electionTrace } from '../../../src/renderer/widgets/history/electionTra
 import { outageLabels, outcomeWords } from '../../../src/renderer/widgets/history/outageWords';
 import { phasesOf } from '../../../src/renderer/widgets/timeline/lanes';
 import { ManualElections } from '../../../src/service/cluster/manualElections';
+import { manualTable } from '../../../src/shared/pools/tables';
 import { Script } from './script';
 
 const HEARD = { type: 'leaderRecognised', leader: 2, term: 2 } as const;
@@ -25,7 +26,7 @@ it('an election has the same downtime in the histogram, in its labels and in its
   const histogram = new ManualElections(() => section.cluster);
   histogram.event(section.failovers[0]!);
   for (const fact of section.facts) histogram.fact(fact);
-  expect(histogram.list).toMatchObject([{ downtimeMs: 341 }]);
+  expect(histogram.list).toMatchObject([{ downtimeMs: 341, splitTerms: 0 }]);
 
   const figures = outageLabels(outage, true).flatMap((label) => /\d+ ms/.exec(label) ?? []);
   expect(new Set(figures)).toEqual(new Set(['341 ms']));
@@ -36,6 +37,21 @@ it('an election has the same downtime in the histogram, in its labels and in its
     ['recovery', 77],
   ]);
   expect(trace.toMs).toBeGreaterThan(1371);
+});
+
+it('an election has the same split votes in its label and in the CSV of manual elections', () => {
+  const script = new Script().until(1030).crash(1);
+  script.until(1200).become(2, 'candidate', 2).become(3, 'candidate', 2).vote(4, 2, 2).vote(5, 3, 2);
+  script.until(1500).elect(2, 3, [3, 4, 5]).timed(2, 3, 1030);
+  for (const node of [3, 4, 5]) script.fact(node, { ...HEARD, term: 3 });
+  const { section, outage } = electionOf(script.until(2000));
+  const manual = new ManualElections(() => section.cluster);
+  manual.event(section.failovers[0]!);
+  for (const fact of section.facts) manual.fact(fact);
+  const { columns, rows } = manualTable(manual.list);
+  expect(outage.splitVotes).toBe(1);
+  expect(columns.slice(-4)).toEqual(['node_timeouts', 'raft_lab_version', 'split_terms', 'split_vote']);
+  expect(rows[0]!.slice(-2)).toEqual([1, 1]);
 });
 
 it('the old leader’s return does not lengthen the downtime', () => {

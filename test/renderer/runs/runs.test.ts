@@ -293,7 +293,7 @@ describe('stored runs', () => {
       const [loser, best] = request.runIds;
       return {
         ...(await compare(request)),
-        ranges: { headline: 'One is best.', why: '', best: [best], losers: [loser] },
+        ranges: { headline: 'One is best.', why: '', best: [best], losers: [loser], unstable: [loser] },
       };
     });
     for (const box of document.querySelectorAll<HTMLInputElement>('tbody input')) await click(box);
@@ -302,6 +302,8 @@ describe('stored runs', () => {
     expect(text()).toContain('One is best.');
     const rows = [...document.querySelectorAll('[aria-label="Compared runs"] tbody tr')];
     expect(rows.map((row) => row.textContent.includes('best'))).toEqual([false, true]);
+    await opened().press('e');
+    expect(lab.exports.files[0]!.text!.match(/\w+(?=\r\n)/g)).toEqual(['unstable', 'true', 'false']);
   });
 
   it('show the planned trials of a stopped run, but not the limit of one that ends when it is decided', async () => {

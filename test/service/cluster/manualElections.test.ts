@@ -12,7 +12,7 @@ const CLUSTER: ClusterSnapshot = {
 };
 
 /** A crashes at 1000 ms; B wins at 1200; C and D hear it at 1215 and 1230, and C reports that before B does. */
-function failover(atCrash: ClusterSnapshot | null): ManualElections['list'] {
+function failover(atCrash: ClusterSnapshot | null, votes = 0): ManualElections['list'] {
   let cluster = atCrash;
   const elections = new ManualElections(() => cluster);
   const event = { sequence: 1, node: null, text: '', marker: null };
@@ -22,6 +22,8 @@ function failover(atCrash: ClusterSnapshot | null): ManualElections['list'] {
   heard(4, 10, 1);
   elections.event({ ...event, kind: 'fault', atMs: 1000 });
   cluster = CLUSTER;
+  for (let term = 0; term < votes; term++)
+    elections.fact({ node: 5, atMs: 1100, fact: { type: 'roleChanged', role: 'candidate', term } });
   heard(3, 1215);
   elections.event({
     ...event,
@@ -41,4 +43,8 @@ it('downtime ends when the last reachable follower has heard the new leader, as 
 it('a crash by a measurement, or in slow motion, is left out even if that ends before the election', () => {
   expect(failover(null)).toEqual([]);
   expect(failover({ ...CLUSTER, slowdown: 10 })).toEqual([]);
+});
+
+it('the split votes are unknown, not too few, if some votes were dropped', () => {
+  expect(failover(CLUSTER, 40_000)).toMatchObject([{ splitTerms: null }]);
 });

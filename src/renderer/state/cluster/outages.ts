@@ -2,7 +2,7 @@ import type { ClusterSnapshot } from '../../../shared/cluster/clusterSnapshot';
 import type { LabEvent } from '../../../shared/cluster/labEvent';
 import type { Band, IsBrief } from './bands';
 import type { Series } from './series';
-import type { SplitVotes } from './splitVotes';
+import type { SplitVotes } from '../../../shared/cluster/splitVotes';
 
 export interface Failover extends LabEvent {
   /** When every reachable follower had heard from the new leader, which ends the downtime. Undefined until then. */

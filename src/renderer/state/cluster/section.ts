@@ -10,7 +10,7 @@ import { updateLane, type ClusterNews } from './laneUpdates';
 import type { Failover } from './outages';
 import { settledPartOf, type Settled } from './outline';
 import { Series } from './series';
-import { SplitVotes } from './splitVotes';
+import { SplitVotes } from '../../../shared/cluster/splitVotes';
 
 export const SHOWN_MS = 60_000;
 /** Length of a fast measurement's end that is shown. More trials than fit into this time could not be told apart. */

@@ -114,6 +114,7 @@ export const useComparisonStore = defineStore('comparison', () => {
           detail: detail.filter(Boolean).join('; '),
           measured,
           standing: standingOf(runId),
+          isUnstable: comparison.value?.ranges?.unstable.includes(runId),
         },
       ];
     }),

@@ -105,6 +105,8 @@ export interface BestRange {
   /** Ids of the best run, or of several that tie. Empty if every range is unstable. */
   readonly best: readonly string[];
   readonly losers: readonly string[];
+  /** Ids of the runs whose range is predicted not to keep a stable leader. */
+  readonly unstable: readonly string[];
 }
 
 export interface Comparison {

@@ -1,6 +1,6 @@
-import { majorityOf, type NodeId, type Term } from '../../../shared/basics/ids';
-import type { StampedFact } from '../../../shared/cluster/facts';
-import { firstIndex } from '../../../shared/delays/histogram';
+import { majorityOf, type NodeId, type Term } from '../basics/ids';
+import type { StampedFact } from './facts';
+import { firstIndex } from '../delays/histogram';
 
 /** Number of terms that still take votes. The oldest gives way. */
 const OPEN_TERMS = 2000;
