@@ -177,6 +177,21 @@ async function deliver({ lab, replies }: Real, most: number): Promise<void> {
   }
 }
 
+/** Single steps seldom add up to a comparison that applies its winner. */
+const wholeComparison = step(
+  'Compare to the end',
+  async (model, real) => {
+    await deliver(real, Infinity);
+    noteSettings(model);
+    void useVerdictStore().takeOffer();
+    await deliver(real, Infinity);
+    noteSettings(model);
+    real.lab.end('done');
+    await deliver(real, 0);
+  },
+  onLive,
+);
+
 const EDITS = [
   ...[15, 20, 25].map(fixed),
   ...[300, 400, 500].map((electionTimeoutMaxMs) => ({ electionTimeoutMaxMs })),
@@ -193,6 +208,7 @@ const STEPS = [
   fc.constantFrom(
     step('Measure', () => void useTuningStore().measure()),
     step('Compare', () => void useVerdictStore().takeOffer(), onLive),
+    wholeComparison,
   ),
   fc.constantFrom(
     step('Stop', () => void useMeasurementStore().stop()),
