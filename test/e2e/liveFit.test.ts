@@ -56,7 +56,7 @@ it('a click on a node opens only its menu, and neither menu nor details move or 
   async function expectBesideRing(selector: string) {
     await expect
       .poll(() => boxOf(selector))
-      .toSatisfy(({ x, y, width }) => x > 0 && y > 0 && x + width <= stage.x);
+      .toSatisfy(({ x, y, width }) => x > 0 && y > 0 && x <= stage.x - width);
     expect(await window.page.locator('.menu, .inspector').count()).toBe(1);
     // A change of role changes the width of the disc's outline.
     const { x, width } = await boxOf(node);
@@ -101,7 +101,7 @@ it('a range takes one line with its heartbeat and tag, and leaves the curves roo
   await expect.poll(() => heightOf('.curve .area')).toBeGreaterThanOrEqual(120);
   await window.page
     .locator('.ranges tbody')
-    .evaluate((body) => body.append(body.querySelector('tr')!.cloneNode(true)));
+    .evaluate((body) => void body.appendChild(body.querySelector('tr')!.cloneNode(true)));
   expect(await hiddenPx('.comparison')).toBe(0);
   await expect.poll(() => hiddenPx('.curve .one:first-child .plot-canvas')).toBe(0);
   await expect.poll(() => heightOf('.curve .area')).toBeGreaterThanOrEqual(120);

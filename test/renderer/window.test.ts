@@ -318,7 +318,7 @@ describe('on the Live screen', () => {
   });
 
   it('dragging or arrow keys partition the cluster, and the group that can elect is named', async () => {
-    const { pass, press, text } = await start();
+    const { pass, press } = await start();
     await pass(1500);
     await press('g');
     const dialog = document.querySelector('[role="dialog"]')!;

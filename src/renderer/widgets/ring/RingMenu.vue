@@ -12,7 +12,7 @@ import {
 } from 'reka-ui';
 import { computed } from 'vue';
 import type { ClusterSnapshot } from '../../../shared/cluster/clusterSnapshot';
-import { nodeLetter } from '../../../shared/basics/ids';
+import { nodeLetter, type NodeId } from '../../../shared/basics/ids';
 import MenuItem from '../ui/MenuItem.vue';
 import { linkMenu, nodeLinksMenu, nodeMenu, type MenuChoice, type MenuSubject } from './ringMenu';
 
@@ -24,7 +24,7 @@ const props = defineProps<{
   pauseUnavailable: string | null;
   blocked: string | null;
 }>();
-const emit = defineEmits<{ choose: [choice: MenuChoice]; close: [] }>();
+const emit = defineEmits<{ choose: [choice: MenuChoice]; inspect: [node: NodeId]; close: [] }>();
 
 const title = computed(() => {
   const subject = props.subject;
@@ -91,11 +91,7 @@ const links = computed(() =>
             </DropdownMenuSubContent>
           </DropdownMenuPortal>
         </DropdownMenuSub>
-        <MenuItem
-          v-if="subject?.kind === 'node'"
-          :icon="Info"
-          @select="emit('choose', { kind: 'details', node: subject.node })"
-        >
+        <MenuItem v-if="subject?.kind === 'node'" :icon="Info" @select="emit('inspect', subject.node)">
           <span class="grow">Show details</span>
         </MenuItem>
       </DropdownMenuContent>

@@ -44,9 +44,6 @@ function choose(choice: MenuChoice): void {
     case 'act':
       void lab.act(choice.action);
       break;
-    case 'details':
-      view.selectedNode = choice.node;
-      break;
     case 'nodeTimeout':
       timeoutOf.value = choice.node;
       break;
@@ -74,6 +71,7 @@ function choose(choice: MenuChoice): void {
     :pause-unavailable="lab.hello?.pauseUnavailable ?? null"
     :blocked="blocked"
     @choose="choose"
+    @inspect="view.selectedNode = $event"
     @close="emit('close')"
   />
   <NodeTimeoutDialog :node="timeoutOf" @close="timeoutOf = null" />

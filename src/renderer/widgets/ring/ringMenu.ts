@@ -30,7 +30,7 @@ import { shortName } from './sites';
 
 export type MenuChoice =
   | { readonly kind: 'act'; readonly action: Action }
-  | { readonly kind: 'details' | 'nodeTimeout' | 'slowDisk' | 'wipeDisk' | 'remove'; readonly node: NodeId }
+  | { readonly kind: 'nodeTimeout' | 'slowDisk' | 'wipeDisk' | 'remove'; readonly node: NodeId }
   | { readonly kind: 'linkConditions'; readonly from: NodeId; readonly to: NodeId };
 
 /** The node or link that a context menu belongs to. */
