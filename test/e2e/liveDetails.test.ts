@@ -80,6 +80,8 @@ it('the ring’s buttons and nodes keep their places when the view is paused or 
   expect([await places(), await boxOf(stage)]).toEqual([before, stageBefore]);
   await page.getByRole('button', { name: /^Election: [A-E] isolated/ }).waitFor();
   await page.locator('.leadership', { hasText: 'leads' }).waitFor();
+  await field('Who wins').waitFor();
+  expect(await field('Split-vote rate').evaluate((card) => card.scrollHeight - card.clientHeight)).toBe(0);
   await page.keyboard.press('h');
   await page.locator('.ring .cuts').waitFor({ state: 'detached' });
 });

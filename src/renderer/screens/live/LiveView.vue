@@ -33,7 +33,7 @@ const tuning = useTuningStore();
 const MIN_LOWER_PX = 150;
 const MIN_UPPER_PX = 280;
 /** The least height of a window whose left column has the histogram, and what each of the user's choices adds, px. */
-const COLUMN_PX = { least: 680, moreSettings: 115, details: 300, sites: 22, target: 44 };
+const COLUMN_PX = { least: 680, moreSettings: 115, details: 300, sites: 15, target: 44 };
 // Both sizes only bound the resizer. A measured size that chose the layout would change itself, and flicker.
 const size = useSize(useTemplateRef<HTMLElement>('root'));
 const lowerSize = useSize(useTemplateRef<HTMLElement>('lower'));
@@ -128,7 +128,7 @@ const style = computed(() =>
   --lower: var(--usual);
   --side: clamp(264px, 24vw, 400px);
   --ring: clamp(244px, 40vw - 206px, 580px);
-  --result: calc(clamp(172px, 28vh - 52px, 240px) + var(--added));
+  --result: calc(clamp(183px, 24vh - 9px, 240px) + var(--added));
 
   contain: size;
   position: relative;
@@ -163,7 +163,7 @@ const style = computed(() =>
 
 .side > .histogram {
   flex: 1 0 150px;
-  padding-block: 2px;
+  padding-block: 0;
 }
 
 /* The large figure and its histogram read as one card. */

@@ -45,6 +45,8 @@ const actions = useActions();
 
 /** The value from which the arrow keys step an empty Target field, %. */
 const FIRST_PERCENT = 1;
+/** The shares of more nodes than this stand among the details. */
+const WINNERS_PER_LINE = 5;
 
 function setTarget(percent: number | null): void {
   measurement.target = percent === null ? null : Number((percent / 100).toPrecision(12));
@@ -56,6 +58,10 @@ const range = computed(() =>
   hasOwnRanges.value ? 'with ranges per node' : `at ${rangeInWords(tuning.settings)}`,
 );
 const answer = computed(() => answers.answer);
+const hasWinners = computed(() => answer.value !== null && !tuning.unsurvivable && !hasOwnRanges.value);
+const areWinnersFew = computed(
+  () => Boolean(tuning.settings.places) || tuning.settings.nodes <= WINNERS_PER_LINE,
+);
 const jitter = computed(() => (tuning.faults === null ? jitterInShort(table.caveats) : null));
 const isMeasured = computed(() => answer.value !== null && answer.value.source !== 'predicted');
 const isLeaderless = computed(() => prediction.whyNoLeader !== null && !isMeasured.value);
@@ -167,7 +173,7 @@ function onToggle({ target }: Event): void {
       <TargetVerdict />
     </template>
     <RemarkLine v-model:enlarged="enlarged" :remarks="remarks" />
-    <WhoWins v-if="answer && !tuning.unsurvivable && !hasOwnRanges" :compact="!enlarged" />
+    <WhoWins v-if="hasWinners && areWinnersFew" :compact="!enlarged" />
     <div class="last">
       <ActionButton v-if="showsSplitVote" :action="actions.splitVoteTimeline" look="quiet" small />
     </div>
@@ -188,6 +194,7 @@ function onToggle({ target }: Event): void {
           @enter="setTarget"
         />
       </div>
+      <WhoWins v-if="hasWinners && !areWinnersFew" />
       <SubjectLine />
       <p v-if="!arePartsNotable" class="soft small">{{ parts }}</p>
       <PredictionTable />
@@ -283,7 +290,13 @@ header :deep(.button) {
 
 .last :deep(.button) {
   position: relative;
+  height: 18px;
   color: var(--accent);
+  vertical-align: top;
+}
+
+.fold > summary {
+  padding-block: 1px;
 }
 
 .target {
