@@ -468,6 +468,9 @@ describe('on the Live screen', () => {
     await click(button('Remove from the cluster'));
     await pass(66);
     expect(text()).toContain('was removed from the cluster.');
+    opened().lab.cluster!.act({ type: 'crash', node: 6 });
+    await pass(66);
+    expect(text()).toMatch(/with F down.*F is down\./);
     await lab.act({ type: 'add', node: id });
     await pass(66);
     expect(text(), 'Undo for a node that is back').not.toContain('was removed from the cluster.');

@@ -34,6 +34,11 @@ describe('the trade-off of a system', () => {
     expect(tradeOff.line).toContainEqual(tradeOff.advised);
   });
 
+  it('draws the advised setting in green only if it meets the goals', () => {
+    const { chart: missed } = asked({ system: 'etcd', goal: { p99DowntimeMs: 10 } });
+    expect([layer(chart, 'recommended').colour, layer(missed, 'closest').colour]).toEqual(['good', 'warm']);
+  });
+
   it('calls a setting that nobody entered the default, not the current one', () => {
     const assumed = asked({ system: 'etcd' }).chart;
     expect([layer(assumed, 'current'), layer(assumed, 'default').name]).toEqual([
