@@ -58,7 +58,7 @@ export function rangesTable(rows: readonly RangeRow[]): CsvTable {
         cell: 'runId' in of ? null : of.cell,
         name,
         started_at: startedAt,
-        pooled_runs: parts.map((part) => part.id).join(' '),
+        pooled_runs: parts.map(({ id }) => id.replaceAll(/[% ]/g, encodeURIComponent)).join(' '),
         ...predictedRow(row),
         node_timeouts: nodeTimeoutsField(experiment.conditions),
         wins: winnersInCsv(winnersOf(experiment, summary)),

@@ -1,5 +1,5 @@
 // @module-tag slow
-import { cp, link, mkdtemp, readdir, readFile, rm, symlink, writeFile } from 'node:fs/promises';
+import { cp, link, mkdtemp, readdir, readFile, rm, symlink, writeFile, rename } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { parse } from 'csv-parse/sync';
@@ -165,6 +165,14 @@ describe('raft-lab report --csv ranges', () => {
     const rows = code === 0 ? parse<Record<string, string>>(await readFile(out), { columns: true }) : [];
     return { code, err, rows };
   }
+
+  it('keeps a pooled run’s id in one piece if its folder has a space', async () => {
+    const one = await run('one', 40, { seed: 1 });
+    const renamed = join(one, '..', 'my run');
+    await rename(await run('two', 20, { seed: 2 }), renamed);
+    const { rows } = await table(one, renamed);
+    expect(rows[0]!['pooled_runs']!.split(' ').sort()).toEqual([basename(one), 'my%20run']);
+  });
 
   it('orders the ranges, pools equal runs, counts a seed once and marks the best range', async () => {
     const wide = await run('wide', 2, WIDE);
