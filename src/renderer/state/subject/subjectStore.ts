@@ -144,7 +144,7 @@ export const useSubjectStore = defineStore('subject', () => {
 
   function inRunList(): Subject {
     const parts = [...runTable.chosen].map((runId) => ({ runId }));
-    if (parts.length === 0) return none('Open a run first.');
+    if (parts.length === 0) return none('Open or select a run first.');
     return { type: 'selection', name: plural(parts.length, 'selected run'), parts };
   }
 
