@@ -283,7 +283,7 @@ tr:has(button):not(.current):hover {
   }
 }
 
-@container ranges (width < 690px) {
+@container ranges (width < 710px) {
   .steady .of-p99 {
     display: none;
   }
@@ -293,7 +293,7 @@ tr:has(button):not(.current):hover {
   }
 }
 
-@container ranges (width < 590px) {
+@container ranges (width < 620px) {
   .with-pauses .bounds {
     display: none;
   }
