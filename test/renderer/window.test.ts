@@ -219,7 +219,7 @@ describe('the settings panel', () => {
       settings: { loss: 0.4, heartbeatMs: 200, latency: { kind: 'fixed', ms: 100 } },
     });
     await pass(1500);
-    expect(document.querySelector('.panel .foot')!.textContent).toMatch(/^A vote takes.*timeouts\. ?\+2$/);
+    expect(document.querySelector('.panel .brief')!.textContent).toBe('A vote outlasts the timeout.+2');
     await click(document.querySelector<HTMLElement>('.panel .others')!);
     const remarks = [...document.querySelectorAll('.panel .remark')].map((one) => one.textContent);
     expect(remarks).toHaveLength(3);

@@ -223,7 +223,7 @@ it('Live compares short etcd timeouts with those of the advisor', async () => {
     heartbeatMs: 30,
   });
   expect(card()).toMatch(
-    /Raise the timeouts The advisor’s verdict for etcd \(election-timeout 1000 ms.*300–570 ms ?unproven ?current/,
+    /Raise the timeouts The advisor’s verdict for etcd \(election-timeout 1000 ms.*300–570 ms, heartbeat 30 ms unproven current/,
   );
   await press('u');
   expect(rival().minMs).toBe(1000);
@@ -427,9 +427,9 @@ it('trials with charged writes are not pooled with trials that flushed', async (
 it.each([
   [
     3,
-    /^Split votes at 150–300 ms ?[\d.]+% ?Predicted.*Stopped after 3 trials; a rate needs 20\. 23 trials were unfinished\..*stopped too early/,
+    /^Split votes at 150–300 ms ?[\d.]+% ?Predicted.*Stopped after 3 trials; a rate needs 20\. 23 trials were unfinished when.*stopped too early/,
   ],
-  [400, /^Split votes at 150–300 ms ?0% ?Measured.*ms p99 ?23 trials were unfinished\./],
+  [400, /^Split votes at 150–300 ms ?0% ?Measured.*CheckQuorum off ?23 trials were unfinished\./],
 ])(
   'a run stopped after %i trials has a headline rate only if they are more than a handful',
   async (trials, expected) => {

@@ -131,7 +131,7 @@ describe('the table on Live', () => {
   it('restores a row with its heartbeat, and leaves the faults in force', async () => {
     const other = storedRun(900, 5, 1000, 900, { electionTimeoutMinMs: 200, heartbeatMs: 40 });
     const { button, lab, pass, press } = await live([other]);
-    expect(table().at(-1)).toMatch(/^200–900 ms ?heartbeat 40 ms/);
+    expect(table().at(-1)).toMatch(/^200–900 ms, heartbeat 40 ms/);
     await press('k');
     await pass(1000);
     await click(button('200–900 ms'));

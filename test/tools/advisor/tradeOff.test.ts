@@ -18,12 +18,16 @@ function asked({ perDay, form = {}, goal = {}, ...more }) {
     ...more,
   };
   const tradeOff = adviseTradeOff(request);
-  return { advice: advise(request), tradeOff, chart: tradeOffFigure(tradeOff, request) };
+  return { request, advice: advise(request), tradeOff, chart: tradeOffFigure(tradeOff, request) };
 }
 const layer = (plot, name) => plot.layers.find((one) => one.name?.startsWith(name));
 
 describe('the trade-off of a system', () => {
-  const { advice, tradeOff, chart } = asked({ system: 'etcd', present: 'election-timeout=1000', perDay: 12 });
+  const { request, advice, tradeOff, chart } = asked({
+    system: 'etcd',
+    present: 'election-timeout=1000',
+    perDay: 12,
+  });
 
   it('marks the current and the advised setting with the figures of the verdict', () => {
     expect(layer(chart, 'current, 1000 ms').points).toEqual([{ x: 1000, y: 12 }]);
@@ -35,7 +39,10 @@ describe('the trade-off of a system', () => {
   });
 
   it('draws the advised setting in green only if it meets the goals', () => {
-    const { chart: missed } = asked({ system: 'etcd', goal: { p99DowntimeMs: 10 } });
+    const missed = tradeOffFigure(
+      { ...tradeOff, advised: { ...tradeOff.advised, feasible: false } },
+      request,
+    );
     expect([layer(chart, 'recommended').colour, layer(missed, 'closest').colour]).toEqual(['good', 'warm']);
   });
 
