@@ -33,7 +33,7 @@ const tuning = useTuningStore();
 const MIN_LOWER_PX = 150;
 const MIN_UPPER_PX = 280;
 /** The least height of a window whose left column has the histogram, and what each of the user's choices adds, px. */
-const COLUMN_PX = { least: 680, moreSettings: 115, details: 300, sites: 15, target: 44 };
+const COLUMN_PX = { least: 680, moreSettings: 155, details: 300, sites: 15, target: 44 };
 // Both sizes only bound the resizer. A measured size that chose the layout would change itself, and flicker.
 const size = useSize(useTemplateRef<HTMLElement>('root'));
 const lowerSize = useSize(useTemplateRef<HTMLElement>('lower'));
@@ -44,7 +44,7 @@ const addedToResultPx = computed(
   () =>
     (tuning.settings.places ? COLUMN_PX.sites : 0) +
     (measurement.target === null ? 0 : COLUMN_PX.target) +
-    (areDetailsOpen.value ? COLUMN_PX.details : 0),
+    (areDetailsOpen.value || !panels.value.elects ? COLUMN_PX.details : 0),
 );
 const isShort = computed(() => {
   const neededPx =
