@@ -310,11 +310,11 @@ header :deep(.button:not(:disabled, .icon-only)) {
   font-size: var(--size-body);
 }
 
-.network :deep(.field input) {
+:is(.network, .links) :deep(.field input) {
   padding: 0 5px 0 0;
 }
 
-.network :deep(.field .unit) {
+:is(.network, .links) :deep(.field .unit) {
   padding-right: 4px;
 }
 
@@ -326,6 +326,16 @@ header :deep(.button:not(:disabled, .icon-only)) {
 
 .halves > div {
   flex: auto;
+}
+
+@media (width < 1200px) {
+  .panel {
+    padding-inline: 8px;
+  }
+
+  .network {
+    column-gap: 2px;
+  }
 }
 
 @media (height < 900px) {
