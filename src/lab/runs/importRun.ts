@@ -150,7 +150,13 @@ function originalName({ first, fields }: RowsOfRun): string {
   // An unnamed run's id has its kind, and a number if it began in the same second as another, as in a comparison.
   if (nameIn(first.trial.runId).replace(/-\d+$/, '') === first.trial.kind) return first.trial.kind;
   const ids = [fields.get(SWEEP_COLUMN)?.text ?? '', first.trial.runId];
-  return asName(ids.map(nameIn).join(' ').trim());
+  return asName(
+    ids
+      .filter((id) => id !== '')
+      .map(nameIn)
+      .join(' ')
+      .trim(),
+  );
 }
 
 function asName(text: string): string {
