@@ -128,7 +128,7 @@ const style = computed(() =>
   --lower: var(--usual);
   --side: clamp(264px, 24vw, 400px);
   --ring: clamp(244px, 40vw - 206px, 580px);
-  --result: calc(clamp(183px, 24vh - 9px, 240px) + var(--added));
+  --result: calc(clamp(183px, 24vh - 9px, 240px) + var(--added) + var(--wrapped, 0px));
 
   contain: size;
   position: relative;
@@ -143,6 +143,13 @@ const style = computed(() =>
 /* Give each log a legible row, as far as the cards above can spare the height. */
 .with-logs {
   --lower: max(var(--usual), min(var(--nodes) * 25px + 106px, 46%));
+}
+
+/* In a narrow column, the lines below the large figure wrap. */
+@media (width < 1260px) {
+  .live {
+    --wrapped: 56px;
+  }
 }
 
 .side {
