@@ -78,6 +78,13 @@ describe('the table on Live', () => {
     expect(rows.filter(({ colour }) => colour === 'node3').map(({ label }) => label)).toEqual(['150–500 ms']);
   });
 
+  it('applies a measured range after a click on its rate', async () => {
+    const { pass } = await live(three());
+    await click(document.querySelector('table.ranges tbody tr:last-child td strong'));
+    await pass(500);
+    expect(table().at(-1)).toMatch(/^300–700 ms current/);
+  });
+
   it('heads the median and both p99 columns as downtime', async () => {
     await live([]);
     const [upper, lower] = document.querySelectorAll('table.ranges thead tr');

@@ -13,11 +13,11 @@ const props = defineProps<{
   /** Whether the rows differ in their heartbeat. */
   withHeartbeat: boolean;
   selected: boolean;
-  onSelect?: ((id: string) => unknown) | undefined;
+  /** Whether the row is a range, not a run. A measured range has a button, whose click the row handles. */
+  isRange: boolean;
 }>();
 
-const isRange = computed(() => props.onSelect !== undefined);
-const isButton = computed(() => isRange.value && props.row.measured !== null);
+const isButton = computed(() => props.isRange && props.row.measured !== null);
 const detail = computed(() => props.row.way ?? props.row.detail);
 
 /** The most important tag comes first. Its icon stands in for the words if none of them fits. */
@@ -42,7 +42,6 @@ const tags = computed(() => {
         :is="isButton ? 'button' : 'span'"
         class="name"
         v-bind="isButton ? { type: 'button', 'aria-pressed': selected } : {}"
-        @click="isButton && onSelect?.(row.id)"
         >{{ isRange ? row.label.replace(/ ms$/, '') : row.label
         }}<span v-if="isRange" class="unseen"> ms</span></component
       >
@@ -50,11 +49,7 @@ const tags = computed(() => {
         ><span class="unseen">, heartbeat </span>{{ row.settings?.heartbeatMs
         }}<span class="unseen"> ms</span></span
       >
-      <span
-        class="tags"
-        :title="tags.map(({ name, about }) => about ?? name).join(' · ')"
-        @click="isButton && onSelect?.(row.id)"
-      >
+      <span class="tags" :title="tags.map(({ name, about }) => about ?? name).join(' · ')">
         <component
           :is="tags[0].icon"
           v-if="isRange && tags[0]?.icon"
@@ -97,13 +92,6 @@ const tags = computed(() => {
 
 button[aria-pressed='true'] {
   font-weight: 620;
-}
-
-/* Stretch the button's click target over the whole row. */
-button::after {
-  content: '';
-  position: absolute;
-  inset: 0;
 }
 
 small {

@@ -98,14 +98,19 @@ function merit({ standing, isRecommended, isCurrent, isConfirmed }: RangeRow): s
       </tr>
     </thead>
     <tbody>
-      <tr v-for="row in rows" :key="row.id" :class="{ current: row.isCurrent, predicted: !row.measured }">
+      <tr
+        v-for="row in rows"
+        :key="row.id"
+        :class="{ current: row.isCurrent, predicted: !row.measured }"
+        @click="row.measured && onSelect?.(row.id)"
+      >
         <RangeName
           class="first"
           :row="row"
           :merit="merit(row)"
           :with-heartbeat="hasHeartbeats"
           :selected="row.id === selectedId"
-          :on-select="onSelect"
+          :is-range="areRanges"
         />
         <td v-if="row.measured && !hasHeadlineRate(row.measured.summary)" colspan="3" class="soft">
           stopped too early
@@ -190,7 +195,6 @@ function merit({ standing, isRecommended, isCurrent, isConfirmed }: RangeRow): s
 tbody tr {
   --row: var(--surface);
 
-  position: relative;
   background: var(--row);
 }
 
@@ -240,12 +244,6 @@ small {
   margin-left: 1px;
 }
 
-/* Tooltips lie above the button that covers the row. */
-td[title] > *,
-td.bad span {
-  position: relative;
-}
-
 td.bad svg {
   margin: 0 0 -1px 3px;
 }
@@ -267,6 +265,10 @@ td.pause,
 
 tr.current {
   --row: var(--accent-soft);
+}
+
+tr:has(button) {
+  cursor: pointer;
 }
 
 tr:has(button):not(.current):hover {
