@@ -26,12 +26,14 @@ const measurement = useMeasurementStore();
 const sweeps = useSweepStore();
 const actions = useActions();
 
-/** Lower plots name the x axis in their headings, and give the room of its title to the curves. */
-const TITLED_FROM_PX = 200;
-/** Narrower plots have no room for the x axis in their headings. */
-const NAMED_FROM_PX = 520;
+/** Lower plots give the room of their axis titles to the curves. */
+const TITLED_FROM_PX = 130;
+/** Plots this wide and below this height name the x axis in their headings instead. */
+const IN_HEADING_PX = { width: 520, height: 200 };
 const size = useSize(useTemplateRef<HTMLElement>('plots'));
-const isTitled = computed(() => size.value.height >= TITLED_FROM_PX);
+const isAxisInHeading = computed(
+  () => size.value.width >= IN_HEADING_PX.width && size.value.height < IN_HEADING_PX.height,
+);
 
 const axis = computed(() => curve.axis ?? MAXIMUM);
 const chart = computed(() => {
@@ -112,10 +114,8 @@ const progress = computed(() => {
         v-slot="{ x }"
         :plot="chart"
         :snap="snap"
-        :titled="isTitled"
-        :remarks="
-          isTitled || size.width < NAMED_FROM_PX ? undefined : [`by ${axis.label}`, `by ${axis.label}`]
-        "
+        :titled="!isAxisInHeading && size.height >= TITLED_FROM_PX"
+        :remarks="isAxisInHeading ? [`by ${axis.label}`, `by ${axis.label}`] : undefined"
         @choose="choose"
       >
         <template v-for="sample in [sampleNear(x) ?? []].flat()" :key="sample.maxMs">
