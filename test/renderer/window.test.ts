@@ -325,7 +325,7 @@ describe('on the Live screen', () => {
     const chip = (node: number) => dialog.querySelector<HTMLElement>(`[data-chip="${node}"]`)!;
     const submit = () =>
       dialog.querySelector('form')!.dispatchEvent(new Event('submit', { cancelable: true }));
-    expect(dialog.textContent).toContain('All nodes can reach each other.');
+    expect(dialog.textContent).toContain('All nodes are on one side.');
     chip(4).dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight' }));
     await settle();
     expect(document.activeElement).toBe(chip(4));

@@ -2,14 +2,13 @@
 import { computed, useTemplateRef } from 'vue';
 import { type ClusterSnapshot, votersOf } from '../../../shared/cluster/clusterSnapshot';
 import { majorityOf, type NodeId } from '../../../shared/basics/ids';
-import { partitionOf } from '../../../shared/cluster/partition';
 import { share } from '../../basics/share';
 import { useLabStore } from '../../state/cluster/labStore';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { useViewStore } from '../../state/view/viewStore';
 import EnlargeButton from '../ui/EnlargeButton.vue';
 import { pointIn, useSize } from '../ui/useSize';
-import { isolatedNodes } from './linkFaults';
+import { groupsOf, isolatedNodes } from './linkFaults';
 import { ARC_GAP_PX, isCrowded } from './layout';
 import LeaderlessTime from './LeaderlessTime.vue';
 import { cutSummary, linkLines, type LinkLine } from './linkLines';
@@ -50,12 +49,7 @@ const crowded = computed(() => isCrowded(props.cluster.nodes.length));
 const { layout, bySite, sited } = useRingLayout(() => props.cluster, size);
 const voters = computed(() => votersOf(props.cluster).length);
 const isolated = computed(() => isolatedNodes(props.cluster.nodes, props.cluster.links));
-const partition = computed(() =>
-  partitionOf(
-    props.cluster.links,
-    props.cluster.nodes.map(({ id }) => id),
-  ),
-);
+const partition = computed(() => groupsOf(props.cluster.nodes, props.cluster.links));
 const lines = computed<readonly LinkLine[]>((last) =>
   share(last, linkLines(layout.value, props.cluster.links, isolated.value)),
 );

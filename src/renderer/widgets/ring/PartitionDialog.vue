@@ -127,7 +127,7 @@ function apply(): void {
       </div>
       <footer>
         <span class="soft words">{{
-          whole ? 'All nodes can reach each other.' : capitalised(partitionInWords(groupsFrom(sides)))
+          whole ? 'All nodes are on one side.' : capitalised(partitionInWords(groupsFrom(sides)))
         }}</span>
         <span v-if="leaderless" class="warning" role="status">No side has a majority.</span>
         <button type="button" class="button" @click="view.partitionOpen = false">Cancel</button>

@@ -1,6 +1,7 @@
 import type { LinkSnapshot, NodeSnapshot } from '../../../shared/cluster/clusterSnapshot';
 import type { NodeId } from '../../../shared/basics/ids';
 import { conditionsInWords } from '../../../shared/cluster/linkConditions';
+import { partitionOf, partsOf, type Partition } from '../../../shared/cluster/partition';
 
 export function linkKey(from: NodeId, to: NodeId): string {
   return `${from}>${to}`;
@@ -15,40 +16,16 @@ export function isolatedNodes(
   nodes: readonly Pick<NodeSnapshot, 'id'>[],
   links: readonly LinkSnapshot[],
 ): ReadonlySet<NodeId> {
-  if (nodes.length < 2) return new Set();
-  const cut = cutKeys(links);
-  const alone = nodes.filter((node) =>
-    nodes.every(
-      (other) =>
-        other.id === node.id || (cut.has(linkKey(node.id, other.id)) && cut.has(linkKey(other.id, node.id))),
-    ),
-  );
-  return new Set(alone.map((node) => node.id));
+  return new Set(partsOf(groupsOf(nodes, links)).isolated);
 }
 
-/**
- * Returns the groups of nodes connected, directly or indirectly, by two-way links, ordered by first member. A single
- * group means that there is no partition.
- */
+/** Returns the sides of the live cluster's partition; see `partitionOf`. */
 export function groupsOf(
   nodes: readonly Pick<NodeSnapshot, 'id'>[],
   links: readonly LinkSnapshot[],
-): readonly (readonly NodeId[])[] {
-  const cut = cutKeys(links);
-  const unseen = new Set(nodes.map((node) => node.id));
-  const groups: NodeId[][] = [];
-  for (const { id } of nodes) {
-    if (!unseen.delete(id)) continue;
-    const group = [id];
-    for (const member of group)
-      for (const other of [...unseen])
-        if (!cut.has(linkKey(member, other)) && !cut.has(linkKey(other, member))) {
-          unseen.delete(other);
-          group.push(other);
-        }
-    groups.push(group.sort((a, b) => a - b));
-  }
-  return groups;
+): Partition {
+  const ids = nodes.map(({ id }) => id);
+  return partitionOf(links, ids);
 }
 
 /** Fault state of the link between nodes `a` and `b`, where `a` < `b`. */
