@@ -54,7 +54,8 @@ function close(): void {
 async function empty(): Promise<void> {
   const freed = size.value;
   state.value = 'emptying';
-  toasts.withdrawUndo();
+  runs.withdrawUndo();
+  sweeps.withdrawUndo();
   if (await lab.attempt((api) => api.emptyTrash())) toasts.done(`Trash emptied: ${freed} freed`);
   trash.value = null;
   state.value = 'idle';

@@ -283,6 +283,7 @@ export const useSweepStore = defineStore('sweep', () => {
     resume,
     remove,
     restore: deletions.restore,
+    withdrawUndo: deletions.withdrawUndo,
     openSweep,
     close,
     show,

@@ -159,6 +159,7 @@ export const useRunsStore = defineStore('runs', () => {
     relabel,
     remove: deletions.remove,
     restore: deletions.restore,
+    withdrawUndo: deletions.withdrawUndo,
     deleting: deletions.progress,
     importFiles,
   };

@@ -121,5 +121,10 @@ export function useDeletions(kind: 'run' | 'sweep', stored: Stored) {
     });
   }
 
-  return { remove, restore, progress };
+  /** Dismisses the toasts that offer to restore a deletion, before the trash is emptied. */
+  function withdrawUndo(): void {
+    for (const toast of undoable.keys()) withdraw(toast);
+  }
+
+  return { remove, restore, withdrawUndo, progress };
 }

@@ -86,10 +86,6 @@ export const useToastStore = defineStore('toasts', () => {
     undoableWhile,
     changeUndoably,
     dismiss,
-    /** Dismisses the toasts that offer Undo, once the trash has been emptied. */
-    withdrawUndo: () => {
-      toasts.value = toasts.value.filter(({ action }) => action?.label !== UNDO);
-    },
     isShown: (id: number): boolean => toasts.value.some((toast) => toast.id === id),
     done: (text: string, next: ToastAction | null = null) => {
       show('done', text, next);
