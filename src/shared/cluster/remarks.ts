@@ -105,7 +105,7 @@ export function remarksOn(
     if (s.nodes % 2 === 0)
       remarks.push({
         level: 'note',
-        brief: `${s.nodes} nodes are no safer than ${s.nodes - 1}.`,
+        brief: 'Prefer an odd number of nodes.',
         text: `${s.nodes} nodes tolerate ${s.nodes - majorityOf(s.nodes)} crash${s.nodes - majorityOf(s.nodes) === 1 ? '' : 'es'}, the same as ${s.nodes - 1}.`,
       });
     if (hasOneRange && widthInDelays >= RANGE_SHOWS_NO_SPLITS_IN_DELAYS)

@@ -26,7 +26,7 @@ interface Base {
 
 /** The system and the settings as entered. */
 export interface PanelState extends Base {
-  /** Whether they wait for the user to start a new cluster. */
+  /** Whether the system and settings wait for the user to start a new cluster. */
   readonly isPlanned: boolean;
 }
 

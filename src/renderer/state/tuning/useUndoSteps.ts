@@ -13,7 +13,7 @@ import type { PanelState, useEdits } from './useEdits';
 
 const MOST_STEPS = 30;
 
-/** What a change overwrites besides the settings. */
+/** The faults and measurement options that a change overwrites along with the settings. */
 export interface Overwritten {
   /** The faults of the cluster that the change replaces. Undefined if that cluster keeps running. */
   readonly faults?: OwnConditions;
@@ -38,7 +38,7 @@ export function useUndoSteps(edits: ReturnType<typeof useEdits>) {
   /** The step that `undo` returns to. An edit that changed nothing, or that the lab refused, is passed over. */
   const last = computed(() => steps.value.findLast((step) => hasEffect(step, edits.state.value)));
 
-  /** Why no step can be undone now, or null. */
+  /** The reason why no step can be undone now, or null. */
   const blocked = computed(() => {
     if (lab.connection.kind !== 'connected') return 'The lab is not connected.';
     if (lab.scenario !== null) return 'A scenario is open: leave it to undo a settings change.';
@@ -53,12 +53,12 @@ export function useUndoSteps(edits: ReturnType<typeof useEdits>) {
     steps.value = [...steps.value.slice(0, end), step].slice(-MOST_STEPS);
   }
 
-  /** Call before changing the settings. */
+  /** Records the present state as a step. Call it before changing the settings. */
   function begin(overwritten?: Overwritten): void {
     add(edits.state.value, overwritten);
   }
 
-  /** Call if the change that began with `overwritten` has failed, and so has overwritten nothing. */
+  /** Removes `overwritten` from the step of a change that failed. */
   function abandon(overwritten: Overwritten): void {
     steps.value = steps.value.map((step) =>
       step.overwritten === overwritten ? { ...step, overwritten: {} } : step,

@@ -32,7 +32,7 @@ export function useDeletions(kind: 'run' | 'sweep', stored: Stored) {
   const toasts = useToastStore();
   /** A text such as "150 of 900 deleted" during a large change, or else null. */
   const progress = shallowRef<string | null>(null);
-  /** What the Undo of each toast has left to restore, by the toast's ID. */
+  /** The deleted results that each toast can still restore, by the toast's ID. */
   const undoable = new Map<number, readonly Restorable[]>();
   /** The ID of the toast into which the next deletion is merged, if that toast is still visible. */
   let mergingToast: number | null = null;

@@ -101,7 +101,7 @@ const remarks = computed((): Remark[] => {
     measurement.running || !stopped.value ? null : interruptionRemark(stopped.value.summary);
   if (interruption !== null) all.push(interruption);
   if (answer.value !== null && arePartsNotable.value)
-    all.push({ level: 'note', brief: 'This machine adds split votes.', text: parts.value });
+    all.push({ level: 'note', brief: 'This machine may add split votes.', text: parts.value });
   return all;
 });
 
