@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { recommendRange } from '../../../src/lab/predict/recommendRange';
 import { useRunsStore } from '../../../src/renderer/state/runs/runsStore';
 import { useCurveStore } from '../../../src/renderer/state/subject/curveStore';
+import { useSubjectStore } from '../../../src/renderer/state/subject/subjectStore';
 import { useTableStore } from '../../../src/renderer/state/subject/tableStore';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import type { RangeComparison } from '../../../src/shared/contract/calls';
@@ -83,6 +84,22 @@ describe('the table on Live', () => {
     await click(document.querySelector('table.ranges tbody tr:last-child td strong'));
     await pass(500);
     expect(table().at(-1)).toMatch(/^300–700 ms current/);
+  });
+
+  it('does not give the panel’s stability to a run with its own write time', async () => {
+    const run = storedRun(300, 58, 1000);
+    const environment = { ...run.experiment.environment, persist: { kind: 'fixed', ms: 100 } };
+    const { pass } = await live([
+      { ...run, experiment: { ...run.experiment, environment } },
+      storedRun(500, 12, 1000),
+    ]);
+    useSubjectStore().selectedId = run.runId;
+    await pass(1500);
+    for (const rows of [useTableStore().rows, await useTableStore().obtainRows()])
+      expect(rows.map(({ id, stability }) => [id, stability?.risk])).toEqual([
+        ['run-300', undefined],
+        ['run-500', null],
+      ]);
   });
 
   it('heads the median and both p99 columns as downtime', async () => {

@@ -2,7 +2,7 @@ import { defineStore } from 'pinia';
 import { computed } from 'vue';
 import { RECOMMENDED_COLOUR, type ColourName } from '../../../shared/figures/look';
 import type { Pool } from '../../../shared/pools/pool';
-import { setupKey } from '../../../shared/pools/setup';
+import { beyondSetup, setupKey } from '../../../shared/pools/setup';
 import { timeoutsOf, type Timeouts } from '../../../shared/predict/advice';
 import type { Forecast } from '../../../shared/predict/forecast';
 import { useLabStore } from '../cluster/labStore';
@@ -62,12 +62,15 @@ export const useTableStore = defineStore('table', () => {
     return key === recommendedKey.value ? RECOMMENDED_COLOUR : (colours.value.get(key) ?? 'grey');
   }
 
+  /** Whether the panel's stability holds for a row. A run with its own write time or timers has another. */
+  const hasPanelSetup = ({ measured }: TableRow): boolean =>
+    measured === null || beyondSetup(measured.experiment).length === 0;
   const rangeOf = ({ settings, measured }: TableRow) => measured ?? settings;
 
   const rows = computed(() =>
     bare.value.map((row): TableRow => ({
       ...row,
-      stability: ranges.stabilityOf(row.settings),
+      stability: hasPanelSetup(row) ? ranges.stabilityOf(row.settings) : undefined,
       forecast: forecasts.forecastOf(rangeOf(row)),
       colour: colourOf(timeoutsOf(row.settings)),
     })),
@@ -96,7 +99,7 @@ export const useTableStore = defineStore('table', () => {
       .filter(({ measured }) => measured !== null)
       .map((row) => ({
         ...row,
-        stability: evidence.stabilityOf(row.settings),
+        stability: hasPanelSetup(row) ? evidence.stabilityOf(row.settings) : undefined,
         forecast: predicted[shown.findIndex(({ id }) => id === row.id)],
       }));
   }
