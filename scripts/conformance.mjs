@@ -1,6 +1,7 @@
 import { main } from './lib/project.mjs';
 import { setUp } from './lib/setup.mjs';
-import { runVitest, skipsInWords, tallyLines } from './lib/tally.mjs';
+import { skipsInWords, tallyLines } from './lib/tally.mjs';
+import { runVitest } from './lib/vitest.mjs';
 
 await main(async () => {
   await setUp({ build: false });

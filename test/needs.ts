@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, statfsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
+import { hasPackaging } from '../scripts/lib/packaging.mjs';
 import { hasRedis } from '../scripts/lib/redis.mjs';
 import { thirdPartyPath } from './testData';
 
@@ -36,6 +37,7 @@ const REQUIREMENTS: Record<string, () => boolean> = {
     !process.env['WAYLAND_DISPLAY'] &&
     spawnSync('xprop', ['-root']).status === 0,
   RAFT_LAB_TEST_DATA: () => thirdPartyPath('.') !== null,
+  'the tools of `npm run package`': hasPackaging,
   etcd: () => hasProgram('etcd'),
   NATS: () => hasProgram('nats-server'),
   OVSDB: () => hasProgram('ovsdb-server'),

@@ -1,6 +1,13 @@
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { DefaultReporter } from 'vitest/node';
 
-/** Vitest's report with one counted line per file. It never moves the cursor, because several runs share a terminal. */
+/** @typedef {import('vitest/node').TestModule} TestModule */
+
+/**
+ * Prints one counted line per file, and saves the result for `runVitest` in Vitest's `--outputFile`. The reporter never
+ * moves the cursor, because several runs share a terminal.
+ */
 export default class ProgressReporter extends DefaultReporter {
   #total = 0;
   #done = 0;
@@ -15,12 +22,53 @@ export default class ProgressReporter extends DefaultReporter {
     super.onTestRunStart(files);
   }
 
-  /** @override @param {import('vitest/node').TestModule} file */
+  /** @override @param {TestModule} file */
   printTestModule(file) {
     this.#done += 1;
-    const seconds = (file.diagnostic().duration / 1000).toFixed(1);
+    const { name, elapsedMs, processorMs } = timesOf(file);
+    const seconds = (/** @type {number} */ ms) => `${(ms / 1000).toFixed(1)} s`;
     const place = `[${file.project.name} ${this.#done}/${this.#total}]`;
-    this.log(`${place} ${file.state()} ${file.relativeModuleId} ${seconds} s`);
+    this.log(`${place} ${file.state()} ${name} ${seconds(elapsedMs)}, processor ${seconds(processorMs)}`);
     for (const test of file.children.allTests('failed')) this.log(`  failed: ${test.fullName}`);
   }
+
+  /** @override @param {Parameters<DefaultReporter['onTestRunEnd']>} ending */
+  onTestRunEnd(...ending) {
+    super.onTestRunEnd(...ending);
+    const path = String(this.ctx.config.outputFile);
+    mkdirSync(dirname(path), { recursive: true });
+    writeFileSync(path, JSON.stringify(resultOf(ending[0])));
+  }
+}
+
+/** @param {readonly TestModule[]} files @returns {import('./vitest.mjs').Result} */
+function resultOf(files) {
+  const tests = (/** @type {import('vitest/node').TestState} */ state) =>
+    files.flatMap((file) => [...file.children.allTests(state)]);
+  return {
+    passed: tests('passed').length,
+    failures: files.flatMap(failuresIn),
+    skips: tests('skipped').map((test) => /** @type {{ missing?: string }} */ (test.meta()).missing ?? null),
+    files: files.map(timesOf),
+  };
+}
+
+/** @param {TestModule} file */
+function timesOf(file) {
+  const { processorMs = 0 } = /** @type {{ processorMs?: number }} */ (file.meta());
+  const { collectDuration, duration } = file.diagnostic();
+  return { name: file.relativeModuleId, elapsedMs: collectDuration + duration, processorMs };
+}
+
+/** A file that fails without a failing test, in an import or a hook, counts as one failure. @param {TestModule} file */
+function failuresIn(file) {
+  const name = file.relativeModuleId;
+  const failed = [...file.children.allTests('failed')];
+  if (failed.length === 0 && file.state() === 'failed') return [`${name}: ${reasonOf(file.errors())}`];
+  return failed.map((test) => `${name} > ${test.fullName}: ${reasonOf(test.result().errors)}`);
+}
+
+/** @param {readonly { message?: string }[]} [errors] */
+function reasonOf(errors = []) {
+  return errors[0]?.message?.trim().split('\n', 1)[0] ?? 'the output above says why';
 }

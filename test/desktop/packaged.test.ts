@@ -24,7 +24,7 @@ interface Fuses {
 }
 
 // On the other systems, release.yml runs the packaged app's self-test.
-describe('the packaged app', needs('Linux', 'x64'), () => {
+describe('the packaged app', needs('Linux', 'x64', 'the tools of `npm run package`'), () => {
   let asar: Asar;
   let fuses: Fuses;
   /** Has the extracted archive, and what recordFpm.cjs saves. */

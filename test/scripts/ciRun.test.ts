@@ -21,9 +21,8 @@ const PROGRAMS = {
   uname: 'echo Linux',
   npm: `case "$*" in
     *build* | ci*) ;;
-    *test/desktop) echo "npm $*"; echo "electron: $ELECTRON_EXEC_PATH"; eval "$DESKTOP" ;;
-    *test:all*) printf "%s\\n" "npm $*" "data: $RAFT_LAB_TEST_DATA" "5 passed, 0 failed" ;;
-    *) echo "npm $*"; eval "$FIRST_TIER" ;;
+    *) printf "%s\\n" "data: $RAFT_LAB_TEST_DATA" "electron: $ELECTRON_EXEC_PATH" "wrapper: $RAFT_LAB_TEST_DESKTOP" "npm $*"
+       exit "$TESTS_EXIT" ;;
   esac`,
 };
 
@@ -37,12 +36,7 @@ describe('.ci/run', needs('POSIX'), () => {
 
   function ciRun(variables: NodeJS.ProcessEnv = {}) {
     const PATH = [join(folder, 'bin'), dirname(process.execPath), process.env['PATH']].join(delimiter);
-    const env = {
-      PATH,
-      FIRST_TIER: 'echo 2 passed, 0 failed',
-      DESKTOP: 'echo 10 passed, 0 failed',
-      ...variables,
-    };
+    const env = { PATH, TESTS_EXIT: '0', ...variables };
     const { status, stdout, stderr } = spawnSync(join(folder, 'clone/.ci/run'), { env, encoding: 'utf8' });
     return { status, lines: stdout.trimEnd().split('\n'), stderr };
   }
@@ -53,38 +47,19 @@ describe('.ci/run', needs('POSIX'), () => {
       await cp(join(ROOT, path), join(folder, 'clone', path));
     for (const [name, script] of Object.entries(PROGRAMS))
       await write(`bin/${name}`, `#!/bin/sh\n${script}\n`);
-    await write('clone/.ci/on-desktop', '#!/bin/sh\necho on a display\nexec "$@"\n');
     await write('clone/scripts/electronPath.mjs', "console.log('../downloaded');");
-    for (const binary of ['downloaded', 'given', 'runtime']) await write(binary);
   });
   afterEach(() => rm(folder, { recursive: true }));
 
   it('runs in a lone clone, and names the third-party data as not run', () => {
     const { status, lines } = ciRun();
-    expect([status, lines.at(-1)]).toEqual([0, '17 passed, 0 failed']);
+    expect([status, lines.at(-1)]).toEqual([0, 'npm test --silent -- --all']);
     expect(lines).toContain('data: ');
     expect(lines[0]).toMatch(/^not run: .*third-party data.*conformance.*histories.*Figure 16/);
-    expect(lines.filter((line) => /^(npm|on a)/.test(line))).toEqual([
-      'npm test --silent',
-      'npm run --silent test:all -- --rest --no-desktop',
-      'on a display',
-      'npm test --silent -- test/desktop',
-    ]);
   });
 
-  it.each([
-    ['echo 2 passed, 3 failed; exit 1', '17 passed, 3 failed'],
-    ['echo 2 passed, 0 failed; exit 1', '17 passed, 1 failed'],
-    ['echo no tally', '15 passed, 1 failed'],
-  ])('runs the rest, and fails, if npm test ends with: %s', (firstTier, tally) => {
-    const { status, lines } = ciRun({ FIRST_TIER: firstTier });
-    expect([status, lines.at(-1)]).toEqual([1, tally]);
-  });
-
-  it('names the failures of every stage at the end', () => {
-    const failing = (name) => `echo failed: ${name}; echo 2 passed, 1 failed; exit 1`;
-    const { lines } = ciRun({ FIRST_TIER: failing('first'), DESKTOP: failing('last') });
-    expect(lines.slice(-3)).toEqual(['failed: first', 'failed: last', '9 passed, 2 failed']);
+  it('fails if the tests fail', () => {
+    expect(ciRun({ TESTS_EXIT: '1' }).status).toBe(1);
   });
 
   it('uses the data that RAFT_LAB_TEST_DATA names in a lone clone', () => {
@@ -110,20 +85,12 @@ describe('.ci/run', needs('POSIX'), () => {
     expect(ciRun({ ELECTRON_EXEC_PATH: '../given' }).lines).toContain('electron: ../given');
   });
 
-  it('names a missing Electron as not run in a lone clone, and fails if one was provided for', async () => {
-    const ending = ({ status, lines }) => [status, lines.at(-2).split(' the desktop app')[0], lines.at(-1)];
-    const failure = [1, 'failed:', '7 passed, 1 failed'];
-    expect(ending(ciRun({ ELECTRON_EXEC_PATH: '../missing' }))).toEqual(failure);
+  it('requires the desktop tests, except in a lone clone without Electron', async () => {
+    expect(ciRun().lines).toContain('wrapper: .ci/on-desktop');
     await write('clone/scripts/electronPath.mjs', 'process.exit(1);');
-    expect(ending(ciRun())).toEqual([0, 'not run:', '7 passed, 0 failed']);
+    expect(ciRun().lines).toContain('wrapper: ');
     for (const path of THIRD_PARTY) await write(`shared/${path}`);
-    await write('shared/electron/runtime', '#!/bin/sh\nexit 1\n');
-    expect(ending(ciRun())).toEqual(failure);
-  });
-
-  it('fails if the desktop tests cannot start', () => {
-    const { status, lines } = ciRun({ DESKTOP: 'exit 1' });
-    expect([status, lines.at(-1)]).toEqual([1, '7 passed, 1 failed']);
+    expect(ciRun().lines).toContain('wrapper: .ci/on-desktop');
   });
 
   it.each(THIRD_PARTY)('fails if the data beside the clone lacks %s', async (missing) => {

@@ -9,16 +9,7 @@ import { hasDesktop } from '../../scripts/lib/desktop.mjs';
 import { findElectron } from '../../scripts/lib/electron.mjs';
 import { ensureInstalled, isInstalled } from '../../scripts/lib/install.mjs';
 import { exclusively, lockPath } from '../../scripts/lib/lock.mjs';
-import { ROOT, SetupError } from '../../scripts/lib/project.mjs';
-import {
-  countReport,
-  fileTimes,
-  skipReasons,
-  skipsInWords,
-  sum,
-  tallyLines,
-} from '../../scripts/lib/tally.mjs';
-import { timingLines } from '../../scripts/lib/timing.mjs';
+import { SetupError } from '../../scripts/lib/project.mjs';
 import { needs } from '../needs';
 
 let root: string;
@@ -281,102 +272,5 @@ describe('set-up work', () => {
     const dead = spawnSync(process.execPath, ['--version']).pid;
     await writeFile(lockPath(root), String(dead));
     expect(await exclusively(root, async () => Promise.resolve('done'))).toBe('done');
-  });
-});
-
-describe("the tally of vitest's report", () => {
-  const report = (passed: number, ...testResults: object[]) =>
-    JSON.stringify({ numPassedTests: passed, testResults });
-  const file = (status: string, message: string, assertionResults: object[]) => ({
-    name: join(ROOT, 'test/lab/x.test.ts'),
-    status,
-    message,
-    assertionResults,
-  });
-  const passed = { status: 'passed', ancestorTitles: [], title: 'that', failureMessages: [] };
-  const failed = {
-    status: 'failed',
-    ancestorTitles: ['a log', 'cut off'],
-    title: 'is whole',
-    failureMessages: ['AssertionError: expected 1 to be 2\n    at x.test.ts:3'],
-  };
-  const lineOf = 'test/lab/x.test.ts > a log > cut off > is whole: AssertionError: expected 1 to be 2';
-
-  it.each<[string, string | null, number, string[]]>([
-    ['all passed', report(10, file('passed', '', [passed])), 0, ['10 passed, 0 failed']],
-    [
-      'each failed test is named with its reason',
-      report(10, file('failed', '', [failed, passed, failed])),
-      1,
-      [`failed: ${lineOf}`, `failed: ${lineOf}`, '10 passed, 2 failed'],
-    ],
-    [
-      'a file that could not be loaded counts as one',
-      report(10, file('failed', 'Error: no such module\n    at load', [])),
-      1,
-      ['failed: test/lab/x.test.ts: Error: no such module', '10 passed, 1 failed'],
-    ],
-    [
-      'and so does one that could not be prepared',
-      report(10, file('failed', 'Error: no browser', [{ ...passed, status: 'skipped' }])),
-      1,
-      ['failed: test/lab/x.test.ts: Error: no browser', '10 passed, 1 failed'],
-    ],
-    [
-      'an error outside of any test is one',
-      report(10, file('passed', '', [passed])),
-      1,
-      [
-        'failed: no test, but vitest ended with exit code 1: its output above says why',
-        '10 passed, 1 failed',
-      ],
-    ],
-    ['no report is one', null, 137, ['failed: vitest left no report (exit code 137)', '0 passed, 1 failed']],
-    [
-      'whatever the exit code',
-      null,
-      0,
-      ['failed: vitest left no report (exit code 0)', '0 passed, 1 failed'],
-    ],
-  ])('%s', (_what, text, code, lines) => {
-    expect(tallyLines(countReport(text, code)).split('\n')).toEqual([...lines, '']);
-  });
-
-  it('counts the skipped tests once per reason', () => {
-    const skipped = (missing) => ({ ...passed, status: 'skipped', meta: { missing } });
-    const files = [
-      file('passed', '', [passed, skipped('etcd'), skipped('fish')]),
-      file('passed', '', [skipped('etcd'), skipped(undefined)]),
-    ];
-    expect(skipsInWords(skipReasons(report(1, ...files)))).toEqual([
-      '2 tests that need etcd',
-      '1 test that needs fish',
-      '1 test left out by a filter, by `skip` or after a failure',
-    ]);
-  });
-
-  it('ends with the time of each stage, and of the ten slowest files', () => {
-    const results = [3, 11, 1, 7, 5, 9, 2, 12, 4, 10, 6, 8].map((seconds) => ({
-      name: join(ROOT, `test/${seconds}.test.ts`),
-      startTime: 500,
-      endTime: 500 + 1000 * seconds,
-    }));
-    const lines = timingLines([{ name: 'build', ms: 14_600 }], fileTimes(report(0, ...results)));
-    expect(lines.split('\n').map((line) => line.trim())).toEqual([
-      'Stages (some run in parallel):',
-      '15 s  build',
-      'Slowest files:',
-      ...[12, 11, 10, 9, 8, 7, 6, 5, 4, 3].map((seconds) => `${seconds} s  test/${seconds}.test.ts`),
-      '',
-    ]);
-  });
-
-  it('can be summed with other tallies', () => {
-    expect(
-      sum([
-        { passed: 1, failures: [] },
-        { passed: 2, failures: ['a', 'b'] },
-      ]),
-    ).toEqual({ passed: 3, failures: ['a', 'b'] });
   });
 });
