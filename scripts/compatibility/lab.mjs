@@ -22,8 +22,8 @@ const SIGNALS = /** @type {const} */ (['SIGINT', 'SIGTERM', 'SIGHUP']);
 
 /** Runs the built command line in a temporary folder, apart from the user's data and settings. */
 export class Lab {
-  /** @type {Map<string, Promise<string>>} */
-  #helps = new Map();
+  /** @type {Map<string, Promise<unknown>>} */
+  #results = new Map();
   #stop;
 
   /** @param {string} scratch @param {AbortSignal} stop ends the running commands, and refuses new ones */
@@ -66,12 +66,23 @@ export class Lab {
     return out;
   }
 
+  /**
+   * Does `work` once per key, however many sets ask for the result.
+   *
+   * @template T
+   * @param {unknown} key everything that the result depends on, as JSON data
+   * @param {() => Promise<T>} work
+   */
+  once(key, work) {
+    const name = JSON.stringify(key);
+    if (!this.#results.has(name)) this.#results.set(name, work());
+    return /** @type {Promise<T>} */ (this.#results.get(name));
+  }
+
   /** @param {string} command `raft-lab` for the page of all commands */
   help(command) {
     const args = command === 'raft-lab' ? ['--help'] : [command, '--help'];
-    const help = this.#helps.get(command) ?? this.output(args, this.scratch);
-    this.#helps.set(command, help);
-    return help;
+    return this.once(args, () => this.output(args, this.scratch));
   }
 
   /** Resolves to a new copy of a set, which commands may change. @param {import('./sets.mjs').ReleasedSet} set */

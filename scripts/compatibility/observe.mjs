@@ -2,6 +2,7 @@ import { mkdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { withMockEtcd } from './mockEtcd.mjs';
+import { inputsOf } from './sets.mjs';
 import { keysOf, leavesOf, namesIn, rowsOf, shapesOfFiles } from './shapes.mjs';
 
 /**
@@ -23,14 +24,16 @@ export async function observe(lab, set, findings) {
   const folder = await lab.copyOf(set);
   const runs = await listed(lab, folder, 'runs');
   const sweeps = await listed(lab, folder, 'sweeps');
-  const schema = [...new Set(namesIn(JSON.parse(await lab.output(['schema'], folder))))].sort();
+  const schemaText = await lab.once('schema', () => lab.output(['schema'], folder));
+  const schema = [...new Set(namesIn(JSON.parse(schemaText)))].sort();
   /** @type {Record<string, Output>} */
   const calls = {};
   await withMockEtcd((etcd) =>
     findings.attemptEach(Object.keys(set.calls), async (name) => {
       const call = /** @type {Call} */ (set.calls[name]);
-      const cwd = await lab.copyOf(set);
-      const { hasEnded, out, ending } = await runCall(lab, call, cwd, etcd);
+      // `values` and `files` choose what is compared, and do not change the run.
+      const key = [{ ...call, values: undefined, files: undefined }, inputsOf(set, call)];
+      const { hasEnded, cwd, out, ending } = await lab.once(key, () => runCall(lab, set, call, etcd));
       findings.check(hasEnded, `calls.${name}`, ending);
       if (hasEnded && hasOutput(call)) calls[name] = await outputOf(call, cwd, out);
     }),
@@ -51,8 +54,9 @@ function hasOutput({ args, table }) {
   return table !== undefined || args.includes('--json');
 }
 
-/** @param {Lab} lab @param {Call} call @param {string} cwd a copy of the set @param {string} etcd the mock's address */
-async function runCall(lab, call, cwd, etcd) {
+/** @param {Lab} lab @param {ReleasedSet} set @param {Call} call @param {string} etcd the mock's address */
+async function runCall(lab, set, call, etcd) {
+  const cwd = await lab.copyOf(set);
   const { exit = 0, says = '', againWithout = '' } = call;
   if (call.without !== undefined) await rm(join(cwd, call.without));
   await mkdir(join(cwd, 'new'));
@@ -64,7 +68,7 @@ async function runCall(lab, call, cwd, etcd) {
   // A call that depends on real time gets a second try, because the machine may have stalled.
   const isRepeated = call.byChance && !(codes.includes(first.code) && first.out.includes(againWithout));
   const { code, out, err, ending } = isRepeated ? await run() : first;
-  return { hasEnded: codes.includes(code) && err.includes(says), out, ending };
+  return { hasEnded: codes.includes(code) && err.includes(says), cwd, out, ending };
 }
 
 /** @param {Call} call @param {string} cwd @param {string} out standard output @returns {Promise<Output>} */

@@ -122,6 +122,21 @@ function numberOf(name) {
   return Number(name.slice('format-'.length));
 }
 
+/**
+ * The origin of the files that a call can read, as pairs of a path in the set and its source. A call reaches the set's
+ * files only through the folders that its arguments and variables name.
+ *
+ * @param {ReleasedSet} set
+ * @param {Call} call
+ */
+export function inputsOf({ folder, borrowed }, { args, env = {} }) {
+  const words = [...args, ...Object.values(env)];
+  const own = readdirSync(folder).map((name) => [name, join(folder, name)]);
+  return [...own, ...Object.entries(borrowed)].filter(([path = '']) =>
+    words.some((word) => word.includes(path.replace(/\/.*/, ''))),
+  );
+}
+
 /** Copies a set, with the files that it borrows. @param {ReleasedSet} set @param {string} target */
 export async function copySet({ folder, borrowed }, target) {
   await cp(folder, target, { recursive: true });

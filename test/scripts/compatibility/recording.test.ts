@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { neutralise, privateWordsIn } from '../../../scripts/compatibility/privacy.mjs';
 import { settingsToRecord } from '../../../scripts/compatibility/recordSet.mjs';
-import { releasedSets } from '../../../scripts/compatibility/sets.mjs';
+import { inputsOf, releasedSets } from '../../../scripts/compatibility/sets.mjs';
 import { preferencesSchema } from '../../../src/shared/contract/preferences';
 
 let folder: string;
@@ -18,6 +18,17 @@ it('the released sets are numbered without a gap', () => {
   const names = releasedSets().map(({ name }) => name);
   expect(names.length).toBeGreaterThanOrEqual(5);
   expect(names).toEqual(names.map((_, index) => `format-${index + 1}`));
+});
+
+it.each([
+  ['predict --nodes 3', true],
+  ['diagnose logs', true],
+  ['report runs/first', false],
+  ['sweep --resume=sweeps/first', false],
+  ['advise --latency empirical:inputs/units.txt', false],
+])('sets 9 and 10 give `%s` the same input: %s', (line, isSame) => {
+  const inputs = releasedSets().map((set) => JSON.stringify(inputsOf(set, { args: line.split(' ') })));
+  expect(inputs[8] === inputs[9]).toBe(isSame);
 });
 
 it('the next set has every section of the settings: add a new one to NEW_SETTINGS', () => {
