@@ -1,3 +1,4 @@
+import { once } from '../../shared/basics/cache';
 import { majorityOf, type NodeId } from '../../shared/basics/ids';
 import { medianOf } from '../../shared/delays/delayTail';
 import type { Distribution } from '../../shared/delays/distribution';
@@ -8,7 +9,7 @@ import { DEFAULT_GOAL } from '../../shared/predict/advice';
 import { isWithin, type Concession, type Hardship, type Weakness } from '../../shared/predict/hardship';
 import { onBadDay, voteRoundTripMs } from '../../shared/results/rangeRule';
 import { waitQuantile, type ElectionRules } from '../../shared/systems/elections';
-import { once, sharedSilences } from './linkSilences';
+import { sharedSilences } from './linkSilences';
 import { beatsRival, SpuriousModel, type SpuriousEnvironment } from './spuriousModel';
 
 /**

@@ -1,4 +1,5 @@
 import { sumSimple as sum } from 'simple-statistics';
+import { cached } from '../../shared/basics/cache';
 import { longerThan, medianOf } from '../../shared/delays/delayTail';
 import type { Distribution } from '../../shared/delays/distribution';
 import type { Path } from './heartbeatPath';
@@ -76,11 +77,8 @@ function gapsAround(
   const usualMs = arrivals[0]?.ms ?? 0;
   const writeMs = medianOf(duration);
   const lateness = new Map<number, number>();
-  const isLaterThan = (steps: number): number => {
-    const chance = lateness.get(steps) ?? path.longerThan(usualMs + (steps + 0.5) * stepMs);
-    lateness.set(steps, chance);
-    return chance;
-  };
+  const latenessAt = (steps: number): number => path.longerThan(usualMs + (steps + 0.5) * stepMs);
+  const isLaterThan = (steps: number): number => cached(lateness, steps, latenessAt);
   // Other writes are answered too. Evenly spaced ones always leave a gap of their spacing, and random ones can leave more.
   const hasNoWrite = (ms: number): number => {
     const expected = (perSecond * ms) / 1000;

@@ -1,4 +1,5 @@
 import { sumSimple as sum } from 'simple-statistics';
+import { cached, once } from '../../shared/basics/cache';
 import { formatDistribution, NO_DELAY, type Distribution } from '../../shared/delays/distribution';
 import { waitQuantile, type ElectionRules, type Wait } from '../../shared/systems/elections';
 import { oneWay, roundTrip, silenceAfter, silenceIn, silentAt, type Path } from './heartbeatPath';
@@ -108,12 +109,7 @@ export class LinkSilences {
 /** Returns a function that gives equal delays one `LinkSilences`, for links with this loss. */
 export function sharedSilences(loss: number): (delay: Distribution) => LinkSilences {
   const made = new Map<string, LinkSilences>();
-  return (delay) => {
-    const key = formatDistribution(delay);
-    const link = made.get(key) ?? new LinkSilences(delay, loss);
-    made.set(key, link);
-    return link;
-  };
+  return (delay) => cached(made, formatDistribution(delay), () => new LinkSilences(delay, loss));
 }
 
 /** Repeats a function's last result for these rules, for as long as its other arguments are the same objects. */
@@ -142,9 +138,4 @@ function pathsOf(way: typeof oneWay, latency: Distribution, loss: number): Paths
   const datagram = once(() => way(latency, loss));
   const tcp = once(() => [way(NO_DELAY, loss), way(latency, 0)]);
   return { datagram, causes: ({ retransmits }) => (retransmits ? tcp() : [datagram()]) };
-}
-
-export function once<T>(make: () => T): () => T {
-  let made: T | undefined;
-  return () => (made ??= make());
 }

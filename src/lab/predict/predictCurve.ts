@@ -1,4 +1,5 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
+import { cached, LruCache } from '../../shared/basics/cache';
 import { roundBetween } from '../../shared/basics/roundNumbers';
 import { hasNodeTimeouts, shortestRange } from '../../shared/cluster/nodeTimeouts';
 import { MAX_TIMEOUT_MS } from '../../shared/cluster/settings';
@@ -36,7 +37,7 @@ const SKETCH = { share: 0.1, budgetEvents: 40_000 };
 type Samples = Map<number, CurveSample[]>;
 
 /** The last curve's samples by maximum timeout. Most requests only move the current range along the same curve. */
-let remembered: { readonly key: string; readonly full: Samples; readonly sketched: Samples } | null = null;
+const curves = new LruCache<{ readonly full: Samples; readonly sketched: Samples }>(1);
 
 /**
  * Predicts the tuning curve. All samples use the same random numbers, so the curve is smooth. The current and the
@@ -74,8 +75,7 @@ async function rangeLine({ settings, target, untilMs, isSketch = false }: CurveR
   };
   const pace = { minMs: recommended.minMs, heartbeatMs: recommended.heartbeatMs };
   const key = JSON.stringify([environment, pace]);
-  if (remembered?.key !== key) remembered = { key, full: new Map(), sketched: new Map() };
-  const { full, sketched } = remembered;
+  const { full, sketched } = cached(curves, key, () => ({ full: new Map(), sketched: new Map() }));
   const samples = isSketch ? sketched : full;
   const otherSample = (timeouts: Timeouts): CurveSample[] => {
     const simulate = (): SimulatedCrashes =>
@@ -84,12 +84,12 @@ async function rangeLine({ settings, target, untilMs, isSketch = false }: CurveR
         failoverEnvironment(environment),
         sampleBetween(settings.nodes, isSketch),
       );
-    const sample =
+    return (
       full.get(timeouts.maxMs) ??
-      samples.get(timeouts.maxMs) ??
-      sampleOf(timeouts, simulate(), isPerNode ? 0 : model.splitFormula(timeouts));
-    samples.set(timeouts.maxMs, sample);
-    return sample;
+      cached(samples, timeouts.maxMs, () =>
+        sampleOf(timeouts, simulate(), isPerNode ? 0 : model.splitFormula(timeouts)),
+      )
+    );
   };
 
   const isOnCurve = current.minMs === pace.minMs && current.heartbeatMs === pace.heartbeatMs;

@@ -1,3 +1,4 @@
+import { cached, LruCache } from '../../shared/basics/cache';
 import { LabError } from '../../shared/basics/errors';
 import { atShortestRange } from '../../shared/cluster/nodeTimeouts';
 import { timingAt, type Timeouts } from '../../shared/predict/advice';
@@ -14,9 +15,8 @@ import { modelledCrashes } from './simulateFailovers';
 
 export const USUAL_SAMPLE: SampleSize = { elections: PREDICTED_ELECTIONS, seed: 1 };
 
-/** Number of results cached. A screen asks for the same few settings from several places. */
-const KEPT = 8;
-const kept = new Map<string, SimulatedCrashes | LabError>();
+/** A screen asks for the same few settings from several places. */
+const kept = new LruCache<SimulatedCrashes | LabError>(8);
 
 export function timingIn(timeouts: Timeouts, environment: RangeEnvironment): ClusterTiming {
   const { nodes, candidateTimeout, nodeTimeouts } = environment;
@@ -72,10 +72,7 @@ export function predictedCrashes(
   const [timing, environment] = [timingIn(timeouts, given), failoverEnvironment(given)];
   const { elections, seed, budgetEvents = 'work' } = size;
   const key = JSON.stringify([timing, environment, elections, seed, String(budgetEvents)]);
-  const crashes = kept.get(key) ?? simulate(timing, environment, size);
-  kept.delete(key);
-  kept.set(key, crashes);
-  for (const old of [...kept.keys()].slice(0, -KEPT)) kept.delete(old);
+  const crashes = cached(kept, key, () => simulate(timing, environment, size));
   if (crashes instanceof LabError) throw crashes;
   return crashes;
 }

@@ -1,3 +1,4 @@
+import { cached } from '../../shared/basics/cache';
 import { roundBetween } from '../../shared/basics/roundNumbers';
 import { MAX_TIMEOUT_MS } from '../../shared/cluster/settings';
 import { splitProbability } from '../../shared/cluster/splitProbability';
@@ -132,12 +133,9 @@ export class RangeModel {
     return results;
   }
 
-  /** Caches `fragileWidthMs`. */
   fragileWidthMs(pace: Pace): number {
     const key = [pace.minMs, pace.heartbeatMs].join();
-    const widthMs = this.#fragileWidthsMs.get(key) ?? fragileWidthMs(pace, this.environment);
-    this.#fragileWidthsMs.set(key, widthMs);
-    return widthMs;
+    return cached(this.#fragileWidthsMs, key, () => fragileWidthMs(pace, this.environment));
   }
 
   #notRuledOut(pace: Pace, widths: readonly number[], size: number): readonly number[] {
@@ -234,11 +232,9 @@ export class RangeModel {
 
   estimate(timeouts: Timeouts, size: number): RangeEstimate {
     const key = [timeouts.minMs, timeouts.maxMs, timeouts.heartbeatMs].join();
-    const sample =
-      this.#samples.get(key) ??
+    const newSample = (): RangeSample =>
       new RangeSample(rulesIn(timeouts, this.environment), failoverEnvironment(this.environment));
-    this.#samples.set(key, sample);
-    return sample.estimate(size);
+    return cached(this.#samples, key, newSample).estimate(size);
   }
 
   #rules(timeouts: Timeouts): ElectionRules {

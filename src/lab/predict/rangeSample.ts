@@ -1,3 +1,4 @@
+import { cached } from '../../shared/basics/cache';
 import type { Proportion } from '../../shared/basics/estimates';
 import { wilson } from '../../shared/basics/proportion';
 import { ascending, quantile } from '../../shared/basics/quantile';
@@ -57,9 +58,7 @@ export class RangeSample {
 
   /** Returns the estimate for a sample of this size, simulating more if needed. Earlier calls do not affect it. */
   estimate(size: number): RangeEstimate {
-    const known = this.#estimates.get(size) ?? this.#summarise(this.#crashesFor(size));
-    this.#estimates.set(size, known);
-    return known;
+    return cached(this.#estimates, size, () => this.#summarise(this.#crashesFor(size)));
   }
 
   #crashesFor(size: number): number {

@@ -1,3 +1,4 @@
+import { cached, LruCache } from '../../shared/basics/cache';
 import { LabError } from '../../shared/basics/errors';
 import { percentTick } from '../../shared/basics/format';
 import { same } from '../../shared/basics/same';
@@ -30,7 +31,7 @@ import { badDayOf, withShownFigures } from './shownFigures';
 /** Maximum samples in the cached model, which bounds its memory to a few tens of MB. */
 const MOST_SAMPLES = 600;
 
-let remembered: { readonly key: string; readonly model: RangeModel } | null = null;
+const models = new LruCache<RangeModel>(1);
 
 /** Leaves client load out of the failovers, as it delays those of all ranges alike. Its writes still hold up replies. */
 function unloaded(environment: RangeEnvironment): RangeEnvironment {
@@ -42,9 +43,8 @@ function unloaded(environment: RangeEnvironment): RangeEnvironment {
 export function rangeModel(loaded: RangeEnvironment): RangeModel {
   const environment = unloaded(loaded);
   const key = JSON.stringify(environment);
-  if (remembered?.key !== key || remembered.model.samples > MOST_SAMPLES)
-    remembered = { key, model: new RangeModel(environment) };
-  return remembered.model;
+  if ((models.get(key)?.samples ?? 0) > MOST_SAMPLES) models.set(key, new RangeModel(environment));
+  return cached(models, key, () => new RangeModel(environment));
 }
 
 /** The outcome of the search, with the search's own figures. */

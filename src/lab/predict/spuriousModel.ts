@@ -1,4 +1,5 @@
 import { sumSimple as sum } from 'simple-statistics';
+import { cached, once } from '../../shared/basics/cache';
 import { writeRateOf, type AdviceEnvironment, type SpuriousRate } from '../../shared/predict/advice';
 import { isNone, NO_DELAY, type Distribution } from '../../shared/delays/distribution';
 import { medianOf, normalTail } from '../../shared/delays/delayTail';
@@ -9,7 +10,7 @@ import { MS_PER_DAY } from '../../shared/basics/quantity';
 import { oneWay } from './heartbeatPath';
 import { holdNothing } from './heldReplies';
 import { lateHeartbeats } from './lateTimers';
-import { once, sharedSilences, type LinkSilences } from './linkSilences';
+import { sharedSilences, type LinkSilences } from './linkSilences';
 import { quantileOf } from './quadrature';
 import { electionsPerDay, isGuarded, NEW_TERMS_PER_DAY, type Stalls } from './stallModel';
 
@@ -75,15 +76,15 @@ export class SpuriousModel {
     this.#majority = majorityOf(nodes);
     this.#tooMany = this.#followers + 2 - this.#majority;
     const siteOfNode = (node: NodeId): string => (places ? siteOf(places, node) : '');
-    const toMajorityOf = cached((node: NodeId) => majorityLink(environment, node, running), siteOfNode);
+    const toMajorityOf = perSite(siteOfNode, (node) => majorityLink(environment, node, running));
     this.#seats = running
       .filter((node, at) => running.findIndex((other) => siteOfNode(other) === siteOfNode(node)) === at)
       .map((leader) => {
-        const followerAt = cached((node: NodeId): Follower => {
+        const followerAt = perSite(siteOfNode, (node): Follower => {
           const link = silencesOf(linkDelay(environment, leader, node));
           const toMajority = silencesOf(toMajorityOf(node));
           return { link, preVoteRound: once(() => this.#timePreVotes(link, toMajority)) };
-        }, siteOfNode);
+        });
         return {
           nodes: running.filter((node) => siteOfNode(node) === siteOfNode(leader)),
           majorityRoundTripMs: 2 * medianOf(toMajorityOf(leader)),
@@ -278,24 +279,16 @@ export class SpuriousRates {
   }
 }
 
-function cached<From, To>(make: (from: From) => To, keyOf: (from: From) => unknown): (from: From) => To {
-  const made = new Map<unknown, To>();
-  return (from) => {
-    const key = keyOf(from);
-    const known = made.get(key) ?? make(from);
-    made.set(key, known);
-    return known;
-  };
+/** Calculates a value only for the first node of each site. */
+function perSite<T>(siteOfNode: (node: NodeId) => string, valueOf: (node: NodeId) => T): (node: NodeId) => T {
+  const values = new Map<string, T>();
+  return (node) => cached(values, siteOfNode(node), () => valueOf(node));
 }
 
 /** Like `map`, but calculates only once for the followers of one site. */
 function eachOf<T>(followers: readonly Follower[], valueOf: (follower: Follower, at: number) => T): T[] {
-  return followers.map(
-    cached(
-      (follower) => valueOf(follower, followers.indexOf(follower)),
-      (follower) => follower,
-    ),
-  );
+  const values = new Map<Follower, T>();
+  return followers.map((follower, at) => cached(values, follower, () => valueOf(follower, at)));
 }
 
 /** Returns the probability that exactly 0, 1, 2, … of these independent events happen. */

@@ -1,3 +1,4 @@
+import { cached, LruCache } from '../../shared/basics/cache';
 import { hasNodeTimeouts, preferredNodes, shortestRange } from '../../shared/cluster/nodeTimeouts';
 import type { ClusterSettings } from '../../shared/cluster/settings';
 import type { WantedCluster } from '../../shared/cluster/wantedCluster';
@@ -83,17 +84,13 @@ export function stabilityIn(experiment: Experiment): Stability {
   return (perDay ?? 0) > DEFAULT_GOAL.spuriousPerDay ? { ...stability, risk: 'unstable' } : stability;
 }
 
-/** Number of environments whose hardships are cached. A slider and a sweep try many ranges in the same few. */
-const KEPT = 16;
-const kept = new Map<string, Hardships>();
+/** A slider and a sweep try many ranges in the same few environments. */
+const kept = new LruCache<Hardships>(16);
 
 function hardshipsOf(settings: ClusterSettings, given: SimulatedSettings, isSystem: boolean): Hardships {
   const environment = { ...clusterEnvironment(settings, given), preferred: preferredNodes(settings) };
   const key = JSON.stringify([environment, isSystem]);
-  const hardships = kept.get(key) ?? (isSystem ? systemHardships(environment) : new Hardships(environment));
-  kept.set(key, hardships);
-  for (const old of [...kept.keys()].slice(0, -KEPT)) kept.delete(old);
-  return hardships;
+  return cached(kept, key, () => (isSystem ? systemHardships(environment) : new Hardships(environment)));
 }
 
 function isCalmOnUsualDay(

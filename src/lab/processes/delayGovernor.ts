@@ -1,3 +1,4 @@
+import { cached } from '../../shared/basics/cache';
 import { plural } from '../../shared/basics/format';
 import { contaminationThresholdMs, slowWriteMs } from '../../shared/cluster/contamination';
 import { COUNTED_ACTION_MS } from '../../shared/cluster/control/hosted';
@@ -122,8 +123,7 @@ export class DelayGovernor implements Governor {
     experiment: Experiment,
   ): string | null {
     const cluster = settingsOf(experiment);
-    const allowedMs = this.#allowancesMs.get(experiment) ?? allowanceMs(experiment);
-    this.#allowancesMs.set(experiment, allowedMs);
+    const allowedMs = cached(this.#allowancesMs, experiment, allowanceMs);
     const ownMs = cluster.durability === 'fsync' ? COUNTED_ACTION_MS : 0;
     // Clamp at zero, so that a fast write in one trial does not offset a delay in another.
     const excessMs = Math.max(0, (trial.addedDelayMs ?? 0) - ownMs);

@@ -1,3 +1,4 @@
+import { cached } from '../../shared/basics/cache';
 import { canonical } from '../../shared/basics/same';
 import { searchedText, searchFor } from '../../shared/basics/search';
 import type { Experiment } from '../../shared/experiment/experiment';
@@ -110,11 +111,7 @@ function perRun<T>(
   keyOf = (head: RunHead): object => head,
 ): (head: RunHead) => T {
   const known = new WeakMap<object, T>();
-  return (head) => {
-    const value = known.get(keyOf(head)) ?? compute(head);
-    known.set(keyOf(head), value);
-    return value;
-  };
+  return (head) => cached(known, keyOf(head), () => compute(head));
 }
 
 function perSettings<T>(compute: (experiment: Experiment) => T): (head: RunHead) => T {

@@ -1,6 +1,7 @@
 import { statSync } from 'node:fs';
 import { sep } from 'node:path';
 import { z } from 'zod';
+import { cached } from '../../shared/basics/cache';
 import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
 import { experimentFields, seedSchema } from '../../shared/experiment/fields';
 import type { RunHead, RunInfo } from '../../shared/results/runs/run';
@@ -63,9 +64,7 @@ const titles = new WeakMap<object, string>();
 
 function sharedTitleOf(experiment: Experiment): string {
   if (experiment.name !== experiment.kind) return titleOfRun(experiment);
-  const title = titles.get(experiment.cluster) ?? titleOfRun(experiment);
-  titles.set(experiment.cluster, title);
-  return title;
+  return cached(titles, experiment.cluster, () => titleOfRun(experiment));
 }
 
 function stampOf(folder: string): string {

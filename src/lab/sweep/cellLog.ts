@@ -1,3 +1,4 @@
+import { cached } from '../../shared/basics/cache';
 import type { MeasuredStalls } from '../../shared/delays/measuredStalls';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { settingsOf } from '../../shared/experiment/liveSettings';
@@ -156,14 +157,13 @@ export function withCalculated(
   stalls: MeasuredStalls | undefined,
 ): Pick<SweepCell, 'summary' | 'stability'> {
   if (summary.trials === 0) return { summary };
-  const { assumed, stability } = known.get(experiment) ?? {
+  const { assumed, stability } = cached(known, experiment, () => ({
     assumed: expectedSpuriousPerDay(experiment),
     stability:
       rangeAxis(sweep) === null
         ? stabilityIn(experiment)
         : risksIn(experiment, sampleForEachOf(gridSize(sweep.axes), CRASHES_IN_ALL)),
-  };
-  known.set(experiment, { assumed, stability });
+  }));
   if (assumed === null || stalls === undefined)
     return { summary: { ...summary, calculatedSpuriousPerDay: assumed }, stability };
   const calculatedSpuriousPerDay = assumed + measuredStallsPerDay(settingsOf(experiment), stalls);

@@ -1,3 +1,4 @@
+import { cached } from '../basics/cache';
 import type { ClusterSettings, CommonSettings } from '../cluster/settings';
 import type { MeasuredSystem, WantedCluster } from '../cluster/wantedCluster';
 import { DEFAULT_CONDITIONS } from '../experiment/conditions';
@@ -45,12 +46,10 @@ const keys = new WeakMap<Setup, string>();
 
 /** Returns a canonical key for a setup that ignores list order and how "off" is written (omitted, null, 0, false). */
 export function setupKey(setup: Setup): string {
-  const known = keys.get(setup);
-  if (known !== undefined) return known;
-  const active = Object.entries(setup.settings).filter(([, value]) => Boolean(value) && value !== 'even');
-  const key = canonical([setup.system, Object.fromEntries(active), faultsKey(setup.own)]);
-  keys.set(setup, key);
-  return key;
+  return cached(keys, setup, () => {
+    const active = Object.entries(setup.settings).filter(([, value]) => Boolean(value) && value !== 'even');
+    return canonical([setup.system, Object.fromEntries(active), faultsKey(setup.own)]);
+  });
 }
 
 export function faultsKey({ slowDisks, links, down }: OwnConditions): string {

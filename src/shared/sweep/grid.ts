@@ -1,4 +1,5 @@
 import type { z } from 'zod';
+import { cached } from '../basics/cache';
 import { issueInWords } from '../basics/issues';
 import { experimentSchema, type Experiment } from '../experiment/experiment';
 import { EXPERIMENT_KINDS, type ExperimentKind } from '../experiment/experimentKinds';
@@ -136,9 +137,7 @@ const experiments = new WeakMap<Grid, readonly (Experiment | null)[]>();
 
 /** Returns `experimentOfCell` for every cell, by cell number. */
 export function cellExperiments(sweep: Grid): readonly (Experiment | null)[] {
-  const all =
-    experiments.get(sweep) ??
-    Array.from({ length: gridSize(sweep.axes) }, (_, cell) => experimentOfCell(sweep, cell));
-  experiments.set(sweep, all);
-  return all;
+  return cached(experiments, sweep, () =>
+    Array.from({ length: gridSize(sweep.axes) }, (_, cell) => experimentOfCell(sweep, cell)),
+  );
 }

@@ -1,3 +1,4 @@
+import { cached, LruCache } from '../../shared/basics/cache';
 import type { Advice, AdviceRequest } from '../../shared/predict/advice';
 import type { SystemAdvice } from '../../shared/predict/systemAdvice';
 import type { TradeOff } from '../../shared/predict/tradeOff';
@@ -11,7 +12,7 @@ interface Answer {
 }
 
 /** The last answer, because its trade-off is requested right after it and builds on the same search. */
-let remembered: (Answer & { readonly key: string }) | null = null;
+const answers = new LruCache<Answer>(1);
 
 /** Returns a verdict for the request's system or, if it names none, a timeout range for a custom implementation. */
 export function advise(request: AdviceRequest): Advice | SystemAdvice {
@@ -24,9 +25,7 @@ export function adviseTradeOff(request: AdviceRequest): TradeOff {
 }
 
 function answerTo(request: AdviceRequest): Answer {
-  const key = JSON.stringify(request);
-  if (remembered?.key !== key) remembered = { key, ...computeAnswer(request) };
-  return remembered;
+  return cached(answers, JSON.stringify(request), () => computeAnswer(request));
 }
 
 function computeAnswer(request: AdviceRequest): Answer {

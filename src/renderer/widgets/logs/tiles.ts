@@ -1,9 +1,11 @@
+import { LruCache } from '../../../shared/basics/cache';
+
 /** Cache size limit, larger than the number of distinct entries that fit on a screen. */
 const MOST_TILES = 500;
 
 /** Cache of small pre-rendered canvases. Copying a tile is far cheaper than drawing dashes, hatching and text. */
 export class Tiles {
-  readonly #tiles = new Map<string, HTMLCanvasElement>();
+  readonly #tiles = new LruCache<HTMLCanvasElement>(MOST_TILES);
 
   /**
    * Copies a tile onto a canvas, calling `paint` first if the tile is not cached. Coordinates are CSS pixels.
@@ -27,7 +29,6 @@ export class Tiles {
       if (context === null) return;
       context.scale(ratio, ratio);
       paint(context);
-      if (this.#tiles.size >= MOST_TILES) this.#tiles.clear();
       this.#tiles.set(key, tile);
     }
     // Snap to whole device pixels to avoid blurring.
